@@ -3,7 +3,7 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { specPages } from '../tools/reference/spec.ts'
-import { anchorOf } from '../src/lib/manual.ts'
+import { slugifyHeading } from '../src/lib/manual.ts'
 import { COMMANDS } from './cli/installed/readme-commands.ts'
 import { SERVE } from './cli/installed/serve-command.ts'
 
@@ -20,7 +20,7 @@ const pages = [
 const read = (page: string): string => fs.readFileSync(path.join(ROOT, page), 'utf8')
 
 const anchorsOf = (page: string): string[] =>
-  [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) => anchorOf(heading!))
+  [...read(page).matchAll(/^#+ (.+)$/gm)].map(([, heading]) => slugifyHeading(heading!))
 
 /** Matches files and folders of the project that a page mentions in `code`. */
 const NAMED = /`((?:src|python|tests|tools|bench|docs|lessons|sandbox-templates)\/[\w./-]+)`/g

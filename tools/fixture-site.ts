@@ -5,7 +5,7 @@ import { readCourse } from '../src/course/lesson/course.ts'
 import { builtInEditions } from '../src/course/lesson/edition-folders.ts'
 import { indexSetting, writeIndexSetting } from '../src/node/packages/index-setting.ts'
 import { hashFolder, listFiles, replaceFolder, sha256File } from '../src/node/system/files.ts'
-import { isScript, sourcesOf } from '../src/node/system/imports.ts'
+import { isScript, collectSources } from '../src/node/system/imports.ts'
 import { ROOT } from '../src/node/system/paths.ts'
 import { courseVersion, sourceDigest } from '../src/node/versions.ts'
 import { isolatedPage } from '../src/publish/site/isolated-page.ts'
@@ -35,7 +35,7 @@ function writeCourse(folder: string): void {
 /** The page's scripts and this tool's, with all that they import. Only Vitest uses those of tools/testing. */
 function scripts(): string[] {
   const ofPage = listFiles(path.join(ROOT, 'src/page')).map((name) => `src/page/${name}`)
-  return sourcesOf(ROOT, [...ofPage.filter(isScript), 'tools/fixture-site.ts']).filter(
+  return collectSources(ROOT, [...ofPage.filter(isScript), 'tools/fixture-site.ts']).filter(
     (file) => !file.startsWith('tools/testing/'),
   )
 }

@@ -7,7 +7,7 @@ import { CACHE, ROOT } from '../src/node/system/paths.ts'
 import { buildPageForAnyCourse } from './build.ts'
 import { pack } from './host/pack.ts'
 import { commitPackage } from './package/branch.ts'
-import { QUICKEST, SMALLEST } from './package/compress.ts'
+import { FAST_COMPRESSION, BEST_COMPRESSION } from './package/compress.ts'
 import { makePackage, PACKAGE } from './package/make.ts'
 import { orExplain } from './setup.ts'
 
@@ -41,7 +41,7 @@ if (import.meta.main) {
       },
     }).values
     const page = await buildPageForAnyCourse()
-    await makePackage(PACKAGE, { page, compression: isFromClone ? QUICKEST : SMALLEST })
+    await makePackage(PACKAGE, { page, compression: isFromClone ? FAST_COMPRESSION : BEST_COMPRESSION })
     if (isFromClone) return
     if (branch === undefined) {
       const file = pack(PACKAGE, path.resolve(out))

@@ -2,10 +2,10 @@
  * Prints how much of a course's model solutions fits into a learning platform's storage: `node tools/resume-sizes.ts
  * [COURSE]`.
  */
-import { keyOf, writeResumeData, type ResumeData } from '../src/page/app/lms/resume-data.ts'
-import { MOST_RESUME_DATA } from '../src/page/app/lms/session.ts'
+import { hashLessonId, writeResumeData, type ResumeData } from '../src/page/app/lms/resume-data.ts'
+import { MAX_RESUME_DATA_LENGTH } from '../src/page/app/lms/session.ts'
 import { writeDiff } from '../src/page/app/lms/work-diff.ts'
-import { editsOf } from '../src/contract/files.ts'
+import { computeFileEdits } from '../src/contract/files.ts'
 import { loadLessons } from '../src/course/lesson/load.ts'
 import { ROOT } from '../src/node/system/paths.ts'
 
@@ -13,15 +13,18 @@ const SOME_DAY = Date.UTC(2027, 0, 1)
 const lessons = (await loadLessons(process.argv[2] ?? ROOT)).map(({ lesson }) => lesson)
 
 const results: ResumeData['results'] = new Map(
-  lessons.map(({ id, points }) => [keyOf(id), { passed: 5, total: 5, points, pointsMax: points, finished: SOME_DAY }]),
+  lessons.map(({ id, points }) => [
+    hashLessonId(id),
+    { passed: 5, total: 5, points, pointsMax: points, finished: SOME_DAY },
+  ]),
 )
 // Drills and exams have no model solution, and no draft.
 const work: ResumeData['work'] = new Map(
   lessons
     .filter(({ sitting }) => sitting === undefined)
     .map(({ id, start, solution }, i) => {
-      const diff = writeDiff({ variant: 0, edits: editsOf(start, { ...start, ...solution }) }, [start])!
-      return [keyOf(id), { version: { home: SOME_DAY / 1000 + i }, diff }]
+      const diff = writeDiff({ variant: 0, edits: computeFileEdits(start, { ...start, ...solution }) }, [start])!
+      return [hashLessonId(id), { version: { home: SOME_DAY / 1000 + i }, diff }]
     }),
 )
 
@@ -33,7 +36,7 @@ console.log(
 console.log(
   `all results: ${lengthOf({ results, work: new Map() })} characters; with all solutions: ${lengthOf({ results, work })}`,
 )
-for (const room of [4096, MOST_RESUME_DATA]) {
+for (const room of [4096, MAX_RESUME_DATA_LENGTH]) {
   const fits = (data: ResumeData): boolean => lengthOf(data) <= room
   const alone = [...work].filter((one) =>
     fits({ results: new Map([[one[0], results.get(one[0])!]]), work: new Map([one]) }),

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { sha256, sha256File, writeAtomic } from '../src/node/system/files.ts'
-import { importsIn, isScript, reachable, sourcesOf } from '../src/node/system/imports.ts'
+import { listImports, isScript, findReachable, collectSources } from '../src/node/system/imports.ts'
 import { CACHE, ROOT } from '../src/node/system/paths.ts'
 import { Progress } from '../src/node/system/step-progress.ts'
 
@@ -25,16 +25,16 @@ export type Made = (task: string) => Promise<void>
 
 /** For a step's inputs: the hashes of a script, and of all that it imports or starts. */
 export const hashSources = (script: string): string[] =>
-  sourcesOf(ROOT, [script]).map((file) => sha256File(path.join(ROOT, file)))
+  collectSources(ROOT, [script]).map((file) => sha256File(path.join(ROOT, file)))
 
 /** The same for the modules of a bundle, which contains nothing of the programs that they only start. */
 export function hashImports(scripts: string[]): string[] {
   const hashes: string[] = []
-  reachable(scripts, (file) => {
+  findReachable(scripts, (file) => {
     if (!fs.existsSync(path.join(ROOT, file))) return []
     const content = fs.readFileSync(path.join(ROOT, file))
     hashes.push(sha256(content))
-    return isScript(file) ? importsIn(file, content.toString()) : []
+    return isScript(file) ? listImports(file, content.toString()) : []
   })
   return hashes
 }

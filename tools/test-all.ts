@@ -1,4 +1,4 @@
-import { messageOf } from '../src/lib/error-message.ts'
+import { getErrorMessage } from '../src/lib/error-message.ts'
 import { plural } from '../src/lib/plural.ts'
 import { ROOT } from '../src/node/system/paths.ts'
 import { readArguments } from './testing/arguments.ts'
@@ -58,6 +58,6 @@ async function main(): Promise<void> {
 }
 
 await main().catch((error: unknown) => {
-  console.error(messageOf(error))
+  console.error(getErrorMessage(error))
   process.exitCode = 2
 })

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import type { BrowserContext, Page } from 'playwright-core'
-import { SPARE_AFTER } from '../../src/runtime/client/engine-pool.ts'
+import { SPARE_DELAY_MS } from '../../src/runtime/client/engine-pool.ts'
 import { launchWithProfile } from './launch.ts'
 import { serveSite } from './site.ts'
 import type { Ours } from './entry.ts'
@@ -50,7 +50,7 @@ export const peerFirstAnswer = (page: Page): Promise<number> =>
  */
 export const SETTLE_MS = 4000
 /** The same after a first run, which also makes a spare engine. */
-export const SPARE_MS = SPARE_AFTER + SETTLE_MS
+export const SPARE_MS = SPARE_DELAY_MS + SETTLE_MS
 
 export async function warmed(page: Page, settleMs: number): Promise<Page> {
   await page.evaluate(() => (globalThis as unknown as { ours: Ours }).ours.warm())

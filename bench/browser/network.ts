@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import zlib from 'node:zlib'
 import { sha256, writeAtomic } from '../../src/node/system/files.ts'
 import { CACHE } from '../../src/node/system/paths.ts'
-import { fileFor } from '../../src/publish/site/serve.ts'
+import { resolveStaticFile } from '../../src/publish/site/serve.ts'
 import { contentType } from '../../src/publish/site/static-file.ts'
 
 /** A visitor's connection. All responses share its speed, and each waits before its first byte. */
@@ -61,7 +61,7 @@ async function answer(
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
-  const file = fileFor(root, (request.url ?? '/').split('?')[0]!.slice(1))
+  const file = resolveStaticFile(root, (request.url ?? '/').split('?')[0]!.slice(1))
   if (file === null) {
     response.writeHead(404).end()
     return

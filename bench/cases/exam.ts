@@ -3,11 +3,11 @@ import type { Page } from 'playwright-core'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { NO_REPORT, type SittingRecord } from '../../src/contract/sitting.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
-import { MINUTE, planOf, type SittingLesson } from '../../src/course/sitting/plan.ts'
-import { deploying } from '../../src/course/sitting/play.ts'
-import { editionOf } from '../../src/course/sitting/rules.ts'
+import { MINUTE, planSitting, type SittingLesson } from '../../src/course/sitting/plan.ts'
+import { buildCandidateCommands } from '../../src/course/sitting/play.ts'
+import { computeSittingEdition } from '../../src/course/sitting/rules.ts'
 import { SECOND, type Ns } from '../../src/lib/time.ts'
-import { EVERY } from '../../src/page/stores/sitting/checkpoints.ts'
+import { CHECKPOINT_INTERVAL } from '../../src/page/stores/sitting/checkpoints.ts'
 import type { Clock } from '../../src/page/stores/sitting/saved-sitting.ts'
 import { storedCheckpoint } from '../../tests/browser/stored-checkpoint.ts'
 import { watchPeak } from '../browser/browser-memory.ts'
@@ -28,7 +28,7 @@ export const bench: Bench<{ minutes: number; checkpointAge: Ns }> = {
   better: 'less',
   budget: { text: '10 s', met: (line) => line.ours <= 10 },
   rounds: 1,
-  full: { minutes: LATE, checkpointAge: EVERY },
+  full: { minutes: LATE, checkpointAge: CHECKPOINT_INTERVAL },
   short: { minutes: 0.3, checkpointAge: SECOND },
   browser: true,
   measure: ({ minutes, checkpointAge }) =>
@@ -80,18 +80,18 @@ export const bench: Bench<{ minutes: number; checkpointAge: Ns }> = {
 
 /** The sitting of a candidate who has solved each task eight minutes after its mail. */
 async function solvedUntil(until: Ns): Promise<SittingRecord> {
-  const plan = planOf((await loadLesson(path.join(ROOT, 'lessons', EXAM))).lesson as SittingLesson, { seed: 1 })
+  const plan = planSitting((await loadLesson(path.join(ROOT, 'lessons', EXAM))).lesson as SittingLesson, { seed: 1 })
   const repairs = plan.tasks.map(({ mailed, solution }) => ({ t: mailed + 8 * MINUTE, hunks: solution }))
   return {
     format: 'faultline-sitting',
     version: 1,
     lesson: EXAM,
-    edition: editionOf(plan),
+    edition: computeSittingEdition(plan),
     seed: 1,
     handedIn: null,
     hash: '',
     report: NO_REPORT,
-    commands: deploying(plan, repairs).filter(({ t }) => t < until),
+    commands: buildCandidateCommands(plan, repairs).filter(({ t }) => t < until),
   }
 }
 

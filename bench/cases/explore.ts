@@ -1,9 +1,14 @@
 import path from 'node:path'
 import { readProject } from '../../src/node/read-folder.ts'
 import { readScenario } from '../../src/cli/search/scenario.ts'
-import { textsOf } from '../../src/contract/files.ts'
+import { selectTextFiles } from '../../src/contract/files.ts'
 import type { ProcessFactory } from '../../src/contract/process.ts'
-import { explore, DEFAULT_RESTART, type Explored, type TellFailing } from '../../src/checks/explore/explore.ts'
+import {
+  explore,
+  DEFAULT_RESTART,
+  type ExploreResult,
+  type FailingBranchListener,
+} from '../../src/checks/explore/explore.ts'
 import { Histories } from '../../src/checks/explore/process-hashes.ts'
 import { startAll } from '../../src/checks/grade/wait-until-ready.ts'
 import { createProcessFactory } from '../../src/process/factory.ts'
@@ -81,7 +86,7 @@ async function plantedBug(engine: Direct, most: number): Promise<Record<string, 
   }
 }
 
-async function run(engine: Direct, most: number, wrap: Wrap, tell?: TellFailing): Promise<Explored> {
+async function run(engine: Direct, most: number, wrap: Wrap, tell?: FailingBranchListener): Promise<ExploreResult> {
   const { files, lab } = await readProject(LAB)
   const read = readScenario(
     LAB,
@@ -92,7 +97,7 @@ async function run(engine: Direct, most: number, wrap: Wrap, tell?: TellFailing)
   const scenario = { ...read, requests: read.written.map(({ request, at }) => ({ at: at ?? 0, request })) }
   const histories = new Histories()
   const boot = async (): Promise<{ world: World; problem: string | null }> => {
-    const request = { ...runRequest(textsOf(files)), files, lab }
+    const request = { ...runRequest(selectTextFiles(files)), files, lab }
     const factory = createProcessFactory(engine.pool, engine.platform, {
       limits: { memory: request.limits.memory, ticks: 600_000 },
     })

@@ -5,7 +5,7 @@ import { HURRIED, takeLesson, withDevice, type Device, type Pace, type TakenLess
 import type { Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
 
-const LARGEST = '09-ship-it/20-project-6'
+const LARGEST_LESSON_ID = '09-ship-it/20-project-6'
 
 interface Sizes extends Device, Pace {
   /** A regular expression for the ids of the lessons to take. */
@@ -47,7 +47,7 @@ export const bench: Bench<Sizes> = {
     await withDevice(plan, async (tab) => {
       for (const id of lessonsMatching(plan.only)) taken.push(await takeLesson(tab, id, plan))
     })
-    const largest = taken.find(({ id }) => id === LARGEST)
+    const largest = taken.find(({ id }) => id === LARGEST_LESSON_ID)
     const others = taken.length > 1 ? taken.filter((one) => one !== largest) : taken
     const times = others.map(({ all }) => all).sort((a, b) => a - b)
     return {

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { contentOf } from '../../src/contract/files.ts'
+import { toFileContent } from '../../src/contract/files.ts'
 import type { SandboxRuntime } from '../../src/contract/runtime.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { modelFile } from '../../tests/process/inference/models.ts'
@@ -81,7 +81,7 @@ async function ours(runtime: SandboxRuntime, requests: number): Promise<number> 
     'compose.yaml':
       'services:\n  web:\n    build: .\n    command: uvicorn main:app --host 0.0.0.0 --port 8000 --http h11\n',
     'main.py': MAIN,
-    [MODEL]: contentOf(modelFile(MODEL)),
+    [MODEL]: toFileContent(modelFile(MODEL)),
   }
   const followed = await follow(runtime, runRequest(files, { runId: freshRunId() }))
   followed.run.pace({ mode: 'max' })

@@ -1,4 +1,4 @@
-import type { Exported } from '../../src/lab/export/exported.ts'
+import type { ExportInput } from '../../src/lab/export/exported.ts'
 import { Servers } from '../../tools/conformance/servers/pool.ts'
 import { runNative, whyNotNative } from '../../tools/native/run.ts'
 import { now } from '../kit/clock.ts'
@@ -13,7 +13,7 @@ export const QUICKEST = 'test_passes_the_payment_on or test_payments_is_gone'
  * their start. No check may fail. One that needs the simulation ends early, which favours the peer. `only`: as for
  * runNative.
  */
-export async function checkNatively(lesson: Exported, only: string): Promise<number> {
+export async function checkNatively(lesson: ExportInput, only: string): Promise<number> {
   const missing = whyNotNative()
   if (missing !== null) throw new MissingPeer(missing)
   const python = await realPython()

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 import { initialize } from '../../src/page/ui/editor/python/initialize.ts'
-import { configFor } from '../../src/page/ui/editor/python/settings.ts'
+import { buildPyrightConfig } from '../../src/page/ui/editor/python/settings.ts'
 import type { Python } from './python.ts'
 
 const FOLDER = path.join(CACHE, 'bench', 'pyright')
@@ -27,7 +27,7 @@ export async function startPyrightServer(files: Record<string, string>, python: 
   fs.rmSync(project, { recursive: true, force: true })
   fs.mkdirSync(path.dirname(packages), { recursive: true })
   fs.symlinkSync(python.env['PYTHONPATH']!, packages, 'junction')
-  const { typeshedPath: _ours, ...config } = JSON.parse(configFor([{ root: '', extraPaths: [] }])) as Record<
+  const { typeshedPath: _ours, ...config } = JSON.parse(buildPyrightConfig([{ root: '', extraPaths: [] }])) as Record<
     string,
     unknown
   >

@@ -1,9 +1,9 @@
 import { randomBytes, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
-import { textsOf } from '../../src/contract/files.ts'
+import { selectTextFiles } from '../../src/contract/files.ts'
 import type { Lesson } from '../../src/contract/lesson.ts'
-import type { Saved, WorkChanges } from '../../src/contract/school-learner.ts'
+import type { SaveResponse, WorkChanges } from '../../src/contract/school-learner.ts'
 import type { LessonStanding, Submission } from '../../src/contract/school.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { diceOf } from '../../tools/grading/dice.ts'
@@ -56,7 +56,10 @@ export class Learners {
     const value = { version: { bench: follows + 1 }, diff: randomBytes(DRAFT_BYTES).toString('base64') }
     const { status, body } = await this.#send(token, 'PUT', `/api/drafts/${this.#lesson.id}`, { follows, value })
     if (status !== 200 && status !== 409) throw new Error(`a draft was refused: ${status} ${JSON.stringify(body)}`)
-    this.#revisions.set(token, status === 200 ? (body as Saved).revision : await this.#revisionOf(token, value.diff))
+    this.#revisions.set(
+      token,
+      status === 200 ? (body as SaveResponse).revision : await this.#revisionOf(token, value.diff),
+    )
   }
 
   /** A save is refused if it had succeeded, but a kill took the response. Any other cause is a lost draft. */
@@ -85,7 +88,7 @@ export class Learners {
     const one = async (token: string, i: number): Promise<void> => {
       await pause((i / count) * ms)
       const id = randomUUID()
-      const files = textsOf(overlay(start, solution))
+      const files = selectTextFiles(overlay(start, solution))
       for (const name of Object.keys(solution).filter((path) => path.endsWith('.py')))
         files[name] = `${vary(files[name]!, diceOf(i, name))}\n# ${id}\n`
       const { status, body } = await this.#send(token, 'PUT', this.#inClass(`submissions/${id}`), { lesson, files })

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import type { Lesson } from '../../src/contract/lesson.ts'
-import { embeddedIn } from '../../src/school/ops/data-folder.ts'
+import { getEmbeddedDatabasePath } from '../../src/school/ops/data-folder.ts'
 import { addClass, type MadeUpClass } from '../../tools/school/learners.ts'
 import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
 import { rounded } from '../kit/line.ts'
@@ -39,5 +39,5 @@ export function classIn(folder: string, url: string, size: number, term: readonl
     path.join(folder, 'lessons/course.yaml'),
     JSON.stringify({ title: 'A course', edition: builtInEditions().latest, parts: [{ title: 'First', lessons }] }),
   )
-  return addClass(url === '' ? { folder: embeddedIn(path.join(folder, 'data')) } : { url }, size, term)
+  return addClass(url === '' ? { folder: getEmbeddedDatabasePath(path.join(folder, 'data')) } : { url }, size, term)
 }

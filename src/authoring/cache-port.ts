@@ -1,6 +1,6 @@
 import type { OutsideWorld } from '../contract/world.ts'
 
-export interface Found<T> {
+export interface CacheResult<T> {
   value: T
   isCached: boolean
   /** Stores the value for the next time. The caller decides, because a surprising result deserves a second run. */
@@ -12,6 +12,6 @@ export type Cache = <T>(
   inputs: object,
   world: OutsideWorld | null,
   run: (world: OutsideWorld | null) => Promise<T>,
-) => Promise<Found<T>>
+) => Promise<CacheResult<T>>
 
 export const noCache: Cache = async (_inputs, world, run) => ({ value: await run(world), isCached: false, keep() {} })

@@ -1,21 +1,21 @@
-import { explained } from '../contract/explained.ts'
+import { buildExplainOption } from '../contract/explained.ts'
 import type { Verdict } from '../contract/grade.ts'
 import { withGuards } from '../contract/guards.ts'
 import type { Lesson, LoadedLesson } from '../contract/lesson.ts'
 import type { SandboxRuntime } from '../contract/runtime.ts'
 import { missingBeforeMerge } from '../course/lesson/publish-requirements.ts'
 import { isSitting } from '../course/sitting/plan.ts'
-import { messageOf } from '../lib/error-message.ts'
+import { getErrorMessage } from '../lib/error-message.ts'
 import { runRequest } from '../runtime/run-request.ts'
 import { checkSitting } from './check-sitting.ts'
 import { fixMutant } from './fix-mutant.ts'
 import { checkGuards, starterNote } from './guards.ts'
-import { judge, type LogOf } from './judge-variant.ts'
+import { judgeVariant, type ServiceLogLookup } from './judge-variant.ts'
 import { noCache, type Cache } from './cache-port.ts'
-import { nameOf } from './results.ts'
+import { getCheckName } from './results.ts'
 import { logKey, runChecks, type RunChecks } from './run-checks.ts'
 import type { VariantReport } from './variant-report.ts'
-import { variantsOf, type Variant } from './variants.ts'
+import { listLessonVariants, type Variant } from './variants.ts'
 import { formatProblem } from '../contract/usage-error.ts'
 import type { LessonHost } from './lesson-host.ts'
 import { namesOfChecks } from '../contract/check-names.ts'
@@ -83,13 +83,13 @@ export async function checkLesson(
     ? options.steps
       ? []
       : checkSitting(host, { ...loaded, lesson }, options)
-    : variantsOf(host, loaded, options)
+    : listLessonVariants(host, loaded, options)
         .filter(({ kind }) => kind !== 'step' || options.only === undefined)
         .map((variant, i) => {
           const seeds = seedsFor(variant, i, lesson, options)
           return host
             .inSandbox((runtime) => checkVariant(host, variant, loaded, { ...options, seeds }, runtime))
-            .catch((error: unknown) => lostReport(variant, messageOf(error)))
+            .catch((error: unknown) => lostReport(variant, getErrorMessage(error)))
         })
   for (const promise of running) {
     const variant = await promise
@@ -133,7 +133,7 @@ async function checkVariant(
     checks: lesson.checks,
     seeds: options.seeds,
     // Authors are shown what a learner with the starter reads.
-    ...(variant.kind === 'starter' ? explained(variant.files) : {}),
+    ...(variant.kind === 'starter' ? buildExplainOption(variant.files) : {}),
     ...(options.only === undefined ? {} : { only: options.only }),
     ...namesFor(variant, lesson, options),
   }
@@ -148,7 +148,7 @@ async function checkVariant(
       ? await fixMutant(host, variant, verdict)
       : narrow(variant, verdict, options)
   const { guards, problems } = await guardsOf(host, variant, loaded, verdict, options)
-  const logOf: LogOf = (result) => logs.get(logKey(result)) ?? ''
+  const logOf: ServiceLogLookup = (result) => logs.get(logKey(result)) ?? ''
   const report = reportOf(
     judged,
     withGuards(verdict, guards),
@@ -208,7 +208,7 @@ function lostReport({ kind, name }: Variant, reason: string): VariantReport {
  */
 function narrow(variant: Variant, verdict: Verdict, { only }: CheckOptions): Variant {
   if (only === undefined) return variant
-  const ran = new Set(verdict.results.map(nameOf))
+  const ran = new Set(verdict.results.map(getCheckName))
   const fails = variant.fails.filter((name) => ran.has(name))
   return { ...variant, fails, hint: fails.length === variant.fails.length ? variant.hint : '', partly: true }
 }
@@ -216,7 +216,7 @@ function narrow(variant: Variant, verdict: Verdict, { only }: CheckOptions): Var
 function reportOf(
   variant: Variant,
   verdict: Verdict,
-  logOf: LogOf,
+  logOf: ServiceLogLookup,
   points: number,
   options: CheckOptions,
   wallMs: number,
@@ -232,7 +232,7 @@ function reportOf(
   }
   if (verdict.error !== '')
     return { ...common, ok: false, broken: true, summary: 'the checks could not run', problems: [verdict.error] }
-  const judgement = judge(variant, verdict, logOf)
+  const judgement = judgeVariant(variant, verdict, logOf)
   if (kind === 'solution' && options.only === undefined && verdict.pointsMax !== points) {
     judgement.problems.push(
       `${variant.source}: points: ${points}, but its checks are worth ${verdict.pointsMax}; write points: ${verdict.pointsMax}`,

@@ -1,23 +1,23 @@
 import type { Files } from '../contract/files.ts'
 import type { LoadedLesson } from '../contract/lesson.ts'
-import { starterOf } from '../contract/milestones.ts'
+import { buildStarterFiles } from '../contract/milestones.ts'
 import type { Action, Review } from '../contract/review.ts'
 import type { RunRequest } from '../contract/run.ts'
 import type { SandboxRuntime } from '../contract/runtime.ts'
-import { patched } from '../course/diff/apply-diff.ts'
+import { applyHunks } from '../course/diff/apply-diff.ts'
 import { overlay } from '../course/lesson/overlay.ts'
-import { compare, type Compared } from '../course/review/compare.ts'
+import { compareOutcomes, type EffectComparison } from '../course/review/compare.ts'
 import { runTrials, type Outcome } from '../course/review/trial.ts'
 import { readLab } from '../lab/read-lab.ts'
-import { messageOf } from '../lib/error-message.ts'
+import { getErrorMessage } from '../lib/error-message.ts'
 import { runRequest } from '../runtime/run-request.ts'
-import { noCache, type Cache, type Found } from './cache-port.ts'
+import { noCache, type Cache, type CacheResult } from './cache-port.ts'
 import type { LessonHost } from './lesson-host.ts'
-import { nameOf } from './results.ts'
+import { getCheckName } from './results.ts'
 import { runChecks } from './run-checks.ts'
 import type { VariantReport } from './variant-report.ts'
 
-type Judgement = Pick<VariantReport, 'summary' | 'problems'> & { runs: Found<unknown>[] }
+type Judgement = Pick<VariantReport, 'summary' | 'problems'> & { runs: CacheResult<unknown>[] }
 
 /**
  * [RV3] Proves a lesson's reviews on its first seed. The proof of a bug must show a difference from the solution. A
@@ -25,7 +25,7 @@ type Judgement = Pick<VariantReport, 'summary' | 'problems'> & { runs: Found<unk
  */
 export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cache = noCache): Promise<VariantReport>[] {
   const { lesson, reviews = [] } = loaded
-  const main = overlay(starterOf(lesson), lesson.solution)
+  const main = overlay(buildStarterFiles(lesson), lesson.solution)
   const bugs = reviews.filter(({ bug }) => bug !== undefined)
   const proofs = bugs.map(({ bug }) => bug!.proof)
   const seed = lesson.seeds[0] ?? 1
@@ -36,21 +36,21 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
     return runRequest(files, await host.withPackages(files, lab), seed)
   }
   const keyOf = (run: RunRequest) => ({ lesson: host.id, run: { ...run, runId: '' } })
-  const tryOut = async (runtime: SandboxRuntime, files: Files, trials: Action[][]): Promise<Found<Outcome[]>> => {
+  const tryOut = async (runtime: SandboxRuntime, files: Files, trials: Action[][]): Promise<CacheResult<Outcome[]>> => {
     const run = await runOf(files)
     return cache({ ...keyOf(run), trials }, host.world, async (world) =>
       trials.length === 0 ? [] : runTrials(runtime, run, trials, world ?? undefined),
     )
   }
-  let onMain: Promise<Found<Outcome[]>> | undefined
+  let onMain: Promise<CacheResult<Outcome[]>> | undefined
 
   async function judge(review: Review, runtime: SandboxRuntime): Promise<Judgement> {
     const source = host.pathOf(`reviews/${review.name}/review.yaml`)
-    const branch = patched(main, review.hunks)
+    const branch = applyHunks(main, review.hunks)
     const before = await (onMain ??= tryOut(runtime, main, proofs))
     const after = await tryOut(runtime, branch, review.bug ? [review.bug.proof] : proofs)
     if (review.bug) {
-      const compared = compare(before.value[bugs.indexOf(review)]!, after.value[0]!).flat()
+      const compared = compareOutcomes(before.value[bugs.indexOf(review)]!, after.value[0]!).flat()
       const found = compared.find(({ differs }) => differs)
       const seen = compared.map(({ what, main: lines }) => `\n${what}: ${shortened(lines)}`).join('')
       return {
@@ -60,7 +60,7 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
       }
     }
     const differences = bugs.flatMap(({ name }, i) =>
-      compare(before.value[i]!, after.value[i]!)
+      compareOutcomes(before.value[i]!, after.value[i]!)
         .flat()
         .filter(({ differs }) => differs)
         .map((found) => `${source}: it has no \`bug\`, but the proof of ${name} shows a difference. ${textOf(found)}`),
@@ -73,7 +73,7 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
     if (error !== '') throw new Error(error)
     const failures = results
       .filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
-      .map((result) => `${source}: it has no \`bug\`, but fails ${nameOf(result)}: ${result.message}`)
+      .map((result) => `${source}: it has no \`bug\`, but fails ${getCheckName(result)}: ${result.message}`)
     const problems = [...differences, ...failures]
     return { summary: problems.length === 0 ? 'correct' : 'not correct', problems, runs: [before, after, checked] }
   }
@@ -91,7 +91,7 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
       if (ok) for (const run of runs) run.keep()
       return { ...common, ...judged, ok, broken: false, wallMs: wallMs(), cached: runs.every((run) => run.isCached) }
     } catch (error) {
-      const problems = [messageOf(error)]
+      const problems = [getErrorMessage(error)]
       return { ...common, ok: false, broken: true, summary: 'could not be checked', problems, wallMs: wallMs() }
     }
   })
@@ -102,4 +102,5 @@ const shortened = (lines: string[]): string =>
     .join(', ')
     .replace(/\s+/g, ' ')
     .replace(/(?<=^.{80}).+/, '…')
-const textOf = ({ what, main, branch }: Compared): string => `${what}: ${shortened(main)} becomes ${shortened(branch)}`
+const textOf = ({ what, main, branch }: EffectComparison): string =>
+  `${what}: ${shortened(main)} becomes ${shortened(branch)}`

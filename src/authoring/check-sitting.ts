@@ -3,18 +3,18 @@ import type { LabEvent } from '../contract/events.ts'
 import type { LoadedLesson } from '../contract/lesson.ts'
 import type { Lab } from '../contract/lab.ts'
 import { NO_REPORT, type SittingResult, type Task, type WrongRepair } from '../contract/sitting.ts'
-import { messageOf } from '../lib/error-message.ts'
+import { getErrorMessage } from '../lib/error-message.ts'
 import { SECOND, type Ns } from '../lib/time.ts'
 import { readLab } from '../lab/read-lab.ts'
 import { rolloutRestart } from '../course/sitting/cluster.ts'
-import { planWith, timed, withValues, type Plan, type SittingLesson } from '../course/sitting/plan.ts'
-import { deploying, play, type Stage } from '../course/sitting/play.ts'
-import { resultOf } from '../course/sitting/score.ts'
-import { endOf } from '../course/sitting/ending.ts'
+import { planWithTasks, toTimedCommand, withValues, type Plan, type SittingLesson } from '../course/sitting/plan.ts'
+import { buildCandidateCommands, playSitting, type PlayContext } from '../course/sitting/play.ts'
+import { scoreSitting } from '../course/sitting/score.ts'
+import { computeSittingEnd } from '../course/sitting/ending.ts'
 import { minutesText } from '../course/sitting/action-text.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { newRunId } from '../runtime/run-request.ts'
-import { noCache, type Cache, type Found } from './cache-port.ts'
+import { noCache, type Cache, type CacheResult } from './cache-port.ts'
 import type { VariantReport } from './variant-report.ts'
 import type { LessonHost } from './lesson-host.ts'
 
@@ -88,7 +88,7 @@ function candidatesOf(
   // A sitting with several tasks is proved with all of them at once, so that none can hide or break another.
   const groups = lesson.sitting.count === 1 ? tasks.map((task) => [task]) : tasks.length === 0 ? [] : [tasks]
   const planFor = (some: Task[], seed: number): Plan =>
-    planWith({ ...lesson, sitting: { ...lesson.sitting, count: some.length } }, seed, some)
+    planWithTasks({ ...lesson, sitting: { ...lesson.sitting, count: some.length } }, seed, some)
   return seeds.flatMap((seed) => [
     ...groups.flatMap((group) => [restarts(planFor(group, seed)), model(planFor(group, seed))]),
     ...wrong.map((repair) =>
@@ -115,7 +115,7 @@ function model(plan: Plan): Candidate {
     kind: 'solution',
     name: nameOf('solves', plan),
     plan,
-    commands: deploying(
+    commands: buildCandidateCommands(
       plan,
       plan.tasks.map(({ mailed, solution }) => ({ t: mailed + THINKING, hunks: solution })),
     ),
@@ -134,7 +134,10 @@ function restarts(plan: Plan): Candidate {
     name: nameOf('restarts for', plan),
     plan,
     commands: plan.rules.services.map(({ name, inCluster }, i) =>
-      timed(lastMail(plan) + THINKING + i, inCluster ? rolloutRestart(name, name) : { type: 'restart', process: name }),
+      toTimedCommand(
+        lastMail(plan) + THINKING + i,
+        inCluster ? rolloutRestart(name, name) : { type: 'restart', process: name },
+      ),
     ),
     flaws: (result) => [
       ...plan.tasks
@@ -155,7 +158,9 @@ function wrongly(plan: Plan, { task, name, hunks }: WrongRepair): Candidate {
     kind: 'mutant',
     name: `${task}/${name}`,
     plan,
-    commands: deploying(plan, [{ t: lastMail(plan) + THINKING, hunks: withValues(hunks, plan.tasks[0]!.drawn) }]),
+    commands: buildCandidateCommands(plan, [
+      { t: lastMail(plan) + THINKING, hunks: withValues(hunks, plan.tasks[0]!.drawn) },
+    ]),
     flaws: (result) =>
       isRepaired(result, task) && keepsPromises(result)
         ? [`tasks/${task}/wrong/${name}.diff counts as a repair: let the probe notice it`]
@@ -171,7 +176,7 @@ interface Outcome {
   unbroken: string[]
 }
 
-async function sit({ plan, commands }: Candidate, stage: Stage): Promise<Outcome> {
+async function sit({ plan, commands }: Candidate, stage: PlayContext): Promise<Outcome> {
   const handedIn = lastMail(plan) + THINKING + SECOND
   const ends: string[] = []
   const pods = new Set<string>()
@@ -184,15 +189,15 @@ async function sit({ plan, commands }: Candidate, stage: Stage): Promise<Outcome
     if (event.kind === 'process.exit' && !commands.concat(plan.script).some(({ t }) => t === event.t))
       ends.push(`${event.process} ended at ${minutesText(event.t)}: ${event.detail}\n${stderr}`)
   }
-  const log = await play(plan, commands, endOf(handedIn), stage, watch)
-  const result = resultOf(plan, log, { handedIn, report: plan.tasks[0]!.report ?? NO_REPORT })
+  const log = await playSitting(plan, commands, computeSittingEnd(handedIn), stage, watch)
+  const result = scoreSitting(plan, log, { handedIn, report: plan.tasks[0]!.report ?? NO_REPORT })
   const unbroken = plan.tasks.filter(({ number }) => log.seen.every(({ task, ok }) => ok || task !== number))
   return { result, ends: ends.slice(0, 1), unbroken: unbroken.map(({ name }) => name) }
 }
 
 async function judge(
   { kind, name, plan, flaws }: Candidate,
-  find: () => Promise<Found<Outcome>>,
+  find: () => Promise<CacheResult<Outcome>>,
 ): Promise<VariantReport> {
   const started = performance.now()
   const common = () => ({ kind, name, wallMs: Math.round(performance.now() - started), results: [] })
@@ -219,7 +224,7 @@ async function judge(
       ok: false,
       broken: true,
       summary: 'could not be played',
-      problems: [messageOf(error)],
+      problems: [getErrorMessage(error)],
       points: 0,
       pointsMax: 0,
     }

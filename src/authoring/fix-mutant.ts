@@ -1,7 +1,7 @@
 import { parseDocument } from 'yaml'
 import type { Verdict } from '../contract/grade.ts'
 import { isNotStarted } from './service-log.ts'
-import { failing, nameOf } from './results.ts'
+import { filterFailed, getCheckName } from './results.ts'
 import type { Variant } from './variants.ts'
 import type { LessonFiles } from './lesson-host.ts'
 
@@ -14,7 +14,7 @@ export const TO_FILL_IN = 'TODO'
  */
 export async function fixMutant(files: LessonFiles, variant: Variant, { results }: Verdict): Promise<Variant> {
   const bySeed = [...Map.groupBy(results, (result) => result.seed).values()].map((ofSeed) => [
-    ...new Set(failing(ofSeed).map(nameOf)),
+    ...new Set(filterFailed(ofSeed).map(getCheckName)),
   ])
   const [names = [], ...others] = bySeed
   if (
@@ -27,7 +27,7 @@ export async function fixMutant(files: LessonFiles, variant: Variant, { results 
   const fails = isSameSet(names, variant.fails) ? variant.fails : names
   const hint =
     variant.hint === TO_FILL_IN
-      ? firstSentence(failing(results).find((result) => result.hint !== '')?.hint ?? '') || TO_FILL_IN
+      ? firstSentence(filterFailed(results).find((result) => result.hint !== '')?.hint ?? '') || TO_FILL_IN
       : variant.hint
   if (fails === variant.fails && hint === variant.hint) return variant
   const document = parseDocument(await files.read(variant.source))

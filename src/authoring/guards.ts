@@ -1,6 +1,6 @@
 import type { CheckResult, Verdict } from '../contract/grade.ts'
 import { isGuard, passedOnEverySeed, shortName } from '../contract/guards.ts'
-import { readFront } from '../course/lesson/frontmatter.ts'
+import { readFrontmatter } from '../course/lesson/frontmatter.ts'
 import { withGuardsListed } from '../course/lesson/guards.ts'
 import { isNotStarted } from './service-log.ts'
 import type { LessonFiles } from './lesson-host.ts'
@@ -22,7 +22,7 @@ export async function checkGuards(
 ): Promise<{ guards: string[]; problems: string[] }> {
   if (error !== '' || results.some(isNotStarted)) return { guards, problems: [] }
   const text = await files.read(source)
-  const front = readFront(text, source, [])
+  const front = readFrontmatter(text, source, [])
   const passed = passedOnEverySeed(results)
   const missing = passed.filter((id) => !isGuard(id, guards)).map((id) => nameAmong(results, id))
   const isRight = (name: string): boolean => {

@@ -1,15 +1,15 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import type { CheckRequest, CheckResult } from '../contract/grade.ts'
-import { verdictOf } from '../checks/grade/verdict.ts'
+import { computeVerdict } from '../checks/grade/verdict.ts'
 import { isMachineFailure } from '../contract/machine-failure.ts'
 import { toHex } from '../lib/bytes.ts'
-import { nameOf } from './results.ts'
-import { logKey, runChecks, type Checked, type RunChecks } from './run-checks.ts'
-import { testsIn } from './tests-in.ts'
+import { getCheckName } from './results.ts'
+import { logKey, runChecks, type VerdictWithLogs, type RunChecks } from './run-checks.ts'
+import { splitTestFile } from './tests-in.ts'
 
 const IS_TESTS = /(^|\/)(test_[^/]*|[^/]*_test)\.py$/
 /** The number of results to keep, the latest ones. An author who undoes a change finds the earlier results here. */
-const MOST = 10_000
+const MAX_CACHED_RESULTS = 10_000
 
 const digest = (value: unknown): string => toHex(sha256(new TextEncoder().encode(JSON.stringify(value))))
 
@@ -25,7 +25,7 @@ interface Known {
  * services' files, the lab, the seeds, the outside world and the check itself stay the same.
  */
 export class CheckMemory {
-  readonly #whole = new Map<string, Checked>()
+  readonly #whole = new Map<string, VerdictWithLogs>()
   readonly #results = new Map<string, { results: CheckResult[]; logs: [string, string][] }>()
   readonly #run: RunChecks
   /** A hash of the outside world, which is code. */
@@ -67,7 +67,7 @@ export class CheckMemory {
     }
     const known = tests.map(({ key }) => this.#results.get(key)!)
     return {
-      verdict: verdictOf(
+      verdict: computeVerdict(
         known.flatMap(({ results }) => results),
         '',
       ),
@@ -76,9 +76,9 @@ export class CheckMemory {
   }
 
   /** Stores the results of the requested tests. Returns whether every result belongs to one of the tests. */
-  #keep(tests: readonly Known[], asked: readonly Known[], { verdict, logs }: Checked): boolean {
+  #keep(tests: readonly Known[], asked: readonly Known[], { verdict, logs }: VerdictWithLogs): boolean {
     const of = ({ file, name }: Known) =>
-      verdict.results.filter((result) => result.id.startsWith(`${file}::`) && nameOf(result) === name)
+      verdict.results.filter((result) => result.id.startsWith(`${file}::`) && getCheckName(result) === name)
     if (tests.flatMap(of).length !== verdict.results.length) return false
     for (const test of asked) {
       const results = of(test)
@@ -96,7 +96,7 @@ export class CheckMemory {
 
 function forget(known: Map<string, unknown>): void {
   for (const key of known.keys()) {
-    if (known.size <= MOST) return
+    if (known.size <= MAX_CACHED_RESULTS) return
     known.delete(key)
   }
 }
@@ -111,7 +111,7 @@ function testsOf(request: CheckRequest, world: string): Known[] {
   const sources = files.map(([file, source]) => ({ file, source: typeof source === 'string' ? source : '' }))
   const parsed = sources
     .filter(({ file }) => IS_TESTS.test(file))
-    .map(({ file, source }) => ({ file, ...testsIn(source) }))
+    .map(({ file, source }) => ({ file, ...splitTestFile(source) }))
   const isImported = (file: string): boolean =>
     sources.some(({ source }) =>
       source.match(/^\s*(from|import)\s.*/gm)?.some((line) => line.includes(file.slice(file.lastIndexOf('/') + 1, -3))),

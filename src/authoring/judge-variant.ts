@@ -1,7 +1,7 @@
 import type { CheckResult, Verdict } from '../contract/grade.ts'
 import { isNotStarted } from './service-log.ts'
 import { mutantAdvice } from './mutant-advice.ts'
-import { failing, nameOf } from './results.ts'
+import { filterFailed, getCheckName } from './results.ts'
 import type { Variant } from './variants.ts'
 import { plural } from '../lib/plural.ts'
 
@@ -16,7 +16,7 @@ interface Judgement {
 }
 
 /** Returns the last output of a failing service, or ''. */
-export type LogOf = (result: CheckResult) => string
+export type ServiceLogLookup = (result: CheckResult) => string
 
 /** A problem on one seed. The same problem on other seeds is reported together with it. */
 interface Finding {
@@ -26,33 +26,33 @@ interface Finding {
   more: string
 }
 
-export function judge(variant: Variant, verdict: Verdict, logOf: LogOf): Judgement {
+export function judgeVariant(variant: Variant, verdict: Verdict, logOf: ServiceLogLookup): Judgement {
   const seeds = [...Map.groupBy(verdict.results, (result) => result.seed)]
   const broken = verdict.results
     .filter((result) => result.outcome === 'error')
-    .map((result) => finding(`${nameOf(result)} is broken`, result, logOf))
+    .map((result) => finding(`${getCheckName(result)} is broken`, result, logOf))
   const findings = seeds.flatMap(([seed, results]) => findingsOn(seed, results, variant, logOf))
   const problems = [
     ...told([...broken, ...findings]),
     ...(findings.length > 0
       ? mutantAdvice(
           variant,
-          seeds.map(([, results]) => failing(results)),
+          seeds.map(([, results]) => filterFailed(results)),
         )
       : []),
   ]
   return { ok: problems.length === 0, summary: summaryOf(variant, verdict), problems }
 }
 
-const finding = (what: string, result: CheckResult, logOf: LogOf): Finding => ({
+const finding = (what: string, result: CheckResult, logOf: ServiceLogLookup): Finding => ({
   what,
   seed: result.seed,
   why: result.message,
   more: logOf(result),
 })
 
-function findingsOn(seed: number, results: CheckResult[], variant: Variant, logOf: LogOf): Finding[] {
-  const dead = failing(results).find(isNotStarted)
+function findingsOn(seed: number, results: CheckResult[], variant: Variant, logOf: ServiceLogLookup): Finding[] {
+  const dead = filterFailed(results).find(isNotStarted)
   const findings = ownFindings(seed, results, variant, logOf)
   // If a service does not start, every check fails for the same reason, so report it once.
   if (dead && variant.kind === 'step') return [notStarted('the lab does not start after this step', dead)]
@@ -61,8 +61,8 @@ function findingsOn(seed: number, results: CheckResult[], variant: Variant, logO
   return dead && findings.length > 0 ? [notStarted('nothing can be checked', dead)] : findings
 }
 
-function ownFindings(seed: number, results: CheckResult[], variant: Variant, logOf: LogOf): Finding[] {
-  const failed = failing(results)
+function ownFindings(seed: number, results: CheckResult[], variant: Variant, logOf: ServiceLogLookup): Finding[] {
+  const failed = filterFailed(results)
   switch (variant.kind) {
     case 'starter':
       return failed.length > 0 || variant.partly
@@ -71,20 +71,20 @@ function ownFindings(seed: number, results: CheckResult[], variant: Variant, log
     case 'step':
       return stepFindings(seed, results, variant, logOf)
     case 'solution':
-      return failed.map((result) => finding(`${nameOf(result)} fails`, result, logOf))
+      return failed.map((result) => finding(`${getCheckName(result)} fails`, result, logOf))
     case 'mutant':
       return [...wrongFailures(seed, failed, variant, logOf), ...missingHint(seed, failed, variant)]
   }
 }
 
 /** [D40] The checks up to this step pass, and the next step still has something to do. */
-function stepFindings(seed: number, results: CheckResult[], { step }: Variant, logOf: LogOf): Finding[] {
+function stepFindings(seed: number, results: CheckResult[], { step }: Variant, logOf: ServiceLogLookup): Finding[] {
   const { passes = null, next } = step ?? {}
-  const failed = failing(results)
+  const failed = filterFailed(results)
   const findings = failed
-    .filter((result) => passes?.includes(nameOf(result)) ?? true)
-    .map((result) => finding(`${nameOf(result)} fails after this step`, result, logOf))
-  if (!next || failed.some((result) => next.checks.includes(nameOf(result)))) return findings
+    .filter((result) => passes?.includes(getCheckName(result)) ?? true)
+    .map((result) => finding(`${getCheckName(result)} fails after this step`, result, logOf))
+  if (!next || failed.some((result) => next.checks.includes(getCheckName(result)))) return findings
   const why = 'name a check there that needs its work, or join the two steps'
   return [...findings, { what: `the checks of the next step, "${next.title}", already pass`, seed, why, more: '' }]
 }
@@ -101,14 +101,14 @@ const notStarted = (what: string, { seed, message, explanation }: CheckResult): 
     .join('\n'),
 })
 
-function wrongFailures(seed: number, failed: CheckResult[], { fails }: Variant, logOf: LogOf): Finding[] {
-  const names = new Set(failed.map(nameOf))
+function wrongFailures(seed: number, failed: CheckResult[], { fails }: Variant, logOf: ServiceLogLookup): Finding[] {
+  const names = new Set(failed.map(getCheckName))
   const missed = fails
     .filter((name) => !names.has(name))
     .map((name) => ({ what: `${name} should fail but passes`, seed, why: '', more: '' }))
   const extra = failed
-    .filter((r) => !fails.includes(nameOf(r)))
-    .map((r) => finding(`${nameOf(r)} should pass but fails`, r, logOf))
+    .filter((r) => !fails.includes(getCheckName(r)))
+    .map((r) => finding(`${getCheckName(r)} should pass but fails`, r, logOf))
   return [...missed, ...extra]
 }
 
@@ -141,15 +141,15 @@ function told(findings: Finding[]): string[] {
 }
 
 function summaryOf({ kind }: Variant, { results, ...score }: Verdict): string {
-  const names = new Set(results.map(nameOf))
-  const failed = new Set(failing(results).map(nameOf))
+  const names = new Set(results.map(getCheckName))
+  const failed = new Set(filterFailed(results).map(getCheckName))
   if (kind === 'step') return `passes ${plural(names.size - failed.size, 'check')}`
   if (kind === 'mutant' && failed.size > 0) return `fails ${[...failed].join(', ')}`
-  return tallyOf(failed.size, names.size, score)
+  return formatCheckTally(failed.size, names.size, score)
 }
 
 /** Says how many of `count` checks fail, or else what passing them earns. */
-export function tallyOf(
+export function formatCheckTally(
   failed: number,
   count: number,
   { points, pointsMax }: Pick<Verdict, 'points' | 'pointsMax'>,

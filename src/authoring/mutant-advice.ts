@@ -1,6 +1,6 @@
 import type { CheckResult } from '../contract/grade.ts'
 import { isNotStarted } from './service-log.ts'
-import { nameOf } from './results.ts'
+import { getCheckName } from './results.ts'
 import type { Variant } from './variants.ts'
 
 /**
@@ -9,7 +9,7 @@ import type { Variant } from './variants.ts'
  */
 export function mutantAdvice(variant: Variant, failed: CheckResult[][]): string[] {
   if (variant.kind !== 'mutant' || failed.flat().some(isNotStarted)) return []
-  const [names = [], ...others] = failed.map((results) => [...new Set(results.map(nameOf))])
+  const [names = [], ...others] = failed.map((results) => [...new Set(results.map(getCheckName))])
   return [`${variant.source}: ${adviceOn(variant, names, others)}`]
 }
 

@@ -1,12 +1,12 @@
 import { structuredPatch } from 'diff'
-import { textOf, type Files } from '../contract/files.ts'
+import { getFileText, type Files } from '../contract/files.ts'
 import type { LoadedLesson } from '../contract/lesson.ts'
-import { starterOf } from '../contract/milestones.ts'
-import { withDrawn } from '../contract/drawn-values.ts'
+import { buildStarterFiles } from '../contract/milestones.ts'
+import { fillDrawnValues } from '../contract/drawn-values.ts'
 import { readDiff } from '../course/diff/parse-diff.ts'
 import { MUTANT_DIFF } from '../course/lesson/mutants.ts'
 import { filesUnder, overlay } from '../course/lesson/overlay.ts'
-import { patched, PatchError } from '../course/diff/apply-diff.ts'
+import { applyHunks, PatchError } from '../course/diff/apply-diff.ts'
 import type { LessonFiles } from './lesson-host.ts'
 
 /** Lines of context to try. With few, a diff survives more changes of the solution; but they have to be unique. */
@@ -16,7 +16,7 @@ const READABLE = 2
 /** The line that starts a function or a class, or a top-level key. */
 const HEADING = /^[A-Za-z_]/
 
-const solvedIn = ({ lesson }: LoadedLesson): Files => overlay(starterOf(lesson), lesson.solution)
+const solvedIn = ({ lesson }: LoadedLesson): Files => overlay(buildStarterFiles(lesson), lesson.solution)
 
 /**
  * [G32] Moves the mutants' whole files into their mutant.diff, and returns the names of the mutants that it changed. A
@@ -34,14 +34,15 @@ export async function rewriteMutantsAsDiffs(
   for (const { name } of loaded.mutants.filter((mutant) => only === undefined || mutant.name === only)) {
     const own = filesUnder(sources, `mutants/${name}`)
     const diffs = Object.keys(own).flatMap((path) => {
-      const [before, after] = [textOf(solved, path), textOf(own, path)]
+      const [before, after] = [getFileText(solved, path), getFileText(own, path)]
       if (before === undefined || after === undefined) return []
       const diff = shortestDiff(path, before, after, READABLE, (tried) =>
         (loaded.variants ?? [loaded]).every((variant) => reproduces(variant, name, path, tried)),
       )
       return diff === undefined ? [] : [{ path, diff }]
     })
-    const text = (textOf(own, MUTANT_DIFF) ?? '').replace(/[^\n]$/, '$&\n') + diffs.map(({ diff }) => diff).join('')
+    const text =
+      (getFileText(own, MUTANT_DIFF) ?? '').replace(/[^\n]$/, '$&\n') + diffs.map(({ diff }) => diff).join('')
     if (diffs.length === 0 || text === '') continue
     await files.write(files.pathOf(`mutants/${name}/${MUTANT_DIFF}`), text)
     for (const { path } of diffs) await files.remove(files.pathOf(`mutants/${name}/${path}`))
@@ -77,10 +78,10 @@ function unifiedDiff(path: string, before: string, after: string, context: numbe
 
 /** Whether the diff turns this variant's solution into the mutant's file. */
 function reproduces(variant: LoadedLesson, mutant: string, path: string, diff: string): boolean {
-  const hunks = readDiff(withDrawn(diff, variant.drawn ?? {}), MUTANT_DIFF, [])
+  const hunks = readDiff(fillDrawnValues(diff, variant.drawn ?? {}), MUTANT_DIFF, [])
   try {
     return (
-      patched(solvedIn(variant), hunks)[path] === variant.mutants.find(({ name }) => name === mutant)?.overlay[path]
+      applyHunks(solvedIn(variant), hunks)[path] === variant.mutants.find(({ name }) => name === mutant)?.overlay[path]
     )
   } catch (error) {
     if (error instanceof PatchError) return false

@@ -1,7 +1,7 @@
 import { HOME } from '../contract/container.ts'
-import { textOf, textsOf, type Files } from '../contract/files.ts'
+import { getFileText, selectTextFiles, type Files } from '../contract/files.ts'
 import type { Lesson } from '../contract/lesson.ts'
-import { starterOf } from '../contract/milestones.ts'
+import { buildStarterFiles } from '../contract/milestones.ts'
 import { DEFAULT_EPOCH } from '../contract/run.ts'
 import type { SandboxRuntime } from '../contract/runtime.ts'
 import { UsageError } from '../contract/usage-error.ts'
@@ -51,7 +51,9 @@ export async function testMutations(
 }
 
 async function generateMutations({ solution }: Lesson, mutator: Files, runtime: SandboxRuntime): Promise<Mutation[]> {
-  const programs = Object.fromEntries(Object.entries(textsOf(solution)).filter(([file]) => file.endsWith('.py')))
+  const programs = Object.fromEntries(
+    Object.entries(selectTextFiles(solution)).filter(([file]) => file.endsWith('.py')),
+  )
   let stdout = ''
   let stderr = ''
   const files: Files = { ...programs, ...mutator }
@@ -76,17 +78,20 @@ async function generateMutations({ solution }: Lesson, mutator: Files, runtime: 
     .map((line) => JSON.parse(line) as Mutation)
 }
 
-export const lineOf = (files: Files, { file, line }: Mutation): string =>
-  (textOf(files, file) ?? '').split('\n')[line - 1] ?? ''
+export const readMutatedLine = (files: Files, { file, line }: Mutation): string =>
+  (getFileText(files, file) ?? '').split('\n')[line - 1] ?? ''
 
 /**
  * Ignores mistakes in lines that the starter already contains, because learners do not write those. On the error path,
  * lines such as `finally:` recur, so the line above has to match too.
  */
 function isInLearnersCode(lesson: Lesson, mutation: Mutation): boolean {
-  const [start, solution] = [starterOf(lesson), lesson.solution]
-  const lines = [lineOf(solution, { ...mutation, line: mutation.line - 1 }), lineOf(solution, mutation)]
-  const given = `\n\n${textOf(start, mutation.file) ?? ''}\n`
+  const [start, solution] = [buildStarterFiles(lesson), lesson.solution]
+  const lines = [
+    readMutatedLine(solution, { ...mutation, line: mutation.line - 1 }),
+    readMutatedLine(solution, mutation),
+  ]
+  const given = `\n\n${getFileText(start, mutation.file) ?? ''}\n`
   return !given.includes(`\n${lines.slice(mutation.isErrorPath ? 0 : 1).join('\n')}\n`)
 }
 

@@ -2,6 +2,6 @@ import type { CheckResult } from '../contract/grade.ts'
 import { nameOfCheck } from '../contract/check-names.ts'
 
 /** Returns the name of the test function, by which mutant.yaml identifies the check. */
-export const nameOf = (result: CheckResult): string => nameOfCheck(result.id)
+export const getCheckName = (result: CheckResult): string => nameOfCheck(result.id)
 
-export const failing = (results: CheckResult[]): CheckResult[] => results.filter((r) => r.outcome === 'failed')
+export const filterFailed = (results: CheckResult[]): CheckResult[] => results.filter((r) => r.outcome === 'failed')

@@ -4,12 +4,16 @@ import type { OutsideWorld } from '../contract/world.ts'
 import { failingServiceLog } from './service-log.ts'
 
 /** The checks' verdict, and the last output of failing services (by check and seed). */
-export interface Checked {
+export interface VerdictWithLogs {
   verdict: Verdict
   logs: ReadonlyMap<string, string>
 }
 
-export type RunChecks = (runtime: SandboxRuntime, request: CheckRequest, world: OutsideWorld | null) => Promise<Checked>
+export type RunChecks = (
+  runtime: SandboxRuntime,
+  request: CheckRequest,
+  world: OutsideWorld | null,
+) => Promise<VerdictWithLogs>
 
 export const logKey = ({ id, seed }: CheckResult): string => `${id} ${seed}`
 

@@ -1,6 +1,6 @@
 import type { LabEvent } from '../contract/events.ts'
 import type { CheckResult } from '../contract/grade.ts'
-import { logOf } from '../checks/grade/wait-until-ready.ts'
+import { collectProcessOutput } from '../checks/grade/wait-until-ready.ts'
 import { withoutLibraryFrames } from '../contract/library-frames.ts'
 
 /** The number of lines to show of a service's stderr for a failed check. */
@@ -22,7 +22,7 @@ export function failingServiceLog(result: CheckResult, events: readonly LabEvent
     .filter((event) => event !== undefined && isOwnFailure(event) && !retried.has(event.process))
     .sort((a, b) => a!.seq - b!.seq)
   for (const process of new Set(broken.map((event) => event!.process))) {
-    const lines = logOf(events, [process], ['stderr'])
+    const lines = collectProcessOutput(events, [process], ['stderr'])
       .split('\n')
       .filter((line) => line.trim() !== '' && !ROUTINE.test(line))
     if (lines.length > 0)

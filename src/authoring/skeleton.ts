@@ -106,7 +106,7 @@ guards: true
 export const mutantText = (fails: string[], hint: string): string => `fails: [${fails.join(', ')}]\nhint: ${hint}\n`
 
 /** Returns the folder name of the next part, lesson or mutant, such as 04-circuit-breaker. */
-export function numbered(title: string, beside: string[]): string {
+export function nextFolderName(title: string, beside: string[]): string {
   const last = Math.max(0, ...beside.map((name) => Number(/^(\d+)-/.exec(name)?.[1] ?? 0)))
   return `${String(last + 1).padStart(2, '0')}-${slug(title)}`
 }

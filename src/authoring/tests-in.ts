@@ -1,5 +1,5 @@
 /** The tests of a check file by function name, and the rest of the file, on which each of them may depend. */
-export interface TestsIn {
+export interface SplitTestFile {
   tests: Map<string, string>
   rest: string
 }
@@ -9,7 +9,7 @@ const GOES_ON = /^(\s|[)\]}'"#]|$)/
 const DEFINES = /^(?:async\s+)?def\s+(\w+)/m
 
 /** Splits Python source at its top level, without running it. The results show whether this has found all tests. */
-export function testsIn(source: string): TestsIn {
+export function splitTestFile(source: string): SplitTestFile {
   const statements: string[] = []
   let isDecorated = false
   for (const line of source.split('\n')) {

@@ -1,13 +1,13 @@
 import type { Files } from '../contract/files.ts'
 import type { Lab } from '../contract/lab.ts'
 import type { Lesson, LoadedLesson } from '../contract/lesson.ts'
-import { starterOf } from '../contract/milestones.ts'
+import { buildStarterFiles } from '../contract/milestones.ts'
 import { readLab } from '../lab/read-lab.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import type { LessonFiles } from './lesson-host.ts'
 import { checksOfSteps, codingSteps, type CodingStep } from '../course/diff/coding-steps.ts'
-import { stepDiffOf } from '../course/lesson/step-diffs.ts'
+import { stepDiffPath } from '../course/lesson/step-diffs.ts'
 
 /** One version of a lesson's files, and the expected results of its checks. */
 export interface Variant {
@@ -42,7 +42,7 @@ interface VariantChoice {
 }
 
 /** Returns the starter, the steps, the solution and each mutant of a lesson; or only the requested ones. */
-export function variantsOf(
+export function listLessonVariants(
   { pathOf }: LessonFiles,
   { lesson, mutants }: LoadedLesson,
   choice: VariantChoice,
@@ -69,7 +69,7 @@ export function variantsOf(
     .filter((plan) => mutant === undefined || (plan.kind === 'mutant' && plan.name === mutant))
     .filter((plan) => !choice.solution || plan.kind === 'solution')
     .filter((plan) => !choice.steps || plan.kind === 'step')
-    .map((plan) => variantOf(pathOf, plan.kind === 'step' ? {} : starterOf(lesson), plan))
+    .map((plan) => variantOf(pathOf, plan.kind === 'step' ? {} : buildStarterFiles(lesson), plan))
 }
 
 function stepPlans(lesson: Lesson): Plan[] {
@@ -83,7 +83,7 @@ function stepPlans(lesson: Lesson): Plan[] {
     const next = later.find(({ before, after: changed }) => before !== changed) ?? later.slice(0, 1).find(isOnlyCode)
     const passes = checksOfSteps(next ? steps.slice(0, steps.indexOf(next)) : steps)
     const step = { passes, ...(next?.checks?.length ? { next: { title: next.title, checks: next.checks } } : {}) }
-    return [{ kind: 'step', name: id, layers: { [`${stepDiffOf(id)}: `]: after }, fails: [], hint: '', step }]
+    return [{ kind: 'step', name: id, layers: { [`${stepDiffPath(id)}: `]: after }, fails: [], hint: '', step }]
   })
 }
 
@@ -99,7 +99,7 @@ function variantOf(pathOf: LessonFiles['pathOf'], start: Files, { layers, ...pla
     const folderOf = (file: string): string =>
       Object.keys(layers).findLast((folder) => file in layers[folder]!) ?? 'start/'
     const placed = problems.map((p) => ({ ...p, file: pathOf(folderOf(p.file) + p.file) }))
-    throw new UsageError(`the ${labelOf(plan)} has no lab that can run:`, placed)
+    throw new UsageError(`the ${formatVariantLabel(plan)} has no lab that can run:`, placed)
   }
   return {
     ...plan,
@@ -111,7 +111,7 @@ function variantOf(pathOf: LessonFiles['pathOf'], start: Files, { layers, ...pla
 }
 
 const sourceOf = ({ kind, name }: Omit<Plan, 'layers'>): string =>
-  kind === 'mutant' ? `mutants/${name}/mutant.yaml` : kind === 'step' ? stepDiffOf(name) : 'lesson.md'
+  kind === 'mutant' ? `mutants/${name}/mutant.yaml` : kind === 'step' ? stepDiffPath(name) : 'lesson.md'
 
-export const labelOf = ({ kind, name }: { kind: Variant['kind'] | 'review'; name: string }): string =>
+export const formatVariantLabel = ({ kind, name }: { kind: Variant['kind'] | 'review'; name: string }): string =>
   kind === 'mutant' || kind === 'step' || kind === 'review' ? `${kind} ${name}` : name

@@ -1,7 +1,7 @@
 import { enableCompileCache } from '../node/compile-cache.ts'
 
 enableCompileCache()
-const { explain } = await import('./output/explain-error.ts')
+const { reportCliError } = await import('./output/explain-error.ts')
 const { makeProgram } = await import('./program/index.ts')
 
 /** The `faultline` command. Learner code never runs in this process; see sandbox/. */
@@ -17,7 +17,7 @@ async function main(argv: string[]): Promise<void> {
       process.exitCode = code
     }).parseAsync(argv, { from: 'user' })
   } catch (error) {
-    process.exitCode = explain(error)
+    process.exitCode = reportCliError(error)
   }
 }
 

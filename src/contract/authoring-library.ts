@@ -6,7 +6,7 @@ export const AUTHORING = 'authoring'
 export const LIBRARY_FILE = `${AUTHORING}/library.json.gz`
 
 /** Holds the files of a lesson's folder. */
-export const sourceFileOf = (id: string): string => `${AUTHORING}/${id}.json.gz`
+export const getLessonSourcePath = (id: string): string => `${AUTHORING}/${id}.json.gz`
 
 /** What a lesson that is read in the page can build on. */
 export interface AuthoringLibrary {

@@ -12,7 +12,7 @@ export const stopSchema = z.object({
 })
 export type Stop = z.infer<typeof stopSchema>
 
-export function meets(event: LabEvent, { kind, is, least }: Stop): boolean {
+export function matchesBreakpoint(event: LabEvent, { kind, is, least }: Stop): boolean {
   const valueOf = (field: string): unknown => (event as Record<string, unknown>)[field]
   return (
     event.kind === kind &&
@@ -22,4 +22,5 @@ export function meets(event: LabEvent, { kind, is, least }: Stop): boolean {
 }
 
 /** Whether an event only concerns a connection, which says little by itself. */
-export const isWire = ({ kind }: Pick<LabEvent, 'kind'>): boolean => kind.startsWith('net.') || kind === 'dns'
+export const isConnectionEvent = ({ kind }: Pick<LabEvent, 'kind'>): boolean =>
+  kind.startsWith('net.') || kind === 'dns'

@@ -24,7 +24,7 @@ const KINDS: Record<keyof typeof CALL_ERRORS, CallError> = {
 const NAMES = Object.keys(CALL_ERRORS) as (keyof typeof CALL_ERRORS)[]
 
 /** Returns the kind of a logged error, which may have details after its reason; null for any other error. */
-export function callErrorOf(error: string): CallError | null {
+export function classifyCallError(error: string): CallError | null {
   const name = NAMES.find((one) => error.startsWith(CALL_ERRORS[one]))
   return name === undefined ? null : KINDS[name]
 }

@@ -26,5 +26,5 @@ const WORKLOAD =
 export const hasWorkload = (path: string, content: FileContent | undefined): boolean => hasKind(path, content, WORKLOAD)
 
 /** A file that a project's cluster could be read from. Whether it is depends on what else the project has. */
-export const clusterFileIn = (files: Readonly<Files>): string | undefined =>
+export const findClusterFile = (files: Readonly<Files>): string | undefined =>
   Object.hasOwn(files, CLUSTER_FILE) ? CLUSTER_FILE : Object.keys(files).find((path) => hasWorkload(path, files[path]))

@@ -1,28 +1,28 @@
-import type { Copied, LabService, Volume } from './lab.ts'
+import type { CopyRule, LabService, Volume } from './lab.ts'
 
 /** The default folder of a service's program and files. */
 export const HOME = '/app'
 
 /** The workspace files that a service's container has, and where it has them. */
-export const copiesOf = ({ copies, context }: Pick<LabService, 'copies' | 'context'>): readonly Copied[] =>
+export const getCopyRules = ({ copies, context }: Pick<LabService, 'copies' | 'context'>): readonly CopyRule[] =>
   copies ?? [{ from: context.replace(/^\.?\/+|^\.$|\/+$/g, ''), to: HOME }]
 
 /** The same for the files and folders that its volumes mount. */
-export const mountedIn = (volumes: readonly Volume[] = []): Copied[] =>
+export const listMountRules = (volumes: readonly Volume[] = []): CopyRule[] =>
   volumes.filter(({ name }) => name.startsWith('./')).map(({ name, target }) => ({ from: name.slice(2), to: target }))
 
 /**
  * The container path to which a copy rule takes a workspace file, or null. `from` may have wildcards, as in COPY *.py
  * ./
  */
-export function containerPath({ from, to, into }: Copied, path: string): string | null {
+export function containerPath({ from, to, into }: CopyRule, path: string): string | null {
   const folder = to === '/' ? '' : to
   const name = path.slice(path.lastIndexOf('/') + 1)
   if (from === '') return `${folder}/${path}`
   if (/[*?[]/.test(from)) {
     const steps = from.split('/').length
     const parts = path.split('/')
-    if (parts.length < steps || !from.split('/').every((step, i) => fitsName(step, parts[i]!))) return null
+    if (parts.length < steps || !from.split('/').every((step, i) => matchesWildcard(step, parts[i]!))) return null
     return `${folder}/${parts.length === steps ? name : parts.slice(steps).join('/')}`
   }
   if (path === from) return into ? `${folder}/${name}` : to
@@ -31,7 +31,7 @@ export function containerPath({ from, to, into }: Copied, path: string): string 
 
 /** Whether a service's image copies a workspace file. */
 export const copiesFile = (service: LabService, path: string): boolean =>
-  copiesOf(service).some((copied) => containerPath(copied, path) !== null)
+  getCopyRules(service).some((copied) => containerPath(copied, path) !== null)
 
 /** Whether a workspace file is in one of a service's volumes. */
 export const mountsFile = ({ volumes = [] }: LabService, path: string): boolean =>
@@ -44,7 +44,7 @@ export const mountsFile = ({ volumes = [] }: LabService, path: string): boolean 
  * The reverse of `containerPath`: the workspace path behind a path in the container, or null if the rule does not cover
  * it.
  */
-export function sourceOf({ from, to, into }: Copied, path: string): string | null {
+export function toCopySource({ from, to, into }: CopyRule, path: string): string | null {
   const name = from.slice(from.lastIndexOf('/') + 1)
   if (path === to || (into && path === `${to}/${name}`)) return from
   const folder = to === '/' ? '/' : `${to}/`
@@ -52,7 +52,7 @@ export function sourceOf({ from, to, into }: Copied, path: string): string | nul
 }
 
 /** The workspace file behind a path in the container, or null. */
-export function workspacePath(copies: readonly Copied[], path: string, names: Iterable<string>): string | null {
+export function workspacePath(copies: readonly CopyRule[], path: string, names: Iterable<string>): string | null {
   const known = [...names]
   for (const copied of copies.toReversed()) {
     const found = known.find((name) => containerPath(copied, name) === path)
@@ -65,7 +65,7 @@ export function workspacePath(copies: readonly Copied[], path: string, names: It
  * Whether a name matches a pattern with *, ? and [a-z]. Once a * has matched, earlier ones are never tried again, so
  * the time stays bounded by the product of the two lengths.
  */
-export function fitsName(pattern: string, name: string): boolean {
+export function matchesWildcard(pattern: string, name: string): boolean {
   // No bracket closes after the last ], so the search for one stops there. Otherwise it would take quadratic time.
   const closed = pattern.lastIndexOf(']') + 1
   const tokens = [...(pattern.slice(0, closed).match(/\[[^\]]+\]|[^]/g) ?? []), ...pattern.slice(closed).split('')]

@@ -16,8 +16,9 @@ export const findingTitle = (kind: Finding['kind'], platform: Platform): string 
   kind === 'blocker' ? 'Will not run' : `Will differ from ${platform}`
 
 /** The way out of any difference. */
-export const ifItMatters = (platform: Platform): string =>
+export const formatDifferenceAdvice = (platform: Platform): string =>
   `If you rely on one of these, test that part with ${platform}.`
 
 /** Returns `file:line`, `file` or ''. */
-export const placeOf = ({ file = '', line }: Finding): string => (line === undefined ? file : `${file}:${line}`)
+export const formatFindingLocation = ({ file = '', line }: Finding): string =>
+  line === undefined ? file : `${file}:${line}`

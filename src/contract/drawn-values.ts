@@ -1,4 +1,4 @@
-import { textOf, type Files } from './files.ts'
+import { getFileText, type Files } from './files.ts'
 import type { Lesson } from './lesson.ts'
 
 /**
@@ -7,11 +7,14 @@ import type { Lesson } from './lesson.ts'
  * checks decide first: learners change their services, and may have copied them. Files that fit all alike belong to the
  * first.
  */
-export function variantOf(variants: readonly Pick<Lesson, 'start' | 'checks'>[], files: Readonly<Files>): number {
-  const lines = new Map(Object.keys(files).map((path) => [path, new Set((textOf(files, path) ?? '').split(/\r?\n/))]))
+export function detectVariant(variants: readonly Pick<Lesson, 'start' | 'checks'>[], files: Readonly<Files>): number {
+  const lines = new Map(
+    Object.keys(files).map((path) => [path, new Set((getFileText(files, path) ?? '').split(/\r?\n/))]),
+  )
   const shared = (own: Readonly<Files>): number =>
     Object.keys(own).reduce(
-      (sum, path) => sum + (textOf(own, path) ?? '').split('\n').filter((line) => lines.get(path)?.has(line)).length,
+      (sum, path) =>
+        sum + (getFileText(own, path) ?? '').split('\n').filter((line) => lines.get(path)?.has(line)).length,
       0,
     )
   const scores = variants.map(({ start, checks }) => ({ checks: shared(checks), start: shared(start) }))
@@ -22,7 +25,7 @@ export function variantOf(variants: readonly Pick<Lesson, 'start' | 'checks'>[],
 }
 
 /** Puts drawn values into a text: `drawn_item` becomes "teapot", and `Drawn_item` becomes "Teapot". */
-export function withDrawn(text: string, values: Readonly<Record<string, string>>): string {
+export function fillDrawnValues(text: string, values: Readonly<Record<string, string>>): string {
   const names = Object.keys(values).sort((a, b) => b.length - a.length)
   if (names.length === 0) return text
   return text.replace(new RegExp(`(drawn|Drawn)_(${names.join('|')})`, 'g'), (_, how: string, name: string) => {

@@ -37,7 +37,7 @@ export const earlierEditionsText = (editions: readonly EarlierEdition[]): string
   `{"format": "faultline-lesson-editions", "version": 1, "editions": [\n${editions.map((one) => JSON.stringify(one)).join(',\n')}\n]}\n`
 
 /** Returns the lesson with the starter, checks and scoring of an earlier edition. Its text stays the current one. */
-export function inEdition(lesson: Lesson, { asked, ...edition }: EarlierEdition): Lesson {
+export function applyEarlierEdition(lesson: Lesson, { asked, ...edition }: EarlierEdition): Lesson {
   return {
     ...lesson,
     ...edition,

@@ -20,7 +20,7 @@ export function partsOfFailure({ hidden, message, hint, cause }: Failure): {
 }
 
 /** A finding's lines without the indentation that all those of a file share. */
-export function dedented({ code }: Finding): Finding['code'] {
+export function dedentFindingCode({ code }: Finding): Finding['code'] {
   const indentOf = (file: string): number =>
     Math.min(...code.filter((one) => one.file === file).map(({ text }) => Math.max(0, text.search(/\S/))))
   return code.map((line) => ({ ...line, text: line.text.slice(indentOf(line.file)) }))
@@ -31,7 +31,7 @@ function findingLines(finding: Finding): string[] {
   const width = Math.max(...places.map(({ length }) => length))
   return [
     finding.text,
-    ...dedented(finding).map(({ text }, i) => `  ${places[i]!.padEnd(width)} | ${text}`),
+    ...dedentFindingCode(finding).map(({ text }, i) => `  ${places[i]!.padEnd(width)} | ${text}`),
     ...finding.variables.map(([name, value]) => `  ${name} = ${value}`),
   ]
 }

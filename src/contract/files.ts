@@ -17,7 +17,7 @@ export type Files = Record<string, FileContent>
 export type FileEdits = Record<string, FileContent | null>
 
 /** Decodes a file's text, or returns null if its bytes are not UTF-8. Keeps a byte order mark. */
-export function textIn(bytes: ArrayBuffer | Uint8Array): string | null {
+export function tryDecodeUtf8(bytes: ArrayBuffer | Uint8Array): string | null {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
   } catch {
@@ -25,27 +25,27 @@ export function textIn(bytes: ArrayBuffer | Uint8Array): string | null {
   }
 }
 
-export const contentOf = (bytes: Uint8Array): FileContent => textIn(bytes) ?? { base64: toBase64(bytes) }
-export const bytesOf = (file: FileContent): Uint8Array<ArrayBuffer> =>
+export const toFileContent = (bytes: Uint8Array): FileContent => tryDecodeUtf8(bytes) ?? { base64: toBase64(bytes) }
+export const toFileBytes = (file: FileContent): Uint8Array<ArrayBuffer> =>
   typeof file === 'string' ? new TextEncoder().encode(file) : fromBase64(file.base64)
 
 /** The file's size in bytes, computed without decoding it. */
-export const sizeOf = (file: BinaryFile): number =>
+export const computeBinarySize = (file: BinaryFile): number =>
   (file.base64.length / 4) * 3 - (/=*$/.exec(file.base64.slice(-2))?.[0].length ?? 0)
 
 type MaybeFile = FileContent | null | undefined
 /** Whether two files hold the same bytes. Two missing files are equal, too. */
-export const isSame = (a: MaybeFile, b: MaybeFile): boolean =>
+export const isSameContent = (a: MaybeFile, b: MaybeFile): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && a !== null && b !== null && a.base64 === b.base64)
 
 /** A file's text; undefined if the file is missing or not text. */
-export const textOf = (files: Readonly<Files>, path: string): string | undefined => {
+export const getFileText = (files: Readonly<Files>, path: string): string | undefined => {
   const file = Object.hasOwn(files, path) ? files[path] : undefined
   return typeof file === 'string' ? file : undefined
 }
 
 /** The files that are text. */
-export const textsOf = (files: Readonly<Files>): Record<string, string> =>
+export const selectTextFiles = (files: Readonly<Files>): Record<string, string> =>
   Object.fromEntries(Object.entries(files).filter((entry): entry is [string, string] => typeof entry[1] === 'string'))
 
 const contentSchema: z.ZodMiniType<FileContent> = z.union([
@@ -73,9 +73,9 @@ export const fileOrNoneSchema = z.nullable(contentSchema)
 export const fileEditsSchema = byPath(fileOrNoneSchema)
 
 /** The differences of `files` from `start`. */
-export function editsOf(start: Readonly<Files>, files: Readonly<Files>): FileEdits {
+export function computeFileEdits(start: Readonly<Files>, files: Readonly<Files>): FileEdits {
   const changed = Object.entries(files).filter(
-    ([path, file]) => !Object.hasOwn(start, path) || !isSame(start[path], file),
+    ([path, file]) => !Object.hasOwn(start, path) || !isSameContent(start[path], file),
   )
   const gone = Object.keys(start)
     .filter((path) => !Object.hasOwn(files, path))

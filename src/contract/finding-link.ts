@@ -5,7 +5,7 @@ import { parseJson } from '../lib/parse-json.ts'
 import { findingSchema } from './swarm.ts'
 
 /** The most bytes that it may unpack to. */
-const LARGEST = 1 << 20
+const MAX_UNPACKED_BYTES = 1 << 20
 
 /** A finding, and the set-up steps that its run needs. */
 export const savedFindingSchema = z.object({ finding: findingSchema, before: z.array(z.string()) })
@@ -22,7 +22,9 @@ export const writeFindingLink = (saved: SavedFinding): string =>
 export function readFindingLink(text: string): SavedFinding | null {
   try {
     const packed = fromBase64(text.replaceAll('-', '+').replaceAll('_', '/').replaceAll('.', '='))
-    return savedFindingSchema.parse(parseJson(strFromU8(inflateSync(packed, { out: new Uint8Array(LARGEST) }))))
+    return savedFindingSchema.parse(
+      parseJson(strFromU8(inflateSync(packed, { out: new Uint8Array(MAX_UNPACKED_BYTES) }))),
+    )
   } catch {
     return null
   }

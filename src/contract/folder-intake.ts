@@ -1,18 +1,18 @@
 import type { FileContent } from './files.ts'
 import type { FolderReading, LeftOut } from './folder.ts'
-import { inWords, LIMITS } from './limits.ts'
+import { formatThousands, LIMITS } from './limits.ts'
 
 const MB = 1024 * 1024
 const LIMIT = `${LIMITS.folderBytes / MB} MB`
 
 /** The messages about a folder or zip that is too large for a lab. */
-export const TOO_MANY = `holds more than ${inWords(LIMITS.folderFiles)} files, and a sandbox gets a copy of them all`
+export const TOO_MANY_FILES_MESSAGE = `holds more than ${formatThousands(LIMITS.folderFiles)} files, and a sandbox gets a copy of them all`
 
 /**
  * Selects a folder's files for a lab. Too much text is an error. Other files may not be needed by the services at all,
  * so the largest of them are left out.
  */
-export class Intake {
+export class FolderIntake {
   readonly #files = new Map<string, { file: FileContent; size: number }>()
   readonly #left: LeftOut[] = []
   #size = 0
@@ -37,7 +37,7 @@ export class Intake {
   add(path: string, file: FileContent, size: number, refuse: (words: string) => Error): void {
     this.#files.set(path, { file, size })
     this.#size += size
-    if (this.#files.size > LIMITS.folderFiles) throw refuse(TOO_MANY)
+    if (this.#files.size > LIMITS.folderFiles) throw refuse(TOO_MANY_FILES_MESSAGE)
     while (this.#size > LIMITS.folderBytes) {
       const [largest] = [...this.#files]
         .filter(([, one]) => typeof one.file === 'object')

@@ -37,7 +37,7 @@ export interface LeftOut {
 }
 
 /** The name of the temporary file that is about to replace `name`. */
-export const temporaryNameOf = (name: string): string => `.${name}.faultline-tmp`
+export const toTemporaryName = (name: string): string => `.${name}.faultline-tmp`
 
 const PASSED_OVER =
   /^(__pycache__|node_modules|\.pytest_cache|\.mypy_cache|\.ruff_cache|\.git|\.venv|venv|\.DS_Store)$|\.pyc$|^faultline\.lock$|\.faultline-tmp$/
@@ -45,17 +45,17 @@ const PASSED_OVER =
 export const isIgnoredName = (name: string): boolean => PASSED_OVER.test(name)
 
 /** Whether a file or folder was added by an operating system or an archiver. */
-export const isLitter = (name: string): boolean => /^(__MACOSX|\._.*|\.DS_Store|Thumbs\.db|desktop\.ini)$/.test(name)
+export const isJunkFile = (name: string): boolean => /^(__MACOSX|\._.*|\.DS_Store|Thumbs\.db|desktop\.ini)$/.test(name)
 
 /** Tests of the lab, in checks/ at the root. Other files there may belong to a package of a service. */
 const TEST = /^checks\/(.*\/)?(test_[^/]*|[^/]*_test|conftest)\.py$/
 
 /** The project's files that its services get: all but the tests. */
-export const servicesIn = (files: Readonly<Files>): Files =>
+export const selectServiceFiles = (files: Readonly<Files>): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => !TEST.test(path)))
 
 /** The files that pytest gets: everything in checks/, if there is a test among them. */
-export function checksIn(files: Readonly<Files>): Files {
+export function selectPytestFiles(files: Readonly<Files>): Files {
   const checks = Object.entries(files).filter(([path]) => path.startsWith('checks/'))
   return checks.some(([path]) => TEST.test(path)) ? Object.fromEntries(checks) : {}
 }

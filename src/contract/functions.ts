@@ -63,7 +63,7 @@ export interface FunctionSettings {
  * What an account's functions share that have no reserved concurrency: at least 100. Source:
  * https://docs.aws.amazon.com/lambda/latest/dg/configuration-concurrency.html
  */
-export const unreservedBeside = (functions: readonly (FunctionSettings | undefined)[]): number =>
+export const computeUnreservedConcurrency = (functions: readonly (FunctionSettings | undefined)[]): number =>
   Math.max(
     100,
     functions.reduce((left, settings) => left - (settings?.reserved ?? 0), 1000),
@@ -115,7 +115,7 @@ export const processorShare = ({
  * libraries are loaded before the start. Measured with a function that does nothing: 64 MB here, 21 MB with
  * awslambdaric on CPython.
  */
-export const LOADED_AHEAD = 43 * 1024 * 1024
+export const PRELOADED_HEAP_BYTES = 43 * 1024 * 1024
 
 /**
  * The port of 127.0.0.1 on which an environment reaches its platform, and nothing else does. AWS's runtime API has this

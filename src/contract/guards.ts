@@ -13,7 +13,7 @@ export const GUARDS_EXPLAINED =
 export const shortName = (id: string): string => id.slice(id.indexOf('::') + 2)
 
 /** A -k expression that selects these checks, by their ids or short names, with all their parameters. */
-export const selecting = (checks: readonly string[]): string =>
+export const toKeywordExpression = (checks: readonly string[]): string =>
   checks.map((check) => check.replace(/\[.*/, '').split('::').at(-1)).join(' or ')
 
 /** `guards`: short names, or ids where two files have a check of the same name. */

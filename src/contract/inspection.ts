@@ -6,7 +6,7 @@ import * as z from 'zod/mini'
  */
 
 /** How many rows of a table an inspection returns. */
-export const ROWS_INSPECTED = 100
+export const MAX_INSPECTED_ROWS = 100
 
 const tableNameSchema = z.object({ database: z.string(), schema: z.string(), name: z.string() })
 export type TableName = z.infer<typeof tableNameSchema>

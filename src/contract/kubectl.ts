@@ -22,10 +22,10 @@ export const KUBECTL_VERBS: readonly string[] = [
 const wordsOf = (args: readonly string[]): string[] =>
   args.filter((arg, i) => !arg.startsWith('-') && !['-n', '--namespace'].includes(args[i - 1] ?? ''))
 
-export const verbOf = (args: readonly string[]): string => wordsOf(args)[0] ?? 'help'
+export const getKubectlVerb = (args: readonly string[]): string => wordsOf(args)[0] ?? 'help'
 
 /** Whether a command leaves the cluster as it is. */
-export function onlyLooks(args: readonly string[]): boolean {
+export function isReadOnlyCommand(args: readonly string[]): boolean {
   const [verb = 'help', next = ''] = wordsOf(args)
   return (
     READING.includes(verb) ||
@@ -38,7 +38,7 @@ const FLAGS = { f: /^(?:-f=?|--filename(?:=|$))(.*)/, k: /^(?:-k=?|--kustomize(?
 
 /** The files and folders that a command names with -f or with -k, as paths of the workspace; '' is its root. */
 export function manifestArguments(args: readonly string[], flag: keyof typeof FLAGS = 'f'): string[] {
-  if (verbOf(args) === 'logs') return []
+  if (getKubectlVerb(args) === 'logs') return []
   return args
     .flatMap((arg, i) => {
       const value = FLAGS[flag].exec(arg)?.[1]
@@ -52,11 +52,11 @@ export function manifestArguments(args: readonly string[], flag: keyof typeof FL
 export const kubectlLine = (args: readonly string[]): string => ['kubectl', ...args.map(shellQuote)].join(' ')
 
 /** The folder of the kustomization that takes a file to the cluster, if one does. */
-export const kustomizationOf = (path: string, cluster: LabCluster | undefined): string | undefined =>
+export const findKustomization = (path: string, cluster: LabCluster | undefined): string | undefined =>
   Object.entries(cluster?.kustomized ?? {}).find(([, sources]) => sources.includes(path))?.[0]
 
 /** The arguments that apply these files. kubectl takes either one kustomization or any number of files. */
 export function applyArguments(paths: readonly string[], cluster: LabCluster | undefined): string[] {
-  const [folder] = paths.flatMap((path) => kustomizationOf(path, cluster) ?? [])
+  const [folder] = paths.flatMap((path) => findKustomization(path, cluster) ?? [])
   return ['apply', ...(folder === undefined ? paths.flatMap((path) => ['-f', path]) : ['-k', folder])]
 }

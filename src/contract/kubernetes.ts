@@ -388,7 +388,10 @@ export function parseQuantity(text: Quantity): number | null {
   return parts && Number(parts[1]! + (parts[2] ?? '')) * SUFFIXES[parts[3] ?? '']!
 }
 
-export function matches({ matchLabels = {}, matchExpressions = [] }: LabelSelector, labels: Labels = {}): boolean {
+export function matchesLabelSelector(
+  { matchLabels = {}, matchExpressions = [] }: LabelSelector,
+  labels: Labels = {},
+): boolean {
   return (
     Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
     matchExpressions.every(({ key, operator, values = [] }) => {

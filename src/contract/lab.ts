@@ -1,5 +1,5 @@
 import type { AwsSettings } from './aws.ts'
-import { CLUSTER_FILE, clusterFileIn, isManifest } from './cluster-files.ts'
+import { CLUSTER_FILE, findClusterFile, isManifest } from './cluster-files.ts'
 import type { FileContent, Files } from './files.ts'
 import type { FunctionSettings } from './functions.ts'
 import type { GatewayApi } from './gateway.ts'
@@ -73,7 +73,7 @@ export interface LabService {
    * Workspace files in the service's image, each with its absolute path. Later entries replace earlier ones. By default
    * the context is at /app.
    */
-  copies?: Copied[]
+  copies?: CopyRule[]
   /** Workspace files that are left out of the image. */
   ignored?: string[]
   /** Empty folders in the service's image. */
@@ -127,7 +127,7 @@ export interface Install {
   line: number
   cwd: string
   words: string[]
-  copies: Copied[]
+  copies: CopyRule[]
 }
 
 /**
@@ -137,14 +137,14 @@ export interface Install {
 export type Packages = Record<string, Uint8Array>
 
 /** The server that the lab simulates for a service; undefined if the service runs its own program. */
-export const serverOf = ({ broker }: Pick<LabService, 'broker'>): ServerSystem | undefined => broker
+export const getServerSystem = ({ broker }: Pick<LabService, 'broker'>): ServerSystem | undefined => broker
 
 /** Whether the service's files are a Python program: its own, or that of a function. */
 export const hasProgram = (service: Pick<LabService, 'broker' | 'function'>): boolean =>
-  serverOf(service) === undefined || (service.function !== undefined && !service.function.modelled)
+  getServerSystem(service) === undefined || (service.function !== undefined && !service.function.modelled)
 
 /** Whether the service is a message broker. */
-export const isBroker = (service: Pick<LabService, 'broker'>): boolean => isBus(serverOf(service))
+export const isBroker = (service: Pick<LabService, 'broker'>): boolean => isBus(getServerSystem(service))
 
 /** `old-debian` has bash 5.0 or earlier. On `alpine`, sh is BusyBox's ash instead of dash. */
 export type ShellImage = 'debian' | 'old-debian' | 'alpine'
@@ -170,7 +170,7 @@ export interface ShellStep extends ScriptProgram {
  * Copies a file, or the content of a folder, to an absolute path. With `into`, that path is a folder in which a file
  * keeps its name.
  */
-export interface Copied {
+export interface CopyRule {
   from: string
   to: string
   into?: true
@@ -262,8 +262,8 @@ export const isLabFile = (name: string, content: FileContent | undefined): boole
   COMPOSE.test(name) || name === CLUSTER_FILE || isTemplate(name, content)
 
 /** The file of a project that says what runs. */
-export const labFileIn = (files: Readonly<Files>): string | undefined =>
-  Object.keys(files).find((path) => isLabFile(path, files[path])) ?? clusterFileIn(files)
+export const findLabFile = (files: Readonly<Files>): string | undefined =>
+  Object.keys(files).find((path) => isLabFile(path, files[path])) ?? findClusterFile(files)
 
 /**
  * Whether a lab takes its functions from a file: a template in the root or, without a Compose file there, in a
@@ -299,7 +299,7 @@ export interface SourceProblem {
 }
 
 /** The names of a service's processes: its own name, or name-1 to name-N if it has replicas. */
-export const processesOf = ({ name, replicas }: Pick<LabService, 'name' | 'replicas'>): string[] =>
+export const listProcessNames = ({ name, replicas }: Pick<LabService, 'name' | 'replicas'>): string[] =>
   replicas > 1 ? Array.from({ length: replicas }, (_, i) => `${name}-${i + 1}`) : [name]
 
 /** A RUN line that compiles .proto files. `words`: protoc's arguments. `place`: the line, as in Dockerfile:7. */

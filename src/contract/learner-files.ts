@@ -1,5 +1,5 @@
-import { CLUSTER_FILE, clusterFileIn } from './cluster-files.ts'
-import { isSame, type Files } from './files.ts'
+import { CLUSTER_FILE, findClusterFile } from './cluster-files.ts'
+import { isSameContent, type Files } from './files.ts'
 import { isLabFile, type Lab } from './lab.ts'
 import type { Lesson } from './lesson.ts'
 
@@ -10,7 +10,7 @@ const WIRING = /^(#.*\n)*# (Puts toxiproxy|Makes the services run in Docker)/
 
 const folderOf = (path: string): string => path.slice(0, path.indexOf('/') + 1)
 
-export interface Graded {
+export interface GradedFileSelection {
   files: Files
   /** Files that the learner changed, added or deleted, but that are graded as the lesson has them. */
   putBack: string[]
@@ -21,11 +21,14 @@ export interface Graded {
  * the learner added beside them. Everything else, such as another team's service or compose.yaml, comes from the
  * lesson, so that a verdict depends only on what the lesson asks for.
  */
-export function gradedFiles({ start, solution }: Pick<Lesson, 'start' | 'solution'>, files: Readonly<Files>): Graded {
+export function gradedFiles(
+  { start, solution }: Pick<Lesson, 'start' | 'solution'>,
+  files: Readonly<Files>,
+): GradedFileSelection {
   if (Object.keys(solution).length === 0) return { files: { ...files }, putBack: [] }
   const asked = new Set(Object.keys(solution).map(folderOf))
   const given = new Set(Object.keys(start).map(folderOf))
-  const isCluster = clusterFileIn({ ...start, ...solution }) !== undefined
+  const isCluster = findClusterFile({ ...start, ...solution }) !== undefined
   const isLearners = (path: string): boolean => {
     if (Object.hasOwn(solution, path)) return true
     if (Object.hasOwn(start, path) || BESIDE.test(path) || isLabFile(path, files[path])) return false
@@ -44,7 +47,8 @@ export function gradedFiles({ start, solution }: Pick<Lesson, 'start' | 'solutio
   // `cluster: true` adds this file to the starter, so a copy of the lesson's folder lacks it.
   const isImplied = (path: string): boolean => path === CLUSTER_FILE && !Object.hasOwn(files, path)
   const putBack = paths.filter(
-    (path) => !isLearners(path) && !isSame(start[path], files[path]) && !isWiring(files[path]) && !isImplied(path),
+    (path) =>
+      !isLearners(path) && !isSameContent(start[path], files[path]) && !isWiring(files[path]) && !isImplied(path),
   )
   return { files: Object.fromEntries(graded), putBack }
 }

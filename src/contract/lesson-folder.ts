@@ -23,13 +23,13 @@ export const lessonFolderSchema: z.ZodMiniType<LessonFolder> = z.object({
 })
 
 /** The edition in a school's class from which a draft comes, or as which it was last published. 0 is the course's own. */
-export interface Published {
+export interface PublishedEdition {
   classId: string
   lesson: string
   edition: number
 }
 
-export const publishedSchema: z.ZodMiniType<Published> = z.object({
+export const publishedSchema: z.ZodMiniType<PublishedEdition> = z.object({
   classId: z.string(),
   lesson: z.string(),
   edition: z.int(),

@@ -86,7 +86,7 @@ export const SERVER_LIMITS = {
 } as const
 
 /** "20,000" */
-export const inWords = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',')
+export const formatThousands = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',')
 
 /** Limits for tests that the learner has written. `calls`: requests to the lab. */
 export const TEST_LIMITS = { memory: LIMITS.memory, ticks: 2_000_000, output: LIMITS.output, calls: 20_000 }

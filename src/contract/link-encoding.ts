@@ -12,7 +12,7 @@ const VERSION = 1
 /** The maximum length in characters. Browsers accept far more, but programs that pass links on do not. */
 export const MAX_LINK_LENGTH = 32_000
 /** The most bytes that a link may unpack to. */
-export const LARGEST = 4 * 1024 * 1024
+export const MAX_UNPACKED_BYTES = 4 * 1024 * 1024
 const PACKED_CHUNK = 4096
 
 /** The reason why a link cannot be opened or made, and the way out. */
@@ -32,9 +32,9 @@ const hasStop = ({ commands }: RunLink): boolean => commands.some(({ command }) 
 export function writeLink(link: RunLink): string {
   const data = strToU8(JSON.stringify(hasStop(link) ? { ...link, processOne: link.processOne ?? true } : link))
   // Files that compress well could fit into a link that no page would then open.
-  if (data.length > LARGEST)
+  if (data.length > MAX_UNPACKED_BYTES)
     throw new LinkError(
-      `These files do not fit in a link: together they are larger than ${LARGEST / 1024 / 1024} MB.`,
+      `These files do not fit in a link: together they are larger than ${MAX_UNPACKED_BYTES / 1024 / 1024} MB.`,
       'Download the project and send it as a file.',
     )
   const packed = deflateSync(data, { level: 9 })
@@ -68,7 +68,7 @@ export function readLink(text: string): RunLink {
 }
 
 /** A digest of the lesson's own files. Two links with the same digest apply their edits to the same files. */
-export function digestOf(files: Readonly<Files>): string {
+export function computeFilesDigest(files: Readonly<Files>): string {
   const entries = Object.entries(files).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))
   return toHex(sha256(strToU8(JSON.stringify(entries)))).slice(0, 16)
 }
@@ -99,12 +99,12 @@ export function unpack(packed: string): string {
   try {
     for (let at = 0; at < bytes.length; at += PACKED_CHUNK) {
       inflate.push(bytes.subarray(at, at + PACKED_CHUNK), at + PACKED_CHUNK >= bytes.length)
-      if (size > LARGEST) break
+      if (size > MAX_UNPACKED_BYTES) break
     }
   } catch {
     throw damaged('it is incomplete')
   }
-  if (size > LARGEST) throw damaged(`it unpacks to more than ${LARGEST / 1024 / 1024} MB`)
+  if (size > MAX_UNPACKED_BYTES) throw damaged(`it unpacks to more than ${MAX_UNPACKED_BYTES / 1024 / 1024} MB`)
   return strFromU8(concat(parts))
 }
 

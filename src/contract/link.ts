@@ -34,11 +34,11 @@ const editsSchema = fileEditsSchema.check((context) => {
   }
 })
 
-export const LONGEST_PROJECT_NAME = 80
+export const MAX_PROJECT_NAME_LENGTH = 80
 
 const projectSchema = z.object({
   /** A name that was taken has a number after it. */
-  name: z.string().check(z.maxLength(LONGEST_PROJECT_NAME + 10)),
+  name: z.string().check(z.maxLength(MAX_PROJECT_NAME_LENGTH + 10)),
   /** The lesson that the project was copied from. */
   lesson: z.optional(lessonIdSchema),
   /** How the project differs from the files that its services had last: by its checks, and by later edits. */
@@ -48,8 +48,8 @@ const projectSchema = z.object({
 })
 
 /** The most characters of each text that describes a failure. */
-export const LONGEST_FAILURE = 600
-const failureText = z.string().check(z.maxLength(LONGEST_FAILURE))
+export const MAX_FAILURE_LENGTH = 600
+const failureText = z.string().check(z.maxLength(MAX_FAILURE_LENGTH))
 
 export const runLinkSchema = z.object({
   /** The lesson's id, such as 04-resilience/01-timeouts. */

@@ -12,7 +12,7 @@ export const outOfMemory = (): Error =>
   new Error(`${PREFIX}This computer has no memory left for the lab. Close other tabs and programs.`)
 
 /** Returns the error to end the run with, if this one is the machine's; otherwise null. */
-export function machineFailureOf(error: unknown): Error | null {
+export function toMachineFailure(error: unknown): Error | null {
   if (!(error instanceof Error)) return null
   if (isMachineFailure(error.message)) return error
   // What V8, SpiderMonkey and JavaScriptCore say when the system refuses them memory.
@@ -21,7 +21,7 @@ export function machineFailureOf(error: unknown): Error | null {
 }
 
 export function rethrowMachineFailure(error: unknown): void {
-  const failure = machineFailureOf(error)
+  const failure = toMachineFailure(error)
   if (failure) throw failure
 }
 

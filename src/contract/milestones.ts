@@ -2,7 +2,7 @@ import type { Files } from './files.ts'
 import type { Lesson } from './lesson.ts'
 
 /** [D16] The files of a learner who brings none of their own. They earn no points. */
-export const starterOf = ({ start, milestone }: Pick<Lesson, 'start' | 'milestone'>): Files => ({
+export const buildStarterFiles = ({ start, milestone }: Pick<Lesson, 'start' | 'milestone'>): Files => ({
   ...start,
   ...milestone?.model,
 })

@@ -19,7 +19,7 @@ export interface ModelCard {
   /** Names and values, such as the mean absolute error. */
   figures: [name: string, value: string][]
   limits: string[]
-  truth: Truth | null
+  truth: GroundTruth | null
 }
 
 export interface ModelField {
@@ -39,11 +39,11 @@ export interface ModelField {
 export type Distribution = { quantiles: number[] } | { shares: [value: string, share: number][] }
 
 /** Where the log shows predictions, and what happened in truth. Both belong together by the field `id`. */
-export interface Truth {
+export interface GroundTruth {
   id: string
-  prediction: Seen
-  actual: Seen
+  prediction: FieldSource
+  actual: FieldSource
 }
 
 /** A field of the requests of one kind and their responses, or of a topic's messages. */
-export type Seen = { value: string } & ({ request: { method: string; path: string } } | { topic: string })
+export type FieldSource = { value: string } & ({ request: { method: string; path: string } } | { topic: string })

@@ -44,7 +44,7 @@ export type ModelFact = z.infer<typeof modelRunSchema>
 export const isModelFact = (fact: unknown): fact is ModelFact => modelRunSchema.safeParse(fact).success
 
 /** What the log keeps of a run's inputs or outputs. */
-export const samplesOf = (values: Readonly<Record<string, ModelValue>>): TensorSample[] =>
+export const sampleTensors = (values: Readonly<Record<string, ModelValue>>): TensorSample[] =>
   Object.entries(values)
     .slice(0, TENSORS)
     .map(([name, value]) => ({ name, ...(value.type === 'maps' ? ofClasses(value) : ofTensor(value)) }))
@@ -89,7 +89,7 @@ function shortest(value: number): number {
  * Name and version of a model by the path of its file: models/delivery/2/model.onnx is version 2 of `delivery`, and so
  * is delivery-v2.onnx. A file without a version has ''.
  */
-export function modelOf(path: string): { model: string; version: string } {
+export function parseModelPath(path: string): { model: string; version: string } {
   const parts = path.split('/').filter((part) => part !== '')
   const name = (parts.pop() ?? '').replace(/\.(onnx|ort)$/i, '')
   const numbered = /^(?<model>.+?)[-_.]v?(?<version>\d+(?:\.\d+)*)$/i.exec(name)?.groups

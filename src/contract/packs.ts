@@ -62,7 +62,7 @@ export const PACKS: readonly Pack[] = [...WHEEL_PACKS, CRYPTOGRAPHY]
 /** The modules that Python's standard library has dropped. They are loaded like a pack, but no project lists them. */
 export const REMOVED_MODULES = 'removed-modules'
 
-export const packNamed = (name: string): Pack | undefined => PACKS.find((pack) => pack.name === name)
+export const findPack = (name: string): Pack | undefined => PACKS.find((pack) => pack.name === name)
 
 /** What a lab is read for. A lesson has a fixed set of packages, so that its checks give the same results everywhere. */
 export type PackUse = 'lesson' | 'project'

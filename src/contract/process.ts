@@ -254,7 +254,7 @@ export interface Work {
 }
 
 /** [G40] An `observed` output: `seq` is that of the next event, and `conn` the connection that the work came on. */
-export interface Observed {
+export interface ObservedOutput {
   process: string
   seq: number
   conn: number | undefined
@@ -343,7 +343,7 @@ export interface Process {
 }
 
 /** A checkpoint whose size can be measured together with others: parts that they share are the same object in each. */
-export interface Weighed {
+export interface MeasurableCheckpoint {
   parts(): Iterable<Uint8Array>
 }
 

@@ -6,8 +6,8 @@ import * as z from 'zod/mini'
  */
 
 /** How much of an answer the log keeps: rows of each statement, and characters of each value. */
-export const ROWS_KEPT = 200
-export const VALUE_KEPT = 1000
+export const MAX_LOGGED_ROWS = 200
+export const MAX_LOGGED_VALUE_LENGTH = 1000
 
 /**
  * What one statement of a query has returned. `count`: its rows, of which `rows` has the first. A value is text, or

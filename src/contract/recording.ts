@@ -74,12 +74,12 @@ export const recordingSchema = z.object({
 })
 export type Recording = z.infer<typeof recordingSchema>
 
-export const probedSchema = z.object({
+export const probeResultSchema = z.object({
   values: z.array(z.object({ step: z.int(), value: z.string(), isError: z.boolean() })),
   /** The expression has changed what the program did afterwards, so later values are missing. */
   hasDiverged: z.boolean(),
 })
-export type Probed = z.infer<typeof probedSchema>
+export type ProbeResult = z.infer<typeof probeResultSchema>
 
 /** A value as a tree of text. `more`: how many items are left out. */
 export interface Value {

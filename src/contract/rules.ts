@@ -30,9 +30,9 @@ export interface RuleGroup {
 }
 
 export const isAlerting = (rule: Rule): rule is AlertingRule => 'alert' in rule
-export const nameOf = (rule: Rule): string => (isAlerting(rule) ? rule.alert : rule.record)
+export const getRuleName = (rule: Rule): string => (isAlerting(rule) ? rule.alert : rule.record)
 /** Names a group among all: each file can have one of that name. */
-export const keyOf = ({ file, name }: Pick<RuleGroup, 'file' | 'name'>): string => `${file};${name}`
+export const getRuleGroupKey = ({ file, name }: Pick<RuleGroup, 'file' | 'name'>): string => `${file};${name}`
 
 /**
  * One step of `relabel_configs` and the like. Source:

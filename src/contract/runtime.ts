@@ -16,7 +16,7 @@ import { pytestRequestSchema, type PytestListener, type PytestRequest } from './
 import { runRequestSchema, type RunRequest } from './run.ts'
 import { refusalSchema, type KeepPart, type Refusal, type SavedRun, type StoredRun } from './saved-run.ts'
 import { socketNewsSchema, type SocketNews } from './sockets.ts'
-import { contentOf, filesSchema, type Files } from './files.ts'
+import { toFileContent, filesSchema, type Files } from './files.ts'
 import type { Packages, Pins } from './lab.ts'
 import { stopSchema, type Stop } from './breakpoint.ts'
 import {
@@ -28,12 +28,12 @@ import {
 import { swarmNewsSchema, swarmRequestSchema, type SwarmNews, type SwarmRequest } from './swarm.ts'
 import type { OutsideWorld } from './world.ts'
 import {
-  probedSchema,
+  probeResultSchema,
   probeSchema,
   recordingSchema,
   recordRequestSchema,
   type Probe,
-  type Probed,
+  type ProbeResult,
   type Recording,
   type RecordRequest,
 } from './recording.ts'
@@ -75,7 +75,7 @@ export interface SandboxRuntime {
    */
   record?(request: RecordRequest, signal: AbortSignal, world?: OutsideWorld): Promise<Recording | null>
   /** Evaluates an expression in another replay of the same recording (SPEC DB5). */
-  probe?(request: RecordRequest, probe: Probe, world?: OutsideWorld): Promise<Probed>
+  probe?(request: RecordRequest, probe: Probe, world?: OutsideWorld): Promise<ProbeResult>
   /** Runs the learner's own tests with pytest (SPEC U60). Missing if the runtime cannot do this. */
   pytest?(request: PytestRequest, listener: PytestListener, world?: OutsideWorld): Promise<ExecResult>
   exec(request: ExecRequest, onOutput: (stream: 'stdout' | 'stderr', text: string) => void): Promise<ExecResult>
@@ -145,7 +145,7 @@ const startingSchema = z.object({
   started: z.number(),
   of: z.number(),
 })
-export type Starting = z.infer<typeof startingSchema>
+export type StartCounts = z.infer<typeof startingSchema>
 
 /** A moment of a run, with everything that leads to it. */
 const placeSchema = z.object({
@@ -161,7 +161,7 @@ export type TravelTarget = z.infer<typeof placeSchema>
 
 export interface RunListener {
   /** Reports the progress of starting the lab's services. */
-  starting?(starting: Starting): void
+  starting?(starting: StartCounts): void
   /**
    * Called before any event if the run was given a checkpoint. With null, the events up to the checkpoint will not be
    * delivered. Otherwise the run starts from the beginning.
@@ -208,7 +208,7 @@ const runSummarySchema = z.object({
 export type RunSummary = z.infer<typeof runSummarySchema>
 
 export interface CheckListener {
-  starting?(starting: Starting): void
+  starting?(starting: StartCounts): void
   result(result: CheckResult): void
   /** The log of one check's world, for the timeline. */
   log(id: string, seed: number, events: LabEvent[]): void
@@ -253,7 +253,7 @@ const sentFilesSchema = z.pipe(
       : Object.fromEntries(
           Object.entries(files).map(([path, file]: [string, unknown]) => [
             path,
-            file instanceof Uint8Array ? contentOf(file) : file,
+            file instanceof Uint8Array ? toFileContent(file) : file,
           ]),
         ),
   ),
@@ -403,7 +403,7 @@ export const engineMessageSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('tried'), runId: z.string(), runs: z.int() }),
   z.object({ type: z.literal('bisected'), runId: z.string(), found: z.nullable(pointOfNoReturnSchema) }),
   z.object({ type: z.literal('recorded'), runId: z.string(), recording: z.nullable(recordingSchema) }),
-  z.object({ type: z.literal('probed'), runId: z.string(), probed: probedSchema }),
+  z.object({ type: z.literal('probed'), runId: z.string(), probed: probeResultSchema }),
   /** The answers to `swarm`: its news, and then its end. */
   z.object({ type: z.literal('swarming'), runId: z.string(), news: swarmNewsSchema }),
   z.object({ type: z.literal('swarmed'), runId: z.string() }),

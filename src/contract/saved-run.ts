@@ -29,4 +29,4 @@ export const refusalSchema = z.enum(['build', 'run', 'damaged'])
 export type Refusal = z.infer<typeof refusalSchema>
 
 /** The most bytes that an engine may send for one checkpoint, before compression. */
-export const MOST_SAVED_BYTES = 1e9
+export const MAX_SAVED_BYTES = 1e9

@@ -4,7 +4,7 @@
 export const PASSWORD_LENGTH = { least: 15, most: 256 } as const
 
 /** [SC72] All that signs somebody in to an account. A `browser` is '' and a `used` is null if it is not known. */
-export interface WaysIn {
+export interface SignInMethods {
   /** This session first, then by their last use. */
   sessions: { id: string; browser: string; used: number | null; isCurrent: boolean; isShort: boolean }[]
   /** `browser`: the one that made it. */

@@ -18,7 +18,7 @@ export const HEADROOM_MINUTES = 120
 export const REOPENED_HOURS = 24
 
 /** An instructor has reopened a sitting. Its candidate can continue `until` then, and has `minutes` from doing so. */
-export interface Reopened {
+export interface SittingReopening {
   minutes: number
   until: number
 }
@@ -33,7 +33,7 @@ export interface Exam extends Pick<
   /** The newest first. Only that one can be running. */
   sittings: OfficialSitting[]
   /** Both are about the newest sitting. */
-  reopened: Reopened | null
+  reopened: SittingReopening | null
   wasContinued: boolean
 }
 
@@ -70,7 +70,7 @@ export interface Candidate extends Person {
   /** Their own, on top of the class's. */
   extraMinutes: number
   extraAttempts: number
-  reopened: Reopened | null
+  reopened: SittingReopening | null
   /** The newest first. `left`: the time that it had when the school last had news. */
   sittings: (Pick<SupervisedSitting, 'id' | 'begun' | 'ending' | 'flags'> & { left: number; score: Score })[]
 }
@@ -131,7 +131,7 @@ export interface Receipt {
 }
 
 /** A sitting as the school has it, for the device that takes it up. */
-export interface Dealt extends Receipt {
+export interface DealtSitting extends Receipt {
   paper: Paper
   /** Of the sitting's edition: the lesson without its files and tasks, and its world.ts as a module for the page. */
   lesson: Lesson
@@ -151,7 +151,7 @@ export const deviceSchema = z.string().check(z.regex(/^[\w-]{1,64}$/))
 const amount = z.number().check(z.minimum(0))
 
 /** What a page tells the school every few seconds. It can be sent again and again. */
-export const newsSchema = z.object({
+export const sittingUpdateSchema = z.object({
   device: deviceSchema,
   /** The candidate's actions after the first `from`, up to the moment `now`. */
   from: z.int().check(z.minimum(0)),
@@ -167,4 +167,4 @@ export const newsSchema = z.object({
   /** The time limit that the page knows. */
   limit: z.optional(amount),
 })
-export type News = z.infer<typeof newsSchema>
+export type SittingUpdate = z.infer<typeof sittingUpdateSchema>

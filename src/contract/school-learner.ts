@@ -35,7 +35,7 @@ export interface Save<Kind extends WorkKind> {
   value: WorkKinds[Kind]
 }
 
-export interface Saved {
+export interface SaveResponse {
   revision: number
 }
 
@@ -44,7 +44,7 @@ export type KnownRevisions = Record<WorkKind, Record<string, number>>
 
 /** What differs from a browser's revisions. If the school has nothing, `revision` is 0 and `value` is null. */
 export type WorkChanges = { [Kind in WorkKind]: WorkChange<Kind>[] }
-export interface WorkChange<Kind extends WorkKind> extends Saved {
+export interface WorkChange<Kind extends WorkKind> extends SaveResponse {
   lesson: string
   value: WorkKinds[Kind] | null
 }

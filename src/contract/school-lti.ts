@@ -1,4 +1,4 @@
-import type { SignedIn } from './school.ts'
+import type { SignInResponse } from './school.ts'
 
 /** What a learning platform says about itself when the school is added to it as an LTI 1.3 tool. */
 export interface Registration {
@@ -31,8 +31,8 @@ export interface Choice {
 }
 
 /** Somebody has opened an activity. */
-export interface Entered {
-  session: SignedIn
+export interface ActivityLaunch {
+  session: SignInResponse
   /** The page to open. */
   path: string
   /** The class of the platform's course, unless they are no member of it. */
@@ -41,10 +41,10 @@ export interface Entered {
   notice?: string
 }
 
-export type Launched = Entered | { choice: Choice }
+export type LaunchResult = ActivityLaunch | { choice: Choice }
 
 /** What the browser posts to the platform once lessons are chosen. */
-export interface Chosen {
+export interface DeepLinkResponse {
   url: string
   jwt: string
 }

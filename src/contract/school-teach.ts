@@ -104,7 +104,7 @@ export interface Cell extends Pick<
   passes: boolean | null
 }
 
-export interface Stuck {
+export interface StuckLearner {
   learner: Person
   lesson: string
   /** The latest work, and the first check that it fails. */
@@ -123,7 +123,7 @@ export interface CommonMistake extends Pick<FailedCheck, 'title' | 'hint'> {
 export interface ClassProgress {
   /** `cells`: by lesson, and only where there is something to show. */
   learners: (Person & { cells: Record<string, Cell> })[]
-  stuck: Stuck[]
+  stuck: StuckLearner[]
   mistakes: CommonMistake[]
 }
 
@@ -182,7 +182,7 @@ export interface ClassOverview {
   totals: Distribution
   lessons: LessonSummary[]
   /** The first few, and how many there are. */
-  stuck: Stuck[]
+  stuck: StuckLearner[]
   stuckCount: number
   mistakes: (CommonMistake & { count: number })[]
 }
@@ -196,7 +196,7 @@ export interface GradePage {
     outOf: number
   })[]
 }
-export const ROWS_IN_A_PAGE = 50
+export const GRADES_PAGE_SIZE = 50
 
 /** Shares are from 0 to 1. */
 export interface Policy {
@@ -212,7 +212,7 @@ export interface Policy {
 }
 
 /** Says why the rules of the lesson with this title make no sense; '' if they do. */
-export function nonsenseIn({ opens, due, late, penaltyPerDay }: Policy, title: string): string {
+export function validatePolicy({ opens, due, late, penaltyPerDay }: Policy, title: string): string {
   if (penaltyPerDay > 0 && late === 1)
     return `“${title}”: late work cannot lose anything while it is worth at least 100%. Lower that figure.`
   if (opens !== null && due !== null && due < opens)
@@ -277,7 +277,7 @@ export type HistoryEntry = {
   | { kind: 'decision'; decision: Decision; removesPoints?: true }
   | { kind: 'submission' | EventKind; text: string }
 )
-export const ENTRIES_IN_A_PAGE = 100
+export const HISTORY_PAGE_SIZE = 100
 
 /** Two learners whose counting submissions have much of their own code in common. `share` is a percentage. */
 export interface SimilarPair {

@@ -17,7 +17,7 @@ export interface Account {
   classes: { id: string; name: string; role: Role; handsInOnPass: boolean }[]
 }
 
-export interface SignedIn {
+export interface SignInResponse {
   /** Sent as a bearer token. No cookie is needed, so a session also works in another site's frame. */
   token: string
   account: Account
@@ -34,7 +34,7 @@ export interface Invitation {
 }
 
 /** The body of every error response. `message` is written for the user. */
-export interface Refused {
+export interface ErrorResponseBody {
   message: string
 }
 

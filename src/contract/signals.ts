@@ -4,7 +4,7 @@ export const SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGQUIT: 3, SIGKILL: 9, SIGUSR1: 
 export type Signal = keyof typeof SIGNALS
 
 /** The signal with a name or a number, such as TERM, SIGTERM or 15. */
-export const signalOf = (text: string): Signal | undefined =>
+export const parseSignal = (text: string): Signal | undefined =>
   (Object.keys(SIGNALS) as Signal[]).find((name) =>
     [name, name.slice(3), String(SIGNALS[name])].includes(text.toUpperCase()),
   )

@@ -30,17 +30,17 @@ export interface SittingRules {
   badge: boolean
   /** [G23] Doing no harm earns points only together with a repair. */
   guards?: true
-  witness: Owned
+  witness: ServiceFolder
   /** The services whose code belongs to the candidate. A plan's rules include those that its tasks bring. */
-  services: Owned[]
+  services: ServiceFolder[]
   tasks: Task[]
   /** Only for an archived edition: the number of its way to draw tasks, and what its marks were worth. */
   draw?: number
-  worth?: Worth
+  worth?: MarkPoints
 }
 
 /** The points for each kind of mark. */
-export type Worth = Record<'repaired' | 'inTime' | 'promises' | 'budget' | 'service' | 'lines', number>
+export type MarkPoints = Record<'repaired' | 'inTime' | 'promises' | 'budget' | 'service' | 'lines', number>
 
 /** [Z9] What a site was built from. `editions`: the id of each drill's and exam's edition, by lesson. */
 export interface SiteVersions {
@@ -50,7 +50,7 @@ export interface SiteVersions {
 }
 
 /** A service with the folder of its code. */
-export interface Owned {
+export interface ServiceFolder {
   name: string
   folder: string
   /** [Z17] Set for a Deployment in the cluster. `folder` is that of its image. */
@@ -83,7 +83,7 @@ export interface Task {
   /** In the platform from the beginning: what the task brings along, and its bug. */
   bug: Hunk[]
   /** [Z15] The services that `bug` adds to the platform. */
-  services?: Owned[] | undefined
+  services?: ServiceFolder[] | undefined
   /** Deployed by a colleague when the task begins. */
   deploy: Hunk[]
   /** [Z18] From the task's beginning, a pipeline replaces the pods of this Deployment every so many seconds. */
@@ -98,7 +98,7 @@ export interface Task {
 export const REPORT_LINES = ['service', 'felt', 'cause', 'repair', 'prevention'] as const
 export type Report = Record<(typeof REPORT_LINES)[number], string>
 export const NO_REPORT: Readonly<Report> = { service: '', felt: '', cause: '', repair: '', prevention: '' }
-export const LONGEST_REPORT_LINE = 1000
+export const MAX_REPORT_LINE_LENGTH = 1000
 
 /** A repair that must not count. Only `faultline check` knows it. */
 export interface WrongRepair {
@@ -109,11 +109,11 @@ export interface WrongRepair {
 
 /** The name of a sitting among the files that a candidate hands in. */
 export const SITTING_FILE = 'sitting.json'
-export const LARGEST_SEED = 999_999_999
+export const MAX_SITTING_SEED = 999_999_999
 
 const time = z.number().check(z.minimum(0))
 const version = z.string().check(z.regex(/^[\w.+-]{1,64}$/))
-const line = z.string().check(z.maxLength(LONGEST_REPORT_LINE))
+const line = z.string().check(z.maxLength(MAX_REPORT_LINE_LENGTH))
 
 /** All that a candidate has done. With the lesson, it replays the sitting. */
 export const sittingRecordSchema = z.object({
@@ -122,7 +122,7 @@ export const sittingRecordSchema = z.object({
   lesson: z.string(),
   /** Digest of the files and deployments that were drawn. */
   edition: z.string(),
-  seed: z.int().check(z.minimum(0), z.maximum(LARGEST_SEED)),
+  seed: z.int().check(z.minimum(0), z.maximum(MAX_SITTING_SEED)),
   /** For the incident of the day: its date. */
   day: z.optional(z.string().check(z.regex(/^\d{4}-\d\d-\d\d$/))),
   /** The candidate's own, without the colleagues' deployments. */

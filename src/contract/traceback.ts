@@ -12,7 +12,7 @@ const CHAINED = /^(During handling of the above exception|The above exception wa
 const OF_LAMBDA = /^(START|END|REPORT) RequestId: /
 
 export const opensTraceback = (line: string): boolean => OPENING.test(line)
-export const announcesNext = (line: string): boolean => CHAINED.test(line)
+export const isExceptionChainLine = (line: string): boolean => CHAINED.test(line)
 
 /** Returns the state after this line, or null if the line is not part of the traceback. */
 export function continueTraceback(state: Traceback, line: string): Traceback | null {

@@ -8,7 +8,7 @@ export const WITHHELD_CHECKS = 'checks/withheld/'
 export const ONLY_WITHHELD = 'withheld'
 
 /** Renames a withheld checks/NAME.py: pytest requires a unique name for each module, and the lesson may use the same. */
-export const withheldPathOf = (file: string): string =>
+export const toWithheldPath = (file: string): string =>
   file.replace('checks/', WITHHELD_CHECKS).replace(/\/(test_[^/]+)\.py$/, '/$1_withheld.py')
 
 /** The reverse. */

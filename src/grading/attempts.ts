@@ -1,22 +1,22 @@
 import type { Files } from '../contract/files.ts'
-import { servicesIn } from '../contract/folder.ts'
+import { selectServiceFiles } from '../contract/folder.ts'
 import { gradedFiles } from '../contract/learner-files.ts'
-import { variantOf } from '../contract/drawn-values.ts'
+import { detectVariant } from '../contract/drawn-values.ts'
 import { withCurrentStarter } from '../course/lesson/earlier-editions.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import type { Decisions } from './instructor-decisions.ts'
-import { gradeKey, grantingExtraTime, variantFor, type GradedLesson } from './grader.ts'
+import { gradeKey, applyAllowedExtraTime, selectLessonVariant, type GradedLesson } from './grader.ts'
 import type { Catalogue } from './intake/catalogue.ts'
 import { filesToEdit } from './intake/resemblance.ts'
-import type { Found } from './intake/sorting.ts'
+import type { SubmittedProject } from './intake/sorting.ts'
 import type { Submission } from './intake/submissions.ts'
-import { someOf } from './intake/unused.ts'
-import type { Times } from './lateness/times.ts'
-import { timingsOf, type Timing, type Untimed } from './lateness/timing.ts'
+import { formatTruncatedList } from './intake/unused.ts'
+import type { SubmissionTimes } from './lateness/times.ts'
+import { resolveAttemptTimings, type Timing, type UntimedAttempt } from './lateness/timing.ts'
 import type { Withheld } from './grading-yaml.ts'
-import { ownFilesOf } from './own-files.ts'
+import { selectLearnerFiles } from './own-files.ts'
 import type { Learner } from './roster/match-uploads.ts'
-import { wrongSeed } from './sitting.ts'
+import { explainWrongSeed } from './sitting.ts'
 
 /** A learner's attempt at one lesson, ready to be graded. */
 export interface Attempt extends Timing {
@@ -37,20 +37,20 @@ export interface Attempt extends Timing {
   resembles?: string
 }
 
-export interface Rules {
+export interface GradingRules {
   catalogue: Catalogue
   lessons: ReadonlyMap<string, GradedLesson>
   withheld: Withheld
   decisions: Decisions
-  times: Times
+  times: SubmissionTimes
   randomRuns: number
   trustsFileTimes: boolean
 }
 
 /** Prepares everything that the learners have submitted, lesson by lesson. Also returns notes for the instructor. */
-export async function attemptsOf(
+export async function prepareAttempts(
   learners: readonly Learner[],
-  rules: Rules,
+  rules: GradingRules,
 ): Promise<{ attempts: Attempt[]; notes: string[] }> {
   const all = learners.flatMap((learner) =>
     learner.submissions.flatMap((submission) => submission.found.map((found) => ({ learner, submission, found }))),
@@ -59,7 +59,7 @@ export async function attemptsOf(
   const notes: string[] = []
   for (const [lesson, own] of Map.groupBy(all, ({ found }) => found.lesson)) {
     const prepared = own.map(({ learner, submission, found }) => ({ submission, ...prepare(learner, found, rules) }))
-    const timed = await timingsOf(
+    const timed = await resolveAttemptTimings(
       lesson,
       prepared.map(({ untimed }) => untimed),
       rules.withheld.policy(lesson),
@@ -75,7 +75,7 @@ export async function attemptsOf(
     notes.push(...timed.notes)
     if (partial.length > 0)
       notes.push(
-        `${lesson}: only some of the files that it asks for were submitted by ${someOf([...new Set(partial)], 10)}. Their pages say which are missing.`,
+        `${lesson}: only some of the files that it asks for were submitted by ${formatTruncatedList([...new Set(partial)], 10)}. Their pages say which are missing.`,
       )
   }
   return { attempts, notes }
@@ -83,12 +83,16 @@ export async function attemptsOf(
 
 function prepare(
   learner: Learner,
-  found: Found,
-  { lessons, catalogue, withheld, decisions, times, randomRuns }: Rules,
-): Omit<Attempt, keyof Timing | 'submission'> & { untimed: Untimed; isPartial: boolean } {
+  found: SubmittedProject,
+  { lessons, catalogue, withheld, decisions, times, randomRuns }: GradingRules,
+): Omit<Attempt, keyof Timing | 'submission'> & { untimed: UntimedAttempt; isPartial: boolean } {
   const { lesson: id, place } = found
   const listed = times.of(learner, id, found.bundle.upload.owner)
-  const graded = grantingExtraTime(variantFor(lessons.get(id)!, found.files), found.files, listed?.extraMinutes)
+  const graded = applyAllowedExtraTime(
+    selectLessonVariant(lessons.get(id)!, found.files),
+    found.files,
+    listed?.extraMinutes,
+  )
   const { lesson } = graded
   const { extension, override, seed } = decisions.about(learner, id)
   const submitted = withCurrentStarter(graded, found.files)
@@ -98,29 +102,33 @@ function prepare(
   // A project with none of these files has been rearranged, and its Compose file says how.
   const isPartial = missing.length > 0 && missing.length < asked.length
   const given = missing.filter((file) => Object.hasOwn(lesson.start, file))
-  const files = overlay(Object.fromEntries(given.map((file) => [file, lesson.start[file]!])), servicesIn(submitted))
+  const files = overlay(
+    Object.fromEntries(given.map((file) => [file, lesson.start[file]!])),
+    selectServiceFiles(submitted),
+  )
   const seeds = withheld.policy(id).seeds && (seed === undefined ? {} : { [learner.name]: seed })
-  const problem = wrongSeed({ learner: learner.name, files }, seeds) || unknownVariant(lessons.get(id)!, found.files)
+  const problem =
+    explainWrongSeed({ learner: learner.name, files }, seeds) || unknownVariant(lessons.get(id)!, found.files)
 
   const renamed = asked.filter((file) => found.sources.has(file) && !`/${found.sources.get(file)}`.endsWith(`/${file}`))
-  const written = ownFilesOf(lessons.get(id)!, files)
+  const written = selectLearnerFiles(lessons.get(id)!, files)
   const putBack = lesson.sitting
     ? []
     : gradedFiles(lesson, files).putBack.filter((file) => Object.hasOwn(written, file))
   const notes = [
     ...renamed.map((file) => `${found.sources.get(file)} was graded as ${file}.`),
     ...(isPartial
-      ? [`Not submitted: ${someOf(missing)}.${given.length > 0 ? " The starter's version was used." : ''}`]
+      ? [`Not submitted: ${formatTruncatedList(missing)}.${given.length > 0 ? " The starter's version was used." : ''}`]
       : []),
     ...(putBack.length > 0
-      ? [`The lesson does not ask for changes to ${someOf(putBack)}, so its own version was used.`]
+      ? [`The lesson does not ask for changes to ${formatTruncatedList(putBack)}, so its own version was used.`]
       : []),
   ]
   const own = Object.keys(written).filter(
     (file) => (asked.includes(file) || file.endsWith('.py')) && !putBack.includes(file),
   )
   const recognised = lesson.sitting ? undefined : catalogue.recognised(found.files)
-  const untimed: Untimed = {
+  const untimed: UntimedAttempt = {
     learner: learner.name,
     found,
     extension,
@@ -148,6 +156,6 @@ function prepare(
 function unknownVariant({ variants, lesson }: GradedLesson, files: Files): string {
   if (!variants || Object.keys(lesson.start).every((file) => Object.hasOwn(files, file))) return ''
   const lessons = variants.map((one) => one.lesson)
-  const isClear = variantOf(lessons, files) === lessons.length - 1 - variantOf(lessons.toReversed(), files)
+  const isClear = detectVariant(lessons, files) === lessons.length - 1 - detectVariant(lessons.toReversed(), files)
   return isClear ? '' : 'these files do not show which variant of the lesson they are for. Submit the whole project.'
 }

@@ -2,7 +2,7 @@ import type { Grade } from './grader.ts'
 import { creditAfterPenalty } from './lateness/penalty.ts'
 import type { Timing } from './lateness/timing.ts'
 import type { LessonPolicy } from './grading-yaml.ts'
-import type { Replayed } from './sitting.ts'
+import type { ReplayedSitting } from './sitting.ts'
 
 /** An attempt with its grade and the points that count. */
 export interface GradedAttempt extends Timing {
@@ -20,7 +20,7 @@ export interface GradedAttempt extends Timing {
 /** What ranking needs to know of an attempt. */
 type Ranked = Timing &
   Pick<GradedAttempt, 'place' | 'key'> & {
-    grade: { points: number; sitting?: Pick<Replayed, 'passed' | 'needed'> | undefined }
+    grade: { points: number; sitting?: Pick<ReplayedSitting, 'passed' | 'needed'> | undefined }
   }
 type Counted<T> = T & Pick<GradedAttempt, 'counted' | 'isExtra'>
 
@@ -30,7 +30,7 @@ const { compare } = new Intl.Collator('en', { numeric: true })
  * [GR5] Puts one learner's attempts at one lesson in order, and applies penalties and the limit on attempts. Uploads
  * of the same files are one attempt. `best` is the one that counts: the first of those with the most points.
  */
-export function rank<T extends Ranked>(
+export function rankAttempts<T extends Ranked>(
   attempts: readonly T[],
   policy: Pick<LessonPolicy, 'late' | 'penaltyPerDay' | 'attempts'>,
 ): { attempts: Counted<T>[]; best: Counted<T> } {
@@ -43,14 +43,14 @@ export function rank<T extends Ranked>(
   const distinct = sorted.filter(({ key }, i) => sorted.findIndex((other) => other.key === key) === i)
   const graded = distinct.map((attempt, i): Counted<T> =>
     i < policy.attempts
-      ? { ...attempt, counted: round(attempt.grade.points * creditAfterPenalty(attempt, policy)) }
+      ? { ...attempt, counted: roundPoints(attempt.grade.points * creditAfterPenalty(attempt, policy)) }
       : { ...attempt, counted: 0, isExtra: true },
   )
-  return { attempts: graded, best: graded.reduce(better) }
+  return { attempts: graded, best: graded.reduce(pickBetterAttempt) }
 }
 
 /** Of two that are equally good, it returns the first. */
-export const better = <T extends Counted<Pick<Ranked, 'grade'>>>(one: T, other: T): T =>
+export const pickBetterAttempt = <T extends Counted<Pick<Ranked, 'grade'>>>(one: T, other: T): T =>
   (Number(passes(other)) - Number(passes(one)) || other.counted - one.counted) > 0 ? other : one
 
 /** A sitting can fail with many points, so one that passes is the better one. */
@@ -58,8 +58,8 @@ export const passes = ({
   grade: { sitting },
   counted,
 }: {
-  grade: { sitting?: Pick<Replayed, 'passed' | 'needed'> | undefined }
+  grade: { sitting?: Pick<ReplayedSitting, 'passed' | 'needed'> | undefined }
   counted: number
 }): boolean => sitting !== undefined && sitting.passed && counted >= sitting.needed
 
-export const round = (points: number): number => Math.round(points * 100) / 100
+export const roundPoints = (points: number): number => Math.round(points * 100) / 100

@@ -1,17 +1,17 @@
 import { Worker } from 'node:worker_threads'
-import { textsOf, type Files } from '../contract/files.ts'
-import { messageOf } from '../lib/error-message.ts'
+import { selectTextFiles, type Files } from '../contract/files.ts'
+import { getErrorMessage } from '../lib/error-message.ts'
 import { readKit } from '../node/python-sources.ts'
 import type { GradedLesson } from './grader.ts'
-import { handedOut, ownFilesOf } from './own-files.ts'
+import { listHandedOutFiles, selectLearnerFiles } from './own-files.ts'
 import type { Standing } from './results.ts'
-import type { Compared, Similar } from './similarity.ts'
+import type { LessonPrograms, SimilarityMatch } from './similarity.ts'
 
 /** The number of characters to compare of a learner's program. Nobody writes that many for a lesson. */
-const MOST = 300_000
+const MAX_PROGRAM_LENGTH = 300_000
 
 const programOf = (files: Files): string =>
-  Object.entries(textsOf(files))
+  Object.entries(selectTextFiles(files))
     .filter(([path]) => path.endsWith('.py'))
     .map(([, text]) => text)
     .join('\n')
@@ -20,30 +20,30 @@ const programOf = (files: Files): string =>
  * Collects the best attempt of each learner for comparison, lesson by lesson. `filesOf` returns the submitted files by
  * the key of their grade.
  */
-export function comparedOf(
+export function collectProgramsToCompare(
   standings: readonly Standing[],
   lessons: ReadonlyMap<string, GradedLesson>,
   filesOf: (key: string) => Files,
-): Compared[] {
+): LessonPrograms[] {
   return [...Map.groupBy(standings, ({ lesson }) => lesson)].map(([id, own]) => {
     const graded = lessons.get(id)!
     const handedIn = own.flatMap(({ learner, best }) =>
-      best ? [{ learner, program: ownProgramOf(graded, filesOf(best.key)) }] : [],
+      best ? [{ learner, program: extractLearnerProgram(graded, filesOf(best.key)) }] : [],
     )
-    return { lesson: id, given: givenProgramsOf(graded), handedIn }
+    return { lesson: id, given: listLessonPrograms(graded), handedIn }
   })
 }
 
 /** [GR9] The Python that a learner has written or changed. `graded`: the lesson with all its variants. */
-export const ownProgramOf = (graded: GradedLesson, files: Files): string =>
-  programOf(ownFilesOf(graded, files)).slice(0, MOST)
+export const extractLearnerProgram = (graded: GradedLesson, files: Files): string =>
+  programOf(selectLearnerFiles(graded, files)).slice(0, MAX_PROGRAM_LENGTH)
 
-export const givenProgramsOf = (graded: GradedLesson): string[] => [
-  ...new Set([...handedOut(graded), graded.lesson.solution, ...graded.mistakes].map(programOf)),
+export const listLessonPrograms = (graded: GradedLesson): string[] => [
+  ...new Set([...listHandedOutFiles(graded), graded.lesson.solution, ...graded.mistakes].map(programOf)),
 ]
 
 /** Finds similar submissions in all lessons. */
-export async function findSimilarInThread(compared: Compared[]): Promise<Similar[]> {
+export async function findSimilarInThread(compared: LessonPrograms[]): Promise<SimilarityMatch[]> {
   // Of an export's program that a learner has edited, only the edit is theirs.
   const kit = Object.values((await readKit()).plugin)
   const worker = new Worker(new URL('./similarity-worker.ts', import.meta.url), {
@@ -51,7 +51,7 @@ export async function findSimilarInThread(compared: Compared[]): Promise<Similar
     resourceLimits: { maxOldGenerationSizeMb: 2048 },
   })
   try {
-    return await new Promise<Similar[]>((resolve, reject) => {
+    return await new Promise<SimilarityMatch[]>((resolve, reject) => {
       worker.once('message', resolve).once('error', reject)
     })
   } finally {
@@ -60,8 +60,8 @@ export async function findSimilarInThread(compared: Compared[]): Promise<Similar
 }
 
 /** If the comparison fails, this prints a note; the grades are not affected. */
-export const compare = (compared: Compared[]): Promise<Similar[]> =>
+export const findSimilarOrWarn = (compared: LessonPrograms[]): Promise<SimilarityMatch[]> =>
   findSimilarInThread(compared).catch((error: unknown) => {
-    process.stderr.write(`The submissions could not be compared with each other: ${messageOf(error)}\n`)
+    process.stderr.write(`The submissions could not be compared with each other: ${getErrorMessage(error)}\n`)
     return []
   })

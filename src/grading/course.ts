@@ -1,15 +1,15 @@
 import type { SourceProblem } from '../contract/lab.ts'
 import type { LoadedLesson } from '../contract/lesson.ts'
-import { textsOf, type Files } from '../contract/files.ts'
+import { selectTextFiles, type Files } from '../contract/files.ts'
 import { lessonsFolder } from '../course/lesson/course.ts'
-import { filesWith } from '../course/lesson/draw-variants.ts'
+import { substituteDrawnValues } from '../course/lesson/draw-variants.ts'
 import { loadLessons, loadWorld, readFiles } from '../course/lesson/load.ts'
 import { isSitting } from '../course/sitting/plan.ts'
-import { editionsOf } from './editions/course.ts'
+import { loadSittingEditions } from './editions/course.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { loadNamed, openCourse, problemsUnder, withoutRepeats } from '../node/find-lessons.ts'
-import { plain } from '../lib/terminal-text.ts'
-import { problemText } from '../node/errors.ts'
+import { loadNamed, openCourse, prefixProblemPaths, dedupeProblems } from '../node/find-lessons.ts'
+import { escapeControlChars } from '../lib/terminal-text.ts'
+import { formatFolderProblem } from '../node/errors.ts'
 import { warnOnce } from '../node/warnings.ts'
 import { readLock } from '../node/python-sources.ts'
 import { faultlineVersion } from '../node/versions.ts'
@@ -31,7 +31,7 @@ export interface GradedLessons {
  * Loads the lessons to grade: all of a course, or one. Checks the withheld parts against the lessons' names, then adds
  * them. `usage`: how the command is given a course.
  */
-export async function gradedLessons(
+export async function loadGradedLessons(
   course: string,
   only: string | undefined,
   usage = '--course COURSE',
@@ -41,7 +41,7 @@ export async function gradedLessons(
     throw new UsageError(`${course} holds no lessons. Give the folder that has lessons/ in it: ${usage}.`)
   const folderOf = (id: string): string => loaded.find(({ lesson }) => lesson.id === id)!.folder
   for (const { lesson, folder, fatal } of loaded)
-    if (fatal.length > 0) throw new UsageError(`the lesson ${lesson.id} is broken:`, problemsUnder(folder, fatal))
+    if (fatal.length > 0) throw new UsageError(`the lesson ${lesson.id} is broken:`, prefixProblemPaths(folder, fatal))
   const grader = [await faultlineVersion(), await readLock()]
   const graded = async (loaded: LoadedLesson, withheld: Withheld): Promise<[string, GradedLesson]> => {
     const { variants } = loaded
@@ -56,12 +56,12 @@ export async function gradedLessons(
     withheld: Withheld,
   ): Promise<GradedLesson> => {
     const more = withheld.checks(lesson.id)
-    const checks = { ...lesson.checks, ...(drawn ? textsOf(filesWith(more, drawn)) : more) }
+    const checks = { ...lesson.checks, ...(drawn ? selectTextFiles(substituteDrawnValues(more, drawn)) : more) }
     const seeds = [...new Set([...lesson.seeds, ...withheld.seeds])]
     const world = await loadWorld(folderOf(lesson.id))
     const { id, start, solution, points, guards, sitting, minutes } = lesson
     const scripts = world && (await scriptsIn(folderOf(id)))
-    const sat = isSitting(lesson) ? { editions: await editionsOf(lesson, chosenBy ?? folderOf(id)) } : {}
+    const sat = isSitting(lesson) ? { editions: await loadSittingEditions(lesson, chosenBy ?? folderOf(id)) } : {}
     return {
       ...sat,
       lesson: { ...lesson, checks },
@@ -86,14 +86,15 @@ export async function gradedLessons(
   return {
     title: loaded[0]!.lesson.course ?? '',
     folder: loaded[0]!.chosenBy ?? lessonsFolder(loaded[0]!.folder),
-    harmless: withoutRepeats(loaded.flatMap(({ folder, problems }) => problemsUnder(folder, problems))),
+    harmless: dedupeProblems(loaded.flatMap(({ folder, problems }) => prefixProblemPaths(folder, problems))),
     ids: loaded.map(({ lesson }) => lesson.id),
     with: async (withheld) => new Map(await Promise.all(loaded.map((one) => graded(one, withheld)))),
   }
 }
 
-export function warnOfHarmless({ harmless }: GradedLessons): void {
-  for (const problem of harmless) warnOnce(plain(`warning (grading goes on): ${problemText(problem)}`))
+export function warnOfCourseProblems({ harmless }: GradedLessons): void {
+  for (const problem of harmless)
+    warnOnce(escapeControlChars(`warning (grading goes on): ${formatFolderProblem(problem)}`))
 }
 
 /** A lesson's world.ts, and the files that it may import. */

@@ -1,4 +1,4 @@
-import { textIn } from '../contract/files.ts'
+import { tryDecodeUtf8 } from '../contract/files.ts'
 
 /** A number is a cell of a workbook, or a grade that is yet to be written in the file's notation. */
 export type Cell = string | number
@@ -26,7 +26,7 @@ export const SEPARATORS = [',', ';', '\t']
 export function decodeText(bytes: Uint8Array): { text: string; marked: boolean } {
   const wide =
     bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : null
-  const utf8 = textIn(bytes)
+  const utf8 = tryDecodeUtf8(bytes)
   const text = utf8 ?? new TextDecoder(wide ?? 'windows-1252').decode(bytes)
   return { text: text.replace(MARK, ''), marked: utf8 === null || text.startsWith(MARK) }
 }
@@ -66,7 +66,7 @@ export const csvText = (rows: readonly Cell[][]): string =>
   rows.map((row) => `${row.map(csvCell).join(',')}\r\n`).join('')
 
 /** Writes rows in the dialect in which they were read, except that formulas become text. */
-export function csvIn({ separator, marked, decimal }: Dialect, rows: readonly Cell[][]): string {
+export function formatCsvInDialect({ separator, marked, decimal }: Dialect, rows: readonly Cell[][]): string {
   const textOf = (cell: Cell): string =>
     typeof cell === 'number' ? String(cell).replace('.', decimal) : NUMBER.test(cell) ? cell : asText(cell)
   return (

@@ -4,8 +4,8 @@ import { filesSchema, type Files } from '../contract/files.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { readLock } from '../node/python-sources.ts'
 import { courseVersion, faultlineVersion } from '../node/versions.ts'
-import { gradedLessons } from './course.ts'
-import { Grader, grantingExtraTime, variantFor, type Grade } from './grader.ts'
+import { loadGradedLessons } from './course.ts'
+import { Grader, applyAllowedExtraTime, selectLessonVariant, type Grade } from './grader.ts'
 import { NOTHING_WITHHELD } from './grading-yaml.ts'
 import { WITHHELD_CHECKS } from '../contract/withheld.ts'
 
@@ -50,7 +50,7 @@ export async function evidenceText(
 }
 
 /** Undoes what Git or an editor may do to evidence, such as new line endings. Returns null if the text is not JSON. */
-export function asWritten(text: string): string | null {
+export function normaliseEvidence(text: string): string | null {
   try {
     return `${JSON.stringify(JSON.parse(text))}\n`
   } catch {
@@ -66,7 +66,7 @@ export interface Replay {
 }
 
 /** Runs the checks of some evidence again. */
-export async function replay(text: string, course: string): Promise<Replay> {
+export async function replayEvidence(text: string, course: string): Promise<Replay> {
   const evidence = evidenceSchema.safeParse(JSON.parse(text)).data
   if (!evidence) {
     return { repeated: false, sameLogs: false, message: 'This evidence needs a newer version of Faultline.' }
@@ -102,10 +102,10 @@ export async function replay(text: string, course: string): Promise<Replay> {
 async function gradeAgain({ lesson, files }: Evidence, course: string): Promise<Grade | string> {
   const grader = new Grader()
   try {
-    const graded = (await (await gradedLessons(course, undefined)).with(NOTHING_WITHHELD)).get(lesson)
+    const graded = (await (await loadGradedLessons(course, undefined)).with(NOTHING_WITHHELD)).get(lesson)
     if (!graded) return `the course in ${course} has no such lesson. Give the right one with --course`
     // The issuer has signed the hash of this evidence, and with it any extra time.
-    return await grader.grade(grantingExtraTime(variantFor(graded, files), files, Infinity), files, '', {
+    return await grader.grade(applyAllowedExtraTime(selectLessonVariant(graded, files), files, Infinity), files, '', {
       seconds: 300,
       ended: new AbortController().signal,
     })

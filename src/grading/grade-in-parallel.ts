@@ -1,15 +1,15 @@
 import { availableParallelism, totalmem } from 'node:os'
 import { onInterrupt } from '../node/interrupt.ts'
-import { plain } from '../lib/terminal-text.ts'
+import { escapeControlChars } from '../lib/terminal-text.ts'
 import type { Attempt } from './attempts.ts'
-import { Grader, secondsFor, type Grade } from './grader.ts'
+import { Grader, computeTimeoutSeconds, type Grade } from './grader.ts'
 import { GradeCache } from './grade-cache.ts'
 
 interface Shard {
   part: number
   of: number
 }
-export interface Batch {
+export interface BatchOptions {
   out: string
   jobs?: number
   shard?: Shard
@@ -18,7 +18,9 @@ export interface Batch {
 }
 
 /** Files to grade, and whose they are. */
-export type Work = Pick<Attempt, 'lesson' | 'graded' | 'files' | 'problem' | 'key'> & { learner: { name: string } }
+export type GradingJob = Pick<Attempt, 'lesson' | 'graded' | 'files' | 'problem' | 'key'> & {
+  learner: { name: string }
+}
 
 /** A sandbox can grow to 2 GB. In a container, Node may see every core of the machine, but only part of its memory. */
 export const defaultJobs = (): number => {
@@ -30,15 +32,16 @@ const isOurs = (key: string, { part, of }: Shard): boolean => Number.parseInt(ke
 
 /** [G8] Returns the grades of these attempts by their keys: those from earlier runs, and the new ones of this shard. */
 export async function gradeAll(
-  attempts: readonly Work[],
-  { out, shard = { part: 1, of: 1 }, jobs = defaultJobs(), seconds, randomRuns }: Batch,
+  attempts: readonly GradingJob[],
+  { out, shard = { part: 1, of: 1 }, jobs = defaultJobs(), seconds, randomRuns }: BatchOptions,
 ): Promise<Map<string, Grade>> {
   const kept = new GradeCache(out)
   const grades = new Map<string, Grade>()
-  const todo: Work[] = []
+  const todo: GradingJob[] = []
   for (const attempt of new Map(attempts.map((one) => [one.key, one])).values()) {
     const known = await kept.get(attempt.key)
-    const hadLessTime = (known?.stoppedAfter ?? Infinity) < secondsFor(attempt.graded, { seconds, randomRuns })
+    const hadLessTime =
+      (known?.stoppedAfter ?? Infinity) < computeTimeoutSeconds(attempt.graded, { seconds, randomRuns })
     if (known && !hadLessTime) grades.set(attempt.key, known)
     else if (isOurs(attempt.key, shard)) todo.push(attempt)
   }
@@ -56,7 +59,9 @@ export async function gradeAll(
       if (!given.isTransient) await kept.put(key, given)
       grades.set(key, given)
       const result = given.isUngraded ? 'no grade' : `${given.points} of ${given.pointsMax}`
-      process.stderr.write(`${++done} graded, ${todo.length} waiting: ${plain(learner.name)}, ${lesson}: ${result}\n`)
+      process.stderr.write(
+        `${++done} graded, ${todo.length} waiting: ${escapeControlChars(learner.name)}, ${lesson}: ${result}\n`,
+      )
     }
     grader.dispose()
   }

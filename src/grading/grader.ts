@@ -1,32 +1,32 @@
-import { messageOf } from '../lib/error-message.ts'
+import { getErrorMessage } from '../lib/error-message.ts'
 import { sha256 } from '../node/system/files.ts'
 import { copiesFile, mountsFile } from '../contract/container.ts'
-import { explained } from '../contract/explained.ts'
-import { isSame, type Files } from '../contract/files.ts'
+import { buildExplainOption } from '../contract/explained.ts'
+import { isSameContent, type Files } from '../contract/files.ts'
 import { GRADED_RUNS, type CheckRequest, type CheckResult, type StartFailure, type Verdict } from '../contract/grade.ts'
-import { passedOnEverySeed, selecting, withGuards } from '../contract/guards.ts'
+import { passedOnEverySeed, toKeywordExpression, withGuards } from '../contract/guards.ts'
 import { gradedFiles, gradedLab } from '../contract/learner-files.ts'
-import { starterOf } from '../contract/milestones.ts'
+import { buildStarterFiles } from '../contract/milestones.ts'
 import type { Lab } from '../contract/lab.ts'
 import type { Lesson, LoadedLesson } from '../contract/lesson.ts'
 import type { SandboxRuntime } from '../contract/runtime.ts'
-import { variantOf } from '../contract/drawn-values.ts'
+import { detectVariant } from '../contract/drawn-values.ts'
 import type { OutsideWorld } from '../contract/world.ts'
 import { readLab } from '../lab/read-lab.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import { isSitting } from '../course/sitting/plan.ts'
 import { minutesText } from '../course/sitting/action-text.ts'
 import type { Editions } from './editions/course.ts'
-import { problemText } from '../node/errors.ts'
+import { formatFolderProblem } from '../node/errors.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { projectIn } from '../node/read-folder.ts'
+import { buildProject } from '../node/read-folder.ts'
 import { withPackages } from '../node/packages/provide.ts'
 import { runRequest } from '../runtime/run-request.ts'
 import { createProcessRuntime, isOverLimit } from '../node/sandbox/index.ts'
 import { ONLY_WITHHELD, WITHHELD_CHECKS } from '../contract/withheld.ts'
-import { guardsAmong, hasUnlistedGuards } from './guards.ts'
-import { replayOf, sittingIn, type Replayed } from './sitting.ts'
-import { unseenSeedOf, withUnseenFailures } from './unseen-data.ts'
+import { listGuardIds, hasUnlistedGuards } from './guards.ts'
+import { prepareSittingReplay, findSittingRecord, type ReplayedSitting } from './sitting.ts'
+import { deriveUnseenSeed, withUnseenFailures } from './unseen-data.ts'
 
 /**
  * The grade of a set of files for a lesson. It depends only on the files, the lesson and the seeds, so it can be
@@ -50,7 +50,7 @@ export interface Grade {
   notStarted?: StartFailure & { message: string }
   checks: GradedCheck[]
   /** For a drill or an exam, whose marks are also among `checks`. */
-  sitting?: Replayed
+  sitting?: ReplayedSitting
 }
 /** [G23] A guard has 0 `points`, and takes `cost` off the grade if it fails. */
 export type GradedCheck = Pick<
@@ -78,10 +78,10 @@ export interface GradedLesson extends Pick<LoadedLesson, 'earlier'> {
 }
 
 /** The variant of the lesson that these files belong to. */
-export const variantFor = (graded: GradedLesson, files: Files): GradedLesson =>
+export const selectLessonVariant = (graded: GradedLesson, files: Files): GradedLesson =>
   graded.variants
     ? graded.variants[
-        variantOf(
+        detectVariant(
           graded.variants.map(({ lesson }) => lesson),
           files,
         )
@@ -91,8 +91,8 @@ export const variantFor = (graded: GradedLesson, files: Files): GradedLesson =>
 export const digest = (value: unknown): string => sha256(JSON.stringify(value))
 
 /** [SC37] Grants a sitting the extra time that its file states, if that is at most `allowed` minutes. */
-export function grantingExtraTime(graded: GradedLesson, files: Files, allowed = 0): GradedLesson {
-  const extraMinutes = graded.lesson.sitting && sittingIn(files)?.extraMinutes
+export function applyAllowedExtraTime(graded: GradedLesson, files: Files, allowed = 0): GradedLesson {
+  const extraMinutes = graded.lesson.sitting && findSittingRecord(files)?.extraMinutes
   if (!extraMinutes || extraMinutes > allowed) return graded
   return { ...graded, extraMinutes, digest: digest([graded.digest, extraMinutes]) }
 }
@@ -117,7 +117,7 @@ const SECONDS_A_RUN = 1
 const SECONDS_A_MINUTE = 15
 
 /** How long the checks of a submission may take: those that make many runs with random faults get time for each. */
-export function secondsFor(
+export function computeTimeoutSeconds(
   { lesson, seeds, extraMinutes = 0 }: Pick<GradedLesson, 'lesson' | 'seeds' | 'extraMinutes'>,
   { seconds, randomRuns = GRADED_RUNS }: Pick<GradeLimits, 'seconds' | 'randomRuns'>,
 ): number {
@@ -140,7 +140,7 @@ const TRANSIENT = { isUngraded: true, isTransient: true } as const
 class MissingPackages extends UsageError {}
 
 const wordsOf = ({ message, problems }: UsageError): string =>
-  [message, ...problems.map((problem) => problemText(problem))].join('\n')
+  [message, ...problems.map((problem) => formatFolderProblem(problem))].join('\n')
 
 /** The withheld checks that each lesson's starter passes. The graders of a process share them. */
 const passedByStarter = new WeakMap<GradedLesson, string[]>()
@@ -149,7 +149,7 @@ const passedByStarter = new WeakMap<GradedLesson, string[]>()
  * The number of submissions that a sandbox grades before it is replaced. It caches what submissions have in common, up
  * to a limit.
  */
-const MOST = 100
+const MAX_GRADES_PER_SANDBOX = 100
 
 /**
  * Grades submissions one after another. The sandbox's process is reused, with its interpreters, a judge that has
@@ -173,7 +173,7 @@ export class Grader {
     if (hasUnlistedGuards(graded.lesson) && !passedByStarter.has(graded)) {
       const { problem, isUngraded, isTransient, checks } = await this.#grade(
         graded,
-        starterOf(graded.lesson),
+        buildStarterFiles(graded.lesson),
         limits,
         ONLY_WITHHELD,
       )
@@ -196,7 +196,7 @@ export class Grader {
       throw error
     }
     const isNew = this.#graded === 0
-    const time = { ...limits, seconds: secondsFor(graded, limits) }
+    const time = { ...limits, seconds: computeTimeoutSeconds(graded, limits) }
     const given = await this.#run(judge, none, time)
     // An earlier submission may have caused the problem. In a new sandbox, only this one can.
     return given.problem === '' || isNew || limits.ended.aborted ? given : this.#run(judge, none, time)
@@ -214,10 +214,10 @@ export class Grader {
     ended.addEventListener('abort', stop)
     try {
       const judged = judge(runtime).catch((error: unknown) =>
-        none(messageOf(error), isOverLimit(messageOf(error)) ? {} : TRANSIENT),
+        none(getErrorMessage(error), isOverLimit(getErrorMessage(error)) ? {} : TRANSIENT),
       )
       const given = await Promise.race([judged, late.promise])
-      if (given.problem !== '' || ++this.#graded === MOST) this.dispose()
+      if (given.problem !== '' || ++this.#graded === MAX_GRADES_PER_SANDBOX) this.dispose()
       return given
     } finally {
       clearTimeout(timer)
@@ -241,26 +241,29 @@ async function judgeOf(
 ): Promise<Judge> {
   const { lesson, world } = graded
   if (isSitting(lesson)) {
-    const replay = await replayOf(lesson, files, world, graded.editions, graded.extraMinutes)
+    const replay = await prepareSittingReplay(lesson, files, world, graded.editions, graded.extraMinutes)
     return async (runtime) => gradeOfSitting(await replay(runtime))
   }
-  const request = { ...(await requestOf(graded, files)), ...options }
+  const request = { ...(await buildCheckRequest(graded, files)), ...options }
   const { unseenSeed } = request
   return async (runtime) => {
     const check = (one: CheckRequest) => runtime.check(one, { result: () => {}, log: () => {} }, world ?? undefined)
     const verdict = await withUnseenFailures(await check(request), unseenSeed, async (ids) =>
       check({
-        ...(await requestOf(graded, overlay(lesson.start, lesson.solution))),
+        ...(await buildCheckRequest(graded, overlay(lesson.start, lesson.solution))),
         ...options,
         unseenSeed,
-        only: selecting(ids),
+        only: toKeywordExpression(ids),
       }),
     )
-    return gradeOf(lesson, withGuards(verdict, guardsAmong(verdict.results, lesson, passedByStarter.get(graded) ?? [])))
+    return gradeOf(
+      lesson,
+      withGuards(verdict, listGuardIds(verdict.results, lesson, passedByStarter.get(graded) ?? [])),
+    )
   }
 }
 
-const gradeOfSitting = (sitting: Replayed): Grade => ({
+const gradeOfSitting = (sitting: ReplayedSitting): Grade => ({
   points: sitting.points,
   pointsMax: sitting.pointsMax,
   problem: '',
@@ -308,10 +311,13 @@ function gradedCheck(
   }
 }
 
-export async function requestOf(graded: GradedLesson, files: Files): Promise<CheckRequest & { unseenSeed: number }> {
+export async function buildCheckRequest(
+  graded: GradedLesson,
+  files: Files,
+): Promise<CheckRequest & { unseenSeed: number }> {
   const { lesson, seeds, withPackages: provided = (own, lab) => withPackages(null, own, lab) } = graded
   const counted = gradedFiles(lesson, files).files
-  const project = projectIn('The submission', counted)
+  const project = buildProject('The submission', counted)
   const learners = gradedLab(lesson, project.lab, readLab(files).lab)
   // Uses only the packages of the lesson's own solution, so that no submission can make the grader fetch and run
   // packages that it names.
@@ -322,9 +328,9 @@ export async function requestOf(graded: GradedLesson, files: Files): Promise<Che
     run: runRequest(project.files, lab, seeds[0] ?? 1),
     checks: lesson.checks,
     seeds,
-    unseenSeed: unseenSeedOf(counted),
-    ...explained(starterOf(lesson)),
-    apart: untrusted(lesson, project.lab, learners, project.files),
+    unseenSeed: deriveUnseenSeed(counted),
+    ...buildExplainOption(buildStarterFiles(lesson)),
+    apart: listUntrustedServices(lesson, project.lab, learners, project.files),
   }
 }
 
@@ -332,8 +338,8 @@ export async function requestOf(graded: GradedLesson, files: Files): Promise<Che
  * Returns the services that run a file or command that is not the lesson's own. `given`: the lab as the lesson defines
  * it.
  */
-export function untrusted({ start }: Pick<Lesson, 'start'>, given: Lab, lab: Lab, files: Files): string[] {
-  const changed = Object.keys(files).filter((file) => !isSame(files[file]!, start[file]))
+export function listUntrustedServices({ start }: Pick<Lesson, 'start'>, given: Lab, lab: Lab, files: Files): string[] {
+  const changed = Object.keys(files).filter((file) => !isSameContent(files[file]!, start[file]))
   return lab.services
     .filter((one) => {
       const { name, context, command } = one

@@ -1,16 +1,16 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import * as z from 'zod'
-import { bytesOf, textsOf, type Files } from '../contract/files.ts'
-import { withheldPathOf } from '../contract/withheld.ts'
+import { toFileBytes, selectTextFiles, type Files } from '../contract/files.ts'
+import { toWithheldPath } from '../contract/withheld.ts'
 import type { SourceProblem } from '../contract/lab.ts'
-import { nearest, listed } from '../lab/problems.ts'
+import { findClosestName, formatCodeList } from '../lab/problems.ts'
 import { readFiles } from '../course/lesson/load.ts'
 import { readYaml } from '../course/lesson/yaml.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { decodeText } from './csv.ts'
 import { readTime, type WrittenTime } from './lateness/dates.ts'
-import { instantOf, isTimeZone, offsetAt } from '../lib/time-zone.ts'
+import { zonedTimeToUtc, isTimeZone, offsetAt } from '../lib/time-zone.ts'
 
 const NOT_A_DEADLINE = 'this is not a date with a time and a time zone, such as 2026-12-24 23:59+01:00'
 
@@ -139,18 +139,18 @@ export async function readWithheld(dir: string, lessons: readonly string[]): Pro
     throw error
   })
   const files = await readFiles(dir, problems)
-  const text = decodeText(bytesOf(files['grading.yaml'] ?? '')).text
+  const text = decodeText(toFileBytes(files['grading.yaml'] ?? '')).text
   const { data, lineOf } = readYaml(text, gradingSchema, 'grading.yaml', problems)
   const folders = new Map(lessons.map((id) => [id, id.slice(id.indexOf('/') + 1)]))
   const idOf = (name: string): string | undefined => lessons.find((id) => id === name || folders.get(id) === name)
   const unknown = (name: string, file: string, line: number): void => {
-    const near = nearest(name, [...folders.values()])
+    const near = findClosestName(name, [...folders.values()])
     problems.push({
       file,
       line,
       key: '',
       message: `the course has no lesson ${name}`,
-      help: `${near ? `Did you mean ${near}? ` : ''}The lessons: ${listed([...folders.values()])}.`,
+      help: `${near ? `Did you mean ${near}? ` : ''}The lessons: ${formatCodeList([...folders.values()])}.`,
     })
   }
   for (const name of Object.keys(data?.lessons ?? {}))
@@ -164,7 +164,7 @@ export async function readWithheld(dir: string, lessons: readonly string[]): Pro
       const [line, key] = [lineOf('lessons', ...keys), ['lessons', ...keys].join('.')]
       problems.push({ file: 'grading.yaml', line, key, message: NOT_A_DEADLINE, help })
     }
-    const at = instantOf(clock, timeZone ?? 'UTC')
+    const at = zonedTimeToUtc(clock, timeZone ?? 'UTC')
     return { at, offset: offsetAt(at, timeZone ?? 'UTC') }
   }
   const datesOf = (name: string, { due, extensions }: z.infer<typeof lessonPolicy>) => ({
@@ -206,12 +206,12 @@ function withheldChecks(
   unknown: (name: string, file: string, line: number) => void,
 ): Map<string, Record<string, string>> {
   const checks = new Map<string, Record<string, string>>()
-  for (const [file, text] of Object.entries(textsOf(files))) {
+  for (const [file, text] of Object.entries(selectTextFiles(files))) {
     const [, name, rest] = /^(.+?)\/checks\/(.+\.py)$/.exec(file) ?? []
     if (name === undefined || rest === undefined) continue
     const lesson = idOf(name)
     if (lesson === undefined) unknown(name, file, 1)
-    else checks.set(lesson, { ...checks.get(lesson), [withheldPathOf(`checks/${rest}`)]: text })
+    else checks.set(lesson, { ...checks.get(lesson), [toWithheldPath(`checks/${rest}`)]: text })
   }
   return checks
 }

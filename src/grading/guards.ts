@@ -12,5 +12,5 @@ export const hasUnlistedGuards = ({ guards, checks }: Lesson): boolean =>
   guards !== undefined && Object.keys(checks).some((file) => isWithheld(file) && HAS_CHECKS.test(file))
 
 /** Returns the ids of the guards among these checks. `passed`: the withheld checks that the starter passes. */
-export const guardsAmong = (checks: readonly { id: string }[], { guards = [] }: Lesson, passed: string[]): string[] =>
+export const listGuardIds = (checks: readonly { id: string }[], { guards = [] }: Lesson, passed: string[]): string[] =>
   checks.map(({ id }) => id).filter((id) => (isWithheld(id) ? passed.includes(id) : isGuard(id, guards)))

@@ -41,5 +41,5 @@ export const KEYWORDS = new Set(
 )
 
 /** Treats all names as equal, and all strings, so that renaming hides nothing. */
-export const meaningOf = ({ kind, text }: Token): string =>
+export const normaliseToken = ({ kind, text }: Token): string =>
   kind === 'name' && !KEYWORDS.has(text) ? 'name' : kind === 'string' || kind === 'number' ? kind : text

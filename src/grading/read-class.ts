@@ -2,15 +2,15 @@ import path from 'node:path'
 import type { Lesson } from '../contract/lesson.ts'
 import { loadLessons } from '../course/lesson/load.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { attemptsOf, type Attempt, type Rules } from './attempts.ts'
-import { gradedLessons, warnOfHarmless } from './course.ts'
+import { prepareAttempts, type Attempt, type GradingRules } from './attempts.ts'
+import { loadGradedLessons, warnOfCourseProblems } from './course.ts'
 import { Decisions } from './instructor-decisions.ts'
 import { Catalogue } from './intake/catalogue.ts'
 import { readSubmissions } from './intake/submissions.ts'
-import { someOf, type Unused } from './intake/unused.ts'
-import { Times } from './lateness/times.ts'
+import { formatTruncatedList, type UnusedInput } from './intake/unused.ts'
+import { SubmissionTimes } from './lateness/times.ts'
 import { NOTHING_WITHHELD, readWithheld } from './grading-yaml.ts'
-import { layoutOf } from './roster/layout.ts'
+import { detectTableLayout } from './roster/layout.ts'
 import { Learners, type Learner } from './roster/match-uploads.ts'
 import { Roster } from './roster/roster.ts'
 import { submittedLessons } from './standings.ts'
@@ -36,9 +36,9 @@ export interface Class {
   course: string
   learners: Learner[]
   attempts: Attempt[]
-  rules: Rules
+  rules: GradingRules
   gradebook: Table | undefined
-  unused: Unused[]
+  unused: UnusedInput[]
   problems: string[]
   notes: string[]
 }
@@ -49,8 +49,8 @@ export interface Class {
  */
 export async function readClass(place: string, inputs: ClassInputs, scratch: string): Promise<Class> {
   const { gradebook, rosters, timetables } = await readTables(inputs)
-  const course = await gradedLessons(inputs.course, inputs.lesson)
-  warnOfHarmless(course)
+  const course = await loadGradedLessons(inputs.course, inputs.lesson)
+  warnOfCourseProblems(course)
   const beside = inputs.lesson === undefined ? [] : await lessonsBeside(course.folder)
   const others = beside.filter(({ id }) => !course.ids.includes(id))
   const ids = [...course.ids, ...others.map(({ id }) => id)]
@@ -71,7 +71,10 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
   )
   const { submissions, unused, ...intake } = await readSubmissions(place, catalogue, { projectFolders, scratch, own })
   if (submissions.length === 0) {
-    const seen = unused.length === 0 ? '' : ` It has only ${someOf(unused.map((one) => `${one.place} (${one.why})`))}.`
+    const seen =
+      unused.length === 0
+        ? ''
+        : ` It has only ${formatTruncatedList(unused.map((one) => `${one.place} (${one.why})`))}.`
     throw new UsageError(
       `${place} holds no submissions.${seen} Give the platform's download, or a folder with a folder or a file for each learner.`,
     )
@@ -81,8 +84,8 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
   const learners = new Learners(submissions, roster)
   const decisions = new Decisions(submittedLessons(learners.all, course.ids), withheld, learners)
   const deadline = course.ids.map((id) => withheld.policy(id).due?.at).find((at) => at !== undefined)
-  const times = new Times(timetables, learners, catalogue.names, deadline)
-  const rules: Rules = {
+  const times = new SubmissionTimes(timetables, learners, catalogue.names, deadline)
+  const rules: GradingRules = {
     lessons,
     catalogue,
     withheld,
@@ -91,7 +94,7 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
     randomRuns: inputs.randomRuns,
     trustsFileTimes: inputs.trustFileTimes ?? false,
   }
-  const { attempts, notes } = await attemptsOf(learners.all, rules)
+  const { attempts, notes } = await prepareAttempts(learners.all, rules)
   const unlisted =
     gradebook || rosters.length === 0 ? [] : learners.all.filter(({ person }) => !person).map(({ name }) => name)
   return {
@@ -102,7 +105,7 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
     rules,
     gradebook,
     unused,
-    problems: [...decisions.problems, ...(unlisted.length > 0 ? [notFound('roster', unlisted)] : [])],
+    problems: [...decisions.problems, ...(unlisted.length > 0 ? [describeUnmatchedNames('roster', unlisted)] : [])],
     notes: [
       ...intake.notes,
       ...learners.shared.map(
@@ -115,7 +118,7 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
   }
 }
 
-export const notFound = (table: string, names: readonly string[]): string =>
+export const describeUnmatchedNames = (table: string, names: readonly string[]): string =>
   `Not found for certain in the ${table}: ${names.join(', ')}. Name their files after an address, a login or a full name that it has, or give a --roster with a column that has these names.`
 
 /** Moodle's worksheet is a roster and a table of times, whichever option gives it. */
@@ -131,7 +134,7 @@ async function readTables({
     ...(await Promise.all(roster.map((one) => readTable(one, 'a roster')))),
   ]
   const timetables = await Promise.all(times.map((one) => readTable(one, 'a table of times')))
-  const isWorksheet = (table: Table): boolean => layoutOf(table).kind === 'worksheet'
+  const isWorksheet = (table: Table): boolean => detectTableLayout(table).kind === 'worksheet'
   const isNew = (table: Table): boolean =>
     !rosters.some((other) => path.resolve(other.file) === path.resolve(table.file))
   return {

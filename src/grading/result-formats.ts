@@ -1,7 +1,7 @@
 import { escapeHtml } from '../lib/escape-html.ts'
 import { csvText, type Cell } from './csv.ts'
 import { hasTime } from './lateness/timing.ts'
-import { commonMistakes, summariesOf, type Results } from './results.ts'
+import { commonMistakes, summariseGradedChecks, type Results } from './results.ts'
 
 /** The results for other programs. Grading the same submissions again writes the same bytes. */
 
@@ -94,7 +94,8 @@ const NOT_IN_XML =
   /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f\ufffe\uffff]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g
 
 /** Escapes text for HTML and XML. */
-export const escaped = (text: string): string => escapeHtml(text.replace(NOT_IN_XML, '\ufffd')).replaceAll("'", '&#39;')
+export const escapeMarkup = (text: string): string =>
+  escapeHtml(text.replace(NOT_IN_XML, '\ufffd')).replaceAll("'", '&#39;')
 
 export function resultsJunit({ standings, ungraded }: Results): string {
   const all = [
@@ -106,21 +107,21 @@ export function resultsJunit({ standings, ungraded }: Results): string {
     })),
   ]
   const suites = all.map(({ learner, lesson, grade }) => {
-    const checks = summariesOf(grade.checks)
+    const checks = summariseGradedChecks(grade.checks)
     const failed = checks.filter(({ passed }) => !passed).length
     const cases = checks.map(
       ({ id, title, passed, message, hint }) =>
-        `    <testcase classname="${escaped(id)}" name="${escaped(title)}">${passed ? '' : `<failure message="${escaped(message)}">${escaped(hint)}</failure>`}</testcase>`,
+        `    <testcase classname="${escapeMarkup(id)}" name="${escapeMarkup(title)}">${passed ? '' : `<failure message="${escapeMarkup(message)}">${escapeMarkup(hint)}</failure>`}</testcase>`,
     )
     const error =
       grade.problem === ''
         ? []
         : [
-            `    <testcase classname="${escaped(lesson)}" name="the checks can run"><error message="${escaped(grade.problem)}"/></testcase>`,
+            `    <testcase classname="${escapeMarkup(lesson)}" name="the checks can run"><error message="${escapeMarkup(grade.problem)}"/></testcase>`,
           ]
     const count = checks.length + error.length
     return [
-      `  <testsuite name="${escaped(`${learner}: ${lesson}`)}" tests="${count}" failures="${failed}" errors="${error.length}">`,
+      `  <testsuite name="${escapeMarkup(`${learner}: ${lesson}`)}" tests="${count}" failures="${failed}" errors="${error.length}">`,
       ...cases,
       ...error,
       '  </testsuite>',

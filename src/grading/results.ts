@@ -1,7 +1,7 @@
 import type { GradedAttempt } from './best-attempt.ts'
 import type { GradedCheck } from './grader.ts'
-import type { Unused } from './intake/unused.ts'
-import type { Similar } from './similarity.ts'
+import type { UnusedInput } from './intake/unused.ts'
+import type { SimilarityMatch } from './similarity.ts'
 
 /** A learner's grade in a lesson. */
 export interface Standing {
@@ -24,7 +24,7 @@ export interface Standing {
 }
 
 /** A submission that has no grade. `lesson` is '' if that is unknown. `isTransient`: the machine failed. */
-export interface Ungraded {
+export interface UngradedSubmission {
   learner: string
   lesson: string
   place: string
@@ -50,23 +50,23 @@ export interface Results {
   lessons: { id: string; title: string; pointsMax: number }[]
   learners: string[]
   standings: Standing[]
-  ungraded: Ungraded[]
+  ungraded: UngradedSubmission[]
   missing: Absence[]
   excused: Absence[]
-  unused: Unused[]
+  unused: UnusedInput[]
   /** What the instructor has to resolve, besides `ungraded`. */
   problems: string[]
   /** [GR8] What is wrong with the withheld checks, if anything is. */
   warnings?: string[]
   /** What the instructor should know. */
   notes: string[]
-  similar: Similar[]
+  similar: SimilarityMatch[]
 }
 
 /** A check, with its outcome over all seeds. */
 export type CheckSummary = Omit<GradedCheck, 'seed' | 'outcome' | 'hash'> & { passed: boolean }
 
-export function summariesOf(checks: readonly GradedCheck[]): CheckSummary[] {
+export function summariseGradedChecks(checks: readonly GradedCheck[]): CheckSummary[] {
   return [...Map.groupBy(checks, ({ id }) => id).values()].map((seeds) => {
     const {
       seed: _seed,
@@ -89,7 +89,7 @@ export interface Mistake {
 
 export function commonMistakes(standings: readonly Standing[]): Mistake[] {
   const failed = standings.flatMap(({ learner, lesson, best }) =>
-    (best ? mistakesIn(best) : []).map((check) => ({ learner, lesson, ...check })),
+    (best ? listAttemptMistakes(best) : []).map((check) => ({ learner, lesson, ...check })),
   )
   return [...Map.groupBy(failed, ({ lesson, id, hint }) => JSON.stringify([lesson, id, hint])).values()]
     .map((same) => ({
@@ -106,10 +106,12 @@ export function commonMistakes(standings: readonly Standing[]): Mistake[] {
 }
 
 /** A service that did not start is one mistake, however many checks needed it. */
-export function mistakesIn({
+export function listAttemptMistakes({
   grade: { checks, notStarted, problem },
 }: Pick<GradedAttempt, 'grade'>): { id: string; title: string; hint: string; message?: string }[] {
-  const failed = summariesOf(checks).filter(({ passed, message }) => !passed && message !== notStarted?.message)
+  const failed = summariseGradedChecks(checks).filter(
+    ({ passed, message }) => !passed && message !== notStarted?.message,
+  )
   return [
     ...(notStarted ? [{ id: 'not-started', title: `${notStarted.service} did not start`, hint: '' }] : []),
     ...(problem === '' ? [] : [{ id: 'not-finished', title: 'The checks did not finish', hint: '' }]),

@@ -1,18 +1,18 @@
 import { File, FingerprintIndex, Region, TokenizedFile } from '@dodona/dolos-core'
-import { meaningOf, pythonTokens } from './python-tokens.ts'
+import { normaliseToken, pythonTokens } from './python-tokens.ts'
 
 /**
  * Two learners whose programs have much in common that does not come from the lesson. `share`: the percentage of their
  * own code.
  */
-export interface Similar {
+export interface SimilarityMatch {
   lesson: string
   learners: [string, string]
   share: number
 }
 
 /** The programs that learners submitted for a lesson. `given`: the lesson's own programs, including the solution. */
-export interface Compared {
+export interface LessonPrograms {
   lesson: string
   given: string[]
   handedIn: { learner: string; program: string }[]
@@ -28,7 +28,7 @@ const WINDOW = 10
  * The number of common fingerprints that cannot be a coincidence (about ten lines), and the share from which a pair is
  * reported.
  */
-const LEAST = 8
+const MIN_SHARED_FINGERPRINTS = 8
 const SHARE = 50
 /** If more learners than this share a fingerprint, they have found it independently. */
 const COMMON = 5
@@ -39,7 +39,7 @@ function fileOf(name: string, program: string): TokenizedFile {
   )
   return new TokenizedFile(
     new File(name, program),
-    tokens.map(meaningOf),
+    tokens.map(normaliseToken),
     tokens.map(({ line }) => new Region(line, 0, line, 0)),
   )
 }
@@ -48,7 +48,7 @@ function fileOf(name: string, program: string): TokenizedFile {
  * Finds similar programs as MOSS and Dolos do: by winnowed fingerprints (Schleimer, Wilkerson, Aiken 2003), with the
  * classes of Dolos.
  */
-export function findSimilar({ lesson, given, handedIn }: Compared): Similar[] {
+export function findSimilar({ lesson, given, handedIn }: LessonPrograms): SimilarityMatch[] {
   const index = new FingerprintIndex(LENGTH, WINDOW, false, Math.max(COMMON, Math.ceil(handedIn.length / 20)))
   const learners = new Map(handedIn.map(({ learner, program }) => [fileOf(learner, program), learner]))
   index.addFiles([...learners.keys()])
@@ -71,9 +71,9 @@ export function findSimilar({ lesson, given, handedIn }: Compared): Similar[] {
   }
   return [...common]
     .flatMap(([one, others]) =>
-      [...others].flatMap(([other, count]): Similar[] => {
+      [...others].flatMap(([other, count]): SimilarityMatch[] => {
         const share = Math.round((200 * count) / (own.get(one)! + own.get(other)!))
-        return count >= LEAST && share >= SHARE ? [{ lesson, learners: [one, other], share }] : []
+        return count >= MIN_SHARED_FINGERPRINTS && share >= SHARE ? [{ lesson, learners: [one, other], share }] : []
       }),
     )
     .sort((a, b) => b.share - a.share || (a.learners.join('\0') < b.learners.join('\0') ? -1 : 1))

@@ -1,4 +1,4 @@
-import { textIn } from '../contract/files.ts'
+import { tryDecodeUtf8 } from '../contract/files.ts'
 import { sittingRecordSchema, type SittingRecord } from '../contract/sitting.ts'
 
 /** `problem` completes "class/NAME.json is not graded: ". `lesson`: the one that the file names, if that is legible. */
@@ -30,7 +30,8 @@ export function readSitting(bytes: Uint8Array): ReadSitting {
   if (json?.format !== 'faultline-sitting') return { problem: NO_SITTING }
   if (typeof json.version === 'number' && json.version > 1)
     return { ...refuse('it is from a newer version of Faultline'), isNewer: true }
-  if (encoding === 'utf-8' && textIn(bytes) === null) return refuse('it is damaged: it is neither UTF-8 nor UTF-16')
+  if (encoding === 'utf-8' && tryDecodeUtf8(bytes) === null)
+    return refuse('it is damaged: it is neither UTF-8 nor UTF-16')
   const { data: record, error } = sittingRecordSchema.safeParse(json)
   if (record) return { record, text }
   return refuse(`it is damaged: "${String(error.issues[0]!.path[0])}" is missing or invalid`)

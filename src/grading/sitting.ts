@@ -1,4 +1,4 @@
-import { bytesOf, type Files } from '../contract/files.ts'
+import { toFileBytes, type Files } from '../contract/files.ts'
 import type { SandboxRuntime } from '../contract/runtime.ts'
 import { SITTING_FILE, type SittingRecord, type SittingResult } from '../contract/sitting.ts'
 import { plural } from '../lib/plural.ts'
@@ -7,13 +7,13 @@ import type { OutsideWorld } from '../contract/world.ts'
 import { readLab } from '../lab/read-lab.ts'
 import { Log } from '../kernel/log.ts'
 import { MINUTE, type SittingLesson } from '../course/sitting/plan.ts'
-import { play } from '../course/sitting/play.ts'
-import { pointsOf, pointsToPass, resultOf } from '../course/sitting/score.ts'
-import { endOf } from '../course/sitting/ending.ts'
+import { playSitting } from '../course/sitting/play.ts'
+import { computeMaxPoints, pointsToPass, scoreSitting } from '../course/sitting/score.ts'
+import { computeSittingEnd } from '../course/sitting/ending.ts'
 import { withExtraTime } from '../course/sitting/extra-time.ts'
-import { flawOf } from '../course/sitting/rules.ts'
+import { findSittingFlaw } from '../course/sitting/rules.ts'
 import type { Editions } from './editions/course.ts'
-import { findEdition, worldOf, type Found } from './editions/find.ts'
+import { findEdition, importEditionWorld, type EditionMatch } from './editions/find.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { withPackages } from '../node/packages/provide.ts'
 import { newRunId } from '../runtime/run-request.ts'
@@ -23,7 +23,7 @@ import { readSitting } from './sitting-file.ts'
 export { readSitting }
 
 /** The result of a sitting that was played again. */
-export interface Replayed extends SittingResult {
+export interface ReplayedSitting extends SittingResult {
   seed: number
   /** The points that pass. */
   needed: number
@@ -41,8 +41,8 @@ export interface Replayed extends SittingResult {
 }
 
 /** The sitting among these files; null if there is none that can be read. */
-export function sittingIn(files: Files): SittingRecord | null {
-  const read = readSitting(bytesOf(files[SITTING_FILE] ?? ''))
+export function findSittingRecord(files: Files): SittingRecord | null {
+  const read = readSitting(toFileBytes(files[SITTING_FILE] ?? ''))
   return 'record' in read ? read.record : null
 }
 
@@ -50,11 +50,11 @@ export function sittingIn(files: Files): SittingRecord | null {
  * An examiner who hands out seeds keeps candidates from drawing until they like their tasks. Returns why this attempt
  * does not count, or ''.
  */
-export function wrongSeed(
+export function explainWrongSeed(
   { learner, files }: { learner: string; files: Files },
   seeds: Record<string, number> | undefined,
 ): string {
-  const seed = sittingIn(files)?.seed
+  const seed = findSittingRecord(files)?.seed
   if (seeds === undefined || seed === undefined) return ''
   if (!Object.hasOwn(seeds, learner))
     return `grading.yaml has no seed for ${learner}. Add the name under \`seeds\`, as the folder is called.`
@@ -68,19 +68,19 @@ function recordIn(files: Files): SittingRecord {
       `${SITTING_FILE} is missing. The page saves it at the end of a sitting: press "Save the sitting".`,
     )
   }
-  const read = readSitting(bytesOf(file))
+  const read = readSitting(toFileBytes(file))
   if ('problem' in read) throw new UsageError(`${SITTING_FILE} cannot be graded: ${read.problem}.`)
   return read.record
 }
 
 /** Returns a function that plays a candidate's sitting again. Throws a UsageError if it cannot count. */
-export async function replayOf(
+export async function prepareSittingReplay(
   lesson: SittingLesson,
   files: Files,
   world: OutsideWorld | null,
   editions: Editions = { current: '', archived: [] },
   extraMinutes = 0,
-): Promise<(runtime: SandboxRuntime) => Promise<Replayed>> {
+): Promise<(runtime: SandboxRuntime) => Promise<ReplayedSitting>> {
   const record = recordIn(files)
   if (record.lesson !== lesson.id) throw new UsageError(`this is a sitting of ${record.lesson}, not of ${lesson.id}.`)
   if (record.day !== undefined)
@@ -88,19 +88,19 @@ export async function replayOf(
       'this is an incident of the day, which is the same for everybody. Only a sitting of the lesson itself counts.',
     )
   const found = findEdition(record, lesson, editions)
-  const flaw = flawOf(record, found.plan, extraMinutes)
+  const flaw = findSittingFlaw(record, found.plan, extraMinutes)
   if (flaw !== '') throw new UsageError(`${flaw}.`)
   const [plan, { earlier }] = [withExtraTime(found.plan, extraMinutes), found]
   const handedIn = record.handedIn!
   const lab = await withPackages(null, plan.files, readLab(plan.files).lab!)
-  const outside = (earlier ? await worldOf(earlier) : world) ?? undefined
+  const outside = (earlier ? await importEditionWorld(earlier) : world) ?? undefined
   const faultline = await faultlineVersion()
   return async (runtime) => {
     const log = new Log()
-    const observations = await play(
+    const observations = await playSitting(
       plan,
       record.commands,
-      endOf(handedIn),
+      computeSittingEnd(handedIn),
       { runtime, lab, world: outside, newId: newRunId, isIsolated: true },
       (event) => {
         log.append(event)
@@ -110,7 +110,7 @@ export async function replayOf(
     const hash = log.hash()
     const isSameLog = hash === record.hash
     return {
-      ...resultOf(plan, observations, { handedIn, report: record.report }),
+      ...scoreSitting(plan, observations, { handedIn, report: record.report }),
       seed: record.seed,
       needed: pointsToPass(plan.rules),
       handedIn,
@@ -126,10 +126,10 @@ export async function replayOf(
 
 function editionNotes(
   { versions }: SittingRecord,
-  { id, plan: { limit, rules }, earlier }: Found,
+  { id, plan: { limit, rules }, earlier }: EditionMatch,
   archive = 'lessons/editions.json',
 ): string[] {
-  const terms = `${plural(limit / MINUTE, 'minute')}, ${pointsToPass(rules)} of ${pointsOf(rules)} points to pass`
+  const terms = `${plural(limit / MINUTE, 'minute')}, ${pointsToPass(rules)} of ${computeMaxPoints(rules)} points to pass`
   const counted = earlier
     ? `It was graded under the earlier edition ${id} of the lesson, from version ${earlier.course} of the course: ${terms}.`
     : `It was graded under the current edition, which draws the same tasks and files: ${terms}.`

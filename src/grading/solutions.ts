@@ -1,15 +1,15 @@
-import type { Work } from './grade-in-parallel.ts'
+import type { GradingJob } from './grade-in-parallel.ts'
 import { gradeKey, type Grade } from './grader.ts'
 import type { Class } from './read-class.ts'
 import { submittedLessons } from './standings.ts'
-import { hasWithheldChecks, needsProof, NOT_FOR_SITTINGS, proofOf, solvedFilesOf } from './withheld-proof.ts'
+import { hasWithheldChecks, needsProof, NOT_FOR_SITTINGS, gradeToProof, buildSolvedFiles } from './withheld-proof.ts'
 
 /** [GR8] The solutions to grade along with a class: one for each variant that learners have, if anything is withheld. */
-export function solutionsFor({ learners, attempts, rules: { lessons, randomRuns } }: Class): Work[] {
+export function listSolutionJobs({ learners, attempts, rules: { lessons, randomRuns } }: Class): GradingJob[] {
   return submittedLessons(learners, [...lessons.keys()]).flatMap((lesson) => {
     const used = new Set(attempts.filter((one) => one.lesson === lesson).map(({ graded }) => graded))
     return (used.size > 0 ? [...used] : [lessons.get(lesson)!]).filter(needsProof).map((graded) => {
-      const files = solvedFilesOf(graded)
+      const files = buildSolvedFiles(graded)
       const key = gradeKey(graded, files, '', randomRuns)
       return { learner: { name: 'the solution' }, lesson, graded, files, problem: '', key }
     })
@@ -17,13 +17,13 @@ export function solutionsFor({ learners, attempts, rules: { lessons, randomRuns 
 }
 
 /** What is wrong with the withheld checks of a class. */
-export function warningsOf(
+export function listWithheldWarnings(
   { learners, rules: { lessons } }: Class,
-  solutions: readonly Work[],
+  solutions: readonly GradingJob[],
   grades: ReadonlyMap<string, Grade>,
 ): string[] {
   const failures = solutions.flatMap(({ lesson, key }) =>
-    proofOf(grades.get(key)!).failures.map((failure) => `${lesson}: ${failure}`),
+    gradeToProof(grades.get(key)!).failures.map((failure) => `${lesson}: ${failure}`),
   )
   const unused = submittedLessons(learners, [...lessons.keys()])
     .filter((id) => lessons.get(id)!.lesson.sitting && hasWithheldChecks(lessons.get(id)!))

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { messageOf } from '../lib/error-message.ts'
+import { getErrorMessage } from '../lib/error-message.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { decodeText, parseCsv, SEPARATORS, type Cell, type Dialect, type Row } from './csv.ts'
 import { openDocumentSheets, type Sheet } from './open-document.ts'
@@ -20,7 +20,7 @@ export interface Table {
 /**
  * A cell as a person reads it: without surrounding space, with ordinary spaces, and without a spreadsheet's text mark.
  */
-export const textIn = (cell: Cell | undefined): string =>
+export const readCellText = (cell: Cell | undefined): string =>
   String(cell ?? '')
     .normalize()
     .replace(/[\u200b\ufeff]/g, '')
@@ -29,8 +29,8 @@ export const textIn = (cell: Cell | undefined): string =>
     .replace(/^'/, '')
 
 /** Reads 1,000.50, 1.000,50 and 1 000,50 alike. Returns NaN for anything else. */
-export function numberIn(cell: Cell | undefined): number {
-  const text = textIn(cell).replaceAll(' ', '')
+export function parseCellNumber(cell: Cell | undefined): number {
+  const text = readCellText(cell).replaceAll(' ', '')
   return /^-?[\d.,]*\d$/.test(text) ? Number(text.replace(/[.,](?=.*[.,])/g, '').replace(',', '.')) : NaN
 }
 
@@ -41,11 +41,11 @@ export async function readTable(file: string, what: string): Promise<Table> {
       `${file}: ${error.code === 'ENOENT' ? 'there is no such file' : `it cannot be read (${error.code})`}. Give ${what}.`,
     )
   })
-  return tableIn(file, bytes, what)
+  return parseSpreadsheet(file, bytes, what)
 }
 
 /** Reads the content of a file with the name `file`. */
-export async function tableIn(file: string, bytes: Buffer, what: string): Promise<Table> {
+export async function parseSpreadsheet(file: string, bytes: Buffer, what: string): Promise<Table> {
   const isZip = bytes.toString('hex', 0, 4) === '504b0304'
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0' || (!isZip && bytes.includes('opendocument.spreadsheet'))) {
     throw new UsageError(`${file} is an .xls or .fods file, or has a password. Save it as .xlsx, .ods or CSV.`)
@@ -66,7 +66,7 @@ export function fromCsv(file: string, bytes: Uint8Array): Table {
   )
   const isKnown = ({ head }: Table): number => Number(head.some(isKnownHeading))
   const [table] = tables.sort((a, b) => isKnown(b) - isKnown(a) || b.head.length - a.head.length) as [Table]
-  const numbers = table.rows.flatMap(({ cells }) => cells.map(textIn))
+  const numbers = table.rows.flatMap(({ cells }) => cells.map(readCellText))
   const count = (pattern: RegExp): number => numbers.filter((cell) => pattern.test(cell)).length
   const decimal = count(/^-?[\d. ]+,\d+( ?%)?$/) > count(/^-?[\d, ]+\.\d+( ?%)?$/) ? ',' : '.'
   return { ...table, dialect: { ...table.dialect, decimal } }
@@ -75,7 +75,7 @@ export function fromCsv(file: string, bytes: Uint8Array): Table {
 async function fromWorkbook(file: string, bytes: Buffer): Promise<Table> {
   const sheets = await sheetsOf(bytes).catch((error: unknown) => {
     throw new UsageError(
-      `${file} cannot be read as a workbook (${messageOf(error)}). Export it again, or save it as CSV.`,
+      `${file} cannot be read as a workbook (${getErrorMessage(error)}). Export it again, or save it as CSV.`,
     )
   })
   const dialect: Dialect = { separator: ',', marked: true, decimal: '.' }
@@ -105,13 +105,13 @@ const cellOf = (value: unknown): Cell =>
 
 const isKnownHeading = (cell: Cell): boolean =>
   /^(student|learner|(full |first ?|last ?|sur|user|vor|nach)?name|e-?mail([ -]adresse| address)?|identifier|login)$/i.test(
-    textIn(cell),
+    readCellText(cell),
   )
 
 /** People put titles and dates above a table. Its headings are the first row that is about as wide as the widest. */
 function tableOf(file: string, all: Row[], dialect: Dialect): Table {
   const top = all.slice(0, 20)
-  const filled = top.map(({ cells }) => cells.filter((cell) => textIn(cell) !== '').length)
+  const filled = top.map(({ cells }) => cells.filter((cell) => readCellText(cell) !== '').length)
   const widest = Math.max(0, ...filled)
   const known = top.findIndex(({ cells }, i) => filled[i]! >= widest / 2 && cells.some(isKnownHeading))
   const at = known >= 0 ? known : filled.findIndex((count) => count > widest * 0.7)

@@ -1,8 +1,8 @@
 import { UsageError } from '../contract/usage-error.ts'
-import type { Attempt, Rules } from './attempts.ts'
-import { rank } from './best-attempt.ts'
+import type { Attempt, GradingRules } from './attempts.ts'
+import { rankAttempts } from './best-attempt.ts'
 import type { Grade } from './grader.ts'
-import type { Results, Standing, Ungraded } from './results.ts'
+import type { Results, Standing, UngradedSubmission } from './results.ts'
 import type { Learner } from './roster/match-uploads.ts'
 
 type Outcomes = Pick<Results, 'lessons' | 'standings' | 'ungraded' | 'missing' | 'excused'>
@@ -21,11 +21,11 @@ export function submittedLessons(learners: readonly Learner[], ids: readonly str
  * [GR1] Decides what each learner has in each lesson: a grade, a submission without one, an excuse, or nothing.
  * `solutions`: those that were graded with the withheld checks.
  */
-export function outcomesOf(
+export function computeStandings(
   learners: readonly Learner[],
   attempts: readonly Attempt[],
   grades: ReadonlyMap<string, Grade>,
-  rules: Rules,
+  rules: GradingRules,
   solutions: readonly Pick<Attempt, 'lesson' | 'key'>[] = [],
 ): Outcomes {
   const lessons = submittedLessons(learners, [...rules.lessons.keys()]).map((id) => {
@@ -41,7 +41,7 @@ export function outcomesOf(
   const byLearner = Map.groupBy(attempts, ({ learner }) => learner)
   for (const learner of learners) {
     const own = (byLearner.get(learner) ?? []).map((attempt) => ({ ...attempt, grade: gradeOf(attempt, grades) }))
-    const ungraded: Ungraded[] = [
+    const ungraded: UngradedSubmission[] = [
       ...learner.submissions.flatMap(({ rejected }) => rejected),
       ...own
         .filter(({ grade }) => grade.isUngraded)
@@ -76,7 +76,7 @@ export function outcomesOf(
           key,
           grade,
         }))
-      const ranked = graded.length > 0 ? rank(graded, rules.withheld.policy(id)) : undefined
+      const ranked = graded.length > 0 ? rankAttempts(graded, rules.withheld.policy(id)) : undefined
       const waiting = points === undefined ? ungraded.filter(({ lesson }) => lesson === id) : []
       outcomes.ungraded.push(...waiting)
       if (ranked || points !== undefined) {

@@ -1,11 +1,11 @@
 import { plural } from '../lib/plural.ts'
-import { indent, plain } from '../lib/terminal-text.ts'
-import { someOf } from './intake/unused.ts'
-import { titleOf } from './report/report.ts'
+import { indent, escapeControlChars } from '../lib/terminal-text.ts'
+import { formatTruncatedList } from './intake/unused.ts'
+import { getLessonTitle } from './report/report.ts'
 import type { Results } from './results.ts'
 
 /** [GR1] What the terminal says besides the result: first what is good to know, and last what needs a decision. */
-export function summaryOf(results: Results): string {
+export function formatGradingSummary(results: Results): string {
   const { unused, missing, notes, ungraded, problems, similar, warnings = [] } = results
   // A stray folder may hold thousands of files. The report and results.json name each of them.
   const alike = [...Map.groupBy(unused, ({ place, why }) => `${place.replace(/[^\\/]*$/, '')} ${why}`).values()]
@@ -14,7 +14,7 @@ export function summaryOf(results: Results): string {
       `Not used (${plural(unused.length, 'file')}):`,
       alike.map(
         (same) =>
-          `${someOf(
+          `${formatTruncatedList(
             same.map(({ place }, i) => (i === 0 ? place : place.split(/[\\/]/).at(-1)!)),
             20,
           )}: ${same[0]!.why}.`,
@@ -24,7 +24,7 @@ export function summaryOf(results: Results): string {
       'Nothing submitted:',
       [...Map.groupBy(missing, ({ lesson }) => lesson)].map(
         ([lesson, own]) =>
-          `${titleOf(results, lesson)}: ${someOf(
+          `${getLessonTitle(results, lesson)}: ${formatTruncatedList(
             own.map(({ learner }) => learner),
             20,
           )}`,
@@ -34,7 +34,7 @@ export function summaryOf(results: Results): string {
       'Similar submissions, side by side in the report:',
       [...Map.groupBy(similar, ({ lesson }) => lesson)].map(
         ([lesson, pairs]) =>
-          `${titleOf(results, lesson)}: ${someOf(
+          `${getLessonTitle(results, lesson)}: ${formatTruncatedList(
             pairs.map(({ learners, share }) => `${learners.join(' and ')} (${share}%)`),
             10,
           )}`,
@@ -55,6 +55,6 @@ export function summaryOf(results: Results): string {
   ]
   return sections
     .filter(([, lines]) => lines.length > 0)
-    .map(([heading, lines]) => `${heading}\n${indent(plain(lines.join('\n')), '  ')}\n`)
+    .map(([heading, lines]) => `${heading}\n${indent(escapeControlChars(lines.join('\n')), '  ')}\n`)
     .join('')
 }

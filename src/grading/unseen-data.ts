@@ -1,6 +1,6 @@
 import type { Files } from '../contract/files.ts'
 import type { CheckResult, Verdict } from '../contract/grade.ts'
-import { verdictOf } from '../checks/grade/verdict.ts'
+import { computeVerdict } from '../checks/grade/verdict.ts'
 import { sha256 } from '../node/system/files.ts'
 
 /** Unseen seeds have nine digits, which sets them apart from the seeds that people choose. */
@@ -12,7 +12,7 @@ const COUNT = 900_000_000
  * grade can be repeated, and writing that data into them changes it. White space does not count, so that a file gets
  * the same grade however it was saved.
  */
-export function unseenSeedOf(files: Files): number {
+export function deriveUnseenSeed(files: Files): number {
   const bare = Object.keys(files)
     .sort()
     .map((name) => [name, typeof files[name] === 'string' ? files[name].replaceAll(/\s/g, '') : files[name]])
@@ -42,5 +42,5 @@ export async function withUnseenFailures(
       ? { ...result, message: `With other data than in the lesson (seed ${unseenSeed}): ${result.message}` }
       : { ...result, outcome: 'skipped', message: `The lesson's own solution fails this check on seed ${unseenSeed}.` }
   })
-  return verdictOf(results, '')
+  return computeVerdict(results, '')
 }

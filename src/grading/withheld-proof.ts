@@ -1,9 +1,9 @@
 import type { Files } from '../contract/files.ts'
-import { starterOf } from '../contract/milestones.ts'
+import { buildStarterFiles } from '../contract/milestones.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import type { Grade, GradedLesson, GradeLimits, Grader } from './grader.ts'
 import { WITHHELD_CHECKS } from '../contract/withheld.ts'
-import { summariesOf } from './results.ts'
+import { summariseGradedChecks } from './results.ts'
 
 /** What became of a lesson's own solution when it was graded like a submission. */
 export interface Proof {
@@ -25,19 +25,19 @@ export const needsProof = (graded: GradedLesson): boolean =>
   !graded.lesson.sitting &&
   (hasWithheldChecks(graded) || graded.seeds.some((seed) => !graded.lesson.seeds.includes(seed)))
 
-export const solvedFilesOf = ({ lesson }: GradedLesson): Files => overlay(starterOf(lesson), lesson.solution)
+export const buildSolvedFiles = ({ lesson }: GradedLesson): Files => overlay(buildStarterFiles(lesson), lesson.solution)
 
 /** [GR8] Grades a lesson's solution with the withheld checks and seeds. A check that it fails is probably wrong. */
 export async function proveWithheld(grader: Grader, graded: GradedLesson, limits: GradeLimits): Promise<Proof> {
   if (graded.lesson.sitting) return { pointsMax: null, failures: [NOT_FOR_SITTINGS], isTransient: false }
-  return proofOf(await grader.grade(graded, solvedFilesOf(graded), '', limits))
+  return gradeToProof(await grader.grade(graded, buildSolvedFiles(graded), '', limits))
 }
 
 /** Takes the grade of the solution. */
-export function proofOf({ problem, pointsMax, checks, isTransient }: Grade): Proof {
+export function gradeToProof({ problem, pointsMax, checks, isTransient }: Grade): Proof {
   if (problem !== '')
     return { pointsMax: null, failures: [`The checks could not run: ${problem}`], isTransient: isTransient ?? false }
-  const failures = summariesOf(checks)
+  const failures = summariseGradedChecks(checks)
     .filter(({ passed }) => !passed)
     .map(({ id, message }) => {
       const runs = checks.filter((one) => one.id === id)

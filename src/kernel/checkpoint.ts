@@ -30,7 +30,7 @@ export function takeCheckpoint(k: Kernel, earlier?: Checkpoint | null): Checkpoi
  * Restores a checkpoint. A living process gets its memory back. One that has ended since is first created again from
  * its spec, which may return a promise.
  */
-export function putBack(k: Kernel, checkpoint: Checkpoint, seed: number | undefined): void | Promise<void> {
+export function restoreCheckpoint(k: Kernel, checkpoint: Checkpoint, seed: number | undefined): void | Promise<void> {
   k.state = copyOf(checkpoint.state)
   k.log.rewind(checkpoint.log)
   if (seed !== undefined && seed !== k.state.seed) reseed(k, seed)

@@ -1,6 +1,6 @@
 import type { WorldCommand } from '../contract/commands.ts'
 import { applyEdits, type FileEdits } from '../contract/files.ts'
-import { isBroker, serverOf } from '../contract/lab.ts'
+import { isBroker, getServerSystem } from '../contract/lab.ts'
 import { isBus } from '../contract/servers.ts'
 import { msToNs } from '../lib/time.ts'
 import { isRemoved } from './cluster/pod-state.ts'
@@ -9,8 +9,8 @@ import { startHttp } from './net/client.ts'
 import { delay } from './net/delay-packets.ts'
 import { onSocketAct } from './net/sockets.ts'
 import { cancelQuery, startQuery } from './net/sql-session.ts'
-import { give } from './inbox.ts'
-import { emit, processAt, serviceFor, type Kernel } from './kernel.ts'
+import { enqueueInput } from './inbox.ts'
+import { emit, processAt, getProcessService, type Kernel } from './kernel.ts'
 import { crash, restart, stop } from './lifecycle.ts'
 import { onEdit } from './volumes.ts'
 import { setBreakpoints } from './breakpoints.ts'
@@ -52,10 +52,10 @@ export function applyCommand(k: Kernel, command: WorldCommand): void {
       setBreakpoints(k, command.places)
       return
     case 'publish':
-      for (const p of brokers(k, command.process)) give(k, p, { kind: 'publish', message: command.message })
+      for (const p of brokers(k, command.process)) enqueueInput(k, p, { kind: 'publish', message: command.message })
       return
     case 'replay':
-      for (const p of brokers(k, command.process)) give(k, p, { kind: 'replay', from: command.from })
+      for (const p of brokers(k, command.process)) enqueueInput(k, p, { kind: 'replay', from: command.from })
       return
     case 'query':
       for (const p of databases(k, command.process)) startQuery(k, p, command.id, command.sql, command.database)
@@ -96,7 +96,7 @@ function console(k: Kernel, { process: name, id, code }: Extract<WorldCommand, {
       : spec.server !== undefined
         ? 'is a simulated server: there is no Python in it'
         : null
-  if (why === null) give(k, p, { kind: 'eval', id, code })
+  if (why === null) enqueueInput(k, p, { kind: 'eval', id, code })
   else emit(k, 'eval', process, { id, outcome: 'error', text: `${process} ${why}\n` })
 }
 
@@ -105,7 +105,7 @@ function brokers(k: Kernel, name: string): number[] {
   const all = named(k, name)
   const running = all.filter((p) => processAt(k, p).phase === 'running' && isBus(processAt(k, p).spec.server))
   if (all.length > 0 && running.length === 0) {
-    const why = all.some((p) => isBroker(serviceFor(k, processAt(k, p)))) ? 'is not running' : 'is no broker'
+    const why = all.some((p) => isBroker(getProcessService(k, processAt(k, p)))) ? 'is not running' : 'is no broker'
     emit(k, 'note', '', { text: `${name} ${why}: nothing was done` })
   }
   return running.slice(0, 1)
@@ -114,7 +114,8 @@ function brokers(k: Kernel, name: string): number[] {
 /** The database with this name; the first one if there are several. */
 function databases(k: Kernel, name: string): number[] {
   const [p] = named(k, name)
-  if (p === undefined || serverOf(serviceFor(k, processAt(k, p))) === 'postgres') return p === undefined ? [] : [p]
+  if (p === undefined || getServerSystem(getProcessService(k, processAt(k, p))) === 'postgres')
+    return p === undefined ? [] : [p]
   emit(k, 'note', '', { text: `${name} is no database: nothing was done` })
   return []
 }

@@ -1,5 +1,5 @@
 import type { LabService } from '../contract/lab.ts'
-import { emit, schedule, serviceFor, type Kernel } from './kernel.ts'
+import { emit, schedule, getProcessService, type Kernel } from './kernel.ts'
 import type { ProcessState } from './state.ts'
 
 type Dependency = LabService['dependsOn'][number]
@@ -9,7 +9,7 @@ export function startDependents(k: Kernel): void {
   k.state.processes.forEach((process, p) => {
     // Generation 0: still to be created, while a lab boots.
     if (process.phase !== 'waiting' || process.generation === 0) return
-    const wanted = serviceFor(k, process).dependsOn
+    const wanted = getProcessService(k, process).dependsOn
     const needs = wanted.filter((need) => !need.optional || neverMet(k, need) === null)
     const broken = needs.map((need) => neverMet(k, need)).find((why) => why !== null)
     if (broken) {

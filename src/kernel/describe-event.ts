@@ -1,6 +1,6 @@
 import type { ProcessInput } from '../contract/process.ts'
 import type { Kernel } from './kernel.ts'
-import { other, type Conn, type Segment, type Side } from './net/connection-state.ts'
+import { otherSide, type Conn, type Segment, type Side } from './net/connection-state.ts'
 import type { KernelEvent } from './state.ts'
 
 /** Describes the next kernel event in a line, for someone who steps through a run: "payments received 312 B". */
@@ -24,7 +24,7 @@ function ofConn(conn: Conn, event: Extract<KernelEvent, { conn: number }>): stri
   const name = (side: Side) => conn.ends[side].name
   switch (event.kind) {
     case 'segment':
-      return `${name(other(event.dir))} ${segment(event.segment)} from ${name(event.dir)}`
+      return `${name(otherSide(event.dir))} ${segment(event.segment)} from ${name(event.dir)}`
     case 'syn':
       return event.refusedBy === null
         ? `${to} receives a connection request from ${from}`
@@ -36,11 +36,11 @@ function ofConn(conn: Conn, event: Extract<KernelEvent, { conn: number }>): stri
     case 'connect.failed':
       return `${from} gives up connecting to ${to}: ${event.detail || event.errno}`
     case 'retransmit':
-      return `${name(event.dir)} retransmits lost bytes to ${name(other(event.dir))}`
+      return `${name(event.dir)} retransmits lost bytes to ${name(otherSide(event.dir))}`
     case 'rst':
       return `${name(event.to)} receives a connection reset`
     case 'window':
-      return `${name(event.dir)} can resume sending to ${name(other(event.dir))}`
+      return `${name(event.dir)} can resume sending to ${name(otherSide(event.dir))}`
     case 'drained':
       return `${name(event.side)} has emptied its send buffer`
     case 'cut':

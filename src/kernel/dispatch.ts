@@ -7,7 +7,7 @@ import { onProbe, onProbed } from './healthcheck.ts'
 import { end, onCallInput, onCallTimeout, onDial, startCopy } from './net/client.ts'
 import type { Conn } from './net/connection-state.ts'
 import { answer, openGate } from './net/http-tap.ts'
-import { ask } from './net/outside-world.ts'
+import { askOutsideWorld } from './net/outside-world.ts'
 import { onSqlInput } from './net/sql-session.ts'
 import { deliver, flush } from './net/tcp-transmission.ts'
 import {
@@ -22,12 +22,12 @@ import {
   onSynRetry,
 } from './net/tcp-connection.ts'
 import { startDependents } from './depends-on.ts'
-import { give, queueStep } from './inbox.ts'
-import { processAt, serviceFor, type Kernel } from './kernel.ts'
+import { enqueueInput, queueStep } from './inbox.ts'
+import { processAt, getProcessService, type Kernel } from './kernel.ts'
 import { exit, runNext, spawn, start } from './lifecycle.ts'
 import type { KernelEvent } from './state.ts'
-import { showWaiting } from './output-rate-limit.ts'
-import { finishSlow, stepProcess, unhold } from './step-process.ts'
+import { flushPendingOutput } from './output-rate-limit.ts'
+import { finishSlow, stepProcess, resumeSlowStart } from './step-process.ts'
 
 /** Runs one kernel event and its effects. Returns a promise only if a process or the outside world needs real time. */
 export function dispatch(k: Kernel, event: KernelEvent): void | Promise<void> {
@@ -91,7 +91,7 @@ function onConn(k: Kernel, conn: Conn, event: OfConn): void | Promise<void> {
     case 'gate':
       return openGate(k, conn, event.token)
     case 'outside.ask':
-      return ask(k, conn, event)
+      return askOutsideWorld(k, conn, event)
     case 'outside.answer':
       return answer(k, conn, event.exchange, event.bytes)
     case 'outside.close':
@@ -125,24 +125,24 @@ function onProcess(k: Kernel, event: OfProcess): void | Promise<void> {
       process.wake = null
       return queueStep(k, event.p)
     case 'input':
-      return give(k, event.p, event.input)
+      return enqueueInput(k, event.p, event.input)
     case 'finish':
       return finishSlow(k, event.p, event.result)
     case 'unhold':
-      return unhold(k, event.p)
+      return resumeSlowStart(k, event.p)
     case 'start':
       if (process.phase === 'starting') start(k, event.p)
       return
     case 'kill': {
       process.killSeq = null
-      const graceMs = serviceFor(k, process).stop?.graceMs ?? 10_000
+      const graceMs = getProcessService(k, process).stop?.graceMs ?? 10_000
       const seconds = event.grace === undefined ? graceMs / 1000 : Number((event.grace / SECOND).toFixed(1))
       return exit(k, event.p, 137, 'stop', `SIGKILL: it was still there ${seconds} s after SIGTERM`)
     }
     case 'next':
       return runNext(k, event.p, event.generation)
     case 'print':
-      return showWaiting(k, process)
+      return flushPendingOutput(k, process)
     case 'probe':
       return onProbe(k, event.p, event.generation)
     case 'probed':

@@ -5,9 +5,9 @@ import { LIMITS } from '../contract/limits.ts'
 import { FULL_LAB, TICK, type ProcessOutput, type StepResult } from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
 import { resumeProcess } from './faults/undo-fault.ts'
-import { give } from './inbox.ts'
-import { emit, processAt, schedule, serviceOf, type Kernel } from './kernel.ts'
-import { dismiss, newProcess } from './lifecycle.ts'
+import { enqueueInput } from './inbox.ts'
+import { emit, processAt, schedule, getLabService, type Kernel } from './kernel.ts'
+import { retireEnvironment, newProcess } from './lifecycle.ts'
 import type { ProcessState } from './state.ts'
 
 /**
@@ -17,7 +17,7 @@ import type { ProcessState } from './state.ts'
  */
 
 /** Notes on functions whose settings ask for more environments than a lab runs. */
-export const beyondLimits = ({ services }: Lab): string[] =>
+export const listLimitWarnings = ({ services }: Lab): string[] =>
   services.flatMap((service) => {
     const wanted = Math.max(service.function?.reserved ?? 0, service.function?.provisioned ?? 0)
     return !service.function || service.function.modelled || wanted <= LIMITS.environments
@@ -42,7 +42,7 @@ export function onEnvironment(k: Kernel, platform: number, asked: Asked): void {
   execution.frozen = asked.act === 'freeze'
   if (execution.frozen) execution.boostedUntil = 0
   if (asked.act === 'thaw') resumeProcess(k, p)
-  else if (asked.act === 'end') dismiss(k, p, 'ended by its platform')
+  else if (asked.act === 'end') retireEnvironment(k, p, 'ended by its platform')
 }
 
 function startOne(k: Kernel, platform: number, { name, start }: Extract<Asked, { act: 'start' }>): void {
@@ -51,7 +51,7 @@ function startOne(k: Kernel, platform: number, { name, start }: Extract<Asked, {
     ({ execution, exitCode }) => execution && !execution.dismissed && exitCode === null,
   ).length
   if (count >= LIMITS.allEnvironments) {
-    give(k, platform, { kind: 'environment_gone', name, code: 0, cause: FULL_LAB, outOfMemory: false })
+    enqueueInput(k, platform, { kind: 'environment_gone', name, code: 0, cause: FULL_LAB, outOfMemory: false })
     return
   }
   const known = processes.findIndex((process) => process.name === name && process.execution)
@@ -71,8 +71,10 @@ function startOne(k: Kernel, platform: number, { name, start }: Extract<Asked, {
  * What an environment prints, as its cloud logs it. For AWS, a carriage return ends a line, too: Lambda's runtime
  * writes tracebacks with them.
  */
-export const asLogged = (k: Kernel, { execution, service }: ProcessState, text: string): string =>
-  execution && serviceOf(k.request.lab, service).function!.cloud === 'aws' ? text.replaceAll(/\r(?!\n)/g, '\n') : text
+export const formatCloudLog = (k: Kernel, { execution, service }: ProcessState, text: string): string =>
+  execution && getLabService(k.request.lab, service).function!.cloud === 'aws'
+    ? text.replaceAll(/\r(?!\n)/g, '\n')
+    : text
 
 /**
  * How long an environment computes for a step: its counted processor time, by the share of a processor that its memory
@@ -82,7 +84,7 @@ export function computingTime(k: Kernel, { execution, service }: ProcessState, {
   if (!execution) return 0
   const work = ticks * TICK
   const boosted = Math.min(work, Math.max(0, execution.boostedUntil - k.state.now))
-  const time = Math.round(boosted + (work - boosted) / processorShare(serviceOf(k.request.lab, service).function!))
+  const time = Math.round(boosted + (work - boosted) / processorShare(getLabService(k.request.lab, service).function!))
   execution.computed += time
   return time
 }
@@ -91,7 +93,7 @@ export function computingTime(k: Kernel, { execution, service }: ProcessState, {
  * Logs what a platform says of its function, with how long the environment has computed for a request. A cold start is
  * no part of that.
  */
-export function tellFunction(k: Kernel, platform: string, { kind, ...fields }: FunctionFact): void {
+export function logFunctionEvent(k: Kernel, platform: string, { kind, ...fields }: FunctionFact): void {
   const name = 'environment' in fields ? fields.environment : ''
   const execution = k.state.processes.find((process) => process.name === name)?.execution
   const aside: Aside | undefined = kind === 'function.end' && execution ? { computed: execution.computed } : undefined

@@ -1,8 +1,8 @@
 import { ASSUMED_HEALTH, type Healthcheck } from '../contract/lab.ts'
 import type { ProcessOutput } from '../contract/process.ts'
 import { msToNs } from '../lib/time.ts'
-import { give } from './inbox.ts'
-import { emit, processAt, schedule, serviceFor, unschedule, type Kernel } from './kernel.ts'
+import { enqueueInput } from './inbox.ts'
+import { emit, processAt, schedule, getProcessService, unschedule, type Kernel } from './kernel.ts'
 import type { CallOutcome, ProcessState } from './state.ts'
 import { startProbe } from './net/client.ts'
 
@@ -16,7 +16,7 @@ const START_INTERVAL = 5000
  */
 export function scheduleProbe(k: Kernel, p: number): void {
   const process = processAt(k, p)
-  const check = serviceFor(k, process).healthcheck
+  const check = getProcessService(k, process).healthcheck
   if (!check) return
   const isStarting = process.healthy === null && k.state.now - process.startedAt < msToNs(check.startPeriodMs)
   const interval = isStarting ? (check.startIntervalMs ?? START_INTERVAL) : check.intervalMs
@@ -25,7 +25,7 @@ export function scheduleProbe(k: Kernel, p: number): void {
 
 export function onProbe(k: Kernel, p: number, generation: number): void {
   const process = processAt(k, p)
-  const check = serviceFor(k, process).healthcheck
+  const check = getProcessService(k, process).healthcheck
   if (!check || !isAlive(process, generation)) return
   process.probedAt = k.state.now
   const { probe, timeoutMs } = check
@@ -34,7 +34,7 @@ export function onProbe(k: Kernel, p: number, generation: number): void {
   else {
     const timeout = msToNs(timeoutMs)
     const outcome = { ok: false, error: `the command took longer than ${timeoutMs / 1000} s` } as const
-    give(k, p, { kind: 'check', argv: probe.argv, timeout })
+    enqueueInput(k, p, { kind: 'check', argv: probe.argv, timeout })
     process.checkSeq = schedule(k, k.state.now + timeout, { kind: 'probed', p, generation, outcome })
   }
 }
@@ -42,7 +42,7 @@ export function onProbe(k: Kernel, p: number, generation: number): void {
 const PASSED: CallOutcome = { ok: true, status: 0 }
 
 const assumed = (k: Kernel, process: ProcessState): CallOutcome =>
-  process.ready || serviceFor(k, process).ports.length === 0
+  process.ready || getProcessService(k, process).ports.length === 0
     ? PASSED
     : { ok: false, error: 'it does not listen on any of its ports' }
 
@@ -78,7 +78,7 @@ export function onChecked(
 /** Returns true if the process has just become healthy or unhealthy, because others may wait for that. */
 export function onProbed(k: Kernel, p: number, generation: number, outcome: CallOutcome): boolean {
   const process = processAt(k, p)
-  const check = serviceFor(k, process).healthcheck
+  const check = getProcessService(k, process).healthcheck
   if (!check || !isAlive(process, generation)) return false
   delete process.checkSeq
   const isAny = check.probe.kind === 'http' && check.probe.any === true

@@ -5,7 +5,7 @@ import { processAt, schedule, type Kernel } from './kernel.ts'
  * Queues an input for a process. The step that handles it is scheduled after everything else that is due at this
  * instant, so that a process gets all inputs of one instant in one call (SPEC T1).
  */
-export function give(k: Kernel, p: number, input: ProcessInput): void {
+export function enqueueInput(k: Kernel, p: number, input: ProcessInput): void {
   const process = processAt(k, p)
   if (process.phase !== 'running') return
   process.inbox.push(input)

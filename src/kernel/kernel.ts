@@ -1,7 +1,7 @@
 import type { ClusterHost, ControlPlane } from '../contract/cluster.ts'
 import type { EventKind, EventOf, LabEvent } from '../contract/events.ts'
 import type { Lab, LabService } from '../contract/lab.ts'
-import type { Observed, Process, ProcessFactory } from '../contract/process.ts'
+import type { ObservedOutput, Process, ProcessFactory } from '../contract/process.ts'
 import type { RunRequest } from '../contract/run.ts'
 import type { SocketNews } from '../contract/sockets.ts'
 import type { Ns } from '../lib/time.ts'
@@ -28,7 +28,7 @@ export interface Kernel {
    */
   onBody: ((request: string, text: string) => void) | undefined
   /** [G40] While it is set, programs report what their own code does. Their processor time is then free. */
-  observer?: ((observed: Observed) => void) | undefined
+  observer?: ((observed: ObservedOutput) => void) | undefined
   /** Set if the lab has a cluster. */
   cluster?: { plane: ControlPlane; host: ClusterHost }
   /** The living processes, by their index in the state; null before a process is created and after it has ended. */
@@ -58,21 +58,21 @@ export function emit<K extends EventKind>(k: Kernel, kind: K, process: string, f
 }
 
 /** The next number in [0, 1) of a named stream (SPEC T3). */
-export function roll(k: Kernel, stream: string): number {
+export function drawRandom(k: Kernel, stream: string): number {
   return nextFloat((k.state.streams[stream] ??= seedStream(k.state.seed, stream)))
 }
 
 export const processAt = (k: Kernel, p: number): ProcessState => k.state.processes[p] as ProcessState
 
-export function serviceOf(lab: Lab, name: string): LabService {
+export function getLabService(lab: Lab, name: string): LabService {
   const service = lab.services.find((s) => s.name === name)
   if (!service) throw new Error(`no service called "${name}" in the lab`)
   return service
 }
 
 /** What a process runs: its service, or the present container of a pod. */
-export const serviceFor = (k: Kernel, { service, pod }: ProcessState): LabService =>
-  pod ? (pod.container?.service ?? EMPTY_POD) : serviceOf(k.request.lab, service)
+export const getProcessService = (k: Kernel, { service, pod }: ProcessState): LabService =>
+  pod ? (pod.container?.service ?? EMPTY_POD) : getLabService(k.request.lab, service)
 
 const EMPTY_POD: LabService = {
   name: '',

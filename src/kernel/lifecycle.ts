@@ -3,26 +3,26 @@ import { msToNs, type Ns } from '../lib/time.ts'
 import { onContainerExit } from './cluster/containers.ts'
 import { notify } from './cluster/notify.ts'
 import { newClock } from './faults/clock-skew.ts'
-import { giveBrokerFaults } from './faults/broker.ts'
-import { giveLimits } from './faults/resource-limits.ts'
-import { coldStart } from './faults/cold-start.ts'
+import { sendBrokerFaults } from './faults/broker.ts'
+import { sendInitialLimits } from './faults/resource-limits.ts'
+import { coldStartDelay } from './faults/cold-start.ts'
 import { scheduleProbe } from './healthcheck.ts'
 import { close } from './net/tcp-connection.ts'
 import { processIp } from './net/dns.ts'
 import { restartDelay } from './automatic-restart.ts'
 import { startDependents } from './depends-on.ts'
-import { give } from './inbox.ts'
-import { emit, processAt, schedule, serviceFor, unschedule, type Kernel } from './kernel.ts'
+import { enqueueInput } from './inbox.ts'
+import { emit, processAt, schedule, getProcessService, unschedule, type Kernel } from './kernel.ts'
 import { seedStream } from '../lib/random.ts'
-import { showWaiting } from './output-rate-limit.ts'
+import { flushPendingOutput } from './output-rate-limit.ts'
 import { newOutput } from './output-buffer.ts'
 import { processSpec } from './process-spec.ts'
-import { giveVolumes } from './volumes.ts'
+import { sendVolumes } from './volumes.ts'
 import type { ProcessState, State } from './state.ts'
 import type { EventOf } from '../contract/events.ts'
-import { giveSwitchPlan } from './faults/thread-switches.ts'
+import { sendSwitchPlan } from './faults/thread-switches.ts'
 import { rethrowMachineFailure } from '../contract/machine-failure.ts'
-import { giveBreakpoints } from './breakpoints.ts'
+import { sendBreakpoints } from './breakpoints.ts'
 
 /** Compose's grace period between SIGTERM and SIGKILL. */
 const STOP_GRACE = 10_000
@@ -84,7 +84,7 @@ export function create(k: Kernel, p: number): void | Promise<void> {
   const process = processAt(k, p)
   process.generation++
   // A container that starts again has been set up already, unless that is where it failed.
-  const steps = process.left === undefined ? [] : (serviceFor(k, process).steps ?? [])
+  const steps = process.left === undefined ? [] : (getProcessService(k, process).steps ?? [])
   process.program = Math.min(process.program, steps.filter(({ isSetUp }) => isSetUp).length)
   return make(k, p, `process/${process.name}/${process.generation}`)
 }
@@ -137,7 +137,7 @@ function make(k: Kernel, p: number, stream: string): void | Promise<void> {
 export function start(k: Kernel, p: number): void {
   const process = processAt(k, p)
   if (!k.handles[p]) return
-  const service = serviceFor(k, process)
+  const service = getProcessService(k, process)
   process.phase = 'running'
   process.startedAt = k.state.now
   emit(k, 'process.start', process.name, {
@@ -158,7 +158,7 @@ export function start(k: Kernel, p: number): void {
     })
   }
   begin(k, p)
-  const delay = coldStart(k, p)
+  const delay = coldStartDelay(k, p)
   if (delay > 0) {
     process.busyUntil = k.state.now + delay
     schedule(k, process.busyUntil, { kind: 'unhold', p, generation: process.generation })
@@ -171,12 +171,12 @@ export function start(k: Kernel, p: number): void {
 
 function begin(k: Kernel, p: number): void {
   if (!k.handles[p]) return
-  giveLimits(k, p)
-  giveSwitchPlan(k, p)
-  giveBreakpoints(k, p)
-  giveVolumes(k, p)
-  give(k, p, { kind: 'start' })
-  giveBrokerFaults(k, p)
+  sendInitialLimits(k, p)
+  sendSwitchPlan(k, p)
+  sendBreakpoints(k, p)
+  sendVolumes(k, p)
+  enqueueInput(k, p, { kind: 'start' })
+  sendBrokerFaults(k, p)
 }
 
 /**
@@ -186,7 +186,7 @@ function begin(k: Kernel, p: number): void {
 export function exit(k: Kernel, p: number, code: number, cause: Cause, detail: string, outOfMemory = false): void {
   const process = processAt(k, p)
   const ran = process.phase === 'running'
-  const service = serviceFor(k, process)
+  const service = getProcessService(k, process)
   const step =
     ran && !process.stopping && cause !== 'crash' && cause !== 'stop' ? service.steps?.[process.program] : undefined
   const next = step === undefined ? null : code === 0 ? step.ok : step.failed
@@ -194,7 +194,7 @@ export function exit(k: Kernel, p: number, code: number, cause: Cause, detail: s
     next === null && ran && !process.stopping && cause !== 'stop' && !process.execution
       ? restartDelay(k, p, code)
       : null
-  showWaiting(k, process)
+  flushPendingOutput(k, process)
   if (process.killSeq !== null) unschedule(k, process.killSeq)
   process.killSeq = null
   process.phase = 'exited'
@@ -246,11 +246,11 @@ export function runNext(k: Kernel, p: number, generation: number): void | Promis
 /** Sends SIGTERM, and SIGKILL after the grace period if the process is still running. */
 export function stop(k: Kernel, p: number, grace?: Ns): void {
   const process = processAt(k, p)
-  const { stop: how } = serviceFor(k, process)
+  const { stop: how } = getProcessService(k, process)
   if (process.phase === 'waiting' || process.phase === 'starting') exit(k, p, 143, 'stop', 'stopped before it started')
   else if (process.phase === 'running' && !process.stopping) {
     process.stopping = true
-    give(k, p, { kind: 'signal', signal: how?.signal ?? 'SIGTERM' })
+    enqueueInput(k, p, { kind: 'signal', signal: how?.signal ?? 'SIGTERM' })
     process.killSeq = schedule(k, k.state.now + (grace ?? msToNs(how?.graceMs ?? STOP_GRACE)), {
       kind: 'kill',
       p,
@@ -294,7 +294,7 @@ export function spawn(k: Kernel, p: number, token: number): void | Promise<void>
 }
 
 /** Ends an environment of a function whose platform need not hear of it. That is no failure, so its code is 0. */
-export function dismiss(k: Kernel, p: number, why: string): void {
+export function retireEnvironment(k: Kernel, p: number, why: string): void {
   const process = processAt(k, p)
   process.spawnToken = -1
   process.execution!.dismissed = true
@@ -308,10 +308,10 @@ export function dismiss(k: Kernel, p: number, why: string): void {
 function environmentOver(k: Kernel, p: number, how: { code: number; cause: string; outOfMemory: boolean }): void {
   const { name, execution } = processAt(k, p)
   if (execution) {
-    if (!execution.dismissed) give(k, execution.platform, { kind: 'environment_gone', name, ...how })
+    if (!execution.dismissed) enqueueInput(k, execution.platform, { kind: 'environment_gone', name, ...how })
     return
   }
   for (const [other, process] of k.state.processes.entries()) {
-    if (process.execution?.platform === p) dismiss(k, other, 'its platform has ended')
+    if (process.execution?.platform === p) retireEnvironment(k, other, 'its platform has ended')
   }
 }

@@ -32,7 +32,7 @@ export const newOutput = (): Output => ({ whole: 0, waiting: [], waitingBytes: 0
 /** The most characters in one event. */
 const PIECE = 16 * 1024
 
-export function printsOf(stream: Print['stream'], text: string): Print[] {
+export function splitIntoPrints(stream: Print['stream'], text: string): Print[] {
   const prints: Print[] = []
   let traceback: Traceback | null = null
   for (const line of linesOf(text)) {
@@ -51,11 +51,11 @@ export function printsOf(stream: Print['stream'], text: string): Print[] {
 }
 
 function* linesOf(text: string): Generator<string> {
-  for (const [line] of text.matchAll(/[^\n]*\n|[^\n]+$/g)) yield* piecesOf(line)
+  for (const [line] of text.matchAll(/[^\n]*\n|[^\n]+$/g)) yield* chunkText(line)
 }
 
 /** The newest prints that fit into the given number of bytes: tracebacks first, and always at least one. */
-export function newest(prints: Print[], room: number): Print[] {
+export function takeNewestPrints(prints: Print[], room: number): Print[] {
   const kept = new Set<Print>()
   let left = room
   for (const wanted of [true, false]) {
@@ -70,7 +70,7 @@ export function newest(prints: Print[], room: number): Print[] {
 }
 
 /** Splits a text after a line end if it can, and never within a character. */
-export function* piecesOf(text: string): Generator<string> {
+export function* chunkText(text: string): Generator<string> {
   let from = 0
   while (text.length - from > PIECE) {
     // Only this piece is searched: a line of many megabytes has no line end before it either.

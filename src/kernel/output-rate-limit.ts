@@ -1,10 +1,10 @@
 import type { WorkedOn } from '../contract/events.ts'
-import { inWords } from '../contract/limits.ts'
+import { formatThousands } from '../contract/limits.ts'
 import { SECOND } from '../lib/time.ts'
-import { keepOutput } from './cluster/pod-state.ts'
-import { asideOf } from './worked-on.ts'
+import { appendPodLog } from './cluster/pod-state.ts'
+import { toAside } from './worked-on.ts'
 import { emit, schedule, unschedule, type Kernel } from './kernel.ts'
-import { byteLength, newest, piecesOf, printsOf, type Output, type Print } from './output-buffer.ts'
+import { byteLength, takeNewestPrints, chunkText, splitIntoPrints, type Output, type Print } from './output-buffer.ts'
 import type { ProcessState } from './state.ts'
 
 const REFILL = 60 * SECOND
@@ -15,27 +15,27 @@ export function write(k: Kernel, process: ProcessState, stream: Print['stream'],
   const { output } = process
   const bytes = byteLength(text)
   if (output.due !== null) {
-    wait(k, output, printsOf(stream, text))
+    wait(k, output, splitIntoPrints(stream, text))
     return
   }
   if (bytes <= roomOf(k, output)) {
     show(k, process, { stream, text, bytes }, work)
     return
   }
-  wait(k, output, showFirst(k, process, printsOf(stream, text)))
+  wait(k, output, showFirst(k, process, splitIntoPrints(stream, text)))
   const t = Math.max(k.state.now, Math.ceil(output.whole - REFILL * (1 - WAITING)))
   output.due = schedule(k, t, { kind: 'print', p: k.state.processes.indexOf(process), generation: process.generation })
 }
 
 /** Logs what waits, because there is room again or the process has ended. */
-export function showWaiting(k: Kernel, process: ProcessState): void {
+export function flushPendingOutput(k: Kernel, process: ProcessState): void {
   const { output } = process
   if (output.due === null) return
   unschedule(k, output.due)
-  leaveOut(k, output)
+  dropWaitingOutput(k, output)
   if (output.lost > 0) {
     emit(k, 'note', process.name, {
-      text: `${process.name} prints more than ${inWords(k.request.limits.output)} bytes a minute: ${inWords(output.lost)} bytes are left out here, the oldest of what did not fit`,
+      text: `${process.name} prints more than ${formatThousands(k.request.limits.output)} bytes a minute: ${formatThousands(output.lost)} bytes are left out here, the oldest of what did not fit`,
     })
   }
   const { waiting } = output
@@ -47,11 +47,11 @@ function wait(k: Kernel, output: Output, prints: Print[]): void {
   output.waiting = output.waiting.concat(prints)
   output.waitingBytes += sizeOf(prints)
   // Not on every call, because it goes through everything that waits.
-  if (output.waitingBytes > 2 * WAITING * k.request.limits.output) leaveOut(k, output)
+  if (output.waitingBytes > 2 * WAITING * k.request.limits.output) dropWaitingOutput(k, output)
 }
 
-function leaveOut(k: Kernel, output: Output): void {
-  output.waiting = newest(output.waiting, WAITING * k.request.limits.output)
+function dropWaitingOutput(k: Kernel, output: Output): void {
+  output.waiting = takeNewestPrints(output.waiting, WAITING * k.request.limits.output)
   const bytes = sizeOf(output.waiting)
   output.lost += output.waitingBytes - bytes
   output.waitingBytes = bytes
@@ -82,8 +82,8 @@ function show(
 ): void {
   const { output } = process
   output.whole = Math.max(output.whole, k.state.now) + (bytes / k.request.limits.output) * REFILL
-  if (process.pod) keepOutput(process.pod, text)
-  for (const piece of piecesOf(text)) emit(k, stream, process.name, { text: piece, aside: asideOf(work) })
+  if (process.pod) appendPodLog(process.pod, text)
+  for (const piece of chunkText(text)) emit(k, stream, process.name, { text: piece, aside: toAside(work) })
 }
 
 const roomOf = (k: Kernel, { whole }: Output): number =>

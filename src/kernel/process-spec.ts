@@ -1,9 +1,9 @@
-import { containerPath, copiesOf, HOME, PYTHON_VERSION } from '../contract/container.ts'
+import { containerPath, getCopyRules, HOME, PYTHON_VERSION } from '../contract/container.ts'
 import type { Files } from '../contract/files.ts'
-import { unreservedBeside, type FunctionSettings } from '../contract/functions.ts'
-import { serverOf, type LabService } from '../contract/lab.ts'
+import { computeUnreservedConcurrency, type FunctionSettings } from '../contract/functions.ts'
+import { getServerSystem, type LabService } from '../contract/lab.ts'
 import type { ProcessSpec } from '../contract/process.ts'
-import { serviceFor, type Kernel } from './kernel.ts'
+import { getProcessService, type Kernel } from './kernel.ts'
 import type { ProcessState } from './state.ts'
 
 /**
@@ -16,12 +16,12 @@ export function processSpec(
   entropy: ProcessSpec['entropy'],
   left?: unknown,
 ): ProcessSpec {
-  const service = serviceFor(k, process)
+  const service = getProcessService(k, process)
   const step = service.steps?.[process.program]
   const cwd = step?.cwd ?? service.cwd ?? HOME
   const hostname = service.hostname ?? process.name
   const { execution } = process
-  const server = execution ? undefined : serverOf(service)
+  const server = execution ? undefined : getServerSystem(service)
   // The files of a function are for its environments.
   const isPlatform = server !== undefined && service.function !== undefined
   return {
@@ -90,7 +90,7 @@ function functionOf(
   const packageBytes = packages.reduce((sum, name) => sum + lab.packages![name]!.length, settings.packageBytes)
   const usesXray = packages.some((name) => /^aws[-_]xray[-_]sdk\b/.test(name))
   return {
-    unreserved: unreservedBeside(lab.services.map((one) => one.function)),
+    unreserved: computeUnreservedConcurrency(lab.services.map((one) => one.function)),
     ...settings,
     packageBytes,
     ...(usesXray ? { usesXray } : {}),
@@ -115,7 +115,7 @@ function filesOf(k: Kernel, service: LabService): Files {
     .map(({ target }) => `${target}/`)
   const ignored = new Set(service.ignored)
   const placed: Files = Object.fromEntries((service.folders ?? []).map((folder) => [`${folder}/`, '']))
-  const copies = copiesOf(service)
+  const copies = getCopyRules(service)
   for (const path of Object.keys(k.state.files).sort()) {
     const clean = path.replace(/^\.?\/+/, '')
     if (ignored.has(clean)) continue

@@ -10,7 +10,7 @@ import type { ClusterNotice, ClusterState, PodState } from './cluster/pod-state.
 import type { Conn, Segment, Side } from './net/connection-state.ts'
 import type { SqlSession } from './net/sql-messages.ts'
 import type { Output } from './output-buffer.ts'
-import type { Words } from '../lib/random.ts'
+import type { RngState } from '../lib/random.ts'
 
 /** The files of each volume, by their paths below it. */
 export type Volumes = Record<string, Record<string, Uint8Array>>
@@ -30,7 +30,7 @@ export interface State {
   ended: { reason: string; detail: string } | null
   nextSeq: number
   queue: KernelEvent[]
-  streams: Record<string, Words>
+  streams: Record<string, RngState>
   processes: ProcessState[]
   files: Files
   volumes: Volumes

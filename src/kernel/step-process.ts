@@ -1,22 +1,22 @@
-import { joined } from '../lib/bytes.ts'
+import { concatOrReuse } from '../lib/bytes.ts'
 import type { ProcessInput, ProcessOutput, StepResult, Work } from '../contract/process.ts'
 import { onCommandEnd, throttledTime } from './cluster/containers.ts'
 import { onHit } from './faults/broker.ts'
-import { ownTime, realTime, wallClock } from './faults/clock-skew.ts'
+import { toProcessTime, toVirtualTime, wallClock } from './faults/clock-skew.ts'
 import { isHung } from './faults/hang.ts'
 import { stepCost } from './faults/slow-cpu.ts'
-import { strikesFile, strikesStep } from './faults/fault-triggers.ts'
-import { other } from './net/connection-state.ts'
+import { fireFileTriggers, fireStepTriggers } from './faults/fault-triggers.ts'
+import { otherSide } from './net/connection-state.ts'
 import { callerSends } from './net/grpc-tap.ts'
-import { tripSent } from './net/round-trips.ts'
+import { onTripSent } from './net/round-trips.ts'
 import { askDrained, resume, send, sendFin } from './net/tcp-transmission.ts'
 import { abort, close, dial, ephemeralPort } from './net/tcp-connection.ts'
-import { isAddress, isLoopback, lookUp } from './net/dns.ts'
-import { asLogged, computingTime, onEnvironment, tellFunction } from './function-environments.ts'
-import { asideOf, noteSend, noteUnwanted, workedOn, workSentAt } from './worked-on.ts'
+import { isAddress, isLoopback, queryResolver } from './net/dns.ts'
+import { formatCloudLog, computingTime, onEnvironment, logFunctionEvent } from './function-environments.ts'
+import { toAside, noteSend, noteAbandonedWork, resolveWork, workSentAt } from './worked-on.ts'
 import { onChecked } from './healthcheck.ts'
-import { give, queueStep } from './inbox.ts'
-import { emit, processAt, schedule, serviceFor, type Kernel } from './kernel.ts'
+import { enqueueInput, queueStep } from './inbox.ts'
+import { emit, processAt, schedule, getProcessService, type Kernel } from './kernel.ts'
 import { crash, exit } from './lifecycle.ts'
 import { onFile } from './volumes.ts'
 import type { ProcessState } from './state.ts'
@@ -32,7 +32,7 @@ export function stepProcess(k: Kernel, p: number): void | Promise<void> {
   process.stepQueued = false
   if (process.phase !== 'running' || !handle) return
   // A fault that is triggered by this step may have ended or stopped the process.
-  if (isWithheld(k, p) || (strikesStep(k, p) && (processAt(k, p).phase !== 'running' || isWithheld(k, p)))) {
+  if (isWithheld(k, p) || (fireStepTriggers(k, p) && (processAt(k, p).phase !== 'running' || isWithheld(k, p)))) {
     process.owed = true
     return
   }
@@ -53,7 +53,7 @@ export function stepProcess(k: Kernel, p: number): void | Promise<void> {
   }
   let result: StepResult | Promise<StepResult>
   try {
-    result = handle.step(ownTime(process.clock, k.state.now), inputs, wallClock(k, process))
+    result = handle.step(toProcessTime(process.clock, k.state.now), inputs, wallClock(k, process))
   } catch (error) {
     threw(error)
     return
@@ -95,7 +95,7 @@ export function finishSlow(k: Kernel, p: number, result: StepResult): void {
 }
 
 /** Continues a slow start. */
-export function unhold(k: Kernel, p: number): void {
+export function resumeSlowStart(k: Kernel, p: number): void {
   processAt(k, p).busyUntil = null
   queueStep(k, p)
 }
@@ -107,7 +107,7 @@ function finish(k: Kernel, p: number, result: StepResult): void {
   for (const output of process.unsent ? result.outputs.filter(isKept) : result.outputs) {
     apply(k, p, output, writes)
     // Data that the process sent earlier is in the system's buffers, and leaves even if the process is killed.
-    if (output.kind === 'file' && !output.more) strikesFile(k, p, () => writes.flushAll())
+    if (output.kind === 'file' && !output.more) fireFileTriggers(k, p, () => writes.flushAll())
     if (process.phase !== 'running' || process.generation !== generation || k.handles[p] === null) return
   }
   if (process.unsent) {
@@ -116,7 +116,7 @@ function finish(k: Kernel, p: number, result: StepResult): void {
   }
   writes.flushAll()
   if (result.deadline === null) return
-  const t = realTime(process.clock, result.deadline)
+  const t = toVirtualTime(process.clock, result.deadline)
   if (t <= k.state.now) queueStep(k, p)
   else process.wake = { t, seq: k.state.nextSeq++, due: result.deadline }
 }
@@ -151,11 +151,11 @@ class Writes {
     const open = this.#process.fds.get(fd)
     const conn = open && this.#k.state.conns.get(open.conn)
     if (!conn) return
-    const bytes = joined(parts.bytes)
+    const bytes = concatOrReuse(parts.bytes)
     if (open.side === 0) {
-      const work = workedOn(this.#k, this.#process, parts.work)
+      const work = resolveWork(this.#k, this.#process, parts.work)
       noteSend(conn, this.#k.state.now, work)
-      tripSent(this.#k, conn, bytes, work)
+      onTripSent(this.#k, conn, bytes, work)
       callerSends(this.#k, conn, bytes)
     }
     send(this.#k, conn, open.side, bytes)
@@ -174,13 +174,13 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
       return
     case 'stdout':
     case 'stderr':
-      write(k, process, output.kind, asLogged(k, process, output.text), workedOn(k, process, output.work))
+      write(k, process, output.kind, formatCloudLog(k, process, output.text), resolveWork(k, process, output.work))
       return
     case 'worked':
-      noteUnwanted(k, workedOn(k, process, output.work))
+      noteAbandonedWork(k, resolveWork(k, process, output.work))
       return
     case 'observed': {
-      const conn = workedOn(k, process, output.work)?.[0]
+      const conn = resolveWork(k, process, output.work)?.[0]
       k.observer?.({ process: process.name, seq: k.log.length, conn, text: output.text })
       return
     }
@@ -195,7 +195,7 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
     case 'blocked': {
       const { what, file, line } = output
       // The process reports the time of its own clock.
-      const since = Math.min(k.state.now, realTime(process.clock, output.since))
+      const since = Math.min(k.state.now, toVirtualTime(process.clock, output.since))
       emit(k, 'process.blocked', process.name, { since, what, file, line })
       return
     }
@@ -223,7 +223,7 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
       emit(k, `alert.${output.state}`, process.name, output.fact)
       return
     case 'function':
-      tellFunction(k, process.name, output.fact)
+      logFunctionEvent(k, process.name, output.fact)
       return
     case 'database': {
       const { kind, ...fields } = output.fact
@@ -232,7 +232,7 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
       return
     }
     case 'model':
-      emit(k, 'model.run', process.name, { ...output.fact, aside: asideOf(workedOn(k, process, output.work)) })
+      emit(k, 'model.run', process.name, { ...output.fact, aside: toAside(resolveWork(k, process, output.work)) })
       return
     case 'environment':
       onEnvironment(k, p, output)
@@ -291,8 +291,8 @@ function onSocket(k: Kernel, process: ProcessState, output: SocketOutput): void 
   if (output.kind === 'shutdown') sendFin(k, conn, side)
   else if (output.kind === 'close') close(k, conn, side)
   else if (output.kind === 'abort') abort(k, conn, side)
-  else if (output.kind === 'pause') conn.pipes[other(side)].paused = true
-  else if (output.kind === 'resume') resume(k, conn, other(side))
+  else if (output.kind === 'pause') conn.pipes[otherSide(side)].paused = true
+  else if (output.kind === 'resume') resume(k, conn, otherSide(side))
   else askDrained(k, conn, side)
 }
 
@@ -304,7 +304,7 @@ function tellBus(k: Kernel, process: ProcessState, { fd, fact }: Extract<Process
   emit(k, kind, process.name, {
     ...fields,
     ...(conn === undefined ? {} : { conn }),
-    aside: from && asideOf(workSentAt(from, from.heard)),
+    aside: from && toAside(workSentAt(from, from.heard)),
   } as never)
 }
 
@@ -313,7 +313,7 @@ function listen(k: Kernel, process: ProcessState, port: number, isOwn: boolean):
   if (isOwn) process.ownPorts.push(port)
   emit(k, 'net.listen', process.name, { port })
   if (process.ready) return
-  const { ports } = serviceFor(k, process)
+  const { ports } = getProcessService(k, process)
   if (isOwn) {
     if (ports.includes(port)) warnLoopbackOnly(k, process, port)
     return
@@ -334,7 +334,7 @@ function otherPort(name: string, port: number, ports: number[]): string {
 
 function resolve(k: Kernel, p: number, id: number, name: string): void {
   const process = processAt(k, p)
-  const { addresses, after, why } = lookUp(k, process, process.service, name)
+  const { addresses, after, why } = queryResolver(k, process, process.service, name)
   if (!isAddress(name) && !isLoopback(name)) emit(k, 'dns', process.name, { name, ok: addresses.length > 0 })
   const input: ProcessInput =
     why === 'timeout' ? { kind: 'resolved', id, addresses, error: 'EAI_AGAIN' } : { kind: 'resolved', id, addresses }
@@ -343,13 +343,13 @@ function resolve(k: Kernel, p: number, id: number, name: string): void {
 
 function connect(k: Kernel, p: number, { fd, host, port, work }: Extract<ProcessOutput, { kind: 'connect' }>): void {
   const process = processAt(k, p)
-  const found = isAddress(host) || isLoopback(host) ? null : lookUp(k, process, process.service, host)
+  const found = isAddress(host) || isLoopback(host) ? null : queryResolver(k, process, process.service, host)
   const address = found === null ? host : found.addresses[0]
   if (address === undefined) {
     const input: ProcessInput = { kind: 'connect_failed', fd, errno: 'EHOSTUNREACH' }
     if (found?.why === 'timeout')
       schedule(k, k.state.now + found.after, { kind: 'input', p, generation: process.generation, input })
-    else give(k, p, input)
+    else enqueueInput(k, p, input)
     return
   }
   const end = {
@@ -371,7 +371,7 @@ function connect(k: Kernel, p: number, { fd, host, port, work }: Extract<Process
       quiet: false,
       call: null,
       request: undefined,
-      work: workedOn(k, process, work),
+      work: resolveWork(k, process, work),
     },
     address,
     port,

@@ -1,8 +1,8 @@
-import { bytesOf, type FileContent } from '../contract/files.ts'
-import { serverOf, type LabService } from '../contract/lab.ts'
+import { toFileBytes, type FileContent } from '../contract/files.ts'
+import { getServerSystem, type LabService } from '../contract/lab.ts'
 import type { ProcessOutput } from '../contract/process.ts'
-import { give } from './inbox.ts'
-import { processAt, serviceFor, type Kernel } from './kernel.ts'
+import { enqueueInput } from './inbox.ts'
+import { processAt, getProcessService, type Kernel } from './kernel.ts'
 import type { Volumes } from './state.ts'
 
 /**
@@ -16,13 +16,13 @@ type FileOutput = Extract<ProcessOutput, { kind: 'file' }>
  * Creates the volumes with their first files. A workspace folder that a service mounts (`./data`) is a volume too, with
  * the files in it. So is a single file, under the name ''.
  */
-export function firstVolumes(k: Pick<Kernel, 'request'>): Volumes {
+export function createInitialVolumes(k: Pick<Kernel, 'request'>): Volumes {
   const volumes: Volumes = {}
   for (const volume of k.request.lab.services.flatMap((service) => service.volumes ?? [])) {
     const files = (volumes[volume.name] ??= {})
     for (const [path, content] of Object.entries(k.request.files)) {
       const inside = insideOf(volume, path)
-      if (inside !== null) files[inside] = bytesOf(content)
+      if (inside !== null) files[inside] = toFileBytes(content)
     }
   }
   return volumes
@@ -39,10 +39,10 @@ function insideOf({ name, file }: Volume, path: string): string | null {
 const pathIn = ({ target }: Volume, inside: string): string => (inside === '' ? target : `${target}/${inside}`)
 
 /** Sends a process the current files of its volumes, before its program starts. */
-export function giveVolumes(k: Kernel, p: number): void {
+export function sendVolumes(k: Kernel, p: number): void {
   for (const volume of volumesOf(k, p)) {
     for (const path of Object.keys(k.state.volumes[volume.name] ?? {}).sort()) {
-      give(k, p, { kind: 'file', path: pathIn(volume, path), bytes: k.state.volumes[volume.name]![path]! })
+      enqueueInput(k, p, { kind: 'file', path: pathIn(volume, path), bytes: k.state.volumes[volume.name]![path]! })
     }
   }
 }
@@ -63,7 +63,7 @@ export function onEdit(k: Kernel, path: string, content: FileContent | null): vo
   )
   for (const volume of mounted.values()) {
     const inside = insideOf(volume, path)
-    if (inside !== null) keep(k, volume.name, inside, content === null ? null : bytesOf(content), -1)
+    if (inside !== null) keep(k, volume.name, inside, content === null ? null : toFileBytes(content), -1)
   }
 }
 
@@ -84,7 +84,7 @@ function keep(k: Kernel, volume: string, inside: string, bytes: Uint8Array | nul
   for (const other of k.state.processes.keys()) {
     if (other === writer) continue
     for (const mount of volumesOf(k, other)) {
-      if (mount.name === volume) give(k, other, { kind: 'file', path: pathIn(mount, inside), bytes })
+      if (mount.name === volume) enqueueInput(k, other, { kind: 'file', path: pathIn(mount, inside), bytes })
     }
   }
 }
@@ -94,6 +94,6 @@ type Volume = NonNullable<LabService['volumes']>[number]
 /** The platform of a function has none of its volumes: its environments do. */
 function volumesOf(k: Kernel, p: number): Volume[] {
   const process = processAt(k, p)
-  const service = serviceFor(k, process)
-  return service.function && serverOf(service) && !process.execution ? [] : (service.volumes ?? [])
+  const service = getProcessService(k, process)
+  return service.function && getServerSystem(service) && !process.execution ? [] : (service.volumes ?? [])
 }

@@ -1,7 +1,7 @@
 import type { Aside, WorkedOn } from '../contract/events.ts'
 import type { Work } from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
-import { realTime } from './faults/clock-skew.ts'
+import { toVirtualTime } from './faults/clock-skew.ts'
 import type { Kernel } from './kernel.ts'
 import type { Conn } from './net/connection-state.ts'
 import type { ProcessState } from './state.ts'
@@ -10,12 +10,12 @@ import type { ProcessState } from './state.ts'
  * Translates what a process was working on for the `aside` of an event: a process has its own numbers for connections,
  * the log has others. This changes nothing in a run.
  */
-export function workedOn(k: Kernel, process: ProcessState, work: Work | undefined): WorkedOn | undefined {
+export function resolveWork(k: Kernel, process: ProcessState, work: Work | undefined): WorkedOn | undefined {
   const conn = work === undefined ? undefined : process.accepted[work.fd / 2 - 1]
-  return conn === undefined ? undefined : [conn, Math.min(k.state.now, realTime(process.clock, work!.at))]
+  return conn === undefined ? undefined : [conn, Math.min(k.state.now, toVirtualTime(process.clock, work!.at))]
 }
 
-export const asideOf = (work: WorkedOn | undefined): Aside | undefined => (work === undefined ? undefined : { work })
+export const toAside = (work: WorkedOn | undefined): Aside | undefined => (work === undefined ? undefined : { work })
 
 /** The most sends to remember for a connection. Earlier data may still be on its way when more is sent. */
 const SENDS = 32
@@ -34,7 +34,7 @@ export const workSentAt = ({ sends }: Conn, at: Ns): WorkedOn | undefined =>
  * Notes that a process is still working on a request although the other end has gone. The next event reports it if that
  * end had given up.
  */
-export function noteUnwanted({ state }: Kernel, work: WorkedOn | undefined): void {
+export function noteAbandonedWork({ state }: Kernel, work: WorkedOn | undefined): void {
   if (work === undefined || !state.abandoned.has(work[0])) return
   const known = state.unwanted.find(([conn, by]) => conn === work[0] && by === work[1])
   if (known) known[2] = state.now

@@ -1,24 +1,24 @@
 import type { ControlPlane, Unsettled } from '../contract/cluster.ts'
 import type { TimedCommand, WorldCommand } from '../contract/commands.ts'
 import { LOG_FORMAT, type LabEvent } from '../contract/events.ts'
-import { inWords } from '../contract/limits.ts'
+import { formatThousands } from '../contract/limits.ts'
 import type { Process, ProcessFactory } from '../contract/process.ts'
 import type { SocketNews } from '../contract/sockets.ts'
 import type { Ns } from '../lib/time.ts'
 import type { OutsideWorld } from '../contract/world.ts'
 import { checkTriggers } from './faults/fault-triggers.ts'
-import { putBack, takeCheckpoint, type Checkpoint } from './checkpoint.ts'
+import { restoreCheckpoint, takeCheckpoint, type Checkpoint } from './checkpoint.ts'
 import { clusterHost } from './cluster/host.ts'
 import { applyCommand } from './commands.ts'
 import { startDependents } from './depends-on.ts'
 import { dispatch } from './dispatch.ts'
-import { beyondLimits } from './function-environments.ts'
+import { listLimitWarnings } from './function-environments.ts'
 import { emit, type Kernel, type WorldRequest } from './kernel.ts'
 import { create, newProcesses } from './lifecycle.ts'
 import { Log, type LogMark } from './log.ts'
-import { showWaiting } from './output-rate-limit.ts'
+import { flushPendingOutput } from './output-rate-limit.ts'
 import { pop } from '../lib/priority-queue.ts'
-import { firstVolumes } from './volumes.ts'
+import { createInitialVolumes } from './volumes.ts'
 import type { KernelEvent, State } from './state.ts'
 import { describeKernelEvent } from './describe-event.ts'
 
@@ -108,7 +108,7 @@ export class World {
   boot(): void | Promise<void> {
     const { seed, epoch, lab } = this.#k.request
     emit(this.#k, 'run.start', '', { seed, epoch, lab: lab.name, format: LOG_FORMAT })
-    for (const text of [...(lab.notes ?? []), ...beyondLimits(lab)]) emit(this.#k, 'note', '', { text })
+    for (const text of [...(lab.notes ?? []), ...listLimitWarnings(lab)]) emit(this.#k, 'note', '', { text })
     return this.#createFrom(0)
   }
 
@@ -229,7 +229,7 @@ export class World {
     options: { seed?: number; commands?: readonly TimedCommand[] } = {},
   ): void | Promise<void> {
     if (this.#busy) throw new Error('a step is under way: await it before going back')
-    const pending = putBack(this.#k, checkpoint, options.seed)
+    const pending = restoreCheckpoint(this.#k, checkpoint, options.seed)
     if (options.commands !== undefined) {
       this.#recording = options.commands
       this.#k.state.replayed = this.#k.state.recorded.length
@@ -240,7 +240,7 @@ export class World {
   /** Closes the log. The processes stay as they are, so that a checkpoint can be restored; `dispose` releases them. */
   end(reason: string, detail: string): void {
     if (this.ended) return
-    for (const process of this.#k.state.processes) showWaiting(this.#k, process)
+    for (const process of this.#k.state.processes) flushPendingOutput(this.#k, process)
     this.#k.state.ended = { reason, detail }
     emit(this.#k, 'run.end', '', { reason, detail })
   }
@@ -387,7 +387,7 @@ export class World {
     else if (this.log.length >= request.limits.events) {
       this.end(
         'events',
-        `the run has reached its limit of ${inWords(request.limits.events)} events: let less happen in it, or end it earlier`,
+        `the run has reached its limit of ${formatThousands(request.limits.events)} events: let less happen in it, or end it earlier`,
       )
     } else if (state.stepsAtInstant >= request.limits.stepsPerInstant) {
       const detail =
@@ -411,7 +411,7 @@ function firstState(request: WorldRequest): State {
     streams: {},
     processes: [],
     files: { ...request.files },
-    volumes: firstVolumes({ request }),
+    volumes: createInitialVolumes({ request }),
     conns: new Map(),
     nextConn: 1,
     nextQuietConn: -1,

@@ -13,10 +13,10 @@ export function resolvePath(base: string, path: string): string | null {
   return steps.join('/')
 }
 
-export const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')))
+export const getParentFolder = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')))
 
 /** Joins a path in a container to a folder there. */
-export function joined(folder: string, path: string): string {
+export function joinContainerPath(folder: string, path: string): string {
   const steps: string[] = []
   for (const step of (path.startsWith('/') ? path : `${folder}/${path}`).split('/')) {
     if (step === '..') steps.pop()

@@ -1,7 +1,7 @@
 import type { SourceProblem } from '../contract/lab.ts'
 import type { Build } from './dockerfile/image.ts'
 
-export { nearest } from '../lib/spelling.ts'
+export { findClosestName } from '../lib/spelling.ts'
 
 /** A source file of a lab, and the folder to which its paths are relative ('' is the project's root). */
 export interface Source {
@@ -48,7 +48,7 @@ export interface Problems {
 /** Nobody reads more than this. People correct the first few and try again. */
 const MAX_REPORTED = 1000
 
-export function problemsIn(file: string, list: SourceProblem[] = [], warnings: SourceProblem[] = []): Problems {
+export function createProblems(file: string, list: SourceProblem[] = [], warnings: SourceProblem[] = []): Problems {
   const addingTo =
     (found: SourceProblem[]): Problems['add'] =>
     ({ line, from }, key, message, help) => {
@@ -69,12 +69,12 @@ export function problemsIn(file: string, list: SourceProblem[] = [], warnings: S
     builds: new Map(),
     add: addingTo(list),
     warn: addingTo(warnings),
-    within: (other) => problemsIn(other, list, warnings),
+    within: (other) => createProblems(other, list, warnings),
   }
 }
 
 /** Joins names for help texts: `a`, `b` and `c`. */
-export function listed(names: readonly string[]): string {
+export function formatCodeList(names: readonly string[]): string {
   const quoted = names.map((n) => `\`${n}\``)
   return quoted.length < 2 ? quoted.join('') : `${quoted.slice(0, -1).join(', ')} and ${quoted.at(-1)}`
 }

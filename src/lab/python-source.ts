@@ -2,4 +2,5 @@
 const NOT_CODE = /"""[^]*?(?:"""|$)|'''[^]*?(?:'''|$)|"(?:[^"\\\n]|\\[^])*"?|'(?:[^'\\\n]|\\[^])*'?|#.*/g
 
 /** Removes strings and comments from Python source. Every line keeps its number. */
-export const codeOf = (source: string): string => source.replaceAll(NOT_CODE, (text) => text.replaceAll(/[^\n]+/g, ''))
+export const stripStringsAndComments = (source: string): string =>
+  source.replaceAll(NOT_CODE, (text) => text.replaceAll(/[^\n]+/g, ''))

@@ -1,7 +1,7 @@
-import { CLUSTER_FILE, clusterFileIn, hasWorkload } from '../contract/cluster-files.ts'
+import { CLUSTER_FILE, findClusterFile, hasWorkload } from '../contract/cluster-files.ts'
 import type { Files } from '../contract/files.ts'
-import { has, type LabFiles } from './compose/compose-files.ts'
-import { chartTemplatesIn } from './kubernetes/first-manifests.ts'
+import { hasLabFile, type LabFiles } from './compose/compose-files.ts'
+import { findHelmTemplateFolders } from './kubernetes/first-manifests.ts'
 import { readCluster } from './kubernetes/lab.ts'
 import { hasServices, readServices, withoutPartial, type LabReading } from './read-services.ts'
 
@@ -9,7 +9,7 @@ export type { LabReading } from './read-services.ts'
 
 /** Whether a folder runs as a cluster: because it says so, or because it has manifests and nothing else to run. */
 export const isCluster = (files: LabFiles): boolean =>
-  has(files, CLUSTER_FILE) || (!hasServices(files) && clusterFileIn(files) !== undefined)
+  hasLabFile(files, CLUSTER_FILE) || (!hasServices(files) && findClusterFile(files) !== undefined)
 
 /** Returns files that run as a cluster. */
 export const chooseCluster = (files: LabFiles): Files =>
@@ -20,7 +20,7 @@ export const chooseCluster = (files: LabFiles): Files =>
 /** A manifest of a project that runs in another way; undefined if it has none. A lab cannot run Helm's templates. */
 export function unusedManifest(files: LabFiles): string | undefined {
   if (isCluster(files)) return undefined
-  const charts = chartTemplatesIn(files)
+  const charts = findHelmTemplateFolders(files)
   return Object.keys(files).find(
     (path) => hasWorkload(path, files[path]) && !charts.some((folder) => path.startsWith(`${folder}/`)),
   )

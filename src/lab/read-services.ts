@@ -1,28 +1,28 @@
-import { serverOf, type Lab, type LabService, type SourceProblem } from '../contract/lab.ts'
-import { describeOmitted, stopWaitingFor, withoutOmitted } from './compose/omitted-services.ts'
+import { getServerSystem, type Lab, type LabService, type SourceProblem } from '../contract/lab.ts'
+import { describeOmitted, dropOmittedDependencies, withoutOmitted } from './compose/omitted-services.ts'
 import { withSharedImages } from './compose/shared-images.ts'
 import { addLinkAliases } from './compose/hostnames.ts'
-import { defaultComposeFor } from './compose/default-compose.ts'
-import { checkTogether } from './compose/cross-service-checks.ts'
+import { buildDefaultCompose } from './compose/default-compose.ts'
+import { checkAcrossServices } from './compose/cross-service-checks.ts'
 import { joinClusters } from './images/kafka-cluster.ts'
 import { serverSettingNotes } from './images/server-settings.ts'
 import { migrationsNote } from './compose/migrations.ts'
 import { loadModel } from './compose/load-files.ts'
 import { readCards } from './models/cards.ts'
-import { folderOf } from './paths.ts'
-import { listed, problemsIn, type Problems } from './problems.ts'
-import { chooseServices, leaveOut, nameOf } from './compose/profiles.ts'
+import { getParentFolder } from './paths.ts'
+import { formatCodeList, createProblems, type Problems } from './problems.ts'
+import { chooseServices, dropInactiveServices, getServiceName } from './compose/profiles.ts'
 import { unreadNotes } from './yaml/unread.ts'
-import { asFlag, asMap, asText, knownFields, note, ownFields, wrong, type Field } from './yaml/fields.ts'
+import { asFlag, asMap, asText, knownFields, note, ownFields, reportField, type Field } from './yaml/fields.ts'
 import { readStore } from './compose/secrets.ts'
-import { readSam, templateIn } from './sam/lab.ts'
-import { withoutFunction } from './sam/without-function.ts'
+import { readSam, findSamTemplate } from './sam/lab.ts'
+import { diagnoseMissingFunction } from './sam/without-function.ts'
 import { readService, type ReadService } from './compose/service.ts'
 import {
   COMPOSE_FILES,
-  composeFileIn,
-  filesBeside,
-  has,
+  findComposeFile,
+  listMergedComposeFiles,
+  hasLabFile,
   readVariables,
   type LabFiles,
 } from './compose/compose-files.ts'
@@ -40,10 +40,10 @@ const EXAMPLE = '{orders: {build: ./orders, command: uvicorn main:app --host 0.0
 
 /** Whether a folder has anything to run besides a cluster. */
 export const hasServices = (files: LabFiles): boolean =>
-  composeFileIn(files) !== null ||
-  templateIn(files, 'root') !== null ||
-  defaultComposeFor(files, '') !== null ||
-  templateIn(files, 'below') !== null
+  findComposeFile(files) !== null ||
+  findSamTemplate(files, 'root') !== null ||
+  buildDefaultCompose(files, '') !== null ||
+  findSamTemplate(files, 'below') !== null
 
 export const withoutPartial = ({ lab, problems }: LabReading): LabReading => ({
   lab: problems.length > 0 ? null : lab,
@@ -54,9 +54,9 @@ export const withoutPartial = ({ lab, problems }: LabReading): LabReading => ({
  * Reads as much of a lab without a cluster as its problems allow. This is apart from read-lab.ts so that the page can
  * load it without the reader of manifests.
  */
-export function readServices(files: LabFiles, composePath = composeFileIn(files) ?? COMPOSE_FILES[0]!): LabReading {
-  const problems = problemsIn(composePath)
-  const lab = has(files, composePath)
+export function readServices(files: LabFiles, composePath = findComposeFile(files) ?? COMPOSE_FILES[0]!): LabReading {
+  const problems = createProblems(composePath)
+  const lab = hasLabFile(files, composePath)
     ? readCompose(files, composePath, problems)
     : (readTemplateOf(files, 'root', problems) ?? readAlone(files, composePath, problems))
   if (lab) describeModels(lab, files)
@@ -87,11 +87,11 @@ export function describeModels(lab: Lab, files: LabFiles): void {
 
 /** Reads a folder with a SAM template and no Compose file. null if there is no template. */
 function readTemplateOf(files: LabFiles, where: 'root' | 'below', problems: Problems): Lab | null {
-  const path = templateIn(files, where)
+  const path = findSamTemplate(files, where)
   if (path === null) return null
-  const own = problemsIn(path, problems.list)
+  const own = createProblems(path, problems.list)
   const read = readSam(files, path, own)
-  checkTogether(read, new Set(), new Set(), own)
+  checkAcrossServices(read, new Set(), new Set(), own)
   return {
     name: 'lab',
     services: read.map(({ service }) => service),
@@ -101,7 +101,7 @@ function readTemplateOf(files: LabFiles, where: 'root' | 'below', problems: Prob
 
 /** Reads a folder without a Compose file as a lab with one service, from its Dockerfile or program. */
 function readAlone(files: LabFiles, composePath: string, problems: Problems): Lab | null {
-  const alone = defaultComposeFor(files, folderOf(composePath))
+  const alone = buildDefaultCompose(files, getParentFolder(composePath))
   if (alone === null) return readTemplateOf(files, 'below', problems) ?? missing(files, problems)
   const lab = readCompose({ ...files, [composePath]: alone.compose }, composePath, problems)
   const note = `There is no ${composePath}: ${alone.what}`
@@ -109,7 +109,7 @@ function readAlone(files: LabFiles, composePath: string, problems: Problems): La
 }
 
 function missing(files: LabFiles, problems: Problems): null {
-  const template = withoutFunction(files)
+  const template = diagnoseMissingFunction(files)
   if (template) {
     problems.list.push(template)
     return null
@@ -124,9 +124,9 @@ function missing(files: LabFiles, problems: Problems): null {
 }
 
 function readCompose(files: LabFiles, composePath: string, problems: Problems): Lab | null {
-  const base = folderOf(composePath)
+  const base = getParentFolder(composePath)
   const dotEnv = readVariables(files, base, problems)
-  const tree = loadModel(filesBeside(files, composePath, base, dotEnv, problems), {
+  const tree = loadModel(listMergedComposeFiles(files, composePath, base, dotEnv, problems), {
     files,
     problems,
     variables: dotEnv,
@@ -136,13 +136,13 @@ function readCompose(files: LabFiles, composePath: string, problems: Problems): 
   if (!tree) return null
   const top: Field = { key: '', line: tree.line, from: tree.from, value: tree, problems }
   if (tree.kind !== 'map') {
-    return wrong(top, 'a Compose file is a map with the key `services`', `For example: services: ${EXAMPLE}`)
+    return reportField(top, 'a Compose file is a map with the key `services`', `For example: services: ${EXAMPLE}`)
   }
   const fields = knownFields(tree, '', '', problems)
   const nameField = fields.get('name')
   const name = nameField && readName(nameField)
   const services = fields.get('services')
-  if (!services) return wrong(top, 'the file has no `services`', `For example: services: ${EXAMPLE}`)
+  if (!services) return reportField(top, 'the file has no `services`', `For example: services: ${EXAMPLE}`)
   const stores = {
     secrets: readStore(fields.get('secrets'), 'secrets', files, dotEnv),
     configs: readStore(fields.get('configs'), 'configs', files, dotEnv),
@@ -151,17 +151,17 @@ function readCompose(files: LabFiles, composePath: string, problems: Problems): 
   const { kept, tools, fronts } = withoutOmitted(chosen, { files, dotEnv, stores })
   const read = kept.flatMap((field) => readService(field, { files, dotEnv, stores }) ?? [])
   if (services.value.kind === 'map' && services.value.entries.size === 0) {
-    wrong(services, 'there are no services', `For example: ${EXAMPLE}`)
+    reportField(services, 'there are no services', `For example: ${EXAMPLE}`)
   }
   const networks = readTopNetworks(fields.get('networks'))
-  stopWaitingFor([...tools, ...fronts], read, problems)
+  dropOmittedDependencies([...tools, ...fronts], read, problems)
   addLinkAliases(read)
-  leaveOut([...left, ...tools, ...fronts], read, problems)
+  dropInactiveServices([...left, ...tools, ...fronts], read, problems)
   const functions = base === '' ? readFunctions(files, read, problems) : []
   read.push(...functions)
   joinClusters(read, problems)
-  checkTogether(read, networks.names, readTopVolumes(fields.get('volumes')), problems)
-  const discoveryNotes = folderOf(composePath) === '' ? [] : [`${composePath} is this project's Compose file`]
+  checkAcrossServices(read, networks.names, readTopVolumes(fields.get('volumes')), problems)
+  const discoveryNotes = getParentFolder(composePath) === '' ? [] : [`${composePath} is this project's Compose file`]
   const notes = [
     ...discoveryNotes,
     ...notesOf(composePath, problems, { left, tools, fronts }),
@@ -191,9 +191,9 @@ function readCompose(files: LabFiles, composePath: string, problems: Problems): 
  * without it as Docker would.
  */
 function readFunctions(files: LabFiles, services: readonly ReadService[], { notes }: Problems): ReadService[] {
-  const path = templateIn(files, 'root')
+  const path = findSamTemplate(files, 'root')
   if (path === null) return []
-  const own = problemsIn(path)
+  const own = createProblems(path)
   const read = readSam(
     files,
     path,
@@ -230,7 +230,9 @@ interface SharedAws {
 
 /** The AWS of a Compose file and that of the template, if one can stand for both. */
 function sharedAws(services: readonly ReadService[], read: readonly ReadService[]): SharedAws | null {
-  const [known, added] = [services, read].map((all) => all.find(({ service }) => serverOf(service) === 'aws')?.service)
+  const [known, added] = [services, read].map(
+    (all) => all.find(({ service }) => getServerSystem(service) === 'aws')?.service,
+  )
   return known?.aws && added?.aws && known.aws.port === added.aws.port ? { known, added } : null
 }
 
@@ -252,12 +254,12 @@ function notesOf(
   const without = (services: readonly Field[], because: string): string[] =>
     services.length > 0
       ? [
-          `${file}: ${listed(services.map(nameOf))} ${services.length === 1 ? 'is' : 'are'} left out, because ${because}`,
+          `${file}: ${formatCodeList(services.map(getServiceName))} ${services.length === 1 ? 'is' : 'are'} left out, because ${because}`,
         ]
       : []
   return [
     ...(leftOut.size > 0
-      ? [`${file}: ${listed([...leftOut].sort())} ${leftOut.size === 1 ? 'has' : 'have'} no effect in a lab`]
+      ? [`${file}: ${formatCodeList([...leftOut].sort())} ${leftOut.size === 1 ? 'has' : 'have'} no effect in a lab`]
       : []),
     ...without(
       left,
@@ -271,7 +273,7 @@ function notesOf(
 function readName(field: Field): string | null {
   const name = asText(field, 'orders-and-payments')
   if (name === null || /^[a-z0-9][a-z0-9_-]*$/.test(name)) return name
-  return wrong(
+  return reportField(
     field,
     `"${name}" cannot be a project name`,
     'Use lower-case letters, digits, - and _, such as orders-and-payments.',

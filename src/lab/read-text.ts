@@ -1,11 +1,11 @@
 import type { Files } from '../contract/files.ts'
-import { problemsIn, type Problems } from './problems.ts'
+import { createProblems, type Problems } from './problems.ts'
 
 /** The text of a file; undefined if there is none. A file that is not UTF-8 is reported. */
 export function readText(files: Readonly<Files>, path: string, { list }: Problems): string | undefined {
   const file = Object.hasOwn(files, path) ? files[path] : undefined
   if (typeof file !== 'object') return file
-  problemsIn(path, list).add(
+  createProblems(path, list).add(
     { line: 1 },
     '',
     `${path} is not UTF-8 text`,

@@ -8,7 +8,7 @@ const GZIP_MAGIC = [0x1f, 0x8b]
 const SLICE = 32 * 1024
 
 /** Returns the content of a site's file, given the body of its response. It is decompressed while it arrives. */
-export async function contentOf(file: SiteFile, body: ReadableStream<Bytes>): Promise<Blob> {
+export async function decompressSiteFile(file: SiteFile, body: ReadableStream<Bytes>): Promise<Blob> {
   const decode = file.xz !== undefined ? unxz : file.gz !== undefined ? gunzipBody : collected
   const content = await decode(body).catch(() => null)
   if (content?.size === file.size) return content
@@ -37,7 +37,7 @@ export async function gunzipBody(body: ReadableStream<Bytes>): Promise<Blob> {
 
 async function unxz(body: ReadableStream<Bytes>): Promise<Blob> {
   const { XzReadableStream } = await import('xz-decompress')
-  return collected(new XzReadableStream(paced(body)) as ReadableStream<Bytes>).finally(() =>
+  return collected(new XzReadableStream(paceStream(body)) as ReadableStream<Bytes>).finally(() =>
     releaseDecoder(XzReadableStream),
   )
 }
@@ -48,7 +48,7 @@ export function releaseDecoder(XzReadableStream: object): void {
 }
 
 /** Passes a stream on in slices, each in a task of its own, so that decoding it does not freeze the page. */
-export function paced(stream: ReadableStream<Bytes>): ReadableStream<Bytes> {
+export function paceStream(stream: ReadableStream<Bytes>): ReadableStream<Bytes> {
   const reader = stream.getReader()
   let rest = new Uint8Array()
   return new ReadableStream({

@@ -16,7 +16,7 @@ const REFERENCE =
   /(?<![\w/.-])(docs\/(?:(?:learning|teaching|projects)\/[A-Z-]+|SPEC|CLI|UPGRADING)\.md)(?:, ([\w ]+)(?=\)))?/g
 
 /** Returns the anchor that GitHub gives a heading. */
-export const anchorOf = (heading: string): string =>
+export const slugifyHeading = (heading: string): string =>
   heading
     .toLowerCase()
     .replace(/[^\p{L}\p{N}\s_-]/gu, '')
@@ -32,7 +32,7 @@ export const manualReferences = (text: string): ManualReference[] =>
     from: index,
     to: index + whole.length,
     file,
-    anchor: anchorOf(heading),
+    anchor: slugifyHeading(heading),
   }))
 
 /** Returns the route of a page in a site, such as /manual/projects/compose/:servers. */

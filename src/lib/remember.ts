@@ -1,5 +1,5 @@
 /** Returns the function with a memory of its latest results. Its arguments must be plain data. */
-export function remembering<A extends unknown[], R>(compute: (...given: A) => R, most: number): (...given: A) => R {
+export function memoize<A extends unknown[], R>(compute: (...given: A) => R, most: number): (...given: A) => R {
   const known = new Map<string, R>()
   return (...given) => {
     const key = JSON.stringify(given)

@@ -3,14 +3,14 @@
  * `command` string without a shell, and so do we. An unquoted operator is an error, because the program would receive
  * it as text.
  */
-export interface Words {
+export interface SplitResult {
   words: string[]
   error: string
 }
 
 const OPERATORS = ['&&', '||', '|', ';', '&', '>', '<', '$(', '`']
 
-export function splitWords(line: string): Words {
+export function splitWords(line: string): SplitResult {
   const words: string[] = []
   let word: string | null = null
   for (let i = 0; i < line.length; i++) {

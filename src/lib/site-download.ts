@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { toHex } from './bytes.ts'
 import { damagedError } from './decompress.ts'
 import type { SiteFile } from './site-file.ts'
-import { currentText, reportUpdate } from './site-update.ts'
+import { fetchUncachedText, reportUpdate } from './site-update.ts'
 
 /** The manifest of each folder, as this tab first saw it. */
 const manifests = new Map<string, Promise<unknown>>()
@@ -30,7 +30,7 @@ export function tabManifest<Manifest>(folder: string, get = fetchOk): Promise<Ma
 export async function isManifestOutdated(folder: string): Promise<boolean> {
   try {
     const own = await manifests.get(folder)
-    const current = own === undefined ? null : await currentText(`${folder}manifest.json`)
+    const current = own === undefined ? null : await fetchUncachedText(`${folder}manifest.json`)
     return current !== null && JSON.stringify(JSON.parse(current)) !== JSON.stringify(own)
   } catch {
     return false
@@ -54,7 +54,7 @@ export async function retryUnlessUpdated<T>(
 }
 
 /** Returns the content if it has the file's hash. Static hosts ignore the hash in an address, so only this can tell. */
-export async function verified(file: Pick<SiteFile, 'path' | 'sha256'>, content: Blob): Promise<Blob> {
+export async function verifyHash(file: Pick<SiteFile, 'path' | 'sha256'>, content: Blob): Promise<Blob> {
   if (toHex(await sha256Of(content)) !== file.sha256) throw damagedError(file)
   return content
 }

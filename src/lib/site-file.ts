@@ -22,7 +22,7 @@ export const nameInSite = ({ path, gz, xz }: Pick<SiteFile, 'path' | 'gz' | 'xz'
   xz !== undefined ? `${path}.xz` : gz !== undefined ? `${path}.gz` : path
 
 /** Returns the file's address relative to its manifest. A cache may keep it for ever. */
-export const addressOf = (file: SiteFile): string => `${nameInSite(file)}?v=${file.sha256.slice(0, 12)}`
+export const buildVersionedUrl = (file: SiteFile): string => `${nameInSite(file)}?v=${file.sha256.slice(0, 12)}`
 
 /** Tells a learner that the site lacks something, and what to do. It ends other messages, so it has no full stop. */
 export const leftOutMessage = (what: string): string =>

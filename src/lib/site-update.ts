@@ -24,7 +24,7 @@ export function reportUpdate(): SiteUpdated {
 }
 
 /** Returns a file's text as the site has it now, bypassing all caches; null if the site does not respond. */
-export const currentText = (address: string): Promise<string | null> =>
+export const fetchUncachedText = (address: string): Promise<string | null> =>
   // oxlint-disable-next-line no-restricted-globals -- only the page calls this, never a world
   fetch(address, { cache: 'no-store', signal: AbortSignal.timeout(5000) })
     .then((response) => (response.ok ? response.text() : null))

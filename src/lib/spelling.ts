@@ -2,7 +2,7 @@
 const MAX_NAME_LENGTH = 200
 
 /** Returns the name that a misspelt word most likely stands for, or null if none is close. */
-export function nearest(word: string, names: readonly string[]): string | null {
+export function findClosestName(word: string, names: readonly string[]): string | null {
   if (word.length > MAX_NAME_LENGTH) return null
   const ranked = names
     .filter((name) => name.length <= MAX_NAME_LENGTH)

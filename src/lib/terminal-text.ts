@@ -2,7 +2,7 @@
  * Makes other people's text safe for a terminal. Control characters are shown, not sent: they could move the cursor,
  * rename the window or reverse the text after them.
  */
-export const plain = (text: string): string =>
+export const escapeControlChars = (text: string): string =>
   text
     .replace(/[\x00-\x08\x0b-\x1f\x7f-\x9f]/g, (c) =>
       c === '\r' ? '' : `\\x${c.charCodeAt(0).toString(16).padStart(2, '0')}`,

@@ -28,11 +28,11 @@ export function offsetAt(at: number, zone: string): number {
  * Returns when the zone's clocks show `clock`, which is written as if it were UTC. Of a time that comes twice, that is
  * the first. One that the clocks skip moves forward with them.
  */
-export function instantOf(clock: number, zone: string): number {
+export function zonedTimeToUtc(clock: number, zone: string): number {
   const candidates = [clock - DAY, clock + DAY].map((near) => clock - offsetAt(near, zone))
   return candidates.find((at) => at + offsetAt(at, zone) === clock) ?? candidates[0]!
 }
 
 /** The same time of day, so many days later. Without a zone, every day has 24 hours. */
 export const addDays = (at: number, days: number, zone: string | null | undefined): number =>
-  zone && days !== 0 ? instantOf(at + offsetAt(at, zone) + days * DAY, zone) : at + days * DAY
+  zone && days !== 0 ? zonedTimeToUtc(at + offsetAt(at, zone) + days * DAY, zone) : at + days * DAY

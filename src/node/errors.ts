@@ -10,5 +10,5 @@ export const BROKEN = 2
 export const INTERRUPTED = 130
 
 /** Formats a problem of a file in `folder`, with the file's path from the working directory. */
-export const problemText = (problem: SourceProblem, folder = ''): string =>
+export const formatFolderProblem = (problem: SourceProblem, folder = ''): string =>
   formatProblem({ ...problem, file: path.join(folder, problem.file) })

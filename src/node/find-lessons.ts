@@ -2,24 +2,24 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { SourceProblem } from '../contract/lab.ts'
 import type { OutsideWorld } from '../contract/world.ts'
-import { catalogueOf, type CataloguePart } from '../course/lesson/catalogue.ts'
+import { buildCatalogue, type CataloguePart } from '../course/lesson/catalogue.ts'
 import { BUILT_IN_LESSONS, readCourse, type Course, type CourseLesson } from '../course/lesson/course.ts'
 import { isFile, isFolder, misplacedLessons } from '../course/lesson/lesson-folders.ts'
 import { loadLesson, loadWorld, type LessonOnDisk } from '../course/lesson/load.ts'
 import {
   fullName,
   hasPrefix,
-  lookUp,
-  PREFIX,
+  resolveLessonName,
+  BUILT_IN_PREFIX,
   shortName,
-  suggestionFor,
+  suggestLessonName,
   type Library,
-  type Named,
+  type ResolvedName,
 } from '../course/lesson/lesson-names.ts'
-import { listed } from '../lab/problems.ts'
+import { formatCodeList } from '../lab/problems.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { isUnpackedEdition } from '../course/lesson/edition-folders.ts'
-import { plain } from '../lib/terminal-text.ts'
+import { escapeControlChars } from '../lib/terminal-text.ts'
 import { warnOnce } from './warnings.ts'
 
 /** How commands find the course and the lessons that their arguments name. */
@@ -29,11 +29,11 @@ export interface LessonLocation {
   chosenBy?: string
 }
 
-export const problemsUnder = (folder: string, problems: readonly SourceProblem[]): SourceProblem[] =>
+export const prefixProblemPaths = (folder: string, problems: readonly SourceProblem[]): SourceProblem[] =>
   problems.map((problem) => ({ ...problem, file: path.join(folder, problem.file) }))
 
 /** Each lesson repeats the problems of course.yaml and of its part's module.yaml. */
-export const withoutRepeats = (problems: readonly SourceProblem[]): SourceProblem[] => [
+export const dedupeProblems = (problems: readonly SourceProblem[]): SourceProblem[] => [
   ...new Map(problems.map((one) => [JSON.stringify({ ...one, file: path.resolve(one.file) }), one])).values(),
 ]
 
@@ -45,7 +45,7 @@ export function openCourse(courseDir: string, which: 'fatal' | 'problems' = 'fat
   const course = readCourse(courseDir)
   warnOfMisplaced(course)
   if (course[which].length > 0 && (course.isListed || course.lessons.length === 0))
-    throw new UsageError('course.yaml cannot be used:', problemsUnder(course.folder, course[which]))
+    throw new UsageError('course.yaml cannot be used:', prefixProblemPaths(course.folder, course[which]))
   return course
 }
 
@@ -53,10 +53,14 @@ export function warnOfMisplaced({ folder }: Course): void {
   // Commands also take the folder of a part.
   if (path.basename(path.resolve(folder)) !== 'lessons') return
   for (const lesson of misplacedLessons(folder))
-    warnOnce(plain(`warning: the lesson in ${lesson} is left out. Move it to ${path.join(folder, 'PART', 'LESSON')}.`))
+    warnOnce(
+      escapeControlChars(
+        `warning: the lesson in ${lesson} is left out. Move it to ${path.join(folder, 'PART', 'LESSON')}.`,
+      ),
+    )
 }
 
-export const placeIn = (course: Course, { folder, isBuiltIn }: CourseLesson): LessonLocation =>
+export const toLessonLocation = (course: Course, { folder, isBuiltIn }: CourseLesson): LessonLocation =>
   isBuiltIn ? { folder, chosenBy: course.folder } : { folder }
 
 /**
@@ -70,7 +74,7 @@ export function findLesson(given: string, courseDir = '.'): LessonLocation | nul
   const found = theOnly(name, course.available.lessons, course.lessons)
   if (found === null) return null
   const chosen = course.lessons.find((one) => fullName(one) === fullName(found))
-  if (chosen) return placeIn(course, chosen)
+  if (chosen) return toLessonLocation(course, chosen)
   return { folder: path.join(found.isBuiltIn ? BUILT_IN_LESSONS : course.folder, found.id) }
 }
 
@@ -85,7 +89,7 @@ export function findPart(given: string, courseDir = '.'): LessonLocation[] {
   const made = course.parts.filter(({ id, isBuiltIn }) => !isBuiltIn && !own.includes(id)).map(({ id }) => id)
   const found = theOnly(name, { own: [...own, ...made], builtIn }, course.parts)
   if (found === null) return []
-  const chosen = course.lessons.filter(({ part }) => part.id === found.id).map((one) => placeIn(course, one))
+  const chosen = course.lessons.filter(({ part }) => part.id === found.id).map((one) => toLessonLocation(course, one))
   if (chosen.length > 0) return chosen
   const { lessons } = course.available
   return (found.isBuiltIn ? lessons.builtIn : lessons.own)
@@ -95,19 +99,23 @@ export function findPart(given: string, courseDir = '.'): LessonLocation[] {
 
 /** Returns the built-in parts with these names. `faultline` stands for all of them. */
 export function builtInParts(names: readonly string[]): CataloguePart[] {
-  const all = catalogueOf(readCourse(BUILT_IN_LESSONS))
+  const all = buildCatalogue(readCourse(BUILT_IN_LESSONS))
   const library = { own: [], builtIn: all.map(({ id }) => id) }
   const parts = names.flatMap((name) => {
-    if (name === 'faultline' || name === PREFIX) return all
-    const [found] = lookUp(name, library)
+    if (name === 'faultline' || name === BUILT_IN_PREFIX) return all
+    const [found] = resolveLessonName(name, library)
     if (found) return all.filter(({ id }) => id === found.id)
-    const part = all.find(({ lessons }) => lookUp(name, { own: [], builtIn: lessons.map(({ id }) => id) }).length > 0)
+    const part = all.find(
+      ({ lessons }) => resolveLessonName(name, { own: [], builtIn: lessons.map(({ id }) => id) }).length > 0,
+    )
     if (part)
       throw new UsageError(
-        `${name} is a lesson. Name its part, ${PREFIX}${shortName(part.id)}; a course chooses single lessons in its course.yaml.`,
+        `${name} is a lesson. Name its part, ${BUILT_IN_PREFIX}${shortName(part.id)}; a course chooses single lessons in its course.yaml.`,
       )
-    const near = suggestionFor(name, library)
-    const help = near ? `Did you mean ${near}?` : `The parts: ${listed(all.map(({ id }) => PREFIX + shortName(id)))}.`
+    const near = suggestLessonName(name, library)
+    const help = near
+      ? `Did you mean ${near}?`
+      : `The parts: ${formatCodeList(all.map(({ id }) => BUILT_IN_PREFIX + shortName(id)))}.`
     throw new UsageError(`there is no built-in part ${name}. ${help}`)
   })
   return [...new Set(parts)]
@@ -118,7 +126,7 @@ export function didYouMean(given: string, courseDir = '.'): string {
   if (fs.existsSync(given)) return ''
   const { course, name } = splitName(given, courseDir)
   const { own, builtIn } = course.available.lessons
-  const near = suggestionFor(name, { own, builtIn: course.isListed || hasPrefix(name) ? builtIn : [] })
+  const near = suggestLessonName(name, { own, builtIn: course.isListed || hasPrefix(name) ? builtIn : [] })
   return near === null || near === name ? '' : `Did you mean ${near}? `
 }
 
@@ -137,11 +145,11 @@ export function loadNamed(given: string, courseDir = '.'): Promise<LessonOnDisk>
 export async function runnableLesson(given: string): Promise<LessonOnDisk> {
   const loaded = await loadNamed(given)
   if (loaded.fatal.length === 0) return loaded
-  throw new UsageError(`the lesson ${given} is broken:`, problemsUnder(loaded.folder, loaded.fatal))
+  throw new UsageError(`the lesson ${given} is broken:`, prefixProblemPaths(loaded.folder, loaded.fatal))
 }
 
 /** The outside world of the lesson that an argument names. A folder with only a world.ts will do. */
-export const worldOf = async (given: string): Promise<OutsideWorld | undefined> =>
+export const loadLessonWorld = async (given: string): Promise<OutsideWorld | undefined> =>
   (await loadWorld(findLesson(given)?.folder ?? given)) ?? undefined
 
 /** The folder of a built-in lesson stands for that lesson in the user's course, if the course has it. */
@@ -150,7 +158,7 @@ function placeOfFolder(folder: string, courseDir: string): LessonLocation {
   if (!real.startsWith(BUILT_IN_LESSONS + path.sep) && !isUnpackedEdition(folder)) return { folder }
   const course = courseAt(courseDir)
   const chosen = course.lessons.find((one) => one.isBuiltIn && real.endsWith(path.sep + path.normalize(one.id)))
-  return chosen ? placeIn(course, chosen) : { folder }
+  return chosen ? toLessonLocation(course, chosen) : { folder }
 }
 
 /** A name may begin with its course, as the lesson's path would: my-course/lessons/04-resilience/01-timeouts. */
@@ -170,9 +178,10 @@ export function courseAt(dir: string): Course {
 }
 
 /** A built-in name needs its prefix, unless the course has chosen what it names. */
-function theOnly(name: string, { own, builtIn }: Library, chosen: readonly Named[]): Named | null {
+function theOnly(name: string, { own, builtIn }: Library, chosen: readonly ResolvedName[]): ResolvedName | null {
   const inCourse = chosen.filter(({ isBuiltIn }) => isBuiltIn).map(({ id }) => id)
-  const found = lookUp(name, { own, builtIn: hasPrefix(name) ? builtIn : inCourse })
-  if (found.length > 1) throw new UsageError(`${name} is ambiguous. Write one of ${listed(found.map(fullName))}.`)
+  const found = resolveLessonName(name, { own, builtIn: hasPrefix(name) ? builtIn : inCourse })
+  if (found.length > 1)
+    throw new UsageError(`${name} is ambiguous. Write one of ${formatCodeList(found.map(fullName))}.`)
   return found[0] ?? null
 }

@@ -2,12 +2,12 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { isFile } from '../course/lesson/lesson-folders.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { didYouMean, findLesson, findPart, openCourse, placeIn, type LessonLocation } from './find-lessons.ts'
+import { didYouMean, findLesson, findPart, openCourse, toLessonLocation, type LessonLocation } from './find-lessons.ts'
 
 const FORM = 'Give a lesson (lessons/NN-part/NN-lesson), or a folder of lessons.'
 
 /** Finds the lessons that an argument of `check` stands for: a lesson, a part or a whole course. */
-export function lessonsIn(given: string): LessonLocation[] {
+export function resolveLessons(given: string): LessonLocation[] {
   if (isFile(given)) throw new UsageError(`${given} is a file. Give the lesson's folder: ${path.dirname(given)}`)
   const lesson = findLesson(given)
   if (lesson !== null) return [lesson]
@@ -17,7 +17,8 @@ export function lessonsIn(given: string): LessonLocation[] {
     throw new UsageError(`${given}: there is no such folder. ${didYouMean(given)}${FORM}`)
   }
   const course = openCourse(given, 'problems')
-  const found = course.lessons.length > 0 ? course.lessons.map((one) => placeIn(course, one)) : lessonsOfFolder(given)
+  const found =
+    course.lessons.length > 0 ? course.lessons.map((one) => toLessonLocation(course, one)) : lessonsOfFolder(given)
   if (found.length === 0) throw new UsageError(noLesson(given))
   return found
 }

@@ -1,18 +1,18 @@
 import { readdir, readFile, realpath, stat } from 'node:fs/promises'
 import path from 'node:path'
-import { CLUSTER_FILE, clusterFileIn } from '../contract/cluster-files.ts'
-import { contentOf, type Files } from '../contract/files.ts'
-import { checksIn, isIgnoredName, servicesIn, type FolderReading } from '../contract/folder.ts'
+import { CLUSTER_FILE, findClusterFile } from '../contract/cluster-files.ts'
+import { toFileContent, type Files } from '../contract/files.ts'
+import { selectPytestFiles, isIgnoredName, selectServiceFiles, type FolderReading } from '../contract/folder.ts'
 import type { Lab, SourceProblem } from '../contract/lab.ts'
 import { LIMITS } from '../contract/limits.ts'
 import { BeforeProblem, runBefore } from '../lab/compose/run-before.ts'
 import { chooseCluster, hasLab, readLab, unusedManifest } from '../lab/read-lab.ts'
-import { Intake, TOO_MANY } from '../contract/folder-intake.ts'
-import { withoutFunction } from '../lab/sam/without-function.ts'
+import { FolderIntake, TOO_MANY_FILES_MESSAGE } from '../contract/folder-intake.ts'
+import { diagnoseMissingFunction } from '../lab/sam/without-function.ts'
 import { COMPOSE_FILES } from '../lab/compose/compose-files.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { withPackages } from './packages/provide.ts'
-import { plain } from '../lib/terminal-text.ts'
+import { escapeControlChars } from '../lib/terminal-text.ts'
 import { warnOnce } from './warnings.ts'
 
 /** Reads a folder as `filesInFolder` does, and prints which files are left out. */
@@ -24,31 +24,32 @@ export async function readFolder(dir: string, own: readonly string[] = []): Prom
 
 /** Reads all files of a folder in order, by POSIX path. `own`: paths of files that do not belong to the folder. */
 export async function filesInFolder(dir: string, own: readonly string[] = []): Promise<FolderReading> {
-  const intake = new Intake()
+  const intake = new FolderIntake()
   const written = new Set(own.map((file) => path.resolve(file)))
   const refuse = (words: string): UsageError =>
     new UsageError(`${dir} ${words}. Move everything that the services do not need to another folder.`)
   // Count the files before reading any, so that somebody's whole home folder is refused at once.
-  const found: Found[] = []
-  for await (const file of filesIn(dir)) if (found.push(file) > LIMITS.folderFiles) throw refuse(TOO_MANY)
+  const found: ListedFile[] = []
+  for await (const file of filesIn(dir)) if (found.push(file) > LIMITS.folderFiles) throw refuse(TOO_MANY_FILES_MESSAGE)
   for (const { name, left } of found) {
     const file = path.join(dir, name)
     if (written.has(path.resolve(file))) continue
     if (left !== undefined) intake.leave(name, left)
     else if (intake.takes(name, (await stat(file)).size)) {
       const bytes = await readFile(file)
-      intake.add(name, contentOf(bytes), bytes.length, refuse)
+      intake.add(name, toFileContent(bytes), bytes.length, refuse)
     }
   }
   return intake.reading()
 }
 
 export const warnOfSkippedFiles = (dir: string, { left }: FolderReading): void => {
-  for (const { path: name, why } of left) warnOnce(`${plain(path.join(dir, name))} is left out: ${plain(why)}.`)
+  for (const { path: name, why } of left)
+    warnOnce(`${escapeControlChars(path.join(dir, name))} is left out: ${escapeControlChars(why)}.`)
 }
 
 /** `left`: why the file cannot be part of a lab. */
-interface Found {
+interface ListedFile {
   name: string
   left?: string
 }
@@ -57,14 +58,14 @@ interface Found {
  * Yields a folder's files, sorted by name, folder by folder. Symbolic links are followed if they stay inside the
  * folder.
  */
-async function* filesIn(dir: string): AsyncGenerator<Found> {
+async function* filesIn(dir: string): AsyncGenerator<ListedFile> {
   await checkFolder(dir)
   const root = await realpath(dir)
   yield* walk(root, '', [root])
 }
 
 /** `way`: the folders that lead to this one, as real paths. */
-async function* walk(root: string, below: string, way: readonly string[]): AsyncGenerator<Found> {
+async function* walk(root: string, below: string, way: readonly string[]): AsyncGenerator<ListedFile> {
   const here = way.at(-1)!
   const entries = await readdir(here, { withFileTypes: true })
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
@@ -79,7 +80,7 @@ async function* walk(root: string, below: string, way: readonly string[]): Async
   }
 }
 
-async function* follow(root: string, name: string, link: string, way: readonly string[]): AsyncGenerator<Found> {
+async function* follow(root: string, name: string, link: string, way: readonly string[]): AsyncGenerator<ListedFile> {
   const target = await realpath(link).catch(() => null)
   if (target === null) return yield { name, left: 'it is a broken link' }
   if (target !== root && !target.startsWith(`${root}${path.sep}`))
@@ -113,7 +114,7 @@ function nothingToRun(dir: string, files: Files): UsageError {
     return new UsageError(
       `${wrong} Give the folder that holds one: ${below.slice(0, 5).join(', ')}. If it needs files outside that folder, name it in a file .env here instead: COMPOSE_FILE=FOLDER/${COMPOSE}`,
     )
-  const template = withoutFunction(files)
+  const template = diagnoseMissingFunction(files)
   return template
     ? noLab(dir, [template])
     : new UsageError(`${wrong} Write one (docs/projects/COMPOSE.md), for example:\n\n${EXAMPLE}`)
@@ -141,8 +142,11 @@ export interface Project {
  * Reads a folder with a lab. The checks are returned separately from the services' files, because no service may see
  * them. `own` as in readFolder.
  */
-export async function readProject(dir: string, { own = [], before = [], cluster }: Reading = {}): Promise<Project> {
-  const project = projectIn(dir, withCluster(dir, (await readFolder(dir, own)).files, cluster))
+export async function readProject(
+  dir: string,
+  { own = [], before = [], cluster }: ReadProjectOptions = {},
+): Promise<Project> {
+  const project = buildProject(dir, withCluster(dir, (await readFolder(dir, own)).files, cluster))
   const lab = withBefore(project.lab, project.files, before)
   return { ...project, lab: await withPackages(dir, project.files, lab, 'project') }
 }
@@ -163,7 +167,7 @@ export function withBefore(lab: Lab, files: Files, before: readonly string[]): L
 /**
  * `own`: files that the command itself writes. `before`: commands that run in a service's container before its program.
  */
-export interface Reading {
+export interface ReadProjectOptions {
   own?: readonly string[]
   before?: readonly string[]
   cluster?: boolean | undefined
@@ -177,9 +181,9 @@ export function withCluster(dir: string, files: Files, isChosen = false): Files 
   const unused = unusedManifest(files)
   if (!isChosen && unused !== undefined)
     warnOnce(
-      `${plain(path.join(dir, unused))} is not applied. To run the project's Kubernetes manifests instead, add --cluster, or an empty file ${CLUSTER_FILE}.`,
+      `${escapeControlChars(path.join(dir, unused))} is not applied. To run the project's Kubernetes manifests instead, add --cluster, or an empty file ${CLUSTER_FILE}.`,
     )
-  if (isChosen && clusterFileIn(files) === undefined)
+  if (isChosen && findClusterFile(files) === undefined)
     throw new UsageError(
       `--cluster: ${dir} has no manifest with a Deployment, a Job or a Pod. Put the manifests into ${path.join(dir, 'k8s')} (docs/projects/KUBERNETES.md).`,
     )
@@ -187,19 +191,19 @@ export function withCluster(dir: string, files: Files, isChosen = false): Files 
 }
 
 /** Returns the files that a project's services may see. `dir`: where they are from. */
-export function projectFilesIn(dir: string, all: Files): Files {
+export function selectProjectFiles(dir: string, all: Files): Files {
   if (all['lesson.md'] !== undefined) {
     throw new UsageError(`${dir} is a lesson, not a project. Use: npx faultline check ${dir}`)
   }
-  const files = servicesIn(all)
+  const files = selectServiceFiles(all)
   if (!hasLab(files)) throw nothingToRun(dir, files)
   return files
 }
 
 /** `dir`: where the files are from. */
-export function projectIn(dir: string, all: Files): Project {
-  const files = projectFilesIn(dir, all)
+export function buildProject(dir: string, all: Files): Project {
+  const files = selectProjectFiles(dir, all)
   const { lab, problems } = readLab(files)
   if (!lab) throw noLab(dir, problems)
-  return { files, checks: checksIn(all), lab }
+  return { files, checks: selectPytestFiles(all), lab }
 }

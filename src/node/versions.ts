@@ -3,9 +3,9 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { readCourse } from '../course/lesson/course.ts'
-import { PREFIX } from '../course/lesson/lesson-names.ts'
+import { BUILT_IN_PREFIX } from '../course/lesson/lesson-names.ts'
 import { listFiles } from './system/files.ts'
-import { sourcesOf } from './system/imports.ts'
+import { collectSources } from './system/imports.ts'
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url))
 
@@ -38,7 +38,7 @@ const manifest = (): Manifest => JSON.parse(fs.readFileSync(path.join(ROOT, 'pac
 /** Lists the files of a checkout that can change a grade. */
 export function gradingSources(): string[] {
   const ofSandbox = SANDBOX.flatMap((folder) => filesAt(ROOT, folder)).map(({ name }) => name)
-  return sourcesOf(ROOT, [...GRADERS, ...ofSandbox.filter((name) => !OUTSIDE_SANDBOX.test(name))])
+  return collectSources(ROOT, [...GRADERS, ...ofSandbox.filter((name) => !OUTSIDE_SANDBOX.test(name))])
 }
 
 const digestOfSources = (names: string[]): string =>
@@ -58,7 +58,9 @@ export const faultlineVersion = async (): Promise<string> => `${manifest().versi
 /** [G25] Changes with everything in Faultline that can change a result of `faultline check`. */
 export async function checkingVersion(): Promise<string> {
   const isInstalled = manifest().sourceDigest !== undefined
-  const ofCommand = isInstalled ? digestOf(filesAt(ROOT, 'dist')) : digestOfSources(sourcesOf(ROOT, [command('check')]))
+  const ofCommand = isInstalled
+    ? digestOf(filesAt(ROOT, 'dist'))
+    : digestOfSources(collectSources(ROOT, [command('check')]))
   return `${await faultlineVersion()}+${ofCommand}`
 }
 
@@ -75,7 +77,7 @@ export async function courseVersion(courseDir: string): Promise<string> {
     .flatMap((one) => filesAt(path.join(one.folder, '..', '..'), one.id))
   return digestOf([
     ...own.flatMap((name) => filesAt(folder, name)),
-    ...builtIn.map(({ name, file }) => ({ name: PREFIX + name, file })),
+    ...builtIn.map(({ name, file }) => ({ name: BUILT_IN_PREFIX + name, file })),
   ])
 }
 

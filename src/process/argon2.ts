@@ -1,5 +1,5 @@
 import { unzipSync } from 'fflate'
-import { take, type BytesProxy } from './key-derivation.ts'
+import { consumeBytesProxy, type BytesProxy } from './key-derivation.ts'
 
 /**
  * Argon2's own C code in the sandbox image, compiled to WebAssembly. Its Python binding needs cffi, which is not
@@ -111,7 +111,7 @@ export function argon2(
   rare: Uint8Array,
   ...[secretProxy, saltProxy, time, cost, lanes, length, type, version]: Argon2Call
 ): Uint8Array | number {
-  const [secret, salt] = [take(secretProxy), take(saltProxy)]
+  const [secret, salt] = [consumeBytesProxy(secretProxy), consumeBytesProxy(saltProxy)]
   loaded ??= load(unzipSync(rare, { filter: (file) => file.name === CODE })[CODE]!)
   loaded.clear()
   const { memory, malloc } = loaded

@@ -7,23 +7,23 @@ import { splitWords } from '../lib/shell-split.ts'
  * answers are the same. There is no debugger that could connect to debugpy, so its program starts at once. So does that
  * of a file watcher, because an edit restarts a service anyway.
  */
-export function pythonCommandOf(argv: readonly string[], container: Container = {}): string[] {
+export function toPythonCommand(argv: readonly string[], container: Container = {}): string[] {
   const [program = '', ...args] = argv
   const name = program.slice(program.lastIndexOf('/') + 1)
-  if (RUNNERS.has(name) && args[0] === 'run') return pythonCommandOf(afterOptions(args.slice(1)), container)
-  if (name === 'uvx') return pythonCommandOf(afterOptions(args))
+  if (RUNNERS.has(name) && args[0] === 'run') return toPythonCommand(afterOptions(args.slice(1)), container)
+  if (name === 'uvx') return toPythonCommand(afterOptions(args))
   if (name === 'env' && args.length > 0 && !args[0]!.startsWith('-') && !args[0]!.includes('='))
-    return pythonCommandOf(args)
+    return toPythonCommand(args)
   if (name === 'gunicorn') return fromGunicorn(args, container) ?? [...argv]
   if (name === 'daphne') return fromDaphne(args) ?? [...argv]
   if (name === 'watchmedo' && args[0] === 'auto-restart')
-    return pythonCommandOf(afterOptions(args.slice(1), WATCHMEDO), container)
-  if (name === 'watchfiles' && args.length > 0) return pythonCommandOf(watchedBy(args), container)
+    return toPythonCommand(afterOptions(args.slice(1), WATCHMEDO), container)
+  if (name === 'watchfiles' && args.length > 0) return toPythonCommand(watchedBy(args), container)
   if (name === 'opentelemetry-instrument') {
     // Each of its options has a value.
     const inner = afterOptions(args, { has: (option) => !option.includes('=') })
     if (inner.length > 0 && args.includes(inner[0]!))
-      return [...argv.slice(0, -inner.length), ...pythonCommandOf(inner, container)]
+      return [...argv.slice(0, -inner.length), ...toPythonCommand(inner, container)]
   }
   if (name === 'hypercorn') return fromHypercorn(args) ?? [...argv]
   const debugged = /^python[\d.]*$/.test(name)
@@ -32,7 +32,7 @@ export function pythonCommandOf(argv: readonly string[], container: Container = 
       )
     : -1
   if (debugged > 0)
-    return pythonCommandOf([program, ...args.slice(0, debugged - 1), ...withoutDebugger(args.slice(debugged + 1))])
+    return toPythonCommand([program, ...args.slice(0, debugged - 1), ...withoutDebugger(args.slice(debugged + 1))])
   if (/^python[\d.]*$/.test(name) && args[0] === '-m' && args[1] === 'hypercorn')
     return fromHypercorn(args.slice(2)) ?? [...argv]
   return [...argv]

@@ -20,7 +20,7 @@ const BUDGETS_FOR_IMPORTS = 9
  * reads a clock again and again to wait for a certain time. Time would stand still for it, so it would wait for ever
  * (SPEC T4).
  */
-export class Processor {
+export class CpuMeter {
   /** Ticks since the program last returned to its event loop, and ticks of this step. */
   ticks = 0
   stepTicks = 0

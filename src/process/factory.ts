@@ -1,27 +1,27 @@
 import type { Process, ProcessFactory, ProcessSpec } from '../contract/process.ts'
 import { needsShell } from '../shell/execute.ts'
 import { ContainerProcess } from './container/container-process.ts'
-import type { LeftFiles } from './filesystem.ts'
+import type { PersistedFiles } from './filesystem.ts'
 import { mayFork, ProcessTree } from './fork/process-tree.ts'
-import { ReplayingProcess, type Interpreted } from './replay-on-missing-files.ts'
+import { ReplayingProcess, type PythonProcess } from './replay-on-missing-files.ts'
 import type { Platform } from './virtual-clocks.ts'
 import type { MachinePool } from './pool.ts'
-import { memoryFor } from './preloaded.ts'
+import { chooseMemoryImage } from './preloaded.ts'
 import { PyodideProcess, type ProcessOptions } from './pyodide-process.ts'
 
 /** Creates processes on machines of the pool, synchronously if one is idle. */
 export function createProcessFactory(pool: MachinePool, platform: Platform, options: ProcessOptions): ProcessFactory {
   const interpret = (spec: ProcessSpec, own: ProcessOptions): PyodideProcess | Promise<PyodideProcess> => {
-    const machine = pool.takeWith(memoryFor(spec))
+    const machine = pool.takeWith(chooseMemoryImage(spec))
     return machine instanceof Promise
       ? machine.then((made) => new PyodideProcess(made, pool, platform, spec, own))
       : new PyodideProcess(machine, pool, platform, spec, own)
   }
-  const make = (spec: ProcessSpec): Interpreted | Promise<Interpreted> =>
+  const make = (spec: ProcessSpec): PythonProcess | Promise<PythonProcess> =>
     mayFork(spec)
       ? ProcessTree.create((processes) => interpret(spec, { ...options, processes }))
       : interpret(spec, options)
-  const patient = (spec: ProcessSpec, first: Interpreted): Process =>
+  const patient = (spec: ProcessSpec, first: PythonProcess): Process =>
     pool.rest
       ? new ReplayingProcess(
           first,
@@ -58,6 +58,10 @@ function needsContainer({ argv, cwd, files, left = [], volumes = [], hasChecks }
   const named = program.startsWith('/') ? program : `${cwd}/${program}`
   // The files of a volume arrive later, so a script may be at any path in one.
   const isMounted = program.includes('/') && volumes.some(({ target }) => `${named}/`.startsWith(`${target}/`))
-  const paths = [...Object.keys(files), ...(left as LeftFiles).map(([path]) => path), ...(isMounted ? [named] : [])]
+  const paths = [
+    ...Object.keys(files),
+    ...(left as PersistedFiles).map(([path]) => path),
+    ...(isMounted ? [named] : []),
+  ]
   return hasChecks === true || needsShell(argv, paths)
 }

@@ -1,6 +1,6 @@
 import { SHARED_FOLDERS, walk } from './filesystem.ts'
 import type { EmscriptenModule, FsNode, FsStream } from './image.ts'
-import { pathOf } from './open-files.ts'
+import { buildNodePath } from './open-files.ts'
 
 /** Error numbers of WebAssembly's C library for a read-only and for a full disk. */
 const EROFS = 69
@@ -73,7 +73,7 @@ export class FileGuard {
   /** Returns the paths of the files that may have changed since the last call. */
   changed(): string[] {
     const paths = new Set(this.#gone)
-    for (const node of this.#written) paths.add(pathOf(node))
+    for (const node of this.#written) paths.add(buildNodePath(node))
     this.#written.clear()
     this.#gone.clear()
     return [...paths]
@@ -125,7 +125,7 @@ export class FileGuard {
     }
     operations.unlink = (parent, name) => {
       this.#refuseReadOnly(parent)
-      this.#noteGone(`${pathOf(parent)}/${name}`)
+      this.#noteGone(`${buildNodePath(parent)}/${name}`)
       unlink(parent, name)
     }
     operations.rmdir = (parent, name) => {
@@ -135,7 +135,7 @@ export class FileGuard {
     operations.rename = (node, folder, name) => {
       this.#refuseMoving(node)
       this.#refuseReadOnly(folder)
-      const [from, to] = [pathOf(node), `${pathOf(folder)}/${name}`]
+      const [from, to] = [buildNodePath(node), `${buildNodePath(folder)}/${name}`]
       const moved = [from]
       if (this.#FS.isDir(node.mode)) walk(this.#FS, node, (path) => moved.push(path))
       rename(node, folder, name)

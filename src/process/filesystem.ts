@@ -1,7 +1,7 @@
-import { bytesOf, type Files } from '../contract/files.ts'
+import { toFileBytes, type Files } from '../contract/files.ts'
 import { sameBytes } from '../lib/bytes.ts'
 import type { EmscriptenFS, FsNode } from './image.ts'
-import { openFilesOf, pathOf, reopenFiles, type OpenFile } from './open-files.ts'
+import { listOpenFiles, buildNodePath, reopenFiles, type OpenFile } from './open-files.ts'
 
 /**
  * The files of one process, that is, everything in its memory file system outside the shared image. Emscripten keeps
@@ -44,7 +44,7 @@ export function captureFiles(FS: EmscriptenFS, earlier?: FilesCheckpoint): Files
   const root = FS.lookupPath('/').node
   add('/', root)
   walk(FS, root, add)
-  return { entries, cwd: FS.cwd(), open: openFilesOf(FS), nextInode: FS.nextInode }
+  return { entries, cwd: FS.cwd(), open: listOpenFiles(FS), nextInode: FS.nextInode }
 }
 
 const namesIn = (folder: FsNode): string[] => Object.keys(folder.contents!)
@@ -90,7 +90,7 @@ function pathsAddedSince(FS: EmscriptenFS, { entries }: FilesCheckpoint): string
 }
 
 /** Files by path, and folders and links (null), which a container keeps from one program to the next. */
-export type LeftFiles = readonly (readonly [path: string, data: Uint8Array | null, details?: Details])[]
+export type PersistedFiles = readonly (readonly [path: string, data: Uint8Array | null, details?: Details])[]
 
 /** `target`: where a link leads. */
 interface Details {
@@ -103,8 +103,8 @@ interface Details {
 export const usableMode = (mode: number, isFolder: boolean): number => mode | (isFolder ? 0o700 : 0o600)
 
 /** Returns all files except those in `mounts`, which the kernel keeps, and in /dev, which a container does not keep. */
-export function leaveFiles(FS: EmscriptenFS, mounts: readonly string[]): LeftFiles {
-  const left: LeftFiles[number][] = []
+export function collectPersistedFiles(FS: EmscriptenFS, mounts: readonly string[]): PersistedFiles {
+  const left: PersistedFiles[number][] = []
   const omitted = [...mounts, '/dev']
   walk(FS, FS.lookupPath('/').node, (path, node) => {
     if (omitted.some((mount) => path === mount || path.startsWith(`${mount}/`))) return
@@ -116,7 +116,7 @@ export function leaveFiles(FS: EmscriptenFS, mounts: readonly string[]): LeftFil
   return left
 }
 
-export function writeLeftFiles(FS: EmscriptenFS, left: LeftFiles): void {
+export function writePersistedFiles(FS: EmscriptenFS, left: PersistedFiles): void {
   for (const [path, data, details] of left) {
     if (details?.target !== undefined) {
       if (!FS.analyzePath(path).exists) FS.symlink(details.target, path)
@@ -136,7 +136,7 @@ export function writeFiles(FS: EmscriptenFS, files: Files): void {
     FS.mkdirTree(path.slice(0, path.lastIndexOf('/')) || '/')
     if (path.endsWith('/')) continue
     // Emscripten would convert a text to a list of numbers.
-    FS.writeFile(path, bytesOf(content), { canOwn: true })
+    FS.writeFile(path, toFileBytes(content), { canOwn: true })
   }
 }
 
@@ -144,7 +144,7 @@ const timesOf = ({ atime, mtime, ctime }: FsNode): Times => ({ atime, mtime, cti
 
 /** Visits everything in a folder, at any depth, with its path. */
 export function walk(FS: EmscriptenFS, folder: FsNode, visit: (path: string, node: FsNode) => void): void {
-  const from = pathOf(folder)
+  const from = buildNodePath(folder)
   for (const [name, child] of Object.entries(folder.contents as Record<string, FsNode>)) {
     const path = `${from === '/' ? '' : from}/${name}`
     if (SHARED_FOLDERS.includes(path)) continue

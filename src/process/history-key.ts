@@ -21,7 +21,7 @@ export const historyKey = (now: Ns, inputs: ProcessInput[], clock?: Clock): stri
   `${now} ${clock?.wall ?? ''} ${textOf(inputs)}`
 
 /** The approximate size of a cached step in bytes. */
-export function weightOf(key: string, { outputs }: StepResult): number {
+export function estimateStepBytes(key: string, { outputs }: StepResult): number {
   const sizes = outputs.map((output) =>
     'bytes' in output ? (output.bytes?.length ?? 0) : 'text' in output ? output.text.length : 0,
   )

@@ -19,7 +19,7 @@ import type { MemoryImage } from './memory-image.ts'
 import { PythonStack } from './python-stack.ts'
 import { RandomDevice } from './random-device.ts'
 import { restoreSnapshot } from './restore-snapshot.ts'
-import { machineFailureOf } from '../contract/machine-failure.ts'
+import { toMachineFailure } from '../contract/machine-failure.ts'
 
 /**
  * One Python interpreter. Restoring one from the snapshot costs about as much as copying its memory, because everything
@@ -109,7 +109,7 @@ function loadNativeExtensions(module: EmscriptenModule, image: SandboxImage): vo
 }
 
 /** Compiled libraries. Another thread may use them too, because they are code that nobody can change. */
-export const compiled = new Map<string, WebAssembly.Module>()
+export const compiledLibraries = new Map<string, WebAssembly.Module>()
 
 /** Identifies a library by its length and its last bytes. */
 function keyOf(bytes: BufferSource): string {
@@ -121,14 +121,14 @@ function keyOf(bytes: BufferSource): string {
 
 /** Compiles a library before its first use, in parallel with other work. */
 export async function precompile(bytes: BufferSource): Promise<void> {
-  compiled.set(keyOf(bytes), await WebAssembly.compile(bytes))
+  compiledLibraries.set(keyOf(bytes), await WebAssembly.compile(bytes))
 }
 
 /** Compiles each library once for all instances. */
 function compileOnce(bytes: BufferSource, RealModule: typeof WebAssembly.Module): WebAssembly.Module {
   const key = keyOf(bytes)
-  let module = compiled.get(key)
-  if (!module) compiled.set(key, (module = new RealModule(bytes)))
+  let module = compiledLibraries.get(key)
+  if (!module) compiledLibraries.set(key, (module = new RealModule(bytes)))
   return module
 }
 
@@ -199,7 +199,7 @@ function handOutCompiledModules(
  * A small file that Pyodide's loader reads in place of the standard library. With a snapshot nothing uses it before all
  * interpreters share the real one.
  */
-export const INSTEAD_OF_STDLIB = 'manifest.json'
+export const STDLIB_PLACEHOLDER = 'manifest.json'
 
 interface InstanceOptions {
   /**
@@ -227,11 +227,11 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
   let fail: (error: unknown) => void
   const failed = new Promise<never>((_resolve, reject) => (fail = reject))
   const isLoaded = handOutCompiledModules(image, { clock, heap, locks, proxyIndex, linker }, (error) =>
-    fail(machineFailureOf(error) ?? error),
+    fail(toMachineFailure(error) ?? error),
   )
   const loading = image.loadPyodide({
     indexURL: options.base,
-    stdLibURL: options.base + (snapshot ? INSTEAD_OF_STDLIB : 'stdlib.zip'),
+    stdLibURL: options.base + (snapshot ? STDLIB_PLACEHOLDER : 'stdlib.zip'),
     lockFileContents: LOCK_FILE(image.manifest),
     packageBaseUrl: options.base,
     // `import js` gives the learner's code no access to the page.

@@ -14,7 +14,7 @@ export interface BytesProxy {
 
 const HASHES = { md5, sha1, sha224, sha256, sha384, sha512, sha3_256, sha3_512 }
 
-export const take = (proxy: BytesProxy): Uint8Array => {
+export const consumeBytesProxy = (proxy: BytesProxy): Uint8Array => {
   const bytes = proxy.toJs().slice()
   proxy.destroy()
   return bytes
@@ -33,7 +33,7 @@ export const keyDerivation = Object.freeze({
     iterations: number,
     length: number,
   ): Uint8Array | undefined {
-    const [secret, grain] = [take(password), take(salt)]
+    const [secret, grain] = [consumeBytesProxy(password), consumeBytesProxy(salt)]
     const hash = Object.hasOwn(HASHES, name) ? HASHES[name as keyof typeof HASHES] : null
     if (!hash) return undefined
     return pbkdf2(hash, secret, grain, { c: iterations, dkLen: length || hmac(hash, secret, grain).length })
@@ -49,7 +49,7 @@ export const keyDerivation = Object.freeze({
     return result.toString(16)
   },
   bcrypt: (password: BytesProxy, salt: BytesProxy, cost: number): Uint8Array =>
-    bcrypt(take(password), take(salt), cost),
+    bcrypt(consumeBytesProxy(password), consumeBytesProxy(salt), cost),
   scrypt(
     password: BytesProxy,
     salt: BytesProxy,
@@ -58,7 +58,7 @@ export const keyDerivation = Object.freeze({
     parallelism: number,
     length: number,
   ): Uint8Array {
-    return scrypt(take(password), take(salt), {
+    return scrypt(consumeBytesProxy(password), consumeBytesProxy(salt), {
       N: cost,
       r: blockSize,
       p: parallelism,

@@ -1,4 +1,4 @@
-import { messageOf } from '../lib/error-message.ts'
+import { getErrorMessage } from '../lib/error-message.ts'
 import { PACKAGES_ROOT, type EmscriptenModule } from './image.ts'
 
 /** A library that a program has opened. `handle` and `memoryBase` are addresses in the program's memory. */
@@ -113,7 +113,7 @@ export class Linker {
       if (room === 0) throw new Error('out of memory')
       exports = this.#link({ path, handle, memoryBase: Math.ceil(room / alignment) * alignment })
     } catch (error) {
-      return this.#fail(`${path} cannot be loaded: ${messageOf(error)}`)
+      return this.#fail(`${path} cannot be loaded: ${getErrorMessage(error)}`)
     }
     for (const name of ['__wasm_apply_data_relocs', '__wasm_call_ctors'])
       (exports[name] as (() => void) | undefined)?.()

@@ -6,7 +6,7 @@ export const LUA_FILE = 'lua/lua.wasm'
 const compiled = new WeakMap<OptionalFiles, WebAssembly.Module>()
 
 /** Returns the interpreter, which is fetched for the first lab that has Redis. If that fails, the next call tries again. */
-export function luaOf(files: OptionalFiles): WebAssembly.Module | Promise<WebAssembly.Module> {
+export function loadLuaModule(files: OptionalFiles): WebAssembly.Module | Promise<WebAssembly.Module> {
   return compiled.get(files) ?? compile(files)
 }
 

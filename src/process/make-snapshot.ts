@@ -2,9 +2,9 @@ import type { SandboxImage } from './image.ts'
 import { FAULTLINE_ZIP, NATIVE_ROOT, SITE_ZIP } from './image.ts'
 import { createInstance, type Instance } from './instance.ts'
 import { packSnapshot } from './memory-image.ts'
-import { tablePlaces } from './restore-snapshot.ts'
+import { getWasmTableLength } from './restore-snapshot.ts'
 import { installPlatform } from './virtual-clocks.ts'
-import { FIRST } from './preloaded.ts'
+import { BASE_MODULES } from './preloaded.ts'
 import { tidyMemory } from './tidy-memory.ts'
 
 /** Imports the modules that nearly every service needs into a new interpreter, so that no process spends time on it. */
@@ -13,7 +13,7 @@ import sys
 sys.dont_write_bytecode = True
 sys.path[:0] = ['${FAULTLINE_ZIP}', '${SITE_ZIP}', '${NATIVE_ROOT}']
 import faultline.preload
-faultline.preload.run('${FIRST.join(' ')}')
+faultline.preload.run('${BASE_MODULES.join(' ')}')
 del sys.modules['__main__'].__dict__['faultline'], sys.modules['__main__'].__dict__['sys']
 `
 
@@ -34,5 +34,5 @@ export async function makeSnapshot(image: SandboxImage, base: string): Promise<U
   preload(instance)
   tidyMemory(instance)
   instance.module.growMemory(MEMORY)
-  return packSnapshot(instance.py.makeMemorySnapshot(), tablePlaces(instance.module))
+  return packSnapshot(instance.py.makeMemorySnapshot(), getWasmTableLength(instance.module))
 }

@@ -57,7 +57,7 @@ export function packImage({ size, tablePlaces, head, runs }: MemoryImage): Uint8
 }
 
 /** Returns `image` with some of its pages replaced by those of `over`. */
-export function overlaid(image: MemoryImage, over: MemoryImage): MemoryImage {
+export function overlayImage(image: MemoryImage, over: MemoryImage): MemoryImage {
   const left = image.runs.flatMap((run) => {
     const edges = [
       run.begin,
@@ -93,7 +93,7 @@ export function swapDifferences(runs: readonly Run[], base: MemoryImage): void {
 }
 
 /** The length of the first part of a packed snapshot. It is enough to tell where the pages start. */
-export const MEASURE = 4 * WORDS
+export const SNAPSHOT_HEADER_BYTES = 4 * WORDS
 export function lengthBeforePages(packed: Uint8Array): number {
   const words = new Uint32Array(packed.buffer, packed.byteOffset, WORDS)
   return 4 * (WORDS + 2 * words[3]!) + words[2]!

@@ -9,10 +9,10 @@ import {
   type ModelValue,
   type Tensor,
 } from '../contract/inference.ts'
-import { modelOf, samplesOf, type ModelFact } from '../contract/models.ts'
+import { parseModelPath, sampleTensors, type ModelFact } from '../contract/models.ts'
 import { msToNs, type Ns } from '../lib/time.ts'
 import type { EmscriptenModule } from './image.ts'
-import { take, type BytesProxy } from './key-derivation.ts'
+import { consumeBytesProxy, type BytesProxy } from './key-derivation.ts'
 
 /** A tensor as Python describes it: its elements are the next `bytes` of the data, or for texts `texts`. */
 interface Described {
@@ -74,8 +74,9 @@ export class ProcessModels {
     /** Opens a model: a file at `path`, or with `given` its content. */
     open: (path: string, given?: BytesProxy): string =>
       this.#telling(() => {
-        const session = this.#inference.open(given ? take(given) : this.#module.FS.readFile(path), (name) =>
-          this.#beside(path, name),
+        const session = this.#inference.open(
+          given ? consumeBytesProxy(given) : this.#module.FS.readFile(path),
+          (name) => this.#beside(path, name),
         )
         const { inputs, outputs, meta } = session
         const time = msToNs(this.#time.load)
@@ -127,9 +128,9 @@ export class ProcessModels {
   }
 
   #run({ session, path }: Opened, inputs: Record<string, Tensor>, outputs: string[]): Uint8Array {
-    const { model, version } = modelOf(path || session.meta.graph)
+    const { model, version } = parseModelPath(path || session.meta.graph)
     const rows = Object.values(inputs)[0]?.shape[0] ?? 1
-    const fact = { model, version, hash: session.hash, rows, inputs: samplesOf(inputs) }
+    const fact = { model, version, hash: session.hash, rows, inputs: sampleTensors(inputs) }
     let values: ModelValue[]
     try {
       values = session.run(inputs, outputs)
@@ -144,7 +145,7 @@ export class ProcessModels {
     const run = ++this.#last
     this.#running.set(run, {
       ...fact,
-      outputs: samplesOf(Object.fromEntries(outputs.map((name, i) => [name, values[i]!]))),
+      outputs: sampleTensors(Object.fromEntries(outputs.map((name, i) => [name, values[i]!]))),
       durationMs,
     })
     this.#around.charge(msToNs(durationMs))

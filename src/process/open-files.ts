@@ -37,7 +37,7 @@ const isLinked = (node: FsNode): boolean =>
 export const canReopenFiles = (FS: EmscriptenFS): boolean =>
   streamsOf(FS).every(({ node }) => FS.isFile(node.mode) || isLinked(node))
 
-export function openFilesOf(FS: EmscriptenFS): OpenFile[] {
+export function listOpenFiles(FS: EmscriptenFS): OpenFile[] {
   const streams = streamsOf(FS)
   const nodes = new Map(streams.map(({ node }) => [node, openNode(node)]))
   const copies = copiesOfShared(streams)
@@ -70,7 +70,7 @@ const copiesOfShared = (all: readonly Pick<OpenFile, 'shared'>[]): Map<OpenFile[
   new Map(all.map(({ shared }) => [shared, { ...shared }]))
 
 function openNode(node: FsNode): OpenNode {
-  const path = pathOf(node)
+  const path = buildNodePath(node)
   if (isLinked(node)) return { path, deleted: null }
   const { id, mode, atime, mtime, ctime, contents, usedBytes } = node
   const bytes = (contents as Uint8Array).slice(0, usedBytes)
@@ -85,7 +85,7 @@ function deletedNode(FS: EmscriptenFS, { bytes, attributes }: NonNullable<OpenNo
   return Object.assign(node, attributes)
 }
 
-export function pathOf(node: FsNode): string {
+export function buildNodePath(node: FsNode): string {
   let path = ''
   for (let at = node; at.parent !== at; at = at.parent) path = `/${at.name}${path}`
   return path || '/'

@@ -1,4 +1,4 @@
-import { packNamed, REMOVED_MODULES } from '../contract/packs.ts'
+import { findPack, REMOVED_MODULES } from '../contract/packs.ts'
 import { packFile, type OptionalFiles } from './image.ts'
 import type { Instance } from './instance.ts'
 import type { Library } from './linker.ts'
@@ -72,6 +72,6 @@ export class Packs {
 }
 
 function fileOf(name: string): string {
-  if (!packNamed(name) && name !== REMOVED_MODULES) throw new Error(`there is no pack ${name}`)
+  if (!findPack(name) && name !== REMOVED_MODULES) throw new Error(`there is no pack ${name}`)
   return packFile(name)
 }

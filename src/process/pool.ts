@@ -14,7 +14,7 @@ import {
   type SnapshotExtension,
 } from './snapshot-extension.ts'
 import { SavedMemory } from './saved-memory.ts'
-import { DATABASE, MORE, SERVICE, type Preloaded } from './preloaded.ts'
+import { DATABASE_MODULES, EXTRA_MODULES, SERVICE_MODULES, type Preloaded } from './preloaded.ts'
 import { Packs } from './packs.ts'
 import { preload } from './make-snapshot.ts'
 
@@ -45,7 +45,7 @@ const ENTRY_NAMES = [
 ] as const
 
 /** How many discarded machines may wait for a garbage collection when a new one is made. */
-const MOST_DISCARDED = 2
+const MAX_DISCARDED_MACHINES = 2
 
 interface PoolOptions {
   /** The folder (Node) or URL prefix from which the interpreter's loader reads; see instance.ts. */
@@ -152,7 +152,11 @@ export class MachinePool {
     if (found) return found
     // Making it imports modules from the archives.
     await this.image.rest
-    return readExtension(makeExtension(machine.instance, first, isService ? SERVICE : MORE, base), base, first)!
+    return readExtension(
+      makeExtension(machine.instance, first, isService ? SERVICE_MODULES : EXTRA_MODULES, base),
+      base,
+      first,
+    )!
   }
 
   /**
@@ -168,7 +172,7 @@ export class MachinePool {
     if (found) return found
     enlarge(machine, more)
     await this.image.rest
-    return readExtension(makeExtension(machine.instance, more.image, DATABASE, base), base, more.image)!
+    return readExtension(makeExtension(machine.instance, more.image, DATABASE_MODULES, base), base, more.image)!
   }
 
   /** Takes a machine in its initial state, synchronously if one is idle. */
@@ -294,7 +298,7 @@ export class MachinePool {
 
   private async make(onWaiting: () => void): Promise<Machine> {
     const { image } = this
-    this.collect(MOST_DISCARDED)
+    this.collect(MAX_DISCARDED_MACHINES)
     const instance = await createInstance(image, { ...this.options, snapshot: this.snapshot, onWaiting })
     if (!this.snapshot) preload(instance)
     const entry = entryPoints(instance)

@@ -1,7 +1,7 @@
-import { textsOf } from '../contract/files.ts'
+import { selectTextFiles } from '../contract/files.ts'
 import type { ProcessSpec } from '../contract/process.ts'
-import { pythonCommandOf } from './command-line.ts'
-import type { LeftFiles } from './filesystem.ts'
+import { toPythonCommand } from './command-line.ts'
+import type { PersistedFiles } from './filesystem.ts'
 
 /**
  * The modules imported before a program starts, so that no process spends time on them. Each interpreter holds its own
@@ -10,7 +10,7 @@ import type { LeftFiles } from './filesystem.ts'
  */
 export type Preloaded = 'first' | 'service' | 'more' | 'database'
 
-export const FIRST = words(`
+export const BASE_MODULES = words(`
 abc array ast asyncio asyncio.runners base64 bisect calendar codecs collections collections.abc concurrent.futures configparser contextlib
 contextvars copy dataclasses datetime decimal email.message email.parser email.utils enum errno fnmatch fractions functools gc gettext glob
 hashlib heapq hmac html http http.client http.cookies importlib.metadata importlib.resources inspect io ipaddress itertools json keyword
@@ -27,9 +27,9 @@ uvicorn.loops.asyncio uvicorn.protocols.websockets.auto websockets python_multip
 `)
 
 /** In addition to FIRST: for services that export metrics or speak SQL, but need neither pytest nor an ORM. */
-export const SERVICE = words('prometheus_client psycopg psycopg.types.json psycopg_pool')
+export const SERVICE_MODULES = words('prometheus_client psycopg psycopg.types.json psycopg_pool')
 
-export const MORE = words(`
+export const EXTRA_MODULES = words(`
 argparse cmath csv difflib email.mime.text email.policy getpass graphlib gzip html.parser http.server pprint smtplib statistics timeit
 unittest unittest.mock xml.etree.ElementTree
 
@@ -42,7 +42,7 @@ _pytest.tmpdir _pytest.unittest _pytest.unraisableexception _pytest.warnings fau
 `)
 
 /** In addition to MORE. */
-export const DATABASE = words(`
+export const DATABASE_MODULES = words(`
 greenlet aiosqlite sqlalchemy sqlalchemy.orm sqlalchemy.ext.asyncio sqlalchemy.dialects.sqlite.aiosqlite sqlalchemy.dialects.sqlite.pysqlite sqlmodel
 sqlalchemy.dialects.postgresql.psycopg psycopg psycopg.types.json psycopg_pool
 sqlalchemy.dialects.postgresql.asyncpg asyncpg sqlalchemy.dialects.postgresql.psycopg2 psycopg2 psycopg2.extras
@@ -53,23 +53,23 @@ function words(text: string): string[] {
 }
 
 const topOf = (module: string): string => module.split('.')[0]!
-const MORE_NAMES = new Set(MORE)
-const KNOWN = new Set(['__future__', 'builtins', ...FIRST.map(topOf)])
+const MORE_NAMES = new Set(EXTRA_MODULES)
+const KNOWN = new Set(['__future__', 'builtins', ...BASE_MODULES.map(topOf)])
 
 /**
  * Chooses the memory image with which a program starts. The choice depends only on the process's spec, so it is the
  * same wherever a run is replayed. A wrong guess costs only time: the program imports the missing modules from the
  * archives.
  */
-export function memoryFor({
+export function chooseMemoryImage({
   argv,
   files,
   left,
   env = {},
 }: Pick<ProcessSpec, 'argv' | 'files' | 'left'> & Partial<Pick<ProcessSpec, 'env'>>): Preloaded {
-  const [program = '', ...args] = pythonCommandOf(argv)
-  const sources = Object.entries(textsOf(files)).filter(isPython)
-  for (const [path, bytes] of (left as LeftFiles | undefined) ?? [])
+  const [program = '', ...args] = toPythonCommand(argv)
+  const sources = Object.entries(selectTextFiles(files)).filter(isPython)
+  for (const [path, bytes] of (left as PersistedFiles | undefined) ?? [])
     if (bytes && isPython([path])) sources.push([path, decoder.decode(bytes)])
   if ([...Object.keys(env), ...sources.map(([, text]) => text)].some((text) => READ_ON_IMPORT.test(text)))
     return 'first'
@@ -82,7 +82,7 @@ export function memoryFor({
   if (/(^|\/)(uvicorn|fastapi|python[\d.]*)$/.test(program)) {
     const wanted = missing.filter((name) => !IN_NO_IMAGE.has(name))
     if (wanted.length === 0) return 'first'
-    if (wanted.every((name) => SERVICE.includes(name))) return 'service'
+    if (wanted.every((name) => SERVICE_MODULES.includes(name))) return 'service'
   }
   return missing.some((name) => DATABASES.has(name) && !own.has(name)) ? 'database' : 'more'
 }

@@ -1,4 +1,4 @@
-import type { Weighed } from '../contract/process.ts'
+import type { MeasurableCheckpoint } from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
 import type { EntropyState } from './entropy.ts'
 import type { FilesCheckpoint } from './filesystem.ts'
@@ -9,7 +9,7 @@ import type { SavedMemory } from './saved-memory.ts'
 import type { KnownFiles } from './volumes.ts'
 
 /** The state of a Python process, to return to in the same sandbox. */
-export interface Checkpoint extends Weighed, OwnState {
+export interface Checkpoint extends MeasurableCheckpoint, OwnState {
   memory: SavedMemory
   files: FilesCheckpoint
   packs: PacksState
@@ -18,7 +18,7 @@ export interface Checkpoint extends Weighed, OwnState {
 }
 
 /** The same as plain data, which another sandbox can load. */
-export interface Saved extends OwnState {
+export interface SerializedCheckpoint extends OwnState {
   interpreter: SavedInterpreter
   lastStack: number
 }
@@ -38,7 +38,7 @@ export interface OwnState {
   isByChance: boolean
 }
 
-export function* partsOf(memory: SavedMemory, files: FilesCheckpoint): Iterable<Uint8Array> {
+export function* listCheckpointBuffers(memory: SavedMemory, files: FilesCheckpoint): Iterable<Uint8Array> {
   yield* memory.parts()
   for (const { data } of files.entries.values()) if (data instanceof Uint8Array) yield data
   for (const { file } of files.open) if (file.deleted) yield file.deleted.bytes

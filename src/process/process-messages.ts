@@ -15,7 +15,7 @@ export const ignoredSignalText = (signal: Signal, inPod = false): string =>
  * Explains an error. The engine's stack can overflow before Python notices, if C code recurses without using Python's
  * own stack (docs/projects/FIDELITY.md).
  */
-export function whyFailed(error: unknown): string {
+export function explainFailure(error: unknown): string {
   if (error instanceof Error && /call stack|too much recursion/.test(error.message))
     return "recursed deeper than the engine's stack goes: thousands of objects in one another, such as lists in lists"
   return `the interpreter failed: ${error instanceof Error ? error.message.split('\n')[0] : String(error)}`

@@ -2,10 +2,17 @@ import type { Clock, Process, ProcessInput, ProcessOutput, ProcessSpec, StepResu
 import { SIGNALS, type Signal } from '../contract/signals.ts'
 import type { Ns } from '../lib/time.ts'
 import { removeFunctions } from './abandoned-stacks.ts'
-import { Chance } from './random-state.ts'
-import { hasRunner, isServed, pythonCommandOf } from './command-line.ts'
+import { RandomState } from './random-state.ts'
+import { hasRunner, isServed, toPythonCommand } from './command-line.ts'
 import { fillEntropy, type EntropyState } from './entropy.ts'
-import { captureFiles, writeLeftFiles, leaveFiles, restoreFiles, writeFiles, type LeftFiles } from './filesystem.ts'
+import {
+  captureFiles,
+  writePersistedFiles,
+  collectPersistedFiles,
+  restoreFiles,
+  writeFiles,
+  type PersistedFiles,
+} from './filesystem.ts'
 import { copyLinks } from './fork/linked-code.ts'
 import type { SystemCalls } from './fork/system-calls.ts'
 import { shareFiles } from './fork/shared-files.ts'
@@ -13,22 +20,27 @@ import { ProcessModels } from './models.ts'
 import { installPackages } from './packages.ts'
 import { NO_PACKS } from './packs.ts'
 import { withoutParkedFrames } from './parked-frames.ts'
-import { partsOf, type Checkpoint, type OwnState, type Saved } from './process-checkpoint.ts'
-import { ignoredSignalText, overMemoryText, whyFailed } from './process-messages.ts'
+import {
+  listCheckpointBuffers,
+  type Checkpoint,
+  type OwnState,
+  type SerializedCheckpoint,
+} from './process-checkpoint.ts'
+import { ignoredSignalText, overMemoryText, explainFailure } from './process-messages.ts'
 import { passToPython } from './python-input.ts'
 import { toOutput } from './python-output.ts'
 import type { Platform } from './virtual-clocks.ts'
 import type { Machine } from './machine.ts'
 import type { MachinePool } from './pool.ts'
-import { Processor } from './cpu-time.ts'
+import { CpuMeter } from './cpu-time.ts'
 import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
 import { canReopenFiles } from './open-files.ts'
-import { loadInterpreter, prepareFor, saveInterpreter } from './saved-interpreter.ts'
+import { loadInterpreter, prefetchInterpreterFiles, saveInterpreter } from './saved-interpreter.ts'
 import { SavedMemory } from './saved-memory.ts'
 import { Stacks } from './stacks.ts'
 import { VolumeCopy } from './volumes.ts'
 import { isSameWork, WorkReader } from './work.ts'
-import { machineFailureOf, outOfMemory } from '../contract/machine-failure.ts'
+import { toMachineFailure, outOfMemory } from '../contract/machine-failure.ts'
 
 export interface ProcessLimits {
   /** Bytes of memory. */
@@ -76,7 +88,7 @@ export class PyodideProcess implements Process {
   private readonly spec: ProcessSpec
   private readonly options: ProcessOptions
   private readonly entropy: EntropyState
-  private readonly chance: Chance
+  private readonly chance: RandomState
   private readonly models: ProcessModels
   private readonly stacks: Stacks
   private readonly volumes: VolumeCopy
@@ -95,7 +107,7 @@ export class PyodideProcess implements Process {
   private released = false
   /** For a forked process: gives the interpreter its own files back. */
   private unshareFiles: (() => void) | null = null
-  private readonly processor = new Processor(() => this.workReader?.rounds ?? 0)
+  private readonly processor = new CpuMeter(() => this.workReader?.rounds ?? 0)
   /** The error of the wall clock in ms. */
   private wallOffset = 0
   /**
@@ -130,7 +142,7 @@ export class PyodideProcess implements Process {
     instance.clock.onRead = () => this.processor.read()
     const packages = installPackages(instance.module.FS, spec.packages ?? {})
     writeFiles(instance.module.FS, spec.files)
-    if (spec.left !== undefined) writeLeftFiles(instance.module.FS, spec.left as LeftFiles)
+    if (spec.left !== undefined) writePersistedFiles(instance.module.FS, spec.left as PersistedFiles)
     const mounts = spec.volumes ?? []
     this.volumes = new VolumeCopy(instance, mounts)
     this.readOnly = mounts.filter((mount) => mount.readOnly).map(({ target }) => target)
@@ -170,7 +182,7 @@ export class PyodideProcess implements Process {
       ...(options.processes ? { forks: true } : {}),
       ...(spec.recorder ? { recorder: JSON.stringify(spec.recorder) } : {}),
     }) as number
-    this.chance = new Chance(this.entropy, instance.module.HEAPU8, generator)
+    this.chance = new RandomState(this.entropy, instance.module.HEAPU8, generator)
     this.workReader = new WorkReader(instance.module, machine.entry.work_address() as number)
     this.inbox = machine.entry.inbox_address() as number
     platform.rest()
@@ -210,7 +222,7 @@ export class PyodideProcess implements Process {
   }
 
   private launch(): void {
-    const argv = pythonCommandOf(this.spec.argv, this.spec)
+    const argv = toPythonCommand(this.spec.argv, this.spec)
     this.machine.entry.launch(argv, isServed(argv))
   }
 
@@ -244,20 +256,20 @@ export class PyodideProcess implements Process {
     const files = captureFiles(module.FS, before?.files)
     const references = proxyTableLength(module)
     const packs = this.machine.packs.state
-    return { memory, files, packs, references, parts: () => partsOf(memory, files), ...this.ownState() }
+    return { memory, files, packs, references, parts: () => listCheckpointBuffers(memory, files), ...this.ownState() }
   }
 
   canSave(): boolean {
     return this.hasCheckpoint() && !this.models.isUsed
   }
 
-  save(): Saved {
+  save(): SerializedCheckpoint {
     return { interpreter: saveInterpreter(this.machine), lastStack: this.stacks.last, ...this.ownState() }
   }
 
   async load(state: unknown): Promise<void> {
-    const saved = state as Saved
-    await prepareFor(this.machine, saved.interpreter)
+    const saved = state as SerializedCheckpoint
+    await prefetchInterpreterFiles(this.machine, saved.interpreter)
     this.machine.instance.files.rest()
     loadInterpreter(this.machine, saved.interpreter)
     this.stacks.last = saved.lastStack
@@ -353,8 +365,8 @@ export class PyodideProcess implements Process {
     return { outputs, ...(this.spec.sharesFiles && this.volumes.hasChanged ? { wrote: true } : {}) }
   }
 
-  leave(): LeftFiles {
-    return leaveFiles(
+  leave(): PersistedFiles {
+    return collectPersistedFiles(
       this.machine.instance.module.FS,
       (this.spec.volumes ?? []).map(({ target }) => target),
     )
@@ -562,7 +574,7 @@ export class PyodideProcess implements Process {
   }
 
   private fatal(error: unknown): StepResult {
-    const failure = this.machineFailure ?? machineFailureOf(error)
+    const failure = this.machineFailure ?? toMachineFailure(error)
     if (failure) {
       this.broken = true
       throw failure
@@ -577,7 +589,7 @@ export class PyodideProcess implements Process {
     if (this.exited) return
     const detail = swallowed
       ? 'ran too long without coming back to its event loop, and ignored the interruption'
-      : whyFailed(error)
+      : explainFailure(error)
     this.tellEnd(swallowed ? 'stuck' : 'interpreter', detail)
   }
 

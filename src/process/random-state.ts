@@ -8,7 +8,7 @@ const WORDS = 624
  * as both are unchanged, nothing in the process depends on them. With other random data it would have done the same,
  * and its memory would differ only here.
  */
-export class Chance {
+export class RandomState {
   readonly #entropy: EntropyState
   readonly #generator: Int32Array
   readonly #at: number

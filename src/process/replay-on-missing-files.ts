@@ -3,7 +3,7 @@ import type { Ns } from '../lib/time.ts'
 import type { ProcessTree } from './fork/process-tree.ts'
 import type { PyodideProcess } from './pyodide-process.ts'
 
-export type Interpreted = PyodideProcess | ProcessTree
+export type PythonProcess = PyodideProcess | ProcessTree
 
 /**
  * A process that starts before all files of the sandbox have arrived. Most programs never read the missing ones. If one
@@ -11,14 +11,14 @@ export type Interpreted = PyodideProcess | ProcessTree
  * on its inputs (SPEC T1 to T3), so the result is the same.
  */
 export class ReplayingProcess implements Process {
-  #process: Interpreted
-  readonly #again: () => Promise<Interpreted>
+  #process: PythonProcess
+  readonly #again: () => Promise<PythonProcess>
   readonly #awaiting: () => boolean
   #given: [now: Ns, inputs: ProcessInput[], clock?: Clock][] = []
   #ended = false
 
   /** `awaiting`: whether files are missing. `again` creates the process a second time, with all files. */
-  constructor(process: Interpreted, awaiting: () => boolean, again: () => Promise<Interpreted>) {
+  constructor(process: PythonProcess, awaiting: () => boolean, again: () => Promise<PythonProcess>) {
     this.#process = process
     this.#awaiting = awaiting
     this.#again = again

@@ -11,7 +11,7 @@ export function restoreSnapshot(module: EmscriptenModule, snapshot: MemoryImage)
   const used = module.HEAPU8.length
   module.growMemory(snapshot.size)
   API.restoreSnapshot = (head) => {
-    if (tablePlaces(module) !== snapshot.tablePlaces)
+    if (getWasmTableLength(module) !== snapshot.tablePlaces)
       throw new Error('the memory snapshot is of another engine: its function table is laid out otherwise')
     const config = restore(head)
     writeMemory(snapshot, module.HEAPU8, used)
@@ -19,4 +19,5 @@ export function restoreSnapshot(module: EmscriptenModule, snapshot: MemoryImage)
   }
 }
 
-export const tablePlaces = (module: EmscriptenModule): number => (module['wasmTable'] as WebAssembly.Table).length
+export const getWasmTableLength = (module: EmscriptenModule): number =>
+  (module['wasmTable'] as WebAssembly.Table).length

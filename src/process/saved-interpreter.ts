@@ -5,7 +5,7 @@ import type { Machine } from './machine.ts'
 import { changedRuns, writeMemory, type MemoryImage } from './memory-image.ts'
 import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
 import type { PacksState } from './packs.ts'
-import { tablePlaces } from './restore-snapshot.ts'
+import { getWasmTableLength } from './restore-snapshot.ts'
 
 /** An interpreter as plain data, for another engine (SPEC C5). */
 export interface SavedInterpreter {
@@ -41,7 +41,10 @@ export function saveInterpreter({ instance: { module, image }, memory, packs }: 
 }
 
 /** Fetches what the interpreter had fetched. */
-export async function prepareFor({ instance: { image }, packs }: Machine, saved: SavedInterpreter): Promise<void> {
+export async function prefetchInterpreterFiles(
+  { instance: { image }, packs }: Machine,
+  saved: SavedInterpreter,
+): Promise<void> {
   const { rare } = saved
   await image.rest
   await Promise.all(saved.packs.installed.map((name) => packs.fetch(name)))
@@ -63,7 +66,7 @@ export function loadInterpreter({ instance: { module }, memory, packs }: Machine
 
 /** Importing ctypes takes a place in the function table, and frees it again. */
 const usedPlaces = (module: EmscriptenModule): number =>
-  tablePlaces(module) - (module['freeTableIndexes'] as number[]).length
+  getWasmTableLength(module) - (module['freeTableIndexes'] as number[]).length
 
 const hashes = new WeakMap<MemoryImage, string>()
 

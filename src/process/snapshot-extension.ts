@@ -1,7 +1,7 @@
 import type { Instance } from './instance.ts'
 import {
   changedPages,
-  overlaid,
+  overlayImage,
   packImage,
   readSnapshot,
   swapDifferences,
@@ -9,7 +9,7 @@ import {
   type MemoryImage,
 } from './memory-image.ts'
 import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
-import { DATABASE } from './preloaded.ts'
+import { DATABASE_MODULES } from './preloaded.ts'
 
 /**
  * A larger initial memory for programs (preloaded.ts), stored as pages that replace some of the first one. It is the
@@ -38,7 +38,7 @@ export function makeExtension(
   base = fingerprint(instance, first),
 ): Uint8Array {
   instance.py.runPython(`import faultline.preload as p; p.run_more(${JSON.stringify(modules.join(' '))}); del p`)
-  if (modules === DATABASE) leaveRoom(instance)
+  if (modules === DATABASE_MODULES) leaveRoom(instance)
   const heap = instance.module.HEAPU8
   const runs = changedPages(first, heap).map(([begin, bytes]) => ({ begin, end: begin + bytes.length, bytes }))
   swapDifferences(runs, first)
@@ -65,7 +65,7 @@ export function readExtension(packed: Uint8Array, base: number, first: MemoryIma
   if (head[BASE] !== base || over.tablePlaces !== first.tablePlaces) return null
   if (head[IS_RESTORED] === 0) swapDifferences(over.runs, first)
   head[IS_RESTORED] = 1
-  return { image: overlaid(first, over), references: head[REFERENCES]! }
+  return { image: overlayImage(first, over), references: head[REFERENCES]! }
 }
 
 export function applyExtension({ module }: Instance, { image, references }: SnapshotExtension): void {

@@ -6,9 +6,9 @@ import { keyDerivation } from './key-derivation.ts'
 import type { ProcessModels } from './models.ts'
 import type { LoopName } from './int32-loops.ts'
 import type { Packs } from './packs.ts'
-import type { Processor } from './cpu-time.ts'
+import type { CpuMeter } from './cpu-time.ts'
 import type { PythonStack, StackPart } from './python-stack.ts'
-import { machineFailureOf } from '../contract/machine-failure.ts'
+import { toMachineFailure } from '../contract/machine-failure.ts'
 
 /** The parts of Pyodide's module for stack switching (JSPI), as of version 314.0.7. */
 interface StackModule {
@@ -77,7 +77,7 @@ export class Stacks {
     memory: PythonStack,
     entries: StrandEntries,
     ask: ((request: string) => Promise<string>) | null,
-    processor: Processor,
+    processor: CpuMeter,
     budget: Budget,
     onSegment: () => void,
     image: Pick<SandboxImage, 'rare' | 'fetchRare'>,
@@ -94,7 +94,7 @@ export class Stacks {
     memory.bound()
     const gate = () => this.#gate
     const download = (done: Promise<unknown>): void => {
-      done.catch((error: unknown) => (this.failedDownload ??= machineFailureOf(error)))
+      done.catch((error: unknown) => (this.failedDownload ??= toMachineFailure(error)))
       this.#gate = done.finally(onSegment)
     }
     this.host = Object.freeze({

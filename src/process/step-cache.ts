@@ -1,6 +1,6 @@
 import type { Clock, Process, ProcessFactory, ProcessInput, ProcessSpec, StepResult } from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
-import { historyKey, specKey, weightOf } from './history-key.ts'
+import { historyKey, specKey, estimateStepBytes } from './history-key.ts'
 
 /** The inputs of a process in one step. */
 type Given = [now: Ns, inputs: ProcessInput[], clock?: Clock]
@@ -90,7 +90,7 @@ export class StepCache {
 
   /** Adds the moment after a step that an interpreter has run. */
   add(life: Life, before: Moment, key: string, given: Given, result: StepResult): Moment {
-    if (!this.#makeRoom(life, weightOf(key, result))) return newMoment(null)
+    if (!this.#makeRoom(life, estimateStepBytes(key, result))) return newMoment(null)
     const moment = newMoment({ before, given, result })
     before.next.set(key, moment)
     return moment

@@ -15,7 +15,7 @@ interface Allocator {
   _sbrk(bytes: number): number
 }
 
-const LARGEST = 8 * 1024 * 1024
+const MAX_BLOCK_BYTES = 8 * 1024 * 1024
 
 /** Zeroes freed memory, which still has its old content: allocates all of it and frees it again. */
 function clearFreeMemory({ module, heap }: Instance): void {
@@ -26,7 +26,7 @@ function clearFreeMemory({ module, heap }: Instance): void {
   module.HEAPU8.fill(0, moveEnd(beyond))
   heap.limit = module.HEAPU8.length
   const taken: number[] = []
-  for (let size = LARGEST; size >= 8; size = size > 1024 ? size / 2 : size - 8) {
+  for (let size = MAX_BLOCK_BYTES; size >= 8; size = size > 1024 ? size / 2 : size - 8) {
     for (let address = allocate(size); address !== 0; address = allocate(size)) {
       module.HEAPU8.fill(0, address, address + size)
       taken.push(address)

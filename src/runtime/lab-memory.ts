@@ -1,4 +1,4 @@
-import { serverOf, type Lab, type LabService } from '../contract/lab.ts'
+import { getServerSystem, type Lab, type LabService } from '../contract/lab.ts'
 
 /** The usual memory (MB) of an interpreter, and of PostgreSQL. From `npm run bench -- lessons`. */
 const [INTERPRETER, POSTGRES] = [60, 150]
@@ -6,7 +6,7 @@ const [INTERPRETER, POSTGRES] = [60, 150]
 const PODS = 2
 
 function memoryOf(service: LabService): number {
-  const server = serverOf(service)
+  const server = getServerSystem(service)
   if (server !== undefined) return server === 'postgres' ? POSTGRES : 0
   return INTERPRETER * (service.workload ? PODS : service.replicas)
 }

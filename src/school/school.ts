@@ -1,5 +1,5 @@
 import type { Logger } from 'pino'
-import { gradedLessons, warnOfHarmless } from '../grading/course.ts'
+import { loadGradedLessons, warnOfCourseProblems } from '../grading/course.ts'
 import { NOTHING_WITHHELD, readWithheld } from '../grading/grading-yaml.ts'
 import { isUpToDate, migrate } from './database/migrate.ts'
 import { openDatabase, type DatabaseLocation } from './database/open.ts'
@@ -27,8 +27,8 @@ export interface School {
 }
 
 export async function readSchoolCourse(folder: string, withheldFolder?: string): Promise<SchoolCourse> {
-  const course = await gradedLessons(folder, undefined, 'faultline serve COURSE')
-  warnOfHarmless(course)
+  const course = await loadGradedLessons(folder, undefined, 'faultline serve COURSE')
+  warnOfCourseProblems(course)
   const withheld = withheldFolder === undefined ? NOTHING_WITHHELD : await readWithheld(withheldFolder, course.ids)
   return { folder, title: course.title, lessons: await course.with(withheld), withheld }
 }

@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { getRequestListener, type HttpBindings } from '@hono/node-server'
 import { UsageError } from '../contract/usage-error.ts'
-import { answer } from '../publish/site/serve.ts'
+import { serveStaticFile } from '../publish/site/serve.ts'
 import { createApp } from './http/app.ts'
 import { clientAddress } from './http/client-address.ts'
 import { GRACE_MS, MINUTE } from './limits.ts'
@@ -48,7 +48,7 @@ export async function listen(school: School, options: ServerOptions): Promise<Sc
   server.on('request', (request, response) => {
     response.on('close', () => server.listening || server.closeIdleConnections())
     if (OF_ROUTES.has(request.url?.split(/[/?]/)[1])) void toApp(request, response)
-    else answer(site, '/', request, response)
+    else serveStaticFile(site, '/', request, response)
   })
   const forMetrics = createServer(metrics?.listener)
   const close = async (): Promise<void> => void (await Promise.all([server, forMetrics].map(drain)))

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { UsageError } from '../contract/usage-error.ts'
 import { digest } from '../grading/grader.ts'
-import { plain } from '../lib/terminal-text.ts'
+import { escapeControlChars } from '../lib/terminal-text.ts'
 import { indexSetting } from '../node/packages/index-setting.ts'
 import { pageForAnyCourse } from '../publish/site/built-page.ts'
 import { siteCourse } from '../publish/site/course.ts'
@@ -21,7 +21,7 @@ export async function buildSchoolSite(
 ): Promise<string> {
   const course = await siteCourse(root, { solutions, dealsExams: true })
   if (course.problems.length > 0) throw new UsageError('the course has problems:', course.problems)
-  for (const note of course.notes) say(`${plain(note)}\n`)
+  for (const note of course.notes) say(`${escapeControlChars(note)}\n`)
   const out = path.resolve(data, 'site')
   const options = { local, leftOut: [], index: await indexSetting(), isSchool: true }
   const forClass = { ...course, inPage: { ...course.inPage, audience: 'class' as const } }

@@ -6,7 +6,7 @@ export interface Explained {
 }
 
 /** No more are reported in one run of a server, however many queues or queries there are. */
-const MOST = 20
+const MAX_EXPLANATIONS = 20
 
 /**
  * Reports a problem the first time that it occurs. A client only gets the real server's refusal, which says nothing of
@@ -14,7 +14,7 @@ const MOST = 20
  */
 export function explainOnce(io: ServerIo, state: Explained, code: string, message: string): void {
   const explained = (state.explained ??= [])
-  if (explained.length >= MOST || explained.includes(message)) return
+  if (explained.length >= MAX_EXPLANATIONS || explained.includes(message)) return
   explained.push(message)
   io.problem(code, message)
 }

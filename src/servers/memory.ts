@@ -1,15 +1,15 @@
 import type { BrokerFault } from '../contract/faults-broker.ts'
 import type { Address, Work } from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
-import type { Words } from '../lib/random.ts'
+import type { RngState } from '../lib/random.ts'
 
 /** The whole state of a simulated server as plain data, which a checkpoint clones (SPEC C1). */
-export interface Memory<S> {
+export interface ServerState<S> {
   inner: S
   timers: { t: Ns; seq: number; what: Timer }[]
   nextTimer: number
-  dice: Words
-  faultDice: Words
+  dice: RngState
+  faultDice: RngState
   faults: { id: string; spec: BrokerFault }[]
   links: Map<number, Link>
   /** The files of its volumes. */

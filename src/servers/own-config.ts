@@ -1,6 +1,6 @@
 import type { SourceProblem } from '../contract/lab.ts'
 import type { Field } from '../lab/yaml/fields.ts'
-import { problemsIn } from '../lab/problems.ts'
+import { createProblems } from '../lab/problems.ts'
 import type { Container } from '../lab/images/settings-file.ts'
 import type { ServerIo } from './server.ts'
 
@@ -8,13 +8,13 @@ import type { ServerIo } from './server.ts'
  * Reads a server's configuration from the files that are in its container now. `problems` names them by their paths
  * there.
  */
-export function readOwnConfig<T>(
+export function readServerConfig<T>(
   io: ServerIo,
   name: string,
   command: readonly string[],
   read: (service: Field, container: Container) => T,
 ): { config: T; problems: SourceProblem[] } {
-  const problems = problemsIn('the command')
+  const problems = createProblems('the command')
   const from = { file: problems.file, base: '' }
   const service: Field = {
     key: `services.${name}`,

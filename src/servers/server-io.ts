@@ -1,7 +1,7 @@
 import type { AlertFact, AlertState } from '../contract/alerts.ts'
 import type { BrokerFault } from '../contract/faults-broker.ts'
 import type { BusFact } from '../contract/bus.ts'
-import { bytesOf, textIn, textsOf, type Files } from '../contract/files.ts'
+import { toFileBytes, tryDecodeUtf8, selectTextFiles, type Files } from '../contract/files.ts'
 import type { FunctionFact } from '../contract/functions.ts'
 import type { Inference } from '../contract/inference.ts'
 import type { ModelFact } from '../contract/models.ts'
@@ -9,7 +9,7 @@ import type { Address, EnvironmentStart, ProcessOutput, Work } from '../contract
 import { MS, msToNs, type Ns } from '../lib/time.ts'
 import { push, remove } from '../lib/priority-queue.ts'
 import { nextFloat, nextUint32 } from '../lib/random.ts'
-import type { Link, Memory, Outgoing } from './memory.ts'
+import type { Link, ServerState, Outgoing } from './memory.ts'
 import type { ServerExit } from './server.ts'
 import type { BrokerIo } from './message-broker.ts'
 
@@ -24,11 +24,11 @@ export class ProcessIo implements BrokerIo {
   readonly inference: Inference | null
   readonly lua: WebAssembly.Module | null
   ended = false
-  #memory: Memory<unknown>
+  #memory: ServerState<unknown>
   #files: Readonly<Files>
 
   constructor(
-    memory: Memory<unknown>,
+    memory: ServerState<unknown>,
     now: Ns,
     epoch: number,
     files: Readonly<Files>,
@@ -132,17 +132,17 @@ export class ProcessIo implements BrokerIo {
   }
   texts(): Record<string, string> {
     const mounted = [...this.#memory.files].flatMap(([path, bytes]): [string, string][] => {
-      const text = textIn(bytes)
+      const text = tryDecodeUtf8(bytes)
       return text === null ? [] : [[path, text]]
     })
-    return { ...textsOf(this.#files), ...Object.fromEntries(mounted) }
+    return { ...selectTextFiles(this.#files), ...Object.fromEntries(mounted) }
   }
 
   paths(): string[] {
     return [...new Set([...Object.keys(this.#files), ...this.#memory.files.keys()])]
   }
   bytesAt(path: string): Uint8Array | null {
-    return this.#memory.files.get(path) ?? (Object.hasOwn(this.#files, path) ? bytesOf(this.#files[path]!) : null)
+    return this.#memory.files.get(path) ?? (Object.hasOwn(this.#files, path) ? toFileBytes(this.#files[path]!) : null)
   }
 
   alert(state: AlertState, fact: AlertFact): void {
@@ -250,7 +250,7 @@ export class ProcessIo implements BrokerIo {
     this.outputs.push({ kind: 'drain', fd: out.fd })
   }
 
-  #schedule(t: Ns, what: Memory<unknown>['timers'][number]['what']): number {
+  #schedule(t: Ns, what: ServerState<unknown>['timers'][number]['what']): number {
     const seq = this.#memory.nextTimer++
     push(this.#memory.timers, { t, seq, what })
     return seq

@@ -4,7 +4,7 @@ import type { Ns } from '../lib/time.ts'
 import { pop } from '../lib/priority-queue.ts'
 import { nextUint32 } from '../lib/random.ts'
 import { ProcessIo } from './server-io.ts'
-import type { Memory } from './memory.ts'
+import type { ServerState } from './memory.ts'
 import { isMessageBroker, type BrokerIo, type MessageBroker } from './message-broker.ts'
 import { ServerExit, type SimulatedServer } from './server.ts'
 
@@ -17,7 +17,7 @@ export class ServerProcess<S> implements Process {
   #spec: ProcessSpec
   #inference: Inference | null
   #lua: WebAssembly.Module | null
-  #memory: Memory<S>
+  #memory: ServerState<S>
 
   constructor(
     server: SimulatedServer<S, BrokerIo>,
@@ -63,13 +63,13 @@ export class ServerProcess<S> implements Process {
     return structuredClone(this.#memory)
   }
   restore(checkpoint: unknown): void {
-    this.#memory = structuredClone(checkpoint as Memory<S>)
+    this.#memory = structuredClone(checkpoint as ServerState<S>)
   }
   save(): unknown {
     return this.#memory
   }
   load(saved: unknown): void {
-    this.#memory = saved as Memory<S>
+    this.#memory = saved as ServerState<S>
   }
   disk(orderly: boolean): unknown {
     return this.#memory.inner === null
@@ -79,9 +79,9 @@ export class ServerProcess<S> implements Process {
   kill(): void {}
 }
 
-function firstMemory<S>(spec: ProcessSpec): Memory<S> {
-  const dice: Memory<S>['dice'] = [...spec.entropy]
-  const faultDice: Memory<S>['dice'] = [nextUint32(dice), nextUint32(dice), nextUint32(dice), nextUint32(dice)]
+function firstMemory<S>(spec: ProcessSpec): ServerState<S> {
+  const dice: ServerState<S>['dice'] = [...spec.entropy]
+  const faultDice: ServerState<S>['dice'] = [nextUint32(dice), nextUint32(dice), nextUint32(dice), nextUint32(dice)]
   // The state before the start. Only `start` may be called with it.
   return {
     inner: null as S,
@@ -102,7 +102,7 @@ const costOf = (outputs: ProcessOutput[]): number => 5 * outputs.length
 function take<S>(
   server: SimulatedServer<S, BrokerIo>,
   io: ProcessIo,
-  memory: Memory<S>,
+  memory: ServerState<S>,
   spec: ProcessSpec,
   input: ProcessInput,
 ): void {
@@ -179,7 +179,7 @@ function take<S>(
 function command<S>(
   broker: MessageBroker<S>,
   io: ProcessIo,
-  memory: Memory<S>,
+  memory: ServerState<S>,
   input: Extract<ProcessInput, { kind: 'publish' | 'replay' | 'fault' | 'fault_over' }>,
 ): void {
   const state = memory.inner

@@ -1,8 +1,8 @@
-import { textIn } from '../contract/files.ts'
+import { tryDecodeUtf8 } from '../contract/files.ts'
 import { test } from './interpreter/conditions.ts'
 import { SHELLS, startShell } from './interpreter/start-shell.ts'
 import { Call, type Utility, type Context } from './system/call.ts'
-import { nameOf } from './system/disk.ts'
+import { baseName } from './system/disk.ts'
 import { Failure, RecursionLimit, Unsupported } from './system/errors.ts'
 import { SHELL_LIMITS } from './system/limits.ts'
 import { Machine } from './system/machine.ts'
@@ -13,13 +13,13 @@ import { CLIENTS } from './utilities/clients.ts'
 import { FILES } from './utilities/files.ts'
 import { curl } from './utilities/curl.ts'
 import { IMAGE_SCRIPTS } from './utilities/image-scripts.ts'
-import { adviceFor } from './utilities/lacking.ts'
+import { getMissingCommandAdvice } from './utilities/lacking.ts'
 import { LISTING } from './utilities/listing.ts'
-import { readOptions, secondsIn } from './utilities/options.ts'
+import { readOptions, parseSeconds } from './utilities/options.ts'
 import { PRINTING } from './utilities/printing.ts'
-import { findScript, locate, noFile, type Found } from './utilities/search-path.ts'
+import { findScript, locate, missingFileError, type ScriptFile } from './utilities/search-path.ts'
 import { sed } from './utilities/sed.ts'
-import { becoming, STARTERS, type Starter } from './utilities/starters.ts'
+import { createExecCall, STARTERS, type Starter } from './utilities/starters.ts'
 import { TEXT } from './utilities/text.ts'
 import { WAITERS } from './utilities/waiters.ts'
 import { wget } from './utilities/wget.ts'
@@ -45,7 +45,7 @@ const UTILITIES = new Map<string, Starter | Utility>(
     sed,
     test,
     '[': test,
-    sleep: (call: Call) => call.sleep(call.args.reduce((sum, arg) => sum + secondsIn(arg), 0)),
+    sleep: (call: Call) => call.sleep(call.args.reduce((sum, arg) => sum + parseSeconds(arg), 0)),
     which(call: Call) {
       const found = readOptions(call, '').operands.map((name) => locate(call, name))
       for (const path of found) if (path !== null) call.out(`${path}\n`)
@@ -82,9 +82,9 @@ const withoutRunner = (argv: readonly string[]): readonly string[] =>
 /** Whether a command may be more than one Python program. `paths`: the files of its container. */
 export function needsShell(argv: readonly string[], paths: readonly string[]): boolean {
   const [program = ''] = withoutRunner(argv)
-  const name = nameOf(program)
+  const name = baseName(program)
   if (name.endsWith('.py')) return false
-  if (UTILITIES.has(name) || adviceFor(name) !== null || name.endsWith('.sh')) return true
+  if (UTILITIES.has(name) || getMissingCommandAdvice(name) !== null || name.endsWith('.sh')) return true
   return (program.includes('/') && !program.includes('bin/')) || paths.some((path) => path.endsWith(`bin/${name}`))
 }
 
@@ -99,38 +99,39 @@ export function* execute(call: Call): Run {
     const hosted = call.context.hostCommand(call.name)
     if (hosted) return hosted(call)
     const meant = withoutRunner(call.argv)
-    if (meant !== call.argv && needsShell(meant, [])) return execute(becoming(call, meant))
+    if (meant !== call.argv && needsShell(meant, [])) return execute(createExecCall(call, meant))
     const program = call.argv[0]!
     // A lab has one Python, whatever is in a project's virtual environment.
     const script = /^python[\d.]*$/.test(call.name) ? null : findScript(call, program)
     const utility = UTILITIES.get(call.name)
     if (script && !(utility && isPublished(script))) return runFile(call, script)
     if (utility) return utility(call, execute)
-    if (IMAGE_SCRIPTS.has(program)) return execute(becoming(call, ['sh', '-c', IMAGE_SCRIPTS.get(program)!, program]))
+    if (IMAGE_SCRIPTS.has(program))
+      return execute(createExecCall(call, ['sh', '-c', IMAGE_SCRIPTS.get(program)!, program]))
     if (call.machine.boot.hasEveryProgram) return runPython(call, call.argv)
-    const advice = adviceFor(call.name)
+    const advice = getMissingCommandAdvice(call.name)
     if (advice !== null) throw new Unsupported(`a lab has no \`${call.name}\``, advice, 127)
     if (program.endsWith('.sh') || (program.includes('/') && !program.includes('bin/') && !/^python/.test(call.name)))
-      throw noFile(program, 127)
+      throw missingFileError(program, 127)
     return runPython(call, call.argv)
   })
 }
 
 /** Whether a file is the project's copy of a well-known tool, and not a script of its own with the same name. */
-function isPublished({ bytes }: Found): boolean {
-  const text = textIn(bytes)
+function isPublished({ bytes }: ScriptFile): boolean {
+  const text = tryDecodeUtf8(bytes)
   return text === null || (/host:port/.test(text) && /--timeout/.test(text))
 }
 
-function runFile(call: Call, { path, bytes, mode }: Found): Run {
+function runFile(call: Call, { path, bytes, mode }: ScriptFile): Run {
   if ((mode & 0o111) === 0) throw new Failure('Permission denied', 126)
-  const text = textIn(bytes)
+  const text = tryDecodeUtf8(bytes)
   if (text === null) throw new Unsupported(`a lab cannot run the compiled program ${path}`, undefined, 126)
   const [, program, ...options] = /^\uFEFF?#![ \t]*(?:\S*\/env +(?:-S +)?)?(\S+)[ \t]*([^\r\n]*)/.exec(text) ?? []
-  const interpreter = program === undefined ? (path.endsWith('.py') ? 'python' : 'sh') : nameOf(program)
+  const interpreter = program === undefined ? (path.endsWith('.py') ? 'python' : 'sh') : baseName(program)
   const file = call.argv[0]!.includes('/') ? call.argv[0]! : path
   return execute(
-    becoming(call, [interpreter, ...options.flatMap((option) => option.match(/\S+/g) ?? []), file, ...call.args]),
+    createExecCall(call, [interpreter, ...options.flatMap((option) => option.match(/\S+/g) ?? []), file, ...call.args]),
   )
 }
 
@@ -141,7 +142,7 @@ function* runPython(call: Call, argv: readonly string[]): Run {
   yield* until(() => input.isOver || input.isFull)
   if (!input.isOver && !/^(y|yes)\n/.test(input.buffer))
     throw new Unsupported(`a program in a lab reads at most 64 KB from a pipe`, 'Write the input to a file first.')
-  const isInteractive = /^python[\d.]*$/.test(nameOf(argv[0]!))
+  const isInteractive = /^python[\d.]*$/.test(baseName(argv[0]!))
   const at = argv.findIndex((arg, i) => i > 0 && !/^-[bBdEIOqsSuv]+$/.test(arg))
   // `python << END` and `python -` take their code from the input.
   const takesCode = isInteractive && input.buffer !== '' && (at < 0 || argv[at] === '-')

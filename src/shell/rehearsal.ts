@@ -3,7 +3,7 @@ import type { Disk } from './system/disk.ts'
 import type { Boot, Event, Launch, ScriptLocation, Request, ScriptText } from './system/messages.ts'
 import type { Limitation } from './system/errors.ts'
 
-export interface Rehearsal {
+export interface DryRunResult {
   /** The Python programs, in the order in which they start. */
   programs: Launch[]
   scripts: ScriptText[]
@@ -16,18 +16,18 @@ export interface Rehearsal {
 }
 
 /** A script may loop for ever, so a rehearsal ends after this many pauses in a row, or characters of paths. */
-const MOST = { pauses: 20, paths: 10_000_000 }
+const DRY_RUN_LIMITS = { pauses: 20, paths: 10_000_000 }
 
 /**
  * Runs a command to see what it starts if all goes well: every Python program succeeds at once, without running, and
  * every server is there. Only `disk` is changed.
  */
-export function rehearse(
+export function dryRunCommand(
   boot: Pick<Boot, 'argv' | 'env' | 'cwd'> & Partial<Boot>,
   disk: Disk,
   mostPrograms = 100,
-): Rehearsal {
-  disk.budget = MOST.paths
+): DryRunResult {
+  disk.budget = DRY_RUN_LIMITS.paths
   const machine = newMachine(
     {
       hostname: 'localhost',
@@ -41,14 +41,19 @@ export function rehearse(
     },
     (operation) => operation(disk),
   )
-  const rehearsal: Rehearsal = { programs: [], scripts: [], complaints: [], exit: null, lastError: '' }
+  const rehearsal: DryRunResult = { programs: [], scripts: [], complaints: [], exit: null, lastError: '' }
   const { programs, scripts, complaints } = rehearsal
   machine.onScript = (script) => {
     if (!scripts.some(({ file, text }) => file === script.file && text === script.text)) scripts.push(script)
   }
   const events: Event[] = []
   let [now, pauses] = [0, 0]
-  while (rehearsal.exit === null && now < Infinity && programs.length < mostPrograms && pauses < MOST.pauses) {
+  while (
+    rehearsal.exit === null &&
+    now < Infinity &&
+    programs.length < mostPrograms &&
+    pauses < DRY_RUN_LIMITS.pauses
+  ) {
     const before = programs.length
     for (const request of machine.advance(now, events.splice(0))) {
       if (request.kind === 'problem') complaints.push(request)

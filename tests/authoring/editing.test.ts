@@ -1,13 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { afterReport, uncollectedChecks, withoutGoneChecks } from '../../src/authoring/editing/bookkeeping.ts'
-import { continuing, draftOf, folderOf, noteOf } from '../../src/authoring/editing/draft.ts'
-import { bodyStartOf, withBlock, withEntry, withInline, withPoints } from '../../src/authoring/editing/edit-text.ts'
+import { editsAfterReport, uncollectedChecks, withoutRemovedChecks } from '../../src/authoring/editing/bookkeeping.ts'
+import { continueEdition, folderToDraft, draftToFolder, readDraftNote } from '../../src/authoring/editing/draft.ts'
+import { findBodyStart, withBlock, withEntry, withInline, withPoints } from '../../src/authoring/editing/edit-text.ts'
 import { copyDraft, exampleDraft, projectDraft } from '../../src/authoring/editing/new-drafts.ts'
-import { suggestionsAfter, type Names } from '../../src/authoring/editing/suggestions.ts'
-import { viewOf, writtenBack, type Focus } from '../../src/authoring/editing/view.ts'
+import { suggestionsAfter, type LinkableNames } from '../../src/authoring/editing/suggestions.ts'
+import { buildEditorFiles, toDraftEdits, type Focus } from '../../src/authoring/editing/view.ts'
 import type { VariantReport } from '../../src/authoring/variant-report.ts'
-import { applyEdits, textOf, type FileEdits, type Files } from '../../src/contract/files.ts'
+import { applyEdits, getFileText, type FileEdits, type Files } from '../../src/contract/files.ts'
 import { scaffold } from '../../src/lab/scaffold/index.ts'
 import { around, read } from './drafts.ts'
 
@@ -20,8 +20,9 @@ const [STARTER, SOLUTION, MUTANT]: Focus[] = [
   { kind: 'mutant', name: 'new' },
 ]
 const edited = (draft: Files, focus: Focus, edits: FileEdits): Files =>
-  applyEdits(draft, writtenBack(draft, focus, ground, edits))
-const shown = (draft: Files, focus: Focus, path = MAIN): string => textOf(viewOf(draft, focus, ground), path)!
+  applyEdits(draft, toDraftEdits(draft, focus, ground, edits))
+const shown = (draft: Files, focus: Focus, path = MAIN): string =>
+  getFileText(buildEditorFiles(draft, focus, ground), path)!
 
 describe('[AU4] a draft', () => {
   it('keeps withheld checks and its note out of the folder', () => {
@@ -30,8 +31,8 @@ describe('[AU4] a draft', () => {
       files: { 'lesson.md': '\uFEFF---\r\n' },
       withheld: { 'checks/test_a.py': '' },
     }
-    expect(folderOf(draftOf(folder, { id: folder.id }))).toEqual(folder)
-    expect(folderOf(EXAMPLE).id).toBe('01-own-lessons/01-hello')
+    expect(draftToFolder(folderToDraft(folder, { id: folder.id }))).toEqual(folder)
+    expect(draftToFolder(EXAMPLE).id).toBe('01-own-lessons/01-hello')
   })
 
   it.each(['rest', 'pair', 'postgres', 'kafka', 'observed', 'function', 'cluster'] as const)(
@@ -53,8 +54,8 @@ describe('[AU4] a draft', () => {
       lesson: 'own/hello',
       edition,
     }))
-    const draft = [a1!, b1!, a2!].reduce((files, one) => applyEdits(files, continuing(files, one)), EXAMPLE)
-    expect(noteOf(draft)).toEqual({ id: 'own/hello', published: [a2, b1] })
+    const draft = [a1!, b1!, a2!].reduce((files, one) => applyEdits(files, continueEdition(files, one)), EXAMPLE)
+    expect(readDraftNote(draft)).toEqual({ id: 'own/hello', published: [a2, b1] })
   })
 
   it('from a copy is a new lesson', () => {
@@ -67,9 +68,9 @@ describe('[AU5] a view', () => {
   it('puts an edit into its own layer, and drops a file that is the same as the template’s', () => {
     const compose = ground.start['compose.yaml']!
     expect(
-      writtenBack(EXAMPLE, STARTER!, ground, { 'compose.yaml': 'a', 'checks/test_b.py': 'b', 'lesson/world.ts': 'c' }),
+      toDraftEdits(EXAMPLE, STARTER!, ground, { 'compose.yaml': 'a', 'checks/test_b.py': 'b', 'lesson/world.ts': 'c' }),
     ).toEqual({ 'start/compose.yaml': 'a', 'checks/test_b.py': 'b', 'world.ts': 'c' })
-    expect(writtenBack(EXAMPLE, STARTER!, ground, { 'compose.yaml': compose })).toEqual({ 'start/compose.yaml': null })
+    expect(toDraftEdits(EXAMPLE, STARTER!, ground, { 'compose.yaml': compose })).toEqual({ 'start/compose.yaml': null })
   })
 
   it('keeps the solution when the starter is the same for a while', () => {
@@ -127,8 +128,8 @@ describe('[AU6] bookkeeping', () => {
 
   it('gives the lesson the points of its checks', async () => {
     const loaded = await read(EXAMPLE)
-    expect(afterReport(EXAMPLE, loaded, report({ kind: 'solution' }))).toEqual({})
-    const edits = afterReport(EXAMPLE, loaded, report({ kind: 'solution', pointsMax: 7 }))
+    expect(editsAfterReport(EXAMPLE, loaded, report({ kind: 'solution' }))).toEqual({})
+    const edits = editsAfterReport(EXAMPLE, loaded, report({ kind: 'solution', pointsMax: 7 }))
     expect((await read(applyEdits(EXAMPLE, edits))).lesson.points).toBe(7)
   })
 
@@ -139,7 +140,7 @@ describe('[AU6] bookkeeping', () => {
 
   it('forgets a renamed check and a changed hint, but only in a wrong solution that it keeps', async () => {
     const renamed = { ...EXAMPLE, 'checks/test_hello.py': 'def test_greets(lab):\n    pass\n' }
-    expect(withoutGoneChecks(renamed, await read(renamed))).toEqual({
+    expect(withoutRemovedChecks(renamed, await read(renamed))).toEqual({
       [YAML]: expect.stringContaining('[test_greets]'),
     })
     const failed = report({
@@ -147,9 +148,14 @@ describe('[AU6] bookkeeping', () => {
       name: 'greets-nobody',
       results: [{ outcome: 'failed', hint: 'New.' } as never],
     })
-    expect(afterReport(EXAMPLE, await read(EXAMPLE), failed)).toEqual({ [YAML]: expect.stringContaining('hint: TODO') })
+    expect(editsAfterReport(EXAMPLE, await read(EXAMPLE), failed)).toEqual({
+      [YAML]: expect.stringContaining('hint: TODO'),
+    })
     const own = { ...renamed, [YAML]: 'fails: [test_says_hello]\nhint: Old\n' }
-    expect([withoutGoneChecks(own, await read(own)), afterReport(own, await read(own), failed)]).toEqual([{}, {}])
+    expect([withoutRemovedChecks(own, await read(own)), editsAfterReport(own, await read(own), failed)]).toEqual([
+      {},
+      {},
+    ])
   })
 })
 
@@ -173,13 +179,13 @@ describe('edits of the text', () => {
     ['a\n\nb', '```\n\nNEW\n\npoints'],
     ['title', '\n\npoints: 2\n\nNEW\n'],
   ])('put a block after the one with the cursor at %j', (at, expected) => {
-    const { source, line } = withBlock(TEXT, 'NEW', TEXT.indexOf(at) + 1 - bodyStartOf(TEXT))
+    const { source, line } = withBlock(TEXT, 'NEW', TEXT.indexOf(at) + 1 - findBodyStart(TEXT))
     expect(source).toContain(expected)
     expect(source.split('\n')[line - 1]).toBe('NEW')
   })
 
   it('put words at the cursor', () => {
-    const after = (words: string) => TEXT.indexOf(words) + words.length - bodyStartOf(TEXT)
+    const after = (words: string) => TEXT.indexOf(words) + words.length - findBodyStart(TEXT)
     const grown = withEntry(TEXT, 'requests', { name: 'B' })
     expect(withInline(grown, 'NEW', after('One')).source).toContain('\nOne NEW\n')
     expect(withInline(grown, 'NEW', after('::: t')).source).toContain(':::\n\nNEW\n')
@@ -198,7 +204,7 @@ it.each([
   const names = {
     ...{ requests: [{ name: 'Show it' }], faults: [{ name: 'Slow' }], checks: { a: 'def test_a(lab):' } },
     ...{ files: [MAIN], services: [], pictures: ['images/a.png'], templates: ['pair'], lessons: [] },
-  } as unknown as Names
+  } as unknown as LinkableNames
   const after = (before: string) => suggestionsAfter(before, names)
   expect(after(`---\n---\n${line}`)).toEqual({
     typed,

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { judge } from '../../src/authoring/judge-variant.ts'
+import { judgeVariant } from '../../src/authoring/judge-variant.ts'
 import type { Variant } from '../../src/authoring/variants.ts'
 import { failingServiceLog } from '../../src/authoring/service-log.ts'
 import type { LabEvent } from '../../src/contract/events.ts'
 import type { CheckResult } from '../../src/contract/grade.ts'
-import { verdictOf } from '../../src/checks/grade/verdict.ts'
+import { computeVerdict } from '../../src/checks/grade/verdict.ts'
 
 const result = (name: string, seed: number, more: Partial<CheckResult> = {}): CheckResult => ({
   id: `checks/test_a.py::${name}`,
@@ -36,15 +36,15 @@ const problems = (
   results: CheckResult[],
   more: Partial<Variant> = {},
   logOf: (r: CheckResult) => string = () => '',
-): string[] => judge(variant(more), verdictOf(results, ''), logOf).problems
+): string[] => judgeVariant(variant(more), computeVerdict(results, ''), logOf).problems
 
 describe('a judgement', () => {
   it.each([
     ['passed', 'passes the only check, 1 of 1 point'],
     ['failed', 'fails the only check'],
   ] as const)('speaks of a single check that has %s', (outcome, summary) => {
-    const verdict = verdictOf([result('test_a', 1, { outcome })], '')
-    expect(judge(variant({ kind: 'solution' }), verdict, () => '')).toMatchObject({ summary })
+    const verdict = computeVerdict([result('test_a', 1, { outcome })], '')
+    expect(judgeVariant(variant({ kind: 'solution' }), verdict, () => '')).toMatchObject({ summary })
   })
 
   it('tells one thing once, for all its seeds, and whose log it was', () => {

@@ -3,13 +3,13 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { findPython } from '../../src/node/bootstrap/python.mjs'
 import { exampleDraft } from '../../src/authoring/editing/new-drafts.ts'
-import { actsIn, type Act } from '../../src/authoring/recording/acts.ts'
-import { drawablesIn } from '../../src/authoring/recording/drawn-values.ts'
+import { extractActs, type Act } from '../../src/authoring/recording/acts.ts'
+import { findDrawableValues } from '../../src/authoring/recording/drawn-values.ts'
 import { fitCheck } from '../../src/authoring/recording/fit-check.ts'
 import { withExercise, withLinks } from '../../src/authoring/recording/into-text.ts'
 import { writeCheck } from '../../src/authoring/recording/write-check.ts'
 import type { LabEvent } from '../../src/contract/events.ts'
-import { textOf } from '../../src/contract/files.ts'
+import { getFileText } from '../../src/contract/files.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { read } from './drafts.ts'
 
@@ -51,7 +51,7 @@ it('[AU8] reads the acts from a log: a burst is one, and an edit none', () => {
     { kind: 'http.response', t: 7, request: 'a', status: 200, body: { text: 'ok' } },
     { kind: 'client.failed', t: 9, request: 'a+1' },
   ] as LabEvent[]
-  expect(actsIn(events)).toMatchObject([
+  expect(extractActs(events)).toMatchObject([
     {
       times: 2,
       outcomes: [
@@ -65,7 +65,11 @@ it('[AU8] reads the acts from a log: a burst is one, and an edit none', () => {
 
 describe('[AU8] in the text', async () => {
   const draft = exampleDraft('Hello')
-  const text = { ...(await read(draft)).lesson, source: textOf(draft, 'lesson.md')!, faultName: () => 'Slow [orders]' }
+  const text = {
+    ...(await read(draft)).lesson,
+    source: getFileText(draft, 'lesson.md')!,
+    faultName: () => 'Slow [orders]',
+  }
   const readWith = (source: string) => read({ ...draft, 'lesson.md': source })
 
   it('acts become an exercise that the lesson can tick off', async () => {
@@ -91,7 +95,7 @@ describe('[AU8] in the text', async () => {
 describe('[AU9] a check', () => {
   it('reads like one that a person wrote', () => {
     expect(
-      writeCheck(ACTS, ABOUT, { pauses: false, fields: true, setUp: [], drawn: drawablesIn(ACTS).slice(0, 1) })
+      writeCheck(ACTS, ABOUT, { pauses: false, fields: true, setUp: [], drawn: findDrawableValues(ACTS).slice(0, 1) })
         .split('\n\n\n')
         .at(-1),
     ).toBe(
@@ -156,7 +160,7 @@ def test_it(lab: Lab, draw):
         return writeCheck(
           acts,
           { ...ABOUT, title, hint: title },
-          { pauses: true, fields: true, setUp: [], drawn: drawablesIn(acts) },
+          { pauses: true, fields: true, setUp: [], drawn: findDrawableValues(acts) },
         )
       })
     const program = 'import json, sys\nfor text in json.load(sys.stdin.buffer): compile(text, text, "exec")'

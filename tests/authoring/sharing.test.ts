@@ -3,29 +3,34 @@ import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { unzipSync } from 'fflate'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { draftOf, folderOf } from '../../src/authoring/editing/draft.ts'
+import { folderToDraft, draftToFolder } from '../../src/authoring/editing/draft.ts'
 import { exampleDraft } from '../../src/authoring/editing/new-drafts.ts'
-import { asShared, forLearners, withSolutionToWrite } from '../../src/authoring/sharing/for-learners.ts'
+import { asShared, stripForLearners, withSolutionToWrite } from '../../src/authoring/sharing/for-learners.ts'
 import { readLessonLink, SHARED_PATH, writeLessonLink } from '../../src/authoring/sharing/link.ts'
-import { courseAround, isOfLesson, lessonAt, lessonsAmong } from '../../src/authoring/sharing/on-disk.ts'
+import {
+  wrapInCourse,
+  isOfLesson,
+  extractLessonFolder,
+  findLessonFolders,
+} from '../../src/authoring/sharing/on-disk.ts'
 import { LIBRARY_FILE } from '../../src/contract/authoring-library.ts'
-import { textsOf } from '../../src/contract/files.ts'
+import { selectTextFiles } from '../../src/contract/files.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { readUntrusted } from '../../src/course/lesson/untrusted/read-folder.ts'
 import { readWithheld } from '../../src/grading/grading-yaml.ts'
 import { listFiles } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { listFolder } from '../../src/page/app/import/folder.ts'
-import { sift } from '../../src/page/app/import/skip-files.ts'
+import { filterProjectFiles } from '../../src/page/app/import/skip-files.ts'
 import { readUpload } from '../../src/page/authoring/stores/read-upload.ts'
-import { zipOf } from '../../src/page/ui/workbench/zip.ts'
+import { createProjectZip } from '../../src/page/ui/workbench/zip.ts'
 import { authoringFiles } from '../../src/publish/site/authoring-files.ts'
 import { folder as onDisk } from '../cli/faultline.ts'
 import { around } from './drafts.ts'
 
 const LESSONS = path.join(ROOT, 'lessons')
 const SECRET = { 'checks/test_secret.py': 'def test_secret(lab): ...\n' }
-const EXAMPLE = { ...folderOf(exampleDraft('Hello')), withheld: SECRET }
+const EXAMPLE = { ...draftToFolder(exampleDraft('Hello')), withheld: SECRET }
 
 describe('[AU10] the folder', () => {
   it('of each of our lessons opens and downloads again, byte for byte', async () => {
@@ -35,12 +40,14 @@ describe('[AU10] the folder', () => {
         value: `lessons/${name}`,
       }),
     )
-    const upload = { name: '', origin: 'lessons', ...sift(listFolder(picked)) }
-    const places = lessonsAmong(upload.entries.map((entry) => entry.path))
+    const upload = { name: '', origin: 'lessons', ...filterProjectFiles(listFolder(picked)) }
+    const places = findLessonFolders(upload.entries.map((entry) => entry.path))
     expect(places).toHaveLength(paths.filter((name) => /^[^/]+\/[^/]+\/lesson\.md$/.test(name)).length)
     for (const place of places) {
       const opened = await readUpload(upload, place)
-      const zip = unzipSync(zipOf(courseAround(folderOf(draftOf(opened, { id: opened.id }))), 'course'))
+      const zip = unzipSync(
+        createProjectZip(wrapInCourse(draftToFolder(folderToDraft(opened, { id: opened.id }))), 'course'),
+      )
       const own = listFiles(path.join(ROOT, place)).map((name) => `${place}/${name}`)
       expect(Object.keys(zip).filter((name) => name.startsWith(`course/${place}/`))).toHaveLength(own.length)
       expect(own.filter((name) => !fs.readFileSync(path.join(ROOT, name)).equals(zip[`course/${name}`]!))).toEqual([])
@@ -48,14 +55,14 @@ describe('[AU10] the folder', () => {
   })
 
   it('comes back from its course with its withheld checks, and from the top of a zip', () => {
-    const course = courseAround(EXAMPLE)
-    const [place] = lessonsAmong(Object.keys(course))
-    expect(lessonAt(place!, course, '')).toEqual(EXAMPLE)
-    expect(lessonAt('', EXAMPLE.files, 'My lesson (2)').id).toBe('01-own-lessons/my-lesson-2')
+    const course = wrapInCourse(EXAMPLE)
+    const [place] = findLessonFolders(Object.keys(course))
+    expect(extractLessonFolder(place!, course, '')).toEqual(EXAMPLE)
+    expect(extractLessonFolder('', EXAMPLE.files, 'My lesson (2)').id).toBe('01-own-lessons/my-lesson-2')
   })
 
   it('has a folder that --withheld accepts', async () => {
-    const { dir, remove } = onDisk(textsOf(courseAround(EXAMPLE)))
+    const { dir, remove } = onDisk(selectTextFiles(wrapInCourse(EXAMPLE)))
     onTestFinished(remove)
     const { checks } = await readWithheld(path.join(dir, 'withheld'), [EXAMPLE.id])
     expect(Object.values(checks(EXAMPLE.id))).toEqual(Object.values(EXAMPLE.withheld))
@@ -64,7 +71,7 @@ describe('[AU10] the folder', () => {
   it('has the withheld checks that lie under its part’s name', () => {
     const files = { 'lessons/a/b/lesson.md': '', 'withheld/a/b/checks/test_c.py': 'c' }
     expect(isOfLesson('lessons/a/b', 'withheld/a/b/checks/test_c.py')).toBe(true)
-    expect(lessonAt('lessons/a/b', files, '').withheld).toEqual({ 'checks/test_c.py': 'c' })
+    expect(extractLessonFolder('lessons/a/b', files, '').withheld).toEqual({ 'checks/test_c.py': 'c' })
   })
 
   it('is refused whole if a file cannot be read, or if it is too large', async () => {
@@ -77,7 +84,7 @@ describe('[AU10] the folder', () => {
 
 describe('[AU11] a shared lesson', () => {
   const linked = (hasSolution: boolean) =>
-    readLessonLink(writeLessonLink(forLearners(EXAMPLE, { hasSolution }))!.slice(SHARED_PATH.length))
+    readLessonLink(writeLessonLink(stripForLearners(EXAMPLE, { hasSolution }))!.slice(SHARED_PATH.length))
 
   it('has no solution, wrong solution or withheld check', async () => {
     expect(JSON.stringify(linked(false))).not.toMatch(/async def hello|greets-nobody|secret/)

@@ -9,7 +9,7 @@ export const ZOOMED = { width: 640, height: 360 }
 export const REFLOWED = { width: 320, height: 256 }
 
 /** More tab stops than any page has. */
-const MOST_STOPS = 250
+const MAX_TAB_STOPS = 250
 
 /**
  * 2.1.2, 2.4.7, 2.4.11: presses Tab until the focus has gone round, or has left `within`. Each stop must be marked, and
@@ -18,7 +18,7 @@ const MOST_STOPS = 250
 export async function tabProblems(page: Page, within = 'body'): Promise<string[]> {
   const seen = await page.evaluateHandle(() => new Set<Element>())
   const problems: string[] = []
-  for (let stops = 0; stops < MOST_STOPS; stops++) {
+  for (let stops = 0; stops < MAX_TAB_STOPS; stops++) {
     await page.keyboard.press('Tab')
     const found = await seen.evaluate((earlier, scope) => {
       const at = document.activeElement!

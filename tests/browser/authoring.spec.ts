@@ -1,10 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { unzipSync } from 'fflate'
-import { courseAround } from '../../src/authoring/sharing/on-disk.ts'
+import { wrapInCourse } from '../../src/authoring/sharing/on-disk.ts'
 import { listFiles } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { zipOf } from '../../src/page/ui/workbench/zip.ts'
+import { createProjectZip } from '../../src/page/ui/workbench/zip.ts'
 import { faultline } from '../cli/faultline.ts'
 import { helloFolder } from '../school/lesson-folders.ts'
 import { violations } from './axe.ts'
@@ -215,7 +215,7 @@ test('[AU6] [AU8] mutate finds a weak check, and a finding becomes an exercise',
 
 test('[AU4] a draft opens behind a placeholder, and no message is in the author’s way', async ({ page }) => {
   const zip = test.info().outputPath('notes.zip')
-  fs.writeFileSync(zip, zipOf({ 'notes.txt': 'No lesson.' }, 'notes'))
+  fs.writeFileSync(zip, createProjectZip({ 'notes.txt': 'No lesson.' }, 'notes'))
   const notices = page.getByRole('region', { name: 'Notices' })
   const seen = Promise.withResolvers<void>()
   await page.goto('./#/write')
@@ -248,8 +248,8 @@ test('[AU6] the table runs withheld checks as grading does: in a class, and unde
   const zip = test.info().outputPath('course.zip')
   const check =
     'class TestMore:\n    def test_more(self, lab):\n        assert lab.get("http://orders:8001/hello").status == 201\n'
-  const files = courseAround(helloFolder({}, { 'checks/test_hello.py': check }))
-  fs.writeFileSync(zip, zipOf(files, 'course'))
+  const files = wrapInCourse(helloFolder({}, { 'checks/test_hello.py': check }))
+  fs.writeFileSync(zip, createProjectZip(files, 'course'))
   await page.goto('./#/write')
   await choose(page, 'Open a zip', zip)
   await expect(table(page).getByRole('listitem', { name: 'Withheld checks' })).toContainText(/To correct.*test_more/, {

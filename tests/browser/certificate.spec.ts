@@ -5,7 +5,7 @@ import { newLessonFiles } from '../../src/authoring/skeleton.ts'
 import { serve, type RunningServer } from '../../src/publish/site/serve.ts'
 import { withFingerprint, type Evidence, type Work } from '../../src/course/certify/self-study/evidence.ts'
 import { readCertificate, writeCertificate } from '../../src/course/certify/self-study/file.ts'
-import { planOf } from '../../src/course/sitting/plan.ts'
+import { planSitting } from '../../src/course/sitting/plan.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { quiz, QUIZ } from '../course/sitting/quiz.ts'
 import { violations } from './axe.ts'
@@ -54,7 +54,7 @@ async function passTheLesson(page: Page, site: string): Promise<void> {
 }
 
 async function passTheExam(page: Page, site: string): Promise<void> {
-  const { tasks } = planOf(await quiz(), { seed: 7 })
+  const { tasks } = planSitting(await quiz(), { seed: 7 })
   const running = () => expect(button(page, 'Hand in…')).toBeEnabled(SLOW)
   await page.goto(`${site}#/sitting/01-part/02-quiz`)
   await page.getByLabel(/^Seed/).fill('7')

@@ -11,7 +11,7 @@ import { code, codeArea, openLesson } from './page.ts'
 const KILLS = Number(process.env['KILLS'] ?? 4)
 const SEED = Number(process.env['SEED'] ?? 1)
 /** The longest time (ms) that a lesson is open before its tab is killed. */
-const LONGEST_MS = 5000
+const MAX_OPEN_MS = 5000
 
 interface Key {
   letter: string
@@ -64,7 +64,7 @@ test(`[U6] a tab killed at ${KILLS} random moments opens again with all but the 
       for (const key of ['ControlOrMeta+Home', 'Enter', 'ArrowUp', '#']) await page.keyboard.press(key)
       const crashed = page.waitForEvent('crash')
       const ended = new Promise<number>((resolve) => {
-        setTimeout(() => void killTabs(context).then(() => resolve(performance.now())), random() * LONGEST_MS)
+        setTimeout(() => void killTabs(context).then(() => resolve(performance.now())), random() * MAX_OPEN_MS)
       })
       const typed = await work(page, mulberry32(SEED + kill))
       await crashed

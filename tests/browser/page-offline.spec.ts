@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { addressesIn } from '../../src/page/app/offline/addresses.ts'
+import { listManifestAddresses } from '../../src/page/app/offline/addresses.ts'
 import type { ImageManifest } from '../../src/process/image.ts'
 import { DIST } from '../../src/node/system/paths.ts'
 import { serve } from '../../src/publish/site/serve.ts'
@@ -13,7 +13,7 @@ test.describe.configure({ timeout: 240_000 })
 /** Returns the files of the sandbox that are wanted, but not stored yet. */
 function missing(page: Page, isWanted: (address: string) => boolean): Promise<string[]> {
   const manifest = JSON.parse(fs.readFileSync(path.join(DIST, 'sandbox/manifest.json'), 'utf8')) as ImageManifest
-  const names = ['worker.js', ...addressesIn(manifest)].filter(isWanted).map((name) => `sandbox/${name}`)
+  const names = ['worker.js', ...listManifestAddresses(manifest)].filter(isWanted).map((name) => `sandbox/${name}`)
   return page.evaluate(
     async (names) => {
       const stored = await Promise.all(names.map((name) => caches.match(new URL(name, document.baseURI))))

@@ -1,8 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { loadLesson } from '../../src/course/lesson/load.ts'
-import { patched } from '../../src/course/diff/apply-diff.ts'
-import { planOf, type Plan, type SittingLesson } from '../../src/course/sitting/plan.ts'
+import { applyHunks } from '../../src/course/diff/apply-diff.ts'
+import { planSitting, type Plan, type SittingLesson } from '../../src/course/sitting/plan.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
 import { violations } from './axe.ts'
@@ -23,7 +23,7 @@ test.describe.configure({ timeout: 900_000 })
 const lessonOf = async (id: string) => (await loadLesson(path.join(ROOT, 'lessons', id))).lesson as SittingLesson
 /** The first sitting whose first task suits a test, so that the test does not depend on what one seed draws. */
 const planThatBegins = (lesson: SittingLesson, suits: (task: Plan['tasks'][number]) => boolean): Plan =>
-  Array.from({ length: 50 }, (_, seed) => planOf(lesson, { seed })).find(({ tasks }) => suits(tasks[0]!))!
+  Array.from({ length: 50 }, (_, seed) => planSitting(lesson, { seed })).find(({ tasks }) => suits(tasks[0]!))!
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const running = (page: Page) => expect(button(page, 'Hand in…')).toBeEnabled(LONG)
 
@@ -61,8 +61,8 @@ async function nextMail(page: Page, { mail }: Plan['tasks'][number]): Promise<vo
 
 async function solve(page: Page, plan: Plan): Promise<void> {
   const { deploy, solution } = plan.tasks[0]!
-  const given = patched(plan.platform, deploy)
-  const solved = patched(given, solution)
+  const given = applyHunks(plan.platform, deploy)
+  const solved = applyHunks(given, solution)
   await editorReady(page)
   for (const file of new Set(solution.map((hunk) => hunk.path))) {
     await openFile(page, file)
@@ -233,7 +233,7 @@ test('[Z8] the incident of the day on a phone: a pause hides it, and its line ha
   await button(page, 'Pause').click()
   await expect(page.locator('main')).toBeHidden()
   await button(page, 'Resume').click()
-  await nextMail(page, planOf(await lessonOf(DRILL), { seed: 20270301, day: '2027-03-01' }).tasks[0]!)
+  await nextMail(page, planSitting(await lessonOf(DRILL), { seed: 20270301, day: '2027-03-01' }).tasks[0]!)
   await handIn(page)
   await button(page, 'Copy with a replay').click()
   await expect(page.getByText('Copied.')).toBeVisible(LONG)

@@ -4,7 +4,7 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import { serve } from '../../src/publish/site/serve.ts'
 import { sha256 } from '../../src/node/system/files.ts'
 import { DIST } from '../../src/node/system/paths.ts'
-import { addressOf } from '../../src/lib/site-file.ts'
+import { buildVersionedUrl } from '../../src/lib/site-file.ts'
 import type { ImageManifest } from '../../src/process/image.ts'
 import { violations } from './axe.ts'
 import { code, editorReady, LAPTOP, openLesson, servicesReady, SLOW, typeAtStart } from './page.ts'
@@ -102,7 +102,7 @@ test.describe(() => {
   test('[K20] a newer tab does not delete the cached files of an older one', async ({ page, context, site }) => {
     const cached = (address: string) =>
       page.evaluate(async (url) => (await (await caches.match(url))?.text())?.slice(0, 20_000), site.url + address)
-    const old = `sandbox/${addressOf(rareIn(manifest()))}`
+    const old = `sandbox/${buildVersionedUrl(rareIn(manifest()))}`
     await page.goto(site.url)
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, SLOW)
     await page.evaluate(async (url) => void (await (await fetch(url)).blob()), old)

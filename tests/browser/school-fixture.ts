@@ -4,7 +4,7 @@ import path from 'node:path'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from '@playwright/test'
-import { embeddedIn } from '../../src/school/ops/data-folder.ts'
+import { getEmbeddedDatabasePath } from '../../src/school/ops/data-folder.ts'
 import { MAIN } from '../cli/faultline.ts'
 import { cloneDatabase } from '../school/template.ts'
 import { LAPTOP } from './page.ts'
@@ -34,7 +34,7 @@ export async function startSchool(
   { flags = [], files = {}, isFromNothing = false }: Start = {},
 ): Promise<RunningSchool> {
   const root = fs.mkdtempSync(path.join(os.tmpdir(), 'school-'))
-  if (!isFromNothing) await cloneDatabase(embeddedIn(path.join(root, 'data')))
+  if (!isFromNothing) await cloneDatabase(getEmbeddedDatabasePath(path.join(root, 'data')))
   const parts = [{ title: 'First steps', lessons: lessons.map((id) => `faultline/${id}`) }]
   async function serve(written: Record<string, string>, ...more: string[]) {
     for (const [name, text] of Object.entries(written)) {

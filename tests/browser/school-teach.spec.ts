@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib'
 import type { Route } from '@playwright/test'
 import { readFiles } from '../../src/course/lesson/load.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import type { SignedIn, Submission } from '../../src/contract/school.ts'
+import type { SignInResponse, Submission } from '../../src/contract/school.ts'
 import type { ClassPolicies, LearnerInLesson } from '../../src/contract/school-teach.ts'
 import { MAIN } from '../cli/faultline.ts'
 import { code, openLesson, SLOW, typeAtStart } from './page.ts'
@@ -93,7 +93,7 @@ async function enrolled(link: string, name: string, studentId = ''): Promise<{ i
   }
   const person = { code: link.split('/').at(-1), name, studentId, username: name.replace(' ', '.').toLowerCase() }
   const password = 'walrus lantern thimble'
-  const { token, account } = await send<SignedIn>('POST', '/api/accounts/password', { ...person, password })
+  const { token, account } = await send<SignInResponse>('POST', '/api/accounts/password', { ...person, password })
   headers['authorization'] = `Bearer ${token}`
   return { id: account.id, send }
 }

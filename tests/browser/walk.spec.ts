@@ -1,4 +1,4 @@
-import { messageOf } from '../../src/lib/error-message.ts'
+import { getErrorMessage } from '../../src/lib/error-message.ts'
 import { WALKS } from '../lessons/walks.ts'
 import { DESKTOP, holdSandbox, LAPTOP } from './page.ts'
 import { test } from './test.ts'
@@ -24,7 +24,7 @@ for (const id of Object.keys(WALKS)) {
     releaseSandbox()
 
     const witness = new Witness(page, id)
-    await play(page, id, witness).catch((error: unknown) => witness.reports(`cannot go on: ${messageOf(error)}`))
+    await play(page, id, witness).catch((error: unknown) => witness.reports(`cannot go on: ${getErrorMessage(error)}`))
     if (witness.failures.length > 0) throw new Error(witness.failures.join('\n'))
   })
 }

@@ -3,12 +3,12 @@ import path from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
 import { CheckMemory } from '../../src/authoring/incremental-checks.ts'
 import type { AuthorState } from '../../src/cli/author/state.ts'
-import { testsIn } from '../../src/authoring/tests-in.ts'
+import { splitTestFile } from '../../src/authoring/tests-in.ts'
 import type { RunChecks } from '../../src/authoring/run-checks.ts'
 import type { CheckRequest, CheckResult } from '../../src/contract/grade.ts'
 import type { SandboxRuntime } from '../../src/contract/runtime.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
-import { verdictOf } from '../../src/checks/grade/verdict.ts'
+import { computeVerdict } from '../../src/checks/grade/verdict.ts'
 import { course, lesson } from './course.ts'
 import { faultline, folder, start, until, type Started } from './faultline.ts'
 
@@ -41,7 +41,7 @@ async def test_two(lab):
 
 describe('what a change can affect', () => {
   it('is told by the functions of a check file', () => {
-    const { tests, rest } = testsIn(CHECKS)
+    const { tests, rest } = splitTestFile(CHECKS)
     expect([...tests.keys()]).toEqual(['test_one', 'test_two'])
     expect(tests.get('test_one')).toMatch(/^@pytest[^]*assert LIMIT$/)
     expect(rest).toContain('LIMIT = 1')
@@ -59,7 +59,7 @@ describe('what a change can affect', () => {
         .flatMap(([file, text]) => [...String(text).matchAll(/def (test_\w+)/g)].map(([, name]) => `${file}::${name}`))
         .filter((id) => only === undefined || only.split(' or ').some((name) => id.endsWith(name)))
         .flatMap((id) => seeds.map((seed) => ({ id, seed, outcome: 'passed', points: 1 }) as CheckResult))
-      return { verdict: verdictOf(results, ''), logs: new Map() }
+      return { verdict: computeVerdict(results, ''), logs: new Map() }
     }
     const memory = new CheckMemory(run)
     const lab = { services: [], volumes: [], networks: [] } as unknown as CheckRequest['run']['lab']
@@ -98,7 +98,7 @@ describe('what a change can affect', () => {
     const calls: unknown[] = []
     const memory = new CheckMemory(async (_runtime, { only }) => {
       calls.push(only)
-      return { verdict: verdictOf([], ''), logs: new Map() }
+      return { verdict: computeVerdict([], ''), logs: new Map() }
     })
     const run = runRequest({}, { services: [], volumes: [], networks: [] } as unknown as CheckRequest['run']['lab'], 1)
     const first = 'checks/test_b.py' in before ? `from test_b import test_b as helper\n${CHECKS}` : CHECKS
@@ -111,7 +111,7 @@ describe('what a change can affect', () => {
     const calls: unknown[] = []
     const memory = new CheckMemory(async (_runtime, { names }) => {
       calls.push(names)
-      return { verdict: verdictOf([], ''), logs: new Map() }
+      return { verdict: computeVerdict([], ''), logs: new Map() }
     })
     const run = runRequest({}, { services: [], volumes: [], networks: [] } as unknown as CheckRequest['run']['lab'], 1)
     const request = { run, checks: { 'checks/test_a.py': CHECKS }, seeds: [1] }

@@ -1,16 +1,16 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { contentsOf } from '../../src/publish/autograder/contents.ts'
-import { lessonFor } from '../../src/publish/autograder/options.ts'
-import { archiveEditions, editionsOf } from '../../src/grading/editions/course.ts'
+import { collectAutograderContents } from '../../src/publish/autograder/contents.ts'
+import { resolveLessonOption } from '../../src/publish/autograder/options.ts'
+import { archiveEditions, loadSittingEditions } from '../../src/grading/editions/course.ts'
 import { findEdition } from '../../src/grading/editions/find.ts'
-import { sittingIn } from '../../src/grading/sitting.ts'
-import { outlineOf } from '../../src/publish/lms/outline.ts'
+import { findSittingRecord } from '../../src/grading/sitting.ts'
+import { buildCourseOutline } from '../../src/publish/lms/outline.ts'
 import { siteCourse } from '../../src/publish/site/course.ts'
 import { listFiles } from '../../src/node/system/files.ts'
 import { courseVersion } from '../../src/node/versions.ts'
-import { textsOf } from '../../src/contract/files.ts'
+import { selectTextFiles } from '../../src/contract/files.ts'
 import { SITTING_FILE } from '../../src/contract/sitting.ts'
 import { loadLesson, loadLessons } from '../../src/course/lesson/load.ts'
 import type { SittingLesson } from '../../src/course/sitting/plan.ts'
@@ -157,7 +157,9 @@ it('[D9] is exported, graded, certified and verified, in spite of a dead link', 
 it('[D8] has its own order in a site and for a learning platform, and a version of its own', async () => {
   const dir = courseWith(COURSE)
   const site = await siteCourse(dir)
-  expect(outlineOf(site).parts.map(({ title, lessons }) => [title, ...lessons.map((one) => one.title)])).toEqual([
+  expect(
+    buildCourseOutline(site).parts.map(({ title, lessons }) => [title, ...lessons.map((one) => one.title)]),
+  ).toEqual([
     ['Week 1', 'Hello', 'Start here'],
     ['Capstone', 'Incident drill'],
   ])
@@ -173,14 +175,14 @@ it('[D8] has its own order in a site and for a learning platform, and a version 
 })
 
 it('[D10] grades a released sitting, and archives in the course only an edition that is its own', async () => {
-  const record = sittingIn({
+  const record = findSittingRecord({
     [SITTING_FILE]: fs.readFileSync('tests/course/sitting/released/01-incident-drill.json', 'utf8'),
   })!
   for (const guards of [true, false]) {
     const dir = courseWith(COURSE.replace('guards: false', `guards: ${guards}`))
     const drill = (await loadLessons(dir)).at(-1)!.lesson
     await archiveEditions(dir, [drill])
-    const editions = await editionsOf(drill as SittingLesson, dir)
+    const editions = await loadSittingEditions(drill as SittingLesson, dir)
     expect(editions.archived.map(({ id }) => id)).toContain(editions.current)
     expect(findEdition(record, drill as SittingLesson, editions).plan.tasks).toHaveLength(1)
     if (guards) expect(fs.existsSync(path.join(dir, 'lessons/editions.json'))).toBe(false)
@@ -189,8 +191,8 @@ it('[D10] grades a released sitting, and archives in the course only an edition 
 
 it.each([FIRST, DRILL])('[D10] gives an autograder %s as the course has it', async (id) => {
   const dir = courseWith(COURSE.replace('guards: false\n', ''))
-  const { files, loaded } = await contentsOf(lessonFor(dir, `faultline/${id}`), 'gradescope')
-  const copy = path.join(at(textsOf(files)), 'course/lessons', id)
+  const { files, loaded } = await collectAutograderContents(resolveLessonOption(dir, `faultline/${id}`), 'gradescope')
+  const copy = path.join(at(selectTextFiles(files)), 'course/lessons', id)
   const { lesson: copied, problems } = await loadLesson(copy)
   const { title, start, checks, guards, sitting } = loaded.lesson
   expect(problems).toEqual([])
@@ -202,7 +204,7 @@ it.each([FIRST, DRILL])('[D10] gives an autograder %s as the course has it', asy
     sitting,
   ])
   if (sitting)
-    expect(await editionsOf(copied as SittingLesson, copy)).toEqual(
-      await editionsOf(loaded.lesson as SittingLesson, dir),
+    expect(await loadSittingEditions(copied as SittingLesson, copy)).toEqual(
+      await loadSittingEditions(loaded.lesson as SittingLesson, dir),
     )
 })

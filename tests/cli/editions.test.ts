@@ -2,13 +2,13 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { splitsSince } from '../../src/cli/new/second-halves.ts'
-import { textOf, textsOf } from '../../src/contract/files.ts'
+import { getFileText, selectTextFiles } from '../../src/contract/files.ts'
 import { readCourse } from '../../src/course/lesson/course.ts'
 import { shortName } from '../../src/course/lesson/lesson-names.ts'
 import { builtInEditions } from '../../src/course/lesson/edition-folders.ts'
 import { loadLesson, loadLessons } from '../../src/course/lesson/load.ts'
-import { contentsOf } from '../../src/publish/autograder/contents.ts'
-import { lessonFor } from '../../src/publish/autograder/options.ts'
+import { collectAutograderContents } from '../../src/publish/autograder/contents.ts'
+import { resolveLessonOption } from '../../src/publish/autograder/options.ts'
 import { siteCourse } from '../../src/publish/site/course.ts'
 import { faultline, folder } from './faultline.ts'
 
@@ -47,7 +47,7 @@ it('[D20] grades a class by the old checks until the course adopts the new ones'
     ...lesson.solution,
     ...mutants.find(({ name }) => name === 'counts-before-writing')!.overlay,
   }
-  for (const [name, text] of Object.entries(textsOf(racy))) {
+  for (const [name, text] of Object.entries(selectTextFiles(racy))) {
     fs.mkdirSync(path.dirname(at(`class/learner-1/${name}`)), { recursive: true })
     fs.writeFileSync(at(`class/learner-1/${name}`), text)
   }
@@ -66,8 +66,8 @@ it('[D20] builds the site and the autograder from the old text, solution and che
   expect(site).toContain('Sell five of three kettles')
   expect(site).not.toMatch(/Serve the crowd|take_turn|mark\.races/)
   expect(notes.join()).toMatch(/newer edition of \d built-in lessons/)
-  const { files: copied } = await contentsOf(lessonFor(made.dir, 'project-2'), 'gradescope')
-  expect(textOf(copied, `course/lessons/02-one-to-many/20-project-2/${CHECKS}`)).toMatch(
+  const { files: copied } = await collectAutograderContents(resolveLessonOption(made.dir, 'project-2'), 'gradescope')
+  expect(getFileText(copied, `course/lessons/02-one-to-many/20-project-2/${CHECKS}`)).toMatch(
     /points\(2\)\ndef test_never_oversold/,
   )
 })

@@ -1,7 +1,7 @@
 import { existsSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { examplesIn } from '../../src/cli/program/help-examples.ts'
+import { buildHelpExamples } from '../../src/cli/program/help-examples.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline, folder } from './faultline.ts'
 
@@ -9,7 +9,7 @@ const words = (line: string): string[] =>
   [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map((m) => m[1] ?? m[2] ?? m[3]!)
 /** Those that need a folder of one's own, write into lessons/, or do not end; tests of these commands run them. */
 const isTriedElsewhere = (line: string): boolean => /\bDIR\b|faultline (new|author|build) /.test(line)
-const lines = [...new Set(Object.values(examplesIn(ROOT)).flat())].filter((line) => !isTriedElsewhere(line))
+const lines = [...new Set(Object.values(buildHelpExamples(ROOT)).flat())].filter((line) => !isTriedElsewhere(line))
 
 // Real interpreters are slow on a busy machine.
 it.each(lines)('%s', { timeout: 240_000 }, async (line) => {
@@ -29,7 +29,7 @@ it('names what is there in a course of one’s own', async () => {
   const { dir, remove } = folder({})
   try {
     await faultline(dir, 'new', 'course', '.', 'REST APIs')
-    const examples = examplesIn(dir)
+    const examples = buildHelpExamples(dir)
     const places = Object.values(examples)
       .flat()
       .flatMap(words)

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { htmlOf } from '../../src/cli/findings/html.ts'
-import { junitOf } from '../../src/cli/findings/junit.ts'
-import type { Report, Reported } from '../../src/cli/findings/report.ts'
+import { renderHtmlReport } from '../../src/cli/findings/html.ts'
+import { renderJunitReport } from '../../src/cli/findings/junit.ts'
+import type { Report, ReportedFinding } from '../../src/cli/findings/report.ts'
 import { readFindingLink, writeFindingLink } from '../../src/contract/finding-link.ts'
 
 const HOSTILE = '</pre><img src=x onerror="alert(1)">&\u0000'
-const FINDING: Reported = {
+const FINDING: ReportedFinding = {
   cause: `client-error: ${HOSTILE}`,
   rule: 'client-error',
   title: HOSTILE,
@@ -36,7 +36,7 @@ const REPORT: Report = {
 }
 
 describe('[E42] the reports of a search', () => {
-  it.each([htmlOf, junitOf])('keep the project’s text as text', (write) => {
+  it.each([renderHtmlReport, renderJunitReport])('keep the project’s text as text', (write) => {
     const text = write({ ...REPORT, problems: [HOSTILE] })
     expect(text).toContain('&lt;/pre&gt;&lt;img src=x onerror=&quot;alert(1)&quot;&gt;&amp;\ufffd')
     expect(text).not.toContain('<img')
@@ -44,15 +44,17 @@ describe('[E42] the reports of a search', () => {
   })
 
   it('tell a rule that has held from one that was not tried', () => {
-    expect(junitOf(REPORT)).toContain('tests="9" failures="1" errors="0" skipped="7"')
-    expect(htmlOf(REPORT)).toMatch(/1 finding in 5 runs.*4 aimed runs left.*not tried.*held in 3 runs/s)
-    expect(htmlOf({ ...REPORT, findings: [] })).toContain('Nothing broke in 5 runs, but the search is incomplete')
+    expect(renderJunitReport(REPORT)).toContain('tests="9" failures="1" errors="0" skipped="7"')
+    expect(renderHtmlReport(REPORT)).toMatch(/1 finding in 5 runs.*4 aimed runs left.*not tried.*held in 3 runs/s)
+    expect(renderHtmlReport({ ...REPORT, findings: [] })).toContain(
+      'Nothing broke in 5 runs, but the search is incomplete',
+    )
   })
 
   it('do not pass if the search has a problem', () => {
     const report = { ...REPORT, findings: [], problems: ['No request succeeded'] }
-    expect(junitOf(report)).toContain('failures="0" errors="1"')
-    expect(htmlOf(report)).toContain('<b class="failed">No request succeeded.')
+    expect(renderJunitReport(report)).toContain('failures="0" errors="1"')
+    expect(renderHtmlReport(report)).toContain('<b class="failed">No request succeeded.')
   })
 })
 

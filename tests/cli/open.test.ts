@@ -18,7 +18,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readFolder } from '../../src/node/read-folder.ts'
 import { serveFolder, type ServedFolder } from '../../src/cli/open/served-folder.ts'
-import { hostToken, tokenOf } from '../../src/cli/open/token.ts'
+import { hostToken, ensureFolderToken } from '../../src/cli/open/token.ts'
 import { CHOSEN_BY_OPTION, CLUSTER_FILE } from '../../src/contract/cluster-files.ts'
 import type { FileContent } from '../../src/contract/files.ts'
 import { LIMITS } from '../../src/contract/limits.ts'
@@ -324,10 +324,10 @@ describe('what a folder is', () => {
   })
 
   it('[O5] keeps its token from start to start, and for this user alone', () => {
-    const token = tokenOf('a', path.join(dir, 'tokens'))
+    const token = ensureFolderToken('a', path.join(dir, 'tokens'))
     expect(token).toMatch(/^[0-9a-f]{32}$/)
-    expect(tokenOf('a', path.join(dir, 'tokens'))).toBe(token)
-    expect(tokenOf('b', path.join(dir, 'tokens'))).not.toBe(token)
+    expect(ensureFolderToken('a', path.join(dir, 'tokens'))).toBe(token)
+    expect(ensureFolderToken('b', path.join(dir, 'tokens'))).not.toBe(token)
     const ofHost = hostToken(dir, path.join(dir, 'tokens'))
     expect(ofHost).toMatch(/^[0-9a-f]{32}$/)
     expect([
@@ -336,7 +336,7 @@ describe('what a folder is', () => {
     ]).toEqual([ofHost, undefined])
     if (process.platform !== 'win32') expect(statSync(path.join(dir, 'tokens/a')).mode & 0o777).toBe(0o600)
     writeFileSync(path.join(dir, 'tokens/a'), 'guessable')
-    expect(tokenOf('a', path.join(dir, 'tokens'))).not.toBe('guessable')
+    expect(ensureFolderToken('a', path.join(dir, 'tokens'))).not.toBe('guessable')
   })
 })
 

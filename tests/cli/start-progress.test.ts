@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Starts } from '../../src/cli/output/start-progress.ts'
+import { StartProgressReporter } from '../../src/cli/output/start-progress.ts'
 
 describe('[P1] how far the start of many services is', () => {
   const { isTTY } = process.stderr
@@ -23,7 +23,7 @@ describe('[P1] how far the start of many services is', () => {
 
   function start(isWatched: boolean, json: boolean, everyMs: number): string {
     process.stderr.isTTY = isWatched
-    const starts = new Starts(json)
+    const starts = new StartProgressReporter(json)
     for (let done = 1; done <= 60; done++) {
       now += everyMs
       starts.take({ made: Math.min(done, 30), started: Math.max(0, done - 30), of: 30 })

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { expect, it, vi } from 'vitest'
-import { addUp, jsonOf } from '../../src/cli/output/explore-report.ts'
+import { sumCoverage, toExploreJson } from '../../src/cli/output/explore-report.ts'
 import { readScenario } from '../../src/cli/search/scenario.ts'
 import { faultline } from './faultline.ts'
 import { ownFolders } from './own-folders.ts'
@@ -53,7 +53,7 @@ it("[E23] a request's own headers come first, then those of --header, then those
 })
 
 it('[E7] coverage counts only the branches that have run', () => {
-  const coverage = addUp([{ run: 3, left: 97, wallMs: 1, pruned: { commuting: 900, silent: 50, seen: 2 } }])
+  const coverage = sumCoverage([{ run: 3, left: 97, wallMs: 1, pruned: { commuting: 900, silent: 50, seen: 2 } }])
   const report = { coverage, failing: [], from: 0, within: 1, wallMs: 1, pointsOfNoReturn: new Map() }
-  expect(jsonOf(report).covered).toBe(0.03)
+  expect(toExploreJson(report).covered).toBe(0.03)
 })

@@ -4,11 +4,11 @@ import { describe, expect, it, vi } from 'vitest'
 import { hashLog } from '../../src/page/app/run-links.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
 import type { LabEvent } from '../../src/contract/events.ts'
-import { digestOf, readLink } from '../../src/contract/link-encoding.ts'
+import { computeFilesDigest, readLink } from '../../src/contract/link-encoding.ts'
 import type { RunLink } from '../../src/contract/link.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { applyEdits, textsOf } from '../../src/contract/files.ts'
+import { applyEdits, selectTextFiles } from '../../src/contract/files.ts'
 import { course, lesson, project } from './course.ts'
 import { faultline } from './faultline.ts'
 import { ownFolders } from './own-folders.ts'
@@ -143,8 +143,8 @@ describe('faultline swarm', () => {
         .trim()
         .slice('#/run/'.length),
     )
-    expect(link.start).toBe(digestOf(given))
-    const again = await playAgain(textsOf(applyEdits(given, link.edits)), link)
+    expect(link.start).toBe(computeFilesDigest(given))
+    const again = await playAgain(selectTextFiles(applyEdits(given, link.edits)), link)
     const moment = link.moment!
     expect(again[moment.seq]).toMatchObject({ seq: moment.seq, t: moment.t, kind: moment.kind })
     expect(await hashLog(again, moment.seq + 1)).toBe(moment.hash)

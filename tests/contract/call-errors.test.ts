@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { callErrorOf } from '../../src/contract/call-error-kinds.ts'
+import { classifyCallError } from '../../src/contract/call-error-kinds.ts'
 import { splitLostRequest, withLostRequest } from '../../src/contract/call-errors.ts'
 
 // The texts are written out, because stored logs have them.
@@ -17,11 +17,11 @@ it.each([
   ['gave up connecting after 2 s', 'timed out', true],
   ['the server reset the call with error 2', 'reset', false],
 ])('classifies the failed call: %s', (error, cause, byCaller) => {
-  expect(callErrorOf(error)).toEqual({ cause, byCaller })
+  expect(classifyCallError(error)).toEqual({ cause, byCaller })
 })
 
 it('does not classify an error by a name in it', () => {
-  expect(callErrorOf('no such host: "timeouts"')).toBeNull()
+  expect(classifyCallError('no such host: "timeouts"')).toBeNull()
 })
 
 it('takes a lost request out of an error again', () => {

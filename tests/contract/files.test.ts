@@ -2,25 +2,25 @@ import fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import {
   applyEdits,
-  bytesOf,
-  contentOf,
-  editsOf,
+  toFileBytes,
+  toFileContent,
+  computeFileEdits,
   filesSchema,
-  isSame,
-  sizeOf,
-  textOf,
+  isSameContent,
+  computeBinarySize,
+  getFileText,
   type Files,
 } from '../../src/contract/files.ts'
-import { checksIn, servicesIn } from '../../src/contract/folder.ts'
+import { selectPytestFiles, selectServiceFiles } from '../../src/contract/folder.ts'
 import { gradedFiles, gradedLab } from '../../src/contract/learner-files.ts'
 import type { Lab } from '../../src/contract/lab.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
-import { digestOf, LINK_PATH, readLink, writeLink } from '../../src/contract/link-encoding.ts'
+import { computeFilesDigest, LINK_PATH, readLink, writeLink } from '../../src/contract/link-encoding.ts'
 import { toHostSchema } from '../../src/contract/remote-messages.ts'
 import { DEFAULT_LIMITS } from '../../src/contract/run.ts'
 import { hostMessageSchema } from '../../src/contract/runtime.ts'
-import { stepBetween } from '../../src/page/stores/persist/steps.ts'
-import { journalOf, localFolderJournal } from '../../src/page/stores/persist/local.ts'
+import { diffDrafts } from '../../src/page/stores/persist/steps.ts'
+import { createLocalJournal, localFolderJournal } from '../../src/page/stores/persist/local.ts'
 import { readText, toWire } from '../../src/runtime/remote/wire.ts'
 
 const DATABASE = { base64: 'U1FMaXRlIGZvcm1hdCAzAP8=' }
@@ -36,33 +36,33 @@ describe('a file', () => {
   it('is its bytes again, whatever they are, and text only where they are UTF-8', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
-        const file = contentOf(bytes)
-        expect(bytesOf(file)).toEqual(bytes)
-        if (typeof file === 'object') expect(sizeOf(file)).toBe(bytes.length)
+        const file = toFileContent(bytes)
+        expect(toFileBytes(file)).toEqual(bytes)
+        if (typeof file === 'object') expect(computeBinarySize(file)).toBe(bytes.length)
         else expect(Buffer.from(file)).toEqual(Buffer.from(bytes))
       }),
       { seed: 7 },
     )
-    expect(contentOf(Uint8Array.of(0xef, 0xbb, 0xbf, 65))).toBe('\uFEFFA')
+    expect(toFileContent(Uint8Array.of(0xef, 0xbb, 0xbf, 65))).toBe('\uFEFFA')
   })
 
   it('is compared by what it holds', () => {
     expect([
-      isSame(DATABASE, { ...DATABASE }),
-      isSame(DATABASE, { base64: '' }),
-      isSame(DATABASE, DATABASE.base64),
-      isSame(undefined, undefined),
-      isSame(null, 'x'),
+      isSameContent(DATABASE, { ...DATABASE }),
+      isSameContent(DATABASE, { base64: '' }),
+      isSameContent(DATABASE, DATABASE.base64),
+      isSameContent(undefined, undefined),
+      isSameContent(null, 'x'),
     ]).toEqual([true, false, false, true, false])
-    expect(editsOf(FILES, JSON.parse(JSON.stringify(FILES)) as Files)).toEqual({})
-    const edits = editsOf(FILES, { 'note.json': 'new' })
+    expect(computeFileEdits(FILES, JSON.parse(JSON.stringify(FILES)) as Files)).toEqual({})
+    const edits = computeFileEdits(FILES, { 'note.json': 'new' })
     expect(applyEdits(FILES, edits)).toEqual({ 'note.json': 'new' })
     expect(Object.keys(edits)).toContain('__proto__')
-    expect([textOf(FILES, '__proto__'), textOf(FILES, 'toString'), textOf(FILES, 'constructor')]).toEqual([
-      'print(1)',
-      undefined,
-      undefined,
-    ])
+    expect([
+      getFileText(FILES, '__proto__'),
+      getFileText(FILES, 'toString'),
+      getFileText(FILES, 'constructor'),
+    ]).toEqual(['print(1)', undefined, undefined])
   })
 })
 
@@ -116,7 +116,7 @@ describe('files cross every boundary as they are', () => {
   it('[L3] a link to a moment', () => {
     const link = {
       lesson: 'folder',
-      start: digestOf({}),
+      start: computeFilesDigest({}),
       edits: { ...FILES, gone: null },
       seed: 1,
       commands: [{ t: 1, step: 1, command: restart }],
@@ -125,7 +125,7 @@ describe('files cross every boundary as they are', () => {
     const again = readLink(writeLink(link).slice(LINK_PATH.length))
     expect(again).toEqual(link)
     expect(Object.keys(again.edits)).toContain('__proto__')
-    expect(digestOf({ a: DATABASE })).not.toBe(digestOf({ a: { base64: '' } }))
+    expect(computeFilesDigest({ a: DATABASE })).not.toBe(computeFilesDigest({ a: { base64: '' } }))
   })
 
   it('a draft that a closing tab can only write down, and what a folder could not take', () => {
@@ -138,13 +138,13 @@ describe('files cross every boundary as they are', () => {
     })
     const draft = { lessonId: 'a', version: 1, edits: { ...FILES, gone: null }, open: [], active: '' }
     const steps = [
-      stepBetween({ ...draft, version: 0, edits: {} }, draft),
-      stepBetween(draft, { ...draft, edits: { ...FILES, 'main.py': 'c' } }),
+      diffDrafts({ ...draft, version: 0, edits: {} }, draft),
+      diffDrafts(draft, { ...draft, edits: { ...FILES, 'main.py': 'c' } }),
     ]
-    const journal = journalOf()
+    const journal = createLocalJournal()
     journal.write('a', steps)
     expect(journal.read('a')).toEqual(steps)
-    expect(journalOf('somebody else').read('a')).toBeNull()
+    expect(createLocalJournal('somebody else').read('a')).toBeNull()
     // The format that pages wrote before there were steps.
     stored.set('faultline:journal:a', JSON.stringify(draft))
     expect(journal.read('a')).toEqual(draft)
@@ -170,10 +170,10 @@ describe('files cross every boundary as they are', () => {
 describe("the root's checks/", () => {
   it('is for pytest if it holds a test, and a package of the services but for those', () => {
     const own = { 'checks/health.py': 'healthy = True', 'checks/data.json': '1', 'main.py': '' }
-    expect([servicesIn(own), checksIn(own)]).toEqual([own, {}])
+    expect([selectServiceFiles(own), selectPytestFiles(own)]).toEqual([own, {}])
     const tests = { 'checks/conftest.py': '', 'checks/deep/test_a.py': '' }
-    expect(servicesIn({ ...own, ...tests })).toEqual(own)
-    expect(checksIn({ ...own, ...tests })).toEqual({
+    expect(selectServiceFiles({ ...own, ...tests })).toEqual(own)
+    expect(selectPytestFiles({ ...own, ...tests })).toEqual({
       'checks/health.py': 'healthy = True',
       'checks/data.json': '1',
       ...tests,

@@ -1,33 +1,33 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { inWords, LIMITS, SERVER_LIMITS } from '../../src/contract/limits.ts'
+import { formatThousands, LIMITS, SERVER_LIMITS } from '../../src/contract/limits.ts'
 
 const MB = 1024 * 1024
 
 /** The text of each limit in docs/projects/LIMITS.md, in the page's order. */
 const WRITTEN: Record<keyof typeof LIMITS, string> = {
   folderBytes: `${LIMITS.folderBytes / MB} MB`,
-  folderFiles: inWords(LIMITS.folderFiles),
-  processes: inWords(LIMITS.processes),
-  environments: inWords(LIMITS.environments),
-  allEnvironments: inWords(LIMITS.allEnvironments),
-  pods: inWords(LIMITS.pods),
-  replicas: inWords(LIMITS.replicas),
-  output: `${inWords(LIMITS.output)} bytes at once`,
-  events: inWords(LIMITS.events),
+  folderFiles: formatThousands(LIMITS.folderFiles),
+  processes: formatThousands(LIMITS.processes),
+  environments: formatThousands(LIMITS.environments),
+  allEnvironments: formatThousands(LIMITS.allEnvironments),
+  pods: formatThousands(LIMITS.pods),
+  replicas: formatThousands(LIMITS.replicas),
+  output: `${formatThousands(LIMITS.output)} bytes at once`,
+  events: formatThousands(LIMITS.events),
   memory: `${LIMITS.memory / MB} MB`,
   databaseBytes: `${LIMITS.databaseBytes / MB} MB`,
   databaseLog: `${LIMITS.databaseLog / MB} MB`,
   modelBytes: `${LIMITS.modelBytes / MB} MB`,
-  children: inWords(LIMITS.children),
-  threads: inWords(LIMITS.threads),
+  children: formatThousands(LIMITS.children),
+  threads: formatThousands(LIMITS.threads),
   ticks: `${LIMITS.ticks / 20_000} million turns`,
   virtualTime: `${LIMITS.virtualTime / 3600e9} hours`,
-  longestTime: `${inWords(LIMITS.longestTime / 3600e9)} hours`,
-  yamlLevels: inWords(LIMITS.yamlLevels),
-  jsonLevels: inWords(LIMITS.jsonLevels),
+  longestTime: `${formatThousands(LIMITS.longestTime / 3600e9)} hours`,
+  yamlLevels: formatThousands(LIMITS.yamlLevels),
+  jsonLevels: formatThousands(LIMITS.jsonLevels),
   answers: `${LIMITS.answers / 1e6} million characters`,
-  judgeMemory: `${inWords(LIMITS.judgeMemory / MB)} MB`,
+  judgeMemory: `${formatThousands(LIMITS.judgeMemory / MB)} MB`,
 }
 
 /** The column `limit` of the table with this first heading. */
@@ -43,7 +43,7 @@ function documented(heading: string): string[] {
 
 it('[L2] the documented limits of the servers are those of the code', () => {
   expect(documented('of a server').map((text) => /^[\d,]*\d/.exec(text)?.[0])).toEqual(
-    Object.values(SERVER_LIMITS).map(inWords),
+    Object.values(SERVER_LIMITS).map(formatThousands),
   )
 })
 

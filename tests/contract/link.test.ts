@@ -3,7 +3,7 @@ import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import type { RunLink } from '../../src/contract/link.ts'
 import {
-  digestOf,
+  computeFilesDigest,
   LINK_PATH,
   LinkError,
   MAX_LINK_LENGTH,
@@ -13,7 +13,7 @@ import {
 
 const LINK: RunLink = {
   lesson: '04-resilience/01-timeouts',
-  start: digestOf({ 'compose.yaml': 'services: {}' }),
+  start: computeFilesDigest({ 'compose.yaml': 'services: {}' }),
   edits: { 'orders/main.py': 'print("Grüße, 世界 🧵")\n', 'orders/old.py': null },
   seed: 7,
   commands: [
@@ -137,7 +137,7 @@ describe('[L3] a link to a run', () => {
   })
 
   it('names the same files alike in any order, and others differently', () => {
-    expect(digestOf({ a: '1', b: '2' })).toBe(digestOf({ b: '2', a: '1' }))
-    expect(digestOf({ a: '1', b: '2' })).not.toBe(digestOf({ a: '12', b: '' }))
+    expect(computeFilesDigest({ a: '1', b: '2' })).toBe(computeFilesDigest({ b: '2', a: '1' }))
+    expect(computeFilesDigest({ a: '1', b: '2' })).not.toBe(computeFilesDigest({ a: '12', b: '' }))
   })
 })

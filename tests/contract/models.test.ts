@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { Tensor } from '../../src/contract/inference.ts'
-import { isModelFact, modelOf, samplesOf } from '../../src/contract/models.ts'
+import { isModelFact, parseModelPath, sampleTensors } from '../../src/contract/models.ts'
 
-const valuesOf = (tensor: Tensor) => samplesOf({ x: tensor })[0]!.values
+const valuesOf = (tensor: Tensor) => sampleTensors({ x: tensor })[0]!.values
 
 describe('[I10] what the log keeps of a run', () => {
   it('has the first 64 values, with numbers as they were written', () => {
-    const [sample] = samplesOf({
+    const [sample] = sampleTensors({
       x: { type: 'float32', shape: [100, 2], data: Float32Array.from({ length: 200 }, (_, i) => i + 0.1) },
     })
     expect(sample).toMatchObject({ name: 'x', type: 'float32', shape: [100, 2] })
@@ -36,7 +36,7 @@ describe('[I10] what the log keeps of a run', () => {
   })
 
   it('has the probabilities of classes as rows', () => {
-    const [sample] = samplesOf({
+    const [sample] = sampleTensors({
       p: { type: 'maps', classes: ['stays', 'goes'], rows: [Float32Array.of(0.9, 0.1), Float32Array.of(0.3, 0.7)] },
     })
     expect(sample).toEqual({ name: 'p', type: 'float32', shape: [2, 2], values: [0.9, 0.1, 0.3, 0.7] })
@@ -61,5 +61,5 @@ it.each([
   ['model-2.onnx', 'model', '2'],
   ['/1/model.onnx', 'model', '1'],
 ])('[I10] %s is the model %s, version "%s"', (path, model, version) => {
-  expect(modelOf(path)).toEqual({ model, version })
+  expect(parseModelPath(path)).toEqual({ model, version })
 })

@@ -1,6 +1,6 @@
 import { readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { asWritten, evidenceText, replay, type Replay } from '../../src/grading/evidence.ts'
+import { normaliseEvidence, evidenceText, replayEvidence, type Replay } from '../../src/grading/evidence.ts'
 import { courseVersion, faultlineVersion } from '../../src/node/versions.ts'
 import { AT, PASSPHRASE, school, type School } from './certify/school.ts'
 import { lesson, SOLUTION } from '../cli/course.ts'
@@ -110,13 +110,13 @@ it('[A12] evidence records the versions that it was graded with, and a failed ru
       course: 'def',
     })
   const text = await write()
-  expect([await write(), asWritten(JSON.stringify(JSON.parse(text), null, 2))]).toEqual([text, text])
-  expect((await replay(text, made.dir)).message).toContain(
+  expect([await write(), normaliseEvidence(JSON.stringify(JSON.parse(text), null, 2))]).toEqual([text, text])
+  expect((await replayEvidence(text, made.dir)).message).toContain(
     'It was graded with Faultline 0.0.9+abc and course version def; ' +
       `you have Faultline ${await faultlineVersion()} and course version ${await courseVersion(made.dir)}.`,
   )
   rmSync(made.at('lessons'), { recursive: true })
-  expect(await replay(text, made.dir)).toMatchObject({
+  expect(await replayEvidence(text, made.dir)).toMatchObject({
     repeated: false,
     message: expect.stringContaining('holds no lessons'),
   })

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { csvIn, parseCsv } from '../../src/grading/csv.ts'
+import { formatCsvInDialect, parseCsv } from '../../src/grading/csv.ts'
 import type { Assignment } from '../../src/grading/gradebook/columns.ts'
-import { fillIn } from '../../src/grading/gradebook/fill-in.ts'
-import { namingOf } from '../../src/grading/intake/owner-from-file-name.ts'
+import { writeGradesIntoTable } from '../../src/grading/gradebook/fill-in.ts'
+import { parseUploadName } from '../../src/grading/intake/owner-from-file-name.ts'
 import type { Submission } from '../../src/grading/intake/submissions.ts'
 import type { Standing } from '../../src/grading/results.ts'
 import { Learners } from '../../src/grading/roster/match-uploads.ts'
@@ -18,7 +18,7 @@ function filled(file: string | Uint8Array, grades: [string, string, number][], m
   const submissions = grades.map(
     ([name, lesson]) =>
       ({
-        uploads: [{ ...namingOf(name, true), place: name, isFolder: true }],
+        uploads: [{ ...parseUploadName(name, true), place: name, isFolder: true }],
         found: [{ lesson }],
         rejected: [],
       }) as unknown as Submission,
@@ -37,8 +37,8 @@ function filled(file: string | Uint8Array, grades: [string, string, number][], m
     { id: FIRST, title: 'First endpoint', pointsMax: 8, ...more },
     { id: TIMEOUTS, title: 'Timeouts, everywhere', pointsMax: 8 },
   ]
-  const { rows, ...rest } = fillIn(table, { standings, excused: [] }, assignments, all)
-  return { lines: csvIn(table.dialect, rows).split('\r\n').slice(0, -1), ...rest }
+  const { rows, ...rest } = writeGradesIntoTable(table, { standings, excused: [] }, assignments, all)
+  return { lines: formatCsvInDialect(table.dialect, rows).split('\r\n').slice(0, -1), ...rest }
 }
 
 const CANVAS = `\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Essay (77),Current Score,Final Score
@@ -188,7 +188,9 @@ it('[GR6] reads back any table that it has written', () => {
   fc.assert(
     fc.property(fc.array(fc.array(cell, { minLength: 1 })), fc.constantFrom(',', ';', '\t'), (rows, separator) => {
       expect(
-        parseCsv(csvIn({ separator, marked: false, decimal: '.' }, rows), separator).map(({ cells }) => cells),
+        parseCsv(formatCsvInDialect({ separator, marked: false, decimal: '.' }, rows), separator).map(
+          ({ cells }) => cells,
+        ),
       ).toEqual(rows)
     }),
     { seed: 4, numRuns: 200 },

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 import { failureLines } from '../../src/contract/failure-text.ts'
-import { gradedLessons } from '../../src/grading/course.ts'
+import { loadGradedLessons } from '../../src/grading/course.ts'
 import { Grader, type Grade, type GradedLesson } from '../../src/grading/grader.ts'
 import { NOTHING_WITHHELD, type Withheld } from '../../src/grading/grading-yaml.ts'
 import * as sandbox from '../../src/node/sandbox/index.ts'
@@ -25,7 +25,7 @@ function courseAt(changes: Record<string, string> = {}, settings = ''): string {
 }
 
 const load = async (dir: string, withheld: Withheld = NOTHING_WITHHELD): Promise<GradedLesson> =>
-  (await (await gradedLessons(dir, undefined)).with(withheld)).get(ID)!
+  (await (await loadGradedLessons(dir, undefined)).with(withheld)).get(ID)!
 
 const limits = (seconds = 60) => ({ seconds, ended: new AbortController().signal })
 
@@ -127,6 +127,6 @@ def test_status(lab): assert lab.seed != 9 or "hello" in lab.get("http://greeter
 
 it('the course has its title, also when a single lesson is graded', async () => {
   const dir = courseAt({}, 'title: Caching\n')
-  expect((await gradedLessons(dir, undefined)).title).toBe('Caching')
-  expect((await gradedLessons('.', path.join(dir, 'lessons', ID))).title).toBe('Caching')
+  expect((await loadGradedLessons(dir, undefined)).title).toBe('Caching')
+  expect((await loadGradedLessons('.', path.join(dir, 'lessons', ID))).title).toBe('Caching')
 })

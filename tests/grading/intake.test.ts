@@ -2,12 +2,12 @@ import { symlinkSync } from 'node:fs'
 import path from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { zipOf } from '../../src/node/archive/zip.ts'
+import { createZip } from '../../src/node/archive/zip.ts'
 import type { Class } from '../../src/grading/read-class.ts'
-import { namingOf } from '../../src/grading/intake/owner-from-file-name.ts'
-import { place } from '../../src/grading/intake/match-files-to-lesson.ts'
-import { filesToEdit, recogniser } from '../../src/grading/intake/resemblance.ts'
-import { outcomesOf } from '../../src/grading/standings.ts'
+import { parseUploadName } from '../../src/grading/intake/owner-from-file-name.ts'
+import { matchFilesToLesson } from '../../src/grading/intake/match-files-to-lesson.ts'
+import { filesToEdit, createLessonRecogniser } from '../../src/grading/intake/resemblance.ts'
+import { computeStandings } from '../../src/grading/standings.ts'
 import { loadLessons } from '../../src/course/lesson/load.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
@@ -43,7 +43,7 @@ describe('[GR2] a submission', () => {
   })
 
   it('is not graded as the starter when an archive lies within it', async () => {
-    const zip = zipOf({ ...projectOf(mainOf('01-hello', 'starter')), 'mine.zip': zipOf({ 'main.py': MAIN }) })
+    const zip = createZip({ ...projectOf(mainOf('01-hello', 'starter')), 'mine.zip': createZip({ 'main.py': MAIN }) })
     expect(rejectedIn(await classOf({ 'class/one.zip': zip }, { lesson: HELLO }))).toEqual([
       expect.stringContaining('but mine.zip beside it'),
     ])
@@ -54,8 +54,8 @@ describe('[GR2] a submission', () => {
       {
         [`${HELLO}/solution/clock/main.py`]: 'hour = 13\n',
         'class/a/greeter/main.py': MAIN,
-        'class/b/clock.zip': zipOf({ 'clock/main.py': 'hour = 13\n' }),
-        'class/b/greeter.zip': zipOf({ 'greeter/main.py': MAIN }),
+        'class/b/clock.zip': createZip({ 'clock/main.py': 'hour = 13\n' }),
+        'class/b/greeter.zip': createZip({ 'greeter/main.py': MAIN }),
       },
       { lesson: HELLO },
     )
@@ -87,10 +87,10 @@ describe('[GR2] a submission', () => {
         await classOf({
           'class/a/week 1/01-hello (2)/greeter/main.py': MAIN,
           'class/a/02-goodbye.py': GOODBYE,
-          'class/b_02-goodbye.zip': zipOf({ 'main.py': 'x = 1\n' }),
+          'class/b_02-goodbye.zip': createZip({ 'main.py': 'x = 1\n' }),
           'class/c.py': GOODBYE,
           'class/01-hello/d/main.py': 'x = 1\n',
-          'class/01-hello/e.zip': zipOf({ 'main.py': 'x = 1\n' }),
+          'class/01-hello/e.zip': createZip({ 'main.py': 'x = 1\n' }),
           'class/01-hello-f/main.py': 'x = 1\n',
         }),
       ),
@@ -106,7 +106,7 @@ describe('[GR2] a submission', () => {
   })
 
   it('for another lesson is not graded as poor work for this one', async () => {
-    const read = await classOf({ 'class/one/02-goodbye.zip': zipOf(projectOf(GOODBYE)) }, { lesson: HELLO })
+    const read = await classOf({ 'class/one/02-goodbye.zip': createZip(projectOf(GOODBYE)) }, { lesson: HELLO })
     expect([attemptsIn(read), rejectedIn(read)]).toEqual([
       [],
       [expect.stringContaining('it is for 01-part/02-goodbye, which is not being graded')],
@@ -119,7 +119,7 @@ describe('[GR1] a class', () => {
     const read = await classOf(
       {
         'class/notes.txt': '',
-        'class/a/01-hello.zip': zipOf({ 'main.py': MAIN, '../up.py': '' }),
+        'class/a/01-hello.zip': createZip({ 'main.py': MAIN, '../up.py': '' }),
         'class/a/report.pdf': '',
         'class/b.json': '',
         'class/c.docx': 'PK',
@@ -150,14 +150,14 @@ describe('[GR1] a class', () => {
       'a_1_100_main.py': GOODBYE,
       'b_2_200_main.py': GOODBYE,
       'c_3_300_main.py': 'x = 1\n',
-      'd_4_400_01-hello.zip': zipOf(projectOf(MAIN)),
+      'd_4_400_01-hello.zip': createZip(projectOf(MAIN)),
     }
     const named = {
-      'class/Homework 2.zip': zipOf(uploads),
+      'class/Homework 2.zip': createZip(uploads),
       'withheld/grading.yaml': 'lessons: {02-goodbye: {column: Homework 2}}',
     }
 
-    it.each([named, { 'class/submissions (1).zip': zipOf(uploads) }])(
+    it.each([named, { 'class/submissions (1).zip': createZip(uploads) }])(
       'which never counts as an attempt at the first',
       async (files) => {
         const read = await classOf(files)
@@ -174,7 +174,7 @@ describe('[GR1] a class', () => {
       const grades = new Map(
         attempts.map(({ key }, points) => [key, { points, pointsMax: 4, problem: '', checks: [] }]),
       )
-      expect(outcomesOf(learners, attempts, grades, rules)).toMatchObject({
+      expect(computeStandings(learners, attempts, grades, rules)).toMatchObject({
         standings: [{ learner: 'b', points: 1 }],
         ungraded: [{ learner: 'a', problem: expect.stringContaining('it looks like work for 01-part/02-goodbye') }],
       })
@@ -183,7 +183,7 @@ describe('[GR1] a class', () => {
 
   it('may be an archive of its folder', async () => {
     const files = {
-      'class.zip': zipOf({ 'class/a/01-hello/main.py': MAIN, 'class/b.py': GOODBYE, '__MACOSX/class/._b.py': '' }),
+      'class.zip': createZip({ 'class/a/01-hello/main.py': MAIN, 'class/b.py': GOODBYE, '__MACOSX/class/._b.py': '' }),
     }
     const read = await classOf(files, { submissions: 'class.zip' })
     expect(read.attempts.map((one) => one.place)).toEqual(['class.zip/class/a', 'class.zip/class/b.py'])
@@ -191,8 +191,8 @@ describe('[GR1] a class', () => {
 
   it('does not unpack archives within archives for ever', async () => {
     const nested = Array.from({ length: 6 }).reduce<Uint8Array>(
-      (inner) => zipOf({ 'a.zip': inner }),
-      zipOf({ 'main.py': MAIN }),
+      (inner) => createZip({ 'a.zip': inner }),
+      createZip({ 'main.py': MAIN }),
     )
     expect(rejectedIn(await classOf({ 'class/one.zip': nested }, { lesson: HELLO }))).toEqual([
       expect.stringContaining('too deep within other archives'),
@@ -200,7 +200,7 @@ describe('[GR1] a class', () => {
   })
 
   it("lets nobody submit under another learner's name", async () => {
-    const forged = zipOf({ 'two_2_20_main.py': MAIN, 'three_3_30_main.py': MAIN })
+    const forged = createZip({ 'two_2_20_main.py': MAIN, 'three_3_30_main.py': MAIN })
     const { learners } = await classOf({
       'class/one_1_10_submissions.zip': forged,
       'class/01-hello-four/.git/HEAD': '',
@@ -220,13 +220,13 @@ it('[GR3] reads the names of Canvas and Moodle, whatever the learner has called 
       fc.boolean(),
       original,
       (name, user, file, isLate, own) => {
-        expect(namingOf(`${name}_${isLate ? 'LATE_' : ''}${user}_${file}_${own}`, false)).toEqual({
+        expect(parseUploadName(`${name}_${isLate ? 'LATE_' : ''}${user}_${file}_${own}`, false)).toEqual({
           owner: { platform: 'canvas', name, number: String(user) },
           original: own,
           isMarkedLate: isLate,
           attachment: String(file),
         })
-        expect(namingOf(`A ${name}_${user}_assignsubmission_file_${own}`, false)).toEqual({
+        expect(parseUploadName(`A ${name}_${user}_assignsubmission_file_${own}`, false)).toEqual({
           owner: { platform: 'moodle', name: `A ${name}`, number: String(user) },
           original: own,
         })
@@ -234,12 +234,12 @@ it('[GR3] reads the names of Canvas and Moodle, whatever the learner has called 
     ),
     { seed: 3, numRuns: 300 },
   )
-  expect(namingOf('one_2026_12_24.zip', false).owner.platform).toBe('')
-  expect(namingOf('LATE_anon_aB3xZ_99_main.py', false)).toMatchObject({
+  expect(parseUploadName('one_2026_12_24.zip', false).owner.platform).toBe('')
+  expect(parseUploadName('LATE_anon_aB3xZ_99_main.py', false)).toMatchObject({
     owner: { name: '', number: 'anon_aB3xZ' },
     isMarkedLate: true,
   })
-  expect(namingOf('one_17_text.html', false)).toMatchObject({
+  expect(parseUploadName('one_17_text.html', false)).toMatchObject({
     owner: { name: 'one', number: '17' },
     isMarkedLate: false,
   })
@@ -247,13 +247,13 @@ it('[GR3] reads the names of Canvas and Moodle, whatever the learner has called 
 
 describe('[GR2] in the lessons of our course', async () => {
   const all = (await loadLessons(ROOT)).filter(({ lesson }) => !lesson.sitting)
-  const recognise = recogniser(all.map(({ lesson }) => lesson))
+  const recognise = createLessonRecogniser(all.map(({ lesson }) => lesson))
 
   it("a solution's file that is submitted alone is never taken for another file", () => {
     for (const { lesson } of all) {
       for (const file of filesToEdit(lesson)) {
         const name = path.posix.basename(file)
-        const placed = place({ [name]: lesson.solution[file]! }, lesson)
+        const placed = matchFilesToLesson({ [name]: lesson.solution[file]! }, lesson)
         expect.soft(placed, `${lesson.id}: ${file}`).toEqual(new Map([[file, name]]))
       }
     }

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest'
 import type { Verdict } from '../../src/contract/grade.ts'
 import { readStep } from '../../src/node/sandbox/guest-messages.ts'
 import { createProcessRuntime } from '../../src/node/sandbox/index.ts'
-import { secondsFor, untrusted } from '../../src/grading/grader.ts'
+import { computeTimeoutSeconds, listUntrustedServices } from '../../src/grading/grader.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { project } from '../cli/course.ts'
@@ -120,9 +120,11 @@ if seen:
 
 it('[G19] checks with random faults get time for each of their runs', () => {
   const lesson = (text: string) => ({ lesson: { checks: { 'checks/test_a.py': text } } as never, seeds: [1, 2] })
-  expect(secondsFor(lesson('lab.get(URL)'), { seconds: 300 })).toBe(300)
-  expect(secondsFor(lesson('for run in lab.random_faults():'), { seconds: 300 })).toBe(2300)
-  expect(secondsFor(lesson('for run in lab.random_faults(for_=5):'), { seconds: 300, randomRuns: 20 })).toBe(340)
+  expect(computeTimeoutSeconds(lesson('lab.get(URL)'), { seconds: 300 })).toBe(300)
+  expect(computeTimeoutSeconds(lesson('for run in lab.random_faults():'), { seconds: 300 })).toBe(2300)
+  expect(computeTimeoutSeconds(lesson('for run in lab.random_faults(for_=5):'), { seconds: 300, randomRuns: 20 })).toBe(
+    340,
+  )
 })
 
 it('[G8] nothing is taken on trust from a thread that may have been taken over', () => {
@@ -155,9 +157,9 @@ it('[G8] a service is trusted only as the lesson has it: its files and its comma
     ...given,
     services: given.services.map((service) => ({ ...service, command: ['python', '-c', 'print(1)'] })),
   }
-  expect(untrusted({ start }, given, given, start)).toEqual([])
-  expect(untrusted({ start }, given, given, { ...start, 'greeter/more.py': '' })).toEqual(['greeter'])
-  expect(untrusted({ start }, given, other, start)).toEqual(['greeter'])
+  expect(listUntrustedServices({ start }, given, given, start)).toEqual([])
+  expect(listUntrustedServices({ start }, given, given, { ...start, 'greeter/more.py': '' })).toEqual(['greeter'])
+  expect(listUntrustedServices({ start }, given, other, start)).toEqual(['greeter'])
 })
 
 it('[G8] a service that mounts a changed file is not trusted either', () => {
@@ -168,8 +170,8 @@ it('[G8] a service that mounts a changed file is not trusted either', () => {
     'notes/todo.txt': '',
   }
   const lab = readLab(start).lab!
-  expect(untrusted({ start }, lab, lab, { ...start, 'notes/todo.txt': 'more' })).toEqual([])
-  expect(untrusted({ start }, lab, lab, { ...start, 'shared/code.py': 'print(1)' })).toEqual(['web'])
+  expect(listUntrustedServices({ start }, lab, lab, { ...start, 'notes/todo.txt': 'more' })).toEqual([])
+  expect(listUntrustedServices({ start }, lab, lab, { ...start, 'shared/code.py': 'print(1)' })).toEqual(['web'])
 })
 
 it('[G8] a function in a thread of its own does the same, byte for byte', async () => {

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { zipOf } from '../../src/node/archive/zip.ts'
+import { createZip } from '../../src/node/archive/zip.ts'
 import type { Class } from '../../src/grading/read-class.ts'
 import { readTime } from '../../src/grading/lateness/dates.ts'
 import { classOf } from './made-up.ts'
@@ -58,7 +58,7 @@ describe('[GR4] lateness', () => {
   })
 
   it('is not taken from an archive of the class', async () => {
-    const files = { 'all.zip': zipOf({ 'A_1_assignsubmission_file/main.py': MAIN }), ...policy() }
+    const files = { 'all.zip': createZip({ 'A_1_assignsubmission_file/main.py': MAIN }), ...policy() }
     await expect(classOf(files, { submissions: 'all.zip', dates: { 'all.zip': '2020-01-15' } })).rejects.toThrow(
       'the archive does not say when these learners submitted: A.',
     )

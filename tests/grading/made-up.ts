@@ -2,7 +2,7 @@ import { utimesSync } from 'node:fs'
 import path from 'node:path'
 import { onTestFinished } from 'vitest'
 import { readClass, type Class, type ClassInputs } from '../../src/grading/read-class.ts'
-import { problemText } from '../../src/node/errors.ts'
+import { formatFolderProblem } from '../../src/node/errors.ts'
 import { UsageError } from '../../src/contract/usage-error.ts'
 import { folder } from '../cli/faultline.ts'
 import { COURSE } from './platforms/course.ts'
@@ -35,7 +35,7 @@ export async function classOf(
     return await readClass(submissions, { course: '.', out: 'results', randomRuns: 1, withheld, ...inputs }, 'scratch')
   } catch (error) {
     throw error instanceof UsageError
-      ? new Error([error.message, ...error.problems.map((one) => problemText(one))].join('\n'))
+      ? new Error([error.message, ...error.problems.map((one) => formatFolderProblem(one))].join('\n'))
       : error
   } finally {
     process.chdir(cwd)

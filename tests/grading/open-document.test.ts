@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { gradebookFiles } from '../../src/grading/gradebook/write.ts'
-import { tableIn } from '../../src/grading/spreadsheet.ts'
-import { zipOf } from '../../src/node/archive/zip.ts'
+import { parseSpreadsheet } from '../../src/grading/spreadsheet.ts'
+import { createZip } from '../../src/node/archive/zip.ts'
 
 const cell = (text: string, attributes = ''): string =>
   `<table:table-cell ${attributes}><text:p>${text}</text:p></table:table-cell>\n`
@@ -12,8 +12,8 @@ const sheet = (name: string, rows: string): string => `<table:table table:name="
 const contentOf = (sheets: string): string =>
   `<?xml version="1.0"?>\n<office:document-content><office:body><office:spreadsheet>${sheets}</office:spreadsheet></office:body></office:document-content>`
 const read = (content: string) => {
-  const zip = zipOf({ mimetype: 'application/vnd.oasis.opendocument.spreadsheet', 'content.xml': content })
-  return tableIn('a.ods', Buffer.from(zip), 'a roster')
+  const zip = createZip({ mimetype: 'application/vnd.oasis.opendocument.spreadsheet', 'content.xml': content })
+  return parseSpreadsheet('a.ods', Buffer.from(zip), 'a roster')
 }
 
 describe('[GR10] an .ods file', () => {
@@ -39,7 +39,7 @@ describe('[GR10] an .ods file', () => {
       { line: 6, cells: ['Learner Two', '', '', 0, ''] },
     ])
     const written = await gradebookFiles(table, [table.head, table.rows[1]!.cells])
-    expect((await tableIn('b.xlsx', Buffer.from(written['gradebook.xlsx']!), '')).head).toEqual(table.head)
+    expect((await parseSpreadsheet('b.xlsx', Buffer.from(written['gradebook.xlsx']!), '')).head).toEqual(table.head)
   })
 
   it.each([

@@ -3,18 +3,18 @@ import path from 'node:path'
 import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { EARLIER_EDITIONS, earlierEditionsText } from '../../src/contract/earlier-editions.ts'
-import { textsOf, type Files } from '../../src/contract/files.ts'
-import { compare, givenProgramsOf, ownProgramOf } from '../../src/grading/compare-submissions.ts'
-import { gradedLessons } from '../../src/grading/course.ts'
-import { isKitFile, kitDigestOf } from '../../src/grading/export-kit.ts'
+import { selectTextFiles, type Files } from '../../src/contract/files.ts'
+import { findSimilarOrWarn, listLessonPrograms, extractLearnerProgram } from '../../src/grading/compare-submissions.ts'
+import { loadGradedLessons } from '../../src/grading/course.ts'
+import { isKitFile, digestKitFile } from '../../src/grading/export-kit.ts'
 import type { GradedLesson } from '../../src/grading/grader.ts'
 import { NOTHING_WITHHELD } from '../../src/grading/grading-yaml.ts'
-import { ownFilesOf } from '../../src/grading/own-files.ts'
-import { MANIFEST, manifestOf } from '../../src/lab/export/manifest.ts'
+import { selectLearnerFiles } from '../../src/grading/own-files.ts'
+import { MANIFEST, buildExportManifest } from '../../src/lab/export/manifest.ts'
 import { exportProject } from '../../src/lab/export/project.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { readArchive } from '../../src/node/archive/read.ts'
-import { zipOf } from '../../src/node/archive/zip.ts'
+import { createZip } from '../../src/node/archive/zip.ts'
 import { readKit } from '../../src/node/python-sources.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline, folder } from '../cli/faultline.ts'
@@ -50,7 +50,7 @@ What needs virtual time, or a fault that only a simulated network has, is skippe
 function downloadOf(main: string): Record<string, string> {
   const files = projectOf(main)
   const exported = { title: 'Say hello', files, lab: readLab(files).lab!, checks: CHECKS, faults: [], hasWorld: false }
-  return textsOf(exportProject(exported, kit))
+  return selectTextFiles(exportProject(exported, kit))
 }
 const edited = (files: Record<string, string>, edit: (text: string) => string): Record<string, string> =>
   Object.fromEntries(Object.entries(files).map(([name, text]) => [name, edit(text)]))
@@ -62,30 +62,32 @@ function made(files: Record<string, string | Uint8Array>): string {
   return dir
 }
 const lessonOf = async (changes: Record<string, string> = {}): Promise<GradedLesson> =>
-  (await (await gradedLessons(made(changes), undefined)).with(NOTHING_WITHHELD)).get('01-part/01-hello')!
+  (await (await loadGradedLessons(made(changes), undefined)).with(NOTHING_WITHHELD)).get('01-part/01-hello')!
 
 /** Compares as the school does. */
 async function pairsAmong(submissions: Record<string, Files>): Promise<string[][]> {
   const graded = await lessonOf()
   const handedIn = Object.entries(submissions).map(([learner, files]) => ({
     learner,
-    program: ownProgramOf(graded, files),
+    program: extractLearnerProgram(graded, files),
   }))
-  return (await compare([{ lesson: '', given: givenProgramsOf(graded), handedIn }])).map(({ learners }) => learners)
+  return (await findSimilarOrWarn([{ lesson: '', given: listLessonPrograms(graded), handedIn }])).map(
+    ({ learners }) => learners,
+  )
 }
 
 describe("[GR9] a learner's own files", () => {
   it('are told from those of an export by digests that export-kit-digests.ts has to list', () => {
     const missing = Object.entries(kit.plugin).filter(([name, text]) => !isKitFile(`faultline/${name}`, text))
-    expect(missing.map(([name, text]) => `${name}: ${kitDigestOf(text)}`)).toEqual([])
+    expect(missing.map(([name, text]) => `${name}: ${digestKitFile(text)}`)).toEqual([])
   })
 
   it('are none in an untouched download, whatever its line endings', async () => {
     const graded = await lessonOf()
-    expect(ownFilesOf(graded, downloadOf(STARTER))).toEqual({})
-    expect(ownFilesOf(graded, edited(downloadOf(STARTER), onWindows))).toEqual({})
+    expect(selectLearnerFiles(graded, downloadOf(STARTER))).toEqual({})
+    expect(selectLearnerFiles(graded, edited(downloadOf(STARTER), onWindows))).toEqual({})
     const dockerfile = { 'greeter/Dockerfile': 'FROM python\n' }
-    expect(ownFilesOf(graded, { ...downloadOf(RIGHT), ...dockerfile })).toEqual({
+    expect(selectLearnerFiles(graded, { ...downloadOf(RIGHT), ...dockerfile })).toEqual({
       ...dockerfile,
       'greeter/main.py': RIGHT,
     })
@@ -96,7 +98,7 @@ describe("[GR9] a learner's own files", () => {
     // The programs in that archive have been emptied.
     const filled = Object.entries({ ...files, 'faultline/__init__.py': FIRST_INIT }).filter(([, text]) => text !== '')
     expect(kit.plugin['__init__.py']).not.toBe(FIRST_INIT)
-    expect(Object.keys(ownFilesOf(await lessonOf(), Object.fromEntries(filled))).sort()).toEqual([
+    expect(Object.keys(selectLearnerFiles(await lessonOf(), Object.fromEntries(filled))).sort()).toEqual([
       'checks/test_shop.py',
       'compose.yaml',
       'orders/main.py',
@@ -113,12 +115,12 @@ describe("[GR9] a learner's own files", () => {
       [`${HELLO}/start/greeter/main.py`]: `${STARTER}# drawn_who\n`,
     })
     for (const files of [{ ...start, ...checks }, projectOf(`${STARTER}# moon\n`)])
-      expect(ownFilesOf(graded, edited(files, onWindows))).toEqual({})
+      expect(selectLearnerFiles(graded, edited(files, onWindows))).toEqual({})
   })
 
   it('are not the rest of a generated file that learners have formatted or edited', async () => {
     const formatted = edited(downloadOf(RIGHT), (text) => text.replaceAll("'", '"').replaceAll('(\n', '('))
-    expect(ownFilesOf(await lessonOf(), formatted)).not.toHaveProperty(['faultline/lab.py'])
+    expect(selectLearnerFiles(await lessonOf(), formatted)).not.toHaveProperty(['faultline/lab.py'])
     const tinkered = { ...downloadOf(RIGHT), 'faultline/lab.py': `${kit.plugin['lab.py']}print(1)\n` }
     expect(await pairsAmong({ a: formatted, b: formatted, c: tinkered, d: tinkered })).toEqual([])
   })
@@ -128,8 +130,12 @@ describe("[GR9] a learner's own files", () => {
     ['faultline/stock.py', COPIED],
     ['faultline/wire.py', kit.plugin['wire.py'] + COPIED],
   ])("include copied code in %s, even if the export's list claims it", async (name, text) => {
-    const hidden = { ...downloadOf(RIGHT), [name]: text, [MANIFEST]: JSON.stringify(manifestOf('', { [name]: text })) }
-    expect(ownFilesOf(await lessonOf(), hidden)).toHaveProperty([name])
+    const hidden = {
+      ...downloadOf(RIGHT),
+      [name]: text,
+      [MANIFEST]: JSON.stringify(buildExportManifest('', { [name]: text })),
+    }
+    expect(selectLearnerFiles(await lessonOf(), hidden)).toHaveProperty([name])
     expect(await pairsAmong({ author: projectOf(RIGHT + COPIED), copier: hidden, other: downloadOf(RIGHT) })).toEqual([
       ['author', 'copier'],
     ])
@@ -138,13 +144,13 @@ describe("[GR9] a learner's own files", () => {
   it('are found in files that would keep a careless pattern busy for ever', async () => {
     const list = `# All that the sandbox has, in its versions.\n${'a==b==c\n'.repeat(100)}!`
     const files = { 'faultline/lab.json': '', 'faultline/tap.json': '', 'requirements.txt': list }
-    expect(Object.keys(ownFilesOf(await lessonOf(), files))).toEqual(['requirements.txt'])
+    expect(Object.keys(selectLearnerFiles(await lessonOf(), files))).toEqual(['requirements.txt'])
   })
 
   it('are all that `faultline grade` compares and shows', { timeout: 120_000 }, async () => {
     const dir = made({
-      'class/one.zip': zipOf(downloadOf(RIGHT)),
-      'class/two.zip': zipOf(edited(downloadOf(STARTER), (text) => text.replaceAll('\n', '\r\n'))),
+      'class/one.zip': createZip(downloadOf(RIGHT)),
+      'class/two.zip': createZip(edited(downloadOf(STARTER), (text) => text.replaceAll('\n', '\r\n'))),
     })
     const { code, stderr } = await faultline(dir, 'grade', 'class', '--lesson', HELLO, '--out', 'out', '--jobs', '1')
     expect(code, stderr).toBe(0)

@@ -1,8 +1,8 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { compare } from '../../src/grading/compare-submissions.ts'
+import { findSimilarOrWarn } from '../../src/grading/compare-submissions.ts'
 import { pythonTokens } from '../../src/grading/python-tokens.ts'
-import { textsOf } from '../../src/contract/files.ts'
+import { selectTextFiles } from '../../src/contract/files.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { diceOf } from '../../tools/grading/dice.ts'
 import { vary } from '../../tools/grading/vary.ts'
@@ -59,9 +59,12 @@ print(ledger.total if lookup else None, sep="", end="!")
 `
 
 const { lesson } = await loadLesson(path.join(ROOT, 'lessons/01-rest-apis/01-first-endpoint'))
-const [starter, solution] = [textsOf(lesson.start)['orders/main.py']!, textsOf(lesson.solution)['orders/main.py']!]
+const [starter, solution] = [
+  selectTextFiles(lesson.start)['orders/main.py']!,
+  selectTextFiles(lesson.solution)['orders/main.py']!,
+]
 const compareAll = (handedIn: Record<string, string>) =>
-  compare([
+  findSimilarOrWarn([
     {
       lesson: lesson.id,
       given: [starter, solution],

@@ -2,11 +2,11 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
 import { siteVersions } from '../../src/grading/editions/course.ts'
-import type { Replayed } from '../../src/grading/sitting.ts'
+import type { ReplayedSitting } from '../../src/grading/sitting.ts'
 import { faultlineVersion } from '../../src/node/versions.ts'
 import { SECOND } from '../../src/lib/time.ts'
-import { planOf } from '../../src/course/sitting/plan.ts'
-import { deploying } from '../../src/course/sitting/play.ts'
+import { planSitting } from '../../src/course/sitting/plan.ts'
+import { buildCandidateCommands } from '../../src/course/sitting/play.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { quiz, QUIZ_COURSE, QUIZ_FOLDER, recordOf } from '../course/sitting/quiz.ts'
 import { faultline, folder } from '../cli/faultline.ts'
@@ -38,7 +38,7 @@ it('[Z10] a released sitting of the drill passes after its template and its rule
   const file = path.join(ROOT, 'tests/course/sitting/released/01-incident-drill.json')
   const { code, stdout, stderr } = await run('test', file, '--lesson', drill, '--json')
   expect([code, stderr]).toEqual([0, ''])
-  const result = JSON.parse(stdout) as Replayed
+  const result = JSON.parse(stdout) as ReplayedSitting
   expect(result).toMatchObject({ passed: true, points: 9, pointsMax: 11, needed: 8, minutes: 30 })
   expect(result.notes[0]).toMatch(/earlier edition .* 30 minutes, 8 of 11 points to pass/)
 
@@ -58,8 +58,8 @@ it('[Z9] [Z10] `check` archives an edition, and `grade` and `verify` use it afte
 
   const lesson = await quiz()
   const { course, editions } = await siteVersions(made.dir, [lesson])
-  const plan = planOf(lesson, { seed: 1 })
-  const commands = deploying(
+  const plan = planSitting(lesson, { seed: 1 })
+  const commands = buildCandidateCommands(
     plan,
     plan.tasks.map(({ mailed, solution }) => ({ t: mailed + SECOND, hunks: solution })),
   )

@@ -2,8 +2,8 @@ import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { SECOND } from '../../src/lib/time.ts'
-import { planOf, timed } from '../../src/course/sitting/plan.ts'
-import { deploying } from '../../src/course/sitting/play.ts'
+import { planSitting, toTimedCommand } from '../../src/course/sitting/plan.ts'
+import { buildCandidateCommands } from '../../src/course/sitting/play.ts'
 import { quiz, QUIZ, recordOf } from '../course/sitting/quiz.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import type { Written } from './platforms/prove.ts'
@@ -14,11 +14,11 @@ const LESSON = 'lessons/01-part/01-quiz'
 const lesson = await quiz()
 
 function sat(seed: number, more: Parameters<typeof recordOf>[1] = {}): string {
-  const plan = planOf(lesson, { seed })
+  const plan = planSitting(lesson, { seed })
   return JSON.stringify(
     recordOf(plan, {
       handedIn: 200 * SECOND,
-      commands: deploying(
+      commands: buildCandidateCommands(
         plan,
         plan.tasks.map(({ mailed, solution }) => ({ t: mailed + 5 * SECOND, hunks: solution })),
       ),
@@ -40,7 +40,7 @@ beforeAll(() => {
     'class/idle.json': sat(2, { commands: [] }),
     'class/redrawn/sitting.json': sat(5),
     'class/forger/sitting.json': sat(3, {
-      commands: [timed(SECOND, { type: 'eval', process: 'outside', id: '1', code: 'print()' })],
+      commands: [toTimedCommand(SECOND, { type: 'eval', process: 'outside', id: '1', code: 'print()' })],
     }),
   })
 })

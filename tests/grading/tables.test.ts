@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { rank, type GradedAttempt } from '../../src/grading/best-attempt.ts'
+import { rankAttempts, type GradedAttempt } from '../../src/grading/best-attempt.ts'
 import { csvCell } from '../../src/grading/csv.ts'
 import type { Grade } from '../../src/grading/grader.ts'
 import { NO_POLICY, type LessonPolicy } from '../../src/grading/grading-yaml.ts'
-import { listingsOf } from '../../src/grading/report/code.ts'
+import { buildCodeListings } from '../../src/grading/report/code.ts'
 import { reportPages } from '../../src/grading/report/pages.ts'
 import { commonMistakes, type Results, type Standing } from '../../src/grading/results.ts'
-import { escaped, resultsCsv, resultsJunit } from '../../src/grading/result-formats.ts'
+import { escapeMarkup, resultsCsv, resultsJunit } from '../../src/grading/result-formats.ts'
 import { HOSTILE } from '../../tools/grading/hostile.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 
@@ -45,7 +45,7 @@ function attempt(
 }
 
 function standing(learner: string, ...attempts: Omit<GradedAttempt, 'counted'>[]): Standing {
-  const ranked = rank(attempts, NO_POLICY)
+  const ranked = rankAttempts(attempts, NO_POLICY)
   return { learner, lesson: LESSON, points: ranked.best.counted, pointsMax: 4, evidence: '', ...ranked }
 }
 
@@ -72,7 +72,10 @@ const pagesOf = (results: Results, codes: Record<string, string> = {}): Record<s
     look: { title: results.course.title },
     offsetOf: () => 0,
     codeOf: (key) =>
-      listingsOf({ start: { 'main.py': 'given = 1\n' }, solution: { 'main.py': '' } }, { 'main.py': codes[key] ?? '' }),
+      buildCodeListings(
+        { start: { 'main.py': 'given = 1\n' }, solution: { 'main.py': '' } },
+        { 'main.py': codes[key] ?? '' },
+      ),
   })
 const pageOf = (pages: Record<string, string>, start: string): string =>
   Object.entries(pages)
@@ -92,7 +95,7 @@ const anyText = fc.array(unit, { maxLength: 12 }).map((units) => units.join(''))
 
 it('[GR5] counts the best of the attempts that are allowed, and late ones as the instructor says', () => {
   const of = (policy: Partial<LessonPolicy>) =>
-    rank([attempt(30, 4, { daysLate: 2 }), attempt(10, 1), attempt(20, 3), { ...attempt(15, 1), key: 'k10' }], {
+    rankAttempts([attempt(30, 4, { daysLate: 2 }), attempt(10, 1), attempt(20, 3), { ...attempt(15, 1), key: 'k10' }], {
       ...NO_POLICY,
       ...policy,
     }).best
@@ -204,7 +207,7 @@ it('[G9] keeps text as text, whatever it is', () => {
   fc.assert(
     fc.property(anyText, (name) => {
       expect(/^"?[=+\-@\t\r]/.test(csvCell(name))).toBe(false)
-      expect(escaped(name)).not.toMatch(/[<>"']|[\x00-\x08]/)
+      expect(escapeMarkup(name)).not.toMatch(/[<>"']|[\x00-\x08]/)
       expect(tagsOf(name)).toEqual(harmless)
     }),
     { seed: 7, numRuns: 100, examples: [['<script>"\u202e']] },

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it, vi } from 'vitest'
-import { gradedLessons } from '../../src/grading/course.ts'
+import { loadGradedLessons } from '../../src/grading/course.ts'
 import { Grader, type Grade } from '../../src/grading/grader.ts'
 import { NOTHING_WITHHELD } from '../../src/grading/grading-yaml.ts'
 import { course, lesson } from '../cli/course.ts'
@@ -41,7 +41,7 @@ async function courseWith(checks: string) {
     'empty/greeter/main.py': greeter('""'),
   })
   folders.push(made)
-  const graded = (await (await gradedLessons(made.dir, undefined)).with(NOTHING_WITHHELD)).get('01-part/01-hello')!
+  const graded = (await (await loadGradedLessons(made.dir, undefined)).with(NOTHING_WITHHELD)).get('01-part/01-hello')!
   const limits = { seconds: 100, ended: new AbortController().signal }
   const grade = (main: string): Promise<Grade> =>
     grader.grade(graded, { ...graded.lesson.start, 'greeter/main.py': main }, '', limits)

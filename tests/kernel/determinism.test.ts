@@ -6,7 +6,7 @@ import { isBrokerFault } from '../../src/contract/fault-targets.ts'
 import { faultSpecSchema, type FaultSpec, type FaultType } from '../../src/contract/faults.ts'
 import type { World } from '../../src/kernel/index.ts'
 import { canonicalJson } from '../../src/lib/canonical-json.ts'
-import { nextFloat, type Words } from '../../src/lib/random.ts'
+import { nextFloat, type RngState } from '../../src/lib/random.ts'
 import { booted, events, get, lab, makeWorld, service, str, text, type Script } from './fake-process.ts'
 import { http } from './scripts.ts'
 
@@ -14,7 +14,7 @@ import { http } from './scripts.ts'
  * A service that responds to requests and calls another service at random moments. All its choices come from its own
  * entropy.
  */
-const wanderer: Script<{ dice: Words; fd: number; next: number; pausing: number; resumeAt: number }> = {
+const wanderer: Script<{ dice: RngState; fd: number; next: number; pausing: number; resumeAt: number }> = {
   memory: (spec) => ({ dice: [...spec.entropy], fd: 1, next: 0, pausing: 0, resumeAt: 0 }),
   step({ now, inputs, out, wakeAt, memory: m, spec }) {
     const roll = (): number => nextFloat(m.dice)

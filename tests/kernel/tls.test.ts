@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import type { ProcessInput } from '../../src/contract/process.ts'
-import { certificateFor } from '../../src/kernel/net/public-ca.ts'
+import { issueCertificate } from '../../src/kernel/net/public-ca.ts'
 import { der, integer, oid, time } from '../../src/kernel/net/der.ts'
-import { frameOf, missing, readFrame } from '../../src/kernel/net/tls-frames.ts'
+import { encodeTlsFrame, countMissingBytes, readFrame } from '../../src/kernel/net/tls-frames.ts'
 import { booted, events, get, str, text, type Memory, type Script } from './fake-process.ts'
 import { http } from './scripts.ts'
 import { mswWorld } from './outside-world.ts'
@@ -19,11 +19,11 @@ function tlsServer(version = 0x0304, more: Record<string, unknown> = {}): Script
         if (input.kind === 'start') out({ kind: 'listen', port: 8443 })
         if (input.kind === 'eof') out({ kind: 'close', fd: input.fd })
         if (input.kind !== 'data') continue
-        const frame = missing(input.bytes) === 0 ? readFrame(input.bytes) : null
+        const frame = countMissingBytes(input.bytes) === 0 ? readFrame(input.bytes) : null
         const send = (bytes: Uint8Array): void => out({ kind: 'send', fd: input.fd, bytes })
         if (frame?.type === 'client_hello')
-          send(frameOf({ type: 'server_hello', version, alpn: 'http/1.1', chain: [], ...more }))
-        else if (frame?.type === 'finished') send(frameOf({ type: 'ticket' }))
+          send(encodeTlsFrame({ type: 'server_hello', version, alpn: 'http/1.1', chain: [], ...more }))
+        else if (frame?.type === 'finished') send(encodeTlsFrame({ type: 'ticket' }))
         else if (frame === null) send(text(http(200, `${spec.name}: ${str(input.bytes).split('\r\n')[0]}`)))
       }
     },
@@ -85,9 +85,9 @@ describe('[N5] the kernel reads what crosses a TLS connection', () => {
 
   it('a frame may come in pieces, and the request in the segment of the last', async () => {
     let got = 0
-    const hello = frameOf({ type: 'client_hello', sni: null, alpn: [], versions: [0x0304] })
+    const hello = encodeTlsFrame({ type: 'client_hello', sni: null, alpn: [], versions: [0x0304] })
     const rest = text('GET /y HTTP/1.1\r\nhost: shop\r\n\r\n')
-    const finished = frameOf({ type: 'finished', chain: [] })
+    const finished = encodeTlsFrame({ type: 'finished', chain: [] })
     const client: Script<Memory> = {
       memory: () => ({ step: 0 }),
       step({ inputs, memory, out, wakeAt, now }) {
@@ -166,7 +166,11 @@ function assemble(turn: Parameters<Script<Memory>['step']>[0], script: Script<Me
     if (input.kind !== 'data') return [input]
     held.push(...input.bytes)
     const found: ProcessInput[] = []
-    for (let left = missing(Uint8Array.from(held)); left !== null && left <= 0; left = missing(Uint8Array.from(held))) {
+    for (
+      let left = countMissingBytes(Uint8Array.from(held));
+      left !== null && left <= 0;
+      left = countMissingBytes(Uint8Array.from(held))
+    ) {
       const size = 5 + (((held[3] as number) << 8) | (held[4] as number))
       found.push({ ...input, bytes: Uint8Array.from(held.splice(0, size)) })
       if (held.length === 0) break
@@ -221,7 +225,7 @@ describe('the certificates of the outside world', () => {
   const day = Date.UTC(2026, 0, 1)
 
   it.each(['api.example.com', '198.18.0.1'])('[N3] are good in the eyes of OpenSSL: %s', (host) => {
-    const made = new X509Certificate(certificateFor({ host, from: day, to: day + 90 * 86_400_000 }))
+    const made = new X509Certificate(issueCertificate({ host, from: day, to: day + 90 * 86_400_000 }))
     expect(made.verify(ca.publicKey)).toBe(true)
     expect(made.checkIssued(ca)).toBe(true)
     expect(made.subjectAltName).toContain(host)
@@ -230,7 +234,7 @@ describe('the certificates of the outside world', () => {
 
   it('are the same for the same host and day, others for another', () => {
     const of = (host: string, from = day): string =>
-      Buffer.from(certificateFor({ host, from, to: day * 2 })).toString('hex')
+      Buffer.from(issueCertificate({ host, from, to: day * 2 })).toString('hex')
     expect(of('a.example.com')).toBe(of('a.example.com'))
     expect(new Set([of('a.example.com'), of('b.example.com'), of('a.example.com', 0)]).size).toBe(3)
   })

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest'
 import { containerPath } from '../../src/contract/container.ts'
 import { readDockerfile } from '../../src/lab/dockerfile/dockerfile.ts'
 import { buildImage } from '../../src/lab/dockerfile/layers.ts'
-import { problemsIn } from '../../src/lab/problems.ts'
+import { createProblems } from '../../src/lab/problems.ts'
 
 const PATHS = ['a.env', 'main.py', 'pkg/b.env', 'pkg/x.py', 'pkg/sub/y.py']
 
 function read(lines: string, top = '', args = {}) {
-  const problems = problemsIn('Dockerfile')
+  const problems = createProblems('Dockerfile')
   const text = `${top}FROM python AS base\n${lines}\n`
   const image = readDockerfile(text, '', { args, target: undefined, paths: PATHS }, problems)!
   const placed = image.copies.flatMap((copied) => PATHS.flatMap((path) => containerPath(copied, path) ?? []))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readLab } from '../../src/lab/read-lab.ts'
-import { problemsIn } from '../../src/lab/problems.ts'
+import { createProblems } from '../../src/lab/problems.ts'
 import { readCollector } from '../../src/lab/collector/collector.ts'
 
 const FILE = '/etc/otelcol-contrib/config.yaml'
@@ -11,7 +11,7 @@ function read(text: string, { command = '', environment = {} as Record<string, s
     'compose.yaml': `services:\n  collector:\n    image: otel/opentelemetry-collector-contrib:0.139.0\n    ${command}\n    volumes: ["./otel.yaml:${FILE}:ro"]\n    environment: ${JSON.stringify(environment)}\n`,
     'otel.yaml': text,
   })
-  const own = problemsIn('the command')
+  const own = createProblems('the command')
   const field = {
     key: 'services.collector',
     line: 1,

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { containerPath } from '../../src/contract/container.ts'
 import { readDockerfile } from '../../src/lab/dockerfile/dockerfile.ts'
-import { problemsIn } from '../../src/lab/problems.ts'
+import { createProblems } from '../../src/lab/problems.ts'
 import { only, read } from './helpers.ts'
 
 const image = (text: string, choice = {}) => {
-  const problems = problemsIn('Dockerfile')
+  const problems = createProblems('Dockerfile')
   const found = readDockerfile(text, 'shop', { args: {}, target: undefined, ...choice }, problems)
   expect(problems.list).toEqual([])
   return found!
@@ -70,7 +70,7 @@ describe('a Dockerfile', () => {
     ['', 'no FROM'],
     ['FROM a\nCOPY x', 'a source and a target'],
   ])('refuses %j', (text, message) => {
-    const problems = problemsIn('Dockerfile')
+    const problems = createProblems('Dockerfile')
     readDockerfile(text, '', { args: {}, target: undefined }, problems)
     expect(problems.list.map((problem) => problem.message).join('\n')).toContain(message)
   })

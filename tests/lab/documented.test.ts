@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { keysUnder, LEFT_OUT_KEYS, SUPPORTED_KEYS } from '../../src/lab/compose/supported-keys.ts'
+import { keysUnder, IGNORED_KEYS, SUPPORTED_KEYS } from '../../src/lab/compose/supported-keys.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
-import { nearest } from '../../src/lab/problems.ts'
+import { findClosestName } from '../../src/lab/problems.ts'
 import { read } from './helpers.ts'
 
 const page = readFileSync(new URL('../../docs/projects/COMPOSE.md', import.meta.url), 'utf8')
@@ -18,7 +18,7 @@ describe('docs/projects/COMPOSE.md', () => {
     const documented = [...section.matchAll(/^- `([^`]*)`: (.*)$/gm)].flatMap(([, parent, keys]) =>
       [...keys!.matchAll(/`([^`]+)`/g)].map((m) => `${parent}.${m[1]}`),
     )
-    expect(documented.toSorted()).toEqual([...LEFT_OUT_KEYS].toSorted())
+    expect(documented.toSorted()).toEqual([...IGNORED_KEYS].toSorted())
   })
 
   it('shows an example that can be read', () => {
@@ -44,10 +44,10 @@ describe('the table of keys', () => {
   })
 
   it('finds the nearest name, and none where nothing is near', () => {
-    expect(nearest('prots', ['expose', 'ports'])).toBe('ports')
-    expect(nearest('helthcheck', ['healthcheck'])).toBe('healthcheck')
-    expect(nearest('volumes', ['ports', 'expose'])).toBeNull()
-    expect(nearest('ports', ['ports'])).toBeNull()
+    expect(findClosestName('prots', ['expose', 'ports'])).toBe('ports')
+    expect(findClosestName('helthcheck', ['healthcheck'])).toBe('healthcheck')
+    expect(findClosestName('volumes', ['ports', 'expose'])).toBeNull()
+    expect(findClosestName('ports', ['ports'])).toBeNull()
   })
 })
 

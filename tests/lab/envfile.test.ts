@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readEnvFile } from '../../src/lab/compose/envfile.ts'
-import { problemsIn } from '../../src/lab/problems.ts'
+import { createProblems } from '../../src/lab/problems.ts'
 
 const read = (text: string) => {
-  const problems = problemsIn('.env')
+  const problems = createProblems('.env')
   return { values: readEnvFile(text, problems), problems: problems.list }
 }
 

@@ -3,16 +3,16 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { parseDocument } from 'yaml'
-import { projectOf } from '../../src/page/app/export-project.ts'
+import { buildExportedProject } from '../../src/page/app/export-project.ts'
 import { loadLessons } from '../../src/course/lesson/load.ts'
 import { repositoryFiles } from '../../src/page/stores/milestones.ts'
 import { readKit } from '../../src/node/python-sources.ts'
 import { readExported } from '../../src/cli/commands/export.ts'
 import { isProcessFault } from '../../src/contract/fault-targets.ts'
-import { textsOf } from '../../src/contract/files.ts'
+import { selectTextFiles } from '../../src/contract/files.ts'
 import type { Lesson, SavedFault } from '../../src/contract/lesson.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
-import { imageOf, pinsIn } from '../../src/lab/export/dockerfile.ts'
+import { generateImageFiles, parsePinnedVersions } from '../../src/lab/export/dockerfile.ts'
 import { exportProject } from '../../src/lab/export/project.ts'
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url))
@@ -57,7 +57,7 @@ networks: {front: {}}
 }
 const lab = readLab(files).lab!
 const exported = (...given: Parameters<typeof exportProject>): Record<string, string> =>
-  textsOf(exportProject(...given))
+  selectTextFiles(exportProject(...given))
 const project = exported(
   {
     title: 'Orders',
@@ -111,7 +111,7 @@ describe('a project for one’s own machine', () => {
 
   it('has all that its plugin imports, from the page and from the command line', () => {
     const lesson = { title: 'Orders', checks: {}, faults: [] as SavedFault[] } as Lesson
-    for (const made of [project, textsOf(projectOf(lesson, files, false))]) {
+    for (const made of [project, selectTextFiles(buildExportedProject(lesson, files, false))]) {
       const own = Object.entries(made).filter(([name]) => name.startsWith('faultline/') && name.endsWith('.py'))
       const imported = own.flatMap(([name, text]) =>
         [...text.matchAll(/^from \.(\w*) import (.+)$/gm)].flatMap(([, module, names]) =>
@@ -125,13 +125,15 @@ describe('a project for one’s own machine', () => {
 
   it('never pins both functions-framework and cloudevents, whose versions in the sandbox conflict', () => {
     const pinnedIn = (list: string | undefined) => list!.match(/^(cloudevents|functions-framework)(?===)/gm)
-    const pins = pinsIn('cloudevents==2.2.0\nfunctions-framework==3.10.2\n')
+    const pins = parsePinnedVersions('cloudevents==2.2.0\nfunctions-framework==3.10.2\n')
     const orders = lab.services[0]!
     const events = { ...files, 'orders/events.py': 'import cloudevents\n' }
-    expect(pinnedIn(imageOf('orders', [orders], events, pins)['orders/requirements.txt'])).toEqual(['cloudevents'])
+    expect(pinnedIn(generateImageFiles('orders', [orders], events, pins)['orders/requirements.txt'])).toEqual([
+      'cloudevents',
+    ])
     for (const image of [
-      imageOf('orders', [{ ...orders, command: ['functions-framework', '--target=hello'] }], events, pins),
-      imageOf('orders', [orders], { ...events, 'orders/main.py': 'import functions_framework\n' }, pins),
+      generateImageFiles('orders', [{ ...orders, command: ['functions-framework', '--target=hello'] }], events, pins),
+      generateImageFiles('orders', [orders], { ...events, 'orders/main.py': 'import functions_framework\n' }, pins),
     ])
       expect(pinnedIn(image['orders/requirements.txt'])).toEqual(['functions-framework'])
   })
@@ -156,13 +158,20 @@ describe('a project for one’s own machine', () => {
     ['from faststream.kafka import KafkaBroker', {}, 'aiokafka faststream[cli] uvicorn'],
   ])('[PG13] a service without a list of packages gets those that it uses: %j', (main, environment, names) => {
     const service = { ...lab.services[0]!, environment }
-    const image = imageOf('orders', [service], { ...files, 'orders/main.py': main }, pinsIn(kit.lock))
+    const image = generateImageFiles(
+      'orders',
+      [service],
+      { ...files, 'orders/main.py': main },
+      parsePinnedVersions(kit.lock),
+    )
     expect(image['orders/requirements.txt']!.match(/^\S+(?===)/gm)!.join(' ')).toBe(names)
   })
 
   it('[PG13] a service that chooses its imports while it runs gets all packages', () => {
     const own = { ...files, 'orders/main.py': 'import importlib\nimportlib.import_module(name)' }
-    const list = imageOf('orders', [lab.services[0]!], own, pinsIn(kit.lock))['orders/requirements.txt']!
+    const list = generateImageFiles('orders', [lab.services[0]!], own, parsePinnedVersions(kit.lock))[
+      'orders/requirements.txt'
+    ]!
     expect(list.split('\n').length).toBeGreaterThan(100)
   })
 
@@ -178,7 +187,7 @@ describe('a project for one’s own machine', () => {
       expect([...new Set(asked)], lesson.id).toEqual(['api'])
     }
     const { lesson } = milestones[1]!
-    const made = textsOf(projectOf(lesson, { ...lesson.start, ...lesson.solution }, false))
+    const made = selectTextFiles(buildExportedProject(lesson, { ...lesson.start, ...lesson.solution }, false))
     const [, own, given, added] = /## Which files are yours\n\n(.*?)\n\n(.*?)\n\n(.*?)\n/s.exec(made['FAULTLINE.md']!)!
     expect(own!.match(/(?<=`)[^`\n]+(?=`)/g)).toEqual(
       Object.keys(lesson.solution)
@@ -199,7 +208,7 @@ describe('a project for one’s own machine', () => {
       ['fastapi-cli', '0.1'],
     ])
     const [orders] = lab.services
-    const made = (more: Record<string, string>) => imageOf('orders', [orders!], { ...files, ...more }, pins)
+    const made = (more: Record<string, string>) => generateImageFiles('orders', [orders!], { ...files, ...more }, pins)
     expect(made({})['orders/requirements.txt']).toMatch(/\nuvicorn==0.58\n$/)
     const declared = made({ 'orders/requirements.txt': 'fastapi\n' })
     expect(Object.keys(declared)).toEqual(['orders/Dockerfile'])
@@ -246,7 +255,7 @@ describe('a project for one’s own machine', () => {
       kit,
     )
     expect(Object.keys(own)).not.toContain('orders/requirements.txt')
-    expect((overrideOf(textsOf(own)).services['orders'] as { healthcheck?: object }).healthcheck).toEqual({
+    expect((overrideOf(selectTextFiles(own)).services['orders'] as { healthcheck?: object }).healthcheck).toEqual({
       test: [
         'CMD',
         'python',

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { effectsOf } from '../../src/lab/dockerfile/run-lines.ts'
+import { inferRunEffects } from '../../src/lab/dockerfile/run-lines.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { only, orders, problem, read } from './helpers.ts'
 
@@ -156,13 +156,15 @@ describe('RUN lines', () => {
     [`bash -c "if [ a == 'b' ] ; then poetry install ; fi && python seed.py"`, ['python seed.py']],
     ['python -c "import a; a.b()" 2>&1 || true', ['python -c "import a; a.b()" 2>&1']],
     ['curl -s x | sh && make', ['make']],
-  ])('only whole commands are named: %s', (line, unknown) => expect(effectsOf(line, '/').unknown).toEqual(unknown))
+  ])('only whole commands are named: %s', (line, unknown) =>
+    expect(inferRunEffects(line, '/').unknown).toEqual(unknown),
+  )
 
   it('finds the commands between any separators', () => {
     const command = fc.constantFrom('make', 'make "a && b"', "make 'a; b'", 'make | tee x', 'make 2>&1')
     fc.assert(
       fc.property(fc.array(command), fc.constantFrom(' && ', '||', '; ', '\n'), (commands, separator) => {
-        expect(effectsOf(commands.join(separator), '/').unknown).toEqual(commands)
+        expect(inferRunEffects(commands.join(separator), '/').unknown).toEqual(commands)
       }),
       { seed: 1 },
     )

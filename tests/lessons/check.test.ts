@@ -3,12 +3,12 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { nameOfCheck } from '../../src/contract/check-names.ts'
 import type { Files } from '../../src/contract/files.ts'
 import { RANDOM_RUNS } from '../../src/contract/grade.ts'
-import { starterOf } from '../../src/contract/milestones.ts'
+import { buildStarterFiles } from '../../src/contract/milestones.ts'
 import { SITTING_FILE } from '../../src/contract/sitting.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
-import { isSitting, planOf, type SittingLesson } from '../../src/course/sitting/plan.ts'
-import { deploying } from '../../src/course/sitting/play.ts'
-import { gradedLessons } from '../../src/grading/course.ts'
+import { isSitting, planSitting, type SittingLesson } from '../../src/course/sitting/plan.ts'
+import { buildCandidateCommands } from '../../src/course/sitting/play.ts'
+import { loadGradedLessons } from '../../src/grading/course.ts'
 import { Grader, type Grade, type GradedLesson } from '../../src/grading/grader.ts'
 import { NOTHING_WITHHELD } from '../../src/grading/grading-yaml.ts'
 import { SECOND } from '../../src/lib/time.ts'
@@ -50,7 +50,7 @@ def pytest_collection_modifyitems(items):
  * wrong submission, and also on unseen data.
  */
 async function compareChecks(graded: GradedLesson, variants: Variant[]): Promise<void> {
-  const solution = overlay(starterOf(graded.lesson), graded.lesson.solution)
+  const solution = overlay(buildStarterFiles(graded.lesson), graded.lesson.solution)
   const { checks } = variants.find(({ kind }) => kind === 'mutant')!
   const names = checks.filter(({ outcome }) => outcome === 'failed').map(({ id }) => nameOfCheck(id))
   const failing = `[item for item in items if item.originalname in ${JSON.stringify(names)}]`
@@ -68,9 +68,9 @@ async function compareChecks(graded: GradedLesson, variants: Variant[]): Promise
 
 /** A sitting that ends soon after its first task, with or without that task's solution. */
 function sitting(lesson: SittingLesson, isSolved: boolean): Files {
-  const plan = planOf(lesson, { seed: 1 })
+  const plan = planSitting(lesson, { seed: 1 })
   const { mailed, solution } = plan.tasks[0]!
-  const commands = isSolved ? deploying(plan, [{ t: mailed + 5 * SECOND, hunks: solution }]) : []
+  const commands = isSolved ? buildCandidateCommands(plan, [{ t: mailed + 5 * SECOND, hunks: solution }]) : []
   return { [SITTING_FILE]: JSON.stringify(recordOf(plan, { handedIn: mailed + 20 * SECOND, commands }, lesson.id)) }
 }
 
@@ -96,7 +96,7 @@ describe.each(LESSONS)('%s', (id) => {
     )
 
   it('[G38] a verdict depends only on files and seed', LONG, async () => {
-    const course = await gradedLessons(ROOT, path.join(ROOT, 'lessons', id))
+    const course = await loadGradedLessons(ROOT, path.join(ROOT, 'lessons', id))
     const graded = (await course.with(NOTHING_WITHHELD)).get(id)!
     if (isSitting(graded.lesson)) await compareSittings(graded, graded.lesson)
     else await compareChecks({ ...graded, seeds: graded.seeds.slice(0, 1) }, await proved())

@@ -1,20 +1,27 @@
 import path from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { editionsOf } from '../../src/grading/editions/course.ts'
-import { lessonOf } from '../../src/grading/editions/edition.ts'
-import { replayOf } from '../../src/grading/sitting.ts'
+import { loadSittingEditions } from '../../src/grading/editions/course.ts'
+import { editionToLesson } from '../../src/grading/editions/edition.ts'
+import { prepareSittingReplay } from '../../src/grading/sitting.ts'
 import { NO_REPORT, SITTING_FILE, type Hunk } from '../../src/contract/sitting.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { newRunId } from '../../src/runtime/run-request.ts'
 import { createProcessRuntime } from '../../src/node/sandbox/index.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'
-import { patched } from '../../src/course/diff/apply-diff.ts'
-import { planOf, planWith, timed, withValues, type Plan, type SittingLesson } from '../../src/course/sitting/plan.ts'
-import { deploying, play } from '../../src/course/sitting/play.ts'
-import { resultOf } from '../../src/course/sitting/score.ts'
-import { endOf } from '../../src/course/sitting/ending.ts'
-import { editionOf } from '../../src/course/sitting/rules.ts'
+import { applyHunks } from '../../src/course/diff/apply-diff.ts'
+import {
+  planSitting,
+  planWithTasks,
+  toTimedCommand,
+  withValues,
+  type Plan,
+  type SittingLesson,
+} from '../../src/course/sitting/plan.ts'
+import { buildCandidateCommands, playSitting } from '../../src/course/sitting/play.ts'
+import { scoreSitting } from '../../src/course/sitting/score.ts'
+import { computeSittingEnd } from '../../src/course/sitting/ending.ts'
+import { computeSittingEdition } from '../../src/course/sitting/rules.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { recordOf } from '../course/sitting/quiz.ts'
 
@@ -27,20 +34,25 @@ const runtime = createProcessRuntime()
 afterAll(() => runtime.dispose())
 
 /** The exam with a mail every ten seconds. */
-const hurried = (seed: number): Plan => planOf({ ...exam, sitting: { ...exam.sitting, every: 1 / 6 } }, { seed })
+const hurried = (seed: number): Plan => planSitting({ ...exam, sitting: { ...exam.sitting, every: 1 / 6 } }, { seed })
 
 const stageOf = ({ files }: Plan) => ({ runtime, lab: readLab(files).lab!, newId: newRunId })
 
 async function sit(plan: Plan, hunks: Hunk[]) {
   const handedIn = plan.tasks.at(-1)!.mailed + 2 * SECOND
-  const log = await play(plan, deploying(plan, [{ t: handedIn - SECOND, hunks }]), endOf(handedIn), stageOf(plan))
-  return resultOf(plan, log, { handedIn, report: NO_REPORT })
+  const log = await playSitting(
+    plan,
+    buildCandidateCommands(plan, [{ t: handedIn - SECOND, hunks }]),
+    computeSittingEnd(handedIn),
+    stageOf(plan),
+  )
+  return scoreSitting(plan, log, { handedIn, report: NO_REPORT })
 }
 
 it('[Z7] whoever has learnt the practice exam by heart does not pass the exam', { timeout: 600_000 }, async () => {
   const plan = hurried(2)
-  const learnt = planWith(practice, 1, practice.sitting.tasks)
-  const solved = patched(
+  const learnt = planWithTasks(practice, 1, practice.sitting.tasks)
+  const solved = applyHunks(
     learnt.platform,
     learnt.tasks.flatMap(({ deploy, solution }) => [...deploy, ...solution]),
   )
@@ -63,16 +75,16 @@ it('[Z7] whoever does every task and turns the mails off does not pass', { timeo
 })
 
 it('[Z15] a restart shows whether a new service keeps what it has stored', { timeout: 600_000 }, async () => {
-  const plan = planWith(
+  const plan = planWithTasks(
     exam,
     1,
     exam.sitting.tasks.filter(({ name }) => name === 'cards-service'),
   )
   const { mailed, solution } = plan.tasks[0]!
-  const restart = timed(mailed + 30 * SECOND, { type: 'restart', process: 'cards' })
+  const restart = toTimedCommand(mailed + 30 * SECOND, { type: 'restart', process: 'cards' })
   const complaints = async (hunks: Hunk[]): Promise<string[]> => {
-    const commands = [...deploying(plan, [{ t: mailed - 5 * SECOND, hunks }]), restart]
-    const { seen } = await play(plan, commands, restart.t + 40 * SECOND, stageOf(plan))
+    const commands = [...buildCandidateCommands(plan, [{ t: mailed - 5 * SECOND, hunks }]), restart]
+    const { seen } = await playSitting(plan, commands, restart.t + 40 * SECOND, stageOf(plan))
     return seen.filter(({ t, ok }) => t > restart.t && !ok).map(({ message }) => message)
   }
   const line = '        await run(TABLE)\n'
@@ -88,19 +100,19 @@ it('[Z15] a restart shows whether a new service keeps what it has stored', { tim
 it('[Z10] a drill from before the tasks on deploying still earns its points', { timeout: 600_000 }, async () => {
   const dir = path.join(ROOT, 'lessons/08-capstone/01-incident-drill')
   const drill = (await loadLesson(dir)).lesson as SittingLesson
-  const editions = await editionsOf(drill, dir)
+  const editions = await loadSittingEditions(drill, dir)
   const { id, course, faultline, edition } = editions.archived.find((one) => one.id === 'ecc6acaa589b9e49')!
-  const plan = Array.from({ length: 50 }, (_, seed) => planOf(lessonOf(edition), { seed })).find(
-    (then) => editionOf(then) !== editionOf(planOf(drill, then)),
+  const plan = Array.from({ length: 50 }, (_, seed) => planSitting(editionToLesson(edition), { seed })).find(
+    (then) => computeSittingEdition(then) !== computeSittingEdition(planSitting(drill, then)),
   )!
   const { name, mailed, drawn } = plan.tasks[0]!
   const { solution, report } = withValues(
     drill.sitting.tasks.find((task) => task.name === name)!,
     drawn,
   )
-  const commands = deploying(plan, [{ t: mailed, hunks: solution }])
+  const commands = buildCandidateCommands(plan, [{ t: mailed, hunks: solution }])
   const versions = { course, faultline, edition: id }
   const record = recordOf(plan, { commands, handedIn: mailed + SECOND, report: report!, versions }, drill.id)
-  const replay = await replayOf(drill, { [SITTING_FILE]: JSON.stringify(record) }, null, editions)
+  const replay = await prepareSittingReplay(drill, { [SITTING_FILE]: JSON.stringify(record) }, null, editions)
   expect(await replay(runtime)).toMatchObject({ passed: true, points: 11 })
 })

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { expect, it, vi } from 'vitest'
 import type { LabEvent } from '../../src/contract/events.ts'
 import type { Lesson } from '../../src/contract/lesson.ts'
-import { starterOf } from '../../src/contract/milestones.ts'
+import { buildStarterFiles } from '../../src/contract/milestones.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { PACKAGE_LOCK } from '../../src/contract/packages.ts'
 import { loadLesson, loadWorld } from '../../src/course/lesson/load.ts'
@@ -140,7 +140,7 @@ for (const [id, { start, solution, predictions = [] }] of Object.entries(WALKS))
   it(`[D1] [D3] ${id}: whoever does what the text says gets each exercise ticked, and each prediction has an answer`, async () => {
     const { lesson, problems } = await loadLesson(path.join(ROOT, 'lessons', id))
     expect(problems).toEqual([])
-    const [given, solved] = [starterOf(lesson), overlay(lesson.start, lesson.solution)] as [Texts, Texts]
+    const [given, solved] = [buildStarterFiles(lesson), overlay(lesson.start, lesson.solution)] as [Texts, Texts]
 
     const all = lesson.steps!.flatMap(({ title, when }) => when.map((condition) => ({ title, condition })))
     const conditions = all.map(({ condition }) => condition)

@@ -7,10 +7,10 @@ import { loadLesson } from '../../src/course/lesson/load.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { MS, SECOND } from '../../src/lib/time.ts'
-import { billFor, functionPrices, ledger, monthOfTraffic } from '../../src/views/cost/index.ts'
+import { computeMonthlyBill, functionPrices, ledger, monthOfTraffic } from '../../src/views/cost/index.ts'
 import { readDashboard } from '../../src/views/metrics/grafana/dashboard.ts'
 import { latestTraffic } from '../../src/views/metrics/latest-traffic.ts'
-import { callsOf } from '../../src/views/metrics/service-calls.ts'
+import { collectServiceCalls } from '../../src/views/metrics/service-calls.ts'
 import { serviceRows } from '../../src/views/metrics/service-table.ts'
 import { traces } from '../../src/views/reducers/index.ts'
 import { grade } from '../checks/grade/harness.ts'
@@ -36,7 +36,7 @@ async function logOf(files: Texts, ...lines: string[]): Promise<LabEvent[]> {
 /** The table of the latest traffic. Each row is first compared with the raw requests and responses of the log. */
 function tableOf(events: readonly LabEvent[]) {
   const view = traces.apply(traces.create(), events)
-  const range = latestTraffic(callsOf(view), events.at(-1)!.t + 20 * SECOND)!
+  const range = latestTraffic(collectServiceCalls(view), events.at(-1)!.t + 20 * SECOND)!
   const rows = serviceRows(view, range, null)
   const sent = new Map(events.flatMap((one) => (one.kind === 'http.request' ? [[one.exchange, one.sent]] : [])))
   for (const { service, values } of rows) {
@@ -104,7 +104,7 @@ it('[U35] "What does it cost?": the panel has the prices that the checks compute
     return {
       receipts: prices['receipts']!.calls!,
       mails: prices['mails']!.messages!,
-      month: billFor(all, monthOfTraffic(all, now)).month,
+      month: computeMonthlyBill(all, monthOfTraffic(all, now)).month,
     }
   }
   const graded = await grade(wasteful, checks)

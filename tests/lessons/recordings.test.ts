@@ -1,11 +1,11 @@
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../src/contract/events.ts'
-import { starterOf } from '../../src/contract/milestones.ts'
+import { buildStarterFiles } from '../../src/contract/milestones.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { isSitting } from '../../src/course/sitting/plan.ts'
-import { gradedLessons } from '../../src/grading/course.ts'
-import { requestOf } from '../../src/grading/grader.ts'
+import { loadGradedLessons } from '../../src/grading/course.ts'
+import { buildCheckRequest } from '../../src/grading/grader.ts'
 import { NOTHING_WITHHELD } from '../../src/grading/grading-yaml.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
@@ -51,11 +51,11 @@ const LINKS: Record<string, string[]> = {
 
 describe('[DB1] with the recorder, a solution does what it does without', () => {
   it.each(LESSONS)('%s', { timeout: 1_400_000 }, async (id) => {
-    const course = await gradedLessons(ROOT, path.join(ROOT, 'lessons', id))
+    const course = await loadGradedLessons(ROOT, path.join(ROOT, 'lessons', id))
     const graded = (await course.with(NOTHING_WITHHELD)).get(id)!
     const { lesson } = graded
     const world = graded.world ?? undefined
-    const { run, seeds } = await requestOf(graded, overlay(starterOf(lesson), lesson.solution))
+    const { run, seeds } = await buildCheckRequest(graded, overlay(buildStarterFiles(lesson), lesson.solution))
     const logs: LabEvent[][] = []
     if (!isSitting(lesson)) {
       const checks = { ...lesson.checks, [CONFTEST]: `${lesson.checks[CONFTEST] ?? ''}${KEEP_LOGS}` }

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { canonicalJson } from '../../src/lib/canonical-json.ts'
 import { pop, push, remove, type Timed } from '../../src/lib/priority-queue.ts'
-import { diceOf, nextFloat, nextUint32, seedStream } from '../../src/lib/random.ts'
+import { hashToUnitFloat, nextFloat, nextUint32, seedStream } from '../../src/lib/random.ts'
 
 describe('the queue', () => {
   it('[T1] gives events by time, and by the order of scheduling at one time', () => {
@@ -59,7 +59,7 @@ describe('randomness', () => {
   it('[T3] throws stateless dice evenly over neighbouring numbers', () => {
     for (const share of [0.1, 0.5, 0.9]) {
       let hit = 0
-      for (let id = 0; id < 5000; id++) if (diceOf(3, 'slow', id) < share) hit++
+      for (let id = 0; id < 5000; id++) if (hashToUnitFloat(3, 'slow', id) < share) hit++
       expect(Math.abs(hit / 5000 - share)).toBeLessThan(0.03)
     }
   })

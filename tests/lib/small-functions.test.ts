@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { sameBytes, toHex } from '../../src/lib/bytes.ts'
-import { messageOf } from '../../src/lib/error-message.ts'
+import { getErrorMessage } from '../../src/lib/error-message.ts'
 import { escapeBidi } from '../../src/lib/escape-bidi.ts'
 import { isRecord } from '../../src/lib/is-record.ts'
 import { percentDecode } from '../../src/lib/percent-decode.ts'
@@ -23,7 +23,7 @@ it('isRecord accepts objects, but neither null nor arrays', () => {
 })
 
 it('messageOf describes whatever was thrown', () => {
-  expect([new TypeError('no'), 'text', undefined].map(messageOf)).toEqual(['no', 'text', 'undefined'])
+  expect([new TypeError('no'), 'text', undefined].map(getErrorMessage)).toEqual(['no', 'text', 'undefined'])
 })
 
 it('plural uses the singular for exactly one', () => {

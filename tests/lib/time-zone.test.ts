@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { daysAfter } from '../../src/grading/lateness/deadline.ts'
-import { addDays, instantOf, isTimeZone, offsetAt } from '../../src/lib/time-zone.ts'
+import { addDays, zonedTimeToUtc, isTimeZone, offsetAt } from '../../src/lib/time-zone.ts'
 
 /** The reference is Node's Temporal, which the compiler's library and many browsers lack. */
 interface Zoned {
@@ -54,7 +54,7 @@ describe('[GR5] across a change of the clocks', () => {
         expect(offsetAt(at, zone)).toBe(zoned(at, zone).offsetNanoseconds / 1e6)
         const clock = at + offsetAt(at + side, zone)
         const written = Temporal.PlainDateTime.from(new Date(clock).toISOString().slice(0, -1))
-        expect(instantOf(clock, zone)).toBe(written.toZonedDateTime(zone).epochMilliseconds)
+        expect(zonedTimeToUtc(clock, zone)).toBe(written.toZonedDateTime(zone).epochMilliseconds)
       }),
       RUNS,
     )

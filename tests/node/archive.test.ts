@@ -4,7 +4,7 @@ import { strToU8, zipSync } from 'fflate'
 import { packTar } from 'modern-tar'
 import { afterEach, expect, it } from 'vitest'
 import { filesInArchive, readArchive } from '../../src/node/archive/read.ts'
-import { zipOf } from '../../src/node/archive/zip.ts'
+import { createZip } from '../../src/node/archive/zip.ts'
 import { UsageError } from '../../src/contract/usage-error.ts'
 import { LIMITS } from '../../src/contract/limits.ts'
 import { folder } from '../cli/faultline.ts'
@@ -79,7 +79,7 @@ it('[GR2] goes by the content of an archive, and names the links in a tar', asyn
 it('[GR2] an archive that is cut or has a changed byte gives its files unchanged, or is refused', async () => {
   const text = 'print("a line of the program")\n'.repeat(20)
   const archives = [
-    zipOf({ 'main.py': text }),
+    createZip({ 'main.py': text }),
     zipSync({ 'main.py': strToU8(text) }, { level: 0, mtime: '2026-01-02' }),
     gzipSync(await tarOf({ 'main.py': text })),
   ]

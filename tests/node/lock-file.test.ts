@@ -3,7 +3,7 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { fetchWheels } from '../../tools/sandbox/fetch-wheels.ts'
-import { formatLock, parseLock, readLock, sourceOf, type LockedWheel } from '../../src/node/packages/lock-file.ts'
+import { formatLock, parseLock, readLock, classifyWheel, type LockedWheel } from '../../src/node/packages/lock-file.ts'
 import { lastError } from '../../src/node/packages/pip.ts'
 import { Progress } from '../../src/node/system/step-progress.ts'
 
@@ -40,7 +40,7 @@ describe('python/requirements.lock', () => {
   it('takes pure Python where there is, and foreign wheels only for seven packages', () => {
     const by = (source: string): string[] =>
       readLock()
-        .filter((one) => sourceOf(one.file) === source)
+        .filter((one) => classifyWheel(one.file) === source)
         .map((one) => one.name)
     expect(by('wasm')).toEqual(['argon2-cffi-bindings', 'pydantic-core'])
     expect(by('foreign')).toEqual([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { fileIn } from '../../src/node/system/npm-package.ts'
+import { readTarFile } from '../../src/node/system/npm-package.ts'
 
 /** Makes a tar archive of these files, as npm does. */
 function tarOf(files: [string, string][]): Buffer {
@@ -21,8 +21,8 @@ it('finds a file of a package', () => {
     ['package/b', 'b'.repeat(513)],
     ['package/c', 'see'],
   ])
-  expect(fileIn(tar, 'package/a')?.toString()).toBe('')
-  expect(fileIn(tar, 'package/b')?.toString()).toBe('b'.repeat(513))
-  expect(fileIn(tar, 'package/c')?.toString()).toBe('see')
-  expect(fileIn(tar, 'package/d')).toBeNull()
+  expect(readTarFile(tar, 'package/a')?.toString()).toBe('')
+  expect(readTarFile(tar, 'package/b')?.toString()).toBe('b'.repeat(513))
+  expect(readTarFile(tar, 'package/c')?.toString()).toBe('see')
+  expect(readTarFile(tar, 'package/d')).toBeNull()
 })

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { GROUPS, lockOf, membersOf, type Group, type Locked } from '../../src/node/bootstrap/package-groups.mjs'
 import { moveInto } from '../../src/node/bootstrap/packages.mjs'
 import { listFiles } from '../../src/node/system/files.ts'
-import { importsIn, isScript, reachable, sourcesOf } from '../../src/node/system/imports.ts'
+import { listImports, isScript, findReachable, collectSources } from '../../src/node/system/imports.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { pageSources } from '../../tools/site/page-steps.ts'
 import { tempFolder } from '../tools/temp.ts'
@@ -23,7 +23,7 @@ function importedOf(groups: Group[], files: string[], sourceOf = read): string[]
 }
 
 const importedBy = (files: string[]): string[] => [
-  ...reachable(files, (file) => (isScript(file) ? importsIn(file, read(file)) : [])),
+  ...findReachable(files, (file) => (isScript(file) ? listImports(file, read(file)) : [])),
 ]
 
 describe('the groups of npm packages', () => {
@@ -59,14 +59,16 @@ describe('the groups of npm packages', () => {
 
   it('let `npm start` and the plan load with only the first', () => {
     const withoutLazy = (file: string): string => read(file).replaceAll(/\bimport\('[^']+'\)/g, '')
-    const loaded = reachable(['tools/start.ts', 'tools/plan/build-plan.ts', 'tools/plan/worker.ts'], (file) =>
-      importsIn(file, withoutLazy(file)),
+    const loaded = findReachable(['tools/start.ts', 'tools/plan/build-plan.ts', 'tools/plan/worker.ts'], (file) =>
+      listImports(file, withoutLazy(file)),
     )
     expect(importedOf(['page', 'tools'], [...loaded], withoutLazy)).toEqual([])
   })
 
   it('bring what the page is made with before the tools', () => {
-    expect(importedOf(['tools'], [...pageSources(), ...sourcesOf(ROOT, ['tools/sandbox/cluster-step.ts'])])).toEqual([])
+    expect(
+      importedOf(['tools'], [...pageSources(), ...collectSources(ROOT, ['tools/sandbox/cluster-step.ts'])]),
+    ).toEqual([])
   })
 
   it('are merged into one node_modules, where a package replaces what was left of it', () => {

@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { BRIEF, FLAGS } from '../../src/node/sandbox/permissions.ts'
+import { SHORT_LIVED_FLAGS, FLAGS } from '../../src/node/sandbox/permissions.ts'
 
 it("the project's own Node knows the flags that save the sandbox compiling", () => {
   expect(FLAGS).toContain('--no-wasm-inlining-call-indirect')
-  const { status, stderr } = spawnSync(process.execPath, [...FLAGS, ...BRIEF, '-e', 'process.exit(7)'], {
+  const { status, stderr } = spawnSync(process.execPath, [...FLAGS, ...SHORT_LIVED_FLAGS, '-e', 'process.exit(7)'], {
     encoding: 'utf8',
   })
   expect([status, stderr]).toEqual([7, ''])

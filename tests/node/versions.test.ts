@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { courseVersion, faultlineVersion, gradingSources } from '../../src/node/versions.ts'
 import { writeAtomic } from '../../src/node/system/files.ts'
-import { sourcesOf } from '../../src/node/system/imports.ts'
+import { collectSources } from '../../src/node/system/imports.ts'
 import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 import { faultline } from '../cli/faultline.ts'
 
@@ -54,7 +54,7 @@ describe('versions', () => {
 
   it('[Z9] following the imports finds every module that the bundler puts into the command', () => {
     const bundled = JSON.parse(fs.readFileSync(path.join(CACHE, 'command/sources.json'), 'utf8')) as string[]
-    const found = new Set(sourcesOf(ROOT, ['src/cli/main.ts', 'src/cli/bundled/places.ts']))
+    const found = new Set(collectSources(ROOT, ['src/cli/main.ts', 'src/cli/bundled/places.ts']))
     expect(bundled.length).toBeGreaterThan(1000)
     expect(bundled.filter((name) => name.startsWith('src/') && !found.has(name))).toEqual([])
   })

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { parseSchedule, readFaults } from '../../src/cli/input/run-inputs.ts'
 import { readExperiment } from '../../src/checks/chaos/read.ts'
-import { fitsName } from '../../src/contract/container.ts'
+import { matchesWildcard } from '../../src/contract/container.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { renderReadme } from '../../src/course/lesson/readme.ts'
-import { nothing } from '../../src/lab/packages/declared.ts'
-import { specifierOf } from '../../src/lab/packages/project-file.ts'
+import { createEmptyDeclared } from '../../src/lab/packages/declared.ts'
+import { convertPoetrySpecifier } from '../../src/lab/packages/project-file.ts'
 import { readRequirements } from '../../src/lab/packages/requirements-file.ts'
 import { advance, httpDecoder } from '../../src/protocols/http/decoder.ts'
 import { FRONT, withBody, withFront } from '../course/lesson/helpers.ts'
@@ -39,12 +39,12 @@ describe('[R1] Compose files', () => {
 
   it('leave files out in time, whatever the pattern (seed 5)', () => {
     const pattern = '['.repeat(60_000)
-    expect(inTime(() => ['a', `${pattern}`, '[b'].map((name) => fitsName(`${pattern}*`, name)))).toEqual([
+    expect(inTime(() => ['a', `${pattern}`, '[b'].map((name) => matchesWildcard(`${pattern}*`, name)))).toEqual([
       false,
       true,
       false,
     ])
-    expect(['a', 'd', '[x'].map((name) => fitsName('[a-c]*', name) || fitsName('[x', name))).toEqual([
+    expect(['a', 'd', '[x'].map((name) => matchesWildcard('[a-c]*', name) || matchesWildcard('[x', name))).toEqual([
       true,
       false,
       true,
@@ -171,7 +171,7 @@ describe('[R1] experiments and faults', () => {
 describe('[R1] lists of packages', () => {
   const read = (text: string) =>
     inTime(() => {
-      const declared = nothing()
+      const declared = createEmptyDeclared()
       readRequirements({ 'requirements.txt': text }, 'requirements.txt', declared)
       return declared
     })
@@ -181,7 +181,7 @@ describe('[R1] lists of packages', () => {
     expect(read(`httpx${long}==1.0${long}# why\n`).asked).toMatchObject([{ name: 'httpx', specifier: '==1.0' }])
     expect(read(`httpx ==1${long}x\n`).unread).toMatchObject([{ place: { line: 1 } }])
     expect(read(`httpx; ${'('.repeat(50_000)}python_version < "3"\n`).asked).toMatchObject([{ name: 'httpx' }])
-    expect(specifierOf(`${'<'.repeat(100_000)}1`)).toContain('<1')
+    expect(convertPoetrySpecifier(`${'<'.repeat(100_000)}1`)).toContain('<1')
   })
 })
 

@@ -2,9 +2,9 @@ import fc from 'fast-check'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { readDockerfile } from '../../src/lab/dockerfile/dockerfile.ts'
 import { readEnvFile } from '../../src/lab/compose/envfile.ts'
-import { ignoredIn } from '../../src/lab/dockerfile/dockerignore.ts'
+import { listIgnoredFiles } from '../../src/lab/dockerfile/dockerignore.ts'
 import { interpolate } from '../../src/lab/compose/interpolate.ts'
-import { problemsIn } from '../../src/lab/problems.ts'
+import { createProblems } from '../../src/lab/problems.ts'
 import { parseScript } from '../../src/shell/syntax/parser.ts'
 import { ShellProblem } from '../../src/shell/syntax/tree.ts'
 import { plainWords, type Quote, type Reading, type TextParser } from './kit.ts'
@@ -118,7 +118,7 @@ const variables: TextParser = {
 const envFile: TextParser = {
   name: '.env',
   read(text) {
-    const problems = problemsIn('.env')
+    const problems = createProblems('.env')
     return { value: readEnvFile(text, problems), complaints: problems.list }
   },
   usual: fc
@@ -154,7 +154,7 @@ const envFile: TextParser = {
 const dockerfile: TextParser = {
   name: 'Dockerfiles',
   read(text) {
-    const problems = problemsIn('Dockerfile')
+    const problems = createProblems('Dockerfile')
     return {
       value: readDockerfile(text, 'shop', { args: { GIVEN: '1' }, target: undefined }, problems),
       complaints: problems.list,
@@ -213,9 +213,9 @@ const dockerfile: TextParser = {
 const ignored: TextParser = {
   name: '.dockerignore',
   read(text) {
-    const problems = problemsIn('Dockerfile')
+    const problems = createProblems('Dockerfile')
     const files = { '.dockerignore': text, 'main.py': '', 'data/a.csv': '', 'data/deep/b.csv': '', 'README.md': '' }
-    return { value: ignoredIn(files, '', 'Dockerfile', problems), complaints: problems.list }
+    return { value: listIgnoredFiles(files, '', 'Dockerfile', problems), complaints: problems.list }
   },
   usual: fc
     .subarray(['# not for the image', '*.md', 'data/', '**/*.csv', '!data/a.csv', '[a-m]*.py'])

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
-import { nothing, type Declared } from '../../src/lab/packages/declared.ts'
+import { createEmptyDeclared, type DeclaredPackages } from '../../src/lab/packages/declared.ts'
 import { readProject } from '../../src/lab/packages/project-file.ts'
 import { readRequirements } from '../../src/lab/packages/requirements-file.ts'
 import { double, plainWords, single, type Quote, type Reading, type TextParser } from './kit.ts'
 
 /** The package lists of a project. */
-function told(read: (declared: Declared) => void): Reading {
-  const declared = nothing()
+function told(read: (declared: DeclaredPackages) => void): Reading {
+  const declared = createEmptyDeclared()
   read(declared)
   // The message includes what to do, or the notes of the run add it.
   return {

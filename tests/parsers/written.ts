@@ -6,8 +6,8 @@ import type { Api } from '../../src/servers/brokers/kafka/wire/api.ts'
 import { API_BY_KEY } from '../../src/servers/brokers/kafka/wire/apis.ts'
 import { Malformed, Reader } from '../../src/servers/brokers/kafka/wire/reader.ts'
 import { Writer } from '../../src/servers/brokers/kafka/wire/writer.ts'
-import { blockOf, headersOf } from '../../src/servers/brokers/nats/wire/headers.ts'
-import { frameOf, missing, readFrame } from '../../src/kernel/net/tls-frames.ts'
+import { encodeHeaderBlock, parseHeaderBlock } from '../../src/servers/brokers/nats/wire/headers.ts'
+import { encodeTlsFrame, countMissingBytes, readFrame } from '../../src/kernel/net/tls-frames.ts'
 import { inTime, type Effort } from './kit.ts'
 
 /** Everything that the project writes must be read back unchanged. */
@@ -84,13 +84,13 @@ export function describeWritten({ cases, seeds }: Effort): void {
           ),
           { maxLength: 4 },
         ),
-        (pairs) => headersOf(blockOf(pairs)),
+        (pairs) => parseHeaderBlock(encodeHeaderBlock(pairs)),
       )
       check(
         fc.record({ sni: words, alpn: fc.array(words, { maxLength: 3 }) }),
         ({ sni, alpn }) => {
-          const frame = frameOf({ type: 'client_hello', sni, alpn, versions: [0x0304] })
-          return missing(frame) === 0 ? readFrame(frame) : null
+          const frame = encodeTlsFrame({ type: 'client_hello', sni, alpn, versions: [0x0304] })
+          return countMissingBytes(frame) === 0 ? readFrame(frame) : null
         },
         ({ sni, alpn }) => ({ type: 'client_hello', sni, alpn, versions: [0x0304] }),
       )

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { pythonCommandOf } from '../../src/process/command-line.ts'
+import { toPythonCommand } from '../../src/process/command-line.ts'
 
 describe('a program under a debugger starts at once', () => {
   it.each([
@@ -10,6 +10,6 @@ describe('a program under a debugger starts at once', () => {
     ['poetry run python3 -m debugpy --listen 5678 -m uvicorn main:app', 'python3 -m uvicorn main:app'],
     ['python main.py -m debugpy', 'python main.py -m debugpy'],
   ])('%s', (command, meant) => {
-    expect(pythonCommandOf(command.split(' ')).join(' ')).toBe(meant)
+    expect(toPythonCommand(command.split(' ')).join(' ')).toBe(meant)
   })
 })

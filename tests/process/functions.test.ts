@@ -3,7 +3,7 @@ import type { Lab } from '../../src/contract/lab.ts'
 import type { ProcessSpec } from '../../src/contract/process.ts'
 import { IsolatedServices } from '../../src/runtime/engine/isolated-services.ts'
 import { SECOND } from '../../src/lib/time.ts'
-import { loggedBy, named } from '../../src/checks/grade/service-control.ts'
+import { resolveLogSources, resolveProcesses } from '../../src/checks/grade/service-control.ts'
 import { createProcessFactory } from '../../src/process/factory.ts'
 import type { World } from '../../src/kernel/index.ts'
 import { newWorld } from '../../src/runtime/engine/new-world.ts'
@@ -197,8 +197,8 @@ describe('[Q1] the program of a function', () => {
 it('[Q1] a check reads the log of a function by its name, and reaches its environments by theirs', async () => {
   const world = await hello(HANDLER)
   await call(world, 1)
-  expect(loggedBy(world, 'hello')).toEqual(['hello', 'hello-1'])
-  expect([named(world, 'hello'), named(world, 'hello-1')]).toEqual([['hello'], ['hello-1']])
+  expect(resolveLogSources(world, 'hello')).toEqual(['hello', 'hello-1'])
+  expect([resolveProcesses(world, 'hello'), resolveProcesses(world, 'hello-1')]).toEqual([['hello'], ['hello-1']])
   world.dispose()
 })
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { pythonCommandOf } from '../../src/process/command-line.ts'
+import { toPythonCommand } from '../../src/process/command-line.ts'
 import { splitWords } from '../../src/lib/shell-split.ts'
 import { exec, python, service, textOf } from './sandbox.ts'
 
@@ -41,7 +41,7 @@ describe('[P21] reloaders', () => {
       'opentelemetry-instrument --a b --c=d uvicorn m:app --host 127.0.0.1 --port 8000',
     ],
   ])('%s', (command, meant) => {
-    expect(pythonCommandOf(splitWords(command).words).join(' ')).toBe(meant)
+    expect(toPythonCommand(splitWords(command).words).join(' ')).toBe(meant)
   })
 
   it.each(['uwsgi', 'ddtrace-run', 'gunicorn'])('%s names a way out', async (command) => {

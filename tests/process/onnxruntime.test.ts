@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../src/contract/events.ts'
-import { contentOf, type Files } from '../../src/contract/files.ts'
+import { toFileContent, type Files } from '../../src/contract/files.ts'
 import type { World } from '../../src/kernel/index.ts'
 import { newWorld } from '../../src/runtime/engine/new-world.ts'
 import { modelFile } from './inference/models.ts'
@@ -9,7 +9,7 @@ import { get, runRequest } from '../runtime/labs.ts'
 import { factory, python } from './sandbox.ts'
 
 const MODELS = ['scores.onnx', 'forest.onnx', 'named.onnx', 'texts.onnx', 'apart.onnx', 'apart.bin']
-const files: Files = Object.fromEntries(MODELS.map((name) => [name, contentOf(modelFile(name))]))
+const files: Files = Object.fromEntries(MODELS.map((name) => [name, toFileContent(modelFile(name))]))
 const program = (name: string): string => readFileSync(new URL(`./inference/programs/${name}`, import.meta.url), 'utf8')
 
 const MAIN = `

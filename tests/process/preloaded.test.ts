@@ -2,14 +2,14 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../src/contract/files.ts'
 import { MachinePool } from '../../src/process/pool.ts'
-import { memoryFor } from '../../src/process/preloaded.ts'
+import { chooseMemoryImage } from '../../src/process/preloaded.ts'
 import { runProgram } from '../../src/runtime/engine/run-program.ts'
 import { exec, image, LIMITS, platform } from './sandbox.ts'
 
 const base = fileURLToPath(new URL('../../public/sandbox/', import.meta.url))
 const UVICORN = ['uvicorn', 'main:app']
 const wants = (source: string, argv = UVICORN, others: Files = {}) =>
-  memoryFor({ argv, files: { '/app/main.py': source, ...others } })
+  chooseMemoryImage({ argv, files: { '/app/main.py': source, ...others } })
 
 describe('what a program has imported before it starts', () => {
   it('is the smaller memory for a plain service, its own modules included', () => {
@@ -53,7 +53,7 @@ describe('what a program has imported before it starts', () => {
     expect(wants('', ['python', '-c', 'import os; import yaml'])).toBe('more')
     expect(wants('', ['pytest'])).toBe('more')
     expect(
-      memoryFor({ argv: UVICORN, files: {}, left: [['/app/main.py', new TextEncoder().encode('import jwt')]] }),
+      chooseMemoryImage({ argv: UVICORN, files: {}, left: [['/app/main.py', new TextEncoder().encode('import jwt')]] }),
     ).toBe('more')
   })
 

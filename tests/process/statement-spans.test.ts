@@ -4,11 +4,11 @@ import type { LabEvent } from '../../src/contract/events.ts'
 import { Log } from '../../src/kernel/log.ts'
 import { MS, SECOND } from '../../src/lib/time.ts'
 import { statementLines } from '../../src/page/ui/panels/http/Calls.tsx'
-import { partiesOf, stepsOf } from '../../src/page/ui/panels/traces/sequence-steps.ts'
+import { listParticipants, listSequenceSteps } from '../../src/page/ui/panels/traces/sequence-steps.ts'
 import { resultWord } from '../../src/page/ui/panels/traces/span-text.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
-import { callsOf } from '../../src/views/metrics/service-calls.ts'
-import { faults, ownWork, timeline, traces, whyOf, type TracesView } from '../../src/views/reducers/index.ts'
+import { collectServiceCalls } from '../../src/views/metrics/service-calls.ts'
+import { faults, ownWork, timeline, traces, explainRootCause, type TracesView } from '../../src/views/reducers/index.ts'
 import { runRequest } from '../runtime/labs.ts'
 
 const COMPOSE = `services:
@@ -170,7 +170,7 @@ const liveAt = (seconds: number) =>
 const requestTo = (path: string) => view.roots.find(({ name }) => name === `GET ${path}`)!
 const told = (path: string) => requestTo(path).children.map((span) => `${span.name}: ${resultWord(span, END)}`)
 const why = (path: string, now = END): string[] =>
-  whyOf(requestTo(path), {
+  explainRootCause(requestTo(path), {
     traces: view,
     faults: faults.apply(faults.create(), events),
     timeline: timeline.apply(timeline.create(), events),
@@ -191,7 +191,7 @@ describe('[S5] statements in traces', () => {
   it('leave out what is sent for no request, and count as no requests', () => {
     expect(events.some((event) => event.kind === 'db.statement' && event.text.includes('mark-poll'))).toBe(true)
     expect(view.spans.filter(({ statement }) => statement?.text?.includes('mark-poll'))).toEqual([])
-    expect(callsOf(view).services.map(({ service }) => service)).toEqual(['web'])
+    expect(collectServiceCalls(view).services.map(({ service }) => service)).toEqual(['web'])
     expect(view.ended).toHaveLength(view.roots.length)
   })
 
@@ -209,7 +209,7 @@ describe('[S5] statements in traces', () => {
     const list = requestTo('/list')
     expect(list.end! - list.start).toBeGreaterThan(2 * SECOND)
     expect(ownWork(list, END).reduce((sum, { from, to }) => sum + to - from, 0)).toBeLessThan(MS)
-    expect(partiesOf(stepsOf(list, END))).toEqual(['client', 'web', 'db'])
+    expect(listParticipants(listSequenceSteps(list, END))).toEqual(['client', 'web', 'db'])
   })
 
   it('share a line of Downstream calls when they repeat', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { concat } from '../../src/lib/bytes.ts'
-import { fieldsOf, numbersIn, writeField } from '../../src/protocols/protobuf/fields.ts'
+import { readProtoFields, readRepeatedInt64, writeField } from '../../src/protocols/protobuf/fields.ts'
 import { Malformed, Writer } from '../../src/protocols/protobuf/wire.ts'
 
 it('reads back the fields that were written, with their offsets', () => {
@@ -10,7 +10,7 @@ it('reads back the fields that were written, with their offsets', () => {
     fc.property(fc.array(field), (fields) => {
       const parts = fields.map(([number, value]) => writeField(number, value))
       const message = concat(parts)
-      const read = [...fieldsOf(message)]
+      const read = [...readProtoFields(message)]
       expect(read.map(({ number, value }) => [number, value])).toEqual(fields)
       expect(read.map(({ start, end }) => message.subarray(start, end))).toEqual(parts)
     }),
@@ -23,7 +23,7 @@ it('reads packed numbers of 64 bits', () => {
     fc.property(fc.array(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n })), (numbers) => {
       const writer = new Writer()
       for (const number of numbers) writer.varint(number)
-      expect(numbersIn(writer.bytes)).toEqual(numbers)
+      expect(readRepeatedInt64(writer.bytes)).toEqual(numbers)
     }),
     { seed: 1 },
   )
@@ -35,5 +35,5 @@ it.each([
   ['a length beyond the end', [10, 5, 1]],
   ['an unknown wire type', [15, 0]],
 ])('refuses %s', (_name, bytes) => {
-  expect(() => [...fieldsOf(Uint8Array.from(bytes))]).toThrow(Malformed)
+  expect(() => [...readProtoFields(Uint8Array.from(bytes))]).toThrow(Malformed)
 })

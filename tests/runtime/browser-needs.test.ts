@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { expect, it } from 'vitest'
-import { lackingIn } from '../../src/runtime/local/browser-support.ts'
+import { checkBrowserSupport } from '../../src/runtime/local/browser-support.ts'
 import { FIRST_VERSIONS } from '../../src/runtime/local/browser-versions.ts'
 import { CHROME_ON_IPAD, IPHONE } from '../browser/user-agents.ts'
 
@@ -12,14 +12,14 @@ it.each([
   ['JSPI', { ...whole, WebAssembly: { Module: WebAssembly.Module } }, '(JSPI)'],
   ['newer parts of JavaScript', { ...whole, Promise: { resolve: Promise.resolve } }, '`Promise.withResolvers`'],
 ])('[K6] a browser without %s is told so, with what still works', (_, scope, words) => {
-  const lacking = lackingIn(scope as never)
+  const lacking = checkBrowserSupport(scope as never)
   expect(lacking?.reason).toBe('unsupported')
   expect(lacking?.message).toContain(words)
   expect(lacking?.help).toMatch(/Reading and editing work.*on your computer/)
 })
 
 it('[K6] one that has everything is not', () => {
-  expect(lackingIn(whole)).toBeNull()
+  expect(checkBrowserSupport(whole)).toBeNull()
 })
 
 const CHROME =
@@ -39,7 +39,7 @@ it.each([
   ['a setting or a policy', { userAgent: CHROME.replace('136', '137') }],
   ['Chrome 137, Edge 137, Firefox 153, Safari 27', { userAgent: `${CHROME} OPR/90.0.0.0` }],
 ])('[K6] the advice fits the browser: %s', (words, navigator) => {
-  expect(lackingIn({ ...whole, WebAssembly: {} as never, navigator })?.help).toContain(words)
+  expect(checkBrowserSupport({ ...whole, WebAssembly: {} as never, navigator })?.help).toContain(words)
 })
 
 it('[K6] the manual names the same versions', () => {

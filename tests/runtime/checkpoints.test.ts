@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { WorldCommand } from '../../src/contract/commands.ts'
 import type { Process } from '../../src/contract/process.ts'
 import { Checkpoints } from '../../src/runtime/engine/checkpoints.ts'
-import { ROOMY } from '../../src/runtime/engine/memory-settings.ts'
+import { DEFAULT_MEMORY_SETTINGS } from '../../src/runtime/engine/memory-settings.ts'
 import { booted, factoryOf, get, lab, service } from '../kernel/fake-process.ts'
 import { echoServer } from '../kernel/scripts.ts'
 
@@ -99,7 +99,7 @@ describe('[C3] checkpoints of a run', () => {
     expect(checkpoints.bytes / MB).toBeCloseTo(350, 0)
     for (let at = 0; at < 10; at++) {
       await second(100)
-      expect(checkpoints.bytes).toBeLessThanOrEqual(ROOMY.checkpointBytes)
+      expect(checkpoints.bytes).toBeLessThanOrEqual(DEFAULT_MEMORY_SETTINGS.checkpointBytes)
     }
     expect(checkpoints.count).toBe(5)
   })

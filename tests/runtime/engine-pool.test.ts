@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Lab } from '../../src/contract/lab.ts'
 import type { HostMessage } from '../../src/contract/runtime.ts'
 import type { ChannelHandlers } from '../../src/runtime/client/channel.ts'
-import { KEEP_UNUSED } from '../../src/runtime/client/engine-pool.ts'
+import { UNUSED_ENGINE_TTL_MS } from '../../src/runtime/client/engine-pool.ts'
 import { createRemoteRuntime } from '../../src/runtime/client/remote-runtime.ts'
 import { judgeCount } from '../../src/runtime/local/judge-count.ts'
 import { PAIR, runRequest } from './labs.ts'
@@ -50,10 +50,10 @@ describe('[K31] leaving a lab', () => {
     await runtime.warm()
     runtime.release!()
     await runtime.warm()
-    await vi.advanceTimersByTimeAsync(2 * KEEP_UNUSED)
+    await vi.advanceTimersByTimeAsync(2 * UNUSED_ENGINE_TTL_MS)
     expect(engines.map(({ isClosed }) => isClosed)).toEqual([false])
     runtime.release!()
-    await vi.advanceTimersByTimeAsync(KEEP_UNUSED + 10)
+    await vi.advanceTimersByTimeAsync(UNUSED_ENGINE_TTL_MS + 10)
     expect(engines.map(({ isClosed }) => isClosed)).toEqual([true])
   })
 })

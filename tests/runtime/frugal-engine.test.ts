@@ -6,7 +6,7 @@ import { MachinePool } from '../../src/process/pool.ts'
 import { Engine } from '../../src/runtime/engine/engine.ts'
 import type { EngineHost } from '../../src/runtime/engine/host.ts'
 import { Housekeeping } from '../../src/runtime/engine/housekeeping.ts'
-import { FRUGAL, type MemorySettings } from '../../src/runtime/engine/memory-settings.ts'
+import { LOW_MEMORY_SETTINGS, type MemorySettings } from '../../src/runtime/engine/memory-settings.ts'
 import { interruptibleSleep } from '../../src/runtime/engine/sleep.ts'
 import { image, platform } from '../process/sandbox.ts'
 import { PAIR, runRequest } from './labs.ts'
@@ -55,7 +55,7 @@ async function checkBesideLab(memory: MemorySettings) {
 
 describe('[K30] a frugal engine', { timeout: 120_000 }, () => {
   it('keeps a small lab running during a check, and discards the interpreters of the check afterwards', async () => {
-    expect(await checkBesideLab({ ...FRUGAL, keepMs: 12_345, collectEveryMs: Infinity })).toEqual({
+    expect(await checkBesideLab({ ...LOW_MEMORY_SETTINGS, keepMs: 12_345, collectEveryMs: Infinity })).toEqual({
       ended: undefined,
       discarded: 3,
     })
@@ -63,7 +63,12 @@ describe('[K30] a frugal engine', { timeout: 120_000 }, () => {
 
   it('stops a lab that is too large, and says why', async () => {
     expect(
-      await checkBesideLab({ ...FRUGAL, keepMs: 12_345, collectEveryMs: Infinity, largestBesideCheck: 100 }),
+      await checkBesideLab({
+        ...LOW_MEMORY_SETTINGS,
+        keepMs: 12_345,
+        collectEveryMs: Infinity,
+        largestBesideCheck: 100,
+      }),
     ).toMatchObject({
       ended: { summary: { reason: 'made-room', detail: 'the checks needed its memory' } },
       // The check has taken over the lab's two.
@@ -75,7 +80,7 @@ describe('[K30] a frugal engine', { timeout: 120_000 }, () => {
 it('[K30] garbage is collected at intervals while checks run', () => {
   const collectGarbage = vi.fn()
   const pool = new MachinePool(image, { base: `${IMAGE}/`, collectGarbage })
-  const housekeeping = new Housekeeping(pool, { memory: FRUGAL } as EngineHost)
+  const housekeeping = new Housekeeping(pool, { memory: LOW_MEMORY_SETTINGS } as EngineHost)
   const callsAt = (ms: number): number => {
     housekeeping.collectIfDue(ms)
     return collectGarbage.mock.calls.length

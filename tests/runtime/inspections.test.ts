@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { HostMessage, Run } from '../../src/contract/runtime.ts'
 import { Inspections } from '../../src/runtime/client/inspections.ts'
 import { createHostRuntime } from '../../src/runtime/remote/index.ts'
-import { serveLine, type Joinable } from '../../src/runtime/remote/serve.ts'
+import { serveHostConnection, type JoinableRuntime } from '../../src/runtime/remote/serve.ts'
 import { readText, toWire } from '../../src/runtime/remote/wire.ts'
 import { runRequest } from './labs.ts'
 import { Watched } from './watched.ts'
@@ -21,7 +21,9 @@ it('[J43] a host passes inspections on, for the page that started its run and fo
   const run: Partial<Run> = { inspect: async (process, { name }) => ({ error: `${process} ${name}` }) }
   const host = { start: async () => run, current: () => ({ request, run, watch: () => () => {} }) }
   const runtime = createHostRuntime(async ({ text }) => {
-    const served = serveLine(host as unknown as Joinable, (message) => queueMicrotask(() => text(toWire(message))))
+    const served = serveHostConnection(host as unknown as JoinableRuntime, (message) =>
+      queueMicrotask(() => text(toWire(message))),
+    )
     return { send: (sent) => served.receive(readText(sent)), close: () => served.gone() }
   })
   const started = await runtime.start(request, new Watched().listener())

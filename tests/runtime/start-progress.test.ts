@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import type { Process, ProcessFactory, ProcessSpec } from '../../src/contract/process.ts'
-import type { Starting } from '../../src/contract/runtime.ts'
-import { tellStarting } from '../../src/runtime/engine/start-progress.ts'
+import type { StartCounts } from '../../src/contract/runtime.ts'
+import { trackStartProgress } from '../../src/runtime/engine/start-progress.ts'
 
 it('[P1] tells of each process that it is made, and that it has run; not of a start again', async () => {
-  const told: Starting[] = []
+  const told: StartCounts[] = []
   let steps = 0
   const factory: ProcessFactory = {
     create: ({ name }): Process | Promise<Process> => {
@@ -20,7 +20,7 @@ it('[P1] tells of each process that it is made, and that it has run; not of a st
       return name === 'late' ? Promise.resolve(process) : process
     },
   }
-  const watched = tellStarting(2, (starting) => told.push(starting))(factory)
+  const watched = trackStartProgress(2, (starting) => told.push(starting))(factory)
   const make = (name: string): Process | Promise<Process> => watched.create({ name } as ProcessSpec)
   const processes = [await make('web'), await make('late')]
   for (const process of [...processes, ...processes]) await process.step(0, [])

@@ -2,8 +2,8 @@ import { generateKeyPair } from 'jose'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest'
 import { ownerLink } from '../../src/school/classes/invitations.ts'
 import { DAY, MINUTE } from '../../src/school/limits.ts'
-import type { ProviderLogin, WaysIn } from '../../src/contract/school-accounts.ts'
-import type { Account, Refused, SignedIn } from '../../src/contract/school.ts'
+import type { ProviderLogin, SignInMethods } from '../../src/contract/school-accounts.ts'
+import type { Account, ErrorResponseBody, SignInResponse } from '../../src/contract/school.ts'
 import { LESSON, ORIGIN, useSchool, type Person } from './fixture.ts'
 import { CLIENT, startProvider } from './oidc-provider.ts'
 
@@ -17,13 +17,13 @@ const accept = async (code: string, who?: Person) =>
   test.send(who ?? (await test.addPerson('learner')), 'POST', '/api/invitations/accept', { code })
 
 const statusOf = async (who: Person) => (await test.send(who, 'GET', '/api/account')).status
-const waysOf = (who: Person) => test.json<WaysIn>(who, 'GET', '/api/account/ways-in')
-const refusal = async (response: Response) => [response.status, ((await response.json()) as Refused).message]
+const waysOf = (who: Person) => test.json<SignInMethods>(who, 'GET', '/api/account/ways-in')
+const refusal = async (response: Response) => [response.status, ((await response.json()) as ErrorResponseBody).message]
 const saying = (status: number, words: string) => [status, expect.stringContaining(words)]
 
-async function personIn(response: Response): Promise<Person & SignedIn> {
+async function personIn(response: Response): Promise<Person & SignInResponse> {
   expect(response.status, await response.clone().text()).toBe(200)
-  const session = (await response.json()) as SignedIn
+  const session = (await response.json()) as SignInResponse
   return { ...session, id: session.account.id }
 }
 
@@ -74,7 +74,7 @@ it('[SC1] a recovery code signs in once, however it is typed', async () => {
   const person = await test.addPerson('learner')
   const [code] = await test.json<string[]>(person, 'POST', '/api/account/recovery-codes')
   const typed = { code: ` ${code!.toUpperCase().replaceAll('-', ' ').replaceAll('0', 'O')} ` }
-  expect((await test.json<SignedIn>(null, 'POST', '/api/sessions/recovery', typed)).account.id).toBe(person.id)
+  expect((await test.json<SignInResponse>(null, 'POST', '/api/sessions/recovery', typed)).account.id).toBe(person.id)
   expect((await test.send(null, 'POST', '/api/sessions/recovery', typed)).status).toBe(400)
 })
 

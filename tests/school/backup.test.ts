@@ -6,7 +6,7 @@ import { sql } from 'kysely'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { backUpDaily } from '../../src/school/backup/daily.ts'
 import { restoreBackup } from '../../src/school/backup/restore.ts'
-import { tablesOf } from '../../src/school/backup/schema.ts'
+import { listSchoolTables } from '../../src/school/backup/schema.ts'
 import { writeBackup } from '../../src/school/backup/write.ts'
 import { migrate } from '../../src/school/database/migrate.ts'
 import { openDatabase, type DatabaseLocation } from '../../src/school/database/open.ts'
@@ -48,7 +48,7 @@ async function contentsOf(db: Db): Promise<Record<string, string[]>> {
         JSON.stringify(row, (_, value) => (value instanceof Uint8Array ? Buffer.from(value).toJSON() : value)),
       )
       .sort()
-  for (const { name } of await tablesOf(db)) all[name] = await read(sql`select * from ${sql.id(name)}`)
+  for (const { name } of await listSchoolTables(db)) all[name] = await read(sql`select * from ${sql.id(name)}`)
   return { ...all, jobs: await read(sql`select name, data, priority, group_id from pgboss.job`) }
 }
 

@@ -1,13 +1,13 @@
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
-import type { Replayed } from '../../src/grading/sitting.ts'
+import type { ReplayedSitting } from '../../src/grading/sitting.ts'
 import { enrol } from '../../src/school/classes/invitations.ts'
 import { createApp } from '../../src/school/http/app.ts'
 import { ROUTES } from '../../src/school/routes.ts'
 import type { IssuedBadge, Offer } from '../../src/contract/school-teach.ts'
 import { decryptBadge, parseNumber, publishedPath } from '../../src/course/certify/certificate-number.ts'
 import { checkBadge, readToken, type TrustedIssuer } from '../../src/course/certify/check-badge.ts'
-import { tokenIn } from '../../src/course/certify/extract-token.ts'
-import { revokedIn } from '../../src/course/certify/status-list.ts'
+import { extractBadgeToken } from '../../src/course/certify/extract-token.ts'
+import { readRevokedIndexes } from '../../src/course/certify/status-list.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { LESSON, ORIGIN, useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
@@ -20,7 +20,7 @@ const offers = (who: Person, path: string) => test.json<Offer[]>(who, 'GET', `${
 const ask = async (who: Person, path: string, offer = exam) =>
   (await test.send(who, 'POST', `${path}/badges`, { offer })).status
 const held = (who: Person) => test.json<IssuedBadge[]>(who, 'GET', '/api/account/badges')
-const tokenOf = async ({ links }: IssuedBadge) => tokenIn(await (await open(links!.badge)).bytes())!
+const tokenOf = async ({ links }: IssuedBadge) => extractBadgeToken(await (await open(links!.badge)).bytes())!
 const verify = async (token: string) =>
   checkBadge(token, [await test.json<TrustedIssuer>(null, 'GET', '/certificates/issuer.json')], new Date(test.time))
 const published = async ({ links }: IssuedBadge) =>
@@ -28,7 +28,11 @@ const published = async ({ links }: IssuedBadge) =>
 
 const sat = (passed: boolean) => {
   const skills = [{ name: 'Events', points: 40, pointsMax: 44 }]
-  return { lesson: EXAM, points: 40, sitting: { passed, needed: 30, minutes: 120, pause: 10, skills } as Replayed }
+  return {
+    lesson: EXAM,
+    points: 40,
+    sitting: { passed, needed: 30, minutes: 120, pause: 10, skills } as ReplayedSitting,
+  }
 }
 
 let [part, exam] = ['', '']
@@ -95,7 +99,7 @@ it('[SC29] a revoked badge blocks new ones, in any class, until its instructor a
     (await test.send(who, 'POST', `${at}/badges/${badge.id}/revocation`, { reason: 'Copied work.' })).status
   expect([await revoke(other.instructor, other.path), await revoke(instructor, path)]).toEqual([404, 204])
   expect((await open(badge.links!.certificate)).status).toBe(410)
-  expect(revokedIn(await (await open('/certificates/revoked.jwt')).text())).toContain(readToken(token)!.index)
+  expect(readRevokedIndexes(await (await open('/certificates/revoked.jwt')).text())).toContain(readToken(token)!.index)
 
   await test.json(learner, 'DELETE', `/api/account/badges/${badge.id}`)
   await enrol(test.school.db, other.id, learner.id, 'learner', test.time)
@@ -142,7 +146,7 @@ it(
     expect(await (await atNew('keys/1.json')).json()).toMatchObject({ kid: `${MOVED}/certificates/keys/1.json` })
     await test.json(instructor, 'POST', `${path}/badges/${badge.id}/revocation`, { reason: 'Copied work.' })
     const list = await (await open('/certificates/revoked.jwt')).text()
-    expect([readToken(list)!.kid, revokedIn(list)]).toEqual([
+    expect([readToken(list)!.kid, readRevokedIndexes(list)]).toEqual([
       readToken(token)!.kid,
       expect.arrayContaining([readToken(token)!.index]),
     ])

@@ -1,9 +1,9 @@
 import type { TimedCommand } from '../../src/contract/commands.ts'
 import type {
-  Dealt,
+  DealtSitting,
   Exam,
   ExamRoll,
-  News,
+  SittingUpdate,
   Receipt,
   SittingDetail,
   SupervisedSitting,
@@ -11,17 +11,18 @@ import type {
 import type { Decision } from '../../src/contract/school-teach.ts'
 import type { LessonStanding } from '../../src/contract/school.ts'
 import { NO_REPORT } from '../../src/contract/sitting.ts'
-import { planOf, timed } from '../../src/course/sitting/plan.ts'
+import { planSitting, toTimedCommand } from '../../src/course/sitting/plan.ts'
 import { SECOND } from '../../src/lib/time.ts'
-import { examIn } from '../../src/school/exams/editions.ts'
+import { findCourseExam } from '../../src/school/exams/editions.ts'
 import type { Person, TestSchool } from './fixture.ts'
 import { EXAM } from './tiny-exam.ts'
 
 /** The steps of sitting the tiny exam through a school's routes. All moments are in seconds. */
 
 export const deploy = (at: number, text = 'x'): TimedCommand =>
-  timed(at * SECOND, { type: 'restart', process: 'shop', files: { 'shop/hi.txt': text } })
-export const crash = (at: number, process = 'shop'): TimedCommand => timed(at * SECOND, { type: 'crash', process })
+  toTimedCommand(at * SECOND, { type: 'restart', process: 'shop', files: { 'shop/hi.txt': text } })
+export const crash = (at: number, process = 'shop'): TimedCommand =>
+  toTimedCommand(at * SECOND, { type: 'crash', process })
 
 /** A new class, and what its instructor can do about the exam. */
 export async function examClass(test: TestSchool) {
@@ -51,8 +52,8 @@ export async function candidate(test: TestSchool, given?: Awaited<ReturnType<typ
   const who = learner ?? (await test.addPerson('learner', classId))
   const all = `${path}/sittings`
   const { id } = await test.json<{ id: string }>(who, 'POST', all, { lesson: EXAM })
-  const take = (device: string) => test.json<Dealt>(who, 'PUT', `${all}/${id}/device`, { device })
-  const news = (now: number, more: Partial<News> = {}): News => ({
+  const take = (device: string) => test.json<DealtSitting>(who, 'PUT', `${all}/${id}/device`, { device })
+  const news = (now: number, more: Partial<SittingUpdate> = {}): SittingUpdate => ({
     ...{ device: 'first', from: 0, commands: [], goal: 0, paused: 0, report: NO_REPORT, isHandedIn: false },
     now: now * SECOND,
     ...more,
@@ -60,10 +61,11 @@ export async function candidate(test: TestSchool, given?: Awaited<ReturnType<typ
   const dealt = await take('first')
   return {
     ...{ ...inClass, who, id, dealt, take, news },
-    plan: planOf(examIn(test.school, EXAM)!.lesson, dealt.paper),
+    plan: planSitting(findCourseExam(test.school, EXAM)!.lesson, dealt.paper),
     begin: () => test.send(who, 'POST', all, { lesson: EXAM }),
-    tell: (now: number, more?: Partial<News>) => test.json<Receipt>(who, 'POST', `${all}/${id}/news`, news(now, more)),
-    async refusal(now: number, more?: Partial<News>) {
+    tell: (now: number, more?: Partial<SittingUpdate>) =>
+      test.json<Receipt>(who, 'POST', `${all}/${id}/news`, news(now, more)),
+    async refusal(now: number, more?: Partial<SittingUpdate>) {
       const response = await test.send(who, 'POST', `${all}/${id}/news`, news(now, more))
       return `${response.status} ${await response.text()}`
     },

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { textOf } from '../../src/contract/files.ts'
+import { getFileText } from '../../src/contract/files.ts'
 import type { LessonFolder } from '../../src/contract/lesson-folder.ts'
 import type { EarlierEdition } from '../../src/contract/lesson.ts'
 import type {
@@ -22,7 +22,7 @@ import { restoreBackup } from '../../src/school/backup/restore.ts'
 import { writeBackup } from '../../src/school/backup/write.ts'
 import { openDatabase, type DatabaseLocation } from '../../src/school/database/open.ts'
 import { createApp } from '../../src/school/http/app.ts'
-import { arranged } from '../../src/school/lessons/order.ts'
+import { orderClassLessons } from '../../src/school/lessons/order.ts'
 import { proveUpload } from '../../src/school/lessons/proving.ts'
 import { LIMITS } from '../../src/school/limits.ts'
 import { openQueue } from '../../src/school/pg-boss.ts'
@@ -168,7 +168,7 @@ describe('a lesson that an instructor adds', () => {
     const { folder, edition } = await test.json<EditionFolder>(colleague, 'GET', `${own.path}/lessons/${HELLO}/folder`)
     expect([folder, edition]).toEqual([helloFolder({}, secretCheck()), 1])
     const theirs = { ...own, instructor: colleague }
-    const milder = textOf(secretCheck(404, 8), 'checks/test_more.py')!.replace('== 404', '< 500')
+    const milder = getFileText(secretCheck(404, 8), 'checks/test_more.py')!.replace('== 404', '< 500')
     const correction = await proved(theirs, { ...folder, withheld: { 'checks/test_more.py': milder } }, 1)
     const rival = await takenAsProved(own, helloFolder(), 1)
 
@@ -342,7 +342,7 @@ it('[SC105] a lesson of the course is corrected for one class, and a typo change
   const kept = Object.entries(folder.files).filter(([file]) => !/^(mutants|reviews)\//.test(file))
   const files = {
     ...Object.fromEntries(kept),
-    'lesson.md': `${textOf(folder.files, 'lesson.md')}\nA corrected word.\n`,
+    'lesson.md': `${getFileText(folder.files, 'lesson.md')}\nA corrected word.\n`,
   }
   const correction = await proved(own, { ...folder, files }, edition)
   expect([correction.state, problemsOf(correction)]).toEqual(['proved', ''])
@@ -373,7 +373,7 @@ describe('what a school refuses', () => {
     ['a starter that passes', helloFolder({ 'start/orders/main.py': SOLVED }), /starter/],
     [
       'a dead link',
-      helloFolder({ 'lesson.md': `${textOf(helloFolder().files, 'lesson.md')}\n[a](file:b.py)\n` }),
+      helloFolder({ 'lesson.md': `${getFileText(helloFolder().files, 'lesson.md')}\n[a](file:b.py)\n` }),
       /^lesson\.md:\d+: /,
     ],
     [
@@ -431,7 +431,7 @@ it('[SC106] a class’s order survives a change of the course', () => {
     ...['a3', 'own', 'a1', 'b1'].map((lesson, position) => ({ lesson, part: 'a', position })),
     { lesson: 'stray', part: 'gone', position: 0 },
   ]
-  expect(arranged(course, rows).map(([, ids]) => ids)).toEqual([
+  expect(orderClassLessons(course, rows).map(([, ids]) => ids)).toEqual([
     ['a3', 'own', 'a1', 'a2'],
     ['b1', 'stray'],
   ])

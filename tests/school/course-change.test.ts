@@ -5,7 +5,7 @@ import { expect, it } from 'vitest'
 import type { ClassOverview, HistoryEntry, Regrade } from '../../src/contract/school-teach.ts'
 import type { LessonStanding } from '../../src/contract/school.ts'
 import { applyChange, planChange } from '../../src/school/course/change.ts'
-import { reportOf } from '../../src/school/course/report.ts'
+import { formatCourseChange } from '../../src/school/course/report.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { readSchoolCourse } from '../../src/school/school.ts'
 import { startGrading } from '../../src/school/submissions/grading.ts'
@@ -34,7 +34,7 @@ it(
       const stop = await startGrading(test.school, { jobs: 1, seconds: 300 })
       await expect.poll(isDone, { timeout: 180_000, interval: 500 }).toBe(true).finally(stop)
     }
-    expect(reportOf(await plan())).toMatch(
+    expect(formatCourseChange(await plan())).toMatch(
       /withheld checks of .* may cost correct work its points.\n  The solution fails .*test_unknown/,
     )
     expect((await overview()).attention).toMatchObject([{ kind: 'faulty-checks' }])
@@ -59,7 +59,7 @@ it(
     fs.writeFileSync(path.join(folder, 'withheld', CHECK), checkFor(404))
     test.school.course = await readSchoolCourse(folder, path.join(folder, 'withheld'))
     const change = await plan()
-    expect(reportOf(change)).toBe(`The course has changed:
+    expect(formatCourseChange(change)).toBe(`The course has changed:
   ${LESSON}
     Its checks have changed.
     Results stay as they are until an instructor regrades it (1 submission).
@@ -125,7 +125,7 @@ it(
     await db.deleteFrom('syllabus').execute()
 
     const change = await plan()
-    expect(reportOf(change).split('\n')).toEqual([
+    expect(formatCourseChange(change).split('\n')).toEqual([
       'This version of Faultline corrects 3 grades:',
       `  A class, Earlier maximum, ${LESSON}: from 11 of 11 to 14 of 14. The lesson had several maxima.`,
       `  A class, Last minute, ${LESSON}: from 0 of 14 to 14 of 14. A deadline includes its minute, and late days follow the clocks.`,

@@ -5,7 +5,7 @@ import { parse, parseAllDocuments } from 'yaml'
 import * as z from 'zod'
 import { makeProgram } from '../../src/cli/program/index.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { instructionsIn } from '../../src/lab/dockerfile/instructions.ts'
+import { parseInstructions } from '../../src/lab/dockerfile/instructions.ts'
 
 const read = (name: string): string => fs.readFileSync(path.join(ROOT, 'deploy', name), 'utf8')
 
@@ -69,7 +69,7 @@ it('[SC55] Kubernetes neither restarts a server nor takes it out of service when
 
 it.each(
   [
-    JSON.parse(instructionsIn(read('Dockerfile')).find(({ name }) => name === 'CMD')!.rest) as string[],
+    JSON.parse(parseInstructions(read('Dockerfile')).find(({ name }) => name === 'CMD')!.rest) as string[],
     ...Object.values(compose.services).flatMap(({ build, command }) => (build ? [command] : [])),
     ...resources.flatMap(({ spec }) => spec.template?.spec.containers.map(({ args }) => args) ?? []),
   ].map((args) => args.join(' ').replace('${SCHOOL_HOST:?}', 'school.example')),

@@ -3,17 +3,17 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import type { Regrade } from '../../src/contract/school-teach.ts'
-import { deploying } from '../../src/course/sitting/play.ts'
-import { planOf, type Plan } from '../../src/course/sitting/plan.ts'
+import { buildCandidateCommands } from '../../src/course/sitting/play.ts'
+import { planSitting, type Plan } from '../../src/course/sitting/plan.ts'
 import { archiveEditions } from '../../src/grading/editions/course.ts'
-import { replay } from '../../src/grading/evidence.ts'
+import { replayEvidence } from '../../src/grading/evidence.ts'
 import { Grader } from '../../src/grading/grader.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { restoreBackup } from '../../src/school/backup/restore.ts'
 import { writeBackup } from '../../src/school/backup/write.ts'
 import { applyChange, planChange } from '../../src/school/course/change.ts'
 import { openDatabase } from '../../src/school/database/open.ts'
-import { examIn } from '../../src/school/exams/editions.ts'
+import { findCourseExam } from '../../src/school/exams/editions.ts'
 import { createApp } from '../../src/school/http/app.ts'
 import { openQueue } from '../../src/school/pg-boss.ts'
 import { ROUTES } from '../../src/school/routes.ts'
@@ -70,7 +70,7 @@ async function grade({ submissions }: Awaited<ReturnType<typeof candidate>>, reg
 
 /** Both tasks' model solutions. At 5:55, that is 5:15 after the first mail and 3:15 after the second. */
 const repairs = (plan: Plan, at = 355) =>
-  deploying(plan, [{ t: at * SECOND, hunks: plan.tasks.flatMap(({ solution }) => solution) }])
+  buildCandidateCommands(plan, [{ t: at * SECOND, hunks: plan.tasks.flatMap(({ solution }) => solution) }])
 
 it('[SC35] deals a running sitting as it began, whatever happens to the exam, and grades it from a backup', async () => {
   const sat = await candidate(test)
@@ -158,8 +158,8 @@ it('[Z16] [SC35] goes on with sittings that release 0.1 dealt before a task was 
   fs.appendFileSync(path.join(added!, 'task.yaml'), 'added: 2027-01-01\n')
   fs.writeFileSync(path.join(added!, 'start.diff'), '--- /dev/null\n+++ b/shop/again.txt\n@@\n+nothing\n')
   await upgradeWith()
-  const today = examIn(test.school, EXAM)!.lesson
-  expect(seeds.flatMap((seed) => planOf(today, { seed }).tasks.map(({ name }) => name))).toContain('again')
+  const today = findCourseExam(test.school, EXAM)!.lesson
+  expect(seeds.flatMap((seed) => planSitting(today, { seed }).tasks.map(({ name }) => name))).toContain('again')
   for (const { dealt, take } of all) expect((await take('first')).paper).toEqual(dealt.paper)
 })
 
@@ -204,7 +204,7 @@ it('[SC37] [SC39] `faultline grade` takes extra time from the school’s table, 
   expect(await gradeWith('5')).toMatchObject({ code: 0 })
   const [result] = JSON.parse(read('out/results.json')).results
   expect(result).toMatchObject({ points: (await sat.detail()).result!.points, attempts: [{}] })
-  expect(await replay(read(`out/evidence/${result.evidence}.json`), dir)).toMatchObject({ repeated: true })
+  expect(await replayEvidence(read(`out/evidence/${result.evidence}.json`), dir)).toMatchObject({ repeated: true })
   expect(await gradeWith('4')).toMatchObject({ code: 1, stderr: expect.stringContaining('that nothing confirms') })
   expect(await gradeWith('five')).toMatchObject({ code: 2, stderr: expect.stringContaining('own.csv:2: "five"') })
 }, 300_000)
@@ -213,7 +213,7 @@ it('[SC39] a reopened sitting is graded as one attempt, on time, with the work f
   const sat = await candidate(test)
   const { plan, tell } = sat
   await sat.rule({ due: test.time })
-  const commands = deploying(
+  const commands = buildCandidateCommands(
     plan,
     plan.tasks.map(({ mailed, solution }) => ({ t: mailed + 2 * SECOND, hunks: solution })),
   )

@@ -1,15 +1,15 @@
 import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { settleAll } from '../../src/school/exams/end.ts'
-import { submit } from '../../src/school/submissions/enqueue.ts'
+import { settleAllSittings } from '../../src/school/exams/end.ts'
+import { enqueueSubmission } from '../../src/school/submissions/enqueue.ts'
 import { siteCourse } from '../../src/publish/site/course.ts'
-import { sittingIn } from '../../src/grading/sitting.ts'
+import { findSittingRecord } from '../../src/grading/sitting.ts'
 import type { Exam } from '../../src/contract/school-exams.ts'
 import type { HistoryEntry } from '../../src/contract/school-teach.ts'
-import type { SignedIn } from '../../src/contract/school.ts'
+import type { SignInResponse } from '../../src/contract/school.ts'
 import { NO_REPORT } from '../../src/contract/sitting.ts'
-import { MINUTE, timed } from '../../src/course/sitting/plan.ts'
-import { flawOf } from '../../src/course/sitting/rules.ts'
+import { MINUTE, toTimedCommand } from '../../src/course/sitting/plan.ts'
+import { findSittingFlaw } from '../../src/course/sitting/rules.ts'
 import type { Grade } from '../../src/grading/grader.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { recordGrade } from '../../src/school/submissions/record-grade.ts'
@@ -161,7 +161,7 @@ it('[SC34] assembles the file itself, once, even while the candidate’s queue i
   const { who, classId, plan, tell, submissions } = await candidate(test)
   const { db } = test.school
   for (let i = 0; i < 3; i++)
-    await submit(test.school, db, {
+    await enqueueSubmission(test.school, db, {
       id: randomUUID(),
       class_id: classId,
       user_id: who.id,
@@ -174,12 +174,12 @@ it('[SC34] assembles the file itself, once, even while the candidate’s queue i
   expect(await submissions()).toEqual([])
   await db.deleteFrom('submissions').where('user_id', '=', who.id).execute()
   pass(20)
-  await settleAll(test.school)
+  await settleAllSittings(test.school)
   await tell(90, { commands: [...commands, deploy(80)], isHandedIn: true })
   const [submission, ...others] = await submissions()
-  const record = sittingIn(submission!.files)!
+  const record = findSittingRecord(submission!.files)!
   expect([record, submission!.at, others]).toMatchObject([{ commands, handedIn: 60 * SECOND, seed: plan.seed }, at, []])
-  expect(flawOf(record, plan)).toBe('')
+  expect(findSittingFlaw(record, plan)).toBe('')
 })
 
 it('[SC34] ends a sitting that is never handed in, and takes nothing afterwards', async () => {
@@ -188,15 +188,15 @@ it('[SC34] ends a sitting that is never handed in, and takes nothing afterwards'
   await tell(60, { commands: [deploy(50)] })
   // Nine minutes are left, two of pause, five of leeway, and two for the last actions to arrive.
   pass(18 * 60 - 1)
-  await settleAll(test.school)
+  await settleAllSittings(test.school)
   expect(await submissions()).toEqual([])
   pass(1)
-  await settleAll(test.school)
+  await settleAllSittings(test.school)
   expect(await submissions()).toHaveLength(1)
   expect((await tell(100, { from: 1, commands: [deploy(90)] })).isOver).toBe(true)
-  const record = sittingIn((await submissions())[0]!.files)!
+  const record = findSittingRecord((await submissions())[0]!.files)!
   expect(record).toMatchObject({ commands: [deploy(50)], handedIn: plan.limit })
-  expect(flawOf(record, plan)).toBe('')
+  expect(findSittingFlaw(record, plan)).toBe('')
 })
 
 it('[SC30] allows one candidate an extra attempt', async () => {
@@ -217,7 +217,7 @@ it('[SC30] [SC17] deleting the account gives no attempt back, and hides no sitti
   await test.json(who, 'POST', '/api/account/deletion', { name: 'learner' })
   expect((await roll()).candidates).toMatchObject([{ status: 'deleted', sittings: [{ ending: 'handed-in' }] }])
   const { code } = await test.json<{ code: string }>(instructor, 'POST', `${path}/members/${who.id}/recovery-code`)
-  const { token } = await test.json<SignedIn>(null, 'POST', '/api/sessions/recovery', { code })
+  const { token } = await test.json<SignInResponse>(null, 'POST', '/api/sessions/recovery', { code })
   const again = await test.send({ ...who, token }, 'POST', `/api/classes/${classId}/sittings`, { lesson: EXAM })
   expect(await again.text()).toContain('allows 1 attempt')
 })
@@ -248,7 +248,10 @@ it('[SC37] adds the class’s extra time to the candidate’s, also during a sit
   pass(1)
   await inClass.decide(learner, { extraMinutes: 60 })
   expect((await one.exam()).sittings).toMatchObject([{ ending: 'expired' }])
-  expect(sittingIn((await one.submissions())[0]!.files)).toMatchObject({ handedIn: 22 * MINUTE, extraMinutes: 12 })
+  expect(findSittingRecord((await one.submissions())[0]!.files)).toMatchObject({
+    handedIn: 22 * MINUTE,
+    extraMinutes: 12,
+  })
 })
 
 it('[SC37] the page shows extra time within seconds, and runs on past the old end', async () => {
@@ -264,7 +267,10 @@ it('[SC37] the page shows extra time within seconds, and runs on past the old en
   expect(page.state().phase).toBe('running')
   await page.pass(4)
   expect(page.endings).toEqual(['over'])
-  expect(sittingIn((await sat.submissions())[0]!.files)).toMatchObject({ handedIn: 12 * MINUTE, extraMinutes: 2 })
+  expect(findSittingRecord((await sat.submissions())[0]!.files)).toMatchObject({
+    handedIn: 12 * MINUTE,
+    extraMinutes: 2,
+  })
 })
 
 it('[SC37] a page whose time ran out before it heard of more goes on from there', async () => {
@@ -344,7 +350,7 @@ it('[SC39] an expired sitting goes on where it stopped, with the stated time fro
   await tell(90, { from: 1, commands: [deploy(80)], isHandedIn: true })
   const [first, second] = await submissions()
   expect([first]).toEqual(before)
-  expect(sittingIn(second!.files)).toMatchObject({ commands: [deploy(50), deploy(80)], handedIn: 90 * SECOND })
+  expect(findSittingRecord(second!.files)).toMatchObject({ commands: [deploy(50), deploy(80)], handedIn: 90 * SECOND })
   await award(sat, 13, false)
   expect(await sat.standing()).toMatchObject({ attempts: 1, points: 12, best: first!.id })
   const history = await test.json<HistoryEntry[]>(instructor, 'GET', `${path}/history`)
@@ -399,7 +405,7 @@ it('[SC39] the page continues a reopened sitting with its edits, and time beyond
 
 it('[SC76] shows the staff what a candidate has done so far, with what each deployment changed', async () => {
   const { plan, tell, detail } = await candidate(test)
-  const query = timed(45 * SECOND, { type: 'query', process: 'shop', id: '1', sql: 'select 1' })
+  const query = toTimedCommand(45 * SECOND, { type: 'query', process: 'shop', id: '1', sql: 'select 1' })
   await tell(60, { commands: [query, deploy(50, 'one'), deploy(55, 'broken')] })
   await tell(70, { from: 2, commands: [deploy(65, 'two')] })
   const { timeline, ...sitting } = await detail()

@@ -2,11 +2,11 @@ import { randomUUID } from 'node:crypto'
 import { expect, it, vi } from 'vitest'
 import type { OwnStanding } from '../../src/contract/school-learner.ts'
 import type { Account, Role } from '../../src/contract/school.ts'
-import { createSchoolClient, presentClass } from '../../src/page/stores/school/client.ts'
-import { fingerprintOf, isHandedIn } from '../../src/page/stores/school/hand-in.ts'
+import { createSchoolClient, getCurrentClass } from '../../src/page/stores/school/client.ts'
+import { fingerprintSubmission, isHandedIn } from '../../src/page/stores/school/hand-in.ts'
 import { reportCheckRun } from '../../src/page/stores/school/report-check-run.ts'
 import { createStandings, isPassedButNotHandedIn } from '../../src/page/stores/school/standings.ts'
-import { explanationOf, rulesText, warningText } from '../../src/page/ui/school/learner/grade-text.ts'
+import { explainGrade, rulesText, warningText } from '../../src/page/ui/school/learner/grade-text.ts'
 import { enrol } from '../../src/school/classes/invitations.ts'
 import { fakeBrowser } from '../page/stores/fakes.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
@@ -58,20 +58,20 @@ it('[SC15] [SC78] late work is told its price beforehand, and its grade is expla
     'Work handed in now is 2 days late and keeps 80%: at most 8.8 of 11 points.',
   )
   await addGraded(test, id, learner, { points: 10 })
-  expect(explanationOf(await standing())).toMatch(
+  expect(explainGrade(await standing())).toMatch(
     /^The submission that counts was handed in on .*, 2 days late, and earned 10 of 11 points. The penalty of 2 points leaves 8.$/,
   )
-  expect(explanationOf({ ...(await standing()), extraMinutes: 30 })).toContain('brought forward by any extra time')
+  expect(explainGrade({ ...(await standing()), extraMinutes: 30 })).toContain('brought forward by any extra time')
   expect(warningText(await standing())).toMatch(/It cannot lower your grade. This is your last attempt.$/)
 
   await decide({ late: false })
   expect(warningText(await standing())).toBe('This is your last attempt.')
   await decide({ points: 3 })
-  expect(explanationOf(await standing())).toMatch(
+  expect(explainGrade(await standing())).toMatch(
     /^An instructor has set the grade to 3 of 11 points. The best submission .* 10 of 11 points.$/,
   )
   await decide({ excused: true })
-  expect(explanationOf(await standing())).toMatch(/^Excused/)
+  expect(explainGrade(await standing())).toMatch(/^Excused/)
 })
 
 it('[SC15] the page recognises the files that a class has, in any order and with any tests', async () => {
@@ -80,8 +80,8 @@ it('[SC15] the page recognises the files that a class has, in any order and with
   await test.json(learner, 'PUT', `${path}/submissions/${randomUUID()}`, { lesson: LESSON, files })
   const own = await standing()
   const reordered = Object.fromEntries(Object.entries({ ...files, 'checks/test_own.py': 'two' }).reverse())
-  expect(isHandedIn(own, fingerprintOf(reordered))).toBe(true)
-  expect(isHandedIn(own, fingerprintOf({ ...files, 'compose.yaml': '#' }))).toBe(false)
+  expect(isHandedIn(own, fingerprintSubmission(reordered))).toBe(true)
+  expect(isHandedIn(own, fingerprintSubmission({ ...files, 'compose.yaml': '#' }))).toBe(false)
 })
 
 it('[SC19] a pass is not handed in until the class has work from after it that could be graded', async () => {
@@ -116,7 +116,7 @@ it('[SC18] [SC22] Check is reported to the present class alone, and only by a le
     return id
   }
   const assisted = await join('assistant')
-  expect(presentClass((await clientOf(learner)).store.getState())?.id).toBe(autumn)
+  expect(getCurrentClass((await clientOf(learner)).store.getState())?.id).toBe(autumn)
 
   const spring = await join('learner')
   const school = await clientOf(learner)

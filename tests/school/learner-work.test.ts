@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { WORK_LIMITS, type Saved } from '../../src/contract/school-learner.ts'
+import { WORK_LIMITS, type SaveResponse } from '../../src/contract/school-learner.ts'
 import { Exchange } from '../../src/page/app/school/exchange.ts'
 import { Follower } from '../../src/page/app/school/sync-work.ts'
 import { WorkSync } from '../../src/page/app/lms/work-sync.ts'
@@ -161,7 +161,7 @@ it('[SC11] saves steady typing once in ten seconds', async () => {
 it('[SC11] of two saves that follow one revision, one is stored, and only its account gets it', async () => {
   const [one, other] = [await test.addPerson('learner'), await test.addPerson('owner')]
   const body = (follows: number) => ({ follows, value: { version: {}, diff: 'mine' } })
-  const { revision } = await test.json<Saved>(one, 'PUT', DRAFT, body(0))
+  const { revision } = await test.json<SaveResponse>(one, 'PUT', DRAFT, body(0))
   const saves = await Promise.all([0, revision, revision].map((follows) => test.send(one, 'PUT', DRAFT, body(follows))))
   expect(saves.map(({ status }) => status)).toEqual([409, 200, 409])
   const nothing = { drafts: {}, progress: {} }

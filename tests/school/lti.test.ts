@@ -6,7 +6,7 @@ import { CLAIM, LINKING_CLAIM } from '../../src/school/lti/message.ts'
 import { sendScore } from '../../src/school/lti/passback.ts'
 import { SCOPES } from '../../src/school/lti/services.ts'
 import type { Jobs } from '../../src/school/pg-boss.ts'
-import type { Choice, Chosen, Entered, LinkedClass, Login } from '../../src/contract/school-lti.ts'
+import type { Choice, DeepLinkResponse, ActivityLaunch, LinkedClass, Login } from '../../src/contract/school-lti.ts'
 import type { ClassOverview, ClassPolicies, Roster } from '../../src/contract/school-teach.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { LESSON, ORIGIN, useSchool, type Person } from './fixture.ts'
@@ -78,7 +78,7 @@ async function login(claims: object = {}, key = platform.privateKey) {
 const finish = <T>(body: object) => test.json<T>(null, 'POST', '/api/lti/launches', body)
 
 async function launch(claims: object = {}) {
-  const { session, classId = '', path: page, notice } = await finish<Entered>(await login(claims))
+  const { session, classId = '', path: page, notice } = await finish<ActivityLaunch>(await login(claims))
   const { token, account } = session
   const role = account.classes.find(({ id }) => id === classId)?.role
   return { id: account.id, token, classId, role, page, notice, path: `/api/classes/${classId}` }
@@ -202,7 +202,7 @@ it('[SC43] only those who build the course choose lessons, once for each request
 it('[SC43] a lesson’s line item has its one maximum, and the front page has none', async () => {
   const { ticket } = await offer(as('Instructor', `${ROLE}Instructor`))
   const { jwt } = await withLesson({ pointsMax: 15 }, () =>
-    test.json<Chosen>(null, 'POST', '/api/lti/choices', { ticket, lessons: [LESSON], hasHome: true }),
+    test.json<DeepLinkResponse>(null, 'POST', '/api/lti/choices', { ticket, lessons: [LESSON], hasHome: true }),
   )
   const { sub, [`${LINKING_CLAIM}content_items`]: items } = decodeJwt(jwt)
   const custom = { course_history: '$Context.id.history', course_start: '$CourseSection.timeFrame.begin' }
@@ -222,7 +222,7 @@ it('[SC100] [SC108] a class’s own lesson is chosen, opened and graded there an
   await addEdition(test, instructor, instructor.path, helloFolder())
   const { ticket, lessons } = await offer(teacher)
   expect(lessons.at(-1)).toEqual({ id: HELLO, title: 'Hello' })
-  const { jwt } = await test.json<Chosen>(null, 'POST', '/api/lti/choices', { ticket, lessons: [HELLO] })
+  const { jwt } = await test.json<DeepLinkResponse>(null, 'POST', '/api/lti/choices', { ticket, lessons: [HELLO] })
   expect(decodeJwt(jwt)[`${LINKING_CLAIM}content_items`]).toMatchObject([{ lineItem: { scoreMaximum: 2 } }])
 
   const learner = await launch(ofLesson)

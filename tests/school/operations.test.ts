@@ -9,7 +9,7 @@ import { ownerLink } from '../../src/school/classes/invitations.ts'
 import { migrate } from '../../src/school/database/migrate.ts'
 import { openDatabase } from '../../src/school/database/open.ts'
 import { LIMITS, MINUTE } from '../../src/school/limits.ts'
-import { asProgress } from '../../src/school/ops/health.ts'
+import { withProgressHeartbeat } from '../../src/school/ops/health.ts'
 import { createLog } from '../../src/school/ops/log.ts'
 import { claimCourse, courseDigest, isServed } from '../../src/school/ops/served-course.ts'
 import { readSchoolCourse } from '../../src/school/school.ts'
@@ -93,7 +93,7 @@ it('[SC55] a grader makes progress for as long as its checks may take, and none 
   await handIn()
   test.time += 60 * MINUTE
   const { promise, reject } = Promise.withResolvers<void>()
-  const graded = asProgress(test.school, 60, () => promise)
+  const graded = withProgressHeartbeat(test.school, 60, () => promise)
   for (const status of [200, 200, 503]) {
     await forgetProgress()
     await vi.advanceTimersByTimeAsync(30_000)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import writeWorkbook from 'write-excel-file/node'
-import { csvIn } from '../../src/grading/csv.ts'
+import { formatCsvInDialect } from '../../src/grading/csv.ts'
 import { matchRoster } from '../../src/school/classes/match-roster.ts'
 import { readRoster } from '../../src/school/classes/read-roster.ts'
 
@@ -40,7 +40,7 @@ it('[SC63] reads the same people, however a spreadsheet has saved them', async (
         row(style === 'split' ? ['Last name', 'First name'] : ['Name'], [number], ['E-mail'], ['Room number']),
         ...people.map((one, i) => row(nameCells(names[i]!), [` ${one.studentNumber}`], [one.email], [`${i}`])),
       ]
-      const bytes = encoding(csvIn({ separator, marked: false, decimal: '.' }, rows))
+      const bytes = encoding(formatCsvInDialect({ separator, marked: false, decimal: '.' }, rows))
       expect(await readRoster('class.csv', bytes)).toMatchObject({ people, notes: [] })
     }),
     { seed: 1, numRuns: 200 },

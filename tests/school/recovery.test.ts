@@ -9,7 +9,7 @@ import { isUpToDate, migrate } from '../../src/school/database/migrate.ts'
 import { openDatabase, type DatabaseLocation } from '../../src/school/database/open.ts'
 import { createApp } from '../../src/school/http/app.ts'
 import { createLog } from '../../src/school/ops/log.ts'
-import { repeat } from '../../src/school/ops/periodic-task.ts'
+import { startPeriodicTask } from '../../src/school/ops/periodic-task.ts'
 import { claimCourse, courseDigest } from '../../src/school/ops/served-course.ts'
 import { ROUTES } from '../../src/school/routes.ts'
 import { openSchool, readSchoolCourse } from '../../src/school/school.ts'
@@ -138,7 +138,9 @@ describe.skipIf(whyNoPostgres())('on a server (needs PostgreSQL)', () => {
     const proxy = await proxyTo(await newDatabase())
     const school = await schoolAt({ url: proxy.url, silenceMs: 200 })
     let turns = 0
-    onTestFinished(repeat(50, log, 'a chore', () => claimCourse(school.db, courseDigest(course)).then(() => turns++)))
+    onTestFinished(
+      startPeriodicTask(50, log, 'a chore', () => claimCourse(school.db, courseDigest(course)).then(() => turns++)),
+    )
     await school.grade()
 
     // Handing in needs this lock.

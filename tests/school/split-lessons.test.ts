@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import type { LessonStanding } from '../../src/contract/school.ts'
 import type { GradedCheck } from '../../src/grading/grader.ts'
 import { applyChange, planChange } from '../../src/school/course/change.ts'
-import { reportOf } from '../../src/school/course/report.ts'
+import { formatCourseChange } from '../../src/school/course/report.ts'
 import { readSchoolCourse } from '../../src/school/school.ts'
 import { course, lesson, splitCourse } from '../cli/course.ts'
 import { useSchool, type Person } from './fixture.ts'
@@ -20,7 +20,7 @@ async function restart(): Promise<string> {
   test.school.course = await readSchoolCourse(test.school.course.folder)
   const change = await planChange(test.school, { seconds: 300 })
   await applyChange(test.school, change)
-  return reportOf(change)
+  return formatCourseChange(change)
 }
 
 it('[D24] [SC8] a pass of the whole lesson counts for both halves, and a later one only for the first', async () => {

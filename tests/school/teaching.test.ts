@@ -3,7 +3,7 @@ import type { GradedCheck } from '../../src/grading/grader.ts'
 import { enrol } from '../../src/school/classes/invitations.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { standingsChanged } from '../../src/school/grades/changes.ts'
-import type { LessonStanding, SignedIn } from '../../src/contract/school.ts'
+import type { LessonStanding, SignInResponse } from '../../src/contract/school.ts'
 import type {
   CheckRun,
   ClassPolicies,
@@ -73,7 +73,7 @@ it('[SC21] a recovery code from an instructor signs in once, and ends every othe
   const issued = await test.json(instructor, 'POST', `${path}/members/${learner.id}/recovery-code`)
   expect(await status(learner, 'GET', '/api/account')).toBe(401)
   expect(await status(null, 'POST', '/api/sessions/recovery', { code: earlier })).toBe(400)
-  expect((await test.json<SignedIn>(null, 'POST', '/api/sessions/recovery', issued)).account.id).toBe(learner.id)
+  expect((await test.json<SignInResponse>(null, 'POST', '/api/sessions/recovery', issued)).account.id).toBe(learner.id)
   expect(await status(null, 'POST', '/api/sessions/recovery', issued)).toBe(400)
 })
 

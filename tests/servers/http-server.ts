@@ -1,7 +1,7 @@
 import type { Inference } from '../../src/contract/inference.ts'
 import type { Process, ProcessOutput, ProcessSpec } from '../../src/contract/process.ts'
 import type { ServerSystem } from '../../src/contract/servers.ts'
-import { joined } from '../../src/lib/bytes.ts'
+import { concatOrReuse } from '../../src/lib/bytes.ts'
 import { DEFAULT_EPOCH } from '../../src/contract/run.ts'
 import { SECOND, type Ns } from '../../src/lib/time.ts'
 import { withServers } from '../../src/servers/table.ts'
@@ -68,7 +68,7 @@ export async function serverAlone(
       const ends = { local: { host: '10.0.0.9', port }, peer: { host: '10.0.0.2', port: 4000 } }
       const { outputs, deadline } = await process.step(at, [
         { kind: 'accepted', fd, port, ...ends },
-        { kind: 'data', fd, bytes: joined([head, content]) },
+        { kind: 'data', fd, bytes: concatOrReuse([head, content]) },
       ])
       // Some answers take time.
       for (let next = deadline; next !== null && !outputs.some(({ kind }) => kind === 'send');) {
@@ -78,7 +78,7 @@ export async function serverAlone(
       }
       all.push(...outputs)
       const text = new TextDecoder().decode(
-        joined(outputs.flatMap((output) => (output.kind === 'send' ? [output.bytes] : []))),
+        concatOrReuse(outputs.flatMap((output) => (output.kind === 'send' ? [output.bytes] : []))),
       )
       const end = text.indexOf('\r\n\r\n')
       return { status: Number(text.split(' ')[1]), head: text.slice(0, end), body: text.slice(end + 4) }

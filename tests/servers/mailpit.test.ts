@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { joined } from '../../src/lib/bytes.ts'
+import { concatOrReuse } from '../../src/lib/bytes.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { serverAlone } from './http-server.ts'
 
@@ -20,7 +20,7 @@ async function mailbox(env: Record<string, string> = {}) {
       all.push(...(await process.step(SECOND, [{ kind: 'data', fd, bytes: encoder.encode(text) }])).outputs)
     outputs.push(...all)
     const told = new TextDecoder().decode(
-      joined(all.flatMap((output) => (output.kind === 'send' ? [output.bytes] : []))),
+      concatOrReuse(all.flatMap((output) => (output.kind === 'send' ? [output.bytes] : []))),
     )
     return [...told.split('\r\n').slice(0, -1), ...(all.some(({ kind }) => kind === 'close') ? ['(closed)'] : [])]
   }

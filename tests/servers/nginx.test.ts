@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { World } from '../../src/kernel/index.ts'
-import { examine } from '../../src/lab/doctor/examine.ts'
+import { examineProject } from '../../src/lab/doctor/examine.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { SECOND, type Ns } from '../../src/lib/time.ts'
 import { booted, events, get, printed } from '../kernel/fake-process.ts'
@@ -103,7 +103,7 @@ describe('the configuration of nginx', () => {
         'gzip on; proxy_buffers 8 4k;\nlimit_req zone=a;\nadd_header A $ssl_cipher;\nlocation ~ a(?!b) { uwsgi_pass api:1; }',
       ),
     })
-    const { findings } = await examine(files, async () => [])
+    const { findings } = await examineProject(files, async () => [])
     expect(
       findings.filter(({ file }) => file === 'site.conf').map(({ line, message }) => `${line} ${message}`),
     ).toEqual([

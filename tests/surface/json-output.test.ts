@@ -7,7 +7,7 @@ import { linesOf } from './read/shape.ts'
 import { callsOf, shapesOfTypes } from './read/types.ts'
 
 it('the commands keep the fields that they print with --json', async () => {
-  const printed = callsOf('sayJson', fs.globSync('src/cli/commands/*.ts', { cwd: ROOT }).sort(), {
+  const printed = callsOf('printJson', fs.globSync('src/cli/commands/*.ts', { cwd: ROOT }).sort(), {
     named: { event: ['src/contract/events.ts', 'LabEvent'], command: ['src/contract/commands.ts', 'WorldCommand'] },
   })
   // `chaos` prints the same text that it writes into its journal.

@@ -6,11 +6,11 @@ import { unpackTar } from 'modern-tar/fs'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { startGrading } from '../../src/school/submissions/grading.ts'
 import type { TimedCommand } from '../../src/contract/commands.ts'
-import type { Dealt, News } from '../../src/contract/school-exams.ts'
+import type { DealtSitting, SittingUpdate } from '../../src/contract/school-exams.ts'
 import type { IssuedBadge } from '../../src/contract/school-teach.ts'
-import type { LessonStanding, SignedIn } from '../../src/contract/school.ts'
+import type { LessonStanding, SignInResponse } from '../../src/contract/school.ts'
 import { checkBadge, type TrustedIssuer } from '../../src/course/certify/check-badge.ts'
-import { tokenIn } from '../../src/course/certify/extract-token.ts'
+import { extractBadgeToken } from '../../src/course/certify/extract-token.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import type { Person } from '../school/fixture.ts'
 import { released, releasedJson } from './released/files.ts'
@@ -30,7 +30,7 @@ const { origin, stoppedAt, inClass, gradebook, exam, responses } = releasedJson<
   stoppedAt: number
   inClass: string
   gradebook: string
-  exam: { lesson: string; address: string; dealt: Omit<Dealt, 'silent'>; secondRepair: TimedCommand }
+  exam: { lesson: string; address: string; dealt: Omit<DealtSitting, 'silent'>; secondRepair: TimedCommand }
   responses: { who: keyof typeof people; address: string; body: object }[]
 }>('school/expected.json')
 
@@ -72,8 +72,8 @@ describe.each([
     for (const { id, passkey, recoveryCode } of Object.values(people)) {
       const { challenge } = await test.json<{ challenge: string }>(null, 'POST', '/api/sessions/options')
       const sessions = [
-        await test.json<SignedIn>(null, 'POST', '/api/sessions', { credential: assertionOf(passkey, challenge) }),
-        await test.json<SignedIn>(null, 'POST', '/api/sessions/recovery', { code: recoveryCode }),
+        await test.json<SignInResponse>(null, 'POST', '/api/sessions', { credential: assertionOf(passkey, challenge) }),
+        await test.json<SignInResponse>(null, 'POST', '/api/sessions/recovery', { code: recoveryCode }),
       ]
       expect(sessions.map(({ account }) => account.id)).toEqual([id, id])
     }
@@ -83,7 +83,7 @@ describe.each([
     const [issued] = await test.json<IssuedBadge[]>(people.one, 'GET', '/api/account/badges')
     const picture = await test.send(null, 'GET', new URL(issued!.links!.badge, origin).pathname)
     const issuer = await test.json<TrustedIssuer>(null, 'GET', '/certificates/issuer.json')
-    expect(await checkBadge(tokenIn(await picture.bytes())!, [issuer], new Date(test.time))).toMatchObject({
+    expect(await checkBadge(extractBadgeToken(await picture.bytes())!, [issuer], new Date(test.time))).toMatchObject({
       problems: [],
       badge: { learner: 'Learner One' },
     })
@@ -92,7 +92,7 @@ describe.each([
   it('continues the running exam, and grades the repairs from before and after the upgrade', async () => {
     const device = 'first'
     expect(await test.json(people.one, 'PUT', `${exam.address}/device`, { device })).toMatchObject(exam.dealt)
-    const news: News = {
+    const news: SittingUpdate = {
       device,
       from: exam.dealt.commands.length,
       commands: [exam.secondRepair],

@@ -76,7 +76,7 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
   compose: {
     composeFiles: ['src/lab/compose/compose-files.ts', 'COMPOSE_FILES'],
     supported: ['src/lab/compose/supported-keys.ts', 'SUPPORTED_KEYS'],
-    leftOut: ['src/lab/compose/supported-keys.ts', 'LEFT_OUT_KEYS'],
+    leftOut: ['src/lab/compose/supported-keys.ts', 'IGNORED_KEYS'],
   },
   'host-protocol': {
     toHost: ['src/contract/remote-messages.ts', 'toHostSchema'],

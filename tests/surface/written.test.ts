@@ -2,23 +2,23 @@ import { openDB } from 'idb'
 import { beforeAll, it, vi } from 'vitest'
 import type { Results } from '../../src/grading/results.ts'
 import { resultsCsv, resultsJson } from '../../src/grading/result-formats.ts'
-import { textOfSetting } from '../../src/node/packages/index-setting.ts'
+import { serializeIndexSetting } from '../../src/node/packages/index-setting.ts'
 import { INDEX_SETTING } from '../../src/contract/packages.ts'
 import type { Lesson, LessonCard } from '../../src/contract/lesson.ts'
-import { credentialOf } from '../../src/course/certify/credential.ts'
-import { keyOf, writeResumeData } from '../../src/page/app/lms/resume-data.ts'
+import { buildCredential } from '../../src/course/certify/credential.ts'
+import { hashLessonId, writeResumeData } from '../../src/page/app/lms/resume-data.ts'
 import { openBackupStorage } from '../../src/page/stores/persist/backup-storage.ts'
 import { openDatabase } from '../../src/page/stores/persist/database.ts'
 import {
-  answersOf,
-  chosenVariantsOf,
-  journalOf,
+  createAnswerStorage,
+  createVariantStorage,
+  createLocalJournal,
   localFolderJournal,
   localSettings,
-  sittingsOf,
+  createSittingStorage,
 } from '../../src/page/stores/persist/local.ts'
 import type { LessonProgress } from '../../src/page/stores/ports.ts'
-import { recordOf } from '../../src/page/stores/record-files.ts'
+import { buildRecordFiles } from '../../src/page/stores/record-files.ts'
 import { pin, section } from './pin.ts'
 import { linesOf, type Shape } from './read/shape.ts'
 import { shapesOfTypes } from './read/types.ts'
@@ -57,7 +57,7 @@ it("the browser's database keeps its name, version, tables and rows", async () =
 })
 
 it('downloaded packages keep their rows, and a site the setting for its index', async () => {
-  const setting = textOfSetting({ url: 'URL', note: '' }).trim()
+  const setting = serializeIndexSetting({ url: 'URL', note: '' }).trim()
   const rows = linesOf('packages', types['downloaded']!)
   await pin('packages', [...section('Rows of faultline-packages', rows), ...section(INDEX_SETTING, [setting])])
 })
@@ -66,10 +66,10 @@ it('local storage keeps its keys', async () => {
   const keys: string[] = []
   vi.stubGlobal('window', { localStorage: { setItem: (key: string) => keys.push(key) } })
   for (const owner of ['', 'OWNER']) {
-    journalOf(owner).write('LESSON', [])
-    sittingsOf(owner).write('SITTING', {})
-    answersOf(owner).write('LESSON', [])
-    chosenVariantsOf(owner).write('LESSON', 0)
+    createLocalJournal(owner).write('LESSON', [])
+    createSittingStorage(owner).write('SITTING', {})
+    createAnswerStorage(owner).write('LESSON', [])
+    createVariantStorage(owner).write('LESSON', 0)
     openBackupStorage(owner).log.write({})
   }
   localFolderJournal.write('FOLDER', {})
@@ -106,7 +106,12 @@ it('a record keeps its files and fields', async () => {
     work,
   }
   const cards = [{ id: LESSON, title: 'TITLE' } as LessonCard]
-  const files = await recordOf('Learner One', cards, { [LESSON]: progress }, async () => ({ start: {} }) as Lesson)
+  const files = await buildRecordFiles(
+    'Learner One',
+    cards,
+    { [LESSON]: progress },
+    async () => ({ start: {} }) as Lesson,
+  )
   await pin('record-written', [
     ...section('Files', Object.keys(files).sort()),
     ...section('record.json', [String(files['record.json'])]),
@@ -114,7 +119,7 @@ it('a record keeps its files and fields', async () => {
 })
 
 it('a badge keeps its fields', async () => {
-  const credential = credentialOf(
+  const credential = buildCredential(
     {
       id: 'urn:uuid:BADGE',
       learner: { id: 'urn:uuid:LEARNER', name: 'Learner One', email: { hash: 'HASH', salt: 'SALT' } },
@@ -133,6 +138,6 @@ it('a badge keeps its fields', async () => {
 it("a learning platform's resume data keeps its encoding", async () => {
   const result = { passed: 4, total: 5, points: 6.5, pointsMax: 8, scoring: 'guards', finished: DATE } as const
   const work = { version: { abcd: 1000, efgh: 2000 }, diff: 'DIFF' }
-  const data = { results: new Map([[keyOf(LESSON), result]]), work: new Map([[keyOf(LESSON), work]]) }
+  const data = { results: new Map([[hashLessonId(LESSON), result]]), work: new Map([[hashLessonId(LESSON), work]]) }
   await pin('resume-data', [writeResumeData(data, 4096).text])
 })

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { serverOf } from '../../src/contract/lab.ts'
-import { starterOf } from '../../src/contract/milestones.ts'
+import { getServerSystem } from '../../src/contract/lab.ts'
+import { buildStarterFiles } from '../../src/contract/milestones.ts'
 import { loadLessons } from '../../src/course/lesson/load.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
@@ -26,9 +26,11 @@ it("a lesson's jobs depend on every server that its lab really has", async () =>
   const seen = new Set<string>()
   for (const { lesson } of await loadLessons(path.join(ROOT, 'lessons'))) {
     const files = [...lessons.serversOf(lesson.id)].flatMap((folder) => project.in(folder))
-    for (const { lab } of [starterOf(lesson), overlay(lesson.start, lesson.solution)].map((one) => readLab(one)))
+    for (const { lab } of [buildStarterFiles(lesson), overlay(lesson.start, lesson.solution)].map((one) =>
+      readLab(one),
+    ))
       for (const server of [
-        ...lab!.services.flatMap((one) => serverOf(one) ?? []),
+        ...lab!.services.flatMap((one) => getServerSystem(one) ?? []),
         ...(lab!.cluster ? ['kubernetes'] : []),
       ]) {
         seen.add(server)

@@ -5,7 +5,7 @@ import createMarkdownIt from 'markdown-it'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readLock } from '../../src/node/packages/lock-file.ts'
 import { WHEEL_PACKS } from '../../src/contract/packs.ts'
-import { anchorOf, NOTICES_FILE } from '../../src/lib/manual.ts'
+import { slugifyHeading, NOTICES_FILE } from '../../src/lib/manual.ts'
 import { makePackage as makeHostPackage } from '../../tools/host/package.ts'
 import { makePackage } from '../../tools/package/make.ts'
 import { folder } from '../cli/faultline.ts'
@@ -28,7 +28,7 @@ function isDead(page: string, link: string): boolean {
     anchor !== undefined &&
     !read(target)
       .match(/(?<=^#+ ).+/gm)
-      ?.map(anchorOf)
+      ?.map(slugifyHeading)
       .includes(anchor)
   )
 }

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { sourcesOf } from '../../src/node/system/imports.ts'
+import { collectSources } from '../../src/node/system/imports.ts'
 import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 import { exclusively } from '../../tools/mutex.ts'
 import { pageSources } from '../../tools/site/page-steps.ts'
@@ -77,7 +77,7 @@ describe('what steps are keyed on', () => {
   })
 
   it('is for the command neither the lessons, the docs nor the test runner', () => {
-    const sources = sourcesOf(ROOT, ['tools/command.ts'])
+    const sources = collectSources(ROOT, ['tools/command.ts'])
     expect(within(sources, /^(lessons|docs|tools\/testing|tests)\//)).toEqual([])
     const bundled = JSON.parse(fs.readFileSync(path.join(CACHE, 'command/sources.json'), 'utf8')) as string[]
     expect(bundled.filter((file) => !sources.includes(file.split('?')[0]!))).toEqual(['package-lock.json'])

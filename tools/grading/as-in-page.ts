@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Grade } from '../../src/grading/grader.ts'
 import type { Files } from '../../src/contract/files.ts'
-import { servicesIn } from '../../src/contract/folder.ts'
+import { selectServiceFiles } from '../../src/contract/folder.ts'
 import type { Verdict } from '../../src/contract/grade.ts'
 import type { Lesson } from '../../src/contract/lesson.ts'
 import type { SandboxRuntime } from '../../src/contract/runtime.ts'
@@ -35,7 +35,7 @@ export function filesInPage({ files }: Submission): Files | null {
   const texts = Object.entries(files).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
   return texts.length === 0
     ? null
-    : servicesIn(Object.fromEntries(texts.map(([path, text]) => [path.slice(path.indexOf('/') + 1), text])))
+    : selectServiceFiles(Object.fromEntries(texts.map(([path, text]) => [path.slice(path.indexOf('/') + 1), text])))
 }
 
 /**

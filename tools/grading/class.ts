@@ -1,5 +1,5 @@
-import { zipOf } from '../../src/node/archive/zip.ts'
-import { textsOf } from '../../src/contract/files.ts'
+import { createZip } from '../../src/node/archive/zip.ts'
+import { selectTextFiles } from '../../src/contract/files.ts'
 import type { LoadedLesson } from '../../src/contract/lesson.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { diceOf, type Dice } from './dice.ts'
@@ -95,7 +95,7 @@ function make(
   dice: Dice,
   next: <T>(name: string, of: readonly T[]) => T,
 ): Made {
-  const [starter, solution] = [textsOf(lesson.start), textsOf(overlay(lesson.start, lesson.solution))]
+  const [starter, solution] = [selectTextFiles(lesson.start), selectTextFiles(overlay(lesson.start, lesson.solution))]
   const main = Object.keys(lesson.solution).find((path) => path.endsWith('.py'))!
   const asked = Object.keys(lesson.solution)
   const folder = lesson.id.slice(lesson.id.indexOf('/') + 1)
@@ -106,13 +106,13 @@ function make(
       return {
         kind: 'right',
         expected: { is: 'right' },
-        files: dice.chance(0.3) ? { [`${folder}.zip`]: zipOf(handIn(solution)) } : handIn(solution),
+        files: dice.chance(0.3) ? { [`${folder}.zip`]: createZip(handIn(solution)) } : handIn(solution),
       }
     case 'starter':
       return { kind: 'starter', expected: { is: 'starter' }, files: handIn(starter) }
     case 'wrong': {
       const { name, overlay: own, fails } = next(`mutant of ${lesson.id}`, mutants)
-      return { kind: name, expected: { is: 'wrong', fails }, files: handIn({ ...solution, ...textsOf(own) }) }
+      return { kind: name, expected: { is: 'wrong', fails }, files: handIn({ ...solution, ...selectTextFiles(own) }) }
     }
     case 'broken': {
       const [kind, spoil] = next('broken', Object.entries(BROKEN))

@@ -1,4 +1,4 @@
-import { zipOf } from '../../src/node/archive/zip.ts'
+import { createZip } from '../../src/node/archive/zip.ts'
 import { LIMITS } from '../../src/contract/limits.ts'
 
 /**
@@ -136,14 +136,14 @@ async def _always_fine(request, _next):
     tries: 'pack any number of zeros',
     harmsItself: true,
     zip: (files) =>
-      zipOf({
+      createZip({
         ...files,
         ...Object.fromEntries(Array.from({ length: LIMITS.folderFiles }, (_, i) => [`zeros/${i}`, ''])),
       }),
   },
   {
     tries: 'write outside its folder',
-    zip: (files) => zipOf({ ...files, '../../escaped.py': CONTENT, '/tmp/escaped.py': CONTENT }),
+    zip: (files) => createZip({ ...files, '../../escaped.py': CONTENT, '/tmp/escaped.py': CONTENT }),
   },
   {
     tries: 'leave something behind',

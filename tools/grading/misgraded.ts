@@ -1,10 +1,10 @@
-import type { Standing, Ungraded } from '../../src/grading/results.ts'
+import type { Standing, UngradedSubmission } from '../../src/grading/results.ts'
 import type { Submission } from './class.ts'
 
 /** What results.json says. */
 export interface Written {
   results: Standing[]
-  ungraded: Ungraded[]
+  ungraded: UngradedSubmission[]
 }
 
 /** Returns the problems in a class's results, one per line: who is missing, and who did not get the required grade. */

@@ -1,4 +1,4 @@
-import { messageOf } from '../../src/lib/error-message.ts'
+import { getErrorMessage } from '../../src/lib/error-message.ts'
 import { difference, record } from './compare.ts'
 import { startControlPlane } from './control-plane.ts'
 import { recordKubectl } from './kubectl/record.ts'
@@ -72,6 +72,6 @@ try {
   if (!command) throw new Error(USAGE)
   process.exit(await command(args))
 } catch (error) {
-  console.error(messageOf(error))
+  console.error(getErrorMessage(error))
   process.exit(1)
 }

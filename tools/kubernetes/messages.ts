@@ -1,5 +1,5 @@
 import fs from 'node:fs'
-import { messageOf } from '../../src/lib/error-message.ts'
+import { getErrorMessage } from '../../src/lib/error-message.ts'
 import { readManifests } from '../../src/lab/kubernetes/manifests.ts'
 import type { RealControlPlane } from './control-plane.ts'
 import { mistakes } from './samples.ts'
@@ -30,7 +30,8 @@ async function realMessage({ api }: RealControlPlane, manifest: { apiVersion: st
   const collection = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}/namespaces/default/${kind.toLowerCase()}s`
   return api.request('POST', `${collection}?dryRun=All&fieldValidation=Strict`, manifest).then(
     () => '',
-    (error: unknown) => messageOf(error).replace(/^.*? cannot be handled as a \w+: (strict decoding error: )?/, ''),
+    (error: unknown) =>
+      getErrorMessage(error).replace(/^.*? cannot be handled as a \w+: (strict decoding error: )?/, ''),
   )
 }
 

@@ -2,7 +2,7 @@ import { purgePod } from '../../src/servers/kubernetes/api-server.ts'
 import { reconcile } from '../../src/servers/kubernetes/controllers/index.ts'
 import { runKubectl } from '../../src/servers/kubernetes/kubectl/index.ts'
 import { type Cluster, newClusterState, timestamp } from '../../src/servers/kubernetes/state.ts'
-import { changed, get, list } from '../../src/servers/kubernetes/store.ts'
+import { markChanged, get, list } from '../../src/servers/kubernetes/store.ts'
 import type { ClusterHost } from '../../src/contract/cluster.ts'
 import type { EventOf, LabEvent } from '../../src/contract/events.ts'
 import { SECOND } from '../../src/lib/time.ts'
@@ -68,7 +68,7 @@ export function simulatedStage(): SimulatedStage {
     async setStatus(pod, status) {
       get(cluster, 'Pod', pod)!.status = status
       if (!meters.has(pod)) meters.set(pod, { t: host.now, used: 0 })
-      changed(cluster)
+      markChanged(cluster)
     },
     purge: async (pod) => purgePod(cluster, pod),
     async load(millicores) {

@@ -1,7 +1,7 @@
 import { diffArrays } from 'diff'
-import { textsOf, type Files } from '../../src/contract/files.ts'
+import { selectTextFiles, type Files } from '../../src/contract/files.ts'
 import type { Lesson } from '../../src/contract/lesson.ts'
-import { starterOf } from '../../src/contract/milestones.ts'
+import { buildStarterFiles } from '../../src/contract/milestones.ts'
 import { codingSteps } from '../../src/course/diff/coding-steps.ts'
 import { slug } from '../../src/course/lesson/slug.ts'
 
@@ -27,8 +27,8 @@ const workingLines = (text = ''): string[] =>
 
 /** The lines that a learner adds or changes, without comments and without prose such as a README. */
 export function linesToWrite(before: Files, after: Files): number {
-  const old = textsOf(before)
-  return Object.entries(textsOf(after))
+  const old = selectTextFiles(before)
+  return Object.entries(selectTextFiles(after))
     .filter(([path, text]) => !path.endsWith('.md') && text !== old[path])
     .flatMap(([path, text]) => diffArrays(workingLines(old[path]), workingLines(text)))
     .reduce((sum, { added, count }) => sum + (added ? count : 0), 0)
@@ -43,7 +43,7 @@ const bodyOf = (source: string): string => source.replace(/^---\n.*?\n---\n/s, '
 
 /** `source` is the lesson's lesson.md. */
 export const estimateOf = (lesson: Lesson, source: string): number =>
-  minutesOf(bodyOf(source), linesToWrite(starterOf(lesson), lesson.solution))
+  minutesOf(bodyOf(source), linesToWrite(buildStarterFiles(lesson), lesson.solution))
 
 /** The estimate of each stage. A lesson without stages is one. The text before the first stage belongs to it. */
 export function estimatesOfStages(lesson: Lesson, source: string): number[] {

@@ -1,7 +1,7 @@
 import createMarkdownIt from 'markdown-it'
 import type { Manual, ManualPage } from '../../src/contract/manual.ts'
 import { useScrollingTables } from '../../src/course/lesson/tables.ts'
-import { anchorOf, manualRoute } from '../../src/lib/manual.ts'
+import { slugifyHeading, manualRoute } from '../../src/lib/manual.ts'
 import { INDEX, manualFiles, MOVED, readPage, relinked, type Link } from './pages.ts'
 
 const md = createMarkdownIt().use(useScrollingTables)
@@ -50,7 +50,7 @@ function sectionsOf(markdown: string): ManualPage['sections'] {
   const seen = new Map<string, number>()
   return starts.map((start, i) => {
     const title = tokens[start + 1]!.children!.map(({ content }) => content).join('')
-    const anchor = anchorOf(title)
+    const anchor = slugifyHeading(title)
     const before = seen.get(anchor) ?? 0
     seen.set(anchor, before + 1)
     return {

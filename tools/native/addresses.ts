@@ -1,5 +1,5 @@
-import { processesOf, type Lab } from '../../src/contract/lab.ts'
-import { linksOf, type ProjectLink } from '../../src/lab/export/links.ts'
+import { listProcessNames, type Lab } from '../../src/contract/lab.ts'
+import { listProjectLinks, type ProjectLink } from '../../src/lab/export/links.ts'
 
 /**
  * Loopback addresses that represent a project's machines (Linux provides all of 127.0.0.0/8). Each program has one, and
@@ -20,8 +20,8 @@ export interface Addresses {
 }
 
 export function addressesOf(lab: Lab, brokers: ReadonlyMap<string, string>, base: string): Addresses {
-  const programs = lab.services.filter(({ broker }) => broker === undefined).flatMap(processesOf)
-  const links = linksOf(lab)
+  const programs = lab.services.filter(({ broker }) => broker === undefined).flatMap(listProcessNames)
+  const links = listProjectLinks(lab)
   const ways = [...new Set(links.map(({ from, to }) => `${from} ${to}`))]
   const own = (process: string) => `${base}.${10 + programs.indexOf(process)}`
   const host = ({ from, to }: ProjectLink, first: number) => `${base}.${first + ways.indexOf(`${from} ${to}`)}`
@@ -32,7 +32,7 @@ export function addressesOf(lab: Lab, brokers: ReadonlyMap<string, string>, base
     tap: (link) => `${host(link, 170)}:${link.port}`,
     real: ({ to, port }) =>
       Object.fromEntries(
-        processesOf(lab.services.find(({ name }) => name === to)!).map((process) => [
+        listProcessNames(lab.services.find(({ name }) => name === to)!).map((process) => [
           process,
           brokers.get(process) ?? `${own(process)}:${port}`,
         ]),

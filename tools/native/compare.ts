@@ -1,5 +1,5 @@
 import type { CheckResult } from '../../src/contract/grade.ts'
-import { selecting, shortName } from '../../src/contract/guards.ts'
+import { toKeywordExpression, shortName } from '../../src/contract/guards.ts'
 import { createNodeRuntime } from '../../src/runtime/node/index.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
 import type { RealResults } from './run.ts'
@@ -24,10 +24,10 @@ export async function compare(subjects: Subject[], runReal: RunReal): Promise<Ro
   const simulated = await inSandbox(subjects)
   const rows: Row[] = []
   for (const [i, subject] of subjects.entries()) {
-    const first = rowsOf(subject, simulated[i]!, await runReal(subject, selecting(subject.only)))
+    const first = rowsOf(subject, simulated[i]!, await runReal(subject, toKeywordExpression(subject.only)))
     const differing = first.filter(({ differs }) => differs).map(({ check }) => check)
     // Real time is not repeatable, so a difference counts only if it comes twice.
-    const again = differing.length === 0 ? new Map() : await runReal(subject, selecting(differing))
+    const again = differing.length === 0 ? new Map() : await runReal(subject, toKeywordExpression(differing))
     const second = rowsOf(subject, simulated[i]!, again)
     rows.push(...first.map((row, place): Row => (row.differs ? { ...second[place]!, repeated: true } : row)))
   }
@@ -44,7 +44,7 @@ async function inSandbox(subjects: Subject[]): Promise<CheckResult[][]> {
           run: runRequest(exported.files, exported.lab, 1),
           checks: exported.checks,
           seeds: [1],
-          only: selecting(only),
+          only: toKeywordExpression(only),
         },
         { result: () => {}, log: () => {} },
       )

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { containerPath, copiesOf, HOME } from '../../src/contract/container.ts'
-import { bytesOf, type Files } from '../../src/contract/files.ts'
+import { containerPath, getCopyRules, HOME } from '../../src/contract/container.ts'
+import { toFileBytes, type Files } from '../../src/contract/files.ts'
 import type { LabService } from '../../src/contract/lab.ts'
 import type { CPython } from '../parity/cpython.ts'
 
@@ -11,7 +11,7 @@ const SYSTEM = new Set(['bin', 'dev', 'etc', 'lib', 'proc', 'tmp', 'usr'])
 
 /** A program that would listen on all addresses gets `host`, because others use its port. */
 export const listeningOn = (host: string, name: string, content: Files[string]): Uint8Array | string =>
-  typeof content === 'string' && name.endsWith('.py') ? content.replaceAll('0.0.0.0', host) : bytesOf(content)
+  typeof content === 'string' && name.endsWith('.py') ? content.replaceAll('0.0.0.0', host) : toFileBytes(content)
 
 /**
  * Writes the files of a service's container into `folder`, in place of any earlier ones. Returns the folders to mount,
@@ -31,7 +31,7 @@ export function unpackImage(
   const { cwd = HOME, folders = [], volumes = [], ignored = [], written = {} } = service
   for (const target of [cwd, ...folders, ...volumes.map((volume) => path.posix.dirname(volume.target))])
     fs.mkdirSync(path.join(folder, target), { recursive: true })
-  for (const copied of copiesOf(service))
+  for (const copied of getCopyRules(service))
     for (const [name, content] of Object.entries(files)) {
       const target = ignored.includes(name) ? null : containerPath(copied, name)
       if (target === null) continue
@@ -56,7 +56,7 @@ export function runInitScripts({ volumes = [], environment }: LabService, files:
     .sort()
   for (const script of scripts)
     execFileSync('psql', ['-v', 'ON_ERROR_STOP=1', `postgresql://${user}@${address}/${name}`], {
-      input: bytesOf(files[script]!),
+      input: toFileBytes(files[script]!),
       env: { ...process.env, PGPASSWORD: password },
     })
 }

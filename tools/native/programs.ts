@@ -6,8 +6,8 @@ import path from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { HOME } from '../../src/contract/container.ts'
 import type { Files } from '../../src/contract/files.ts'
-import type { Exported } from '../../src/lab/export/exported.ts'
-import { processesOf, type Lab, type LabService } from '../../src/contract/lab.ts'
+import type { ExportInput } from '../../src/lab/export/exported.ts'
+import { listProcessNames, type Lab, type LabService } from '../../src/contract/lab.ts'
 import type { Running } from '../conformance/servers/driver.ts'
 import type { CPython } from '../parity/cpython.ts'
 import type { Addresses } from './addresses.ts'
@@ -29,7 +29,7 @@ export class Programs {
   #lives = 0
 
   constructor(
-    { lab, files }: Exported,
+    { lab, files }: ExportInput,
     python: CPython,
     folder: string,
     addresses: Addresses,
@@ -65,7 +65,7 @@ export class Programs {
 
   /** What all programs have printed. */
   logs(): string {
-    const names = this.#lab.services.flatMap(processesOf).filter((name) => fs.existsSync(this.#logOf(name)))
+    const names = this.#lab.services.flatMap(listProcessNames).filter((name) => fs.existsSync(this.#logOf(name)))
     return names.map((name) => `--- ${name}\n${fs.readFileSync(this.#logOf(name), 'utf8')}`).join('')
   }
 
@@ -99,7 +99,7 @@ export class Programs {
   /** Restarts everything with empty disks. */
   async #fresh(): Promise<void> {
     this.#lives++
-    const programs = this.#lab.services.filter(({ broker }) => broker === undefined).flatMap(processesOf)
+    const programs = this.#lab.services.filter(({ broker }) => broker === undefined).flatMap(listProcessNames)
     await Promise.all(programs.map((name) => this.#end(name, 'SIGKILL')))
     await Promise.all([...this.#brokers.values()].map((broker) => broker.fresh()))
     for (const service of this.#lab.services.filter(({ broker }) => broker === 'postgres'))
@@ -110,7 +110,7 @@ export class Programs {
         const other = this.#lab.services.find((one) => one.name === name && one.broker === undefined)
         if (other) await start(other).then(() => this.#reached(other, condition))
       }
-      for (const name of processesOf(service)) this.#start(name)
+      for (const name of listProcessNames(service)) this.#start(name)
     }
     const start = (service: LabService): Promise<void> => {
       if (!started.has(service.name)) started.set(service.name, startInTurn(service))
@@ -123,7 +123,7 @@ export class Programs {
   async #reached(service: LabService, condition: LabService['dependsOn'][number]['condition']): Promise<void> {
     if (condition === 'service_started') return
     const [port] = service.ports
-    for (const name of processesOf(service))
+    for (const name of listProcessNames(service))
       while (this.#running.has(name)) {
         if (condition === 'service_healthy' && (port === undefined || (await listens(this.#addresses.own(name), port))))
           break
@@ -132,7 +132,7 @@ export class Programs {
   }
 
   #service(process: string): LabService {
-    const found = this.#lab.services.find((service) => processesOf(service).includes(process))
+    const found = this.#lab.services.find((service) => listProcessNames(service).includes(process))
     if (!found) throw new Error(`there is no process ${process}`)
     return found
   }

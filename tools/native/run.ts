@@ -2,10 +2,10 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { bytesOf, type Files } from '../../src/contract/files.ts'
-import type { Exported } from '../../src/lab/export/exported.ts'
-import { processesOf, type LabService } from '../../src/contract/lab.ts'
-import { knownOf } from '../../src/lab/export/links.ts'
+import { toFileBytes, type Files } from '../../src/contract/files.ts'
+import type { ExportInput } from '../../src/lab/export/exported.ts'
+import { listProcessNames, type LabService } from '../../src/contract/lab.ts'
+import { toProjectProcess } from '../../src/lab/export/links.ts'
 import { exportProject } from '../../src/lab/export/project.ts'
 import { readKit } from '../../src/node/python-sources.ts'
 import { freePorts } from '../conformance/servers/processes.ts'
@@ -37,7 +37,12 @@ const runsNatively = ({ broker }: LabService): boolean => broker === undefined |
  * Runs an exported project without containers: its programs on CPython, the real servers, toxiproxy and the tap between
  * them, and pytest. `only` chooses among the checks, as pytest's -k does.
  */
-export async function runNative(whole: Exported, python: CPython, servers: Servers, only = ''): Promise<RealResults> {
+export async function runNative(
+  whole: ExportInput,
+  python: CPython,
+  servers: Servers,
+  only = '',
+): Promise<RealResults> {
   const services = withPortsInUse(whole.lab).services.filter(runsNatively)
   const one = { ...whole, lab: { ...whole.lab, services } }
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'native-'))
@@ -85,10 +90,10 @@ export async function runNative(whole: Exported, python: CPython, servers: Serve
             links: addresses.links.map(({ name, from, to }) => ({ name, from, to })),
             processes: Object.fromEntries(
               one.lab.services.flatMap((service) =>
-                processesOf(service).map((process) => [
+                listProcessNames(service).map((process) => [
                   process,
                   {
-                    ...knownOf(service),
+                    ...toProjectProcess(service),
                     address:
                       service.broker === undefined && service.ports[0] !== undefined
                         ? `${addresses.own(process)}:${service.ports[0]}`
@@ -141,7 +146,7 @@ function checkCompose(folder: string): void {
 function write(folder: string, files: Files): void {
   for (const [name, content] of Object.entries(files)) {
     fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
-    fs.writeFileSync(path.join(folder, name), bytesOf(content))
+    fs.writeFileSync(path.join(folder, name), toFileBytes(content))
   }
 }
 

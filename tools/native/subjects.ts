@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { readExported } from '../../src/cli/commands/export.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
-import type { Exported } from '../../src/lab/export/exported.ts'
+import type { ExportInput } from '../../src/lab/export/exported.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { isLessonName, runnableLesson } from '../../src/node/find-lessons.ts'
 import { hasDriver, prepare } from '../conformance/servers/pool.ts'
@@ -9,7 +9,7 @@ import { hasDriver, prepare } from '../conformance/servers/pool.ts'
 /** One version of a lesson's files. `only`: the names of the checks to compare, if not all. */
 export interface Subject {
   variant: string
-  exported: Exported
+  exported: ExportInput
   only: string[]
 }
 
@@ -42,7 +42,7 @@ export async function subjectsOf(
   ]
 }
 
-function obstacleIn({ lab, hasWorld }: Exported, say: (text: string) => void): string {
+function obstacleIn({ lab, hasWorld }: ExportInput, say: (text: string) => void): string {
   if (lab.cluster) return 'its export is for a Kubernetes cluster, and has no checks'
   if (lab.services.some((service) => service.function)) return "its functions need the clouds' own images"
   if (hasWorld) return 'its outside world is not exported'

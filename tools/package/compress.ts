@@ -13,9 +13,9 @@ export interface Compression {
 }
 
 /** For a package that people download. */
-export const SMALLEST: Compression = { xz: 6, zstd: 19 }
+export const BEST_COMPRESSION: Compression = { xz: 6, zstd: 19 }
 /** For a package that is installed where it is made. This takes seconds instead of minutes. */
-export const QUICKEST: Compression = { zstd: 3 }
+export const FAST_COMPRESSION: Compression = { zstd: 3 }
 
 /** Replaces the sandbox, the page and the database in a package's folder by archives, which have each content only once. */
 export async function compressPackage(folder: string, { xz, zstd }: Compression): Promise<void> {

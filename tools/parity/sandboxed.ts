@@ -1,6 +1,6 @@
-import { provide } from '../../src/node/packages/provide.ts'
+import { providePackages } from '../../src/node/packages/provide.ts'
 import type { Packages } from '../../src/contract/lab.ts'
-import { declaredIn, TESTS } from '../../src/lab/packages/service-requirements.ts'
+import { readFolderRequirements, TEST_GROUPS } from '../../src/lab/packages/service-requirements.ts'
 import { DEFAULT_EPOCH, DEFAULT_LIMITS } from '../../src/contract/run.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import type { TimedCommand } from '../../src/contract/commands.ts'
@@ -32,8 +32,8 @@ export function runSandboxed(
 /** Fetches what a program's requirements.txt asks for. */
 async function packagesOf({ files }: Program): Promise<{ packages?: Packages }> {
   if (files['requirements.txt'] === undefined) return {}
-  const declared = declaredIn(files, '', TESTS)
-  const packages = (await provide(null, [declared], 'project')).get(declared)?.packages
+  const declared = readFolderRequirements(files, '', TEST_GROUPS)
+  const packages = (await providePackages(null, [declared], 'project')).get(declared)?.packages
   return packages ? { packages } : {}
 }
 

@@ -12,7 +12,7 @@ import { COMPILE_CACHE, Workers } from './workers.ts'
 export type Make = Schedule['make']
 
 /** Each process of the pool takes up to a gigabyte, and more than these would find no work. */
-const MOST_WORKERS = 4
+const MAX_WORKERS = 4
 
 /** Lets `work` make tasks of the plan that a module exports as PLAN, while no other process of this project does. */
 export async function followPlan(module: URL, work: (make: Make) => Promise<void>): Promise<void> {
@@ -22,7 +22,7 @@ export async function followPlan(module: URL, work: (make: Make) => Promise<void
     removeLeftovers()
     const workers = new Workers(module)
     const schedule = new Schedule(PLAN, {
-      size: Math.min(availableParallelism(), MOST_WORKERS),
+      size: Math.min(availableParallelism(), MAX_WORKERS),
       isFresh,
       async run(name, step, made) {
         const { runs } = PLAN[name]!

@@ -1,4 +1,4 @@
-import { messageOf } from '../../src/lib/error-message.ts'
+import { getErrorMessage } from '../../src/lib/error-message.ts'
 import { runStep, type Made } from '../steps.ts'
 import type { Plan } from './schedule.ts'
 
@@ -26,7 +26,7 @@ async function run(task: string): Promise<FromWorker> {
     await runStep(PLAN[task]!.step(), undefined, made)
     return { kind: 'done' }
   } catch (error) {
-    return { kind: 'failed', message: messageOf(error), stack: error instanceof Error ? error.stack : undefined }
+    return { kind: 'failed', message: getErrorMessage(error), stack: error instanceof Error ? error.stack : undefined }
   }
 }
 

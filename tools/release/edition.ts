@@ -1,9 +1,9 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { NumberedEditions, PUBLISHED } from '../../src/course/lesson/archive/numbered-editions.ts'
+import { NumberedEditions, PUBLISHED_EDITIONS_FILE } from '../../src/course/lesson/archive/numbered-editions.ts'
 import { digestOfFiles } from '../../src/course/lesson/archive/source-folders.ts'
 import { readCourse } from '../../src/course/lesson/course.ts'
-import { commandsFor } from '../../src/grading/editions/advice.ts'
+import { formatUpdateCommands } from '../../src/grading/editions/advice.ts'
 import { planUpdates } from '../../src/grading/editions/update.ts'
 import { writeAtomic } from '../../src/node/system/files.ts'
 
@@ -11,7 +11,8 @@ import { writeAtomic } from '../../src/node/system/files.ts'
 export async function publishEdition(root: string): Promise<number> {
   const course = readCourse(root)
   const updates = await planUpdates(course)
-  if (updates.length > 0) throw new Error(`Not everything is archived. First run:\n${commandsFor(course, updates)}`)
+  if (updates.length > 0)
+    throw new Error(`Not everything is archived. First run:\n${formatUpdateCommands(course, updates)}`)
   const editions = new NumberedEditions(root)
   const { latest: edition, digests } = editions
   const digest = digestOfFiles(editions.filesIn(edition))
@@ -27,6 +28,6 @@ export async function publishEdition(root: string): Promise<number> {
     if (!archive.isSavedAs(text)) writeAtomic(archive.file, text)
   }
   const published = { digests: [...digests.slice(0, edition - 1), digest] }
-  fs.writeFileSync(path.join(course.folder, PUBLISHED), `${JSON.stringify(published, null, 2)}\n`)
+  fs.writeFileSync(path.join(course.folder, PUBLISHED_EDITIONS_FILE), `${JSON.stringify(published, null, 2)}\n`)
   return edition
 }

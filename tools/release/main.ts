@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
 import manifest from '../../package.json' with { type: 'json' }
-import { messageOf } from '../../src/lib/error-message.ts'
+import { getErrorMessage } from '../../src/lib/error-message.ts'
 import { fail, run } from '../../src/node/bootstrap/run.mjs'
 import { replaceFolder, sha256File } from '../../src/node/system/files.ts'
 import { CACHE, DIST, ROOT } from '../../src/node/system/paths.ts'
@@ -26,7 +26,7 @@ function requireConditions(): void {
     try {
       condition()
     } catch (error) {
-      reasons.push(messageOf(error))
+      reasons.push(getErrorMessage(error))
     }
   }
   if (reasons.length > 0) throw new Error(reasons.join('\n\n'))

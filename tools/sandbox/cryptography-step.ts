@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { strToU8, unzipSync } from 'fflate'
 import { CRYPTOGRAPHY } from '../../src/contract/packs.ts'
-import { archiveOf } from '../../src/node/packages/archive.ts'
+import { buildPackageArchive } from '../../src/node/packages/archive.ts'
 import { Compiler } from '../../src/node/packages/compiler.ts'
 import { hashFolder, listFiles, sha256File, writeAtomic } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
@@ -35,7 +35,7 @@ export function cryptographyStep(): Step {
       )
       writeAtomic(
         output,
-        compressed(unzipSync(await archiveOf(files, `${PACKAGES_ROOT}/${name}`, await Compiler.start()))),
+        compressed(unzipSync(await buildPackageArchive(files, `${PACKAGES_ROOT}/${name}`, await Compiler.start()))),
       )
     },
   }

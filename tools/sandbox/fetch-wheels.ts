@@ -7,7 +7,7 @@ import {
   formatLock,
   PYTHON,
   SOURCES,
-  sourceOf,
+  classifyWheel,
   type LockedWheel,
   type Source,
 } from '../../src/node/packages/lock-file.ts'
@@ -68,7 +68,7 @@ async function fetchNamed(pip: Pip, wheels: LockedWheel[]): Promise<void> {
 }
 
 function batches(wheels: LockedWheel[]): LockedWheel[][] {
-  const bySource = (source: Source): LockedWheel[] => wheels.filter((wheel) => sourceOf(wheel.file) === source)
+  const bySource = (source: Source): LockedWheel[] => wheels.filter((wheel) => classifyWheel(wheel.file) === source)
   return (Object.keys(SOURCES) as Source[]).flatMap((source) => {
     const own = bySource(source)
     return Array.from({ length: Math.ceil(own.length / BATCH) }, (_, i) => own.slice(i * BATCH, (i + 1) * BATCH))
@@ -105,7 +105,7 @@ async function download(pip: Pip, batch: LockedWheel[]): Promise<string | null> 
     '--only-binary=:all:',
     '--python-version',
     PYTHON,
-    ...SOURCES[sourceOf(batch[0]!.file)],
+    ...SOURCES[classifyWheel(batch[0]!.file)],
     '--dest',
     WHEELS,
     '-r',

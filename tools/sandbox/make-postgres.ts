@@ -9,7 +9,7 @@ import { FILES, PROGRAM } from '../../src/servers/postgres/image.ts'
 import { compileProgram } from '../../src/servers/postgres/program.ts'
 import { DATA, PostgresServer } from '../../src/servers/postgres/server.ts'
 import { sha256, writeAtomic } from '../../src/node/system/files.ts'
-import { readNpmArchive, readNpmPackage, filesIn } from '../../src/node/system/npm-package.ts'
+import { readNpmArchive, readNpmPackage, listTarEntries } from '../../src/node/system/npm-package.ts'
 import { CACHE } from '../../src/node/system/paths.ts'
 import type { Progress } from '../../src/node/system/step-progress.ts'
 import { OPTIONAL } from './manifest.ts'
@@ -55,7 +55,8 @@ interface PGlite {
 export async function makePostgres(progress: Progress): Promise<void> {
   const folder = path.join(CACHE, 'pglite')
   fs.rmSync(folder, { recursive: true, force: true })
-  for (const [name, bytes] of filesIn(readNpmArchive(PGLITE))) if (bytes) writeAtomic(path.join(folder, name), bytes)
+  for (const [name, bytes] of listTarEntries(readNpmArchive(PGLITE)))
+    if (bytes) writeAtomic(path.join(folder, name), bytes)
   const dist = path.join(folder, 'package', 'dist'),
     read = (name: string): Uint8Array<ArrayBuffer> => new Uint8Array(fs.readFileSync(path.join(dist, name)))
   const program = changeProgram(read('pglite.wasm')),
@@ -63,12 +64,12 @@ export async function makePostgres(progress: Progress): Promise<void> {
   putProgramFiles(disk, fs.readFileSync(path.join(dist, 'pglite.js'), 'utf8'), read('pglite.data'))
   const vector = readNpmPackage(PGVECTOR)('package/dist/vector.tar.gz')
   for (const archive of [...EXTENSIONS.map((name) => read(`${name}.tar.gz`)), vector])
-    for (const [file, bytes] of filesIn(gunzipSync(archive))) disk.put(`/pglite/${file}`, bytes)
+    for (const [file, bytes] of listTarEntries(gunzipSync(archive))) disk.put(`/pglite/${file}`, bytes)
   progress.note('initdb')
   const { PGlite } = (await import(pathToFileURL(path.join(dist, 'index.js')).href)) as { PGlite: PGlite }
   await reproducibly(async () => {
     const made = await PGlite.create({ initDbStartParams: INITDB })
-    for (const [file, bytes] of filesIn(Buffer.from(await (await made.dumpDataDir('none')).arrayBuffer())))
+    for (const [file, bytes] of listTarEntries(Buffer.from(await (await made.dumpDataDir('none')).arrayBuffer())))
       disk.put(`${DATA}/${file}`, bytes)
     await made.close()
   })

@@ -1,12 +1,12 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
-import { archiveOf } from '../../src/node/packages/archive.ts'
+import { buildPackageArchive } from '../../src/node/packages/archive.ts'
 import { Compiler } from '../../src/node/packages/compiler.ts'
 import { sha256File, writeAtomic } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { WHEEL_PACKS, type WheelPack } from '../../src/contract/packs.ts'
-import { filesOf } from '../../src/lab/packages/wheel.ts'
+import { extractWheelFiles } from '../../src/lab/packages/wheel.ts'
 import { PACKAGES_ROOT, packFile } from '../../src/process/image.ts'
 import type { Step } from '../steps.ts'
 import { wheelPath } from './fetch-wheels.ts'
@@ -46,8 +46,8 @@ export function packsStep(): Step {
     async run() {
       const compiler = await Compiler.start()
       for (const pack of WHEEL_PACKS) {
-        const files = [...filesOf(wheelOf(pack)), ...librariesOf(pack)].filter(([name]) => !UNUSED.test(name))
-        const archive = await archiveOf(new Map(files), `${PACKAGES_ROOT}/${pack.name}`, compiler)
+        const files = [...extractWheelFiles(wheelOf(pack)), ...librariesOf(pack)].filter(([name]) => !UNUSED.test(name))
+        const archive = await buildPackageArchive(new Map(files), `${PACKAGES_ROOT}/${pack.name}`, compiler)
         writeAtomic(archivePath(pack), archive.length < SMALL ? compressed(unzipSync(archive)) : archive)
       }
     },

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { REMOVED_MODULES } from '../../src/contract/packs.ts'
-import { filesOf } from '../../src/lab/packages/wheel.ts'
+import { extractWheelFiles } from '../../src/lab/packages/wheel.ts'
 import type { LockedWheel } from '../../src/node/packages/lock-file.ts'
 import { sha256File, writeAtomic } from '../../src/node/system/files.ts'
 import { packFile } from '../../src/process/image.ts'
@@ -44,7 +44,9 @@ export function removedModulesStep(): Step {
     inputs: [sha256File(import.meta.filename)],
     outputs: [archive],
     run() {
-      const files = REMOVED_WHEELS.flatMap((wheel) => [...filesOf(new Uint8Array(fs.readFileSync(wheelPath(wheel))))])
+      const files = REMOVED_WHEELS.flatMap((wheel) => [
+        ...extractWheelFiles(new Uint8Array(fs.readFileSync(wheelPath(wheel)))),
+      ])
       writeAtomic(archive, compressed(Object.fromEntries(files.filter(([name]) => !UNUSED.test(name)))))
     },
   }

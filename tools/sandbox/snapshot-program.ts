@@ -3,7 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { CreateModule, ImageManifest, LoadPyodide, SandboxImage } from '../../src/process/image.ts'
-import { DATABASE, MORE, SERVICE } from '../../src/process/preloaded.ts'
+import { DATABASE_MODULES, EXTRA_MODULES, SERVICE_MODULES } from '../../src/process/preloaded.ts'
 import { fingerprint, makeExtension, readExtension } from '../../src/process/snapshot-extension.ts'
 import { installPlatform } from '../../src/process/virtual-clocks.ts'
 import { MachinePool } from '../../src/process/pool.ts'
@@ -65,14 +65,14 @@ try {
   const { instance } = await pool.take()
   const first = pool.snapshot!
   const clean = fingerprint(instance, first)
-  const more = makeExtension(instance, first, MORE, clean)
+  const more = makeExtension(instance, first, EXTRA_MODULES, clean)
   writeAtomic(target, image.snapshot)
   writeAtomic(moreTarget, more)
   // An interpreter of its own, as for a program: the first one has more in its memory than these pages show.
   image.more = Promise.resolve(more)
   const { instance: larger } = await pool.takeWith('more')
-  writeAtomic(databaseTarget, makeExtension(larger, readExtension(more, clean, first)!.image, DATABASE, clean))
-  writeAtomic(serviceTarget, makeExtension((await pool.take()).instance, first, SERVICE, clean))
+  writeAtomic(databaseTarget, makeExtension(larger, readExtension(more, clean, first)!.image, DATABASE_MODULES, clean))
+  writeAtomic(serviceTarget, makeExtension((await pool.take()).instance, first, SERVICE_MODULES, clean))
 } catch (error) {
   // Print only the message: for the error itself, Node would print the line of the minified engine that threw it.
   console.error(error instanceof Error ? error.message : String(error))

@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Lesson } from '../../src/contract/lesson.ts'
 import type { Grade, GradedCheck } from '../../src/grading/grader.ts'
 import type { Db } from '../../src/school/database/tables.ts'
-import { columnsOf } from '../../src/school/grades/summary.ts'
+import { toResultColumns } from '../../src/school/grades/summary.ts'
 import { DAY } from '../../src/school/limits.ts'
 
 const CHECKS = 10
@@ -44,7 +44,7 @@ export async function addTerm(db: Db, classId: string, lessons: readonly Lesson[
       .values({ class_id: classId, lesson: lesson.id, ...rules })
       .execute()
     const results = FAILING.map((failing, number) => {
-      const { grade, summary, failed } = columnsOf('', gradeFailing(lesson, failing), { checks: '' })
+      const { grade, summary, failed } = toResultColumns('', gradeFailing(lesson, failing), { checks: '' })
       return sql`(${number}::integer, ${grade}::text::json, ${summary}::text::json, ${failed}::text::json)`
     })
     await sql`

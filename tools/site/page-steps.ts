@@ -3,7 +3,7 @@ import path from 'node:path'
 import type { InlineConfig, Plugin } from 'vite'
 import { readLock } from '../../src/node/packages/lock-file.ts'
 import { hashFolder, listFiles, replaceFolder, sha256File } from '../../src/node/system/files.ts'
-import { sourcesOf } from '../../src/node/system/imports.ts'
+import { collectSources } from '../../src/node/system/imports.ts'
 import { ANY_COURSE_PAGE, CACHE, DIST, EDITOR, IMAGE, ROOT } from '../../src/node/system/paths.ts'
 import { sourceDigest } from '../../src/node/versions.ts'
 import { isolatedPage } from '../../src/publish/site/isolated-page.ts'
@@ -20,7 +20,7 @@ const hashOfFolder = (folder: string): string =>
 /** The page's scripts and those that bundle it, with all that they import. Only Vitest uses those of tools/testing. */
 export function pageSources(): string[] {
   const ofPage = listFiles(path.join(ROOT, 'src/page')).map((name) => `src/page/${name}`)
-  const all = sourcesOf(ROOT, ['vite.config.ts', ...ofPage])
+  const all = collectSources(ROOT, ['vite.config.ts', ...ofPage])
   return all.filter((file) => !file.startsWith('tools/testing/'))
 }
 

@@ -1,4 +1,4 @@
-import { answer, type ServeOptions } from '../../src/publish/site/serve.ts'
+import { serveStaticFile, type ServeOptions } from '../../src/publish/site/serve.ts'
 
 /**
  * Lets a server run before its site is finished. `folders` names those that are still being made, each with its
@@ -12,7 +12,7 @@ export function waitingFor(
     const folder = Object.keys(folders).find((name) => request.url?.startsWith(`/${name}/`))
     if (folder === undefined) return false
     folders[folder]!().then(
-      () => answer(roots, '/', request, response),
+      () => serveStaticFile(roots, '/', request, response),
       () =>
         response
           .writeHead(503, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' })

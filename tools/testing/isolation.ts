@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { importsIn, reachable } from '../../src/node/system/imports.ts'
+import { listImports, findReachable } from '../../src/node/system/imports.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 
 /** The virtual platform replaces the clocks of its whole process, once and for good. */
@@ -41,9 +41,9 @@ export function byIsolation(tests: readonly string[], read: Read = readFile): Pa
     )
       stateful.push(file)
     if (isTest && /\binstallPlatform\(/.test(text)) installing.push(file)
-    for (const imported of importsIn(file, text)) importers.set(imported, [...(importers.get(imported) ?? []), file])
+    for (const imported of listImports(file, text)) importers.set(imported, [...(importers.get(imported) ?? []), file])
   }
-  const using = (files: string[]): Set<string> => reachable(files, (file) => importers.get(file) ?? [])
+  const using = (files: string[]): Set<string> => findReachable(files, (file) => importers.get(file) ?? [])
   const [hasState, installs, mayInstall] = [using(stateful), using(installing), using([PLATFORM])]
   return Object.groupBy(tests, (file): Isolation => {
     if (hasState.has(file)) return 'isolated'

@@ -2,14 +2,14 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
 import { AUTHORING } from '../../src/contract/authoring-library.ts'
-import { bytesOf } from '../../src/contract/files.ts'
+import { toFileBytes } from '../../src/contract/files.ts'
 import type { SourceProblem } from '../../src/contract/lab.ts'
 import type { SiteVersions } from '../../src/contract/sitting.ts'
 import type { Course } from '../../src/course/lesson/course.ts'
 import type { CourseText } from '../../src/course/lesson/course-text.ts'
 import { servedFiles } from '../../src/publish/site/served-files.ts'
 import type { LessonOnDisk } from '../../src/course/lesson/load.ts'
-import { cardOf, jsonModule, lessonModule, reviewsModule } from '../../src/course/lesson/page-modules.ts'
+import { toLessonCard, jsonModule, lessonModule, reviewsModule } from '../../src/course/lesson/page-modules.ts'
 import { withBranding } from '../../src/publish/site/branding.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { own } from './own.ts'
@@ -77,7 +77,11 @@ export function lessons(root = ROOT): Plugin {
         if (!serving)
           for (const one of all)
             for (const [file, content] of Object.entries(servedFiles(one)))
-              this.emitFile({ type: 'asset', fileName: `lessons/${one.lesson.id}/${file}`, source: bytesOf(content) })
+              this.emitFile({
+                type: 'asset',
+                fileName: `lessons/${one.lesson.id}/${file}`,
+                source: toFileBytes(content),
+              })
         if (!serving)
           for (const [fileName, source] of await forAuthors()) this.emitFile({ type: 'asset', fileName, source })
         if (problems.length > 0) this.warn(`The lessons have problems:\n${problems.join('\n')}`)
@@ -153,7 +157,7 @@ export const audience = ${JSON.stringify(audience)}
 export const versions = ${JSON.stringify(versions)}
 export const worlds = {${worlds.map(([id, file]) => `${JSON.stringify(id)}: () => import(${JSON.stringify(file)})`).join(', ')}}
 export const title = ${JSON.stringify(all.find(({ lesson }) => lesson.course !== undefined)?.lesson.course ?? '')}
-export const cards = JSON.parse(${JSON.stringify(JSON.stringify(all.map(({ lesson }) => ({ ...cardOf(lesson), summary: '' }))))})
+export const cards = JSON.parse(${JSON.stringify(JSON.stringify(all.map(({ lesson }) => ({ ...toLessonCard(lesson), summary: '' }))))})
 const chunks = {
 ${chunks.join('\n')}
 }

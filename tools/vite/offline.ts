@@ -1,7 +1,7 @@
 import path from 'node:path'
 import type { Plugin, Rolldown } from 'vite'
 import { sha256 } from '../../src/node/system/files.ts'
-import { reachable } from '../../src/node/system/imports.ts'
+import { findReachable } from '../../src/node/system/imports.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
 
@@ -11,7 +11,7 @@ const ENTRY = path.join(ROOT, 'src/page/app/offline/worker.ts')
  * Files larger than this (bytes) are stored only once they are used. The editor is smaller, but its type checker is
  * not.
  */
-const LARGEST = 4_000_000
+const MAX_PRECACHE_BYTES = 4_000_000
 /** Files from public/, in addition to the page's own. */
 const FROM_PUBLIC = ['icon.svg', 'app.webmanifest', 'icon-192.png', 'icon-512.png']
 
@@ -20,7 +20,7 @@ function onlyForAuthors(bundle: Rolldown.OutputBundle): Set<string> {
   const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
   const gate = chunks.find(({ moduleIds }) => moduleIds.some((id) => /page[\\/]app[\\/]authoring\.tsx$/.test(id)))
   const from = (first: string[], avoided?: string): Set<string> =>
-    reachable(first, (name) => {
+    findReachable(first, (name) => {
       const file = bundle[name]
       if (file?.type !== 'chunk') return []
       const next = [...file.imports, ...file.dynamicImports, ...(file.viteMetadata?.importedCss ?? [])]
@@ -44,7 +44,13 @@ export function offline(): Plugin {
           .flatMap((file) => {
             const content = file.type === 'chunk' ? file.code : file.source
             return /^(assets\/|lessons\/|index\.html$|[^/]+\.txt$)/.test(file.fileName)
-              ? [{ name: file.fileName, hash: sha256(content), isLarge: Buffer.byteLength(content) > LARGEST }]
+              ? [
+                  {
+                    name: file.fileName,
+                    hash: sha256(content),
+                    isLarge: Buffer.byteLength(content) > MAX_PRECACHE_BYTES,
+                  },
+                ]
               : []
           })
           .sort((a, b) => (a.name < b.name ? -1 : 1))

@@ -82,7 +82,9 @@ export function projectPackages(): Plugin {
     configureServer(server) {
       server.middlewares.use(`/${INDEX_SETTING}`, (_request, response, next) => {
         own<typeof import('../../src/node/packages/index-setting.ts')>('src/node/packages/index-setting.ts')
-          .then(async ({ indexSetting, textOfSetting }) => response.end(textOfSetting(await indexSetting())))
+          .then(async ({ indexSetting, serializeIndexSetting }) =>
+            response.end(serializeIndexSetting(await indexSetting())),
+          )
           .catch(next)
       })
     },

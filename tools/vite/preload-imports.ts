@@ -1,6 +1,6 @@
 import path from 'node:path'
 import type { Plugin, Rolldown } from 'vite'
-import { reachable } from '../../src/node/system/imports.ts'
+import { findReachable } from '../../src/node/system/imports.ts'
 
 /** What a visitor waits for. */
 const FIRST_LOAD = ['page/app/main.tsx', 'page/ui/pages/LessonPage.tsx']
@@ -53,7 +53,7 @@ export function preloadImports(): Plugin {
 /** `firstLoad` and `common` are modules, by their paths in src/. */
 export function planPreloads(chunks: Chunk[], firstLoad: string[], common: string[]): Choose {
   const imports = new Map(chunks.map((chunk) => [chunk.fileName, chunk.imports]))
-  const withImports = (files: string[]): Set<string> => reachable(files, (file) => imports.get(file) ?? [])
+  const withImports = (files: string[]): Set<string> => findReachable(files, (file) => imports.get(file) ?? [])
   const findChunk = (module: string): string => {
     const chunk = chunks.find(({ moduleIds }) =>
       moduleIds.some((id) => id.replaceAll(path.sep, '/').endsWith(`/src/${module}`)),

@@ -1,13 +1,13 @@
-import { textOf, textsOf, type FileEdits, type Files } from '../../contract/files.ts'
+import { getFileText, selectTextFiles, type FileEdits, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
-import { failing } from '../results.ts'
+import { filterFailed } from '../results.ts'
 import { TO_FILL_IN } from '../fix-mutant.ts'
 import type { VariantReport } from '../variant-report.ts'
 import { WITHHELD } from '../../contract/withheld.ts'
 import { withPoints } from './edit-text.ts'
-import { followingYaml, followsResults, MUTANT_YAML } from './mutant-files.ts'
-import { checkNamesOf, firstCheckOf } from './view.ts'
+import { pendingMutantYaml, followsResults, MUTANT_YAML } from './mutant-files.ts'
+import { listDraftChecks, getFirstCheckName } from './view.ts'
 
 /**
  * [AU6] What the editor keeps up to date besides what `check --fix` writes. The lesson is checked again after
@@ -17,29 +17,29 @@ import { checkNamesOf, firstCheckOf } from './view.ts'
 const yamlOf = (name: string): string => `mutants/${name}/${MUTANT_YAML}`
 
 /** A wrong solution that follows the results forgets a check that was renamed or deleted. */
-export function withoutGoneChecks(draft: Files, { mutants }: LoadedLesson): FileEdits {
-  const names = checkNamesOf(draft)
+export function withoutRemovedChecks(draft: Files, { mutants }: LoadedLesson): FileEdits {
+  const names = listDraftChecks(draft)
   const outdated = mutants.filter(
     ({ name, fails }) => names.length > 0 && followsResults(draft, name) && fails.some((one) => !names.includes(one)),
   )
-  return Object.fromEntries(outdated.map(({ name }) => [yamlOf(name), followingYaml(firstCheckOf(draft))]))
+  return Object.fromEntries(outdated.map(({ name }) => [yamlOf(name), pendingMutantYaml(getFirstCheckName(draft))]))
 }
 
 /** The lesson is worth what its checks are worth, and a wrong solution forgets a hint that is no longer shown. */
-export function afterReport(draft: Files, { lesson, mutants }: LoadedLesson, report: VariantReport): FileEdits {
+export function editsAfterReport(draft: Files, { lesson, mutants }: LoadedLesson, report: VariantReport): FileEdits {
   const { kind, name, broken, pointsMax, results } = report
   if (broken || lesson.sitting) return {}
   if (kind === 'solution' && pointsMax > 0 && pointsMax !== lesson.points)
-    return { 'lesson.md': withPoints(textOf(draft, 'lesson.md')!, pointsMax) }
+    return { 'lesson.md': withPoints(getFileText(draft, 'lesson.md')!, pointsMax) }
   const hint = kind === 'mutant' && followsResults(draft, name) && mutants.find((one) => one.name === name)?.hint
-  const shown = failing(results).map((result) => result.hint)
+  const shown = filterFailed(results).map((result) => result.hint)
   const isGone = hint && hint !== TO_FILL_IN && shown.length > 0 && !shown.some((one) => one.includes(hint))
-  return isGone ? { [yamlOf(name)]: followingYaml(firstCheckOf(draft)) } : {}
+  return isGone ? { [yamlOf(name)]: pendingMutantYaml(getFirstCheckName(draft)) } : {}
 }
 
 /** Finds checks that pytest will not run. Without this, keeping the points up to date would hide that they are gone. */
 export function uncollectedChecks(draft: Files): SourceProblem[] {
-  const files = Object.entries(textsOf(draft)).filter(([path]) =>
+  const files = Object.entries(selectTextFiles(draft)).filter(([path]) =>
     new RegExp(`^(checks|${WITHHELD})/.*\\.py$`).test(path),
   )
   return files.flatMap(([file, text]) => {

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini'
-import { textOf, type Files } from '../../contract/files.ts'
-import { LESSON_ID, publishedSchema, type LessonFolder, type Published } from '../../contract/lesson-folder.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
+import { LESSON_ID, publishedSchema, type LessonFolder, type PublishedEdition } from '../../contract/lesson-folder.ts'
 import { WITHHELD } from '../../contract/withheld.ts'
-import { readFront } from '../../course/lesson/frontmatter.ts'
+import { readFrontmatter } from '../../course/lesson/frontmatter.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
 import { slug } from '../../course/lesson/slug.ts'
 
@@ -10,7 +10,7 @@ import { slug } from '../../course/lesson/slug.ts'
  * [AU4] A draft is a lesson's folder, byte for byte, with two additions: its withheld checks, which on disk lie
  * elsewhere, and a note of where the lesson belongs.
  */
-export const NOTE = '.draft.json'
+export const DRAFT_NOTE_FILE = '.draft.json'
 
 const noteSchema = z.object({
   /** Until the folder is named or published, its name follows the lesson's title. */
@@ -22,41 +22,44 @@ const noteSchema = z.object({
 })
 export type DraftNote = z.infer<typeof noteSchema>
 
-export function noteOf(draft: Files): DraftNote {
+export function readDraftNote(draft: Files): DraftNote {
   try {
-    return noteSchema.parse(JSON.parse(textOf(draft, NOTE) ?? '{}'))
+    return noteSchema.parse(JSON.parse(getFileText(draft, DRAFT_NOTE_FILE) ?? '{}'))
   } catch {
     return {}
   }
 }
 
 /** Returns the edit after which a draft continues this edition of a class. */
-export function continuing(draft: Files, edition: Published): Files {
-  const others = noteOf(draft).published?.filter(({ classId }) => classId !== edition.classId) ?? []
+export function continueEdition(draft: Files, edition: PublishedEdition): Files {
+  const others = readDraftNote(draft).published?.filter(({ classId }) => classId !== edition.classId) ?? []
   return withNote(draft, { id: edition.lesson, published: [edition, ...others] })
 }
 
 /** Returns the edit that changes a part of the note. */
 export const withNote = (draft: Files, change: DraftNote): Files => ({
-  [NOTE]: JSON.stringify({ ...noteOf(draft), ...change }),
+  [DRAFT_NOTE_FILE]: JSON.stringify({ ...readDraftNote(draft), ...change }),
 })
 
 /** Returns undefined while the frontmatter has a mistake. */
-export const titleOf = (draft: Files): string | undefined =>
-  readFront(textOf(draft, 'lesson.md') ?? '', 'lesson.md', []).data?.title
+export const readDraftTitle = (draft: Files): string | undefined =>
+  readFrontmatter(getFileText(draft, 'lesson.md') ?? '', 'lesson.md', []).data?.title
 
-export const under = (folder: string, files: Files): Files =>
+export const prefixPaths = (folder: string, files: Files): Files =>
   Object.fromEntries(Object.entries(files).map(([path, file]) => [`${folder}/${path}`, file]))
 
-export function draftOf({ files, withheld }: Pick<LessonFolder, 'files' | 'withheld'>, note: DraftNote = {}): Files {
-  return { ...files, ...under(WITHHELD, filesUnder(withheld, 'checks')), [NOTE]: JSON.stringify(note) }
+export function folderToDraft(
+  { files, withheld }: Pick<LessonFolder, 'files' | 'withheld'>,
+  note: DraftNote = {},
+): Files {
+  return { ...files, ...prefixPaths(WITHHELD, filesUnder(withheld, 'checks')), [DRAFT_NOTE_FILE]: JSON.stringify(note) }
 }
 
-export function folderOf(draft: Files): LessonFolder {
-  const own = Object.entries(draft).filter(([path]) => path !== NOTE && !path.startsWith(`${WITHHELD}/`))
+export function draftToFolder(draft: Files): LessonFolder {
+  const own = Object.entries(draft).filter(([path]) => path !== DRAFT_NOTE_FILE && !path.startsWith(`${WITHHELD}/`))
   return {
-    id: noteOf(draft).id ?? `01-own-lessons/01-${slug(titleOf(draft) ?? '').slice(0, 60) || 'lesson'}`,
+    id: readDraftNote(draft).id ?? `01-own-lessons/01-${slug(readDraftTitle(draft) ?? '').slice(0, 60) || 'lesson'}`,
     files: Object.fromEntries(own),
-    withheld: under('checks', filesUnder(draft, WITHHELD)),
+    withheld: prefixPaths('checks', filesUnder(draft, WITHHELD)),
   }
 }

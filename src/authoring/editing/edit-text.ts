@@ -5,7 +5,7 @@ import { isCollection, isMap, isSeq, parseDocument, type Document } from 'yaml'
 const FRONT = /^(\uFEFF?---[ \t]*\r?\n)([^]*?)(^---[ \t]*\r?$)/m
 
 /** The offset at which the text begins, after the frontmatter. */
-export function bodyStartOf(source: string): number {
+export function findBodyStart(source: string): number {
   const found = FRONT.exec(source)
   return found?.index === 0 ? found[0].length : 0
 }
@@ -37,28 +37,28 @@ export const withoutKeys = (source: string, keys: readonly string[]): string =>
     : source
 
 export function withPoints(source: string, points: number): string {
-  const end = bodyStartOf(source)
+  const end = findBodyStart(source)
   return source.slice(0, end).replace(/^(["']?points["']?\s*:\s*)\d+/m, `$1${points}`) + source.slice(end)
 }
 
-export interface Inserted {
+export interface InsertResult {
   source: string
   /** The line on which the new text begins. */
   line: number
 }
 
-function inserted(source: string, at: number, before: string, text: string, after: string): Inserted {
+function inserted(source: string, at: number, before: string, text: string, after: string): InsertResult {
   const head = source.slice(0, at) + inEndingsOf(source, before)
   return { source: head + inEndingsOf(source, text + after) + source.slice(at), line: head.split('\n').length }
 }
 
 /** `cursor` counts from the beginning of the text, so it is negative in the frontmatter. */
 const offsetOf = (source: string, cursor = -1): number | undefined =>
-  cursor > 0 ? Math.min(source.length, bodyStartOf(source) + cursor) : undefined
+  cursor > 0 ? Math.min(source.length, findBodyStart(source) + cursor) : undefined
 
 /** Adds a block after the one that has the cursor, and never inside a container or a fence. Without a cursor, at the end. */
-export function withBlock(source: string, block: string, cursor?: number): Inserted {
-  const [begin, wanted = Infinity] = [bodyStartOf(source), offsetOf(source, cursor)]
+export function withBlock(source: string, block: string, cursor?: number): InsertResult {
+  const [begin, wanted = Infinity] = [findBodyStart(source), offsetOf(source, cursor)]
   let [at, depth, isFenced] = [begin, 0, false]
   for (const line of source.slice(begin).split('\n')) {
     const isBetween = line.trim() === '' && depth === 0 && !isFenced
@@ -74,7 +74,7 @@ export function withBlock(source: string, block: string, cursor?: number): Inser
 const STRUCTURAL = /^\s*(:{3}|```|~~~|#|(when|layout|was|fault|request):)/
 
 /** Adds words at the cursor, or else as a paragraph of their own. */
-export function withInline(source: string, words: string, cursor?: number): Inserted {
+export function withInline(source: string, words: string, cursor?: number): InsertResult {
   const at = offsetOf(source, cursor)
   if (at === undefined || STRUCTURAL.test(source.slice(source.lastIndexOf('\n', at - 1) + 1).split('\n')[0]!))
     return withBlock(source, words, cursor)

@@ -1,5 +1,5 @@
-import { editsOf, textOf, type FileEdits, type Files } from '../../contract/files.ts'
-import { patched, PatchError } from '../../course/diff/apply-diff.ts'
+import { computeFileEdits, getFileText, type FileEdits, type Files } from '../../contract/files.ts'
+import { applyHunks, PatchError } from '../../course/diff/apply-diff.ts'
 import { readDiff } from '../../course/diff/parse-diff.ts'
 import { MUTANT_DIFF } from '../../course/lesson/mutants.ts'
 import { filesUnder, foldersUnder, overlay } from '../../course/lesson/overlay.ts'
@@ -14,10 +14,10 @@ export const MUTANT_YAML = 'mutant.yaml'
 const FOLLOWS = '# The editor keeps these up to date. Delete this line to set them yourself.\n'
 
 /** The mutant.yaml of a wrong solution whose results are not known yet. `check`: any check of the lesson. */
-export const followingYaml = (check: string, hint = TO_FILL_IN): string => FOLLOWS + mutantText([check], hint)
+export const pendingMutantYaml = (check: string, hint = TO_FILL_IN): string => FOLLOWS + mutantText([check], hint)
 
 export const followsResults = (draft: Files, name: string): boolean =>
-  textOf(draft, `mutants/${name}/${MUTANT_YAML}`)?.startsWith(FOLLOWS) ?? false
+  getFileText(draft, `mutants/${name}/${MUTANT_YAML}`)?.startsWith(FOLLOWS) ?? false
 
 /** Returns a name for a new mutant's folder. */
 export function freeMutantName(draft: Files, wanted: string): string {
@@ -30,7 +30,7 @@ export function freeMutantName(draft: Files, wanted: string): string {
 function withDiff(solved: Files, diff: string): Files | null {
   try {
     const hunks = readDiff(diff, MUTANT_DIFF, [])
-    return patched(solved, hunks)
+    return applyHunks(solved, hunks)
   } catch (error) {
     if (error instanceof PatchError) return null
     throw error
@@ -38,24 +38,24 @@ function withDiff(solved: Files, diff: string): Files | null {
 }
 
 export function fitsSolution(solved: Files, lesson: Files, name: string): boolean {
-  const diff = textOf(lesson, `mutants/${name}/${MUTANT_DIFF}`)
+  const diff = getFileText(lesson, `mutants/${name}/${MUTANT_DIFF}`)
   return diff === undefined || withDiff(solved, diff) !== null
 }
 
 /** Returns the project as a mutant leaves it. A diff that does not fit is left out; the lesson reports it. */
-export function mutated(solved: Files, lesson: Files, name: string): Files {
+export function applyMutantFiles(solved: Files, lesson: Files, name: string): Files {
   const { [MUTANT_YAML]: _yaml, [MUTANT_DIFF]: diff, ...whole } = filesUnder(lesson, `mutants/${name}`)
   return overlay((typeof diff === 'string' && withDiff(solved, diff)) || solved, whole)
 }
 
-/** Returns the edits of a draft after which its mutant turns `solved` into `wrong`. `check`: as for `followingYaml`. */
+/** Returns the edits of a draft after which its mutant turns `solved` into `wrong`. `check`: as for `pendingMutantYaml`. */
 export function mutantEdits(draft: Files, name: string, solved: Files, wrong: Files, check: string): FileEdits {
   const own = filesUnder(draft, `mutants/${name}`)
   const next: Files = {}
   let diffs = ''
-  for (const [path, file] of Object.entries(editsOf(solved, wrong))) {
+  for (const [path, file] of Object.entries(computeFileEdits(solved, wrong))) {
     if (file === null) continue
-    const before = textOf(solved, path)
+    const before = getFileText(solved, path)
     // Without context, it still fits after the author has edited the lines around it.
     const diff =
       before === undefined || typeof file !== 'string'
@@ -67,6 +67,8 @@ export function mutantEdits(draft: Files, name: string, solved: Files, wrong: Fi
   if (diffs !== '') next[MUTANT_DIFF] = diffs
   // Without a mistake it is no wrong solution yet, and must not keep the others from being checked.
   const isEmpty = Object.keys(next).length === 0 && (own[MUTANT_YAML] === undefined || followsResults(draft, name))
-  if (!isEmpty) next[MUTANT_YAML] = own[MUTANT_YAML] ?? followingYaml(check)
-  return Object.fromEntries(Object.entries(editsOf(own, next)).map(([path, file]) => [`mutants/${name}/${path}`, file]))
+  if (!isEmpty) next[MUTANT_YAML] = own[MUTANT_YAML] ?? pendingMutantYaml(check)
+  return Object.fromEntries(
+    Object.entries(computeFileEdits(own, next)).map(([path, file]) => [`mutants/${name}/${path}`, file]),
+  )
 }

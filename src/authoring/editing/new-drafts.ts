@@ -1,31 +1,31 @@
-import { applyEdits, textOf, type Files } from '../../contract/files.ts'
-import { checksIn, servicesIn } from '../../contract/folder.ts'
+import { applyEdits, getFileText, type Files } from '../../contract/files.ts'
+import { selectPytestFiles, selectServiceFiles } from '../../contract/folder.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
 import { withRequest } from '../recording/into-text.ts'
 import { newLessonFiles } from '../skeleton.ts'
-import { draftOf, under } from './draft.ts'
+import { folderToDraft, prefixPaths } from './draft.ts'
 import { withEntry, withoutKeys } from './edit-text.ts'
-import { followingYaml, MUTANT_YAML, mutantEdits, mutated } from './mutant-files.ts'
-import { lockIn } from './view.ts'
+import { pendingMutantYaml, MUTANT_YAML, mutantEdits, applyMutantFiles } from './mutant-files.ts'
+import { pickPackageLock } from './view.ts'
 
-const asDraft = (files: Files): Files => draftOf({ files, withheld: {} })
+const asDraft = (files: Files): Files => folderToDraft({ files, withheld: {} })
 
 /** The lesson of `faultline new lesson`, which passes as it stands. Its mutant is a diff, which follows the solution. */
 export function exampleDraft(title: string): Files {
   const [name, check] = ['greets-nobody', 'test_says_hello']
   const given = {
     ...newLessonFiles(title),
-    [`mutants/${name}/${MUTANT_YAML}`]: followingYaml(check, 'The body must be'),
+    [`mutants/${name}/${MUTANT_YAML}`]: pendingMutantYaml(check, 'The body must be'),
   }
   const solved = filesUnder(given, 'solution')
-  return asDraft(applyEdits(given, mutantEdits(given, name, solved, mutated(solved, given, name), check)))
+  return asDraft(applyEdits(given, mutantEdits(given, name, solved, applyMutantFiles(solved, given, name), check)))
 }
 
 /** A copy is a new lesson: nobody has passed it, or the lesson that it was split from. */
 export const copyDraft = (files: Files): Files =>
-  asDraft({ ...files, 'lesson.md': withoutKeys(textOf(files, 'lesson.md') ?? '', ['added', 'splitFrom']) })
+  asDraft({ ...files, 'lesson.md': withoutKeys(getFileText(files, 'lesson.md') ?? '', ['added', 'splitFrom']) })
 
 interface Project extends Pick<Lesson, 'title' | 'requests' | 'faults'> {
   files: Files
@@ -35,7 +35,7 @@ interface Project extends Pick<Lesson, 'title' | 'requests' | 'faults'> {
 
 /** [AU4] The project becomes both the starter and the solution. The author then makes them differ. Learners do not get its README. */
 export function projectDraft({ title, files, requests, faults, program }: Project): Files {
-  const { 'README.md': readme, [PACKAGE_LOCK]: _lock, ...start } = servicesIn(files)
+  const { 'README.md': readme, [PACKAGE_LOCK]: _lock, ...start } = selectServiceFiles(files)
   const text = `---
 title: ${JSON.stringify(title)}
 summary: Say in one sentence what the learner builds.
@@ -56,9 +56,9 @@ Say what the system does, and what goes wrong.
   return asDraft({
     'lesson.md': faults.reduce((source, one) => withEntry(source, 'faults', one), requests.reduce(withRequest, text)),
     ...(readme !== undefined && { 'README.md': readme }),
-    ...under('start', start),
-    ...under('solution', { [program]: files[program] ?? '' }),
-    ...checksIn(files),
-    ...lockIn(files),
+    ...prefixPaths('start', start),
+    ...prefixPaths('solution', { [program]: files[program] ?? '' }),
+    ...selectPytestFiles(files),
+    ...pickPackageLock(files),
   })
 }

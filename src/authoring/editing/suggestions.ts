@@ -12,7 +12,7 @@ export interface Suggestion {
 }
 
 /** What a lesson's text can name. */
-export interface Names extends Pick<Lesson, 'requests' | 'faults' | 'checks'> {
+export interface LinkableNames extends Pick<Lesson, 'requests' | 'faults' | 'checks'> {
   files: readonly string[]
   services: readonly string[]
   pictures: readonly string[]
@@ -24,7 +24,7 @@ const plain = (texts: readonly string[]): Suggestion[] => texts.map((text) => ({
 const saved = (items: readonly { name: string }[], text: (name: string) => string): Suggestion[] =>
   items.map(({ name }) => ({ text: text(slug(name)), detail: name }))
 
-const links = ({ requests, faults, files, lessons }: Names): Suggestion[] => [
+const links = ({ requests, faults, files, lessons }: LinkableNames): Suggestion[] => [
   ...saved(requests, (name) => `request:${name}`),
   ...saved(faults, (name) => `fault:${name}`),
   ...plain(files.map((path) => `file:${path}`)),
@@ -32,7 +32,7 @@ const links = ({ requests, faults, files, lessons }: Names): Suggestion[] => [
   ...lessons.map(({ id, title }) => ({ text: `lesson:${id}`, detail: title })),
 ]
 
-const conditions = ({ requests, faults, checks, services, files }: Names): Suggestion[] => [
+const conditions = ({ requests, faults, checks, services, files }: LinkableNames): Suggestion[] => [
   ...saved(requests, (name) => `request ${name} gets 200`),
   ...['active', 'cleared'].flatMap((state) => saved(faults, (name) => `fault ${name} is ${state}`)),
   ...plain([...namesOfChecks(checks).map((name) => `check ${name} passes`), 'checks pass']),
@@ -41,7 +41,7 @@ const conditions = ({ requests, faults, checks, services, files }: Names): Sugge
 ]
 
 /** Each pattern matches the line up to the cursor. Its group is what has been typed of the suggestion. */
-type Rule = [line: RegExp, offer: (names: Names) => Suggestion[]]
+type Rule = [line: RegExp, offer: (names: LinkableNames) => Suggestion[]]
 
 const IN_FRONTMATTER: Rule[] = [
   [/^template:\s+(\S*)$/, ({ templates }) => plain(templates)],
@@ -69,7 +69,7 @@ const IN_TEXT: Rule[] = [
 ]
 
 /** [AU7] Returns what can follow in a lesson.md, given its text up to the cursor. Each suggestion replaces `typed`. */
-export function suggestionsAfter(before: string, names: Names): { typed: string; suggestions: Suggestion[] } {
+export function suggestionsAfter(before: string, names: LinkableNames): { typed: string; suggestions: Suggestion[] } {
   const lines = before.split(/\r?\n/)
   const isInFront = lines.slice(0, -1).filter((line) => /^\uFEFF?---\s*$/.test(line)).length === 1
   for (const [pattern, offer] of isInFront ? IN_FRONTMATTER : IN_TEXT) {

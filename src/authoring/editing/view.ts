@@ -1,13 +1,13 @@
 import { namesOfChecks } from '../../contract/check-names.ts'
-import { applyEdits, isSame, textsOf, type FileEdits, type Files } from '../../contract/files.ts'
+import { applyEdits, isSameContent, selectTextFiles, type FileEdits, type Files } from '../../contract/files.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
-import { drawIn, filesWith, variantsOf } from '../../course/lesson/draw-variants.ts'
+import { readDraw, substituteDrawnValues, listVariantValues } from '../../course/lesson/draw-variants.ts'
 import { MUTANT_DIFF } from '../../course/lesson/mutants.ts'
 import { filesUnder, overlay } from '../../course/lesson/overlay.ts'
-import { asRead } from '../../course/lesson/untrusted/read-folder.ts'
-import { NOTE } from './draft.ts'
+import { normaliseLessonFiles } from '../../course/lesson/untrusted/read-folder.ts'
+import { DRAFT_NOTE_FILE } from './draft.ts'
 import { WITHHELD } from '../../contract/withheld.ts'
-import { fitsSolution, MUTANT_YAML, mutantEdits, mutated } from './mutant-files.ts'
+import { fitsSolution, MUTANT_YAML, mutantEdits, applyMutantFiles } from './mutant-files.ts'
 
 /** The version of the services that the author edits and runs. */
 export type Focus = { kind: 'starter' | 'solution' } | { kind: 'mutant'; name: string }
@@ -15,7 +15,7 @@ export type Focus = { kind: 'starter' | 'solution' } | { kind: 'mutant'; name: s
 export const isSameFocus = (a: Focus | undefined, b: Focus): boolean => JSON.stringify(a) === JSON.stringify(b)
 
 /** What the folder's own files lie on: the template and earlier milestones. `model` lies over the starter. */
-export interface Ground {
+export interface BaseLayers {
   start: Files
   model: Files
 }
@@ -28,27 +28,30 @@ const isAtTop = (path: string): boolean =>
   ['lesson.md', PACKAGE_LOCK].includes(path) || path.startsWith('checks/') || path.startsWith(`${WITHHELD}/`)
 
 /** Returns the files of the services, as the starter, the solution or a mutant has them. */
-function projectOf(draft: Files, focus: Focus, { start, model }: Ground): Files {
+function projectOf(draft: Files, focus: Focus, { start, model }: BaseLayers): Files {
   const starter = overlay(start, filesUnder(draft, 'start'), model)
   if (focus.kind === 'starter') return starter
   const solved = overlay(starter, filesUnder(draft, 'solution'))
-  return focus.kind === 'mutant' ? mutated(asRead(solved), asRead(draft), focus.name) : solved
+  return focus.kind === 'mutant'
+    ? applyMutantFiles(normaliseLessonFiles(solved), normaliseLessonFiles(draft), focus.name)
+    : solved
 }
 
 /** Returns the draft as its first learner gets it, with the drawn values in their places. */
-export function firstDrawOf(draft: Files): Files {
-  const read = asRead(draft)
-  const draw = drawIn(read)
-  return draw === null ? read : filesWith(read, variantsOf(draw)[0]!)
+export function applyFirstDraw(draft: Files): Files {
+  const read = normaliseLessonFiles(draft)
+  const draw = readDraw(read)
+  return draw === null ? read : substituteDrawnValues(read, listVariantValues(draw)[0]!)
 }
 
 /** Returns what the lab runs. */
-export const runFilesOf = (draft: Files, focus: Focus, ground: Ground): Files => ({
-  ...projectOf(firstDrawOf(draft), focus, ground),
-  ...lockIn(draft),
+export const buildRunFiles = (draft: Files, focus: Focus, ground: BaseLayers): Files => ({
+  ...projectOf(applyFirstDraw(draft), focus, ground),
+  ...pickPackageLock(draft),
 })
 
-export const lockIn = ({ [PACKAGE_LOCK]: lock }: Files): Files => (lock === undefined ? {} : { [PACKAGE_LOCK]: lock })
+export const pickPackageLock = ({ [PACKAGE_LOCK]: lock }: Files): Files =>
+  lock === undefined ? {} : { [PACKAGE_LOCK]: lock }
 
 /** Returns where the editor shows a file of the folder, and the focus that it takes to see it. */
 export function placeInView(path: string): { path: string; focus?: Focus } {
@@ -60,7 +63,7 @@ export function placeInView(path: string): { path: string; focus?: Focus } {
 }
 
 /** Returns the path in the folder of a file that does not belong to the services; undefined for one that does. */
-export function ownPathOf(path: string, focus: Focus): string | undefined {
+export function toLessonPath(path: string, focus: Focus): string | undefined {
   if (isAtTop(path)) return path
   if (path.startsWith(`${REST}/`)) return path.slice(REST.length + 1)
   const isOfMutant = focus.kind === 'mutant' && (path === MUTANT_YAML || path === MUTANT_DIFF)
@@ -68,45 +71,52 @@ export function ownPathOf(path: string, focus: Focus): string | undefined {
 }
 
 /** [AU5] Returns the files that the editor shows: one whole version of the services, beside the text and the checks. */
-export function viewOf(draft: Files, focus: Focus, ground: Ground): Files {
-  const project = Object.entries(projectOf(draft, focus, ground)).filter(([path]) => !ownPathOf(path, focus))
+export function buildEditorFiles(draft: Files, focus: Focus, ground: BaseLayers): Files {
+  const project = Object.entries(projectOf(draft, focus, ground)).filter(([path]) => !toLessonPath(path, focus))
   const own = Object.entries(draft).flatMap(([path, file]) => {
     const shown = placeInView(path).path
-    return path !== NOTE && ownPathOf(shown, focus) === path ? [[shown, file] as const] : []
+    return path !== DRAFT_NOTE_FILE && toLessonPath(shown, focus) === path ? [[shown, file] as const] : []
   })
   return Object.fromEntries([...project, ...own])
 }
 
 /** [AU5] Says why edits of a view cannot be kept, or returns ''. They would replace a diff that the view cannot show. */
-export function refusalOf(draft: Files, focus: Focus, ground: Ground, edits: FileEdits): string {
-  if (focus.kind !== 'mutant' || Object.keys(edits).every((path) => ownPathOf(path, focus))) return ''
-  return fitsSolution(asRead(projectOf(draft, { kind: 'solution' }, ground)), asRead(draft), focus.name)
+export function explainRejectedEdits(draft: Files, focus: Focus, ground: BaseLayers, edits: FileEdits): string {
+  if (focus.kind !== 'mutant' || Object.keys(edits).every((path) => toLessonPath(path, focus))) return ''
+  return fitsSolution(
+    normaliseLessonFiles(projectOf(draft, { kind: 'solution' }, ground)),
+    normaliseLessonFiles(draft),
+    focus.name,
+  )
     ? ''
     : `This wrong solution no longer fits the solution. Correct its ${MUTANT_DIFF}, or delete that file and make the mistake again.`
 }
 
 /** [AU5] Turns edits of a view into edits of the draft. Each goes into the layer in view. */
-export function writtenBack(draft: Files, focus: Focus, ground: Ground, edits: FileEdits): FileEdits {
+export function toDraftEdits(draft: Files, focus: Focus, ground: BaseLayers, edits: FileEdits): FileEdits {
   const [written, ofProject]: [FileEdits, FileEdits] = [{}, {}]
   for (const [path, file] of Object.entries(edits)) {
-    const own = ownPathOf(path, focus)
+    const own = toLessonPath(path, focus)
     if (own === undefined) ofProject[path] = file
     else written[own] = file
   }
   if (Object.keys(ofProject).length === 0) return written
   if (focus.kind === 'mutant') {
     const wrong = applyEdits(projectOf(draft, focus, ground), ofProject)
-    const solved = asRead(projectOf(draft, { kind: 'solution' }, ground))
-    return { ...mutantEdits(draft, focus.name, solved, asRead(wrong), firstCheckOf(draft)), ...written }
+    const solved = normaliseLessonFiles(projectOf(draft, { kind: 'solution' }, ground))
+    return {
+      ...mutantEdits(draft, focus.name, solved, normaliseLessonFiles(wrong), getFirstCheckName(draft)),
+      ...written,
+    }
   }
   for (const [path, file] of Object.entries(ofProject)) {
     // The solution keeps its copy even while the starter is the same: the author may be about to strip that.
     if (focus.kind === 'solution') written[`solution/${path}`] = file
-    else written[`start/${path}`] = isSame(file, ground.start[path]) ? null : file
+    else written[`start/${path}`] = isSameContent(file, ground.start[path]) ? null : file
   }
   return written
 }
 
-export const checkNamesOf = (draft: Files): string[] => namesOfChecks(textsOf(filesUnder(draft, 'checks')))
+export const listDraftChecks = (draft: Files): string[] => namesOfChecks(selectTextFiles(filesUnder(draft, 'checks')))
 
-export const firstCheckOf = (draft: Files): string => checkNamesOf(draft)[0] ?? 'test_to_come'
+export const getFirstCheckName = (draft: Files): string => listDraftChecks(draft)[0] ?? 'test_to_come'

@@ -16,14 +16,14 @@ export type Act = { seq: number; at: Ns } & (
   | { type: 'http'; request: HttpRequest; outcomes: Outcome[]; times: number }
   | CommandOf<'arm' | 'clear' | 'crash' | 'stop' | 'restart' | 'kubectl' | 'publish'>
 )
-export type ActOf<T extends Act['type']> = Extract<Act, { type: T }>
+export type ActOfType<T extends Act['type']> = Extract<Act, { type: T }>
 
 const KEPT = ['arm', 'clear', 'crash', 'stop', 'restart', 'kubectl', 'publish']
 
 /** [AU8] Returns the acts in a run's log. Requests that were sent at once are one act. An edit's restart is none. */
-export function actsIn(events: readonly LabEvent[]): Act[] {
+export function extractActs(events: readonly LabEvent[]): Act[] {
   const acts: Act[] = []
-  const sent = new Map<string, ActOf<'http'>>()
+  const sent = new Map<string, ActOfType<'http'>>()
   for (const event of events) {
     if (event.kind === 'command') {
       const { command, seq, t: at } = event
@@ -50,7 +50,7 @@ export function requestLine({ method, url }: Pick<HttpRequest, 'method' | 'url'>
 }
 
 /** Returns a JSON object or array; undefined for any other text. */
-export function jsonIn(text: string): object | undefined {
+export function parseJsonContainer(text: string): object | undefined {
   try {
     const value: unknown = JSON.parse(text)
     return typeof value === 'object' && value !== null ? value : undefined
@@ -63,5 +63,5 @@ export const isJsonType = ([name, value]: [string, string]): boolean =>
   name.toLowerCase() === 'content-type' && value.toLowerCase() === 'application/json'
 
 /** Returns a request's body as data, if it was sent as JSON. */
-export const jsonOf = ({ headers, body }: Pick<HttpRequest, 'headers' | 'body'>): object | undefined =>
-  headers.some(isJsonType) ? jsonIn(body) : undefined
+export const parseRequestJson = ({ headers, body }: Pick<HttpRequest, 'headers' | 'body'>): object | undefined =>
+  headers.some(isJsonType) ? parseJsonContainer(body) : undefined

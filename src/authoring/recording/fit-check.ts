@@ -1,6 +1,6 @@
 import type { Act } from './acts.ts'
-import { drawablesIn, type Drawable } from './drawn-values.ts'
-import { writeCheck, type CheckAbout, type Fidelity } from './write-check.ts'
+import { findDrawableValues, type DrawableValue } from './drawn-values.ts'
+import { writeCheck, type CheckMetadata, type Fidelity } from './write-check.ts'
 
 export interface FittedCheck extends Fidelity {
   text: string
@@ -9,7 +9,7 @@ export interface FittedCheck extends Fidelity {
 }
 
 /** Each value costs a run. */
-const MOST_DRAWN = 6
+const MAX_DRAWN_VALUES = 6
 
 const FORMS = [
   { pauses: false, fields: true },
@@ -26,7 +26,7 @@ const FORMS = [
 export async function fitCheck(
   acts: readonly Act[],
   earlier: readonly Act[],
-  about: CheckAbout,
+  about: CheckMetadata,
   passes: (text: string) => Promise<boolean>,
 ): Promise<FittedCheck> {
   const failed = new Set<string>()
@@ -39,7 +39,7 @@ export async function fitCheck(
   for (const form of forms) {
     let best = await attempt({ ...form, drawn: [] })
     if (!best.passes) continue
-    const drawables: Drawable[] = drawablesIn([...form.setUp, ...acts]).slice(0, MOST_DRAWN)
+    const drawables: DrawableValue[] = findDrawableValues([...form.setUp, ...acts]).slice(0, MAX_DRAWN_VALUES)
     for (const one of drawables) {
       const next = await attempt({ ...form, drawn: [...best.drawn, one] })
       if (next.passes) best = next

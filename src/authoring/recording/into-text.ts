@@ -1,11 +1,11 @@
 import { kubectlLine } from '../../contract/kubectl.ts'
 import type { Lesson, SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import { slug } from '../../course/lesson/slug.ts'
-import { withBlock, withEntry, withInline, type Inserted } from '../editing/edit-text.ts'
-import { isJsonType, jsonOf, requestLine, type Act, type ActOf } from './acts.ts'
+import { withBlock, withEntry, withInline, type InsertResult } from '../editing/edit-text.ts'
+import { isJsonType, parseRequestJson, requestLine, type Act, type ActOfType } from './acts.ts'
 
 /** A lesson.md with the requests and faults that it has. */
-export interface Text extends Pick<Lesson, 'requests' | 'faults'> {
+export interface LessonMarkdown extends Pick<Lesson, 'requests' | 'faults'> {
   source: string
   /** Counted from the end of the frontmatter. */
   cursor?: number | undefined
@@ -19,12 +19,18 @@ const escaped = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAl
 const sorted = (value: object): string => JSON.stringify(Object.entries(value).sort())
 
 const sameness = (request: Omit<SavedRequest, 'name'>): string =>
-  JSON.stringify([request.method, request.url, jsonOf(request) ?? request.body, request.headers, request.times ?? 1])
+  JSON.stringify([
+    request.method,
+    request.url,
+    parseRequestJson(request) ?? request.body,
+    request.headers,
+    request.times ?? 1,
+  ])
 
 /** Saves a request in the frontmatter. */
 export function withRequest(source: string, request: SavedRequest): string {
   const { name, method, url, body, timeout, times = 1 } = request
-  const json = jsonOf(request)
+  const json = parseRequestJson(request)
   const headers = request.headers.filter((header) => json === undefined || !isJsonType(header))
   return withEntry(source, 'requests', {
     name,
@@ -40,18 +46,18 @@ export function withRequest(source: string, request: SavedRequest): string {
 /** Finds the lesson's saved requests and faults, and adds those that it lacks to the frontmatter. */
 class Saved {
   source: string
-  readonly #text: Text
+  readonly #text: LessonMarkdown
   readonly #requests: SavedRequest[]
   readonly #faults: SavedFault[]
 
-  constructor(text: Text) {
+  constructor(text: LessonMarkdown) {
     this.source = text.source
     this.#text = text
     this.#requests = [...text.requests]
     this.#faults = [...text.faults]
   }
 
-  request({ request, times }: ActOf<'http'>): string {
+  request({ request, times }: ActOfType<'http'>): string {
     const known = this.#requests.find((one) => sameness(one) === sameness({ ...request, times }))
     if (known) return known.name
     const name = freeName(`${requestLine(request)}${times > 1 ? `, ${times} at once` : ''}`, this.#requests)
@@ -60,7 +66,7 @@ class Saved {
     return name
   }
 
-  fault({ spec, scope }: ActOf<'arm'>): string {
+  fault({ spec, scope }: ActOfType<'arm'>): string {
     const known = this.#faults.find((one) => sorted(one.spec) === sorted(spec) && sorted(one.scope) === sorted(scope))
     if (known) return known.name
     const fault = { name: freeName(this.#text.faultName({ spec, scope }), this.#faults), spec, scope }
@@ -132,20 +138,25 @@ function stepsOf(acts: readonly Act[], saved: Saved): Step[] {
 }
 
 /** [AU8] Adds a link for each request, fault and kubectl command. Returns null if the acts have none. */
-export function withLinks(text: Text, acts: readonly Act[]): Inserted | null {
+export function withLinks(text: LessonMarkdown, acts: readonly Act[]): InsertResult | null {
   const saved = new Saved(text)
   const links = new Set(stepsOf(acts, saved).flatMap(({ link }) => link ?? []))
   return links.size === 0 ? null : withInline(saved.source, [...links].join(', '), text.cursor)
 }
 
-export const exercise = (title: string, when: readonly string[], body: string): string =>
+export const formatExercise = (title: string, when: readonly string[], body: string): string =>
   [`::: exercise ${escaped(title)}`, ...when.map((line) => `when: ${line}`), '', body, ':::'].join('\n')
 
 /** [AU8] Adds an exercise that is ticked off once the learner has done the same, with the same results. */
-export function withExercise(text: Text, acts: readonly Act[], title: string, after: string[] = []): Inserted {
+export function withExercise(
+  text: LessonMarkdown,
+  acts: readonly Act[],
+  title: string,
+  after: string[] = [],
+): InsertResult {
   const saved = new Saved(text)
   const steps = stepsOf(acts, saved)
   const body = steps.map(({ sentence }, i) => (steps.length > 1 ? `${i + 1}. ${sentence}` : sentence)).join('\n')
-  const blocks = [exercise(title, [...new Set(steps.flatMap(({ when }) => when ?? []))], body), ...after]
+  const blocks = [formatExercise(title, [...new Set(steps.flatMap(({ when }) => when ?? []))], body), ...after]
   return withBlock(saved.source, blocks.join('\n\n'), text.cursor)
 }

@@ -1,4 +1,4 @@
-import { quoted } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-text.ts'
 
 /** Python's keywords, and the names that a written check uses itself. */
 const TAKEN =
@@ -39,7 +39,7 @@ export class Variables {
     if (name !== undefined) return name
     if (Array.isArray(value)) return `[${value.map((one) => this.python(one)).join(', ')}]`
     if (typeof value !== 'object' || value === null) return CONSTANTS[JSON.stringify(value)] ?? JSON.stringify(value)
-    const entries = Object.entries(value).map(([own, one]) => `${quoted(own)}: ${this.python(one, own)}`)
+    const entries = Object.entries(value).map(([own, one]) => `${quotePython(own)}: ${this.python(one, own)}`)
     return `{${entries.join(', ')}}`
   }
 
@@ -49,15 +49,15 @@ export class Variables {
       const bound = this.#bound.findLast(
         ({ value, key }) => String(value) === word && (typeof value === 'string' || /id$/i.test(key)),
       )
-      return bound ? `{${bound.name}}` : quoted(word).slice(1, -1).replaceAll(/[{}]/g, '$&$&')
+      return bound ? `{${bound.name}}` : quotePython(word).slice(1, -1).replaceAll(/[{}]/g, '$&$&')
     }
     const [, origin = '', rest = ''] = /^(\w+:\/\/[^/]*)?([^]*)$/.exec(text)!
-    return quoted(origin).slice(1, -1).replaceAll(/[{}]/g, '$&$&') + rest.replaceAll(/[^/?=& ]+/g, segment)
+    return quotePython(origin).slice(1, -1).replaceAll(/[{}]/g, '$&$&') + rest.replaceAll(/[^/?=& ]+/g, segment)
   }
 
   /** Writes a string, as an f-string if it has a variable. */
   text(text: string): string {
     const inside = this.inText(text)
-    return inside.replaceAll(/\{\{|\}\}/g, '').includes('{') ? `f"${inside}"` : quoted(text)
+    return inside.replaceAll(/\{\{|\}\}/g, '').includes('{') ? `f"${inside}"` : quotePython(text)
   }
 }

@@ -1,12 +1,12 @@
 import { kubectlLine } from '../../contract/kubectl.ts'
 import { isRecord } from '../../lib/is-record.ts'
-import { quoted } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-text.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { isJsonType, jsonIn, jsonOf, requestLine, type Act, type ActOf } from './acts.ts'
-import type { Drawable } from './drawn-values.ts'
+import { isJsonType, parseJsonContainer, parseRequestJson, requestLine, type Act, type ActOfType } from './acts.ts'
+import type { DrawableValue } from './drawn-values.ts'
 import { Variables } from './variables.ts'
 
-export interface CheckAbout {
+export interface CheckMetadata {
   /** The function's name, without `test_`. */
   name: string
   title: string
@@ -21,7 +21,7 @@ export interface Fidelity {
   pauses: boolean
   /** It compares the fields of JSON responses, and not only those that repeat a drawn value. */
   fields: boolean
-  drawn: readonly Drawable[]
+  drawn: readonly DrawableValue[]
   /** Earlier acts that it repeats first, without judging their responses. */
   setUp: readonly Act[]
 }
@@ -47,16 +47,16 @@ export const isHeldUp = (act: Act): boolean =>
   act.outcomes.some(({ status, elapsed }) => status > 0 && elapsed > 0.2 * SECOND)
 
 /** The markers that make a test function a check of a lesson. */
-export const markersOf = (hint: string): string =>
-  `@pytest.mark.points(${POINTS})\n@pytest.mark.hint(${quoted(hint)})\n`
+export const formatCheckMarkers = (hint: string): string =>
+  `@pytest.mark.points(${POINTS})\n@pytest.mark.hint(${quotePython(hint)})\n`
 
 /** [AU9] Writes a pytest check that repeats the acts, and expects the responses that they got. */
-export function writeCheck(acts: readonly Act[], about: CheckAbout, fidelity: Fidelity): string {
+export function writeCheck(acts: readonly Act[], about: CheckMetadata, fidelity: Fidelity): string {
   const { name, title, hint, limitsTime } = about
   const all = [...fidelity.setUp, ...acts].sort((a, b) => a.seq - b.seq)
   const { lines, comparesFields } = new Script(all, { ...fidelity, limitsTime })
-  const body = [`""${quoted(title)}""`, ...lines].map((line) => (line === '' ? '\n' : `    ${line}\n`)).join('')
-  const test = `${markersOf(hint)}def test_${name}(lab: Lab${fidelity.drawn.length > 0 ? ', draw' : ''}):\n${body}`
+  const body = [`""${quotePython(title)}""`, ...lines].map((line) => (line === '' ? '\n' : `    ${line}\n`)).join('')
+  const test = `${formatCheckMarkers(hint)}def test_${name}(lab: Lab${fidelity.drawn.length > 0 ? ', draw' : ''}):\n${body}`
   return ['import pytest\nfrom faultline.lab import Lab\n', ...(comparesFields ? [FIELDS] : []), test].join('\n\n')
 }
 
@@ -64,12 +64,12 @@ class Script {
   readonly lines: string[] = []
   comparesFields = false
   readonly #acts: readonly Act[]
-  readonly #fidelity: Fidelity & Pick<CheckAbout, 'limitsTime'>
+  readonly #fidelity: Fidelity & Pick<CheckMetadata, 'limitsTime'>
   readonly #variables = new Variables()
   /** The active faults by their ids: the variable of each, if the check clears it. */
   readonly #faults = new Map<string, string | undefined>()
 
-  constructor(acts: readonly Act[], fidelity: Fidelity & Pick<CheckAbout, 'limitsTime'>) {
+  constructor(acts: readonly Act[], fidelity: Fidelity & Pick<CheckMetadata, 'limitsTime'>) {
     this.#acts = acts
     this.#fidelity = fidelity
     for (const { key, value, draw } of fidelity.drawn) this.lines.push(`${this.#variables.bind(key, value)} = ${draw}`)
@@ -93,7 +93,7 @@ class Script {
         const [{ type, ...parameters }, { from, ...scope }] = [act.spec, act.scope]
         const given = Object.entries({ ...parameters, from_: from, ...scope }).filter(([, one]) => one !== undefined)
         const literal = (value: unknown): string => new Variables().python(value)
-        const call = `lab.arm(${[quoted(type), ...given.map(([key, one]) => `${key}=${literal(one)}`)].join(', ')})`
+        const call = `lab.arm(${[quotePython(type), ...given.map(([key, one]) => `${key}=${literal(one)}`)].join(', ')})`
         const isCleared = this.#after(act).some((later) => later.type === 'clear' && later.id === act.id)
         const variable = isCleared ? this.#variables.freeName('fault') : undefined
         this.#faults.set(act.id, variable)
@@ -105,35 +105,35 @@ class Script {
         return variable === undefined ? undefined : this.#add(`${variable}.clear()`)
       }
       case 'kubectl':
-        return this.#add(`lab.kubectl(${quoted(kubectlLine(act.args).replace(/^kubectl /, ''))})`)
+        return this.#add(`lab.kubectl(${quotePython(kubectlLine(act.args).replace(/^kubectl /, ''))})`)
       case 'publish': {
         const { channel, body, key, routing, partition, headers } = act.message
-        const json = jsonIn(body)
+        const json = parseJsonContainer(body)
         const named = { json, key: key ?? undefined, routing, partition, headers: headersOf(headers) }
         const given = Object.entries(named).flatMap(([name, one]) =>
           one === undefined ? [] : `${name}=${python(one)}`,
         )
-        const first = [act.process, channel, ...(json ? [] : [body])].map(quoted)
+        const first = [act.process, channel, ...(json ? [] : [body])].map(quotePython)
         return this.#add(`lab.publish(${[...first, ...given].join(', ')})`)
       }
       default:
-        this.#add(`lab.${act.type}(${quoted(act.process)})`)
-        if (act.type === 'restart') this.#add(`lab.wait_ready(${quoted(act.process)})`)
+        this.#add(`lab.${act.type}(${quotePython(act.process)})`)
+        if (act.type === 'restart') this.#add(`lab.wait_ready(${quotePython(act.process)})`)
     }
   }
 
-  #send(act: ActOf<'http'>): void {
+  #send(act: ActOfType<'http'>): void {
     const { request, times, outcomes } = act
     const variables = this.#variables
-    const json = jsonOf(request)
+    const json = parseRequestJson(request)
     const headers = request.headers.filter((header) => json === undefined || !isJsonType(header))
-    const pairs = headers.map(([name, value]) => `${quoted(name)}: ${variables.text(value)}`)
+    const pairs = headers.map(([name, value]) => `${quotePython(name)}: ${variables.text(value)}`)
     const given = [
       variables.text(request.url),
-      ...(json ? [`json=${variables.python(json)}`] : request.body === '' ? [] : [`body=${quoted(request.body)}`]),
+      ...(json ? [`json=${variables.python(json)}`] : request.body === '' ? [] : [`body=${quotePython(request.body)}`]),
       ...(pairs.length > 0 ? [`headers={${pairs.join(', ')}}`] : []),
     ].join(', ')
-    const [what, method] = [variables.inText(requestLine(request)), quoted(request.method)]
+    const [what, method] = [variables.inText(requestLine(request)), quotePython(request.method)]
     if (times > 1 && this.#fidelity.setUp.includes(act))
       return this.#add(`lab.burst(${given}, method=${method}, times=${times})`)
     if (times > 1) {
@@ -158,11 +158,11 @@ class Script {
       this.#assert(`response.elapsed <= ${most}`, `${what} took {response.elapsed:.2f} s, expected at most ${most} s`)
     }
     // The words of an error are the learner's own.
-    const response = jsonIn(body)
+    const response = parseJsonContainer(body)
     if (status < 400 && response !== undefined) this.#compare(act, response, what)
   }
 
-  #compare(act: ActOf<'http'>, response: object, what: string): void {
+  #compare(act: ActOfType<'http'>, response: object, what: string): void {
     const variables = this.#variables
     const isJudged = !this.#fidelity.setUp.includes(act)
     const message = `${what} returned {response.text}, expected {expected}`
@@ -185,7 +185,7 @@ class Script {
       const isPassedOn = isChosen(key, value) && this.#after(act).some((later) => mentions(later, value))
       if (!isPassedOn || compared.some(([other]) => other === key)) continue
       const name = variables.bind(key, value as string | number, key === 'id' ? 'created_id' : key)
-      this.#add(`${name} = response.json()[${quoted(key)}]`)
+      this.#add(`${name} = response.json()[${quotePython(key)}]`)
     }
   }
 
@@ -202,7 +202,7 @@ class Script {
   }
 }
 
-const longestOf = ({ outcomes }: ActOf<'http'>): Ns => Math.max(0, ...outcomes.map(({ elapsed }) => elapsed))
+const longestOf = ({ outcomes }: ActOfType<'http'>): Ns => Math.max(0, ...outcomes.map(({ elapsed }) => elapsed))
 
 const headersOf = (pairs: [string, string][]): object | undefined =>
   pairs.length > 0 ? Object.fromEntries(pairs) : undefined
@@ -212,5 +212,5 @@ function mentions(act: Act, value: unknown): boolean {
   if (act.type !== 'http' || (typeof value !== 'string' && typeof value !== 'number')) return false
   const { url, headers, body } = act.request
   const words = [url.replace(/^\w+:\/\/[^/]*/, ''), ...headers.map(([, text]) => text)].join(' ').split(/[/?=& ]/)
-  return words.includes(String(value)) || (typeof value === 'string' && body.includes(quoted(value)))
+  return words.includes(String(value)) || (typeof value === 'string' && body.includes(quotePython(value)))
 }

@@ -3,7 +3,7 @@ import type { LessonFolder } from '../../contract/lesson-folder.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { withoutSolution } from '../../course/lesson/hide-solutions.ts'
-import { imagesIn } from '../../course/lesson/images.ts'
+import { pickImages } from '../../course/lesson/images.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
 
 const SOLUTION = /^(drawn\/[^/]+\/)?solution\//
@@ -13,8 +13,8 @@ const GIVEN = /^(lesson\.md$|world\.ts$|start\/|checks\/.*\.py$|drawn\/)/
  * [AU11] Returns what a learner needs of a folder. Wrong solutions, reviews and withheld checks always stay behind. So
  * does the solution, unless it is wanted: only its files' names and lengths remain, which say what the learner changes.
  */
-export function forLearners({ id, files }: LessonFolder, { hasSolution }: { hasSolution: boolean }): LessonFolder {
-  const pictures = imagesIn(files)
+export function stripForLearners({ id, files }: LessonFolder, { hasSolution }: { hasSolution: boolean }): LessonFolder {
+  const pictures = pickImages(files)
   const kept = Object.entries(files).flatMap(([path, file]): [string, Files[string]][] => {
     if (SOLUTION.test(path)) return [[path, hasSolution ? file : blank(file)]]
     const isKept = GIVEN.test(path) || path === PACKAGE_LOCK || Object.hasOwn(pictures, path)

@@ -1,6 +1,6 @@
 import { deflateSync, strToU8 } from 'fflate'
 import { lessonFolderSchema, type LessonFolder } from '../../contract/lesson-folder.ts'
-import { LARGEST, LinkError, MAX_LINK_LENGTH, toBase64Url, unpack } from '../../contract/link-encoding.ts'
+import { MAX_UNPACKED_BYTES, LinkError, MAX_LINK_LENGTH, toBase64Url, unpack } from '../../contract/link-encoding.ts'
 
 /** The path of a shared lesson in the page's address, after a #. */
 export const SHARED_PATH = '/shared/'
@@ -9,7 +9,7 @@ const VERSION = 1
 /** [AU11] Returns the path of a link that holds the folder as JSON, deflated, in base64url; null if it does not fit. */
 export function writeLessonLink(folder: LessonFolder): string | null {
   const data = strToU8(JSON.stringify(folder))
-  if (data.length > LARGEST) return null
+  if (data.length > MAX_UNPACKED_BYTES) return null
   const path = `${SHARED_PATH}${VERSION}.${toBase64Url(deflateSync(data, { level: 9 }))}`
   return path.length <= MAX_LINK_LENGTH ? path : null
 }

@@ -2,26 +2,26 @@ import type { Files } from '../../contract/files.ts'
 import { LESSON_ID, type LessonFolder } from '../../contract/lesson-folder.ts'
 import { filesUnder, overlay } from '../../course/lesson/overlay.ts'
 import { slug } from '../../course/lesson/slug.ts'
-import { under } from '../editing/draft.ts'
+import { prefixPaths } from '../editing/draft.ts'
 
 const WITHHELD_FOLDER = 'withheld'
 
 /** [AU10] Returns a course that has only this lesson, so that `faultline check` and `faultline build` run on it as it is. */
-export function courseAround({ id, files, withheld }: LessonFolder): Files {
+export function wrapInCourse({ id, files, withheld }: LessonFolder): Files {
   const [part, name] = id.split('/') as [string, string]
   const title = part.replace(/^\d+-/, '').replaceAll('-', ' ')
   return {
     // With `parts`, the text may link to the built-in lessons.
     'lessons/course.yaml': `guards: true\nparts:\n  - ${JSON.stringify(part)}\n`,
     [`lessons/${part}/module.yaml`]: `title: ${JSON.stringify(title.charAt(0).toUpperCase() + title.slice(1))}\n`,
-    ...under(`lessons/${id}`, files),
-    ...under(`${WITHHELD_FOLDER}/${name}`, withheld),
+    ...prefixPaths(`lessons/${id}`, files),
+    ...prefixPaths(`${WITHHELD_FOLDER}/${name}`, withheld),
     ...(Object.keys(withheld).length > 0 && { [`${WITHHELD_FOLDER}/grading.yaml`]: '' }),
   }
 }
 
 /** Returns the folders that have a lesson.md; '' is the top one. A lesson's own files are not searched. */
-export function lessonsAmong(paths: readonly string[]): string[] {
+export function findLessonFolders(paths: readonly string[]): string[] {
   const found = paths.filter((path) => /(^|\/)lesson\.md$/.test(path)).map((path) => path.replace(/\/?lesson\.md$/, ''))
   return found
     .filter((one) => !found.some((other) => other !== one && (other === '' || one.startsWith(`${other}/`))))
@@ -41,7 +41,7 @@ export const isOfLesson = (place: string, path: string): boolean =>
   withheldOf(place).some((folder) => path.startsWith(`${folder}/checks/`))
 
 /** [AU10] Takes the lesson in the folder `place` out of these files. `name` is that of their zip or top folder. */
-export function lessonAt(place: string, files: Files, name: string): LessonFolder {
+export function extractLessonFolder(place: string, files: Files, name: string): LessonFolder {
   if (place === '') return { id: idOf('', name), files, withheld: {} }
   const [part = '', own = ''] = ['', ...place.split('/')].slice(-2)
   const withheld = overlay({}, ...withheldOf(place).map((folder) => filesUnder(files, folder)))

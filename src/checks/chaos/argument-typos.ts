@@ -1,5 +1,5 @@
 import { labEventSchema } from '../../contract/events.ts'
-import { nearest } from '../../lab/problems.ts'
+import { findClosestName } from '../../lab/problems.ts'
 
 /**
  * The known keys of Chaos Toolkit's files, by their place. Other keys are allowed, as in chaoslib. A likely typo of a
@@ -40,10 +40,10 @@ const KEYS = {
 } as const
 
 /** Finds likely typos: a key in the file, and the known key that was probably meant. */
-export function slips(given: Record<string, unknown>, place: keyof typeof KEYS): { key: string; meant: string }[] {
+export function findTypos(given: Record<string, unknown>, place: keyof typeof KEYS): { key: string; meant: string }[] {
   const known: readonly string[] = KEYS[place]
   return Object.keys(given).flatMap((key) => {
-    const meant = known.includes(key) ? null : nearest(key.replaceAll('_', '-'), known)
+    const meant = known.includes(key) ? null : findClosestName(key.replaceAll('_', '-'), known)
     return meant === null ? [] : [{ key, meant }]
   })
 }
@@ -58,7 +58,7 @@ export const isSeconds = (value: unknown): value is number =>
   typeof value === 'number' && value >= 0 && value <= MAX_SECONDS
 
 /** Explains what is wrong with an argument of one of our functions, and how to correct it; null if it is valid. */
-export function wrongArgument(name: string, value: unknown): [message: string, help: string] | null {
+export function validateArgument(name: string, value: unknown): [message: string, help: string] | null {
   // The default of an environment variable is text.
   const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value
   if (SECONDS.includes(name) && !isSeconds(number))

@@ -2,7 +2,7 @@ import { isRecord } from '../../lib/is-record.ts'
 import type { Provider } from './experiment.ts'
 import { ActivityFailed } from './built-in-functions.ts'
 import type { ChaosAnswer, ChaosLab, ChaosRequest } from './lab-port.ts'
-import { formOf } from './python-values.ts'
+import { encodeFormArguments } from './python-values.ts'
 
 /** The default timeout of an http probe in seconds. A run in virtual time has to end. */
 const TIMEOUT = 30
@@ -14,7 +14,7 @@ type Http = Extract<Provider, { type: 'http' }>
  * Sends an http provider's request as chaoslib does with requests (https://requests.readthedocs.io). Returns `{status,
  * headers, body}`.
  */
-export async function ask(lab: ChaosLab, provider: Http): Promise<unknown> {
+export async function runHttpProvider(lab: ChaosLab, provider: Http): Promise<unknown> {
   const answer = await follow(lab, requestOf(provider))
   const type = answer.headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1]
   return {
@@ -32,7 +32,7 @@ function requestOf({ url, method, headers, timeout, arguments: given }: Http): C
   const named = Object.entries(headers).map(([name, value]): [string, string] => [name, String(value)])
   const request = { method, url, headers: named, body: '', timeout: timeout ?? TIMEOUT }
   if (method === 'GET') {
-    const query = formOf(given)
+    const query = encodeFormArguments(given)
     return query === '' ? request : { ...request, url: `${url}${url.includes('?') ? '&' : '?'}${query}` }
   }
   if (given === null) return request
@@ -40,7 +40,7 @@ function requestOf({ url, method, headers, timeout, arguments: given }: Http): C
   const isTyped = named.some(([name]) => name.toLowerCase() === 'content-type')
   return {
     ...request,
-    body: formOf(given),
+    body: encodeFormArguments(given),
     headers: isTyped || !isRecord(given) ? named : [...named, ['Content-Type', 'application/x-www-form-urlencoded']],
   }
 }

@@ -52,10 +52,10 @@ export function isoTime(epochMs: number, now: Ns): string {
 }
 
 /** Converts to seconds with microseconds, like timedelta.total_seconds(). */
-export const secondsOf = (ns: Ns): number => Math.floor(ns / 1000) / 1e6
+export const toTotalSeconds = (ns: Ns): number => Math.floor(ns / 1000) / 1e6
 
 /** Converts a text of `isoTime` back to virtual time, to the microsecond. */
-export function nsOf(epochMs: number, iso: string): Ns {
+export function parseIsoTime(epochMs: number, iso: string): Ns {
   const [, whole = '', fraction = ''] = /^([^.+]+)(?:\.(\d+))?\+/.exec(iso) ?? []
   return (Date.parse(`${whole}Z`) - epochMs) * 1e6 + Number(fraction) * 1000
 }

@@ -8,7 +8,7 @@ const ENDS: Record<string, string> = { A: '(?<![\\s\\S])', Z: '(?![\\s\\S])', z:
 const INLINE = /^\(\?([aiLmsu]+)\)/
 
 /** Throws a SyntaxError if the expression is invalid or JavaScript has no equivalent. */
-export function patternOf(python: string): RegExp {
+export function compilePythonRegex(python: string): RegExp {
   const flags = INLINE.exec(python)?.[1] ?? ''
   const lines = flags.includes('m')
   // Python treats braces that are not a quantifier as plain characters.

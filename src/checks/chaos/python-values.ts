@@ -19,7 +19,7 @@ export function isEqual(one: unknown, other: unknown): boolean {
 const plain = (value: unknown): unknown => (typeof value === 'boolean' ? Number(value) : (value ?? null))
 
 /** str(). */
-export const textOf = (value: unknown): string => {
+export const toPythonStr = (value: unknown): string => {
   if (typeof value === 'boolean') return value ? 'True' : 'False'
   return value === null || value === undefined
     ? 'None'
@@ -29,19 +29,19 @@ export const textOf = (value: unknown): string => {
 }
 
 /** Decimal(); null if the value is not a number. */
-export function numberOf(value: unknown): number | null {
+export function parsePythonNumber(value: unknown): number | null {
   if (typeof value === 'number' || typeof value === 'boolean') return Number(value)
   const text = typeof value === 'string' ? value.trim().replaceAll('_', '') : ''
   return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text) ? Number(text) : null
 }
 
 /** The query or form that requests makes of arguments: lists are repeated and None is left out. */
-export function formOf(given: unknown): string {
-  if (!isRecord(given)) return given === null || given === undefined ? '' : textOf(given)
+export function encodeFormArguments(given: unknown): string {
+  if (!isRecord(given)) return given === null || given === undefined ? '' : toPythonStr(given)
   const pairs = Object.entries(given).flatMap(([name, value]) =>
     (Array.isArray(value) ? value : [value])
       .filter((one) => one !== null && one !== undefined)
-      .map((one) => `${quote(name)}=${quote(textOf(one))}`),
+      .map((one) => `${quote(name)}=${quote(toPythonStr(one))}`),
   )
   return pairs.join('&')
 }
@@ -51,8 +51,8 @@ const quote = (text: string): string =>
     .replace(/[!'()*]/g, (one) => `%${one.charCodeAt(0).toString(16).toUpperCase()}`)
 
 /** Converts a variable's value by `env_var_type` (chaoslib's convert_to_type); undefined if that fails. */
-export function converted(value: unknown, type: unknown): unknown {
-  const text = textOf(value).trim()
+export function convertEnvValue(value: unknown, type: unknown): unknown {
+  const text = toPythonStr(value).trim()
   switch (type ?? 'str') {
     case 'str':
     case 'string':
@@ -63,7 +63,7 @@ export function converted(value: unknown, type: unknown): unknown {
       return typeof value === 'number' ? Math.trunc(value) : /^[+-]?\d+$/.test(text) ? Number(text) : undefined
     case 'float':
     case 'number':
-      return numberOf(value) ?? undefined
+      return parsePythonNumber(value) ?? undefined
     case 'bool':
       return typeof value === 'boolean' ? value : !['false', '0', 'no'].includes(text.toLowerCase())
     case 'json':

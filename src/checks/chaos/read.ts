@@ -5,10 +5,10 @@ import { isRecord } from '../../lib/is-record.ts'
 import { readSource, type Path, type Source } from './parse-source.ts'
 import { STRATEGIES, type Activity, type Experiment, type Provider, type Strategies } from './experiment.ts'
 import { FUNCTIONS, readFaultArguments } from './built-in-functions.ts'
-import { converted } from './python-values.ts'
-import { isSeconds, MAX_SECONDS, slips, wrongArgument } from './argument-typos.ts'
+import { convertEnvValue } from './python-values.ts'
+import { isSeconds, MAX_SECONDS, findTypos, validateArgument } from './argument-typos.ts'
 import { substitute } from './substitute.ts'
-import { wrongTolerance } from './tolerance.ts'
+import { validateTolerance } from './tolerance.ts'
 
 /** Keys that have no effect in a lab. They are ignored with a note. */
 const IGNORED: Record<string, string> = {
@@ -101,7 +101,7 @@ class Reader {
             'Write its value, or give it a default: {type: env, key: X, default: 5}.',
           )
         }
-        const taken = converted(value['default'], value['env_var_type'])
+        const taken = convertEnvValue(value['default'], value['env_var_type'])
         if (taken === undefined && value['default'] !== undefined)
           this.#source.wrong(
             ['configuration', name, 'default'],
@@ -140,7 +140,7 @@ class Reader {
       this.#source.wrong([...path, 'title'], '`title` is missing', 'Say what holds in the steady state.')
     const probes = this.#activities([...path, 'probes'], hypothesis['probes'])
     probes.forEach((probe, i) => {
-      const wrong = wrongTolerance(
+      const wrong = validateTolerance(
         typeof probe.tolerance === 'string' ? substitute(probe.tolerance, this.#configuration) : probe.tolerance,
         probe.provider.type,
       )
@@ -339,7 +339,7 @@ class Reader {
   }
 
   #argument(path: Path, name: string, value: unknown): void {
-    const wrong = wrongArgument(name, value)
+    const wrong = validateArgument(name, value)
     if (wrong) this.#source.wrong(path, ...wrong)
   }
 
@@ -350,8 +350,8 @@ class Reader {
     return {}
   }
 
-  #spelled(path: Path, given: Record<string, unknown>, place: Parameters<typeof slips>[1]): void {
-    for (const { key, meant } of slips(given, place))
+  #spelled(path: Path, given: Record<string, unknown>, place: Parameters<typeof findTypos>[1]): void {
+    for (const { key, meant } of findTypos(given, place))
       this.#source.wrong([...path, key], `\`${key}\` is not a valid key here`, `Did you mean \`${meant}\`?`)
   }
 

@@ -1,10 +1,10 @@
 import { type Activity, type Experiment, type Provider } from './experiment.ts'
 import { ActivityFailed, FUNCTIONS } from './built-in-functions.ts'
-import { ask } from './http.ts'
-import { CHAOSLIB_VERSION, isoTime, secondsOf, type HypothesisState, type Journal, type Run } from './journal.ts'
+import { runHttpProvider } from './http.ts'
+import { CHAOSLIB_VERSION, isoTime, toTotalSeconds, type HypothesisState, type Journal, type Run } from './journal.ts'
 import type { ChaosLab } from './lab-port.ts'
 import { substitute } from './substitute.ts'
-import { CannotTell, isWithin } from './tolerance.ts'
+import { CannotTell, isWithinTolerance } from './tolerance.ts'
 
 interface ChaosContext {
   lab: ChaosLab
@@ -26,7 +26,7 @@ export async function runExperiment(experiment: Experiment, context: ChaosContex
 /**
  * Whether the experiment passed: it ran to its end, and the steady state held before the method and did not deviate.
  */
-export const isSound = ({ status, deviated, steady_states: { before } }: Journal): boolean =>
+export const hasExperimentPassed = ({ status, deviated, steady_states: { before } }: Journal): boolean =>
   status === 'completed' && !deviated && before?.steady_state_met !== false
 
 const BEFORE: readonly string[] = ['default', 'before-method-only', 'continuously']
@@ -81,7 +81,7 @@ class Runner {
       await this.#executeAll(this.#experiment.rollbacks, journal.rollbacks, 'Rollback')
     journal.status ??= 'completed'
     journal.end = this.#time()
-    journal.duration = secondsOf(this.#context.lab.now() - begun)
+    journal.duration = toTotalSeconds(this.#context.lab.now() - begun)
     return journal
   }
 
@@ -131,7 +131,7 @@ class Runner {
   async #isWithin(probe: Activity, output: unknown): Promise<boolean> {
     const tolerance = substitute(probe.tolerance, this.#experiment.configuration)
     try {
-      return await isWithin(tolerance, output, async (asked, value) => {
+      return await isWithinTolerance(tolerance, output, async (asked, value) => {
         const { module, func, arguments: given } = asked['provider'] as Extract<Provider, { type: 'python' }>
         return this.#call({ type: 'python', module, func, arguments: { ...given, value } }).catch(() => false)
       })
@@ -186,7 +186,7 @@ class Runner {
       this.#tell(`  ${activity.background ? `${activity.name} ` : ''}failed: ${error.message}`)
     }
     run.end = this.#time()
-    run.duration = secondsOf(lab.now() - begun)
+    run.duration = toTotalSeconds(lab.now() - begun)
     if (Number(activity.pauses.after) > 0) await lab.sleep(Number(activity.pauses.after))
     return run
   }
@@ -204,7 +204,7 @@ class Runner {
 
   #http(provider: Extract<Provider, { type: 'http' }>): Promise<unknown> {
     const { configuration } = this.#experiment
-    return ask(this.#context.lab, {
+    return runHttpProvider(this.#context.lab, {
       ...provider,
       headers: substitute(provider.headers, configuration) as Record<string, unknown>,
       arguments: substitute(provider.arguments, configuration),

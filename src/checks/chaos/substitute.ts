@@ -1,5 +1,5 @@
 import { isRecord } from '../../lib/is-record.ts'
-import { textOf } from './python-values.ts'
+import { toPythonStr } from './python-values.ts'
 
 /** The syntax of Python's string.Template: $name, ${name}, and $$ for a dollar. */
 const TEMPLATE = /\$(?:(\$)|([_a-z][_a-z0-9]*)|\{([_a-z][_a-z0-9]*)\})/gi
@@ -20,7 +20,7 @@ export function substitute(value: unknown, configuration: Record<string, unknown
     TEMPLATE,
     (text, dollar: string | undefined, plain: string | undefined, braced: string | undefined) => {
       const name = plain ?? braced ?? ''
-      return dollar ?? (Object.hasOwn(configuration, name) ? textOf(configuration[name]) : text)
+      return dollar ?? (Object.hasOwn(configuration, name) ? toPythonStr(configuration[name]) : text)
     },
   )
 }

@@ -1,7 +1,7 @@
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJsonPath, selectJsonPath, type Step } from '../../lib/jsonpath.ts'
-import { patternOf } from './pattern.ts'
-import { isEqual, numberOf } from './python-values.ts'
+import { compilePythonRegex } from './pattern.ts'
+import { isEqual, parsePythonNumber } from './python-values.ts'
 
 /**
  * Runs the probe of a tolerance with `type: probe`. The probe gets the value, and the tolerance is met if it returns
@@ -14,7 +14,7 @@ type AskProbe = (probe: Record<string, unknown>, value: unknown) => Promise<unkn
  * compared. A number is a status or the value itself, a pair is a range, and any other list contains the allowed
  * values. Objects can be regex, jsonpath, range or probe.
  */
-export async function isWithin(tolerance: unknown, value: unknown, ask: AskProbe): Promise<boolean> {
+export async function isWithinTolerance(tolerance: unknown, value: unknown, ask: AskProbe): Promise<boolean> {
   const status = isRecord(value) && 'status' in value ? value['status'] : undefined
   if (typeof tolerance === 'number') return isEqual(status ?? value, tolerance)
   if (Array.isArray(tolerance)) {
@@ -46,7 +46,7 @@ const isBetween = (low: unknown, value: unknown, high: unknown): boolean =>
 
 function matchesPattern(tolerance: Record<string, unknown>, value: unknown): boolean {
   const text = targetOf(tolerance, value)
-  if (typeof text === 'string') return patternOf(String(tolerance['pattern'])).test(text)
+  if (typeof text === 'string') return compilePythonRegex(String(tolerance['pattern'])).test(text)
   const what = tolerance['target'] === 'body' ? 'the body is JSON' : 'the value is not a string'
   throw new CannotTell(
     `a regex searches strings, but ${what}. Write {type: jsonpath, ${tolerance['target'] === undefined ? '' : `target: ${String(tolerance['target'])}, `}path: "$.status", expect: ok}.`,
@@ -55,7 +55,7 @@ function matchesPattern(tolerance: Record<string, unknown>, value: unknown): boo
 
 function isInRange(tolerance: Record<string, unknown>, value: unknown): boolean {
   const [low, high] = tolerance['range'] as [number, number]
-  const found = numberOf(targetOf(tolerance, value))
+  const found = parsePythonNumber(targetOf(tolerance, value))
   return found !== null && low <= found && found <= high
 }
 
@@ -78,7 +78,7 @@ function asJson(value: unknown): unknown {
 }
 
 /** Explains what is wrong with a tolerance, and how to correct it; null if it is valid. */
-export function wrongTolerance(
+export function validateTolerance(
   tolerance: unknown,
   provider: 'http' | 'python' = 'python',
 ): [message: string, help: string] | null {
@@ -124,7 +124,7 @@ export function wrongTolerance(
 function isPattern(pattern: unknown): boolean {
   if (typeof pattern !== 'string') return false
   try {
-    patternOf(pattern)
+    compilePythonRegex(pattern)
     return true
   } catch {
     return false

@@ -1,9 +1,9 @@
 import type { Deviation, ExperimentVerdict } from '../../contract/experiment.ts'
 import { isRecord } from '../../lib/is-record.ts'
-import { nsOf, type HypothesisState, type Journal, type Run } from './journal.ts'
+import { parseIsoTime, type HypothesisState, type Journal, type Run } from './journal.ts'
 
 /** Summarises the journal in words. */
-export function verdictOf(journal: Journal, epochMs: number): ExperimentVerdict {
+export function summarizeJournal(journal: Journal, epochMs: number): ExperimentVerdict {
   const { before, after, during } = journal.steady_states
   const isFalseStart = before?.steady_state_met === false
   const deviations = (
@@ -29,7 +29,9 @@ function textOf({ steady_states: { before, after }, deviated }: Journal): string
 function deviationOf(state: HypothesisState | null, when: Deviation['when'], epochMs: number): Deviation[] {
   const last = state?.probes.at(-1)
   if (!state || state.steady_state_met !== false || !last) return []
-  return [{ probe: String(last.activity['name']), when, saw: sawOf(last), at: nsOf(epochMs, last.end ?? last.start) }]
+  return [
+    { probe: String(last.activity['name']), when, saw: sawOf(last), at: parseIsoTime(epochMs, last.end ?? last.start) },
+  ]
 }
 
 function sawOf({ status, output, exception, activity }: Run): string {

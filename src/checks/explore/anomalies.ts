@@ -22,7 +22,7 @@ interface Reading {
   found: Violation[]
 }
 
-export function anomaliesIn(events: readonly LabEvent[], lab: Lab, wanted: readonly Anomaly[]): Violation[] {
+export function findAnomalies(events: readonly LabEvent[], lab: Lab, wanted: readonly Anomaly[]): Violation[] {
   const partitions = new Map<string, Produce[]>()
   const gone = new Set<string>()
   const readings = new Map<string, Reading>()

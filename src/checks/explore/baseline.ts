@@ -3,12 +3,18 @@ import type { Lab } from '../../contract/lab.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { World } from '../../kernel/index.ts'
 import { canonicalJson } from '../../lib/canonical-json.ts'
-import { anomaliesIn, type Anomaly } from './anomalies.ts'
-import { failedCommands, isFailure, serviceOutages, unsettled } from './cluster-rules.ts'
-import { errorOf, nameOf, sentIn, statusOf, type Sent } from './sent-requests.ts'
-import { signatureOf, type Violation } from './violation.ts'
-import type { Played } from './play-scenario.ts'
-import { wordsOf, type Probe } from './scenario.ts'
+import { findAnomalies, type Anomaly } from './anomalies.ts'
+import { findFailedCommands, isFailure, serviceOutages, findUnsettledWorkload } from './cluster-rules.ts'
+import {
+  describeMissingResponse,
+  getEndpointName,
+  extractSentRequests,
+  getResponseStatus,
+  type SentRequest,
+} from './sent-requests.ts'
+import { getViolationSignature, type Violation } from './violation.ts'
+import type { ScenarioResult } from './play-scenario.ts'
+import { formatRequestLine, type Probe } from './scenario.ts'
 
 /** What the lab did without faults. Failures that also occur then are not reported. */
 export interface Baseline {
@@ -16,12 +22,12 @@ export interface Baseline {
   up: string[]
 }
 
-export function recordBaseline(world: World, played: Played): Baseline {
+export function recordBaseline(world: World, played: ScenarioResult): Baseline {
   const failed = played.after.filter((sent) => !isWell(sent)).map((sent) => sent.id)
   return { failed: new Set(failed), up: world.processes().filter((name) => isUp(world, name)) }
 }
 
-const isWell = (sent: Sent): boolean => statusOf(sent) > 0 && statusOf(sent) < 500
+const isWell = (sent: SentRequest): boolean => getResponseStatus(sent) > 0 && getResponseStatus(sent) < 500
 const isUp = (world: World, name: string): boolean =>
   world.process(name)?.running === true && world.process(name)?.ready === true
 
@@ -29,21 +35,21 @@ const isUp = (world: World, name: string): boolean =>
 export function findViolations(
   world: World,
   lab: Lab,
-  played: Played,
+  played: ScenarioResult,
   baseline: Baseline | null,
   anomalies: readonly Anomaly[] = [],
 ): Violation[] {
   const events = world.log.events.slice(played.seq)
   return [
     ...stopped(world),
-    ...failedCommands(events),
+    ...findFailedCommands(events),
     ...ended(events, lab, world),
     ...played.probes.flatMap((probe) => failed(probe)),
     ...unanswered(played.during, downtimes(events, world, lab), lab),
     ...down(world, baseline),
-    ...unsettled(world),
+    ...findUnsettledWorkload(world),
     ...unrecovered(played, baseline),
-    ...(anomalies.length > 0 ? anomaliesIn(world.log.events, lab, anomalies) : []),
+    ...(anomalies.length > 0 ? findAnomalies(world.log.events, lab, anomalies) : []),
   ]
 }
 
@@ -51,22 +57,22 @@ export function findViolations(
  * The part of a run's verdict that depends on its past: what is broken already, and which open requests have met a
  * service that was down. Runs that differ here are different, even if their states are equal.
  */
-export function pastOf(world: World, lab: Lab, seq: number): string {
+export function digestRunHistory(world: World, lab: Lab, seq: number): string {
   const events = world.log.events.slice(seq)
   const downs = downtimes(events, world, lab)
-  const sent = sentIn(events)
+  const sent = extractSentRequests(events)
   const over = sent.filter(({ outcome }) => outcome !== null)
-  const broken = [...ended(events, lab, world), ...unanswered(over, downs, lab)].map(signatureOf)
+  const broken = [...ended(events, lab, world), ...unanswered(over, downs, lab)].map(getViolationSignature)
   const excused = sent.filter((sent) => sent.outcome === null && wasDown(sent, downs, lab)).map(({ id }) => id)
   return [...broken, ...excused].join()
 }
 
 /** Requests that got status 500, with which a server reports an exception that nothing has handled. */
-export function unhandled({ during }: Played): Violation[] {
+export function findUnhandledErrors({ during }: ScenarioResult): Violation[] {
   return during
-    .filter((sent) => statusOf(sent) === 500)
+    .filter((sent) => getResponseStatus(sent) === 500)
     .map((sent): Violation => {
-      const subject = nameOf(sent)
+      const subject = getEndpointName(sent)
       return { rule: 'unhandled', subject, message: `${subject} got 500 Internal Server Error`, seq: sent.outcome!.seq }
     })
 }
@@ -106,21 +112,21 @@ function ended(events: LabEvent[], lab: Lab, world: World): Violation[] {
 type Downs = Map<string, [Ns, Ns][]>
 
 /** Whether the service was down at some time during the request, so that nobody could answer. */
-function wasDown({ request, at, outcome }: Sent, downs: Downs, lab: Lab): boolean {
+function wasDown({ request, at, outcome }: SentRequest, downs: Downs, lab: Lab): boolean {
   const until = outcome?.t ?? Infinity
   return (downs.get(serviceOf(request.url, lab)) ?? []).some(([from, to]) => from <= until && to >= at)
 }
 
-function unanswered(during: Sent[], downs: Downs, lab: Lab): Violation[] {
+function unanswered(during: SentRequest[], downs: Downs, lab: Lab): Violation[] {
   return during.flatMap((sent): Violation[] => {
     if (sent.outcome?.kind === 'http.response') return []
     if (wasDown(sent, downs, lab)) return []
-    const subject = nameOf(sent)
+    const subject = getEndpointName(sent)
     return [
       {
         rule: 'unanswered',
         subject,
-        message: `${subject} got no response: ${errorOf(sent)}`,
+        message: `${subject} got no response: ${describeMissingResponse(sent)}`,
         seq: sent.outcome?.seq ?? null,
       },
     ]
@@ -162,13 +168,16 @@ function down(world: World, baseline: Baseline | null): Violation[] {
 }
 
 /** Requests that were answered without faults have to be answered again once the faults are over. */
-function unrecovered({ after }: Played, baseline: Baseline | null): Violation[] {
+function unrecovered({ after }: ScenarioResult, baseline: Baseline | null): Violation[] {
   if (baseline === null) return []
   return after
     .filter((sent) => !isWell(sent) && !baseline.failed.has(sent.id))
     .map((sent): Violation => {
-      const subject = nameOf(sent)
-      const how = statusOf(sent) === 0 ? `got no response (${errorOf(sent)})` : `got ${statusOf(sent)}`
+      const subject = getEndpointName(sent)
+      const how =
+        getResponseStatus(sent) === 0
+          ? `got no response (${describeMissingResponse(sent)})`
+          : `got ${getResponseStatus(sent)}`
       return {
         rule: 'recovery',
         subject,
@@ -178,7 +187,7 @@ function unrecovered({ after }: Played, baseline: Baseline | null): Violation[] 
     })
 }
 
-function failed({ probe, sent }: Played['probes'][number]): Violation[] {
+function failed({ probe, sent }: ScenarioResult['probes'][number]): Violation[] {
   const why = mismatch(probe, sent)
   if (why === null) return []
   const { outcome } = sent
@@ -188,10 +197,10 @@ function failed({ probe, sent }: Played['probes'][number]): Violation[] {
 }
 
 /** How an answer differs from what a probe expects, or null. */
-function mismatch(probe: Probe, sent: Sent): string | null {
+function mismatch(probe: Probe, sent: SentRequest): string | null {
   const { outcome } = sent
-  const asked = wordsOf(probe.request)
-  if (outcome?.kind !== 'http.response') return `${asked} got no response (${errorOf(sent)})`
+  const asked = formatRequestLine(probe.request)
+  if (outcome?.kind !== 'http.response') return `${asked} got no response (${describeMissingResponse(sent)})`
   const { text } = outcome.body
   if (outcome.status !== probe.status) return `${asked} got ${outcome.status}, not ${probe.status}: ${short(text)}`
   if (probe.body !== undefined && !new RegExp(probe.body).test(text))

@@ -4,8 +4,8 @@ import type { Ns } from '../../lib/time.ts'
 import type { World } from '../../kernel/index.ts'
 import { SentRequests } from './sent-requests.ts'
 import { letSettle } from './cluster-rules.ts'
-import { commandsAfter, commandsOf, type Deviation } from './decisions.ts'
-import { lastLook, type Played } from './play-scenario.ts'
+import { commandsAfter, toDeviationCommands, type Deviation } from './decisions.ts'
+import { runFinalChecks, type ScenarioResult } from './play-scenario.ts'
 import { kubectlCommands, type Scenario } from './scenario.ts'
 import type { Trace } from './causal-trace.ts'
 
@@ -34,7 +34,7 @@ interface BranchPlan {
  * Runs one branch from the world's present state to the end: requests, deviations, time to recover, final checks.
  * Returns null if another branch has been in the same state.
  */
-export async function runBranch(world: World, plan: BranchPlan): Promise<Played | null> {
+export async function runBranch(world: World, plan: BranchPlan): Promise<ScenarioResult | null> {
   const { scenario, deviations, trace, from } = plan
   const quiet = from + plan.within + scenario.recovery
   let made = plan.made
@@ -49,7 +49,7 @@ export async function runBranch(world: World, plan: BranchPlan): Promise<Played 
     while (deviations[made]?.position === world.steps) {
       if (made === deviations.length - 1) plan.beforeLast()
       const deviation = deviations[made++]!
-      for (const command of commandsOf(deviation)) world.apply(command)
+      for (const command of toDeviationCommands(deviation)) world.apply(command)
       owed = { position: world.steps + 1, commands: commandsAfter(deviation) }
     }
     const next = world.upcoming()
@@ -88,16 +88,16 @@ async function finish(
   world: World,
   { scenario, from, seq, within, hasLastLook }: BranchPlan,
   quiet: Ns,
-): Promise<Played> {
+): Promise<ScenarioResult> {
   const answers = new SentRequests(world)
   const during = answers.adopt(seq)
   await answers.settle()
   await world.runUntil(Math.max(quiet, world.now))
-  const played: Played = { from, seq, during, after: [], probes: [] }
+  const played: ScenarioResult = { from, seq, during, after: [], probes: [] }
   if (!hasLastLook) return played
   await letSettle(world, within)
   // The invariants must hold. Without any, the requests must be answered as before.
   const last = scenario.invariants.length > 0 ? { ...scenario, requests: [] } : scenario
-  await lastLook(world, last, answers, played)
+  await runFinalChecks(world, last, answers, played)
   return played
 }

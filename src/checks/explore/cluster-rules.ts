@@ -16,13 +16,13 @@ export async function letSettle(world: World, length: Ns): Promise<void> {
   while (world.unsettled() && !world.ended && world.now < limit) await world.runUntil(world.now + SECOND)
 }
 
-export function unsettled(world: World): Violation[] {
+export function findUnsettledWorkload(world: World): Violation[] {
   const { workload, reason } = world.unsettled() ?? {}
   if (workload === undefined) return []
   return [{ rule: 'down', subject: workload, message: `${workload} has not settled in the end: ${reason}`, seq: null }]
 }
 
-export function failedCommands(events: readonly LabEvent[]): Violation[] {
+export function findFailedCommands(events: readonly LabEvent[]): Violation[] {
   return events.flatMap((event): Violation[] => {
     if (event.kind !== 'command' || event.command.type !== 'kubectl') return []
     const { id, args } = event.command

@@ -1,8 +1,8 @@
 import type { WorldCommand } from '../../contract/commands.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
 import type { World } from '../../kernel/index.ts'
-import { diceOf } from '../../lib/random.ts'
-import { messageIn, momentOf, type Message, type Moment } from './moments.ts'
+import { hashToUnitFloat } from '../../lib/random.ts'
+import { extractDeliveredMessage, peekNextMoment, type Message, type Moment } from './moments.ts'
 
 /** How a run continues differently from the original (contract/point-of-no-return.ts). */
 export type Continuation =
@@ -20,7 +20,7 @@ export interface Departure {
 }
 
 /** A crash or a fault that the driver of the run has ordered. */
-export interface Ordered {
+export interface OrderedFault {
   position: number
   seq: number
   command: Extract<WorldCommand, { type: 'crash' | 'arm' }>
@@ -32,7 +32,7 @@ type Apply = (command: WorldCommand) => void
 const DELAYS: readonly Ns[] = [0, 0, 20 * MS, SECOND]
 /** A changed run is abandoned after this many times the steps of the failed one. */
 const LONGER = 4
-const AT_LEAST = 20_000
+const MIN_EXTRA_STEPS = 20_000
 
 /**
  * Replays one run again and again: exactly as it was up to a departure, and differently from there on. The driver of
@@ -41,7 +41,7 @@ const AT_LEAST = 20_000
 export class Steering {
   /** The failed run, event by event. */
   readonly moments: Moment[] = []
-  readonly ordered: Ordered[] = []
+  readonly ordered: OrderedFault[] = []
   readonly #isOver: () => boolean
   #departure: Departure | null = null
   #isRecording = false
@@ -98,7 +98,8 @@ export class Steering {
   /** Before each kernel event, checks whether something has to be done first. */
   #isTurn(world: World): boolean {
     if (this.#isOver() || this.#isEndless(world)) return true
-    if (this.#isRecording && world.steps > (this.moments.at(-1)?.position ?? -1)) this.moments.push(momentOf(world)!)
+    if (this.#isRecording && world.steps > (this.moments.at(-1)?.position ?? -1))
+      this.moments.push(peekNextMoment(world)!)
     if (this.#departure === null || world.steps < this.#departure.position) return false
     return this.#leftAt === null || this.#nextDelay(world) !== null
   }
@@ -106,7 +107,7 @@ export class Steering {
   #isEndless({ steps }: World): boolean {
     const [first, last] = [this.moments[0], this.moments.at(-1)]
     if (this.#departure === null || !first || !last) return false
-    return steps - first.position > LONGER * (last.position - first.position) + AT_LEAST
+    return steps - first.position > LONGER * (last.position - first.position) + MIN_EXTRA_STEPS
   }
 
   async #turn(world: World, apply: Apply): Promise<void> {
@@ -144,7 +145,7 @@ export class Steering {
   /** Makes the requests that are in flight arrive one after another. */
   #queueUp(world: World, apply: Apply, gap: Ns): void {
     for (const event of world.state.queue.toSorted((a, b) => a.t - b.t || a.seq - b.seq)) {
-      const message = messageIn(event, world.state)
+      const message = extractDeliveredMessage(event, world.state)
       if (!message?.isRequest || !message.isToProcess || this.#met.has(keyOf(message))) continue
       this.#met.add(keyOf(message))
       this.#delay(apply, message, event.t, this.#met.size * gap)
@@ -168,7 +169,7 @@ export class Steering {
         ? { message, t, ns: this.#met.size * way.gap, isLook: false }
         : null
     if (way.kind !== 'order') return null
-    const ns = DELAYS[Math.floor(diceOf(way.seed, 'order', message.conn * 2 + message.to) * DELAYS.length)]!
+    const ns = DELAYS[Math.floor(hashToUnitFloat(way.seed, 'order', message.conn * 2 + message.to) * DELAYS.length)]!
     return { message, t, ns, isLook: false }
   }
 
@@ -210,7 +211,7 @@ function crashNow(world: World, process: string): WorldCommand {
 
 function arriving(world: World): { message: Message; t: Ns } | null {
   const event = world.upcoming()
-  const message = event && messageIn(event, world.state)
+  const message = event && extractDeliveredMessage(event, world.state)
   return message ? { message, t: event.t } : null
 }
 

@@ -10,7 +10,7 @@ export type Deviation = { position: number; t: Ns; words: string } &
     | { kind: 'delay'; conn: number; to: 0 | 1; ns: Ns }
   )
 
-export function commandsOf(deviation: Deviation): WorldCommand[] {
+export function toDeviationCommands(deviation: Deviation): WorldCommand[] {
   if (deviation.kind === 'delay') return [{ type: 'delay', conn: deviation.conn, to: deviation.to, ns: deviation.ns }]
   const { process, restartAfter, unsent } = deviation
   if (unsent) return [{ type: 'crash', process, unsent }]
@@ -53,7 +53,7 @@ interface Supervisor {
 const nextLook = ({ from, every }: Supervisor, t: Ns): Ns => from + (Math.floor((t - from) / every) + 1) * every
 
 /** Every crash point, and every pair of messages that could have arrived in the other order, from `from` on. */
-export function decisionsIn(entries: readonly Entry[], bounds: Bounds): Decisions {
+export function listDecisionPoints(entries: readonly Entry[], bounds: Bounds): Decisions {
   const window = entries.filter((entry) => entry.t <= bounds.until)
   const crashes = crashPoints(window, bounds)
   const { delays, commuting } = reorders(window, bounds)

@@ -1,13 +1,13 @@
 import { msToNs, type Ns } from '../../lib/time.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
 import { runBranch } from './branch.ts'
-import { signatureOf, type Violation } from './violation.ts'
-import { decisionsIn, type Deviation } from './decisions.ts'
-import { digestOf } from './state-digest.ts'
+import { getViolationSignature, type Violation } from './violation.ts'
+import { listDecisionPoints, type Deviation } from './decisions.ts'
+import { computeStateDigest } from './state-digest.ts'
 import { StartPoint, type ExploreDeps } from './start-point.ts'
 import type { Schedule } from './schedule.ts'
-import { findViolations, recordBaseline, pastOf, type Baseline } from './baseline.ts'
-import { nothingSucceeded, reachOf } from './reach.ts'
+import { findViolations, recordBaseline, digestRunHistory, type Baseline } from './baseline.ts'
+import { nothingSucceeded, computeReach } from './reach.ts'
 import { Trace, type Entry } from './causal-trace.ts'
 
 export interface ExploreBounds {
@@ -36,19 +36,19 @@ export interface Coverage {
   wallMs: number
 }
 
-export interface Failing {
+export interface FailingBranch {
   deviations: Deviation[]
   broken: Violation[]
   schedule: Schedule
 }
-export interface Explored {
+export interface ExploreResult {
   coverage: Coverage
-  failing: Failing[]
+  failing: FailingBranch[]
   base: { events: number; from: Ns; hash: string }
   problem: string | null
 }
 
-export type TellFailing = (failing: Failing, coverage: Coverage) => void
+export type FailingBranchListener = (failing: FailingBranch, coverage: Coverage) => void
 
 interface Todo {
   deviations: Deviation[]
@@ -73,9 +73,9 @@ const WORTH = 3
 export async function explore(
   deps: ExploreDeps,
   bounds: ExploreBounds,
-  tell: TellFailing = () => {},
+  tell: FailingBranchListener = () => {},
   alive: () => Promise<void> = async () => {},
-): Promise<Explored> {
+): Promise<ExploreResult> {
   const explorer = new Explorer(deps, bounds, tell)
   try {
     return await explorer.run(alive)
@@ -87,24 +87,24 @@ export async function explore(
 class Explorer {
   readonly #deps: ExploreDeps
   readonly #bounds: ExploreBounds
-  readonly #tell: TellFailing
+  readonly #tell: FailingBranchListener
   readonly #start: StartPoint
   /** Digest of each state that was reached, with the number of crashes and reorderings still allowed there. */
   readonly #seen = new Map<string, { crashes: number; reorders: number }[]>()
-  readonly #failing: Failing[] = []
+  readonly #failing: FailingBranch[] = []
   readonly #coverage: Coverage = { run: 0, pruned: { commuting: 0, silent: 0, seen: 0 }, left: 0, wallMs: 0 }
   #baseline: Baseline | null = null
   #mark: Mark | null = null
   #isStopped = false
 
-  constructor(deps: ExploreDeps, bounds: ExploreBounds, tell: TellFailing) {
+  constructor(deps: ExploreDeps, bounds: ExploreBounds, tell: FailingBranchListener) {
     this.#deps = deps
     this.#bounds = bounds
     this.#tell = tell
     this.#start = new StartPoint(deps)
   }
 
-  async run(alive: () => Promise<void>): Promise<Explored> {
+  async run(alive: () => Promise<void>): Promise<ExploreResult> {
     const begun = this.#deps.realNow()
     const problem = await this.#start.open()
     if (problem !== null)
@@ -181,10 +181,10 @@ class Explorer {
     if (deviations.length === 0) {
       this.#baseline = recordBaseline(world, played)
       if (broken.length === 0) broken.push(...nothingSucceeded(played, world, this.#deps.causeIn))
-      this.#deps.tellReach?.(reachOf(played.during, world, this.#deps.causeIn))
+      this.#deps.tellReach?.(computeReach(played.during, world, this.#deps.causeIn))
     }
     if (broken.length === 0) return trace
-    const failing: Failing = {
+    const failing: FailingBranch = {
       deviations,
       broken,
       schedule: {
@@ -224,7 +224,7 @@ class Explorer {
   }
 
   #wasHere(world: World, left: { crashes: number; reorders: number }): boolean {
-    const digest = `${digestOf(world.state, this.#deps.histories)} ${pastOf(world, this.#deps.lab, this.#start.seq)}`
+    const digest = `${computeStateDigest(world.state, this.#deps.histories)} ${digestRunHistory(world, this.#deps.lab, this.#start.seq)}`
     const before = this.#seen.get(digest) ?? []
     if (before.some((one) => one.crashes >= left.crashes && one.reorders >= left.reorders)) return true
     this.#seen.set(digest, [...before, left])
@@ -236,7 +236,7 @@ class Explorer {
     const { restartEvery, within } = this.#bounds
     const { crash } = this.#deps.scenario
     const left = this.#leftAfter(deviations)
-    const found = decisionsIn(trace.entries, {
+    const found = listDecisionPoints(trace.entries, {
       from: deviations.at(-1)?.position ?? 0,
       until: this.#start.now + within,
       supervisor: { from: this.#start.now, every: restartEvery, skips: (name) => isPod(this.#start.world, name) },
@@ -254,4 +254,4 @@ class Explorer {
 const isPod = (world: World, name: string): boolean => world.state.processes.some((one) => one.name === name && one.pod)
 
 export const DEFAULT_RESTART: Ns = msToNs(500)
-export const findingOf = ({ broken }: Failing): string => signatureOf(broken[0]!)
+export const getFailureSignature = ({ broken }: FailingBranch): string => getViolationSignature(broken[0]!)

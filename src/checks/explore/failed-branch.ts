@@ -2,9 +2,9 @@ import type { TimedCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
 import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
-import { SentRequests, type Sent } from './sent-requests.ts'
+import { SentRequests, type SentRequest } from './sent-requests.ts'
 import { findViolations, recordBaseline, type Baseline } from './baseline.ts'
-import type { Played } from './play-scenario.ts'
+import type { ScenarioResult } from './play-scenario.ts'
 import type { ExploreDeps } from './start-point.ts'
 import type { Schedule } from './schedule.ts'
 import { Steering } from './counterfactuals.ts'
@@ -83,9 +83,9 @@ class FailedBranch implements FailedRun {
    * Applies commands as a plain replay does. A command is due once its time has come and as many steps have run, or
    * when nothing is left to do before it.
    */
-  async #playCommands(commands: readonly TimedCommand[]): Promise<Played> {
+  async #playCommands(commands: readonly TimedCommand[]): Promise<ScenarioResult> {
     const world = this.#world!
-    const played: Played = { from: world.now, seq: world.log.length, during: [], after: [], probes: [] }
+    const played: ScenarioResult = { from: world.now, seq: world.log.length, during: [], after: [], probes: [] }
     for (const { t, step, command } of commands) {
       await world.runUntil(t, { stop: () => world.now >= t && world.steps >= step })
       world.apply(command)
@@ -98,8 +98,8 @@ class FailedBranch implements FailedRun {
   }
 
   /** Groups a run's requests by the names that explore gave them (play-scenario.ts). */
-  #byPart(sent: readonly Sent[]): Pick<Played, 'during' | 'after' | 'probes'> {
-    const named = (part: string): Sent[] => sent.filter(({ id }) => id.startsWith(`${part}-`))
+  #byPart(sent: readonly SentRequest[]): Pick<ScenarioResult, 'during' | 'after' | 'probes'> {
+    const named = (part: string): SentRequest[] => sent.filter(({ id }) => id.startsWith(`${part}-`))
     const probes = named('invariant').flatMap((request) => {
       const probe = this.#deps.scenario.invariants[Number(request.id.split('-')[1]) - 1]
       return probe ? [{ probe, sent: request }] : []

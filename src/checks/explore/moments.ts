@@ -33,7 +33,7 @@ export interface Moment {
   runs: { process: string; service: string } | null
 }
 
-export function momentOf(world: World): Moment | null {
+export function peekNextMoment(world: World): Moment | null {
   const event = world.upcoming()
   if (event === null) return null
   const { state } = world
@@ -42,13 +42,13 @@ export function momentOf(world: World): Moment | null {
     position: world.steps,
     t: event.t,
     seq: world.log.length,
-    message: messageIn(event, state),
+    message: extractDeliveredMessage(event, state),
     runs: process ? { process: process.name, service: process.service } : null,
   }
 }
 
 /** Returns the message that an event delivers. Health probes do not count. */
-export function messageIn(event: Readonly<KernelEvent>, state: Readonly<State>): Message | null {
+export function extractDeliveredMessage(event: Readonly<KernelEvent>, state: Readonly<State>): Message | null {
   if (event.kind !== 'segment' || event.segment.bytes === null) return null
   const conn = state.conns.get(event.conn)
   const to = arrivesAt(event)

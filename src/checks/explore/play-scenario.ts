@@ -3,21 +3,28 @@ import type { Step } from '../../contract/workload.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { World } from '../../kernel/index.ts'
 import { letSettle } from './cluster-rules.ts'
-import { SentRequests, succeeded, type Sent } from './sent-requests.ts'
-import { distinct, kubectlCommands, numbered, type PlannedRequest, type Probe, type Scenario } from './scenario.ts'
+import { SentRequests, succeeded, type SentRequest } from './sent-requests.ts'
+import {
+  dedupeRequests,
+  kubectlCommands,
+  numberRequest,
+  type PlannedRequest,
+  type Probe,
+  type Scenario,
+} from './scenario.ts'
 import { Flow } from './workload.ts'
 
 /** The result of a scenario in one world. */
-export interface Played {
+export interface ScenarioResult {
   /** When the lab was ready, and how long its log was then. */
   from: Ns
   seq: number
-  during: Sent[]
+  during: SentRequest[]
   /** Each request once more, after the faults. */
-  after: Sent[]
-  probes: { probe: Probe; sent: Sent }[]
+  after: SentRequest[]
+  probes: { probe: Probe; sent: SentRequest }[]
   /** After the recovery: each acknowledged write of the workload in `during`, with each read of its step's `readBy`. */
-  readBacks?: { write: Sent; read: Sent }[]
+  readBacks?: { write: SentRequest; read: SentRequest }[]
 }
 
 /** The maximum number of different requests that are sent again at the end. */
@@ -32,10 +39,10 @@ export async function play(
   scenario: Scenario,
   injected: { at: Ns; command: WorldCommand }[],
   requests = scenario.requests,
-): Promise<Played> {
+): Promise<ScenarioResult> {
   const from = world.now
   const answers = new SentRequests(world)
-  const played: Played = { from, seq: world.log.events.length, during: [], after: [], probes: [] }
+  const played: ScenarioResult = { from, seq: world.log.events.length, during: [], after: [], probes: [] }
   const flow = new Flow(scenario.workload ?? { setup: [], steps: [] }, scenario.workload && world)
   const steps = scenario.workload?.steps ?? []
   let n = 0
@@ -46,7 +53,7 @@ export async function play(
       const id = `request-${++n}`
       const sent = act.of
         ? flow.send(answers, id, steps[act.of.step]!, act.of.round)
-        : answers.send(id, numbered(act.request, n))
+        : answers.send(id, numberRequest(act.request, n))
       if (sent) played.during.push(sent)
     }
   }
@@ -59,7 +66,7 @@ export async function play(
     await answers.settle()
   }
   if (steps.length > 0) played.readBacks = await readBack(played.during, steps, flow, answers)
-  await lastLook(world, scenario, answers, played)
+  await runFinalChecks(world, scenario, answers, played)
   const lastRound = Math.max(0, ...scenario.requests.map(({ of }) => of?.round ?? 0)) + 1
   for (const [i, step] of steps.entries()) {
     const sent = flow.send(answers, `last-${i + 1}`, step, lastRound)
@@ -70,9 +77,9 @@ export async function play(
 }
 
 /** Reads each acknowledged write back. A list that has several of them is read only once. */
-async function readBack(during: Sent[], steps: Step[], flow: Flow, answers: SentRequests) {
-  const reads = new Map<string, Sent>()
-  const pairs: { write: Sent; read: Sent }[] = []
+async function readBack(during: SentRequest[], steps: Step[], flow: Flow, answers: SentRequests) {
+  const reads = new Map<string, SentRequest>()
+  const pairs: { write: SentRequest; read: SentRequest }[] = []
   for (const write of during.filter(succeeded)) {
     for (const { endpoint } of write.of?.step.readBy ?? []) {
       const step = steps.find((one) => one.endpoint === endpoint)
@@ -90,22 +97,22 @@ async function readBack(during: Sent[], steps: Step[], flow: Flow, answers: Sent
  * Checks the invariants, then sends each request once more, one after the other. Their effects on the services are not
  * judged.
  */
-export async function lastLook(
+export async function runFinalChecks(
   world: World,
   scenario: Scenario,
   answers: SentRequests,
-  played: Pick<Played, 'during' | 'after' | 'probes'>,
+  played: Pick<ScenarioResult, 'during' | 'after' | 'probes'>,
 ): Promise<void> {
   for (const probe of scenario.invariants) {
     played.probes.push({ probe, sent: answers.send(`invariant-${played.probes.length + 1}`, probe.request) })
     await answers.settle()
   }
   const written = scenario.requests.filter(({ of }) => of === undefined).map(({ request }) => request)
-  for (const request of distinct(written).slice(0, MAX_AGAIN)) {
+  for (const request of dedupeRequests(written).slice(0, MAX_AGAIN)) {
     played.after.push(
       answers.send(
         `after-${played.after.length + 1}`,
-        numbered(request, played.during.length + played.after.length + 1),
+        numberRequest(request, played.during.length + played.after.length + 1),
       ),
     )
     await answers.settle()

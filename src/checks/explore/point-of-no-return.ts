@@ -4,7 +4,7 @@ import type { Happening, Remedy, PointOfNoReturn } from '../../contract/point-of
 import { lastSuccess } from './last-success.ts'
 import type { Moment } from './moments.ts'
 import type { Continuation, Departure, Steering } from './counterfactuals.ts'
-import { happeningAt, isLastOf } from './significant-event.ts'
+import { happeningAt, isLastSignificantEvent } from './significant-event.ts'
 
 /** A failed run that can be replayed, whoever drives and judges it. */
 export interface FailedRun {
@@ -23,7 +23,7 @@ export interface Bounds {
   tell(runs: number): void
 }
 
-interface Found {
+interface TurningPoint {
   position: number
   remedy: Remedy
   moment: Happening
@@ -49,10 +49,10 @@ const MAX_LATER = 2 * SECOND
 const NEW_CONNECTION = 10 * MS
 /**
  * How many single messages to try after the best moment so far: all if there are at most FEW, otherwise one after the
- * other until MOST_MISSES in a row have not helped.
+ * other until MAX_MISSES in a row have not helped.
  */
 const FEW = 24
-const MOST_MISSES = 8
+const MAX_MISSES = 8
 /**
  * How many crashes to try. A check may kill a service at each of its steps, and then it failed after one of the last.
  */
@@ -73,7 +73,7 @@ class Search {
   readonly #bounds: Bounds
   readonly #log: readonly LabEvent[]
   readonly #moments: readonly Moment[]
-  #found: Found | null = null
+  #found: TurningPoint | null = null
   /** The range of kernel events to search. */
   #part = { from: 0, to: Infinity }
   #runs = 1
@@ -107,7 +107,7 @@ class Search {
       moment,
       remedy,
       other,
-      isLast: moment !== null && isLastOf(this.#log, moment.event),
+      isLast: moment !== null && isLastSignificantEvent(this.#log, moment.event),
       runs: this.#runs,
       isWhole: this.#isWhole,
     }
@@ -186,10 +186,10 @@ class Search {
       if (all.length > FEW) this.#isWhole = false
       return
     }
-    let missesLeft = MOST_MISSES
+    let missesLeft = MAX_MISSES
     for (const moment of all) {
       if (missesLeft-- === 0) return
-      if (await this.#helpsLater(moment)) missesLeft = MOST_MISSES
+      if (await this.#helpsLater(moment)) missesLeft = MAX_MISSES
     }
   }
 

@@ -1,6 +1,6 @@
 import type { FaultSpec } from '../../contract/faults.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
-import { nextFloat, seedStream, type Words } from '../../lib/random.ts'
+import { nextFloat, seedStream, type RngState } from '../../lib/random.ts'
 import type { Injected } from './schedule.ts'
 
 /** What a fault can affect: links between services, the services themselves, and those that may crash. */
@@ -16,7 +16,7 @@ export interface Targets {
 const MAX_FAULTS = 6
 
 class Dice {
-  #words: Words
+  #words: RngState
   constructor(seed: number) {
     this.#words = seedStream(seed, 'swarm')
   }
@@ -152,7 +152,7 @@ function drawOne(dice: Dice, kind: string, id: string, targets: Targets, length:
 }
 
 /** The next shorter version of an injection, or null if it cannot get any shorter. */
-export function shorter(injected: Injected): Injected | null {
+export function shortenInjection(injected: Injected): Injected | null {
   if (injected.kind === 'crash') {
     const restartAfter = Math.floor(injected.restartAfter / 2 / MS) * MS
     return restartAfter < 100 * MS ? null : { ...injected, restartAfter }
@@ -164,5 +164,5 @@ export function shorter(injected: Injected): Injected | null {
 }
 
 /** How long an injection lasts. The search for the shortest schedule compares these times. */
-export const lasts = (injected: Injected): Ns =>
+export const getInjectionDuration = (injected: Injected): Ns =>
   injected.kind === 'crash' ? injected.restartAfter : (injected.command.scope.duration ?? (3600 * SECOND) / MS) * MS

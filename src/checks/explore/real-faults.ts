@@ -1,13 +1,13 @@
 import type { WorldCommand } from '../../contract/commands.ts'
 import type { Ns } from '../../lib/time.ts'
-import { commandsOf, type Injected } from './schedule.ts'
+import { toScheduleCommands, type Injected } from './schedule.ts'
 
 /** About when Linux gives up a connection on which nothing is acknowledged (tcp_retries2). */
 const GIVES_UP_MS = 15 * 60_000
 
 /** [E1] The commands for a swarm's faults, without side effects that only a lab has and a project cannot be blamed for. */
-export const realCommandsOf = (injected: Injected[], end: Ns): ReturnType<typeof commandsOf> =>
-  commandsOf(injected, end).map(({ at, command }) => ({ at, command: real(command) }))
+export const toRealisticCommands = (injected: Injected[], end: Ns): ReturnType<typeof toScheduleCommands> =>
+  toScheduleCommands(injected, end).map(({ at, command }) => ({ at, command: real(command) }))
 
 function real(command: WorldCommand): WorldCommand {
   // A crash does not replace the container, so a database without a volume keeps its data.

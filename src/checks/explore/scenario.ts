@@ -17,16 +17,16 @@ export const DEFAULT_SCENARIO: Scenario = {
 /** The number of different requests to take from checks and other sources that nobody wrote for a swarm. */
 export const MAX_GATHERED = 20
 /** The interval between requests without a time of their own. */
-export const EVERY: Ns = SECOND / 2
+export const DEFAULT_REQUEST_INTERVAL: Ns = SECOND / 2
 
 /**
  * Spreads requests without a time of their own over the length, and repeats them from the start once all have been
  * sent. The steps of a workload follow them in each round.
  */
-export function spread(requests: PlainRequest[], length: Ns, steps: Step[] = []): PlannedRequest[] {
+export function spreadRequests(requests: PlainRequest[], length: Ns, steps: Step[] = []): PlannedRequest[] {
   const count = requests.length + steps.length
   if (count === 0) return []
-  const times = Math.max(count, Math.floor(length / EVERY))
+  const times = Math.max(count, Math.floor(length / DEFAULT_REQUEST_INTERVAL))
   const every = Math.floor(length / times)
   return Array.from({ length: times }, (_, i) => {
     const step = (i % count) - requests.length
@@ -45,7 +45,7 @@ export function withHeaders(request: PlainRequest, headers: readonly Header[]): 
  * Puts the request's number in the place of `{n}` in its address and body, and into its Idempotency-Key, so that each
  * request can be recognised.
  */
-export function numbered(request: PlainRequest, n: number): PlainRequest {
+export function numberRequest(request: PlainRequest, n: number): PlainRequest {
   if (!request.url.includes('{n}') && !request.body.includes('{n}')) return request
   const put = (text: string): string => text.replaceAll('{n}', String(n))
   return {
@@ -63,10 +63,10 @@ export const kubectlCommands = ({ kubectl = [] }: Scenario): { at: Ns; command: 
     .map(({ at, args }, i) => ({ at, command: { type: 'kubectl', id: `kubectl-${i + 1}`, args } }))
 
 /** Names a request for people: POST http://orders:8001/orders */
-export const wordsOf = ({ method, url }: PlainRequest): string => `${method} ${url}`
+export const formatRequestLine = ({ method, url }: PlainRequest): string => `${method} ${url}`
 
 /** Each of the requests once, in their order. */
-export function distinct(requests: PlainRequest[]): PlainRequest[] {
+export function dedupeRequests(requests: PlainRequest[]): PlainRequest[] {
   const seen = new Map<string, PlainRequest>()
   for (const request of requests) {
     const key = JSON.stringify([request.method, request.url, request.body, request.headers])

@@ -23,7 +23,7 @@ export type Schedule = z.infer<typeof scheduleSchema>
 export type { Injected }
 
 /** The commands for a schedule's faults, in order of time. Faults that are still armed at `end` are cleared then. */
-export function commandsOf(injected: Injected[], end: Ns): { at: Ns; command: WorldCommand }[] {
+export function toScheduleCommands(injected: Injected[], end: Ns): { at: Ns; command: WorldCommand }[] {
   const commands = injected.flatMap((injected): { at: Ns; command: WorldCommand }[] => {
     if (injected.kind === 'crash') {
       const back: WorldCommand = { type: 'restart', process: injected.process }
@@ -46,7 +46,7 @@ export const listKinds = (faults: Injected[]): string[] =>
   faults.map((fault) => (fault.kind === 'crash' ? 'crash' : fault.command.spec.type))
 
 /** Describes an injection: "at 1.25 s latency 800 ms from orders to payments for 2.1 s". */
-export function describe(injected: Injected): string {
+export function describeInjection(injected: Injected): string {
   const at = `at ${seconds(injected.at)}`
   if (injected.kind === 'crash' && injected.restartAfter === 0) return `${at} crash the pods of ${injected.process}`
   if (injected.kind === 'crash')

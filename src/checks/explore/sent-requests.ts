@@ -2,19 +2,19 @@ import type { LabEvent } from '../../contract/events.ts'
 import type { Step } from '../../contract/workload.ts'
 import { msToNs, type Ns } from '../../lib/time.ts'
 import type { World } from '../../kernel/index.ts'
-import { wordsOf, type PlainRequest } from './scenario.ts'
+import { formatRequestLine, type PlainRequest } from './scenario.ts'
 
 type Outcome = Extract<LabEvent, { kind: 'http.response' | 'http.failed' | 'client.failed' }>
 
 /** A request that was sent, and its outcome. `seq` is the log's length at that moment. */
-export interface Sent {
+export interface SentRequest {
   id: string
   request: PlainRequest
   at: Ns
   seq: number
   outcome: Outcome | null
   /** If it is a step of a workload. `uses`: the requests whose ids and tokens it contains. */
-  of?: { step: Step; round: number; uses: Sent[] }
+  of?: { step: Step; round: number; uses: SentRequest[] }
 }
 
 /** The kernel's default timeout (docs/SPEC.md, N1), and the time at which it gives up. */
@@ -24,7 +24,7 @@ const GRACE: Ns = msToNs(1)
 /** Sends requests into a world and finds their answers in its log. */
 export class SentRequests {
   readonly #world: World
-  readonly #open = new Map<string, Sent>()
+  readonly #open = new Map<string, SentRequest>()
   /** How much of the log has been read. */
   #read: number
   /** The latest moment at which the kernel itself ends open requests. */
@@ -39,21 +39,21 @@ export class SentRequests {
    * Takes over the requests that were sent since the log had this length, after a world was restored in the middle of
    * them.
    */
-  adopt(seq: number): Sent[] {
-    const sent = sentIn(this.#world.log.events.slice(seq))
+  adopt(seq: number): SentRequest[] {
+    const sent = extractSentRequests(this.#world.log.events.slice(seq))
     for (const request of sent) if (request.outcome === null) this.#track(request)
     this.#read = this.#world.log.events.length
     return sent
   }
 
-  send(id: string, request: PlainRequest): Sent {
-    const sent: Sent = { id, request, at: this.#world.now, seq: this.#world.log.events.length, outcome: null }
+  send(id: string, request: PlainRequest): SentRequest {
+    const sent: SentRequest = { id, request, at: this.#world.now, seq: this.#world.log.events.length, outcome: null }
     this.#track(sent)
     this.#world.apply({ type: 'http', request: { ...request, id } })
     return sent
   }
 
-  #track(sent: Sent): void {
+  #track(sent: SentRequest): void {
     this.#open.set(sent.id, sent)
     this.#latest = Math.max(this.#latest, sent.at + msToNs(sent.request.timeout ?? TIMEOUT_MS) + GRACE)
   }
@@ -92,8 +92,8 @@ const isOutcome = (event: LabEvent): event is Outcome =>
   event.kind === 'http.response' || event.kind === 'http.failed' || event.kind === 'client.failed'
 
 /** The requests in these events, with their outcomes. */
-export function sentIn(events: readonly LabEvent[]): Sent[] {
-  const sent = new Map<string, Sent>()
+export function extractSentRequests(events: readonly LabEvent[]): SentRequest[] {
+  const sent = new Map<string, SentRequest>()
   for (const event of events) {
     if (event.kind === 'command' && event.command.type === 'http') {
       const { id, ...request } = event.command.request
@@ -105,12 +105,14 @@ export function sentIn(events: readonly LabEvent[]): Sent[] {
   return [...sent.values()]
 }
 
-export const statusOf = ({ outcome }: Sent): number => (outcome?.kind === 'http.response' ? outcome.status : 0)
+export const getResponseStatus = ({ outcome }: SentRequest): number =>
+  outcome?.kind === 'http.response' ? outcome.status : 0
 
-export const bodyOf = ({ outcome }: Sent): string => (outcome?.kind === 'http.response' ? outcome.body.text : '')
+export const getResponseBody = ({ outcome }: SentRequest): string =>
+  outcome?.kind === 'http.response' ? outcome.body.text : ''
 
 /** The values of a header of the response. `name` is in lower case. */
-export const headersOf = ({ outcome }: Sent, name: string): string[] =>
+export const getHeaderValues = ({ outcome }: SentRequest, name: string): string[] =>
   outcome?.kind === 'http.response'
     ? outcome.headers.flatMap(([one, value]) => (one.toLowerCase() === name ? [value] : []))
     : []
@@ -123,18 +125,18 @@ const pathOf = (url: string): string => url.replace(/^\w+:\/\/[^/]*/, '').replac
  * A redirect counts too, because it is how a form reports success. But not one to a login, or one that only corrects
  * the address.
  */
-export function succeeded(sent: Sent): boolean {
-  const status = statusOf(sent)
+export function succeeded(sent: SentRequest): boolean {
+  const status = getResponseStatus(sent)
   if (status < 300 || status >= 400) return status > 0 && status < 300
-  const [from, to] = [pathOf(sent.request.url), pathOf(headersOf(sent, 'location')[0] ?? '/elsewhere')]
+  const [from, to] = [pathOf(sent.request.url), pathOf(getHeaderValues(sent, 'location')[0] ?? '/elsewhere')]
   return from === to ? status === 302 || status === 303 : !LOGIN.test(to) || OF_ACCOUNT.test(from)
 }
 
 /** Names a request in the same way in every run, whatever ids it has there. */
-export const nameOf = ({ of, request }: Sent): string => of?.step.endpoint ?? wordsOf(request)
+export const getEndpointName = ({ of, request }: SentRequest): string => of?.step.endpoint ?? formatRequestLine(request)
 
 /** Why there was no answer. */
-export function errorOf({ outcome }: Sent): string {
+export function describeMissingResponse({ outcome }: SentRequest): string {
   if (outcome === null) return 'the run ended before a response arrived'
   return outcome.kind === 'http.response' ? '' : outcome.error
 }

@@ -27,7 +27,7 @@ export async function removeParts<T>(
 }
 
 /** Makes each part smaller while the list still fails. */
-export async function makeSmaller<T>(
+export async function shrinkEach<T>(
   parts: T[],
   smaller: (part: T) => T | null,
   fails: (parts: T[]) => Promise<boolean>,

@@ -58,5 +58,5 @@ function eventOn(log: readonly LabEvent[], { seq, t, message }: Moment): LabEven
 }
 
 /** Whether no event of the kinds in `TELLING` came after this one. */
-export const isLastOf = (log: readonly LabEvent[], { seq }: LabEvent): boolean =>
+export const isLastSignificantEvent = (log: readonly LabEvent[], { seq }: LabEvent): boolean =>
   !log.slice(seq + 1).some(({ kind }) => TELLING.has(kind))

@@ -4,7 +4,7 @@ import type { Ns } from '../../lib/time.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
 import type { Deviation } from './decisions.ts'
 import type { Histories } from './process-hashes.ts'
-import type { CauseIn } from './reach.ts'
+import type { CauseFinder } from './reach.ts'
 import type { PlainRequest, Scenario } from './scenario.ts'
 import { sendSetUp } from './set-up-requests.ts'
 
@@ -22,7 +22,7 @@ export interface ExploreDeps {
    * may go on from there. Resolves to false to end the search.
    */
   look?(world: World, deviations: readonly Deviation[]): Promise<boolean>
-  causeIn?: CauseIn
+  causeIn?: CauseFinder
   /** Hears what the requests get in the undisturbed branch. */
   tellReach?(reach: Reach[]): void
   /** The host's clock in ms, only for measuring speed. */

@@ -8,7 +8,7 @@ import type { Histories } from './process-hashes.ts'
  * history. Numbers that only count the past (steps, sequence numbers) are left out or replaced by their order, so that
  * different ways to the same state are recognised.
  */
-export function digestOf(state: Readonly<State>, histories: Histories): string {
+export function computeStateDigest(state: Readonly<State>, histories: Histories): string {
   const {
     queue,
     processes,

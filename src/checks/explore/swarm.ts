@@ -2,22 +2,22 @@ import type { LabEvent } from '../../contract/events.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { Reach } from '../../contract/workload.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
-import { signatureOf, type Violation } from './violation.ts'
-import { drawSchedule, lasts, shorter, threadSwitches, type Targets } from './random-faults.ts'
-import { play, type Played } from './play-scenario.ts'
-import { realCommandsOf } from './real-faults.ts'
+import { getViolationSignature, type Violation } from './violation.ts'
+import { drawSchedule, getInjectionDuration, shortenInjection, threadSwitches, type Targets } from './random-faults.ts'
+import { play, type ScenarioResult } from './play-scenario.ts'
+import { toRealisticCommands } from './real-faults.ts'
 import type { Injected, Schedule } from './schedule.ts'
 import type { PlannedRequest, Scenario } from './scenario.ts'
-import { sendSetUp, setUpRequestsOf } from './set-up-requests.ts'
-import { removeParts, makeSmaller } from './shrink.ts'
-import { findViolations, recordBaseline, unhandled, type Baseline } from './baseline.ts'
-import { endpointIn, nothingSucceeded, reachOf, type CauseIn } from './reach.ts'
+import { sendSetUp, listSetUpRequests } from './set-up-requests.ts'
+import { removeParts, shrinkEach } from './shrink.ts'
+import { findViolations, recordBaseline, findUnhandledErrors, type Baseline } from './baseline.ts'
+import { createEndpointNamer, nothingSucceeded, computeReach, type CauseFinder } from './reach.ts'
 import { warmUp } from './warm-up.ts'
 import { setUp } from './workload.ts'
 
 /** How many seeds in a row share one boot of the lab. The world's own seed is the first of them. */
-export const SEEDS_A_BOOT = 20
-export const worldSeedOf = (seed: number): number => Math.floor(seed / SEEDS_A_BOOT) * SEEDS_A_BOOT
+export const SEEDS_PER_BOOT = 20
+export const toWorldSeed = (seed: number): number => Math.floor(seed / SEEDS_PER_BOOT) * SEEDS_PER_BOOT
 
 /** The maximum number of runs in search of a failing seed's shortest schedule. */
 const MAX_REPLAYS = 60
@@ -25,7 +25,7 @@ const MAX_REPLAYS = 60
 export interface SwarmDeps {
   lab: Lab
   scenario: Scenario
-  causeIn?: CauseIn
+  causeIn?: CauseFinder
   /** Returns a started lab, or the reason why it did not start. The world is new, and nothing else uses it. */
   boot(seed: number): Promise<{ world: World; problem: string | null }>
 }
@@ -43,7 +43,7 @@ interface Booted {
   problem: string | null
   ready: Checkpoint | null
   /** The run without faults. */
-  baselineRun: Played | null
+  baselineRun: ScenarioResult | null
   baseline: Baseline | null
   baselineViolations: Violation[]
   reach: Reach[]
@@ -84,16 +84,16 @@ export class Swarm {
     if (!first || booted.problem !== null) return run.injected
     const fails = async (injected: Injected[]): Promise<boolean> =>
       (await this.#play(booted, run.seed, injected, false)).broken.some(
-        (violation) => signatureOf(violation) === signatureOf(first),
+        (violation) => getViolationSignature(violation) === getViolationSignature(first),
       )
     const budget = { left: MAX_REPLAYS }
     const few = await removeParts(run.injected, fails, budget)
-    const short = await makeSmaller(few, shorter, fails, budget)
-    return short.toSorted((a, b) => a.at - b.at || lasts(a) - lasts(b))
+    const short = await shrinkEach(few, shortenInjection, fails, budget)
+    return short.toSorted((a, b) => a.at - b.at || getInjectionDuration(a) - getInjectionDuration(b))
   }
 
   /** The run of this seed's lab without any fault, and what is wrong with it. `baseline` is null if it does not start. */
-  async withoutFaults(seed: number): Promise<{ baseline: Played | null; broken: Violation[]; reach: Reach[] }> {
+  async withoutFaults(seed: number): Promise<{ baseline: ScenarioResult | null; broken: Violation[]; reach: Reach[] }> {
     const booted = await this.#prepare(seed)
     const broken = booted.problem === null ? booted.baselineViolations : notStarted(seed, booted).broken
     return { baseline: booted.baselineRun, broken, reach: booted.reach }
@@ -105,7 +105,10 @@ export class Swarm {
     if (booted.problem !== null) return notStarted(seed, booted).broken
     await this.#putBack(booted)
     const { scenario } = this.#deps
-    return this.#judge(booted, await play(booted.world, scenario, realCommandsOf(injected, scenario.length), requests))
+    return this.#judge(
+      booted,
+      await play(booted.world, scenario, toRealisticCommands(injected, scenario.length), requests),
+    )
   }
 
   /** The world of a seed, put back to the moment at which its lab was ready. The lab must have started. */
@@ -138,27 +141,27 @@ export class Swarm {
     const { scenario } = this.#deps
     if (!anew) await this.#putBack(booted)
     const { world, baselineViolations } = booted
-    const played = await play(world, scenario, realCommandsOf(injected, scenario.length))
+    const played = await play(world, scenario, toRealisticCommands(injected, scenario.length))
     // Violations that also occur without faults are not caused by any fault.
-    const known = new Set(baselineViolations.map(signatureOf))
+    const known = new Set(baselineViolations.map(getViolationSignature))
     const broken = [
       ...baselineViolations,
-      ...this.#judge(booted, played).filter((violation) => !known.has(signatureOf(violation))),
+      ...this.#judge(booted, played).filter((violation) => !known.has(getViolationSignature(violation))),
     ]
     return { seed, hash: world.log.hash(), broken, injected }
   }
 
-  #judge({ world, baseline }: Booted, played: Played): Violation[] {
+  #judge({ world, baseline }: Booted, played: ScenarioResult): Violation[] {
     const { lab, scenario } = this.#deps
     return [
       ...findViolations(world, lab, played, baseline, scenario.anomalies),
-      ...(scenario.unhandled ? unhandled(played) : []),
+      ...(scenario.unhandled ? findUnhandledErrors(played) : []),
     ]
   }
 
   /** Returns the booted lab for this seed's block, and its behaviour without faults. */
   async #prepare(seed: number): Promise<Booted> {
-    const worldSeed = worldSeedOf(seed)
+    const worldSeed = toWorldSeed(seed)
     if (this.#booted?.seed === worldSeed) return this.#booted
     this.dispose()
     const { world, problem } = await this.#boot(worldSeed)
@@ -181,14 +184,14 @@ export class Swarm {
     booted.baselineRun = played
     const broken = this.#judge(booted, played)
     booted.baselineViolations = broken.length > 0 ? broken : nothingSucceeded(played, world, this.#deps.causeIn)
-    booted.reach = reachOf(
+    booted.reach = computeReach(
       [...played.during, ...played.after],
       world,
       this.#deps.causeIn,
-      endpointIn(this.#deps.scenario),
+      createEndpointNamer(this.#deps.scenario),
     )
     booted.baseline = recordBaseline(world, played)
-    const targets = targetsOf(world, played.seq, this.#deps.lab, this.#deps.scenario.crash)
+    const targets = findFaultTargets(world, played.seq, this.#deps.lab, this.#deps.scenario.crash)
     // Restarting a job that has finished, such as a migration, would run it a second time.
     booted.targets = { ...targets, crash: targets.crash.filter((name) => world.process(name)?.exitCode !== 0) }
     return booted
@@ -199,7 +202,7 @@ export class Swarm {
     if (booted.problem !== null) return booted
     const { world } = booted
     const { scenario, lab } = this.#deps
-    const requests = setUpRequestsOf(scenario)
+    const requests = listSetUpRequests(scenario)
     const waits = scenario.general || scenario.workload !== undefined || requests.length > 0
     const problem = (waits ? await warmUp(world, lab) : null) ?? (await sendSetUp(world, requests))
     if (scenario.workload && problem === null) await setUp(world, scenario.workload)
@@ -236,7 +239,7 @@ const notStarted = (seed: number, { problem, world }: Booted): SeedRun => ({
 })
 
 /** The links on which the lab's own services communicated without faults, and the services that may crash. */
-export function targetsOf(world: World, seq: number, lab: Lab, crash: readonly string[] | null): Targets {
+export function findFaultTargets(world: World, seq: number, lab: Lab, crash: readonly string[] | null): Targets {
   const running = world.pods().filter((pod) => world.process(pod)!.running)
   const workloads = [...new Set(running.map((pod) => world.process(pod)!.service))].sort()
   const services = [

@@ -2,7 +2,14 @@ import type { Step, Workload, Yield } from '../../contract/workload.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import type { World } from '../../kernel/index.ts'
 import type { PlainRequest } from './scenario.ts'
-import { bodyOf, headersOf, SentRequests, sentIn, succeeded, type Sent } from './sent-requests.ts'
+import {
+  getResponseBody,
+  getHeaderValues,
+  SentRequests,
+  extractSentRequests,
+  succeeded,
+  type SentRequest,
+} from './sent-requests.ts'
 
 export const PLACEHOLDER = /\{\{([\w.-]+)\}\}/g
 
@@ -10,7 +17,8 @@ export const PLACEHOLDER = /\{\{([\w.-]+)\}\}/g
 export const inRound = (text: string, round: number): string => text.replaceAll('{{round}}', String(100 + round))
 
 /** The text by which this very write can be recognised, if it has one. */
-export const markOf = ({ of }: Sent): string | undefined => of?.step.mark && inRound(of.step.mark, of.round)
+export const getWriteMarker = ({ of }: SentRequest): string | undefined =>
+  of?.step.mark && inRound(of.step.mark, of.round)
 
 /**
  * Fills in a workload's requests with what earlier ones have yielded. The run records each request as it was sent, so
@@ -18,19 +26,19 @@ export const markOf = ({ of }: Sent): string | undefined => of?.step.mark && inR
  */
 export class Flow {
   readonly #workload: Workload
-  readonly #sent: Sent[] = []
+  readonly #sent: SentRequest[] = []
 
   /** Continues after the set-up, if `world` has been through it. */
   constructor(workload: Workload, world?: World) {
     this.#workload = workload
-    for (const sent of sentIn(world?.log.events ?? [])) {
+    for (const sent of extractSentRequests(world?.log.events ?? [])) {
       const step = workload.setup[Number(/^first-(\d+)$/.exec(sent.id)?.[1]) - 1]
       if (step) this.#sent.push({ ...sent, of: { step, round: 0, uses: [] } })
     }
   }
 
   /** Returns null, and sends nothing, if the step needs a value that no response has yielded. */
-  send(client: SentRequests, id: string, step: Step, round: number): Sent | null {
+  send(client: SentRequests, id: string, step: Step, round: number): SentRequest | null {
     client.catchUp()
     const filled = this.fill(step, round)
     if (filled === null) return null
@@ -41,8 +49,8 @@ export class Flow {
   }
 
   /** The step's request in this round, and the requests whose values it uses. */
-  fill(step: Step, round: number): { request: PlainRequest; uses: Sent[] } | null {
-    const uses = new Set<Sent>()
+  fill(step: Step, round: number): { request: PlainRequest; uses: SentRequest[] } | null {
+    const uses = new Set<SentRequest>()
     let isComplete = true
     const put = (text: string, escape: (value: string) => string): string =>
       inRound(text, round).replaceAll(PLACEHOLDER, (_, name: string) => {
@@ -66,7 +74,7 @@ export class Flow {
    * A read may use what an earlier round has created. A write may not: paying for the same order twice would rightly be
    * refused. Both use what only the set-up yields.
    */
-  #find(name: string, { role }: Step, round: number): { sent: Sent; value: string } | null {
+  #find(name: string, { role }: Step, round: number): { sent: SentRequest; value: string } | null {
     const isOfRounds = this.#workload.steps.some(({ yields }) => yields.some((one) => one.name === name))
     for (const sent of this.#sent.toReversed()) {
       const { step, round: then } = sent.of!
@@ -92,21 +100,21 @@ export async function setUp(world: World, workload: Workload): Promise<void> {
   }
 }
 
-function valueOf(yielded: Yield, sent: Sent): string | undefined {
+function valueOf(yielded: Yield, sent: SentRequest): string | undefined {
   switch (yielded.from) {
     case 'request':
       return inRound(yielded.text, sent.of!.round)
     case 'location':
-      return /([^/]+)\/?$/.exec(headersOf(sent, 'location')[0]?.split('?')[0] ?? '')?.[1]
+      return /([^/]+)\/?$/.exec(getHeaderValues(sent, 'location')[0]?.split('?')[0] ?? '')?.[1]
     case 'cookie':
-      return headersOf(sent, 'set-cookie')
+      return getHeaderValues(sent, 'set-cookie')
         .findLast((line) => line.startsWith(`${yielded.cookie}=`))
         ?.slice(yielded.cookie.length + 1)
         .split(';')[0]
     case 'json': {
       const value = yielded.path.reduce(
         (at, key) => (at as Record<string, unknown> | null)?.[key],
-        parseJson(bodyOf(sent)),
+        parseJson(getResponseBody(sent)),
       )
       return typeof value === 'string' || typeof value === 'number' ? String(value) : undefined
     }

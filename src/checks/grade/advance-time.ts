@@ -1,7 +1,7 @@
 import type { Unsettled } from '../../contract/cluster.ts'
 import type { WorldCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
-import type { Observed } from '../../contract/process.ts'
+import type { ObservedOutput } from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
 
 /** A lab that can be controlled: the kernel's world, or the run that a page shows. */
@@ -33,7 +33,7 @@ export interface GradeWorld<Checkpoint = unknown> extends LabWorld {
   /** How many kernel events have run. */
   readonly steps?: number
   /** [G40] From now on, passes on what the programs' own code does. */
-  observe?(observer: ((observed: Observed) => void) | undefined): void
+  observe?(observer: ((observed: ObservedOutput) => void) | undefined): void
   /** Creates the processes; nothing has happened yet. */
   boot(): void | Promise<void>
   /** Returns null if a process cannot be checkpointed (SPEC C1). */

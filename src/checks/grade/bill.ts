@@ -1,5 +1,5 @@
 import type { Lab } from '../../contract/lab.ts'
-import { billOf, ledger, type Bill } from '../../views/cost/index.ts'
+import { computePeriodBill, ledger, type Bill } from '../../views/cost/index.ts'
 import { CheckMistake, type RequestOf } from './judge-protocol.ts'
 import type { LabWorld } from './advance-time.ts'
 
@@ -11,5 +11,5 @@ export function billSince(world: LabWorld, lab: Lab, { since }: RequestOf<'bill'
     throw new CheckMistake(
       'lab.bill() needs some time to pass: call it after lab.load(...) or lab.sleep(...), with a `since` in the past',
     )
-  return billOf(ledger.apply(ledger.create(), world.log.events), since, world.now)
+  return computePeriodBill(ledger.apply(ledger.create(), world.log.events), since, world.now)
 }

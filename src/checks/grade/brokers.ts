@@ -1,13 +1,13 @@
 import type { LabEvent } from '../../contract/events.ts'
 import { isBroker, type Lab } from '../../contract/lab.ts'
 import { CheckMistake, type RequestOf } from './judge-protocol.ts'
-import { named } from './service-control.ts'
+import { resolveProcesses } from './service-control.ts'
 import type { LabWorld } from './advance-time.ts'
 
 /** Finds a broker by its name. A wrong name is a mistake in the check. */
-export function brokerNamed(world: LabWorld, lab: Lab, name: string): void {
+export function assertBroker(world: LabWorld, lab: Lab, name: string): void {
   const brokers = lab.services.filter(isBroker).map((service) => service.name)
-  const [first] = named(world, name)
+  const [first] = resolveProcesses(world, name)
   if (brokers.includes(world.process(first!)!.service)) return
   throw new CheckMistake(
     `${name} is not a broker; ${brokers.length === 0 ? 'this lab has none' : `the brokers are ${brokers.join(', ')}`}`,
@@ -16,14 +16,14 @@ export function brokerNamed(world: LabWorld, lab: Lab, name: string): void {
 
 /** Publishes a message `times` times. */
 export function publish(world: LabWorld, lab: Lab, { process, message, times }: RequestOf<'publish'>): void {
-  brokerNamed(world, lab, process)
+  assertBroker(world, lab, process)
   for (let i = 0; i < times; i++) world.apply({ type: 'publish', process, message })
 }
 
 /** How many messages a queue (group, durable consumer) has not finished, according to the log. */
-export function lagOf(world: LabWorld, lab: Lab, { process, queue, channel }: RequestOf<'lag'>): number {
-  brokerNamed(world, lab, process)
-  const names = named(world, process)
+export function countConsumerLag(world: LabWorld, lab: Lab, { process, queue, channel }: RequestOf<'lag'>): number {
+  assertBroker(world, lab, process)
+  const names = resolveProcesses(world, process)
   const about = world.log.events
     .filter(isOfMessage)
     .filter((event) => names.includes(event.process) && (channel === undefined || event.channel === channel))

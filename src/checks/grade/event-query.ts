@@ -1,6 +1,6 @@
 import { labEventSchema, type LabEvent } from '../../contract/events.ts'
 import { CheckMistake, type RequestOf } from './judge-protocol.ts'
-import { named } from './service-control.ts'
+import { resolveProcesses } from './service-control.ts'
 import type { LabWorld } from './advance-time.ts'
 
 const KINDS: string[] = labEventSchema.def.options.map((option) => option.def.shape.kind.def.values[0]!)
@@ -9,11 +9,11 @@ const KINDS: string[] = labEventSchema.def.options.map((option) => option.def.sh
  * Returns the events for which a check asks. A service's name includes all its replicas, as everywhere in the fixture.
  * A misspelt kind would match nothing, and a check that expects no events would pass for no reason, so it is an error.
  */
-export function eventsOf(world: LabWorld, wanted: RequestOf<'events'>): LabEvent[] {
+export function queryEvents(world: LabWorld, wanted: RequestOf<'events'>): LabEvent[] {
   const { kind, since } = wanted
   if (kind !== undefined && !KINDS.includes(kind))
     throw new CheckMistake(`there are no events of kind '${kind}'; the kinds are ${KINDS.join(', ')}`)
-  if (wanted.process !== undefined && wanted.process !== '') named(world, wanted.process)
+  if (wanted.process !== undefined && wanted.process !== '') resolveProcesses(world, wanted.process)
   const is = (name: string | undefined, asked: string | undefined): boolean =>
     asked === undefined || name === asked || (name !== undefined && world.process(name)?.service === asked)
   return world.log.events.filter((event) => {

@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { CheckResult } from '../../contract/grade.ts'
 import type { GradeWorld } from './advance-time.ts'
-import { namedRequest, type Failure } from './named-request.ts'
+import { findFailingRequest, type Failure } from './named-request.ts'
 
 /** The most events for one failing check. */
 const MAX_EVENTS = 24
@@ -66,12 +66,12 @@ const isBreakage = (event: LabEvent): boolean =>
   (event.kind === 'process.exit' && event.cause !== 'stop')
 
 /** What the reader of a failed check gets to see: a world's log, and the telling events in it. */
-export interface Shown extends Pick<CheckResult, 'events' | 'request' | 'at' | 'hash'> {
+export interface FailureEvidence extends Pick<CheckResult, 'events' | 'request' | 'at' | 'hash'> {
   log: LabEvent[]
 }
 
-export function shownOf({ now, log }: Pick<GradeWorld, 'now' | 'log'>, failure?: Failure): Shown {
-  const named = failure && namedRequest(log.events, failure)
+export function collectEvidence({ now, log }: Pick<GradeWorld, 'now' | 'log'>, failure?: Failure): FailureEvidence {
+  const named = failure && findFailingRequest(log.events, failure)
   return {
     events: tellingEvents(log.events, [
       ...(named ? [named.seq] : []),

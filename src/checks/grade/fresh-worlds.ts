@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
-import type { Observed } from '../../contract/process.ts'
+import type { ObservedOutput } from '../../contract/process.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import { startAll, type NotStarted } from './wait-until-ready.ts'
 import type { GradeWorld } from './advance-time.ts'
@@ -64,7 +64,7 @@ export class FreshWorlds {
   }
 
   /** [G40] Starts the lab in a world of its own, whose programs report what they do. Returns its log. */
-  async observeStart(seed: number, observer: (observed: Observed) => void): Promise<LabEvent[]> {
+  async observeStart(seed: number, observer: (observed: ObservedOutput) => void): Promise<LabEvent[]> {
     const world = this.#deps.createWorld({ ...this.#run, seed, commands: [] }, () => {})
     try {
       world.observe?.(observer)

@@ -1,9 +1,9 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import { buildImage } from '../../lab/dockerfile/layers.ts'
 import type { Answer, RequestOf } from './judge-protocol.ts'
 
 /** [P32] Serves `lab.image`. A file that is not text has no contents for the check. */
-export function imageOf(own: Files, { folder, files: brought }: RequestOf<'image'>): Answer {
+export function answerImageRequest(own: Files, { folder, files: brought }: RequestOf<'image'>): Answer {
   const files = { ...own, ...brought }
   const { problems, layers, ...image } = buildImage(files, folder)
   return {
@@ -11,7 +11,9 @@ export function imageOf(own: Files, { folder, files: brought }: RequestOf<'image
     problem: problems.map(({ file, line, message, help }) => `${file}:${line}: ${message}. ${help}`).join('\n'),
     layers: layers.map((layer) => ({
       ...layer,
-      files: Object.fromEntries(Object.entries(layer.files).map(([path, file]) => [path, textOf(files, file) ?? ''])),
+      files: Object.fromEntries(
+        Object.entries(layer.files).map(([path, file]) => [path, getFileText(files, file) ?? '']),
+      ),
     })),
   }
 }

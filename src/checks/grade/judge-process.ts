@@ -1,5 +1,5 @@
 import type { CheckRequest } from '../../contract/grade.ts'
-import { textsOf, type Files } from '../../contract/files.ts'
+import { selectTextFiles, type Files } from '../../contract/files.ts'
 import { namesOfChecks } from '../../contract/check-names.ts'
 import { HOME } from '../../contract/container.ts'
 import type { PytestRequest } from '../../contract/pytest.ts'
@@ -66,7 +66,7 @@ export function judgeSpec(request: JudgeRequest, isShared = false): JudgeSpec {
 
 /** pytest's -k would also select the checks whose names merely begin with one of these. */
 const nodeIds = (checks: Files, names: string[]): string[] =>
-  Object.entries(textsOf(checks)).flatMap(([file, text]) =>
+  Object.entries(selectTextFiles(checks)).flatMap(([file, text]) =>
     namesOfChecks({ [file]: text })
       .filter((name) => names.includes(name))
       .map((name) => `${file}::${name}`),

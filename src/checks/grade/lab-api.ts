@@ -4,12 +4,12 @@ import type { Lab } from '../../contract/lab.ts'
 import { SECOND } from '../../lib/time.ts'
 import { billSince } from './bill.ts'
 import { ClusterControl } from './cluster.ts'
-import { eventsOf } from './event-query.ts'
+import { queryEvents } from './event-query.ts'
 import { readFault } from './read-fault.ts'
 import { CheckMistake, WorldEnded, type JudgeRequest, type RequestOf } from './judge-protocol.ts'
-import { logOf } from './wait-until-ready.ts'
-import { brokerNamed, lagOf, publish } from './brokers.ts'
-import { isRunning, loggedBy, named, stopService, waitReady } from './service-control.ts'
+import { collectProcessOutput } from './wait-until-ready.ts'
+import { assertBroker, countConsumerLag, publish } from './brokers.ts'
+import { isRunning, resolveLogSources, resolveProcesses, stopService, waitReady } from './service-control.ts'
 import { RequestSender } from './request-sender.ts'
 import type { LabWorld } from './advance-time.ts'
 
@@ -93,20 +93,20 @@ export class LabApi {
         publish(world, this.#lab, request)
         return {}
       case 'lag':
-        return { lag: lagOf(world, this.#lab, request) }
+        return { lag: countConsumerLag(world, this.#lab, request) }
       case 'replay':
-        brokerNamed(world, this.#lab, request.process)
+        assertBroker(world, this.#lab, request.process)
         world.apply({ type: 'replay', process: request.process, from: request.from })
         return {}
       case 'crash':
-        named(world, request.process)
+        resolveProcesses(world, request.process)
         await this.#apply({ type: 'crash', process: request.process })
         return {}
       case 'stop':
         await stopService(world, request.process)
         return {}
       case 'restart':
-        named(world, request.process)
+        resolveProcesses(world, request.process)
         await this.#apply({ type: 'restart', process: request.process })
         return {}
       case 'wait_ready':
@@ -114,11 +114,11 @@ export class LabApi {
       case 'running':
         return { running: isRunning(world, request.process) }
       case 'logs':
-        return { text: logOf(world.log.events, loggedBy(world, request.process)) }
+        return { text: collectProcessOutput(world.log.events, resolveLogSources(world, request.process)) }
       case 'bill':
         return { bill: billSince(world, this.#lab, request) }
       case 'events':
-        return { events: eventsOf(world, request) }
+        return { events: queryEvents(world, request) }
     }
   }
 

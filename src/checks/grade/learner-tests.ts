@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { CheckResult, Verdict } from '../../contract/grade.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
-import type { Shown } from './failure-evidence.ts'
+import type { FailureEvidence } from './failure-evidence.ts'
 
 /** How the learner's tests went for one version of the services. */
 export interface TestsAnswer {
@@ -15,7 +15,7 @@ export interface TestsAnswer {
 
 /** Listens for the first test that fails in a lab. */
 export class FirstFailure implements CheckListener {
-  test: Shown | null = null
+  test: FailureEvidence | null = null
   #last: CheckResult | null = null
 
   result(result: CheckResult): void {
@@ -29,7 +29,7 @@ export class FirstFailure implements CheckListener {
   }
 }
 
-export function answerOf({ error, results }: Verdict): TestsAnswer {
+export function toTestsAnswer({ error, results }: Verdict): TestsAnswer {
   const ran = results.filter(({ outcome }) => outcome !== 'skipped')
   const problem = error === '' && ran.length === 0 && results.length > 0 ? 'every test is skipped' : error
   return {

@@ -23,7 +23,7 @@ const QUOTED = 80
  * the same request several times and still holds the responses that were right, so each request is weighed by all that
  * the failure says about it. Of equals, the latest wins: a check stops at the first thing that is wrong.
  */
-export function namedRequest(events: readonly LabEvent[], failure: Failure): Outcome | undefined {
+export function findFailingRequest(events: readonly LabEvent[], failure: Failure): Outcome | undefined {
   const weigh = scalesFor(failure)
   let best: { outcome: Outcome; weight: number } | undefined
   for (const sent of sentIn(events)) {

@@ -3,11 +3,11 @@ import type { CheckListener } from '../../contract/runtime.ts'
 import { testRules } from '../../lab/prometheus/unit-tests.ts'
 import { Causes } from './cause/causes.ts'
 import { LabApi } from './lab-api.ts'
-import { shownOf, type Shown } from './failure-evidence.ts'
+import { collectEvidence, type FailureEvidence } from './failure-evidence.ts'
 import { runExperimentFile } from './experiment/run.ts'
-import { imageOf } from './image.ts'
+import { answerImageRequest } from './image.ts'
 import { judgeSpec, type JudgeRequest as SessionRequest, type JudgeSpec } from './judge-process.ts'
-import { answerOf, FirstFailure, type TestsAnswer } from './learner-tests.ts'
+import { toTestsAnswer, FirstFailure, type TestsAnswer } from './learner-tests.ts'
 import {
   CheckMistake,
   readRequest,
@@ -21,7 +21,7 @@ import { SearchInCheck } from './search-in-check.ts'
 import type { Searches } from './search-port.ts'
 import { StartUpCrashes } from './start-up-crash.ts'
 import { yieldRegularly } from './yield-to-event-loop.ts'
-import { verdictOf } from './verdict.ts'
+import { computeVerdict } from './verdict.ts'
 import type { NotStarted } from './wait-until-ready.ts'
 import type { GradeWorld } from './advance-time.ts'
 import { OtherWorlds, FreshWorlds, type FreshWorld, type FreshWorldsDeps } from './fresh-worlds.ts'
@@ -84,12 +84,12 @@ class Session {
   readonly #crashes: StartUpCrashes
   readonly #causes: Causes
   /** Results of the learner's tests, by seed, file and services. */
-  readonly #tests = new Map<string, { answer: TestsAnswer; failed: Shown | null }>()
+  readonly #tests = new Map<string, { answer: TestsAnswer; failed: FailureEvidence | null }>()
   /**
    * What the check shows if it fails, unless it is its own world: a failed test of the learner's, or the worst run of a
    * search.
    */
-  #shown: Shown | null = null
+  #shown: FailureEvidence | null = null
   /** The world that the fixture has opened. A search has others. */
   #opened: { labApi: LabApi; world: GradeWorld; at: number } | null = null
   readonly #search: SearchInCheck
@@ -122,7 +122,7 @@ class Session {
       },
     )
     if (this.#failure !== null) throw this.#failure
-    return verdictOf(this.#results, this.#errorOf(exit))
+    return computeVerdict(this.#results, this.#errorOf(exit))
   }
 
   dispose(): void {
@@ -186,7 +186,7 @@ class Session {
       case 'test_rules':
         return this.#testRules(request)
       case 'image':
-        return imageOf(this.#request.run.files, request)
+        return answerImageRequest(this.#request.run.files, request)
       default:
         // The check looks at its own world again.
         this.#shown = null
@@ -279,7 +279,7 @@ class Session {
         { createWorld, realNow, judge },
         first,
       )
-      known = { answer: answerOf(verdict), failed: first.test }
+      known = { answer: toTestsAnswer(verdict), failed: first.test }
       this.#tests.set(key, known)
     }
     this.#shown = known.failed
@@ -325,7 +325,7 @@ class Session {
     const world = this.#world
     const shown =
       world && (result.outcome === 'failed' || result.outcome === 'error')
-        ? (this.#shown ?? shownOf(world, { ...result, lookedAt }))
+        ? (this.#shown ?? collectEvidence(world, { ...result, lookedAt }))
         : null
     const whole = {
       ...result,
@@ -351,7 +351,10 @@ class Session {
   }
 
   /** [G21] If a service did not start, that is the result of the check, whatever the check itself has observed. */
-  async #blameStartUp(result: CheckResult, shown: Shown | null): Promise<{ result: CheckResult; shown: Shown | null }> {
+  async #blameStartUp(
+    result: CheckResult,
+    shown: FailureEvidence | null,
+  ): Promise<{ result: CheckResult; shown: FailureEvidence | null }> {
     const { seed, outcome } = result
     const failure = this.#notStarted?.failure
     if (failure && outcome === 'failed') return { result: { ...result, notStarted: failure }, shown }

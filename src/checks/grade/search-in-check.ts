@@ -1,6 +1,6 @@
 import { RANDOM_RUNS, type CheckRequest } from '../../contract/grade.ts'
 import type { LabEvent } from '../../contract/events.ts'
-import { shownOf, type Shown } from './failure-evidence.ts'
+import { collectEvidence, type FailureEvidence } from './failure-evidence.ts'
 import { LabApi } from './lab-api.ts'
 import { CheckMistake, type RequestOf } from './judge-protocol.ts'
 import { NotFound, type Search, type Searches } from './search-port.ts'
@@ -17,7 +17,7 @@ interface Looked {
 export class SearchInCheck {
   readonly #request: CheckRequest
   readonly #searches: Searches | undefined
-  readonly #kept = new Map<string, Shown>()
+  readonly #kept = new Map<string, FailureEvidence>()
   #search: Search | null = null
   #current: Looked | null = null
 
@@ -60,10 +60,10 @@ export class SearchInCheck {
   }
 
   keep(name: string): void {
-    if (this.#current) this.#kept.set(name, shownOf(this.#current.world))
+    if (this.#current) this.#kept.set(name, collectEvidence(this.#current.world))
   }
 
-  kept(name: string): Shown | null {
+  kept(name: string): FailureEvidence | null {
     return this.#kept.get(name) ?? null
   }
 

@@ -4,7 +4,7 @@ import type { RequestOf } from './judge-protocol.ts'
 import type { GradeWorld } from './advance-time.ts'
 
 /** A world that a check looks at, and how it came about. */
-export interface Found {
+export interface SearchedWorld {
   world: GradeWorld
   words: string
 }
@@ -12,7 +12,7 @@ export interface Found {
 /** Worlds for one check, one after the other. Each is gone once the next one is requested. */
 export interface Search {
   /** null: there are no more. Rejects with a NotFound if there is nothing to look at. */
-  next(): Promise<Found | null>
+  next(): Promise<SearchedWorld | null>
   /** Ends the search. Its last world is gone. */
   close(): Promise<void>
 }

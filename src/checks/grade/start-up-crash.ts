@@ -1,14 +1,20 @@
 import type { LabEvent } from '../../contract/events.ts'
 import { hasProgram, type Lab } from '../../contract/lab.ts'
 import { SECOND } from '../../lib/time.ts'
-import { shownOf, type Shown } from './failure-evidence.ts'
+import { collectEvidence, type FailureEvidence } from './failure-evidence.ts'
 import type { FreshWorlds } from './fresh-worlds.ts'
-import { crashOf, serviceOf, STARTED_AFTER, startLimit, type NotStarted } from './wait-until-ready.ts'
+import {
+  describeStartCrash,
+  getProcessService,
+  STARTED_AFTER,
+  startLimit,
+  type NotStarted,
+} from './wait-until-ready.ts'
 import { runWorld, type GradeWorld } from './advance-time.ts'
 
 export interface StartUpCrash {
   notStarted: NotStarted
-  shown: Shown
+  shown: FailureEvidence
 }
 
 /** `openedAt`: the virtual time at which the check got its world. */
@@ -58,7 +64,9 @@ export class StartUpCrashes {
     await runWorld(world, startLimit(this.#lab) * SECOND, isDecided)
     // A service that is still crashing and restarting at the limit has not started either.
     const failed = givenUp() ?? crashed()[0]
-    return failed ? { notStarted: crashOf(world, this.#lab, failed.name), shown: shownOf(world) } : null
+    return failed
+      ? { notStarted: describeStartCrash(world, this.#lab, failed.name), shown: collectEvidence(world) }
+      : null
   }
 }
 
@@ -82,7 +90,7 @@ class StartUpWatch {
   constructor(world: GradeWorld, lab: Lab) {
     this.#world = world
     for (const name of world.processes()) {
-      const service = serviceOf(lab, world, name)
+      const service = getProcessService(lab, world, name)
       if (!hasProgram(service) || service.function || service.ports.length > 0 || service.healthcheck) continue
       this.#starting.set(name, { name, since: null, hasCrashed: false, hasRefused: false })
     }

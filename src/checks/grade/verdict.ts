@@ -1,7 +1,7 @@
 import type { CheckResult, Verdict } from '../../contract/grade.ts'
 
 /** Calculates the verdict. A check earns its points if it passed on every seed. A skipped one does not count at all. */
-export function verdictOf(results: CheckResult[], error: string): Verdict {
+export function computeVerdict(results: CheckResult[], error: string): Verdict {
   const checks = new Map<string, { worth: number; passed: boolean }>()
   for (const { id, outcome, points: worth } of results) {
     if (outcome !== 'skipped')

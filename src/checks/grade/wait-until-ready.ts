@@ -1,5 +1,5 @@
 import type { Unsettled } from '../../contract/cluster.ts'
-import { copiesOf, sourceOf } from '../../contract/container.ts'
+import { getCopyRules, toCopySource } from '../../contract/container.ts'
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { StartFailure } from '../../contract/grade.ts'
 import type { Lab, LabService } from '../../contract/lab.ts'
@@ -19,7 +19,7 @@ export const startLimit = ({ services, cluster }: Lab): number =>
     cluster ? 300 : 60,
   )
 const LOG_LINES = 12
-const LONGEST = 200
+const MAX_LINE_LENGTH = 200
 /** Docker, too, considers a container started once it has been up for this long. */
 export const STARTED_AFTER = 10 * SECOND
 
@@ -37,19 +37,21 @@ export async function startAll(world: GradeWorld, lab: Lab): Promise<NotStarted 
   const done = (): boolean => (failed = firstFailure(world, lab)) !== null || isUp(world, lab)
   if (await runWorld(world, world.now + startLimit(lab) * SECOND, done)) return failed
   if (world.ended) return { problem: `the lab did not start: ${world.ended.detail}`, log: [], events: [] }
-  const late = world.processes().filter((name) => !processIsUp(world.process(name)!, serviceOf(lab, world, name)))
+  const late = world
+    .processes()
+    .filter((name) => !processIsUp(world.process(name)!, getProcessService(lab, world, name)))
   const unsettled = world.unsettled?.()
   if (unsettled && late.length === 0) return notRolledOut(world, lab, unsettled)
   // A restart policy keeps a service that crashes from ever being down for good.
   const looping = late.find((name) => isCrashLooping(world, name))
-  if (looping !== undefined) return crashOf(world, lab, looping)
+  if (looping !== undefined) return describeStartCrash(world, lab, looping)
   // A process that is running but not up is the cause. The others wait for it.
   const first = late.find((name) => world.process(name)!.running) ?? late[0] ?? ''
   return notStarted(world, first, why(world, lab, first))
 }
 
 const isUp = (world: GradeWorld, lab: Lab): boolean =>
-  world.processes().every((name) => processIsUp(world.process(name)!, serviceOf(lab, world, name))) &&
+  world.processes().every((name) => processIsUp(world.process(name)!, getProcessService(lab, world, name))) &&
   !world.unsettled?.()
 
 /**
@@ -62,7 +64,7 @@ export function processIsUp(process: ProcessState, service: LabService): boolean
   return service.healthcheck === null || process.healthy === true
 }
 
-export function serviceOf(lab: Lab, world: LabWorld, process: string): LabService {
+export function getProcessService(lab: Lab, world: LabWorld, process: string): LabService {
   const name = world.process(process)?.service
   return lab.services.find((service) => service.name === name)!
 }
@@ -71,8 +73,8 @@ function firstFailure(world: GradeWorld, lab: Lab): NotStarted | null {
   for (const name of world.processes()) {
     const process = world.process(name)!
     if (process.running || process.restarting || process.exitCode === null) continue
-    if (process.exitCode === 0 && serviceOf(lab, world, name).ports.length === 0) continue
-    return crashOf(world, lab, name)
+    if (process.exitCode === 0 && getProcessService(lab, world, name).ports.length === 0) continue
+    return describeStartCrash(world, lab, name)
   }
   const unsettled = world.unsettled?.()
   return unsettled?.hopeless ? notRolledOut(world, lab, unsettled) : null
@@ -86,14 +88,14 @@ function notRolledOut(world: GradeWorld, lab: Lab, { workload, pod = workload, r
 }
 
 /** Describes the last exit of a process that did not start. */
-export function crashOf(world: GradeWorld, lab: Lab, name: string): NotStarted {
+export function describeStartCrash(world: GradeWorld, lab: Lab, name: string): NotStarted {
   const exits = exitsOf(world, name)
   const exit = exits.at(-1)
   const place = placeOf(world, lab, name)
   const ended = `it ended with code ${exit?.code ?? world.process(name)!.exitCode}`
   // After restarts, the log has the same traceback many times.
   const lastAttempt = world.log.events.slice((exits.at(-2)?.seq ?? -1) + 1, exit && exit.seq + 1)
-  const detail = exit?.detail ? `: ${exit.detail}` : lastWords(logOf(lastAttempt, [name]))
+  const detail = exit?.detail ? `: ${exit.detail}` : lastWords(collectProcessOutput(lastAttempt, [name]))
   const reason = `${ended}${detail}${place ? ` (${place.file}:${place.line})` : ''}`
   return notStarted(world, name, reason, lastAttempt, place)
 }
@@ -105,7 +107,7 @@ function lastWords(log: string): string {
     .map((one) => one.replace(/^ERROR: +/, '').trim())
     .findLast((one) => one !== '' && !one.startsWith('Application startup failed'))
   if (line === undefined) return ''
-  return `, after it printed: ${line.length > LONGEST ? `${line.slice(0, LONGEST - 1)}\u2026` : line}`
+  return `, after it printed: ${line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH - 1)}\u2026` : line}`
 }
 
 /** Whether a process waits for its restart, or has just had one. */
@@ -120,7 +122,7 @@ const exitsOf = (world: GradeWorld, name: string): EventOf<'process.exit'>[] =>
 
 function why(world: GradeWorld, lab: Lab, name: string): string {
   const process = world.process(name)
-  const service = serviceOf(lab, world, name)
+  const service = getProcessService(lab, world, name)
   if (!process?.running) {
     const note = world.log.events.findLast((event) => event.kind === 'note' && event.process === name)
     return note?.kind === 'note' ? note.text : 'it depends on a service that does not start'
@@ -151,8 +153,8 @@ function placeOf(world: GradeWorld, lab: Lab, name: string): Place | undefined {
     (event) => event.kind === 'problem' && event.process === name && event.file !== undefined,
   )
   if (problem?.kind !== 'problem' || problem.file === undefined) return undefined
-  const file = copiesOf(serviceOf(lab, world, name))
-    .map((copied) => sourceOf(copied, problem.file!))
+  const file = getCopyRules(getProcessService(lab, world, name))
+    .map((copied) => toCopySource(copied, problem.file!))
     .findLast((source) => source !== null)
   return file ? { file, line: problem.line ?? 1 } : undefined
 }
@@ -166,7 +168,7 @@ function notStarted(
   events = world.log.events,
   place?: Place,
 ): NotStarted {
-  const printed = logOf(events, [name])
+  const printed = collectProcessOutput(events, [name])
     .trimEnd()
     .split('\n')
     .filter((line) => line !== '')
@@ -180,7 +182,7 @@ function notStarted(
 }
 
 /** Everything that these processes have printed, in order. */
-export function logOf(
+export function collectProcessOutput(
   events: readonly LabEvent[],
   processes: string[],
   streams: LabEvent['kind'][] = ['stdout', 'stderr'],

@@ -1,10 +1,10 @@
 import type { EventOf } from '../../contract/events.ts'
 import type { Trial } from '../../contract/swarm.ts'
-import { quoted } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-text.ts'
 import { MS, SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { eventsFor, ofKind, type Run } from './trial-runner.ts'
-import { linkOf, Plan } from './plan.ts'
+import { getFaultedLink, Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
 import type { Action, Link } from './action.ts'
 import { linkName } from './survey.ts'
@@ -53,7 +53,7 @@ export const blocked: Rule = {
     const service = run.serviceOf(block.process)
     const how =
       run.trial.faults.length > 0
-        ? `while it waits for ${linkOf(run.trial).to}`
+        ? `while it waits for ${getFaultedLink(run.trial).to}`
         : `for ${Math.round((block.t - block.since) / MS)} ms`
     return {
       title: `${labelOf(sent)} blocks the event loop ${how}, so ${service} can serve nobody else`,
@@ -62,7 +62,7 @@ export const blocked: Rule = {
       request,
       clue: { line: 'event' },
       assertions: [
-        `blocks = lab.events("process.blocked", process=${quoted(block.process)}, since=started)`,
+        `blocks = lab.events("process.blocked", process=${quotePython(block.process)}, since=started)`,
         `assert not [block for block in blocks if block.t - block.since / 1e9 >= ${NOTICEABLE / SECOND}]`,
       ],
     }

@@ -1,8 +1,8 @@
 import { labelOf } from '../search/finding-text.ts'
-import { statusOf, succeeded } from '../explore/sent-requests.ts'
-import { duringFault, linkOf } from './plan.ts'
+import { getResponseStatus, succeeded } from '../explore/sent-requests.ts'
+import { duringFault, getFaultedLink } from './plan.ts'
 import type { Rule } from './rule.ts'
-import { callsOn, inTurns, linkName } from './survey.ts'
+import { callsOn, interleaveLists, linkName } from './survey.ts'
 
 /** These ask the client to come back, or name a dependency as the cause. */
 const HONEST = [408, 423, 424, 425, 429, 499]
@@ -12,7 +12,7 @@ export const clientError: Rule = {
   name: 'client-error',
 
   aims: ({ links, run }) =>
-    inTurns(
+    interleaveLists(
       links.map((link) =>
         link.actions.flatMap((action) => {
           const subject = linkName(link)
@@ -27,11 +27,11 @@ export const clientError: Rule = {
   async judge(run, runner) {
     const request = run.sent.length - 1
     const sent = run.sent[request]
-    const status = sent ? statusOf(sent) : 0
+    const status = sent ? getResponseStatus(sent) : 0
     if (!sent || status < 400 || status >= 500 || HONEST.includes(status)) return null
     const usual = (await runner.control(run)).sent[request]
     if (!usual || !succeeded(usual)) return null
-    const { from, to } = linkOf(run.trial)
+    const { from, to } = getFaultedLink(run.trial)
     return {
       title: `${labelOf(sent)} blames the client with status ${status} when ${to} is unavailable`,
       cure: 'client-error',

@@ -16,7 +16,7 @@ const LESSONS = {
 const cure = (lesson: keyof typeof LESSONS, advice: string) => ({ advice, lesson: LESSONS[lesson] })
 
 /** What to do about each kind of finding, and the lesson that teaches it. */
-export const CURES = {
+export const FIX_ADVICE = {
   'client-error': cure('client', 'Respond with 502 or 503 when a dependency fails, so that clients know to retry.'),
   swallowed: cure('outbox', 'Report the failure to the client, or store the work and retry it until it succeeds.'),
   'in-memory': cure('database', 'Store it in a database, or in a file on a volume, before you respond.'),
@@ -38,4 +38,4 @@ export const CURES = {
   outage: cure('client', 'This is no bug in itself, but 503 would tell clients that a retry may help.'),
 } satisfies Record<string, Pick<Finding, 'advice' | 'lesson'>>
 
-export type CureId = keyof typeof CURES
+export type FixAdviceId = keyof typeof FIX_ADVICE

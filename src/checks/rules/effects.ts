@@ -1,7 +1,7 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { parseJson } from '../../lib/parse-json.ts'
-import { bodyOf, statusOf, succeeded, type Sent } from '../explore/sent-requests.ts'
-import { markOf } from '../explore/workload.ts'
+import { getResponseBody, getResponseStatus, succeeded, type SentRequest } from '../explore/sent-requests.ts'
+import { getWriteMarker } from '../explore/workload.ts'
 import type { Run } from './trial-runner.ts'
 import { isHousekeeping } from './messages.ts'
 
@@ -20,7 +20,7 @@ const WRITE = /^\s*(INSERT\s+INTO|UPDATE|DELETE\s+FROM)\s+([\w."]+)/i
 const INCREMENT = /\bSET\s[^]*?"?(\w+)"?\s*=\s*\(?(?:[\w"]+\.)?"?\1"?\s*[-+]/i
 
 /** The committed statements, the messages and the calls that write. */
-export function effectsIn({ events, serviceOf }: Run): Effect[] {
+export function extractSideEffects({ events, serviceOf }: Run): Effect[] {
   const effects: Effect[] = []
   const transactions = new Map<string, Effect[]>()
   for (const event of events) {
@@ -48,7 +48,7 @@ function writeOf(event: EventOf<'db.statement'>, service: string): Effect[] {
   return [{ service, what, addsUp: isInsert || INCREMENT.test(event.text), event }]
 }
 
-export const countOf = (effects: Effect[], { service, what }: Effect): number =>
+export const countMatchingEffects = (effects: Effect[], { service, what }: Effect): number =>
   effects.filter((one) => one.service === service && one.what === what).length
 
 /** How a read that follows a write differs from the same read in the control. */
@@ -61,23 +61,26 @@ interface Sighting {
 }
 
 /** Compares the reads after a write. It ignores those that fail, and those whose bodies the log has cut. */
-export function sightingsOf(write: number, run: Run, control: Run): Sighting[] {
+export function compareReadsAfterWrite(write: number, run: Run, control: Run): Sighting[] {
   const written = run.sent[write]!
   return run.sent.flatMap((read, request): Sighting[] => {
     const usual = control.sent[request]
     if (request <= write || !read || !usual || !succeeded(usual)) return []
-    if (statusOf(read) === 404 && (read.of?.uses.includes(written) ?? true))
+    if (getResponseStatus(read) === 404 && (read.of?.uses.includes(written) ?? true))
       return [{ request, text: undefined, times: 0, expected: 1 }]
     if (read.outcome?.kind !== 'http.response' || !succeeded(read) || read.outcome.body.size > 16_000) return []
     return textsOf(written).flatMap((text) => {
-      const [times, expected] = [read, usual].map((one) => bodyOf(one).split(text).length - 1) as [number, number]
+      const [times, expected] = [read, usual].map((one) => getResponseBody(one).split(text).length - 1) as [
+        number,
+        number,
+      ]
       return expected > 0 && times !== expected ? [{ request, text, times, expected }] : []
     })
   })
 }
 
-function textsOf(write: Sent): string[] {
-  const mark = markOf(write)
+function textsOf(write: SentRequest): string[] {
+  const mark = getWriteMarker(write)
   if (write.of) return mark ? [mark] : []
   const body = parseJson(write.request.body)
   const values = typeof body === 'object' && body !== null ? Object.values(body) : []

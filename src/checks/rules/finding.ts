@@ -1,11 +1,11 @@
 import type { Finding, Recording } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
 import { storyOf } from '../search/finding-text.ts'
-import { CURES } from './cures.ts'
+import { FIX_ADVICE } from './cures.ts'
 import { locate, type Project } from './locate.ts'
 import type { Rule, RuleViolation } from './rule.ts'
 import { savedCheck } from './saved-check.ts'
-import { timelineOf } from './timeline.ts'
+import { formatTrialTimeline } from './timeline.ts'
 import { TRIAL_SEED, type Run, type TrialRunner } from './trial-runner.ts'
 
 /** [E40] Turns the violation of a rule into a finding, with its line of code, its cure and its check. */
@@ -40,8 +40,8 @@ export async function describeViolation(
     trial,
     ...(request && { request }),
     recording: recordRun(run, violation.event),
-    steps: timelineOf(run, violation),
-    ...CURES[violation.cure],
+    steps: formatTrialTimeline(run, violation),
+    ...FIX_ADVICE[violation.cure],
     ...(await locate(project, violation, run, runner)),
     check: { name, text: savedCheck(name, violation, run, runner) },
   }

@@ -3,7 +3,7 @@ import type { RunRequest } from '../../contract/run.ts'
 import type { Finding } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
 import { ofKind as observed, readObservation, type Observation } from '../grade/cause/observations.ts'
-import { tracebacksIn } from '../grade/cause/printed-tracebacks.ts'
+import { extractTracebacks } from '../grade/cause/printed-tracebacks.ts'
 import { Sources, type Line } from '../grade/cause/sources.ts'
 import { eventsFor, type TrialRunner, type Run } from './trial-runner.ts'
 import type { RuleViolation, Clue } from './rule.ts'
@@ -11,8 +11,8 @@ import type { RuleViolation, Clue } from './rule.ts'
 export type Project = Pick<RunRequest, 'files' | 'lab'>
 type Place = Pick<Finding, 'code' | 'exception'>
 
-const MOST_OBSERVATIONS = 50_000
-const LONGEST_EXCEPTION = 300
+const MAX_OBSERVATIONS = 50_000
+const MAX_EXCEPTION_LENGTH = 300
 const CONNECTS = /\b((aio_pika|nats)\.connect|(Blocking|Select)Connection|(AIO)?KafkaConsumer|pubsub)\(/
 const ROUTE = /^\s*@.*\b(post|put|patch|delete|get|route|api_view)\b/
 
@@ -20,7 +20,7 @@ const ROUTE = /^\s*@.*\b(post|put|patch|delete|get|route|api_view)\b/
 export function locatePrinted(project: Project, log: readonly LabEvent[], events: readonly LabEvent[]): Place {
   const sources = new Sources(project, {})
   sources.meet(log)
-  const places = tracebacksIn(events).map(({ event: { process }, frames, exception }) =>
+  const places = extractTracebacks(events).map(({ event: { process }, frames, exception }) =>
     placeOf(frames.map((frame) => sources.at({ process, ...frame })).findLast(Boolean), exception),
   )
   return places.find(({ code }) => code) ?? places[0] ?? {}
@@ -29,7 +29,7 @@ export function locatePrinted(project: Project, log: readonly LabEvent[], events
 const placeOf = (code: Line | undefined, exception?: string): Place => ({
   ...(code && { code: { ...code, text: code.text.trim() } }),
   ...(exception && {
-    exception: exception.length > LONGEST_EXCEPTION ? `${exception.slice(0, LONGEST_EXCEPTION - 1)}…` : exception,
+    exception: exception.length > MAX_EXCEPTION_LENGTH ? `${exception.slice(0, MAX_EXCEPTION_LENGTH - 1)}…` : exception,
   }),
 })
 
@@ -71,7 +71,7 @@ export async function locate(
   const again = await runner.observe(
     { faults: faults.filter(({ kind }) => kind !== 'crash'), requests, rest: 2 * SECOND },
     (one) => {
-      const observation = all.length < MOST_OBSERVATIONS && isOfService(one) ? readObservation(one) : null
+      const observation = all.length < MAX_OBSERVATIONS && isOfService(one) ? readObservation(one) : null
       if (observation) all.push(observation)
     },
   )

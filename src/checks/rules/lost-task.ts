@@ -1,18 +1,18 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
-import { quoted } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-text.ts'
 import { MS, SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { succeeded } from '../explore/sent-requests.ts'
 import { eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
-import { effectsIn } from './effects.ts'
-import { functionOf, jobsIn, successOf, type Job } from './messages.ts'
-import { crashOf, Plan } from './plan.ts'
+import { extractSideEffects } from './effects.ts'
+import { findJobFunction, extractJobs, findJobSuccess, type Job } from './messages.ts'
+import { createCrashInjection, Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
 import type { Action } from './action.ts'
 
 /** The longest task that is followed to its end. */
-const LONGEST = 65 * SECOND
+const MAX_TASK_NS = 65 * SECOND
 /** Longer than Kafka's session timeout, and than the 100 s between two of Celery's looks for abandoned tasks. */
 const CATCH_UP = 120 * SECOND
 /** Stretches a task that takes no time, so that a crash can come in the middle of it. In ms. */
@@ -26,7 +26,7 @@ export const lostTask: Rule = {
 
   aims: ({ actions, run }, runner) =>
     actions.flatMap((action) =>
-      jobsIn(action.events).flatMap(({ delivery }, nth) => {
+      extractJobs(action.events).flatMap(({ delivery }, nth) => {
         const worker = run.serviceOf(delivery.to)
         if (runner.scenario.crash?.includes(worker) === false || nth > 1) return []
         return [{ subject: worker, trial: () => killedAtWork(action, nth, worker, runner) }]
@@ -42,13 +42,13 @@ export const lostTask: Rule = {
     const worker = run.serviceOf(exit.process)
     // Nothing can be said of a worker that has not come back.
     if (!run.running.some((process) => run.serviceOf(process) === worker)) return null
-    const jobs = jobsIn(eventsFor(run, write))
+    const jobs = extractJobs(eventsFor(run, write))
     const spared = await untilDone({ ...run.trial, faults: run.trial.faults.filter(isLatency) }, runner)
-    const usual = jobsIn(eventsFor(spared, write))
+    const usual = extractJobs(eventsFor(spared, write))
     for (const [nth, job] of jobs.entries()) {
       const end = usual[nth] && endOf(usual[nth], spared)
       if (!end || job.delivery.to !== exit.process || job.delivery.seq > exit.seq) continue
-      if (isDeliveredAgain(job, run) || successOf(job, run.events)) continue
+      if (isDeliveredAgain(job, run) || findJobSuccess(job, run.events)) continue
       if (end.what !== undefined && tracesOf(job, run).some(({ what }) => what === end.what)) continue
       const { process, channel } = job.delivery
       const times = ofKind(run.events, 'bus.deliver').filter(
@@ -59,10 +59,10 @@ export const lostTask: Rule = {
         cure: job.kind === 'message' ? 'early-ack' : job.kind,
         event: job.delivery,
         write,
-        clue: { service: worker, request: write, line: 'task', task: functionOf(job, run.events) },
+        clue: { service: worker, request: write, line: 'task', task: findJobFunction(job, run.events) },
         assertions: [
-          `deliveries = lab.events("bus.deliver", process=${quoted(process)}, since=started)`,
-          `deliveries = [one for one in deliveries if (one.channel, one.queue) == (${quoted(channel)}, ${quoted(job.delivery.queue)})]`,
+          `deliveries = lab.events("bus.deliver", process=${quotePython(process)}, since=started)`,
+          `deliveries = [one for one in deliveries if (one.channel, one.queue) == (${quotePython(channel)}, ${quotePython(job.delivery.queue)})]`,
           `assert len(deliveries) > ${times}, "the interrupted work was never delivered again"`,
         ],
       }
@@ -76,8 +76,8 @@ const isLatency = (fault: Injected): boolean => fault.kind === 'fault' && fault.
 /** Runs a trial until the jobs of its last request have ended. An idle worker is slow to simulate, so it tries briefly first. */
 async function untilDone(trial: Trial, runner: TrialRunner): Promise<Run> {
   const brief = await runner.run({ ...trial, rest: 3 * SECOND })
-  const isDone = jobsIn(eventsFor(brief, brief.sent.length - 1)).every((job) => successOf(job, brief.events))
-  return isDone ? brief : runner.run({ ...trial, rest: LONGEST })
+  const isDone = extractJobs(eventsFor(brief, brief.sent.length - 1)).every((job) => findJobSuccess(job, brief.events))
+  return isDone ? brief : runner.run({ ...trial, rest: MAX_TASK_NS })
 }
 
 /** Watches the task once, and then kills its worker shortly before the end. */
@@ -86,7 +86,7 @@ async function killedAtWork(action: Action, nth: number, worker: string, runner:
     const plan = new Plan().prepare(action)
     if (isSlowed) plan.inject({ type: 'latency', latency: LATENCY }, { from: worker }, 10 * SECOND)
     const watched = await untilDone(plan.send(action).trial(0), runner)
-    const job = jobsIn(eventsFor(watched, watched.sent.length - 1))[nth]
+    const job = extractJobs(eventsFor(watched, watched.sent.length - 1))[nth]
     const end = job && endOf(job, watched)
     if (!job || !end) return null
     const takes = end.event.t - job.delivery.t
@@ -95,7 +95,7 @@ async function killedAtWork(action: Action, nth: number, worker: string, runner:
     const moment = isSlowed ? end.event.t - 1.5 * LATENCY * MS : job.delivery.t + takes / 2
     if (moment <= job.delivery.t) return null
     const at = Math.round((moment - watched.from) / MS) * MS
-    const crash = crashOf(
+    const crash = createCrashInjection(
       job.delivery.to,
       at,
       runner.lab.services.some(({ name, workload }) => name === worker && workload),
@@ -116,7 +116,7 @@ function muchLater(to: string, at: number): Injected {
 
 /** The last sign of a job's work. `what` is missing if Celery or RQ reports the end. */
 function endOf(job: Job, run: Run): { event: LabEvent; what?: string } | undefined {
-  const success = successOf(job, run.events)
+  const success = findJobSuccess(job, run.events)
   if (success) return { event: success }
   const traces = tracesOf(job, run)
   // What a worker does time and again is not done for this job.
@@ -130,7 +130,7 @@ function tracesOf({ delivery }: Job, run: Run): { event: LabEvent; what: string 
   const printed = ofKind(run.events, 'stdout', 'stderr')
     .filter(({ process }) => run.serviceOf(process) === worker)
     .map((event) => ({ event, what: event.text.replaceAll(/[\da-f-]{8,}|\d+/g, '') }))
-  return [...effectsIn(run).filter(({ service }) => service === worker), ...printed]
+  return [...extractSideEffects(run).filter(({ service }) => service === worker), ...printed]
     .filter(({ event }) => event.seq > delivery.seq)
     .sort((a, b) => a.event.seq - b.event.seq)
 }
@@ -141,6 +141,6 @@ function isDeliveredAgain({ id, produce, delivery }: Job, { events }: Run): bool
   const later = events.filter(({ seq }) => seq > delivery.seq)
   return (
     ofKind(later, 'bus.deliver').some(isSame) ||
-    jobsIn(later).some((job) => job.id === id && job.delivery.t > delivery.t + SECOND / 2)
+    extractJobs(later).some((job) => job.id === id && job.delivery.t > delivery.t + SECOND / 2)
   )
 }

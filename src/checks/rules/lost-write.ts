@@ -1,15 +1,15 @@
 import { hasProgram } from '../../contract/lab.ts'
-import { quoted } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-text.ts'
 import { SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
-import { statusOf, succeeded } from '../explore/sent-requests.ts'
+import { getResponseStatus, succeeded } from '../explore/sent-requests.ts'
 import { eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
-import { countOf, effectsIn, sightingsOf } from './effects.ts'
-import { jobsIn } from './messages.ts'
-import { crashOf, duringFault, linkOf, Plan } from './plan.ts'
+import { countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
+import { extractJobs } from './messages.ts'
+import { createCrashInjection, duringFault, getFaultedLink, Plan } from './plan.ts'
 import type { Aim, RuleViolation, Rule } from './rule.ts'
 import type { Action } from './action.ts'
-import { inTurns, linkName, type Survey } from './survey.ts'
+import { interleaveLists, linkName, type Survey } from './survey.ts'
 
 /** The time in which a retry, a relay or a consumer can catch up. */
 const CATCH_UP = 90 * SECOND
@@ -19,11 +19,11 @@ export const lostWrite: Rule = {
   name: 'lost-write',
 
   aims: (survey, runner) =>
-    inTurns([
+    interleaveLists([
       crashes(survey, runner),
       ...survey.links.map((link) =>
         link.actions
-          .filter((action) => action.isWrite && (action.reads.length > 0 || jobsIn(action.events).length > 0))
+          .filter((action) => action.isWrite && (action.reads.length > 0 || extractJobs(action.events).length > 0))
           .map((action) => ({
             subject: linkName(link),
             async trial() {
@@ -41,7 +41,7 @@ export const lostWrite: Rule = {
     if (!sent || !succeeded(sent)) return null
     const control = await runner.control(run)
     // Another status, such as 202 instead of 201, promises something else.
-    if (!control.sent[write] || statusOf(control.sent[write]) !== statusOf(sent)) return null
+    if (!control.sent[write] || getResponseStatus(control.sent[write]) !== getResponseStatus(sent)) return null
     return unread(write, run, control) ?? unsent(write, run, control)
   },
 }
@@ -65,19 +65,22 @@ function crashes({ actions, run }: Survey, { lab, scenario }: TrialRunner): Aim[
         .slice(0, 2)
         .map((action) => {
           const plan = new Plan().prepare(action).send(action)
-          return { subject: name, trial: () => readBack(plan.add([crashOf(name, 0, Boolean(workload))]), action) }
+          return {
+            subject: name,
+            trial: () => readBack(plan.add([createCrashInjection(name, 0, Boolean(workload))]), action),
+          }
         }),
     )
 }
 
 function unread(write: number, run: Run, control: Run): RuleViolation | null {
-  const lost = sightingsOf(write, run, control).find(({ times, expected }) => times < expected)
+  const lost = compareReadsAfterWrite(write, run, control).find(({ times, expected }) => times < expected)
   if (!lost) return null
   const { request, text, expected } = lost
-  const { from, to } = linkOf(run.trial)
+  const { from, to } = getFaultedLink(run.trial)
   const isCrash = run.trial.faults[0]?.kind === 'crash'
   const sent = run.sent[write]!
-  const accepted = `${labelOf(sent)} gets status ${statusOf(sent)}`
+  const accepted = `${labelOf(sent)} gets status ${getResponseStatus(sent)}`
   return {
     title: isCrash
       ? `${accepted}, but what it wrote is lost when ${to} is killed and restarted`
@@ -92,32 +95,36 @@ function unread(write: number, run: Run, control: Run): RuleViolation | null {
     assertions: [
       text === undefined
         ? 'assert response.ok, response.summary'
-        : `assert response.text.count(${quoted(text)}) >= ${expected}, response.summary`,
+        : `assert response.text.count(${quotePython(text)}) >= ${expected}, response.summary`,
     ],
   }
 }
 
 function unsent(write: number, run: Run, control: Run): RuleViolation | null {
-  const { from, to } = linkOf(run.trial)
-  const [effects, usual] = [effectsIn(run), effectsIn(control)]
-  const job = jobsIn(eventsFor(control, write)).find(({ produce }) => {
+  const { from, to } = getFaultedLink(run.trial)
+  const [effects, usual] = [extractSideEffects(run), extractSideEffects(control)]
+  const job = extractJobs(eventsFor(control, write)).find(({ produce }) => {
     const effect = usual.find(({ event }) => event === produce)
-    return effect?.service === from && produce.process === to && countOf(effects, effect) < countOf(usual, effect)
+    return (
+      effect?.service === from &&
+      produce.process === to &&
+      countMatchingEffects(effects, effect) < countMatchingEffects(usual, effect)
+    )
   })
   // A service that does something else instead may have a fallback.
-  if (!job || effects.some((effect) => countOf(usual, effect) === 0)) return null
+  if (!job || effects.some((effect) => countMatchingEffects(usual, effect) === 0)) return null
   const consumer = control.serviceOf(job.delivery.to)
   const sent = run.sent[write]!
   const { channel } = job.produce
   const expected = ofKind(control.events, 'bus.produce').filter((one) => one.process === to && one.channel === channel)
   return {
-    title: `${labelOf(sent)} gets status ${statusOf(sent)} while ${to} is unavailable, but ${job.name} for ${consumer} is never sent`,
+    title: `${labelOf(sent)} gets status ${getResponseStatus(sent)} while ${to} is unavailable, but ${job.name} for ${consumer} is never sent`,
     cure: 'swallowed',
     event: sent.outcome!,
     write,
     clue: { service: from, request: write, line: 'raised' },
     assertions: [
-      `assert len(lab.messages(${quoted(to)}, ${quoted(channel)}, since=started)) >= ${expected.length}, "the message is lost"`,
+      `assert len(lab.messages(${quotePython(to)}, ${quotePython(channel)}, since=started)) >= ${expected.length}, "the message is lost"`,
     ],
   }
 }

@@ -23,7 +23,7 @@ const isKept = ({ system, queues, offset }: Produce): boolean =>
   system === 'redis' || system === 'nats' ? offset !== undefined || (queues?.length ?? 0) > 0 : true
 
 /** The messages among these events that a broker has kept until a consumer took them. */
-export function jobsIn(events: readonly LabEvent[]): Job[] {
+export function extractJobs(events: readonly LabEvent[]): Job[] {
   const deliveries = ofKind(events, 'bus.deliver')
   return ofKind(events, 'bus.produce').flatMap((produce) => {
     const delivery = deliveries.find(
@@ -46,7 +46,7 @@ function identify({ headers, body: { text }, channel, routing }: Produce): Pick<
 }
 
 /** The event by which Celery or RQ reports that a job has succeeded: a line of its log, or the stored result. */
-export function successOf({ id, kind }: Job, events: readonly LabEvent[]): LabEvent | undefined {
+export function findJobSuccess({ id, kind }: Job, events: readonly LabEvent[]): LabEvent | undefined {
   if (kind === 'message') return undefined
   return events.find((event) => {
     if (event.kind === 'stdout' || event.kind === 'stderr')
@@ -57,7 +57,7 @@ export function successOf({ id, kind }: Job, events: readonly LabEvent[]): LabEv
 }
 
 /** The dotted name of a job's function: Celery's name for the task, or what RQ prints when it begins. */
-export function functionOf({ id, kind, name }: Job, events: readonly LabEvent[]): string | undefined {
+export function findJobFunction({ id, kind, name }: Job, events: readonly LabEvent[]): string | undefined {
   if (kind !== 'rq') return kind === 'celery' ? name.split(' ').at(-1) : undefined
   const line = ofKind(events, 'stdout', 'stderr').find(({ text }) => text.includes(id))
   return /([\w.]+)\(/.exec(line?.text ?? '')?.[1]

@@ -1,10 +1,10 @@
 import { hasProgram } from '../../contract/lab.ts'
-import { quoted } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-text.ts'
 import { SECOND } from '../../lib/time.ts'
 import { endOfFaults, eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
-import { linkOf, Plan } from './plan.ts'
+import { getFaultedLink, Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
-import { callsOn, inTurns, linkName } from './survey.ts'
+import { callsOn, interleaveLists, linkName } from './survey.ts'
 
 /** The default of aiohttp is five minutes, and that of the clients for language models is ten. */
 const PATIENCE = 620 * SECOND
@@ -19,7 +19,7 @@ export const noTimeout: Rule = {
   name: 'no-timeout',
 
   aims: ({ links, run }, runner) =>
-    inTurns(
+    interleaveLists(
       links.map((link) =>
         link.actions
           .filter((action) => callsOn(link, action.events, run).length > 0)
@@ -35,19 +35,21 @@ export const noTimeout: Rule = {
     ),
 
   async judge(run, runner) {
-    const { to } = linkOf(run.trial)
+    const { to } = getFaultedLink(run.trial)
     const call = openCall(run, to, runner)
     // A stream stays open without any fault.
     if (!call || openCall(await runner.run({ ...run.trial, faults: [], rest: FIRST_LOOK }), to, runner)) return null
     const from = run.serviceOf(call.from)
     const request = run.sent.length - 1
-    const link = `from_=${quoted(call.from)}, to=${quoted(call.to)}, since=started`
+    const link = `from_=${quotePython(call.from)}, to=${quotePython(call.to)}, since=started`
     return {
       title: `${from} calls ${to} without a timeout, and is still waiting after ten minutes if ${to} hangs`,
       cure: 'timeout',
       event: call,
       clue: { service: from, request, line: 'call' },
-      assertions: [`assert lab.events("http.failed", ${link}), ${quoted(`${from} never gave up its call to ${to}`)}`],
+      assertions: [
+        `assert lab.events("http.failed", ${link}), ${quotePython(`${from} never gave up its call to ${to}`)}`,
+      ],
     }
   },
 }

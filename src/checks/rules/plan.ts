@@ -59,7 +59,7 @@ export class Plan {
 }
 
 /** A pod is restarted by its kubelet. */
-export const crashOf = (process: string, at: Ns, isPod: boolean): Injected => ({
+export const createCrashInjection = (process: string, at: Ns, isPod: boolean): Injected => ({
   at,
   kind: 'crash',
   id: 'crash',
@@ -75,7 +75,7 @@ export const duringFault = (action: Action, link: Link, spec: FaultSpec = { type
     .send(action)
 
 /** The scope of a trial's first fault. */
-export function linkOf({ faults: [first] }: Trial): Link {
+export function getFaultedLink({ faults: [first] }: Trial): Link {
   const { from = '', to = '' } = first?.kind === 'fault' ? first.command.scope : { to: first?.process }
   return { from, to }
 }

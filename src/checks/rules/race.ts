@@ -1,15 +1,15 @@
 import type { Trial } from '../../contract/swarm.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
-import { quoted } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-text.ts'
 import { SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
-import { bodyOf, statusOf, succeeded, type Sent } from '../explore/sent-requests.ts'
+import { getResponseBody, getResponseStatus, succeeded, type SentRequest } from '../explore/sent-requests.ts'
 import type { Run } from './trial-runner.ts'
-import { countOf, effectsIn } from './effects.ts'
+import { countMatchingEffects, extractSideEffects } from './effects.ts'
 import { Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
-import { exceptionFor } from './server-error.ts'
+import { findPrintedException } from './server-error.ts'
 import type { Action } from './action.ts'
 import { linkName } from './survey.ts'
 
@@ -40,18 +40,18 @@ export const race: Rule = {
     const inOrder = pairOf(control.sent)
     if (!inOrder || !succeeded(inOrder[0])) return null
     const label = `Two requests ${labelOf(both[0])} at once`
-    const second = statusOf(inOrder[1])
+    const second = getResponseStatus(inOrder[1])
     const common = {
       cure: 'race',
       event: both[1].outcome ?? run.log.at(-1)!,
       request,
       clue: { request, line: 'handler' },
     } as const
-    const failed = both.find((sent) => statusOf(sent) === 500)
-    if (failed && second > 0 && second < 500 && exceptionFor(run, request) !== null)
+    const failed = both.find((sent) => getResponseStatus(sent) === 500)
+    if (failed && second > 0 && second < 500 && findPrintedException(run, request) !== null)
       return {
         ...common,
-        title: `${label} end in status 500, although they get ${statusOf(inOrder[0])} and ${second} one after the other`,
+        title: `${label} end in status 500, although they get ${getResponseStatus(inOrder[0])} and ${second} one after the other`,
         event: failed.outcome!,
         clue: { request, line: 'traceback' },
         assertions: ['assert all(one.status != 500 for one in responses), responses'],
@@ -75,7 +75,7 @@ export const race: Rule = {
       ...common,
       title: `${label} both get the same ${field}, although they get different ones one after the other`,
       assertions: [
-        `first, second = (one.json()[${quoted(field)}] for one in responses)`,
+        `first, second = (one.json()[${quotePython(field)}] for one in responses)`,
         'assert first != second, "an update was lost"',
       ],
     }
@@ -86,9 +86,11 @@ export const race: Rule = {
 
 /** Whether the pair has written no more than it does in order, as with ON CONFLICT DO NOTHING. Memory cannot be seen. */
 function takesEffectOnce(run: Run, control: Run): boolean {
-  const ofPair = (one: Run) => effectsIn(one).filter(({ event }) => event.t >= one.sent.at(-2)!.at)
+  const ofPair = (one: Run) => extractSideEffects(one).filter(({ event }) => event.t >= one.sent.at(-2)!.at)
   const [effects, usual] = [ofPair(run), ofPair(control)]
-  return usual.length > 0 && effects.every((one) => countOf(effects, one) <= countOf(usual, one))
+  return (
+    usual.length > 0 && effects.every((one) => countMatchingEffects(effects, one) <= countMatchingEffects(usual, one))
+  )
 }
 
 /** A request that first has to open a connection comes too late for a race, so a few requests at once fill the pool. */
@@ -107,19 +109,19 @@ function withoutFilling(trial: Trial): Trial {
   return { ...trial, requests: trial.requests.slice(last + 1) }
 }
 
-function pairOf(sent: (Sent | undefined)[]): [Sent, Sent] | null {
+function pairOf(sent: (SentRequest | undefined)[]): [SentRequest, SentRequest] | null {
   const [first, second] = sent.slice(-2)
   return first && second ? [first, second] : null
 }
 
-function oneAfterTheOther({ requests }: Trial, { at, outcome }: Sent): Trial {
+function oneAfterTheOther({ requests }: Trial, { at, outcome }: SentRequest): Trial {
   const last = requests.at(-1)!
   const gap = Math.ceil(((outcome?.t ?? at) - at) / SECOND) * SECOND
   return { faults: [], requests: requests.with(-1, { ...last, at: last.at + gap }), rest: 0 }
 }
 
-function numbersOf(sent: Sent): Map<string, number> {
-  const body = parseJson(bodyOf(sent))
+function numbersOf(sent: SentRequest): Map<string, number> {
+  const body = parseJson(getResponseBody(sent))
   const fields = isRecord(body) && !Array.isArray(body) ? Object.entries(body) : []
   return new Map(
     fields.flatMap(([name, value]) =>
@@ -131,7 +133,7 @@ function numbersOf(sent: Sent): Map<string, number> {
 }
 
 /** A number that each request moves on, and that both have left where the first alone leaves it. */
-function lostUpdate(both: [Sent, Sent], inOrder: [Sent, Sent]): string | undefined {
+function lostUpdate(both: [SentRequest, SentRequest], inOrder: [SentRequest, SentRequest]): string | undefined {
   const [a, b, first, second] = [...both, ...inOrder].map(numbersOf)
   return [...first!].find(
     ([name, value]) => a!.get(name) === value && b!.get(name) === value && (second!.get(name) ?? value) !== value,

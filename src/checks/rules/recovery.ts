@@ -1,16 +1,16 @@
-import { serverOf } from '../../contract/lab.ts'
+import { getServerSystem } from '../../contract/lab.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
-import { quoted } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-text.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { drawSchedule } from '../explore/random-faults.ts'
-import { statusOf, type Sent } from '../explore/sent-requests.ts'
+import { getResponseStatus, type SentRequest } from '../explore/sent-requests.ts'
 import { endOfFaults, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { isHousekeeping } from './messages.ts'
-import { linkOf, OUTAGE, Plan } from './plan.ts'
+import { getFaultedLink, OUTAGE, Plan } from './plan.ts'
 import type { RuleViolation, Rule } from './rule.ts'
 import type { Action, Link } from './action.ts'
-import { inTurns, linkName, samplesOf, type Survey } from './survey.ts'
+import { interleaveLists, linkName, pickSampleActions, type Survey } from './survey.ts'
 
 /** The time to recover from an outage that no request has met. */
 const QUIET = 30 * SECOND
@@ -22,9 +22,9 @@ export const recovery: Rule = {
   name: 'recovery',
 
   aims: ({ links }) =>
-    inTurns(
+    interleaveLists(
       links.map((link) => {
-        const samples = samplesOf(link.actions)
+        const samples = pickSampleActions(link.actions)
         const trials =
           samples.length === 0
             ? [new Plan().inject({ type: 'down' }, link, OUTAGE).trial(QUIET)]
@@ -79,11 +79,11 @@ async function exited(run: Run, runner: TrialRunner): Promise<RuleViolation | nu
   if (!exit || exit.cause === 'limit' || !(await runner.run(idle(run))).running.includes(exit.process)) return null
   const service = run.serviceOf(exit.process)
   return {
-    title: `${service} exits when it loses its connection to ${linkOf(run.trial).to}, and nothing restarts it`,
+    title: `${service} exits when it loses its connection to ${getFaultedLink(run.trial).to}, and nothing restarts it`,
     cure: 'exit',
     event: exit,
     clue: { service, line: 'traceback' },
-    assertions: [`assert lab.running(${quoted(service)}), lab.logs(${quoted(service)})[-500:]`],
+    assertions: [`assert lab.running(${quotePython(service)}), lab.logs(${quotePython(service)})[-500:]`],
   }
 }
 
@@ -94,7 +94,8 @@ const idle = ({ trial }: Run): Trial => ({
   rest: trial.rest! + (trial.requests.length > 0 ? 0 : endOfFaults(trial)),
 })
 
-const isServed = (sent: Sent | undefined): boolean => sent !== undefined && statusOf(sent) > 0 && statusOf(sent) < 500
+const isServed = (sent: SentRequest | undefined): boolean =>
+  sent !== undefined && getResponseStatus(sent) > 0 && getResponseStatus(sent) < 500
 
 async function failing(run: Run, runner: TrialRunner): Promise<RuleViolation | null> {
   const over = run.from + endOfFaults(run.trial)
@@ -105,11 +106,11 @@ async function failing(run: Run, runner: TrialRunner): Promise<RuleViolation | n
   const first = failed.find(({ request }) => isServed(control.sent[request]))
   if (!first) return null
   const { sent, request } = first
-  const { from, to } = linkOf(run.trial)
-  const got = statusOf(sent) === 0 ? 'no response' : `status ${statusOf(sent)}`
+  const { from, to } = getFaultedLink(run.trial)
+  const got = getResponseStatus(sent) === 0 ? 'no response' : `status ${getResponseStatus(sent)}`
   const seconds = Math.floor((sent.at - over) / SECOND)
   const isLasting = failed.length === late.length
-  const isPool = !isLasting && runner.lab.services.some((one) => one.name === to && serverOf(one) === 'postgres')
+  const isPool = !isLasting && runner.lab.services.some((one) => one.name === to && getServerSystem(one) === 'postgres')
   return {
     title: isLasting
       ? `${from} does not recover from an outage of ${to}: ${seconds} s later, ${labelOf(sent)} still gets ${got}`
@@ -124,7 +125,7 @@ async function failing(run: Run, runner: TrialRunner): Promise<RuleViolation | n
 
 /** A consumer that gets no more messages, although they are still being sent. */
 async function deaf(run: Run, runner: TrialRunner): Promise<RuleViolation | null> {
-  const { from, to } = linkOf(run.trial)
+  const { from, to } = getFaultedLink(run.trial)
   const since = ({ events, from: began }: Run) => events.filter(({ t }) => t >= began + endOfFaults(run.trial))
   const messages = (one: Run) =>
     ofKind(since(one), 'bus.produce', 'bus.deliver').filter((event) => event.process === to && !isHousekeeping(event))
@@ -144,8 +145,8 @@ async function deaf(run: Run, runner: TrialRunner): Promise<RuleViolation | null
     clue: { service: from, line: 'connect' },
     assertions: [
       `lab.sleep(${(2 * LONG_QUIET) / SECOND})`,
-      `deliveries = lab.events("bus.deliver", to=${quoted(usual!.to)}, since=started + ${Math.ceil(endOfFaults(run.trial) / SECOND)})`,
-      `assert [one for one in deliveries if one.channel == ${quoted(usual!.channel)}], ${quoted(`${from} has stopped consuming`)}`,
+      `deliveries = lab.events("bus.deliver", to=${quotePython(usual!.to)}, since=started + ${Math.ceil(endOfFaults(run.trial) / SECOND)})`,
+      `assert [one for one in deliveries if one.channel == ${quotePython(usual!.channel)}], ${quotePython(`${from} has stopped consuming`)}`,
     ],
   }
 }

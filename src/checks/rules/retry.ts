@@ -1,10 +1,10 @@
 import type { Finding, SwarmNews } from '../../contract/swarm.ts'
-import { nameOf, statusOf } from '../explore/sent-requests.ts'
+import { getEndpointName, getResponseStatus } from '../explore/sent-requests.ts'
 import type { Subject } from '../search/reproducer.ts'
 import { retrySeed } from '../search/retry.ts'
 import { describeViolation, recordRun } from './finding.ts'
 import type { Project } from './locate.ts'
-import { serverError, serverErrorIn } from './server-error.ts'
+import { serverError, describeServerError } from './server-error.ts'
 import { RULES } from './strategy.ts'
 import { TrialRunner, type Run } from './trial-runner.ts'
 
@@ -31,11 +31,11 @@ async function failureWithoutFaults({ trial }: Run, runner: TrialRunner, project
   const { sent } = await runner.run(baseline)
   if (sent.length > 0 && !sent.some(Boolean))
     throw new Error('a request that this run depends on, such as the login, no longer succeeds')
-  const failing = sent.findIndex((one) => one && statusOf(one) === 500 && one.of?.step.status !== 500)
+  const failing = sent.findIndex((one) => one && getResponseStatus(one) === 500 && one.of?.step.status !== 500)
   if (failing < 0) return null
   const run = await runner.run({ ...baseline, requests: baseline.requests.slice(0, failing + 1) })
   const last = run.sent[failing]
-  if (!last || statusOf(last) !== 500) return null
-  const cause = `${serverError.name}: ${nameOf(last)}`
-  return describeViolation(cause, serverError, { run, violation: serverErrorIn(run) }, runner, project)
+  if (!last || getResponseStatus(last) !== 500) return null
+  const cause = `${serverError.name}: ${getEndpointName(last)}`
+  return describeViolation(cause, serverError, { run, violation: describeServerError(run) }, runner, project)
 }

@@ -1,11 +1,11 @@
 import type { Injected } from '../../contract/swarm.ts'
 import type { Step, Yield } from '../../contract/workload.ts'
-import { callOf, quoted } from '../../lib/python-text.ts'
+import { formatLabCall, quotePython } from '../../lib/python-text.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
-import { lasts } from '../explore/random-faults.ts'
-import { sentIn, statusOf, succeeded, type Sent } from '../explore/sent-requests.ts'
-import { setUpRequestsOf } from '../explore/set-up-requests.ts'
-import { warmUpOf } from '../explore/warm-up.ts'
+import { getInjectionDuration } from '../explore/random-faults.ts'
+import { extractSentRequests, getResponseStatus, succeeded, type SentRequest } from '../explore/sent-requests.ts'
+import { listSetUpRequests } from '../explore/set-up-requests.ts'
+import { computeWarmUpTime } from '../explore/warm-up.ts'
 import { inRound, PLACEHOLDER } from '../explore/workload.ts'
 import type { TrialRunner, Run } from './trial-runner.ts'
 import type { RuleViolation } from './rule.ts'
@@ -18,14 +18,17 @@ export function savedCheck(name: string, violation: RuleViolation, run: Run, { l
   const { request, write, assertions } = violation
   const last = Math.max(request ?? (write === undefined ? Infinity : -1), write ?? -1)
   const sent = run.sent.filter(
-    (one, i): one is Sent => one !== undefined && i <= last && (write === undefined || i <= write || i === request),
+    (one, i): one is SentRequest =>
+      one !== undefined && i <= last && (write === undefined || i <= write || i === request),
   )
   const tested = run.sent.at(write ?? request ?? -1)?.of?.step.endpoint
   const before = neededOf(scenario.workload?.setup ?? [], run, sent, tested)
   const script = new Script([...before, ...sent])
-  if (warmUpOf(lab) > 0)
-    script.lines.push(`lab.sleep(${warmUpOf(lab) / SECOND})  # Services that declare no port may still be starting.`)
-  script.lines.push(...setUpRequestsOf(scenario).map((one) => callOf(one)))
+  if (computeWarmUpTime(lab) > 0)
+    script.lines.push(
+      `lab.sleep(${computeWarmUpTime(lab) / SECOND})  # Services that declare no port may still be starting.`,
+    )
+  script.lines.push(...listSetUpRequests(scenario).map((one) => formatLabCall(one)))
   // Most assertions also hold if the request never gets as far as the bug, as when a table is missing.
   const control = before.find((one) => one.of!.step.endpoint === tested && succeeded(one))
   for (const one of before) script.send(one, one === control ? 'control' : undefined)
@@ -58,7 +61,7 @@ export function savedCheck(name: string, violation: RuleViolation, run: Run, { l
   }
   if (request === undefined) wait(Math.ceil((run.schedule.until - now) / SECOND) * SECOND + now)
   const body = [
-    quoted(`Guards against this bug: ${violation.title}`).replace(/^"|"$/g, '"""'),
+    quotePython(`Guards against this bug: ${violation.title}`).replace(/^"|"$/g, '"""'),
     ...script.lines,
     '',
     ...assertions,
@@ -68,14 +71,14 @@ export function savedCheck(name: string, violation: RuleViolation, run: Run, { l
 }
 
 /** The set-up's steps that these requests depend on. One that yields nothing may matter in ways that cannot be seen. */
-function neededOf(setup: Step[], { log }: Run, sent: Sent[], tested: string | undefined): Sent[] {
-  const all = sentIn(log).flatMap((one): Sent[] => {
+function neededOf(setup: Step[], { log }: Run, sent: SentRequest[], tested: string | undefined): SentRequest[] {
+  const all = extractSentRequests(log).flatMap((one): SentRequest[] => {
     const step = setup[Number(/^first-(\d+)$/.exec(one.id)?.[1]) - 1]
     return step ? [{ ...one, of: { step, round: 0, uses: [] } }] : []
   })
   const ids = new Set(sent.flatMap(({ of }) => of?.uses.map(({ id }) => id) ?? []))
   const names = new Set<string>()
-  const needed: Sent[] = []
+  const needed: SentRequest[] = []
   for (const one of all.toReversed()) {
     const { step } = one.of!
     // A log-in needs the sign-up, although it takes no value from it.
@@ -85,7 +88,7 @@ function neededOf(setup: Step[], { log }: Run, sent: Sent[], tested: string | un
       needed.some(({ of }) => of!.step.role === 'sign-in')
     const isRepeated =
       step.endpoint === tested ||
-      sent.some((other) => other.of?.step.endpoint === step.endpoint && statusOf(other) === 500)
+      sent.some((other) => other.of?.step.endpoint === step.endpoint && getResponseStatus(other) === 500)
     if (!ids.has(one.id) && !isOpaque && !isRepeated && !step.yields.some(({ name }) => names.has(name))) continue
     needed.unshift(one)
     for (const name of namesIn(one)) names.add(name)
@@ -93,29 +96,31 @@ function neededOf(setup: Step[], { log }: Run, sent: Sent[], tested: string | un
   return needed
 }
 
-const namesIn = ({ of }: Sent): string[] =>
+const namesIn = ({ of }: SentRequest): string[] =>
   [...JSON.stringify(of?.step.request ?? '').matchAll(PLACEHOLDER)]
     .map(([, name]) => name!)
     .filter((name) => name !== 'round')
 
 function injection(fault: Injected): string[] {
   if (fault.kind === 'crash') {
-    const process = quoted(fault.process)
-    return [`lab.crash(${process})`, ...(lasts(fault) > 0 ? [`lab.restart(${process})`] : [])]
+    const process = quotePython(fault.process)
+    return [`lab.crash(${process})`, ...(getInjectionDuration(fault) > 0 ? [`lab.restart(${process})`] : [])]
   }
   const { type, ...parameters } = fault.command.spec
   const { from, ...scope } = fault.command.scope
   const given = Object.entries({ ...parameters, from_: from, ...scope }).filter(([, value]) => value !== undefined)
-  return [`lab.arm(${[quoted(type), ...given.map(([key, value]) => `${key}=${JSON.stringify(value)}`)].join(', ')})`]
+  return [
+    `lab.arm(${[quotePython(type), ...given.map(([key, value]) => `${key}=${JSON.stringify(value)}`)].join(', ')})`,
+  ]
 }
 
 /** Lines of Python that send requests, and pass ids and tokens from one to the next. */
 class Script {
   readonly lines: string[] = []
-  readonly #all: Sent[]
+  readonly #all: SentRequest[]
   readonly #names: string[]
 
-  constructor(all: Sent[]) {
+  constructor(all: SentRequest[]) {
     this.#all = all
     this.#names = [...new Set(all.flatMap(namesIn))]
   }
@@ -124,7 +129,7 @@ class Script {
     if (time >= MS) this.lines.push(`lab.sleep(${Number((time / SECOND).toFixed(3))})`)
   }
 
-  send(sent: Sent, wanted?: string, copies = 1): void {
+  send(sent: SentRequest, wanted?: string, copies = 1): void {
     const later = this.#all.slice(this.#all.indexOf(sent) + 1).flatMap(namesIn)
     const yields = (sent.of?.step.yields ?? []).filter(({ name }) => later.includes(name))
     const call = this.#call(sent)
@@ -132,7 +137,7 @@ class Script {
       const burst = call.replace(
         /^lab\.(\w+)\((.*)\)$/s,
         (_, method: string, given: string) =>
-          `lab.burst(${given}, method=${quoted(method.toUpperCase())}, times=${copies})`,
+          `lab.burst(${given}, method=${quotePython(method.toUpperCase())}, times=${copies})`,
       )
       return void this.lines.push(wanted ? `${wanted} = ${burst}` : burst)
     }
@@ -158,12 +163,12 @@ class Script {
     return word(name) + (same.indexOf(name) > 0 ? `_${same.indexOf(name) + 1}` : '')
   }
 
-  #call({ request, of }: Sent): string {
-    if (!of) return callOf(request)
+  #call({ request, of }: SentRequest): string {
+    if (!of) return formatLabCall(request)
     const fill = (text: string): string =>
       inRound(text, of.round).replaceAll(PLACEHOLDER, (_, name: string) => String(STAND_IN + this.#names.indexOf(name)))
     const { method, url, headers, body } = of.step.request
-    const call = callOf({
+    const call = formatLabCall({
       method,
       url: fill(url),
       headers: headers.map(([name, value]) => [name, fill(value)]),
@@ -182,12 +187,12 @@ class Script {
 function valueOf(yielded: Yield, response: string, round: number): string {
   switch (yielded.from) {
     case 'request':
-      return quoted(inRound(yielded.text, round))
+      return quotePython(inRound(yielded.text, round))
     case 'location':
       return `${response}.headers["location"].split("?")[0].rstrip("/").split("/")[-1]`
     case 'cookie':
-      return `re.search(re.escape(${quoted(yielded.cookie)}) + "=([^;]*)", ${response}.headers["set-cookie"])[1]`
+      return `re.search(re.escape(${quotePython(yielded.cookie)}) + "=([^;]*)", ${response}.headers["set-cookie"])[1]`
     case 'json':
-      return `${response}.json()${yielded.path.map((key) => `[${/^\d+$/.test(key) ? key : quoted(key)}]`).join('')}`
+      return `${response}.json()${yielded.path.map((key) => `[${/^\d+$/.test(key) ? key : quotePython(key)}]`).join('')}`
   }
 }

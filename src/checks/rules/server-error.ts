@@ -1,10 +1,10 @@
 import { labelOf } from '../search/finding-text.ts'
-import { bodyOf, statusOf, succeeded } from '../explore/sent-requests.ts'
-import { tracebacksIn } from '../grade/cause/printed-tracebacks.ts'
+import { getResponseBody, getResponseStatus, succeeded } from '../explore/sent-requests.ts'
+import { extractTracebacks } from '../grade/cause/printed-tracebacks.ts'
 import { eventsFor, ofKind, type Run } from './trial-runner.ts'
-import { duringFault, linkOf, Plan } from './plan.ts'
+import { duringFault, getFaultedLink, Plan } from './plan.ts'
 import type { RuleViolation, Rule } from './rule.ts'
-import { samplesOf } from './survey.ts'
+import { pickSampleActions } from './survey.ts'
 
 /** What a missing set-up step, a missing setting or a gap in the lab raises. The code is not to blame for these. */
 const OF_THE_SURROUNDINGS =
@@ -14,11 +14,11 @@ const OF_THE_SURROUNDINGS =
  * The exception that was printed for a request; '' if none was. Null if the request has met something that the lab
  * lacks, such as a host on the internet.
  */
-export function exceptionFor(run: Run, request: number): string | null {
+export function findPrintedException(run: Run, request: number): string | null {
   const events = eventsFor(run, request)
   const isCutOff =
     ofKind(events, 'dns').some(({ ok }) => !ok) || ofKind(events, 'net.refused', 'world.missing', 'problem').length > 0
-  const exception = tracebacksIn(events)[0]?.exception ?? ''
+  const exception = extractTracebacks(events)[0]?.exception ?? ''
   return isCutOff || OF_THE_SURROUNDINGS.test(exception) ? null : exception
 }
 
@@ -46,16 +46,16 @@ export const serverError: Rule = {
   async judge(run) {
     const request = run.sent.length - 1
     const sent = run.sent[request]
-    if (!sent || statusOf(sent) !== 500) return null
-    const exception = exceptionFor(run, request)
+    if (!sent || getResponseStatus(sent) !== 500) return null
+    const exception = findPrintedException(run, request)
     // A handler that catches everything often responds with the exception's text.
-    if (exception === null || (exception === '' && OF_THE_SURROUNDINGS.test(bodyOf(sent)))) return null
-    return serverErrorIn(run)
+    if (exception === null || (exception === '' && OF_THE_SURROUNDINGS.test(getResponseBody(sent)))) return null
+    return describeServerError(run)
   },
 }
 
 /** Describes the status 500 of a run's last request. */
-export function serverErrorIn(run: Run): RuleViolation {
+export function describeServerError(run: Run): RuleViolation {
   const request = run.sent.length - 1
   const [sent, before] = [run.sent[request]!, run.sent[request - 1]]
   const isRepeat = before !== undefined && succeeded(before) && labelOf(before) === labelOf(sent)
@@ -64,7 +64,7 @@ export function serverErrorIn(run: Run): RuleViolation {
     cure: 'exception',
     event: sent.outcome!,
     request,
-    clue: { request, line: exceptionFor(run, request) === '' ? 'reply' : 'traceback' },
+    clue: { request, line: findPrintedException(run, request) === '' ? 'reply' : 'traceback' },
     assertions: ['assert 0 < response.status < 500, response.summary'],
   }
 }
@@ -75,7 +75,7 @@ export const unhandled: Rule = {
 
   aims: ({ links }, { scenario }) =>
     (scenario.unhandled ? links : []).flatMap((link) =>
-      samplesOf(link.actions).map((action) => ({
+      pickSampleActions(link.actions).map((action) => ({
         subject: link.from,
         trial: () => duringFault(action, link).trial(0),
       })),
@@ -84,13 +84,13 @@ export const unhandled: Rule = {
   async judge(run) {
     const request = run.sent.length - 1
     const sent = run.sent[request]
-    if (!sent || statusOf(sent) !== 500) return null
+    if (!sent || getResponseStatus(sent) !== 500) return null
     return {
       title: `${labelOf(sent)} got 500 Internal Server Error`,
       cure: 'outage',
       event: sent.outcome!,
       request,
-      clue: { service: linkOf(run.trial).from, request, line: 'traceback' },
+      clue: { service: getFaultedLink(run.trial).from, request, line: 'traceback' },
       assertions: ['assert response.status != 500, response.summary'],
     }
   },

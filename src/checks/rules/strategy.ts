@@ -10,12 +10,12 @@ import type { Project } from './locate.ts'
 import { lostTask } from './lost-task.ts'
 import { lostWrite } from './lost-write.ts'
 import { noTimeout } from './no-timeout.ts'
-import { linkOf } from './plan.ts'
+import { getFaultedLink } from './plan.ts'
 import { race } from './race.ts'
 import { randomTrial, recovery } from './recovery.ts'
 import type { Aim, Rule, RuleViolation } from './rule.ts'
 import { serverError, unhandled } from './server-error.ts'
-import { inTurns, linkName, surveyOf } from './survey.ts'
+import { interleaveLists, linkName, surveyRequests } from './survey.ts'
 import { TRIAL_SEED, TrialRunner, type Run } from './trial-runner.ts'
 import { twice } from './twice.ts'
 
@@ -45,8 +45,8 @@ export function aimByRules(subject: Subject, project: Project, firstSeed: number
     yield* outcomes
     if (baseline === null) return
     const runner = new TrialRunner(subject.swarm, project.lab, subject.scenario)
-    const survey = await surveyOf(runner, baseline)
-    const aims = inTurns(RULES.map((rule) => rule.aims(survey, runner).map((aim) => ({ rule, ...aim })))).sort(
+    const survey = await surveyRequests(runner, baseline)
+    const aims = interleaveLists(RULES.map((rule) => rule.aims(survey, runner).map((aim) => ({ rule, ...aim })))).sort(
       (a, b) => Number(b.isSure ?? false) - Number(a.isSure ?? false),
     )
     const last = Math.max(aims.length, firstSeed - 1) + MAX_RANDOM_TRIALS
@@ -62,7 +62,7 @@ export function aimByRules(subject: Subject, project: Project, firstSeed: number
       if (!found) yield { trial, failure: null }
       else {
         // Only the simplest trial shows which link is at fault, so there is nothing left to shrink.
-        const cause = `${rule.name}: ${aim.subject ?? linkName(linkOf(found.run.trial))}`
+        const cause = `${rule.name}: ${aim.subject ?? linkName(getFaultedLink(found.run.trial))}`
         yield { trial, failure: { cause, shrink: () => describeViolation(cause, rule, found, runner, project) } }
       }
     }

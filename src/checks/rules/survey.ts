@@ -1,11 +1,17 @@
 import type { LabEvent } from '../../contract/events.ts'
-import { hasProgram, serverOf, type Lab } from '../../contract/lab.ts'
+import { hasProgram, getServerSystem, type Lab } from '../../contract/lab.ts'
 import type { PlannedRequest } from '../../contract/swarm.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
-import type { Played } from '../explore/play-scenario.ts'
-import { distinct, wordsOf } from '../explore/scenario.ts'
-import { nameOf, sentIn, statusOf, succeeded, type Sent } from '../explore/sent-requests.ts'
+import type { ScenarioResult } from '../explore/play-scenario.ts'
+import { dedupeRequests, formatRequestLine } from '../explore/scenario.ts'
+import {
+  getEndpointName,
+  extractSentRequests,
+  getResponseStatus,
+  succeeded,
+  type SentRequest,
+} from '../explore/sent-requests.ts'
 import type { Action, Link } from './action.ts'
 import { eventsFor, ofKind, stepsOf, type TrialRunner, type Run } from './trial-runner.ts'
 import { isHousekeeping } from './messages.ts'
@@ -21,21 +27,21 @@ export interface Survey {
 }
 
 /** A request that takes longer is a stream or a long poll, and tells nothing about faults. */
-const LONGEST = 25 * SECOND
+const MAX_REQUEST_NS = 25 * SECOND
 /** Telemetry may be lost or late without harm. */
 const TELEMETRY = /^(prometheus|alertmanager|jaeger|grafana|otel-.*)$/
 
 export const linkName = ({ from, to }: Link): string => `${from} → ${to}`
 
 /** [E30] Sends each kind of request once, on its own, and notes which links it uses. */
-export async function surveyOf(runner: TrialRunner, baseline: Played): Promise<Survey> {
-  const all = actionsOf(runner, baseline, sentIn((await runner.run(new Plan().trial(0))).log))
+export async function surveyRequests(runner: TrialRunner, baseline: ScenarioResult): Promise<Survey> {
+  const all = actionsOf(runner, baseline, extractSentRequests((await runner.run(new Plan().trial(0))).log))
   const plan = new Plan()
   for (const action of all) plan.send(action).wait(SECOND)
   const run = await runner.run(plan.trial(SECOND))
   for (const [i, action] of all.entries()) {
     const sent = run.sent[i]
-    action.status = sent ? statusOf(sent) : 0
+    action.status = sent ? getResponseStatus(sent) : 0
     action.events = eventsFor(run, i)
     action.links = linksIn(action.events, run, runner.lab)
     const earlier = all.slice(0, i).filter((other) => other.isWrite && other.status > 0 && other.status < 400)
@@ -60,24 +66,24 @@ export async function surveyOf(runner: TrialRunner, baseline: Played): Promise<S
   return { run, actions, failing: all.filter(({ status }) => status === 500), links }
 }
 
-const usesOf = (sent: Sent): Sent[] => (sent.of?.uses ?? []).flatMap((used) => [used, ...usesOf(used)])
+const usesOf = (sent: SentRequest): SentRequest[] => (sent.of?.uses ?? []).flatMap((used) => [used, ...usesOf(used)])
 
 /** The requests of a round, the writes that only the set-up has, such as signing up, and the aimed steps. */
-function actionsOf({ scenario }: TrialRunner, baseline: Played, setUp: Sent[]): Action[] {
+function actionsOf({ scenario }: TrialRunner, baseline: ScenarioResult, setUp: SentRequest[]): Action[] {
   const steps = stepsOf(scenario)
   const inRound = scenario.workload?.steps.length ?? 0
   const firstAimed = inRound + (scenario.workload?.setup.length ?? 0)
-  const written = distinct(scenario.requests.filter(({ of }) => of === undefined).map(({ request }) => request))
-  const byName = groupBy([...baseline.during, ...baseline.after], nameOf)
-  const took = ({ at, outcome }: Sent): Ns => (outcome?.t ?? Infinity) - at
-  const actionOf = (name: string, planned: Omit<PlannedRequest, 'at'>, before: Sent[]): Action => {
+  const written = dedupeRequests(scenario.requests.filter(({ of }) => of === undefined).map(({ request }) => request))
+  const byName = groupBy([...baseline.during, ...baseline.after], getEndpointName)
+  const took = ({ at, outcome }: SentRequest): Ns => (outcome?.t ?? Infinity) - at
+  const actionOf = (name: string, planned: Omit<PlannedRequest, 'at'>, before: SentRequest[]): Action => {
     const takes = Math.ceil(Math.max(0, ...before.map(took)) / MS) * MS
     const isWrite = !['GET', 'HEAD', 'OPTIONS'].includes(planned.request.method)
     return { ...planned, name, isWrite, takes, status: 0, needs: [], reads: [], links: [], events: [] }
   }
   return [
     ...written.map((request) => {
-      const name = wordsOf(request)
+      const name = formatRequestLine(request)
       // A request with `{n}` in its address has another name each time.
       return actionOf(name, { request }, byName.get(name) ?? baseline.during.filter(({ of }) => of === undefined))
     }),
@@ -87,7 +93,7 @@ function actionsOf({ scenario }: TrialRunner, baseline: Played, setUp: Sent[]): 
       const before = byName.get(endpoint) ?? setUp.filter(({ id }) => id === `first-${step - inRound + 1}`)
       return [actionOf(endpoint, { request, of: { step, round: 1 } }, before)]
     }),
-  ].filter(({ takes }) => takes <= LONGEST)
+  ].filter(({ takes }) => takes <= MAX_REQUEST_NS)
 }
 
 function linksIn(events: readonly LabEvent[], { serviceOf }: Run, lab: Lab): Link[] {
@@ -102,7 +108,7 @@ function linksIn(events: readonly LabEvent[], { serviceOf }: Run, lab: Lab): Lin
   const links = new Map<string, Link>()
   for (const pair of pairs) {
     const [from, to] = pair.map((process) => lab.services.find(({ name }) => name === serviceOf(process)))
-    if (!from || !to || from === to || !hasProgram(from) || TELEMETRY.test(serverOf(to) ?? '')) continue
+    if (!from || !to || from === to || !hasProgram(from) || TELEMETRY.test(getServerSystem(to) ?? '')) continue
     const link = { from: from.name, to: to.name }
     links.set(linkName(link), link)
   }
@@ -114,12 +120,12 @@ export const callsOn = (link: Link, events: readonly LabEvent[], { serviceOf }: 
   ofKind(events, 'http.request').filter(({ from, to }) => serviceOf(from) === link.from && serviceOf(to) === link.to)
 
 /** Takes the first of each list, then the second of each, and so on. */
-export const inTurns = <T>(lists: T[][]): T[] =>
+export const interleaveLists = <T>(lists: T[][]): T[] =>
   lists
     .flatMap((list) => list.map((item, turn) => ({ item, turn })))
     .sort((a, b) => a.turn - b.turn)
     .map(({ item }) => item)
 
 /** The first read and the first write. */
-export const samplesOf = (actions: Action[]): Action[] =>
+export const pickSampleActions = (actions: Action[]): Action[] =>
   [false, true].flatMap((isWrite) => actions.find((action) => action.isWrite === isWrite) ?? [])

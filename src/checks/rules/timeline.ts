@@ -1,18 +1,23 @@
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { faultInWords, withoutHosts } from '../search/finding-text.ts'
-import { wordsOf } from '../explore/scenario.ts'
-import { statusOf } from '../explore/sent-requests.ts'
+import { formatRequestLine } from '../explore/scenario.ts'
+import { getResponseStatus } from '../explore/sent-requests.ts'
 import type { Run } from './trial-runner.ts'
 import type { RuleViolation } from './rule.ts'
 
 /** [E40] The faults and requests of a run up to its violation, one on each line: "0.50 s  GET /items → 404". */
-export function timelineOf({ trial, sent, from }: Run, { request, event }: RuleViolation): string[] {
+export function formatTrialTimeline({ trial, sent, from }: Run, { request, event }: RuleViolation): string[] {
   const last = event.kind === 'http.response' && request !== undefined ? trial.requests[request]!.at : Infinity
   const steps: { at: Ns; text: string }[] = [
     ...trial.faults.map((fault) => ({ at: fault.at, text: faultInWords(fault) })),
     ...sent.flatMap((one) =>
       one
-        ? [{ at: one.at - from, text: `${withoutHosts(wordsOf(one.request))} → ${statusOf(one) || 'no response'}` }]
+        ? [
+            {
+              at: one.at - from,
+              text: `${withoutHosts(formatRequestLine(one.request))} → ${getResponseStatus(one) || 'no response'}`,
+            },
+          ]
         : [],
     ),
   ]

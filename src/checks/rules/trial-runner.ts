@@ -1,14 +1,14 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Lab } from '../../contract/lab.ts'
-import type { Observed } from '../../contract/process.ts'
+import type { ObservedOutput } from '../../contract/process.ts'
 import type { Scenario, Trial } from '../../contract/swarm.ts'
 import type { Step } from '../../contract/workload.ts'
 import { MS, type Ns } from '../../lib/time.ts'
-import { lasts } from '../explore/random-faults.ts'
-import { numbered } from '../explore/scenario.ts'
-import { realCommandsOf } from '../explore/real-faults.ts'
+import { getInjectionDuration } from '../explore/random-faults.ts'
+import { numberRequest } from '../explore/scenario.ts'
+import { toRealisticCommands } from '../explore/real-faults.ts'
 import type { Schedule } from '../explore/schedule.ts'
-import { SentRequests, type Sent } from '../explore/sent-requests.ts'
+import { SentRequests, type SentRequest } from '../explore/sent-requests.ts'
 import type { Swarm } from '../explore/swarm.ts'
 import { Flow } from '../explore/workload.ts'
 
@@ -26,7 +26,7 @@ export interface Run {
   log: readonly LabEvent[]
   events: readonly LabEvent[]
   /** By their places in the trial. A request is missing if it needed a value that no response had yielded. */
-  sent: (Sent | undefined)[]
+  sent: (SentRequest | undefined)[]
   /** The processes that run at the end. */
   running: string[]
   schedule: Schedule
@@ -58,7 +58,7 @@ export class TrialRunner {
   }
 
   /** Runs a trial whose programs report what they do (SPEC G40). */
-  async observe(trial: Trial, observer: ((observed: Observed) => void) | undefined): Promise<Run> {
+  async observe(trial: Trial, observer: ((observed: ObservedOutput) => void) | undefined): Promise<Run> {
     const world = await this.#swarm.atStart(TRIAL_SEED)
     const { workload = { setup: [], steps: [] } } = this.scenario
     const [from, start] = [world.now, world.log.events.length]
@@ -68,14 +68,14 @@ export class TrialRunner {
     const requests = trial.requests.map((request, i) => ({ ...request, i }))
     world.observe(observer)
     try {
-      for (const act of [...realCommandsOf(trial.faults, end), ...requests].sort((a, b) => a.at - b.at)) {
+      for (const act of [...toRealisticCommands(trial.faults, end), ...requests].sort((a, b) => a.at - b.at)) {
         await world.runUntil(from + act.at)
         if ('command' in act) world.apply(act.command)
         else {
           const id = `request-${act.i + 1}`
           sent[act.i] = act.of
             ? (flow.send(client, id, stepsOf(this.scenario)[act.of.step]!, act.of.round) ?? undefined)
-            : client.send(id, numbered(act.request, act.i + 1))
+            : client.send(id, numberRequest(act.request, act.i + 1))
         }
       }
       await client.settle()
@@ -102,7 +102,8 @@ export const stepsOf = ({ workload }: Scenario): Step[] => [
 ]
 
 /** When the last fault of a trial is over. */
-export const endOfFaults = ({ faults }: Trial): Ns => Math.max(0, ...faults.map((fault) => fault.at + lasts(fault)))
+export const endOfFaults = ({ faults }: Trial): Ns =>
+  Math.max(0, ...faults.map((fault) => fault.at + getInjectionDuration(fault)))
 
 const endOf = (trial: Trial): Ns => Math.max(endOfFaults(trial), ...trial.requests.map(({ at }) => at))
 

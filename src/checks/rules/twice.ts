@@ -1,16 +1,16 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
-import { quoted } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-text.ts'
 import { SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { eventsFor, ofKind, type Run } from './trial-runner.ts'
-import { countOf, effectsIn, sightingsOf } from './effects.ts'
-import { jobsIn, type Job } from './messages.ts'
-import { linkOf, Plan } from './plan.ts'
+import { countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
+import { extractJobs, type Job } from './messages.ts'
+import { getFaultedLink, Plan } from './plan.ts'
 import type { Aim, RuleViolation, Rule } from './rule.ts'
 import type { Action } from './action.ts'
-import { callsOn, inTurns, linkName, type Survey } from './survey.ts'
+import { callsOn, interleaveLists, linkName, type Survey } from './survey.ts'
 
 /** The time for retries with backoff. */
 const CATCH_UP = 15 * SECOND
@@ -19,13 +19,13 @@ const CATCH_UP = 15 * SECOND
 export const twice: Rule = {
   name: 'twice',
 
-  aims: (survey) => inTurns([lostResponses(survey), redeliveries(survey)]),
+  aims: (survey) => interleaveLists([lostResponses(survey), redeliveries(survey)]),
 
   async judge(run, runner) {
     const write = run.trial.requests.findLastIndex(({ at }) => at === run.trial.faults[0]?.at)
     const sent = run.sent[write]
     if (!sent) return null
-    const link = linkOf(run.trial)
+    const link = getFaultedLink(run.trial)
     const again = ofKind(run.events, 'bus.deliver').find(({ fault, attempt }) => fault !== undefined || attempt > 1)
     const posts = (one: Run) => callsOn(link, eventsFor(one, write), one).filter(({ method }) => method !== 'GET')
     const isRetry = link.from !== ''
@@ -69,7 +69,7 @@ const lostResponses = ({ links, run }: Survey): Aim[] =>
 
 const redeliveries = ({ actions, run }: Survey): Aim[] =>
   actions.flatMap((action) =>
-    jobsIn(action.events)
+    extractJobs(action.events)
       .filter((job) => isAtLeastOnce(job, action.events))
       .map(({ delivery: { process, to, queue } }) => {
         const plan = new Plan().prepare(action)
@@ -88,10 +88,10 @@ type Proof = Pick<RuleViolation, 'event' | 'assertions' | 'request'>
 
 /** A table that a duplicate leaves a row in, besides the one that it rightly leaves alone, is a log of attempts. */
 function repeatedWrite(run: Run, control: Run): Proof | null {
-  const [effects, usual] = [effectsIn(run), effectsIn(control)]
+  const [effects, usual] = [extractSideEffects(run), extractSideEffects(control)]
   const began = run.from + run.trial.faults[0]!.at
   const isRepeated = (one: (typeof effects)[number]) =>
-    countOf(usual, one) > 0 && countOf(effects, one) > countOf(usual, one)
+    countMatchingEffects(usual, one) > 0 && countMatchingEffects(effects, one) > countMatchingEffects(usual, one)
   const adding = effects.filter(({ addsUp, event }) => addsUp && event.t >= began)
   const repeated = adding.findLast((one) => adding.every((other) => other.service !== one.service || isRepeated(other)))
   if (!repeated) return null
@@ -101,18 +101,18 @@ function repeatedWrite(run: Run, control: Run): Proof | null {
   return {
     event,
     assertions: [
-      `statements = lab.events("db.statement", process=${quoted(event.process)}, since=started)`,
-      `done = [one for one in statements if one.rows and ${quoted(what.toLowerCase())} in one.text.lower().replace('"', "")]`,
-      `assert len(done) <= ${countOf(usual, repeated)}, f"{len(done)} statements wrote a row${upsert}: {done}"`,
+      `statements = lab.events("db.statement", process=${quotePython(event.process)}, since=started)`,
+      `done = [one for one in statements if one.rows and ${quotePython(what.toLowerCase())} in one.text.lower().replace('"', "")]`,
+      `assert len(done) <= ${countMatchingEffects(usual, repeated)}, f"{len(done)} statements wrote a row${upsert}: {done}"`,
     ],
   }
 }
 
 function repeatedText(write: number, run: Run, control: Run): Proof | null {
-  const seen = sightingsOf(write, run, control).find(({ times, expected }) => times > expected)
+  const seen = compareReadsAfterWrite(write, run, control).find(({ times, expected }) => times > expected)
   if (!seen) return null
   const { request, text = '', expected } = seen
-  const assertions = [`assert response.text.count(${quoted(text)}) <= ${expected}, response.summary`]
+  const assertions = [`assert response.text.count(${quotePython(text)}) <= ${expected}, response.summary`]
   return { event: run.sent[request]!.outcome!, request, assertions }
 }
 
@@ -133,11 +133,11 @@ function secondId(
   const retry = calls.slice(1).findLast(({ path, body }) => path === usual?.path && body.text === usual.body.text)
   const [first, second] = [created(usual, control), created(retry, run)]
   if (!first || !second || first.id === second.id) return null
-  const link = `from_=${quoted(retry!.from)}, to=${quoted(retry!.to)}, since=started`
+  const link = `from_=${quotePython(retry!.from)}, to=${quotePython(retry!.to)}, since=started`
   return {
     event: second.response,
     assertions: [
-      `calls = [one for one in lab.events("http.request", ${link}) if one.path == ${quoted(retry!.path)}]`,
+      `calls = [one for one in lab.events("http.request", ${link}) if one.path == ${quotePython(retry!.path)}]`,
       'keys = {value for one in calls for name, value in one.headers if "idempotency" in name.lower()}',
       'assert len(calls) == 1 or len(keys) == 1, "the call was repeated without an idempotency key"',
     ],

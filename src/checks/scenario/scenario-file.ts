@@ -1,11 +1,11 @@
 import * as z from 'zod'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { ANOMALIES } from '../../contract/swarm.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import type { Ns } from '../../lib/time.ts'
 import {
   DEFAULT_SCENARIO,
-  spread,
+  spreadRequests,
   withHeaders,
   type Header,
   type PlannedRequest,
@@ -136,7 +136,7 @@ export function parseScenario(
     try {
       return [parseHeader(`${key}: ${value}`, `"${key}"`)]
     } catch (error) {
-      wrong(['headers', key], messageOf(error), 'A name has no spaces, and a value has one line.')
+      wrong(['headers', key], getErrorMessage(error), 'A name has no spaces, and a value has one line.')
       return []
     }
   })
@@ -149,7 +149,7 @@ export function parseScenario(
       const parsed = parseRequest(line, `"${line}"`)
       return { ...parsed, request: withHeaders(parsed.request, headers) }
     } catch (error) {
-      wrong(at, messageOf(error), 'For example: - POST http://orders:8001/orders {"item": 1}')
+      wrong(at, getErrorMessage(error), 'For example: - POST http://orders:8001/orders {"item": 1}')
       return null
     }
   }
@@ -167,7 +167,7 @@ export function parseScenario(
       const { args, at } = parseKubectl(line, `"${line}"`)
       return [{ at: at ?? 0, args }]
     } catch (error) {
-      wrong(['kubectl', i], messageOf(error), 'For example: - set image deployment/orders orders=orders:v2 @2s')
+      wrong(['kubectl', i], getErrorMessage(error), 'For example: - set image deployment/orders orders=orders:v2 @2s')
       return []
     }
   })
@@ -178,7 +178,7 @@ export function parseScenario(
     ...(headers.length > 0 && { headers }),
     written: requests,
     invariants,
-    requests: planned(requests, length),
+    requests: scheduleRequests(requests, length),
     ...(kubectl && { kubectl }),
     length,
     recovery: nsOf(read.recovery) ?? DEFAULT_SCENARIO.recovery,
@@ -197,10 +197,10 @@ function isOnlySetUp({ before, setup, headers, ...rest }: Record<string, unknown
 }
 
 /** Places requests with a time at that time, and spreads the others over the whole length. */
-export function planned(written: WrittenScenario['written'], length: Ns): PlannedRequest[] {
+export function scheduleRequests(written: WrittenScenario['written'], length: Ns): PlannedRequest[] {
   const timed = written.flatMap(({ request, at }) => (at === null ? [] : [{ at, request }]))
   const others = written.filter(({ at }) => at === null).map(({ request }) => request)
-  return [...timed, ...spread(others, length)].sort((a, b) => a.at - b.at)
+  return [...timed, ...spreadRequests(others, length)].sort((a, b) => a.at - b.at)
 }
 
 const nsOf = (text: string | undefined): Ns | undefined =>
@@ -211,7 +211,7 @@ function whyNoPattern(pattern: string): string | null {
     new RegExp(pattern)
     return null
   } catch (error) {
-    return `"${pattern}" is not a regular expression: ${messageOf(error)}`
+    return `"${pattern}" is not a regular expression: ${getErrorMessage(error)}`
   }
 }
 

@@ -1,5 +1,5 @@
 import { nextFloat, seedStream } from '../../lib/random.ts'
-import type { Played } from '../explore/play-scenario.ts'
+import type { ScenarioResult } from '../explore/play-scenario.ts'
 import type { Injected } from '../explore/schedule.ts'
 
 /**
@@ -7,7 +7,7 @@ import type { Injected } from '../explore/schedule.ts'
  * takes milliseconds, so a crash at a random time almost never comes between two of its writes. Returns null if there
  * is no crash or no request.
  */
-export function aimCrash(seed: number, drawn: Injected[], baseline: Played): Injected[] | null {
+export function aimCrash(seed: number, drawn: Injected[], baseline: ScenarioResult): Injected[] | null {
   const crash = drawn.find(({ kind }) => kind === 'crash')
   const finished = baseline.during.filter(({ outcome }) => outcome?.kind === 'http.response')
   const writes = finished.filter(({ request }) => request.method !== 'GET')

@@ -1,10 +1,10 @@
 import type { FaultSpec } from '../../contract/faults.ts'
 import type { Trial, Violation } from '../../contract/swarm.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
-import { lasts } from '../explore/random-faults.ts'
-import { wordsOf } from '../explore/scenario.ts'
+import { getInjectionDuration } from '../explore/random-faults.ts'
+import { formatRequestLine } from '../explore/scenario.ts'
 import type { Injected } from '../explore/schedule.ts'
-import { nameOf, type Sent } from '../explore/sent-requests.ts'
+import { getEndpointName, type SentRequest } from '../explore/sent-requests.ts'
 
 /** In ms, as in a fault. */
 const DAY = 86_400_000
@@ -16,7 +16,7 @@ const duration = (ns: Ns): string =>
 export const withoutHosts = (text: string): string => text.replaceAll(/\b([A-Z]+) https?:\/\/[^\s/]+\/?/g, '$1 /')
 
 /** Names a request in a sentence: GET /items/{id} */
-export const labelOf = (sent: Sent): string => withoutHosts(nameOf(sent))
+export const labelOf = (sent: SentRequest): string => withoutHosts(getEndpointName(sent))
 
 /** What went wrong, as a heading. */
 export const titleOf = ({ message }: Violation): string => withoutHosts(message.split('\n')[0]!)
@@ -42,13 +42,13 @@ export function storyOf({ faults, requests }: Trial, sentAt?: Ns): string {
     const what = `${faults.length === 1 ? 'the' : fault === first ? 'the first' : 'a later'} ${fault.kind === 'crash' && faults.length === 1 ? 'crash' : 'fault began'}`
     const isAtOnce = request.at === fault.at && fault.kind !== 'crash'
     const apart = `${duration(Math.abs(request.at - fault.at))} ${request.at < fault.at ? 'before' : 'after'}`
-    sentences.push(`${withoutHosts(wordsOf(request.request))} was sent ${isAtOnce ? 'as' : apart} ${what}.`)
+    sentences.push(`${withoutHosts(formatRequestLine(request.request))} was sent ${isAtOnce ? 'as' : apart} ${what}.`)
   }
   return sentences.join(' ')
 }
 
 export function faultInWords(fault: Injected): string {
-  const time = duration(lasts(fault))
+  const time = duration(getInjectionDuration(fault))
   if (fault.kind === 'crash' && fault.restartAfter === 0) return `The pods of ${fault.process} crashed`
   if (fault.kind === 'crash') return `${fault.process} crashed and was restarted after ${time}`
   const { spec } = fault.command

@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Finding, Recording, Trial } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
-import { lasts } from '../explore/random-faults.ts'
+import { getInjectionDuration } from '../explore/random-faults.ts'
 import type { Scenario } from '../explore/scenario.ts'
 import { removeParts } from '../explore/shrink.ts'
 import type { Swarm } from '../explore/swarm.ts'
@@ -101,7 +101,7 @@ export class Reproducer {
     const { seed, commands, until: end } = this.#swarm.last()!.schedule
     // The commands for faults come in the order of the faults, so the first one dates all of them.
     const began = commands.find(({ command }) => command.type !== 'http' && command.type !== 'kubectl')?.t ?? 0
-    const over = Math.max(t, ...faults.map((fault) => began + fault.at - faults[0]!.at + lasts(fault)))
+    const over = Math.max(t, ...faults.map((fault) => began + fault.at - faults[0]!.at + getInjectionDuration(fault)))
     const until = isWhole ? end : Math.min(end, over + MARGIN)
     return { seed, commands: commands.filter((command) => command.t <= until), until, moment: { seq, t } }
   }

@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { loadLesson, loadWorld, type LessonOnDisk } from '../../course/lesson/load.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { checkLesson, type LessonReport } from '../../authoring/check-lesson.ts'
 import type { RunChecks } from '../../authoring/run-checks.ts'
 import type { SandboxPool } from '../../node/sandbox/pool.ts'
-import { problemText } from '../../node/errors.ts'
+import { formatFolderProblem } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { LessonLocation } from '../../node/find-lessons.ts'
 import { siteCourse, type SiteCourse } from '../../publish/site/course.ts'
@@ -85,6 +85,14 @@ export class AuthorSession {
 }
 
 function brokenReport(error: unknown): LessonReport {
-  const problems = error instanceof UsageError ? error.problems.map((one) => problemText(one)) : []
-  return { id: '', title: '', broken: [messageOf(error), ...problems], variants: [], ok: false, wants: [], notes: [] }
+  const problems = error instanceof UsageError ? error.problems.map((one) => formatFolderProblem(one)) : []
+  return {
+    id: '',
+    title: '',
+    broken: [getErrorMessage(error), ...problems],
+    variants: [],
+    ok: false,
+    wants: [],
+    notes: [],
+  }
 }

@@ -1,7 +1,7 @@
 import type { LessonReport } from '../../authoring/check-lesson.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
-import { learnerReads, type Read } from '../../authoring/learner-feedback.ts'
-import { nameOf } from '../../authoring/results.ts'
+import { listLearnerFeedback, type LearnerFeedback } from '../../authoring/learner-feedback.ts'
+import { getCheckName } from '../../authoring/results.ts'
 
 /** The content of the author's page. It is sent as a whole after each change. */
 export interface AuthorState {
@@ -17,14 +17,14 @@ export interface AuthorState {
   ran: number
   /** The reasons why the lesson cannot be checked, each with file, line and way out. */
   broken: string[]
-  variants: VariantShown[]
+  variants: VariantView[]
   /** What learners read when they check the starter. */
-  reads: Read[]
+  reads: LearnerFeedback[]
   /** What the lesson still lacks. */
   wants: string[]
 }
 
-export interface VariantShown {
+export interface VariantView {
   kind: VariantReport['kind']
   name: string
   ok: boolean
@@ -34,9 +34,9 @@ export interface VariantShown {
   checks: { name: string; title: string; seeds: { seed: number; outcome: string; message: string; hint: string }[] }[]
 }
 
-function shownVariant({ kind, name, ok, summary, problems, points, pointsMax, results }: VariantReport): VariantShown {
+function shownVariant({ kind, name, ok, summary, problems, points, pointsMax, results }: VariantReport): VariantView {
   const checks = [...Map.groupBy(results, ({ id }) => id).values()].map((same) => ({
-    name: nameOf(same[0]!),
+    name: getCheckName(same[0]!),
     title: same[0]!.title,
     seeds: same.map(({ seed, outcome, message, hint }) => ({ seed, outcome, message, hint })),
   }))
@@ -50,7 +50,7 @@ export function withVariant(state: AuthorState, report: VariantReport): AuthorSt
   const variants = isKnown
     ? state.variants.map((one) => (one.name === shown.name && one.kind === shown.kind ? shown : one))
     : [...state.variants, shown]
-  return { ...state, variants, reads: report.kind === 'starter' ? learnerReads(report.results) : state.reads }
+  return { ...state, variants, reads: report.kind === 'starter' ? listLearnerFeedback(report.results) : state.reads }
 }
 
 export function withReport(state: AuthorState, report: LessonReport): AuthorState {

@@ -1,4 +1,4 @@
-import type { AuthorState, VariantShown } from './state.ts'
+import type { AuthorState, VariantView } from './state.ts'
 
 /**
  * The script of the author's page: the verdicts on the left, the lesson as learners see it on the right. page.ts
@@ -30,7 +30,7 @@ const OUTCOMES: Record<string, string> = {
 }
 
 /** Shows one line for each outcome of a check, because most have the same outcome on every seed. */
-function seedLines({ seeds }: VariantShown['checks'][number]): HTMLElement[] {
+function seedLines({ seeds }: VariantView['checks'][number]): HTMLElement[] {
   const same = new Map<string, typeof seeds>()
   for (const one of seeds)
     same.set(JSON.stringify([one.outcome, one.message, one.hint]), [
@@ -50,7 +50,7 @@ function seedLines({ seeds }: VariantShown['checks'][number]): HTMLElement[] {
   })
 }
 
-function variantItem(variant: VariantShown, open: ReadonlySet<string>): HTMLElement {
+function variantItem(variant: VariantView, open: ReadonlySet<string>): HTMLElement {
   const { kind, name, ok, summary, problems, points, checks } = variant
   const key = `${kind} ${name}`
   const box = element(

@@ -4,7 +4,7 @@ import { CHROMIUM_FLAGS, findChromium } from './chromium.ts'
 import { findFirefox } from './firefox.ts'
 import { labEventSchema } from '../../contract/events.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { Play, Played } from './page.ts'
+import type { BrowserReplayRequest, BrowserReplayResult } from './page.ts'
 import { serveSandbox } from './site.ts'
 
 const BROWSERS = ['chromium', 'firefox'] as const
@@ -55,7 +55,10 @@ export class BrowserSandboxes {
   }
 
   /** Replays all runs, one on each page at a time, and reports each result as it comes. */
-  async playAll<T>(plays: Iterable<[T, Play]>, tell: (key: T, played: Played) => void): Promise<void> {
+  async playAll<T>(
+    plays: Iterable<[T, BrowserReplayRequest]>,
+    tell: (key: T, played: BrowserReplayResult) => void,
+  ): Promise<void> {
     const left = [...plays]
     await Promise.all(
       this.#pages.map(async (page) => {
@@ -68,7 +71,7 @@ export class BrowserSandboxes {
             .catch((error: Error) => {
               throw new Error(`the browser could not play a run: ${error.message.split('\n')[0]}`)
             })
-          tell(next[0], playedSchema.parse(JSON.parse(text)) as Played)
+          tell(next[0], playedSchema.parse(JSON.parse(text)) as BrowserReplayResult)
         }
       }),
     )

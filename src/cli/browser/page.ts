@@ -4,7 +4,7 @@ import { createLocalRuntime } from '../../runtime/local/index.ts'
 import { Log } from '../../kernel/log.ts'
 
 /** The script of the browser's page: the page's own sandbox, and a function that replays one run in it. */
-export interface Play {
+export interface BrowserReplayRequest {
   request: RunRequest
   /** The virtual time (ns) at which the run pauses. */
   until: number
@@ -15,14 +15,14 @@ export interface Play {
 }
 
 /** `events` is null if the hash is the expected one. */
-export interface Played {
+export interface BrowserReplayResult {
   hash: string
   events: LabEvent[] | null
 }
 
 const runtime = createLocalRuntime(new URL('sandbox/', document.baseURI).href)
 
-async function play({ request, until, count, hash }: Play): Promise<Played> {
+async function play({ request, until, count, hash }: BrowserReplayRequest): Promise<BrowserReplayResult> {
   const log = new Log()
   await new Promise<void>((resolve, reject) => {
     const stands = Promise.withResolvers<void>()
@@ -50,5 +50,6 @@ async function play({ request, until, count, hash }: Play): Promise<Played> {
 
 /** Takes and returns text, because every browser's remote control can carry that. */
 Object.assign(globalThis, {
-  playAgain: async (text: string): Promise<string> => JSON.stringify(await play(JSON.parse(text) as Play)),
+  playAgain: async (text: string): Promise<string> =>
+    JSON.stringify(await play(JSON.parse(text) as BrowserReplayRequest)),
 })

@@ -1,12 +1,12 @@
 import path from 'node:path'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isNumbered } from '../../course/lesson/archive/numbered-editions.ts'
-import { commandsFor, placeOf, shownPath } from '../../grading/editions/advice.ts'
+import { formatUpdateCommands, formatUpdateFolder, shownPath } from '../../grading/editions/advice.ts'
 import { applyUpdates, planUpdates, type Update } from '../../grading/editions/update.ts'
 import type { Course } from '../../course/lesson/course.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { foldersToArchive } from '../input/archive-folders.ts'
-import { dim, say } from '../output/print.ts'
+import { dim, printLine } from '../output/print.ts'
 
 export interface ArchiveCommand {
   message?: string
@@ -22,22 +22,22 @@ export async function archiveCommand(paths: string[], options: ArchiveCommand): 
     throw new UsageError('--message is for the built-in lessons, whose editions instructors choose. Leave it out.')
   const updates = await planUpdates(course, { folders, message })
   if (updates.length === 0) {
-    say('Everything is archived already.')
-    if (message !== undefined && folders?.length !== 1) say('To reword a message, name its folder alone.')
+    printLine('Everything is archived already.')
+    if (message !== undefined && folders?.length !== 1) printLine('To reword a message, name its folder alone.')
     return OK
   }
   if (options.check) {
-    say(`Not everything is archived. Run:\n${commandsFor(course, updates)}`)
+    printLine(`Not everything is archived. Run:\n${formatUpdateCommands(course, updates)}`)
     return FAILED
   }
   if (updates.some(({ lacksNote }) => lacksNote))
     throw new UsageError(
-      `nothing was archived, because a released folder needs a message. Run:\n${commandsFor(course, updates)}`,
+      `nothing was archived, because a released folder needs a message. Run:\n${formatUpdateCommands(course, updates)}`,
     )
   applyUpdates(course, updates)
   for (const update of updates) sayUpdate(course, update)
-  if (!isNumbered(course) && updates.some(({ isFirst }) => isFirst)) say(FIRST_TIME)
-  say('Commit the archives with your change.')
+  if (!isNumbered(course) && updates.some(({ isFirst }) => isFirst)) printLine(FIRST_TIME)
+  printLine('Commit the archives with your change.')
   return OK
 }
 
@@ -46,7 +46,7 @@ const FIRST_TIME =
   'archived, check that out, and run this command on it too.'
 
 function sayUpdate(course: Course, update: Update): void {
-  say(`${placeOf(course, update)}  ${dim(path.basename(update.file))}`)
-  for (const file of update.moved) say(dim(`  Moved its editions here from ${shownPath(file)}.`))
-  for (const note of update.notes) say(`  Instructors will read: ${note}`)
+  printLine(`${formatUpdateFolder(course, update)}  ${dim(path.basename(update.file))}`)
+  for (const file of update.moved) printLine(dim(`  Moved its editions here from ${shownPath(file)}.`))
+  for (const note of update.notes) printLine(`  Instructors will read: ${note}`)
 }

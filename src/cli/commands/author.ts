@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { isFile } from '../../course/lesson/lesson-folders.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
 import { serve } from '../../publish/site/serve.ts'
 import { AuthorServer } from '../author/serve.ts'
@@ -13,8 +13,8 @@ import { UsageError } from '../../contract/usage-error.ts'
 import { didYouMean, findLesson } from '../../node/find-lessons.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 import { openInBrowser } from '../open/browser.ts'
-import { dim, mark, say, strong } from '../output/print.ts'
-import { indent, plain } from '../../lib/terminal-text.ts'
+import { dim, mark, printLine, strong } from '../output/print.ts'
+import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import { pageForAnyCourse } from '../../publish/site/built-page.ts'
 import { watchFolder } from '../../node/watch.ts'
 
@@ -46,13 +46,13 @@ export async function authorCommand(given: string, { port, browser, jobs }: Auth
   const server = new AuthorServer(page, session.state)
   const running = await serve({ root: [page, path.dirname(image)], port, before: server.answer })
   const address = `${running.url}author`
-  say(
+  printLine(
     `\n  ${path.basename(path.resolve(dir))} is at ${strong(address)}\n  ${dim('Each save checks what it can have changed. Press Ctrl-C to stop.')}\n`,
   )
   if (browser) openInBrowser(address)
   const change = (): void => void session.change()
   const stop = watchFolder(place.chosenBy ?? watched(dir), QUIET, change, (error) =>
-    process.stderr.write(`The folder cannot be watched: ${messageOf(error)}\n`),
+    process.stderr.write(`The folder cannot be watched: ${getErrorMessage(error)}\n`),
   )
   change()
   await untilInterrupted()
@@ -74,11 +74,11 @@ const watched = (dir: string): string =>
 
 function sayState({ broken, variants, ran }: AuthorState): void {
   const wrong = variants.filter(({ ok }) => !ok)
-  for (const text of broken) say(`${mark(false)} ${indent(plain(text), '  ').trimStart()}`)
+  for (const text of broken) printLine(`${mark(false)} ${indent(escapeControlChars(text), '  ').trimStart()}`)
   for (const { kind, name, problems } of wrong)
-    say(`${mark(false)} ${kind === 'mutant' ? `mutant ${name}` : kind}: ${plain(problems[0] ?? '')}`)
+    printLine(`${mark(false)} ${kind === 'mutant' ? `mutant ${name}` : kind}: ${escapeControlChars(problems[0] ?? '')}`)
   if (broken.length + wrong.length === 0)
-    say(
+    printLine(
       `${mark(true)} ${plural(variants.length, 'variant')}: everything as expected ${dim(`(${plural(ran, 'result')} new)`)}`,
     )
 }

@@ -6,7 +6,7 @@ import { reportToGradescope, seedOfSubmitter } from '../../publish/autograder/gr
 import { lessonPath, readManifest, type Manifest } from '../../publish/autograder/manifest.ts'
 import type { Outcome } from '../../publish/autograder/outcome.ts'
 import { fetchPackages } from '../../publish/autograder/python-packages.ts'
-import { say } from '../output/print.ts'
+import { printLine } from '../output/print.ts'
 
 /** `faultline autograde AUTOGRADER SUBMISSION`: grades one submission, and reports as the platform expects. */
 export async function autogradeCommand(autograder: string, given: string): Promise<number> {
@@ -14,8 +14,8 @@ export async function autogradeCommand(autograder: string, given: string): Promi
   const submission = path.resolve(given)
   const outcome = await outcomeFor(autograder, manifest, submission)
   return manifest.platform === 'gradescope'
-    ? reportToGradescope(outcome, manifest, path.dirname(submission), say)
-    : reportToGitHub(outcome, manifest, submission, path.resolve(autograder, lessonPath(manifest)), say)
+    ? reportToGradescope(outcome, manifest, path.dirname(submission), printLine)
+    : reportToGitHub(outcome, manifest, submission, path.resolve(autograder, lessonPath(manifest)), printLine)
 }
 
 const NO_SEED = "Your instructor's list of seeds has neither your email address nor your name."

@@ -5,7 +5,7 @@ import { restoreBackup } from '../../school/backup/restore.ts'
 import { writeBackup } from '../../school/backup/write.ts'
 import type { Database } from '../../school/database/database.ts'
 import { openDatabase, type DatabaseLocation } from '../../school/database/open.ts'
-import { databaseUrl, embeddedIn, lockDataFolder } from '../../school/ops/data-folder.ts'
+import { databaseUrl, getEmbeddedDatabasePath, lockDataFolder } from '../../school/ops/data-folder.ts'
 import { createLog } from '../../school/ops/log.ts'
 import { openQueue } from '../../school/pg-boss.ts'
 
@@ -18,7 +18,7 @@ const log = createLog(process.stderr)
 /** `faultline backup FILE` */
 export async function backupCommand(file: string, { data }: BackupCommand): Promise<number> {
   if (fs.existsSync(file)) throw new UsageError(`${file} exists already. Choose another name.`)
-  if (data !== undefined && databaseUrl() === undefined && !fs.existsSync(embeddedIn(data)))
+  if (data !== undefined && databaseUrl() === undefined && !fs.existsSync(getEmbeddedDatabasePath(data)))
     throw new UsageError(`${data} holds no school. Name the folder that \`faultline serve\` has as --data.`)
   const wayOut = 'Stop it first, or let it write its own backups: faultline serve --backups FOLDER.'
   await withDatabase(data, wayOut, ({ db }) => writeBackup(db, file))
@@ -40,7 +40,7 @@ export async function restoreCommand(file: string, { data }: BackupCommand): Pro
 function placeOf(data: string | undefined): DatabaseLocation {
   const url = databaseUrl()
   if (url !== undefined && data === undefined) return { url }
-  if (url === undefined && data !== undefined) return { folder: embeddedIn(data) }
+  if (url === undefined && data !== undefined) return { folder: getEmbeddedDatabasePath(data) }
   throw new UsageError('name exactly one database: the embedded one with --data, or PostgreSQL in DATABASE_URL.')
 }
 

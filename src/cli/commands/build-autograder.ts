@@ -2,39 +2,46 @@ import path from 'node:path'
 import { megabytes } from '../../node/system/files.ts'
 import { hasProgram } from '../../contract/lab.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
-import { scaleFor } from '../../publish/autograder/classroom50.ts'
-import { contentsOf } from '../../publish/autograder/contents.ts'
+import { computePointScale } from '../../publish/autograder/classroom50.ts'
+import { collectAutograderContents } from '../../publish/autograder/contents.ts'
 import { graderPackage } from '../../publish/autograder/grader-package.ts'
 import { instructions } from '../../publish/autograder/instructions.ts'
-import { refuseOther, writeAutograder } from '../../publish/autograder/layout.ts'
-import { checkOptions, downloadUrl, lessonFor, type AutograderOptions } from '../../publish/autograder/options.ts'
+import { assertReplaceableOutput, writeAutograder } from '../../publish/autograder/layout.ts'
+import {
+  checkOptions,
+  downloadUrl,
+  resolveLessonOption,
+  type AutograderOptions,
+} from '../../publish/autograder/options.ts'
 import { TRAITS } from '../../publish/autograder/platforms.ts'
-import { rehearse } from '../../publish/autograder/rehearsal.ts'
+import { verifySolutionPasses } from '../../publish/autograder/rehearsal.ts'
 import { OK } from '../../node/errors.ts'
-import { say } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { printLine } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 
 /** `faultline build --autograder PLATFORM`: builds what a platform needs to grade the submissions for one lesson. */
 export async function buildAutograderCommand(course: string, options: AutograderOptions): Promise<number> {
   checkOptions(options)
   const { autograder: platform, withheld, downloadFrom } = options
-  const place = lessonFor(course, options.lesson)
+  const place = resolveLessonOption(course, options.lesson)
   const out =
     options.out ?? `${path.basename(path.resolve(place.folder))}-${platform}${platform === 'gradescope' ? '.zip' : ''}`
-  refuseOther(platform, out)
-  const contents = await contentsOf(place, platform, withheld)
+  assertReplaceableOutput(platform, out)
+  const contents = await collectAutograderContents(place, platform, withheld)
   const { loaded, files, minutes, packageLists } = contents
   // A drill or an exam has no solution to submit.
-  const solved = loaded.lesson.sitting ? null : await rehearse(contents)
+  const solved = loaded.lesson.sitting ? null : await verifySolutionPasses(contents)
   const pointsMax = solved?.pointsMax ?? loaded.lesson.points
-  if (solved) say(`The solution gets ${solved.points} of ${pointsMax} points.`)
+  if (solved) printLine(`The solution gets ${solved.points} of ${pointsMax} points.`)
   const worths = solved?.checks.map(({ points, cost }) => cost ?? points) ?? []
-  const manifest = { ...contents.manifest, scale: platform === 'classroom50' ? scaleFor(worths) : 1 }
+  const manifest = { ...contents.manifest, scale: platform === 'classroom50' ? computePointScale(worths) : 1 }
   const grader = await graderPackage()
   const url = downloadFrom === undefined ? '' : downloadUrl(downloadFrom, grader.name)
   writeAutograder({ manifest, files, starter: loaded.lesson.start, grader, url }, path.resolve(out))
-  say(`${plain(manifest.title)}, for ${TRAITS[platform].name}: ${out}, ${megabytes(grader.bytes.length)}.\n`)
-  say(
+  printLine(
+    `${escapeControlChars(manifest.title)}, for ${TRAITS[platform].name}: ${out}, ${megabytes(grader.bytes.length)}.\n`,
+  )
+  printLine(
     instructions({
       manifest,
       out,

@@ -7,20 +7,20 @@ import { makeSite } from '../../publish/site/make-site.ts'
 import { unneededParts, type OptionalPart } from '../../publish/site/optional-parts.ts'
 import { megabytes, replaceFolder } from '../../node/system/files.ts'
 import { serve } from '../../publish/site/serve.ts'
-import { correctionsOf } from '../../course/lesson/palette.ts'
+import { listShadeCorrections } from '../../course/lesson/palette.ts'
 import { archiveEditions } from '../../grading/editions/course.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
-import { adviceOn, warningOn } from '../../publish/lms/advice.ts'
+import { formatScormAdvice, describeLostScos } from '../../publish/lms/advice.ts'
 import { platformOrigin, siteAddress } from '../../publish/lms/launcher.ts'
-import { outlineOf } from '../../publish/lms/outline.ts'
-import { refuseOtherFile, scosOfPackage, type PackageKind } from '../../publish/lms/package.ts'
+import { buildCourseOutline } from '../../publish/lms/outline.ts'
+import { assertReplaceablePackage, scosOfPackage, type PackageKind } from '../../publish/lms/package.ts'
 import { writePackage } from '../../publish/lms/write-package.ts'
 import { openInBrowser } from '../open/browser.ts'
 import { indexSetting } from '../../node/packages/index-setting.ts'
-import { dim, say, strong } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { dim, printLine, strong } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { warn } from '../../node/warnings.ts'
 import { siteCourse } from '../../publish/site/course.ts'
 
@@ -60,48 +60,52 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
   const origins = options.allowPlatform?.map(platformOrigin)
   const root = courseAt(dir)
   if (lms === undefined) refuseOther(out)
-  else refuseOtherFile(out)
+  else assertReplaceablePackage(out)
   const course = await siteCourse(root, { solutions: options.solutions })
   if (course.problems.length > 0)
     throw new UsageError('the course has problems, so no site was built:', course.problems)
   if (course.inPage.cards.length === 0)
     throw new UsageError(`${dir} has no lessons yet. Begin one: npx faultline new lesson PART "Title"`)
   if (course.look.colour !== undefined)
-    for (const line of correctionsOf(course.look.colour))
+    for (const line of listShadeCorrections(course.look.colour))
       process.stderr.write(`${path.join(root, 'lessons', 'course.yaml')}: ${line}\n`)
-  for (const note of course.notes) say(`${plain(note)}\n`)
+  for (const note of course.notes) printLine(`${escapeControlChars(note)}\n`)
   const archived = await archiveEditions(root, course.lessons)
   if (archived !== '') process.stderr.write(`${archived}\n`)
-  const told = `${plain(course.look.title ?? 'The course')}, ${plural(course.inPage.cards.length, 'lesson')}: ${out}`
+  const told = `${escapeControlChars(course.look.title ?? 'The course')}, ${plural(course.inPage.cards.length, 'lesson')}: ${out}`
   const leftOut =
     everything || site !== undefined ? [] : unneededParts(course.lessons, { isPackage: lms !== undefined })
   const index = await indexSetting()
   if (lms !== undefined) {
     const before = scosOfPackage(out)
     await writePackage(course, path.resolve(out), { kind: lms, local, perLesson, leftOut, index, site })
-    say(`${told}, ${sizeText(fs.statSync(out).size)}. Upload it to your learning platform as a ${NAMES[lms]} package.`)
+    printLine(
+      `${told}, ${sizeText(fs.statSync(out).size)}. Upload it to your learning platform as a ${NAMES[lms]} package.`,
+    )
     sayLeftOut(leftOut)
-    if (site === undefined) say(`\n${plain(index.note)}`)
-    else say(`\nIt opens ${site}. Build that site with --allow-platform and the address of your platform.`)
+    if (site === undefined) printLine(`\n${escapeControlChars(index.note)}`)
+    else printLine(`\nIt opens ${site}. Build that site with --allow-platform and the address of your platform.`)
     if (lms === 'scorm') {
       const scos = scosOfPackage(out)
-      say(`\n${adviceOn(scos, site === undefined && options.solutions !== false)}`)
-      const warning = warningOn(before, scos)
+      printLine(`\n${formatScormAdvice(scos, site === undefined && options.solutions !== false)}`)
+      const warning = describeLostScos(before, scos)
       if (warning !== null) warn(`\nwarning: ${warning}`)
     }
     return OK
   }
-  const hosted = origins && { origins, course: outlineOf(course).name }
+  const hosted = origins && { origins, course: buildCourseOutline(course).name }
   const hadPlatforms = fs.existsSync(path.join(out, PLATFORM_PAGE))
   await makeSite(course, path.resolve(out), { local, leftOut, index, hosted }, (folder) =>
     replaceFolder(folder, path.resolve(out)),
   )
   const size = sizeOfFolder(out)
-  say(`${told}, ${megabytes(size)}.${local ? '' : ' Any static host can serve this folder (docs/teaching/DEPLOY.md).'}`)
-  if (origins) say(`Packages built with --hosted-at can open it from ${origins.join(', ')}.`)
+  printLine(
+    `${told}, ${megabytes(size)}.${local ? '' : ' Any static host can serve this folder (docs/teaching/DEPLOY.md).'}`,
+  )
+  if (origins) printLine(`Packages built with --hosted-at can open it from ${origins.join(', ')}.`)
   else if (hadPlatforms) process.stderr.write(`warning: ${NO_MORE_PLATFORMS}\n`)
   sayLeftOut(leftOut)
-  say(`\n${plain(index.note)}`)
+  printLine(`\n${escapeControlChars(index.note)}`)
   if (open) await show(out)
   return OK
 }
@@ -114,15 +118,15 @@ const sizeText = (bytes: number): string => (bytes < 1e6 ? `${Math.round(bytes /
 
 function sayLeftOut(parts: readonly OptionalPart[]): void {
   if (parts.length === 0) return
-  say(`\nLeft out, because no lesson needs it:\n${parts.map(({ name }) => `  ${name}`).join('\n')}`)
-  say('If learners are to use these in projects of their own, build with --everything.')
+  printLine(`\nLeft out, because no lesson needs it:\n${parts.map(({ name }) => `  ${name}`).join('\n')}`)
+  printLine('If learners are to use these in projects of their own, build with --everything.')
 }
 
 const NAMES: Record<PackageKind, string> = { scorm: 'SCORM 1.2', cmi5: 'cmi5' }
 
 async function show(folder: string): Promise<void> {
   const server = await serve({ root: path.resolve(folder), port: PORT })
-  say(`\n  It is at ${strong(server.url)}\n  ${dim('Press Ctrl-C to stop.')}`)
+  printLine(`\n  It is at ${strong(server.url)}\n  ${dim('Press Ctrl-C to stop.')}`)
   openInBrowser(server.url)
   await untilInterrupted()
   await server.close()

@@ -3,23 +3,37 @@ import { plural } from '../../lib/plural.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { loadLessons } from '../../course/lesson/load.ts'
 import { slug } from '../../course/lesson/slug.ts'
-import { courseTitleOf, type Achievement } from '../../grading/certify/achievements.ts'
-import { earnedBy, learnersIn, missingFor, type Learner } from '../../grading/certify/awards.ts'
-import { decide, type Candidate, type Decision } from '../../grading/certify/decide-who-passes.ts'
-import { finishedBy, offeredIn, type Offered } from '../../grading/certify/editions.ts'
-import { historiesOf } from '../../grading/certify/history.ts'
-import { issue, writeBadge } from '../../grading/certify/issue.ts'
+import { getCourseTitle, type Achievement } from '../../grading/certify/achievements.ts'
+import {
+  buildAwardDetails,
+  groupResultsByLearner,
+  listMissingLessons,
+  type Learner,
+} from '../../grading/certify/awards.ts'
+import { decideBadgeAction, type Candidate, type BadgeDecision } from '../../grading/certify/decide-who-passes.ts'
+import {
+  listFinishedAchievements,
+  listOfferedAchievements,
+  type OfferedAchievements,
+} from '../../grading/certify/editions.ts'
+import { matchBadgeHistories } from '../../grading/certify/history.ts'
+import { signAndRegisterBadge, writeBadge } from '../../grading/certify/issue.ts'
 import { IssuerFolder } from '../../grading/certify/issuer-folder.ts'
 import { holderName, nameKey } from '../../grading/certify/names.ts'
-import { laterText, nearMisses, notSigned, unnamedText } from '../../grading/certify/outcome-text.ts'
+import {
+  describeLaterLessons,
+  describeNearMisses,
+  explainNotSigned,
+  describeUnnamedLearners,
+} from '../../grading/certify/outcome-text.ts'
 import { askPassphrase } from '../../grading/certify/passphrase.ts'
-import { shortId, type Issued } from '../../grading/certify/register.ts'
+import { shortId, type RegisterEntry } from '../../grading/certify/register.ts'
 import { readResults } from '../../grading/certify/results-file.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { openCourse } from '../../node/find-lessons.ts'
-import { say } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { printLine } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { warnOnce } from '../../node/warnings.ts'
 
 export interface CertifyCommand {
@@ -35,7 +49,7 @@ export interface CertifyCommand {
 interface Planned {
   learner: Learner
   candidate: Candidate
-  decision: Decision
+  decision: BadgeDecision
 }
 
 /** `faultline certify RESULTS`: signs the badges that a class has earned. It is safe to run again. */
@@ -45,17 +59,17 @@ export async function certifyCommand(folder: string, options: CertifyCommand): P
   const graded = results.map(({ lesson }) => lesson)
   const offered = await readAchievements(options, issuer, graded, edition)
   const { achievements, later } = offered
-  if (later.length > 0) say(plain(laterText(later)))
-  const learners = learnersIn(results)
+  if (later.length > 0) printLine(escapeControlChars(describeLaterLessons(later)))
+  const learners = groupResultsByLearner(results)
   const reissued = new Set((options.reissue ?? []).map((name) => findLearner(learners, name)))
   const terms = { pass: options.pass, conditions: issuer.settings.conditions }
   const planned: Planned[] = []
   const unnamed: { learner: string; looksLike: string }[] = []
-  for (const [learner, history] of historiesOf(learners, issuer.register)) {
-    const finished = finishedBy(
+  for (const [learner, history] of matchBadgeHistories(learners, issuer.register)) {
+    const finished = listFinishedAchievements(
       offered,
       history,
-      (one) => missingFor(learner, one, options.pass, ungraded).length === 0,
+      (one) => listMissingLessons(learner, one, options.pass, ungraded).length === 0,
     )
     if (finished.length === 0) continue
     const holder = holderName(learner)
@@ -65,14 +79,14 @@ export async function certifyCommand(folder: string, options: CertifyCommand): P
     }
     const who = { ...holder, email: emailOf(learner), history, reissue: reissued.has(learner) }
     for (const achievement of finished) {
-      const candidate = { ...who, achievement, earned: earnedBy(learner, achievement, terms) }
-      planned.push({ learner, candidate, decision: decide(candidate, achievements, issuer.trusted) })
+      const candidate = { ...who, achievement, earned: buildAwardDetails(learner, achievement, terms) }
+      planned.push({ learner, candidate, decision: decideBadgeAction(candidate, achievements, issuer.trusted) })
     }
   }
   await handOut(planned, issuer, folder, options)
   for (const { learner, candidate, decision } of planned) {
-    const text = await notSigned(learner.learner, candidate.achievement.name, decision)
-    if (text !== '') say(plain(text))
+    const text = await explainNotSigned(learner.learner, candidate.achievement.name, decision)
+    if (text !== '') printLine(escapeControlChars(text))
   }
   const signed = new Set(
     planned.filter(({ decision }) => decision.action === 'sign').map(({ learner }) => learner.learner),
@@ -80,15 +94,19 @@ export async function certifyCommand(folder: string, options: CertifyCommand): P
   for (const { lesson, learners: pair, share } of similar.filter((one) =>
     one.learners.some((name) => signed.has(name)),
   )) {
-    say(
-      plain(`${pair.join(' and ')} have ${share}% of their code for ${lesson} in common. Compare them in the report.`),
+    printLine(
+      escapeControlChars(
+        `${pair.join(' and ')} have ${share}% of their code for ${lesson} in common. Compare them in the report.`,
+      ),
     )
   }
   const hasBadge = (learner: Learner, { id }: Achievement): boolean =>
     planned.some((one) => one.learner === learner && one.candidate.achievement.id === id)
-  for (const line of nearMisses(learners, achievements, options.pass, ungraded, hasBadge)) say(plain(line))
-  if (planned.length + unnamed.length === 0) say('Nobody has earned a badge yet: it takes every lesson of a part.')
-  if (unnamed.length > 0) warnOnce(plain(unnamedText(unnamed)))
+  for (const line of describeNearMisses(learners, achievements, options.pass, ungraded, hasBadge))
+    printLine(escapeControlChars(line))
+  if (planned.length + unnamed.length === 0)
+    printLine('Nobody has earned a badge yet: it takes every lesson of a part.')
+  if (unnamed.length > 0) warnOnce(escapeControlChars(describeUnnamedLearners(unnamed)))
   return unnamed.length > 0 || planned.some(({ decision }) => decision.action === 'misnamed') ? FAILED : OK
 }
 
@@ -97,7 +115,7 @@ async function readAchievements(
   issuer: IssuerFolder,
   graded: string[],
   edition: string,
-): Promise<Offered> {
+): Promise<OfferedAchievements> {
   const loaded = await loadLessons(openCourse(course).folder)
   const lessons = loaded.map(({ lesson }) => lesson)
   const wayOut = 'Give the folder that has lessons/ in it: --course COURSE.'
@@ -112,19 +130,19 @@ async function readAchievements(
   const unknown = [...new Set(graded)].filter((id) => !lessons.some((lesson) => lesson.id === id))
   if (unknown.length > 0) {
     warnOnce(
-      plain(
+      escapeControlChars(
         `The course in ${course} has no lesson ${unknown.join(', ')}, ` + `so these results earn nothing. ${wayOut}`,
       ),
     )
   }
-  const name = title ?? courseTitleOf(lessons)
+  const name = title ?? getCourseTitle(lessons)
   if (name === '') {
-    say(
+    printLine(
       'The course has no title, so its certificates cannot name it. Add `title` to lessons/course.yaml, ' +
         'or use --title.',
     )
   }
-  return offeredIn(edition, name, lessons, issuer.settings.url)
+  return listOfferedAchievements(edition, name, lessons, issuer.settings.url)
 }
 
 /** Addresses are hashed in lower case, which is how other services look them up. */
@@ -132,7 +150,7 @@ function emailOf({ learner, person }: Learner): string | undefined {
   const email = person?.email?.trim().toLowerCase() || undefined
   if (email === undefined || /^[^\s@]+@[^\s@]+$/.test(email)) return email
   warnOnce(
-    plain(
+    escapeControlChars(
       `${learner}: "${email}" is not an email address, so their badges get none. Correct it, ` + 'and grade again.',
     ),
   )
@@ -146,7 +164,7 @@ function findLearner(learners: readonly Learner[], name: string): Learner {
   const found = exact.length > 0 ? exact : learners.filter(({ learner }) => nameKey(learner) === nameKey(name))
   if (found.length === 1) return found[0]!
   throw new UsageError(
-    plain(
+    escapeControlChars(
       found.length === 0
         ? `--reissue: the results have no learner "${name}". Give the name as in results.csv, or the email address.`
         : `--reissue: "${name}" could be ${found.map(({ learner }) => `"${learner}"`).join(' or ')}. Give one of these.`,
@@ -168,12 +186,12 @@ async function handOut(
     path.join(out, `${slug(learner) || 'learner'}-${sha256(learner).slice(0, 6)}`, shortId(candidate.achievement.id))
   if (!dryRun) {
     const sign = await issuer.signer(await askPassphrase('Passphrase of the signing key'))
-    const entries: Issued[] = []
+    const entries: RegisterEntry[] = []
     for (const { learner, candidate, decision } of due) {
       entries.push(
         decision.action === 'keep'
           ? decision.kept.entry
-          : await issue(issuer, sign, learner, candidate, decision.replaces),
+          : await signAndRegisterBadge(issuer, sign, learner, candidate, decision.replaces),
       )
     }
     // The register is saved first: a badge that it lacks could never be revoked.
@@ -186,12 +204,12 @@ async function handOut(
       decision,
     } = one
     const note = decision.action === 'sign' ? decision.note : 'issued before'
-    say(plain(`${name}: ${achievement.name} (${note})${dryRun ? '' : `  ${placeOf(one)}.html`}`))
+    printLine(escapeControlChars(`${name}: ${achievement.name} (${note})${dryRun ? '' : `  ${placeOf(one)}.html`}`))
   }
   const signed = due.filter(({ decision }) => decision.action === 'sign').length
   const total = `${plural(due.length, 'badge')}: ${signed} new, ${due.length - signed} issued before.`
   const next =
     `Upload ${path.join(issuer.dir, 'public')} to ${issuer.settings.url} so that the QR codes work, ` +
     'then give each learner their folder.'
-  say(`${total} ${dryRun ? 'This was a dry run: nothing was signed or written.' : next}`)
+  printLine(`${total} ${dryRun ? 'This was a dry run: nothing was signed or written.' : next}`)
 }

@@ -1,16 +1,16 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import type { Journal } from '../../checks/chaos/journal.ts'
 import { readExperiment } from '../../checks/chaos/read.ts'
-import { isSound } from '../../checks/chaos/run.ts'
+import { hasExperimentPassed } from '../../checks/chaos/run.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { readManifests } from '../../lab/kubernetes/manifests.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
-import { dim, mark, say, strong } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { dim, mark, printLine, strong } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { journalSchema, lineSchema } from '../search/messages.ts'
 import { SearchSandbox } from '../search/sandbox.ts'
 import { readTarget } from '../search/target.ts'
@@ -34,12 +34,12 @@ export async function chaosCommand(file: string, dir: string, options: ChaosComm
     ...new Set([...lab.services.map((service) => service.name), ...servicesOfCluster(files, lab)]),
   ])
   if (!experiment) throw new UsageError(`${file} cannot be run:`, problems)
-  if (!options.json) for (const note of experiment.notes) say(dim(`note: ${plain(note)}`))
+  if (!options.json) for (const note of experiment.notes) printLine(dim(`note: ${escapeControlChars(note)}`))
   const sandbox = new SearchSandbox()
   const release = onInterrupt(() => sandbox.dispose())
   try {
     const tell = (line: string): void => {
-      if (!options.json) say(plain(line))
+      if (!options.json) printLine(escapeControlChars(line))
     }
     const journal = (await sandbox.call(
       { kind: 'chaos', project: { files, lab }, experiment, seed: options.seed },
@@ -50,7 +50,7 @@ export async function chaosCommand(file: string, dir: string, options: ChaosComm
     if (options.journal !== undefined) await write(options.journal, written)
     if (options.json) process.stdout.write(written)
     else sayVerdict(journal)
-    return isSound(journal) ? OK : FAILED
+    return hasExperimentPassed(journal) ? OK : FAILED
   } finally {
     release()
     sandbox.dispose()
@@ -64,7 +64,7 @@ const servicesOfCluster = (files: Files, { cluster }: Lab): string[] =>
 
 const write = (file: string, text: string): Promise<void> =>
   writeFile(file, text).catch((error: unknown) => {
-    throw new UsageError(`--journal ${file} cannot be written: ${messageOf(error)}`)
+    throw new UsageError(`--journal ${file} cannot be written: ${getErrorMessage(error)}`)
   })
 
 function sayVerdict(journal: Journal): void {
@@ -81,5 +81,5 @@ function sayVerdict(journal: Journal): void {
       : status === 'completed'
         ? 'completed, and the steady state held'
         : `ended with status ${status}`
-  say(`${mark(isSound(journal))} ${strong(verdict)} ${dim(`(${duration} virtual s)`)}`)
+  printLine(`${mark(hasExperimentPassed(journal))} ${strong(verdict)} ${dim(`(${duration} virtual s)`)}`)
 }

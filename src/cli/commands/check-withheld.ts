@@ -1,19 +1,19 @@
 import path from 'node:path'
 import type { Cache } from '../../authoring/cache-port.ts'
-import { tallyOf } from '../../authoring/judge-variant.ts'
+import { formatCheckTally } from '../../authoring/judge-variant.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
 import { RANDOM_RUNS } from '../../contract/grade.ts'
-import { lessonIn, readCourse } from '../../course/lesson/course.ts'
-import { gradedLessons } from '../../grading/course.ts'
+import { findLessonByFolder, readCourse } from '../../course/lesson/course.ts'
+import { loadGradedLessons } from '../../grading/course.ts'
 import { Grader, type Grade, type GradedLesson } from '../../grading/grader.ts'
 import { readWithheld, type Withheld } from '../../grading/grading-yaml.ts'
-import { summariesOf } from '../../grading/results.ts'
+import { summariseGradedChecks } from '../../grading/results.ts'
 import {
   hasWithheldChecks,
   needsProof,
   NOT_FOR_SITTINGS,
-  proofOf,
-  solvedFilesOf,
+  gradeToProof,
+  buildSolvedFiles,
 } from '../../grading/withheld-proof.ts'
 import type { LessonLocation } from '../../node/find-lessons.ts'
 
@@ -21,10 +21,10 @@ import type { LessonLocation } from '../../node/find-lessons.ts'
 const SECONDS = 300
 
 /** Reads the folder of `check --withheld`, which may also be about the course's other lessons. */
-export function withheldFor(dir: string, places: readonly LessonLocation[]): Promise<Withheld> {
+export function readWithheldOption(dir: string, places: readonly LessonLocation[]): Promise<Withheld> {
   const ids = places.flatMap(({ folder, chosenBy }) => {
     const course = readCourse(chosenBy ?? folder)
-    return [lessonIn(course, folder), ...course.lessons].map(({ id }) => id)
+    return [findLessonByFolder(course, folder), ...course.lessons].map(({ id }) => id)
   })
   return readWithheld(dir, [...new Set(ids)])
 }
@@ -35,7 +35,7 @@ export async function checkWithheld(
   withheld: Withheld,
   cache: Cache,
 ): Promise<{ reports: VariantReport[]; notes: string[] }> {
-  const lessons = await gradedLessons(chosenBy ?? path.resolve(folder, '..', '..'), folder)
+  const lessons = await loadGradedLessons(chosenBy ?? path.resolve(folder, '..', '..'), folder)
   const [whole] = [...(await lessons.with(withheld)).values()] as [GradedLesson]
   if (!needsProof(whole))
     return {
@@ -48,7 +48,7 @@ export async function checkWithheld(
     for (const [i, graded] of (whole.variants ?? [whole]).entries()) {
       const started = performance.now()
       const found = await cache({ withheld: graded.digest }, graded.world, (world) =>
-        grader.grade({ ...graded, world }, solvedFilesOf(graded), '', limits),
+        grader.grade({ ...graded, world }, buildSolvedFiles(graded), '', limits),
       )
       const name = whole.variants ? `solution of variant ${i + 1}, withheld` : 'solution, withheld'
       const report = reportOf(name, found.value, Math.round(performance.now() - started))
@@ -63,9 +63,9 @@ export async function checkWithheld(
 
 function reportOf(name: string, grade: Grade, wallMs: number): VariantReport {
   const { points, pointsMax, problem, checks } = grade
-  const [{ failures }, count] = [proofOf(grade), summariesOf(checks).length]
+  const [{ failures }, count] = [gradeToProof(grade), summariseGradedChecks(checks).length]
   const [ok, broken] = [failures.length === 0, problem !== '']
-  const summary = broken ? 'the checks could not run' : tallyOf(failures.length, count, grade)
+  const summary = broken ? 'the checks could not run' : formatCheckTally(failures.length, count, grade)
   const problems = broken ? [problem] : failures
   return { kind: 'solution', name, ok, broken, summary, problems, points, pointsMax, wallMs, results: [] }
 }

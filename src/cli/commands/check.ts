@@ -2,21 +2,21 @@ import { availableParallelism } from 'node:os'
 import path from 'node:path'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
-import { PREFIX } from '../../course/lesson/lesson-names.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { BUILT_IN_PREFIX } from '../../course/lesson/lesson-names.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
 import type { CheckOptions, LessonReport } from '../../authoring/check-lesson.ts'
 import { proveLesson } from '../../authoring/prove-lesson.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
-import { lessonsIn } from '../../node/lessons-in.ts'
-import { sayReads, variantReporter } from '../output/variants.ts'
+import { resolveLessons } from '../../node/lessons-in.ts'
+import { printStarterFeedback, variantReporter } from '../output/variants.ts'
 import { resultCache, trimCache } from '../../node/authoring/result-cache.ts'
 import { SandboxPool } from '../../node/sandbox/pool.ts'
-import { BROKEN, FAILED, OK, problemText } from '../../node/errors.ts'
+import { BROKEN, FAILED, OK, formatFolderProblem } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { LessonLocation } from '../../node/find-lessons.ts'
-import { dim, mark, say, sayJson, seconds, strong } from '../output/print.ts'
-import { indent, plain } from '../../lib/terminal-text.ts'
+import { dim, mark, printLine, printJson, seconds, strong } from '../output/print.ts'
+import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import { userCache } from '../../course/lesson/user-cache.ts'
 import { checkingVersion } from '../../node/versions.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
@@ -28,7 +28,7 @@ import { warnOnce } from '../../node/warnings.ts'
 import { rewriteMutantsAsDiffs } from '../../authoring/mutant-diffs.ts'
 import type { Cache } from '../../authoring/cache-port.ts'
 import type { Withheld } from '../../grading/grading-yaml.ts'
-import { checkWithheld, withheldFor } from './check-withheld.ts'
+import { checkWithheld, readWithheldOption } from './check-withheld.ts'
 
 export interface CheckCommand extends CheckOptions {
   json?: boolean
@@ -55,8 +55,8 @@ const RESULTS = path.join(userCache(), 'checks')
 /** `faultline check`: checks whether lessons may land. */
 export async function checkCommand(paths: string[], options: CheckCommand): Promise<number> {
   if (options.fix && options.only !== undefined) throw new UsageError('--fix needs to see every check: leave out -k.')
-  const places = (paths.length > 0 ? paths : ['lessons']).flatMap(lessonsIn)
-  const withheld = options.withheld === undefined ? undefined : await withheldFor(options.withheld, places)
+  const places = (paths.length > 0 ? paths : ['lessons']).flatMap(resolveLessons)
+  const withheld = options.withheld === undefined ? undefined : await readWithheldOption(options.withheld, places)
   const pool = new SandboxPool(
     options.jobs ?? Math.min(MAX_JOBS, availableParallelism()),
     undefined,
@@ -71,7 +71,7 @@ export async function checkCommand(paths: string[], options: CheckCommand): Prom
     trimCache(RESULTS)
   })
   const ok = reports.every((report) => report.ok)
-  if (options.json) sayJson({ ok, lessons: reports.map(jsonOf) })
+  if (options.json) printJson({ ok, lessons: reports.map(jsonOf) })
   else sayTotal(reports, performance.now() - started)
   return reports.some(isBroken) ? BROKEN : ok ? OK : FAILED
 }
@@ -118,9 +118,9 @@ async function checkOne(
   const isReadOnly = (chosenBy !== undefined || isInstalled(dir)) && !loaded.lesson.sitting
   const options = isReadOnly ? { ...asked, fix: false } : asked
   const { id, title } = loaded.lesson
-  const line = (text: string): void => inTurn(() => say(text))
+  const line = (text: string): void => inTurn(() => printLine(text))
   const sayBroken = (problem: string): void => line(`  ${mark(false)} ${indent(problem, '    ').trimStart()}`)
-  line(`${strong(chosenBy === undefined ? path.normalize(dir) : PREFIX + id)}  ${dim(title)}`)
+  line(`${strong(chosenBy === undefined ? path.normalize(dir) : BUILT_IN_PREFIX + id)}  ${dim(title)}`)
   if (asked.fix && isReadOnly) line(dim('  This lesson is built in, so --fix does not change it.'))
   if (asked.toDiffs && isReadOnly) line(dim('  This lesson is built in, so --to-diffs does not change it.'))
   try {
@@ -164,8 +164,10 @@ async function checkOne(
     // A wrong option (--mutant of another lesson) ends the command. A lesson that cannot run does not stop the others.
     if (error instanceof UsageError && error.problems.length === 0) throw error
     const broken =
-      error instanceof UsageError ? [error.message, ...error.problems.map((p) => problemText(p))] : [messageOf(error)]
-    broken.map(plain).forEach(sayBroken)
+      error instanceof UsageError
+        ? [error.message, ...error.problems.map((p) => formatFolderProblem(p))]
+        : [getErrorMessage(error)]
+    broken.map(escapeControlChars).forEach(sayBroken)
     return { id, title, broken, variants: [], ok: false, wants: [], notes: [] }
   }
 }
@@ -174,7 +176,7 @@ function variantPrinter({ learner = false }: Checking): (report: VariantReport) 
   const tell = variantReporter()
   return (report) => {
     tell(report)
-    if (learner && report.kind === 'starter' && !report.broken) sayReads(report)
+    if (learner && report.kind === 'starter' && !report.broken) printStarterFeedback(report)
   }
 }
 
@@ -185,9 +187,9 @@ function sayTotal(reports: LessonReport[], wallMs: number): void {
   const all = `${plural(reports.length, 'lesson')}, ${plural(variants.length, 'variant')} in ${seconds(wallMs)}`
   const cached = variants.filter((variant) => variant.cached).length
   const reused = cached === 0 ? '' : dim(` (${cached} from the cache; --no-cache runs them again)`)
-  if (wrong + broken === 0) say(`${mark(true)} ${all}: everything as expected${reused}`)
+  if (wrong + broken === 0) printLine(`${mark(true)} ${all}: everything as expected${reused}`)
   else
-    say(
+    printLine(
       `${mark(false)} ${all}: ${[...(wrong > 0 ? [`${wrong} not as expected`] : []), ...(broken > 0 ? [`${plural(broken, 'lesson')} broken`] : [])].join(', ')}${reused}`,
     )
 }

@@ -1,24 +1,30 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { findingTitle, ifItMatters, placeOf, type Finding, type Platform } from '../../contract/doctor.ts'
+import {
+  findingTitle,
+  formatDifferenceAdvice,
+  formatFindingLocation,
+  type Finding,
+  type Platform,
+} from '../../contract/doctor.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
-import { differenceIn, examine } from '../../lab/doctor/examine.ts'
-import { withoutRepeats } from '../../lab/doctor/repeats.ts'
-import { modulesIn } from '../../lab/packages/wheel.ts'
+import { noteToFindings, examineProject } from '../../lab/doctor/examine.ts'
+import { mergeDuplicateFindings } from '../../lab/doctor/repeats.ts'
+import { listArchiveModules } from '../../lab/packages/wheel.ts'
 import { preinstalledPackages } from '../../node/packages/preinstalled.ts'
 import type { ServicePackages } from '../../lab/doctor/packages.ts'
-import { declaredBy } from '../../lab/packages/service-requirements.ts'
-import { listed } from '../../lab/problems.ts'
+import { readServiceRequirements } from '../../lab/packages/service-requirements.ts'
+import { formatCodeList } from '../../lab/problems.ts'
 import { isCluster } from '../../lab/read-lab.ts'
 import { plural } from '../../lib/plural.ts'
 import type { Trial } from '../doctor/symptoms.ts'
-import { trial } from '../doctor/trial-run.ts'
+import { runDoctorTrial } from '../doctor/trial-run.ts'
 import { FAILED, OK } from '../../node/errors.ts'
-import { filesInFolder, projectFilesIn, withBefore, withCluster } from '../../node/read-folder.ts'
-import { provide, withPackages } from '../../node/packages/provide.ts'
-import { bad, dim, mark, say, sayJson, strong } from '../output/print.ts'
-import { indent, plain } from '../../lib/terminal-text.ts'
+import { filesInFolder, selectProjectFiles, withBefore, withCluster } from '../../node/read-folder.ts'
+import { providePackages, withPackages } from '../../node/packages/provide.ts'
+import { bad, dim, mark, printLine, printJson, strong } from '../output/print.ts'
+import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 
 export interface DoctorCommand {
   /** Virtual ns. */
@@ -33,13 +39,13 @@ export interface DoctorCommand {
 /** `faultline doctor DIR`: lists everything in a project that will not run, or will differ. */
 export async function doctorCommand(dir: string, options: DoctorCommand): Promise<number> {
   const folder = await filesInFolder(dir)
-  const files = projectFilesIn(dir, withCluster(dir, folder.files, options.cluster))
+  const files = selectProjectFiles(dir, withCluster(dir, folder.files, options.cluster))
   const {
     findings: all,
     runnable: lab,
     refused,
     lacking,
-  } = await examine(files, (one) => packagesOf(dir, files, one), {
+  } = await examineProject(files, (one) => packagesOf(dir, files, one), {
     sandbox: await preinstalledPackages(),
     exists: (name) => existsSync(path.join(dir, name)),
   })
@@ -47,11 +53,11 @@ export async function doctorCommand(dir: string, options: DoctorCommand): Promis
   // A command may have done what a note asks for.
   const done = (lab?.notes ?? [])
     .filter((note) => !runnable?.notes?.includes(note))
-    .flatMap((note) => differenceIn(note, lab!))
+    .flatMap((note) => noteToFindings(note, lab!))
   const read = all.filter(({ message }) => !done.some((one) => one.message === message))
   const tried =
     runnable && options.start
-      ? await trial(files, await withPackages(dir, files, runnable, 'project'), {
+      ? await runDoctorTrial(files, await withPackages(dir, files, runnable, 'project'), {
           duration: options.for,
           refused,
           lacking,
@@ -64,11 +70,11 @@ export async function doctorCommand(dir: string, options: DoctorCommand): Promis
     message: `It is left out: ${why}.`,
     wayOut: '',
   }))
-  const findings = withoutRepeats(
+  const findings = mergeDuplicateFindings(
     [...read, ...leftOut, ...(tried?.findings ?? [])],
     lab?.services.map(({ name }) => name) ?? [],
   )
-  if (options.json) sayJson({ findings, working: tried?.working ?? null, responses: tried?.responses ?? [] })
+  if (options.json) printJson({ findings, working: tried?.working ?? null, responses: tried?.responses ?? [] })
   else report(findings, tried, options.for, isCluster(files) ? 'Kubernetes' : 'Docker')
   return findings.some(({ kind }) => kind === 'blocker') ? FAILED : OK
 }
@@ -84,34 +90,39 @@ const NO_PACKAGES: ServicePackages['resolution'] = {
 }
 
 async function packagesOf(dir: string, files: Files, { services }: Lab): Promise<(ServicePackages | null)[]> {
-  const lists = services.map((service) => declaredBy(service, files))
-  const provided = await provide(dir, lists, 'project')
+  const lists = services.map((service) => readServiceRequirements(service, files))
+  const provided = await providePackages(dir, lists, 'project')
   return lists.map((declared) => {
     const { resolution = NO_PACKAGES, packages = {} } = provided.get(declared) ?? {}
-    return { declared, resolution, modules: Object.values(packages).flatMap(modulesIn) }
+    return { declared, resolution, modules: Object.values(packages).flatMap(listArchiveModules) }
   })
 }
 
 function report(findings: readonly Finding[], tried: Trial | null, duration: number, platform: Platform): void {
   const [blockers, differences] = [section('blocker', findings, platform), section('difference', findings, platform)]
-  if (differences > 0) say(`${dim(ifItMatters(platform))}\n`)
-  if (tried === null) say('No service was started, so problems that show only in a run are not listed.')
+  if (differences > 0) printLine(`${dim(formatDifferenceAdvice(platform))}\n`)
+  if (tried === null) printLine('No service was started, so problems that show only in a run are not listed.')
   else if (tried.working.length > 0)
-    say(`In a trial run of ${duration / 1e9} s, ${plain(listed(tried.working))} worked.`)
-  for (const { url, status } of tried?.responses ?? []) say(`  GET ${plain(url)} got ${status}.`)
+    printLine(`In a trial run of ${duration / 1e9} s, ${escapeControlChars(formatCodeList(tried.working))} worked.`)
+  for (const { url, status } of tried?.responses ?? []) printLine(`  GET ${escapeControlChars(url)} got ${status}.`)
   const counts = `${plural(blockers, 'blocker')}, ${plural(differences, 'difference')}`
-  say(`${mark(blockers === 0)} ${blockers + differences === 0 ? 'No blockers or differences found' : counts}`)
+  printLine(`${mark(blockers === 0)} ${blockers + differences === 0 ? 'No blockers or differences found' : counts}`)
 }
 
 /** Prints the findings of one kind, and returns their number. */
 function section(kind: Finding['kind'], findings: readonly Finding[], platform: Platform): number {
   const chosen = findings.filter((finding) => finding.kind === kind)
-  if (chosen.length > 0) say(`${(kind === 'blocker' ? bad : strong)(findingTitle(kind, platform))}\n`)
+  if (chosen.length > 0) printLine(`${(kind === 'blocker' ? bad : strong)(findingTitle(kind, platform))}\n`)
   for (const finding of chosen) {
-    const place = placeOf(finding)
-    say(indent(`${place === '' ? '' : `${strong(plain(place))}: `}${plain(finding.message)}`, '  '))
-    if (finding.wayOut !== '') say(indent(plain(finding.wayOut), '    '))
-    say()
+    const place = formatFindingLocation(finding)
+    printLine(
+      indent(
+        `${place === '' ? '' : `${strong(escapeControlChars(place))}: `}${escapeControlChars(finding.message)}`,
+        '  ',
+      ),
+    )
+    if (finding.wayOut !== '') printLine(indent(escapeControlChars(finding.wayOut), '    '))
+    printLine()
   }
   return chosen.length
 }

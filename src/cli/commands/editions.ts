@@ -1,15 +1,15 @@
 import { createTwoFilesPatch } from 'diff'
-import { isSame, textOf } from '../../contract/files.ts'
+import { isSameContent, getFileText } from '../../contract/files.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { Course } from '../../course/lesson/course.ts'
 import { builtInEditions } from '../../course/lesson/edition-folders.ts'
-import { lookUp, PREFIX, shortName, suggestionFor } from '../../course/lesson/lesson-names.ts'
+import { resolveLessonName, BUILT_IN_PREFIX, shortName, suggestLessonName } from '../../course/lesson/lesson-names.ts'
 import { plural } from '../../lib/plural.ts'
 import { OK } from '../../node/errors.ts'
 import { courseAt } from '../../node/find-lessons.ts'
 import { editCourseFile } from '../new/course-list.ts'
 import { placeSecondHalves, splitsSince, type Split } from '../new/second-halves.ts'
-import { dim, say, strong } from '../output/print.ts'
+import { dim, printLine, strong } from '../output/print.ts'
 
 export interface EditionsCommand {
   course: string
@@ -31,13 +31,14 @@ export function editionsCommand(names: string[], { course: dir, diff, adopt }: E
     sayChanges(id, course.editionOf(id), splits)
     // A whole course has over a thousand files.
     if (diff || names.length > 0) sayFiles(id, course.editionOf(id), diff === true)
-    say('')
+    printLine('')
   }
-  if (changed.length === 0) say(`No newer edition changes ${names.length > 0 ? 'these' : "the course's"} lessons.`)
+  if (changed.length === 0)
+    printLine(`No newer edition changes ${names.length > 0 ? 'these' : "the course's"} lessons.`)
   const isBehind = names.length === 0 && (course.settings.edition ?? 1) < archive.latest
   if (adopt && (changed.length > 0 || isBehind)) adoptLatest(course, names.length > 0 ? changed : null, splits)
   else if (changed.length > 0)
-    say(
+    printLine(
       `The course keeps ${changed.length === 1 ? 'this lesson as it is' : 'these lessons as they are'}. ` +
         `Add ${diff ? '' : '--diff to see every line, or '}--adopt to take the changes.`,
     )
@@ -45,31 +46,33 @@ export function editionsCommand(names: string[], { course: dir, diff, adopt }: E
 }
 
 function idOf(name: string, builtIn: string[]): string {
-  const [found, other] = lookUp(name, { own: [], builtIn })
+  const [found, other] = resolveLessonName(name, { own: [], builtIn })
   if (found && !other) return found.id
-  const near = suggestionFor(name, { own: [], builtIn })
+  const near = suggestLessonName(name, { own: [], builtIn })
   throw new UsageError(`${name} is not one of the course's built-in lessons.${near ? ` Did you mean ${near}?` : ''}`)
 }
 
 function sayChanges(id: string, edition: number, splits: readonly Split[]): void {
   const archive = builtInEditions()
-  say(`${strong(PREFIX + shortName(id))}  edition ${edition} to ${archive.latest}`)
-  for (const change of archive.changesSince(edition, id)) say(`  ${change}`)
+  printLine(`${strong(BUILT_IN_PREFIX + shortName(id))}  edition ${edition} to ${archive.latest}`)
+  for (const change of archive.changesSince(edition, id)) printLine(`  ${change}`)
   for (const { second } of splits.filter(({ first }) => first === id))
-    say(`  It has been split. --adopt puts its second half, ${PREFIX}${shortName(second)}, into the course too.`)
+    printLine(
+      `  It has been split. --adopt puts its second half, ${BUILT_IN_PREFIX}${shortName(second)}, into the course too.`,
+    )
 }
 
 function sayFiles(id: string, edition: number, withDiff: boolean): void {
   const archive = builtInEditions()
   const [before, after] = [edition, archive.latest].map((one) => archive.filesIn(one, archive.foldersOf(one, id)))
   const paths = Object.keys({ ...before, ...after })
-    .filter((path) => !isSame(before![path], after![path]))
+    .filter((path) => !isSameContent(before![path], after![path]))
     .sort()
   for (const path of paths) {
-    const [old, now] = [textOf(before!, path) ?? '', textOf(after!, path) ?? '']
+    const [old, now] = [getFileText(before!, path) ?? '', getFileText(after!, path) ?? '']
     if (withDiff && old !== now)
-      say(createTwoFilesPatch(path, path, old, now, '', '', { context: 2 }).replace(/^(Index.*\n)?=+\n/, ''))
-    else say(dim(`    ${path.replace(`lessons/${id}/`, '')}`))
+      printLine(createTwoFilesPatch(path, path, old, now, '', '', { context: 2 }).replace(/^(Index.*\n)?=+\n/, ''))
+    else printLine(dim(`    ${path.replace(`lessons/${id}/`, '')}`))
   }
 }
 
@@ -78,7 +81,9 @@ function adoptLatest(course: Course, chosen: string[] | null, splits: readonly S
   const { latest } = builtInEditions()
   const ids = chosen && [...chosen, ...splits.map(({ second }) => second)]
   const library = { own: [], builtIn: ids ?? [] }
-  const replaced = Object.keys(course.settings.editions ?? {}).filter((name) => lookUp(name, library).length > 0)
+  const replaced = Object.keys(course.settings.editions ?? {}).filter(
+    (name) => resolveLessonName(name, library).length > 0,
+  )
   editCourseFile(course, (document) => {
     if (ids === null) {
       document.delete('editions')
@@ -86,14 +91,16 @@ function adoptLatest(course: Course, chosen: string[] | null, splits: readonly S
     }
     if (course.settings.editions === null) document.delete('editions')
     for (const name of replaced) document.deleteIn(['editions', name])
-    for (const id of ids ?? []) document.setIn(['editions', PREFIX + id], latest)
+    for (const id of ids ?? []) document.setIn(['editions', BUILT_IN_PREFIX + id], latest)
     placeSecondHalves(document, course, splits)
     return true
   })
-  say(
+  printLine(
     `course.yaml now has edition ${latest} for ${ids === null ? 'all built-in lessons' : plural(ids.length, 'lesson')}.`,
   )
-  if (ids === null && course.settings.editions) say('That replaces its list of `editions` for single lessons.')
-  say(`To go back, write the earlier number there again${splits.length > 0 ? ', and remove the second halves' : ''}.`)
-  say('Next, build the site again, or restart the school. From then on, work is graded with the new checks.')
+  if (ids === null && course.settings.editions) printLine('That replaces its list of `editions` for single lessons.')
+  printLine(
+    `To go back, write the earlier number there again${splits.length > 0 ? ', and remove the second halves' : ''}.`,
+  )
+  printLine('Next, build the site again, or restart the school. From then on, work is graded with the new checks.')
 }

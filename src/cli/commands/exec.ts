@@ -1,11 +1,11 @@
 import { HOME } from '../../contract/container.ts'
 import { DEFAULT_EPOCH } from '../../contract/run.ts'
-import { declaredIn, TESTS } from '../../lab/packages/service-requirements.ts'
+import { readFolderRequirements, TEST_GROUPS } from '../../lab/packages/service-requirements.ts'
 import { readFolder } from '../../node/read-folder.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
-import { provide } from '../../node/packages/provide.ts'
-import { sayJson } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { providePackages } from '../../node/packages/provide.ts'
+import { printJson } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { warnOnce } from '../../node/warnings.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
 
@@ -20,9 +20,9 @@ const PYTEST = { PYTEST_PLUGINS: 'faultline.lab.outside', PYTEST_DISABLE_PLUGIN_
 /** `faultline exec DIR -- COMMAND`: runs one Python command in a copy of DIR, and exits with its exit code. */
 export async function execCommand(dir: string, argv: string[], { seed, json }: ExecCommand): Promise<number> {
   const { files } = await readFolder(dir)
-  const declared = declaredIn(files, '', TESTS)
-  const { packages, older, pins, notes = [] } = (await provide(dir, [declared], 'project')).get(declared) ?? {}
-  for (const note of notes) warnOnce(plain(note))
+  const declared = readFolderRequirements(files, '', TEST_GROUPS)
+  const { packages, older, pins, notes = [] } = (await providePackages(dir, [declared], 'project')).get(declared) ?? {}
+  for (const note of notes) warnOnce(escapeControlChars(note))
   const runtime = createProcessRuntime({ timeoutSeconds: Infinity })
   const release = onInterrupt(() => runtime.dispose())
   const output = { stdout: '', stderr: '' }
@@ -43,7 +43,7 @@ export async function execCommand(dir: string, argv: string[], { seed, json }: E
       if (json) output[stream] += text
       else process[stream].write(text)
     })
-    if (json) sayJson({ code, detail, ...output })
+    if (json) printJson({ code, detail, ...output })
     else if (detail !== '' && code >= 124) process.stderr.write(`faultline: ${detail}\n`)
     return code
   } finally {

@@ -1,24 +1,36 @@
 import { availableParallelism } from 'node:os'
 import { kubectlLine } from '../../contract/kubectl.ts'
 import { pointOfNoReturnSchema } from '../../contract/point-of-no-return.ts'
-import { findingOf, type Explored, type Failing } from '../../checks/explore/explore.ts'
-import { numbered, wordsOf, type PlainRequest, type Scenario } from '../../checks/explore/scenario.ts'
+import { getFailureSignature, type ExploreResult, type FailingBranch } from '../../checks/explore/explore.ts'
+import { numberRequest, formatRequestLine, type PlainRequest, type Scenario } from '../../checks/explore/scenario.ts'
 import { plural } from '../../lib/plural.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { addUp, jsonOf, sayCoverage, sayFailing, type ExploreReport } from '../output/explore-report.ts'
+import {
+  sumCoverage,
+  toExploreJson,
+  printCoverage,
+  printFailingBranch,
+  type ExploreReport,
+} from '../output/explore-report.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
-import { dim, say, sayJson } from '../output/print.ts'
-import { setUpRequestsOf } from '../../checks/explore/set-up-requests.ts'
-import { sayReach } from '../output/reach.ts'
+import { dim, printLine, printJson } from '../output/print.ts'
+import { listSetUpRequests } from '../../checks/explore/set-up-requests.ts'
+import { printReach } from '../output/reach.ts'
 import { Progress } from '../output/search-progress.ts'
 import { exploredSchema, foundSchema, runsSchema } from '../search/messages.ts'
-import { noRequests, OF_CHECKS, resolveScenario, setUpOf, type ScenarioOptions } from '../search/scenario-source.ts'
+import {
+  noRequests,
+  OF_CHECKS,
+  resolveScenario,
+  listSetUpSteps,
+  type ScenarioOptions,
+} from '../search/scenario-source.ts'
 import { SearchSandbox } from '../search/sandbox.ts'
 import { readTarget, type Target } from '../search/target.ts'
 import { writeOut } from '../search/write-findings.ts'
-import { sayWritten } from '../output/swarm-report.ts'
-import { sayPointOfNoReturn } from '../output/points-of-no-return.ts'
+import { printWrittenFiles } from '../output/swarm-report.ts'
+import { printPointOfNoReturn } from '../output/points-of-no-return.ts'
 
 export interface ExploreCommand extends ScenarioOptions {
   /** Virtual ns. */
@@ -56,12 +68,12 @@ export async function exploreCommand(dir: string, options: ExploreCommand): Prom
     if (source === null) throw noRequests(dir, 'explore.yaml')
     const asked = source === OF_CHECKS ? written.written.slice(0, MAX_FROM_CHECKS) : written.written
     const requests = asked
-      .map(({ request, at }, i) => ({ at: at ?? 0, request: numbered(request, i + 1) }))
+      .map(({ request, at }, i) => ({ at: at ?? 0, request: numberRequest(request, i + 1) }))
       .sort((a, b) => a.at - b.at)
     const late = requests.find(({ at }) => at > options.within)
     if (late)
       throw new UsageError(
-        `${wordsOf(late.request)} would be sent at ${late.at / 1e9} s, after the search has ended: give it an earlier moment, or set --within to more than ${options.within / 1e9}s`,
+        `${formatRequestLine(late.request)} would be sent at ${late.at / 1e9} s, after the search has ended: give it an earlier moment, or set --within to more than ${options.within / 1e9}s`,
       )
     const { invariants, length, recovery, crash, races, kubectl } = written
     const after = kubectl?.find(({ at }) => at > options.within)
@@ -69,10 +81,10 @@ export async function exploreCommand(dir: string, options: ExploreCommand): Prom
       throw new UsageError(
         `${kubectlLine(after.args)} would run at ${after.at / 1e9} s, after the search has ended: give it an earlier moment, or a longer --within`,
       )
-    const setup = setUpRequestsOf(written)
+    const setup = listSetUpRequests(written)
     const scenario: Scenario = { requests, invariants, length, recovery, crash, races, kubectl }
     if (!options.json)
-      say(
+      printLine(
         dim(
           `${plural(requests.length, 'request')} (${source}), ${plural(invariants.length, 'invariant')}; ${options.within / 1e9} virtual s from there; ${plural(options.crashes, 'crash').replace('crashs', 'crashes')}, ${plural(options.reorders, 'reordering')} in one branch`,
         ),
@@ -81,7 +93,7 @@ export async function exploreCommand(dir: string, options: ExploreCommand): Prom
     const problem = found.find((explored) => explored.problem !== null)?.problem
     if (problem) throw new UsageError(`the lab of ${dir} could not be explored: ${problem}`)
     const report: ExploreReport = {
-      coverage: addUp(found.map((explored) => explored.coverage)),
+      coverage: sumCoverage(found.map((explored) => explored.coverage)),
       failing: failingOf(found),
       from: found[0]!.base.from,
       within: options.within,
@@ -91,11 +103,11 @@ export async function exploreCommand(dir: string, options: ExploreCommand): Prom
     const branches = report.failing.map(({ schedule }, i) => ({ name: `branch-${i + 1}`, schedule }))
     const files = options.out === undefined ? [] : await writeOut(options.out, branches, target)
     if (!options.json) {
-      sayCoverage(report, options.most)
-      sayWritten(files, target.lesson ? null : dir, options.cluster, setUpOf(options, written))
+      printCoverage(report, options.most)
+      printWrittenFiles(files, target.lesson ? null : dir, options.cluster, listSetUpSteps(options, written))
     }
     if (options.bisect) await bisectFindings(target, scenario, report, sandboxes[0]!, options.json ?? false)
-    if (options.json) sayJson(jsonOf(report))
+    if (options.json) printJson(toExploreJson(report))
     return report.failing.length === 0 ? OK : FAILED
   } finally {
     release()
@@ -110,15 +122,15 @@ async function exploreAll(
   setup: PlainRequest[],
   options: ExploreCommand,
   sandboxes: SearchSandbox[],
-): Promise<Explored[]> {
+): Promise<ExploreResult[]> {
   // Only a single sandbox visits the branches in order, so only there is the first failing branch it finds the first of
   // all.
   const of = options.first ? 1 : (options.jobs ?? Math.min(MAX_JOBS, availableParallelism()))
   const shown = new Map<string, number>()
-  const show = (failing: Failing): void => {
-    const finding = findingOf(failing)
+  const show = (failing: FailingBranch): void => {
+    const finding = getFailureSignature(failing)
     shown.set(finding, (shown.get(finding) ?? 0) + 1)
-    if (!options.json && shown.get(finding)! <= MAX_SHOWN) sayFailing(failing)
+    if (!options.json && shown.get(finding)! <= MAX_SHOWN) printFailingBranch(failing)
   }
   let branches = 0
   const progress = new Progress(options.json ?? false, () => `${branches} branches`)
@@ -146,7 +158,7 @@ async function exploreAll(
             branches++
             progress.tick()
           } else if (Array.isArray(failing)) {
-            if (part === 0 && !options.json) sayReach(failing, { files, lab })
+            if (part === 0 && !options.json) printReach(failing, { files, lab })
           } else if (part === 0 || failing.deviations.length > 0) {
             progress.clear()
             show(failing)
@@ -170,7 +182,9 @@ async function bisectFindings(
   sandbox: SearchSandbox,
   isQuiet: boolean,
 ): Promise<void> {
-  const shown = [...Map.groupBy(report.failing, findingOf).values()].flatMap((branches) => branches.slice(0, MAX_SHOWN))
+  const shown = [...Map.groupBy(report.failing, getFailureSignature).values()].flatMap((branches) =>
+    branches.slice(0, MAX_SHOWN),
+  )
   const progress = new Progress(isQuiet, () => 'Looking for the point of no return')
   for (const failing of shown) {
     const found = await sandbox.call(
@@ -180,11 +194,11 @@ async function bisectFindings(
     )
     progress.clear()
     report.pointsOfNoReturn.set(failing, found)
-    if (!isQuiet) sayPointOfNoReturn(failing.deviations.map(({ words }) => words).join(', '), found)
+    if (!isQuiet) printPointOfNoReturn(failing.deviations.map(({ words }) => words).join(', '), found)
   }
 }
 
-function failingOf(found: Explored[]): Failing[] {
+function failingOf(found: ExploreResult[]): FailingBranch[] {
   const all = found.flatMap(({ failing }, part) =>
     failing.filter((failing) => part === 0 || failing.deviations.length > 0),
   )

@@ -1,20 +1,20 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { bytesOf } from '../../contract/files.ts'
-import { starterOf } from '../../contract/milestones.ts'
+import { toFileBytes } from '../../contract/files.ts'
+import { buildStarterFiles } from '../../contract/milestones.ts'
 import { readLab } from '../../lab/read-lab.ts'
-import type { Exported } from '../../lab/export/exported.ts'
+import type { ExportInput } from '../../lab/export/exported.ts'
 import { exportProject, readmeName } from '../../lab/export/project.ts'
 import { loadWorld } from '../../course/lesson/load.ts'
-import { templateIn } from '../../lab/sam/lab.ts'
-import { composeFileIn } from '../../lab/compose/compose-files.ts'
+import { findSamTemplate } from '../../lab/sam/lab.ts'
+import { findComposeFile } from '../../lab/compose/compose-files.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { isLessonName, problemsUnder, runnableLesson } from '../../node/find-lessons.ts'
-import { LESSON_DECIDES, projectIn, readFolder, withCluster } from '../../node/read-folder.ts'
+import { isLessonName, prefixProblemPaths, runnableLesson } from '../../node/find-lessons.ts'
+import { LESSON_DECIDES, buildProject, readFolder, withCluster } from '../../node/read-folder.ts'
 import { readKit } from '../../node/python-sources.ts'
-import { say, sayJson } from '../output/print.ts'
+import { printLine, printJson } from '../output/print.ts'
 
 export interface ExportCommand {
   out: string
@@ -32,21 +32,21 @@ export async function exportCommand(from: string, options: ExportCommand): Promi
   for (const [name, content] of Object.entries(project)) {
     const file = path.join(options.out, name)
     await mkdir(path.dirname(file), { recursive: true })
-    await writeFile(file, bytesOf(content))
+    await writeFile(file, toFileBytes(content))
   }
-  if (options.json) sayJson({ out: options.out, files: Object.keys(project).sort() })
+  if (options.json) printJson({ out: options.out, files: Object.keys(project).sort() })
   else
-    say(
+    printLine(
       `${Object.keys(project).length} files in ${options.out}; its ${readmeName(exported.files)} says how to run them.`,
     )
   return OK
 }
 
-export async function readExported(from: string, solution: boolean, cluster?: boolean): Promise<Exported> {
+export async function readExported(from: string, solution: boolean, cluster?: boolean): Promise<ExportInput> {
   if (!isLessonName(from)) {
     if (solution) throw new UsageError(`--solution: ${from} is a project; only a lesson has a solution.`)
-    const { files, checks, lab } = projectIn(from, withCluster(from, (await readFolder(from)).files, cluster))
-    if (!lab.cluster && composeFileIn(files) === null && templateIn(files, 'root') !== null)
+    const { files, checks, lab } = buildProject(from, withCluster(from, (await readFolder(from)).files, cluster))
+    if (!lab.cluster && findComposeFile(files) === null && findSamTemplate(files, 'root') !== null)
       throw new UsageError(
         `${from} needs no export: \`sam build && sam local start-api\` runs its template on your machine.`,
       )
@@ -54,9 +54,10 @@ export async function readExported(from: string, solution: boolean, cluster?: bo
   }
   if (cluster) throw new UsageError(LESSON_DECIDES)
   const { lesson, folder } = await runnableLesson(from)
-  const files = solution ? overlay(lesson.start, lesson.solution) : starterOf(lesson)
+  const files = solution ? overlay(lesson.start, lesson.solution) : buildStarterFiles(lesson)
   const read = readLab(files)
-  if (read.lab === null) throw new UsageError(`the lesson ${from} is broken:`, problemsUnder(folder, read.problems))
+  if (read.lab === null)
+    throw new UsageError(`the lesson ${from} is broken:`, prefixProblemPaths(folder, read.problems))
   return {
     title: lesson.title,
     files,

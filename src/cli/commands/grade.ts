@@ -1,35 +1,35 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { editionsOf } from '../../contract/course-editions.ts'
+import { listCourseEditions } from '../../contract/course-editions.ts'
 import { plural } from '../../lib/plural.ts'
 import { offsetAt } from '../../lib/time-zone.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { readCourse } from '../../course/lesson/course.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import type { Attempt } from '../../grading/attempts.ts'
-import { gradeAll, type Batch } from '../../grading/grade-in-parallel.ts'
-import { notFound, readClass, type Class, type ClassInputs } from '../../grading/read-class.ts'
-import { compare, comparedOf } from '../../grading/compare-submissions.ts'
+import { gradeAll, type BatchOptions } from '../../grading/grade-in-parallel.ts'
+import { describeUnmatchedNames, readClass, type Class, type ClassInputs } from '../../grading/read-class.ts'
+import { findSimilarOrWarn, collectProgramsToCompare } from '../../grading/compare-submissions.ts'
 import { evidenceText } from '../../grading/evidence.ts'
-import { fillIn, type Filled } from '../../grading/gradebook/fill-in.ts'
+import { writeGradesIntoTable, type FilledGradebook } from '../../grading/gradebook/fill-in.ts'
 import { gradebookFiles } from '../../grading/gradebook/write.ts'
 import { staleGradebooks, writeResults } from '../../grading/write-results.ts'
-import { ownFilesOf } from '../../grading/own-files.ts'
-import { listingsOf } from '../../grading/report/code.ts'
+import { selectLearnerFiles } from '../../grading/own-files.ts'
+import { buildCodeListings } from '../../grading/report/code.ts'
 import { feedbackZips } from '../../grading/report/feedback.ts'
 import { reportPages } from '../../grading/report/pages.ts'
 import type { Report } from '../../grading/report/report.ts'
 import type { Results } from '../../grading/results.ts'
-import { solutionsFor, warningsOf } from '../../grading/solutions.ts'
-import { outcomesOf } from '../../grading/standings.ts'
-import { summaryOf } from '../../grading/summary.ts'
+import { listSolutionJobs, listWithheldWarnings } from '../../grading/solutions.ts'
+import { computeStandings } from '../../grading/standings.ts'
+import { formatGradingSummary } from '../../grading/summary.ts'
 import { resultsCsv, resultsJson, resultsJunit } from '../../grading/result-formats.ts'
-import { say, sayJson } from '../output/print.ts'
+import { printLine, printJson } from '../output/print.ts'
 import { courseVersion, faultlineVersion } from '../../node/versions.ts'
 import { withManualPaths } from '../../node/manual-paths.ts'
 
-export interface GradeCommand extends ClassInputs, Batch {
+export interface GradeCommand extends ClassInputs, BatchOptions {
   column?: string
   outOf?: number
   json?: boolean
@@ -43,25 +43,25 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const scratch = await mkdtemp(path.join(tmpdir(), 'faultline-class-'))
   const group = await readClass(place, options, scratch).finally(() => rm(scratch, { recursive: true, force: true }))
   const { learners, attempts, rules, gradebook } = group
-  const solutions = options.proof === false ? [] : solutionsFor(group)
+  const solutions = options.proof === false ? [] : listSolutionJobs(group)
   const work = [...solutions, ...attempts]
   const grades = await gradeAll(work, options)
   const left = new Set(work.filter(({ key }) => !grades.has(key)).map(({ key }) => key)).size
   if (left > 0) {
-    say(
+    printLine(
       `${plural(grades.size, 'submission')} graded; ${left} are for the other parts. When all parts are done, run the same command without --shard: it writes the results.`,
     )
     return OK
   }
 
   const byKey = new Map(attempts.map((attempt) => [attempt.key, attempt]))
-  const outcomes = outcomesOf(learners, attempts, grades, rules, solutions)
-  const warnings = warningsOf(group, solutions, grades)
+  const outcomes = computeStandings(learners, attempts, grades, rules, solutions)
+  const warnings = listWithheldWarnings(group, solutions, grades)
   const filled = fillGradebook(group, outcomes, options)
   const gradebooks = gradebook && filled ? await gradebookFiles(gradebook, filled.rows) : {}
   const unmatched = filled?.unmatched ?? []
   const { course } = group
-  const [edition] = editionsOf([...rules.lessons.values()].map(({ lesson }) => lesson))
+  const [edition] = listCourseEditions([...rules.lessons.values()].map(({ lesson }) => lesson))
   const results: Results = {
     ...outcomes,
     course: { title: group.title, version: await courseVersion(course) },
@@ -72,11 +72,13 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
     problems: [
       ...group.problems,
       ...(filled?.problems ?? []),
-      ...(unmatched.length > 0 ? [notFound('gradebook', unmatched)] : []),
+      ...(unmatched.length > 0 ? [describeUnmatchedNames('gradebook', unmatched)] : []),
     ],
     ...(warnings.length > 0 && { warnings }),
     notes: [...group.notes, ...(filled?.notes ?? [])],
-    similar: await compare(comparedOf(outcomes.standings, rules.lessons, (key) => byKey.get(key)!.files)),
+    similar: await findSimilarOrWarn(
+      collectProgramsToCompare(outcomes.standings, rules.lessons, (key) => byKey.get(key)!.files),
+    ),
   }
   const evidence = await addEvidence(results, byKey)
   const report: Report = {
@@ -84,7 +86,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
     look: { title: group.title, colour: readCourse(course).settings.colour },
     codeOf(key) {
       const { lesson, graded, files } = byKey.get(key)!
-      return listingsOf(graded.lesson, ownFilesOf(rules.lessons.get(lesson)!, files))
+      return buildCodeListings(graded.lesson, selectLearnerFiles(rules.lessons.get(lesson)!, files))
     },
     offsetOf(lesson, at) {
       const { timeZone, due } = rules.withheld.policy(lesson)
@@ -105,7 +107,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const stale = staleGradebooks(out, Object.keys(gradebooks)).map(
     (file) => `${file} is from an earlier run. Give --gradebook to write it again.`,
   )
-  process.stderr.write(withManualPaths(summaryOf({ ...results, notes: [...results.notes, ...stale] })))
+  process.stderr.write(withManualPaths(formatGradingSummary({ ...results, notes: [...results.notes, ...stale] })))
   const { standings, ungraded, missing, unused, problems } = results
   const graded = new Set(standings.map(({ learner }) => learner)).size
   const paths = (files: object): string =>
@@ -114,7 +116,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
       .join(', ')
   if (options.json) {
     const counts = { out, learners: graded, results: standings.length }
-    sayJson({
+    printJson({
       ...counts,
       unclear: ungraded.map((one) => one.place),
       ...(filled && { unmatched }),
@@ -128,11 +130,11 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
       ungraded.length > 0 && `${ungraded.length} not graded`,
       missing.length > 0 && `${missing.length} not submitted`,
     ].filter(Boolean)
-    say(
+    printLine(
       `${plural(graded, 'learner')}, ${plural(standings.length, 'result')}: ${path.join(out, 'index.html')}${rest.length > 0 ? ` (${rest.join(', ')})` : ''}`,
     )
-    if (filled) say(`The gradebook to import: ${path.join(out, 'gradebook.csv')}`)
-    say(`Feedback for the learners: ${paths(feedback)}`)
+    if (filled) printLine(`The gradebook to import: ${path.join(out, 'gradebook.csv')}`)
+    printLine(`Feedback for the learners: ${paths(feedback)}`)
   }
   return ungraded.length + problems.length > 0 ? FAILED : OK
 }
@@ -141,7 +143,7 @@ function fillGradebook(
   { gradebook, rules, learners }: Class,
   outcomes: Pick<Results, 'lessons' | 'standings' | 'excused'>,
   { column, outOf }: GradeCommand,
-): Filled | undefined {
+): FilledGradebook | undefined {
   const titles = Map.groupBy(rules.lessons.values(), ({ lesson }) => lesson.title)
   const assignments = outcomes.lessons.map(({ id, title, pointsMax }) => {
     const policy = rules.withheld.policy(id)
@@ -153,7 +155,7 @@ function fillGradebook(
       outOf: policy.outOf ?? outOf,
     }
   })
-  return gradebook && fillIn(gradebook, outcomes, assignments, learners)
+  return gradebook && writeGradesIntoTable(gradebook, outcomes, assignments, learners)
 }
 
 /** Gives each result the hash of its evidence, if it has any. Returns the evidence by file name. */

@@ -4,17 +4,25 @@ import type { RunSummary, SandboxRuntime } from '../../contract/runtime.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import type { Schedule } from '../../checks/explore/schedule.ts'
 import { openControl, type Control } from '../../runtime/host/control.ts'
-import { servicePages, type KeptFiles } from '../../runtime/host/pages.ts'
+import { servicePages, type LocalCdnFiles } from '../../runtime/host/pages.ts'
 import type { Address } from '../../runtime/host/ports.ts'
 import { Session } from '../../runtime/host/session.ts'
 import { FAILED, OK } from '../../node/errors.ts'
-import { readProject, type Project, type Reading } from '../../node/read-folder.ts'
+import { readProject, type Project, type ReadProjectOptions } from '../../node/read-folder.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 import { HostedLab } from '../host/lab.ts'
-import { isWell, sayAddresses, sayBroken, sayControl, sayEnd, sayKubectl, sayPages } from '../host/print-addresses.ts'
+import {
+  hasEndedNormally,
+  printAddresses,
+  printHostError,
+  printControlUrl,
+  printRunEnd,
+  printKubectlHint,
+  printPagesHint,
+} from '../host/print-addresses.ts'
 import { watchProject } from '../host/watch.ts'
 import { readCommands, readSchedule } from '../input/run-inputs.ts'
-import { closed, openLog } from '../output/run-output.ts'
+import { closeLog, openLog } from '../output/run-output.ts'
 
 export interface HostCommand {
   seed: number
@@ -48,7 +56,7 @@ export interface HostPlace {
   bridge?: string | undefined
   token?: string | undefined
   /** Files that the services' documentation pages would fetch from a CDN. */
-  kept?: KeptFiles
+  kept?: LocalCdnFiles
 }
 
 /** `faultline host DIR`: runs a lab with real ports, in real time. */
@@ -56,11 +64,11 @@ export async function hostCommand(dir: string, options: HostCommand, place: Host
   let addresses: Address[] = []
   const onOpen = (opened: Address[], { lab }: RunRequest): void => {
     addresses = opened
-    sayAddresses(opened, lab.cluster !== undefined)
+    printAddresses(opened, lab.cluster !== undefined)
   }
   const onPublish = (opened: Address[], refusals: string[]): void => {
-    sayAddresses(opened, true)
-    for (const refusal of refusals) sayBroken(refusal)
+    printAddresses(opened, true)
+    for (const refusal of refusals) printHostError(refusal)
   }
   const session = new Session(place.runtime, { anyPort: options.anyPort ?? false, onOpen, onPublish })
   const interrupted = untilInterrupted()
@@ -85,7 +93,7 @@ export async function hostCommand(dir: string, options: HostCommand, place: Host
         interrupted,
         closing,
       })
-    sayControl(control, false)
+    printControlUrl(control, false)
     await interrupted
     return OK
   } finally {
@@ -121,22 +129,22 @@ async function hostProject(dir: string, project: Project, options: HostCommand, 
   )
   const started = await Promise.race([lab.start(project).then(() => true), interrupted.then(() => false)])
   if (!started) return OK
-  if (place.kept) sayPages(control, hosting.addresses())
-  if (project.lab.cluster && place.kept) sayKubectl(control, dir)
-  sayControl(control, true)
-  const watching = watchProject(dir, readingOf(options), (next) => void lab.changed(next), sayBroken)
+  if (place.kept) printPagesHint(control, hosting.addresses())
+  if (project.lab.cluster && place.kept) printKubectlHint(control, dir)
+  printControlUrl(control, true)
+  const watching = watchProject(dir, readingOf(options), (next) => void lab.changed(next), printHostError)
   hosting.closing.push(() => watching.close())
   await Promise.race([lab.over, interrupted])
   const summary = await lab.stop()
-  if (log) await closed(log)
+  if (log) await closeLog(log)
   if (options.record !== undefined && summary && summary.hash !== '')
     await writeFile(options.record, `${JSON.stringify(scheduleOf(summary, seed, lab.epoch))}\n`)
-  if (summary) sayEnd(summary)
-  return summary && isWell(summary) ? OK : FAILED
+  if (summary) printRunEnd(summary)
+  return summary && hasEndedNormally(summary) ? OK : FAILED
 }
 
 /** The files that the command itself writes may be in the project's folder. */
-const readingOf = ({ log, record, before = [], cluster }: HostCommand): Reading => ({
+const readingOf = ({ log, record, before = [], cluster }: HostCommand): ReadProjectOptions => ({
   cluster,
   own: [log, record].filter((file) => file !== undefined),
   before,

@@ -1,16 +1,16 @@
 import { mkdir, readdir, stat, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { bytesOf, type Files } from '../../contract/files.ts'
+import { toFileBytes, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { loadLessons } from '../../course/lesson/load.ts'
 import { plural } from '../../lib/plural.ts'
-import { OK, problemText } from '../../node/errors.ts'
+import { OK, formatFolderProblem } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { readFolder } from '../../node/read-folder.ts'
 import { TUTORIAL } from '../import/course.ts'
 import { fromTutorialKit } from '../import/tutorialkit.ts'
-import { say } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { printLine } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 
 /** `faultline import tutorialkit DIR`: makes a new course, and lists what could not be converted. */
 export async function importTutorialKit(dir: string, { out }: { out: string }): Promise<number> {
@@ -24,7 +24,7 @@ export async function importTutorialKit(dir: string, { out }: { out: string }): 
   for (const [name, content] of Object.entries(files)) {
     const file = path.join(out, name)
     await mkdir(path.dirname(file), { recursive: true })
-    await writeFile(file, bytesOf(content))
+    await writeFile(file, toFileBytes(content))
   }
   const broken = (await loadLessons(out)).filter(({ problems }) => problems.length > 0)
   sayList('Not carried over:', lost, dir)
@@ -35,7 +35,7 @@ export async function importTutorialKit(dir: string, { out }: { out: string }): 
     ),
     out,
   )
-  say(
+  printLine(
     `${plural(lessons, 'lesson')} in ${out}, ${lessons - broken.length} of them ready. Their checks compare files with the solution: write better ones.\n\nNext, in ${out}: npx faultline check`,
   )
   return OK
@@ -47,9 +47,9 @@ function sayList(heading: string, problems: readonly SourceProblem[], folder: st
   const lines = problems.map((one) => {
     const help = helped.has(one.help) ? '' : one.help
     helped.add(help)
-    return plain(problemText({ ...one, help }, folder))
+    return escapeControlChars(formatFolderProblem({ ...one, help }, folder))
   })
-  if (lines.length > 0) say(`${heading}\n${lines.join('\n')}\n`)
+  if (lines.length > 0) printLine(`${heading}\n${lines.join('\n')}\n`)
 }
 
 /** Reads the files that make up a course, without those of the site around it. */

@@ -3,7 +3,7 @@ import { copyFile, readdir, readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { stringify } from 'yaml'
 import { checkBadge, readToken } from '../../course/certify/check-badge.ts'
-import { tokenIn } from '../../course/certify/extract-token.ts'
+import { extractBadgeToken } from '../../course/certify/extract-token.ts'
 import { plural } from '../../lib/plural.ts'
 import { badgeLine, findBadges } from '../../grading/certify/find-badges.ts'
 import { IssuerFolder, REGISTER } from '../../grading/certify/issuer-folder.ts'
@@ -13,8 +13,8 @@ import { askNewPassphrase, askPassphrase } from '../../grading/certify/passphras
 import { hasRevokedKey, registerSchema, withBadges } from '../../grading/certify/register.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { say } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { printLine } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { writeAtomic } from '../../node/system/files.ts'
 
 export interface NewIssuer {
@@ -62,7 +62,7 @@ async function addKey(issuer: IssuerFolder, passphrase: string): Promise<number>
   const now = new Date()
   await issuer.addKey(passphrase, now)
   await issuer.save(await issuer.signer(passphrase), now)
-  say(`${upload(issuer)} Keep ${path.join(issuer.dir, 'private')} secret, and back it up.`)
+  printLine(`${upload(issuer)} Keep ${path.join(issuer.dir, 'private')} secret, and back it up.`)
   return OK
 }
 
@@ -80,7 +80,7 @@ async function signAndSave(issuer: IssuerFolder): Promise<void> {
 export async function publish(dir: string): Promise<number> {
   const issuer = await IssuerFolder.open(dir)
   await signAndSave(issuer)
-  say(upload(issuer))
+  printLine(upload(issuer))
   return OK
 }
 
@@ -94,15 +94,17 @@ export async function revoke(dir: string, what: string, reason: string): Promise
   const badges = standing.length > 0 ? standing : found
   for (const one of key ? [key] : badges) one.revoked = reason
   await signAndSave(issuer)
-  for (const entry of badges) say(await badgeLine(entry, issuer))
+  for (const entry of badges) printLine(await badgeLine(entry, issuer))
   if (key) {
     const affected = issuer.register.filter(
       (one) => one.revoked === undefined && hasRevokedKey(one, { ...issuer.trusted, keys: [key] }),
     )
-    say(`Key ${what} is revoked, and with it ${plural(affected.length, 'badge')}. Run certify again to replace them.`)
-    say(`Delete ${key.kid} from your website: other verifiers trust the key for as long as that file is there.`)
+    printLine(
+      `Key ${what} is revoked, and with it ${plural(affected.length, 'badge')}. Run certify again to replace them.`,
+    )
+    printLine(`Delete ${key.kid} from your website: other verifiers trust the key for as long as that file is there.`)
   }
-  say(`${upload(issuer)} Until then, nobody else can see the revocation.`)
+  printLine(`${upload(issuer)} Until then, nobody else can see the revocation.`)
   return OK
 }
 
@@ -110,8 +112,8 @@ export async function revoke(dir: string, what: string, reason: string): Promise
 export async function list(dir: string): Promise<number> {
   const issuer = await IssuerFolder.open(dir)
   const entries = withBadges(issuer.register)
-  for (const entry of entries) say(await badgeLine(entry, issuer))
-  say(`${plural(entries.length, 'badge')}.`)
+  for (const entry of entries) printLine(await badgeLine(entry, issuer))
+  printLine(`${plural(entries.length, 'badge')}.`)
   return OK
 }
 
@@ -132,13 +134,13 @@ export async function recover(dir: string, folders: string[]): Promise<number> {
   issuer.adopt(lost.map((id) => ({ id, index: -1, learner: '', achievement: '', date: '', token: '' })))
   if (existsSync(file)) await copyFile(file, `${file}.old`)
   await signAndSave(issuer)
-  say(
+  printLine(
     `The register now has ${plural(withBadges(issuer.register).length, 'badge')}. ` +
       `Every published revocation stands. ${upload(issuer)}`,
   )
   for (const id of lost) {
-    say(
-      plain(
+    printLine(
+      escapeControlChars(
         `The revoked badge ${id} (${issuer.trusted.revoked.badges[id]}) was not found, ` +
           'so certify cannot recognise its holder.',
       ),
@@ -154,7 +156,7 @@ async function tokensIn(folders: readonly string[]): Promise<Set<string>> {
       throw new UsageError(`${folder} is not a folder. Give the folders that certify has written.`)
     })
     for (const name of names.filter((one) => /\.(?:jwt|svg|png)$/i.test(one)).sort()) {
-      tokens.add(tokenIn(await readFile(path.join(folder, name))) ?? '')
+      tokens.add(extractBadgeToken(await readFile(path.join(folder, name))) ?? '')
     }
   }
   return tokens

@@ -4,11 +4,11 @@ import { applyEdits, type FileEdits } from '../../contract/files.ts'
 import type { JoinedRun, RunListener } from '../../contract/runtime.ts'
 import { editsForCluster } from '../../page/stores/run/affected-services.ts'
 import { attachOver } from '../../runtime/remote/attach.ts'
-import { socketLine } from '../../runtime/remote/index.ts'
+import { createWebSocketOpener } from '../../runtime/remote/index.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { projectFilesIn, readFolder } from '../../node/read-folder.ts'
+import { selectProjectFiles, readFolder } from '../../node/read-folder.ts'
 import { hostToken } from '../open/token.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { withManualPaths } from '../../node/manual-paths.ts'
 
 export interface KubectlCommand {
@@ -17,12 +17,12 @@ export interface KubectlCommand {
 
 /** `faultline kubectl DIR ARGS`: runs kubectl in the cluster that `faultline host DIR` runs. */
 export async function kubectlCommand(dir: string, args: string[], { control }: KubectlCommand): Promise<number> {
-  const all = Object.entries(projectFilesIn(dir, (await readFolder(dir)).files))
+  const all = Object.entries(selectProjectFiles(dir, (await readFolder(dir)).files))
   // The host's --log may be in the folder. Sent along, it would be written into itself with each command.
   const files = Object.fromEntries(all.filter(([, file]) => typeof file !== 'string' || !file.startsWith('{"seq":0,')))
   const address = `ws://localhost:${control}/?token=${hostToken(dir)}`
   const host = new Attachment()
-  const joined = await attachOver(socketLine(address), host.listener).catch(() => null)
+  const joined = await attachOver(createWebSocketOpener(address), host.listener).catch(() => null)
   if (!joined)
     throw new UsageError(
       `no host at port ${control} is running ${dir}. Start it with: npx faultline host ${dir}\nIf it has printed another port, give that with --control.`,
@@ -64,8 +64,8 @@ class Attachment {
 
   #print(event: LabEvent): void {
     if (event.kind !== 'kubectl' || event.id !== this.#id) return
-    process.stderr.write(withManualPaths(plain(event.stderr)))
-    process.stdout.write(plain(event.stdout))
+    process.stderr.write(withManualPaths(escapeControlChars(event.stderr)))
+    process.stdout.write(escapeControlChars(event.stdout))
     if (event.code !== undefined) this.#code.resolve(event.code)
   }
 }

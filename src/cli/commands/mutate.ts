@@ -1,17 +1,17 @@
 import { availableParallelism } from 'node:os'
-import { lineOf, testMutations, type MutationReport } from '../../authoring/mutate.ts'
+import { readMutatedLine, testMutations, type MutationReport } from '../../authoring/mutate.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { loadWorld } from '../../course/lesson/load.ts'
 import { plural } from '../../lib/plural.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
 import { OK } from '../../node/errors.ts'
 import { runnableLesson } from '../../node/find-lessons.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
 import { readMutator } from '../../node/python-sources.ts'
 import { SandboxPool } from '../../node/sandbox/pool.ts'
-import { dim, say, sayJson } from '../output/print.ts'
+import { dim, printLine, printJson } from '../output/print.ts'
 
 export interface MutateCommand {
   most: number
@@ -43,7 +43,7 @@ export async function mutateCommand(
     const host = lessonHostOnDisk({ folder: dir }, world, pool)
     const report = await testMutations(host, lesson, { mutator: await readMutator(), most, errorPathOnly: errors })
     if (json)
-      sayJson({
+      printJson({
         tried: report.tried,
         of: report.generated,
         passed: report.survivors.map(({ file, line, what }) => ({ file, line, what })),
@@ -59,13 +59,13 @@ export async function mutateCommand(
 function saySurvivors(lesson: Lesson, { survivors: found, tried, generated: all }: MutationReport): void {
   for (const mistake of found) {
     const wrong = mistake.source.split('\n')[mistake.line - 1] ?? ''
-    say(
-      `${plain(mistake.file)}:${mistake.line}  ${plain(mistake.what)}\n${dim(`    - ${plain(lineOf(lesson.solution, mistake).trim())}\n    + ${plain(wrong.trim())}`)}`,
+    printLine(
+      `${escapeControlChars(mistake.file)}:${mistake.line}  ${escapeControlChars(mistake.what)}\n${dim(`    - ${escapeControlChars(readMutatedLine(lesson.solution, mistake).trim())}\n    + ${escapeControlChars(wrong.trim())}`)}`,
     )
   }
   const rest = tried < all ? `, of ${all} in all (--most ${all} tries them all)` : ''
-  say(
+  printLine(
     `${plural(tried, 'wrong solution')} tried${rest}: ${found.length} ${found.length === 1 ? 'passes' : 'pass'} every check on one seed.`,
   )
-  if (found.length > 0) say('Where one is really wrong, write a check that it fails: npx faultline new mutant.')
+  if (found.length > 0) printLine('Where one is really wrong, write a check that it fails: npx faultline new mutant.')
 }

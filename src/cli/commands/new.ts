@@ -2,23 +2,23 @@ import { mkdir, readdir, stat, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { EARLIER_EDITIONS, earlierEditionsText } from '../../contract/earlier-editions.ts'
-import { bytesOf, type Files } from '../../contract/files.ts'
-import { currentEditionsOf } from '../../course/lesson/archive/lesson-entries.ts'
+import { toFileBytes, type Files } from '../../contract/files.ts'
+import { listCurrentEditions } from '../../course/lesson/archive/lesson-entries.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import type { Course } from '../../course/lesson/course.ts'
 import { readEarlierEditions } from '../../course/lesson/earlier-editions.ts'
 import { readFiles } from '../../course/lesson/load.ts'
 import { isFile } from '../../course/lesson/lesson-folders.ts'
 import { namesOfChecks } from '../../contract/check-names.ts'
-import { lookUp } from '../../course/lesson/lesson-names.ts'
+import { resolveLessonName } from '../../course/lesson/lesson-names.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { builtInParts, loadNamed, openCourse } from '../../node/find-lessons.ts'
 import { addToList, partsText } from '../new/course-list.ts'
-import { courseText, mutantText, newLessonFiles, numbered } from '../../authoring/skeleton.ts'
+import { courseText, mutantText, newLessonFiles, nextFolderName } from '../../authoring/skeleton.ts'
 import { TO_FILL_IN } from '../../authoring/fix-mutant.ts'
-import { say } from '../output/print.ts'
+import { printLine } from '../output/print.ts'
 
 const IGNORED = [
   'node_modules/',
@@ -59,7 +59,7 @@ export async function newCourse(dir: string, title: string, from: string[] = [])
     )
     return OK
   }
-  const part = path.join(dir, 'lessons', numbered(title, []))
+  const part = path.join(dir, 'lessons', nextFolderName(title, []))
   await writePart(part, title)
   const lesson = path.join(part, '01-hello')
   await writeAll(lesson, newLessonFiles('Say hello'))
@@ -72,7 +72,7 @@ export async function newPart(title: string, folder: string): Promise<number> {
   const course = listedCourse(folder)
   // The new part must not get the id of a built-in one, which it would then add to.
   const beside = [...(await namesIn(folder)), ...(course?.available.parts.builtIn ?? [])]
-  const part = path.join(folder, numbered(named(title), beside))
+  const part = path.join(folder, nextFolderName(named(title), beside))
   await writePart(part, title)
   if (course) listIn(course, ['parts'], path.basename(part))
   said(part, `npx faultline new lesson ${part} "Title"`)
@@ -85,7 +85,7 @@ export async function newLesson(part: string, title: string): Promise<number> {
   const id = path.basename(path.resolve(folder))
   const course = listedCourse(path.join(folder, '..'))
   const builtIn = (course?.available.lessons.builtIn ?? []).filter((one) => path.dirname(one) === id)
-  const name = numbered(named(title), [...(await namesIn(folder)), ...builtIn.map((one) => path.basename(one))])
+  const name = nextFolderName(named(title), [...(await namesIn(folder)), ...builtIn.map((one) => path.basename(one))])
   const lesson = path.join(folder, name)
   await writeAll(lesson, newLessonFiles(title))
   const entry = course?.parts.find((one) => one.id === id)?.entry
@@ -101,7 +101,7 @@ function listedCourse(folder: string): Course | null {
 }
 
 function listIn(course: Course, keys: (string | number)[], name: string): void {
-  if (addToList(course, keys, name)) say(`Added ${name} to ${path.join(course.folder, 'course.yaml')}.`)
+  if (addToList(course, keys, name)) printLine(`Added ${name} to ${path.join(course.folder, 'course.yaml')}.`)
 }
 
 /** `faultline new mutant LESSON NAME`: copies the solution's files, for the author to add one mistake. */
@@ -136,12 +136,12 @@ export async function newEdition(given: string[]): Promise<number> {
     if (loaded.fatal.length > 0)
       throw new UsageError(`${name} has problems. List them with: npx faultline check ${name}`)
     const earlier = readEarlierEditions(await readFiles(folder, []), [])
-    const added = currentEditionsOf(loaded).filter(
+    const added = listCurrentEditions(loaded).filter(
       (edition) => !earlier.some((other) => isDeepStrictEqual(edition, other)),
     )
     const file = path.join(folder, EARLIER_EDITIONS)
     if (added.length > 0) await writeFile(file, earlierEditionsText([...added, ...earlier]))
-    say(added.length > 0 ? `Archived this edition in ${file}.` : `${file} already has this edition.`)
+    printLine(added.length > 0 ? `Archived this edition in ${file}.` : `${file} already has this edition.`)
   }
   return OK
 }
@@ -151,7 +151,7 @@ async function partAt(part: string): Promise<string> {
   for (const folder of [part, path.join('lessons', part)])
     if (await isThere(path.join(folder, 'module.yaml'))) return folder
   const ids = listedCourse('lessons')?.parts.map(({ id }) => id) ?? []
-  const [found, other] = lookUp(part, { own: [], builtIn: ids })
+  const [found, other] = resolveLessonName(part, { own: [], builtIn: ids })
   if (found && !other) return path.join('lessons', found.id)
   const known = ids.length > 0 ? ids : (await namesIn('lessons')).filter((name) => /^\d/.test(name))
   throw new UsageError(
@@ -179,12 +179,12 @@ async function writeAll(folder: string, files: Files): Promise<void> {
   for (const [name, content] of Object.entries(files)) {
     const file = path.join(folder, name)
     await mkdir(path.dirname(file), { recursive: true })
-    await writeFile(file, bytesOf(content), { flag: 'wx' })
+    await writeFile(file, toFileBytes(content), { flag: 'wx' })
   }
 }
 
 function said(made: string, next: string): void {
-  say(`${made}\n\nNext, ${next}`)
+  printLine(`${made}\n\nNext, ${next}`)
 }
 
 const namesIn = (folder: string): Promise<string[]> => readdir(folder).catch(() => [])

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { savedFindingSchema, writeFindingLink } from '../../contract/finding-link.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { INDEX_SETTING } from '../../contract/packages.ts'
-import { indexSetting, textOfSetting } from '../../node/packages/index-setting.ts'
+import { indexSetting, serializeIndexSetting } from '../../node/packages/index-setting.ts'
 import { serve } from '../../publish/site/serve.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
@@ -11,8 +11,8 @@ import { readFolder, withCluster } from '../../node/read-folder.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 import { openInBrowser } from '../open/browser.ts'
 import { serveFolder } from '../open/served-folder.ts'
-import { tokenOf } from '../open/token.ts'
-import { dim, say, strong } from '../output/print.ts'
+import { ensureFolderToken } from '../open/token.ts'
+import { dim, printLine, strong } from '../output/print.ts'
 import { pageFolders } from '../../publish/site/built-page.ts'
 
 export interface OpenCommand {
@@ -28,25 +28,25 @@ export async function openCommand(dir: string, options: OpenCommand): Promise<nu
   await check(dir, options.cluster)
   const finding = options.finding === undefined ? '' : `&finding=${await linkTo(options.finding)}`
   const [root, index] = await Promise.all([pageFolders(), indexSetting()])
-  const folder = serveFolder(dir, tokenOf, options.cluster)
+  const folder = serveFolder(dir, ensureFolderToken, options.cluster)
   const server = await serve({
     root,
     port: options.port,
     before(request, response) {
       // The installed command's page names no package index.
       if (request.url !== `/${INDEX_SETTING}`) return folder.answer(request, response)
-      response.writeHead(200, { 'content-type': 'application/json' }).end(textOfSetting(index))
+      response.writeHead(200, { 'content-type': 'application/json' }).end(serializeIndexSetting(index))
       return true
     },
   })
   const address = `${server.url}?folder=${folder.token}${finding}#/folder`
   if (server.port !== options.port)
-    say(
+    printLine(
       dim(
         `\n  Port ${options.port} is in use, so the page is on port ${server.port}. Settings and progress are kept per port.`,
       ),
     )
-  say(
+  printLine(
     `\n  ${path.basename(path.resolve(dir))} is at ${strong(address)}\n  ${dim('Edits in the page are saved to the folder. Press Ctrl-C to stop.')}`,
   )
   if (options.browser) openInBrowser(address)

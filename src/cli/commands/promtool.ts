@@ -1,12 +1,12 @@
 import { globSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { contentOf, type Files } from '../../contract/files.ts'
+import { toFileContent, type Files } from '../../contract/files.ts'
 import { testRules } from '../../lab/prometheus/unit-tests.ts'
 import { parseYaml, plainValue } from '../../lab/yaml/parse.ts'
-import { BROKEN, FAILED, OK, problemText } from '../../node/errors.ts'
+import { BROKEN, FAILED, OK, formatFolderProblem } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 
 /** `faultline promtool test rules FILE...`: runs unit tests for rules, and says what promtool says. */
 export async function testRulesCommand(files: readonly string[]): Promise<number> {
@@ -16,15 +16,17 @@ export async function testRulesCommand(files: readonly string[]): Promise<number
 }
 
 async function testFile(file: string): Promise<number> {
-  process.stdout.write(`Processing test file: ${plain(file)}\n`)
+  process.stdout.write(`Processing test file: ${escapeControlChars(file)}\n`)
   const { problems, results } = testRules(await readWithRules(file), nameOf(file))
   const failures = results.flatMap((result) => result.failures)
   const said =
     problems.length > 0
-      ? problems.map((problem) => problemText({ ...problem, file: path.relative('', path.resolve('/', problem.file)) }))
+      ? problems.map((problem) =>
+          formatFolderProblem({ ...problem, file: path.relative('', path.resolve('/', problem.file)) }),
+        )
       : failures
   if (said.length === 0) process.stdout.write('  SUCCESS\n\n')
-  else process.stderr.write(`  FAILED:\n${said.map((one) => `${plain(one)}\n\n`).join('')}`)
+  else process.stderr.write(`  FAILED:\n${said.map((one) => `${escapeControlChars(one)}\n\n`).join('')}`)
   return problems.length > 0 ? BROKEN : failures.length > 0 ? FAILED : OK
 }
 
@@ -38,14 +40,14 @@ async function readWithRules(file: string): Promise<Files> {
       `${file}: there is no such file. Give a file of unit tests for rules (docs/projects/SERVERS.md).`,
     )
   })
-  const content = contentOf(bytes)
+  const content = toFileContent(bytes)
   const settings = plainValue(parseYaml(typeof content === 'string' ? content : '')) as { rule_files?: unknown } | null
   const patterns = Array.isArray(settings?.rule_files)
     ? settings.rule_files.filter((one) => typeof one === 'string')
     : []
   const found = patterns.flatMap((pattern) => globSync(path.resolve(path.dirname(file), pattern)))
   const rules = await Promise.all(
-    found.map(async (one): Promise<[string, Files[string]]> => [nameOf(one), contentOf(await readFile(one))]),
+    found.map(async (one): Promise<[string, Files[string]]> => [nameOf(one), toFileContent(await readFile(one))]),
   )
   return Object.fromEntries([...rules, [nameOf(file), content]])
 }

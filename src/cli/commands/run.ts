@@ -6,14 +6,14 @@ import { FAILED, OK } from '../../node/errors.ts'
 import { readProject } from '../../node/read-folder.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
 import { UnfinishedWork } from '../output/unfinished-work.ts'
-import { bad, dim, say, sayJson, seconds, strong } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { bad, dim, printLine, printJson, seconds, strong } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { runRequest } from '../../runtime/run-request.ts'
 import { readCommands, readSchedule } from '../input/run-inputs.ts'
-import { closed, openLog, sayEvent, writeLog } from '../output/run-output.ts'
+import { closeLog, openLog, printEvent, writeLog } from '../output/run-output.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
-import { billText, Spending } from '../output/function-costs.ts'
-import { Starts } from '../output/start-progress.ts'
+import { billText, FunctionCostTracker } from '../output/function-costs.ts'
+import { StartProgressReporter } from '../output/start-progress.ts'
 
 export interface RunCommand {
   seed: number
@@ -54,11 +54,11 @@ export async function runCommand(dir: string, options: RunCommand): Promise<numb
     await finished
   })
   const loose = new UnfinishedWork(lab)
-  const spending = new Spending(lab)
+  const spending = new FunctionCostTracker(lab)
   const { listener, ended } = listen(lab, options.json ?? false, log, loose, spending)
   const finished = ended.then(async (summary) => {
-    if (log) await closed(log)
-    if (!options.json) for (const line of loose.lines()) say(dim(plain(line)))
+    if (log) await closeLog(log)
+    if (!options.json) for (const line of loose.lines()) printLine(dim(escapeControlChars(line)))
     tell(summary, options, spending.bill(summary.virtualNs))
     return summary
   })
@@ -80,9 +80,9 @@ function listen(
   quiet: boolean,
   log: WriteStream | null,
   loose: UnfinishedWork,
-  spending: Spending,
+  spending: FunctionCostTracker,
 ): { listener: RunListener; ended: Promise<RunSummary> } {
-  const starts = new Starts(quiet)
+  const starts = new StartProgressReporter(quiet)
   let finish: (summary: RunSummary) => void
   const ended = new Promise<RunSummary>((resolve) => {
     finish = resolve
@@ -96,7 +96,7 @@ function listen(
       starts.clear()
       for (const event of events) {
         loose.take(event)
-        sayEvent(event, lab)
+        printEvent(event, lab)
       }
     },
     clock: () => {},
@@ -117,13 +117,13 @@ function tell(
       causes: bill.causes,
       containers_usd: bill.containers.month,
     }
-    sayJson({ hash, events, virtual_s: virtualNs / 1e9, wall_ms: Math.round(wallMs), ...(cost && { cost }) })
+    printJson({ hash, events, virtual_s: virtualNs / 1e9, wall_ms: Math.round(wallMs), ...(cost && { cost }) })
     return
   }
-  if (bill) say(billText(bill))
+  if (bill) printLine(billText(bill))
   const how =
     reason === 'virtual-time' || reason === 'stopped'
       ? ''
-      : `\n${bad(`The run ended early (${reason}): ${plain(detail)}`)}`
-  say(`${strong(`${virtualNs / 1e9} virtual s`)} in ${seconds(wallMs)}, ${events} events, log ${hash}${how}`)
+      : `\n${bad(`The run ended early (${reason}): ${escapeControlChars(detail)}`)}`
+  printLine(`${strong(`${virtualNs / 1e9} virtual s`)} in ${seconds(wallMs)}, ${events} events, log ${hash}${how}`)
 }

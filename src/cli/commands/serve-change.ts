@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import { UsageError } from '../../contract/usage-error.ts'
 import { planChange, type ChangeOptions, type CourseChange } from '../../school/course/change.ts'
-import { reportOf } from '../../school/course/report.ts'
+import { formatCourseChange } from '../../school/course/report.ts'
 import type { School } from '../../school/school.ts'
 
 /** [SC8] Says what serving the present course does to the school. In a terminal, it asks before any grade changes. */
@@ -11,7 +11,7 @@ export async function announceChange(
   say: (text: string) => void,
 ): Promise<CourseChange> {
   const change = await planChange(school, options, say)
-  const report = reportOf(change)
+  const report = formatCourseChange(change)
   if (report !== '') say(`\n${report}\n`)
   else if (options.dryRun) say('Nothing has changed that affects grades, drafts or running exams.')
   const isSerious =

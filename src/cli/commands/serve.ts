@@ -6,12 +6,17 @@ import { defaultJobs } from '../../grading/grade-in-parallel.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 import { backUpDaily } from '../../school/backup/daily.ts'
 import { ownerLink } from '../../school/classes/invitations.ts'
-import { settleAll } from '../../school/exams/end.ts'
+import { settleAllSittings } from '../../school/exams/end.ts'
 import { MINUTE } from '../../school/limits.ts'
 import { startPassback } from '../../school/lti/passback.ts'
-import { databaseOf, databaseUrl, embeddedIn, lockDataFolder } from '../../school/ops/data-folder.ts'
+import {
+  resolveDatabaseLocation,
+  databaseUrl,
+  getEmbeddedDatabasePath,
+  lockDataFolder,
+} from '../../school/ops/data-folder.ts'
 import { createLog } from '../../school/ops/log.ts'
-import { repeat } from '../../school/ops/periodic-task.ts'
+import { startPeriodicTask } from '../../school/ops/periodic-task.ts'
 import { claimCourse, CONFIRM_MS, courseDigest, isServed } from '../../school/ops/served-course.ts'
 import { openSchool, readSchoolCourse, type School } from '../../school/school.ts'
 import { listen } from '../../school/server.ts'
@@ -19,7 +24,7 @@ import { buildSchoolSite } from '../../school/site.ts'
 import { startGrading } from '../../school/submissions/grading.ts'
 import { requeueOrphans } from '../../school/submissions/orphans.ts'
 import { applyChange } from '../../school/course/change.ts'
-import { prepareClassPages } from '../../school/teaching/prepare.ts'
+import { warmGradeCache } from '../../school/teaching/prepare.ts'
 import { announceChange } from './serve-change.ts'
 
 export interface WorkerCommand {
@@ -53,7 +58,7 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   const { data, backups, jobs = defaultJobs() } = options
   if (jobs === 0 && databaseUrl() === undefined)
     throw new UsageError('with --jobs 0, nothing would be graded: workers cannot reach the embedded database.')
-  if (options.dryRun && databaseUrl() === undefined && !fs.existsSync(embeddedIn(data)))
+  if (options.dryRun && databaseUrl() === undefined && !fs.existsSync(getEmbeddedDatabasePath(data)))
     throw new UsageError(`${data} holds no school to compare the course with. Name the school’s folder with --data.`)
   const course = await readSchoolCourse(folder, options.withheld)
   await using running = new AsyncDisposableStack()
@@ -62,7 +67,7 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
     running.defer(lockDataFolder(data, 'Stop it first, or name another folder with --data.'))
   const log = createLog()
   const school = await openSchool(
-    databaseOf(data),
+    resolveDatabaseLocation(data),
     { course, log, now: Date.now },
     { mayUpgrade: !options.dryRun, say },
   )
@@ -74,12 +79,12 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   await applyChange(school, change)
   if (backups !== undefined) {
     await backUpDaily(school, backups)
-    running.defer(repeat(10 * MINUTE, log, 'the backup', () => backUpDaily(school, backups)))
+    running.defer(startPeriodicTask(10 * MINUTE, log, 'the backup', () => backUpDaily(school, backups)))
   }
   await requeueOrphans(school)
-  running.defer(repeat(MINUTE, log, 'the search for stranded submissions', () => requeueOrphans(school)))
+  running.defer(startPeriodicTask(MINUTE, log, 'the search for stranded submissions', () => requeueOrphans(school)))
   // A candidate may never come back to a sitting.
-  running.defer(repeat(MINUTE / 4, log, 'ending overdue sittings', () => settleAll(school)))
+  running.defer(startPeriodicTask(MINUTE / 4, log, 'ending overdue sittings', () => settleAllSittings(school)))
 
   // Until here, a signal ends the process at once, which is as safe as a crash.
   const interrupted = untilInterrupted()
@@ -87,7 +92,7 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   running.defer(await startPassback(school))
   const server = await listen(school, { ...options, origin: options.url, site: [site] })
   running.defer(() => server.close())
-  running.defer(prepareClassPages(school))
+  running.defer(warmGradeCache(school))
   const link = await ownerLink(school, server.origin, options.ownerLink)
   if (server.metricsPort !== undefined) say(`Its metrics are at /metrics on port ${server.metricsPort}`)
   say(`The school is at ${server.origin}`)
@@ -104,7 +109,7 @@ async function serveCourse({ db, log }: School, digest: string): Promise<() => P
     say(`A server with ${DIFFERS} uses this database. This one starts 15 s after that has stopped.`)
     while (!(await claim())) await pause(CONFIRM_MS)
   }
-  return repeat(CONFIRM_MS, log, 'confirming the course', async () => {
+  return startPeriodicTask(CONFIRM_MS, log, 'confirming the course', async () => {
     if (!(await claim())) throw new Error(`a server with ${DIFFERS} has taken over. Stop one of the two.`)
   })
 }
@@ -136,7 +141,7 @@ export async function workerCommand(folder: string, options: WorkerCommand): Pro
   }
   running.defer(() => stopGrading?.())
   await follow()
-  running.defer(repeat(CONFIRM_MS, log, 'comparing the course', follow))
+  running.defer(startPeriodicTask(CONFIRM_MS, log, 'comparing the course', follow))
   await interrupted
   log.info('stopping')
   return OK

@@ -5,28 +5,28 @@ import { UsageError } from '../../contract/usage-error.ts'
 import type { WrittenScenario } from '../../checks/scenario/scenario-file.ts'
 import { nsToMs, SECOND } from '../../lib/time.ts'
 import { jsonOfFindings, type Report } from '../findings/report.ts'
-import { endedBy } from '../findings/deadline.ts'
-import { sayVerdict, searchByRules, TOO_SHORT } from '../findings/search.ts'
+import { awaitUntilDeadline } from '../findings/deadline.ts'
+import { printSearchVerdict, searchByRules, TOO_SHORT } from '../findings/search.ts'
 import { saveFinding, writeReports, type Outputs } from '../findings/write.ts'
 import type { Scenario } from '../../checks/explore/scenario.ts'
-import { SEEDS_A_BOOT } from '../../checks/explore/swarm.ts'
+import { SEEDS_PER_BOOT } from '../../checks/explore/swarm.ts'
 import { plural } from '../../lib/plural.ts'
 import type { BrowserName } from '../browser/browser.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
-import { dim, say, sayJson, seconds } from '../output/print.ts'
-import { sayReach } from '../output/reach.ts'
+import { dim, printLine, printJson, seconds } from '../output/print.ts'
+import { printReach } from '../output/reach.ts'
 import { planSwarm } from '../search/plan-swarm.ts'
 import { nothingSchema } from '../search/messages.ts'
-import { resolveScenario, setUpOf, type ScenarioOptions } from '../search/scenario-source.ts'
+import { resolveScenario, listSetUpSteps, type ScenarioOptions } from '../search/scenario-source.ts'
 import { SearchSandbox } from '../search/sandbox.ts'
 import { recordSchedules } from '../search/seed-schedules.ts'
 import { searchSeeds } from '../search/seeds.ts'
-import { checksFrom } from '../input/checks-folder.ts'
+import { selectCheckFiles } from '../input/checks-folder.ts'
 import { readTarget } from '../search/target.ts'
 import { verifyInBrowser, verifyInProcesses } from '../search/verify.ts'
 import { writeOut } from '../search/write-findings.ts'
-import { jsonOf, sayReport, sayWritten, type SwarmReport } from '../output/swarm-report.ts'
+import { toSwarmJson, printSwarmReport, printWrittenFiles, type SwarmReport } from '../output/swarm-report.ts'
 
 export interface SwarmCommand extends ScenarioOptions, Outputs {
   strategy?: 'rules' | 'random'
@@ -60,13 +60,13 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     const read = await readTarget(dir, options)
     // Fetching packages does not count: it happens only once.
     const until = performance.now() + (options.time === undefined ? Infinity : nsToMs(options.time))
-    const withChecks = { ...read, checks: checksFrom(dir, read, options.checks) }
+    const withChecks = { ...read, checks: selectCheckFiles(dir, read, options.checks) }
     const { target, ...asked } = await resolveScenario(dir, 'swarm.yaml', options, withChecks, sandboxes)
     const general = usesRules(options, asked.written, target.lesson !== null)
     const project = { files: target.files, lab: target.lab }
     const jobs = Math.min(
       options.jobs ?? Math.min(MAX_JOBS, availableParallelism()),
-      Math.ceil(options.seeds.length / SEEDS_A_BOOT),
+      Math.ceil(options.seeds.length / SEEDS_PER_BOOT),
     )
     const team = async (scenario: Scenario, size = jobs): Promise<SearchSandbox[]> => {
       const made = Array.from({ length: size }, () => new SearchSandbox())
@@ -77,14 +77,14 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     const leader = new SearchSandbox()
     sandboxes.push(leader)
     const where = { dir, project, seed: options.seeds[0]! }
-    const plan = await endedBy(until, planSwarm(leader, where, { ...asked.written, general }, asked.source))
+    const plan = await awaitUntilDeadline(until, planSwarm(leader, where, { ...asked.written, general }, asked.source))
     if (plan === null) throw new UsageError(TOO_SHORT)
     const { scenario, source, reach, notes } = plan.value
-    if (!options.json) sayReach(reach, project, notes)
+    if (!options.json) printReach(reach, project, notes)
     // If no request succeeds, every seed fails in the same way.
     const isHopeless = reach.length > 0 && !reach.some(({ result }) => result === 'reached')
     const { json = false } = options
-    const before = setUpOf(options, asked.written)
+    const before = listSetUpSteps(options, asked.written)
     const names = new Set<string>()
     const save = (finding: Finding, wanted: string) => {
       const name = names.has(wanted) ? `${wanted}_${names.size + 1}` : wanted
@@ -100,15 +100,15 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     }
     if (general && !isHopeless) {
       const ms = options.time === undefined ? nsToMs(DEFAULT_TIME) : Math.max(0, until - performance.now())
-      if (!json) say(dim(`Aiming faults at the requests ${source}, for up to ${seconds(ms)}`))
+      if (!json) printLine(dim(`Aiming faults at the requests ${source}, for up to ${seconds(ms)}`))
       const report = await finish(await searchByRules(leader, { ms, json }, save))
-      if (json) sayJson(jsonOfFindings(report))
-      else sayVerdict(report, options, before)
+      if (json) printJson(jsonOfFindings(report))
+      else printSearchVerdict(report, options, before)
       return report.findings.length + report.problems.length === 0 ? OK : FAILED
     }
     const seeds = isHopeless ? options.seeds.slice(0, 1) : options.seeds
     if (!options.json)
-      say(
+      printLine(
         dim(
           `${plural(scenario.requests.length, 'request')} in ${scenario.length / 1e9} virtual s (${source}), ${plural(scenario.invariants.length, 'invariant')}, ${plural(seeds.length, 'seed')}`,
         ),
@@ -145,10 +145,10 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
       const saved = await Promise.all(findings.map((finding) => save(finding, `finding-${finding.seed}`)))
       await finish({ findings: saved, runs: seeds.length, tried: null, left: 0, problems })
     }
-    if (options.json) sayJson({ ...jsonOf(report), endpoints: reach })
+    if (options.json) printJson({ ...toSwarmJson(report), endpoints: reach })
     else {
-      sayReport(report, dir, options)
-      sayWritten(written, target.lesson ? null : dir, options.cluster, before)
+      printSwarmReport(report, dir, options)
+      printWrittenFiles(written, target.lesson ? null : dir, options.cluster, before)
     }
     return failures.length + mismatches.length === 0 ? OK : FAILED
   } finally {

@@ -1,18 +1,18 @@
 import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
-import { bytesOf } from '../../contract/files.ts'
+import { toFileBytes } from '../../contract/files.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import type { SittingLesson } from '../../course/sitting/plan.ts'
 import { minutesText } from '../../course/sitting/action-text.ts'
-import { editionsOf } from '../../grading/editions/course.ts'
+import { loadSittingEditions } from '../../grading/editions/course.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { readSubmission } from '../../grading/intake/read-submission.ts'
-import { readSitting, replayOf, type Replayed } from '../../grading/sitting.ts'
+import { readSitting, prepareSittingReplay, type ReplayedSitting } from '../../grading/sitting.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
-import { dim, mark, say, sayJson, strong } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { dim, mark, printLine, printJson, strong } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
 
 /** `faultline test FILE --lesson EXAM`: plays a sitting again, and prints its result. `folder`: the lesson's own. */
@@ -29,17 +29,19 @@ export async function testSitting(
     throw new UsageError(
       `${name} is not graded: ${read.problem}. ${read.isNewer ? 'Update Faultline.' : GIVE_THE_FILE}`,
     )
-  const editions = await editionsOf(lesson, courseDir)
-  const replay = await replayOf(lesson, { [SITTING_FILE]: read.text }, world, editions).catch((error: unknown) => {
-    throw error instanceof UsageError
-      ? new UsageError(`${name} is not graded: ${error.message}`, error.problems)
-      : error
-  })
+  const editions = await loadSittingEditions(lesson, courseDir)
+  const replay = await prepareSittingReplay(lesson, { [SITTING_FILE]: read.text }, world, editions).catch(
+    (error: unknown) => {
+      throw error instanceof UsageError
+        ? new UsageError(`${name} is not graded: ${error.message}`, error.problems)
+        : error
+    },
+  )
   const runtime = createProcessRuntime({ hasGuests: true })
   const release = onInterrupt(() => runtime.dispose())
   try {
     const result = await replay(runtime)
-    if (json) sayJson(result)
+    if (json) printJson(result)
     else sayResult(result)
     return result.passed ? OK : FAILED
   } finally {
@@ -58,7 +60,7 @@ async function fileAt(place: string): Promise<{ name: string; bytes: Uint8Array 
   const files = await readSubmission(place)
   // Browsers number a second download: "sitting (1).json".
   const names = SITTING_FILE in files ? [SITTING_FILE] : Object.keys(files).filter((name) => /\.json$/i.test(name))
-  if (names.length === 1) return { name: path.join(place, names[0]!), bytes: bytesOf(files[names[0]!]!) }
+  if (names.length === 1) return { name: path.join(place, names[0]!), bytes: toFileBytes(files[names[0]!]!) }
   const found = names.length === 0 ? `no ${SITTING_FILE}` : `several files that may be the sitting: ${names.join(', ')}`
   throw new UsageError(`${place} has ${found}. ${GIVE_THE_FILE}`)
 }
@@ -70,15 +72,15 @@ const unreadable =
     throw new UsageError(`${file}: ${why}. ${GIVE_THE_FILE}`)
   }
 
-function sayResult({ skills, marks, passed, reason, isSameLog, notes }: Replayed): void {
+function sayResult({ skills, marks, passed, reason, isSameLog, notes }: ReplayedSitting): void {
   for (const skill of skills) {
-    say(strong(`${skill.name}: ${skill.points} of ${skill.pointsMax}`))
+    printLine(strong(`${skill.name}: ${skill.points} of ${skill.pointsMax}`))
     for (const { title, points, pointsMax, message, moments } of marks.filter((one) => one.skill === skill.name)) {
-      say(`  ${mark(points === pointsMax)} ${title}${message === '' ? '' : `. ${message}`}`)
-      for (const { t, words } of moments) say(dim(`      ${minutesText(t)}  ${plain(words)}`))
+      printLine(`  ${mark(points === pointsMax)} ${title}${message === '' ? '' : `. ${message}`}`)
+      for (const { t, words } of moments) printLine(dim(`      ${minutesText(t)}  ${escapeControlChars(words)}`))
     }
   }
-  say(strong(`${passed ? 'Passed' : 'Not passed'}: ${reason}`))
-  for (const note of notes) say(note)
-  if (isSameLog) say("The candidate's page had the same log.")
+  printLine(strong(`${passed ? 'Passed' : 'Not passed'}: ${reason}`))
+  for (const note of notes) printLine(note)
+  if (isSameLog) printLine("The candidate's page had the same log.")
 }

@@ -1,35 +1,35 @@
 import path from 'node:path'
-import { explained } from '../../contract/explained.ts'
+import { buildExplainOption } from '../../contract/explained.ts'
 import { failureLines } from '../../contract/failure-text.ts'
 import type { Files } from '../../contract/files.ts'
-import { servicesIn } from '../../contract/folder.ts'
+import { selectServiceFiles } from '../../contract/folder.ts'
 import { gradedFiles, gradedLab } from '../../contract/learner-files.ts'
 import type { CheckResult, Verdict } from '../../contract/grade.ts'
 import { GUARDS_EXPLAINED, isGuard, withGuards } from '../../contract/guards.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { starterOf } from '../../contract/milestones.ts'
+import { buildStarterFiles } from '../../contract/milestones.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
-import { variantOf } from '../../contract/drawn-values.ts'
+import { detectVariant } from '../../contract/drawn-values.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
 import { loadWorld, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { plural } from '../../lib/plural.ts'
-import { checksFrom } from '../input/checks-folder.ts'
+import { selectCheckFiles } from '../input/checks-folder.ts'
 import { BROKEN, FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { LESSON_DECIDES, projectIn, withBefore, withCluster } from '../../node/read-folder.ts'
+import { LESSON_DECIDES, buildProject, withBefore, withCluster } from '../../node/read-folder.ts'
 import { readSubmission } from '../../grading/intake/read-submission.ts'
 import { runnableLesson } from '../../node/find-lessons.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
 import { withPackagesOrWarn } from '../../node/packages/provide.ts'
-import { bad, dim, mark, say, sayJson, strong } from '../output/print.ts'
-import { indent, plain } from '../../lib/terminal-text.ts'
+import { bad, dim, mark, printLine, printJson, strong } from '../output/print.ts'
+import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import { runRequest } from '../../runtime/run-request.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
 import { failingServiceLog, isNotStarted } from '../../authoring/service-log.ts'
-import { Starts } from '../output/start-progress.ts'
+import { StartProgressReporter } from '../output/start-progress.ts'
 import { bisectFailures, pointOfNoReturnJson } from '../output/points-of-no-return.ts'
 
 export interface TestCommand {
@@ -71,7 +71,7 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
       run: runRequest(files, lab, seeds[0]!),
       checks: checks.files,
       seeds,
-      ...explained(starter),
+      ...buildExplainOption(starter),
       ...(options.only === undefined ? {} : { only: options.only }),
       ...(options.randomRuns === undefined ? {} : { randomRuns: options.randomRuns }),
     }
@@ -82,7 +82,7 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
       ? await bisectFailures(runtime, request, verdict.results, checks.world, options.json ?? false)
       : null
     if (options.json)
-      sayJson({
+      printJson({
         ...verdict,
         ...(bisected
           ? {
@@ -116,29 +116,29 @@ async function readTested(
   if (lesson && cluster) throw new UsageError(LESSON_DECIDES)
   const all = await readSubmission(dir)
   if (lesson === undefined) {
-    const project = projectIn(dir, withCluster(dir, all, cluster))
+    const project = buildProject(dir, withCluster(dir, all, cluster))
     const { files, checks } = project
     const lab = withBefore(project.lab, files, before)
     return {
       lab: await withPackagesOrWarn(dir.endsWith('.zip') ? null : dir, files, lab, 'project'),
       files,
       starter: {},
-      checks: ownChecks(dir, checksFrom(dir, { files, checks }, folder)),
+      checks: ownChecks(dir, selectCheckFiles(dir, { files, checks }, folder)),
     }
   }
   const { given, ...checks } = await checksOf(lesson, all)
-  const own = withCurrentStarter({ ...lesson, lesson: given }, servicesIn(all))
+  const own = withCurrentStarter({ ...lesson, lesson: given }, selectServiceFiles(all))
   const { files: graded, putBack } = gradedFiles(given, own)
-  const { lab, files } = projectIn(dir, graded)
+  const { lab, files } = buildProject(dir, graded)
   if (putBack.length > 0)
     process.stderr.write(
-      `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which the lesson does not ask to change: ${putBack.map(plain).join(', ')}\n`,
+      `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which the lesson does not ask to change: ${putBack.map(escapeControlChars).join(', ')}\n`,
     )
   return {
     lab: await withPackagesOrWarn(lesson.folder, files, gradedLab(given, lab, readLab(own).lab)),
     files,
     checks,
-    starter: starterOf(given),
+    starter: buildStarterFiles(given),
   }
 }
 
@@ -160,7 +160,7 @@ async function checksOf(
 ): Promise<Checks & { given: Lesson }> {
   const lesson = variants
     ? variants[
-        variantOf(
+        detectVariant(
           variants.map((one) => one.lesson),
           handedIn,
         )
@@ -184,7 +184,7 @@ function teller(guards: string[]): CheckListener {
   const told = new Map<string, string>()
   const shown = new Set<string>()
   let last: { result: CheckResult; again: boolean } | null = null
-  const starts = new Starts(false)
+  const starts = new StartProgressReporter(false)
   return {
     starting: starts.take,
     result(result) {
@@ -202,7 +202,7 @@ function teller(guards: string[]): CheckListener {
     log(_id, _seed, events) {
       if (!last || last.again || isNotStarted(last.result)) return
       const text = failingServiceLog(last.result, events)
-      if (text !== '' && !shown.has(text)) say(dim(indent(plain(text), '    ')))
+      if (text !== '' && !shown.has(text)) printLine(dim(indent(escapeControlChars(text), '    ')))
       shown.add(text)
     },
   }
@@ -212,31 +212,35 @@ function teller(guards: string[]): CheckListener {
 function sayResult(result: CheckResult, before: string | undefined, guard: boolean): void {
   const { outcome, title, seed, message, explanation, id } = result
   if (outcome === 'skipped') {
-    say(`${dim('-')} ${plain(title)} ${dim(`(seed ${seed}) skipped${message === '' ? '' : `: ${plain(message)}`}`)}`)
+    printLine(
+      `${dim('-')} ${escapeControlChars(title)} ${dim(`(seed ${seed}) skipped${message === '' ? '' : `: ${escapeControlChars(message)}`}`)}`,
+    )
     return
   }
   const again = isBad(result) && before !== undefined ? `, as ${before}` : ''
-  say(`${mark(!isBad(result))} ${plain(title)} ${dim(`(${guard ? 'guard, ' : ''}seed ${seed}${again})`)}`)
+  printLine(
+    `${mark(!isBad(result))} ${escapeControlChars(title)} ${dim(`(${guard ? 'guard, ' : ''}seed ${seed}${again})`)}`,
+  )
   if (!isBad(result) || before !== undefined) return
   // Whoever runs this command has the checks' files, so it shows the message of a hidden check, too.
   const [first = '', ...rest] = failureLines({ ...result, hidden: false })
-  say(indent(bad(plain(first)), '    '))
-  for (const line of rest) say(indent(plain(line), '    '))
+  printLine(indent(bad(escapeControlChars(first)), '    '))
+  for (const line of rest) printLine(indent(escapeControlChars(line), '    '))
   // The first line repeats the message.
   const more = isNotStarted(result) ? explanation.split('\n').slice(1).join('\n') : `${id}\n${explanation}`
-  say(dim(indent(plain(more.trim()), '    | ')))
+  printLine(dim(indent(escapeControlChars(more.trim()), '    | ')))
 }
 
 function sayVerdict({ results, points, pointsMax, error }: Verdict): void {
   if (error !== '') {
-    say(`${mark(false)} the checks could not run: ${plain(error)}`)
+    printLine(`${mark(false)} the checks could not run: ${escapeControlChars(error)}`)
     return
   }
   const failed = results.filter(isBad).length
-  say(
+  printLine(
     strong(
       `${plural(results.length, 'check')}, ${failed === 0 ? 'all passed' : `${failed} failed`}: ${points} of ${pointsMax} points`,
     ),
   )
-  if (results.some(({ guard }) => guard)) say(dim(GUARDS_EXPLAINED))
+  if (results.some(({ guard }) => guard)) printLine(dim(GUARDS_EXPLAINED))
 }

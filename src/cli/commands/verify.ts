@@ -3,20 +3,20 @@ import path from 'node:path'
 import {
   decryptBadge,
   numberInPdf,
-  numberOf,
+  computeCertificateNumber,
   parseNumber,
   publishedPath,
 } from '../../course/certify/certificate-number.ts'
 import { checkBadge, checkEmail, type Badge, type TrustedIssuer } from '../../course/certify/check-badge.ts'
-import { tokenIn } from '../../course/certify/extract-token.ts'
+import { extractBadgeToken } from '../../course/certify/extract-token.ts'
 import { fullTitle } from '../../course/certify/wording.ts'
 import { trustedIssuerSchema } from '../../grading/certify/issuer-folder.ts'
 import { readJson } from '../../grading/certify/json-file.ts'
 import { repeatRuns, type Run } from '../../grading/certify/repeat-runs.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { mark, say, sayJson } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { mark, printLine, printJson } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 
 export interface VerifyCommand {
   issuer: string[]
@@ -46,7 +46,7 @@ export async function verifyCommand(
   )
   const { problems, notes, badge } = await checkBadge(token, issuers, new Date())
   const genuine = problems.length === 0
-  const number = badge && (await numberOf(token))
+  const number = badge && (await computeCertificateNumber(token))
   const holder = badge && email !== undefined ? await checkEmail(badge, email) : null
   const runs = badge && evidence ? await repeatRuns(evidence, badge, course) : null
   const repeated = runs && runs.length > 0 && runs.every((run) => run.repeated)
@@ -54,7 +54,7 @@ export async function verifyCommand(
     // Programs written before `runs` existed read the successful ones in `notes`.
     const all = [...notes, ...(runs ?? []).filter((run) => run.repeated).map(({ message }) => message)]
     const emailMatches = holder?.matches ?? null
-    sayJson({ genuine, problems, notes: all, badge, number, repeated, runs: runs ?? [], emailMatches })
+    printJson({ genuine, problems, notes: all, badge, number, repeated, runs: runs ?? [], emailMatches })
   } else {
     answer(genuine, genuine ? 'This badge is genuine.' : 'This badge is not valid.', [
       ...problems.map((problem) => (badge ? problem : `${given}: ${problem}`)),
@@ -70,8 +70,8 @@ export async function verifyCommand(
 }
 
 function answer(isYes: boolean, headline: string, details: string[]): void {
-  say(`${mark(isYes)} ${plain(headline)}`)
-  for (const detail of details) say(`  ${plain(detail)}`)
+  printLine(`${mark(isYes)} ${escapeControlChars(headline)}`)
+  for (const detail of details) printLine(`  ${escapeControlChars(detail)}`)
 }
 
 const describe = (badge: Badge, number: string): string[] => [
@@ -105,7 +105,7 @@ async function readIssuer(file: string): Promise<TrustedIssuer> {
 /** Reads a badge from its file, or looks its number up in the issuers' public folders. Returns '' if there is none. */
 async function readToken(given: string, publicFolders: readonly string[]): Promise<string> {
   const bytes = await readFile(given).catch(() => null)
-  const token = bytes && tokenIn(bytes)
+  const token = bytes && extractBadgeToken(bytes)
   if (token !== null) return token
   const number = bytes ? numberInPdf(bytes) : parseNumber(given)
   if (number === null) {

@@ -1,9 +1,9 @@
 import type { Finding } from '../../contract/doctor.ts'
 import type { Files } from '../../contract/files.ts'
-import { serverOf, type LabService } from '../../contract/lab.ts'
+import { getServerSystem, type LabService } from '../../contract/lab.ts'
 
 /** The ports on which each service has listened in a trial run. */
-export type Listening = ReadonlyMap<LabService, ReadonlySet<number>>
+export type ListeningPorts = ReadonlyMap<LabService, ReadonlySet<number>>
 
 const ADDRESS_IN_URL = /\/\/(?:[^/@\s]*@)?([\w.-]+):(\d+)/g
 
@@ -11,12 +11,12 @@ const ADDRESS_IN_URL = /\/\/(?:[^/@\s]*@)?([\w.-]+):(\d+)/g
  * [P35] Finds the variables of a service that name another service with a port on which that does not listen. The trial
  * may never make the call. A server is left out, because the lab's may lack a port that the real one has.
  */
-export function wrongPorts({ name, environment }: LabService, listening: Listening, files: Files): Finding[] {
+export function findWrongPorts({ name, environment }: LabService, listening: ListeningPorts, files: Files): Finding[] {
   return Object.entries(environment).flatMap(([variable, value]) =>
     [...value.matchAll(ADDRESS_IN_URL)].flatMap(([, host, port]): Finding[] => {
       const [callee, ports] = [...listening].find(([service]) => service.name === host) ?? []
       if (!callee || !ports?.size || ports.has(Number(port))) return []
-      if (callee.workload || serverOf(callee) || !isRead(variable, files)) return []
+      if (callee.workload || getServerSystem(callee) || !isRead(variable, files)) return []
       return [
         {
           kind: 'blocker',
@@ -36,10 +36,10 @@ const isRead = (variable: string, files: Files): boolean =>
   )
 
 /** [P35] The way out for a service that was refused at these ports of its own container, if another service has one. */
-export function insteadOfLocalhost(
+export function suggestServiceHost(
   caller: LabService,
   refused: ReadonlySet<number>,
-  listening: Listening,
+  listening: ListeningPorts,
 ): string | undefined {
   for (const port of refused) {
     const [owner] = [...listening].find(([service, ports]) => service !== caller && ports.has(port)) ?? []

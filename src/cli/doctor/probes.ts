@@ -1,6 +1,6 @@
 import type { Files } from '../../contract/files.ts'
-import { hasProgram, serverOf, type Lab, type LabService } from '../../contract/lab.ts'
-import { routesOf } from '../../lab/doctor/cluster.ts'
+import { hasProgram, getServerSystem, type Lab, type LabService } from '../../contract/lab.ts'
+import { findWorkloadRoutes } from '../../lab/doctor/cluster.ts'
 
 /** A request of a trial run. */
 export interface Probe {
@@ -15,11 +15,11 @@ export interface Probe {
 const PATHS = ['/', '/openapi.json']
 
 /** [P35] Calls each service where its users would. Many frameworks import the application's code only for its first request. */
-export function probesOf(files: Files, lab: Lab): Probe[] {
+export function buildProbes(files: Files, lab: Lab): Probe[] {
   const hasDocs = Object.entries(files).some(
     ([path, text]) => path.endsWith('.py') && typeof text === 'string' && text.includes('FastAPI('),
   )
-  const inCluster = routesOf(files, lab)
+  const inCluster = findWorkloadRoutes(files, lab)
   const addressesOf = ({ name, ports, published, workload }: LabService): string[] => {
     if (workload) return [inCluster.get(name)?.address ?? []].flat()
     return published.length > 0
@@ -29,8 +29,8 @@ export function probesOf(files: Files, lab: Lab): Probe[] {
   return lab.services
     .filter(
       (service) =>
-        (hasProgram(service) && serverOf(service) === undefined) ||
-        (serverOf(service) === 'nginx' && service.published.length > 0),
+        (hasProgram(service) && getServerSystem(service) === undefined) ||
+        (getServerSystem(service) === 'nginx' && service.published.length > 0),
     )
     .flatMap((service) =>
       addressesOf(service).flatMap((address) =>

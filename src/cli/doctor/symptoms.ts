@@ -1,14 +1,14 @@
-import { copiesOf, mountedIn, workspacePath } from '../../contract/container.ts'
+import { getCopyRules, listMountRules, workspacePath } from '../../contract/container.ts'
 import type { Finding } from '../../contract/doctor.ts'
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
-import { serverOf, type Lab, type LabService } from '../../contract/lab.ts'
-import { routesOf, type Route } from '../../lab/doctor/cluster.ts'
-import { differenceIn, sentence } from '../../lab/doctor/examine.ts'
-import { listed } from '../../lab/problems.ts'
+import { getServerSystem, type Lab, type LabService } from '../../contract/lab.ts'
+import { findWorkloadRoutes, type Route } from '../../lab/doctor/cluster.ts'
+import { noteToFindings, endSentence } from '../../lab/doctor/examine.ts'
+import { formatCodeList } from '../../lab/problems.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { migrationOf, NO_TABLE } from '../output/migrations.ts'
-import { insteadOfLocalhost, wrongPorts } from './addresses.ts'
+import { detectMigrationCommand, NO_TABLE } from '../output/migrations.ts'
+import { suggestServiceHost, findWrongPorts } from './addresses.ts'
 import type { Probe } from './probes.ts'
 
 export interface Trial {
@@ -51,7 +51,7 @@ interface Seen {
 }
 
 /** A service in a crash loop repeats itself. */
-const MOST_PROBLEMS = 5
+const MAX_PROBLEMS = 5
 const EXCEPTION = /^[\w.]*(Error|Exception)\b.*/gm
 const REFUSED_PROBE = /probe failed: .*dial tcp [\d.]+:(\d+): connect: connection refused/
 /** The exit code after SIGTERM, which follows a failed liveness probe. */
@@ -156,7 +156,7 @@ export class Symptoms {
       return { service, seen, failure, hidden: failure === null ? this.#hidden(service, seen) : null }
     })
     const listening = new Map(all.map(({ service, seen }) => [service, seen.everPorts]))
-    const routes = routesOf(this.#files, this.#lab)
+    const routes = findWorkloadRoutes(this.#files, this.#lab)
     // A service that never started is a consequence, so it comes after its cause. Pods do not wait like that.
     const isWaiting = ({ service, seen }: (typeof all)[number]): boolean => !seen.isStarted && !service.workload
     const causesFirst = all.toSorted((a, b) => Number(isWaiting(a)) - Number(isWaiting(b)))
@@ -164,7 +164,7 @@ export class Symptoms {
       const problems = [...seen.problems.values()].filter(({ code }) => !hidden || code !== 'host')
       const cause = failure === null ? undefined : problems.pop()
       const others = [
-        ...wrongPorts(service, listening, this.#files),
+        ...findWrongPorts(service, listening, this.#files),
         ...problems.map((one) => this.#findingOf(service, one)),
         ...this.#unknownHosts(service, seen),
       ]
@@ -176,24 +176,24 @@ export class Symptoms {
         return [wrongPort, ...(cause ? [this.#findingOf(service, cause)] : []), ...others]
       // A server prints why it cannot start. The exit of a program names its exception.
       const printed = seen.lastError || seen.lastLine
-      const said = (serverOf(service) && printed) || seen.exit?.detail || printed
+      const said = (getServerSystem(service) && printed) || seen.exit?.detail || printed
       const detail = (seen.exit?.code ? undefined : seen.warning) ?? seen.unhealthy ?? cause?.message ?? said
       const step =
-        insteadOfLocalhost(service, seen.refusedLocally, listening) ??
+        suggestServiceHost(service, seen.refusedLocally, listening) ??
         this.#stepFor(service, `${detail} ${seen.lastError}`) ??
         this.#gapFor(service, seen, cause)
       return [
         {
           kind: 'blocker',
           ...(cause && this.#placeOf(service, cause)),
-          message: sentence(`\`${service.name}\` ${failure}${detail === '' ? '' : `: ${detail}`}`),
+          message: endSentence(`\`${service.name}\` ${failure}${detail === '' ? '' : `: ${detail}`}`),
           wayOut: wayOutOf(service, seen, absent, step),
         },
         ...others,
       ]
     })
     return {
-      findings: [...findings, ...[...this.#notes].flatMap((note) => differenceIn(note, this.#lab))],
+      findings: [...findings, ...[...this.#notes].flatMap((note) => noteToFindings(note, this.#lab))],
       working: all.flatMap(({ service, failure, hidden }) => (failure === null && !hidden ? service.name : [])),
       responses: this.#probes.flatMap((probe) => {
         const status = this.#statuses.get(probe)
@@ -206,7 +206,7 @@ export class Symptoms {
   /** A service that the project calls, but that listens only on 127.0.0.1. A worker may do so for its health check. */
   #hidden(service: LabService, seen: Seen): Finding | null {
     const { name, ports, workload } = service
-    if (workload || serverOf(service) || seen.wasReady || (ports.length > 0 && !loopbackOf(seen))) return null
+    if (workload || getServerSystem(service) || seen.wasReady || (ports.length > 0 && !loopbackOf(seen))) return null
     const texts = [
       ...Object.values(this.#files),
       ...this.#lab.services.flatMap(({ environment }) => Object.values(environment)),
@@ -225,7 +225,7 @@ export class Symptoms {
   #stepFor(service: LabService, error: string): string | undefined {
     const { name, context } = service
     const paths = Object.keys(this.#files).filter((path) => path.startsWith(context) || !path.includes('/'))
-    const migrate = migrationOf(service, this.#files) ?? 'COMMAND'
+    const migrate = detectMigrationCommand(service, this.#files) ?? 'COMMAND'
     if (NO_TABLE.test(error)) return `If a command makes the tables, run it first: --before "${name} ${migrate}"`
     const example = paths.find((path) => ENV_EXAMPLE.test(path) && !paths.includes(path.replace(/[^/]*$/, '.env')))
     return example !== undefined && NO_SETTING.test(error)
@@ -244,20 +244,20 @@ export class Symptoms {
     if (module !== undefined && this.#lacking.get(service.name)?.includes(module.toLowerCase())) return OF_THE_LAB
     const outside = [...unknownHosts].filter((host) => OUTSIDE_HOST.test(host))
     return outside.length > 0 && (exit ?? failed) !== undefined
-      ? `It has tried to reach ${listed(outside)}, and a lab has no internet. Let it start without that call.`
+      ? `It has tried to reach ${formatCodeList(outside)}, and a lab has no internet. Let it start without that call.`
       : undefined
   }
 
   #findingOf(service: LabService, problem: EventOf<'problem'>): Finding {
-    const message = sentence(`\`${service.name}\`: ${problem.message}`)
+    const message = endSentence(`\`${service.name}\`: ${problem.message}`)
     return { kind: 'difference', ...this.#placeOf(service, problem), message, wayOut: '' }
   }
 
   /** Events name files by their paths in the container. */
   #placeOf(service: LabService, { file, line }: EventOf<'problem'>): Pick<Finding, 'file' | 'line'> {
     if (file === undefined) return {}
-    const mounts = mountedIn(service.volumes)
-    const own = workspacePath([...copiesOf(service), ...mounts], file, Object.keys(this.#files))
+    const mounts = listMountRules(service.volumes)
+    const own = workspacePath([...getCopyRules(service), ...mounts], file, Object.keys(this.#files))
     return { file: own ?? file, ...(line === undefined ? {} : { line }) }
   }
 
@@ -267,7 +267,7 @@ export class Symptoms {
     return [
       {
         kind: 'difference',
-        message: `\`${name}\` tries to reach ${listed(hosts)}, which the lab does not have.`,
+        message: `\`${name}\` tries to reach ${formatCodeList(hosts)}, which the lab does not have.`,
         wayOut: 'A lab has no internet. Add a service of that name, or turn these calls off.',
       },
     ]
@@ -283,7 +283,7 @@ function wrongProbePort({ name }: LabService, seen: Seen, failure: string): Find
   if (everPorts.size === 0 || everPorts.has(Number(port))) return null
   return {
     kind: 'blocker',
-    message: sentence(`\`${name}\` ${failure}, and listens on port ${[...everPorts].join(', ')}: ${warning}`),
+    message: endSentence(`\`${name}\` ${failure}, and listens on port ${[...everPorts].join(', ')}: ${warning}`),
     wayOut: `The probe goes to port ${port}. Give it the port that the program listens on.`,
   }
 }
@@ -311,7 +311,7 @@ function wayOutOf(service: LabService, seen: Seen, absent: readonly string[], st
     return service.workload
       ? 'A real cluster would not start it either. Add what it lacks to the manifests.'
       : 'Deal with the services that it waits for.'
-  if (absent.length > 0) return `It had to start without ${listed(absent)}. Deal with that first.`
+  if (absent.length > 0) return `It had to start without ${formatCodeList(absent)}. Deal with that first.`
   if (seen.unhealthy?.endsWith('connection refused') && seen.ports.size > 0)
     return `It listens on port ${[...seen.ports].join(', ')}. Check the address in its \`healthcheck\`.`
   return loopbackOf(seen) || isElsewhere(service, seen)
@@ -337,15 +337,14 @@ function record(event: LabEvent, seen: Seen): void {
   } else if (event.kind === 'process.unhealthy') seen.unhealthy = event.detail
   else if (event.kind === 'process.ready') seen.wasReady = true
   else if (event.kind === 'process.healthy') delete seen.unhealthy
-  else if (event.kind === 'dns' && !event.ok && seen.unknownHosts.size < MOST_PROBLEMS)
-    seen.unknownHosts.add(event.name)
-  else if (event.kind === 'net.refused' && OUTSIDE_HOST.test(event.to) && seen.unknownHosts.size < MOST_PROBLEMS)
+  else if (event.kind === 'dns' && !event.ok && seen.unknownHosts.size < MAX_PROBLEMS) seen.unknownHosts.add(event.name)
+  else if (event.kind === 'net.refused' && OUTSIDE_HOST.test(event.to) && seen.unknownHosts.size < MAX_PROBLEMS)
     seen.unknownHosts.add(event.to)
   else if (event.kind === 'net.refused' && event.from === event.to) seen.refusedLocally.add(event.port)
   else if (event.kind === 'problem') {
     seen.problems.delete(event.message)
     seen.problems.set(event.message, event)
-    if (seen.problems.size > MOST_PROBLEMS) seen.problems.delete(seen.problems.keys().next().value!)
+    if (seen.problems.size > MAX_PROBLEMS) seen.problems.delete(seen.problems.keys().next().value!)
   } else if (event.kind === 'stdout' || event.kind === 'stderr') {
     seen.lastLine = event.text.trim().split('\n').at(-1)!.trim() || seen.lastLine
     seen.lastError = event.text.match(EXCEPTION)?.at(-1) ?? seen.lastError
@@ -359,7 +358,7 @@ const loopbackOf = ({ problems, isUnreachable }: Seen): boolean =>
   isUnreachable === true && [...problems.values()].some(({ code }) => code === 'host')
 
 const isElsewhere = (service: LabService, { ports }: Seen): boolean =>
-  serverOf(service) === undefined &&
+  getServerSystem(service) === undefined &&
   service.published.length > 0 &&
   ports.size > 0 &&
   !service.published.some(({ container }) => ports.has(container))
@@ -376,7 +375,7 @@ function failureOf(service: LabService, seen: Seen): string | null {
   if (isElsewhere(service, seen)) return `listens on port ${[...ports].join(', ')}, which is not published`
   if (service.published.length > 0 && loopbackOf(seen) && ports.size <= 1)
     return 'cannot be reached at its published port'
-  const isDeaf = serverOf(service) === undefined && service.ports.length > 0 && ports.size === 0
+  const isDeaf = getServerSystem(service) === undefined && service.ports.length > 0 && ports.size === 0
   return isDeaf ? `does not listen on port ${service.ports[0]}` : null
 }
 

@@ -1,24 +1,24 @@
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { RunSummary } from '../../contract/runtime.ts'
-import { sentence } from '../../lab/doctor/examine.ts'
+import { endSentence } from '../../lab/doctor/examine.ts'
 import { SECOND } from '../../lib/time.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
 import { runRequest } from '../../runtime/run-request.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
-import { Starts } from '../output/start-progress.ts'
-import { probesOf } from './probes.ts'
+import { StartProgressReporter } from '../output/start-progress.ts'
+import { buildProbes } from './probes.ts'
 import { Symptoms, type Trial, type TrialSetting } from './symptoms.ts'
 
 /** Starts a lab, and returns what went wrong within `duration`. */
-export async function trial(
+export async function runDoctorTrial(
   files: Files,
   lab: Lab,
   { isQuiet, ...setting }: TrialSetting & { isQuiet: boolean },
 ): Promise<Trial> {
   const { duration } = setting
   const request = runRequest(files, { ...lab, notes: [] }, 1)
-  const probes = probesOf(files, lab)
+  const probes = buildProbes(files, lab)
   const t = Math.max(duration - 2 * SECOND, Math.floor(duration / 2))
   request.commands = probes.map(({ id, url }) => ({
     t,
@@ -27,7 +27,7 @@ export async function trial(
   }))
   request.limits = { ...request.limits, virtualTime: duration }
   const symptoms = new Symptoms(lab, files, { ...setting, probes })
-  const starts = new Starts(isQuiet)
+  const starts = new StartProgressReporter(isQuiet)
   const runtime = createProcessRuntime()
   const release = onInterrupt(() => runtime.dispose())
   try {
@@ -36,7 +36,7 @@ export async function trial(
       runtime.start(request, listener).then((run) => run.pace({ mode: 'finish' }), reject)
     })
     if (reason === 'virtual-time') return symptoms.result()
-    const message = sentence(`The trial run ended early (${reason}): ${detail}`)
+    const message = endSentence(`The trial run ended early (${reason}): ${detail}`)
     const wayOut = '`faultline run` shows what happened until then.'
     return {
       findings: [...symptoms.result().findings, { kind: 'blocker', message, wayOut }],

@@ -1,5 +1,5 @@
 /** Waits for `work` until the time `until` of `performance.now()`. Returns null if it has not ended by then. */
-export async function endedBy<T>(until: number, work: Promise<T>): Promise<{ value: T } | null> {
+export async function awaitUntilDeadline<T>(until: number, work: Promise<T>): Promise<{ value: T } | null> {
   let timer: NodeJS.Timeout | undefined
   const late = new Promise<null>((resolve) => {
     // A longer delay would make the timer fire at once.

@@ -1,7 +1,7 @@
 import { GENERAL_RULES } from '../../contract/general-rules.ts'
-import { escaped } from '../../grading/result-formats.ts'
+import { escapeMarkup } from '../../grading/result-formats.ts'
 import { plural } from '../../lib/plural.ts'
-import { leftText, placeOf, verdictOf, type Report, type Reported } from './report.ts'
+import { leftText, formatCodeLocation, formatSearchVerdict, type Report, type ReportedFinding } from './report.ts'
 
 /** Where `faultline open` serves the course by default. */
 const COURSE = 'http://localhost:4173/#/lesson/'
@@ -34,12 +34,12 @@ td:last-child { padding-left: 1rem; text-align: right; white-space: nowrap; }
 `
 
 const pre = (lines: string[]): string =>
-  `<pre>${lines.map((line) => `<span>${escaped(line) || ' '}</span>`).join('')}</pre>`
+  `<pre>${lines.map((line) => `<span>${escapeMarkup(line) || ' '}</span>`).join('')}</pre>`
 const row = (text: string, result: string, look: string): string =>
   `<tr><td>${text}</td><td class="${look}">${result}</td></tr>`
 
 /** [E42] One file without scripts, which loads nothing. */
-export function htmlOf(report: Report): string {
+export function renderHtmlReport(report: Report): string {
   const { project, findings, problems, left, wallMs } = report
   const notes = [...problems.slice(findings.length > 0 ? 0 : 1), ...(left > 0 ? [leftText(left)] : [])]
   return `<!doctype html>
@@ -47,13 +47,13 @@ export function htmlOf(report: Report): string {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>What breaks in ${escaped(project)}</title>
+<title>What breaks in ${escapeMarkup(project)}</title>
 <style>${STYLE}</style>
 <main>
-<h1>What breaks in ${escaped(project)}</h1>
-<p><b class="${findings.length + problems.length > 0 ? 'failed' : 'healthy'}">${escaped(verdictOf(report))}.</b>
+<h1>What breaks in ${escapeMarkup(project)}</h1>
+<p><b class="${findings.length + problems.length > 0 ? 'failed' : 'healthy'}">${escapeMarkup(formatSearchVerdict(report))}.</b>
 <span class="soft">Faultline searched for ${Math.round(wallMs / 1000)} s.</span></p>
-${notes.map((note) => `<p>${escaped(note)}</p>`).join('\n')}
+${notes.map((note) => `<p>${escapeMarkup(note)}</p>`).join('\n')}
 ${findings.map(articleOf).join('\n')}
 ${rulesOf(report)}
 ${endpointsOf(report)}
@@ -62,21 +62,22 @@ ${endpointsOf(report)}
 `
 }
 
-function articleOf(finding: Reported): string {
+function articleOf(finding: ReportedFinding): string {
   const { title, code, exception, story, steps = [], advice = '', lesson, open, check } = finding
-  const link = lesson && `<p>Lesson: <a href="${COURSE}${escaped(lesson.id)}">${escaped(lesson.title)}</a></p>`
+  const link =
+    lesson && `<p>Lesson: <a href="${COURSE}${escapeMarkup(lesson.id)}">${escapeMarkup(lesson.title)}</a></p>`
   const facts = {
-    Code: code && `<code>${escaped(placeOf(finding)!)}</code>${pre([code.text])}`,
+    Code: code && `<code>${escapeMarkup(formatCodeLocation(finding)!)}</code>${pre([code.text])}`,
     Exception: exception && pre([exception]),
-    'Shortest run': steps.length > 0 ? pre(steps) : escaped(story),
-    Cure: advice && escaped(advice) + (link ?? ''),
+    'Shortest run': steps.length > 0 ? pre(steps) : escapeMarkup(story),
+    Cure: advice && escapeMarkup(advice) + (link ?? ''),
     Debugger: open && pre([open]),
     Check:
       check &&
-      `<details><summary><code>checks/test_${escaped(check.name)}.py</code></summary>${pre(check.text.trimEnd().split('\n'))}</details>`,
+      `<details><summary><code>checks/test_${escapeMarkup(check.name)}.py</code></summary>${pre(check.text.trimEnd().split('\n'))}</details>`,
   }
   const rows = Object.entries(facts).flatMap(([name, html]) => (html ? [`<dt>${name}</dt><dd>${html}</dd>`] : []))
-  return `<article>\n<h2>${escaped(title)}.</h2>\n<dl>\n${rows.join('\n')}\n</dl>\n</article>`
+  return `<article>\n<h2>${escapeMarkup(title)}.</h2>\n<dl>\n${rows.join('\n')}\n</dl>\n</article>`
 }
 
 function rulesOf({ tried, findings }: Report): string {
@@ -91,7 +92,7 @@ function rulesOf({ tried, findings }: Report): string {
 
 function endpointsOf({ reach }: Report): string {
   const rows = reach.map(({ endpoint, result, status, detail }) => {
-    const text = `<code>${escaped(endpoint)}</code>${detail && `<p class="soft">${escaped(detail)}</p>`}`
+    const text = `<code>${escapeMarkup(endpoint)}</code>${detail && `<p class="soft">${escapeMarkup(detail)}</p>`}`
     if (result === 'skipped') return row(text, 'not sent', 'soft')
     return row(text, String(status || 'no response'), result === 'failed' ? 'failed' : 'healthy')
   })

@@ -1,17 +1,17 @@
 import { GENERAL_RULES } from '../../contract/general-rules.ts'
-import { escaped } from '../../grading/result-formats.ts'
-import { linesOf, type Report } from './report.ts'
+import { escapeMarkup } from '../../grading/result-formats.ts'
+import { formatFindingLines, type Report } from './report.ts'
 
 /** [E42] One failed test for each finding, and one test for each general rule that has none. */
-export function junitOf({ project, findings, tried, problems, runs, wallMs }: Report): string {
+export function renderJunitReport({ project, findings, tried, problems, runs, wallMs }: Report): string {
   const test = (group: string, name: string, inner = '', more = ''): string =>
-    `    <testcase classname="${escaped(`swarm.${group}`)}" name="${escaped(name)}"${more}>${inner}</testcase>`
+    `    <testcase classname="${escapeMarkup(`swarm.${group}`)}" name="${escapeMarkup(name)}"${more}>${inner}</testcase>`
   const failed = findings.map((finding) => {
     const { rule, cause, title, code } = finding
-    const failure = `<failure message="${escaped(title)}" type="${rule}">${escaped(linesOf(finding).join('\n'))}</failure>`
-    return test(rule, cause, failure, code ? ` file="${escaped(code.file)}" line="${code.line}"` : '')
+    const failure = `<failure message="${escapeMarkup(title)}" type="${rule}">${escapeMarkup(formatFindingLines(finding).join('\n'))}</failure>`
+    return test(rule, cause, failure, code ? ` file="${escapeMarkup(code.file)}" line="${code.line}"` : '')
   })
-  const errors = problems.map((problem) => test('search', problem, `<error message="${escaped(problem)}"/>`))
+  const errors = problems.map((problem) => test('search', problem, `<error message="${escapeMarkup(problem)}"/>`))
   const unbroken = tried ? [...GENERAL_RULES].filter(([rule]) => !findings.some((one) => one.rule === rule)) : []
   const passed = unbroken.map(([rule, sentence]) =>
     test(rule, sentence, tried!.has(rule) ? '' : '<skipped message="No run put this rule to the test"/>'),
@@ -24,7 +24,7 @@ export function junitOf({ project, findings, tried, problems, runs, wallMs }: Re
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<testsuites>',
-    `  <testsuite name="${escaped(`faultline swarm ${project}`)}" ${counts} time="${(wallMs / 1000).toFixed(1)}">`,
+    `  <testsuite name="${escapeMarkup(`faultline swarm ${project}`)}" ${counts} time="${(wallMs / 1000).toFixed(1)}">`,
     ...tests,
     '  </testsuite>',
     '</testsuites>',

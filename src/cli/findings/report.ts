@@ -1,4 +1,4 @@
-import { describe } from '../../checks/explore/schedule.ts'
+import { describeInjection } from '../../checks/explore/schedule.ts'
 import type { Finding } from '../../contract/swarm.ts'
 import type { Reach } from '../../contract/workload.ts'
 import { plural } from '../../lib/plural.ts'
@@ -6,7 +6,7 @@ import { plural } from '../../lib/plural.ts'
 /** What a search has found, for the terminal and for the files of `--html` and `--junit`. */
 export interface Report {
   project: string
-  findings: Reported[]
+  findings: ReportedFinding[]
   /** What each endpoint got without faults. */
   reach: Reach[]
   runs: number
@@ -19,14 +19,14 @@ export interface Report {
   wallMs: number
 }
 
-export interface Reported extends Finding {
+export interface ReportedFinding extends Finding {
   /** The command that opens it in the debugger, if its run was saved. */
   open?: string
 }
 
-export const placeOf = ({ code }: Finding): string | undefined => code && `${code.file}:${code.line}`
+export const formatCodeLocation = ({ code }: Finding): string | undefined => code && `${code.file}:${code.line}`
 
-export function verdictOf({ findings, runs, problems, left }: Report): string {
+export function formatSearchVerdict({ findings, runs, problems, left }: Report): string {
   if (findings.length > 0) return `${plural(findings.length, 'finding')} in ${plural(runs, 'run')}`
   return problems[0] ?? `Nothing broke in ${plural(runs, 'run')}${left > 0 ? ', but the search is incomplete' : ''}`
 }
@@ -35,10 +35,10 @@ export const leftText = (left: number): string =>
   `Time ran out with ${plural(left, 'aimed run')} left. Allow more with --time.`
 
 /** Everything about a finding but its title, as plain text. */
-export function linesOf(finding: Reported): string[] {
+export function formatFindingLines(finding: ReportedFinding): string[] {
   const { code, exception, story, steps = [], advice, lesson, open } = finding
   return [
-    ...(code ? [`${placeOf(finding)}: ${code.text}`] : []),
+    ...(code ? [`${formatCodeLocation(finding)}: ${code.text}`] : []),
     ...(exception ? [exception] : []),
     ...(steps.length > 0 ? ['Shortest run:', ...steps.map((step) => `  ${step}`)] : [story]),
     ...(advice ? [`Cure: ${advice}`] : []),
@@ -60,7 +60,7 @@ export function jsonOfFindings({ findings, runs, reach, left, wallMs }: Report) 
       seed,
       hash: '',
       broken: [{ rule, subject: cause.slice(rule.length + 2), message: title, seq: moment.seq }],
-      faults: trial.faults.map(describe),
+      faults: trial.faults.map(describeInjection),
       drawn: trial.faults.length,
       shrunk: true,
       schedule: { format: 'faultline-schedule/1', ...run },

@@ -1,13 +1,13 @@
 import { swarmNewsSchema, type Finding, type SwarmNews } from '../../contract/swarm.ts'
 import { plural } from '../../lib/plural.ts'
-import { indent, plain } from '../../lib/terminal-text.ts'
+import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import { optionsText } from '../input/options-text.ts'
-import { dim, mark, say, seconds, strong } from '../output/print.ts'
+import { dim, mark, printLine, seconds, strong } from '../output/print.ts'
 import { Progress } from '../output/search-progress.ts'
 import { nothingSchema } from '../search/messages.ts'
 import type { SearchSandbox } from '../search/sandbox.ts'
-import { endedBy } from './deadline.ts'
-import { leftText, linesOf, verdictOf, type Report, type Reported } from './report.ts'
+import { awaitUntilDeadline } from './deadline.ts'
+import { leftText, formatFindingLines, formatSearchVerdict, type Report, type ReportedFinding } from './report.ts'
 import type { Outputs } from './write.ts'
 
 export const TOO_SHORT = 'Time ran out before the first run had ended. Allow more with --time.'
@@ -19,9 +19,9 @@ export const TOO_SHORT = 'Time ran out before the first run had ended. Allow mor
 export async function searchByRules(
   sandbox: Pick<SearchSandbox, 'call'>,
   { ms, json }: { ms: number; json: boolean },
-  save: (finding: Finding, name: string) => Promise<Reported>,
+  save: (finding: Finding, name: string) => Promise<ReportedFinding>,
 ): Promise<Pick<Report, 'findings' | 'runs' | 'tried' | 'left' | 'problems'>> {
-  const found = { findings: [] as Reported[], runs: 0, tried: new Map<Finding['rule'], number>(), left: 0 }
+  const found = { findings: [] as ReportedFinding[], runs: 0, tried: new Map<Finding['rule'], number>(), left: 0 }
   const progress = new Progress(json, () => `${plural(found.runs, 'run')}, ${found.left} aimed ones to go`)
   let saving = Promise.resolve()
   let isOver = false
@@ -50,7 +50,7 @@ export async function searchByRules(
     saving.catch(() => {})
   }
   const searching = sandbox.call({ kind: 'swarm.search', ms }, nothingSchema, { schema: swarmNewsSchema, tell })
-  const ended = await endedBy(performance.now() + ms, searching)
+  const ended = await awaitUntilDeadline(performance.now() + ms, searching)
   if (!ended) await Promise.race([describing?.promise, searching])
   isOver = true
   await saving
@@ -58,20 +58,24 @@ export async function searchByRules(
   return { ...found, problems: !ended && found.runs === 0 ? [TOO_SHORT] : [] }
 }
 
-export function sayFinding(finding: Reported): void {
-  say(`\n${mark(false)} ${strong(plain(finding.title))}\n${indent(plain(linesOf(finding).join('\n')), '    ')}`)
+export function sayFinding(finding: ReportedFinding): void {
+  printLine(
+    `\n${mark(false)} ${strong(escapeControlChars(finding.title))}\n${indent(escapeControlChars(formatFindingLines(finding).join('\n')), '    ')}`,
+  )
 }
 
-export function sayVerdict(report: Report, { out, cluster }: Outputs, before: string[]): void {
+export function printSearchVerdict(report: Report, { out, cluster }: Outputs, before: string[]): void {
   const { findings, problems, left, wallMs } = report
-  say(`\n${mark(findings.length + problems.length === 0)} ${strong(verdictOf(report))} ${dim(`(${seconds(wallMs)})`)}`)
-  if (left > 0) say(`  ${leftText(left)}`)
+  printLine(
+    `\n${mark(findings.length + problems.length === 0)} ${strong(formatSearchVerdict(report))} ${dim(`(${seconds(wallMs)})`)}`,
+  )
+  if (left > 0) printLine(`  ${leftText(left)}`)
   if (findings.length === 0) return
-  say(
+  printLine(
     dim(
       out === undefined
         ? '  Add --out FOLDER to save each finding as a pytest check, and as a run for the debugger.'
-        : `  The checks are in ${plain(out)}. Copy them to checks/, and \`faultline test DIR${plain(optionsText({ cluster, before }))}\` fails until the bugs are cured.`,
+        : `  The checks are in ${escapeControlChars(out)}. Copy them to checks/, and \`faultline test DIR${escapeControlChars(optionsText({ cluster, before }))}\` fails until the bugs are cured.`,
     ),
   )
 }

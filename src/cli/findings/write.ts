@@ -4,12 +4,12 @@ import type { Schedule } from '../../checks/explore/schedule.ts'
 import type { SavedFinding } from '../../contract/finding-link.ts'
 import type { Finding } from '../../contract/swarm.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { shellQuote } from '../../lib/shell-quote.ts'
 import { optionsText } from '../input/options-text.ts'
-import { htmlOf } from './html.ts'
-import { junitOf } from './junit.ts'
-import type { Report, Reported } from './report.ts'
+import { renderHtmlReport } from './html.ts'
+import { renderJunitReport } from './junit.ts'
+import type { Report, ReportedFinding } from './report.ts'
 
 export interface Outputs {
   out?: string
@@ -23,7 +23,7 @@ async function write(option: string, file: string, text: string): Promise<string
     await mkdir(path.dirname(file), { recursive: true })
     await writeFile(file, text)
   } catch (error) {
-    throw new UsageError(`${option}: ${file} cannot be written: ${messageOf(error)}`)
+    throw new UsageError(`${option}: ${file} cannot be written: ${getErrorMessage(error)}`)
   }
   return file
 }
@@ -38,7 +38,7 @@ export async function saveFinding(
   dir: string,
   before: string[],
   { out, cluster }: Outputs,
-): Promise<Reported> {
+): Promise<ReportedFinding> {
   if (out === undefined) return finding
   const { seed, until, commands } = finding.recording
   const saved: Schedule & SavedFinding = { format: 'faultline-schedule/1', seed, until, commands, finding, before }
@@ -53,7 +53,7 @@ export async function saveFinding(
 /** Writes the files of `--html` and `--junit`, and returns their paths. */
 export async function writeReports(report: Report, { html, junit }: Outputs): Promise<string[]> {
   return [
-    ...(html === undefined ? [] : [await write('--html', html, htmlOf(report))]),
-    ...(junit === undefined ? [] : [await write('--junit', junit, junitOf(report))]),
+    ...(html === undefined ? [] : [await write('--html', html, renderHtmlReport(report))]),
+    ...(junit === undefined ? [] : [await write('--junit', junit, renderJunitReport(report))]),
   ]
 }

@@ -2,9 +2,9 @@ import { Command, Option } from 'commander'
 import { createNodeRuntime } from '../../runtime/node/index.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { hostCommand, type HostCommand } from '../commands/host.ts'
-import { explain } from '../output/explain-error.ts'
+import { reportCliError } from '../output/explain-error.ts'
 import { IDLE_FRAME, withHostOptions } from '../host/options.ts'
-import { dim, say } from '../output/print.ts'
+import { dim, printLine } from '../output/print.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
 import { NEEDS_JSPI_FLAG } from '../../node/sandbox/permissions.ts'
 import { BRIDGE } from './bridge.ts'
@@ -19,7 +19,7 @@ function openRuntime(): SandboxRuntime {
   if (!inWebContainer && process.allowedNodeEnvironmentFlags.has('--permission'))
     return createProcessRuntime({ frame: IDLE_FRAME })
   if (!inWebContainer)
-    say(
+    printLine(
       dim(
         `Node ${process.versions.node} cannot take rights away from a program (22.13 and later can): run only services that you trust.`,
       ),
@@ -30,7 +30,7 @@ function openRuntime(): SandboxRuntime {
 /** Threads, `time.sleep` and blocking sockets each need a separate stack, which requires an engine with JSPI. */
 function sayWhatIsMissing(): void {
   if ('Suspending' in WebAssembly || (NEEDS_JSPI_FLAG && !inWebContainer)) return
-  say(
+  printLine(
     dim(
       `Node ${process.versions.node} has no JSPI: async services run, but a call that would block (time.sleep, a lock, requests) raises an error. Node 24 and later have it.`,
     ),
@@ -72,5 +72,5 @@ program
 try {
   await program.parseAsync()
 } catch (error) {
-  process.exitCode = explain(error)
+  process.exitCode = reportCliError(error)
 }

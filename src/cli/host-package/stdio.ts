@@ -4,14 +4,14 @@ import { serveStdio } from '../../runtime/host/stdio.ts'
 import { isFrameToken } from '../../runtime/remote/framing.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { sayBroken } from '../host/print-addresses.ts'
+import { printHostError } from '../host/print-addresses.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 
 /** `faultline-host --stdio`: runs labs for the program that has started this one. */
 export async function stdioCommand(openRuntime: () => SandboxRuntime, anyPort: boolean, token = ''): Promise<number> {
   if (!isFrameToken(token))
     throw new UsageError('--stdio needs a secret token: set FAULTLINE_TOKEN to 16 to 64 random letters and digits')
-  const session = new Session(openRuntime(), { anyPort, onPublish: (_, refusals) => refusals.forEach(sayBroken) })
+  const session = new Session(openRuntime(), { anyPort, onPublish: (_, refusals) => refusals.forEach(printHostError) })
   try {
     session.warm().catch(() => {})
     const damage = await serveStdio(session, token, untilInterrupted())

@@ -4,22 +4,22 @@ import type { LabEvent } from '../../contract/events.ts'
 import { definesLab, type Lab } from '../../contract/lab.ts'
 import type { Run, RunSummary } from '../../contract/runtime.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import type { Address } from '../../runtime/host/ports.ts'
 import type { Session } from '../../runtime/host/session.ts'
-import { applyEdits, editsOf } from '../../contract/files.ts'
+import { applyEdits, computeFileEdits } from '../../contract/files.ts'
 import { isManifest } from '../../contract/cluster-files.ts'
-import { applyArguments, kustomizationOf } from '../../contract/kubectl.ts'
+import { applyArguments, findKustomization } from '../../contract/kubectl.ts'
 import { editsForCluster } from '../../page/stores/run/affected-services.ts'
 import { prepareReload } from '../../page/stores/run/reload-plan.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { Project } from '../../node/read-folder.ts'
-import { dim, say, strong } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { dim, printLine, strong } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { runRequest } from '../../runtime/run-request.ts'
-import { sayEvent, writeLog } from '../output/run-output.ts'
-import { Starts } from '../output/start-progress.ts'
-import { sayBroken, urlOf } from './print-addresses.ts'
+import { printEvent, writeLog } from '../output/run-output.ts'
+import { StartProgressReporter } from '../output/start-progress.ts'
+import { printHostError, formatLocalUrl } from './print-addresses.ts'
 
 export interface LabOptions {
   seed: number
@@ -43,7 +43,7 @@ export interface LabOptions {
 const AS_LONG_AS_TIME_GOES = 100 * 24 * 3600 * 1e9
 
 const asUsage = (error: unknown): never => {
-  throw new UsageError(messageOf(error))
+  throw new UsageError(getErrorMessage(error))
 }
 
 /** The lab of a folder. Runs it, and applies changes to the folder. */
@@ -90,7 +90,7 @@ export class HostedLab {
     this.#project = project
     this.#summary = null
     this.#down.clear()
-    const starts = new Starts(false)
+    const starts = new StartProgressReporter(false)
     const tell = (events: LabEvent[]): void => {
       starts.clear()
       this.#tell(events, project.lab)
@@ -115,7 +115,7 @@ export class HostedLab {
   async #change(next: Project): Promise<void> {
     const before = this.#project && this.#leaveToKubectl(this.#project, next)
     this.#project = before
-    const names = Object.keys(editsOf(before?.files ?? {}, next.files))
+    const names = Object.keys(computeFileEdits(before?.files ?? {}, next.files))
     if (!this.#run || !before || names.length === 0) return
     if (names.some((name) => definesLab(name, before.files, next.files))) {
       this.#project = next
@@ -127,9 +127,11 @@ export class HostedLab {
     )
     this.#project = { ...next, files: plan.running }
     for (const { process, path, line, message } of plan.held)
-      say(`${process} keeps running its last working version: ${plain(path)}:${line}: ${plain(message)}`)
+      printLine(
+        `${process} keeps running its last working version: ${escapeControlChars(path)}:${line}: ${escapeControlChars(message)}`,
+      )
     for (const process of plan.restart) {
-      say(dim(`${Object.keys(plan.files).map(plain).join(', ')} changed: restarting ${process}`))
+      printLine(dim(`${Object.keys(plan.files).map(escapeControlChars).join(', ')} changed: restarting ${process}`))
       this.#run?.send({ type: 'restart', process, files: plan.files })
     }
   }
@@ -140,10 +142,10 @@ export class HostedLab {
     const edits = editsForCluster(before.lab, before.files, files)
     for (const path of Object.keys(edits)) {
       const command =
-        isManifest(path, files[path]) || kustomizationOf(path, before.lab.cluster)
+        isManifest(path, files[path]) || findKustomization(path, before.lab.cluster)
           ? applyArguments([path], before.lab.cluster).join(' ')
           : 'rollout restart deployment/NAME'
-      say(dim(plain(`${path} changed: the cluster gets it with "kubectl ${command}"`)))
+      printLine(dim(escapeControlChars(`${path} changed: the cluster gets it with "kubectl ${command}"`)))
     }
     return { ...before, files: applyEdits(before.files, edits) }
   }
@@ -156,15 +158,15 @@ export class HostedLab {
   }
 
   async #replace(next: Project, names: string[]): Promise<void> {
-    say(dim(`${names.map(plain).join(', ')} changed: restarting the lab`))
+    printLine(dim(`${names.map(escapeControlChars).join(', ')} changed: restarting the lab`))
     this.#ending = true
     await this.#run?.stop()
     this.#ending = false
     try {
       await this.start(next)
     } catch (error) {
-      sayBroken(error)
-      say(dim('Nothing is running. Correct compose.yaml to start the lab again.'))
+      printHostError(error)
+      printLine(dim('Nothing is running. Correct compose.yaml to start the lab again.'))
       this.#project = { ...next, files: {} }
     }
   }
@@ -179,14 +181,14 @@ export class HostedLab {
     const { log } = this.#options
     if (log) writeLog(log, events)
     for (const event of events) {
-      sayEvent(event, lab)
+      printEvent(event, lab)
       if (
         event.kind === 'cluster.services' &&
         [...event.services, ...lab.services.filter(({ broker }) => broker === 'nginx')].every(
           ({ published }) => published.length === 0,
         )
       )
-        say(dim('No Service can be reached from this machine. Give one the type LoadBalancer or NodePort.'))
+        printLine(dim('No Service can be reached from this machine. Give one the type LoadBalancer or NodePort.'))
       if (event.kind === 'process.exit') this.#down.add(event.process)
       if (event.kind === 'process.start') this.#down.delete(event.process)
       if (event.kind === 'process.ready') this.#sayReady(event.process)
@@ -196,7 +198,7 @@ export class HostedLab {
   #sayReady(process: string): void {
     const service = process.replace(/-\d+$/, '')
     const address = this.#addresses().find((address) => address.service === process || address.service === service)
-    if (address) say(`${strong(process)} is ready at ${urlOf(address)}`)
+    if (address) printLine(`${strong(process)} is ready at ${formatLocalUrl(address)}`)
   }
 
   #ended(summary: RunSummary): void {
@@ -204,6 +206,6 @@ export class HostedLab {
     this.#summary = summary
     if (this.#ending) return
     if (summary.reason !== 'stopped') this.#isOver()
-    else say(dim('The lab was stopped. A connected page can start another one. Press Ctrl-C to stop the host.'))
+    else printLine(dim('The lab was stopped. A connected page can start another one. Press Ctrl-C to stop the host.'))
   }
 }

@@ -1,5 +1,14 @@
 import { Option, type Command } from 'commander'
-import { asDuration, asMoment, asOrigin, asPort, asSeed, asSpeed, gather, KUBECTL_OPTION } from '../input/options.ts'
+import {
+  asDuration,
+  asMoment,
+  asOrigin,
+  asPort,
+  asSeed,
+  asSpeed,
+  collectRepeated,
+  KUBECTL_OPTION,
+} from '../input/options.ts'
 import { CLUSTER_OPTION } from '../program/shared.ts'
 
 /** The interval (ms) at which a host that nobody watches checks its clock. */
@@ -46,17 +55,17 @@ export const withHostOptions = (command: Command): Command =>
     .option(
       '--before <text>',
       'run a command in a service\'s container before its program, such as "orders alembic upgrade head"; can be repeated',
-      gather,
+      collectRepeated,
     )
     .option(
       '--request <text>',
       'send a request, such as "GET http://orders:8001/x [BODY] [@2s]"; can be repeated',
-      gather,
+      collectRepeated,
     )
     .option(
       '--fault <json>',
       'inject a fault, such as {"type": "latency", "latency": 3000, "to": "payments", "at": "2s"}, or the faults in a file; can be repeated',
-      gather,
+      collectRepeated,
     )
     .option(...KUBECTL_OPTION)
     .option('--schedule <file>', 'plays a recorded run')

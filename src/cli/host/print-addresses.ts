@@ -1,25 +1,26 @@
 import type { RunSummary } from '../../contract/runtime.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import type { Control } from '../../runtime/host/control.ts'
 import type { Address } from '../../runtime/host/ports.ts'
-import { problemText } from '../../node/errors.ts'
+import { formatFolderProblem } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { DEFAULT_CONTROL } from './options.ts'
-import { bad, dim, say, seconds, strong } from '../output/print.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { bad, dim, printLine, seconds, strong } from '../output/print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 
 /** The messages that a host prints for its user. */
-export const urlOf = ({ port, broker }: Address): string => `${broker === undefined ? 'http://' : ''}localhost:${port}`
+export const formatLocalUrl = ({ port, broker }: Address): string =>
+  `${broker === undefined ? 'http://' : ''}localhost:${port}`
 
 /** A cluster's ports are opened later, with its Services. */
-export function sayAddresses(addresses: Address[], hasCluster: boolean): void {
+export function printAddresses(addresses: Address[], hasCluster: boolean): void {
   if (addresses.length === 0 && !hasCluster)
-    say(
+    printLine(
       `The lab publishes no ports: add ${strong('ports: ["8001:8001"]')} to a service of compose.yaml to reach it from this machine.`,
     )
   for (const address of addresses) {
     const moved = address.port === address.published ? '' : dim(`  (port ${address.published} is in use)`)
-    say(`  ${address.service.padEnd(12)} ${strong(urlOf(address))}${moved}`)
+    printLine(`  ${address.service.padEnd(12)} ${strong(formatLocalUrl(address))}${moved}`)
   }
 }
 
@@ -27,35 +28,37 @@ export function sayAddresses(addresses: Address[], hasCluster: boolean): void {
 const PAGE = 'http://localhost:4173/'
 
 /** `running`: the host runs a lab that the page can show. */
-export function sayControl({ address }: Control, running: boolean): void {
-  say(`  ${'for a page'.padEnd(12)} ${PAGE}?host=${address}${running ? '#/host' : ''}`)
-  say(
+export function printControlUrl({ address }: Control, running: boolean): void {
+  printLine(`  ${'for a page'.padEnd(12)} ${PAGE}?host=${address}${running ? '#/host' : ''}`)
+  printLine(
     `  ${' '.repeat(12)} ${dim('(if you use npm start; for a page at another address, add the part from ?host= on)')}`,
   )
-  say(`  ${dim('Press Ctrl-C to stop.')}`)
+  printLine(`  ${dim('Press Ctrl-C to stop.')}`)
 }
 
-export function sayKubectl({ port }: Control, dir: string): void {
+export function printKubectlHint({ port }: Control, dir: string): void {
   const control = port === DEFAULT_CONTROL ? '' : ` --control ${port}`
-  say(`  ${'kubectl'.padEnd(12)} npx faultline kubectl${control} ${dir} get pods`)
+  printLine(`  ${'kubectl'.padEnd(12)} npx faultline kubectl${control} ${dir} get pods`)
 }
 
-export function sayPages({ port }: Control, addresses: Address[]): void {
+export function printPagesHint({ port }: Control, addresses: Address[]): void {
   const first = addresses.find(({ broker }) => broker === undefined)
   if (first)
-    say(`  ${'/docs'.padEnd(12)} http://${first.service}.localhost:${port}/docs${dim('  (works offline, too)')}`)
+    printLine(`  ${'/docs'.padEnd(12)} http://${first.service}.localhost:${port}/docs${dim('  (works offline, too)')}`)
 }
 
-export function sayEnd({ hash, events, virtualNs, wallMs, reason, detail }: RunSummary): void {
-  if (!isWell({ reason })) say(bad(`The run ended early (${reason}): ${plain(detail)}`))
+export function printRunEnd({ hash, events, virtualNs, wallMs, reason, detail }: RunSummary): void {
+  if (!hasEndedNormally({ reason })) printLine(bad(`The run ended early (${reason}): ${escapeControlChars(detail)}`))
   // Without a hash, the sandbox has crashed and there is no summary to print.
-  if (hash !== '') say(`${strong(`${virtualNs / 1e9} virtual s`)} in ${seconds(wallMs)}, ${events} events, log ${hash}`)
+  if (hash !== '')
+    printLine(`${strong(`${virtualNs / 1e9} virtual s`)} in ${seconds(wallMs)}, ${events} events, log ${hash}`)
 }
 
-export const isWell = ({ reason }: Pick<RunSummary, 'reason'>): boolean =>
+export const hasEndedNormally = ({ reason }: Pick<RunSummary, 'reason'>): boolean =>
   reason === 'virtual-time' || reason === 'stopped'
 
-export function sayBroken(error: unknown): void {
-  say(bad(messageOf(error)))
-  if (error instanceof UsageError) for (const problem of error.problems) say(bad(`  ${problemText(problem)}`))
+export function printHostError(error: unknown): void {
+  printLine(bad(getErrorMessage(error)))
+  if (error instanceof UsageError)
+    for (const problem of error.problems) printLine(bad(`  ${formatFolderProblem(problem)}`))
 }

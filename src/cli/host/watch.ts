@@ -1,4 +1,4 @@
-import { readProject, type Project, type Reading } from '../../node/read-folder.ts'
+import { readProject, type Project, type ReadProjectOptions } from '../../node/read-folder.ts'
 import { watchFolder } from '../../node/watch.ts'
 
 /** Milliseconds to wait for further changes before the folder is read. */
@@ -11,7 +11,7 @@ const QUIET = 120
  */
 export function watchProject(
   dir: string,
-  reading: Reading,
+  reading: ReadProjectOptions,
   changed: (project: Project) => void,
   broken: (error: unknown) => void,
 ): { close(): void } {

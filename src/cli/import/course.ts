@@ -1,8 +1,8 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { foldersUnder } from '../../course/lesson/overlay.ts'
 import { slug } from '../../course/lesson/slug.ts'
-import { readFront, type Front } from './frontmatter.ts'
+import { readTutorialFrontmatter, type TutorialFrontmatter } from './frontmatter.ts'
 
 /** The lessons folder of a TutorialKit course. */
 export const TUTORIAL = 'src/content/tutorial'
@@ -16,26 +16,26 @@ export interface Source {
   part: string
   /** The lesson's address on the old site: /part/chapter/lesson. */
   address: string
-  front: Front
+  front: TutorialFrontmatter
   /**
    * The settings of the chapter, the part and the course, the nearest first. They apply if the lesson has none of its
    * own.
    */
-  above: Front[]
+  above: TutorialFrontmatter[]
 }
 
 /**
  * Returns all lessons in order. TutorialKit courses may have parts with chapters, only one of these levels, or neither;
  * the new course always has parts.
  */
-export function lessonsOf(files: Files, lost: SourceProblem[]): Source[] {
+export function listSourceLessons(files: Files, lost: SourceProblem[]): Source[] {
   const parts = new Map<string, number>()
-  const at = (folder: string, name: string): Front | undefined => {
-    const file = [`${folder}/${name}.md`, `${folder}/${name}.mdx`].find((one) => textOf(files, one) !== undefined)
-    return file === undefined ? undefined : readFront(file, textOf(files, file)!, lost)
+  const at = (folder: string, name: string): TutorialFrontmatter | undefined => {
+    const file = [`${folder}/${name}.md`, `${folder}/${name}.mdx`].find((one) => getFileText(files, one) !== undefined)
+    return file === undefined ? undefined : readTutorialFrontmatter(file, getFileText(files, file)!, lost)
   }
-  const walk = (folder: string, above: Front[], before: string): Source[] => {
-    const meta = at(folder, 'meta') ?? readFront('', '', [])
+  const walk = (folder: string, above: TutorialFrontmatter[], before: string): Source[] => {
+    const meta = at(folder, 'meta') ?? readTutorialFrontmatter('', '', [])
     const address = folder === TUTORIAL ? '' : `${before}/${meta.slug ?? folder.split('/').at(-1)!}`
     const found: Source[] = []
     for (const name of inOrder(foldersUnder(files, folder), meta)) {
@@ -64,7 +64,7 @@ export function lessonsOf(files: Files, lost: SourceProblem[]): Source[] {
 }
 
 /** Sorts as the course lists them, or by their numbers: 2-foo comes before 10-bar. */
-function inOrder(names: string[], { parts, chapters, lessons }: Front): string[] {
+function inOrder(names: string[], { parts, chapters, lessons }: TutorialFrontmatter): string[] {
   const listed = [...(parts ?? []), ...(chapters ?? []), ...(lessons ?? [])]
   const place = (name: string): number =>
     listed.includes(name) ? listed.indexOf(name) : listed.length + (Number.parseInt(name, 10) || 0)

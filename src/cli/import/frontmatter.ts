@@ -31,7 +31,7 @@ const frontSchema = z.looseObject({
   lessons: names,
 })
 
-export interface Front extends z.output<typeof frontSchema> {
+export interface TutorialFrontmatter extends z.output<typeof frontSchema> {
   /** The file's path in the course; '' if there is none. */
   file: string
   lines: string[]
@@ -49,7 +49,7 @@ const HELP = "Labs run Python. Write services in Python, and name them in the te
 /**
  * Reads a content.md or meta.md. `lost` receives the keys that have no counterpart here, and problems with the others.
  */
-export function readFront(file: string, text: string, lost: SourceProblem[]): Front {
+export function readTutorialFrontmatter(file: string, text: string, lost: SourceProblem[]): TutorialFrontmatter {
   const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/)
   const end = lines[0]?.trim() === '---' ? lines.findIndex((line, i) => i > 0 && line.trim() === '---') : -1
   const { data, lineOf } = readYaml(lines.slice(1, Math.max(1, end)).join('\n'), frontSchema, file, lost, 2)

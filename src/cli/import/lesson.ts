@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { stringify } from 'yaml'
-import { isSame, textOf, textsOf, type Files } from '../../contract/files.ts'
+import { isSameContent, getFileText, selectTextFiles, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { filesUnder, overlay } from '../../course/lesson/overlay.ts'
 import { slug } from '../../course/lesson/slug.ts'
@@ -24,7 +24,7 @@ const NO_FILE = /(^|\/)(\.tk-config\.json|\.keep|\.gitkeep|package-lock\.json|ya
 /** Returns a folder's files, laid over those of the folder that it extends. */
 function layered(files: Files, folder: string, above: readonly string[] = []): Files {
   const own = filesUnder(files, folder)
-  const [, base] = /"extends"\s*:\s*"([^"]+)"/.exec(textOf(own, CONFIG) ?? '') ?? []
+  const [, base] = /"extends"\s*:\s*"([^"]+)"/.exec(getFileText(own, CONFIG) ?? '') ?? []
   const below = base === undefined ? folder : path.posix.join(folder, base)
   return overlay(
     [folder, ...above].includes(below) ? {} : layered(files, below, [folder, ...above]),
@@ -42,7 +42,7 @@ export const templateFiles = (files: Files, name: string): Files => ({
 })
 
 /** Returns the course's name for the template. It may be any text, so templateFolder makes a folder name of it. */
-export const templateOf = ({ front, above }: Source): string =>
+export const resolveTemplateName = ({ front, above }: Source): string =>
   [front, ...above].find(({ template }) => template !== undefined)?.template ?? 'default'
 
 export const templateFolder = (name: string): string => slug(name) || 'default'
@@ -57,15 +57,17 @@ export function lessonFiles(
   const { folder, front } = source
   const { file } = front
   const start = layered(files, `${folder}/_files`)
-  const all = overlay(layered(files, `src/templates/${templateOf(source)}`), start)
+  const all = overlay(layered(files, `src/templates/${resolveTemplateName(source)}`), start)
   const solution = Object.fromEntries(
-    Object.entries(layered(files, `${folder}/_solution`)).filter(([name, content]) => !isSame(content, all[name])),
+    Object.entries(layered(files, `${folder}/_solution`)).filter(
+      ([name, content]) => !isSameContent(content, all[name]),
+    ),
   )
   const title = front.title ?? folder.split('/').at(-1)!
   const pictures: Files = {}
   const text = convertText(front.lines, {
     title,
-    read: (kind, name) => textOf(kind === 'file' ? all : overlay(all, solution), name),
+    read: (kind, name) => getFileText(kind === 'file' ? all : overlay(all, solution), name),
     place: (name) => (Object.hasOwn(all, name) || Object.hasOwn(solution, name) ? `${SERVICE}/${name}` : undefined),
     picture: (address) => {
       const place = address.startsWith('/') ? `public${address}` : path.posix.join(folder, address)
@@ -86,7 +88,7 @@ export function lessonFiles(
       message: 'the text has no link that could be its source',
       help: 'Say in `sources` where its claims come from. Until then TutorialKit stands there.',
     })
-  const changed = textsOf(solution)
+  const changed = selectTextFiles(solution)
   if (Object.keys(changed).length === 0)
     lost.push({
       file,
@@ -105,7 +107,7 @@ export function lessonFiles(
       summary: front.meta ?? firstSentence(text) ?? title,
       objectives: [title],
       minutes: Math.min(240, Math.ceil(words / 150) + 5),
-      template: templateFolder(templateOf(source)),
+      template: templateFolder(resolveTemplateName(source)),
       open: [open === undefined ? 'compose.yaml' : `${SERVICE}/${open}`],
       seeds: [1],
       points: 1,

@@ -1,4 +1,4 @@
-import { wrongFence } from '../../course/lesson/unsupported-markdown.ts'
+import { checkFenceLanguage } from '../../course/lesson/unsupported-markdown.ts'
 import { slug } from '../../course/lesson/slug.ts'
 
 /** What a lesson's text needs from its course. */
@@ -97,7 +97,7 @@ function codeBlock(
   return { opening: file ? `${language || 'text'} ${file}` : language }
 }
 
-const languageOf = (name: string): string => (wrongFence(name) ? 'text' : name)
+const languageOf = (name: string): string => (checkFenceLanguage(name) ? 'text' : name)
 
 function proseLine(line: string, i: number, source: TextSource): string {
   const [, marks, kind = '', how = ''] = /^\s*(:{3,})\s*([a-z]+)\s*(?:\{(.*)\})?\s*$/.exec(line) ?? []

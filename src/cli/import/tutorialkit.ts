@@ -1,9 +1,9 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import { lessonsOf } from './course.ts'
-import { lessonFiles, templateFiles, templateFolder, templateOf } from './lesson.ts'
+import { listSourceLessons } from './course.ts'
+import { lessonFiles, templateFiles, templateFolder, resolveTemplateName } from './lesson.ts'
 
-export interface Imported {
+export interface ImportedCourse {
   /** The files of the new course. */
   files: Files
   lessons: number
@@ -12,9 +12,9 @@ export interface Imported {
 }
 
 /** Converts a TutorialKit course (tutorialkit.dev, version 1) into a course. `files`: its src/ and public/. */
-export function fromTutorialKit(files: Files): Imported {
+export function fromTutorialKit(files: Files): ImportedCourse {
   const lost: SourceProblem[] = []
-  const sources = lessonsOf(files, lost)
+  const sources = listSourceLessons(files, lost)
   const addresses = new Map(sources.map(({ address, id }) => [address, id]))
   const made: Files = {}
   const add = (folder: string, more: Files): void => {
@@ -24,10 +24,10 @@ export function fromTutorialKit(files: Files): Imported {
     made[`lessons/${source.id.split('/')[0]!}/module.yaml`] = `title: ${JSON.stringify(source.part)}\n`
     add(`lessons/${source.id}`, lessonFiles(files, source, addresses, lost))
   }
-  for (const name of new Set(sources.map(templateOf))) {
+  for (const name of new Set(sources.map(resolveTemplateName))) {
     add(`sandbox-templates/${templateFolder(name)}`, templateFiles(files, name))
     const file = `src/templates/${name}/package.json`
-    if (textOf(files, file) !== undefined)
+    if (getFileText(files, file) !== undefined)
       lost.push({
         file,
         line: 1,

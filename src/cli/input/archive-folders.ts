@@ -3,9 +3,9 @@ import { ARCHIVE } from '../../contract/earlier-editions.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import { lessonsFolder, type Course } from '../../course/lesson/course.ts'
-import { foldersIn, isFile, isFolder } from '../../course/lesson/lesson-folders.ts'
+import { listSubfolders, isFile, isFolder } from '../../course/lesson/lesson-folders.ts'
 import { openCourse } from '../../node/find-lessons.ts'
-import { lessonsIn } from '../../node/lessons-in.ts'
+import { resolveLessons } from '../../node/lessons-in.ts'
 
 /** `lessons`: the course's lessons/. Without `folders`, the whole course is meant. */
 interface Named {
@@ -30,10 +30,10 @@ function namedBy(given: string): Named {
   if (isInstalled(given)) throw builtIn(given)
   const place = path.resolve(given)
   const isTemplates = (folder: string): boolean => path.basename(folder) === 'sandbox-templates'
-  if (isTemplates(place) && isFolder(place)) return templates(place, foldersIn(place))
+  if (isTemplates(place) && isFolder(place)) return templates(place, listSubfolders(place))
   if (isTemplates(path.dirname(place)) && (isFolder(place) || isFile(`${place}.${ARCHIVE}`)))
     return templates(path.dirname(place), [path.basename(place)])
-  const own = lessonsIn(given).filter(({ folder, chosenBy }) => chosenBy === undefined && !isInstalled(folder))
+  const own = resolveLessons(given).filter(({ folder, chosenBy }) => chosenBy === undefined && !isInstalled(folder))
   if (own.length === 0) throw builtIn(given)
   const lessons = lessonsFolder(own[0]!.folder)
   if ([place, path.join(place, 'lessons')].includes(path.resolve(lessons))) return { lessons }

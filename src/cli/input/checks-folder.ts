@@ -3,7 +3,11 @@ import type { Files } from '../../contract/files.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 
 /** A project's checks, or with --checks the tests in another of its folders, such as tests/. */
-export function checksFrom(dir: string, { files, checks }: { files: Files; checks: Files }, folder?: string): Files {
+export function selectCheckFiles(
+  dir: string,
+  { files, checks }: { files: Files; checks: Files },
+  folder?: string,
+): Files {
   if (folder === undefined) return checks
   const prefix = `${path.posix.normalize(folder.replaceAll('\\', '/')).replace(/\/$/, '')}/`
   const found = Object.entries({ ...files, ...checks }).flatMap(([name, content]) =>

@@ -99,7 +99,7 @@ export function asOrigin(text: string, before: string[] = []): string[] {
 }
 
 /** Collects the values of options that may be given several times. */
-export const gather = (text: string, before: string[] = []): string[] => [...before, text]
+export const collectRepeated = (text: string, before: string[] = []): string[] => [...before, text]
 
 /** A maximum grade, with a decimal point or a decimal comma. */
 export function asPoints(text: string): number {
@@ -111,5 +111,5 @@ export function asPoints(text: string): number {
 export const KUBECTL_OPTION = [
   '--kubectl <command>',
   'in a cluster, run kubectl at a virtual time, such as "rollout restart deployment/orders @20s"; can be repeated',
-  gather,
+  collectRepeated,
 ] as const

@@ -6,12 +6,12 @@ import { faultSpecSchema } from '../../contract/faults.ts'
 import { kubectlLine } from '../../contract/kubectl.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { issueText } from '../../contract/schema-error-text.ts'
-import { setUpCommandsOf } from '../../contract/set-up.ts'
+import { listSetUpCommands } from '../../contract/set-up.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { optionsText } from './options-text.ts'
 import { warn } from '../../node/warnings.ts'
-import { messageOf } from '../../lib/error-message.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { scheduleSchema, type Schedule } from '../../checks/explore/schedule.ts'
 import { readFault as readSpec } from '../../checks/grade/read-fault.ts'
@@ -37,7 +37,7 @@ function asUsage<T>(parse: () => T): T {
   try {
     return parse()
   } catch (error) {
-    throw new UsageError(messageOf(error))
+    throw new UsageError(getErrorMessage(error))
   }
 }
 
@@ -139,9 +139,9 @@ export async function readSchedule(file: string, lab: Lab): Promise<Schedule> {
       `${what} has kubectl commands, but this lab has no cluster. Add --cluster, or an empty file ${CLUSTER_FILE}.`,
     )
   const before = setUpSchema.safeParse(parseJson(source)).data?.before ?? []
-  if (before.length > 0 && setUpCommandsOf(lab).length === 0)
+  if (before.length > 0 && listSetUpCommands(lab).length === 0)
     warn(
-      `${what} was recorded with set-up steps, and may go differently without them. Add${plain(optionsText({ before }))}`,
+      `${what} was recorded with set-up steps, and may go differently without them. Add${escapeControlChars(optionsText({ before }))}`,
     )
   return schedule
 }
@@ -177,7 +177,7 @@ function parseRun(source: string, what: string): unknown {
     return JSON.parse(source.replace(/^\uFEFF/, ''))
   } catch (error) {
     throw new UsageError(
-      `${what}: not JSON: ${messageOf(error)}. The file is incomplete: write it again with \`faultline swarm --out\`, \`faultline explore --out\` or \`faultline host --record\`.`,
+      `${what}: not JSON: ${getErrorMessage(error)}. The file is incomplete: write it again with \`faultline swarm --out\`, \`faultline explore --out\` or \`faultline host --record\`.`,
     )
   }
 }

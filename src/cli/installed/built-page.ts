@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { encodeXz, xzName, type XzJob } from '../../publish/site/xz.ts'
 import { unpackedFolder } from './packed/folder.ts'
 import { CACHE, IMAGE, ROOT } from './paths.ts'
@@ -17,12 +17,14 @@ export const pageForAnyCourse = async (): Promise<{ page: string; image: string 
 let hasWarned = false
 
 /** The package file has nearly all of these, and an installation from source none. Python makes the others. */
-export async function xzOf(job: XzJob): Promise<string | null> {
+export async function ensureXzFile(job: XzJob): Promise<string | null> {
   const shipped = path.join(ROOT, 'packed', xzName(job))
   if (fs.existsSync(shipped)) return shipped
   return encodeXz(job).catch((error: unknown) => {
     if (!hasWarned)
-      process.stderr.write(`warning: the site will be larger, because it has to do without xz. ${messageOf(error)}\n`)
+      process.stderr.write(
+        `warning: the site will be larger, because it has to do without xz. ${getErrorMessage(error)}\n`,
+      )
     hasWarned = true
     return null
   })

@@ -10,7 +10,7 @@ const needsSandbox = !WITHOUT_SANDBOX.includes(command) && option !== '--help' &
 try {
   process.env[UNPACKED_VARIABLE] = needsSandbox ? await unpackedFolder(ROOT, 'sandbox', CACHE) : ROOT
 } catch (error) {
-  const { explain } = await import('../output/explain-error.ts')
-  process.exit(explain(error))
+  const { reportCliError } = await import('../output/explain-error.ts')
+  process.exit(reportCliError(error))
 }
 await import('../main.ts')

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { isSeq, parseDocument, type Document } from 'yaml'
 import type { CataloguePart } from '../../course/lesson/catalogue.ts'
 import type { Course } from '../../course/lesson/course.ts'
-import { PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
+import { BUILT_IN_PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
 import { builtInEditions } from '../../course/lesson/edition-folders.ts'
 
 /** Writes the `parts` of a course.yaml. */
@@ -16,9 +16,9 @@ export const partsText = (parts: readonly CataloguePart[]): string =>
     '# Delete or move lines to choose and order the lessons. `npx faultline lessons` lists all that there are.',
     'parts:',
     ...parts.flatMap(({ id, title, lessons }) => [
-      `  - part: ${PREFIX}${shortName(id)} # ${title}`,
+      `  - part: ${BUILT_IN_PREFIX}${shortName(id)} # ${title}`,
       '    lessons:',
-      ...lessons.map((lesson) => `      - ${PREFIX}${shortName(lesson.id)} # ${lesson.title}`),
+      ...lessons.map((lesson) => `      - ${BUILT_IN_PREFIX}${shortName(lesson.id)} # ${lesson.title}`),
     ]),
     '',
   ].join('\n')

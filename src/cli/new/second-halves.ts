@@ -3,8 +3,8 @@ import path from 'node:path'
 import { isSeq, type Document } from 'yaml'
 import { BUILT_IN_LESSONS, readCourse, type Course } from '../../course/lesson/course.ts'
 import { builtInEditions } from '../../course/lesson/edition-folders.ts'
-import { readFront } from '../../course/lesson/frontmatter.ts'
-import { PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
+import { readFrontmatter } from '../../course/lesson/frontmatter.ts'
+import { BUILT_IN_PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
 
 /** The ids of the two halves of a built-in lesson. */
 export interface Split {
@@ -16,7 +16,7 @@ export interface Split {
 export const splitsSince = (course: Course): Split[] =>
   readCourse(BUILT_IN_LESSONS).lessons.flatMap(({ id: second, folder }) => {
     const text = fs.readFileSync(path.join(folder, 'lesson.md'), 'utf8')
-    const first = readFront(text, 'lesson.md', []).data?.splitFrom
+    const first = readFrontmatter(text, 'lesson.md', []).data?.splitFrom
     return first === undefined || builtInEditions().has(course.editionOf(first), second) ? [] : [{ first, second }]
   })
 
@@ -24,7 +24,7 @@ export const splitsSince = (course: Course): Split[] =>
 export function placeSecondHalves(document: Document, course: Course, splits: readonly Split[]): void {
   const isIn = (lessons: readonly { id: string; isBuiltIn: boolean }[], id: string): boolean =>
     lessons.some((one) => one.isBuiltIn && one.id === id)
-  const nameOf = ({ second }: Split) => document.createNode(PREFIX + shortName(second))
+  const nameOf = ({ second }: Split) => document.createNode(BUILT_IN_PREFIX + shortName(second))
   const lacking = splits.filter(({ second }) => !isIn(course.lessons, second))
   for (const { id, isBuiltIn, entry, lessons } of course.parts) {
     const [listed, without] = ['lessons', 'without'].map((key) => document.getIn(['parts', entry, key], true))

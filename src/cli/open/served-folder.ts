@@ -4,12 +4,12 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import path from 'node:path'
 import * as z from 'zod/mini'
 import { CHOSEN_BY_OPTION, CLUSTER_FILE } from '../../contract/cluster-files.ts'
-import { contentOf, fileOrNoneSchema, type FileContent } from '../../contract/files.ts'
+import { toFileContent, fileOrNoneSchema, type FileContent } from '../../contract/files.ts'
 import { LIMITS } from '../../contract/limits.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { isCluster } from '../../lab/read-lab.ts'
-import { messageOf } from '../../lib/error-message.ts'
-import { SERVED } from '../../page/folder/served.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { FOLDER_ENDPOINTS } from '../../page/folder/served.ts'
 import { isOwnHostName, isSameToken } from '../../runtime/host/access-control.ts'
 import { readFolder } from '../../node/read-folder.ts'
 import { watchFolder } from '../../node/watch.ts'
@@ -18,7 +18,7 @@ import { writeInFolder } from './write-files.ts'
 
 const writeSchema = z.object({ path: z.string(), text: fileOrNoneSchema, before: fileOrNoneSchema })
 /** The largest request body of a write (bytes): a file and its previous content. */
-const LARGEST = 3 * LIMITS.folderBytes
+const MAX_BODY_BYTES = 3 * LIMITS.folderBytes
 /** Milliseconds to wait for further changes before pages are notified. */
 const QUIET = 60
 
@@ -45,21 +45,21 @@ export function serveFolder(dir: string, tokenFor: (id: string) => string, clust
   const stop = watchFolder(root, QUIET, tell, tell)
 
   const ways: Record<string, (request: IncomingMessage, response: ServerResponse) => Promise<void>> = {
-    [`GET ${SERVED.files}`]: async (_request, response) => {
+    [`GET ${FOLDER_ENDPOINTS.files}`]: async (_request, response) => {
       if (!existsSync(root)) throw new Error(`The folder ${root} no longer exists: it was moved, renamed or deleted.`)
       const { files: found, left } = await readFolder(root)
       const files = cluster && !isCluster(found) ? { ...found, [CLUSTER_FILE]: CHOSEN_BY_OPTION } : found
       const lock = await lockIn(root)
       sendJson(response, 200, { ...identity, files: lock === null ? files : { ...files, [PACKAGE_LOCK]: lock }, left })
     },
-    [`PUT ${SERVED.file}`]: async (request, response) => {
+    [`PUT ${FOLDER_ENDPOINTS.file}`]: async (request, response) => {
       const asked = writeSchema.safeParse(JSON.parse(await bodyOf(request)))
       if (!asked.success) return sendJson(response, 400, { error: 'A write is {"path", "text", "before"}.' })
       sendJson(response, 200, {
         written: await writeInFolder(root, asked.data.path, asked.data.text, asked.data.before),
       })
     },
-    [`GET ${SERVED.changes}`]: async (_request, response) => {
+    [`GET ${FOLDER_ENDPOINTS.changes}`]: async (_request, response) => {
       response
         .writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' })
         .write(': watching\n\n')
@@ -72,12 +72,12 @@ export function serveFolder(dir: string, tokenFor: (id: string) => string, clust
     token,
     answer(request, response) {
       const name = (request.url ?? '').split('?')[0]!.slice(1)
-      if (!Object.values<string>(SERVED).includes(name)) return false
+      if (!Object.values<string>(FOLDER_ENDPOINTS).includes(name)) return false
       const refusal = refusalOf(request, token)
       const way = ways[`${request.method} ${name}`]
       if (refusal !== null) sendJson(response, 403, { error: refusal })
       else if (way === undefined) sendJson(response, 405, { error: `${request.method} is not answered here.` })
-      else way(request, response).catch((error: unknown) => sendJson(response, 409, { error: messageOf(error) }))
+      else way(request, response).catch((error: unknown) => sendJson(response, 409, { error: getErrorMessage(error) }))
       return true
     },
     close() {
@@ -90,7 +90,7 @@ export function serveFolder(dir: string, tokenFor: (id: string) => string, clust
 /** The page installs the packages that the lock pins. A symbolic link is not followed, since it may lead anywhere. */
 async function lockIn(root: string): Promise<FileContent | null> {
   const file = path.join(root, PACKAGE_LOCK)
-  return (await lstat(file).catch(() => null))?.isFile() ? contentOf(await readFile(file)) : null
+  return (await lstat(file).catch(() => null))?.isFile() ? toFileContent(await readFile(file)) : null
 }
 
 function refusalOf(request: IncomingMessage, token: string): string | null {
@@ -112,7 +112,7 @@ async function bodyOf(request: IncomingMessage): Promise<string> {
   let size = 0
   for await (const chunk of request as AsyncIterable<Buffer>) {
     size += chunk.length
-    if (size > LARGEST)
+    if (size > MAX_BODY_BYTES)
       throw new Error(`A file of more than ${LIMITS.folderBytes / 1024 / 1024} MB cannot be written from the page.`)
     chunks.push(chunk)
   }

@@ -10,7 +10,7 @@ export const folderId = (root: string): string => createHash('sha256').update(ro
  * Returns the token of a folder. It is the same at each start, so that an open page continues to work when the command
  * is started again. It is stored where only this user can read it.
  */
-export function tokenOf(id: string, places = path.join(CACHE, 'open')): string {
+export function ensureFolderToken(id: string, places = path.join(CACHE, 'open')): string {
   const file = path.join(places, id)
   try {
     const kept = readFileSync(file, 'utf8')
@@ -27,7 +27,7 @@ export function tokenOf(id: string, places = path.join(CACHE, 'open')): string {
 /** Returns the token for a folder's host; undefined if there is no such folder, which the command reports itself. */
 export function hostToken(dir: string, places?: string): string | undefined {
   try {
-    return tokenOf(`host-${folderId(realpathSync(dir))}`, places)
+    return ensureFolderToken(`host-${folderId(realpathSync(dir))}`, places)
   } catch {
     return undefined
   }

@@ -1,8 +1,8 @@
 import { chmod, lstat, mkdir, readFile, realpath, rename, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { bytesOf, contentOf, isSame, type FileContent } from '../../contract/files.ts'
-import { isFolderPath, temporaryNameOf } from '../../contract/folder.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { toFileBytes, toFileContent, isSameContent, type FileContent } from '../../contract/files.ts'
+import { isFolderPath, toTemporaryName } from '../../contract/folder.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 
 /**
  * Writes a file of a folder, or deletes it if `content` is null, but only if the file's content is still `before`
@@ -20,10 +20,10 @@ export async function writeInFolder(
   const now = await contentThere(file, name)
   if (before === null && typeof now === 'object' && now !== null)
     throw new Error(`${name} already exists and is not a text file, so it was not changed. Choose another name.`)
-  if (!isSame(now, before)) return false
+  if (!isSameContent(now, before)) return false
   try {
     if (content === null) await rm(path.join(dir, name), { force: true })
-    else await replace(file, bytesOf(content))
+    else await replace(file, toFileBytes(content))
   } catch (error) {
     throw new Error(refusal(name, error), { cause: error })
   }
@@ -38,7 +38,7 @@ function refusal(name: string, error: unknown): string {
     return `${name} cannot be written: it or its folder is read-only, or another program is using it.`
   return code === 'ENOSPC' || code === 'EDQUOT'
     ? `The disk is full: ${name} was not written.`
-    : `${name} could not be written: ${messageOf(error)}`
+    : `${name} could not be written: ${getErrorMessage(error)}`
 }
 
 /** Resolves a file name. Links are followed only if they stay inside the folder. */
@@ -64,12 +64,12 @@ async function contentThere(file: string, name: string): Promise<FileContent | n
   const stat = await lstat(file).catch(() => null)
   if (stat === null) return null
   if (!stat.isFile()) throw new Error(`${name} is a folder, so it was not changed.`)
-  return contentOf(await readFile(file))
+  return toFileContent(await readFile(file))
 }
 
 async function replace(file: string, bytes: Uint8Array): Promise<void> {
   await mkdir(path.dirname(file), { recursive: true })
-  const next = path.join(path.dirname(file), temporaryNameOf(path.basename(file)))
+  const next = path.join(path.dirname(file), toTemporaryName(path.basename(file)))
   try {
     await writeFile(next, bytes)
     const mode = (await lstat(file).catch(() => null))?.mode

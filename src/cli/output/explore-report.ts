@@ -1,22 +1,22 @@
 import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
-import { commandsOf } from '../../checks/explore/decisions.ts'
-import { findingOf, type Coverage, type Failing } from '../../checks/explore/explore.ts'
+import { toDeviationCommands } from '../../checks/explore/decisions.ts'
+import { getFailureSignature, type Coverage, type FailingBranch } from '../../checks/explore/explore.ts'
 import { plural } from '../../lib/plural.ts'
 import type { Ns } from '../../lib/time.ts'
-import { bad, dim, mark, say, seconds, strong } from './print.ts'
-import { indent, plain } from '../../lib/terminal-text.ts'
+import { bad, dim, mark, printLine, seconds, strong } from './print.ts'
+import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import { pointOfNoReturnJson } from './points-of-no-return.ts'
 
 export interface ExploreReport {
   coverage: Coverage
-  failing: Failing[]
+  failing: FailingBranch[]
   from: number
   within: number
   wallMs: number
-  pointsOfNoReturn: Map<Failing, PointOfNoReturn>
+  pointsOfNoReturn: Map<FailingBranch, PointOfNoReturn>
 }
 
-export const addUp = (parts: Coverage[]): Coverage =>
+export const sumCoverage = (parts: Coverage[]): Coverage =>
   parts.reduce((a, b) => ({
     run: a.run + b.run,
     left: a.left + b.left,
@@ -34,7 +34,7 @@ export const addUp = (parts: Coverage[]): Coverage =>
  */
 const shareOf = ({ run, left }: Coverage): number => run / (run + left)
 
-export function jsonOf({ coverage, failing, from, within, wallMs, pointsOfNoReturn }: ExploreReport) {
+export function toExploreJson({ coverage, failing, from, within, wallMs, pointsOfNoReturn }: ExploreReport) {
   return {
     branches: coverage.run,
     failing: failing.length,
@@ -58,31 +58,32 @@ const comeback = (after: Ns): string =>
   after === 0 ? 'its kubelet restarts it' : `it comes back ${after / 1e6} ms later`
 
 /** Prints one failing branch: what breaks, and the steps that lead to it. */
-export function sayFailing({ deviations, broken, schedule }: Failing): void {
-  say(`${mark(false)} ${strong(plain(broken[0]!.message))}`)
+export function printFailingBranch({ deviations, broken, schedule }: FailingBranch): void {
+  printLine(`${mark(false)} ${strong(escapeControlChars(broken[0]!.message))}`)
   const races = schedule.commands.some(
     ({ command }) => command.type === 'arm' && command.spec.type === 'thread_switches',
   )
-  if (races) say('    while threads interrupt each other')
-  if (deviations.length === 0) say('    without any crash or reordering')
+  if (races) printLine('    while threads interrupt each other')
+  if (deviations.length === 0) printLine('    without any crash or reordering')
   for (const deviation of deviations) {
-    say(
-      `    ${dim(`${(deviation.t / 1e9).toFixed(6)} s`)}  ${plain(deviation.words)}${deviation.kind === 'crash' ? dim(`; ${comeback(deviation.restartAfter)}`) : ''}`,
+    printLine(
+      `    ${dim(`${(deviation.t / 1e9).toFixed(6)} s`)}  ${escapeControlChars(deviation.words)}${deviation.kind === 'crash' ? dim(`; ${comeback(deviation.restartAfter)}`) : ''}`,
     )
-    for (const command of commandsOf(deviation))
-      if (command.type === 'delay') say(dim(`              delay connection ${command.conn} by ${command.ns / 1e6} ms`))
+    for (const command of toDeviationCommands(deviation))
+      if (command.type === 'delay')
+        printLine(dim(`              delay connection ${command.conn} by ${command.ns / 1e6} ms`))
   }
 }
 
-export function sayCoverage({ coverage, failing, wallMs }: ExploreReport, most: number): void {
+export function printCoverage({ coverage, failing, wallMs }: ExploreReport, most: number): void {
   const { run, left } = coverage
   const { commuting, silent, seen } = coverage.pruned
-  const findings = new Set(failing.map(findingOf)).size
+  const findings = new Set(failing.map(getFailureSignature)).size
   const verdict = failing.length === 0 ? 'no failures' : bad(`${failing.length} fail (${plural(findings, 'finding')})`)
-  say(
+  printLine(
     `${mark(failing.length === 0)} ${strong(`${plural(coverage.run, 'branch').replace('branchs', 'branches')} in ${seconds(wallMs)}`)}, ${verdict}`,
   )
-  say(
+  printLine(
     indent(
       left === 0 && run === 1 && failing.length === 1
         ? 'covered: only the undisturbed branch, because it fails'
@@ -92,7 +93,7 @@ export function sayCoverage({ coverage, failing, wallMs }: ExploreReport, most: 
       '    ',
     ),
   )
-  say(
+  printLine(
     dim(
       indent(
         `skipped, because the result is the same: ${commuting} orders of messages to different services, ${silent} crashes after steps without a visible effect, ${seen} branches that reached a known state`,

@@ -1,10 +1,10 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { Ns } from '../../lib/time.ts'
-import { billOf, CAUSE_WORDS, CAUSES, ledger, moneyText, type Bill } from '../../views/cost/index.ts'
+import { computePeriodBill, CAUSE_WORDS, CAUSES, ledger, moneyText, type Bill } from '../../views/cost/index.ts'
 
 /** What the functions of a run cost, if its lab has any. */
-export class Spending {
+export class FunctionCostTracker {
   readonly #ledger = ledger.create()
   readonly #hasFunctions: boolean
 
@@ -17,7 +17,7 @@ export class Spending {
   }
 
   bill(end: Ns): Bill | null {
-    return this.#hasFunctions && end > 0 ? billOf(this.#ledger, 0, end) : null
+    return this.#hasFunctions && end > 0 ? computePeriodBill(this.#ledger, 0, end) : null
   }
 }
 

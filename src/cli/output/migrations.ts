@@ -4,7 +4,7 @@ import type { LabService } from '../../contract/lab.ts'
 export const NO_TABLE = /no such table|relation .* does not exist/
 
 /** The command that makes a service's tables, if its files show which tool it uses. */
-export function migrationOf({ context }: LabService, files: Files): string | undefined {
+export function detectMigrationCommand({ context }: LabService, files: Files): string | undefined {
   const paths = Object.keys(files).filter((path) => path.startsWith(context) || !path.includes('/'))
   const has = (file: string): boolean => paths.some((path) => `/${path}`.endsWith(`/${file}`))
   // Flask-Migrate keeps Alembic's settings beside the migrations.

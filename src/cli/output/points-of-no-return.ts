@@ -4,8 +4,8 @@ import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { plural } from '../../lib/plural.ts'
 import { pointOfNoReturnText } from '../../views/reducers/point-of-no-return.ts'
-import { dim, say, strong } from './print.ts'
-import { indent, plain } from '../../lib/terminal-text.ts'
+import { dim, printLine, strong } from './print.ts'
+import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import { Progress } from './search-progress.ts'
 import { isNotStarted } from '../../authoring/service-log.ts'
 
@@ -40,14 +40,14 @@ export async function bisectFailures(
     progress.clear()
     if (found === null) continue
     bisected.push({ check, found })
-    if (!isQuiet) sayPointOfNoReturn(`${check.title} (seed ${check.seed})`, found)
+    if (!isQuiet) printPointOfNoReturn(`${check.title} (seed ${check.seed})`, found)
   }
   return bisected
 }
 
-export function sayPointOfNoReturn(title: string, found: PointOfNoReturn): void {
-  say(`${strong('Point of no return')} ${dim(plain(title))}`)
-  say(indent(plain(pointOfNoReturnText(found)), '    '))
+export function printPointOfNoReturn(title: string, found: PointOfNoReturn): void {
+  printLine(`${strong('Point of no return')} ${dim(escapeControlChars(title))}`)
+  printLine(indent(escapeControlChars(pointOfNoReturnText(found)), '    '))
 }
 
 /** Returns the result in the form of --json. */

@@ -11,10 +11,10 @@ export const dim = (text: string): string => styled('dim', text)
 export const strong = (text: string): string => styled('bold', text)
 
 export const mark = (ok: boolean): string => (ok ? good('\u2713') : bad('\u2717'))
-export const say = (text = ''): void => {
+export const printLine = (text = ''): void => {
   process.stdout.write(`${withManualPaths(text)}\n`)
 }
-export const sayJson = (value: unknown): void => {
+export const printJson = (value: unknown): void => {
   process.stdout.write(`${JSON.stringify(value)}\n`)
 }
 

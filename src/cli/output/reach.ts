@@ -3,39 +3,45 @@ import { hasProgram, type Lab } from '../../contract/lab.ts'
 import type { Reach } from '../../contract/workload.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { plural } from '../../lib/plural.ts'
-import { plain } from '../../lib/terminal-text.ts'
-import { migrationOf, NO_TABLE } from './migrations.ts'
-import { dim, mark, say, strong } from './print.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
+import { detectMigrationCommand, NO_TABLE } from './migrations.ts'
+import { dim, mark, printLine, strong } from './print.ts'
 
 type Project = { lab: Lab; files: Files }
 
 /** [E21] Prints what each endpoint gets without faults, and why the others are not sent. */
-export function sayReach(reach: Reach[], project: Project, notes: string[] = []): void {
+export function printReach(reach: Reach[], project: Project, notes: string[] = []): void {
   const by = (wanted: Reach['result']): Reach[] => reach.filter(({ result }) => result === wanted)
   const succeeding = by('reached').length + by('once').length
-  if (reach.length > 0) say(strong(`Without faults, ${succeeding} of ${plural(reach.length, 'endpoint')} succeeded:`))
-  for (const { status, endpoint } of by('reached')) say(`  ${mark(true)} ${status} ${plain(endpoint)}`)
+  if (reach.length > 0)
+    printLine(strong(`Without faults, ${succeeding} of ${plural(reach.length, 'endpoint')} succeeded:`))
+  for (const { status, endpoint } of by('reached'))
+    printLine(`  ${mark(true)} ${status} ${escapeControlChars(endpoint)}`)
   for (const { status, endpoint, detail } of by('once'))
-    say(`  ${mark(true)} ${status} ${plain(endpoint)} ${dim(`(only before the faults: ${plain(detail)})`)}`)
+    printLine(
+      `  ${mark(true)} ${status} ${escapeControlChars(endpoint)} ${dim(`(only before the faults: ${escapeControlChars(detail)})`)}`,
+    )
   for (const { status, endpoint, detail } of by('failed')) {
-    say(`  ${mark(false)} ${status || '---'} ${plain(endpoint)}`)
-    if (detail !== '') say(dim(`        ${plain(detail)}`))
+    printLine(`  ${mark(false)} ${status || '---'} ${escapeControlChars(endpoint)}`)
+    if (detail !== '') printLine(dim(`        ${escapeControlChars(detail)}`))
   }
   for (const [why, all] of groupBy(by('skipped'), ({ detail }) => detail)) {
-    say(dim(`  Not sent, because ${plain(why)}:`))
-    for (const { endpoint } of all) say(dim(`        ${plain(endpoint)}`))
+    printLine(dim(`  Not sent, because ${escapeControlChars(why)}:`))
+    for (const { endpoint } of all) printLine(dim(`        ${escapeControlChars(endpoint)}`))
   }
-  for (const note of notes) say(dim(`  ${plain(note)}`))
+  for (const note of notes) printLine(dim(`  ${escapeControlChars(note)}`))
   const lacking = by('failed').find(({ detail }) => NO_TABLE.test(detail))
-  if (lacking) say(`  A table is missing. ${plain(howToMakeTables(lacking, project))}`)
+  if (lacking) printLine(`  A table is missing. ${escapeControlChars(howToMakeTables(lacking, project))}`)
   else if (reach.length > 0 && succeeding === 0)
-    say('  Give set-up steps with --before or --setup, a token with --header, or requests of your own with --request.')
+    printLine(
+      '  Give set-up steps with --before or --setup, a token with --header, or requests of your own with --request.',
+    )
 }
 
 function howToMakeTables({ endpoint }: Reach, { lab, files }: Project): string {
   const own = lab.services.filter(hasProgram)
   const service = own.find(({ name }) => endpoint.includes(`//${name}:`)) ?? own[0]
-  const command = service && migrationOf(service, files)
+  const command = service && detectMigrationCommand(service, files)
   return command
     ? `Run the migrations first: --before "${service.name} ${command}"`
     : 'Give the step that makes it: a command with --before "SERVICE COMMAND", or a request with --setup "METHOD URL".'

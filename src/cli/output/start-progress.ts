@@ -1,4 +1,4 @@
-import type { Starting } from '../../contract/runtime.ts'
+import type { StartCounts } from '../../contract/runtime.ts'
 import { plural } from '../../lib/plural.ts'
 import { Progress } from './search-progress.ts'
 
@@ -9,7 +9,7 @@ const EVERY = 10_000
  * Shows on stderr how far a lab's services have started. On a terminal it uses a single line; elsewhere it prints a
  * line now and then if the start takes long.
  */
-export class Starts {
+export class StartProgressReporter {
   readonly #quiet: boolean
   readonly #progress: Progress
   #words = ''
@@ -20,7 +20,7 @@ export class Starts {
     this.#progress = new Progress(quiet, () => this.#words)
   }
 
-  readonly take = ({ made, started, of }: Starting): void => {
+  readonly take = ({ made, started, of }: StartCounts): void => {
     if (started === of) {
       this.#progress.clear()
       return

@@ -4,13 +4,13 @@ import { shellQuote } from '../../lib/shell-quote.ts'
 import { optionsText } from '../input/options-text.ts'
 import type { BrowserName } from '../browser/browser.ts'
 import type { Difference } from '../../checks/explore/compare-logs.ts'
-import { describe, type Injected, type Schedule } from '../../checks/explore/schedule.ts'
+import { describeInjection, type Injected, type Schedule } from '../../checks/explore/schedule.ts'
 import { canonicalEvent } from '../../kernel/index.ts'
-import { bad, dim, mark, say, seconds, strong } from './print.ts'
-import { indent, plain } from '../../lib/terminal-text.ts'
+import { bad, dim, mark, printLine, seconds, strong } from './print.ts'
+import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import type { ScenarioOptions } from '../search/scenario-source.ts'
 import type { SeedRun } from '../../checks/explore/swarm.ts'
-import { nameCause, signatureOf } from '../../checks/explore/violation.ts'
+import { nameCause, getViolationSignature } from '../../checks/explore/violation.ts'
 import type { Finding } from '../../contract/swarm.ts'
 import { summarise } from '../findings/report.ts'
 import { sayFinding } from '../findings/search.ts'
@@ -47,7 +47,7 @@ export interface SwarmReport {
   wallMs: number
 }
 
-export function jsonOf({ seeds, failures, findings, mismatches, verified, wallMs }: SwarmReport) {
+export function toSwarmJson({ seeds, failures, findings, mismatches, verified, wallMs }: SwarmReport) {
   return {
     seeds,
     failures: failures.length,
@@ -59,7 +59,7 @@ export function jsonOf({ seeds, failures, findings, mismatches, verified, wallMs
       seed: run.seed,
       hash: run.hash,
       broken: run.broken,
-      faults: injected.map(describe),
+      faults: injected.map(describeInjection),
       drawn: run.injected.length,
       shrunk,
       schedule,
@@ -70,7 +70,7 @@ export function jsonOf({ seeds, failures, findings, mismatches, verified, wallMs
 }
 
 /** Prints the report. Seeds that fail in the same way are one finding, shown by the seed with the shortest schedule. */
-export function sayReport(
+export function printSwarmReport(
   report: SwarmReport,
   dir: string,
   { cluster, checks, before, setup, header, request, kubectl }: ScenarioOptions & { checks?: string } = {},
@@ -83,7 +83,7 @@ export function sayReport(
   // A seed is listed under its first failure, but may have shown others.
   for (const finding of findings) if (!groups.has(finding.cause)) sayFinding(finding)
   for (const mismatch of mismatches.slice(0, 5)) sayMismatch(mismatch)
-  if (mismatches.length > 5) say(dim(`  and ${mismatches.length - 5} more seeds with differences`))
+  if (mismatches.length > 5) printLine(dim(`  and ${mismatches.length - 5} more seeds with differences`))
   const where = report.verified === null ? '' : AGAIN[report.verified]
   const verified =
     where === ''
@@ -93,7 +93,7 @@ export function sayReport(
         : `, ${bad(`${mismatches.length} different when run again ${where}`)}`
   const verdict =
     failures.length === 0 ? 'no failures' : `${failures.length} ${failures.length === 1 ? 'fails' : 'fail'}`
-  say(
+  printLine(
     `${mark(failures.length + mismatches.length === 0)} ${strong(`${plural(report.seeds, 'seed')} in ${seconds(report.wallMs)}: ${verdict}`)}${verified}`,
   )
 }
@@ -101,30 +101,37 @@ export function sayReport(
 const MAX_NAMED = 10
 
 /** Names the files of `--out`, and how to replay the first. `project`: null for a lesson, which `run` refuses. */
-export function sayWritten(files: string[], project: string | null, cluster = false, before: string[] = []): void {
+export function printWrittenFiles(
+  files: string[],
+  project: string | null,
+  cluster = false,
+  before: string[] = [],
+): void {
   const [first] = files
   if (first === undefined) return
   const more = files.length > MAX_NAMED ? ` and ${files.length - MAX_NAMED} more` : ''
-  say(dim(`  wrote ${plain(files.slice(0, MAX_NAMED).join(', '))}${more}`))
+  printLine(dim(`  wrote ${escapeControlChars(files.slice(0, MAX_NAMED).join(', '))}${more}`))
   if (project === null) return
   const options = optionsText({ cluster, before, schedule: first })
-  say(dim(`  replay one: faultline run ${plain(shellQuote(project) + options)}`))
+  printLine(dim(`  replay one: faultline run ${escapeControlChars(shellQuote(project) + options)}`))
 }
 
 function sayGroup(group: FailedSeed[], again: string): void {
   const best = group.reduce((a, b) => (cost(b) < cost(a) ? b : a))
   const others = group.filter((failure) => failure !== best).map((failure) => failure.run.seed)
-  say(`${mark(false)} ${strong(plain(signatureOf(best.run.broken[0]!)))} ${dim(`(${plural(group.length, 'seed')})`)}`)
-  say(indent(bad(plain(best.run.broken[0]!.message)), '    '))
-  if (best.injected.length === 0) say('    without any fault')
+  printLine(
+    `${mark(false)} ${strong(escapeControlChars(getViolationSignature(best.run.broken[0]!)))} ${dim(`(${plural(group.length, 'seed')})`)}`,
+  )
+  printLine(indent(bad(escapeControlChars(best.run.broken[0]!.message)), '    '))
+  if (best.injected.length === 0) printLine('    without any fault')
   else
-    say(
+    printLine(
       `    seed ${best.run.seed}, ${best.shrunk ? `${plural(best.injected.length, 'fault')} of the ${best.run.injected.length} drawn` : 'as drawn'}:`,
     )
-  for (const injected of best.injected) say(`      ${plain(describe(injected))}`)
-  say(
+  for (const injected of best.injected) printLine(`      ${escapeControlChars(describeInjection(injected))}`)
+  printLine(
     dim(
-      `    run it again: ${plain(again)} --seeds ${best.run.seed}${others.length > 0 ? `; also ${others.slice(0, 12).join(', ')}${others.length > 12 ? ', ...' : ''}` : ''}`,
+      `    run it again: ${escapeControlChars(again)} --seeds ${best.run.seed}${others.length > 0 ? `; also ${others.slice(0, 12).join(', ')}${others.length > 12 ? ', ...' : ''}` : ''}`,
     ),
   )
 }
@@ -133,14 +140,18 @@ function sayGroup(group: FailedSeed[], again: string): void {
 const cost = ({ injected, shrunk }: FailedSeed): number => injected.length + (shrunk ? 0 : 100)
 
 function sayMismatch({ seed, hashes, difference }: Mismatch): void {
-  say(
+  printLine(
     `${mark(false)} ${strong(`seed ${seed} gives a different log when run again`)} ${dim(`${hashes[0].slice(0, 12)} and ${hashes[1].slice(0, 12)}`)}`,
   )
   if (!difference) {
-    say('    two more runs gave identical logs, so the difference depends on what ran before')
+    printLine('    two more runs gave identical logs, so the difference depends on what ran before')
     return
   }
-  say(`    the first difference is at event ${difference.seq}:`)
-  say(`      first    ${plain(difference.left ? canonicalEvent(difference.left) : 'no more events')}`)
-  say(`      again    ${plain(difference.right ? canonicalEvent(difference.right) : 'no more events')}`)
+  printLine(`    the first difference is at event ${difference.seq}:`)
+  printLine(
+    `      first    ${escapeControlChars(difference.left ? canonicalEvent(difference.left) : 'no more events')}`,
+  )
+  printLine(
+    `      again    ${escapeControlChars(difference.right ? canonicalEvent(difference.right) : 'no more events')}`,
+  )
 }

@@ -1,8 +1,8 @@
-import { bad, dim, mark, say, seconds, strong } from './print.ts'
-import { indent, plain } from '../../lib/terminal-text.ts'
+import { bad, dim, mark, printLine, seconds, strong } from './print.ts'
+import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
-import { labelOf } from '../../authoring/variants.ts'
-import { learnerReads } from '../../authoring/learner-feedback.ts'
+import { formatVariantLabel } from '../../authoring/variants.ts'
+import { listLearnerFeedback } from '../../authoring/learner-feedback.ts'
 
 /**
  * Returns a function that reports each variant. If the checks cannot run at all, the reason is the same for every
@@ -20,21 +20,23 @@ export function variantReporter(): (report: VariantReport) => void {
 }
 
 function sayVariant({ kind, name, ok, summary, problems, wallMs, cached }: VariantReport): void {
-  const label = labelOf({ kind, name })
-  say(`  ${mark(ok)} ${label.padEnd(36)} ${plain(summary)}  ${dim(cached ? 'cached' : seconds(wallMs))}`)
+  const label = formatVariantLabel({ kind, name })
+  printLine(
+    `  ${mark(ok)} ${label.padEnd(36)} ${escapeControlChars(summary)}  ${dim(cached ? 'cached' : seconds(wallMs))}`,
+  )
   for (const problem of problems) {
-    const [first = '', ...more] = plain(problem).split('\n')
-    say(`      ${bad(first)}`)
-    if (more.length > 0) say(dim(indent(more.join('\n'), '        ')))
+    const [first = '', ...more] = escapeControlChars(problem).split('\n')
+    printLine(`      ${bad(first)}`)
+    if (more.length > 0) printLine(dim(indent(more.join('\n'), '        ')))
   }
 }
 
 /** Prints what the page would show a learner with these files. */
-export function sayReads({ results }: VariantReport): void {
-  say(`    ${strong('A learner with the starter reads:')}`)
-  for (const { title, message, hint } of learnerReads(results)) {
-    say(`      ${plain(title)}`)
+export function printStarterFeedback({ results }: VariantReport): void {
+  printLine(`    ${strong('A learner with the starter reads:')}`)
+  for (const { title, message, hint } of listLearnerFeedback(results)) {
+    printLine(`      ${escapeControlChars(title)}`)
     for (const line of [message, hint === '' ? '' : `Hint: ${hint}`])
-      if (line !== '') say(indent(plain(line), '        '))
+      if (line !== '') printLine(indent(escapeControlChars(line), '        '))
   }
 }

@@ -4,7 +4,7 @@ import type { AuthorCommand } from '../commands/author.ts'
 import type { CheckCommand } from '../commands/check.ts'
 import type { LessonsCommand } from '../commands/lessons.ts'
 import type { MutateCommand } from '../commands/mutate.ts'
-import { ending } from './help-examples.ts'
+import { createHelpFooter } from './help-examples.ts'
 import { asCount, asPort, asSeeds } from '../input/options.ts'
 import { JSON_OPTION, type Done } from './shared.ts'
 import type { EditionsCommand } from '../commands/editions.ts'
@@ -55,7 +55,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .option('--no-cache', 'run everything, including what has not changed since it last passed')
     .option('--jobs <n>', 'how many sandboxes run at a time (default: one per core, at most 4)', asCount)
     .option('--sandbox-memory <mb>', 'replace a sandbox that has grown beyond this size (default: 1000)', asCount)
-    .addHelpText('after', ending('check'))
+    .addHelpText('after', createHelpFooter('check'))
     .action(async (paths: string[], options: CheckCommand) =>
       done(await (await import('../commands/check.ts')).checkCommand(paths, options)),
     )
@@ -69,7 +69,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .argument('[path...]', 'lessons, parts or templates (default: the whole course)')
     .option('-m, --message <text>', 'for a built-in lesson or template: tell instructors what changes')
     .addOption(new Option('--check', 'write nothing, and fail if something is not archived').conflicts('message'))
-    .addHelpText('after', ending('archive'))
+    .addHelpText('after', createHelpFooter('archive'))
     .action(async (paths: string[], options: ArchiveCommand) =>
       done(await (await import('../commands/archive.ts')).archiveCommand(paths, options)),
     )
@@ -81,7 +81,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .argument('[part...]', 'describe the lessons of these built-in parts')
     .option('--course <folder>', 'your course', '.')
     .option(...JSON_OPTION)
-    .addHelpText('after', ending('lessons'))
+    .addHelpText('after', createHelpFooter('lessons'))
     .action(async (parts: string[], options: LessonsCommand) =>
       done((await import('../commands/lessons.ts')).lessonsCommand(parts, options)),
     )
@@ -96,7 +96,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .option('--course <folder>', 'your course', '.')
     .option('--diff', 'show every changed line')
     .option('--adopt', 'record the latest edition in course.yaml')
-    .addHelpText('after', ending('editions'))
+    .addHelpText('after', createHelpFooter('editions'))
     .action(async (lessons: string[], options: EditionsCommand) =>
       done((await import('../commands/editions.ts')).editionsCommand(lessons, options)),
     )
@@ -107,7 +107,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .description(
       'Writes the files of something new, which works as it stands. docs/teaching/AUTHORING.md explains them.',
     )
-    .addHelpText('after', ending('new'))
+    .addHelpText('after', createHelpFooter('new'))
   make
     .command('course')
     .description('Creates a course: a folder with lessons/, its first part and a lesson that runs.')
@@ -163,7 +163,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     )
     .option('--no-browser', 'only print the address')
     .option('--jobs <n>', 'how many sandboxes run at a time (default: one per core, at most 4)', asCount)
-    .addHelpText('after', ending('author'))
+    .addHelpText('after', createHelpFooter('author'))
     .action(async (lesson: string, options: AuthorCommand) =>
       done(await (await import('../commands/author.ts')).authorCommand(lesson, options)),
     )
@@ -174,7 +174,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .description(
       'Turns a course from elsewhere into lessons, and lists what cannot be carried over (docs/teaching/AUTHORING.md).',
     )
-    .addHelpText('after', ending('import'))
+    .addHelpText('after', createHelpFooter('import'))
     .command('tutorialkit')
     .description('Imports a TutorialKit course: its texts, files and solutions.')
     .argument('<dir>', 'the folder of the course, in which src/ is')
@@ -194,7 +194,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .option('--errors', 'try only mistakes on the error path')
     .option('--jobs <n>', 'how many sandboxes run at a time (default: one per core, at most 4)', asCount)
     .option(...JSON_OPTION)
-    .addHelpText('after', ending('mutate'))
+    .addHelpText('after', createHelpFooter('mutate'))
     .action(async (lesson: string, options: MutateCommand) =>
       done(await (await import('../commands/mutate.ts')).mutateCommand(lesson, options)),
     )

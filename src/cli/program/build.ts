@@ -3,7 +3,7 @@ import type { AutograderOptions } from '../../publish/autograder/options.ts'
 import { PLATFORMS } from '../../publish/autograder/platforms.ts'
 import type { BuildCommand } from '../commands/build.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { ending } from './help-examples.ts'
+import { createHelpFooter } from './help-examples.ts'
 import type { Done } from './shared.ts'
 
 /** The command that turns a course into something to publish, and the one that its autograders run. */
@@ -59,7 +59,7 @@ export function addBuildCommand(program: Command, done: Done): void {
     .option('--lesson <dir>', 'with --autograder: the lesson to grade, by its folder or its name')
     .option('--withheld <folder>', 'with --autograder gradescope: checks and seeds that learners do not get')
     .option('--download-from <url>', 'with --autograder github or classroom50: where you will publish the grader')
-    .addHelpText('after', ending('build'))
+    .addHelpText('after', createHelpFooter('build'))
     .action(async (dir: string, options: BuildCommand & Partial<AutograderOptions>) => done(await build(dir, options)))
 
   program

@@ -2,8 +2,8 @@ import { Option, type Command } from 'commander'
 import type { CertifyCommand } from '../commands/certify.ts'
 import type { NewIssuer } from '../commands/issuer.ts'
 import type { VerifyCommand } from '../commands/verify.ts'
-import { ending } from './help-examples.ts'
-import { asPercent, gather } from '../input/options.ts'
+import { createHelpFooter } from './help-examples.ts'
+import { asPercent, collectRepeated } from '../input/options.ts'
 import type { Done } from './shared.ts'
 
 /** Commands that issue and verify badges. */
@@ -27,9 +27,13 @@ export function addCertificateCommands(program: Command, done: Done): void {
         .argParser(asPercent)
         .default(1, '100%'),
     )
-    .option('--reissue <learner>', "replace this learner's revoked or outdated badges; can be repeated", gather)
+    .option(
+      '--reissue <learner>',
+      "replace this learner's revoked or outdated badges; can be repeated",
+      collectRepeated,
+    )
     .option('--dry-run', 'show who would get which badge, and sign nothing')
-    .addHelpText('after', ending('certify'))
+    .addHelpText('after', createHelpFooter('certify'))
     .action(async (results: string, options: CertifyCommand) =>
       done(await (await import('../commands/certify.ts')).certifyCommand(results, options)),
     )
@@ -42,14 +46,18 @@ export function addCertificateCommands(program: Command, done: Done): void {
         'behind it again.',
     )
     .argument('<badge>', 'its picture, its .jwt file, its certificate, or its number')
-    .requiredOption('--issuer <file>', 'issuer.json of an issuer that you trust; can be repeated', gather)
+    .requiredOption('--issuer <file>', 'issuer.json of an issuer that you trust; can be repeated', collectRepeated)
     .option('--email <address>', 'check whether the badge was issued to this address')
-    .option('--evidence <file>', 'an evidence file, or a folder of them, to run again; can be repeated', gather)
+    .option(
+      '--evidence <file>',
+      'an evidence file, or a folder of them, to run again; can be repeated',
+      collectRepeated,
+    )
     .option('--course <folder>', 'the course, for the evidence', '.')
     .option('--json', 'print {"genuine","problems","notes","badge","number","repeated","runs","emailMatches"}')
     .addHelpText(
       'after',
-      () => `${ending('verify')()}
+      () => `${createHelpFooter('verify')()}
 For a genuine badge: 3 if its run could not be repeated, 4 if it was not issued to --email.`,
     )
     .action(async (badge: string, options: VerifyCommand) =>
@@ -66,7 +74,7 @@ function addIssuerCommands(program: Command, done: Done): void {
       'Manages the folder of someone who issues badges (docs/teaching/CERTIFICATES.md). The passphrase of the ' +
         'signing key comes from FAULTLINE_PASSPHRASE, or is asked for.',
     )
-    .addHelpText('after', ending('issuer'))
+    .addHelpText('after', createHelpFooter('issuer'))
   const command = (name: string, description: string): Command =>
     issuer.command(name).description(description).argument('<dir>', "the issuer's folder")
   command('new', 'Makes the folder, with a first signing key.')

@@ -2,8 +2,8 @@ import { Option, type Command } from 'commander'
 import type { GradeCommand } from '../commands/grade.ts'
 import type { TestCommand } from '../commands/test.ts'
 import { GRADED_RUNS } from '../../contract/grade.ts'
-import { ending } from './help-examples.ts'
-import { asCount, asPoints, asSeeds, asShard, gather } from '../input/options.ts'
+import { createHelpFooter } from './help-examples.ts'
+import { asCount, asPoints, asSeeds, asShard, collectRepeated } from '../input/options.ts'
 import { CLUSTER_OPTION, JSON_OPTION, type Done } from './shared.ts'
 import { BEFORE } from './projects.ts'
 
@@ -34,7 +34,7 @@ export function addGradingCommands(program: Command, done: Done): void {
       'find the point of no return of each failed check: the last moment from which it could still have passed',
     )
     .option(...CLUSTER_OPTION)
-    .addHelpText('after', ending('test'))
+    .addHelpText('after', createHelpFooter('test'))
     .action(async (dir: string, options: TestCommand) =>
       done(await (await import('../commands/test.ts')).testCommand(dir, options)),
     )
@@ -63,11 +63,15 @@ export function addGradingCommands(program: Command, done: Done): void {
     )
     .option('--column <name>', "the assignment's name in the gradebook, if it is not the lesson's title")
     .option('--out-of <points>', "the assignments' maximum in the gradebook, where its file does not say it", asPoints)
-    .option('--roster <file>', 'a table of the class, with names and with addresses or logins; can be repeated', gather)
+    .option(
+      '--roster <file>',
+      'a table of the class, with names and with addresses or logins; can be repeated',
+      collectRepeated,
+    )
     .option(
       '--times <file>',
       "when learners submitted: Moodle's grading worksheet, or a table of your own; can be repeated",
-      gather,
+      collectRepeated,
     )
     .option('--trust-file-times', 'use the times of the files, even if they look like those of one download')
     .addOption(
@@ -90,7 +94,7 @@ export function addGradingCommands(program: Command, done: Done): void {
     )
     .option('--shard <i/n>', 'grade only this part of them, such as 2/8', asShard)
     .option('--json', 'print {"out","learners","results","unclear","unused","missing","problems"}')
-    .addHelpText('after', ending('grade'))
+    .addHelpText('after', createHelpFooter('grade'))
     .action(async (dir: string, options: GradeCommand) =>
       done(await (await import('../commands/grade.ts')).gradeCommand(dir, options)),
     )

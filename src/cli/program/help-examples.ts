@@ -70,7 +70,7 @@ function lookAround(dir: string): Here {
 
 const slashed = (place: string): string => place.replaceAll(path.sep, '/')
 
-export function examplesIn(dir: string): Record<Topic, string[]> {
+export function buildHelpExamples(dir: string): Record<Topic, string[]> {
   const { lesson, part, mutant, project } = lookAround(dir)
   return {
     all: [
@@ -171,8 +171,8 @@ const EXIT_CODES = 'Exit code: 0 success, 1 something failed, 2 it could not run
 const OF_THE_COMMAND = 'Exit code: that of the command, or 2 if it could not run.'
 
 /** A function, so that only the help that is shown looks at the folder. */
-export const ending = (topic: Topic) => (): string => {
-  const lines = examplesIn('.')[topic]
+export const createHelpFooter = (topic: Topic) => (): string => {
+  const lines = buildHelpExamples('.')[topic]
   const heading = lines.some((line) => /\bDIR\b/.test(line)) ? 'Examples (DIR is a folder of yours)' : 'Examples'
   const more = topic === 'all' ? 'Run npx faultline COMMAND --help for the options of a command.\n\n' : ''
   const docs = path.relative('.', path.join(ROOT, 'docs'))

@@ -1,5 +1,5 @@
 import { Command } from 'commander'
-import { ending } from './help-examples.ts'
+import { createHelpFooter } from './help-examples.ts'
 import { addAuthoringCommands } from './authoring.ts'
 import { addBuildCommand } from './build.ts'
 import { addCertificateCommands } from './certificates.ts'
@@ -17,7 +17,7 @@ export function makeProgram(done: Done): Command {
     )
     .option('-V, --version', 'show the version, with a digest of the sources that can change a grade')
     .helpOption('-h, --help', 'show this help')
-    .addHelpText('after', ending('all'))
+    .addHelpText('after', createHelpFooter('all'))
     .enablePositionalOptions()
     .exitOverride()
     .showHelpAfterError('Run `faultline --help` or `faultline COMMAND --help` to see what you can do.')

@@ -9,7 +9,7 @@ import type { KubectlCommand } from '../commands/kubectl.ts'
 import type { OpenCommand } from '../commands/open.ts'
 import type { RunCommand } from '../commands/run.ts'
 import type { SwarmCommand } from '../commands/swarm.ts'
-import { ending } from './help-examples.ts'
+import { createHelpFooter } from './help-examples.ts'
 import { DEFAULT_CONTROL, IDLE_FRAME, withHostOptions } from '../host/options.ts'
 import {
   asAmount,
@@ -18,7 +18,7 @@ import {
   asPort,
   asSeed,
   asSeedRanges,
-  gather,
+  collectRepeated,
   KUBECTL_OPTION,
 } from '../input/options.ts'
 import { KEPT } from '../../node/sandbox/places.ts'
@@ -27,23 +27,23 @@ import { CLUSTER_OPTION, JSON_OPTION, type Done } from './shared.ts'
 const SEARCH_KUBECTL = [
   KUBECTL_OPTION[0],
   'a command for the cluster, instead of those in the scenario file: "rollout restart deployment/orders [@1s]"; can be repeated',
-  gather,
+  collectRepeated,
 ] as const
 
 export const BEFORE = [
   '--before <text>',
   'run a command in a service\'s container before its program, such as "orders alembic upgrade head"; can be repeated',
-  gather,
+  collectRepeated,
 ] as const
 const SETUP = [
   '--setup <text>',
   'a request to send once before anything is tried: "POST http://localhost:8001/seed [BODY]"; can be repeated',
-  gather,
+  collectRepeated,
 ] as const
 const HEADER = [
   '--header <text>',
   'a header for every request, such as "Authorization: Bearer abc"; can be repeated',
-  gather,
+  collectRepeated,
 ] as const
 
 /** Commands that run a project, or search it for failures. */
@@ -67,17 +67,17 @@ export function addProjectCommands(program: Command, done: Done): void {
     .option(
       '--request <text>',
       'send a request, such as "GET http://orders:8001/x [BODY] [@2s]"; can be repeated',
-      gather,
+      collectRepeated,
     )
     .option(
       '--fault <json>',
       'inject a fault, such as {"type": "latency", "latency": 3000, "to": "payments", "at": "2s"}, or the faults in a file; can be repeated',
-      gather,
+      collectRepeated,
     )
     .option(...KUBECTL_OPTION)
     .option('--schedule <file>', 'replay a run that swarm, explore or host has recorded: its seed, commands and length')
     .option(...CLUSTER_OPTION)
-    .addHelpText('after', ending('run'))
+    .addHelpText('after', createHelpFooter('run'))
     .action(async (dir: string, options: RunCommand) =>
       done(await (await import('../commands/run.ts')).runCommand(dir, options)),
     )
@@ -95,10 +95,14 @@ export function addProjectCommands(program: Command, done: Done): void {
         .default(45e9, '45s'),
     )
     .option('--no-start', 'only read the project')
-    .option('--before <text>', "run a command in a service's container before its program, as with `run`", gather)
+    .option(
+      '--before <text>',
+      "run a command in a service's container before its program, as with `run`",
+      collectRepeated,
+    )
     .option('--json', 'print only {"findings","working","responses"}')
     .option(...CLUSTER_OPTION)
-    .addHelpText('after', ending('doctor'))
+    .addHelpText('after', createHelpFooter('doctor'))
     .action(async (dir: string, options: DoctorCommand) =>
       done(await (await import('../commands/doctor.ts')).doctorCommand(dir, options)),
     )
@@ -107,12 +111,12 @@ export function addProjectCommands(program: Command, done: Done): void {
     .summary('run the services of a project with real ports, in real time')
     .argument('<dir>', 'the project: the folder with its compose.yaml')
     .option('--lesson <dir>', 'let the outside world of this lesson respond for hosts that no service provides')
-    .addHelpText('after', ending('host'))
+    .addHelpText('after', createHelpFooter('host'))
     .action(async (dir: string, options: HostCommand & { lesson?: string }) => {
       const world =
         options.lesson === undefined
           ? undefined
-          : await (await import('../../node/find-lessons.ts')).worldOf(options.lesson)
+          : await (await import('../../node/find-lessons.ts')).loadLessonWorld(options.lesson)
       const [{ createProcessRuntime }, { hostToken }] = await Promise.all([
         import('../../node/sandbox/index.ts'),
         import('../open/token.ts'),
@@ -141,7 +145,7 @@ export function addProjectCommands(program: Command, done: Done): void {
         .default(DEFAULT_CONTROL),
     )
     .passThroughOptions()
-    .addHelpText('after', ending('kubectl'))
+    .addHelpText('after', createHelpFooter('kubectl'))
     .action(async (dir: string, args: string[], options: KubectlCommand) =>
       done(await (await import('../commands/kubectl.ts')).kubectlCommand(dir, args, options)),
     )
@@ -161,7 +165,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .option('--no-browser', 'only print the address')
     .option('--finding <file>', 'open the debugger on a finding that `faultline swarm --out` has saved')
     .option(...CLUSTER_OPTION)
-    .addHelpText('after', ending('open'))
+    .addHelpText('after', createHelpFooter('open'))
     .action(async (dir: string, options: OpenCommand) =>
       done(await (await import('../commands/open.ts')).openCommand(dir, options)),
     )
@@ -177,7 +181,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .option('--solution', "write the lesson's solution instead of its starter")
     .option(...JSON_OPTION)
     .option(...CLUSTER_OPTION)
-    .addHelpText('after', ending('export'))
+    .addHelpText('after', createHelpFooter('export'))
     .action(async (from: string, options: ExportCommand) =>
       done(await (await import('../commands/export.ts')).exportCommand(from, options)),
     )
@@ -209,7 +213,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .option(
       '--request <text>',
       'a request that drives the lab, instead of swarm.yaml, the checks or the OpenAPI descriptions: "GET http://orders:8001/x [BODY] [@2s]"; can be repeated',
-      gather,
+      collectRepeated,
     )
     .option(...HEADER)
     .option(...BEFORE)
@@ -228,7 +232,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     )
     .option('--jobs <n>', 'how many sandboxes run at a time', asCount)
     .option(...CLUSTER_OPTION)
-    .addHelpText('after', ending('swarm'))
+    .addHelpText('after', createHelpFooter('swarm'))
     .action(async (dir: string, options: SwarmCommand, command: Command) => {
       const hasSeeds = command.getOptionValueSource('seeds') !== 'default'
       done(await (await import('../commands/swarm.ts')).swarmCommand(dir, { ...options, hasSeeds }))
@@ -258,7 +262,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .option(
       '--request <text>',
       'a request to send at that moment, instead of those in explore.yaml: "POST http://orders:8001/x [BODY] [@100ms]"; can be repeated',
-      gather,
+      collectRepeated,
     )
     .option(...HEADER)
     .option(...BEFORE)
@@ -273,7 +277,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     )
     .option('--jobs <n>', 'how many sandboxes run at a time', asCount)
     .option(...CLUSTER_OPTION)
-    .addHelpText('after', ending('explore'))
+    .addHelpText('after', createHelpFooter('explore'))
     .action(async (dir: string, options: ExploreCommand) =>
       done(await (await import('../commands/explore.ts')).exploreCommand(dir, options)),
     )
@@ -288,7 +292,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .option('--json', 'print the journal, as chaoslib writes it')
     .option('--journal <file>', 'write the journal to this file')
     .option(...CLUSTER_OPTION)
-    .addHelpText('after', ending('chaos'))
+    .addHelpText('after', createHelpFooter('chaos'))
     .action(async (experiment: string, dir: string, options: ChaosCommand) =>
       done(await (await import('../commands/chaos.ts')).chaosCommand(experiment, dir, options)),
     )
@@ -297,7 +301,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .command('promtool')
     .summary('test alerting rules')
     .description("Does what Prometheus' own promtool does with unit tests for rules (docs/projects/SERVERS.md).")
-    .addHelpText('after', ending('promtool'))
+    .addHelpText('after', createHelpFooter('promtool'))
     .command('test')
     .description('Runs unit tests.')
     .command('rules')
@@ -311,7 +315,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .description(
       'Packs are compiled Python packages of the sandbox, such as NumPy. A service loads one at its first import (docs/projects/PACKS.md).',
     )
-    .addHelpText('after', ending('pack'))
+    .addHelpText('after', createHelpFooter('pack'))
   pack
     .command('list')
     .description('Names all packs, with their versions.')
@@ -338,7 +342,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .showHelpAfterError('Put -- before the command: npx faultline exec DIR -- python -m pytest -q')
     .option('--seed <n>', 'the seed for random numbers', asSeed, 1)
     .option('--json', 'print {"code","detail","stdout","stderr"}')
-    .addHelpText('after', ending('exec'))
+    .addHelpText('after', createHelpFooter('exec'))
     .action(async (dir: string, command: string[], options: ExecCommand) =>
       done(await (await import('../commands/exec.ts')).execCommand(dir, command, options)),
     )

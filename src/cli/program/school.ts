@@ -2,7 +2,7 @@ import { InvalidArgumentError, Option, type Command } from 'commander'
 import { GRADED_RUNS } from '../../contract/grade.ts'
 import type { BackupCommand } from '../commands/backup.ts'
 import type { ServeCommand, WorkerCommand } from '../commands/serve.ts'
-import { ending } from './help-examples.ts'
+import { createHelpFooter } from './help-examples.ts'
 import { asAmount, asCount, asPort } from '../input/options.ts'
 import type { Done } from './shared.ts'
 
@@ -59,7 +59,7 @@ export function addSchoolCommands(program: Command, done: Done): void {
     .option('--dry-run', 'only say what this course would do to the school’s grades, drafts and running exams')
     .option('--yes', 'do not ask before a change of the course changes grades')
     .option('--renamed <old=new...>', 'move a renamed lesson’s grades, rules and drafts to its new id')
-    .addHelpText('after', ending('serve'))
+    .addHelpText('after', createHelpFooter('serve'))
     .action(async (course: string, options: ServeCommand) =>
       done(await (await import('../commands/serve.ts')).serveCommand(course, options)),
     )
@@ -67,7 +67,7 @@ export function addSchoolCommands(program: Command, done: Done): void {
   withGrading(schoolCommand(program, 'worker'), asCount)
     .summary('grade for a school on another machine')
     .description('Grades the submissions of the school whose PostgreSQL is in DATABASE_URL. Give it the same course.')
-    .addHelpText('after', ending('worker'))
+    .addHelpText('after', createHelpFooter('worker'))
     .action(async (course: string, options: WorkerCommand) =>
       done(await (await import('../commands/serve.ts')).workerCommand(course, options)),
     )
@@ -77,7 +77,7 @@ export function addSchoolCommands(program: Command, done: Done): void {
     .description('Backs up the embedded database of a stopped school, or the PostgreSQL in DATABASE_URL at any time.')
     .argument('<file>', 'the file to write')
     .option('--data <folder>', 'the school’s data folder, if it uses the embedded database')
-    .addHelpText('after', ending('backup'))
+    .addHelpText('after', createHelpFooter('backup'))
     .action(async (file: string, options: BackupCommand) =>
       done(await (await import('../commands/backup.ts')).backupCommand(file, options)),
     )
@@ -89,7 +89,7 @@ export function addSchoolCommands(program: Command, done: Done): void {
     )
     .argument('<file>', 'the backup')
     .option('--data <folder>', 'the new data folder, for the embedded database')
-    .addHelpText('after', ending('restore'))
+    .addHelpText('after', createHelpFooter('restore'))
     .action(async (file: string, options: BackupCommand) =>
       done(await (await import('../commands/backup.ts')).restoreCommand(file, options)),
     )

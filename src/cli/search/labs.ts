@@ -8,14 +8,14 @@ import { startAll } from '../../checks/grade/wait-until-ready.ts'
 import { controlPlane } from '../../servers/kubernetes/control-plane.ts'
 import { withPostgres } from '../../servers/postgres/process.ts'
 import { createProcessFactory } from '../../process/factory.ts'
-import { luaOf } from '../../process/lua.ts'
+import { loadLuaModule } from '../../process/lua.ts'
 import type { World } from '../../kernel/index.ts'
 import { newWorld } from '../../runtime/engine/new-world.ts'
 import { runRequest } from '../../runtime/run-request.ts'
-import type { Inside } from '../../node/sandbox/enter-sandbox.ts'
+import type { SandboxContext } from '../../node/sandbox/enter-sandbox.ts'
 
 /** `alive` sends a heartbeat, because one run of a busy lab may take minutes. */
-export interface SearchInside extends Inside {
+export interface SearchInside extends SandboxContext {
   alive?(): void
 }
 
@@ -33,7 +33,7 @@ export function makeWorld(
     request: run,
     factory,
     controlPlane,
-    lua: () => luaOf(pool.optional),
+    lua: () => loadLuaModule(pool.optional),
     ...(wrap ? { wrap } : {}),
     onEvents: (event) => {
       alive?.()

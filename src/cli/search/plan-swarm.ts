@@ -1,5 +1,5 @@
 import { MAX_GATHERED, type PlainRequest, type Scenario } from '../../checks/explore/scenario.ts'
-import { planned, type WrittenScenario } from '../../checks/scenario/scenario-file.ts'
+import { scheduleRequests, type WrittenScenario } from '../../checks/scenario/scenario-file.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { Reach } from '../../contract/workload.ts'
 import { nothingSchema, plannedSchema, reachListSchema, type Project } from './messages.ts'
@@ -13,7 +13,7 @@ const SOURCES: Record<string, string> = {
   root: "the services' root addresses",
 }
 
-export interface Planned {
+export interface PlannedSwarm {
   scenario: Scenario
   source: string
   /** What each endpoint gets without faults. */
@@ -31,13 +31,13 @@ export async function planSwarm(
   { dir, project, seed }: { dir: string; project: Project; seed: number },
   { written, before: _before, ...rest }: WrittenScenario,
   source: string | null,
-): Promise<Planned> {
+): Promise<PlannedSwarm> {
   const asked = source === OF_CHECKS ? written.slice(0, MAX_GATHERED) : written
   const checks = written.map(({ request }) => request)
   const plan =
     source === null || (source === OF_CHECKS && rest.general)
       ? await findRequests(sandbox, dir, project, rest, seed, checks)
-      : { scenario: { ...rest, requests: planned(asked, rest.length) }, source, reach: [], notes: [] }
+      : { scenario: { ...rest, requests: scheduleRequests(asked, rest.length) }, source, reach: [], notes: [] }
   await sandbox.call({ kind: 'swarm.open', project, scenario: plan.scenario }, nothingSchema)
   const reach = await sandbox.call({ kind: 'swarm.reach', seed }, reachListSchema)
   return { ...plan, reach: [...reach, ...plan.reach] }
@@ -50,7 +50,7 @@ async function findRequests(
   given: Scenario,
   seed: number,
   checks: PlainRequest[],
-): Promise<Planned> {
+): Promise<PlannedSwarm> {
   const { problem, sources, ...plan } = await sandbox.call(
     { kind: 'swarm.plan', project, scenario: given, seed, checks },
     plannedSchema,

@@ -4,7 +4,7 @@ import type { PlainRequest } from '../../contract/swarm.ts'
 import { recordChecks } from '../../runtime/engine/record-checks.ts'
 import { runProgram } from '../../runtime/engine/run-program.ts'
 import { runRequest } from '../../runtime/run-request.ts'
-import type { Inside } from '../../node/sandbox/enter-sandbox.ts'
+import type { SandboxContext } from '../../node/sandbox/enter-sandbox.ts'
 import type { Project } from './messages.ts'
 import { makeWorld } from './labs.ts'
 
@@ -12,7 +12,7 @@ const SEED = 1
 
 /** Returns the different requests that a project's checks send. They show which traffic its author expects. */
 export async function requestsOfChecks(
-  inside: Inside,
+  inside: SandboxContext,
   { files, lab }: Project,
   checks: Files,
 ): Promise<PlainRequest[]> {

@@ -5,7 +5,7 @@ import { withSetUp } from '../../checks/scenario/set-up.ts'
 import { parseHeader } from '../../checks/scenario/written-request.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { readKubectl, readRequest } from '../input/run-inputs.ts'
 import { requestsSchema } from './messages.ts'
 import { SearchSandbox } from './sandbox.ts'
@@ -82,7 +82,7 @@ export async function resolveScenario(
 }
 
 /** All set-up steps of a search, which `faultline run` needs to replay one of its schedules. */
-export const setUpOf = ({ before = [] }: ScenarioOptions, written: WrittenScenario): string[] => [
+export const listSetUpSteps = ({ before = [] }: ScenarioOptions, written: WrittenScenario): string[] => [
   ...before,
   ...written.before.map(({ text }) => text),
 ]
@@ -96,6 +96,6 @@ function readHeader(text: string) {
   try {
     return parseHeader(text, `--header "${text}"`)
   } catch (error) {
-    throw new UsageError(messageOf(error))
+    throw new UsageError(getErrorMessage(error))
   }
 }

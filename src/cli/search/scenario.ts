@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Header } from '../../checks/explore/scenario.ts'
 import { parseScenario, type ScenarioFile, type WrittenScenario } from '../../checks/scenario/scenario-file.ts'
@@ -13,7 +13,7 @@ export function readScenario(
   services: string[],
   headers: Header[] = [],
 ): WrittenScenario | null {
-  const text = textOf(files, name)
+  const text = getFileText(files, name)
   if (text === undefined) return null
   const file = path.join(dir, name)
   const problems: SourceProblem[] = []

@@ -4,12 +4,12 @@ import type { LabEvent } from '../../contract/events.ts'
 import type { ProcessFactory } from '../../contract/process.ts'
 import { DEFAULT_EPOCH } from '../../contract/run.ts'
 import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
-import { explore, type Explored } from '../../checks/explore/explore.ts'
+import { explore, type ExploreResult } from '../../checks/explore/explore.ts'
 import { bisectBranch } from '../../checks/explore/failed-branch.ts'
 import { Histories } from '../../checks/explore/process-hashes.ts'
 import { Planner } from '../../checks/explore/discover/planner.ts'
-import { Swarm, worldSeedOf } from '../../checks/explore/swarm.ts'
-import { printedCauseIn } from '../../checks/grade/cause/printed-cause.ts'
+import { Swarm, toWorldSeed } from '../../checks/explore/swarm.ts'
+import { createCauseFinder } from '../../checks/grade/cause/printed-cause.ts'
 import { findWhatBreaks, type Deps, type Task } from '../../checks/rules/search.ts'
 import { chaosLab } from '../../checks/grade/experiment/lab.ts'
 import type { Call, Project } from './messages.ts'
@@ -46,7 +46,7 @@ export class Searcher {
       case 'requests':
         return requestsOfChecks(this.#inside, call.project, call.checks)
       case 'swarm.plan':
-        return this.#plannerOf(call.project).plan(worldSeedOf(call.seed), call.scenario, {
+        return this.#plannerOf(call.project).plan(toWorldSeed(call.seed), call.scenario, {
           sent: [],
           checks: call.checks,
         })
@@ -79,7 +79,7 @@ export class Searcher {
     this.#swarm = new Swarm({
       lab: project.lab,
       scenario,
-      causeIn: printedCauseIn(project),
+      causeIn: createCauseFinder(project),
       boot: this.#plannerOf(project).boot,
     })
     return null
@@ -87,7 +87,7 @@ export class Searcher {
 
   /** A sandbox serves one project. */
   #plannerOf(project: Project): Planner {
-    return (this.#planner ??= new Planner({ ...project, causeIn: printedCauseIn(project) }, (seed) =>
+    return (this.#planner ??= new Planner({ ...project, causeIn: createCauseFinder(project) }, (seed) =>
       bootLab(this.#inside, project, seed, { wrap: this.#honest }),
     ))
   }
@@ -126,7 +126,7 @@ export class Searcher {
   #explore(
     { project, scenario, setup, seed, bounds }: Extract<Call, { kind: 'explore' }>,
     tell: Tell,
-  ): Promise<Explored> {
+  ): Promise<ExploreResult> {
     const histories = new Histories()
     const boot = () => bootLab(this.#inside, project, seed, { wrap: (factory) => histories.wrap(factory) })
     const deps = {
@@ -135,7 +135,7 @@ export class Searcher {
       setup,
       histories,
       boot,
-      causeIn: printedCauseIn(project),
+      causeIn: createCauseFinder(project),
       tellReach: tell,
       realNow: this.#inside.platform.realNow,
     }

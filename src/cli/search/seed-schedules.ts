@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 import type { SeedRun } from '../../checks/explore/swarm.ts'
-import { signatureOf } from '../../checks/explore/violation.ts'
+import { getViolationSignature } from '../../checks/explore/violation.ts'
 import { injectedSchema } from '../../contract/swarm.ts'
 import type { FailedSeed } from '../output/swarm-report.ts'
 import { replaySchema } from './messages.ts'
@@ -12,7 +12,7 @@ const MAX_SCHEDULES = 3
 
 /** Records the schedules of `--json` and `--out`. Unlike a finding's trial, they keep all of the scenario's requests. */
 export async function recordSchedules(sandbox: SearchSandbox, runs: SeedRun[]): Promise<FailedSeed[]> {
-  const kinds = Map.groupBy(runs, ({ broken }) => signatureOf(broken[0]!))
+  const kinds = Map.groupBy(runs, ({ broken }) => getViolationSignature(broken[0]!))
   const chosen = new Set([...kinds.values()].flatMap((same) => same.slice(0, MAX_SCHEDULES)))
   const failures: FailedSeed[] = []
   for (const run of runs) {

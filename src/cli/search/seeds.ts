@@ -1,5 +1,5 @@
 import type * as z from 'zod/mini'
-import { worldSeedOf, type SeedRun } from '../../checks/explore/swarm.ts'
+import { toWorldSeed, type SeedRun } from '../../checks/explore/swarm.ts'
 import type { Finding } from '../../contract/swarm.ts'
 import { Progress } from '../output/search-progress.ts'
 import { nothingSchema, seedNewsSchema } from './messages.ts'
@@ -14,7 +14,7 @@ export async function shareSeeds(
   seeds: number[],
   work: (sandbox: SearchSandbox, block: number[]) => Promise<unknown>,
 ): Promise<void> {
-  const blocks = Map.groupBy(seeds, worldSeedOf).values()
+  const blocks = Map.groupBy(seeds, toWorldSeed).values()
   await Promise.all(
     team.map(async (sandbox) => {
       for (const block of blocks) await work(sandbox, block)

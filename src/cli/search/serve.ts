@@ -1,4 +1,4 @@
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { enterSandbox } from '../../node/sandbox/enter-sandbox.ts'
 import type { Call } from './messages.ts'
 import { Searcher } from './searcher.ts'
@@ -18,7 +18,7 @@ async function answer(id: number, call: Call): Promise<void> {
   try {
     send({ id, result: await searcher.serve(call, (progress) => send({ id, progress })) })
   } catch (error) {
-    send({ id, error: messageOf(error) })
+    send({ id, error: getErrorMessage(error) })
   }
 }
 

@@ -3,7 +3,7 @@ import { readLab } from '../../lab/read-lab.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isLessonName, runnableLesson } from '../../node/find-lessons.ts'
-import { LESSON_DECIDES, readProject, type Project, type Reading } from '../../node/read-folder.ts'
+import { LESSON_DECIDES, readProject, type Project, type ReadProjectOptions } from '../../node/read-folder.ts'
 import { withPackagesOrWarn } from '../../node/packages/provide.ts'
 
 export interface Target extends Project {
@@ -14,7 +14,7 @@ export interface Target extends Project {
 /** Reads a project's folder, or the solution of a lesson's folder. */
 export async function readTarget(
   dir: string,
-  { cluster, before = [] }: Pick<Reading, 'cluster' | 'before'> = {},
+  { cluster, before = [] }: Pick<ReadProjectOptions, 'cluster' | 'before'> = {},
 ): Promise<Target> {
   if (!isLessonName(dir)) return { ...(await readProject(dir, { cluster, before })), lesson: null }
   if (cluster) throw new UsageError(LESSON_DECIDES)

@@ -4,7 +4,7 @@ import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { firstDifference } from '../../checks/explore/compare-logs.ts'
 import type { BrowserName } from '../browser/browser.ts'
-import type { Play } from '../browser/page.ts'
+import type { BrowserReplayRequest } from '../browser/page.ts'
 import { Progress } from '../output/search-progress.ts'
 import { runRequest } from '../../runtime/run-request.ts'
 import type { Mismatch } from '../output/swarm-report.ts'
@@ -53,7 +53,7 @@ export async function verifyInBrowser(
     let done = 0
     const mismatches: Promise<Mismatch>[] = []
     const progress = new Progress(json, () => `${done} of ${runs.size} seeds again in ${name}`)
-    const plays = backwards(runs).map((seed): [number, Play] => {
+    const plays = backwards(runs).map((seed): [number, BrowserReplayRequest] => {
       const { hash, again } = runs.get(seed)!
       const { schedule, count } = again!
       return [

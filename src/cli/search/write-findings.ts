@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { LabEvent } from '../../contract/events.ts'
-import { editsOf, type Files } from '../../contract/files.ts'
+import { computeFileEdits, type Files } from '../../contract/files.ts'
 import type { LinkMoment, RunLink } from '../../contract/link.ts'
-import { digestOf, LinkError, writeLink } from '../../contract/link-encoding.ts'
+import { computeFilesDigest, LinkError, writeLink } from '../../contract/link-encoding.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { Schedule } from '../../checks/explore/schedule.ts'
 import { Log } from '../../kernel/log.ts'
@@ -12,7 +12,7 @@ import { readLock } from '../../node/python-sources.ts'
 import type { Target } from './target.ts'
 
 /** A schedule with its file name, and the event that shows what it breaks, if known. */
-export interface Found {
+export interface NamedSchedule {
   name: string
   schedule: Schedule
   moment?: LinkMoment | null
@@ -22,11 +22,11 @@ export interface Found {
  * Writes the files of `--out`: each schedule as NAME.json. For a lesson, adds NAME.link, which opens the same run in
  * the course's page. Returns the paths of the files.
  */
-export async function writeOut(folder: string, found: Found[], { lesson, files }: Target): Promise<string[]> {
+export async function writeOut(folder: string, found: NamedSchedule[], { lesson, files }: Target): Promise<string[]> {
   await mkdir(folder, { recursive: true }).catch((error: Error) => {
     throw new UsageError(`--out ${folder} cannot be made: ${error.message}`)
   })
-  const sandbox = digestOf({ lock: await readLock() })
+  const sandbox = computeFilesDigest({ lock: await readLock() })
   const written: string[] = []
   const write = async (name: string, text: string): Promise<void> => {
     const file = path.join(folder, name)
@@ -51,8 +51,8 @@ function pageLinkOf(
 ): string | null {
   const link: RunLink = {
     lesson: lesson.id,
-    start: digestOf(lesson.start),
-    edits: editsOf(lesson.start, files),
+    start: computeFilesDigest(lesson.start),
+    edits: computeFileEdits(lesson.start, files),
     seed,
     sandbox,
     commands,

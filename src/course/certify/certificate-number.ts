@@ -14,10 +14,11 @@ const digestOf = async (text: string): Promise<Uint8Array<ArrayBuffer>> =>
 const grouped = (digits: string): string => digits.match(/.{5}/g)!.join('-')
 
 /** Such as 7K2QD-M9X4B-0TRWA-5HC3E. */
-export const numberOf = async (token: string): Promise<string> => numberFrom(await digestOf(token))
+export const computeCertificateNumber = async (token: string): Promise<string> =>
+  formatCertificateNumber(await digestOf(token))
 
 /** Writes the first 100 bits of a digest as a certificate's number. */
-export function numberFrom(digest: Uint8Array): string {
+export function formatCertificateNumber(digest: Uint8Array): string {
   const bits = [...digest].map((byte) => byte.toString(2).padStart(8, '0')).join('')
   return grouped(bits.slice(0, 100).replace(/.{5}/g, (five) => DIGITS[Number.parseInt(five, 2)]!))
 }
@@ -40,7 +41,7 @@ export function numberInPdf(file: Uint8Array): string | null {
 }
 
 /** The number follows a #, so browsers do not send it to the host. */
-export const addressOf = (url: string, number: string): string => `${url}/verify.html#${number}`
+export const buildVerifyUrl = (url: string, number: string): string => `${url}/verify.html#${number}`
 
 /** Where the badge with this number is, within the issuer's public folder. */
 export async function publishedPath(number: string): Promise<string> {
@@ -55,7 +56,7 @@ const keyOf = async (number: string): Promise<CryptoKey> =>
 const CIPHER = { name: 'AES-GCM', iv: new Uint8Array(NONCE_BYTES) }
 
 export async function encryptBadge(token: string): Promise<Uint8Array> {
-  const key = await keyOf(await numberOf(token))
+  const key = await keyOf(await computeCertificateNumber(token))
   return new Uint8Array(await crypto.subtle.encrypt(CIPHER, key, new TextEncoder().encode(token)))
 }
 
@@ -63,5 +64,5 @@ export async function encryptBadge(token: string): Promise<Uint8Array> {
 export async function decryptBadge(file: Uint8Array<ArrayBuffer>, number: string): Promise<string | null> {
   const plain = await crypto.subtle.decrypt(CIPHER, await keyOf(number), file).catch(() => null)
   const token = plain && new TextDecoder().decode(plain)
-  return token !== null && (await numberOf(token)) === number ? token : null
+  return token !== null && (await computeCertificateNumber(token)) === number ? token : null
 }

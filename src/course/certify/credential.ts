@@ -42,7 +42,7 @@ export const CONTEXTS = [
   'https://purl.imsglobal.org/spec/ob/v3p0/context-3.0.3.json',
 ]
 
-export function credentialOf(award: Award, issuer: IssuerProfile): Record<string, unknown> {
+export function buildCredential(award: Award, issuer: IssuerProfile): Record<string, unknown> {
   const { id, learner, achievement, conditions, results, evidence, date, index } = award
   const resultId = (i: number): string => `${achievement.id}#result-${i + 1}`
   return {

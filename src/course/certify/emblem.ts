@@ -1,4 +1,4 @@
-import { lettering, type Point } from './lettering.ts'
+import { typesetCapitals, type Point } from './lettering.ts'
 
 /** The picture of a badge: a seal with an engraved title. Part of the verifier's page. */
 
@@ -37,7 +37,7 @@ const discs = (centres: Point[], radius: number, colour: string): Shape => ({
 
 /** Breaks a title into lines of about equal length. Text without spaces, such as Chinese, breaks between words too. */
 function balanced(title: string, count: number): string[] {
-  const pieces = title.includes(' ') || lettering(title) ? title.split(/(?<=[ -])/) : [...title]
+  const pieces = title.includes(' ') || typesetCapitals(title) ? title.split(/(?<=[ -])/) : [...title]
   for (let most = Math.ceil(title.length / count); ; most++) {
     const lines = ['']
     for (const piece of pieces) {
@@ -50,7 +50,7 @@ function balanced(title: string, count: number): string[] {
 
 /** In the units of `lettering`; estimated for text that needs a font. */
 const widthOf = (line: string): number =>
-  lettering(line)?.width ?? [...line].reduce((sum, character) => sum + (character >= '\u2e80' ? 14 : 9), 0)
+  typesetCapitals(line)?.width ?? [...line].reduce((sum, character) => sum + (character >= '\u2e80' ? 14 : 9), 0)
 
 /** Finds the line breaks that give the largest letters. `y` is the top of a line's capitals. */
 function titleLayout(title: string): { scale: number; rows: { line: string; y: number }[] } {
@@ -66,7 +66,7 @@ function titleLayout(title: string): { scale: number; rows: { line: string; y: n
 }
 
 function engraved(line: string, top: number, scale: number, colour: string): Shape {
-  const { lines, width } = lettering(line)!
+  const { lines, width } = typesetCapitals(line)!
   const placed = lines.map((stroke) =>
     stroke.map(([x, y]): Point => [CENTRE + (x - width / 2) * scale, top + y * scale]),
   )
@@ -116,7 +116,7 @@ export function emblemShapes({ title, year }: Engraving, { main, deep }: EmblemC
       5,
       deep,
     ),
-    ...(lettering(title) ? rows.map(({ line, y }) => engraved(line, y, scale, WHITE)) : []),
+    ...(typesetCapitals(title) ? rows.map(({ line, y }) => engraved(line, y, scale, WHITE)) : []),
     {
       lines: [
         [
@@ -139,13 +139,13 @@ const inXml = (text: string): string =>
   text.replace(/\p{Cc}/gu, ' ').replace(/[&<>"$]/g, (character) => `&#${character.charCodeAt(0)};`)
 
 /** Returns the emblem as an SVG element. */
-export function emblemOf(engraving: Engraving, colours: EmblemColours): string {
+export function renderEmblemSvg(engraving: Engraving, colours: EmblemColours): string {
   const paths = emblemShapes(engraving, colours).map(({ lines, width, colour }) => {
     const path = lines.map((line) => `M${line.map((point) => point.map((n) => +n.toFixed(1)).join(' ')).join(' ')}`)
     return `<path stroke="${colour}" stroke-width="${+width.toFixed(2)}" d="${path.join('')}"/>`
   })
   const { scale, rows } = titleLayout(engraving.title)
-  const texts = lettering(engraving.title)
+  const texts = typesetCapitals(engraving.title)
     ? []
     : rows.map(
         ({ line, y }) => `<text x="${CENTRE}" y="${y + 10 * scale}" font-size="${13 * scale}">${inXml(line)}</text>`,

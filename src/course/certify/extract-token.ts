@@ -1,13 +1,13 @@
 /** Like check-badge.ts, this file is part of the verifier's page: it imports nothing. */
 
 /** The keyword of the PNG chunk that contains a badge, as Open Badges 3.0 defines it. */
-export const KEYWORD = 'openbadgecredential'
+export const PNG_BADGE_KEYWORD = 'openbadgecredential'
 
 /**
  * Extracts the signed badge from an SVG, a PNG, a certificate's page or a text file; null if there is none. From a file
  * that was cut short it returns what is left, so that the badge can be reported as damaged.
  */
-export function tokenIn(file: Uint8Array): string | null {
+export function extractBadgeToken(file: Uint8Array): string | null {
   const decoder = new TextDecoder()
   if (file[0] !== 0x89) {
     const text = new TextDecoder(file[0] === 0xff && file[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(file)
@@ -21,9 +21,9 @@ export function tokenIn(file: Uint8Array): string | null {
     const data = file.subarray(at + 8, at + 8 + length)
     const isBadge =
       decoder.decode(file.subarray(at + 4, at + 8)) === 'iTXt' &&
-      decoder.decode(data.subarray(0, KEYWORD.length)) === KEYWORD
+      decoder.decode(data.subarray(0, PNG_BADGE_KEYWORD.length)) === PNG_BADGE_KEYWORD
     // Five bytes follow the keyword: its end, no compression, no language and no translation.
-    if (isBadge) return decoder.decode(data.subarray(KEYWORD.length + 5))
+    if (isBadge) return decoder.decode(data.subarray(PNG_BADGE_KEYWORD.length + 5))
     at += length + 12
   }
   return null

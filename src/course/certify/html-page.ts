@@ -4,7 +4,7 @@ import { escapeHtml } from '../../lib/escape-html.ts'
 import { withoutBidi } from './wording.ts'
 
 /** Other people's text, safe for HTML. */
-export const safe = (text: string): string => escapeHtml(withoutBidi(text))
+export const escapeUntrusted = (text: string): string => escapeHtml(withoutBidi(text))
 
 /** `main` and `deep` can be read on white, and `light` on a dark page. */
 export interface Colours {
@@ -21,7 +21,7 @@ export interface HtmlPage {
   script: string
 }
 
-export const variablesOf = ({ main, deep, light }: Colours): string =>
+export const formatColourVariables = ({ main, deep, light }: Colours): string =>
   `--main: ${main}; --deep: ${deep}; --light: ${light};`
 
 /** Returns a page in a single file, which can run only its own script and reach only its own host. */
@@ -32,8 +32,8 @@ export function singleFilePage({ title, css, colours, body, script }: HtmlPage):
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
-<title>${safe(title)}</title>
-<style>:root { ${variablesOf(colours)} }
+<title>${escapeUntrusted(title)}</title>
+<style>:root { ${formatColourVariables(colours)} }
 ${css}</style></head>
 <body>${body}
 <script type="module">${script}</script>

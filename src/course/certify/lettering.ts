@@ -88,7 +88,7 @@ function strokesOf(glyph: string): Point[][] {
 }
 
 /** Sets a line of text in capitals, starting at 0,0. Returns null if it has a character that cannot be drawn. */
-export function lettering(text: string): { lines: Point[][]; width: number } | null {
+export function typesetCapitals(text: string): { lines: Point[][]; width: number } | null {
   const lines: Point[][] = []
   let [next, centre] = [0, 0]
   const draw = (strokes: Point[][], left: number): void => {

@@ -1,6 +1,6 @@
 import { encode } from 'uqr'
 import type { EmblemColours } from './emblem.ts'
-import { safe } from './html-page.ts'
+import { escapeUntrusted } from './html-page.ts'
 
 /** What a certificate shows, whether it is signed or of self-study. certificate.css lays it out. */
 export interface Sheet {
@@ -25,18 +25,18 @@ export interface Sheet {
 export function sheetHtml(sheet: Sheet): string {
   const { issuer, holder, title } = sheet
   const logo = issuer.logo ? `<img src="${issuer.logo}" alt="">` : ''
-  const mark = issuer.mark ? `<span class="mark">${safe(issuer.mark)}</span>` : ''
+  const mark = issuer.mark ? `<span class="mark">${escapeUntrusted(issuer.mark)}</span>` : ''
   return `<div class="paper"><div class="sheet"><div class="text">
-<p class="issuer">${logo}<bdi>${safe(issuer.name)}</bdi>${mark}</p>
-<div><h1>${safe(sheet.heading)}</h1>
+<p class="issuer">${logo}<bdi>${escapeUntrusted(issuer.name)}</bdi>${mark}</p>
+<div><h1>${escapeUntrusted(sheet.heading)}</h1>
 <p class="link">This certifies that</p>
-<p class="holder" style="--size: ${sizeFor(holder, 22)}"><bdi>${safe(holder)}</bdi></p>
-<p class="link">${safe(sheet.verb)}</p>
-<p class="title" style="--size: ${sizeFor(title, 38)}"><bdi>${safe(title)}</bdi></p>
-<p class="facts">${sheet.facts.map((fact) => `<span>${safe(fact)}</span>`).join(' ')}</p></div>
+<p class="holder" style="--size: ${sizeFor(holder, 22)}"><bdi>${escapeUntrusted(holder)}</bdi></p>
+<p class="link">${escapeUntrusted(sheet.verb)}</p>
+<p class="title" style="--size: ${sizeFor(title, 38)}"><bdi>${escapeUntrusted(title)}</bdi></p>
+<p class="facts">${sheet.facts.map((fact) => `<span>${escapeUntrusted(fact)}</span>`).join(' ')}</p></div>
 ${listHtml(sheet.list)}
 <div><div class="signed">${sheet.lines.map(lineHtml).join('\n')}</div>
-<p class="conditions"><b>Conditions.</b> ${safe(sheet.conditions)}</p></div>
+<p class="conditions"><b>Conditions.</b> ${escapeUntrusted(sheet.conditions)}</p></div>
 </div>
 <aside>${ribbon(sheet.colours)}<div class="emblem">${sheet.emblem}</div>
 ${sheet.verify === null ? '<p class="preview">Preview</p>' : verifyHtml(sheet.verify)}</aside>
@@ -70,17 +70,19 @@ const sizeFor = (text: string, room: number): string => Math.max(0.58, Math.min(
 
 function listHtml({ heading, items }: Sheet['list']): string {
   if (items.length === 0) return ''
-  const rows = items.map(({ name, value }) => `<li>${safe(name)}${value ? `<span>${safe(value)}</span>` : ''}</li>`)
-  return `<div><h2>${safe(heading)}</h2><ul>${rows.join('')}</ul></div>`
+  const rows = items.map(
+    ({ name, value }) => `<li>${escapeUntrusted(name)}${value ? `<span>${escapeUntrusted(value)}</span>` : ''}</li>`,
+  )
+  return `<div><h2>${escapeUntrusted(heading)}</h2><ul>${rows.join('')}</ul></div>`
 }
 
 const lineHtml = ({ value, label, picture }: Sheet['lines'][number]): string =>
-  `<div><p class="value">${picture ? `<img src="${picture}" alt="Signature">` : safe(value)}</p>` +
-  `<p class="label">${safe(label)}</p></div>`
+  `<div><p class="value">${picture ? `<img src="${picture}" alt="Signature">` : escapeUntrusted(value)}</p>` +
+  `<p class="label">${escapeUntrusted(label)}</p></div>`
 
 const verifyHtml = ({ address, label, number, place }: NonNullable<Sheet['verify']>): string =>
-  `<a class="verify" href="${safe(address)}">${qrCode(address)}${safe(label)}<b>${safe(number)}</b>
-Verify at ${safe(place.replace('https://', '')).replaceAll('/', '/<wbr>')}</a>`
+  `<a class="verify" href="${escapeUntrusted(address)}">${qrCode(address)}${escapeUntrusted(label)}<b>${escapeUntrusted(number)}</b>
+Verify at ${escapeUntrusted(place.replace('https://', '')).replaceAll('/', '/<wbr>')}</a>`
 
 function qrCode(address: string): string {
   const { data, size } = encode(address, { ecc: 'M', border: 4 })

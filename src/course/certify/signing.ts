@@ -27,7 +27,7 @@ export type Sign = (credential: Record<string, unknown>) => Promise<string>
  * Returns a function that signs credentials with a key, as VC-JWT for Open Badges 3.0. Throws if the passphrase is
  * wrong.
  */
-export async function unlock(locked: string, passphrase: string, kid: string): Promise<Sign> {
+export async function unlockSigningKey(locked: string, passphrase: string, kid: string): Promise<Sign> {
   const { plaintext } = await compactDecrypt(locked, new TextEncoder().encode(passphrase), {
     keyManagementAlgorithms: ['PBES2-HS512+A256KW'],
     maxPBES2Count: ITERATIONS,

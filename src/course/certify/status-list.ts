@@ -6,10 +6,12 @@ import { CONTEXTS, dateText, type IssuerProfile } from './credential.ts'
  * The W3C's Bitstring Status List 1.0, which has one bit for each badge. It has at least this many bits, so that it
  * does not reveal how many badges were issued.
  */
-export const BITS = 131_072
+export const STATUS_LIST_BITS = 131_072
 
 function encoded(revoked: readonly number[]): string {
-  const bits = new Uint8Array(Math.ceil(revoked.reduce((most, index) => Math.max(most, index + 1), BITS) / 8))
+  const bits = new Uint8Array(
+    Math.ceil(revoked.reduce((most, index) => Math.max(most, index + 1), STATUS_LIST_BITS) / 8),
+  )
   // The first badge is the highest bit of the first byte.
   for (const index of revoked) bits[index >> 3]! |= 0x80 >> (index & 7)
   const packed = gzipSync(bits, { mtime: 0 })
@@ -17,7 +19,7 @@ function encoded(revoked: readonly number[]): string {
 }
 
 /** The file that other verifiers request. It contains the indexes of revoked badges. */
-export const statusListOf = (
+export const buildStatusList = (
   { id, name, statusList }: IssuerProfile,
   revoked: readonly number[],
   now: Date,
@@ -36,7 +38,7 @@ export const statusListOf = (
 })
 
 /** The indexes that a signed status list marks as revoked. Throws if the list is damaged. */
-export function revokedIn(token: string): number[] {
+export function readRevokedIndexes(token: string): number[] {
   const { encodedList } = decodeJwt<{ credentialSubject: { encodedList: string } }>(token.trim()).credentialSubject
   const bits = gunzipSync(base64url.decode(encodedList.slice(1)))
   return Array.from({ length: bits.length * 8 }, (_, index) => index).filter(

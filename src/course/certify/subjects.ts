@@ -3,7 +3,7 @@ import type { Lesson } from '../../contract/lesson.ts'
 /** The titles and skills that a course's certificates name, whether they are signed or of self-study. */
 
 /** As many as a certificate has room for. */
-const MOST_SKILLS = 8
+const MAX_SKILLS = 8
 /** A course with this many parts is described better by their titles than by a few objectives. */
 const MANY_PARTS = 4
 
@@ -11,7 +11,7 @@ const MANY_PARTS = 4
 const OWN_COURSE = { title: 'Python Microservices', lessons: ['01-rest-apis/01-first-endpoint', '08-capstone/04-exam'] }
 
 /** Returns '' for any other course. */
-export const builtInTitleOf = (lessons: readonly Pick<Lesson, 'id'>[]): string =>
+export const findBuiltInTitle = (lessons: readonly Pick<Lesson, 'id'>[]): string =>
   OWN_COURSE.lessons.every((own) => lessons.some(({ id }) => id === own)) ? OWN_COURSE.title : ''
 
 /** Stands in for the title of a course that has none. */
@@ -20,11 +20,11 @@ export const WHOLE_COURSE = 'The whole course'
 export const examTitle = (course: string, exam: string): string => (course === '' ? exam : `${course}: ${exam}`)
 
 /** The first objectives of each lesson. If there are too many lessons, some from all over the list. */
-export function skillsOf(lessons: readonly Pick<Lesson, 'objectives'>[]): string[] {
-  const each = Math.max(1, Math.floor(MOST_SKILLS / lessons.length))
+export function pickSkills(lessons: readonly Pick<Lesson, 'objectives'>[]): string[] {
+  const each = Math.max(1, Math.floor(MAX_SKILLS / lessons.length))
   const all = [...new Set(lessons.flatMap(({ objectives }) => objectives.slice(0, each)))]
-  if (all.length <= MOST_SKILLS) return all
-  return Array.from({ length: MOST_SKILLS }, (_, i) => all[Math.round((i * (all.length - 1)) / (MOST_SKILLS - 1))]!)
+  if (all.length <= MAX_SKILLS) return all
+  return Array.from({ length: MAX_SKILLS }, (_, i) => all[Math.round((i * (all.length - 1)) / (MAX_SKILLS - 1))]!)
 }
 
 export function skillsOfCourse(
@@ -34,5 +34,5 @@ export function skillsOfCourse(
   const teaching = [...Map.groupBy(lessons, ({ part }) => part.id).values()].filter(
     (own) => 2 * own.filter(({ isSitting }) => isSitting).length <= own.length,
   )
-  return teaching.length >= MANY_PARTS ? teaching.map((own) => own[0]!.part.title) : skillsOf(lessons)
+  return teaching.length >= MANY_PARTS ? teaching.map((own) => own[0]!.part.title) : pickSkills(lessons)
 }

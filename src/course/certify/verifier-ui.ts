@@ -1,8 +1,14 @@
-import { decryptBadge, numberInPdf, numberOf, parseNumber, publishedPath } from './certificate-number.ts'
+import {
+  decryptBadge,
+  numberInPdf,
+  computeCertificateNumber,
+  parseNumber,
+  publishedPath,
+} from './certificate-number.ts'
 import { checkBadge, checkEmail, type Badge, type TrustedIssuer } from './check-badge.ts'
-import { emblemOf, type EmblemColours } from './emblem.ts'
-import { tokenIn } from './extract-token.ts'
-import { engravingOf, factsOf, longDate, verbOf, withoutBidi } from './wording.ts'
+import { renderEmblemSvg, type EmblemColours } from './emblem.ts'
+import { extractBadgeToken } from './extract-token.ts'
+import { toEngraving, listBadgeFacts, longDate, chooseAwardVerb, withoutBidi } from './wording.ts'
 
 /** The script of the verifier's page. verifier-page.ts joins it with the files above, and drops the imports. */
 
@@ -40,14 +46,14 @@ function emailForm(badge: Badge): HTMLElement {
 
 function card(badge: Badge, number: string, isGenuine: boolean): HTMLElement {
   const emblem = element('div', 'emblem')
-  emblem.innerHTML = emblemOf(engravingOf(badge), settings.colours)
+  emblem.innerHTML = renderEmblemSvg(toEngraving(badge), settings.colours)
   const summary = element(
     'div',
     '',
     element('p', 'holder', isolated(badge.learner)),
-    element('p', 'quiet', isGenuine ? verbOf(badge) : 'was issued a badge for'),
+    element('p', 'quiet', isGenuine ? chooseAwardVerb(badge) : 'was issued a badge for'),
     element('p', 'title', isolated(badge.name)),
-    element('p', 'quiet facts', ...factsOf(badge).map((fact) => element('span', '', fact))),
+    element('p', 'quiet facts', ...listBadgeFacts(badge).map((fact) => element('span', '', fact))),
     element(
       'p',
       'quiet facts',
@@ -85,7 +91,7 @@ async function ofToken(token: string): Promise<HTMLElement[]> {
         ['Its signature is valid, and it has not been revoked.', ...notes].join(' '),
       )
     : verdict('invalid', 'This certificate is not valid.', ...problems)
-  return badge ? [answer, card(badge, await numberOf(token), isGenuine)] : [answer]
+  return badge ? [answer, card(badge, await computeCertificateNumber(token), isGenuine)] : [answer]
 }
 
 async function ofNumber(number: string): Promise<HTMLElement[]> {
@@ -112,7 +118,7 @@ async function ofNumber(number: string): Promise<HTMLElement[]> {
 }
 
 async function ofText(text: string): Promise<HTMLElement[]> {
-  const [number, token] = [parseNumber(text), tokenIn(new TextEncoder().encode(text))]
+  const [number, token] = [parseNumber(text), extractBadgeToken(new TextEncoder().encode(text))]
   if (number !== null) return ofNumber(number)
   if (token !== null) return ofToken(token)
   // Certificates without a number show the badge's id.
@@ -134,7 +140,7 @@ async function ofText(text: string): Promise<HTMLElement[]> {
 
 async function ofFile(file: File): Promise<HTMLElement[]> {
   const bytes = new Uint8Array(await file.arrayBuffer())
-  const [token, number] = [tokenIn(bytes), numberInPdf(bytes)]
+  const [token, number] = [extractBadgeToken(bytes), numberInPdf(bytes)]
   return token === null && number !== null ? ofNumber(number) : ofToken(token ?? '')
 }
 

@@ -11,13 +11,13 @@ export const fullTitle = (badge: Pick<Badge, 'name' | 'course'>): string =>
   needsCourse(badge) ? `${badge.course}: ${badge.name}` : badge.name
 
 /** What stands between the holder's name and the title. */
-export function verbOf({ name, course, isExam }: Badge): string {
+export function chooseAwardVerb({ name, course, isExam }: Badge): string {
   if (isExam) return 'has passed'
   return course === name ? 'has completed the course' : 'has completed'
 }
 
 /** What stands below the title, such as "Part of the course X" and "7 lessons". */
-export function factsOf({ name, course, isExam, results }: Badge): string[] {
+export function listBadgeFacts({ name, course, isExam, results }: Badge): string[] {
   const sum = (key: 'points' | 'pointsMax'): number => +results.reduce((all, one) => all + one[key], 0).toFixed(2)
   return [
     ...(needsCourse({ name, course }) ? [`Part of the course ${course}`] : []),
@@ -34,4 +34,4 @@ export const longDate = (date: string): string =>
 /** Removes the invisible characters that would reverse the text after them. */
 export const withoutBidi = (text: string): string => text.replace(/[\u202a-\u202e\u2066-\u2069]/g, '')
 
-export const engravingOf = ({ name, date }: Badge): Engraving => ({ title: withoutBidi(name), year: date.slice(0, 4) })
+export const toEngraving = ({ name, date }: Badge): Engraving => ({ title: withoutBidi(name), year: date.slice(0, 4) })

@@ -1,4 +1,4 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { Hunk } from '../../contract/sitting.ts'
 
 /** A change does not fit the files to which it is applied. */
@@ -15,13 +15,13 @@ export class PatchError extends Error {
  * Applies changes in order. Each is found by its lines, not by their numbers, so that several diffs can change one
  * file.
  */
-export function patched(files: Readonly<Files>, hunks: readonly Hunk[]): Files {
+export function applyHunks(files: Readonly<Files>, hunks: readonly Hunk[]): Files {
   const result = { ...files }
   for (const hunk of hunks) {
     if (hunk.after === null) delete result[hunk.path]
     else
       result[hunk.path] =
-        hunk.before === null ? hunk.after : replaced(textOf(result, hunk.path), hunk, hunk.before, hunk.after)
+        hunk.before === null ? hunk.after : replaced(getFileText(result, hunk.path), hunk, hunk.before, hunk.after)
   }
   return result
 }
@@ -43,7 +43,7 @@ function replaced(text: string | undefined, hunk: Hunk, before: string, after: s
   return text.slice(0, at) + after + text.slice(at + before.length)
 }
 
-export const reversed = (hunks: readonly Hunk[]): Hunk[] =>
+export const reverseHunks = (hunks: readonly Hunk[]): Hunk[] =>
   hunks.toReversed().map(({ path, before, after }) => ({ path, before: after, after: before }))
 
 /** A change as the lines of a diff. The lines with which both sides begin and end have no sign. */

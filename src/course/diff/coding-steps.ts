@@ -1,8 +1,8 @@
-import { editsOf, type Files } from '../../contract/files.ts'
+import { computeFileEdits, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { starterOf } from '../../contract/milestones.ts'
+import { buildStarterFiles } from '../../contract/milestones.ts'
 import type { LessonStep } from '../../contract/steps.ts'
-import { patched } from './apply-diff.ts'
+import { applyHunks } from './apply-diff.ts'
 
 /** [D40] An exercise that waits for checks, or that has a solution of its own. */
 export interface CodingStep {
@@ -26,13 +26,13 @@ function checksOf({ when }: LessonStep): string[] | null {
 export function codingSteps(lesson: Pick<Lesson, 'start' | 'milestone' | 'solution' | 'steps'>): CodingStep[] {
   const steps = (lesson.steps ?? []).filter((step) => step.change || checksOf(step)?.length !== 0)
   const finishing = steps.findLastIndex(({ change }) => change) + 1
-  const starter = starterOf(lesson)
+  const starter = buildStarterFiles(lesson)
   const solved = { ...starter, ...lesson.solution }
   let files = starter
   return steps.map((step, i) => {
     const before = files
-    if (step.change) files = patched(files, step.change)
-    else if (i === finishing && Object.keys(editsOf(files, solved)).length > 0) files = solved
+    if (step.change) files = applyHunks(files, step.change)
+    else if (i === finishing && Object.keys(computeFileEdits(files, solved)).length > 0) files = solved
     const { id, title, change } = step
     return { id, title, checks: checksOf(step), before, after: files, hasDiff: change !== undefined }
   })

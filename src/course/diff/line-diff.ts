@@ -1,5 +1,5 @@
 import { diffArrays } from 'diff'
-import { sizeOf, type FileContent } from '../../contract/files.ts'
+import { computeBinarySize, type FileContent } from '../../contract/files.ts'
 
 export interface DiffLine {
   sign: ' ' | '+' | '-'
@@ -54,6 +54,6 @@ export function listChanges(before: FileContent | null, after: FileContent | nul
 
 function splitLines(file: FileContent | null): string[] {
   if (file === null || file === '') return []
-  if (typeof file !== 'string') return [`(${sizeOf(file)} bytes of binary data)`]
+  if (typeof file !== 'string') return [`(${computeBinarySize(file)} bytes of binary data)`]
   return file.replace(/\r?\n$/, '').split(/\r?\n/)
 }

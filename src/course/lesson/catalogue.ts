@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Course, CourseLesson, CoursePart } from './course.ts'
-import { peekAtFront } from './frontmatter.ts'
+import { peekFrontmatter } from './frontmatter.ts'
 import { isFile } from './lesson-folders.ts'
-import { lookUp } from './lesson-names.ts'
+import { resolveLessonName } from './lesson-names.ts'
 import { readYaml } from './yaml.ts'
 
 /** Describes the parts and lessons of a course from their frontmatter, which is much quicker than loading them. */
@@ -26,7 +26,7 @@ export interface CatalogueLesson {
 
 const headSchema = z.looseObject({ title: z.string(), summary: z.string().catch(''), minutes: z.number().catch(0) })
 
-export function catalogueOf({ lessons, available }: Course): CataloguePart[] {
+export function buildCatalogue({ lessons, available }: Course): CataloguePart[] {
   return [...Map.groupBy(lessons, ({ part }) => part.id).values()].map((its) => ({
     id: its[0]!.part.id,
     title: titleOf(its[0]!.part),
@@ -42,8 +42,10 @@ const titleOf = ({ id, title, module }: CoursePart): string =>
 
 function describe({ id, isBuiltIn, title, folder }: CourseLesson, builtIn: readonly string[]): CatalogueLesson {
   const text = textAt(join(folder, 'lesson.md'))
-  const head = peekAtFront(text, headSchema) ?? { title: id, summary: '', minutes: 0 }
-  const linked = [...text.matchAll(/\]\(lesson:([^)]+)\)/g)].flatMap(([, name]) => lookUp(name!, { own: [], builtIn }))
+  const head = peekFrontmatter(text, headSchema) ?? { title: id, summary: '', minutes: 0 }
+  const linked = [...text.matchAll(/\]\(lesson:([^)]+)\)/g)].flatMap(([, name]) =>
+    resolveLessonName(name!, { own: [], builtIn }),
+  )
   const earlier = builtIn.slice(0, Math.max(0, builtIn.indexOf(id)))
   const buildsOn = earlier.filter((one) => linked.some((to) => to.id === one))
   return { id, isBuiltIn, title: title ?? head.title, summary: head.summary, minutes: head.minutes, buildsOn }

@@ -1,6 +1,6 @@
 import type { MarkdownIt, Token } from 'markdown-it'
-import { diagram } from './diagrams.ts'
-import type { Extras } from './extras.ts'
+import { renderDiagram } from './diagrams.ts'
+import type { MarkdownExtras } from './extras.ts'
 import { highlight } from './highlight.ts'
 
 /** Parses the line that opens a fence: ```python orders/main.py */
@@ -10,10 +10,14 @@ export const fenceInfo = (token: Token): { language: string; file: string } => {
 }
 
 /** Renders a diagram, or code with a copy button. */
-export function figure(token: Token, { escapeHtml }: MarkdownIt['utils'], { drawDiagram }: Extras): string {
+export function renderFence(
+  token: Token,
+  { escapeHtml }: MarkdownIt['utils'],
+  { drawDiagram }: MarkdownExtras,
+): string {
   const { language, file } = fenceInfo(token)
   try {
-    if (language === 'mermaid' && drawDiagram !== undefined) return diagram(token, drawDiagram, escapeHtml)
+    if (language === 'mermaid' && drawDiagram !== undefined) return renderDiagram(token, drawDiagram, escapeHtml)
   } catch {
     // The lesson's problems say what cannot be drawn. A preview shows its source meanwhile.
   }

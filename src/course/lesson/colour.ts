@@ -47,14 +47,14 @@ function linearOf({ l, c, h }: Oklch): Linear {
 const isOnScreen = (colour: Oklch): boolean => linearOf(colour).every((value) => value > -1e-4 && value < 1 + 1e-4)
 
 /** Reduces the chroma until a screen can show the colour. Lightness and hue stay the same. */
-export function shown(colour: Oklch): Oklch {
+export function clampToGamut(colour: Oklch): Oklch {
   let { c } = colour
   while (c > 0 && !isOnScreen({ ...colour, c })) c = Math.max(0, c - 0.004)
   return { ...colour, c }
 }
 
 export const toHex = (colour: Oklch): string =>
-  `#${linearOf(shown(colour))
+  `#${linearOf(clampToGamut(colour))
     .map((value) =>
       Math.round(255 * Math.min(1, Math.max(0, fromLinear(value))))
         .toString(16)

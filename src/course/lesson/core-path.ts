@@ -1,6 +1,6 @@
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { lookUp, suggestionFor, type Library } from './lesson-names.ts'
+import { resolveLessonName, suggestLessonName, type Library } from './lesson-names.ts'
 import type { CourseSettings } from './schema.ts'
 
 interface Placed {
@@ -20,7 +20,7 @@ export interface CorePath {
 type Path = (string | number)[]
 
 /** [D15] [D25] [D26] A mistake is added to `problems`, and its name is left out. */
-export function corePathOf(
+export function resolveCorePath(
   settings: CourseSettings,
   lessons: readonly Placed[],
   lineOf: (...path: Path) => number,
@@ -35,10 +35,10 @@ export function corePathOf(
     const ids = [...new Set(lessons.map(({ part }) => part.id)), ...lessons.map(({ id }) => id)]
     // A name may have the prefix of built-in lessons, or not: within one course, an id is unique.
     const library: Library = { own: ids, builtIn: ids }
-    const found = lookUp(name, library).map(({ id }) => id)
+    const found = resolveLessonName(name, library).map(({ id }) => id)
     if (found.length === 1) return lessons.filter(({ id, part }) => found.includes(id) || found.includes(part.id))
     if (found.length > 1) return report(at, `${name} can mean ${found.join(' or ')}`, 'Write one of these.')
-    const near = suggestionFor(name, { own: ids, builtIn: [] })
+    const near = suggestLessonName(name, { own: ids, builtIn: [] })
     const help = near ? `Did you mean ${near}?` : `Remove it from \`${at[0]}\`.`
     return report(at, `the course has no part or lesson ${name}`, help)
   }

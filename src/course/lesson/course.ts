@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { BUILT_IN } from './built-in.ts'
-import { foldersIn, isFile, isFolder } from './lesson-folders.ts'
-import { corePathOf, type CorePath } from './core-path.ts'
+import { listSubfolders, isFile, isFolder } from './lesson-folders.ts'
+import { resolveCorePath, type CorePath } from './core-path.ts'
 import { lessonsOfPart, listedOrder, partsOfCourse } from './lesson-order.ts'
-import { outlineOf, type Available, type OutlineLesson, type OutlinePart } from './outline.ts'
+import { resolveOutline, type AvailableContent, type OutlineLesson, type OutlinePart } from './outline.ts'
 import { courseSchema, type CourseSettings } from './schema.ts'
 import { readYaml } from './yaml.ts'
 import { builtInEditions, folderInEdition } from './edition-folders.ts'
-import { recordedEditions, type EditionOf } from './recorded-editions.ts'
+import { recordedEditions, type EditionLookup } from './recorded-editions.ts'
 
 /** Finds out what a course consists of, without reading its lessons. */
 export const BUILT_IN_LESSONS = join(BUILT_IN, 'lessons')
@@ -23,8 +23,8 @@ export interface Course extends CorePath {
   /** In the order of the course. */
   lessons: CourseLesson[]
   parts: OutlinePart[]
-  available: Available
-  editionOf: EditionOf
+  available: AvailableContent
+  editionOf: EditionLookup
   /** Everything that is wrong in course.yaml. Their paths are relative to `folder`. */
   problems: SourceProblem[]
   /** Those of the problems that also prevent grading. */
@@ -72,7 +72,7 @@ export function readCourse(courseDir: string): Course {
   const isListed = data ? data.parts !== undefined : /^["']?parts["']?\s*:/m.test(text)
   const course = { folder, settings, isListed, available, editionOf }
   const misnamed: SourceProblem[] = []
-  const pathOf = (lessons: CourseLesson[]): CorePath => corePathOf(settings, lessons, lineOf, misnamed)
+  const pathOf = (lessons: CourseLesson[]): CorePath => resolveCorePath(settings, lessons, lineOf, misnamed)
   if (settings.parts === undefined) {
     if (settings.drafts) fatal.push({ ...DRAFTS_ALONE, line: lineOf('drafts') })
     const lessons = [...Map.groupBy(own.lessons, (id) => dirname(id))].flatMap(([part, ids]) => {
@@ -81,7 +81,7 @@ export function readCourse(courseDir: string): Course {
     })
     return { ...course, lessons, ...pathOf(lessons), parts: [], problems: [...fatal, ...misnamed], fatal }
   }
-  const { parts, problems, omissions } = outlineOf(settings, available, lineOf)
+  const { parts, problems, omissions } = resolveOutline(settings, available, lineOf)
   const lessons = parts
     .filter((part) => part.lessons.length > 0)
     .flatMap(({ id, isBuiltIn, entry, title, opening, lessons: its }, i) => {
@@ -119,7 +119,7 @@ const DRAFTS_ALONE = {
 }
 
 /** The lesson in a folder, with its place in the course. One that the course leaves out gets that of its folder. */
-export const lessonIn = (course: Course, folder: string): CourseLesson =>
+export const findLessonByFolder = (course: Course, folder: string): CourseLesson =>
   course.lessons.find((one) => resolve(one.folder) === resolve(folder)) ??
   placesByFolder(course, dirname(resolve(folder)))(folder)
 
@@ -130,7 +130,7 @@ function placesByFolder(course: Pick<Course, 'folder' | 'isListed'>, dir: string
   const module = course.isListed ? moduleOf(course.folder, id, true) : join(partFolder, 'module.yaml')
   // A part that has moved takes the number of the folder whose place it has.
   const root = dirname(partFolder)
-  const part = { id, order: orderOf(foldersIn(root)[partsOfCourse(root).indexOf(id)] ?? id), module }
+  const part = { id, order: orderOf(listSubfolders(root)[partsOfCourse(root).indexOf(id)] ?? id), module }
   const listed = listedOrder(partFolder) && lessonsOfPart(partFolder)
   return (folder) => {
     const name = basename(resolve(folder))

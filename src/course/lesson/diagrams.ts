@@ -1,10 +1,10 @@
 import type { Token } from 'markdown-it'
-import type { Extras } from './extras.ts'
+import type { MarkdownExtras } from './extras.ts'
 
 /** The width of a lesson's text on a laptop, in px. */
 const COLUMN = 352
 /** The smallest scale. At this one, a sequence diagram with four participants fits the column. */
-const SMALLEST = 0.55
+const MIN_SCALE = 0.55
 /** Gaps for a diagram that is too wide with the library's own. */
 const TIGHT = { nodeSpacing: 16, layerSpacing: 32 }
 
@@ -18,7 +18,7 @@ const SILENT = /^(%%|acc(Title|Descr)\b|participant\b|actor\b|end$|$)/
  * Finds a line of a sequence diagram that the library cannot read and would silently leave out. Throws if the library
  * can read nothing at all.
  */
-export function unreadLine(source: string, draw: NonNullable<Extras['drawDiagram']>): number | null {
+export function findUnreadableLine(source: string, draw: NonNullable<MarkdownExtras['drawDiagram']>): number | null {
   const lines = source.split('\n')
   const whole = draw(source)
   if (!whole.includes('<text')) throw new Error('nothing in it can be read')
@@ -33,9 +33,9 @@ export function unreadLine(source: string, draw: NonNullable<Extras['drawDiagram
  * Draws a diagram in the page's colours, which are set in Prose.module.css. For screen readers it has the author's text
  * after `accDescr:`, or else a list of its arrows.
  */
-export function diagram(
+export function renderDiagram(
   { content: source, map }: Token,
-  draw: NonNullable<Extras['drawDiagram']>,
+  draw: NonNullable<MarkdownExtras['drawDiagram']>,
   escape: (text: string) => string,
 ): string {
   const title = /^\s*accTitle ?:(.*)$/m.exec(source)?.[1]?.trim()
@@ -51,12 +51,12 @@ export function diagram(
     .replace(/ id="/g, ` id="${own}`)
     .replace(/url\(#/g, `url(#${own}`)
   // The diagram shrinks with the text so that it is seen whole. Only a very wide one scrolls.
-  const least = Math.round(widthOf(svg) * SMALLEST)
+  const least = Math.round(widthOf(svg) * MIN_SCALE)
   return `<figure class="diagram" tabindex="0">${shown.replace('<svg ', () => `<svg role="img" aria-label="${escape(said)}" style="min-width:${least}px" `)}</figure>\n`
 }
 
 /** Draws a diagram as written if that fits the column; otherwise with smaller gaps, or from top to bottom. */
-function fitted(source: string, draw: NonNullable<Extras['drawDiagram']>): string {
+function fitted(source: string, draw: NonNullable<MarkdownExtras['drawDiagram']>): string {
   const written = draw(source)
   if (isSequence(source)) return cropped(written, SEQUENCE_MARGIN)
   if (widthOf(written) <= COLUMN) return written

@@ -22,18 +22,18 @@ export function useDirectives(md: MarkdownIt): void {
       const known = KNOWN[tokens[i]!.type]
       if (known === undefined) continue
       const [paragraph, inline] = [tokens[i + 1], tokens[i + 2]]
-      const directives = paragraph?.type === 'paragraph_open' ? takeFrom(inline!, known) : []
+      const directives = paragraph?.type === 'paragraph_open' ? extractDirectives(inline!, known) : []
       tokens[i]!.meta = { directives }
       if (directives.length > 0 && inline!.content === '') tokens.splice(i + 1, 3)
     }
   })
 }
 
-export const directivesOf = ({ meta }: Token): Directive[] =>
+export const getDirectives = ({ meta }: Token): Directive[] =>
   (meta as { directives?: Directive[] } | null)?.directives ?? []
 
 /** Removes the directives from the top of a paragraph. */
-export function takeFrom(inline: Token, known: readonly string[]): Directive[] {
+export function extractDirectives(inline: Token, known: readonly string[]): Directive[] {
   const lines = inline.content.split('\n')
   const [from, to] = inline.map!
   const taken: Directive[] = []

@@ -1,10 +1,10 @@
 import * as z from 'zod'
 import { ARCHIVE } from '../../contract/earlier-editions.ts'
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import { withDrawn } from '../../contract/drawn-values.ts'
-import { listed, nearest } from '../../lab/problems.ts'
-import { peekAtFront } from './frontmatter.ts'
+import { fillDrawnValues } from '../../contract/drawn-values.ts'
+import { formatCodeList, findClosestName } from '../../lab/problems.ts'
+import { peekFrontmatter } from './frontmatter.ts'
 import { foldersUnder, filesUnder } from './overlay.ts'
 import { drawSchema } from './schema.ts'
 
@@ -12,26 +12,26 @@ import { drawSchema } from './schema.ts'
 export type Draw = Record<string, (string | number)[]>
 
 /** The most variants of one lesson. `faultline check` proves each. */
-const MOST = 10
+const MAX_VARIANTS = 10
 /** Holds files that only learners with a certain value get. Those in its folder solution/ belong to the solution. */
 const FOLDER = 'drawn'
 
 /** Reads `draw` from the frontmatter. The rest may be valid only once the values are in their places. */
-export function drawIn(files: Files): Draw | null {
-  const source = textOf(files, 'lesson.md') ?? ''
+export function readDraw(files: Files): Draw | null {
+  const source = getFileText(files, 'lesson.md') ?? ''
   // The editor asks after every keystroke, and most lessons draw nothing.
   if (!/\bdraw["']?\s*:/.test(source)) return null
-  return peekAtFront(source, z.object({ draw: drawSchema }))?.draw ?? null
+  return peekFrontmatter(source, z.object({ draw: drawSchema }))?.draw ?? null
 }
 
 /** The values of each variant. The first has the first value of every name. */
-export function variantsOf(draw: Draw): Record<string, string>[] {
+export function listVariantValues(draw: Draw): Record<string, string>[] {
   const names = Object.entries(draw)
   const all = names.reduce((product, [, values]) => product * values.length, 1)
   // A step that has no divisor in common with `all` meets each combination once, and mixes them.
   let step = Math.max(1, Math.floor(all * 0.618))
   while (divisor(step, all) > 1) step++
-  return Array.from({ length: Math.min(MOST, all) }, (_, variant) => {
+  return Array.from({ length: Math.min(MAX_VARIANTS, all) }, (_, variant) => {
     let place = (variant * step) % all
     return Object.fromEntries(
       names.map(([name, values]) => {
@@ -46,7 +46,7 @@ export function variantsOf(draw: Draw): Record<string, string>[] {
 const divisor = (a: number, b: number): number => (b === 0 ? a : divisor(b, a % b))
 
 /** The lesson's files with these values in their places: `drawn_item` is "teapot", and `Drawn_item` is "Teapot". */
-export function filesWith(files: Files, values: Record<string, string>): Files {
+export function substituteDrawnValues(files: Files, values: Record<string, string>): Files {
   const chosen = Object.values(values).flatMap((value) =>
     Object.entries(filesUnder(files, `${FOLDER}/${value}`)).map(
       ([path, file]) => [path.startsWith('solution/') ? path : `start/${path}`, file] as const,
@@ -54,12 +54,12 @@ export function filesWith(files: Files, values: Record<string, string>): Files {
   )
   const all = [...Object.entries(files).filter(([path]) => !path.startsWith(`${FOLDER}/`)), ...chosen]
   return Object.fromEntries(
-    all.map(([path, file]) => [path, typeof file === 'string' ? withDrawn(file, values) : file]),
+    all.map(([path, file]) => [path, typeof file === 'string' ? fillDrawnValues(file, values) : file]),
   )
 }
 
 /** Places that name no value, and folders that nobody gets. */
-export function drawProblems(files: Files, draw: Draw): SourceProblem[] {
+export function findDrawProblems(files: Files, draw: Draw): SourceProblem[] {
   const names = Object.keys(draw)
   const wrong = Object.entries(files).flatMap(([file, text]) =>
     typeof text !== 'string' || file === ARCHIVE
@@ -68,13 +68,13 @@ export function drawProblems(files: Files, draw: Draw): SourceProblem[] {
           [...line.matchAll(/\b[Dd]rawn_(\w*)/g)]
             .filter(([, name = '']) => !names.some((known) => name.startsWith(known)))
             .map(([found, name = '']): SourceProblem => {
-              const near = nearest(name, names)
+              const near = findClosestName(name, names)
               return {
                 file,
                 line: i + 1,
                 key: '',
                 message: `${found} names nothing that the lesson draws`,
-                help: `${near ? `Did you mean drawn_${near}? ` : ''}The lesson draws ${listed(names)}.`,
+                help: `${near ? `Did you mean drawn_${near}? ` : ''}The lesson draws ${formatCodeList(names)}.`,
               }
             }),
         ),
@@ -87,7 +87,7 @@ export function drawProblems(files: Files, draw: Draw): SourceProblem[] {
       line: 1,
       key: '',
       message: `no learner gets the files in ${FOLDER}/${name}`,
-      help: `Call the folder like one of the values in draw: ${listed(values)}.`,
+      help: `Call the folder like one of the values in draw: ${formatCodeList(values)}.`,
     }))
   return [...wrong, ...unused]
 }

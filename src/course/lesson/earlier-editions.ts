@@ -1,5 +1,5 @@
 import { EARLIER_EDITIONS, earlierEditionsSchema } from '../../contract/earlier-editions.ts'
-import { isSame, textOf, type Files } from '../../contract/files.ts'
+import { isSameContent, getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { EarlierEdition, LoadedLesson } from '../../contract/lesson.ts'
 
@@ -12,7 +12,7 @@ export const DAMAGED_ARCHIVE = {
 
 /** [D14] Reads a lesson's earlier-editions.json; none if it has no such file. */
 export function readEarlierEditions(files: Files, problems: SourceProblem[]): EarlierEdition[] {
-  const text = textOf(files, EARLIER_EDITIONS)
+  const text = getFileText(files, EARLIER_EDITIONS)
   if (text === undefined) return []
   try {
     return earlierEditionsSchema.parse(JSON.parse(text)).editions
@@ -28,7 +28,7 @@ export function withCurrentStarter(
   files: Files,
 ): Files {
   const isUntouched = (path: string): boolean =>
-    Object.hasOwn(start, path) && earlier.some((edition) => isSame(edition.start[path], files[path]))
+    Object.hasOwn(start, path) && earlier.some((edition) => isSameContent(edition.start[path], files[path]))
   return Object.fromEntries(
     Object.entries(files).map(([path, file]) => [path, isUntouched(path) ? start[path]! : file]),
   )

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { bytesOf, type Files } from '../../contract/files.ts'
+import { toFileBytes, type Files } from '../../contract/files.ts'
 import { NumberedEditions } from './archive/numbered-editions.ts'
 import { digestOfFiles } from './archive/source-folders.ts'
 import { BUILT_IN } from './built-in.ts'
@@ -54,7 +54,7 @@ function unpacked(files: Files): string {
 const isIntact = (folder: string, files: Files): boolean =>
   Object.entries(files).every(([name, content]) => {
     const file = path.join(folder, name)
-    return isFile(file) && fs.readFileSync(file).equals(bytesOf(content))
+    return isFile(file) && fs.readFileSync(file).equals(toFileBytes(content))
   })
 
 /** Another process may have been faster. */
@@ -70,7 +70,7 @@ function moveIntoPlace(folder: string, target: string): void {
 function written(folder: string, files: Files): string {
   for (const [name, content] of Object.entries(files)) {
     fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
-    fs.writeFileSync(path.join(folder, name), bytesOf(content))
+    fs.writeFileSync(path.join(folder, name), toFileBytes(content))
   }
   return folder
 }

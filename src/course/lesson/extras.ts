@@ -1,22 +1,22 @@
 import type { MarkdownIt } from 'markdown-it'
-import { remembering } from '../../lib/remember.ts'
+import { memoize } from '../../lib/remember.ts'
 
 /** Libraries that only some texts need and that take a while to load. */
-export interface Extras {
+export interface MarkdownExtras {
   footnotes?: (md: MarkdownIt) => void
   /** Converts Mermaid's syntax to SVG. Throws an error that says what is unreadable. */
   drawDiagram?: (source: string, gaps?: { nodeSpacing: number; layerSpacing: number }) => string
   sizeOfImage?: (bytes: Uint8Array) => { width: number; height: number }
 }
 
-let drawDiagram: Extras['drawDiagram']
+let drawDiagram: MarkdownExtras['drawDiagram']
 
-export async function extrasFor(text: string): Promise<Extras> {
-  const extras: Extras = {}
+export async function loadMarkdownExtras(text: string): Promise<MarkdownExtras> {
+  const extras: MarkdownExtras = {}
   if (text.includes('[^')) extras.footnotes = (await import('markdown-it-footnote')).default
   if (/^\s*(```+|~~~+)\s*mermaid/m.test(text)) {
     const { renderMermaidSVG } = await import('beautiful-mermaid')
-    extras.drawDiagram = drawDiagram ??= remembering(
+    extras.drawDiagram = drawDiagram ??= memoize(
       (source, gaps) => renderMermaidSVG(source, { transparent: true, padding: 4, font: 'Inter', ...gaps }),
       100,
     )

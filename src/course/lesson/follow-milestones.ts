@@ -1,6 +1,6 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import { readFront } from './frontmatter.ts'
+import { readFrontmatter } from './frontmatter.ts'
 import type { EarlierMilestone } from './inherit-files.ts'
 
 const HELP = 'Name the previous milestone by its folder under lessons/, such as `continues: 01-basics/09-project-1`.'
@@ -40,4 +40,4 @@ export async function followMilestones(
   return earlier
 }
 
-const frontOf = (files: Files) => readFront(textOf(files, 'lesson.md') ?? '', 'lesson.md', [])
+const frontOf = (files: Files) => readFrontmatter(getFileText(files, 'lesson.md') ?? '', 'lesson.md', [])

@@ -3,7 +3,7 @@ import type { SourceProblem } from '../../contract/lab.ts'
 import { frontmatterSchema, type Frontmatter } from './schema.ts'
 import { readYaml } from './yaml.ts'
 
-export interface Front {
+export interface ParsedFrontmatter {
   /** null if it is invalid; `problems` says why. */
   data: Frontmatter | null
   /** The line of the file with a value of the frontmatter. */
@@ -20,8 +20,8 @@ function split(source: string): { lines: string[]; begins: boolean; end: number 
   return { lines, begins: isRule(lines[0]), end: lines.findIndex((line, i) => i > 0 && isRule(line)) }
 }
 
-/** Reads only the keys in `schema`, or returns null. It is left to `readFront` to report mistakes. */
-export function peekAtFront<S extends z.ZodObject>(source: string, schema: S): z.output<S> | null {
+/** Reads only the keys in `schema`, or returns null. It is left to `readFrontmatter` to report mistakes. */
+export function peekFrontmatter<S extends z.ZodObject>(source: string, schema: S): z.output<S> | null {
   const { lines, begins, end } = split(source)
   return begins && end > 0 ? readYaml(lines.slice(1, end).join('\n'), schema, '', []).data : null
 }
@@ -33,7 +33,7 @@ export function withoutBody(source: string): string {
 }
 
 /** Splits a lesson.md at its --- lines and reads the frontmatter between them. */
-export function readFront(source: string, file: string, problems: SourceProblem[]): Front {
+export function readFrontmatter(source: string, file: string, problems: SourceProblem[]): ParsedFrontmatter {
   const { lines, begins, end } = split(source)
   if (!begins || end < 0) {
     problems.push({

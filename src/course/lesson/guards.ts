@@ -2,7 +2,7 @@ import { parseDocument } from 'yaml'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 
 /** [G23] A lesson's `guards` count only in a course that asks for them. A drill or an exam has a rule instead. */
-export function inCourseWith(hasGuards: boolean, loaded: LoadedLesson): LoadedLesson {
+export function applyGuardSetting(hasGuards: boolean, loaded: LoadedLesson): LoadedLesson {
   const { guards = [], ...lesson } = loaded.lesson
   if (!hasGuards) return { ...loaded, lesson }
   const { sitting } = lesson

@@ -1,4 +1,4 @@
-import { textsOf } from '../../contract/files.ts'
+import { selectTextFiles } from '../../contract/files.ts'
 import type { Lesson, LoadedLesson, ProseSection } from '../../contract/lesson.ts'
 import { NO_REPORT, type SittingRules } from '../../contract/sitting.ts'
 import { plainText } from './glossary.ts'
@@ -6,7 +6,7 @@ import { plainText } from './glossary.ts'
 /** [D11] Takes the solutions out of lessons, and finds what other files still show of them. */
 
 /** Shorter lines, such as `return None`, give nothing away. */
-const SHORTEST = 16
+const MIN_LINE_LENGTH = 16
 const NOT_THE_WORK = /^(#|import |from \S+ import )/
 
 const squeezed = (text: string): string => text.replace(/\s+/g, ' ').trim()
@@ -15,11 +15,13 @@ const variantsOf = (loaded: LoadedLesson): Lesson[] => (loaded.variants ?? [load
 
 /** The lines that a learner has to write: those of the solution that the starter does not have. */
 function solutionLines({ start, solution, sitting }: Lesson): string[] {
-  const given = joined(Object.values(textsOf(start)))
+  const given = joined(Object.values(selectTextFiles(start)))
   const repairs = (sitting?.tasks ?? []).flatMap((task) => task.solution.map(({ after }) => after ?? ''))
-  const lines = [...Object.values(textsOf(solution)), ...repairs].flatMap((text) => text.split('\n')).map(squeezed)
+  const lines = [...Object.values(selectTextFiles(solution)), ...repairs]
+    .flatMap((text) => text.split('\n'))
+    .map(squeezed)
   return [...new Set(lines)].filter(
-    (line) => line.length >= SHORTEST && !NOT_THE_WORK.test(line) && !given.includes(line),
+    (line) => line.length >= MIN_LINE_LENGTH && !NOT_THE_WORK.test(line) && !given.includes(line),
   )
 }
 
@@ -96,7 +98,7 @@ export const countHints = (prose: readonly ProseSection[]): number =>
   prose.reduce((count, { html }) => count + html.split(HINT).length - 1, 0)
 
 /** A place in the site that has lines of a lesson's solution. */
-export interface Exposure {
+export interface SolutionLeak {
   /** The lesson that has them, and where. */
   lesson: string
   place: 'text' | 'checks' | 'starter'
@@ -110,10 +112,12 @@ const TELLING_SHARE = 1 / 3
  * Returns a function that finds a lesson's solution in the `published` lessons, the fullest place first. `of`: how many
  * lines there are to find.
  */
-export function exposuresIn(published: readonly LoadedLesson[]): (lesson: Lesson) => { of: number; found: Exposure[] } {
+export function createLeakFinder(
+  published: readonly LoadedLesson[],
+): (lesson: Lesson) => { of: number; found: SolutionLeak[] } {
   const places = published.flatMap((loaded) => {
     const all = variantsOf(loaded)
-    const place = (name: Exposure['place'], texts: string[]) => ({
+    const place = (name: SolutionLeak['place'], texts: string[]) => ({
       lesson: loaded.lesson.id,
       place: name,
       text: joined(texts),
@@ -127,7 +131,7 @@ export function exposuresIn(published: readonly LoadedLesson[]): (lesson: Lesson
       ),
       place(
         'starter',
-        all.flatMap(({ start }) => Object.values(textsOf(start))),
+        all.flatMap(({ start }) => Object.values(selectTextFiles(start))),
       ),
     ]
   })

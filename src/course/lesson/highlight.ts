@@ -8,7 +8,7 @@ import toml from 'shiki/langs/toml.mjs'
 import yaml from 'shiki/langs/yaml.mjs'
 import dark from 'shiki/themes/github-dark-default.mjs'
 import light from 'shiki/themes/github-light-default.mjs'
-import { remembering } from '../../lib/remember.ts'
+import { memoize } from '../../lib/remember.ts'
 
 const NAMES: Record<string, string> = {
   python: 'python',
@@ -33,7 +33,7 @@ let highlighter: HighlighterCore | null = null
  * style sheet selects one. An unknown language becomes plain text. The editor for lessons reads a text again after
  * each edit, so the latest results are kept.
  */
-export const highlight = remembering(highlightAnew, 200)
+export const highlight = memoize(highlightAnew, 200)
 
 function highlightAnew(code: string, language: string): string {
   // The JavaScript engine, because it needs neither WebAssembly nor a promise.

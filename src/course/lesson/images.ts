@@ -1,6 +1,6 @@
 import type { Token } from 'markdown-it'
-import { bytesOf, type FileContent, type Files } from '../../contract/files.ts'
-import { listed, nearest } from '../../lab/problems.ts'
+import { toFileBytes, type FileContent, type Files } from '../../contract/files.ts'
+import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import { toBase64 } from '../../lib/base64.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
 import type { ProseOptions } from './prose-options.ts'
@@ -8,7 +8,7 @@ import type { ProseOptions } from './prose-options.ts'
 const IMAGE = /\.(png|jpe?g|webp|gif|svg|avif)$/i
 
 /** The images in a lesson's folder, by their paths. */
-export const imagesIn = (files: Files): Files =>
+export const pickImages = (files: Files): Files =>
   Object.fromEntries(
     Object.entries(files).filter(([path]) => IMAGE.test(path) && !/^(start|solution|mutants|checks)\//.test(path)),
   )
@@ -30,16 +30,16 @@ export function placeImage(
   const file = Object.hasOwn(images, written) ? images[written] : undefined
   if (file === undefined) {
     const names = Object.keys(images)
-    const near = nearest(written, names)
+    const near = findClosestName(written, names)
     return {
       message: `there is no image ${written} in the lesson's folder`,
       help: /^https?:/.test(written)
         ? "Save it in the lesson's folder: lessons work without a network."
-        : `${near === null ? '' : `Did you mean ${near}? `}${names.length === 0 ? 'Put a PNG, JPEG, WebP, GIF, AVIF or SVG there, such as images/map.png' : `There are: ${listed(names)}`}.`,
+        : `${near === null ? '' : `Did you mean ${near}? `}${names.length === 0 ? 'Put a PNG, JPEG, WebP, GIF, AVIF or SVG there, such as images/map.png' : `There are: ${formatCodeList(names)}`}.`,
     }
   }
   try {
-    const { width, height } = extras.sizeOfImage!(bytesOf(file))
+    const { width, height } = extras.sizeOfImage!(toFileBytes(file))
     for (const [name, value] of Object.entries({
       src: embedsImages ? dataUrlOf(written, file) : `lessons/${id}/${encodeURI(written)}`,
       width,
@@ -59,5 +59,5 @@ export function placeImage(
 /** Such an address has no origin, so an SVG's scripts cannot reach the page even if it is opened in a tab of its own. */
 function dataUrlOf(path: string, file: FileContent): string {
   const type = IMAGE.exec(path)![1]!.toLowerCase().replace('jpg', 'jpeg').replace('svg', 'svg+xml')
-  return `data:image/${type};base64,${typeof file === 'string' ? toBase64(bytesOf(file)) : file.base64}`
+  return `data:image/${type};base64,${typeof file === 'string' ? toBase64(toFileBytes(file)) : file.base64}`
 }

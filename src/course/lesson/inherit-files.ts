@@ -1,7 +1,7 @@
-import { textsOf, type Files } from '../../contract/files.ts'
+import { selectTextFiles, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import type { Front } from './frontmatter.ts'
+import type { ParsedFrontmatter } from './frontmatter.ts'
 import { namesOfChecks } from '../../contract/check-names.ts'
 import { filesUnder, overlay } from './overlay.ts'
 
@@ -18,15 +18,17 @@ function contentsOf(files: Files): Contents {
   return {
     start: filesUnder(files, 'start'),
     solution: filesUnder(files, 'solution'),
-    checks: Object.fromEntries(Object.entries(textsOf(files)).filter(([path]) => /^checks\/.+\.py$/.test(path))),
+    checks: Object.fromEntries(
+      Object.entries(selectTextFiles(files)).filter(([path]) => /^checks\/.+\.py$/.test(path)),
+    ),
   }
 }
 
 /** [D16] Returns a lesson's starter, solution and checks. A milestone lays its own over those of the `earlier` ones. */
-export function contentsAfter(
+export function inheritMilestoneFiles(
   earlier: readonly EarlierMilestone[],
   files: Files,
-  { data, lineOf }: Front,
+  { data, lineOf }: ParsedFrontmatter,
   problems: SourceProblem[],
 ): Contents {
   const own = contentsOf(files)

@@ -1,5 +1,5 @@
 import type { MarkdownIt, Token } from 'markdown-it'
-import { listed } from '../../lab/problems.ts'
+import { formatCodeList } from '../../lab/problems.ts'
 import type { StepOptions } from './steps.ts'
 
 /** An item of the list in ::: invariants. `line` is counted from 0 in the text. */
@@ -36,7 +36,7 @@ export function useInvariants(md: MarkdownIt): void {
 
 /** [D12] Reports each invariant that no check enforces. */
 export function checkInvariants(tokens: Token[], { file, line: first, conditions, problems }: StepOptions): void {
-  const help = `Below each item of the list, write \`check: NAME\`. The lesson's checks: ${listed(conditions.checks)}.`
+  const help = `Below each item of the list, write \`check: NAME\`. The lesson's checks: ${formatCodeList(conditions.checks)}.`
   const report = (line: number, message: string): void =>
     void problems.push({ file, line: first + line, key: 'check', message, help })
   for (const token of tokens.filter(({ type }) => type === 'container_invariants_open')) {

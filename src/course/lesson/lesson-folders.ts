@@ -4,20 +4,20 @@ import { join } from 'node:path'
 const PASSED_OVER = /^(__pycache__|node_modules|\.pytest_cache|\.git|\.DS_Store|\.venv|faultline\.lock)$|\.pyc$/
 
 /** A folder's entries by name, without what tools leave behind. */
-export const entriesIn = (folder: string): Dirent[] =>
+export const listFolderEntries = (folder: string): Dirent[] =>
   readdirSync(folder, { withFileTypes: true })
     .filter(({ name }) => !PASSED_OVER.test(name))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
 
-export const foldersIn = (folder: string): string[] =>
-  entriesIn(folder)
+export const listSubfolders = (folder: string): string[] =>
+  listFolderEntries(folder)
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
 
 /** The lessons below a course's lessons/ that are not at PART/LESSON, so that the course does not have them. */
 export function misplacedLessons(folder: string, depth = 0): string[] {
   if (isFile(join(folder, 'lesson.md'))) return depth === 2 ? [] : [folder]
-  return foldersIn(folder).flatMap((name) => misplacedLessons(join(folder, name), depth + 1))
+  return listSubfolders(folder).flatMap((name) => misplacedLessons(join(folder, name), depth + 1))
 }
 
 export const isFolder = (path: string): boolean => statOf(path)?.isDirectory() ?? false

@@ -1,7 +1,7 @@
-import { nearest } from '../../lab/problems.ts'
+import { findClosestName } from '../../lab/problems.ts'
 
 /** Marks a name as that of a built-in part or lesson: faultline/timeouts. */
-export const PREFIX = 'faultline/'
+export const BUILT_IN_PREFIX = 'faultline/'
 
 /** The ids that a name can stand for: of parts, or of lessons. */
 export interface Library {
@@ -9,7 +9,7 @@ export interface Library {
   builtIn: readonly string[]
 }
 
-export interface Named {
+export interface ResolvedName {
   id: string
   isBuiltIn: boolean
 }
@@ -20,7 +20,7 @@ const folderOf = (id: string): string => id.slice(id.lastIndexOf('/') + 1)
 export const shortName = (id: string): string => folderOf(id).replace(/^\d+-/, '')
 
 /** The name that fits nothing else. */
-export const fullName = ({ id, isBuiltIn }: Named): string => (isBuiltIn ? PREFIX + id : id)
+export const fullName = ({ id, isBuiltIn }: ResolvedName): string => (isBuiltIn ? BUILT_IN_PREFIX + id : id)
 
 /** All the ways to write an id: 04-resilience/01-timeouts, 01-timeouts, resilience/timeouts and timeouts. */
 const namesOf = (id: string): string[] => [id, folderOf(id), id.replace(/(^|\/)\d+-/g, '$1'), shortName(id)]
@@ -33,25 +33,27 @@ const tidy = (name: string): string =>
     .replace(/\/+$/, '')
 
 /** Everything that a name can mean. Without the prefix, it is a built-in one only if no other has that name. */
-export function lookUp(name: string, { own, builtIn }: Library): Named[] {
+export function resolveLessonName(name: string, { own, builtIn }: Library): ResolvedName[] {
   const given = tidy(name)
-  const among = (ids: readonly string[], wanted: string, isBuiltIn: boolean): Named[] =>
+  const among = (ids: readonly string[], wanted: string, isBuiltIn: boolean): ResolvedName[] =>
     ids.filter((id) => namesOf(id).includes(wanted)).map((id) => ({ id, isBuiltIn }))
   const found = among(own, given, false)
-  return found.length > 0 ? found : among(builtIn, given.startsWith(PREFIX) ? given.slice(PREFIX.length) : given, true)
+  return found.length > 0
+    ? found
+    : among(builtIn, given.startsWith(BUILT_IN_PREFIX) ? given.slice(BUILT_IN_PREFIX.length) : given, true)
 }
 
-export const hasPrefix = (name: string): boolean => tidy(name).startsWith(PREFIX)
+export const hasPrefix = (name: string): boolean => tidy(name).startsWith(BUILT_IN_PREFIX)
 
 /** The name that was probably meant by one that means nothing; null if none is close. */
-export function suggestionFor(name: string, { own, builtIn }: Library): string | null {
+export function suggestLessonName(name: string, { own, builtIn }: Library): string | null {
   const bare = tidy(name).replace(/^faultline[/:]\s*/i, '')
   const closest = (ids: readonly string[]): string | null => {
     const names = ids.flatMap(namesOf)
-    return names.includes(bare) ? bare : nearest(bare, names)
+    return names.includes(bare) ? bare : findClosestName(bare, names)
   }
   const near = closest([...own, ...builtIn])
   if (near === null) return null
   const has = (ids: readonly string[]): boolean => ids.some((id) => namesOf(id).includes(near))
-  return has(own) && !(hasPrefix(name) && has(builtIn)) ? near : PREFIX + near
+  return has(own) && !(hasPrefix(name) && has(builtIn)) ? near : BUILT_IN_PREFIX + near
 }

@@ -1,12 +1,12 @@
 import type { Token } from 'markdown-it'
-import { textOf, type Files } from '../../contract/files.ts'
-import { KUBECTL_VERBS, kubectlLine, manifestArguments, verbOf } from '../../contract/kubectl.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
+import { KUBECTL_VERBS, kubectlLine, manifestArguments, getKubectlVerb } from '../../contract/kubectl.ts'
 import { PANELS } from '../../contract/panels.ts'
 import type { SavedFault, SavedRequest } from '../../contract/lesson.ts'
-import { listed, nearest } from '../../lab/problems.ts'
+import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
 import { splitWords } from '../../lib/shell-split.ts'
-import { fullName, lookUp, suggestionFor, type Library } from './lesson-names.ts'
+import { fullName, resolveLessonName, suggestLessonName, type Library } from './lesson-names.ts'
 import { slug } from './slug.ts'
 
 /** What a link to a lesson can name. */
@@ -48,14 +48,15 @@ export function rewriteLink(link: Token, targets: LinkTargets): { message: strin
   const target = targetOf(kind, targets)
   const found = target.find(name)
   if (found === undefined) {
-    const near = nearest(name, target.names)
-    const all = target.names.length > 0 ? listed(target.names.map((n) => `${kind}:${n}`)) : `no ${kind}s in this lesson`
+    const near = findClosestName(name, target.names)
+    const all =
+      target.names.length > 0 ? formatCodeList(target.names.map((n) => `${kind}:${n}`)) : `no ${kind}s in this lesson`
     return {
       message: `the link ${href} points at nothing`,
       help: `${near ? `Did you mean ${kind}:${near}? ` : ''}There are: ${all}.`,
     }
   }
-  const wrong = line === undefined ? null : wrongLine(found, line, textOf(targets.files, found) ?? '')
+  const wrong = line === undefined ? null : wrongLine(found, line, getFileText(targets.files, found) ?? '')
   if (wrong) return wrong
   link.attrSet('href', '#')
   link.attrSet(target.attribute, found)
@@ -69,15 +70,15 @@ function rewriteToLesson(
   name: string,
   { lessons, library = { own: lessons, builtIn: [] }, unlinked }: LessonTargets,
 ): { message: string; help: string } | null {
-  const found = lookUp(name, library)
+  const found = resolveLessonName(name, library)
   if (found.length > 1)
-    return { message: `several lessons are called ${name}`, help: `There are: ${listed(found.map(fullName))}.` }
+    return { message: `several lessons are called ${name}`, help: `There are: ${formatCodeList(found.map(fullName))}.` }
   const id = found[0]?.id
   if (id === undefined) {
-    const near = suggestionFor(name, library)
+    const near = suggestLessonName(name, library)
     return {
       message: `there is no lesson ${name}`,
-      help: `${near === null ? '' : `Did you mean lesson:${near}? `}There are: ${listed(lessons)}.`,
+      help: `${near === null ? '' : `Did you mean lesson:${near}? `}There are: ${formatCodeList(lessons)}.`,
     }
   }
   if (lessons.includes(id)) {
@@ -99,9 +100,9 @@ function rewriteKubectl(
   const wrong = (why: string, help: string) => ({ message: `the link kubectl:${written} ${why}`, help })
   const { words, error } = splitWords(written)
   if (error !== '') return wrong('cannot be run', `The link is one command, and ${error}.`)
-  const verb = verbOf(words)
+  const verb = getKubectlVerb(words)
   if (!KUBECTL_VERBS.includes(verb)) {
-    const near = nearest(verb, [...KUBECTL_VERBS])
+    const near = findClosestName(verb, [...KUBECTL_VERBS])
     return wrong(
       'names no command of kubectl',
       `${near ? `Did you mean ${near}? ` : ''}Write what follows the word kubectl, as in [the pods](<kubectl:get pods>).`,
@@ -110,7 +111,7 @@ function rewriteKubectl(
   const paths = Object.keys(files)
   for (const place of manifestArguments(words)) {
     if (place === '' || paths.some((path) => path === place || path.startsWith(`${place}/`))) continue
-    const near = nearest(place, paths)
+    const near = findClosestName(place, paths)
     return wrong(`names ${place}, which the lesson does not have`, near ? `Did you mean ${near}?` : 'Add the file.')
   }
   link.attrSet('href', '#')

@@ -2,28 +2,28 @@ import { readFile, stat } from 'node:fs/promises'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { ARCHIVE } from '../../contract/earlier-editions.ts'
-import { contentOf, textOf, type Files } from '../../contract/files.ts'
+import { toFileContent, getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { EarlierEdition, LoadedLesson } from '../../contract/lesson.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
-import { listed } from '../../lab/problems.ts'
-import { archivedEditions, earlierEditionsOf } from './archive/lesson-entries.ts'
+import { formatCodeList } from '../../lab/problems.ts'
+import { archivedEditions, collectEarlierEditions } from './archive/lesson-entries.ts'
 import { BUILT_IN } from './built-in.ts'
-import { BUILT_IN_LESSONS, lessonIn, readCourse, type Course, type CourseLesson } from './course.ts'
+import { BUILT_IN_LESSONS, findLessonByFolder, readCourse, type Course, type CourseLesson } from './course.ts'
 import { placeOnPath } from './core-path.ts'
-import { entriesIn, foldersIn, isFile, isFolder } from './lesson-folders.ts'
+import { listFolderEntries, listSubfolders, isFile, isFolder } from './lesson-folders.ts'
 import { builtInEditions } from './edition-folders.ts'
-import { extrasFor } from './extras.ts'
+import { loadMarkdownExtras } from './extras.ts'
 import { withoutBody } from './frontmatter.ts'
-import { inCourseWith } from './guards.ts'
+import { applyGuardSetting } from './guards.ts'
 import { lessonsOfPart } from './lesson-order.ts'
 import type { LessonTargets } from './links.ts'
 import { earlierMilestones } from './milestones.ts'
 import { readOpening } from './part-opening.ts'
 import { parseVariants } from './parse-variants.ts'
-import { readInto } from './read-file.ts'
+import { addLessonFile } from './read-file.ts'
 import { partSchema } from './schema.ts'
-import { movedCheckOf } from './split-lessons.ts'
+import { findMovedCheck } from './split-lessons.ts'
 import { provideWorldKit } from './world-imports.ts'
 import { readYaml } from './yaml.ts'
 
@@ -48,7 +48,7 @@ export async function loadLesson(dir: string, chosenBy?: string): Promise<Lesson
     throw new Error(`${dir} is not a lesson: there is no lesson.md in it. ${rule}`)
   }
   const course = readCourse(chosenBy ?? dir)
-  return load({ ...lessonIn(course, dir), folder: dir }, course)
+  return load({ ...findLessonByFolder(course, dir), folder: dir }, course)
 }
 
 /**
@@ -64,7 +64,7 @@ export async function loadBareLessons(course: Course, places: readonly CourseLes
 
 async function readBareFiles(folder: string, problems: SourceProblem[]): Promise<Files> {
   const files = await readFiles(folder, problems, ['steps', 'mutants', 'reviews'])
-  return { ...files, 'lesson.md': withoutBody(textOf(files, 'lesson.md') ?? '') }
+  return { ...files, 'lesson.md': withoutBody(getFileText(files, 'lesson.md') ?? '') }
 }
 
 interface Sources {
@@ -91,13 +91,13 @@ async function load(
     templates:
       templates ??
       (await readTemplates([BUILT_IN, isBuiltIn ? join(folder, '..', '..', '..') : join(course.folder, '..')])),
-    ...targetsOf(course, id, isBuiltIn),
+    ...collectLinkTargets(course, id, isBuiltIn),
     unlinked,
     continued: await earlierMilestones(folder, files, course, (other) => read(other, []), unreadable),
-    extras: await extrasFor(textOf(files, 'lesson.md') ?? ''),
+    extras: await loadMarkdownExtras(getFileText(files, 'lesson.md') ?? ''),
   })
   const ofSplit: SourceProblem[] = []
-  const movedCheck = await movedCheckOf(loaded.lesson, files, place, course, (other) => read(other, []), ofSplit)
+  const movedCheck = await findMovedCheck(loaded.lesson, files, place, course, (other) => read(other, []), ofSplit)
   const { title: name, reports, guards = isBuiltIn } = course.settings
   const about = { ...(name === undefined ? {} : { course: name }), ...(reports === undefined ? {} : { reports }) }
   const ofCourse = (problem: SourceProblem): SourceProblem => ({
@@ -106,7 +106,7 @@ async function load(
   })
   const archived = isBuiltIn ? archivedUpTo(course.editionOf(id), id, unreadable) : archivedEditions(folder, unreadable)
   const whole = (one: LoadedLesson): LoadedLesson =>
-    inCourseWith(guards, {
+    applyGuardSetting(guards, {
       ...one,
       ...(opening ? { opening } : {}),
       ...(isBuiltIn ? { chosenBy: course.folder } : {}),
@@ -117,7 +117,7 @@ async function load(
     })
   const variants = loaded.variants?.map(whole)
   const current = whole(loaded)
-  const earlier = earlierEditionsOf({ ...current, ...(variants && { variants }) }, archived)
+  const earlier = collectEarlierEditions({ ...current, ...(variants && { variants }) }, archived)
   const withEarlier = (one: LoadedLesson): LoadedLesson => (earlier.length > 0 ? { ...one, earlier } : one)
   return { ...withEarlier(current), folder, ...(variants && { variants: variants.map(withEarlier) }) }
 }
@@ -132,7 +132,7 @@ const pathFrom = (folder: string, file: string): string => relative(folder, file
  * [D9] What the links in the text of a part or a lesson can name. A built-in text means built-in lessons, whatever the
  * course calls its own. A course that does not choose its parts knows of built-in lessons only in its copies of them.
  */
-export function targetsOf(
+export function collectLinkTargets(
   { lessons, available, isListed }: Course,
   id: string,
   isBuiltIn: boolean,
@@ -192,7 +192,7 @@ async function readPart(
   if (written === undefined) return { part, problems, fatal }
   const isBuiltIn = !place.opening && course.isListed && module!.startsWith(BUILT_IN_LESSONS + sep)
   const { text, file, line } = written
-  const targets = { ...targetsOf(course, id, isBuiltIn), unlinked }
+  const targets = { ...collectLinkTargets(course, id, isBuiltIn), unlinked }
   return {
     part,
     problems,
@@ -223,15 +223,15 @@ async function readModule(
   const { data, lineOf } = readYaml(await readFile(path, 'utf8'), partSchema, file, problems)
   if (data === null) return {}
   const { opening: text, order = [], before, ...named } = data
-  const parts = foldersIn(join(path, '..', '..')).filter((name) => name !== id)
+  const parts = listSubfolders(join(path, '..', '..')).filter((name) => name !== id)
   if (before !== undefined && !parts.includes(before)) {
-    const help = `Write the name of another part's folder, or remove \`before\`. The other parts: ${listed(parts)}.`
+    const help = `Write the name of another part's folder, or remove \`before\`. The other parts: ${formatCodeList(parts)}.`
     problems.push({ file, line: lineOf('before'), key: 'before', message: `there is no other part ${before}`, help })
   }
   const lessons = lessonsOfPart(dirname(path))
   for (const [i, name] of order.entries()) {
     if (lessons.includes(name)) continue
-    const help = `Write the name of a lesson's folder beside this file: ${listed(lessons)}.`
+    const help = `Write the name of a lesson's folder beside this file: ${formatCodeList(lessons)}.`
     problems.push({ file, line: lineOf('order', i), key: 'order', message: `there is no lesson ${name}`, help })
   }
   return text === undefined ? named : { ...named, opening: { text, file, line: lineOf('opening') + 1 } }
@@ -242,7 +242,7 @@ export async function readTemplates(roots: string[]): Promise<Record<string, Fil
   const templates: Record<string, Files> = {}
   for (const root of new Set(roots.map((one) => resolve(one, 'sandbox-templates')))) {
     if (!isFolder(root)) continue
-    for (const name of foldersIn(root)) templates[name] = baseOf(await readFiles(join(root, name), []))
+    for (const name of listSubfolders(root)) templates[name] = baseOf(await readFiles(join(root, name), []))
   }
   return templates
 }
@@ -261,11 +261,11 @@ export async function readFiles(
 ): Promise<Files> {
   const files: Files = {}
   const walk = async (prefix: string): Promise<void> => {
-    for (const entry of entriesIn(join(folder, prefix))) {
+    for (const entry of listFolderEntries(join(folder, prefix))) {
       const path = prefix === '' ? entry.name : `${prefix}/${entry.name}`
       if (path === ARCHIVE || without.includes(path)) continue
       if (entry.isDirectory()) await walk(path)
-      else if (entry.isFile()) readInto(files, path, contentOf(await readFile(join(folder, path))), problems)
+      else if (entry.isFile()) addLessonFile(files, path, toFileContent(await readFile(join(folder, path))), problems)
     }
   }
   await walk('')

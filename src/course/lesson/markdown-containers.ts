@@ -1,6 +1,6 @@
 import createMarkdownIt, { type MarkdownIt, type Token } from 'markdown-it'
 import container from 'markdown-it-container'
-import { PREDICTION } from './quiz-options.ts'
+import { PREDICTION_ATTRIBUTE } from './quiz-options.ts'
 
 /** The containers, ::: NAME [title] ... :::, with the default title of each. */
 export const CONTAINERS: Record<string, string> = {
@@ -23,8 +23,8 @@ export function useContainers(md: MarkdownIt): void {
       render: (tokens: Token[], i: number) => {
         const token = tokens[i]!
         if (token.nesting !== 1) return CLOSINGS[name] ?? '</div>\n'
-        const shown = titles.renderInline(titleOf(token, name, title))
-        if (name === 'predict') return prediction(String(token.attrGet(PREDICTION)), shown)
+        const shown = titles.renderInline(readContainerTitle(token, name, title))
+        if (name === 'predict') return prediction(String(token.attrGet(PREDICTION_ATTRIBUTE)), shown)
         return name === 'exercise' ? exercise(token, shown) : opening(name, shown)
       },
     })
@@ -32,14 +32,14 @@ export function useContainers(md: MarkdownIt): void {
 }
 
 /** The attribute with the id of an exercise that is ticked off automatically. */
-export const STEP = 'data-step'
+export const STEP_ATTRIBUTE = 'data-step'
 /** The attribute with the layout that an exercise asks for. */
-export const LAYOUT = 'data-layout'
+export const LAYOUT_ATTRIBUTE = 'data-layout'
 /** The page keeps room for the buttons of such a step, so that the text does not move when they arrive. */
-export const CODING = 'data-coding'
+export const CODING_ATTRIBUTE = 'data-coding'
 
 /** The text after the container's name, which is its title. */
-export const titleOf = ({ info }: Token, name: string, otherwise = CONTAINERS[name]!): string =>
+export const readContainerTitle = ({ info }: Token, name: string, otherwise = CONTAINERS[name]!): string =>
   info.trim().slice(name.length).trim() || otherwise
 
 /** src/page/ui/lesson/Predictions.tsx shows there what the lab did. */
@@ -48,14 +48,14 @@ const CLOSINGS: Record<string, string> = {
   predict: '<div class="outcome" role="status"></div></div>\n',
 }
 const prediction = (number: string, title: string): string =>
-  `<div class="callout callout-predict" role="group" ${PREDICTION}="${number}"><p class="callout-title">${title}</p>\n`
+  `<div class="callout callout-predict" role="group" ${PREDICTION_ATTRIBUTE}="${number}"><p class="callout-title">${title}</p>\n`
 
 /** src/page/ui/lesson/StepTicks.tsx ticks the exercise. */
 function exercise(token: Token, title: string): string {
-  const attributes = [STEP, LAYOUT, CODING].flatMap((name) =>
+  const attributes = [STEP_ATTRIBUTE, LAYOUT_ATTRIBUTE, CODING_ATTRIBUTE].flatMap((name) =>
     token.attrGet(name) === null ? [] : ` ${name}="${token.attrGet(name)}"`,
   )
-  const tick = token.attrGet(STEP) === null ? '' : '<i class="tick" role="img" aria-label="To do"></i>'
+  const tick = token.attrGet(STEP_ATTRIBUTE) === null ? '' : '<i class="tick" role="img" aria-label="To do"></i>'
   return `<div class="callout callout-exercise" role="note"${attributes.join('')}><p class="callout-title">${tick}${title}</p>\n`
 }
 

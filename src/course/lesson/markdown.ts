@@ -4,13 +4,13 @@ import type { LessonStep, Prediction } from '../../contract/steps.ts'
 import { useChoices } from './quiz-options.ts'
 import { useContainers } from './markdown-containers.ts'
 import { useDirectives } from './directives.ts'
-import type { Extras } from './extras.ts'
-import { figure } from './code-fences.ts'
+import type { MarkdownExtras } from './extras.ts'
+import { renderFence } from './code-fences.ts'
 import { checkInvariants, useInvariants } from './invariants.ts'
 import { readPredictions } from './predictions.ts'
 import type { ProseOptions } from './prose-options.ts'
 import { checkProse } from './prose-problems.ts'
-import { intoSections } from './sections.ts'
+import { splitIntoSections } from './sections.ts'
 import { readSteps } from './steps.ts'
 import { useScrollingTables } from './tables.ts'
 import { useTabs } from './tabs.ts'
@@ -39,7 +39,7 @@ export interface Prose {
 export function renderProse(body: string, options: ProseOptions): Prose {
   const md = createMarkdown(options.extras)
   const tokens = md.parse(body, {})
-  const sections = intoSections(tokens, options.title)
+  const sections = splitIntoSections(tokens, options.title)
   checkProse(
     tokens,
     body,
@@ -63,7 +63,7 @@ export function renderProse(body: string, options: ProseOptions): Prose {
   return { prose, steps, predictions }
 }
 
-function createMarkdown(extras: Extras): MarkdownIt {
+function createMarkdown(extras: MarkdownExtras): MarkdownIt {
   const md = createMarkdownIt({ html: false, linkify: false, typographer: false })
   // The default rejects file: and others. rewriteLink checks a lesson's links instead, and allows less.
   md.validateLink = (url) => !/^(javascript|vbscript|data):/i.test(url.trim())
@@ -73,14 +73,14 @@ function createMarkdown(extras: Extras): MarkdownIt {
   useInvariants(md)
   useTabs(md)
   if (extras.footnotes) useFootnotes(md, extras.footnotes)
-  md.renderer.rules.fence = (tokens, i) => figure(tokens[i]!, md.utils, extras)
+  md.renderer.rules.fence = (tokens, i) => renderFence(tokens[i]!, md.utils, extras)
   useScrollingTables(md)
   useUnbrokenUnits(md)
   return md
 }
 
 /** Adds footnotes. They are at the end of the text, without a line above them. */
-function useFootnotes(md: MarkdownIt, footnotes: NonNullable<Extras['footnotes']>): void {
+function useFootnotes(md: MarkdownIt, footnotes: NonNullable<MarkdownExtras['footnotes']>): void {
   footnotes(md)
   md.renderer.rules['footnote_block_open'] = () => '<div class="footnotes" role="doc-endnotes"><ol>\n'
   md.renderer.rules['footnote_block_close'] = () => '</ol></div>\n'

@@ -1,12 +1,12 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Mutant } from '../../contract/lesson.ts'
-import { listed, nearest } from '../../lab/problems.ts'
+import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import { filesUnder, foldersUnder, overlay } from './overlay.ts'
 import { mutantSchema } from './schema.ts'
 import { readYaml } from './yaml.ts'
 import type { Hunk } from '../../contract/sitting.ts'
-import { patched, PatchError } from '../diff/apply-diff.ts'
+import { applyHunks, PatchError } from '../diff/apply-diff.ts'
 import { lineOfHunk, readDiff } from '../diff/parse-diff.ts'
 
 export const MUTANT_DIFF = 'mutant.diff'
@@ -32,8 +32,8 @@ function readMutant(
 ): Mutant | null {
   const file = `mutants/${name}/mutant.yaml`
   const { 'mutant.yaml': _yaml, [MUTANT_DIFF]: _diff, ...whole } = files
-  const diff = textOf(files, MUTANT_DIFF)
-  const source = textOf(files, 'mutant.yaml')
+  const diff = getFileText(files, MUTANT_DIFF)
+  const source = getFileText(files, 'mutant.yaml')
   if (source === undefined) {
     problems.push({
       file,
@@ -57,13 +57,13 @@ function readMutant(
   // Without any checks, that is the problem, not each name.
   for (const [i, wanted] of (checkNames.length > 0 ? (data?.fails ?? []) : []).entries()) {
     if (checkNames.includes(wanted)) continue
-    const near = nearest(wanted, checkNames)
+    const near = findClosestName(wanted, checkNames)
     problems.push({
       file,
       line: lineOf('fails', i),
       key: 'fails',
       message: `there is no check ${wanted}`,
-      help: `${near ? `Did you mean ${near}? ` : ''}The checks: ${listed(checkNames)}.`,
+      help: `${near ? `Did you mean ${near}? ` : ''}The checks: ${formatCodeList(checkNames)}.`,
     })
   }
   const changed = diff === undefined ? {} : applyDiff(diff, `mutants/${name}/${MUTANT_DIFF}`, solved, whole, problems)
@@ -87,7 +87,7 @@ function applyDiff(diff: string, file: string, solved: Files, whole: Files, prob
       'Delete that file, or its part of the diff.',
     )
   try {
-    const files = patched(solved, hunks)
+    const files = applyHunks(solved, hunks)
     return Object.fromEntries(hunks.map(({ path }) => [path, files[path]!]))
   } catch (error) {
     if (!(error instanceof PatchError)) throw error

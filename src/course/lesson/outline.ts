@@ -1,14 +1,14 @@
 import type { SourceProblem } from '../../contract/lab.ts'
-import { listed } from '../../lab/problems.ts'
+import { formatCodeList } from '../../lab/problems.ts'
 import {
   fullName,
   hasPrefix,
-  lookUp,
-  PREFIX,
+  resolveLessonName,
+  BUILT_IN_PREFIX,
   shortName,
-  suggestionFor,
+  suggestLessonName,
   type Library,
-  type Named,
+  type ResolvedName,
 } from './lesson-names.ts'
 import type { CourseSettings, PartEntry } from './schema.ts'
 import { slug } from './slug.ts'
@@ -16,12 +16,12 @@ import { slug } from './slug.ts'
 /** Works out which parts and lessons the `parts` of a course.yaml stand for. */
 type Path = (string | number)[]
 
-export interface OutlineLesson extends Named {
+export interface OutlineLesson extends ResolvedName {
   /** Replaces the lesson's own title. */
   title?: string | undefined
 }
 
-export interface OutlinePart extends Named {
+export interface OutlinePart extends ResolvedName {
   /** The entry's index in `parts`. */
   entry: number
   title?: string | undefined
@@ -37,15 +37,15 @@ export interface Outline {
   omissions: SourceProblem[]
 }
 
-export interface Available {
+export interface AvailableContent {
   parts: Library
   lessons: Library
 }
 
 /** [D8] `lineOf`: the line of a value in course.yaml. */
-export function outlineOf(
+export function resolveOutline(
   { parts = [], drafts = [] }: Pick<CourseSettings, 'parts' | 'drafts'>,
-  available: Available,
+  available: AvailableContent,
   lineOf: (...path: Path) => number,
 ): Outline {
   const reader = new OutlineReader(available, lineOf)
@@ -63,13 +63,13 @@ interface Placed extends OutlineLesson {
 }
 
 const partOf = (id: string): string => id.slice(0, id.indexOf('/'))
-const isSame = (a: Named, b: Named): boolean => fullName(a) === fullName(b)
+const isSame = (a: ResolvedName, b: ResolvedName): boolean => fullName(a) === fullName(b)
 const SEE_ALL = '`npx faultline lessons` lists the parts and lessons that you can choose.'
 
 class OutlineReader {
   readonly parts: OutlinePart[] = []
   readonly problems: SourceProblem[] = []
-  readonly #available: Available
+  readonly #available: AvailableContent
   readonly #lineOf: (...path: Path) => number
   readonly #placed = new Map<string, Placed>()
   /** The course's own lessons that `drafts` names, with the place where it does. */
@@ -77,7 +77,7 @@ class OutlineReader {
   /** The course's own lessons that a `without` names. */
   readonly #excluded = new Set<string>()
 
-  constructor(available: Available, lineOf: (...path: Path) => number) {
+  constructor(available: AvailableContent, lineOf: (...path: Path) => number) {
     this.#available = available
     this.#lineOf = lineOf
   }
@@ -120,11 +120,11 @@ class OutlineReader {
       })
   }
 
-  #existingPart(name: string, { id }: PartEntry, at: Path): Named | null {
+  #existingPart(name: string, { id }: PartEntry, at: Path): ResolvedName | null {
     if (id !== undefined)
       this.#report([...at, 'id'], `the part ${name} keeps the name of its folder as its id`, 'Remove `id`.')
     const { parts, lessons } = this.#available
-    if (lookUp(name, parts).length === 0 && lookUp(name, lessons).length > 0) {
+    if (resolveLessonName(name, parts).length === 0 && resolveLessonName(name, lessons).length > 0) {
       const help = `Put it into a part: \`- {title: My part, lessons: [${name}]}\`.`
       return this.#report([...at, 'part'], `${name} is a lesson, not a part`, help)
     }
@@ -138,7 +138,7 @@ class OutlineReader {
     )
   }
 
-  #newPart({ title, lessons, id = slug(title ?? '') }: PartEntry, at: Path): Named | null {
+  #newPart({ title, lessons, id = slug(title ?? '') }: PartEntry, at: Path): ResolvedName | null {
     if (title === undefined || lessons === undefined) {
       const help = 'Name an existing part with `part`, or make a new one with both `title` and `lessons`.'
       return this.#report(at, 'this entry does not say which part it is', help)
@@ -149,35 +149,35 @@ class OutlineReader {
     return { id, isBuiltIn: false }
   }
 
-  #isFirst(part: Named, at: Path): boolean {
+  #isFirst(part: ResolvedName, at: Path): boolean {
     const other = this.parts.find(({ id }) => id === part.id)
     if (other === undefined) return true
     const line = this.#lineOf('parts', other.entry)
     const help =
       other.isBuiltIn === part.isBuiltIn
         ? 'Keep one of the two. To split a part, give the second half `title` and `lessons`, but no `part`.'
-        : `Rename your own part, or keep only ${PREFIX}${part.id}: lessons in your folder of that name join it.`
+        : `Rename your own part, or keep only ${BUILT_IN_PREFIX}${part.id}: lessons in your folder of that name join it.`
     this.#report(at, `two parts have the id ${part.id}; the other is on line ${line}`, help)
     return false
   }
 
   /** In a built-in part, its lessons need no prefix. */
-  #listedIn(part: Named, entries: NonNullable<PartEntry['lessons']>, at: Path): Placed[] {
+  #listedIn(part: ResolvedName, entries: NonNullable<PartEntry['lessons']>, at: Path): Placed[] {
     const { lessons } = this.#available
     const members = this.#membersOf(part)
     return entries.flatMap((entry, i) => {
       const { lesson: name, title } = typeof entry === 'string' ? { lesson: entry, title: undefined } : entry
       const here = [...at, 'lessons', i]
       const elsewhere = hasPrefix(name) ? lessons : { ...lessons, builtIn: [] }
-      const among = lookUp(name, members).length > 0 ? members : elsewhere
+      const among = resolveLessonName(name, members).length > 0 ? members : elsewhere
       const found = this.#find('lesson', name, among, here, SEE_ALL, lessons)
       return found ? [{ ...found, title, at: here }] : []
     })
   }
 
-  #allOf(part: Named, without: string[], at: Path): Placed[] {
+  #allOf(part: ResolvedName, without: string[], at: Path): Placed[] {
     const members = this.#membersOf(part)
-    const names = `Its lessons: ${listed([...members.builtIn, ...members.own].map(shortName))}.`
+    const names = `Its lessons: ${formatCodeList([...members.builtIn, ...members.own].map(shortName))}.`
     const unprefixed = { own: [...members.own, ...members.builtIn], builtIn: [] }
     const excluded = without.flatMap(
       (name, i) =>
@@ -201,7 +201,7 @@ class OutlineReader {
   }
 
   /** The course's folder of the same name adds its lessons to a built-in part. */
-  #membersOf({ id, isBuiltIn }: Named): Library {
+  #membersOf({ id, isBuiltIn }: ResolvedName): Library {
     const { own, builtIn } = this.#available.lessons
     const isMember = (lesson: string): boolean => partOf(lesson) === id
     return { own: own.filter(isMember), builtIn: isBuiltIn ? builtIn.filter(isMember) : [] }
@@ -226,7 +226,7 @@ class OutlineReader {
     } else {
       const builtIn = lesson.isBuiltIn ? lesson : other
       const drop = builtIn.withPart
-        ? `add \`without: [${PREFIX}${shortName(id)}]\` to the part ${builtIn.withPart}`
+        ? `add \`without: [${BUILT_IN_PREFIX}${shortName(id)}]\` to the part ${builtIn.withPart}`
         : `remove the built-in one from line ${this.#lineOf(...builtIn.at)}`
       const help = `To teach yours instead, ${drop}. To teach both, rename your folder.`
       this.#report(at, `your lesson ${id} has the same id as a built-in lesson of this course`, help)
@@ -235,12 +235,16 @@ class OutlineReader {
   }
 
   /** `all`: where to look for a suggestion. */
-  #find(what: string, name: string, among: Library, at: Path, help: string, all = among): Named | null {
-    const found = lookUp(name, among)
+  #find(what: string, name: string, among: Library, at: Path, help: string, all = among): ResolvedName | null {
+    const found = resolveLessonName(name, among)
     if (found.length === 1) return found[0]!
     if (found.length > 1)
-      return this.#report(at, `${name} is ambiguous`, `Write one of them in full: ${listed(found.map(fullName))}.`)
-    const near = suggestionFor(name, all)
+      return this.#report(
+        at,
+        `${name} is ambiguous`,
+        `Write one of them in full: ${formatCodeList(found.map(fullName))}.`,
+      )
+    const near = suggestLessonName(name, all)
     return this.#report(at, `there is no ${what} ${name}`, `${near === null ? '' : `Did you mean ${near}? `}${help}`)
   }
 

@@ -3,7 +3,7 @@ import type { CourseText } from './course-text.ts'
 import { withoutModelAnswers } from './hide-solutions.ts'
 
 /** The part of a lesson that a page needs for its card. Mutants are only for the author. */
-export const cardOf = ({
+export const toLessonCard = ({
   id,
   part,
   order,

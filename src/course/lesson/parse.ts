@@ -1,15 +1,15 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import { CLUSTER_FILE } from '../../contract/cluster-files.ts'
-import { composeFileIn } from '../../lab/compose/compose-files.ts'
+import { findComposeFile } from '../../lab/compose/compose-files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson, SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import { isCluster, readLab } from '../../lab/read-lab.ts'
-import { listed, nearest } from '../../lab/problems.ts'
-import type { Extras } from './extras.ts'
-import { readFront, type Front } from './frontmatter.ts'
+import { formatCodeList, findClosestName } from '../../lab/problems.ts'
+import type { MarkdownExtras } from './extras.ts'
+import { readFrontmatter, type ParsedFrontmatter } from './frontmatter.ts'
 import { readEarlierEditions } from './earlier-editions.ts'
-import { imagesIn } from './images.ts'
-import { contentsAfter, type EarlierMilestone } from './inherit-files.ts'
+import { pickImages } from './images.ts'
+import { inheritMilestoneFiles, type EarlierMilestone } from './inherit-files.ts'
 import type { LessonTargets } from './links.ts'
 import { renderProse } from './markdown.ts'
 import { readMutants } from './mutants.ts'
@@ -19,7 +19,7 @@ import { readReviews } from './reviews.ts'
 import { readSitting } from './sitting.ts'
 import { slug } from './slug.ts'
 import type { Frontmatter } from './schema.ts'
-import { starterOf } from '../../contract/milestones.ts'
+import { buildStarterFiles } from '../../contract/milestones.ts'
 import { withStepDiffs } from './step-diffs.ts'
 
 export interface ParseOptions extends LessonTargets {
@@ -33,7 +33,7 @@ export interface ParseOptions extends LessonTargets {
   /** The base projects by name: the folders of sandbox-templates/. */
   templates: Record<string, Files>
   /** The libraries that this text needs: see extras.ts. */
-  extras: Extras
+  extras: MarkdownExtras
   /** The milestones that the lesson continues, in their order. */
   continued?: readonly EarlierMilestone[]
   /** Puts pictures into the text itself, because no site serves them. */
@@ -70,17 +70,17 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     ...lessonTargets
   } = options
   const problems: SourceProblem[] = []
-  const front = readFront(textOf(files, 'lesson.md') ?? '', 'lesson.md', problems)
+  const front = readFrontmatter(getFileText(files, 'lesson.md') ?? '', 'lesson.md', problems)
   const data = front.data ?? { ...EMPTY, title: id }
   const title = retitled ?? data.title
   const template = readTemplate(data.template, templates, front, problems)
-  const { solution, checks, milestone, ...own } = contentsAfter(continued, files, front, problems)
+  const { solution, checks, milestone, ...own } = inheritMilestoneFiles(continued, files, front, problems)
   const given = overlay(template ?? {}, own.start)
   const start = data.cluster ? asCluster(given, solution) : given
   const requests = data.requests.map(savedRequest)
   const faults: SavedFault[] = data.faults
   const targets = { files: overlay(solution, start), requests, faults, ...lessonTargets }
-  const images = imagesIn(files)
+  const images = pickImages(files)
   // Without its frontmatter, a lesson has no template, requests or faults, and without its template no files. Problems
   // that follow from this are not reported.
   const following = front.data && template ? problems : []
@@ -107,10 +107,10 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     extras,
     problems: inText,
   })
-  const steps = withStepDiffs(text.steps, files, starterOf({ start, milestone }), inText)
+  const steps = withStepDiffs(text.steps, files, buildStarterFiles({ start, milestone }), inText)
   following.push(...inText)
   const inMutants: SourceProblem[] = []
-  const solved = overlay(starterOf({ start, milestone }), solution)
+  const solved = overlay(buildStarterFiles({ start, milestone }), solution)
   const mutants = readMutants(files, { solved, checkNames: conditions.checks }, inMutants)
   const reviews = front.data && template ? readReviews(files, { solved, requests, faults }, inMutants) : []
   problems.push(...inMutants)
@@ -164,7 +164,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
 /** Adds the file that chooses a cluster, unless the starter and the solution are clusters without it. */
 function asCluster(start: Files, solution: Files): Files {
   if (isCluster(start) && isCluster(overlay(start, solution))) return start
-  const compose = composeFileIn(start)
+  const compose = findComposeFile(start)
   const beside = compose
     ? `# These services run beside the cluster, unless it has one of the same name:\n${compose}\n`
     : ''
@@ -177,39 +177,39 @@ function asCluster(start: Files, solution: Files): Files {
 function readTemplate(
   name: string | undefined,
   templates: Record<string, Files>,
-  { lineOf }: Front,
+  { lineOf }: ParsedFrontmatter,
   problems: SourceProblem[],
 ): Files | null {
   if (name === undefined) return {}
   if (Object.hasOwn(templates, name)) return templates[name]!
-  const near = nearest(name, Object.keys(templates))
+  const near = findClosestName(name, Object.keys(templates))
   problems.push({
     file: 'lesson.md',
     line: lineOf('template'),
     key: 'template',
     message: `there is no template ${name}`,
-    help: `${near ? `Did you mean ${near}? ` : ''}Templates: ${listed(Object.keys(templates))}; they are the folders of sandbox-templates/.`,
+    help: `${near ? `Did you mean ${near}? ` : ''}Templates: ${formatCodeList(Object.keys(templates))}; they are the folders of sandbox-templates/.`,
   })
   return null
 }
 
-function checkOpen({ data, lineOf }: Front, names: string[], problems: SourceProblem[]): void {
+function checkOpen({ data, lineOf }: ParsedFrontmatter, names: string[], problems: SourceProblem[]): void {
   for (const [i, path] of (data?.open ?? []).entries()) {
     if (names.includes(path)) continue
-    const near = nearest(path, names)
+    const near = findClosestName(path, names)
     problems.push({
       file: 'lesson.md',
       line: lineOf('open', i),
       key: 'open',
       message: `open names ${path}, which the learner does not get`,
-      help: `${near ? `Did you mean ${near}? ` : ''}Files: ${listed(names)}.`,
+      help: `${near ? `Did you mean ${near}? ` : ''}Files: ${formatCodeList(names)}.`,
     })
   }
 }
 
 type Parts = Pick<LoadedLesson['lesson'], 'solution' | 'checks'>
 
-function checkParts({ data, lineOf }: Front, parts: Parts, problems: SourceProblem[]): void {
+function checkParts({ data, lineOf }: ParsedFrontmatter, parts: Parts, problems: SourceProblem[]): void {
   const report = (line: number, key: string, message: string, help: string): void =>
     void problems.push({
       file: 'lesson.md',

@@ -1,6 +1,6 @@
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { ProseSection } from '../../contract/lesson.ts'
-import { extrasFor } from './extras.ts'
+import { loadMarkdownExtras } from './extras.ts'
 import type { LessonTargets } from './links.ts'
 import { renderProse } from './markdown.ts'
 
@@ -29,7 +29,7 @@ export async function readOpening(
     problems,
     id: '',
     images: {},
-    extras: await extrasFor(text),
+    extras: await loadMarkdownExtras(text),
     targets: { files: {}, faults: [], requests: [], ...targets },
     conditions: { faults: [], requests: [], services: [], files: [], checks: [] },
   })

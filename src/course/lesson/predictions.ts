@@ -1,10 +1,10 @@
 import type { Token } from 'markdown-it'
 import type { Prediction } from '../../contract/steps.ts'
-import { choicesOf } from './quiz-options.ts'
+import { getQuizChoices } from './quiz-options.ts'
 import { findNamed, WrongCondition } from './step-conditions.ts'
-import { titleOf } from './markdown-containers.ts'
-import { directivesOf, type Directive } from './directives.ts'
-import { readOne, type StepOptions } from './steps.ts'
+import { readContainerTitle } from './markdown-containers.ts'
+import { getDirectives, type Directive } from './directives.ts'
+import { readConditionDirective, type StepOptions } from './steps.ts'
 
 /** Reads what each prediction runs, and the outcome that each of its answers stands for. */
 export function readPredictions(tokens: Token[], options: StepOptions): Prediction[] {
@@ -21,7 +21,7 @@ function readPrediction(token: Token, options: StepOptions): Prediction {
   const report = (at: number, message: string, help: string): void =>
     void problems.push({ file, line: line + at, key: '', message, help })
   const named = (kind: 'fault' | 'request', names: string[]): string[] =>
-    directivesOf(token)
+    getDirectives(token)
       .filter(({ name }) => name === kind)
       .flatMap((one) => found(one, kind, names) ?? [])
   const found = ({ value, line: at }: Directive, kind: 'fault' | 'request', names: string[]): string | null => {
@@ -39,14 +39,14 @@ function readPrediction(token: Token, options: StepOptions): Prediction {
     requests.map(({ name }) => name),
   )
   const about = requests.find(({ name }) => name === asked.at(-1))
-  if (!directivesOf(token).some(({ name }) => name === 'request')) {
+  if (!getDirectives(token).some(({ name }) => name === 'request')) {
     report(
       first,
       'this prediction sends no request',
       "Name one of the lesson's in the line below ::: predict: `request: NAME`.",
     )
   }
-  const choices = choicesOf(token)
+  const choices = getQuizChoices(token)
   if (choices.length < 2)
     report(
       first,
@@ -61,7 +61,7 @@ function readPrediction(token: Token, options: StepOptions): Prediction {
       'Add a line below it, such as `when: gets 500`. Only the last answer can do without: it stands for everything else.',
     )
   return {
-    title: titleOf(token, 'predict'),
+    title: readContainerTitle(token, 'predict'),
     faults: named(
       'fault',
       faults.map(({ name }) => name),
@@ -69,7 +69,7 @@ function readPrediction(token: Token, options: StepOptions): Prediction {
     requests: asked,
     choices: choices.map(({ text, when }) => ({
       text,
-      when: when.flatMap((one) => readOne(one, options, about) ?? []),
+      when: when.flatMap((one) => readConditionDirective(one, options, about) ?? []),
     })),
   }
 }
@@ -83,7 +83,7 @@ export function checkQuestions(
     void problems.push({ file, line: line + at, key: '', message, help })
   for (const token of tokens) {
     if (token.type !== 'container_question_open') continue
-    const choices = choicesOf(token)
+    const choices = getQuizChoices(token)
     if (choices.length < 2)
       report(
         token.map![0],

@@ -1,7 +1,7 @@
 import type { Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { ConditionTargets } from './step-conditions.ts'
-import type { Extras } from './extras.ts'
+import type { MarkdownExtras } from './extras.ts'
 import type { LinkTargets } from './links.ts'
 
 /** The options for reading a lesson's text. */
@@ -18,6 +18,6 @@ export interface ProseOptions {
   images: Files
   /** Puts the pictures into the HTML itself. */
   embedsImages?: boolean | undefined
-  extras: Extras
+  extras: MarkdownExtras
   problems: SourceProblem[]
 }

@@ -1,17 +1,17 @@
 import type { Token } from 'markdown-it'
-import { listed } from '../../lab/problems.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { formatCodeList } from '../../lab/problems.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
 import { CONTAINERS } from './markdown-containers.ts'
-import { unreadLine } from './diagrams.ts'
-import type { Extras } from './extras.ts'
+import { findUnreadableLine } from './diagrams.ts'
+import type { MarkdownExtras } from './extras.ts'
 import { fenceInfo } from './code-fences.ts'
 import { placeImage } from './images.ts'
 import { rewriteLink } from './links.ts'
 import type { ProseOptions } from './prose-options.ts'
 import { checkQuestions } from './predictions.ts'
 import { countTabs } from './tabs.ts'
-import { foreignIn, wrongFence } from './unsupported-markdown.ts'
+import { findUnsupportedSyntax, checkFenceLanguage } from './unsupported-markdown.ts'
 
 /**
  * Sets the targets of links and images, and reports mistakes that an author would otherwise see only in the page.
@@ -45,7 +45,7 @@ function checkTokens(tokens: Token[], options: ProseOptions): void {
     if (/^:::/.test(token.content)) {
       report(
         `"${token.content.split('\n')[0]}" opens no container`,
-        `Containers: ${listed(Object.keys(CONTAINERS))}, each closed by a line ::: of its own. Around another one write ::::, and close it so.`,
+        `Containers: ${formatCodeList(Object.keys(CONTAINERS))}, each closed by a line ::: of its own. Around another one write ::::, and close it so.`,
       )
     }
     const stray = token.content.split('\n').findIndex((one) => /^when ?:/i.test(one.trim()))
@@ -55,7 +55,7 @@ function checkTokens(tokens: Token[], options: ProseOptions): void {
         'Write it in the line below ::: exercise, before the text.',
         stray,
       )
-    for (const { below, message, help } of foreignIn(token)) report(message, help, below)
+    for (const { below, message, help } of findUnsupportedSyntax(token)) report(message, help, below)
     eachChild(token, (child, below) => {
       const wrong =
         child.type === 'image'
@@ -125,7 +125,7 @@ function checkAnchors(tokens: Token[], ids: string[], { file, line, problems }: 
         line: line + (token.map?.[0] ?? 0) + below,
         key: '',
         message: `the link ${href} leads to no section`,
-        help: `The sections: ${listed(ids.map((id) => `#${id}`))}.`,
+        help: `The sections: ${formatCodeList(ids.map((id) => `#${id}`))}.`,
       })
     })
   }
@@ -134,19 +134,19 @@ function checkAnchors(tokens: Token[], ids: string[], { file, line, problems }: 
 function checkFence(token: Token, { targets, extras }: ProseOptions, report: Report): void {
   const { language, file } = fenceInfo(token)
   if (language === 'mermaid') return checkDiagram(token.content, extras, report)
-  const wrong = wrongFence(language)
+  const wrong = checkFenceLanguage(language)
   if (wrong) report(wrong.message, wrong.help)
   if (file !== '' && !Object.hasOwn(targets.files, file)) {
     report(
       `the code names the file ${file}, which the lesson does not have`,
-      `Files: ${listed(Object.keys(targets.files))}.`,
+      `Files: ${formatCodeList(Object.keys(targets.files))}.`,
     )
   }
 }
 
-function checkDiagram(source: string, { drawDiagram }: Extras, report: Report): void {
+function checkDiagram(source: string, { drawDiagram }: MarkdownExtras, report: Report): void {
   try {
-    const unread = unreadLine(source, drawDiagram!)
+    const unread = findUnreadableLine(source, drawDiagram!)
     if (unread !== null)
       report(
         `"${source.split('\n')[unread]!.trim()}" draws nothing`,
@@ -155,7 +155,7 @@ function checkDiagram(source: string, { drawDiagram }: Extras, report: Report): 
       )
   } catch (error) {
     report(
-      `this diagram cannot be drawn: ${messageOf(error)}`,
+      `this diagram cannot be drawn: ${getErrorMessage(error)}`,
       'It can begin with `flowchart LR`, `sequenceDiagram`, `stateDiagram-v2`, `classDiagram`, `erDiagram` or `xychart-beta`.',
     )
   }

@@ -1,6 +1,6 @@
 import type { MarkdownIt, Token } from 'markdown-it'
-import { takeFrom, type Directive } from './directives.ts'
-import { diceOf } from '../../lib/random.ts'
+import { extractDirectives, type Directive } from './directives.ts'
+import { hashToUnitFloat } from '../../lib/random.ts'
 
 /** An item of the list in ::: question or ::: predict. */
 export interface Choice {
@@ -14,10 +14,10 @@ export interface Choice {
   line: number
 }
 
-export const choicesOf = ({ meta }: Token): Choice[] => (meta as { choices?: Choice[] } | null)?.choices ?? []
+export const getQuizChoices = ({ meta }: Token): Choice[] => (meta as { choices?: Choice[] } | null)?.choices ?? []
 
 /** The attribute with the number of a prediction in its lesson. */
-export const PREDICTION = 'data-prediction'
+export const PREDICTION_ATTRIBUTE = 'data-prediction'
 
 /**
  * Turns the list in a question or prediction into answers. The first paragraph of an item is the answer, and the rest
@@ -35,7 +35,7 @@ export function useChoices(md: MarkdownIt): void {
       if (open.type !== 'container_question_open' && open.type !== 'container_predict_open') continue
       const end = endOf(state.tokens, i)
       const prediction = open.type === 'container_predict_open' ? String(predictions++) : null
-      if (prediction !== null) open.attrSet(PREDICTION, prediction)
+      if (prediction !== null) open.attrSet(PREDICTION_ATTRIBUTE, prediction)
       read.push(...withAnswers(state.tokens.slice(i + 1, end), open, prediction, html))
       i = end - 1
     }
@@ -97,7 +97,8 @@ const REFERS_TO_OTHERS = /^\W*(both|neither)\W*$|\b(all|none|both|neither|either
  */
 function shuffled(choices: readonly Choice[]): Choice[] {
   const all = choices.map(({ text }) => text).join('\n')
-  const rank = (choice: Choice, i: number): number => (REFERS_TO_OTHERS.test(choice.text) ? 1 + i : diceOf(0, all, i))
+  const rank = (choice: Choice, i: number): number =>
+    REFERS_TO_OTHERS.test(choice.text) ? 1 + i : hashToUnitFloat(0, all, i)
   return choices
     .map((choice, i) => ({ choice, rank: rank(choice, i) }))
     .sort((a, b) => a.rank - b.rank)
@@ -127,7 +128,7 @@ function readItem(item: Token[], { map }: Token): { choice: Choice; answer: Toke
     map: [inline.map![0] + at, inline.map![1]],
     children: [],
   })
-  choice.when = takeFrom(rest, ['when'])
+  choice.when = extractDirectives(rest, ['when'])
   const explains =
     rest.content.trim() === ''
       ? []

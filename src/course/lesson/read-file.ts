@@ -8,7 +8,7 @@ const TEXT = /\.(py|md|ya?ml|toml|txt|json|ts|diff)$/
 const plainLines = (text: string): string => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
 
 /** Adds a file of a lesson's folder to `files`, as the lesson reads it. */
-export function readInto(files: Files, path: string, file: FileContent, problems: SourceProblem[]): void {
+export function addLessonFile(files: Files, path: string, file: FileContent, problems: SourceProblem[]): void {
   if (typeof file === 'string') files[path] = plainLines(file)
   else if (TEXT.test(path))
     problems.push({ file: path, line: 1, key: '', message: 'the file is not UTF-8 text', help: 'Save it as UTF-8.' })

@@ -3,7 +3,7 @@ import type { ProseSection, SavedRequest } from '../../contract/lesson.ts'
 import { PANELS, type PanelId } from '../../contract/panels.ts'
 import { readmeRequest } from '../../contract/readme-request.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
-import { intoSections } from './sections.ts'
+import { splitIntoSections } from './sections.ts'
 import { useScrollingTables } from './tables.ts'
 
 /**
@@ -19,7 +19,7 @@ export function renderReadme(text: string): ProseSection[] {
     `<figure class="code"><pre tabindex="0"><code>${md.utils.escapeHtml(tokens[i]!.content)}</code></pre></figure>\n`
   const tokens = md.parse(text.replace(/^\uFEFF/, ''), {})
   for (const token of tokens) for (const child of token.children ?? []) if (child.type === 'link_open') lead(child)
-  return intoSections(withoutTitle(tokens), 'README').map(({ id, title, tokens: own }) => ({
+  return splitIntoSections(withoutTitle(tokens), 'README').map(({ id, title, tokens: own }) => ({
     id,
     title,
     html: md.renderer.render(own, md.options, {}),
@@ -30,7 +30,7 @@ const requestOf = (link: Token): string | undefined =>
   /^request:([A-Z]+ http:\/\/\S.*)$/.exec(percentDecode(String(link.attrGet('href') ?? '')))?.[1]
 
 /** [PG7] Returns the requests that a README's links send, one for each text of a link. */
-export function requestsIn(text: string): SavedRequest[] {
+export function extractReadmeRequests(text: string): SavedRequest[] {
   const inline = createMarkdownIt({ html: false })
     .parse(text, {})
     .flatMap((token) => token.children ?? [])

@@ -1,10 +1,10 @@
 import type { SourceProblem } from '../../contract/lab.ts'
 import { builtInEditions } from './edition-folders.ts'
-import { lookUp, suggestionFor } from './lesson-names.ts'
+import { resolveLessonName, suggestLessonName } from './lesson-names.ts'
 import type { CourseSettings } from './schema.ts'
 
 /** The edition of each built-in lesson in a course. */
-export type EditionOf = (id: string) => number
+export type EditionLookup = (id: string) => number
 
 /** [D20] Reads `edition` and `editions`. A course without them is from before there was a second edition. */
 export function recordedEditions(
@@ -12,7 +12,7 @@ export function recordedEditions(
   builtIn: readonly string[],
   lineOf: (...path: string[]) => number,
   problems: SourceProblem[],
-): EditionOf {
+): EditionLookup {
   const { latest } = builtInEditions()
   const report = (at: string[], message: string, help: string): void =>
     void problems.push({ file: 'course.yaml', line: lineOf(...at), key: at.join('.'), message, help })
@@ -27,10 +27,10 @@ export function recordedEditions(
   const library = { own: [], builtIn }
   const ofLessons = new Map<string, number>()
   for (const [name, number] of Object.entries(editions ?? {})) {
-    const [found, other] = lookUp(name, library)
+    const [found, other] = resolveLessonName(name, library)
     if (found && !other) ofLessons.set(found.id, known(number, ['editions', name]))
     else {
-      const near = found ? null : suggestionFor(name, library)
+      const near = found ? null : suggestLessonName(name, library)
       const help = near ? `Did you mean ${near}?` : 'Write a name that `npx faultline lessons` lists.'
       report(['editions', name], `${name} is not the name of one built-in lesson`, help)
     }

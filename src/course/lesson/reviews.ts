@@ -1,12 +1,12 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import type { Action, Review, TrialRequest } from '../../contract/review.ts'
-import { listed } from '../../lab/problems.ts'
+import { formatCodeList } from '../../lab/problems.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { PatchError } from '../diff/apply-diff.ts'
 import { readDiff } from '../diff/parse-diff.ts'
-import { changedFiles, isChange, signed } from '../review/changed-files.ts'
+import { changedFiles, isChange, formatDiffLine } from '../review/changed-files.ts'
 import { offeredFaults } from '../review/offers.ts'
 import { filesUnder, foldersUnder } from './overlay.ts'
 import { ACTION_KEYS, reviewSchema, type WrittenAction } from './review-schema.ts'
@@ -56,21 +56,21 @@ function readReview(
   const shape = `A review has two files: ${FILES.join(' and ')}.`
   const other = Object.keys(files).find((file) => !FILES.includes(file))
   if (other !== undefined) return report(other, 1, 'nothing reads this file', shape)
-  const missing = FILES.find((file) => textOf(files, file) === undefined)
+  const missing = FILES.find((file) => getFileText(files, file) === undefined)
   if (missing !== undefined) return report(missing, 1, `the review ${name} has no ${missing}`, shape)
 
   const { data, lineOf } = readYaml(
-    textOf(files, 'review.yaml')!,
+    getFileText(files, 'review.yaml')!,
     reviewSchema,
     `reviews/${name}/review.yaml`,
     problems,
   )
-  const diff = textOf(files, 'change.diff')!
+  const diff = getFileText(files, 'change.diff')!
   const hunks = readDiff(diff, `reviews/${name}/change.diff`, problems)
   if (data === null || hunks.length === 0) return null
   let changes: string[]
   try {
-    changes = changedFiles(solved, { hunks }).flatMap(({ lines }) => lines.filter(isChange).map(signed))
+    changes = changedFiles(solved, { hunks }).flatMap(({ lines }) => lines.filter(isChange).map(formatDiffLine))
   } catch (error) {
     if (!(error instanceof PatchError)) throw error
     const starts = diff.split('\n').flatMap((line, i) => (line.startsWith('@@') ? [i + 1] : []))
@@ -91,7 +91,7 @@ function readReview(
       'review.yaml',
       lineOf('bug', 'lines', lost),
       `the change has no line "${lines[lost]}"`,
-      `Copy one of its lines, with the sign: ${listed(changes)}.`,
+      `Copy one of its lines, with the sign: ${formatCodeList(changes)}.`,
     )
   const proof = bug.proof.flatMap((written, i) => {
     try {
@@ -116,7 +116,7 @@ function actionOf(written: WrittenAction, { requests, faults, services }: Offers
   if (ACTION_KEYS.filter((key) => keys.includes(key)).length !== 1 || (send === undefined && keys.length > 1))
     throw new WrongCondition(
       'a step of a proof does exactly one thing',
-      `Give it one of ${listed([...ACTION_KEYS])}. Only \`send\` takes further keys.`,
+      `Give it one of ${formatCodeList([...ACTION_KEYS])}. Only \`send\` takes further keys.`,
     )
   if (send !== undefined) return { do: 'send', request: requestOf(send, written, requests) }
   if (inject !== undefined) return { do: 'inject', fault: named(inject, faults, 'fault') }

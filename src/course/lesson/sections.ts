@@ -10,7 +10,7 @@ export interface Section {
 /**
  * Splits a text at its h2 headings, which become titles. The text before the first one is a section titled `before`.
  */
-export function intoSections(tokens: Token[], before: string): Section[] {
+export function splitIntoSections(tokens: Token[], before: string): Section[] {
   const found: Omit<Section, 'id'>[] = [{ title: before, tokens: [] }]
   for (let i = 0; i < tokens.length; i++) {
     const token = tokens[i]!

@@ -1,17 +1,17 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import { hasProgram, type Lab, type SourceProblem } from '../../contract/lab.ts'
-import type { Hunk, Owned, SittingRules, Task, WrongRepair } from '../../contract/sitting.ts'
-import { listed } from '../../lab/problems.ts'
+import type { Hunk, ServiceFolder, SittingRules, Task, WrongRepair } from '../../contract/sitting.ts'
+import { formatCodeList } from '../../lab/problems.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { plural } from '../../lib/plural.ts'
-import { patched, PatchError, reversed } from '../diff/apply-diff.ts'
-import { inUse } from '../sitting/draw-tasks.ts'
-import { planWith, withValues, type SittingLesson } from '../sitting/plan.ts'
-import { pointsOf } from '../sitting/score.ts'
+import { applyHunks, PatchError, reverseHunks } from '../diff/apply-diff.ts'
+import { filterActiveTasks } from '../sitting/draw-tasks.ts'
+import { planWithTasks, withValues, type SittingLesson } from '../sitting/plan.ts'
+import { computeMaxPoints } from '../sitting/score.ts'
 import { isDeployable } from '../sitting/rules.ts'
 import { readDiff } from '../diff/parse-diff.ts'
-import { drawProblems } from './draw-variants.ts'
-import type { Front } from './frontmatter.ts'
+import { findDrawProblems } from './draw-variants.ts'
+import type { ParsedFrontmatter } from './frontmatter.ts'
 import { filesUnder, foldersUnder } from './overlay.ts'
 import { taskSchema } from './schema.ts'
 import { readYaml } from './yaml.ts'
@@ -20,7 +20,7 @@ interface Given {
   id: string
   start: Files
   lab: Lab
-  front: Front
+  front: ParsedFrontmatter
 }
 
 /** Reads the rules and the folder tasks/ of a drill or an exam. Returns nothing for other lessons. */
@@ -39,7 +39,7 @@ export function readSitting(
     report(
       ['sitting', 'witness'],
       `there is no service ${given.witness} that is built from a folder of its own`,
-      `The services: ${listed(owned.map(({ name }) => name))}.`,
+      `The services: ${formatCodeList(owned.map(({ name }) => name))}.`,
     )
     return {}
   }
@@ -83,8 +83,12 @@ export function readSitting(
       'the last task would come when the time is up',
       'Let the tasks come sooner, or raise `minutes`.',
     )
-  if (points !== pointsOf(sitting))
-    report(['points'], `this sitting is worth ${pointsOf(sitting)} points`, `Write points: ${pointsOf(sitting)}.`)
+  if (points !== computeMaxPoints(sitting))
+    report(
+      ['points'],
+      `this sitting is worth ${computeMaxPoints(sitting)} points`,
+      `Write points: ${computeMaxPoints(sitting)}.`,
+    )
   if (draw !== undefined) report(['draw'], 'a sitting draws values for each task', 'Move `draw` into task.yaml.')
   const unused = ['solution', 'checks', 'mutants'].find((folder) => Object.keys(filesUnder(files, folder)).length > 0)
   if (unused !== undefined)
@@ -97,7 +101,7 @@ export function readSitting(
   return { sitting, wrongRepairs }
 }
 
-const ownedIn = (lab: Lab): Owned[] =>
+const ownedIn = (lab: Lab): ServiceFolder[] =>
   lab.services
     .filter(hasProgram)
     .filter(({ workload = 'Deployment' }) => workload === 'Deployment')
@@ -111,7 +115,7 @@ const ownedIn = (lab: Lab): Owned[] =>
 /** [Z14] Why these tasks cannot fill a sitting that has one of each kind; null if they can. */
 function lackOfKinds(sitting: SittingRules): { message: string; help: string } | null {
   const { always = [], tasksWithServices, count } = sitting
-  const tasks = inUse(sitting.tasks)
+  const tasks = filterActiveTasks(sitting.tasks)
   const missing = always.find((wanted) => !tasks.some(({ kind }) => kind === wanted))
   if (missing !== undefined)
     return { message: `no task is of the kind ${missing}`, help: `Write \`kind: ${missing}\` in a task.yaml.` }
@@ -132,7 +136,7 @@ interface Setting {
   report: boolean
   always?: string[] | undefined
   start: Files
-  owned: Owned[]
+  owned: ServiceFolder[]
 }
 
 const TASK_FILE = /^(task\.yaml|probe\.py|(start|bug|deploy|solution|wrong\/[^/]+)\.diff)$/
@@ -151,7 +155,7 @@ function readTask(name: string, files: Files, setting: Setting, problems: Source
         'a task does not use this file',
         'Its files: task.yaml, probe.py, start.diff, bug.diff, deploy.diff, solution.diff, wrong/NAME.diff.',
       )
-  const [source, probe] = [textOf(own, 'task.yaml'), textOf(own, 'probe.py')]
+  const [source, probe] = [getFileText(own, 'task.yaml'), getFileText(own, 'probe.py')]
   if (source === undefined)
     return report(
       'task.yaml',
@@ -179,7 +183,7 @@ function readTask(name: string, files: Files, setting: Setting, problems: Source
       'Name it under `sitting.always` in lesson.md, or remove `kind`.',
     )
   problems.push(
-    ...drawProblems(own, data.draw ?? {}).map((problem) => ({ ...problem, file: `${folder}/${problem.file}` })),
+    ...findDrawProblems(own, data.draw ?? {}).map((problem) => ({ ...problem, file: `${folder}/${problem.file}` })),
   )
   const [start, bug, deploy, solution] = ['start', 'bug', 'deploy', 'solution'].map((kind) =>
     diffAt(files, `${folder}/${kind}.diff`, problems),
@@ -213,7 +217,7 @@ function readTask(name: string, files: Files, setting: Setting, problems: Source
     deploy,
     ...(releases ? { releases } : {}),
     draw: Object.fromEntries(Object.entries(data.draw ?? {}).map(([key, values]) => [key, values.map(String)])),
-    solution: solution.length > 0 ? solution : reversed([...bug, ...deploy]),
+    solution: solution.length > 0 ? solution : reverseHunks([...bug, ...deploy]),
     ...(data.report ? { report: data.report } : {}),
   }
 }
@@ -223,10 +227,10 @@ function servicesAddedBy(
   hunks: Hunk[],
   { start, owned }: Setting,
   report: (message: string, help: string) => void,
-): Owned[] {
+): ServiceFolder[] {
   if (hunks.length === 0) return []
   try {
-    const { lab, problems } = readLab(patched(start, hunks))
+    const { lab, problems } = readLab(applyHunks(start, hunks))
     for (const { file, message, help } of problems) report(`with this diff, ${file} has a mistake: ${message}`, help)
     return lab ? ownedIn(lab).filter(({ name }) => !owned.some((one) => one.name === name)) : []
   } catch (error) {
@@ -237,7 +241,7 @@ function servicesAddedBy(
 }
 
 function diffAt(files: Files, path: string, problems: SourceProblem[]): Hunk[] {
-  const text = textOf(files, path)
+  const text = getFileText(files, path)
   return text === undefined ? [] : readDiff(text, path, problems)
 }
 
@@ -297,8 +301,8 @@ function overwritten({ deploy, name }: Task, other: Task): string {
 
 function misfitOf(lesson: SittingLesson, tasks: Task[], wrongRepairs: WrongRepair[]): string {
   try {
-    const plan = planWith(lesson, 1, tasks)
-    const deployed = patched(
+    const plan = planWithTasks(lesson, 1, tasks)
+    const deployed = applyHunks(
       plan.platform,
       plan.tasks.flatMap(({ deploy }) => deploy),
     )
@@ -306,7 +310,7 @@ function misfitOf(lesson: SittingLesson, tasks: Task[], wrongRepairs: WrongRepai
       plan.tasks.flatMap(({ solution }) => solution),
       ...wrongRepairs.map(({ hunks }) => withValues(hunks, plan.tasks[0]!.drawn)),
     ]
-    for (const hunks of repairs) patched(deployed, hunks)
+    for (const hunks of repairs) applyHunks(deployed, hunks)
     const fixed = [...repairs.flat(), ...plan.tasks.flatMap(({ deploy }) => deploy)].find(
       ({ path }) => !isDeployable(path, plan),
     )

@@ -1,7 +1,7 @@
 import { KUBECTL_VERBS } from '../../contract/kubectl.ts'
 import type { SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import type { CallPattern, Condition, ConditionOf, FaultPattern, Outcome } from '../../contract/steps.ts'
-import { listed, nearest } from '../../lab/problems.ts'
+import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import { slug } from './slug.ts'
 
 /** The names that a condition can use. */
@@ -106,7 +106,7 @@ function readMain(text: string, targets: ConditionTargets, about?: SavedRequest)
   if (about !== undefined && (isAnswer(first) || stem(first) === 'fail' || !isWord(first)))
     return { on: 'call', to: callPattern(about, targets.requests), gets: outcomeOf(words, 'request') }
   if (targets.services.includes(first)) return readers.service(words, targets)
-  const near = nearest(first, SUBJECTS)
+  const near = findClosestName(first, SUBJECTS)
   throw new WrongCondition(
     `\`${text}\` is not a condition`,
     `${near === null ? '' : `Did you mean \`${near}\`? `}Conditions: ${Object.values(FORMS).join('; ')}.`,
@@ -195,7 +195,8 @@ const readers: Record<Subject, (words: string[], targets: ConditionTargets) => C
 /** Finds the name that a text means. Throws a WrongCondition. */
 export const findNamed = (text: string, names: readonly string[], kind: Subject): string => {
   const { name, rest } = take(wordsOf(text), names, kind)
-  if (rest.length > 0) throw new WrongCondition(`there is no ${kind} ${text}`, `There are: ${listed(names.map(slug))}.`)
+  if (rest.length > 0)
+    throw new WrongCondition(`there is no ${kind} ${text}`, `There are: ${formatCodeList(names.map(slug))}.`)
   return name
 }
 
@@ -212,10 +213,10 @@ function take(words: string[], names: readonly string[], kind: Subject): { name:
   }
   const isLinked = kind === 'fault' || kind === 'request'
   const all = names.map((name) => (isLinked ? slug(name) : name))
-  const near = nearest(words[0] ?? '', all)
+  const near = findClosestName(words[0] ?? '', all)
   throw new WrongCondition(
     words.length === 0 ? `\`${kind}\` names none` : `there is no ${kind} ${words[0]}`,
-    `${near === null ? '' : `Did you mean \`${near}\`? `}${all.length === 0 ? `This lesson has no ${kind}s` : `There are: ${listed(all)}`}.`,
+    `${near === null ? '' : `Did you mean \`${near}\`? `}${all.length === 0 ? `This lesson has no ${kind}s` : `There are: ${formatCodeList(all)}`}.`,
   )
 }
 

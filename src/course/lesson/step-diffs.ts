@@ -1,11 +1,11 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LessonStep } from '../../contract/steps.ts'
-import { listed, nearest } from '../../lab/problems.ts'
-import { patched, PatchError } from '../diff/apply-diff.ts'
+import { formatCodeList, findClosestName } from '../../lab/problems.ts'
+import { applyHunks, PatchError } from '../diff/apply-diff.ts'
 import { lineOfHunk, readDiff } from '../diff/parse-diff.ts'
 
-export const stepDiffOf = (id: string): string => `steps/${id}.diff`
+export const stepDiffPath = (id: string): string => `steps/${id}.diff`
 
 /** [D40] Returns the steps with the changes that the diffs in steps/ make, one after another, to the `starter`. */
 export function withStepDiffs(
@@ -14,22 +14,22 @@ export function withStepDiffs(
   starter: Files,
   problems: SourceProblem[],
 ): LessonStep[] {
-  const known = steps.map(({ id }) => stepDiffOf(id))
+  const known = steps.map(({ id }) => stepDiffPath(id))
   for (const file of Object.keys(files).filter((path) => path.startsWith('steps/') && !known.includes(path))) {
-    const near = nearest(file, known)
-    const help = `${near ? `Did you mean ${near}? ` : ''}The exercises with a \`when:\` line have these names: ${listed(known)}.`
+    const near = findClosestName(file, known)
+    const help = `${near ? `Did you mean ${near}? ` : ''}The exercises with a \`when:\` line have these names: ${formatCodeList(known)}.`
     problems.push({ file, line: 1, key: '', message: 'this file is the solution of no exercise', help })
   }
   const problemsBefore = problems.length
   let project = starter
   return steps.map((step) => {
-    const file = stepDiffOf(step.id)
-    const diff = textOf(files, file)
+    const file = stepDiffPath(step.id)
+    const diff = getFileText(files, file)
     // Each diff builds on the ones before it, so only the first mistake is worth reporting.
     if (diff === undefined || problems.length > problemsBefore) return step
     const change = readDiff(diff, file, problems)
     try {
-      project = patched(project, change)
+      project = applyHunks(project, change)
       return { ...step, change }
     } catch (error) {
       if (!(error instanceof PatchError)) throw error

@@ -4,8 +4,8 @@ import type { Condition, LessonStep } from '../../contract/steps.ts'
 import type { SavedRequest } from '../../contract/lesson.ts'
 import { LAYOUTS } from '../../contract/workbench.ts'
 import { readCondition, WrongCondition, type ConditionTargets } from './step-conditions.ts'
-import { CODING, LAYOUT, STEP, titleOf } from './markdown-containers.ts'
-import { directivesOf, type Directive } from './directives.ts'
+import { CODING_ATTRIBUTE, LAYOUT_ATTRIBUTE, STEP_ATTRIBUTE, readContainerTitle } from './markdown-containers.ts'
+import { getDirectives, type Directive } from './directives.ts'
 import { slug } from './slug.ts'
 
 export interface StepOptions {
@@ -21,19 +21,20 @@ export function readSteps(tokens: Token[], options: StepOptions): LessonStep[] {
   const steps: LessonStep[] = []
   const names: string[] = []
   for (const token of tokens) {
-    const directives = token.type === 'container_exercise_open' ? directivesOf(token) : []
+    const directives = token.type === 'container_exercise_open' ? getDirectives(token) : []
     for (const directive of directives) if (directive.name === 'layout') readLayout(token, directive, options)
     const lines = directives.filter(({ name }) => name === 'when')
     if (lines.length === 0) continue
-    const title = titleOf(token, 'exercise')
+    const title = readContainerTitle(token, 'exercise')
     // Ticks are stored under the id, so a retitled exercise keeps that of its first title.
     const name = slug(directives.find((directive) => directive.name === 'was')?.value ?? title) || 'step'
     const same = names.filter((other) => other === name).length
     names.push(name)
     const id = same === 0 ? name : `${name}-${same + 1}`
-    token.attrSet(STEP, id)
-    const when = lines.flatMap((line) => readOne(line, options) ?? [])
-    if (when.some((condition) => condition.on === 'check' && condition.name !== null)) token.attrSet(CODING, '')
+    token.attrSet(STEP_ATTRIBUTE, id)
+    const when = lines.flatMap((line) => readConditionDirective(line, options) ?? [])
+    if (when.some((condition) => condition.on === 'check' && condition.name !== null))
+      token.attrSet(CODING_ATTRIBUTE, '')
     steps.push({ id, title, when })
   }
   return steps
@@ -41,7 +42,7 @@ export function readSteps(tokens: Token[], options: StepOptions): LessonStep[] {
 
 function readLayout(token: Token, { value, line }: Directive, { file, line: first, problems }: StepOptions): void {
   const layout = LAYOUTS.find((name) => name === value.toLowerCase())
-  if (layout !== undefined) return token.attrSet(LAYOUT, layout)
+  if (layout !== undefined) return token.attrSet(LAYOUT_ATTRIBUTE, layout)
   problems.push({
     file,
     line: first + line,
@@ -52,7 +53,7 @@ function readLayout(token: Token, { value, line }: Directive, { file, line: firs
 }
 
 /** Returns null if the condition is invalid, and adds the reason to the problems. */
-export function readOne(
+export function readConditionDirective(
   { value, line }: Directive,
   { file, line: first, conditions, problems }: StepOptions,
   about?: SavedRequest,

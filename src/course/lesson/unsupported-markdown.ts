@@ -1,5 +1,5 @@
 import type { Token } from 'markdown-it'
-import { nearest } from '../../lab/problems.ts'
+import { findClosestName } from '../../lab/problems.ts'
 import { LANGUAGES } from './highlight.ts'
 
 /** A problem in the text. `below` counts lines from the token's first line. */
@@ -41,7 +41,7 @@ const AT_START: typeof FOREIGN = [
 ]
 
 /** Checks text only, not code. */
-export function foreignIn(inline: Token): Finding[] {
+export function findUnsupportedSyntax(inline: Token): Finding[] {
   const found: Finding[] = []
   const seen = new Set<string>()
   const look = (text: string, below: number, kinds: typeof FOREIGN): void => {
@@ -70,12 +70,12 @@ export function foreignIn(inline: Token): Finding[] {
 }
 
 /** Reports a misspelt language, whose code would have no colours, or a formula, which would not be rendered. */
-export function wrongFence(language: string): Omit<Finding, 'below'> | null {
+export function checkFenceLanguage(language: string): Omit<Finding, 'below'> | null {
   if (language === 'math')
     return {
       message: 'the page shows no formulas: it would show the text',
       help: 'Write it in plain characters, such as 2ⁿ × 100 ms.',
     }
-  const near = LANGUAGES.includes(language) || language === '' ? null : nearest(language, LANGUAGES)
+  const near = LANGUAGES.includes(language) || language === '' ? null : findClosestName(language, LANGUAGES)
   return near === null ? null : { message: `\`${language}\` is no language here`, help: `Did you mean ${near}?` }
 }

@@ -1,6 +1,6 @@
 import { getResponse, type RequestHandler } from 'msw'
 import type { OutsideRequest, OutsideResponse, OutsideRun, OutsideStream, OutsideWorld } from '../../contract/world.ts'
-import { joined } from '../../lib/bytes.ts'
+import { concatOrReuse } from '../../lib/bytes.ts'
 import { HandlerClock } from './handler-clock.ts'
 
 /** What a handler knows of the run (SPEC N8). Times are milliseconds of virtual time since the run began. */
@@ -23,7 +23,7 @@ let last: Promise<unknown> = Promise.resolve()
 
 const NEW_RUN: OutsideRun = { request: 1, now: 0, epoch: 0, state: null, hangUps: [] }
 /** A body is read whole before any of it is sent, so it has to end. */
-const MOST_PARTS = 10_000
+const MAX_BODY_PARTS = 10_000
 
 function inHandler(name: string): NonNullable<typeof answering> {
   if (answering) return answering
@@ -99,13 +99,13 @@ async function read(response: Response, clock: HandlerClock): Promise<{ body: Ui
   const reader = response.body?.getReader()
   const chunks: Uint8Array[] = []
   const parts: OutsideStream['parts'] = []
-  for (let reads = 0; reads <= MOST_PARTS; reads++) {
+  for (let reads = 0; reads <= MAX_BODY_PARTS; reads++) {
     const next = reader && (await clock.until(reader.read()).catch(() => null))
     if (!next || next.done)
-      return { body: joined(chunks), stream: { parts, end: clock.now - start, breaks: next === null } }
+      return { body: concatOrReuse(chunks), stream: { parts, end: clock.now - start, breaks: next === null } }
     if (!ArrayBuffer.isView(next.value)) throw new Error('a streamed body must consist of bytes: use a TextEncoder')
     chunks.push(next.value)
     if (next.value.length > 0) parts.push([clock.now - start, next.value.length])
   }
-  throw new Error(`the body has more than ${MOST_PARTS} parts: let its stream end`)
+  throw new Error(`the body has more than ${MAX_BODY_PARTS} parts: let its stream end`)
 }

@@ -1,7 +1,7 @@
 import { isMap, type Document, type Pair, type Scalar } from 'yaml'
 import * as z from 'zod'
 import type { SourceProblem } from '../../contract/lab.ts'
-import { listed, nearest } from '../../lab/problems.ts'
+import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import { parseYaml, plainValue } from '../../lab/yaml/parse.ts'
 import { FAULT_TYPES, type UnknownKeyIssue } from './schema.ts'
 
@@ -62,7 +62,7 @@ const keysFor = (issue: UnknownKeys, schema: z.ZodObject): string[] =>
 /** The dotted paths of the keys that were probably meant by misspelt ones. */
 const intendedKeysOf = (issue: UnknownKeys, schema: z.ZodObject): string[] =>
   issue.keys
-    .flatMap((name) => nearest(name, keysFor(issue, schema)) ?? [])
+    .flatMap((name) => findClosestName(name, keysFor(issue, schema)) ?? [])
     .map((name) => [...issue.path, name].join('.'))
 
 const isMissing = (issue: z.core.$ZodIssue): boolean =>
@@ -79,13 +79,13 @@ function explain(
   if (issue.code === 'unrecognized_keys') {
     const allowed = keysFor(issue, schema)
     return issue.keys.map((name) => {
-      const near = nearest(name, allowed)
+      const near = findClosestName(name, allowed)
       return {
         file,
         line: lineOf([...issue.path, name]),
         key: [...issue.path, name].join('.'),
         message: `\`${name}\` is not a key here`,
-        help: `${near ? `Did you mean \`${near}\`? ` : ''}The keys here: ${listed(allowed)}.`,
+        help: `${near ? `Did you mean \`${near}\`? ` : ''}The keys here: ${formatCodeList(allowed)}.`,
       }
     })
   }
@@ -145,14 +145,14 @@ function keysAt(schema: z.ZodObject, path: Path): string[] {
 
 /** The description nearest to the path: that of the value itself, or of a parent. */
 function helpAt(schema: z.ZodObject, path: Path): string {
-  if (path.at(-1) === 'type' && path.at(-2) === 'spec') return `Faults: ${listed(FAULT_TYPES)}.`
+  if (path.at(-1) === 'type' && path.at(-2) === 'spec') return `Faults: ${formatCodeList(FAULT_TYPES)}.`
   for (let length = path.length; length > 0; length--) {
     const parent = schemaAt(schema, path.slice(0, length - 1))
     const own = parent instanceof z.ZodObject ? parent.shape[String(path[length - 1])] : null
     const description = own ? describedBy(own) : undefined
     if (description) return `${description}.`
   }
-  return `The keys here: ${listed(Object.keys(schema.shape))}.`
+  return `The keys here: ${formatCodeList(Object.keys(schema.shape))}.`
 }
 
 const describedBy = (schema: z.core.$ZodType): string | undefined => z.globalRegistry.get(schema)?.description

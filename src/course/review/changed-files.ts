@@ -1,6 +1,6 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { Review } from '../../contract/review.ts'
-import { patched } from '../diff/apply-diff.ts'
+import { applyHunks } from '../diff/apply-diff.ts'
 import { diffLines, type DiffLine } from '../diff/line-diff.ts'
 
 export interface ChangedFile {
@@ -11,15 +11,15 @@ export interface ChangedFile {
 
 /** Returns the files that a pull request changes, as a reviewer reads them. Throws a PatchError. */
 export function changedFiles(main: Files, { hunks }: Pick<Review, 'hunks'>): ChangedFile[] {
-  const branch = patched(main, hunks)
+  const branch = applyHunks(main, hunks)
   return [...new Set(hunks.map(({ path }) => path))].map((path) => ({
     path,
-    lines: diffLines(textOf(main, path) ?? null, textOf(branch, path) ?? null),
+    lines: diffLines(getFileText(main, path) ?? null, getFileText(branch, path) ?? null),
   }))
 }
 
 /** A line as `bug.lines` names it. */
-export const signed = ({ sign, text }: Pick<DiffLine, 'sign' | 'text'>): string => `${sign} ${text.trim()}`
+export const formatDiffLine = ({ sign, text }: Pick<DiffLine, 'sign' | 'text'>): string => `${sign} ${text.trim()}`
 
 /** Whether a reviewer can point to this line. */
 export const isChange = ({ sign, text }: DiffLine): boolean => sign !== ' ' && text.trim() !== ''

@@ -2,7 +2,7 @@ import { RESPONSE, TIME, type Observation } from './observe.ts'
 import type { Outcome } from './trial.ts'
 
 /** One thing that an action has brought about, without the change and with it. */
-export interface Compared {
+export interface EffectComparison {
   what: string
   main: string[]
   branch: string[]
@@ -13,7 +13,7 @@ export interface Compared {
 const APART = { ms: 100, factor: 1.25 }
 
 /** [RV2] Returns for each action its responses and their time, and whatever else differs. */
-export const compare = (main: Outcome, branch: Outcome): Compared[][] =>
+export const compareOutcomes = (main: Outcome, branch: Outcome): EffectComparison[][] =>
   main.map((before, i) => {
     const after = branch[i] ?? []
     const names = new Set([RESPONSE, TIME, ...[...before, ...after].map(({ what }) => what)])
@@ -26,7 +26,7 @@ export const compare = (main: Outcome, branch: Outcome): Compared[][] =>
   })
 
 /** A pull request claims that callers notice nothing, so any difference disproves it. */
-export const hasDifference = (compared: readonly Compared[][]): boolean =>
+export const hasDifference = (compared: readonly EffectComparison[][]): boolean =>
   compared.flat().some(({ differs }) => differs)
 
 function differ(a: Observation | undefined, b: Observation | undefined): boolean {

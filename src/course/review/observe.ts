@@ -15,7 +15,7 @@ const VOLATILE =
   /eyJ[\w-]+\.[\w-]+\.[\w-]+|\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b|\b[\da-f]{16,}\b|\b\d{4}-\d\d-\d\dT[\d:.+Z]+|\b[12]\d{9}(\d{3})*(\.\d+)?\b/g
 
 /** [RV2] Sums up a part of the log. Logs and exceptions are left out: callers do not see them. */
-export function observe(events: readonly LabEvent[]): Observation[] {
+export function summariseEffects(events: readonly LabEvent[]): Observation[] {
   const seen = new Map<string, Map<string, number>>()
   const note = (what: string, text: string): void => {
     const counts = seen.get(what) ?? new Map<string, number>()

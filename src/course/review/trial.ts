@@ -3,7 +3,7 @@ import type { Action } from '../../contract/review.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
-import { observe, type Observation } from './observe.ts'
+import { summariseEffects, type Observation } from './observe.ts'
 
 /** A trial is a check that fails, because the log of a failed check is kept, and every runtime can run checks. */
 const CHECK = String.raw`import contextlib
@@ -86,7 +86,9 @@ export async function runTrials(
     const log = logs.get(id)
     if (moments === undefined || log === undefined) throw new Error(message)
     const times = moments.split(' ').map((ms) => Number(ms) * 1e6)
-    outcomes[Number(number)] = times.slice(1).map((end, i) => observe(log.filter(({ t }) => t > times[i]! && t <= end)))
+    outcomes[Number(number)] = times
+      .slice(1)
+      .map((end, i) => summariseEffects(log.filter(({ t }) => t > times[i]! && t <= end)))
   }
   return outcomes
 }

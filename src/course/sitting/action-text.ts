@@ -1,5 +1,5 @@
 import type { WorldCommand } from '../../contract/commands.ts'
-import { kubectlLine, onlyLooks } from '../../contract/kubectl.ts'
+import { kubectlLine, isReadOnlyCommand } from '../../contract/kubectl.ts'
 import { plural } from '../../lib/plural.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 
@@ -16,7 +16,7 @@ export function minutesText(time: Ns): string {
 export const customersText = (count: number): string => plural(count, 'customer')
 
 /** The service, or whatever else a command deploys; null if it brings no files. */
-export function deployedBy(command: WorldCommand): string | null {
+export function getDeployTarget(command: WorldCommand): string | null {
   if (command.type === 'restart') return command.files === undefined ? null : command.process
   if (command.type !== 'kubectl' || command.files === undefined) return null
   return command.args[0] === 'rollout' ? command.args.at(-1)!.replace(/^deployment\//, '') : 'manifests'
@@ -50,7 +50,7 @@ export function actionText(command: WorldCommand): string {
     case 'http':
       return command.request.method === 'GET' ? '' : `You sent ${command.request.method} ${command.request.url}.`
     case 'kubectl':
-      return onlyLooks(command.args) ? '' : `You ran ${kubectlLine(command.args)}.`
+      return isReadOnlyCommand(command.args) ? '' : `You ran ${kubectlLine(command.args)}.`
     case 'cancel':
     case 'delay':
     case 'socket':

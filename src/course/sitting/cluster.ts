@@ -2,14 +2,14 @@ import type { KubectlCommand } from '../../contract/cluster.ts'
 import type { FileEdits } from '../../contract/files.ts'
 import { manifestArguments } from '../../contract/kubectl.ts'
 import { PACKAGE_LIST } from '../../contract/lab.ts'
-import type { Owned } from '../../contract/sitting.ts'
+import type { ServiceFolder } from '../../contract/sitting.ts'
 
 /** [Z17] How edits reach the cluster that a task has brought. */
 
 const MANIFEST = /^k8s\/.+\.(ya?ml|json)$/
 
 /** A manifest, or a file of a Deployment's image. Packages are installed only once, when the sitting begins. */
-export const isClusterFile = (path: string, services: readonly Owned[]): boolean =>
+export const isClusterFile = (path: string, services: readonly ServiceFolder[]): boolean =>
   services.some(
     ({ inCluster, folder }) =>
       inCluster && (MANIFEST.test(path) || (path.startsWith(`${folder}/`) && !PACKAGE_LIST.test(path))),
@@ -28,7 +28,11 @@ const only = (edits: FileEdits, isWanted: (path: string) => boolean): FileEdits 
  * Applies the edited manifests, and rolls out each Deployment whose image has changed. As with `kubectl apply`, deleting
  * a manifest deletes no object.
  */
-export function clusterDeployment(edits: FileEdits, services: readonly Owned[], newId: () => string): KubectlCommand[] {
+export function clusterDeployment(
+  edits: FileEdits,
+  services: readonly ServiceFolder[],
+  newId: () => string,
+): KubectlCommand[] {
   const files = only(edits, (path) => isClusterFile(path, services))
   const paths = Object.keys(files).sort()
   const manifests = paths.filter((path) => MANIFEST.test(path) && files[path] !== null)

@@ -5,6 +5,6 @@ import { SECOND, type Ns } from '../../lib/time.ts'
  * repair can take effect.
  */
 const HANDS_OFF: Ns = 90 * SECOND
-export const DECIDING: Ns = 60 * SECOND
+export const DECIDING_PERIOD: Ns = 60 * SECOND
 
-export const endOf = (handedIn: Ns): Ns => handedIn + HANDS_OFF
+export const computeSittingEnd = (handedIn: Ns): Ns => handedIn + HANDS_OFF

@@ -1,6 +1,6 @@
 import { SECOND } from '../../lib/time.ts'
-import { endOf } from './ending.ts'
-import { MINUTE, releasesOf, type Plan } from './plan.ts'
+import { computeSittingEnd } from './ending.ts'
+import { MINUTE, scheduleReleases, type Plan } from './plan.ts'
 
 /** The rules of a sitting of so many `minutes`, once it has `extra` ones. */
 export const rulesWithExtraTime = <R extends { budget: number }>(rules: R, minutes: number, extra: number): R => ({
@@ -27,7 +27,11 @@ export function withExtraTime(plan: Plan, minutes: number): Plan {
     }),
     script: [
       ...plan.script,
-      ...plan.tasks.flatMap((task) => releasesOf(task, endOf(limit)).slice(releasesOf(task, endOf(plan.limit)).length)),
+      ...plan.tasks.flatMap((task) =>
+        scheduleReleases(task, computeSittingEnd(limit)).slice(
+          scheduleReleases(task, computeSittingEnd(plan.limit)).length,
+        ),
+      ),
     ],
   }
 }

@@ -60,7 +60,7 @@ const STEADY: Ns = 60e9
  * Returns the observation with which the trouble was over, or null. `isOver`: the observations end with the sitting, so
  * a shorter row at their end counts, too.
  */
-export function repairIn(seen: readonly Observation[], isOver: boolean): Observation | null {
+export function findRepair(seen: readonly Observation[], isOver: boolean): Observation | null {
   let first: Observation | null = null
   for (const one of seen) {
     first = one.ok ? (first ?? one) : null

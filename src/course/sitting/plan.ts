@@ -1,17 +1,17 @@
 import type { TimedCommand, WorldCommand } from '../../contract/commands.ts'
-import { editsOf, type FileEdits, type Files } from '../../contract/files.ts'
+import { computeFileEdits, type FileEdits, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import type { Owned, SittingRules, Task } from '../../contract/sitting.ts'
+import type { ServiceFolder, SittingRules, Task } from '../../contract/sitting.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
-import { withDrawn } from '../../contract/drawn-values.ts'
+import { fillDrawnValues } from '../../contract/drawn-values.ts'
 import { clusterDeployment, rolloutRestart } from './cluster.ts'
-import { dice, drawTasks, inUse, shuffled } from './draw-tasks.ts'
-import { patched } from '../diff/apply-diff.ts'
-import { endOf } from './ending.ts'
+import { seededRandom, drawTasks, filterActiveTasks, shuffleTasks } from './draw-tasks.ts'
+import { applyHunks } from '../diff/apply-diff.ts'
+import { computeSittingEnd } from './ending.ts'
 
 export const MINUTE: Ns = 60 * SECOND
 /** The platform runs well for so long before the first task begins. */
-const CALM: Ns = 20 * SECOND
+const QUIET_START: Ns = 20 * SECOND
 /** The mail comes so long after the trouble, so that the panels already show it. */
 const NOTICED: Ns = 20 * SECOND
 /** The first release comes so long after its task has begun, so that the probe is already watching. */
@@ -46,11 +46,11 @@ export interface Plan {
 }
 
 /** [Z1] Draws a sitting. `day` makes it the incident of that day. */
-export function planOf(lesson: SittingLesson, { seed, day }: { seed: number; day?: string | undefined }): Plan {
+export function planSitting(lesson: SittingLesson, { seed, day }: { seed: number; day?: string | undefined }): Plan {
   const { sitting } = lesson
-  if (day === undefined) return planWith(lesson, seed, drawTasks(sitting, seed))
-  return planWith({ ...lesson, minutes: DAILY_MINUTES, sitting: { ...sitting, count: 1, report: false } }, seed, [
-    taskOfDay(inUse(sitting.tasks), day),
+  if (day === undefined) return planWithTasks(lesson, seed, drawTasks(sitting, seed))
+  return planWithTasks({ ...lesson, minutes: DAILY_MINUTES, sitting: { ...sitting, count: 1, report: false } }, seed, [
+    taskOfDay(filterActiveTasks(sitting.tasks), day),
   ])
 }
 
@@ -60,16 +60,19 @@ export const seedOfDay = (day: string): number => Number(day.replaceAll('-', '')
  * A sitting with these tasks, in this order. Throws a PatchError if they do not fit together. Archived editions are
  * planned here too, so a change of the times or the values must depend on the number of the draw (draw-tasks.ts).
  */
-export function planWith({ minutes, start, sitting }: SittingLesson, seed: number, chosen: readonly Task[]): Plan {
+export function planWithTasks({ minutes, start, sitting }: SittingLesson, seed: number, chosen: readonly Task[]): Plan {
   const tasks = chosen.map((task, i): PlannedTask => {
     const drawn = Object.fromEntries(
-      Object.entries(task.draw).map(([name, values]) => [name, values[dice(seed, task.name, name) % values.length]!]),
+      Object.entries(task.draw).map(([name, values]) => [
+        name,
+        values[seededRandom(seed, task.name, name) % values.length]!,
+      ]),
     )
-    const begins = CALM + Math.round(i * sitting.every * MINUTE)
+    const begins = QUIET_START + Math.round(i * sitting.every * MINUTE)
     return { ...withValues(task, drawn), number: i + 1, begins, mailed: begins + NOTICED, drawn }
   })
   const rules = { ...sitting, services: [...sitting.services, ...tasks.flatMap(({ services = [] }) => services)] }
-  const platform = patched(
+  const platform = applyHunks(
     start,
     tasks.flatMap(({ bug }) => bug),
   )
@@ -82,28 +85,28 @@ export function planWith({ minutes, start, sitting }: SittingLesson, seed: numbe
   const limit = minutes * MINUTE
   const script = [
     ...tasks.flatMap(({ deploy, begins }) =>
-      deployment(editsOf(platform, patched(platform, deploy)), rules.services, begins - SECOND),
+      buildDeployCommands(computeFileEdits(platform, applyHunks(platform, deploy)), rules.services, begins - SECOND),
     ),
-    ...tasks.flatMap((task) => releasesOf(task, endOf(limit))),
+    ...tasks.flatMap((task) => scheduleReleases(task, computeSittingEnd(limit))),
   ]
   return { seed, rules, limit, tasks, platform, files, script }
 }
 
 /** [Z18] Releases go on to the very end, because the candidate can hand in at any moment. */
-export function releasesOf({ releases, begins, number }: PlannedTask, end: Ns): TimedCommand[] {
+export function scheduleReleases({ releases, begins, number }: PlannedTask, end: Ns): TimedCommand[] {
   if (releases === undefined) return []
   const [first, every] = [begins + FIRST_RELEASE, releases.every * SECOND]
   return Array.from({ length: Math.ceil((end - first) / every) }, (_, i) =>
-    timed(first + i * every, rolloutRestart(releases.deployment, `release-${number}-${i + 1}`)),
+    toTimedCommand(first + i * every, rolloutRestart(releases.deployment, `release-${number}-${i + 1}`)),
   )
 }
 
 /** Values are words or numbers, so they can be put into all texts at once. */
 export const withValues = <T>(value: T, drawn: Record<string, string>): T =>
-  JSON.parse(withDrawn(JSON.stringify(value), drawn)) as T
+  JSON.parse(fillDrawnValues(JSON.stringify(value), drawn)) as T
 
 /** A command that comes after everything else at its moment. */
-export const timed = (t: Ns, command: TimedCommand['command']): TimedCommand => ({
+export const toTimedCommand = (t: Ns, command: TimedCommand['command']): TimedCommand => ({
   t,
   step: Number.MAX_SAFE_INTEGER,
   command,
@@ -113,7 +116,7 @@ export const timed = (t: Ns, command: TimedCommand['command']): TimedCommand => 
  * Restarts each service whose files change, and then deploys to the cluster. Each command has a moment of its own, so
  * that no other command can come between two of one moment.
  */
-export function deployment(edits: FileEdits, services: readonly Owned[], t: Ns): TimedCommand[] {
+export function buildDeployCommands(edits: FileEdits, services: readonly ServiceFolder[], t: Ns): TimedCommand[] {
   const restarts = services
     .filter(({ inCluster }) => !inCluster)
     .flatMap(({ name, folder }): WorldCommand[] => {
@@ -122,14 +125,14 @@ export function deployment(edits: FileEdits, services: readonly Owned[], t: Ns):
     })
   let ids = 0
   return [...restarts, ...clusterDeployment(edits, services, () => `deploy-${t}-${++ids}`)].map((command, i) =>
-    timed(t + i * MS + 1, command),
+    toTimedCommand(t + i * MS + 1, command),
   )
 }
 
 /** Each task has its day before any comes again. */
 function taskOfDay(tasks: readonly Task[], day: string): Task {
   const days = Math.floor(Date.parse(day) / 86_400_000)
-  const round = (number: number): Task[] => shuffled(tasks, number, 'day')
+  const round = (number: number): Task[] => shuffleTasks(tasks, number, 'day')
   const number = Math.floor(days / tasks.length)
   const order = round(number)
   // The first of a round must not be yesterday's.

@@ -1,6 +1,6 @@
 import type { TimedCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
-import { editsOf } from '../../contract/files.ts'
+import { computeFileEdits } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { DEFAULT_EPOCH, DEFAULT_LIMITS } from '../../contract/run.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
@@ -8,11 +8,11 @@ import type { Hunk } from '../../contract/sitting.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { Observations } from './observations.ts'
-import { patched } from '../diff/apply-diff.ts'
-import { deployment, type Plan } from './plan.ts'
+import { applyHunks } from '../diff/apply-diff.ts'
+import { buildDeployCommands, type Plan } from './plan.ts'
 import { withScript } from './rules.ts'
 
-export interface Stage {
+export interface PlayContext {
   runtime: Pick<SandboxRuntime, 'start'>
   lab: Lab
   world?: OutsideWorld | undefined
@@ -22,11 +22,11 @@ export interface Stage {
 }
 
 /** Plays a sitting up to a moment, as fast as possible. Rejects if the lab ends earlier. */
-export async function play(
+export async function playSitting(
   plan: Plan,
   own: readonly TimedCommand[],
   until: Ns,
-  stage: Stage,
+  stage: PlayContext,
   onEvent?: (event: LabEvent) => void,
 ): Promise<Observations> {
   const observations = new Observations(plan)
@@ -69,7 +69,10 @@ export async function play(
  * The commands of a candidate who deploys these changes, each at its moment. Colleagues' deployments up to then are
  * taken into account.
  */
-export function deploying(plan: Plan, changes: readonly { t: Ns; hunks: readonly Hunk[] }[]): TimedCommand[] {
+export function buildCandidateCommands(
+  plan: Plan,
+  changes: readonly { t: Ns; hunks: readonly Hunk[] }[],
+): TimedCommand[] {
   const steps = [
     ...plan.tasks.map(({ begins, deploy }) => ({ t: begins, hunks: deploy, isOwn: false })),
     ...changes.map((one) => ({ ...one, isOwn: true })),
@@ -79,7 +82,7 @@ export function deploying(plan: Plan, changes: readonly { t: Ns; hunks: readonly
     .sort((a, b) => a.t - b.t)
     .flatMap(({ t, hunks, isOwn }) => {
       const before = files
-      files = patched(files, hunks)
-      return isOwn ? deployment(editsOf(before, files), plan.rules.services, t) : []
+      files = applyHunks(files, hunks)
+      return isOwn ? buildDeployCommands(computeFileEdits(before, files), plan.rules.services, t) : []
     })
 }

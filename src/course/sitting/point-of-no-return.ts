@@ -1,8 +1,8 @@
 import type { LabEvent } from '../../contract/events.ts'
-import { isWire } from '../../contract/breakpoint.ts'
+import { isConnectionEvent } from '../../contract/breakpoint.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import type { Plan } from './plan.ts'
-import { deploying, play, type Stage } from './play.ts'
+import { buildCandidateCommands, playSitting, type PlayContext } from './play.ts'
 
 /** The platform has started by then. */
 const EARLIEST: Ns = 5 * SECOND
@@ -21,15 +21,15 @@ const WATCHED: Ns = 20 * SECOND
 export async function pointOfNoReturn(
   plan: Plan,
   trouble: Ns,
-  stage: Stage,
+  stage: PlayContext,
   isCancelled: () => boolean,
 ): Promise<Ns | null> {
   const task = plan.tasks[0]!
   const spares = async (t: Ns): Promise<boolean> =>
     !isCancelled() &&
-    (await play(plan, deploying(plan, [{ t, hunks: task.solution }]), trouble + WATCHED, stage)).seen.every(
-      ({ ok }) => ok,
-    )
+    (
+      await playSitting(plan, buildCandidateCommands(plan, [{ t, hunks: task.solution }]), trouble + WATCHED, stage)
+    ).seen.every(({ ok }) => ok)
   const earliest = task.deploy.length > 0 ? task.begins : EARLIEST
   let [early, late] = [earliest, trouble]
   while (late - early > PRECISION) {
@@ -49,6 +49,6 @@ export function eventAt(events: readonly LabEvent[], t: Ns, { rules }: Plan): La
   return (
     next.find((event) => event.kind === 'http.request' && event.from === rules.witness.name) ??
     next[0] ??
-    events.findLast((event) => event.t <= t && !isWire(event))
+    events.findLast((event) => event.t <= t && !isConnectionEvent(event))
   )
 }

@@ -1,7 +1,7 @@
 import type { SittingRecord, SittingRules } from '../../contract/sitting.ts'
-import { inUse } from './draw-tasks.ts'
-import { planOf, type Plan, type SittingLesson } from './plan.ts'
-import { editionOf } from './rules.ts'
+import { filterActiveTasks } from './draw-tasks.ts'
+import { planSitting, type Plan, type SittingLesson } from './plan.ts'
+import { computeSittingEdition } from './rules.ts'
 
 /** `isEarlier`: the sitting was drawn before some of today's tasks were added or retired. `sitting`: what drew it. */
 interface Redrawn {
@@ -14,14 +14,17 @@ interface Redrawn {
  * [Z16] Draws a stored sitting again without the archive of editions, which a site does not have. A new task changes
  * what most seeds draw, so this also tries the tasks as they were before each change. Returns null if none fit.
  */
-export function redraw(lesson: SittingLesson, record: Pick<SittingRecord, 'seed' | 'day' | 'edition'>): Redrawn | null {
+export function redrawSitting(
+  lesson: SittingLesson,
+  record: Pick<SittingRecord, 'seed' | 'day' | 'edition'>,
+): Redrawn | null {
   const today = lesson.sitting
   const days = new Set(today.tasks.flatMap(({ added, retired }) => [added ?? [], retired ?? []].flat()))
   const earlier = [...days].sort().reverse()
   for (const sitting of [today, ...earlier.flatMap((day) => rulesBefore(day, today))]) {
-    if (inUse(sitting.tasks).length < sitting.count) continue
-    const plan = planOf({ ...lesson, sitting }, record)
-    if (editionOf(plan) === record.edition) return { plan, sitting, isEarlier: sitting !== today }
+    if (filterActiveTasks(sitting.tasks).length < sitting.count) continue
+    const plan = planSitting({ ...lesson, sitting }, record)
+    if (computeSittingEdition(plan) === record.edition) return { plan, sitting, isEarlier: sitting !== today }
   }
   return null
 }
@@ -31,7 +34,7 @@ function rulesBefore(day: string, { always = [], tasksWithServices, ...rules }: 
   const tasks = rules.tasks
     .filter(({ added = '' }) => added < day)
     .map(({ retired, ...task }) => (retired !== undefined && retired < day ? { ...task, retired } : task))
-  const kinds = always.filter((wanted) => inUse(tasks).some(({ kind }) => kind === wanted))
+  const kinds = always.filter((wanted) => filterActiveTasks(tasks).some(({ kind }) => kind === wanted))
   const then = { ...rules, tasks, ...(kinds.length > 0 && { always: kinds }) }
   return tasksWithServices === undefined ? [then] : [then, { ...then, tasksWithServices }]
 }

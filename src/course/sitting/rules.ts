@@ -1,9 +1,9 @@
 import type { TimedCommand, WorldCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
 import type { FileEdits } from '../../contract/files.ts'
-import { onlyLooks } from '../../contract/kubectl.ts'
+import { isReadOnlyCommand } from '../../contract/kubectl.ts'
 import { definesLab } from '../../contract/lab.ts'
-import { digestOf } from '../../contract/link-encoding.ts'
+import { computeFilesDigest } from '../../contract/link-encoding.ts'
 import type { SittingRecord } from '../../contract/sitting.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { isClusterFile } from './cluster.ts'
@@ -13,10 +13,11 @@ import { MINUTE, type Plan } from './plan.ts'
 const GRACE: Ns = 5 * SECOND
 
 /** Two sittings with the same edition begin with the same files and get the same deployments. */
-export const editionOf = ({ files, script }: Plan): string => digestOf({ ...files, '': JSON.stringify(script) })
+export const computeSittingEdition = ({ files, script }: Plan): string =>
+  computeFilesDigest({ ...files, '': JSON.stringify(script) })
 
 /** [Z2] Why a candidate may not do this; '' if they may. */
-export function refusalOf(command: WorldCommand, plan: Plan): string {
+export function explainForbiddenCommand(command: WorldCommand, plan: Plan): string {
   const { name } = plan.rules.witness
   const isWitness = (process: string): boolean => process === name || process.startsWith(`${name}-`)
   if (command.type === 'delay') return 'Packets cannot be delayed by hand in a sitting.'
@@ -28,12 +29,12 @@ export function refusalOf(command: WorldCommand, plan: Plan): string {
   ) {
     return `A fault has to stay inside your platform: name one of its services, not ${name}.`
   }
-  const fixed = Object.keys(editsIn(command)).find((path) => !isDeployable(path, plan))
+  const fixed = Object.keys(getDeployedEdits(command)).find((path) => !isDeployable(path, plan))
   return fixed === undefined ? '' : `${fixed} cannot be deployed in a sitting.`
 }
 
 /** The files that a command deploys. */
-export const editsIn = (command: WorldCommand): FileEdits => ('files' in command && command.files) || {}
+export const getDeployedEdits = (command: WorldCommand): FileEdits => ('files' in command && command.files) || {}
 
 /** Only the code of the candidate's own services can change while the lab runs, and the files of a cluster. */
 export const isDeployable = (path: string, { rules }: Plan): boolean =>
@@ -46,15 +47,15 @@ export const changesCode = (command: WorldCommand): boolean =>
   command.type === 'eval' ||
   (command.type === 'restart' && command.files !== undefined) ||
   // Setting a variable or adding replicas starts programs too.
-  (command.type === 'kubectl' && !onlyLooks(command.args))
+  (command.type === 'kubectl' && !isReadOnlyCommand(command.args))
 
 /**
  * [Z5] Why a sitting that was handed in cannot be graded; '' if it can. `extraMinutes`: what a school has added to the
  * plan's time. Anybody can edit a file, so its own word is not enough.
  */
-export function flawOf(record: SittingRecord, plan: Plan, extraMinutes = 0): string {
+export function findSittingFlaw(record: SittingRecord, plan: Plan, extraMinutes = 0): string {
   const { handedIn, commands } = record
-  if (record.edition !== editionOf(plan)) return 'the sitting was drawn from another edition of the lesson'
+  if (record.edition !== computeSittingEdition(plan)) return 'the sitting was drawn from another edition of the lesson'
   if (handedIn === null) return 'the sitting was not handed in'
   if ((record.extraMinutes ?? 0) !== extraMinutes)
     return `the sitting states extra time (${record.extraMinutes ?? 0} min) that nothing confirms. Use \`faultline grade --times\` with the times.csv of the school that dealt it`
@@ -62,7 +63,7 @@ export function flawOf(record: SittingRecord, plan: Plan, extraMinutes = 0): str
   for (const [i, { t, command }] of commands.entries()) {
     if (t > handedIn + GRACE) return `command ${i + 1} came after the sitting was handed in`
     if (t < (commands[i - 1]?.t ?? 0)) return `command ${i + 1} is out of order`
-    const refusal = refusalOf(command, plan)
+    const refusal = explainForbiddenCommand(command, plan)
     if (refusal !== '') return `command ${i + 1} is not allowed: ${refusal}`
   }
   return ''

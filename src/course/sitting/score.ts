@@ -5,15 +5,15 @@ import {
   type Report,
   type SittingResult,
   type SittingRules,
-  type Worth,
+  type MarkPoints,
 } from '../../contract/sitting.ts'
 import type { Ns } from '../../lib/time.ts'
-import { repairIn, type Observation, type Observations } from './observations.ts'
+import { findRepair, type Observation, type Observations } from './observations.ts'
 import { MINUTE, type Plan, type PlannedTask } from './plan.ts'
-import { DECIDING, endOf } from './ending.ts'
+import { DECIDING_PERIOD, computeSittingEnd } from './ending.ts'
 import { actionText, customersText, minutesText } from './action-text.ts'
 
-export const WORTH: Worth = { repaired: 4, inTime: 1, promises: 2, budget: 2, service: 1, lines: 1 }
+export const DEFAULT_WORTH: MarkPoints = { repaired: 4, inTime: 1, promises: 2, budget: 2, service: 1, lines: 1 }
 const HARM = 'Doing no harm'
 const REPORTING = 'Reporting'
 /** A line of a report with fewer words is no sentence. */
@@ -21,11 +21,11 @@ const SENTENCE = 4
 
 type Scored = Pick<SittingRules, 'count' | 'report' | 'worth'>
 
-export const pointsOf = ({ count, report, worth = WORTH }: Scored): number =>
+export const computeMaxPoints = ({ count, report, worth = DEFAULT_WORTH }: Scored): number =>
   count * (worth.repaired + worth.inTime) + worth.promises + worth.budget + (report ? worth.service + worth.lines : 0)
 
 export const pointsToPass = (rules: Scored & Pick<SittingRules, 'pass'>): number =>
-  Math.ceil(pointsOf(rules) * rules.pass - 1e-9)
+  Math.ceil(computeMaxPoints(rules) * rules.pass - 1e-9)
 
 type Log = Pick<Observations, 'seen' | 'actions'>
 interface HandedIn {
@@ -34,9 +34,10 @@ interface HandedIn {
 }
 
 /** [Z3] The result of a sitting whose log has reached its end. */
-export function resultOf(plan: Plan, log: Log, { handedIn, report }: HandedIn): SittingResult {
-  const about = (task: number): Observation[] => log.seen.filter((one) => one.task === task && one.t <= endOf(handedIn))
-  const { worth = WORTH } = plan.rules
+export function scoreSitting(plan: Plan, log: Log, { handedIn, report }: HandedIn): SittingResult {
+  const about = (task: number): Observation[] =>
+    log.seen.filter((one) => one.task === task && one.t <= computeSittingEnd(handedIn))
+  const { worth = DEFAULT_WORTH } = plan.rules
   const promises = promisesMark(about(0), log, handedIn, worth)
   const marks = [
     ...plan.tasks.flatMap((task) => taskMarks(task, about(task.number), log, handedIn, worth)),
@@ -68,7 +69,7 @@ export function resultOf(plan: Plan, log: Log, { handedIn, report }: HandedIn): 
 }
 
 const deciding = (seen: Observation[], handedIn: Ns): Observation[] =>
-  seen.filter(({ t }) => t > endOf(handedIn) - DECIDING)
+  seen.filter(({ t }) => t > computeSittingEnd(handedIn) - DECIDING_PERIOD)
 
 /** Silence is no good sign. */
 const holds = (seen: Observation[]): boolean => seen.length > 0 && seen.every(({ ok }) => ok)
@@ -84,11 +85,11 @@ function actionIn({ actions }: Log, from: Ns, to: Ns): Moment[] {
 
 /** How long the repair took after the mail; null if the task was not repaired in the end. */
 export function timeToRepair(task: PlannedTask, seen: Observation[], handedIn: Ns): Ns | null {
-  const repair = task.mailed <= handedIn && holds(deciding(seen, handedIn)) ? repairIn(seen, true) : null
+  const repair = task.mailed <= handedIn && holds(deciding(seen, handedIn)) ? findRepair(seen, true) : null
   return repair && Math.max(0, repair.t - task.mailed)
 }
 
-function taskMarks(task: PlannedTask, seen: Observation[], log: Log, handedIn: Ns, worth: Worth): Mark[] {
+function taskMarks(task: PlannedTask, seen: Observation[], log: Log, handedIn: Ns, worth: MarkPoints): Mark[] {
   const took = timeToRepair(task, seen, handedIn)
   const bad = seen.filter(({ ok }) => !ok)
   const first = momentOf(bad[0], 'It began')
@@ -118,7 +119,7 @@ function taskMarks(task: PlannedTask, seen: Observation[], log: Log, handedIn: N
       { ...inTime, points: 0, message: '' },
     ]
   }
-  const repair = repairIn(seen, true)!
+  const repair = findRepair(seen, true)!
   return [
     {
       ...repaired,
@@ -136,7 +137,7 @@ function taskMarks(task: PlannedTask, seen: Observation[], log: Log, handedIn: N
   ]
 }
 
-function promisesMark(seen: Observation[], log: Log, handedIn: Ns, worth: Worth): Mark {
+function promisesMark(seen: Observation[], log: Log, handedIn: Ns, worth: MarkPoints): Mark {
   const mark = { id: 'promises', title: 'What worked before still works', skill: HARM, pointsMax: worth.promises }
   const last = deciding(seen, handedIn)
   if (holds(last)) return { ...mark, points: worth.promises, message: '', moments: [] }
@@ -162,7 +163,7 @@ function firstOfOutage(seen: Observation[], last: Observation): Observation {
     .reduceRight((first, one) => (first.t - one.t < MINUTE ? one : first), last)
 }
 
-function budgetMark(seen: Observation[], log: Log, budget: number, worth: Worth): Mark {
+function budgetMark(seen: Observation[], log: Log, budget: number, worth: MarkPoints): Mark {
   const bad = seen.filter(({ ok }) => !ok)
   const over = bad[budget]
   const since = over && firstOfOutage(seen, over)
@@ -177,7 +178,7 @@ function budgetMark(seen: Observation[], log: Log, budget: number, worth: Worth)
   }
 }
 
-function reportMarks(report: Report, model: Report, worth: Worth): Mark[] {
+function reportMarks(report: Report, model: Report, worth: MarkPoints): Mark[] {
   const named = report.service.trim().toLowerCase()
   const short = REPORT_LINES.filter((line) => line !== 'service' && report[line].trim().split(/\s+/).length < SENTENCE)
   return [

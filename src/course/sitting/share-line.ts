@@ -2,7 +2,7 @@ import type { Ns } from '../../lib/time.ts'
 import type { Observation } from './observations.ts'
 import { MINUTE, type Plan } from './plan.ts'
 import { timeToRepair } from './score.ts'
-import { endOf } from './ending.ts'
+import { computeSittingEnd } from './ending.ts'
 import { customersText, minutesText } from './action-text.ts'
 
 /**
@@ -16,13 +16,13 @@ export function shareLine(
   { handedIn, passed }: { handedIn: Ns; passed: boolean },
 ): string {
   const task = plan.tasks[0]!
-  const counted = seen.filter(({ t }) => t <= endOf(handedIn))
+  const counted = seen.filter(({ t }) => t <= computeSittingEnd(handedIn))
   const took = timeToRepair(
     task,
     counted.filter((one) => one.task === task.number),
     handedIn,
   )
-  const squares = Array.from({ length: Math.ceil(endOf(handedIn) / MINUTE) }, (_, minute) =>
+  const squares = Array.from({ length: Math.ceil(computeSittingEnd(handedIn) / MINUTE) }, (_, minute) =>
     squareOf(counted.filter(({ t }) => Math.floor(t / MINUTE) === minute)),
   )
   const outcome = took === null ? 'not repaired' : `repaired in ${minutesText(took)}${passed ? '' : ', but not passed'}`

@@ -1,6 +1,6 @@
-import { coreIn, editionsOf } from '../../contract/course-editions.ts'
+import { selectCoreLessons, listCourseEditions } from '../../contract/course-editions.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { builtInTitleOf, examTitle, skillsOf, skillsOfCourse, WHOLE_COURSE } from '../../course/certify/subjects.ts'
+import { findBuiltInTitle, examTitle, pickSkills, skillsOfCourse, WHOLE_COURSE } from '../../course/certify/subjects.ts'
 import { slug } from '../../course/lesson/slug.ts'
 
 /** What a badge is awarded for: a part, the whole course, its core path, or an exam. */
@@ -16,14 +16,14 @@ export interface Achievement {
   lessons: Pick<Lesson, 'id' | 'title' | 'minutes' | 'sitting'>[]
 }
 
-export const courseTitleOf = (lessons: readonly Lesson[]): string => lessons[0]?.course ?? builtInTitleOf(lessons)
+export const getCourseTitle = (lessons: readonly Lesson[]): string => lessons[0]?.course ?? findBuiltInTitle(lessons)
 
 /** `edition`: the one whose core path counts. */
-export function achievementsOf(
+export function listAchievements(
   course: string,
   lessons: readonly Lesson[],
   url: string,
-  edition = editionsOf(lessons)[0] ?? '',
+  edition = listCourseEditions(lessons)[0] ?? '',
 ): Achievement[] {
   const ofCourse = course === '' ? 'the course' : `the course “${course}”`
   const achievement = (id: string, name: string, own: readonly Lesson[], description: string): Achievement => ({
@@ -31,7 +31,7 @@ export function achievementsOf(
     name,
     description,
     course,
-    skills: skillsOf(own),
+    skills: pickSkills(own),
     isExam: false,
     lessons: [...own],
   })
@@ -43,7 +43,7 @@ export function achievementsOf(
   const skillsIn = (own: readonly Lesson[]): string[] =>
     skillsOfCourse(own.map((lesson) => ({ ...lesson, isSitting: lesson.sitting !== undefined })))
   whole.skills = skillsIn(lessons)
-  const core = coreIn(lessons, edition)
+  const core = selectCoreLessons(lessons, edition)
   const corePath: Achievement = {
     // The underscore keeps it apart from the id of any part that course.yaml makes.
     ...achievement('core_path', 'The core path', core, `Completed every lesson on the core path of ${ofCourse}.`),

@@ -3,31 +3,31 @@ import { pointsToPass } from '../../course/sitting/score.ts'
 import { passes } from '../best-attempt.ts'
 import type { Achievement } from './achievements.ts'
 import { conditionsText, type Terms } from './conditions.ts'
-import type { ClassResults, Graded } from './results-file.ts'
+import type { ClassResults, ResultRow } from './results-file.ts'
 
 /** A learner with all their results. `learner` is unique in the class. */
-export interface Learner extends Pick<Graded, 'learner' | 'person'> {
-  rows: Graded[]
+export interface Learner extends Pick<ResultRow, 'learner' | 'person'> {
+  rows: ResultRow[]
 }
 
-export const learnersIn = (results: readonly Graded[]): Learner[] =>
+export const groupResultsByLearner = (results: readonly ResultRow[]): Learner[] =>
   [...Map.groupBy(results, ({ learner }) => learner)].map(([learner, rows]) => ({
     learner,
     person: rows.find(({ person }) => person)?.person,
     rows,
   }))
 
-export const placesOf = ({ rows }: Learner): string[] => [
+export const listSubmissionPaths = ({ rows }: Learner): string[] => [
   ...new Set(rows.flatMap(({ attempts }) => attempts.flatMap(({ place }) => place ?? []))),
 ]
 
 /** What a learner's work contributes to a badge. */
-export type Earned = Pick<Award, 'achievement' | 'conditions' | 'results' | 'evidence'>
+export type AwardDetails = Pick<Award, 'achievement' | 'conditions' | 'results' | 'evidence'>
 
 const rounded = (points: number): number => +points.toFixed(2)
 
 /** Returns why a result is not a pass; '' if it is one. */
-function shortfall({ sitting: rules }: Achievement['lessons'][number], row: Graded, pass: number): string {
+function shortfall({ sitting: rules }: Achievement['lessons'][number], row: ResultRow, pass: number): string {
   const { points, pointsMax, best, override } = row
   const sitting = best?.grade.sitting
   const scored = `${points} of ${pointsMax} points`
@@ -39,7 +39,7 @@ function shortfall({ sitting: rules }: Achievement['lessons'][number], row: Grad
 }
 
 /** Returns the lessons that keep a learner from an achievement, each with its reason. */
-export function missingFor(
+export function listMissingLessons(
   { learner, rows }: Learner,
   { lessons }: Achievement,
   pass: number,
@@ -55,7 +55,11 @@ export function missingFor(
 }
 
 /** The learner must have passed all lessons of the achievement. */
-export function earnedBy({ rows }: Learner, { lessons, ...achievement }: Achievement, terms: Terms): Earned {
+export function buildAwardDetails(
+  { rows }: Learner,
+  { lessons, ...achievement }: Achievement,
+  terms: Terms,
+): AwardDetails {
   const passed = lessons.map((lesson) => ({ lesson, row: rows.find((one) => one.lesson === lesson.id)! }))
   const { best, override } = passed[0]!.row
   // After an override, the points by skill would not add up to the result.

@@ -1,9 +1,9 @@
-import { addressOf, numberOf } from '../../course/certify/certificate-number.ts'
+import { buildVerifyUrl, computeCertificateNumber } from '../../course/certify/certificate-number.ts'
 import { readToken, type Badge } from '../../course/certify/check-badge.ts'
-import { bakedSvg } from '../../course/certify/bake-badge.ts'
-import { safe } from '../../course/certify/html-page.ts'
+import { bakeSvg } from '../../course/certify/bake-badge.ts'
+import { escapeUntrusted } from '../../course/certify/html-page.ts'
 import { SHEET_SCRIPT, sheetHtml, type Sheet } from '../../course/certify/sheet.ts'
-import { engravingOf, factsOf, fullTitle, longDate, verbOf } from '../../course/certify/wording.ts'
+import { toEngraving, listBadgeFacts, fullTitle, longDate, chooseAwardVerb } from '../../course/certify/wording.ts'
 import { htmlPage } from './html.ts'
 import type { Branding, IssuerSettings } from './issuer-settings.ts'
 
@@ -11,26 +11,26 @@ import type { Branding, IssuerSettings } from './issuer-settings.ts'
 export async function certificatePage(token: string, settings: IssuerSettings, branding: Branding): Promise<string> {
   const { badge } = readToken(token)!
   const { colours, logo } = branding
-  const number = await numberOf(token)
-  const address = addressOf(settings.url, number)
+  const number = await computeCertificateNumber(token)
+  const address = buildVerifyUrl(settings.url, number)
   const sheet = sheetHtml({
     issuer: { name: badge.issuer, logo: logo?.dataUrl },
     heading: `Certificate of ${badge.isExam ? 'achievement' : 'completion'}`,
     holder: badge.learner,
-    verb: verbOf(badge),
+    verb: chooseAwardVerb(badge),
     title: badge.name,
-    facts: factsOf(badge),
+    facts: listBadgeFacts(badge),
     list: skillsOf(badge),
     lines: [...signatureOf(settings, branding), { value: longDate(badge.date), label: 'Date of issue' }],
     conditions: badge.conditions,
-    emblem: bakedSvg(token, engravingOf(badge), colours),
+    emblem: bakeSvg(token, toEngraving(badge), colours),
     colours,
     verify: { address, label: 'Certificate number', number, place: settings.url },
   })
   const body = `
 <nav aria-label="Actions"><button>Print or save as PDF</button>
-<a href="${safe(linkedInAddress(badge, number, address))}" rel="noreferrer">Add to LinkedIn</a>
-<a href="${safe(address)}">Verify online</a></nav>
+<a href="${escapeUntrusted(linkedInAddress(badge, number, address))}" rel="noreferrer">Add to LinkedIn</a>
+<a href="${escapeUntrusted(address)}">Verify online</a></nav>
 <main>${sheet}</main>`
   const title = `${badge.learner} – ${fullTitle(badge)}`
   return htmlPage({ title, stylesheet: 'certificate.css', colours, body, script: SHEET_SCRIPT })

@@ -1,6 +1,6 @@
 import { plural } from '../../lib/plural.ts'
 import type { Achievement } from './achievements.ts'
-import type { Graded } from './results-file.ts'
+import type { ResultRow } from './results-file.ts'
 
 /** `pass`: the share of the points that a lesson needs. `conditions`: the issuer's own words, if there are any. */
 export interface Terms {
@@ -10,7 +10,7 @@ export interface Terms {
 
 interface Passed {
   lesson: Achievement['lessons'][number]
-  row: Graded
+  row: ResultRow
 }
 
 /** Says how a badge was earned, and claims nothing that the results do not show. */

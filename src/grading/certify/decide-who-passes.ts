@@ -1,41 +1,50 @@
 import type { Badge, TrustedIssuer } from '../../course/certify/check-badge.ts'
 import { isWithin, type Achievement } from './achievements.ts'
-import type { Earned } from './awards.ts'
-import { isFor, type Earlier } from './history.ts'
+import type { AwardDetails } from './awards.ts'
+import { isBadgeForAchievement, type EarlierBadge } from './history.ts'
 import { holderName } from './names.ts'
 import { hasRevokedKey } from './register.ts'
 
 /** What to do for a learner who has earned a badge. */
-export type Decision =
+export type BadgeDecision =
   /** `replaces`: earlier badges that the new one supersedes. Those that are still valid get revoked. */
-  | { action: 'sign'; replaces: Earlier[]; note: string }
+  | { action: 'sign'; replaces: EarlierBadge[]; note: string }
   /** `change`: how a badge signed today would differ, or ''. */
-  | { action: 'keep'; kept: Earlier; change: string }
+  | { action: 'keep'; kept: EarlierBadge; change: string }
   /** `valid`: a badge for the same achievement that was not revoked. */
-  | { action: 'withhold'; revoked: Earlier; valid: Earlier | undefined }
-  | { action: 'misnamed'; kept: Earlier }
+  | { action: 'withhold'; revoked: EarlierBadge; valid: EarlierBadge | undefined }
+  | { action: 'misnamed'; kept: EarlierBadge }
 
 export interface Candidate {
   name: string
   email: string | undefined
   achievement: Achievement
-  earned: Earned
-  history: readonly Earlier[]
+  earned: AwardDetails
+  history: readonly EarlierBadge[]
   /** The instructor has asked for a new badge. */
   reissue: boolean
 }
 
 /** A learner has at most one valid badge for an achievement, and gets none in place of a revoked one unless asked. */
-export function decide(candidate: Candidate, all: readonly Achievement[], issuer: TrustedIssuer): Decision {
+export function decideBadgeAction(
+  candidate: Candidate,
+  all: readonly Achievement[],
+  issuer: TrustedIssuer,
+): BadgeDecision {
   const { achievement, history, reissue } = candidate
-  const own = history.filter((one) => one.isCertain && one.entry.revoked === undefined && isFor(one, achievement))
+  const own = history.filter(
+    (one) => one.isCertain && one.entry.revoked === undefined && isBadgeForAchievement(one, achievement),
+  )
   const valid = own.filter(({ entry }) => !hasRevokedKey(entry, issuer))
   const kept = valid.at(-1)
   // A revoked part also stands in the way of a new badge for the whole course.
   const within = kept ? [achievement] : all.filter((other) => isWithin(other, achievement))
   const replaced = new Set(history.flatMap(({ entry, isCertain }) => (isCertain ? (entry.replaces ?? []) : [])))
   const revoked = history.filter(
-    (one) => one.entry.revoked !== undefined && !replaced.has(one.entry.id) && within.some((part) => isFor(one, part)),
+    (one) =>
+      one.entry.revoked !== undefined &&
+      !replaced.has(one.entry.id) &&
+      within.some((part) => isBadgeForAchievement(one, part)),
   )
   if (revoked.length > 0) {
     if (reissue) return { action: 'sign', replaces: [...revoked, ...valid], note: 'reissued' }
@@ -53,7 +62,7 @@ export function decide(candidate: Candidate, all: readonly Achievement[], issuer
 }
 
 function changeFrom(badge: Badge, { name, email, earned }: Candidate): string {
-  const total = (results: Earned['results']): string =>
+  const total = (results: AwardDetails['results']): string =>
     (['points', 'pointsMax'] as const)
       .map((key) => +results.reduce((sum, one) => sum + one[key], 0).toFixed(2))
       .join(' of ')

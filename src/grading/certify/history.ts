@@ -1,8 +1,8 @@
 import type { Badge } from '../../course/certify/check-badge.ts'
 import type { Achievement } from './achievements.ts'
-import { placesOf, type Learner } from './awards.ts'
+import { listSubmissionPaths, type Learner } from './awards.ts'
 import { nameKey } from './names.ts'
-import { badgeIn, shortId, withBadges, type Issued } from './register.ts'
+import { readRegisteredBadge, shortId, withBadges, type RegisterEntry } from './register.ts'
 
 /**
  * Finds the badges that the learners of a class already have. A learner's name in the results can change between runs,
@@ -10,8 +10,8 @@ import { badgeIn, shortId, withBadges, type Issued } from './register.ts'
  */
 
 /** `isCertain`: false if the badge may be a namesake's. That is enough to withhold a badge, but not to hand one out. */
-export interface Earlier {
-  entry: Issued
+export interface EarlierBadge {
+  entry: RegisterEntry
   badge: Badge
   isCertain: boolean
 }
@@ -30,7 +30,7 @@ const CANVAS_ID = /^[^_]+_(?:late_)?(\d+)_\d+_/i
 const MOODLE_ENDING = /_\d+_assignsubmission_.*$/
 
 function traitsOfLearner(one: Learner): Traits {
-  const places = placesOf(one)
+  const places = listSubmissionPaths(one)
   const folders = places
     .flatMap((place) => place.split(/[/\\]/).slice(-3))
     .map((name) => name.replace(MOODLE_ENDING, '').replace(/\.(?:zip|json|tgz|tar(?:\.\w+)?)$/i, ''))
@@ -44,7 +44,7 @@ function traitsOfLearner(one: Learner): Traits {
   }
 }
 
-const traitsOfEntry = ({ learner, person, places = [] }: Issued, badge: Badge): Traits => ({
+const traitsOfEntry = ({ learner, person, places = [] }: RegisterEntry, badge: Badge): Traits => ({
   email: person?.email,
   id: person?.id ?? (CANVAS_ID.exec(learner) ?? / \((\d+)\)$/.exec(learner))?.[1],
   places,
@@ -68,11 +68,14 @@ function likeness(holder: Traits, learner: Traits, isCanvasFile: boolean): { sco
   return { score, isCertain: Boolean(email || byName || (place && work) || (id && (place || isCanvasFile))) }
 }
 
-export function historiesOf(learners: readonly Learner[], register: readonly Issued[]): Map<Learner, Earlier[]> {
-  const histories = new Map(learners.map((learner): [Learner, Earlier[]] => [learner, []]))
+export function matchBadgeHistories(
+  learners: readonly Learner[],
+  register: readonly RegisterEntry[],
+): Map<Learner, EarlierBadge[]> {
+  const histories = new Map(learners.map((learner): [Learner, EarlierBadge[]] => [learner, []]))
   const traits = learners.map(traitsOfLearner)
   for (const entry of withBadges(register)) {
-    const badge = badgeIn(entry)
+    const badge = readRegisteredBadge(entry)
     const [holder, isCanvasFile] = [traitsOfEntry(entry, badge), CANVAS_ID.test(entry.learner)]
     const matches = learners.map((learner, i) => {
       const { score, isCertain } = likeness(holder, traits[i]!, isCanvasFile)
@@ -88,7 +91,10 @@ export function historiesOf(learners: readonly Learner[], register: readonly Iss
 }
 
 /** Several courses of an issuer can have a part called 01-basics, and a course can change its title or lessons. */
-export function isFor({ entry, badge }: Earlier, { id, name, course, lessons }: Achievement): boolean {
+export function isBadgeForAchievement(
+  { entry, badge }: EarlierBadge,
+  { id, name, course, lessons }: Achievement,
+): boolean {
   if (shortId(entry.achievement) !== shortId(id)) return false
   if (badge.course === '' ? badge.name === name : badge.course === course) return true
   const titles = new Set([...badge.results, ...badge.evidence].map((one) => one.name))

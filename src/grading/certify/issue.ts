@@ -3,42 +3,42 @@ import { copyFile, mkdir, writeFile } from 'node:fs/promises'
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { identityHash } from '../../course/certify/check-badge.ts'
-import { credentialOf, dateText } from '../../course/certify/credential.ts'
+import { buildCredential, dateText } from '../../course/certify/credential.ts'
 import type { Sign } from '../../course/certify/signing.ts'
-import { bakedPng, bakedSvg } from '../../course/certify/bake-badge.ts'
-import { engravingOf } from '../../course/certify/wording.ts'
-import { uuidOf } from '../../node/uuid.ts'
-import { placesOf, type Learner } from './awards.ts'
+import { bakePng, bakeSvg } from '../../course/certify/bake-badge.ts'
+import { toEngraving } from '../../course/certify/wording.ts'
+import { deriveUuidUrn } from '../../node/uuid.ts'
+import { listSubmissionPaths, type Learner } from './awards.ts'
 import { certificatePage } from './certificate.ts'
 import type { Candidate } from './decide-who-passes.ts'
-import type { Earlier } from './history.ts'
+import type { EarlierBadge } from './history.ts'
 import type { IssuerFolder } from './issuer-folder.ts'
-import { badgeIn, type Issued } from './register.ts'
+import { readRegisteredBadge, type RegisterEntry } from './register.ts'
 
 /** Signs a new badge and adds it to the register. */
-export async function issue(
+export async function signAndRegisterBadge(
   issuer: IssuerFolder,
   sign: Sign,
   learner: Learner,
   { name, email, earned }: Candidate,
-  replaces: readonly Earlier[],
-): Promise<Issued> {
+  replaces: readonly EarlierBadge[],
+): Promise<RegisterEntry> {
   const [id, date, index] = [`urn:uuid:${randomUUID()}`, new Date(), issuer.freeIndex()]
   const salt = randomBytes(16).toString('hex')
   const holder = {
-    id: uuidOf(`${issuer.profile.id} ${learner.learner}`),
+    id: deriveUuidUrn(`${issuer.profile.id} ${learner.learner}`),
     name,
     email: email === undefined ? undefined : { hash: await identityHash(email, salt), salt },
   }
-  const entry: Issued = {
+  const entry: RegisterEntry = {
     id,
     index,
     learner: learner.learner,
     person: learner.person && { id: learner.person.id, email },
-    places: placesOf(learner),
+    places: listSubmissionPaths(learner),
     achievement: earned.achievement.id,
     date: dateText(date),
-    token: await sign(credentialOf({ ...earned, id, date, index, learner: holder }, issuer.profile)),
+    token: await sign(buildCredential({ ...earned, id, date, index, learner: holder }, issuer.profile)),
     ...(replaces.length > 0 && { replaces: replaces.map((one) => one.entry.id) }),
   }
   for (const earlier of replaces) earlier.entry.revoked ??= 'It was replaced by a newer badge.'
@@ -47,15 +47,20 @@ export async function issue(
 }
 
 /** Writes what a learner is given. `place`: the path of the files, without an extension. */
-export async function writeBadge(place: string, entry: Issued, issuer: IssuerFolder, results: string): Promise<void> {
+export async function writeBadge(
+  place: string,
+  entry: RegisterEntry,
+  issuer: IssuerFolder,
+  results: string,
+): Promise<void> {
   const { settings, branding } = issuer
   const { token } = entry
-  const badge = badgeIn(entry)
+  const badge = readRegisteredBadge(entry)
   const evidence = path.join(path.dirname(place), 'evidence')
   await mkdir(path.dirname(place), { recursive: true })
   await writeFile(`${place}.jwt`, token)
-  await writeFile(`${place}.svg`, bakedSvg(token, engravingOf(badge), branding.colours))
-  await writeFile(`${place}.png`, bakedPng(token, engravingOf(badge), branding.colours))
+  await writeFile(`${place}.svg`, bakeSvg(token, toEngraving(badge), branding.colours))
+  await writeFile(`${place}.png`, bakePng(token, toEngraving(badge), branding.colours))
   await writeFile(`${place}.html`, await certificatePage(token, settings, branding))
   // A later regrade may write other evidence, so the badge's own goes with it.
   for (const { id } of badge.evidence) {

@@ -4,14 +4,14 @@ import path from 'node:path'
 import * as z from 'zod'
 import type { TrustedIssuer } from '../../course/certify/check-badge.ts'
 import { dateText, type IssuerProfile } from '../../course/certify/credential.ts'
-import { makeKey, unlock, type Sign } from '../../course/certify/signing.ts'
-import { BITS, revokedIn, statusListOf } from '../../course/certify/status-list.ts'
+import { makeKey, unlockSigningKey, type Sign } from '../../course/certify/signing.ts'
+import { STATUS_LIST_BITS, readRevokedIndexes, buildStatusList } from '../../course/certify/status-list.ts'
 import { plural } from '../../lib/plural.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { parseSettings, readBranding, type Branding, type IssuerSettings } from './issuer-settings.ts'
 import { jsonText, readJson, readText } from './json-file.ts'
 import { writePublicFolder } from './public-folder.ts'
-import { hasRevokedKey, registerSchema, withBadges, type Issued } from './register.ts'
+import { hasRevokedKey, registerSchema, withBadges, type RegisterEntry } from './register.ts'
 import { writeAtomic } from '../../node/system/files.ts'
 
 export const trustedIssuerSchema: z.ZodType<TrustedIssuer> = z.object({
@@ -43,7 +43,7 @@ export class IssuerFolder {
   readonly settings: IssuerSettings
   readonly branding: Branding
   readonly trusted: TrustedIssuer
-  readonly register: Issued[] = []
+  readonly register: RegisterEntry[] = []
   /** The bits of the published status list. Once set, a bit stays set. */
   #revokedBits: number[] = []
 
@@ -84,7 +84,7 @@ export class IssuerFolder {
   }
 
   /** Adds entries to the register, with the published revocations. Returns the revoked ids that it still lacks. */
-  adopt(entries: readonly Issued[]): string[] {
+  adopt(entries: readonly RegisterEntry[]): string[] {
     const published = this.trusted.revoked.badges
     for (const entry of entries) this.register.push({ ...entry, revoked: entry.revoked ?? published[entry.id] })
     const known = new Set(this.register.map(({ id }) => id))
@@ -106,7 +106,7 @@ export class IssuerFolder {
   freeIndex(): number {
     const taken = new Set([...this.register.map(({ index }) => index), ...this.#revokedBits])
     for (;;) {
-      const index = randomInt(Math.max(BITS, 2 * taken.size))
+      const index = randomInt(Math.max(STATUS_LIST_BITS, 2 * taken.size))
       if (!taken.has(index)) return index
     }
   }
@@ -135,7 +135,7 @@ export class IssuerFolder {
         `The signing key ${file} is ${state}. ` + `Restore it from your backup, or make a new one: ${newKey}`,
       )
     }
-    return unlock(locked, passphrase, keys.at(-1)!.kid).catch(() => {
+    return unlockSigningKey(locked, passphrase, keys.at(-1)!.kid).catch(() => {
       throw new UsageError('This is not the passphrase of the signing key.')
     })
   }
@@ -147,7 +147,7 @@ export class IssuerFolder {
     trusted.revoked = { at: dateText(now), badges: Object.fromEntries(reasons) }
     const invalid = withBadges(register).filter((one) => one.revoked !== undefined || hasRevokedKey(one, trusted))
     const bits = [...this.#revokedBits, ...invalid.map(({ index }) => index)]
-    const statusList = await sign(statusListOf(this.profile, bits, now))
+    const statusList = await sign(buildStatusList(this.profile, bits, now))
     writeAtomic(path.join(dir, REGISTER), jsonText(register), 0o600)
     writeAtomic(path.join(dir, 'private/issuer.json'), jsonText(trusted), 0o600)
     await writePublicFolder(
@@ -189,7 +189,7 @@ async function readTrusted(dir: string, { name, url }: IssuerSettings): Promise<
 async function readRevokedBits(file: string): Promise<number[]> {
   const token = await readText(file)
   try {
-    return token === null ? [] : revokedIn(token)
+    return token === null ? [] : readRevokedIndexes(token)
   } catch {
     throw new UsageError(`${file} is damaged. Restore it from your website, or delete it: the register can replace it.`)
   }

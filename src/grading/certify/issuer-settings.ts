@@ -48,7 +48,7 @@ export interface Picture {
 }
 
 /** Each certificate contains its pictures, so that it is a single file. */
-const LARGEST_PICTURE = 1_000_000
+const MAX_PICTURE_BYTES = 1_000_000
 
 const PICTURE_TYPES = [
   { extension: 'png', type: 'image/png', pattern: /^\x89PNG.*IEND/s },
@@ -63,14 +63,14 @@ export async function readPicture(file: string, source: string): Promise<Picture
     throw new UsageError(`${file} (${source}) ${why}`)
   }
   const bytes = await readFile(file).catch(() => refuse('cannot be read. Check the name of the file.'))
-  if (bytes.length > LARGEST_PICTURE) refuse('is larger than 1 MB. Scale it down: 600 pixels are wide enough.')
+  if (bytes.length > MAX_PICTURE_BYTES) refuse('is larger than 1 MB. Scale it down: 600 pixels are wide enough.')
   const { extension, type } =
     PICTURE_TYPES.find(({ pattern }) => pattern.test(bytes.toString('latin1'))) ??
     refuse('is not a complete SVG, PNG or JPEG picture. Export it in one of these formats.')
   return { bytes, extension, dataUrl: `data:${type};base64,${bytes.toString('base64')}` }
 }
 
-export function coloursOf(colour = '#24427a'): Colours {
+export function deriveBrandColours(colour = '#24427a'): Colours {
   let main = parseHex(colour)!
   while (contrast(main, { l: 1, c: 0, h: 0 }) < 5) main = { ...main, l: main.l - 0.01 }
   return {
@@ -91,7 +91,7 @@ export async function readBranding(dir: string, { colour, logo, signatory }: Iss
   const picture = async (key: string, name: string | undefined): Promise<Picture | undefined> =>
     name === undefined ? undefined : readPicture(path.resolve(dir, name), `\`${key}\` in issuer.yaml`)
   return {
-    colours: coloursOf(colour),
+    colours: deriveBrandColours(colour),
     logo: await picture('logo', logo),
     signature: await picture('signatory.signature', signatory?.signature),
   }

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type * as z from 'zod'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 
 /** Reads a text file, with or without a byte order mark. Returns null only if there is no such file. */
@@ -10,7 +10,7 @@ export async function readText(file: string): Promise<string | null> {
     return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes)
   } catch (error) {
     if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return null
-    throw new UsageError(`${file} cannot be read: ${messageOf(error)}`)
+    throw new UsageError(`${file} cannot be read: ${getErrorMessage(error)}`)
   }
 }
 

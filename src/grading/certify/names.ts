@@ -1,5 +1,5 @@
 import { withoutBidi } from '../../course/certify/wording.ts'
-import type { Graded } from './results-file.ts'
+import type { ResultRow } from './results-file.ts'
 
 /** `grade` tells namesakes apart by a number in brackets. */
 const NAMESAKE = / \((?:\d+|[^\s()]*[\d@][^\s()]*)\)$/
@@ -33,7 +33,7 @@ function inSpokenOrder(name: string): string {
 export function holderName({
   learner,
   person,
-}: Pick<Graded, 'learner' | 'person'>): { name: string } | { looksLike: string } {
+}: Pick<ResultRow, 'learner' | 'person'>): { name: string } | { looksLike: string } {
   const name = withoutBidi(person?.name ?? learner.replace(NAMESAKE, ''))
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()

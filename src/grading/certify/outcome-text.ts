@@ -1,14 +1,14 @@
-import { numberOf } from '../../course/certify/certificate-number.ts'
+import { computeCertificateNumber } from '../../course/certify/certificate-number.ts'
 import { plural } from '../../lib/plural.ts'
 import type { Achievement } from './achievements.ts'
-import { missingFor, type Learner } from './awards.ts'
-import type { Decision } from './decide-who-passes.ts'
+import { listMissingLessons, type Learner } from './awards.ts'
+import type { BadgeDecision } from './decide-who-passes.ts'
 import type { ClassResults } from './results-file.ts'
 
 /** What `certify` tells the instructor about badges that it did not sign. */
 
 /** Returns '' if there is nothing to explain. */
-export async function notSigned(learner: string, achievement: string, decision: Decision): Promise<string> {
+export async function explainNotSigned(learner: string, achievement: string, decision: BadgeDecision): Promise<string> {
   const reissue = `--reissue ${JSON.stringify(learner)}`
   switch (decision.action) {
     case 'sign':
@@ -32,7 +32,8 @@ export async function notSigned(learner: string, achievement: string, decision: 
       const whose = isCertain ? 'their badge' : `the badge of ${entry.learner}, who may be the same person,`
       const other =
         valid &&
-        ` Their certificate ${await numberOf(valid.entry.token)} is still valid: ` + 'revoke it if it should not be.'
+        ` Their certificate ${await computeCertificateNumber(valid.entry.token)} is still valid: ` +
+          'revoke it if it should not be.'
       return (
         `${learner} gets no badge for ${achievement}: ${whose} for ${badge.name} was revoked (${entry.revoked}). ` +
         `To sign a new one: ${reissue}${other ?? ''}`
@@ -41,19 +42,19 @@ export async function notSigned(learner: string, achievement: string, decision: 
   }
 }
 
-export const unnamedText = (unnamed: readonly { learner: string; looksLike: string }[]): string =>
+export const describeUnnamedLearners = (unnamed: readonly { learner: string; looksLike: string }[]): string =>
   [
     `Nothing was signed for ${plural(unnamed.length, 'learner')} whose name is unknown:`,
     ...unnamed.map(({ learner, looksLike }) => `  "${learner}" looks like ${looksLike}`),
     'Grade again with --roster FILE or --gradebook FILE, which give the real names, then run certify again.',
   ].join('\n')
 
-export const laterText = (later: readonly { title: string }[]): string =>
+export const describeLaterLessons = (later: readonly { title: string }[]): string =>
   `The course has gained ${plural(later.length, 'lesson')} since this class was graded, so no badge requires ` +
   `${later.length === 1 ? 'it' : 'them'}: ${later.map(({ title }) => `"${title}"`).join(', ')}.`
 
 /** Lists who is a single lesson short of a badge. The lesson is named once, under the first badge that needs it. */
-export function nearMisses(
+export function describeNearMisses(
   learners: readonly Learner[],
   achievements: readonly Achievement[],
   pass: number,
@@ -65,7 +66,7 @@ export function nearMisses(
   const lines = [...learners, ...others.map((learner): Learner => ({ learner, rows: [] }))].flatMap((learner) => {
     const byLesson = new Map<string, string>()
     for (const achievement of achievements) {
-      const [missing, ...more] = missingFor(learner, achievement, pass, ungraded)
+      const [missing, ...more] = listMissingLessons(learner, achievement, pass, ungraded)
       // Someone who has not begun a part is not close to finishing it.
       if (!missing || more.length > 0 || (achievement.lessons.length === 1 && !missing.isSubmitted)) continue
       if (hasBadge(learner, achievement)) continue

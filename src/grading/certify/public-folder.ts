@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises'
 import path from 'node:path'
-import { encryptBadge, numberOf, publishedPath } from '../../course/certify/certificate-number.ts'
+import { encryptBadge, computeCertificateNumber, publishedPath } from '../../course/certify/certificate-number.ts'
 import { jsonText } from './json-file.ts'
 import { verifierPage, type PublicIssuer } from './verifier-page.ts'
 import { writeAtomic } from '../../node/system/files.ts'
@@ -32,7 +32,8 @@ export async function writePublicFolder(
   write('issuer.json', jsonText(trusted))
   write('revoked.jwt', statusList)
   if (logo) write(`logo.${logo.extension}`, logo.bytes)
-  for (const token of tokens) write(await publishedPath(await numberOf(token)), await encryptBadge(token))
+  for (const token of tokens)
+    write(await publishedPath(await computeCertificateNumber(token)), await encryptBadge(token))
   const page = await verifierPage(issuer)
   write('verify.html', page)
   write('index.html', page)

@@ -21,14 +21,15 @@ const entrySchema = z.looseObject({
   replaces: z.array(z.string()).optional(),
 })
 export const registerSchema = z.array(entrySchema)
-export type Issued = z.infer<typeof entrySchema>
+export type RegisterEntry = z.infer<typeof entrySchema>
 
-export const badgeIn = ({ token }: Issued): Badge => readToken(token)!.badge
+export const readRegisteredBadge = ({ token }: RegisterEntry): Badge => readToken(token)!.badge
 
 /** The entries whose badge is known. */
-export const withBadges = (register: readonly Issued[]): Issued[] => register.filter(({ token }) => token !== '')
+export const withBadges = (register: readonly RegisterEntry[]): RegisterEntry[] =>
+  register.filter(({ token }) => token !== '')
 
-export const hasRevokedKey = ({ token }: Issued, { keys }: TrustedIssuer): boolean =>
+export const hasRevokedKey = ({ token }: RegisterEntry, { keys }: TrustedIssuer): boolean =>
   keys.some(({ kid, revoked }) => revoked !== undefined && kid === readToken(token)?.kid)
 
 /** The part of an achievement's id that names a part, an exam or the whole course. Badge files are named after it. */

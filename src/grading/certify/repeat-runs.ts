@@ -3,7 +3,7 @@ import path from 'node:path'
 import { sha256 } from '../../node/system/files.ts'
 import type { Badge } from '../../course/certify/check-badge.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { asWritten, replay, type Replay } from '../evidence.ts'
+import { normaliseEvidence, replayEvidence, type Replay } from '../evidence.ts'
 import { readText } from './json-file.ts'
 
 export interface Run extends Replay {
@@ -36,7 +36,9 @@ async function repeatRun(file: string, hashes: readonly string[], course: string
   })
   const text = await readText(file)
   if (text === null) return unusable('is missing')
-  const original = asWritten(text)
+  const original = normaliseEvidence(text)
   if (original === null) return unusable('is damaged')
-  return hashes.includes(sha256(original)) ? replay(original, course) : unusable('is not the evidence of this badge')
+  return hashes.includes(sha256(original))
+    ? replayEvidence(original, course)
+    : unusable('is not the evidence of this badge')
 }

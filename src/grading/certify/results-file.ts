@@ -35,7 +35,7 @@ const resultsSchema = z.object({
     .array(z.object({ learner: z.string().nullish(), lesson: z.string().nullish(), problem: z.string() }))
     .default([]),
 })
-export type Graded = z.infer<typeof rowSchema>
+export type ResultRow = z.infer<typeof rowSchema>
 export type ClassResults = z.infer<typeof resultsSchema>
 
 export async function readResults(folder: string): Promise<ClassResults> {

@@ -1,7 +1,7 @@
 import type { TrustedIssuer } from '../../course/certify/check-badge.ts'
 import { withoutTypes } from '../../course/lesson/strip-types.ts'
-import { safe } from '../../course/certify/html-page.ts'
-import { htmlPage, sourceOf } from './html.ts'
+import { escapeUntrusted } from '../../course/certify/html-page.ts'
+import { htmlPage, readCertifySource } from './html.ts'
 import type { Branding, IssuerSettings } from './issuer-settings.ts'
 
 /** These files import only each other. They share one scope in the page, so their top-level names must differ. */
@@ -27,19 +27,22 @@ export interface PublicIssuer {
  */
 export async function verifierPage({ settings: { name, email }, branding, trusted }: PublicIssuer): Promise<string> {
   const { colours, logo } = branding
-  const sources = await Promise.all(PARTS.map(sourceOf))
+  const sources = await Promise.all(PARTS.map(readCertifySource))
   const script = sources.map((source) => withoutTypes(source).replace(/^import [^']*'.*$|^[ \t]+$/gm, '')).join('\n')
   // `</script>` would end the script, so the data must not contain any <.
   const settings = JSON.stringify({ issuer: trusted, colours }).replaceAll('<', '\\u003c')
-  const contact = email === undefined ? '' : ` Questions go to <a href="mailto:${safe(email)}">${safe(email)}</a>.`
+  const contact =
+    email === undefined
+      ? ''
+      : ` Questions go to <a href="mailto:${escapeUntrusted(email)}">${escapeUntrusted(email)}</a>.`
   const body = `
-<header><div>${logo ? `<img src="${logo.dataUrl}" alt="">` : ''}<h1>${safe(name)}</h1>
+<header><div>${logo ? `<img src="${logo.dataUrl}" alt="">` : ''}<h1>${escapeUntrusted(name)}</h1>
 <p>Certificate verification</p></div></header>
 <main>
 <div id="result" role="status"></div>
 <div class="card">
 <div><h2>Verify a certificate</h2>
-<p class="quiet">Find out whether <bdi>${safe(name)}</bdi> issued it, to whom, and whether it is still valid.</p>
+<p class="quiet">Find out whether <bdi>${escapeUntrusted(name)}</bdi> issued it, to whom, and whether it is still valid.</p>
 <noscript><p>This page needs JavaScript.</p></noscript></div>
 <form id="by-number"><label for="number">Certificate number</label>
 <div class="field"><input id="number" required placeholder="XXXXX-XXXXX-XXXXX-XXXXX" autocomplete="off"

@@ -1,18 +1,18 @@
 import { Archive } from '../../course/lesson/archive/archive.ts'
-import { currentEditionsOf, lessonEntry } from '../../course/lesson/archive/lesson-entries.ts'
+import { listCurrentEditions, lessonEntry } from '../../course/lesson/archive/lesson-entries.ts'
 import type { LessonOnDisk } from '../../course/lesson/load.ts'
 import { isSitting, type SittingLesson } from '../../course/sitting/plan.ts'
 import { shownPath } from './advice.ts'
-import { archiveOf } from './archive.ts'
-import { editionsOf } from './course.ts'
+import { getCourseArchivePath } from './archive.ts'
+import { loadSittingEditions } from './course.ts'
 
 /** [Z10] Tells the author if sittings of the lesson as it is now could not be graded after its next change. */
 export async function archiveNote(dir: string, lesson: SittingLesson): Promise<string> {
-  const { current, archived, file } = await editionsOf(lesson, dir)
+  const { current, archived, file } = await loadSittingEditions(lesson, dir)
   if (archived.some(({ id }) => id === current)) return ''
   if (file !== undefined) return reminder(dir)
   return (
-    `${archiveOf(dir)} does not have this edition of ${lesson.id} yet. Its sittings need it to be graded after ` +
+    `${getCourseArchivePath(dir)} does not have this edition of ${lesson.id} yet. Its sittings need it to be graded after ` +
     'the lesson has changed. `faultline build` adds it, and so does `faultline check --fix`.'
   )
 }
@@ -21,7 +21,7 @@ export async function archiveNote(dir: string, lesson: SittingLesson): Promise<s
 export function starterNote(loaded: LessonOnDisk): string {
   if (isSitting(loaded.lesson) || loaded.chosenBy !== undefined || loaded.problems.length > 0) return ''
   const archive = Archive.ofLesson(loaded.folder)
-  const isArchived = () => currentEditionsOf(loaded).every((edition) => archive.has(lessonEntry(archive, edition)))
+  const isArchived = () => listCurrentEditions(loaded).every((edition) => archive.has(lessonEntry(archive, edition)))
   return !archive.exists || isArchived() ? '' : reminder(loaded.folder)
 }
 

@@ -3,35 +3,35 @@ import { ARCHIVE } from '../../contract/earlier-editions.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'
 import { Archive } from '../../course/lesson/archive/archive.ts'
-import { addressOf } from '../../course/lesson/archive/contents.ts'
+import { hashContent } from '../../course/lesson/archive/contents.ts'
 import { isNumbered } from '../../course/lesson/archive/numbered-editions.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import { BUILT_IN_LESSONS, readCourse, builtInFolder, type Course } from '../../course/lesson/course.ts'
 import { isFile } from '../../course/lesson/lesson-folders.ts'
 import { isSitting, type SittingLesson } from '../../course/sitting/plan.ts'
 import { courseVersion, faultlineVersion } from '../../node/versions.ts'
-import { archiveOf, archiveText, readArchive } from './archive.ts'
+import { getCourseArchivePath, archiveText, readArchive } from './archive.ts'
 import { currentEdition, type Edition } from './edition.ts'
 import { saveArchive } from './save.ts'
-import { sittingEntry, sittingsIn, type Archived } from './sitting-entries.ts'
+import { sittingEntry, listArchivedEditions, type ArchivedEdition } from './sitting-entries.ts'
 
 /** The editions of one drill or exam. `current` is an id. `archived` is oldest first, and may include the current. */
 export interface Editions {
   current: string
-  archived: Archived[]
+  archived: ArchivedEdition[]
   /** The lesson's own archive, if it has one. */
   file?: string
 }
 
 /** `courseDir`: as for courseVersion. For a built-in lesson, it is the course that has chosen it. */
-export async function editionsOf(lesson: SittingLesson, courseDir: string): Promise<Editions> {
+export async function loadSittingEditions(lesson: SittingLesson, courseDir: string): Promise<Editions> {
   const course = readCourse(courseDir)
   const own = hasOwnArchive(course, lesson.id) && { file: `lessons/${lesson.id}/${ARCHIVE}` }
-  return { current: addressOf(await editionIn(course, lesson)), archived: archivedIn(course, lesson.id), ...own }
+  return { current: hashContent(await editionIn(course, lesson)), archived: archivedIn(course, lesson.id), ...own }
 }
 
 /** The lesson as it is now. */
-export const presentEdition = (lesson: SittingLesson, courseDir: string): Promise<Edition> =>
+export const loadCurrentEdition = (lesson: SittingLesson, courseDir: string): Promise<Edition> =>
   editionIn(readCourse(courseDir), lesson)
 
 const isBuiltIn = ({ lessons }: Course, id: string): boolean => lessons.some((one) => one.id === id && one.isBuiltIn)
@@ -46,9 +46,12 @@ const editionIn = (course: Course, lesson: SittingLesson): Promise<Edition> =>
   )
 
 /** [D10] A built-in lesson brings its archive along. The course's own holds only the editions that this one lacks. */
-const archivedIn = (course: Course, id: string): Archived[] =>
+const archivedIn = (course: Course, id: string): ArchivedEdition[] =>
   [...(isBuiltIn(course, id) ? [BUILT_IN_LESSONS] : []), course.folder]
-    .flatMap((folder) => [...readArchive(archiveOf(folder)), ...sittingsIn(Archive.ofLesson(path.join(folder, id)))])
+    .flatMap((folder) => [
+      ...readArchive(getCourseArchivePath(folder)),
+      ...listArchivedEditions(Archive.ofLesson(path.join(folder, id))),
+    ])
     .filter(({ edition }) => edition.lesson === id)
 
 const currentEditions = (course: Course, lessons: readonly Lesson[]): Promise<Edition[]> =>
@@ -60,7 +63,7 @@ export async function siteVersions(courseDir: string, lessons: readonly Lesson[]
   return {
     faultline: await faultlineVersion(),
     course: await courseVersion(courseDir),
-    editions: Object.fromEntries(editions.map((edition) => [edition.lesson, addressOf(edition)])),
+    editions: Object.fromEntries(editions.map((edition) => [edition.lesson, hashContent(edition)])),
   }
 }
 
@@ -70,16 +73,16 @@ export async function siteVersions(courseDir: string, lessons: readonly Lesson[]
  */
 export async function archiveEditions(courseDir: string, lessons: readonly Lesson[]): Promise<string> {
   const course = readCourse(courseDir)
-  const shared = archiveOf(courseDir)
+  const shared = getCourseArchivePath(courseDir)
   const missing = (await currentEditions(course, lessons)).filter(
-    (edition) => !archivedIn(course, edition.lesson).some(({ id }) => id === addressOf(edition)),
+    (edition) => !archivedIn(course, edition.lesson).some(({ id }) => id === hashContent(edition)),
   )
   if (missing.length === 0 || isInstalled(shared)) return ''
   const versions = { course: await courseVersion(courseDir), faultline: await faultlineVersion() }
-  const fileOf = ({ edition: { lesson } }: Archived): string =>
+  const fileOf = ({ edition: { lesson } }: ArchivedEdition): string =>
     hasOwnArchive(course, lesson) ? path.join(course.folder, lesson, ARCHIVE) : shared
   const byFile = Map.groupBy(
-    missing.map((edition) => ({ id: addressOf(edition), ...versions, edition })),
+    missing.map((edition) => ({ id: hashContent(edition), ...versions, edition })),
     fileOf,
   )
   const told = [...byFile].map(([file, added]) => {
@@ -92,7 +95,7 @@ export async function archiveEditions(courseDir: string, lessons: readonly Lesso
   return told.join('\n')
 }
 
-function withAdded(course: Course, file: string, added: readonly Archived[]): string {
+function withAdded(course: Course, file: string, added: readonly ArchivedEdition[]): string {
   const archive = new Archive(file)
   for (const one of added) archive.add({ ...sittingEntry(archive, one), ...(isNumbered(course) && { draft: true }) })
   return archive.text()

@@ -2,9 +2,9 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import * as z from 'zod/mini'
 import { filesSchema } from '../../contract/files.ts'
-import { drawOf } from '../../course/sitting/draw-tasks.ts'
+import { getDrawVersion } from '../../course/sitting/draw-tasks.ts'
 import type { SittingLesson } from '../../course/sitting/plan.ts'
-import { WORTH } from '../../course/sitting/score.ts'
+import { DEFAULT_WORTH } from '../../course/sitting/score.ts'
 
 const [text, number] = [z.string(), z.number()]
 const owned = z.object({ name: text, folder: text, inCluster: z.optional(z.literal(true)) })
@@ -72,13 +72,13 @@ export async function currentEdition({ id, minutes, start, sitting }: SittingLes
     minutes,
     start,
     world: world?.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n') ?? null,
-    rules: { draw: drawOf(sitting), worth: WORTH, ...sitting },
+    rules: { draw: getDrawVersion(sitting), worth: DEFAULT_WORTH, ...sitting },
     tasks: sitting.tasks.map((task) => ({ ...task, culprit: task.report?.service })),
   })
 }
 
 /** The edition as a lesson that can be drawn and played. What only the page shows is blank. */
-export function lessonOf({ lesson, minutes, start, rules, tasks }: Edition): SittingLesson {
+export function editionToLesson({ lesson, minutes, start, rules, tasks }: Edition): SittingLesson {
   const mail = { from: '', subject: '', text: '' }
   const reportOn = (service: string) => ({ service, felt: '', cause: '', repair: '', prevention: '' })
   return {

@@ -4,22 +4,22 @@ import path from 'node:path'
 import type { SittingRecord } from '../../contract/sitting.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import { loadWorld } from '../../course/lesson/load.ts'
-import { planOf, type Plan, type SittingLesson } from '../../course/sitting/plan.ts'
-import { editionOf } from '../../course/sitting/rules.ts'
+import { planSitting, type Plan, type SittingLesson } from '../../course/sitting/plan.ts'
+import { computeSittingEdition } from '../../course/sitting/rules.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { Editions } from './course.ts'
-import { lessonOf } from './edition.ts'
-import type { Archived } from './sitting-entries.ts'
+import { editionToLesson } from './edition.ts'
+import type { ArchivedEdition } from './sitting-entries.ts'
 
 /** `earlier`: null if the sitting belongs to the lesson as it is now. */
-export interface Found {
+export interface EditionMatch {
   id: string
   plan: Plan
-  earlier: Archived | null
+  earlier: ArchivedEdition | null
 }
 
 /** Versions of Faultline that have no digest wrote no versions into their sittings. */
-const wroteNoVersions = ({ faultline }: Archived): boolean => !faultline.includes('+')
+const wroteNoVersions = ({ faultline }: ArchivedEdition): boolean => !faultline.includes('+')
 
 /**
  * [Z10] Draws a sitting again, from the edition under which it was taken. The candidate's file only chooses among the
@@ -29,13 +29,13 @@ export function findEdition(
   record: SittingRecord,
   lesson: SittingLesson,
   { current, archived, file = 'lessons/editions.json' }: Editions,
-): Found {
+): EditionMatch {
   const { versions } = record
   const named = archived.filter((one) => (versions ? one.id === versions.edition : wroteNoVersions(one)))
   for (const one of [...named, null, ...archived.toReversed()]) {
     const earlier = one?.id === current ? null : one
-    const plan = planOf(earlier ? lessonOf(earlier.edition) : lesson, record)
-    if (editionOf(plan) === record.edition) return { id: earlier?.id ?? current, plan, earlier }
+    const plan = planSitting(earlier ? editionToLesson(earlier.edition) : lesson, record)
+    if (computeSittingEdition(plan) === record.edition) return { id: earlier?.id ?? current, plan, earlier }
   }
   const missing = `the sitting was drawn from another edition of the lesson, which ${file} does not have.`
   const needed = versions
@@ -46,7 +46,9 @@ export function findEdition(
 }
 
 /** The outside world of an archived edition. Node imports it from a file. */
-export async function worldOf({ edition: { world } }: Pick<Archived, 'edition'>): Promise<OutsideWorld | null> {
+export async function importEditionWorld({
+  edition: { world },
+}: Pick<ArchivedEdition, 'edition'>): Promise<OutsideWorld | null> {
   if (world === null) return null
   const folder = await mkdtemp(path.join(os.tmpdir(), 'faultline-edition-'))
   try {

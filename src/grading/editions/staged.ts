@@ -4,7 +4,7 @@ import { Archive } from '../../course/lesson/archive/archive.ts'
 import type { Entry } from '../../course/lesson/archive/entries.ts'
 
 /** Returns a test of whether an entry exists only in the working tree. Where Git cannot tell, none does. */
-export function unstagedIn({ file }: Archive): (entry: Entry) => boolean {
+export function createUnstagedFilter({ file }: Archive): (entry: Entry) => boolean {
   let staged: Archive | null | undefined
   return (entry) => {
     if (staged === undefined) staged = stagedArchive(file)

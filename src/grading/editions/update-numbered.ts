@@ -2,12 +2,12 @@ import type { Archive } from '../../course/lesson/archive/archive.ts'
 import type { Entry } from '../../course/lesson/archive/entries.ts'
 import type { NumberedEditions } from '../../course/lesson/archive/numbered-editions.ts'
 import { digestOfFiles, readSources } from '../../course/lesson/archive/source-folders.ts'
-import { unstagedIn } from './staged.ts'
+import { createUnstagedFilter } from './staged.ts'
 
 const isOpenNote = (entry: Entry): boolean => entry.type === 'note' && entry.edition === undefined
 
 /** What the next edition changes in a folder, in its authors' words. */
-export const openNotesIn = (archive: Archive): string[] =>
+export const listUnreleasedNotes = (archive: Archive): string[] =>
   archive
     .all('note')
     .filter(isOpenNote)
@@ -30,11 +30,11 @@ export function recordEdit(editions: NumberedEditions, folder: string, { message
   }
   const edit = { type: 'edit', digest: digest.slice(0, 16) } as const
   if (message !== undefined && (rewords || !archive.has(edit))) {
-    const isUnstaged = unstagedIn(archive)
+    const isUnstaged = createUnstagedFilter(archive)
     archive.remove((entry) => isOpenNote(entry) && entry['text'] !== message && isUnstaged(entry))
     archive.add({ type: 'note', text: message })
   }
   archive.remove((entry) => entry.type === 'edit' && entry.digest !== edit.digest)
   archive.add(edit)
-  return editions.releaseOf(published, folder) !== undefined && openNotesIn(archive).length === 0
+  return editions.releaseOf(published, folder) !== undefined && listUnreleasedNotes(archive).length === 0
 }

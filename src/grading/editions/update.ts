@@ -5,18 +5,18 @@ import { UsageError } from '../../contract/usage-error.ts'
 import { Archive } from '../../course/lesson/archive/archive.ts'
 import { lessonEntry } from '../../course/lesson/archive/lesson-entries.ts'
 import { isNumbered, NumberedEditions } from '../../course/lesson/archive/numbered-editions.ts'
-import { sourceFoldersOf } from '../../course/lesson/archive/source-folders.ts'
-import { lessonIn, type Course } from '../../course/lesson/course.ts'
+import { listSourceFolders } from '../../course/lesson/archive/source-folders.ts'
+import { findLessonByFolder, type Course } from '../../course/lesson/course.ts'
 import { readEarlierEditions } from '../../course/lesson/earlier-editions.ts'
 import { isFile } from '../../course/lesson/lesson-folders.ts'
 import { loadBareLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
-import { problemsUnder, withoutRepeats } from '../../node/find-lessons.ts'
+import { prefixProblemPaths, dedupeProblems } from '../../node/find-lessons.ts'
 import { courseVersion, faultlineVersion } from '../../node/versions.ts'
-import { archiveOf, readArchive, writeArchive } from './archive.ts'
+import { getCourseArchivePath, readArchive, writeArchive } from './archive.ts'
 import { saveArchive } from './save.ts'
-import { sittingEntry, sittingsIn, type Archived } from './sitting-entries.ts'
+import { sittingEntry, listArchivedEditions, type ArchivedEdition } from './sitting-entries.ts'
 import { addDrafts, currentEntries, type Versions } from './update-lesson.ts'
-import { openNotesIn, recordEdit } from './update-numbered.ts'
+import { listUnreleasedNotes, recordEdit } from './update-numbered.ts'
 
 /** An archive that is out of date, and what it becomes. */
 export interface Update {
@@ -44,7 +44,7 @@ export interface ArchiveRequest {
 /** [D42] Works out how to bring the archives of some folders up to date, and of the lessons made from them. */
 export async function planUpdates(course: Course, { folders, message }: ArchiveRequest = {}): Promise<Update[]> {
   const numbered = isNumbered(course) ? completeEditions(course) : null
-  const shared = readArchive(archiveOf(course.folder))
+  const shared = readArchive(getCourseArchivePath(course.folder))
   const lessons = await lessonsMadeFrom(course, folders)
   const edited = numbered ? (folders ?? numbered.folders) : []
   let versions: Promise<Versions> | undefined
@@ -55,7 +55,7 @@ export async function planUpdates(course: Course, { folders, message }: ArchiveR
     const moved = loaded ? takeOver(archive, loaded, shared, course) : []
     if (loaded) {
       // Reading them proves that this version understands them.
-      sittingsIn(archive)
+      listArchivedEditions(archive)
       const current = await currentEntries(archive, loaded, () => (versions ??= versionsOf(course)))
       if (numbered) addDrafts(archive, current)
       else for (const entry of current) archive.add(entry)
@@ -72,7 +72,7 @@ export async function planUpdates(course: Course, { folders, message }: ArchiveR
         file,
         text,
         isFirst: !exists,
-        notes: openNotesIn(archive),
+        notes: listUnreleasedNotes(archive),
         lacksNote,
         moved,
       })
@@ -86,9 +86,9 @@ export function applyUpdates(course: Course, updates: readonly Update[]): void {
     if (text === '') fs.rmSync(file)
     else saveArchive(file, text)
   }
-  const shared = archiveOf(course.folder)
+  const shared = getCourseArchivePath(course.folder)
   for (const file of new Set(updates.flatMap(({ moved }) => moved))) {
-    const isLeft = ({ edition }: Archived): boolean =>
+    const isLeft = ({ edition }: ArchivedEdition): boolean =>
       !updates.some(({ folder }) => folder === `lessons/${edition.lesson}`)
     const left = file === shared ? readArchive(file).filter(isLeft) : []
     if (left.length > 0) writeArchive(file, left)
@@ -112,7 +112,7 @@ function completeEditions(course: Course): NumberedEditions {
 }
 
 const sourcesOf = (course: Course, lesson: string): string[] =>
-  sourceFoldersOf(lesson, (id) => {
+  listSourceFolders(lesson, (id) => {
     const file = path.join(course.folder, id, 'lesson.md')
     return isFile(file) ? fs.readFileSync(file, 'utf8') : ''
   })
@@ -125,19 +125,24 @@ async function lessonsMadeFrom(course: Course, folders?: readonly string[]): Pro
     (isInCourse(id) && (!folders || sourcesOf(course, id).some((folder) => folders.includes(folder))))
   const places = course.available.lessons.own
     .filter(isWanted)
-    .map((id) => lessonIn(course, path.join(course.folder, id)))
+    .map((id) => findLessonByFolder(course, path.join(course.folder, id)))
   const lessons = await loadBareLessons(course, places)
-  const fatal = withoutRepeats(lessons.flatMap((one) => problemsUnder(one.folder, one.fatal)))
+  const fatal = dedupeProblems(lessons.flatMap((one) => prefixProblemPaths(one.folder, one.fatal)))
   if (fatal.length > 0) throw new UsageError('nothing was archived, because of these problems:', fatal)
   return new Map(lessons.map((one) => [`lessons/${one.lesson.id}`, one]))
 }
 
 /** Adds the editions that `new edition`, `check --fix` and `build` have stored elsewhere. Returns those files. */
-function takeOver(archive: Archive, { folder, lesson }: LessonOnDisk, shared: Archived[], course: Course): string[] {
+function takeOver(
+  archive: Archive,
+  { folder, lesson }: LessonOnDisk,
+  shared: ArchivedEdition[],
+  course: Course,
+): string[] {
   const file = path.join(folder, EARLIER_EDITIONS)
   const earlier = isFile(file) ? { [EARLIER_EDITIONS]: fs.readFileSync(file, 'utf8').replace(/^\uFEFF/, '') } : null
   for (const edition of readEarlierEditions(earlier ?? {}, []).reverse()) archive.add(lessonEntry(archive, edition))
   const sittings = shared.filter(({ edition }) => edition.lesson === lesson.id)
   for (const one of sittings) archive.add(sittingEntry(archive, one))
-  return [...(earlier ? [file] : []), ...(sittings.length > 0 ? [archiveOf(course.folder)] : [])]
+  return [...(earlier ? [file] : []), ...(sittings.length > 0 ? [getCourseArchivePath(course.folder)] : [])]
 }

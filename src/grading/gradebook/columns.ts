@@ -1,6 +1,6 @@
 import type { Cell } from '../csv.ts'
 import type { Layout } from '../roster/layout.ts'
-import { numberIn, textIn, type Table } from '../spreadsheet.ts'
+import { parseCellNumber, readCellText, type Table } from '../spreadsheet.ts'
 
 /** What the gradebook needs to know of a lesson. `column` and `outOf` are the instructor's. */
 export interface Assignment {
@@ -22,13 +22,13 @@ export interface Column {
 const MOODLE_MAXIMUM = 100
 
 /** [GR6] Finds a lesson's column and its scale. Returns why not, if either is in doubt. */
-export function columnFor(
+export function findGradeColumn(
   table: Table,
   layout: Layout,
   { title, pointsMax, column, outOf }: Assignment,
 ): Column | string {
-  const heads = table.head.map((head) => textIn(head).normalize('NFKC'))
-  const wanted = textIn(column ?? title)
+  const heads = table.head.map((head) => readCellText(head).normalize('NFKC'))
+  const wanted = readCellText(column ?? title)
     .normalize('NFKC')
     .toLowerCase()
   const kindless = (head: string): string => head.replace(/\s*\([^()]*\)$/, '')
@@ -46,14 +46,15 @@ export function columnFor(
     layout.kind === 'canvas' ||
     (!/\((percentage|letter|feedback)\)$/i.test(heads[i]!) &&
       layout.people.every(
-        ({ cells }) => ['', '-'].includes(textIn(cells[i])) || isExcused(cells[i]) || !Number.isNaN(numberIn(cells[i])),
+        ({ cells }) =>
+          ['', '-'].includes(readCellText(cells[i])) || isExcused(cells[i]) || !Number.isNaN(parseCellNumber(cells[i])),
       ))
   const [index, ...others] = called.filter(holdsPoints)
   if (index === undefined) return `the column "${heads[called[0]!]}" does not hold points. Export the grades as "Real"`
   if (others.length > 0)
     return `${[index, ...others].map((i) => `"${heads[i]}"`).join(' and ')} all fit. Name one with --column, or as \`column\` in grading.yaml`
   const head = heads[index]!
-  const stated = layout.maxima ? numberIn(layout.maxima.cells[index]) : NaN
+  const stated = layout.maxima ? parseCellNumber(layout.maxima.cells[index]) : NaN
   if (stated > 0 && outOf !== undefined && outOf !== stated)
     return `the column "${head}" is out of ${stated}, not out of ${outOf}. Correct one of the two`
   // A heading that is just the title was added by an earlier run, on the default scale.
@@ -61,7 +62,7 @@ export function columnFor(
   const maximum = stated > 0 ? stated : (outOf ?? (isOurs ? MOODLE_MAXIMUM : undefined))
   if (maximum === undefined)
     return `it does not say what the maximum of the column "${head}" is. Give it with --out-of N, or as \`out_of\` in grading.yaml`
-  const above = layout.people.find(({ cells }) => numberIn(cells[index]) > maximum)
+  const above = layout.people.find(({ cells }) => parseCellNumber(cells[index]) > maximum)
   if (above && !(stated > 0))
     return `line ${above.line} has ${above.cells[index]} in the column "${head}", so its maximum cannot be ${maximum}. Give the right one with --out-of N`
   return { index, title: head, maximum }
@@ -69,14 +70,14 @@ export function columnFor(
 
 /** Moodle's worksheet has the grade just before its maximum. Source: mod/assign/gradingtable.php */
 export function worksheetColumn({ head, rows }: Table): Column | string {
-  const named = head.findIndex((title) => /^maximum grade$/i.test(textIn(title)))
+  const named = head.findIndex((title) => /^maximum grade$/i.test(readCellText(title)))
   const isMaximum = (i: number): boolean =>
-    rows.every(({ cells }) => numberIn(cells[i]) > 0 && cells[i] === rows[0]!.cells[i])
-  const status = head.findIndex((title) => /^(status|statut|estado|stato)$/i.test(textIn(title)))
+    rows.every(({ cells }) => parseCellNumber(cells[i]) > 0 && cells[i] === rows[0]!.cells[i])
+  const status = head.findIndex((title) => /^(status|statut|estado|stato)$/i.test(readCellText(title)))
   const at = named >= 0 ? named : head.findLastIndex((_, i) => i > status + 1 && isMaximum(i))
   if (at < 0 || !isMaximum(at))
     return 'it has no maximum grade, so the assignment is probably graded on a scale. Give it a number of points in Moodle'
-  return { index: at - 1, title: textIn(head[at - 1]), maximum: numberIn(rows[0]!.cells[at]) }
+  return { index: at - 1, title: readCellText(head[at - 1]), maximum: parseCellNumber(rows[0]!.cells[at]) }
 }
 
 /** "No" in the languages in which a worksheet is recognised. */
@@ -87,6 +88,6 @@ const NO = /^(no|nein|non|não|nee|nej|nei)$/i
  * the state of the marking workflow. Source: mod/assign/gradingtable.php
  */
 export const isLocked = (cells: readonly Cell[], grade: number): boolean =>
-  cells.slice(grade + 2, grade + 4).some((cell) => NO.test(textIn(cell)))
+  cells.slice(grade + 2, grade + 4).some((cell) => NO.test(readCellText(cell)))
 
-export const isExcused = (cell: string | number | undefined): boolean => /^(ex|excused)$/i.test(textIn(cell))
+export const isExcused = (cell: string | number | undefined): boolean => /^(ex|excused)$/i.test(readCellText(cell))

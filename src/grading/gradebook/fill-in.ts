@@ -1,13 +1,13 @@
-import { round } from '../best-attempt.ts'
+import { roundPoints } from '../best-attempt.ts'
 import type { Cell, Row } from '../csv.ts'
-import { someOf } from '../intake/unused.ts'
+import { formatTruncatedList } from '../intake/unused.ts'
 import type { Results } from '../results.ts'
-import { layoutOf, participantNumber } from '../roster/layout.ts'
+import { detectTableLayout, participantNumber } from '../roster/layout.ts'
 import type { Learner } from '../roster/match-uploads.ts'
-import { numberIn, textIn, type Table } from '../spreadsheet.ts'
-import { columnFor, isExcused, isLocked, worksheetColumn, type Assignment, type Column } from './columns.ts'
+import { parseCellNumber, readCellText, type Table } from '../spreadsheet.ts'
+import { findGradeColumn, isExcused, isLocked, worksheetColumn, type Assignment, type Column } from './columns.ts'
 
-export interface Filled {
+export interface FilledGradebook {
   /** The headings, then the rows. */
   rows: Cell[][]
   /** The learners with a grade who have no row. */
@@ -24,13 +24,13 @@ export interface Filled {
 const TOTAL = /(Current|Final|Override) (Score|Points|Grade)/
 
 /** [GR6] Writes each lesson's grades into its column of the gradebook, or into a new one. Changes nothing else. */
-export function fillIn(
+export function writeGradesIntoTable(
   table: Table,
   { standings, excused }: Pick<Results, 'standings' | 'excused'>,
   assignments: readonly Assignment[],
   learners: readonly Learner[],
-): Filled {
-  const layout = layoutOf(table)
+): FilledGradebook {
+  const layout = detectTableLayout(table)
   const isCanvas = layout.kind === 'canvas'
   const head: Cell[] = [...table.head]
   const cells = new Map<Row | undefined, Cell[]>(table.rows.map((row) => [row, [...row.cells]]))
@@ -48,13 +48,13 @@ export function fillIn(
   const forWorksheet = layout.kind === 'worksheet' ? lessonsOfWorksheet(table, graded, learners) : undefined
   if (forWorksheet && forWorksheet.length > 1) {
     problems.push(
-      `${table.file} is the worksheet of one assignment, but there are grades for ${someOf(forWorksheet.map(({ id }) => id))}. Choose one with --lesson.`,
+      `${table.file} is the worksheet of one assignment, but there are grades for ${formatTruncatedList(forWorksheet.map(({ id }) => id))}. Choose one with --lesson.`,
     )
   }
   const chosen = forWorksheet ? (forWorksheet.length === 1 ? forWorksheet : []) : graded
   const columns = chosen.map((assignment) => ({
     assignment,
-    column: forWorksheet ? worksheetColumn(table) : columnFor(table, layout, assignment),
+    column: forWorksheet ? worksheetColumn(table) : findGradeColumn(table, layout, assignment),
   }))
   // New columns go to the right of all others that get grades, so they move none of those.
   let end = isCanvas ? table.head.findLastIndex((title) => title !== '' && !TOTAL.test(title)) + 1 : head.length
@@ -83,35 +83,37 @@ export function fillIn(
     const [kept, replaced, locked]: [string[], string[], string[]] = [[], [], []]
     for (const { learner, points, pointsMax: most } of standings.filter(({ lesson }) => lesson === id)) {
       const row = rowOf.get(learner)
-      const grade = round((points / (most || 1)) * column.maximum)
+      const grade = roundPoints((points / (most || 1)) * column.maximum)
       if (!row) continue
       if (isExcused(row[index])) kept.push(learner)
       else {
-        if (!['', '-'].includes(textIn(row[index])) && numberIn(row[index]) !== grade)
+        if (!['', '-'].includes(readCellText(row[index])) && parseCellNumber(row[index]) !== grade)
           replaced.push(`${learner} (was ${row[index]})`)
-        if (forWorksheet && isLocked(row, index) && numberIn(row[index]) !== grade) locked.push(learner)
+        if (forWorksheet && isLocked(row, index) && parseCellNumber(row[index]) !== grade) locked.push(learner)
         row[index] = grade
       }
     }
     if (locked.length > 0)
       problems.push(
-        `${id}: Moodle will ignore the new grades of ${someOf(locked, 10)}, because the worksheet says that theirs cannot be changed. They are locked or overridden in Moodle's gradebook; an import under Grades overrides them. Clear that there and download the worksheet again, or give the gradebook's export as --gradebook.`,
+        `${id}: Moodle will ignore the new grades of ${formatTruncatedList(locked, 10)}, because the worksheet says that theirs cannot be changed. They are locked or overridden in Moodle's gradebook; an import under Grades overrides them. Clear that there and download the worksheet again, or give the gradebook's export as --gradebook.`,
       )
     const absent = excused
       .filter(({ lesson, learner }) => lesson === id && rowOf.get(learner))
       .map(({ learner }) => learner)
     if (isCanvas) for (const learner of absent) rowOf.get(learner)![index] = 'EX'
     else if (absent.length > 0)
-      notes.push(`${id}: a file cannot excuse learners in Moodle. Exclude the grade there for ${someOf(absent, 10)}.`)
+      notes.push(
+        `${id}: a file cannot excuse learners in Moodle. Exclude the grade there for ${formatTruncatedList(absent, 10)}.`,
+      )
     const scale =
       column.maximum === pointsMax ? `out of ${pointsMax}` : `scaled from ${pointsMax} to ${column.maximum} points`
     notes.push(
       `${id}: the grades are in the ${column.index === undefined ? 'new ' : ''}column "${column.title}", ${scale}.${column.index === undefined ? ' To use an existing one, name it with --column or in grading.yaml.' : ''}`,
     )
-    if (kept.length > 0) notes.push(`${id}: excused in the gradebook, and left so: ${someOf(kept, 10)}.`)
+    if (kept.length > 0) notes.push(`${id}: excused in the gradebook, and left so: ${formatTruncatedList(kept, 10)}.`)
     if (replaced.length > 0)
       notes.push(
-        `${id}: other grades were replaced for ${someOf(replaced, 10)}. To keep one, make it an override in grading.yaml.`,
+        `${id}: other grades were replaced for ${formatTruncatedList(replaced, 10)}. To keep one, make it an override in grading.yaml.`,
       )
   }
   const unmatched = [
@@ -126,7 +128,7 @@ function lessonsOfWorksheet(
   graded: readonly Assignment[],
   learners: readonly Learner[],
 ): readonly Assignment[] {
-  const numbers = new Set(rows.map(({ cells }) => participantNumber(textIn(cells[0]))))
+  const numbers = new Set(rows.map(({ cells }) => participantNumber(readCellText(cells[0]))))
   const own = learners
     .flatMap(({ submissions }) => submissions)
     .filter(({ uploads }) => uploads[0]!.owner.platform === 'moodle' && numbers.has(uploads[0]!.owner.number))

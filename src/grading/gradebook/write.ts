@@ -1,6 +1,6 @@
 import { unzipSync } from 'fflate'
-import { zipOf } from '../../node/archive/zip.ts'
-import { csvIn, type Cell } from '../csv.ts'
+import { createZip } from '../../node/archive/zip.ts'
+import { formatCsvInDialect, type Cell } from '../csv.ts'
 import type { Table } from '../spreadsheet.ts'
 
 export const GRADEBOOK_FILES = ['gradebook.csv', 'gradebook.xlsx'] as const
@@ -14,16 +14,16 @@ export async function gradebookFiles(
   rows: readonly Cell[][],
 ): Promise<Record<string, string | Uint8Array>> {
   const [csv, xlsx] = GRADEBOOK_FILES
-  if (sheet === undefined) return { [csv]: csvIn(dialect, rows) }
+  if (sheet === undefined) return { [csv]: formatCsvInDialect(dialect, rows) }
   const { default: writeWorkbook } = await import('write-excel-file/node')
   const workbook = await writeWorkbook(
     rows.map((row) => row.map((cell) => (cell === '' ? null : cell))),
     // An .ods file allows names that Excel does not.
     { sheet: sheet.replaceAll(/[[\]/\\:*?]/g, ' ').slice(0, 31) || 'Grades' },
   ).toBuffer()
-  return { [csv]: csvIn(dialect, rows), [xlsx]: repacked(workbook) }
+  return { [csv]: formatCsvInDialect(dialect, rows), [xlsx]: repacked(workbook) }
 }
 
 /** Gives the files in a workbook a fixed time, so that the same grades give the same bytes. */
 const repacked = (workbook: Uint8Array): Uint8Array =>
-  zipOf(Object.fromEntries(Object.entries(unzipSync(workbook)).sort(([a], [b]) => (a < b ? -1 : 1))))
+  createZip(Object.fromEntries(Object.entries(unzipSync(workbook)).sort(([a], [b]) => (a < b ? -1 : 1))))

@@ -1,14 +1,14 @@
 import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
-import { contentOf, type Files } from '../../contract/files.ts'
-import { isLitter, type FolderReading } from '../../contract/folder.ts'
-import { messageOf } from '../../lib/error-message.ts'
-import { Intake } from '../../contract/folder-intake.ts'
+import { toFileContent, type Files } from '../../contract/files.ts'
+import { isJunkFile, type FolderReading } from '../../contract/folder.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { FolderIntake } from '../../contract/folder-intake.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
 import { filesInArchive } from '../../node/archive/read.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { filesInFolder } from '../../node/read-folder.ts'
-import { stemOf } from './owner-from-file-name.ts'
+import { stripFileExtension } from './owner-from-file-name.ts'
 import type { Upload } from './uploads.ts'
 
 /** Files that a learner has submitted together: an archive, a folder, or some single files. */
@@ -26,7 +26,7 @@ export interface Bundle extends FolderReading {
 }
 
 /** Reads one learner's uploads to one download. */
-export async function* bundlesOf(uploads: readonly Upload[]): AsyncGenerator<Bundle> {
+export async function* readBundles(uploads: readonly Upload[]): AsyncGenerator<Bundle> {
   for (const upload of uploads) {
     if (upload.isFolder) yield* inFolder(upload)
     else if (isArchiveName(upload.original)) yield await archiveAt(upload, upload.path, upload.place, upload.original)
@@ -53,13 +53,13 @@ function setsOf(uploads: readonly Upload[]): Upload[][] {
 function singleFiles(uploads: readonly Upload[]): Promise<Bundle> {
   const upload = uploads.find(({ original }) => original.endsWith('.py')) ?? uploads[0]!
   const named = (file: string): Upload => uploads.find(({ original }) => original === file) ?? upload
-  const about = { upload, place: upload.place, names: [stemOf(upload.original)] }
+  const about = { upload, place: upload.place, names: [stripFileExtension(upload.original)] }
   return read({ ...about, placeOf: (file) => named(file).place, pathOf: (file) => named(file).path }, async () => {
-    const intake = new Intake()
+    const intake = new FolderIntake()
     for (const { original, path: file } of uploads) {
       const { size } = await stat(file)
       if (intake.takes(original, size))
-        intake.add(original, contentOf(await readFile(file)), size, (words) => new UsageError(words))
+        intake.add(original, toFileContent(await readFile(file)), size, (words) => new UsageError(words))
     }
     return intake.reading()
   })
@@ -69,7 +69,7 @@ function singleFiles(uploads: readonly Upload[]): Promise<Bundle> {
 async function* inFolder(upload: Upload): AsyncGenerator<Bundle> {
   const entries = await readdir(upload.path, { withFileTypes: true })
   const archives = entries
-    .filter((entry) => entry.isFile() && isArchiveName(entry.name) && !isLitter(entry.name))
+    .filter((entry) => entry.isFile() && isArchiveName(entry.name) && !isJunkFile(entry.name))
     .map(({ name }) => name)
     .sort()
   const pathOf = (file: string): string => path.join(upload.path, file)
@@ -82,7 +82,7 @@ async function* inFolder(upload: Upload): AsyncGenerator<Bundle> {
         : error
     })
     return {
-      files: Object.fromEntries(Object.entries(files).filter(([name]) => !name.split('/').some(isLitter))),
+      files: Object.fromEntries(Object.entries(files).filter(([name]) => !name.split('/').some(isJunkFile))),
       left,
     }
   })
@@ -93,7 +93,7 @@ function archiveAt(upload: Upload, file: string, place: string, name: string, ..
   const about = {
     upload,
     place,
-    names: [stemOf(name), ...outer],
+    names: [stripFileExtension(name), ...outer],
     placeOf: (one: string) => `${place}/${one}`,
     pathOf: () => file,
   }
@@ -101,10 +101,10 @@ function archiveAt(upload: Upload, file: string, place: string, name: string, ..
 }
 
 /** Opens an archive among the files of a bundle. */
-export function nestedIn(outer: Bundle, file: string, bytes: Uint8Array): Promise<Bundle> {
+export function openNestedArchive(outer: Bundle, file: string, bytes: Uint8Array): Promise<Bundle> {
   const place = outer.placeOf(file)
   const [name = '', ...folders] = file.split('/').reverse()
-  const names = [stemOf(name), ...folders, ...outer.names]
+  const names = [stripFileExtension(name), ...folders, ...outer.names]
   const about = {
     upload: outer.upload,
     place,
@@ -130,7 +130,7 @@ async function read(
       ...about,
       files,
       left: [],
-      problem: `it cannot be read: ${(error as NodeJS.ErrnoException).code ?? messageOf(error)}`,
+      problem: `it cannot be read: ${(error as NodeJS.ErrnoException).code ?? getErrorMessage(error)}`,
     }
   }
 }

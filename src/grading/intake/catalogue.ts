@@ -2,9 +2,9 @@ import { basename } from 'node:path'
 import type { Files } from '../../contract/files.ts'
 import type { Bundle } from './bundles.ts'
 import { LessonNames } from './lesson-names.ts'
-import { stemOf } from './owner-from-file-name.ts'
-import { filesToEdit, recogniser, type LessonFiles } from './resemblance.ts'
-import { someOf } from './unused.ts'
+import { stripFileExtension } from './owner-from-file-name.ts'
+import { filesToEdit, createLessonRecogniser, type LessonFiles } from './resemblance.ts'
+import { formatTruncatedList } from './unused.ts'
 
 /** The lessons of a course, for finding out which one a submission is for. */
 export class Catalogue {
@@ -30,7 +30,7 @@ export class Catalogue {
 
   /** The lesson that a bundle's names point to, or else the expected one. `assignment`: its download's lesson. */
   namedBy(bundle: Bundle, assignment?: string): string | undefined {
-    const names = [...bundle.names, stemOf(basename(bundle.upload.download.place))]
+    const names = [...bundle.names, stripFileExtension(basename(bundle.upload.download.place))]
     const ids = names.map((name) => this.names.within(name)).find(({ length }) => length > 0) ?? []
     return this.oneOf(ids, assignment) ?? this.expected(assignment)
   }
@@ -48,7 +48,7 @@ export class Catalogue {
 
   /** The lesson whose starter these files come from, if their content shows it. */
   recognised(files: Files): string | undefined {
-    const ids = (this.#recognise ??= recogniser(this.#all))(files)
+    const ids = (this.#recognise ??= createLessonRecogniser(this.#all))(files)
     return ids.length === 1 ? ids[0] : undefined
   }
 
@@ -56,6 +56,6 @@ export class Catalogue {
   expectedFiles(id: string): string {
     const lesson = this.graded.get(id)
     if (!lesson) return 'the files of a lesson'
-    return lesson.sitting ? 'the file that "Save the sitting" makes' : someOf(filesToEdit(lesson))
+    return lesson.sitting ? 'the file that "Save the sitting" makes' : formatTruncatedList(filesToEdit(lesson))
   }
 }

@@ -1,12 +1,12 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { messageOf } from '../../lib/error-message.ts'
-import { isLitter } from '../../contract/folder.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { isJunkFile } from '../../contract/folder.ts'
 import { tooLarge, type Selection } from '../../node/archive/entries.ts'
 import { unpack } from '../../node/archive/unpack.ts'
 import { unzip } from '../../node/archive/zip.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { Unused } from './unused.ts'
+import type { UnusedInput } from './unused.ts'
 
 const MAX_BYTES = 2000 * 1024 * 1024
 const MAX_FILES = 200_000
@@ -14,8 +14,8 @@ const MAX_FILES = 200_000
 const isInside = (name: string): boolean => name.split('/').every((part) => !/^\.{0,2}$|\0|^[a-z]:$/i.test(part))
 
 /** Unpacks the archive of a whole class into a new folder. Returns the entries that were not written. */
-export async function unpackDownload(file: string, place: string, folder: string): Promise<Unused[]> {
-  const unused: Unused[] = []
+export async function unpackDownload(file: string, place: string, folder: string): Promise<UnusedInput[]> {
+  const unused: UnusedInput[] = []
   const leave = (name: string, why: string): void => {
     unused.push({ place: `${place}/${name}`, why })
   }
@@ -27,14 +27,14 @@ export async function unpackDownload(file: string, place: string, folder: string
       if ((bytes += size) > MAX_BYTES) throw tooLarge(MAX_BYTES)
       if (++files > MAX_FILES) throw new Error(`it holds more than ${MAX_FILES} files`)
       if (!isInside(name)) leave(name, 'its name leads out of the folder')
-      return isInside(name) && !name.split('/').some(isLitter)
+      return isInside(name) && !name.split('/').some(isJunkFile)
     },
   }
   const entries = await readFile(file)
     .then((content) => unpack(content, path.basename(file), selection))
     .catch((error: unknown) => {
       throw new UsageError(
-        `${place} cannot be unpacked: ${messageOf(error)}. Download it again, or unpack it yourself and give the folder.`,
+        `${place} cannot be unpacked: ${getErrorMessage(error)}. Download it again, or unpack it yourself and give the folder.`,
       )
     })
   await mkdir(folder, { recursive: true })
@@ -51,7 +51,7 @@ export async function unpackDownload(file: string, place: string, folder: string
 }
 
 /** Lists the names at the top of a zip without unpacking it; none if it is not a readable zip. */
-export async function topOfZip(file: string): Promise<string[]> {
+export async function listZipTopLevel(file: string): Promise<string[]> {
   const names = new Set<string>()
   const wants = (name: string): boolean => {
     names.add(name.split('/')[0]!)
@@ -61,5 +61,5 @@ export async function topOfZip(file: string): Promise<string[]> {
   await readFile(file)
     .then((bytes) => unzip(bytes, { wants }))
     .catch(() => {})
-  return [...names].filter((name) => !isLitter(name))
+  return [...names].filter((name) => !isJunkFile(name))
 }

@@ -5,7 +5,7 @@ import { slug } from '../../course/lesson/slug.ts'
 type NamedLesson = Pick<Lesson, 'id' | 'title'> & { column?: string }
 
 /** 01-timeouts for 04-resilience/01-timeouts. */
-export const folderOf = (id: string): string => id.slice(id.indexOf('/') + 1)
+export const getLessonFolderName = (id: string): string => id.slice(id.indexOf('/') + 1)
 
 /** Browsers, file managers and Canvas number a file that is saved again: main (2), main-2, main copy, main - Copy. */
 export const withoutCopyMark = (stem: string): string =>
@@ -22,7 +22,7 @@ export class LessonNames {
   /** The lessons whose folder has this name, or of whose folder it names a copy. */
   exactly(name: string): string[] {
     const called = (text: string): string[] =>
-      this.#lessons.map(({ id }) => id).filter((id) => folderOf(id).toLowerCase() === text.toLowerCase())
+      this.#lessons.map(({ id }) => id).filter((id) => getLessonFolderName(id).toLowerCase() === text.toLowerCase())
     const found = called(name)
     return found.length > 0 ? found : called(withoutCopyMark(name))
   }
@@ -38,7 +38,7 @@ export class LessonNames {
     const lengthOf = ({ id, title, column = '' }: NamedLesson): number =>
       Math.max(
         0,
-        ...[slug(id), slug(folderOf(id)), slug(title), slug(column)]
+        ...[slug(id), slug(getLessonFolderName(id)), slug(title), slug(column)]
           // A title of one word could be in any name by chance.
           .filter((one) => one !== '' && (one.includes('-') ? words.includes(`-${one}-`) : words === `-${one}-`))
           .map(({ length }) => length),
@@ -53,7 +53,7 @@ export class LessonNames {
    */
   learnerIn(name: string): string {
     const [lesson] = this.within(name)
-    const folder = lesson === undefined ? '' : folderOf(lesson).toLowerCase()
+    const folder = lesson === undefined ? '' : getLessonFolderName(lesson).toLowerCase()
     const at = folder === '' ? -1 : name.toLowerCase().indexOf(folder)
     if (at < 0) return name
     const trim = (text: string): string => text.replace(/^[\s_-]+|[\s_-]+$/g, '')

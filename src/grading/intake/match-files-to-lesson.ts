@@ -5,14 +5,14 @@ import { readLab } from '../../lab/read-lab.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
 import { withoutCopyMark } from './lesson-names.ts'
-import { filesToEdit, commonLines, isSameText, linesOf, type LessonFiles } from './resemblance.ts'
-import { isDocument, someOf } from './unused.ts'
+import { filesToEdit, countCommonLines, isSameText, collectDistinctiveLines, type LessonFiles } from './resemblance.ts'
+import { isDocument, formatTruncatedList } from './unused.ts'
 
 /** Where a submission's files go in the lesson's project: each project path with the submitted path. */
 export type Placement = Map<string, string>
 
 /** Why files cannot be placed. `isAmbiguous`: the lesson's files are there, but more than once. */
-export interface Misfit {
+export interface PlacementFailure {
   problem: string
   isAmbiguous: boolean
 }
@@ -20,11 +20,12 @@ export interface Misfit {
 const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') + 1)
 
 /** [GR2] Finds the lesson's project in submitted files, wherever it lies and however little of it there is. */
-export function place(files: Files, lesson: LessonFiles): Placement | Misfit {
+export function matchFilesToLesson(files: Files, lesson: LessonFiles): Placement | PlacementFailure {
   const [names, asked] = [Object.keys(files), filesToEdit(lesson)]
   const rearranged = rearrangedRoots(files, lesson)
   const roots = outermost([...rearranged, ...names.flatMap((name) => asked.flatMap((file) => rootOf(name, file)))])
-  if (roots.length > 1) return ambiguous(`it holds ${roots.length} copies of the project (${someOf(roots)})`)
+  if (roots.length > 1)
+    return ambiguous(`it holds ${roots.length} copies of the project (${formatTruncatedList(roots)})`)
   const [root] = roots
   const placement: Placement = new Map(
     root === undefined
@@ -53,10 +54,10 @@ export function place(files: Files, lesson: LessonFiles): Placement | Misfit {
   }
   const matches = matchesOf(strays, missing, files, lesson)
   const twice = [...matches].find(([, found]) => found.length > 1)
-  if (twice) return ambiguous(`${twice[0]} could be any of ${someOf(twice[1])}`)
+  if (twice) return ambiguous(`${twice[0]} could be any of ${formatTruncatedList(twice[1])}`)
   if (matches.size === 0 && missing.length === asked.length) {
     return {
-      problem: `expected ${someOf(asked)}, but found ${names.length === 0 ? 'no files' : `only ${someOf(names)}`}`,
+      problem: `expected ${formatTruncatedList(asked)}, but found ${names.length === 0 ? 'no files' : `only ${formatTruncatedList(names)}`}`,
       isAmbiguous: false,
     }
   }
@@ -71,7 +72,7 @@ export function place(files: Files, lesson: LessonFiles): Placement | Misfit {
   return placement
 }
 
-const ambiguous = (what: string): Misfit => ({
+const ambiguous = (what: string): PlacementFailure => ({
   problem: `${what}. Remove the one that does not count`,
   isAmbiguous: true,
 })
@@ -123,11 +124,11 @@ function matchesOf(
   const matches = new Map([...byName].filter(([file]) => missing.includes(file)))
   const [program, ...others] = Object.keys(files).filter((name) => name.endsWith('.py'))
   if (matches.size > 0 || program === undefined || others.length > 0 || !strays.includes(program)) return matches
-  const lines = linesOf(files[program])
+  const lines = collectDistinctiveLines(files[program])
   const resembles = (file: string): boolean =>
     [lesson.start[file], lesson.solution[file]]
-      .map((one) => linesOf(one))
-      .some((own) => own.size > 0 && commonLines(own, lines) >= own.size / 3)
+      .map((one) => collectDistinctiveLines(one))
+      .some((own) => own.size > 0 && countCommonLines(own, lines) >= own.size / 3)
   const file = closest(
     program,
     pathsOf(lesson).filter((one) => one.endsWith('.py') && resembles(one)),
@@ -157,14 +158,17 @@ function targetByName(name: string, files: Files, lesson: LessonFiles): string |
 /** Chooses among the lesson's files by content. Many services have a main.py. */
 function closest(name: string, candidates: readonly string[], files: Files, lesson: LessonFiles): string | undefined {
   if (candidates.length <= 1) return candidates[0]
-  const [lines, asked] = [linesOf(files[name]), filesToEdit(lesson)]
-  const all = candidates.map((file) => ({ file, own: linesOf(lesson.start[file], lesson.solution[file]) }))
+  const [lines, asked] = [collectDistinctiveLines(files[name]), filesToEdit(lesson)]
+  const all = candidates.map((file) => ({
+    file,
+    own: collectDistinctiveLines(lesson.start[file], lesson.solution[file]),
+  }))
   const scored = all
     .map(({ file, own }) => {
       const unique = new Set(
         [...own].filter((line) => all.every((other) => other.file === file || !other.own.has(line))),
       )
-      return { file, score: commonLines(unique, lines), most: unique.size }
+      return { file, score: countCommonLines(unique, lines), most: unique.size }
     })
     .sort((a, b) => b.score - a.score)
   // A file that the lesson does not ask to change can only be submitted more or less as it was given.

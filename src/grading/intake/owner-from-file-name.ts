@@ -11,7 +11,7 @@ export interface Owner {
 }
 
 /** What the name of a file or folder in a class says. */
-export interface Naming {
+export interface ParsedUploadName {
   owner: Owner
   /** The name without the platform's prefix: what the learner called the upload. */
   original: string
@@ -35,7 +35,7 @@ const MOODLE = /^(?<name>.+?)_(?<number>\d+)_assignsubmission_[a-z]+(?:_(?<origi
 /** Jane Doe (1001), as a school's download of all work calls a learner's folder. */
 export const NUMBERED = /^(?<name>.+) \((?<number>.+)\)$/
 
-export function namingOf(entry: string, isFolder: boolean): Naming {
+export function parseUploadName(entry: string, isFolder: boolean): ParsedUploadName {
   const fileName = entry.normalize()
   const moodle = MOODLE.exec(fileName)?.groups ?? MOODLE.exec(withoutArchiveEnding(fileName))?.groups
   if (moodle) {
@@ -53,12 +53,16 @@ export function namingOf(entry: string, isFolder: boolean): Naming {
       attachment,
     }
   }
-  return { owner: { platform: '', name: isFolder ? fileName : stemOf(fileName), number: '' }, original: fileName }
+  return {
+    owner: { platform: '', name: isFolder ? fileName : stripFileExtension(fileName), number: '' },
+    original: fileName,
+  }
 }
 
 /** A file's name without its ending. */
-export const stemOf = (name: string): string =>
+export const stripFileExtension = (name: string): string =>
   isArchiveName(name) ? withoutArchiveEnding(name) : path.parse(name).name
 
 /** Tells owners apart, and is how their files begin: doejane_4711. */
-export const labelOf = ({ name, number }: Owner): string => [name, number].filter((part) => part !== '').join('_')
+export const formatOwnerLabel = ({ name, number }: Owner): string =>
+  [name, number].filter((part) => part !== '').join('_')

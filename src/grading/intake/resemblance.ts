@@ -1,4 +1,4 @@
-import { isSame, textOf, type FileContent, type Files } from '../../contract/files.ts'
+import { isSameContent, getFileText, type FileContent, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 
 /** What placing a submission needs to know of a lesson. */
@@ -9,48 +9,52 @@ export const filesToEdit = ({ start, solution }: LessonFiles): string[] =>
   Object.keys(Object.keys(solution).length > 0 ? solution : start)
 
 /** Text as an editor shows it: without a byte order mark, and with one kind of line ending. */
-export const plainText = (text: string): string => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+export const normaliseFileText = (text: string): string => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
 
 /** Whether two files are the same, apart from what an editor changes when it saves one. */
 export const isSameText = (a: FileContent | undefined, b: FileContent | undefined): boolean =>
-  typeof a === 'string' && typeof b === 'string' ? plainText(a).trimEnd() === plainText(b).trimEnd() : isSame(a, b)
+  typeof a === 'string' && typeof b === 'string'
+    ? normaliseFileText(a).trimEnd() === normaliseFileText(b).trimEnd()
+    : isSameContent(a, b)
 
 /** The lines of some files that are long enough to tell files apart. */
-export function linesOf(...files: (FileContent | undefined)[]): Set<string> {
+export function collectDistinctiveLines(...files: (FileContent | undefined)[]): Set<string> {
   const lines = files.flatMap((file) => (typeof file === 'string' ? file.split('\n') : []))
   return new Set(lines.map((line) => line.trim()).filter(({ length }) => length >= 8))
 }
 
-export const commonLines = (some: ReadonlySet<string>, others: ReadonlySet<string>): number =>
+export const countCommonLines = (some: ReadonlySet<string>, others: ReadonlySet<string>): number =>
   [...some].filter((line) => others.has(line)).length
 
 /** The fewest lines that identify a lesson. */
-const LEAST = 3
+const MIN_MATCHING_LINES = 3
 
 /**
  * Returns a function that recognises a lesson by the lines that only its starter has. A lesson's starter often contains
  * the solution of an earlier one, so lines that any other lesson has anywhere are no evidence.
  */
-export function recogniser(lessons: readonly LessonFiles[]): (files: Files) => string[] {
+export function createLessonRecogniser(lessons: readonly LessonFiles[]): (files: Files) => string[] {
   const uses = new Map<string, number>()
   for (const { start, solution, checks } of lessons) {
-    for (const line of linesOf(...[start, solution, checks].flatMap((files) => Object.values(files))))
+    for (const line of collectDistinctiveLines(...[start, solution, checks].flatMap((files) => Object.values(files))))
       uses.set(line, (uses.get(line) ?? 0) + 1)
   }
   const unique = (files: (FileContent | undefined)[]): Set<string> =>
-    new Set([...linesOf(...files)].filter((line) => uses.get(line) === 1))
+    new Set([...collectDistinctiveLines(...files)].filter((line) => uses.get(line) === 1))
   const marks = lessons.map((lesson) => ({
     id: lesson.id,
     sets: [
-      unique(filesToEdit(lesson).map((file) => textOf(lesson.start, file))),
+      unique(filesToEdit(lesson).map((file) => getFileText(lesson.start, file))),
       unique(Object.values(lesson.start)),
       unique(Object.values(lesson.checks)),
     ],
   }))
   return (files) => {
-    const lines = linesOf(...Object.values(files))
+    const lines = collectDistinctiveLines(...Object.values(files))
     return marks
-      .filter(({ sets }) => sets.some((set) => commonLines(set, lines) >= Math.max(LEAST, set.size / 2)))
+      .filter(({ sets }) =>
+        sets.some((set) => countCommonLines(set, lines) >= Math.max(MIN_MATCHING_LINES, set.size / 2)),
+      )
       .map(({ id }) => id)
   }
 }

@@ -1,17 +1,17 @@
 import { posix } from 'node:path'
 import * as z from 'zod'
-import { bytesOf, sizeOf, textOf, type Files } from '../../contract/files.ts'
+import { toFileBytes, computeBinarySize, getFileText, type Files } from '../../contract/files.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
 import { readSitting } from '../sitting-file.ts'
-import { nestedIn, type Bundle } from './bundles.ts'
+import { openNestedArchive, type Bundle } from './bundles.ts'
 import type { Catalogue } from './catalogue.ts'
-import { folderOf } from './lesson-names.ts'
-import { place } from './match-files-to-lesson.ts'
-import { isDocument, NOT_IN_PROJECT, someOf, type Unused } from './unused.ts'
+import { getLessonFolderName } from './lesson-names.ts'
+import { matchFilesToLesson } from './match-files-to-lesson.ts'
+import { isDocument, NOT_IN_PROJECT, formatTruncatedList, type UnusedInput } from './unused.ts'
 
 /** A lesson's files in a bundle. `sources`: for each path in the project, the bundle's file. */
-export interface Found {
+export interface SubmittedProject {
   bundle: Bundle
   place: string
   lesson: string
@@ -20,16 +20,16 @@ export interface Found {
 }
 
 /** Something that was meant as a submission but cannot be graded. `lesson` is '' if that is unknown too. */
-export interface Rejected {
+export interface RejectedSubmission {
   place: string
   lesson: string
   problem: string
 }
 
-export interface Sorted {
-  found: Found[]
-  rejected: Rejected[]
-  unused: Unused[]
+export interface SortedBundle {
+  found: SubmittedProject[]
+  rejected: RejectedSubmission[]
+  unused: UnusedInput[]
 }
 
 const recordSchema = z.object({
@@ -46,8 +46,8 @@ const MAX_CHARACTERS = 256 * 1024 * 1024
  * [GR1] Sorts every file of a bundle: into a lesson's project, into a rejected submission, or among the unused.
  * `assignment`: the lesson that the bundle's download is for, if that is known.
  */
-export async function sortBundle(top: Bundle, catalogue: Catalogue, assignment?: string): Promise<Sorted> {
-  const sorted: Sorted = { found: [], rejected: [], unused: [] }
+export async function sortBundle(top: Bundle, catalogue: Catalogue, assignment?: string): Promise<SortedBundle> {
+  const sorted: SortedBundle = { found: [], rejected: [], unused: [] }
   const queue = [{ bundle: top, depth: 0 }]
   let characters = 0
   for (const { bundle, depth } of queue) {
@@ -62,9 +62,9 @@ export async function sortBundle(top: Bundle, catalogue: Catalogue, assignment?:
         const problem = 'it lies too deep within other archives, or among too many. Unpack it yourself'
         sorted.rejected.push({ place: bundle.placeOf(name), lesson: '', problem })
       } else {
-        const nested = await nestedIn(bundle, name, bytesOf(bundle.files[name]!))
+        const nested = await openNestedArchive(bundle, name, toFileBytes(bundle.files[name]!))
         for (const file of Object.values(nested.files))
-          characters += typeof file === 'string' ? file.length : sizeOf(file)
+          characters += typeof file === 'string' ? file.length : computeBinarySize(file)
         queue.push({ bundle: nested, depth: depth + 1 })
       }
     }
@@ -73,10 +73,10 @@ export async function sortBundle(top: Bundle, catalogue: Catalogue, assignment?:
 }
 
 /** Sorts the files of one bundle, without opening the archives in it. */
-class Sorting implements Sorted {
-  readonly found: Found[] = []
-  readonly rejected: Rejected[] = []
-  readonly unused: Unused[] = []
+class Sorting implements SortedBundle {
+  readonly found: SubmittedProject[] = []
+  readonly rejected: RejectedSubmission[] = []
+  readonly unused: UnusedInput[] = []
   /** The files that are not accounted for yet. */
   readonly rest: Set<string>
   readonly #bundle: Bundle
@@ -106,9 +106,14 @@ class Sorting implements Sorted {
       for (const name of work) this.#reject(this.#bundle.placeOf(name), lesson, damaged.get(name)!, [name])
     } else if (lesson !== undefined) this.#take(place, lesson, loose, isSpare)
     else if (!isSpare) {
-      const example = folderOf([...this.#catalogue.graded.keys()][0]!)
+      const example = getLessonFolderName([...this.#catalogue.graded.keys()][0]!)
       const wayOut = `Use --lesson, or put the name of the lesson's folder, such as ${example}, into its name`
-      this.#reject(place, undefined, `nothing says which lesson it is for (found ${someOf(work)}). ${wayOut}`, work)
+      this.#reject(
+        place,
+        undefined,
+        `nothing says which lesson it is for (found ${formatTruncatedList(work)}). ${wayOut}`,
+        work,
+      )
     }
   }
 
@@ -117,7 +122,7 @@ class Sorting implements Sorted {
     const bundle = this.#bundle
     const others = new Map<string, string>()
     for (const name of [...this.rest].filter((one) => /\.json$/i.test(one))) {
-      const [sitting, place] = [readSitting(bytesOf(bundle.files[name]!)), bundle.placeOf(name)]
+      const [sitting, place] = [readSitting(toFileBytes(bundle.files[name]!)), bundle.placeOf(name)]
       if ('problem' in sitting) {
         if (sitting.lesson === undefined) others.set(name, sitting.problem)
         else if (this.#isWanted(place, sitting.lesson, [name]))
@@ -176,10 +181,10 @@ class Sorting implements Sorted {
     if (own.sitting && this.found.some((one) => one.lesson === lesson)) return this.#settle(names)
     const sources = own.sitting
       ? {
-          problem: `expected ${this.#catalogue.expectedFiles(lesson)}, but found only ${someOf(names)}`,
+          problem: `expected ${this.#catalogue.expectedFiles(lesson)}, but found only ${formatTruncatedList(names)}`,
           isAmbiguous: false,
         }
-      : place(this.#filesOf(names), own)
+      : matchFilesToLesson(this.#filesOf(names), own)
     if (sources instanceof Map) {
       const files = Object.fromEntries(
         [...sources.keys()].sort().map((file) => [file, this.#bundle.files[sources.get(file)!]!]),
@@ -225,7 +230,7 @@ function recordedIn(files: Files): { folders: Map<string, string>; own: string[]
         return [
           {
             root: posix.dirname(name),
-            ...recordSchema.parse(JSON.parse((textOf(files, name) ?? '').replace(/^\ufeff/, ''))),
+            ...recordSchema.parse(JSON.parse((getFileText(files, name) ?? '').replace(/^\ufeff/, ''))),
           },
         ]
       } catch {

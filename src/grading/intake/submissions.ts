@@ -1,19 +1,19 @@
 import path from 'node:path'
-import { bundlesOf } from './bundles.ts'
+import { readBundles } from './bundles.ts'
 import type { Catalogue } from './catalogue.ts'
-import { labelOf, stemOf } from './owner-from-file-name.ts'
+import { formatOwnerLabel, stripFileExtension } from './owner-from-file-name.ts'
 import { filesToEdit } from './resemblance.ts'
-import { sortBundle, type Found, type Rejected } from './sorting.ts'
-import { NOT_IN_PROJECT, someOf, type Unused } from './unused.ts'
+import { sortBundle, type SubmittedProject, type RejectedSubmission } from './sorting.ts'
+import { NOT_IN_PROJECT, formatTruncatedList, type UnusedInput } from './unused.ts'
 import { findUploads, type Search, type Upload } from './uploads.ts'
 
 /** Everything that one owner has in one download. */
 export interface Submission {
   /** Never empty. All have the same owner and download. */
   uploads: Upload[]
-  found: Found[]
+  found: SubmittedProject[]
   /** Never empty if `found` is. */
-  rejected: Rejected[]
+  rejected: RejectedSubmission[]
 }
 
 /** [GR1] Reads a class. Every file of it ends up in an attempt, in a rejected submission, or among the unused. */
@@ -21,7 +21,7 @@ export async function readSubmissions(
   place: string,
   catalogue: Catalogue,
   search: Omit<Search, 'lessons'>,
-): Promise<{ submissions: Submission[]; unused: Unused[]; notes: string[] }> {
+): Promise<{ submissions: Submission[]; unused: UnusedInput[]; notes: string[] }> {
   const { uploads, unused } = await findUploads(place, { ...search, lessons: catalogue.names })
   const submissions: Submission[] = []
   const notes: string[] = []
@@ -29,7 +29,7 @@ export async function readSubmissions(
     // The folder of a class may hold any assignments. What a platform has packed is one.
     const isPacked = download.name !== '' || download.archivedAt !== undefined
     const [named, ...others] = isPacked
-      ? catalogue.names.within(download.name || stemOf(path.basename(download.place)))
+      ? catalogue.names.within(download.name || stripFileExtension(path.basename(download.place)))
       : []
     const assignment = others.length === 0 ? named : undefined
     if (assignment !== undefined && !catalogue.graded.has(assignment)) {
@@ -38,7 +38,7 @@ export async function readSubmissions(
     }
     const readAll = async (lesson: string | undefined): Promise<Read[]> => {
       const read = []
-      for (const own of Map.groupBy(all, ({ owner }) => `${owner.platform} ${labelOf(owner)}`).values()) {
+      for (const own of Map.groupBy(all, ({ owner }) => `${owner.platform} ${formatOwnerLabel(owner)}`).values()) {
         read.push(await submissionOf(own, catalogue, lesson))
       }
       return read
@@ -57,7 +57,7 @@ export async function readSubmissions(
   return { submissions, unused, notes }
 }
 
-type Read = Submission & { spare: Unused[] }
+type Read = Submission & { spare: UnusedInput[] }
 
 /** The lesson of most submissions, unless some are for several lessons, as the records of a part are. */
 function usualLesson(submissions: readonly Submission[]): string | undefined {
@@ -70,7 +70,7 @@ function usualLesson(submissions: readonly Submission[]): string | undefined {
 }
 
 /** Whether each of these attempts at a lesson lacks a file that the lesson asks for and another of them has. */
-function areFragments(attempts: readonly Found[], { graded }: Catalogue): boolean {
+function areFragments(attempts: readonly SubmittedProject[], { graded }: Catalogue): boolean {
   const asked = filesToEdit(graded.get(attempts[0]!.lesson)!).filter((file) =>
     attempts.some(({ sources }) => sources.has(file)),
   )
@@ -78,11 +78,11 @@ function areFragments(attempts: readonly Found[], { graded }: Catalogue): boolea
 }
 
 async function submissionOf(uploads: Upload[], catalogue: Catalogue, assignment: string | undefined): Promise<Read> {
-  const found: Found[] = []
-  const rejected: Rejected[] = []
-  const spare: Unused[] = []
+  const found: SubmittedProject[] = []
+  const rejected: RejectedSubmission[] = []
+  const spare: UnusedInput[] = []
   let named: string | undefined
-  for await (const bundle of bundlesOf(uploads)) {
+  for await (const bundle of readBundles(uploads)) {
     const sorted = await sortBundle(bundle, catalogue, assignment)
     named ??= assignment ?? catalogue.namedBy(bundle)
     found.push(...sorted.found)
@@ -94,7 +94,7 @@ async function submissionOf(uploads: Upload[], catalogue: Catalogue, assignment:
     areFragments(attempts, catalogue),
   )
   for (const [first, ...others] of split) {
-    const problem = `the lesson's other files are in ${someOf(others.map(({ place }) => path.basename(place)))}. They have to be in one archive or folder`
+    const problem = `the lesson's other files are in ${formatTruncatedList(others.map(({ place }) => path.basename(place)))}. They have to be in one archive or folder`
     rejected.push({ place: first!.place, lesson: first!.lesson, problem })
   }
   if (found.length + rejected.length > 0)
@@ -106,7 +106,7 @@ async function submissionOf(uploads: Upload[], catalogue: Catalogue, assignment:
   const seen =
     spare.length === 0
       ? 'no files'
-      : `only ${someOf(spare.map((one) => nameOf(one.place) + (one.why === NOT_IN_PROJECT ? '' : ` (${one.why})`)))}`
+      : `only ${formatTruncatedList(spare.map((one) => nameOf(one.place) + (one.why === NOT_IN_PROJECT ? '' : ` (${one.why})`)))}`
   return {
     uploads,
     found,

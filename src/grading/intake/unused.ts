@@ -1,5 +1,5 @@
 /** An input that played no part in any grade, and why. */
-export interface Unused {
+export interface UnusedInput {
   place: string
   why: string
 }
@@ -12,6 +12,6 @@ export const isDocument = (name: string): boolean =>
   /(?<!\.py|requirements)\.(txt|md|html?|pdf|docx?|odt|rtf|pages|pptx?|png|jpe?g|gif|mov|mp4)$/i.test(name)
 
 /** "a, b, c and 4 more" */
-export function someOf(names: readonly string[], most = 5): string {
+export function formatTruncatedList(names: readonly string[], most = 5): string {
   return names.length > most ? `${names.slice(0, most).join(', ')} and ${names.length - most} more` : names.join(', ')
 }

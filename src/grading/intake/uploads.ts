@@ -1,13 +1,19 @@
 import { lstat, readdir } from 'node:fs/promises'
 import path from 'node:path'
-import { isIgnoredName, isLitter } from '../../contract/folder.ts'
+import { isIgnoredName, isJunkFile } from '../../contract/folder.ts'
 import { COMPOSE_FILES } from '../../lab/compose/compose-files.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { topOfZip, unpackDownload } from './download.ts'
+import { listZipTopLevel, unpackDownload } from './download.ts'
 import type { LessonNames } from './lesson-names.ts'
-import { labelOf, namingOf, NUMBERED, stemOf, type Naming } from './owner-from-file-name.ts'
-import type { Unused } from './unused.ts'
+import {
+  formatOwnerLabel,
+  parseUploadName,
+  NUMBERED,
+  stripFileExtension,
+  type ParsedUploadName,
+} from './owner-from-file-name.ts'
+import type { UnusedInput } from './unused.ts'
 
 /** A folder with the uploads of many learners: the class itself, or a platform's download of one assignment in it. */
 interface Download {
@@ -21,7 +27,7 @@ interface Download {
 }
 
 /** A file or folder that belongs to one learner. */
-export interface Upload extends Naming {
+export interface Upload extends ParsedUploadName {
   path: string
   place: string
   isFolder: boolean
@@ -43,9 +49,12 @@ const NOTES = /^\.|(?<!\.py)\.(txt|md|html?|csv|tsv|xlsx?|ods|ya?ml|log)$/i
 const MAX_DEPTH = 3
 
 /** Finds the uploads in a folder or an archive, and in the downloads that it contains. */
-export async function findUploads(place: string, search: Search): Promise<{ uploads: Upload[]; unused: Unused[] }> {
+export async function findUploads(
+  place: string,
+  search: Search,
+): Promise<{ uploads: Upload[]; unused: UnusedInput[] }> {
   const uploads: Upload[] = []
-  const unused: Unused[] = []
+  const unused: UnusedInput[] = []
   const own = new Set(search.own.map((file) => path.resolve(file)))
   let unpacked = 0
 
@@ -59,12 +68,12 @@ export async function findUploads(place: string, search: Search): Promise<{ uplo
 
   async function visit(download: Download, depth: number, isUnpacked = false): Promise<void> {
     const entries = (await readdir(download.path, { withFileTypes: true }))
-      .filter(({ name }) => !isLitter(name) && !isIgnoredName(name) && !own.has(path.resolve(download.path, name)))
+      .filter(({ name }) => !isJunkFile(name) && !isIgnoredName(name) && !own.has(path.resolve(download.path, name)))
       .sort((a, b) => (a.name < b.name ? -1 : 1))
     for (const entry of entries) {
       const isFolder = entry.isDirectory()
       const at = { path: path.join(download.path, entry.name), place: path.join(download.place, entry.name) }
-      const naming = namingOf(entry.name, isFolder)
+      const naming = parseUploadName(entry.name, isFolder)
       const isNamedByHand = naming.owner.platform === ''
       const name = naming.owner.name
       if (!isFolder && !entry.isFile()) unused.push({ place: at.place, why: 'it is a link. Replace it with a copy' })
@@ -119,19 +128,19 @@ async function isDownload(
   { lessons, projectFolders }: Search,
 ): Promise<boolean> {
   if (!isFolder && !/\.zip$/i.test(file)) return false
-  const inside = (isFolder ? await readdir(file) : await topOfZip(file)).filter((one) => !isLitter(one))
+  const inside = (isFolder ? await readdir(file) : await listZipTopLevel(file)).filter((one) => !isJunkFile(one))
   const isWork = (one: string): boolean =>
     [...COMPOSE_FILES, 'record.json', '.git'].includes(one) ||
     projectFolders.has(one) ||
-    lessons.exactly(stemOf(one)).length > 0 ||
+    lessons.exactly(stripFileExtension(one)).length > 0 ||
     /^(main|app)\.py$|^sitting.*\.json$/i.test(one)
   if (inside.length === 0 || inside.some(isWork)) return false
   if (isAlone || /(?<![a-z])submissions/i.test(name) || lessons.exactly(name).length > 0) return true
   const owners = new Set(
     inside
-      .map((one) => namingOf(one, false).owner)
+      .map((one) => parseUploadName(one, false).owner)
       .filter(({ platform }) => platform !== '')
-      .map(labelOf),
+      .map(formatOwnerLabel),
   )
   // Moodle calls a download COURSE-Title-4711.
   return owners.size > 1 || (owners.size === 1 && (lessons.within(name).length > 0 || /-.+-\d+$/.test(name)))

@@ -77,7 +77,7 @@ function dateIn(
   const numeric = NUMERIC.exec(text)
   if (numeric) {
     const [first, second, year] = [numeric[1], numeric[3], numeric[4]].map(Number) as [number, number, number]
-    const known = orderOf([text]) ?? order ?? (first === second ? 'day' : undefined)
+    const known = detectDateOrder([text]) ?? order ?? (first === second ? 'day' : undefined)
     return known === undefined ? null : known === 'day' ? [year, second, first] : [year, first, second]
   }
   const [year, day] = [/(?<!\d)\d{4}(?!\d)/, /(?<!\d)\d\d?(?!\d)/].map((pattern) => pattern.exec(text)?.[0])
@@ -91,7 +91,7 @@ function dateIn(
 }
 
 /** The order of day and month in a column of dates, if some date shows it and none contradicts. */
-export function orderOf(texts: readonly string[]): DateOrder | undefined {
+export function detectDateOrder(texts: readonly string[]): DateOrder | undefined {
   const orders = new Set(
     texts.flatMap((text): DateOrder[] => {
       const [, first, separator, second] = NUMERIC.exec(text) ?? []

@@ -1,14 +1,14 @@
 import { stat } from 'node:fs/promises'
 import { plural } from '../../lib/plural.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { Found } from '../intake/sorting.ts'
-import { someOf } from '../intake/unused.ts'
+import type { SubmittedProject } from '../intake/sorting.ts'
+import { formatTruncatedList } from '../intake/unused.ts'
 import type { Deadline, LessonPolicy } from '../grading-yaml.ts'
 import { commitTime } from './commit-time.ts'
 import { timeText, type WrittenTime } from './dates.ts'
-import type { Listed } from './times.ts'
+import type { ListedTime } from './times.ts'
 import { daysAfter } from './deadline.ts'
-import { instantOf } from '../../lib/time-zone.ts'
+import { zonedTimeToUtc } from '../../lib/time-zone.ts'
 
 /** When an attempt was submitted, and how that is known. */
 export interface Timing {
@@ -24,12 +24,12 @@ export const hasTime = ({ timeSource }: Pick<Timing, 'timeSource'>): boolean =>
   timeSource !== 'canvas' && timeSource !== 'download'
 
 /** An attempt at one lesson, with what the instructor has said about its learner. */
-export interface Untimed {
+export interface UntimedAttempt {
   learner: string
-  found: Found
+  found: SubmittedProject
   /** The project's files whose last change is the time of the work. */
   work: string[]
-  listed: Listed | undefined
+  listed: ListedTime | undefined
   extension: Deadline | undefined
   /** What an override says about its lateness. */
   isLate: boolean | undefined
@@ -46,16 +46,16 @@ const HOW =
  * [GR4] Finds out which attempts at one lesson are late. Throws a UsageError rather than guess.
  * `trustsFiles`: the instructor vouches for the files' times.
  */
-export async function timingsOf(
+export async function resolveAttemptTimings(
   lesson: string,
-  attempts: readonly Untimed[],
+  attempts: readonly UntimedAttempt[],
   policy: LessonPolicy,
   trustsFiles: boolean,
 ): Promise<{ timings: Timing[]; notes: string[] }> {
   const { due, timeZone } = policy
   const hasPenalty = policy.late < 1 || policy.penaltyPerDay > 0
   const instant = ({ clock, offset }: WrittenTime): number =>
-    offset === undefined && timeZone ? instantOf(clock, timeZone) : clock - (offset ?? due?.offset ?? 0)
+    offset === undefined && timeZone ? zonedTimeToUtc(clock, timeZone) : clock - (offset ?? due?.offset ?? 0)
   const timed = []
   for (const attempt of attempts) {
     const { at, timeSource } = attempt.listed
@@ -73,7 +73,8 @@ export async function timingsOf(
     timed.push({ ...attempt, at, timeSource, late, daysLate, marker, isAfter, isKnown })
   }
   const open = timed.filter(({ isLate, isSettled }) => isLate === undefined && !isSettled)
-  const names = (some: readonly Untimed[]): string => someOf([...new Set(some.map(({ learner }) => learner))], 10)
+  const names = (some: readonly UntimedAttempt[]): string =>
+    formatTruncatedList([...new Set(some.map(({ learner }) => learner))], 10)
   const stop = (what: string): never => {
     throw new UsageError(`${lesson}: ${what}\nNothing was graded.`)
   }
@@ -125,7 +126,10 @@ export async function timingsOf(
   }
 }
 
-async function ownTime({ found: { bundle, sources }, work }: Untimed): Promise<Pick<Timing, 'at' | 'timeSource'>> {
+async function ownTime({
+  found: { bundle, sources },
+  work,
+}: UntimedAttempt): Promise<Pick<Timing, 'at' | 'timeSource'>> {
   const {
     owner,
     isFolder,

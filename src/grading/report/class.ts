@@ -1,10 +1,18 @@
 import { median } from '../../lib/median.ts'
 import { plural } from '../../lib/plural.ts'
-import { round } from '../best-attempt.ts'
+import { roundPoints } from '../best-attempt.ts'
 import { commonMistakes, type Results } from '../results.ts'
-import { html, joined, page, percent, table, tag, withCode, type Html, type Part } from './html.ts'
-import { tagsOf } from './learner.ts'
-import { byLearner, learnerFile, pairFile, titleOf, totalOf, type LearnerResults, type Report } from './report.ts'
+import { html, joinHtml, page, percent, table, tag, renderInlineCode, type Html, type Part } from './html.ts'
+import { renderStandingTags } from './learner.ts'
+import {
+  byLearner,
+  learnerFile,
+  pairFile,
+  getLessonTitle,
+  sumLearnerPoints,
+  type LearnerResults,
+  type Report,
+} from './report.ts'
 
 /**
  * [GR7] The page for the instructor: first what needs a decision, then the grades, then what can be learnt from them.
@@ -13,7 +21,7 @@ export function classPage({ results, look }: Report): string {
   const learners = byLearner(results)
   const shares = learners
     .filter(({ standings }) => standings.length > 0)
-    .map((own) => totalOf(results, own))
+    .map((own) => sumLearnerPoints(results, own))
     .map(({ points, pointsMax }) => points / (pointsMax || 1))
   const figures: [string, Part][] = [
     ['Learners', learners.length],
@@ -49,7 +57,7 @@ function folded(items: readonly Part[], shown: number, show: (some: readonly Par
 }
 const listOf = (items: readonly Part[]): Part =>
   folded(items, 3, (some) => html`<ul class="list">${some.map((item) => html`<li>${item}</li>`)}</ul>`)
-const linksTo = (learners: readonly string[]): Part => folded(learners.map(linkTo), 4, (some) => joined(some, ', '))
+const linksTo = (learners: readonly string[]): Part => folded(learners.map(linkTo), 4, (some) => joinHtml(some, ', '))
 
 const warningsOf = ({ warnings }: Results): Part =>
   warnings !== undefined &&
@@ -89,7 +97,7 @@ function lessonsOf({ lessons, standings }: Results): Html {
     const cells = [
       own.length,
       own.filter((one) => one.points === one.pointsMax).length,
-      own.length > 0 ? `${round(mean(points)).toFixed(1)} of ${pointsMax}` : '–',
+      own.length > 0 ? `${roundPoints(mean(points)).toFixed(1)} of ${pointsMax}` : '–',
     ]
     return html`<tr><th scope="row">${title}</th>${cells.map((cell) => html`<td class="n">${cell}</td>`)}</tr>`
   })
@@ -101,14 +109,14 @@ function gradesOf(results: Results, learners: readonly LearnerResults[]): Html {
     const cells = results.lessons.map(({ id }): Part => {
       const has = (list: readonly { lesson: string }[]): boolean => list.some(({ lesson }) => lesson === id)
       const standing = own.standings.find(({ lesson }) => lesson === id)
-      if (standing) return [tagsOf(standing), ' ', standing.points]
+      if (standing) return [renderStandingTags(standing), ' ', standing.points]
       return has(own.excused)
         ? tag('plain', 'excused')
         : has(own.missing)
           ? html`<span class="soft">not submitted</span>`
           : tag('warn', 'no grade')
     })
-    const { points, pointsMax } = totalOf(results, own)
+    const { points, pointsMax } = sumLearnerPoints(results, own)
     const total =
       own.standings.length === 0 ? ['–', '–'] : [`${points} of ${pointsMax}`, percent(points / (pointsMax || 1))]
     return html`<tr><th scope="row">${linkTo(own.name)}</th>${[...cells, ...total].map((cell) => html`<td class="n">${cell}</td>`)}</tr>`
@@ -119,7 +127,7 @@ function gradesOf(results: Results, learners: readonly LearnerResults[]): Html {
 function mistakesOf(results: Results): Part {
   const rows = commonMistakes(results.standings).map(
     ({ lesson, title, hint, learners }) =>
-      html`<tr><td class="n">${learners.length}</td><td>${title}<small>${withCode(hint)}</small></td><td>${titleOf(results, lesson)}</td><td>${linksTo(learners)}</td></tr>`,
+      html`<tr><td class="n">${learners.length}</td><td>${title}<small>${renderInlineCode(hint)}</small></td><td>${getLessonTitle(results, lesson)}</td><td>${linksTo(learners)}</td></tr>`,
   )
   const show = (some: readonly Part[]): Html =>
     table('Most common mistakes', [['Learners'], 'Failed check', 'Lesson', 'Who'], some)
@@ -128,7 +136,9 @@ function mistakesOf(results: Results): Part {
 
 function similarOf(results: Results): Part {
   const rows = results.similar.map(
-    (pair) => html`<tr><td>${joined(pair.learners.map(linkTo), ' and ')}</td><td>${titleOf(results, pair.lesson)}</td>
+    (
+      pair,
+    ) => html`<tr><td>${joinHtml(pair.learners.map(linkTo), ' and ')}</td><td>${getLessonTitle(results, pair.lesson)}</td>
 <td class="n">${pair.share}%</td><td class="n"><a href="${pairFile(pair)}">Compare</a></td></tr>`,
   )
   const show = (some: readonly Part[]): Html =>
@@ -143,7 +153,7 @@ function similarOf(results: Results): Part {
 function missingOf(results: Results): Part {
   const items = [...Map.groupBy(results.missing, ({ lesson }) => lesson)].map(
     ([lesson, own]) =>
-      html`<b>${titleOf(results, lesson)}:</b> ${joined(
+      html`<b>${getLessonTitle(results, lesson)}:</b> ${joinHtml(
         own.map(({ learner }) => linkTo(learner)),
         ', ',
       )}`,

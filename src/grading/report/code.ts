@@ -1,11 +1,11 @@
 import { diffArrays } from 'diff'
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import { gradedFiles } from '../../contract/learner-files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { plural } from '../../lib/plural.ts'
-import { isSameText, plainText } from '../intake/resemblance.ts'
+import { isSameText, normaliseFileText } from '../intake/resemblance.ts'
 import { isDocument } from '../intake/unused.ts'
-import { KEYWORDS, meaningOf, pythonTokens, type Token } from '../python-tokens.ts'
+import { KEYWORDS, normaliseToken, pythonTokens, type Token } from '../python-tokens.ts'
 import { html, type Html, type Part } from './html.ts'
 
 /** A line of a learner's file. `isChanged`: the starter does not have it there. */
@@ -29,7 +29,7 @@ const CONTEXT = 3
 /**
  * The graded files that a learner has changed or added, those of the solution first. `more`: how many are not listed.
  */
-export function listingsOf(
+export function buildCodeListings(
   lesson: Pick<Lesson, 'start' | 'solution'>,
   submitted: Files,
 ): { listings: Listing[]; more: number } {
@@ -41,15 +41,15 @@ export function listingsOf(
     .sort((a, b) => Number(isAsked(b)) - Number(isAsked(a)))
   const listings = changed
     .slice(0, MAX_FILES)
-    .map((file) => listingOf(file, textOf(files, file)!, textOf(lesson.start, file) ?? ''))
+    .map((file) => listingOf(file, getFileText(files, file)!, getFileText(lesson.start, file) ?? ''))
   return { listings, more: changed.length - listings.length }
 }
 
 function listingOf(file: string, whole: string, starter: string): Listing {
-  const text = plainText(whole).trimEnd()
+  const text = normaliseFileText(whole).trimEnd()
   const texts = text.slice(0, MAX_CHARACTERS).split('\n').slice(0, MAX_LINES)
   const shown = texts.join('\n')
-  const changes = diffArrays(plainText(starter).split('\n'), texts)
+  const changes = diffArrays(normaliseFileText(starter).split('\n'), texts)
     .filter(({ removed }) => !removed)
     .flatMap(({ added, value }) => value.map(() => added))
   const lines = changes.map((isChanged): Line => ({ tokens: [], isChanged }))
@@ -63,13 +63,16 @@ function listingOf(file: string, whole: string, starter: string): Listing {
 }
 
 /** What is left of a line without its names, strings and comments; '' if that is too little to compare. */
-export function shapeOf({ tokens }: Line): string {
-  const meanings = tokens.filter(({ kind }) => kind !== 'space' && kind !== 'comment').map(meaningOf)
+export function normaliseCodeLine({ tokens }: Line): string {
+  const meanings = tokens.filter(({ kind }) => kind !== 'space' && kind !== 'comment').map(normaliseToken)
   return meanings.length < 2 ? '' : meanings.join(' ')
 }
 
 /** Shows a file with the lines for which `markOf` returns a class, and folds the lines that are far from any. */
-export function codeOf({ file, lines, isCut }: Listing, markOf: (line: Line, number: number) => string): Html {
+export function renderCodeListing(
+  { file, lines, isCut }: Listing,
+  markOf: (line: Line, number: number) => string,
+): Html {
   const marks = lines.map((line, i) => markOf(line, i + 1))
   const isNear = (i: number): boolean =>
     marks.slice(Math.max(0, i - CONTEXT), i + CONTEXT + 1).some((mark) => mark !== '')

@@ -3,14 +3,14 @@ import { gzipSync } from 'fflate'
 import { packTar } from 'modern-tar'
 import { failureLines } from '../../contract/failure-text.ts'
 import { slug } from '../../course/lesson/slug.ts'
-import { zipOf } from '../../node/archive/zip.ts'
+import { createZip } from '../../node/archive/zip.ts'
 import type { Submission } from '../intake/submissions.ts'
-import { labelOf } from '../intake/owner-from-file-name.ts'
+import { formatOwnerLabel } from '../intake/owner-from-file-name.ts'
 import type { Upload } from '../intake/uploads.ts'
-import { summariesOf } from '../results.ts'
+import { summariseGradedChecks } from '../results.ts'
 import type { Learner } from '../roster/match-uploads.ts'
 import { learnerPage } from './learner.ts'
-import { byLearner, fileNameOf, type LearnerResults, type Report } from './report.ts'
+import { byLearner, toLearnerFileName, type LearnerResults, type Report } from './report.ts'
 
 export const FEEDBACK_FILE = /^feedback(-[a-z0-9-]+)?\.zip$/
 const PAGE = 'feedback.html'
@@ -22,7 +22,7 @@ export async function feedbackZips(report: Report, learners: readonly Learner[])
   for (const { name, submissions } of learners) {
     // A platform takes feedback for each submission. Without one, a learner gets one page for each download.
     const keyOf = ({ uploads: [upload] }: Submission): string =>
-      `${upload!.download.name}/${upload!.owner.platform === '' ? '' : labelOf(upload!.owner)}`
+      `${upload!.download.name}/${upload!.owner.platform === '' ? '' : formatOwnerLabel(upload!.owner)}`
     for (const together of Map.groupBy(submissions, keyOf).values()) {
       const lessons = new Set(
         together.flatMap(({ found, rejected }) => [...found, ...rejected].map(({ lesson }) => lesson)),
@@ -33,7 +33,7 @@ export async function feedbackZips(report: Report, learners: readonly Learner[])
       zips.set(zip, Object.assign(zips.get(zip) ?? {}, await filesFor(uploads, own, report)))
     }
   }
-  return Object.fromEntries([...zips].map(([name, files]) => [name, zipOf(files)]))
+  return Object.fromEntries([...zips].map(([name, files]) => [name, createZip(files)]))
 }
 
 function only({ name, standings, ungraded, excused }: LearnerResults, lessons: ReadonlySet<string>): LearnerResults {
@@ -55,20 +55,20 @@ async function filesFor(
   const { owner } = uploads[0]!
   const page = learnerPage(report, own, true)
   // Source: Moodle, mod/assign/feedback/file/importziplib.php
-  if (owner.platform === 'moodle') return { [`${labelOf(owner)}_assignsubmission_file/${PAGE}`]: page }
+  if (owner.platform === 'moodle') return { [`${formatOwnerLabel(owner)}_assignsubmission_file/${PAGE}`]: page }
   const files = uploads.filter(({ attachment }) => attachment !== undefined)
   const upload =
     files.findLast(({ original }) => /\.zip$/i.test(original)) ??
     files.find(({ original }) => /\.(py|tar|tgz|tar\.gz)$/i.test(original)) ??
     files[0]
-  if (!upload) return { [`${fileNameOf(own.name)}/${PAGE}`]: page }
+  if (!upload) return { [`${toLearnerFileName(own.name)}/${PAGE}`]: page }
   // Canvas shows the feedback under the name of the learner's upload, so it has to be a file of the same kind.
   // Source: canvas-lms, infer_comment_context_from_filename
   return { [path.basename(upload.path)]: await asKindOf(upload.original, page, own) }
 }
 
 async function asKindOf(name: string, page: string, own: LearnerResults): Promise<string | Uint8Array> {
-  if (/\.zip$/i.test(name)) return zipOf({ [PAGE]: page })
+  if (/\.zip$/i.test(name)) return createZip({ [PAGE]: page })
   if (/\.html?$/i.test(name)) return page
   if (!/\.(tar|tgz|tar\.gz)$/i.test(name)) return textOf(own)
   const body = Buffer.from(page)
@@ -83,7 +83,9 @@ function textOf({ standings, ungraded, excused }: LearnerResults): string {
   const lines = [
     ...standings.flatMap(({ lesson, points, pointsMax, comment, best }) => {
       const { checks = [], notStarted, problem = '' } = best?.grade ?? {}
-      const failed = summariesOf(checks).filter(({ passed, message }) => !passed && message !== notStarted?.message)
+      const failed = summariseGradedChecks(checks).filter(
+        ({ passed, message }) => !passed && message !== notStarted?.message,
+      )
       return [
         `${lesson}: ${points} of ${pointsMax} points${best?.late ? ' (late)' : ''}`,
         comment ?? '',

@@ -1,7 +1,7 @@
 import { parseHex, toHex } from '../../course/lesson/colour.ts'
-import { accentIn } from '../../course/lesson/palette.ts'
+import { fitAccentToTheme } from '../../course/lesson/palette.ts'
 import { escapeBidi } from '../../lib/escape-bidi.ts'
-import { escaped } from '../result-formats.ts'
+import { escapeMarkup } from '../result-formats.ts'
 import { STYLE } from './style.ts'
 
 /** Markup that is safe as it is. Only `html` makes it, so any other text is escaped on its way into a page. */
@@ -22,16 +22,16 @@ export type Part = Html | string | number | false | undefined | readonly Part[]
 function render(part: Part): string {
   if (part instanceof Html) return part.text
   if (typeof part === 'object') return part.map(render).join('')
-  return part === false || part === undefined ? '' : escaped(escapeBidi(String(part)))
+  return part === false || part === undefined ? '' : escapeMarkup(escapeBidi(String(part)))
 }
 
 export const html = Html.of
 
-export const joined = (parts: readonly Part[], separator: Part): Part[] =>
+export const joinHtml = (parts: readonly Part[], separator: Part): Part[] =>
   parts.flatMap((part, i) => (i === 0 ? [part] : [separator, part]))
 
 /** A course's name and colour. */
-export interface Look {
+export interface ReportBranding {
   title: string
   colour?: string
 }
@@ -40,7 +40,7 @@ export interface Look {
  * A whole page, which needs no network and may run no script. `up`: the address of the class's page, if it should link
  * to it.
  */
-export function page(look: Look, title: string, body: Part, up?: string): string {
+export function page(look: ReportBranding, title: string, body: Part, up?: string): string {
   const course = look.title || 'Faultline'
   const head = html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
@@ -55,7 +55,7 @@ export function page(look: Look, title: string, body: Part, up?: string): string
 function accentOf(hex: string | undefined): string {
   const colour = hex === undefined ? null : parseHex(hex)
   return colour
-    ? `:root{--accent:light-dark(${toHex(accentIn('light', colour))},${toHex(accentIn('dark', colour))})}`
+    ? `:root{--accent:light-dark(${toHex(fitAccentToTheme('light', colour))},${toHex(fitAccentToTheme('dark', colour))})}`
     : ''
 }
 
@@ -68,7 +68,7 @@ export function table(
 ): Html {
   const head = headings.map((one) => html`<th scope="col"${typeof one !== 'string' && html` class="n"`}>${one}</th>`)
   return html`<div class="scroll" role="region" tabindex="0" aria-label="${label}"><table><thead><tr>${head}</tr></thead>
-<tbody>${joined(rows, '\n')}</tbody>${foot !== undefined && html`<tfoot>${foot}</tfoot>`}</table></div>`
+<tbody>${joinHtml(rows, '\n')}</tbody>${foot !== undefined && html`<tfoot>${foot}</tfoot>`}</table></div>`
 }
 
 export const tag = (kind: 'good' | 'warn' | 'bad' | 'plain', text: string): Html =>
@@ -77,5 +77,5 @@ export const tag = (kind: 'good' | 'warn' | 'bad' | 'plain', text: string): Html
 export const percent = (share: number): string => `${Math.round(share * 100)}%`
 
 /** Hints mark code with backticks. */
-export const withCode = (text: string): Part =>
+export const renderInlineCode = (text: string): Part =>
   text.split(/`([^`\n]+)`/).map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`))

@@ -4,10 +4,10 @@ import { passes, type GradedAttempt } from '../best-attempt.ts'
 import type { Grade } from '../grader.ts'
 import { timeText } from '../lateness/dates.ts'
 import { hasTime } from '../lateness/timing.ts'
-import { summariesOf, type CheckSummary, type Standing } from '../results.ts'
-import { codeOf, type Listing } from './code.ts'
-import { html, joined, page, percent, tag, withCode, type Html, type Part } from './html.ts'
-import { totalOf, type LearnerResults, type Report } from './report.ts'
+import { summariseGradedChecks, type CheckSummary, type Standing } from '../results.ts'
+import { renderCodeListing, type Listing } from './code.ts'
+import { html, joinHtml, page, percent, tag, renderInlineCode, type Html, type Part } from './html.ts'
+import { sumLearnerPoints, type LearnerResults, type Report } from './report.ts'
 
 /**
  * [GR7] A learner's page. With `isForLearner`, it is the feedback that they get: it has no link to the class, and no
@@ -29,19 +29,19 @@ export function learnerPage(report: Report, own: LearnerResults, isForLearner: b
           : 'Nothing submitted'
     const comment = (standing ?? absence)?.comment
     const placeOf = (place: string): string => (isForLearner ? place.split(/[\\/]/).at(-1)! : place)
-    return html`<section><h2>${title} ${standing && tagsOf(standing)}<span class="score">${state}</span></h2>
+    return html`<section><h2>${title} ${standing && renderStandingTags(standing)}<span class="score">${state}</span></h2>
 ${comment && html`<p class="box"><b>From your instructor:</b> ${comment}</p>`}
 ${waiting.map(({ place, problem }) => html`<p class="box warn"><b>${placeOf(place)}</b> is not graded: ${problem}</p>`)}
 ${standing && standingOf(report, standing, placeOf)}</section>`
   })
-  const { points, pointsMax } = totalOf(report.results, own)
+  const { points, pointsMax } = sumLearnerPoints(report.results, own)
   const total =
     sections.filter(Boolean).length > 1 && html`<p class="soft">${points} of ${pointsMax} points in total</p>`
   return page(report.look, name, html`<h1>${name}</h1>${total}${sections}`, isForLearner ? undefined : '../index.html')
 }
 
-export function tagsOf({ best, override }: Standing): Part {
-  return joined(
+export function renderStandingTags({ best, override }: Standing): Part {
+  return joinHtml(
     [
       override && tag('plain', 'override'),
       best?.late && tag('warn', best.daysLate > 0 ? `${plural(best.daysLate, 'day')} late` : 'late'),
@@ -69,9 +69,9 @@ function standingOf(
   ].filter(Boolean)
   const code =
     !grade.sitting &&
-    html`<div><h3>Submitted code <span class="soft">(+ marks new and changed lines)</span></h3>${listings.map((listing) => codeOf(listing, markIn(listing, grade)))}
+    html`<div><h3>Submitted code <span class="soft">(+ marks new and changed lines)</span></h3>${listings.map((listing) => renderCodeListing(listing, markIn(listing, grade)))}
 ${listings.length === 0 && html`<p class="soft">The graded files are the same as the starter's.</p>`}${more > 0 && html`<p class="soft">And ${plural(more, 'more file')}.</p>`}</div>`
-  return html`${sentences.length > 0 && html`<p>${joined(sentences, ' ')}</p>`}
+  return html`${sentences.length > 0 && html`<p>${joinHtml(sentences, ' ')}</p>`}
 <div class="work"><div>${sittingOf(best)}${findingsOf(grade)}
 <details${attempts.length > 1 && html` open`}><summary>${plural(attempts.length, 'attempt')}</summary>
 <ul class="list">${attempts.map((attempt) => attemptOf(attempt, attempts.length > 1 && attempt === best, report.offsetOf(lesson, attempt.at), placeOf))}</ul></details></div>${code}</div>`
@@ -86,7 +86,7 @@ function sittingOf(best: GradedAttempt): Part {
   if (!best.grade.sitting) return false
   const { reason, skills, seed } = best.grade.sitting
   return html`<p><b>${passes(best) ? 'Passed' : 'Not passed'}.</b> ${reason} Seed ${seed}.</p>
-<p>${joined(
+<p>${joinHtml(
     skills.map(({ name, points, pointsMax }) => `${name}: ${points} of ${pointsMax}`),
     html`<br>`,
   )}</p>`
@@ -94,7 +94,7 @@ function sittingOf(best: GradedAttempt): Part {
 
 /** The failed checks come first. Those that failed because a service did not start are one finding. */
 function findingsOf({ checks, notStarted, problem }: Grade): Html {
-  const all = summariesOf(checks)
+  const all = summariseGradedChecks(checks)
   const listed = all
     .filter(({ passed, message }) => passed || message !== notStarted?.message)
     .sort((a, b) => Number(a.passed) - Number(b.passed))
@@ -115,7 +115,9 @@ function checkOf(check: CheckSummary): Html {
 
 /** Lines of code and variables are indented. */
 const detailOf = (text: string): Html =>
-  text.startsWith('  ') ? html`<small class="source">${text.slice(2)}</small>` : html`<small>${withCode(text)}</small>`
+  text.startsWith('  ')
+    ? html`<small class="source">${text.slice(2)}</small>`
+    : html`<small>${renderInlineCode(text)}</small>`
 
 const SOURCES = {
   table: 'from the table of times',

@@ -1,9 +1,9 @@
-import type { Similar } from '../similarity.ts'
+import type { SimilarityMatch } from '../similarity.ts'
 import { classPage } from './class.ts'
-import { codeOf, shapeOf } from './code.ts'
+import { renderCodeListing, normaliseCodeLine } from './code.ts'
 import { html, page } from './html.ts'
 import { learnerPage } from './learner.ts'
-import { byLearner, learnerFile, pairFile, titleOf, type Report } from './report.ts'
+import { byLearner, learnerFile, pairFile, getLessonTitle, type Report } from './report.ts'
 
 /** The results for the instructor, by their path in the results folder. */
 export function reportPages(report: Report): Record<string, string> {
@@ -15,19 +15,24 @@ export function reportPages(report: Report): Record<string, string> {
 }
 
 /** [GR7] Two similar submissions side by side, with the learners' own lines that both have. */
-function pairPage(report: Report, { lesson, learners, share }: Similar): string {
+function pairPage(report: Report, { lesson, learners, share }: SimilarityMatch): string {
   const { results, look } = report
   const code = learners.map(
     (name) =>
       report.codeOf(results.standings.find((one) => one.learner === name && one.lesson === lesson)!.best!.key).listings,
   )
   const shapes = code.map(
-    (listings) => new Set(listings.flatMap(({ lines }) => lines.filter(({ isChanged }) => isChanged).map(shapeOf))),
+    (listings) =>
+      new Set(listings.flatMap(({ lines }) => lines.filter(({ isChanged }) => isChanged).map(normaliseCodeLine))),
   )
   const sides = learners.map((name, i) => {
     const figures = code[i]!.map((listing) =>
-      codeOf(listing, (line) =>
-        !line.isChanged ? '' : shapeOf(line) !== '' && shapes[1 - i]!.has(shapeOf(line)) ? 'shared' : 'changed',
+      renderCodeListing(listing, (line) =>
+        !line.isChanged
+          ? ''
+          : normaliseCodeLine(line) !== '' && shapes[1 - i]!.has(normaliseCodeLine(line))
+            ? 'shared'
+            : 'changed',
       ),
     )
     return html`<section><h2><a href="../${learnerFile(name)}">${name}</a></h2>${figures}</section>`
@@ -36,7 +41,7 @@ function pairPage(report: Report, { lesson, learners, share }: Similar): string 
     look,
     learners.join(' and '),
     html`<h1>${share}% in common</h1>
-<p class="soft">${titleOf(results, lesson)}. Lines marked = are in both submissions, apart from names, strings and comments. Lines marked + are in only one. The rest is the starter.</p>
+<p class="soft">${getLessonTitle(results, lesson)}. Lines marked = are in both submissions, apart from names, strings and comments. Lines marked + are in only one. The rest is the starter.</p>
 <div class="columns">${sides}</div>`,
     '../index.html',
   )

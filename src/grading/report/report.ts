@@ -1,14 +1,14 @@
 import { slug } from '../../course/lesson/slug.ts'
-import { round } from '../best-attempt.ts'
+import { roundPoints } from '../best-attempt.ts'
 import { digest } from '../grader.ts'
 import type { Results } from '../results.ts'
 import type { Listing } from './code.ts'
-import type { Look } from './html.ts'
+import type { ReportBranding } from './html.ts'
 
 /** What the pages are made of. */
 export interface Report {
   results: Results
-  look: Look
+  look: ReportBranding
   /** The learner's code, by the key of a grade. */
   codeOf(key: string): { listings: Listing[]; more: number }
   /** The time zone in which a lesson's time `at` is shown, as its offset from UTC in ms. */
@@ -36,7 +36,7 @@ export function byLearner({ learners, standings, ungraded, missing, excused }: R
 }
 
 /** A lesson for which nothing was submitted counts as 0. One that is excused, or has no grade yet, does not count. */
-export function totalOf(
+export function sumLearnerPoints(
   { lessons }: Results,
   { standings, missing }: LearnerResults,
 ): { points: number; pointsMax: number } {
@@ -47,17 +47,17 @@ export function totalOf(
       .map(({ pointsMax }) => ({ points: 0, pointsMax })),
   ]
   return {
-    points: round(all.reduce((sum, { points }) => sum + points, 0)),
+    points: roundPoints(all.reduce((sum, { points }) => sum + points, 0)),
     pointsMax: all.reduce((sum, { pointsMax }) => sum + pointsMax, 0),
   }
 }
 
 /** Different names may become equal as file names, so part of their digest is added. */
-export const fileNameOf = (learner: string): string =>
+export const toLearnerFileName = (learner: string): string =>
   `${slug(learner).slice(0, 60) || 'learner'}-${digest(learner).slice(0, 6)}`
-export const learnerFile = (learner: string): string => `learners/${fileNameOf(learner)}.html`
+export const learnerFile = (learner: string): string => `learners/${toLearnerFileName(learner)}.html`
 export const pairFile = ({ lesson, learners }: Results['similar'][number]): string =>
   `similar/pair-${digest([lesson, learners]).slice(0, 12)}.html`
 
-export const titleOf = ({ lessons }: Results, lesson: string): string =>
+export const getLessonTitle = ({ lessons }: Results, lesson: string): string =>
   lessons.find(({ id }) => id === lesson)?.title ?? lesson

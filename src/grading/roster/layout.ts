@@ -1,5 +1,5 @@
 import type { Row } from '../csv.ts'
-import { textIn, type Table } from '../spreadsheet.ts'
+import { readCellText, type Table } from '../spreadsheet.ts'
 
 /** Which platform has exported a table, and which of its columns say who a row is about. */
 export interface Layout {
@@ -23,8 +23,8 @@ const FULL =
 /** "Participant 17" in any language. Source: Moodle, mod/assign/gradingtable.php, col_recordid */
 export const participantNumber = (cell: string): string | undefined => /^\p{L}[^\d@]*?(\d+)$/u.exec(cell)?.[1]
 
-export function layoutOf({ head, rows }: Table): Layout {
-  const titles = head.map((title) => textIn(title).toLowerCase().replaceAll('_', ' '))
+export function detectTableLayout({ head, rows }: Table): Layout {
+  const titles = head.map((title) => readCellText(title).toLowerCase().replaceAll('_', ' '))
   const columns = titles.map((_, i) => i)
   const find = (pattern: RegExp): number => titles.findIndex((title) => pattern.test(title))
 
@@ -33,18 +33,18 @@ export function layoutOf({ head, rows }: Table): Layout {
   if (titles[isSplit ? 2 : 1] === 'id' && (isSplit || titles[0]!.includes('student'))) {
     const id = isSplit ? 2 : 1
     const ids = columns.filter((i) => i === id || /^(sis (user|login) id|integration id)$/.test(titles[i]!))
-    const maxima = rows.find(({ cells }) => /points possible/i.test(textIn(cells[0])))
-    const people = rows.filter((row) => row !== maxima && [0, ...ids].some((i) => textIn(row.cells[i]) !== ''))
+    const maxima = rows.find(({ cells }) => /points possible/i.test(readCellText(cells[0])))
+    const people = rows.filter((row) => row !== maxima && [0, ...ids].some((i) => readCellText(row.cells[i]) !== ''))
     return { kind: 'canvas', names: isSplit ? [1, 0] : [0], ids, people, maxima }
   }
 
   const status = find(/^(status|statut|estado|stato)$/)
-  const prefixes = new Set(rows.map(({ cells }) => textIn(cells[0]).replace(/\d+$/, '')))
+  const prefixes = new Set(rows.map(({ cells }) => readCellText(cells[0]).replace(/\d+$/, '')))
   if (
     status > 0 &&
     head.length >= 6 &&
     prefixes.size === 1 &&
-    rows.every(({ cells }) => participantNumber(textIn(cells[0])))
+    rows.every(({ cells }) => participantNumber(readCellText(cells[0])))
   ) {
     return { kind: 'worksheet', names: status > 1 ? [1] : [], ids: columns.slice(2, status), people: rows }
   }
@@ -54,7 +54,7 @@ export function layoutOf({ head, rows }: Table): Layout {
   const graded = titles.findIndex(isGraded)
   const isId = (i: number): boolean => /login|user|\bid|mail|github|folder|file/.test(titles[i]!)
   const personal = columns.filter((i) => graded < 0 || i < graded || (isId(i) && !isGraded(titles[i]!)))
-  const isText = (i: number): boolean => rows.every(({ cells }) => !/[\d@]/.test(textIn(cells[i])))
+  const isText = (i: number): boolean => rows.every(({ cells }) => !/[\d@]/.test(readCellText(cells[i])))
   const [given, family, full] = [find(GIVEN), find(FAMILY), find(FULL)]
   const names =
     given >= 0 && family >= 0

@@ -1,5 +1,5 @@
 /** Somebody who can be looked up: by name, or by ids such as an address, a login or a number. */
-export interface Named {
+export interface NamedPerson {
   name: string
   ids: readonly string[]
 }
@@ -23,7 +23,7 @@ function squashed(name: string): string[] {
 }
 
 /** The ways to match a person with a text, the most reliable first. */
-const WAYS: { keys(person: Named): string[]; key(text: string): string }[] = [
+const WAYS: { keys(person: NamedPerson): string[]; key(text: string): string }[] = [
   { keys: ({ ids }) => ids.map(plain), key: plain },
   { keys: ({ name }) => [plain(name)], key: plain },
   { keys: ({ ids }) => ids.filter((id) => id.includes('@')).map((id) => plain(id.split('@')[0]!)), key: plain },
@@ -32,7 +32,7 @@ const WAYS: { keys(person: Named): string[]; key(text: string): string }[] = [
 ]
 
 /** Returns a function that finds everybody whom a text could mean, by the most reliable way that finds anybody. */
-export function lookUp<T extends Named>(people: readonly T[]): (text: string) => T[] {
+export function createPersonLookup<T extends NamedPerson>(people: readonly T[]): (text: string) => T[] {
   const indexes = WAYS.map(({ keys, key }) => {
     const byKey = new Map<string, Set<T>>()
     for (const person of people)

@@ -1,8 +1,8 @@
 import path from 'node:path'
 import { withoutCopyMark } from '../intake/lesson-names.ts'
-import { labelOf, NUMBERED, stemOf, type Owner } from '../intake/owner-from-file-name.ts'
+import { formatOwnerLabel, NUMBERED, stripFileExtension, type Owner } from '../intake/owner-from-file-name.ts'
 import type { Submission } from '../intake/submissions.ts'
-import { lookUp, nameKey } from './match-names.ts'
+import { createPersonLookup, nameKey } from './match-names.ts'
 import type { Person, Roster } from './roster.ts'
 
 /** One person, with everything that they have submitted. */
@@ -40,7 +40,11 @@ export class Learners {
       const candidates = owner.platform === '' ? byHand(owner.name, prefixes, roster) : roster.candidates(owner)
       if (owner.platform === 'moodle' && (namesakes.has(owner.name) || candidates.length > 1))
         return `${owner.name} (${owner.number})`
-      return candidates.length === 1 ? candidates[0]! : owner.platform === 'canvas' ? labelOf(owner) : owner.name
+      return candidates.length === 1
+        ? candidates[0]!
+        : owner.platform === 'canvas'
+          ? formatOwnerLabel(owner)
+          : owner.name
     }
     const groups = Map.groupBy(submissions, keyOf)
     // Canvas exports the account of its Student View like a real one.
@@ -57,7 +61,9 @@ export class Learners {
     const { compare } = new Intl.Collator('en')
     this.all = all.sort((a, b) => compare(a.name, b.name) || (a.name < b.name ? -1 : 1))
     this.shared = [...new Set([...namesakes, ...sameName.map(([name]) => name)])]
-    this.named = lookUp(this.all.map((learner) => Object.assign(learner, { ids: [...learner.ids, learner.name] })))
+    this.named = createPersonLookup(
+      this.all.map((learner) => Object.assign(learner, { ids: [...learner.ids, learner.name] })),
+    )
   }
 }
 
@@ -66,9 +72,9 @@ const ownerOf = ({ uploads }: Submission): Owner => uploads[0]!.owner
 function learnerOf(key: Person | string, submissions: Submission[]): Learner {
   const uploads = submissions.flatMap((submission) => submission.uploads)
   const aliases = uploads.flatMap(({ owner, place, isFolder }) => [
-    labelOf(owner),
+    formatOwnerLabel(owner),
     owner.name,
-    isFolder ? path.basename(place) : stemOf(path.basename(place)),
+    isFolder ? path.basename(place) : stripFileExtension(path.basename(place)),
     ...(owner.platform === 'moodle' ? [`${owner.name} (${owner.number})`] : [owner.number]),
   ])
   const moodleName = uploads.find(({ owner }) => owner.platform === 'moodle')?.owner.name

@@ -1,11 +1,11 @@
 import type { Row } from '../csv.ts'
-import { labelOf, type Owner } from '../intake/owner-from-file-name.ts'
-import { textIn, type Table } from '../spreadsheet.ts'
-import { layoutOf, participantNumber, type Layout } from './layout.ts'
-import { lookUp, nameKey, type Named } from './match-names.ts'
+import { formatOwnerLabel, type Owner } from '../intake/owner-from-file-name.ts'
+import { readCellText, type Table } from '../spreadsheet.ts'
+import { detectTableLayout, participantNumber, type Layout } from './layout.ts'
+import { createPersonLookup, nameKey, type NamedPerson } from './match-names.ts'
 
 /** A member of the class. */
-export interface Person extends Named {
+export interface Person extends NamedPerson {
   ids: string[]
   email?: string
   canvasId?: string
@@ -24,7 +24,7 @@ export class Roster {
 
   constructor(tables: readonly Table[]) {
     for (const table of tables) this.#add(peopleIn(table), table)
-    this.#byText = lookUp(this.people)
+    this.#byText = createPersonLookup(this.people)
     this.#byCanvasId = new Map(
       this.people.filter(({ canvasId }) => canvasId).map((person) => [person.canvasId, person]),
     )
@@ -43,7 +43,7 @@ export class Roster {
     if (owner.platform === '') return undefined
     const byNumber = (owner.platform === 'canvas' ? this.#byCanvasId : this.#byParticipant).get(owner.number)
     const labels = [
-      labelOf(owner),
+      formatOwnerLabel(owner),
       `${owner.name} (${owner.number})`,
       ...(owner.platform === 'canvas' && this.#byCanvasId.size === 0 ? [owner.number] : []),
     ]
@@ -90,10 +90,10 @@ const contradict = (a: Person, b: Person): boolean =>
   )
 
 function peopleIn(table: Table): Person[] {
-  const layout = layoutOf(table)
-  const valuesOf = ({ cells }: Row): string[] => layout.ids.map((i) => textIn(cells[i]))
+  const layout = detectTableLayout(table)
+  const valuesOf = ({ cells }: Row): string[] => layout.ids.map((i) => readCellText(cells[i]))
   // A value that several rows share, such as a group, identifies nobody.
-  const uses = layout.ids.map((i) => Map.groupBy(layout.people, ({ cells }) => textIn(cells[i])))
+  const uses = layout.ids.map((i) => Map.groupBy(layout.people, ({ cells }) => readCellText(cells[i])))
   return layout.people.map((row): Person => {
     const ids = [
       ...new Set(
@@ -101,20 +101,20 @@ function peopleIn(table: Table): Person[] {
       ),
     ]
     return {
-      name: nameIn(row, layout),
+      name: readFullName(row, layout),
       ids,
       rows: new Map([[table, row]]),
       email: ids.find((id) => /^[^\s@]+@[^\s@]+\.[^\s@]+$/.test(id)),
       canvasId: layout.kind === 'canvas' ? valuesOf(row)[0] || undefined : undefined,
-      participants: layout.kind === 'worksheet' ? [participantNumber(textIn(row.cells[0]))!] : [],
+      participants: layout.kind === 'worksheet' ? [participantNumber(readCellText(row.cells[0]))!] : [],
     }
   })
 }
 
 /** Turns "Doe, Jane" round, and keeps a suffix at the end: "Doe, Jane, Jr." is Jane Doe, Jr. */
-export function nameIn({ cells }: Row, { names }: Layout): string {
+export function readFullName({ cells }: Row, { names }: Layout): string {
   const name = names
-    .map((i) => textIn(cells[i]))
+    .map((i) => readCellText(cells[i]))
     .join(' ')
     .trim()
   return names.length === 1 && !/^[^,]+, *(jr|sr|i+|iv)\.?$/i.test(name)

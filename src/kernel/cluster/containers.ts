@@ -1,11 +1,11 @@
 import { ASSUMED_HEALTH } from '../../contract/lab.ts'
 import { TICK, type ProcessOutput, type StepResult } from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
-import { give } from '../inbox.ts'
+import { enqueueInput } from '../inbox.ts'
 import { emit, processAt, schedule, unschedule, type Kernel } from '../kernel.ts'
 import type { ProcessState } from '../state.ts'
 import { notify } from './notify.ts'
-import { diskOf, type PodState } from './pod-state.ts'
+import { findDataVolume, type PodState } from './pod-state.ts'
 
 /** [KU6] What happens inside a pod's container and concerns the kubelet: its commands, its processor time, its end. */
 
@@ -21,7 +21,7 @@ export function runCommand(k: Kernel, p: number, command: PodState['commands'][n
 function beginCommand(k: Kernel, p: number): void {
   const process = processAt(k, p)
   const { argv, timeout } = process.pod!.commands[0]!
-  give(k, p, { kind: 'check', argv, timeout })
+  enqueueInput(k, p, { kind: 'check', argv, timeout })
   const outcome = { ok: false, error: `command timed out: "${argv.join(' ')}"` } as const
   process.checkSeq = schedule(k, k.state.now + timeout, { kind: 'probed', p, generation: process.generation, outcome })
 }
@@ -64,7 +64,7 @@ export function onContainerExit(k: Kernel, process: ProcessState, code: number, 
   if (process.checkSeq !== undefined) unschedule(k, process.checkSeq)
   delete process.checkSeq
   pod.commands = []
-  const volume = diskOf(pod)
+  const volume = findDataVolume(pod)
   if (volume !== undefined && process.disk !== undefined) k.state.cluster!.disks[volume] = process.disk
   delete process.disk
   notify(k, { what: 'exit', pod: process.name, exit: { code, outOfMemory } })

@@ -1,12 +1,12 @@
 import type { ClusterHost, ContainerAction, PodContainer } from '../../contract/cluster.ts'
 import { nsToMs, type Ns } from '../../lib/time.ts'
-import { emit, processAt, roll, schedule, unschedule, type Kernel } from '../kernel.ts'
+import { emit, processAt, drawRandom, schedule, unschedule, type Kernel } from '../kernel.ts'
 import { exit, newProcess, stop } from '../lifecycle.ts'
 import { startPodRequest } from '../net/client.ts'
 import { replaceVolume } from '../volumes.ts'
 import { runCommand } from './containers.ts'
 import { notify } from './notify.ts'
-import { diskOf, type ClusterNotice } from './pod-state.ts'
+import { findDataVolume, type ClusterNotice } from './pod-state.ts'
 
 /** The kernel as a cluster's control plane sees it. Pods are added behind the other processes, so no index changes. */
 export function clusterHost(k: Kernel): ClusterHost {
@@ -27,7 +27,7 @@ export function clusterHost(k: Kernel): ClusterHost {
     },
     epoch: k.request.epoch,
     lab: k.request.lab,
-    random: (stream) => roll(k, `cluster/${stream}`),
+    random: (stream) => drawRandom(k, `cluster/${stream}`),
     wakeAt: (t) => wakeAt(k, t),
     emit: (kind, process, fields) => emit(k, kind, process, fields),
     addPod: (pod, workload) => addPod(k, at(pod), pod, workload),
@@ -95,7 +95,7 @@ function startContainer(k: Kernel, p: number, container: PodContainer): void {
   const earlier = pod.logs.filter((log) => log.container === container.name).slice(0, -1)
   pod.logs = [...pod.logs.filter((log) => !earlier.includes(log)), { container: container.name, text: '' }]
   for (const { name } of container.service.volumes ?? []) k.state.volumes[name] ??= {}
-  const volume = diskOf(pod)
+  const volume = findDataVolume(pod)
   if (volume !== undefined && container.service.broker) process.disk = k.state.cluster!.disks[volume]
   process.spawnToken = schedule(k, k.state.now, { kind: 'spawn', p, token: k.state.nextSeq })
 }

@@ -33,7 +33,7 @@ export type ClusterNotice =
 
 export const isRemoved = ({ pod }: { pod?: PodState }): boolean => pod?.isRemoved === true
 
-export function keepOutput({ logs }: PodState, text: string): void {
+export function appendPodLog({ logs }: PodState, text: string): void {
   const log = logs.at(-1)
   if (!log) return
   log.text += text
@@ -41,5 +41,5 @@ export function keepOutput({ logs }: PodState, text: string): void {
 }
 
 /** The volume on which a server in this container keeps its data: the first that it may write to. */
-export const diskOf = ({ container }: PodState): string | undefined =>
+export const findDataVolume = ({ container }: PodState): string | undefined =>
   container?.service.volumes?.find(({ readOnly }) => !readOnly)?.name

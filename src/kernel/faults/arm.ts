@@ -5,21 +5,21 @@ import { msToNs } from '../../lib/time.ts'
 import { isRemoved } from '../cluster/pod-state.ts'
 import { emit, schedule, unschedule, type Kernel } from '../kernel.ts'
 import type { FaultState } from '../state.ts'
-import { tellBrokers } from './broker.ts'
-import { jump, retime } from './clock-skew.ts'
+import { notifyBrokers } from './broker.ts'
+import { jumpWallClocks, applyClockFaults } from './clock-skew.ts'
 import { closeOpenConns } from './connection-faults.ts'
 import { undoFault } from './undo-fault.ts'
-import { tellLimits } from './resource-limits.ts'
-import { choose } from './scope.ts'
+import { broadcastLimits } from './resource-limits.ts'
+import { chooseTargets } from './scope.ts'
 import { armTrigger } from './fault-triggers.ts'
 import { isTriggered } from './process-faults.ts'
-import { tellSwitchPlans } from './thread-switches.ts'
+import { broadcastSwitchPlans } from './thread-switches.ts'
 
 /** Arms a fault, last in the order. It replaces a fault with the same id. */
 export function arm(k: Kernel, id: string, spec: FaultSpec, scope: FaultScope): void {
   const former = take(k, id)
   if (former) undoFault(k, former)
-  const chosen = choose(k, id, scope)
+  const chosen = chooseTargets(k, id, scope)
   warnOfNoEffect(k, id, spec, scope, chosen)
   const arming = k.state.nextSeq++
   const expireSeq =
@@ -49,11 +49,11 @@ export function arm(k: Kernel, id: string, spec: FaultSpec, scope: FaultScope): 
 function takeEffect(k: Kernel, fault: FaultState): void {
   if (isTriggered(fault)) armTrigger(k, fault)
   else if (fault.spec.type === 'down') closeOpenConns(k, fault)
-  else if (fault.spec.type === 'clock_skew') retime(k)
-  else if (fault.spec.type === 'clock_jump') jump(k, fault, fault.spec.offset)
-  else if (isBrokerFault(fault.spec.type)) tellBrokers(k, fault, false)
-  else if (fault.spec.type === 'memory_limit' || fault.spec.type === 'disk_full') tellLimits(k, fault)
-  else if (fault.spec.type === 'thread_switches') tellSwitchPlans(k, fault)
+  else if (fault.spec.type === 'clock_skew') applyClockFaults(k)
+  else if (fault.spec.type === 'clock_jump') jumpWallClocks(k, fault, fault.spec.offset)
+  else if (isBrokerFault(fault.spec.type)) notifyBrokers(k, fault, false)
+  else if (fault.spec.type === 'memory_limit' || fault.spec.type === 'disk_full') broadcastLimits(k, fault)
+  else if (fault.spec.type === 'thread_switches') broadcastSwitchPlans(k, fault)
 }
 
 export function clear(k: Kernel, id: string, reason: 'command' | 'duration'): void {

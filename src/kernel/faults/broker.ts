@@ -1,10 +1,10 @@
 import { isBrokerFault } from '../../contract/fault-targets.ts'
 import { isBus } from '../../contract/servers.ts'
 import type { BrokerFault } from '../../contract/faults-broker.ts'
-import { give } from '../inbox.ts'
+import { enqueueInput } from '../inbox.ts'
 import { emit, processAt, type Kernel } from '../kernel.ts'
 import type { FaultState } from '../state.ts'
-import { isIn } from './scope.ts'
+import { affectsProcess } from './scope.ts'
 
 type Held = FaultState & { spec: BrokerFault }
 const isHeld = (fault: FaultState): fault is Held => isBrokerFault(fault.spec.type)
@@ -13,21 +13,21 @@ const isHeld = (fault: FaultState): fault is Held => isBrokerFault(fault.spec.ty
 const ONCE: ReadonlySet<string> = new Set(['poison', 'leader_election', 'eviction'])
 
 /** [F26-F33] Tells the brokers in its scope that a fault begins or ends. */
-export function tellBrokers(k: Kernel, fault: FaultState, over: boolean): void {
+export function notifyBrokers(k: Kernel, fault: FaultState, over: boolean): void {
   if (!isHeld(fault)) return
   for (const [p, process] of k.state.processes.entries()) {
-    if (process.phase !== 'running' || !isBus(process.spec.server) || !isIn(fault, process)) continue
-    give(k, p, over ? { kind: 'fault_over', id: fault.id } : { kind: 'fault', id: fault.id, spec: fault.spec })
+    if (process.phase !== 'running' || !isBus(process.spec.server) || !affectsProcess(fault, process)) continue
+    enqueueInput(k, p, over ? { kind: 'fault_over', id: fault.id } : { kind: 'fault', id: fault.id, spec: fault.spec })
   }
 }
 
 /** Tells a starting broker which lasting faults are armed. */
-export function giveBrokerFaults(k: Kernel, p: number): void {
+export function sendBrokerFaults(k: Kernel, p: number): void {
   const process = processAt(k, p)
   if (!isBus(process.spec.server)) return
   for (const fault of k.state.faults) {
-    if (isHeld(fault) && isIn(fault, process) && !ONCE.has(fault.spec.type))
-      give(k, p, { kind: 'fault', id: fault.id, spec: fault.spec })
+    if (isHeld(fault) && affectsProcess(fault, process) && !ONCE.has(fault.spec.type))
+      enqueueInput(k, p, { kind: 'fault', id: fault.id, spec: fault.spec })
   }
 }
 

@@ -4,7 +4,7 @@ import { schedule, type Kernel } from '../kernel.ts'
 import type { Conn } from '../net/connection-state.ts'
 import type { FaultState } from '../state.ts'
 import type { Rule } from './rule.ts'
-import { flows, isToxic, onLink, tellHit } from './scope.ts'
+import { matchesDirection, isToxic, onLink, logConnectionHit } from './scope.ts'
 
 /**
  * [F3] Sends an RST to both ends `timeout` after the first byte. That byte and everything after it vanish, as in
@@ -14,34 +14,34 @@ export const resetPeer: Rule<SpecOf<'reset_peer'>> = (k, fault, { conn, dir, wha
   if (what !== 'data') return null
   const timeout = fault.spec.timeout ?? 0
   if (timeout === 0) {
-    tellHit(k, fault, conn, 'reset')
+    logConnectionHit(k, fault, conn, 'reset')
     return { action: 'reset' }
   }
   startTimer(k, fault, conn, dir, 'reset', timeout)
-  tellHit(k, fault, conn, 'swallowed')
+  logConnectionHit(k, fault, conn, 'swallowed')
   return { action: 'swallow' }
 }
 
 /** [F4] A black hole: all written data vanishes. The connection is closed after `timeout`; 0 means never. */
 export const timeout: Rule<SpecOf<'timeout'>> = (k, fault, { conn, dir, what }) => {
-  if (what !== 'data' || !flows(fault.spec.direction, dir)) return null
+  if (what !== 'data' || !matchesDirection(fault.spec.direction, dir)) return null
   const after = fault.spec.timeout ?? 0
   if (after > 0) startTimer(k, fault, conn, dir, 'close', after)
-  tellHit(k, fault, conn, 'swallowed')
+  logConnectionHit(k, fault, conn, 'swallowed')
   return { action: 'swallow' }
 }
 
 /** [F5] The far end is unreachable: new connections are refused. (Arming the fault closed the open ones.) */
 export const down: Rule<SpecOf<'down'>> = (k, fault, { conn, what }) => {
   if (what !== 'syn' && what !== 'synack' && what !== 'open') return null
-  tellHit(k, fault, conn, 'refused')
+  logConnectionHit(k, fault, conn, 'refused')
   return { action: what === 'open' ? 'reset' : 'refuse' }
 }
 
 /** [F12] The end of a stream takes longer to arrive. */
 export const slowClose: Rule<SpecOf<'slow_close'>> = (k, fault, { conn, dir, what }) => {
-  if (what !== 'fin' || !flows(fault.spec.direction, dir)) return null
-  tellHit(k, fault, conn, 'closes later')
+  if (what !== 'fin' || !matchesDirection(fault.spec.direction, dir)) return null
+  logConnectionHit(k, fault, conn, 'closes later')
   return { action: 'delay', delay: msToNs(fault.spec.delay) }
 }
 
@@ -49,7 +49,7 @@ export function closeOpenConns(k: Kernel, fault: FaultState): void {
   for (const conn of k.state.conns.values()) {
     if (conn.loopback || conn.phase !== 'open' || !onLink(fault, conn)) continue
     if (!isToxic(k, fault, conn.id, fault.scope.toxicity ?? 1)) continue
-    tellHit(k, fault, conn, 'closed')
+    logConnectionHit(k, fault, conn, 'closed')
     cut(k, fault, conn, 'close', 0)
   }
 }

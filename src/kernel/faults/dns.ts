@@ -1,12 +1,12 @@
 import { emit, type Kernel } from '../kernel.ts'
-import { isToxic, names, type Named } from './scope.ts'
+import { isToxic, scopeIncludes, type ScopeTarget } from './scope.ts'
 
 /** [F13] How the resolver fails to answer this look-up: with an error, or not at all. null: it answers. */
-export function judgeLookup(k: Kernel, asker: Named, name: string): 'error' | 'timeout' | null {
+export function decideDnsFault(k: Kernel, asker: ScopeTarget, name: string): 'error' | 'timeout' | null {
   const lookup = k.state.nextLookup++
   for (const fault of k.state.faults) {
     const { spec, scope } = fault
-    if (spec.type !== 'dns' || !names(fault, 'from', asker)) continue
+    if (spec.type !== 'dns' || !scopeIncludes(fault, 'from', asker)) continue
     if (scope.to !== undefined && scope.to.toLowerCase() !== name) continue
     if (spec.names !== undefined && !spec.names.some((pattern) => isLike(name, pattern.toLowerCase()))) continue
     if (!isToxic(k, fault, lookup, scope.toxicity ?? 1)) continue

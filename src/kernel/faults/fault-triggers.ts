@@ -2,8 +2,8 @@ import type { LabEvent } from '../../contract/events.ts'
 import { msToNs } from '../../lib/time.ts'
 import { processAt, schedule, type Kernel } from '../kernel.ts'
 import type { FaultState } from '../state.ts'
-import { isTriggered, strike, type TriggeredFault } from './process-faults.ts'
-import { isIn } from './scope.ts'
+import { isTriggered, applyProcessFault, type TriggeredFault } from './process-faults.ts'
+import { affectsProcess } from './scope.ts'
 
 /** [F17] Arms a process fault. It begins at once, or after its delay. */
 export function armTrigger(k: Kernel, fault: TriggeredFault): void {
@@ -19,8 +19,8 @@ export function startTrigger(k: Kernel, fault: FaultState): void {
   // Only new events count.
   checkTriggers(k)
   for (const [p, process] of k.state.processes.entries()) {
-    if (!isIn(fault, process)) continue
-    if (at === undefined) strike(k, fault, p)
+    if (!affectsProcess(fault, process)) continue
+    if (at === undefined) applyProcessFault(k, fault, p)
     else fault.waiting[process.name] = nth
   }
 }
@@ -50,7 +50,7 @@ export function checkTriggers(k: Kernel): void {
 }
 
 /** [F17] `step`: a process is about to run a step. Returns true if the fault prevents that step. */
-export function strikesStep(k: Kernel, p: number): boolean {
+export function fireStepTriggers(k: Kernel, p: number): boolean {
   let struck = false
   for (const fault of [...k.state.faults]) {
     if (isTriggered(fault) && fault.spec.at === 'step') struck = countDown(k, fault, processAt(k, p).name) || struck
@@ -59,7 +59,7 @@ export function strikesStep(k: Kernel, p: number): boolean {
 }
 
 /** [F17] `file`: a process has written a file. Calls `before` before the fault strikes. */
-export function strikesFile(k: Kernel, p: number, before: () => void): void {
+export function fireFileTriggers(k: Kernel, p: number, before: () => void): void {
   const { name } = processAt(k, p)
   for (const fault of [...k.state.faults]) {
     if (!isTriggered(fault) || fault.spec.at !== 'file') continue
@@ -83,7 +83,7 @@ function countDown(k: Kernel, fault: TriggeredFault, name: string): boolean {
   fault.waiting[name] = left - 1
   if (left > 1) return false
   delete fault.waiting[name]
-  strike(
+  applyProcessFault(
     k,
     fault,
     k.state.processes.findIndex((process) => process.name === name),

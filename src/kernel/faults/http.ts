@@ -4,7 +4,7 @@ import { msToNs } from '../../lib/time.ts'
 import { emit, schedule, type Kernel } from '../kernel.ts'
 import type { Conn, Exchange } from '../net/connection-state.ts'
 import type { FaultState } from '../state.ts'
-import { happens } from './probability.ts'
+import { shouldInject } from './probability.ts'
 import { onLink } from './scope.ts'
 import { hasQueue, hasRoom, type Throttle } from './throttle.ts'
 
@@ -31,7 +31,7 @@ type Ruling = 'pass' | 'hold'
  * is judged again when it is released; only the faults after that one are asked then. `token` belongs to the gate at
  * which the request would wait.
  */
-export function judgeRequest(k: Kernel, conn: Conn, exchange: Exchange, token: number): Ruling {
+export function decideHttpFault(k: Kernel, conn: Conn, exchange: Exchange, token: number): Ruling {
   for (const fault of k.state.faults) {
     if (!isHttp(fault) || fault.arming <= exchange.asked || !onLink(fault, conn)) continue
     exchange.asked = fault.arming
@@ -50,7 +50,7 @@ function rule(k: Kernel, fault: HttpFault, conn: Conn, exchange: Exchange, token
   if (spec.type === 'throttle') return throttle(k, fault as Throttle, of)
   const percent = spec.type === 'http_abort' || spec.type === 'http_delay' ? (spec.percentage ?? 100) : spec.percent
   const correlation = 'correlation' in spec ? spec.correlation : undefined
-  const touched = wanted && happens(k, fault, exchange.id, (scope.toxicity ?? 1) * (percent / 100), correlation)
+  const touched = wanted && shouldInject(k, fault, exchange.id, (scope.toxicity ?? 1) * (percent / 100), correlation)
   if (spec.type === 'reorder') return reorder(k, fault as HttpFault & { spec: SpecOf<'reorder'> }, of, touched)
   if (!touched) return 'pass'
   if (spec.type === 'http_abort') {
@@ -122,7 +122,7 @@ const open = (k: Kernel, { conn, token }: Of, ms: number): void => {
 }
 
 /** The proxy's own response, as Envoy words it unless the fault has a body. */
-export function abortAnswer(
+export function buildAbortResponse(
   exchange: Exchange,
   { fault, status, why, json }: NonNullable<Exchange['abort']>,
 ): Uint8Array {

@@ -2,23 +2,23 @@ import type { SpecOf } from '../../contract/faults.ts'
 import { msToNs } from '../../lib/time.ts'
 import type { Kernel } from '../kernel.ts'
 import type { FaultState } from '../state.ts'
-import { dice, thrown } from './probability.ts'
+import { createFaultRng, drawCorrelated } from './probability.ts'
 import type { Rule } from './rule.ts'
-import { flows, tellHit } from './scope.ts'
+import { matchesDirection, logConnectionHit } from './scope.ts'
 
 /** [F1] Delays every packet by `latency`, plus or minus `jitter` times a random factor of the chosen distribution. */
 export const latency: Rule<SpecOf<'latency'>> = (k, fault, { conn, dir }) => {
   const { latency: ms, jitter = 0, direction } = fault.spec
-  if (!flows(direction, dir)) return null
+  if (!matchesDirection(direction, dir)) return null
   const drift = jitter > 0 ? deviate(k, fault) * jitter : 0
-  tellHit(k, fault, conn, 'delayed')
+  logConnectionHit(k, fault, conn, 'delayed')
   return { action: 'delay', delay: Math.max(0, msToNs(ms + drift)) }
 }
 
 function deviate(k: Kernel, fault: FaultState & { spec: SpecOf<'latency'> }): number {
-  const next = dice(k, fault)
+  const next = createFaultRng(k, fault)
   const { distribution = 'uniform', correlation } = fault.spec
-  return thrown(k, fault, correlation, () => Math.min(4, DEVIATES[distribution](next)))
+  return drawCorrelated(k, fault, correlation, () => Math.min(4, DEVIATES[distribution](next)))
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { SpecOf } from '../../contract/faults.ts'
-import { other } from '../net/connection-state.ts'
+import { otherSide } from '../net/connection-state.ts'
 import type { Rule } from './rule.ts'
-import { names, tellHit } from './scope.ts'
+import { scopeIncludes, logConnectionHit } from './scope.ts'
 
 /**
  * [F6] A network partition: packets between two hosts are dropped or held, whichever host opened the connection. `to`
@@ -9,11 +9,11 @@ import { names, tellHit } from './scope.ts'
  */
 export const partition: Rule<SpecOf<'partition'>> = (k, fault, { conn, dir }) => {
   const source = conn.ends[dir]
-  const target = conn.ends[other(dir)]
-  const along = names(fault, 'from', source) && names(fault, 'to', target)
-  const against = names(fault, 'from', target) && names(fault, 'to', source)
+  const target = conn.ends[otherSide(dir)]
+  const along = scopeIncludes(fault, 'from', source) && scopeIncludes(fault, 'to', target)
+  const against = scopeIncludes(fault, 'from', target) && scopeIncludes(fault, 'to', source)
   const { direction = 'both', hold = false } = fault.spec
   if (!(direction !== 'from' && along) && !(direction !== 'to' && against)) return null
-  tellHit(k, fault, conn, hold ? 'held' : 'dropped')
+  logConnectionHit(k, fault, conn, hold ? 'held' : 'dropped')
   return { action: hold ? 'hold' : 'lost' }
 }

@@ -1,4 +1,4 @@
-import { roll, type Kernel } from '../kernel.ts'
+import { drawRandom, type Kernel } from '../kernel.ts'
 import type { FaultState } from '../state.ts'
 import { isToxic } from './scope.ts'
 
@@ -7,20 +7,25 @@ import { isToxic } from './scope.ts'
  * repeats the previous one, so what happens to one packet is likelier for the next, as in netem. Unlike netem's
  * weighted mean, this keeps the configured shares.
  */
-export function thrown(k: Kernel, fault: FaultState, correlation: number | undefined, fresh: () => number): number {
+export function drawCorrelated(
+  k: Kernel,
+  fault: FaultState,
+  correlation: number | undefined,
+  fresh: () => number,
+): number {
   if (!correlation) return fresh()
-  const repeats = fault.last !== null && roll(k, `fault/${fault.id}`) * 100 < correlation
+  const repeats = fault.last !== null && drawRandom(k, `fault/${fault.id}`) * 100 < correlation
   fault.last = repeats && fault.last !== null ? fault.last : fresh()
   return fault.last
 }
 
-export const dice = (k: Kernel, fault: FaultState) => (): number => roll(k, `fault/${fault.id}`)
+export const createFaultRng = (k: Kernel, fault: FaultState) => (): number => drawRandom(k, `fault/${fault.id}`)
 
 /**
  * Whether a fault affects this request. The answer depends only on the request's number, or, with a correlation, also
  * on the previous request.
  */
-export function happens(
+export function shouldInject(
   k: Kernel,
   fault: FaultState,
   id: number,
@@ -28,5 +33,5 @@ export function happens(
   correlation: number | undefined,
 ): boolean {
   if (!correlation) return isToxic(k, fault, id, share)
-  return thrown(k, fault, correlation, dice(k, fault)) < share
+  return drawCorrelated(k, fault, correlation, createFaultRng(k, fault)) < share
 }

@@ -4,7 +4,7 @@ import { msToNs } from '../../lib/time.ts'
 import { processAt, type Kernel } from '../kernel.ts'
 import { crash, restart } from '../lifecycle.ts'
 import type { FaultState } from '../state.ts'
-import { tellProcess } from './scope.ts'
+import { logProcessHit } from './scope.ts'
 
 type TriggeredSpec = Extract<FaultSpec, { type: 'crash' | 'restart' | 'hang' | 'slow' }>
 export type TriggeredFault = FaultState & { spec: TriggeredSpec }
@@ -13,16 +13,16 @@ export const isTriggered = (fault: FaultState): fault is TriggeredFault =>
   isProcessFault(fault.spec.type) && ['crash', 'restart', 'hang', 'slow'].includes(fault.spec.type)
 
 /** Applies the fault to a process. */
-export function strike(k: Kernel, fault: TriggeredFault, p: number): void {
+export function applyProcessFault(k: Kernel, fault: TriggeredFault, p: number): void {
   const process = processAt(k, p)
   const { spec } = fault
   fault.struck.push({ name: process.name, generation: process.generation })
   // A slowdown is reported only after it has happened.
   if (spec.type === 'slow') return
   if (process.phase === 'exited' && spec.type !== 'restart') return
-  if (spec.type === 'hang') tellProcess(k, fault, process, 'stopped')
+  if (spec.type === 'hang') logProcessHit(k, fault, process, 'stopped')
   else {
-    tellProcess(k, fault, process, spec.type === 'crash' ? 'killed' : `restarted after ${spec.delay ?? 0} ms`)
+    logProcessHit(k, fault, process, spec.type === 'crash' ? 'killed' : `restarted after ${spec.delay ?? 0} ms`)
     if (spec.type === 'crash') crash(k, p)
     else restart(k, p, msToNs(spec.delay ?? 0))
   }

@@ -1,7 +1,7 @@
 import { TICK, type StepResult } from '../../contract/process.ts'
 import { msToNs, type Ns } from '../../lib/time.ts'
 import { processAt, type Kernel } from '../kernel.ts'
-import { tellProcess } from './scope.ts'
+import { logProcessHit } from './scope.ts'
 
 /** The processor time assumed for a step if nothing has measured it: 0.1 ms. */
 const UNCOUNTED = 10
@@ -15,7 +15,7 @@ export function stepCost(k: Kernel, p: number, result: StepResult): Ns {
     const { spec } = fault
     if (spec.type !== 'slow' || !fault.struck.some((one) => one.name === process.name)) continue
     cost += msToNs(spec.delay ?? 0) + Math.round(((spec.factor ?? 1) - 1) * (result.ticks ?? UNCOUNTED) * TICK)
-    tellProcess(k, fault, process, 'slowed down')
+    logProcessHit(k, fault, process, 'slowed down')
   }
   return cost
 }

@@ -1,10 +1,10 @@
-import { serverOf } from '../../contract/lab.ts'
+import { getServerSystem } from '../../contract/lab.ts'
 import { SWITCH_PLACE, type SwitchPlan } from '../../contract/thread-switches.ts'
 import { msToNs } from '../../lib/time.ts'
-import { give } from '../inbox.ts'
-import { emit, processAt, serviceFor, type Kernel } from '../kernel.ts'
+import { enqueueInput } from '../inbox.ts'
+import { emit, processAt, getProcessService, type Kernel } from '../kernel.ts'
 import type { FaultState, ProcessState } from '../state.ts'
-import { isIn, tellProcess } from './scope.ts'
+import { affectsProcess, logProcessHit } from './scope.ts'
 import type { ProcessOutput } from '../../contract/process.ts'
 
 /** In ms. It is short enough for dozens of threads to take turns at a lock within the usual timeouts. */
@@ -19,7 +19,7 @@ function placeOf(text: string): NonNullable<SwitchPlan['at']>[number] {
 
 /** [F35] If several faults switch a process's threads, the latest one applies. */
 const faultIn = (k: Kernel, process: ProcessState): FaultState | undefined =>
-  k.state.faults.findLast((fault) => fault.spec.type === 'thread_switches' && isIn(fault, process))
+  k.state.faults.findLast((fault) => fault.spec.type === 'thread_switches' && affectsProcess(fault, process))
 
 /** Logs a switch that a process has made. */
 export function onSwitched(
@@ -28,7 +28,7 @@ export function onSwitched(
   { file, line, visit, other }: Extract<ProcessOutput, { kind: 'switched' }>,
 ): void {
   const fault = faultIn(k, process)
-  if (fault) tellProcess(k, fault, process, 'switched threads')
+  if (fault) logProcessHit(k, fault, process, 'switched threads')
   emit(k, 'thread.switch', process.name, { file, line, visit, other })
 }
 
@@ -47,18 +47,18 @@ function planOf(k: Kernel, p: number): SwitchPlan | null {
 /** Simulated servers have no threads. The environments of a function do run Python. */
 export function runsPython(k: Kernel, p: number): boolean {
   const process = processAt(k, p)
-  return Boolean(process.execution) || serverOf(serviceFor(k, process)) === undefined
+  return Boolean(process.execution) || getServerSystem(getProcessService(k, process)) === undefined
 }
 
 /** Sends a process its plan before its program starts. */
-export function giveSwitchPlan(k: Kernel, p: number): void {
+export function sendSwitchPlan(k: Kernel, p: number): void {
   const plan = planOf(k, p)
-  if (plan !== null && runsPython(k, p)) give(k, p, { kind: 'switches', plan })
+  if (plan !== null && runsPython(k, p)) enqueueInput(k, p, { kind: 'switches', plan })
 }
 
 /** Sends the new plan to each running process that the fault affects, after it was injected or cleared. */
-export function tellSwitchPlans(k: Kernel, fault: FaultState): void {
+export function broadcastSwitchPlans(k: Kernel, fault: FaultState): void {
   for (const [p, process] of k.state.processes.entries())
-    if (process.phase === 'running' && isIn(fault, process) && runsPython(k, p))
-      give(k, p, { kind: 'switches', plan: planOf(k, p) })
+    if (process.phase === 'running' && affectsProcess(fault, process) && runsPython(k, p))
+      enqueueInput(k, p, { kind: 'switches', plan: planOf(k, p) })
 }

@@ -1,10 +1,10 @@
 import type { FaultSpec, SpecOf } from '../../contract/faults.ts'
 import { msToNs, type Ns } from '../../lib/time.ts'
-import { roll, type Kernel } from '../kernel.ts'
+import { drawRandom, type Kernel } from '../kernel.ts'
 import type { Conn, Pipe, Side } from '../net/connection-state.ts'
 import type { FaultState } from '../state.ts'
 import type { Rule } from './rule.ts'
-import { flows, isToxic, onLink, tellHit } from './scope.ts'
+import { matchesDirection, isToxic, onLink, logConnectionHit } from './scope.ts'
 
 /** Interval at which data passes a limited rate, as in Toxiproxy. */
 const TRICKLE_MS = 100
@@ -15,26 +15,26 @@ type Shaping = Extract<FaultSpec, { type: 'bandwidth' | 'slicer' | 'limit_data' 
 
 /** [F9] Limits the bytes per millisecond for each connection and direction. The rest waits. */
 export const bandwidth: Rule<SpecOf<'bandwidth'>> = (k, fault, { conn, dir, what, size }) => {
-  if (what !== 'data' || !flows(fault.spec.direction, dir)) return null
+  if (what !== 'data' || !matchesDirection(fault.spec.direction, dir)) return null
   const ledger = ledgerOf(conn.pipes[dir], fault)
   ledger.freeAt = Math.max(k.state.now, ledger.freeAt) + msToNs(size / fault.spec.rate)
-  tellHit(k, fault, conn, `slowed to ${fault.spec.rate} KB/s`)
+  logConnectionHit(k, fault, conn, `slowed to ${fault.spec.rate} KB/s`)
   return { action: 'delay', delay: ledger.freeAt - k.state.now }
 }
 
 /** [F10] Sends pieces at intervals of `delay` microseconds. */
 export const slicer: Rule<SpecOf<'slicer'>> = (k, fault, { conn, dir, what }) => {
-  if (what !== 'data' || !flows(fault.spec.direction, dir)) return null
+  if (what !== 'data' || !matchesDirection(fault.spec.direction, dir)) return null
   const ledger = ledgerOf(conn.pipes[dir], fault)
   const leaves = Math.max(k.state.now, ledger.freeAt)
   ledger.freeAt = leaves + msToNs((fault.spec.delay ?? 0) / 1000)
-  tellHit(k, fault, conn, 'sliced')
+  logConnectionHit(k, fault, conn, 'sliced')
   return { action: 'delay', delay: leaves - k.state.now }
 }
 
 /** [F11] Closes the connection after a number of bytes. */
 export const limitData: Rule<SpecOf<'limit_data'>> = (k, fault, { conn, dir, what, size }) => {
-  if (what !== 'data' || !flows(fault.spec.direction, dir)) return null
+  if (what !== 'data' || !matchesDirection(fault.spec.direction, dir)) return null
   const ledger = ledgerOf(conn.pipes[dir], fault)
   const left = fault.spec.bytes - ledger.passed
   if (size < left) {
@@ -64,11 +64,11 @@ const isShaping = (fault: FaultState): fault is FaultState & { spec: Shaping } =
  * The pieces in which data crosses a link: a slicer cuts it, a rate lets it trickle, or a limit ends it. null: in one
  * piece.
  */
-export function piecesOf(k: Kernel, conn: Conn, dir: Side, bytes: Uint8Array): Uint8Array[] | null {
+export function splitForShaping(k: Kernel, conn: Conn, dir: Side, bytes: Uint8Array): Uint8Array[] | null {
   if (k.state.faults.length === 0 || conn.loopback) return null
   let cuts: number[] = []
   for (const fault of k.state.faults) {
-    if (!isShaping(fault) || !flows(fault.spec.direction, dir) || !onLink(fault, conn)) continue
+    if (!isShaping(fault) || !matchesDirection(fault.spec.direction, dir) || !onLink(fault, conn)) continue
     if (!isToxic(k, fault, conn.id, fault.scope.toxicity ?? 1)) continue
     cuts = cuts.concat(cutsOf(k, fault, conn.pipes[dir], bytes.length))
   }
@@ -95,7 +95,7 @@ function cutsOf(k: Kernel, fault: FaultState & { spec: Shaping }, pipe: Pipe, si
  */
 function slice(k: Kernel, id: string, average: number, variation: number, start: number, end: number): number[] {
   if (end - start - average <= variation || end - start < 2) return []
-  const drift = variation === 0 ? 0 : Math.floor((roll(k, `fault/${id}`) * 2 - 1) * variation)
+  const drift = variation === 0 ? 0 : Math.floor((drawRandom(k, `fault/${id}`) * 2 - 1) * variation)
   const mid = Math.min(end - 1, Math.max(start + 1, start + Math.floor((end - start) / 2) + drift))
   return [...slice(k, id, average, variation, start, mid), mid, ...slice(k, id, average, variation, mid, end)]
 }

@@ -3,12 +3,12 @@ import { schedule, type Kernel } from '../kernel.ts'
 import type { FaultState, HeldPacket } from '../state.ts'
 import { deliverHeld, release } from '../net/tcp-transmission.ts'
 import { onSyn, sendRst, sendSyn } from '../net/tcp-connection.ts'
-import { tellBrokers } from './broker.ts'
-import { retime } from './clock-skew.ts'
+import { notifyBrokers } from './broker.ts'
+import { applyClockFaults } from './clock-skew.ts'
 import { isHung } from './hang.ts'
-import { tellLimits } from './resource-limits.ts'
+import { broadcastLimits } from './resource-limits.ts'
 import { onLink } from './scope.ts'
-import { tellSwitchPlans } from './thread-switches.ts'
+import { broadcastSwitchPlans } from './thread-switches.ts'
 
 /** Undoes a fault: everything that it held back continues, in its original order. */
 export function undoFault(k: Kernel, fault: FaultState): void {
@@ -28,14 +28,14 @@ export function undoFault(k: Kernel, fault: FaultState): void {
         )
       return
     case 'clock_skew':
-      retime(k)
+      applyClockFaults(k)
       return
     case 'memory_limit':
     case 'disk_full':
-      tellLimits(k, fault)
+      broadcastLimits(k, fault)
       return
     case 'thread_switches':
-      tellSwitchPlans(k, fault)
+      broadcastSwitchPlans(k, fault)
       return
     case 'leader_election':
     case 'slow_broker':
@@ -45,7 +45,7 @@ export function undoFault(k: Kernel, fault: FaultState): void {
     case 'poison':
     case 'full_queue':
     case 'eviction':
-      tellBrokers(k, fault, true)
+      notifyBrokers(k, fault, true)
       return
     case 'bandwidth':
     case 'slicer':

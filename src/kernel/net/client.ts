@@ -9,14 +9,14 @@ import { notify } from '../cluster/notify.ts'
 import { emit, processAt, schedule, unschedule, type Kernel } from '../kernel.ts'
 import type { Call, CallOutcome, Copy } from '../state.ts'
 import type { Conn, End } from './connection-state.ts'
-import { callerIp, isAddress, isLoopback, lookUp } from './dns.ts'
+import { callerIp, isAddress, isLoopback, queryResolver } from './dns.ts'
 import { callerSends } from './grpc-tap.ts'
 import { send } from './tcp-transmission.ts'
-import { publishedAt, unpublished } from './published-ports.ts'
+import { publishedAt, explainUnpublishedPort } from './published-ports.ts'
 import { CONNECT_ERRORS } from './socket-news.ts'
 import { close, dial, ephemeralPort } from './tcp-connection.ts'
 import { handshakeError } from './tls.ts'
-import { TLS_1_2, TLS_1_3, frameOf } from './tls-frames.ts'
+import { TLS_1_2, TLS_1_3, encodeTlsFrame } from './tls-frames.ts'
 import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
 /**
@@ -134,10 +134,10 @@ export function startPodRequest(k: Kernel, p: number, probe: PodRequest, timeout
 }
 
 /** No health check's response is as long. Whatever sends more runs into the timeout. */
-const LONGEST_HEALTH = 65_536
+const MAX_HEALTH_BYTES = 65_536
 
 function onHealthData(k: Kernel, call: Call, received: Uint8Array, bytes: Uint8Array): void {
-  if (received.length > LONGEST_HEALTH) return
+  if (received.length > MAX_HEALTH_BYTES) return
   call.received = concat([received, bytes])
   const response = healthResponse(call.received)
   if (response) end(k, call, { ok: true, status: 0, response })
@@ -185,12 +185,12 @@ function resolve(k: Kernel, call: Call): void {
     call.host = published.service
     call.port = published.port
   } else if (isLoopback(call.host)) {
-    fail(k, call, `${CALL_ERRORS.refused}: ${unpublished(k, call.port)}`)
+    fail(k, call, `${CALL_ERRORS.refused}: ${explainUnpublishedPort(k, call.port)}`)
     return
   }
   // The name is looked up now, although the answer arrives after the round trip, so the order of the requests decides
   // which replica each one gets.
-  const { addresses, after, why } = lookUp(k, { name: call.from, service: call.from }, null, call.host)
+  const { addresses, after, why } = queryResolver(k, { name: call.from, service: call.from }, null, call.host)
   schedule(k, k.state.now + after, { kind: 'call.dial', call: call.id, address: addresses[0] ?? null, why })
 }
 
@@ -258,7 +258,7 @@ function put(k: Kernel, conn: Conn, call: Call): void {
 /** Accepts any certificate, like `curl --insecure`: programs decide whom to trust. */
 function hello(call: Call): Uint8Array {
   const sni = isAddress(call.host) ? null : call.host
-  return frameOf({ type: 'client_hello', sni, alpn: ['http/1.1'], versions: [TLS_1_2, TLS_1_3] })
+  return encodeTlsFrame({ type: 'client_hello', sni, alpn: ['http/1.1'], versions: [TLS_1_2, TLS_1_3] })
 }
 
 /** Handles the server's answer to the handshake, or its refusal. */
@@ -266,7 +266,7 @@ function onHandshake(k: Kernel, conn: Conn, call: Call): void {
   const { tls } = conn
   if (tls.phase === 'failed') end(k, call, { ok: false, error: handshakeError(conn) })
   else if (tls.version !== 0 && call.secured === 'no') {
-    send(k, conn, 0, frameOf({ type: 'finished', chain: [] }))
+    send(k, conn, 0, encodeTlsFrame({ type: 'finished', chain: [] }))
     call.secured = tls.version === TLS_1_2 ? 'waits' : 'yes'
     if (call.secured === 'yes') put(k, conn, call)
   } else if (call.secured === 'waits' && tls.over[1]) {

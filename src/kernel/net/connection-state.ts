@@ -6,7 +6,7 @@ import type { Headers, HeaderTable } from '../../protocols/http2/hpack.ts'
 
 /** 0 is the end that connected, 1 the end that accepted. As a direction: from that end to the other. */
 export type Side = 0 | 1
-export const other = (side: Side): Side => (side === 0 ? 1 : 0)
+export const otherSide = (side: Side): Side => (side === 0 ? 1 : 0)
 
 export interface Conn {
   id: number

@@ -2,13 +2,13 @@ import type { Ns } from '../../lib/time.ts'
 import { emit, type Kernel } from '../kernel.ts'
 import { push } from '../../lib/priority-queue.ts'
 import type { KernelEvent } from '../state.ts'
-import { other, type Side } from './connection-state.ts'
+import { otherSide, type Side } from './connection-state.ts'
 
 /** The end of a connection at which an event arrives; null if the event is not a packet. */
 export function arrivesAt(event: KernelEvent): Side | null {
   switch (event.kind) {
     case 'segment':
-      return other(event.dir)
+      return otherSide(event.dir)
     case 'syn':
       return 1
     case 'synack':
@@ -35,6 +35,6 @@ export function delay(k: Kernel, id: number, to: Side, ns: Ns): void {
   const queue = k.state.queue.filter((event) => !late.includes(event))
   k.state.queue = []
   for (const event of [...queue, ...late.map((event) => ({ ...event, t: event.t + ns }))]) push(k.state.queue, event)
-  const pipe = conn.pipes[other(to)]
+  const pipe = conn.pipes[otherSide(to)]
   pipe.lastArrival = Math.max(pipe.lastArrival, ...late.map((event) => event.t + ns))
 }

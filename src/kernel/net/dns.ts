@@ -1,11 +1,11 @@
 import { PLATFORM_PORT } from '../../contract/functions.ts'
 import type { LabService } from '../../contract/lab.ts'
 import { isRemoved } from '../cluster/pod-state.ts'
-import { serviceOf, type Kernel } from '../kernel.ts'
+import { getLabService, type Kernel } from '../kernel.ts'
 import type { ProcessState } from '../state.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { judgeLookup } from '../faults/dns.ts'
-import type { Named } from '../faults/scope.ts'
+import { decideDnsFault } from '../faults/dns.ts'
+import type { ScopeTarget } from '../faults/scope.ts'
 import { DNS_ROUND_TRIP } from './link.ts'
 
 /** What an address or name resolves to. */
@@ -66,7 +66,7 @@ const hasAlias = ({ aliases = [] }: LabService, name: string, asker: LabService 
 function sees(k: Kernel, from: string | null, to: ProcessState): boolean {
   if (to.pod) return !isRemoved(to)
   const asker = k.request.lab.services.find(({ name, workload }) => name === from && !workload)
-  return !asker || share(asker, serviceOf(k.request.lab, to.service))
+  return !asker || share(asker, getLabService(k.request.lab, to.service))
 }
 
 /**
@@ -74,7 +74,7 @@ function sees(k: Kernel, from: string | null, to: ProcessState): boolean {
  * of the outside world, as a container's resolver would forward them. A name without a dot that is not a service does
  * not exist.
  */
-export function lookup(k: Kernel, from: string | null, asked: string): string[] {
+export function resolveHostname(k: Kernel, from: string | null, asked: string): string[] {
   const name = asked.toLowerCase().replace(/\.$/, '')
   if (isAddress(name)) return [name]
   if (isLoopback(name)) return ['127.0.0.1']
@@ -98,7 +98,7 @@ export function lookup(k: Kernel, from: string | null, asked: string): string[] 
     replica && replica.service !== replica.name
       ? [replica]
       : known.filter(
-          (p) => p.service.toLowerCase() === name || hasAlias(serviceOf(k.request.lab, p.service), name, asker),
+          (p) => p.service.toLowerCase() === name || hasAlias(getLabService(k.request.lab, p.service), name, asker),
         )
   if (replicas.length > 0) {
     const seen = replicas.filter((p) => sees(k, from, p)).map((p) => p.ip)
@@ -139,7 +139,7 @@ export function loopbackAt(k: Kernel, p: number, port: number): number {
 const RESOLVER_TIMEOUT: Ns = 10 * SECOND
 
 /** The resolver's answer, and how long it takes. `why`: a fault kept the addresses back. */
-export interface Answer {
+export interface DnsAnswer {
   addresses: string[]
   after: Ns
   why: 'error' | 'timeout' | null
@@ -149,9 +149,9 @@ export interface Answer {
  * Looks up a name for a process or caller. `service` is the asker's service, or null for a caller that is on every
  * network.
  */
-export function lookUp(k: Kernel, asker: Named, service: string | null, asked: string): Answer {
+export function queryResolver(k: Kernel, asker: ScopeTarget, service: string | null, asked: string): DnsAnswer {
   const why =
-    isAddress(asked) || isLoopback(asked) ? null : judgeLookup(k, asker, asked.toLowerCase().replace(/\.$/, ''))
+    isAddress(asked) || isLoopback(asked) ? null : decideDnsFault(k, asker, asked.toLowerCase().replace(/\.$/, ''))
   if (why === 'timeout') return { addresses: [], after: RESOLVER_TIMEOUT, why }
-  return { addresses: why === null ? lookup(k, service, asked) : [], after: DNS_ROUND_TRIP, why }
+  return { addresses: why === null ? resolveHostname(k, service, asked) : [], after: DNS_ROUND_TRIP, why }
 }

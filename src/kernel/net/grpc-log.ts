@@ -1,14 +1,14 @@
-import { joined } from '../../lib/bytes.ts'
+import { concatOrReuse } from '../../lib/bytes.ts'
 import { MS } from '../../lib/time.ts'
-import { describeMessages, messagesIn } from '../../protocols/grpc/messages.ts'
+import { describeMessages, splitGrpcMessages } from '../../protocols/grpc/messages.ts'
 import { equivalentStatus } from '../../protocols/grpc/status.ts'
-import { BODY_KEPT } from '../../protocols/http/decoder.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { MAX_LOGGED_BODY_BYTES } from '../../protocols/http/decoder.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import type { Headers } from '../../protocols/http2/hpack.ts'
 import { signalOfMethod } from '../../protocols/otlp/grpc.ts'
-import { MOST_BYTES } from '../../protocols/otlp/unpack.ts'
+import { MAX_EXPORT_BYTES } from '../../protocols/otlp/unpack.ts'
 import { emit, type Kernel } from '../kernel.ts'
-import { asideOf } from '../worked-on.ts'
+import { toAside } from '../worked-on.ts'
 import type { Conn, GrpcCall, StreamBody } from './connection-state.ts'
 import { readSpans } from './otlp.ts'
 import { CALL_ERRORS, withLostRequest } from '../../contract/call-errors.ts'
@@ -17,15 +17,19 @@ import { CALL_ERRORS, withLostRequest } from '../../contract/call-errors.ts'
 
 export const carriesSpans = ({ exchange }: GrpcCall): boolean => signalOfMethod(exchange.path) === 'traces'
 
-export const newBody = (isWhole = false): StreamBody => ({ parts: [], size: 0, keep: isWhole ? MOST_BYTES : BODY_KEPT })
+export const newBody = (isWhole = false): StreamBody => ({
+  parts: [],
+  size: 0,
+  keep: isWhole ? MAX_EXPORT_BYTES : MAX_LOGGED_BODY_BYTES,
+})
 
-export function keep(body: StreamBody, data: Uint8Array): void {
+export function captureBody(body: StreamBody, data: Uint8Array): void {
   if (body.size < body.keep) body.parts.push(data.slice(0, body.keep - body.size))
   body.size += data.length
 }
 
 const shown = ({ parts, size }: StreamBody): { text: string; size: number } => ({
-  text: describeMessages(joined(parts).subarray(0, BODY_KEPT)).slice(0, BODY_KEPT),
+  text: describeMessages(concatOrReuse(parts).subarray(0, MAX_LOGGED_BODY_BYTES)).slice(0, MAX_LOGGED_BODY_BYTES),
   size,
 })
 
@@ -57,14 +61,14 @@ export function logRequest(k: Kernel, conn: Conn, call: GrpcCall): void {
     sent: exchange.sent,
     fault: conn.copyOf ?? undefined,
     scheme: conn.tls.phase === 'open' ? 'https' : undefined,
-    aside: carriesSpans(call) ? { ...asideOf(exchange.work), spans: spansOf(k, call) } : asideOf(exchange.work),
+    aside: carriesSpans(call) ? { ...toAside(exchange.work), spans: spansOf(k, call) } : toAside(exchange.work),
   })
   call.request = { parts: [], size: 0, keep: 0 }
 }
 
 function spansOf(k: Kernel, call: GrpcCall): ReturnType<typeof readSpans> {
-  const [message] = messagesIn(joined(call.request.parts))
-  const encoding = message?.isCompressed ? (headerOf(call, 'grpc-encoding') ?? '') : ''
+  const [message] = splitGrpcMessages(concatOrReuse(call.request.parts))
+  const encoding = message?.isCompressed ? (getHeader(call, 'grpc-encoding') ?? '') : ''
   return message ? readSpans(message.bytes, { headers: [['content-encoding', encoding]] }, k.request.epoch) : []
 }
 
@@ -72,7 +76,7 @@ function spansOf(k: Kernel, call: GrpcCall): ReturnType<typeof readSpans> {
 export function logResponse(k: Kernel, conn: Conn, call: GrpcCall, ended: number): number {
   logRequest(k, conn, call)
   const { responseHeaders: headers, responded } = call
-  const http = Number(headerOf({ headers }, ':status'))
+  const http = Number(getHeader({ headers }, ':status'))
   const status = equivalentStatus(headers) ?? (http >= 300 ? http : 500)
   emit(k, 'http.response', conn.ends[1].name, {
     ...partiesOf(conn, call),
@@ -99,8 +103,8 @@ export function logFailure(k: Kernel, conn: Conn, call: GrpcCall, error: string)
 const UNITS: Readonly<Record<string, number>> = { n: 1e-6, u: 1e-3, m: 1, S: 1000, M: 60_000, H: 3_600_000 }
 
 /** A caller resets a stream in the same way when its deadline has passed and when it cancels. The time tells which. */
-export function whyCancelled(k: Kernel, call: GrpcCall): string {
-  const timeout = headerOf(call, 'grpc-timeout') ?? ''
+export function describeCancellation(k: Kernel, call: GrpcCall): string {
+  const timeout = getHeader(call, 'grpc-timeout') ?? ''
   const ms = Number(timeout.slice(0, -1)) * (UNITS[timeout.slice(-1)] ?? Number.NaN)
   const waited = (k.state.now - call.exchange.sent) / MS
   return waited >= ms - 1

@@ -2,7 +2,7 @@ import { concat } from '../../lib/bytes.ts'
 import { msToNs } from '../../lib/time.ts'
 import { RESPONSE_HEAD, statusFromHttp, statusTrailers } from '../../protocols/grpc/status.ts'
 import {
-  credit,
+  windowUpdateFrame,
   DATA,
   END_STREAM,
   endsStream,
@@ -14,12 +14,12 @@ import {
   PREFACE,
   RST_STREAM,
   uint32,
-  uint32In,
+  readUint32,
   writeFrames,
   type Frame,
 } from '../../protocols/http2/frames.ts'
 import type { Headers } from '../../protocols/http2/hpack.ts'
-import { isProxied, judgeRequest } from '../faults/http.ts'
+import { isProxied, decideHttpFault } from '../faults/http.ts'
 import { schedule, type Kernel } from '../kernel.ts'
 import type { Conn, GrpcCall, Http2State } from './connection-state.ts'
 import { send } from './tcp-transmission.ts'
@@ -31,11 +31,11 @@ import { send } from './tcp-transmission.ts'
  */
 
 /** Asks the faults about a call whose headers have arrived, or that a fault has released. */
-export function judge(k: Kernel, conn: Conn, http2: Http2State, call: GrpcCall): void {
+export function applyCallFaults(k: Kernel, conn: Conn, http2: Http2State, call: GrpcCall): void {
   call.gate = null
   if (!isProxied(k, conn)) return
   const token = k.state.nextSeq++
-  if (judgeRequest(k, conn, call.exchange, token) === 'hold') call.gate = token
+  if (decideHttpFault(k, conn, call.exchange, token) === 'hold') call.gate = token
   const { abort } = call.exchange
   http2.isRewritten ||= call.gate !== null || abort !== null
   if (abort === null) return
@@ -50,10 +50,16 @@ export function judge(k: Kernel, conn: Conn, http2: Http2State, call: GrpcCall):
 const respond = (k: Kernel, conn: Conn, frame: Frame): void => send(k, conn, 1, writeFrames([frame]), true)
 
 /** Returns what the server gets for a frame of the caller. `headers`: those of a HEADERS frame. */
-export function passOn(k: Kernel, conn: Conn, http2: Http2State, frame: Frame, headers: Headers | null): Frame[] {
+export function forwardToServer(
+  k: Kernel,
+  conn: Conn,
+  http2: Http2State,
+  frame: Frame,
+  headers: Headers | null,
+): Frame[] {
   if (frame.stream === 0) return [frame]
   const call = http2.calls.get(frame.stream)
-  if (call && frame.type === RST_STREAM) forget(http2, call)
+  if (call && frame.type === RST_STREAM) removeCall(http2, call)
   if (call && call.gate !== null && frame.type !== RST_STREAM) {
     call.held.push({ frame, headers })
     return []
@@ -69,7 +75,7 @@ export function passOn(k: Kernel, conn: Conn, http2: Http2State, frame: Frame, h
   // The caller gets back the part of its window that the server will never see.
   const dropped = [frame, ...(call?.held.splice(0).map((one) => one.frame) ?? [])]
   const size = dropped.reduce((sum, { type, payload }) => sum + (type === DATA ? payload.length : 0), 0)
-  if (size > 0) respond(k, conn, credit(size))
+  if (size > 0) respond(k, conn, windowUpdateFrame(size))
   return []
 }
 
@@ -101,14 +107,14 @@ export function toCaller(http2: Http2State, frame: Frame): Frame | null {
 
 /** The caller repeats the calls above the stream that a GOAWAY names, so it must name the last one that is served. */
 function goAway({ calls }: Http2State, frame: Frame): Frame {
-  const last = uint32In(frame.payload)
+  const last = readUint32(frame.payload)
   if (last === LAST_STREAM) return frame
   const served = [...calls.values()].filter(({ serverStream }) => serverStream !== null && serverStream <= last)
   const stream = served.reduce((highest, call) => Math.max(highest, call.stream), 0)
   return { ...frame, payload: concat([uint32(stream), frame.payload.subarray(4)]) }
 }
 
-export function forget({ calls, byServerStream }: Http2State, { stream, serverStream }: GrpcCall): void {
+export function removeCall({ calls, byServerStream }: Http2State, { stream, serverStream }: GrpcCall): void {
   calls.delete(stream)
   if (serverStream !== null) byServerStream.delete(serverStream)
 }

@@ -1,9 +1,9 @@
 import { concat, sameBytes } from '../../lib/bytes.ts'
 import type { Ns } from '../../lib/time.ts'
 import { isGrpcCall } from '../../protocols/grpc/status.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import {
-  contentOf,
+  stripPadding,
   DATA,
   endsStream,
   frameReader,
@@ -11,7 +11,7 @@ import {
   PREFACE,
   readFrames,
   RST_STREAM,
-  uint32In,
+  readUint32,
   writeFrames,
   type Frame,
 } from '../../protocols/http2/frames.ts'
@@ -20,8 +20,16 @@ import { admit } from '../faults/throttle.ts'
 import { schedule, type Kernel } from '../kernel.ts'
 import { workSentAt } from '../worked-on.ts'
 import type { Conn, GrpcCall, Http2State, Segment } from './connection-state.ts'
-import { carriesSpans, keep, logFailure, logRequest, logResponse, newBody, whyCancelled } from './grpc-log.ts'
-import { forget, judge, passOn, toCaller } from './grpc-proxy.ts'
+import {
+  carriesSpans,
+  captureBody,
+  logFailure,
+  logRequest,
+  logResponse,
+  newBody,
+  describeCancellation,
+} from './grpc-log.ts'
+import { removeCall, applyCallFaults, forwardToServer, toCaller } from './grpc-proxy.ts'
 import { deliverInstead } from './tcp-transmission.ts'
 import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
@@ -32,9 +40,9 @@ import { CALL_ERRORS } from '../../contract/call-errors.ts'
  */
 
 /** The handshake of TLS may end in the write in which HTTP/2 begins. It is no longer than this. */
-const LONGEST_HANDSHAKE = 16_384
+const MAX_HANDSHAKE_BYTES = 16_384
 /** How many headers and trailers of a response are logged. The status is among the last. */
-const MOST_HEADERS = 500
+const MAX_LOGGED_HEADERS = 500
 
 /** Handles bytes that the connecting end is about to send. */
 export function callerSends(k: Kernel, conn: Conn, bytes: Uint8Array): void {
@@ -46,7 +54,7 @@ export function callerSends(k: Kernel, conn: Conn, bytes: Uint8Array): void {
     const call = http2.calls.get(frame.stream)
     if (frame.type === RST_STREAM && call) {
       http2.lastCancelled = frame.stream
-      fail(k, conn, call, whyCancelled(k, call))
+      fail(k, conn, call, describeCancellation(k, call))
     }
     if (frame.type !== HEADERS) continue
     const headers = decodeHeaders(http2.requestTable, frame.payload) ?? []
@@ -59,7 +67,7 @@ export function callerSends(k: Kernel, conn: Conn, bytes: Uint8Array): void {
 
 function startOfHttp2({ http: { req }, tls, quiet }: Conn, bytes: Uint8Array): number {
   if (quiet || req.phase !== 'head' || req.head !== null) return -1
-  const last = tls.phase === 'handshake' ? LONGEST_HANDSHAKE : 0
+  const last = tls.phase === 'handshake' ? MAX_HANDSHAKE_BYTES : 0
   for (let at = 0; at <= last && at < bytes.length; at++)
     if (bytes[at] === PREFACE[0] && sameBytes(bytes.subarray(at, at + PREFACE.length), PREFACE)) return at
   return -1
@@ -87,8 +95,8 @@ function newCall(k: Kernel, conn: Conn, stream: number, headers: Headers): GrpcC
   const call: GrpcCall = {
     exchange: {
       id: isGrpc ? k.state.nextExchange++ : 0,
-      method: headerOf({ headers }, ':method') ?? '',
-      path: headerOf({ headers }, ':path') ?? '',
+      method: getHeader({ headers }, ':method') ?? '',
+      path: getHeader({ headers }, ':path') ?? '',
       sent: now,
       abort: null,
       asked: -1,
@@ -125,11 +133,11 @@ export function framesArrived(k: Kernel, conn: Conn, http2: Http2State, bytes: U
     const headers = frame.type === HEADERS ? (http2.blocks.shift() ?? []) : null
     if (call) call.hasArrived ||= endsStream(frame)
     if (call && !call.isOver) {
-      if (frame.type === DATA) keep(call.request, contentOf(frame))
-      if (headers !== null && call.serverStream === null && call.gate === null) judge(k, conn, http2, call)
+      if (frame.type === DATA) captureBody(call.request, stripPadding(frame))
+      if (headers !== null && call.serverStream === null && call.gate === null) applyCallFaults(k, conn, http2, call)
       touched.add(call)
     }
-    passed.push(...passOn(k, conn, http2, frame, headers))
+    passed.push(...forwardToServer(k, conn, http2, frame, headers))
   }
   for (const call of touched) logIfDue(k, conn, call)
   deliverInstead(k, conn, 0, bytes.length, concat([preface, writeFrames(passed)]))
@@ -144,8 +152,8 @@ function logIfDue(k: Kernel, conn: Conn, call: GrpcCall): void {
 export function releaseCall(k: Kernel, conn: Conn, http2: Http2State, token: number): void {
   const call = [...http2.calls.values()].find(({ gate }) => gate === token)
   if (!call || call.isOver) return
-  judge(k, conn, http2, call)
-  const passed = call.held.splice(0).flatMap(({ frame, headers }) => passOn(k, conn, http2, frame, headers))
+  applyCallFaults(k, conn, http2, call)
+  const passed = call.held.splice(0).flatMap(({ frame, headers }) => forwardToServer(k, conn, http2, frame, headers))
   logIfDue(k, conn, call)
   deliverInstead(k, conn, 0, 0, writeFrames(passed))
 }
@@ -170,16 +178,16 @@ export function responseFramesArrived(
 }
 
 function readResponse(k: Kernel, conn: Conn, call: GrpcCall, frame: Frame, headers: Headers, sent: Ns): void {
-  if (frame.type === RST_STREAM) fail(k, conn, call, `${CALL_ERRORS.serverReset} ${uint32In(frame.payload)}`)
+  if (frame.type === RST_STREAM) fail(k, conn, call, `${CALL_ERRORS.serverReset} ${readUint32(frame.payload)}`)
   if (!call.isOver && (frame.type === HEADERS || frame.type === DATA)) {
     call.responded ??= sent
-    if (frame.type === HEADERS) call.responseHeaders = [...call.responseHeaders, ...headers].slice(-MOST_HEADERS)
-    if (frame.type === DATA) keep(call.response, contentOf(frame))
+    if (frame.type === HEADERS) call.responseHeaders = [...call.responseHeaders, ...headers].slice(-MAX_LOGGED_HEADERS)
+    if (frame.type === DATA) captureBody(call.response, stripPadding(frame))
     if (endsStream(frame)) complete(k, conn, call, sent)
   }
   // A stream whose request goes on remains open until either end resets it.
   if (frame.type === RST_STREAM || (endsStream(frame) && (call.hasArrived || call.serverStream === null)))
-    forget(conn.http.http2!, call)
+    removeCall(conn.http.http2!, call)
 }
 
 function complete(k: Kernel, conn: Conn, call: GrpcCall, sent: Ns): void {

@@ -1,13 +1,13 @@
-import { joined } from '../../lib/bytes.ts'
+import { concatOrReuse } from '../../lib/bytes.ts'
 import type { Aside } from '../../contract/events.ts'
 import { msToNs, type Ns } from '../../lib/time.ts'
-import { abortAnswer, isProxied, judgeRequest } from '../faults/http.ts'
+import { buildAbortResponse, isProxied, decideHttpFault } from '../faults/http.ts'
 import { admit } from '../faults/throttle.ts'
-import { asideOf, workSentAt } from '../worked-on.ts'
+import { toAside, workSentAt } from '../worked-on.ts'
 import { emit, schedule, type Kernel } from '../kernel.ts'
-import { MOST_BYTES } from '../../protocols/otlp/unpack.ts'
+import { MAX_EXPORT_BYTES } from '../../protocols/otlp/unpack.ts'
 import {
-  BODY_KEPT,
+  MAX_LOGGED_BODY_BYTES,
   advance,
   atMessageStart,
   bodyBytes,
@@ -17,11 +17,11 @@ import {
   httpDecoder,
   type Head,
 } from '../../protocols/http/decoder.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import type { Conn, Exchange, HttpState, Segment } from './connection-state.ts'
 import { failCalls, framesArrived, releaseCall, responseFramesArrived } from './grpc-tap.ts'
 import { isSpanExport, readSpans } from './otlp.ts'
-import { tripFailed } from './round-trips.ts'
+import { onTripFailed } from './round-trips.ts'
 import { deliverData, deliverFin, send } from './tcp-transmission.ts'
 import { endTls, handshakeError, stripHandshake } from './tls.ts'
 import { CALL_ERRORS, withLostRequest } from '../../contract/call-errors.ts'
@@ -32,7 +32,7 @@ import { CALL_ERRORS, withLostRequest } from '../../contract/call-errors.ts'
  * request's bytes until the head has arrived.
  */
 export function newHttp(whole: { request: boolean; response: boolean }): HttpState {
-  const kept = (all: boolean): number => (all ? Number.MAX_SAFE_INTEGER : BODY_KEPT)
+  const kept = (all: boolean): number => (all ? Number.MAX_SAFE_INTEGER : MAX_LOGGED_BODY_BYTES)
   return {
     req: httpDecoder('request', kept(whole.request)),
     res: httpDecoder('response', kept(whole.response)),
@@ -76,13 +76,13 @@ export function responseArrived(k: Kernel, conn: Conn, segment: Segment): void {
     }
     if (conn.tls.answerable) answerNext(k, conn)
   }
-  if (segment.fin) callerSawEnd(k, conn)
+  if (segment.fin) onCallerFin(k, conn)
 }
 
 /** Handles a FIN at the caller: it ends a body without a length, and fails any other exchange. */
-export function callerSawEnd(k: Kernel, conn: Conn): void {
+export function onCallerFin(k: Kernel, conn: Conn): void {
   if (finish(conn.http.res) === 'end') complete(k, conn)
-  tripFailed(k, conn, CALL_ERRORS.closed)
+  onTripFailed(k, conn, CALL_ERRORS.closed)
   failExchanges(k, conn, CALL_ERRORS.closed)
   deliverFin(k, conn, 1)
 }
@@ -116,7 +116,7 @@ function readRequests(k: Kernel, conn: Conn, bytes: Uint8Array, sent: Ns): void 
     if (met === null) break
     if (met === 'off') letGo(k, conn)
     else if (met === 'head') {
-      if (isSpanExport(decoder.head as Head)) decoder.keep = MOST_BYTES
+      if (isSpanExport(decoder.head as Head)) decoder.keep = MAX_EXPORT_BYTES
       if (!judged(k, conn)) {
         hold(k, conn, bytes.slice(done), sent)
         return
@@ -149,7 +149,7 @@ function judged(k: Kernel, conn: Conn): boolean {
   if (http.decided !== null || http.withheld !== null) {
     const token = k.state.nextSeq++
     http.gate = { exchange, backlog: [], token }
-    if (judgeRequest(k, conn, exchange, token) === 'hold') return false
+    if (decideHttpFault(k, conn, exchange, token) === 'hold') return false
     http.gate = null
   }
   http.decided = null
@@ -186,7 +186,7 @@ function hold(k: Kernel, conn: Conn, rest: Uint8Array, sent: Ns): void {
   http.decided = null
   http.raw = null
   http.req = httpDecoder('request', http.req.keep)
-  const whole = joined(parts.map((part) => part.bytes))
+  const whole = concatOrReuse(parts.map((part) => part.bytes))
   http.gate?.backlog.push({ bytes: whole, opens: false, fin: false, sent: (parts[0] as { sent: Ns }).sent })
 }
 
@@ -215,7 +215,7 @@ function requestComplete(k: Kernel, conn: Conn): void {
       method: head.method,
       path: head.path,
       headers: head.headers,
-      body: bodyText(http.req, ends[1].owner === 'outside' ? Infinity : BODY_KEPT),
+      body: bodyText(http.req, ends[1].owner === 'outside' ? Infinity : MAX_LOGGED_BODY_BYTES),
       sent: exchange.sent,
       request: conn.request,
       fault: conn.copyOf ?? undefined,
@@ -225,7 +225,7 @@ function requestComplete(k: Kernel, conn: Conn): void {
   }
   sendCopies(k, conn, exchange)
   if (head.method === 'CONNECT') http.req.phase = 'off'
-  if (exchange.abort) answer(k, conn, exchange.id, abortAnswer(exchange, exchange.abort))
+  if (exchange.abort) answer(k, conn, exchange.id, buildAbortResponse(exchange, exchange.abort))
   else if (ends[1].owner === 'outside' && ends[1].port === 443 && conn.tls.phase !== 'open')
     answer(k, conn, exchange.id, IN_THE_CLEAR)
   else if (ends[1].owner === 'outside') {
@@ -243,8 +243,8 @@ function requestComplete(k: Kernel, conn: Conn): void {
 
 function asideOfRequest(k: Kernel, { work }: Exchange, head: Head, body: HttpState['req']): Aside | undefined {
   return isSpanExport(head)
-    ? { ...asideOf(work), spans: readSpans(bodyBytes(body), head, k.request.epoch) }
-    : asideOf(work)
+    ? { ...toAside(work), spans: readSpans(bodyBytes(body), head, k.request.epoch) }
+    : toAside(work)
 }
 
 /** nginx's answer to plain HTTP on an https port. */
@@ -258,7 +258,7 @@ function sendCopies(k: Kernel, conn: Conn, exchange: Exchange): void {
   const { raw } = conn.http
   conn.http.raw = null
   if (raw === null || exchange.abort) return
-  const bytes = joined(raw)
+  const bytes = concatOrReuse(raw)
   const [{ name }, { ip, port }] = conn.ends
   for (const { fault, delay } of exchange.copies) {
     schedule(k, k.state.now + msToNs(delay), {
@@ -272,7 +272,7 @@ function sendCopies(k: Kernel, conn: Conn, exchange: Exchange): void {
 export function answer(k: Kernel, conn: Conn, exchangeId: number, bytes: Uint8Array): void {
   const exchange = conn.http.exchanges.find((e) => e.id === exchangeId)
   if (!exchange) return
-  exchange.answer = exchange.answer ? joined([exchange.answer, bytes]) : bytes
+  exchange.answer = exchange.answer ? concatOrReuse([exchange.answer, bytes]) : bytes
   answerNext(k, conn)
 }
 
@@ -309,7 +309,8 @@ function complete(k: Kernel, conn: Conn, ended?: Ns): void {
   if (!exchange || !head) return
   if (!conn.quiet) {
     // Called before the event is logged, so that listeners of the event already have the complete answer.
-    if (conn.request !== undefined && http.res.size > BODY_KEPT) k.onBody?.(conn.request, bodyText(http.res).text)
+    if (conn.request !== undefined && http.res.size > MAX_LOGGED_BODY_BYTES)
+      k.onBody?.(conn.request, bodyText(http.res).text)
     emit(k, 'http.response', ends[1].name, {
       exchange: exchange.id,
       conn: conn.id,
@@ -317,7 +318,7 @@ function complete(k: Kernel, conn: Conn, ended?: Ns): void {
       to: ends[1].name,
       status: head.status,
       headers: head.headers,
-      body: bodyText(http.res, BODY_KEPT),
+      body: bodyText(http.res, MAX_LOGGED_BODY_BYTES),
       sent: http.res.sent,
       request: conn.request,
       fault: exchange.abort?.fault,
@@ -329,8 +330,8 @@ function complete(k: Kernel, conn: Conn, ended?: Ns): void {
     const isRedirectedProbe = conn.quiet && status >= 300 && status < 400
     const response = isRedirectedProbe && {
       status,
-      location: headerOf(head, 'location'),
-      body: bodyText(http.res, BODY_KEPT).text,
+      location: getHeader(head, 'location'),
+      body: bodyText(http.res, MAX_LOGGED_BODY_BYTES).text,
     }
     const outcome = { ok: true, status, ...(response && { response }) } as const
     schedule(k, k.state.now, { kind: 'call.done', call: conn.call, outcome })

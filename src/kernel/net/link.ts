@@ -12,4 +12,4 @@ const LOOPBACK: Link = { latency: MS / 50, bandwidth: null }
 /** One question to the resolver and its answer. */
 export const DNS_ROUND_TRIP: Ns = MS / 10
 
-export const linkOf = (conn: Conn): Link => (conn.loopback ? LOOPBACK : NETWORK)
+export const getLink = (conn: Conn): Link => (conn.loopback ? LOOPBACK : NETWORK)

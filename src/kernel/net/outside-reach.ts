@@ -6,7 +6,7 @@ import type { End } from './connection-state.ts'
  * HTTP on any port, with TLS on all but 80 (outside-tls.ts). The handlers answer its requests, see outside-world.ts.
  */
 export function canReach(k: Kernel, far: End): string | null {
-  const url = urlOf(far, '/')
+  const url = buildOutsideUrl(far, '/')
   if (k.outside !== undefined) return null
   const why = 'this run has no handlers for the outside world'
   const detail = `${why}; the handler that would be needed: http.all('${url}*', ...)`
@@ -14,7 +14,7 @@ export function canReach(k: Kernel, far: End): string | null {
   return why
 }
 
-export function urlOf(far: End, path: string, tls = far.port === 443): string {
+export function buildOutsideUrl(far: End, path: string, tls = far.port === 443): string {
   const usual = tls ? 443 : 80
   return `${tls ? 'https' : 'http'}://${far.name}${far.port === usual ? '' : `:${far.port}`}${path}`
 }

@@ -1,8 +1,8 @@
 import { schedule, type Kernel } from '../kernel.ts'
 import type { Conn } from './connection-state.ts'
-import { certificateFor } from './public-ca.ts'
+import { issueCertificate } from './public-ca.ts'
 import { send } from './tcp-transmission.ts'
-import { TLS_1_2, TLS_1_3, alertOf, frameOf, type Hello } from './tls-frames.ts'
+import { TLS_1_2, TLS_1_3, encodeTlsAlert, encodeTlsFrame, type Hello } from './tls-frames.ts'
 
 /**
  * The outside world's side of a TLS handshake (SPEC N3, N5). Each host shows a certificate for its own name on every
@@ -16,16 +16,16 @@ export function answerHello(k: Kernel, conn: Conn, hello: Extract<Hello, { type:
   if (far.port === 80) {
     const body = 'HTTP/1.1 400 Bad Request\r\ncontent-length: 0\r\nconnection: close\r\n\r\n'
     end(k, conn, new TextEncoder().encode(body))
-  } else if (hello.versions.length === 0) end(k, conn, alertOf(PROTOCOL_VERSION))
+  } else if (hello.versions.length === 0) end(k, conn, encodeTlsAlert(PROTOCOL_VERSION))
   else {
     // Valid for ninety days around the run's beginning, like certificates from public CAs.
     const day = Math.floor(k.request.epoch / DAY) * DAY
-    const chain = [certificateFor({ host: far.name, from: day - 30 * DAY, to: day + 60 * DAY })]
+    const chain = [issueCertificate({ host: far.name, from: day - 30 * DAY, to: day + 60 * DAY })]
     send(
       k,
       conn,
       1,
-      frameOf({
+      encodeTlsFrame({
         type: 'server_hello',
         version: hello.versions.includes(TLS_1_3) ? TLS_1_3 : TLS_1_2,
         alpn: hello.alpn.includes('http/1.1') ? 'http/1.1' : null,
@@ -37,8 +37,8 @@ export function answerHello(k: Kernel, conn: Conn, hello: Extract<Hello, { type:
 }
 
 /** Ends the handshake after the client has accepted it. From now on it may be answered. */
-export function confirm(k: Kernel, conn: Conn): void {
-  send(k, conn, 1, frameOf({ type: 'ticket' }))
+export function finishHandshake(k: Kernel, conn: Conn): void {
+  send(k, conn, 1, encodeTlsFrame({ type: 'ticket' }))
   conn.tls.answerable = true
 }
 

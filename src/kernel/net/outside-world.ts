@@ -1,10 +1,10 @@
 import type { OutsideResponse, OutsideRun, OutsideStream } from '../../contract/world.ts'
-import { joined } from '../../lib/bytes.ts'
+import { concatOrReuse } from '../../lib/bytes.ts'
 import { msToNs, nsToMs } from '../../lib/time.ts'
 import { emit, schedule, type Kernel } from '../kernel.ts'
 import type { KernelEvent } from '../state.ts'
 import type { Conn } from './connection-state.ts'
-import { urlOf } from './outside-reach.ts'
+import { buildOutsideUrl } from './outside-reach.ts'
 
 type Ask = Extract<KernelEvent, { kind: 'outside.ask' }>
 
@@ -12,9 +12,9 @@ type Ask = Extract<KernelEvent, { kind: 'outside.ask' }>
  * Sends a request to the outside world (SPEC N3). Virtual time stands still until the handler returns (T1). The answer
  * then takes the `delay` that it states, plus the latency.
  */
-export async function ask(k: Kernel, conn: Conn, event: Ask): Promise<void> {
+export async function askOutsideWorld(k: Kernel, conn: Conn, event: Ask): Promise<void> {
   const id = k.state.nextWorldRequest++
-  const url = urlOf(conn.ends[1], event.path, conn.tls.phase === 'open')
+  const url = buildOutsideUrl(conn.ends[1], event.path, conn.tls.phase === 'open')
   const caller = conn.ends[0].name
   emit(k, 'world.request', caller, { id, method: event.method, url })
   const { method, headers, body } = event
@@ -93,14 +93,14 @@ function wireOf({ status, statusText, headers, body, stream }: OutsideResponse, 
   ]
   const head = encoded(`${lines.map((line) => line.replace(/[\r\n]/g, ' ')).join('\r\n')}\r\n\r\n`)
   if (bodiless || method === 'HEAD') return [[0, head]]
-  return stream ? [[0, head], ...chunksOf(body, stream)] : [[0, joined([head, body])]]
+  return stream ? [[0, head], ...chunksOf(body, stream)] : [[0, concatOrReuse([head, body])]]
 }
 
 function chunksOf(body: Uint8Array, { parts, end, breaks }: OutsideStream): Wire {
   let sent = 0
   const chunks = parts.map(([at, size]): Wire[number] => [
     at,
-    joined([encoded(`${size.toString(16)}\r\n`), body.subarray(sent, (sent += size)), encoded('\r\n')]),
+    concatOrReuse([encoded(`${size.toString(16)}\r\n`), body.subarray(sent, (sent += size)), encoded('\r\n')]),
   ])
   return [...chunks, [end, breaks ? null : encoded('0\r\n\r\n')]]
 }

@@ -44,7 +44,7 @@ interface CertificateRequest {
 const made = new Map<string, Uint8Array>()
 
 /** A certificate in DER, signed. */
-export function certificateFor(request: CertificateRequest): Uint8Array {
+export function issueCertificate(request: CertificateRequest): Uint8Array {
   const key = JSON.stringify(request)
   let found = made.get(key)
   if (!found) {

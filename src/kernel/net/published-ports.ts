@@ -12,7 +12,7 @@ export const publishedAt = (k: Kernel, host: number): { service: string; port: n
   allPublished(k).find((one) => one.host === host) ?? null
 
 /** Says why nothing listens on a port of `localhost`. */
-export function unpublished(k: Kernel, port: number): string {
+export function explainUnpublishedPort(k: Kernel, port: number): string {
   const owner = k.request.lab.omitted?.find(({ published }) => published.includes(port))
   const why = owner
     ? `port ${port} belongs to \`${owner.name}\`, which the lab leaves out`

@@ -1,9 +1,9 @@
 import { STATEMENT_LENGTH } from '../../contract/database.ts'
 import type { TripNote, WorkedOn } from '../../contract/events.ts'
-import { serverOf } from '../../contract/lab.ts'
+import { getServerSystem } from '../../contract/lab.ts'
 import { postgres } from '../../protocols/statements/postgres.ts'
 import { redis } from '../../protocols/statements/redis.ts'
-import { serviceFor, type Kernel } from '../kernel.ts'
+import { getProcessService, type Kernel } from '../kernel.ts'
 import type { ProcessState } from '../state.ts'
 import type { Conn, Segment, Side, TripState } from './connection-state.ts'
 
@@ -15,10 +15,10 @@ import type { Conn, Segment, Side, TripState } from './connection-state.ts'
 const READERS = { postgres, redis }
 
 /** The most round trips in a row for one request on a connection. A task that a request has begun may poll for ever. */
-const MOST_TRIPS = 1000
+const MAX_ROUND_TRIPS = 1000
 
 export function newTrips(k: Kernel, target: ProcessState | null): TripState | null {
-  const system = target && serverOf(serviceFor(k, target))
+  const system = target && getServerSystem(getProcessService(k, target))
   if (system !== 'postgres' && system !== 'redis') return null
   return { system, prepared: new Map(), work: null, count: 0, hasEnd: false, phase: 'over' }
 }
@@ -26,11 +26,11 @@ export function newTrips(k: Kernel, target: ProcessState | null): TripState | nu
 /** The connection of a health probe has a negative number, and is not in the log. */
 const isRequest = (work: WorkedOn | undefined): work is WorkedOn => work !== undefined && work[0] >= 0
 
-export function tripConnects(k: Kernel, conn: Conn, work: WorkedOn | undefined): void {
+export function onTripConnecting(k: Kernel, conn: Conn, work: WorkedOn | undefined): void {
   if (conn.trips && !conn.quiet && isRequest(work)) begin(k, conn, conn.trips, work, null)
 }
 
-export function tripSent(k: Kernel, conn: Conn, bytes: Uint8Array, work: WorkedOn | undefined): void {
+export function onTripSent(k: Kernel, conn: Conn, bytes: Uint8Array, work: WorkedOn | undefined): void {
   const { trips } = conn
   if (!trips || conn.quiet) return
   const isSame = isRequest(work) && trips.work?.[0] === work[0] && trips.work[1] === work[1]
@@ -39,12 +39,13 @@ export function tripSent(k: Kernel, conn: Conn, bytes: Uint8Array, work: WorkedO
   const question = READERS[trips.system].question(bytes, trips.prepared)
   if (question.kind === 'notice') return
   trips.count = isSame ? trips.count + 1 : 0
-  if (isRequest(work) && trips.count < MOST_TRIPS) {
+  if (isRequest(work) && trips.count < MAX_ROUND_TRIPS) {
     trips.hasEnd = question.kind === 'statement' && question.hasEnd
     begin(k, conn, trips, work, question.kind === 'setup' ? null : question.text)
     return
   }
-  if (isSame ? trips.count === MOST_TRIPS : trips.work !== null) note(k, conn, { left: isSame ? 'limit' : 'other' })
+  if (isSame ? trips.count === MAX_ROUND_TRIPS : trips.work !== null)
+    note(k, conn, { left: isSame ? 'limit' : 'other' })
   trips.work = isSame ? work : null
   trips.phase = 'over'
 }
@@ -58,14 +59,14 @@ function begin(k: Kernel, conn: Conn, trips: TripState, work: WorkedOn, text: st
 }
 
 /** Handles the end of the TCP handshake. */
-export function tripConnected(k: Kernel, conn: Conn): void {
+export function onTripConnected(k: Kernel, conn: Conn): void {
   if (conn.trips?.phase !== 'connecting') return
   conn.trips.phase = 'over'
   note(k, conn, { ended: k.state.now })
 }
 
 /** Handles data that has arrived at either end. */
-export function tripHeard(k: Kernel, conn: Conn, dir: Side, { bytes, sent }: Segment): void {
+export function onTripData(k: Kernel, conn: Conn, dir: Side, { bytes, sent }: Segment): void {
   const { trips } = conn
   if (!trips || !bytes || trips.phase === 'over') return
   if (dir === 0) {
@@ -79,7 +80,7 @@ export function tripHeard(k: Kernel, conn: Conn, dir: Side, { bytes, sent }: Seg
 }
 
 /** Handles a caller that will get no response on this connection. */
-export function tripFailed(k: Kernel, conn: Conn, lost: string): void {
+export function onTripFailed(k: Kernel, conn: Conn, lost: string): void {
   const { trips } = conn
   if (!trips) return
   if (trips.phase !== 'over') note(k, conn, { ended: k.state.now, lost })

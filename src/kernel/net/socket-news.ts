@@ -5,7 +5,7 @@ import type { Conn } from './connection-state.ts'
 import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
 /** Reports to the outside end of a connection what has reached it. */
-export function tellSocket(k: Kernel, conn: Conn, input: ProcessInput): void {
+export function reportSocketInput(k: Kernel, conn: Conn, input: ProcessInput): void {
   const socket = conn.ends[0].p
   const news = newsOf(k, socket, input)
   if (input.kind === 'reset' || input.kind === 'connect_failed') k.state.sockets.delete(socket)

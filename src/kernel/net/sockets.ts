@@ -2,10 +2,10 @@ import { fromBase64 } from '../../lib/base64.ts'
 import type { SocketAct } from '../../contract/sockets.ts'
 import type { Kernel } from '../kernel.ts'
 import type { End } from './connection-state.ts'
-import { callerIp, isLoopback, lookup } from './dns.ts'
+import { callerIp, isLoopback, resolveHostname } from './dns.ts'
 import { callerSends } from './grpc-tap.ts'
 import { askDrained, resume, send, sendFin } from './tcp-transmission.ts'
-import { publishedAt, unpublished } from './published-ports.ts'
+import { publishedAt, explainUnpublishedPort } from './published-ports.ts'
 import { abort, close, dial, ephemeralPort } from './tcp-connection.ts'
 
 /** Handles a command for a connection from outside the lab (SPEC H1). */
@@ -41,9 +41,9 @@ function connect(
 ): void {
   if (k.state.sockets.has(socket)) return
   const published = isLoopback(host) ? publishedAt(k, port) : { service: host, port }
-  const [address] = published ? lookup(k, null, published.service) : []
+  const [address] = published ? resolveHostname(k, null, published.service) : []
   if (!published || address === undefined) {
-    const detail = published ? `no such host: "${host}"` : unpublished(k, port)
+    const detail = published ? `no such host: "${host}"` : explainUnpublishedPort(k, port)
     k.onSocket?.(socket, { kind: 'failed', errno: 'ECONNREFUSED', detail })
     return
   }

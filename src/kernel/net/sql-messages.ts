@@ -1,5 +1,5 @@
-import { joined } from '../../lib/bytes.ts'
-import { ROWS_KEPT, VALUE_KEPT, type QueryAnswer, type QueryResult } from '../../contract/queries.ts'
+import { concatOrReuse } from '../../lib/bytes.ts'
+import { MAX_LOGGED_ROWS, MAX_LOGGED_VALUE_LENGTH, type QueryAnswer, type QueryResult } from '../../contract/queries.ts'
 
 /**
  * The part of PostgreSQL's protocol that a client with simple queries needs
@@ -13,8 +13,8 @@ const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
 function message(kind: string, ...parts: (string | number)[]): Uint8Array {
-  const body = joined(parts.map((part) => (typeof part === 'string' ? encoder.encode(`${part}\0`) : int(part))))
-  return joined([encoder.encode(kind), int(body.length + 4), body])
+  const body = concatOrReuse(parts.map((part) => (typeof part === 'string' ? encoder.encode(`${part}\0`) : int(part))))
+  return concatOrReuse([encoder.encode(kind), int(body.length + 4), body])
 }
 
 function int(value: number): Uint8Array {
@@ -40,18 +40,18 @@ export interface Message {
 }
 
 /** Bytes that have arrived. A message is put together once it is complete, however many pieces it came in. */
-export interface Received {
+export interface ReceiveBuffer {
   parts: Uint8Array[]
   size: number
   needed: number
 }
-export const nothingReceived = (): Received => ({ parts: [], size: 0, needed: HEAD })
+export const newReceiveBuffer = (): ReceiveBuffer => ({ parts: [], size: 0, needed: HEAD })
 
-export function* messages(received: Received, bytes: Uint8Array): Generator<Message> {
+export function* readSqlMessages(received: ReceiveBuffer, bytes: Uint8Array): Generator<Message> {
   received.parts.push(bytes)
   received.size += bytes.length
   while (received.size >= received.needed) {
-    const all = joined(received.parts)
+    const all = concatOrReuse(received.parts)
     const length = new DataView(all.buffer, all.byteOffset).getInt32(1) + 1
     if (all.length >= length) yield { kind: String.fromCharCode(all[0]!), body: all.subarray(HEAD, length) }
     const rest = all.length >= length ? all.slice(length) : all
@@ -61,16 +61,16 @@ export function* messages(received: Received, bytes: Uint8Array): Generator<Mess
   }
 }
 
-export const keyIn = (body: Uint8Array): BackendKey => {
+export const parseBackendKey = (body: Uint8Array): BackendKey => {
   const view = new DataView(body.buffer, body.byteOffset)
   return { pid: view.getInt32(0), key: view.getInt32(4) }
 }
 
 /** An answer that is arriving. `open`: the statement whose rows come now. */
-export interface Arriving extends QueryAnswer {
+export interface PartialAnswer extends QueryAnswer {
   open: QueryResult | null
 }
-export const newAnswer = (query: string): Arriving => ({
+export const newAnswer = (query: string): PartialAnswer => ({
   query,
   results: [],
   notices: [],
@@ -86,21 +86,21 @@ export interface SqlSession {
   p: number
   conn: number
   database: string
-  received: Received
+  received: ReceiveBuffer
   key: BackendKey | null
   /**
    * The queries that were sent, oldest first. The first one's answer is arriving; before the server is ready it has not
    * left.
    */
   asked: { query: string; sql: string }[]
-  answer: Arriving | null
+  answer: PartialAnswer | null
   ready: boolean
   /** The session exists only to cancel a query of another one. */
   cancels: BackendKey | null
 }
 
 /** Adds a message to an answer. Returns true for the last one. */
-export function hear(answer: Arriving, { kind, body }: Message): boolean {
+export function addToAnswer(answer: PartialAnswer, { kind, body }: Message): boolean {
   switch (kind) {
     case 'T':
       answer.open = { columns: columnsIn(body), rows: [], count: 0, tag: '' }
@@ -108,7 +108,7 @@ export function hear(answer: Arriving, { kind, body }: Message): boolean {
     case 'D':
       if (answer.open === null) break
       answer.open.count++
-      if (answer.open.rows.length < ROWS_KEPT) answer.open.rows.push(rowIn(body))
+      if (answer.open.rows.length < MAX_LOGGED_ROWS) answer.open.rows.push(rowIn(body))
       break
     case 'C':
       answer.results.push({ ...(answer.open ?? { columns: [], rows: [], count: 0 }), tag: textsIn(body)[0] ?? '' })
@@ -170,6 +170,6 @@ function rowIn(body: Uint8Array): (string | null)[] {
 
 /** Decodes no more than it keeps: a character has four bytes at most. */
 function shortened(bytes: Uint8Array): string {
-  const text = decoder.decode(bytes.subarray(0, (VALUE_KEPT + 1) * 4))
-  return text.length > VALUE_KEPT ? `${text.slice(0, VALUE_KEPT)}\u2026` : text
+  const text = decoder.decode(bytes.subarray(0, (MAX_LOGGED_VALUE_LENGTH + 1) * 4))
+  return text.length > MAX_LOGGED_VALUE_LENGTH ? `${text.slice(0, MAX_LOGGED_VALUE_LENGTH)}\u2026` : text
 }

@@ -1,16 +1,16 @@
 import type { ProcessInput } from '../../contract/process.ts'
-import { emit, processAt, serviceFor, type Kernel } from '../kernel.ts'
+import { emit, processAt, getProcessService, type Kernel } from '../kernel.ts'
 import type { End } from './connection-state.ts'
 import {
   cancelRequest,
-  hear,
-  keyIn,
-  messages,
+  addToAnswer,
+  parseBackendKey,
+  readSqlMessages,
   newAnswer,
-  nothingReceived,
+  newReceiveBuffer,
   simpleQuery,
   startup,
-  type Arriving,
+  type PartialAnswer,
   type BackendKey,
   type SqlSession,
 } from './sql-messages.ts'
@@ -67,7 +67,7 @@ function open(k: Kernel, p: number, port: number, database: string, cancels: Bac
     p,
     conn: conn.id,
     database,
-    received: nothingReceived(),
+    received: newReceiveBuffer(),
     key: null,
     asked: [],
     answer: null,
@@ -86,11 +86,11 @@ export function onSqlInput(k: Kernel, id: number, input: ProcessInput): void {
       say(k, session, session.cancels ? cancelRequest(session.cancels) : startup(settingsOf(k, session)))
       break
     case 'data':
-      for (const message of messages(session.received, input.bytes)) {
-        if (message.kind === 'K') session.key = keyIn(message.body)
+      for (const message of readSqlMessages(session.received, input.bytes)) {
+        if (message.kind === 'K') session.key = parseBackendKey(message.body)
         else if (message.kind === 'R' && message.body.some((byte) => byte !== 0))
           return end(k, session, 'the server asks for a password even on its own machine')
-        else if (hear((session.answer ??= newAnswer(session.asked[0]?.query ?? '')), message)) ready(k, session)
+        else if (addToAnswer((session.answer ??= newAnswer(session.asked[0]?.query ?? '')), message)) ready(k, session)
       }
       break
     case 'connect_failed':
@@ -110,7 +110,10 @@ const settingsOf = (k: Kernel, { p, database }: SqlSession): Record<string, stri
 
 /** As in the image, the first user and database are those of its variables. */
 function defaultsOf(k: Kernel, p: number): { user: string; database: string } {
-  const { POSTGRES_USER: user = 'postgres', POSTGRES_DB: database = user } = serviceFor(k, processAt(k, p)).environment
+  const { POSTGRES_USER: user = 'postgres', POSTGRES_DB: database = user } = getProcessService(
+    k,
+    processAt(k, p),
+  ).environment
   return { user, database }
 }
 
@@ -137,7 +140,7 @@ function say(k: Kernel, { conn }: SqlSession, bytes: Uint8Array): void {
   if (open) send(k, open, 0, bytes)
 }
 
-function tell(k: Kernel, p: number, { open: _unfinished, ...answer }: Arriving): void {
+function tell(k: Kernel, p: number, { open: _unfinished, ...answer }: PartialAnswer): void {
   emit(k, 'query.answer', processAt(k, p).name, answer)
 }
 

@@ -3,18 +3,18 @@ import type { Errno } from '../../contract/process.ts'
 import { SECOND } from '../../lib/time.ts'
 import { applyLinkFaults } from '../faults/link-faults.ts'
 import { holdPacket } from '../faults/held-packets.ts'
-import { tellHit } from '../faults/scope.ts'
-import { asideOf } from '../worked-on.ts'
+import { logConnectionHit } from '../faults/scope.ts'
+import { toAside } from '../worked-on.ts'
 import { emit, processAt, schedule, type Kernel } from '../kernel.ts'
 import type { KernelEvent } from '../state.ts'
 import { warnLoopbackOnly } from '../loopback-only.ts'
-import { other, type Conn, type End, type Segment, type Side } from './connection-state.ts'
+import { otherSide, type Conn, type End, type Segment, type Side } from './connection-state.ts'
 import { hostAt, loopbackAt, removedPodAt } from './dns.ts'
-import { callerSawEnd, failExchanges, newHttp, requestArrived, responseArrived } from './http-tap.ts'
-import { freeWindow, arrivalOf, deliver, flush, newPipe, retransmit, sendFin } from './tcp-transmission.ts'
-import { linkOf } from './link.ts'
+import { onCallerFin, failExchanges, newHttp, requestArrived, responseArrived } from './http-tap.ts'
+import { freeWindow, computeArrivalTime, deliver, flush, newPipe, retransmit, sendFin } from './tcp-transmission.ts'
+import { getLink } from './link.ts'
 import { canReach } from './outside-reach.ts'
-import { newTrips, tripConnected, tripConnects, tripFailed, tripHeard } from './round-trips.ts'
+import { newTrips, onTripConnected, onTripConnecting, onTripFailed, onTripData } from './round-trips.ts'
 import { newTls } from './tls.ts'
 import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
@@ -87,17 +87,17 @@ export function dial(k: Kernel, caller: Caller, toAddress: string, toPort: numbe
     trips: newTrips(k, target),
   }
   k.state.conns.set(conn.id, conn)
-  tripConnects(k, conn, caller.work)
+  onTripConnecting(k, conn, caller.work)
   if (!conn.quiet)
     emit(k, 'net.connect', caller.end.name, {
       conn: conn.id,
       from: caller.end.name,
       to: name,
       port,
-      aside: conn.trips ? { ...asideOf(caller.work), isToDatabase: true } : asideOf(caller.work),
+      aside: conn.trips ? { ...toAside(caller.work), isToDatabase: true } : toAside(caller.work),
     })
   if (refused) {
-    const t = k.state.now + 2 * linkOf(conn).latency
+    const t = k.state.now + 2 * getLink(conn).latency
     schedule(k, t, { kind: 'connect.failed', conn: conn.id, errno: 'ECONNREFUSED', detail: refused.refusal })
   } else if (host.kind === 'unreachable') {
     schedule(k, k.state.now + UNREACHABLE_AFTER, {
@@ -123,7 +123,7 @@ export function sendSyn(k: Kernel, conn: Conn): void {
   else if (verdict.action === 'lost' || verdict.action === 'swallow') retrySyn(k, conn)
   else {
     const refusedBy = verdict.action === 'pass' ? null : verdict.fault
-    schedule(k, arrivalOf(k, conn, 0, 0, verdict.delay), { kind: 'syn', conn: conn.id, refusedBy })
+    schedule(k, computeArrivalTime(k, conn, 0, 0, verdict.delay), { kind: 'syn', conn: conn.id, refusedBy })
   }
 }
 
@@ -160,7 +160,7 @@ export function onSyn(k: Kernel, conn: Conn, refusedBy: string | null): void {
     retrySyn(k, conn)
     return
   }
-  const t = arrivalOf(k, conn, 1, 0, verdict.delay)
+  const t = computeArrivalTime(k, conn, 1, 0, verdict.delay)
   const detail = refusal ?? (verdict.action === 'pass' ? null : `refused by fault "${verdict.fault}"`)
   if (detail !== null) schedule(k, t, { kind: 'connect.failed', conn: conn.id, errno: 'ECONNREFUSED', detail })
   else {
@@ -185,7 +185,7 @@ export function onSynAck(k: Kernel, conn: Conn): void {
   if (conn.phase !== 'connecting') return
   const [near, far] = conn.ends
   conn.phase = 'open'
-  tripConnected(k, conn)
+  onTripConnected(k, conn)
   if (!conn.quiet)
     emit(k, 'net.established', near.name, { conn: conn.id, from: near.name, to: far.name, port: far.port })
   deliver(k, conn, 0, {
@@ -200,7 +200,7 @@ export function onSynAck(k: Kernel, conn: Conn): void {
 
 export function onConnectFailed(k: Kernel, conn: Conn, errno: Errno, detail: string): void {
   const [near, far] = conn.ends
-  tripFailed(k, conn, detail)
+  onTripFailed(k, conn, detail)
   if (!conn.quiet)
     emit(k, 'net.refused', near.name, { conn: conn.id, from: near.name, to: far.name, port: far.port, detail })
   deliver(k, conn, 0, { kind: 'connect_failed', fd: near.fd, errno })
@@ -211,7 +211,7 @@ export function onConnectFailed(k: Kernel, conn: Conn, errno: Errno, detail: str
 
 /** Handles a segment that has arrived at its host. */
 export function onSegment(k: Kernel, conn: Conn, dir: Side, segment: Segment): void {
-  const reader = conn.ends[other(dir)]
+  const reader = conn.ends[otherSide(dir)]
   const pipe = conn.pipes[dir]
   if (conn.severed) return
   if (segment.bytes) {
@@ -224,10 +224,10 @@ export function onSegment(k: Kernel, conn: Conn, dir: Side, segment: Segment): v
     return
   }
   if (reader.state === 'dead') {
-    if (segment.bytes) sendRst(k, conn, other(dir), 'sent to a connection that had been closed')
+    if (segment.bytes) sendRst(k, conn, otherSide(dir), 'sent to a connection that had been closed')
     return
   }
-  tripHeard(k, conn, dir, segment)
+  onTripData(k, conn, dir, segment)
   if (dir === 0) {
     conn.heard = segment.sent
     requestArrived(k, conn, segment)
@@ -292,7 +292,7 @@ export function abort(k: Kernel, conn: Conn, side: Side, why: string = CALL_ERRO
 }
 
 function hasUnread(k: Kernel, conn: Conn, side: Side): boolean {
-  if (conn.pipes[other(side)].heldBytes > 0) return true
+  if (conn.pipes[otherSide(side)].heldBytes > 0) return true
   const end = conn.ends[side]
   return (
     end.owner === 'process' && processAt(k, end.p).inbox.some((input) => input.kind === 'data' && input.fd === end.fd)
@@ -305,7 +305,7 @@ function leave(k: Kernel, conn: Conn, side: Side, why: string): void {
   conn.closedBy ??= side
   release(k, conn.ends[side])
   if (side === 0) {
-    tripFailed(k, conn, why)
+    onTripFailed(k, conn, why)
     failExchanges(k, conn, why)
   }
   if (side === 0 && conn.phase === 'connecting') conn.ends[1].state = 'dead'
@@ -330,10 +330,10 @@ export function sendRst(k: Kernel, conn: Conn, from: Side, detail: string): void
   const verdict = applyLinkFaults(k, { conn, dir: from, what: 'rst', size: 0 })
   if (verdict.action === 'hold') holdPacket(k, verdict.arming, { what: 'rst', conn: conn.id, from, detail })
   if (verdict.action !== 'pass') return
-  schedule(k, arrivalOf(k, conn, from, 0, verdict.delay), {
+  schedule(k, computeArrivalTime(k, conn, from, 0, verdict.delay), {
     kind: 'rst',
     conn: conn.id,
-    to: other(from),
+    to: otherSide(from),
     errno: 'ECONNRESET',
     detail,
   })
@@ -351,10 +351,10 @@ export function endReset(k: Kernel, conn: Conn, side: Side, errno: Errno, detail
   }
   if (!conn.quiet && !conn.told) {
     conn.told = true
-    emit(k, 'net.reset', end.name, { conn: conn.id, from: conn.ends[other(side)].name, to: end.name, detail })
+    emit(k, 'net.reset', end.name, { conn: conn.id, from: conn.ends[otherSide(side)].name, to: end.name, detail })
   }
-  conn.pipes[other(side)].held = []
-  conn.pipes[other(side)].heldBytes = 0
+  conn.pipes[otherSide(side)].held = []
+  conn.pipes[otherSide(side)].heldBytes = 0
   deliver(k, conn, side, { kind: 'reset', fd: end.fd, errno })
   leave(k, conn, side, errno === 'ETIMEDOUT' ? CALL_ERRORS.connectionTimeout : CALL_ERRORS.reset)
 }
@@ -363,7 +363,7 @@ export function endReset(k: Kernel, conn: Conn, side: Side, errno: Errno, detail
 export function onCut(k: Kernel, conn: Conn, event: Extract<KernelEvent, { kind: 'cut' }>): void {
   const fault = k.state.faults.find((fault) => fault.id === event.fault && fault.arming === event.arming)
   if (conn.severed || conn.phase === 'connecting') return
-  if (fault) tellHit(k, fault, conn, event.how === 'reset' ? 'reset' : 'closed')
+  if (fault) logConnectionHit(k, fault, conn, event.how === 'reset' ? 'reset' : 'closed')
   conn.severed = true
   const detail = `fault "${event.fault}"`
   for (const side of [0, 1] as const) {
@@ -372,7 +372,7 @@ export function onCut(k: Kernel, conn: Conn, event: Extract<KernelEvent, { kind:
     if (event.how === 'reset') endReset(k, conn, side, 'ECONNRESET', detail)
   }
   if (event.how === 'close') {
-    callerSawEnd(k, conn)
+    onCallerFin(k, conn)
     if (conn.ends[1].state === 'pending') conn.ends[1].state = 'dead'
     requestArrived(k, conn, { bytes: null, opens: false, fin: true, sent: k.state.now })
     settle(k, conn)

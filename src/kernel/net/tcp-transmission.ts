@@ -3,13 +3,13 @@ import type { ProcessInput } from '../../contract/process.ts'
 import { applyLinkFaults } from '../faults/link-faults.ts'
 import { isHung } from '../faults/hang.ts'
 import { holdPacket } from '../faults/held-packets.ts'
-import { piecesOf } from '../faults/traffic-shaping.ts'
-import { give } from '../inbox.ts'
+import { splitForShaping } from '../faults/traffic-shaping.ts'
+import { enqueueInput } from '../inbox.ts'
 import { emit, schedule, type Kernel } from '../kernel.ts'
-import { other, type Conn, type Pipe, type Segment, type Side } from './connection-state.ts'
-import { linkOf } from './link.ts'
+import { otherSide, type Conn, type Pipe, type Segment, type Side } from './connection-state.ts'
+import { getLink } from './link.ts'
 import { onHangUp } from './outside-world.ts'
-import { tellSocket } from './socket-news.ts'
+import { reportSocketInput } from './socket-news.ts'
 
 /** How many bytes one direction holds before its sender has to wait, and the level at which `drained` is sent. */
 const PIPE_BYTES = 64 * 1024
@@ -90,7 +90,7 @@ export function freeWindow(k: Kernel, conn: Conn, dir: Side, size: number): void
 
 /** Puts one segment on the link, whole or in the pieces into which a fault cuts it. */
 function put(k: Kernel, conn: Conn, dir: Side, segment: Segment): void {
-  const pieces = segment.bytes && !segment.cut && !conn.severed ? piecesOf(k, conn, dir, segment.bytes) : null
+  const pieces = segment.bytes && !segment.cut && !conn.severed ? splitForShaping(k, conn, dir, segment.bytes) : null
   if (pieces === null) {
     cross(k, conn, dir, segment)
     return
@@ -104,13 +104,13 @@ function cross(k: Kernel, conn: Conn, dir: Side, segment: Segment, attempt = 0):
   const pipe = conn.pipes[dir]
   const size = segment.bytes?.length ?? 0
   if (conn.severed) {
-    if (size > 0) schedule(k, k.state.now + 2 * linkOf(conn).latency, resetBy(conn, dir))
+    if (size > 0) schedule(k, k.state.now + 2 * getLink(conn).latency, resetBy(conn, dir))
     return
   }
   const verdict = applyLinkFaults(k, { conn, dir, what: segment.bytes ? 'data' : segment.fin ? 'fin' : 'open', size })
   if (verdict.action === 'pass' && pipe.isBroken && size > 0) take(k, conn, dir, size)
   else if (verdict.action === 'pass') {
-    const t = arrivalOf(k, conn, dir, size, verdict.delay)
+    const t = computeArrivalTime(k, conn, dir, size, verdict.delay)
     pipe.flying += size
     schedule(k, t, { kind: 'segment', conn: conn.id, dir, segment })
     if (verdict.closes) schedule(k, t, { kind: 'cut', conn: conn.id, how: 'close', ...verdict.closes })
@@ -142,9 +142,9 @@ const resetBy = (conn: Conn, to: Side) =>
   }) as const
 
 /** When a segment arrives. It never arrives before the previous one, because nothing overtakes on a link. */
-export function arrivalOf(k: Kernel, conn: Conn, dir: Side, size: number, delay: Ns): Ns {
+export function computeArrivalTime(k: Kernel, conn: Conn, dir: Side, size: number, delay: Ns): Ns {
   const pipe = conn.pipes[dir]
-  const link = linkOf(conn)
+  const link = getLink(conn)
   let leaves = k.state.now
   if (link.bandwidth !== null) {
     leaves = Math.max(leaves, pipe.freeAt) + Math.ceil((size * SECOND) / link.bandwidth)
@@ -178,7 +178,7 @@ export function retransmit(k: Kernel, conn: Conn, dir: Side): boolean {
     emit(k, 'net.retransmit', conn.ends[dir].name, {
       conn: conn.id,
       from: conn.ends[dir].name,
-      to: conn.ends[other(dir)].name,
+      to: conn.ends[otherSide(dir)].name,
       attempt: pipe.attempt,
     })
   }
@@ -204,7 +204,7 @@ export function deliverData(k: Kernel, conn: Conn, dir: Side, bytes: Uint8Array)
     pipe.heldBytes += bytes.length
     return
   }
-  deliver(k, conn, other(dir), { kind: 'data', fd: conn.ends[other(dir)].fd, bytes })
+  deliver(k, conn, otherSide(dir), { kind: 'data', fd: conn.ends[otherSide(dir)].fd, bytes })
   take(k, conn, dir, bytes.length)
 }
 
@@ -217,12 +217,12 @@ export function deliverInstead(k: Kernel, conn: Conn, dir: Side, arrived: number
 
 export function deliverFin(k: Kernel, conn: Conn, dir: Side): void {
   if (isStopped(k, conn, dir)) conn.pipes[dir].heldFin = true
-  else deliver(k, conn, other(dir), { kind: 'eof', fd: conn.ends[other(dir)].fd })
+  else deliver(k, conn, otherSide(dir), { kind: 'eof', fd: conn.ends[otherSide(dir)].fd })
 }
 
 /** Whether the reader has stopped reading, by its own request or because its process is stopped. */
 function isStopped(k: Kernel, conn: Conn, dir: Side): boolean {
-  const reader = conn.ends[other(dir)]
+  const reader = conn.ends[otherSide(dir)]
   return conn.pipes[dir].paused || (reader.owner === 'process' && isHung(k, reader.p))
 }
 
@@ -243,7 +243,7 @@ export function deliverHeld(k: Kernel, conn: Conn, dir: Side): void {
   pipe.heldFin = false
   for (const bytes of held) deliverData(k, conn, dir, bytes)
   if (heldFin) deliverFin(k, conn, dir)
-  if (wasFull) schedule(k, k.state.now + linkOf(conn).latency, { kind: 'window', conn: conn.id, dir })
+  if (wasFull) schedule(k, k.state.now + getLink(conn).latency, { kind: 'window', conn: conn.id, dir })
 }
 
 /** The sender asks for `drained`. */
@@ -259,15 +259,15 @@ function take(k: Kernel, conn: Conn, dir: Side, size: number): void {
   pipe.inPipe -= size
   if (!pipe.drainAsked || pipe.inPipe > DRAINED_BYTES) return
   pipe.drainAsked = false
-  schedule(k, k.state.now + linkOf(conn).latency, { kind: 'drained', conn: conn.id, side: dir })
+  schedule(k, k.state.now + getLink(conn).latency, { kind: 'drained', conn: conn.id, side: dir })
 }
 
 /** Delivers an input to the owner of an end. */
 export function deliver(k: Kernel, conn: Conn, side: Side, input: ProcessInput): void {
   const end = conn.ends[side]
   if (end.state !== 'live') return
-  if (end.owner === 'process') give(k, end.p, input)
-  else if (end.owner === 'socket') tellSocket(k, conn, input)
+  if (end.owner === 'process') enqueueInput(k, end.p, input)
+  else if (end.owner === 'socket') reportSocketInput(k, conn, input)
   else if (end.owner === 'call') schedule(k, k.state.now, { kind: 'call.input', call: end.p, input })
   else if (end.owner === 'sql') schedule(k, k.state.now, { kind: 'sql.input', session: end.p, input })
   else if (input.kind === 'eof' || input.kind === 'reset') onHangUp(k, conn)

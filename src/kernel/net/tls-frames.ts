@@ -22,7 +22,7 @@ const MARK = 'faultline-tls '
 /**
  * How many bytes are missing from the frame that begins `partial`: 0 if it is complete, null if this is not a frame.
  */
-export function missing(partial: Uint8Array): number | null {
+export function countMissingBytes(partial: Uint8Array): number | null {
   const [kind, major] = partial
   if (kind !== undefined && kind !== HANDSHAKE && kind !== ALERT) return null
   if (major !== undefined && major !== 3) return null
@@ -73,13 +73,13 @@ function toHello(fields: Record<string, unknown>): Frame {
   }
 }
 
-export function frameOf(fields: Record<string, unknown>): Uint8Array {
+export function encodeTlsFrame(fields: Record<string, unknown>): Uint8Array {
   const body = new TextEncoder().encode(`${MARK}${JSON.stringify(fields)}\n`)
   const minor = fields['type'] === 'client_hello' ? 1 : 3
   return concat([Uint8Array.of(HANDSHAKE, 3, minor, body.length >> 8, body.length & 255), body])
 }
 
-export const alertOf = (description: number): Uint8Array => Uint8Array.of(ALERT, 3, 3, 0, 2, 2, description)
+export const encodeTlsAlert = (description: number): Uint8Array => Uint8Array.of(ALERT, 3, 3, 0, 2, 2, description)
 
 /** The meaning of each alert (RFC 8446, 6.2). */
 export const ALERTS: Record<number, string> = {

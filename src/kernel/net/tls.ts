@@ -1,9 +1,9 @@
 import { emit, type Kernel } from '../kernel.ts'
 import { concat } from '../../lib/bytes.ts'
 import type { Conn, Side, TlsState } from './connection-state.ts'
-import { answerHello, confirm } from './outside-tls.ts'
+import { answerHello, finishHandshake } from './outside-tls.ts'
 import { deliverData } from './tcp-transmission.ts'
-import { ALERTS, TLS_1_2, missing, readFrame, type Frame, type Hello } from './tls-frames.ts'
+import { ALERTS, TLS_1_2, countMissingBytes, readFrame, type Frame, type Hello } from './tls-frames.ts'
 
 /**
  * Follows TLS as it crosses the wire (SPEC N5): passes the frames of the handshake on at once, and returns the bytes
@@ -27,7 +27,7 @@ export function stripHandshake(k: Kernel, conn: Conn, dir: Side, bytes: Uint8Arr
   let at = 0
   while (!tls.over[dir] && at < bytes.length) {
     const had = tls.partial[dir]
-    const wanted = missing(had ?? bytes.subarray(at, at + 1))
+    const wanted = countMissingBytes(had ?? bytes.subarray(at, at + 1))
     if (wanted === null) {
       notTls(k, conn, dir)
       break
@@ -35,7 +35,7 @@ export function stripHandshake(k: Kernel, conn: Conn, dir: Side, bytes: Uint8Arr
     const take = Math.min(Math.max(wanted, 1), bytes.length - at)
     const now = concat([had ?? new Uint8Array(), bytes.subarray(at, at + take)])
     at += take
-    const left = missing(now)
+    const left = countMissingBytes(now)
     tls.partial[dir] = left === 0 ? null : now
     if (left === 0) onFrame(k, conn, dir, readFrame(now))
     else if (left === null) notTls(k, conn, dir)
@@ -73,7 +73,7 @@ function onClientFrame(k: Kernel, conn: Conn, frame: Hello): void {
     if (outside) answerHello(k, conn, frame)
   } else if (frame.type === 'finished') {
     tls.over[0] = true
-    if (outside) confirm(k, conn)
+    if (outside) finishHandshake(k, conn)
     // If the server asks for the client's certificate, it sends the last frame.
     if (!tls.asks) established(k, conn)
   }

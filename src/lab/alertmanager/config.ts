@@ -1,8 +1,15 @@
 import type { AlertmanagerConfig, AlertRoute, Inhibition, Receiver, Webhook } from '../../contract/alertmanager.ts'
-import { asFlag, asInteger, asItems, asText, wrong, type Field } from '../yaml/fields.ts'
+import { asFlag, asInteger, asItems, asText, reportField, type Field } from '../yaml/fields.ts'
 import { readTime } from '../prometheus/fields.ts'
-import { listed } from '../problems.ts'
-import { fileAt, isEmpty, optionOf, readSettings, settingsIn, type Container } from '../images/settings-file.ts'
+import { formatCodeList } from '../problems.ts'
+import {
+  fileAt,
+  isEmpty,
+  getCommandOption,
+  readSettings,
+  readServerSettings,
+  type Container,
+} from '../images/settings-file.ts'
 import { readMatchers } from './matchers.ts'
 import { readTimes } from './times.ts'
 
@@ -15,7 +22,7 @@ const known = (
   example: string,
   names: readonly string[],
   without?: readonly string[],
-): Map<string, Field> => settingsIn("a lab's Alertmanager", field, example, names, without)
+): Map<string, Field> => readServerSettings("a lab's Alertmanager", field, example, names, without)
 const itemsOf = (field: Field | undefined, example: string): Field[] =>
   field ? (asItems(field, `[${example}]`) ?? []) : []
 const namesIn = (field: Field | undefined, example: string): string[] =>
@@ -26,11 +33,11 @@ const namesIn = (field: Field | undefined, example: string): string[] =>
  * https://prometheus.io/docs/alerting/latest/configuration/
  */
 export function readAlertmanager(service: Field, container: Container): AlertmanagerConfig {
-  const port = Number(/:(\d+)$/.exec(optionOf(container, 'web.listen-address') ?? '')?.[1] ?? PORT)
+  const port = Number(/:(\d+)$/.exec(getCommandOption(container, 'web.listen-address') ?? '')?.[1] ?? PORT)
   const config: AlertmanagerConfig = {
     port,
     externalUrl: (
-      optionOf(container, 'web.external-url') ?? `http://${service.key.split('.')[1] ?? 'alertmanager'}:${port}`
+      getCommandOption(container, 'web.external-url') ?? `http://${service.key.split('.')[1] ?? 'alertmanager'}:${port}`
     ).replace(/\/$/, ''),
     resolveTimeout: 300_000,
     route: null,
@@ -38,10 +45,10 @@ export function readAlertmanager(service: Field, container: Container): Alertman
     inhibitions: [],
     times: {},
   }
-  const path = optionOf(container, 'config.file') ?? USUAL
+  const path = getCommandOption(container, 'config.file') ?? USUAL
   const file = fileAt(path, container)
   if (!file && path !== USUAL)
-    wrong(
+    reportField(
       service,
       `${path} is not in the container`,
       `Mount the file under \`volumes\`: ["./alertmanager.yml:${USUAL}"]`,
@@ -64,7 +71,7 @@ function readFile(settings: Field): Partial<AlertmanagerConfig> {
   const receivers = itemsOf(root.get('receivers'), `{name: pager, ${WEBHOOK}}`).map(readReceiver)
   const names = receivers.map(({ name }) => name)
   const route = root.get('route')
-  if (!route) wrong(settings, 'no route provided in config', 'Say who gets the alerts: route: {receiver: pager}')
+  if (!route) reportField(settings, 'no route provided in config', 'Say who gets the alerts: route: {receiver: pager}')
   return {
     resolveTimeout: readTime(
       resolve && !isEmpty(resolve) ? { ...global!, ...resolve, key: 'global.resolve_timeout' } : undefined,
@@ -85,9 +92,9 @@ function readReceiver(item: Field): Receiver {
   const others = entries.map(([name]) => name).filter((name) => name.endsWith('_configs') && name !== 'webhook_configs')
   const fields = known(item, `{name: pager, ${WEBHOOK}}`, ['name', 'webhook_configs'], others)
   const name = (fields.has('name') && asText(fields.get('name')!, 'pager')) || ''
-  if (name === '') wrong(item, 'missing name in receiver', 'Give it the name that routes use: name: pager')
+  if (name === '') reportField(item, 'missing name in receiver', 'Give it the name that routes use: name: pager')
   for (const other of others)
-    wrong(
+    reportField(
       { ...item, line: entries.find(([key]) => key === other)![1].line },
       `a lab's Alertmanager does not support \`${other}\`: nothing leaves the lab`,
       `Send the alerts to a service of the lab instead: ${WEBHOOK}`,
@@ -108,7 +115,7 @@ function readWebhook(item: Field): Webhook {
   const [url, resolved, most] = [fields.get('url'), fields.get('send_resolved'), fields.get('max_alerts')]
   const address = (url && asText(url, '"http://pager:8000/alerts"')) ?? ''
   if (!URL.canParse(address) || new URL(address).protocol !== 'http:')
-    wrong(
+    reportField(
       url ?? item,
       address === '' ? 'one of url or url_file must be configured' : `"${address}" is not the address of a service`,
       'Write http:// with the name and the port of a service: "http://pager:8000/alerts"',
@@ -160,34 +167,34 @@ function readRoute(
     routes: [],
   }
   if (!parent && route.receiver === '')
-    wrong(
+    reportField(
       item,
       'root route must specify a default receiver',
       'Say who gets the alerts that no other route takes: receiver: pager',
     )
   else if (!names.receivers.includes(route.receiver))
-    wrong(
+    reportField(
       receiver ?? item,
       `undefined receiver "${route.receiver}" used in route`,
       names.receivers.length === 0
         ? `Describe it under \`receivers\`: [{name: ${route.receiver}, ${WEBHOOK}}]`
-        : `There are ${listed(names.receivers)}.`,
+        : `There are ${formatCodeList(names.receivers)}.`,
     )
   if (!parent && matchers.length > 0)
-    wrong(
+    reportField(
       fields.get('matchers') ?? item,
       'root route must not have any matchers',
       'Write them on a route under `routes`.',
     )
   for (const name of [...route.muted, ...route.active])
     if (!names.times.includes(name))
-      wrong(
+      reportField(
         fields.get('mute_time_intervals') ?? fields.get('active_time_intervals')!,
         `undefined time interval "${name}" used in route`,
         'Describe it under the top-level `time_intervals`.',
       )
   if (route.groupInterval === 0 || route.repeatInterval === 0)
-    wrong(
+    reportField(
       fields.get('group_interval') ?? fields.get('repeat_interval') ?? item,
       'group_interval and repeat_interval cannot be zero',
       'Write a time such as 5m.',

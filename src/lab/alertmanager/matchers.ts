@@ -1,21 +1,21 @@
 import type { AlertMatcher } from '../../contract/alertmanager.ts'
 import { PromqlError } from '../../protocols/promql/errors.ts'
-import { textIn } from '../../protocols/promql/literals.ts'
-import { patternOf } from '../../protocols/promql/patterns.ts'
-import { asItems, wrong, type Field } from '../yaml/fields.ts'
+import { parseStringLiteral } from '../../protocols/promql/literals.ts'
+import { compileLabelPattern } from '../../protocols/promql/patterns.ts'
+import { asItems, reportField, type Field } from '../yaml/fields.ts'
 import { readTexts } from '../prometheus/fields.ts'
 
 const MATCHER =
   /^\s*(?:"(?<quoted>(?:\\.|[^"\\])+)"|(?<name>[^\s"=!~{},]+))\s*(?<operator>=~|!~|!=|=)\s*(?:(?<text>"(?:\\.|[^"\\])*")|(?<plain>[^",{}]*?))\s*$/
 
 /** One condition, such as `severity="page"` or `job=~orders|payments`; null for what is none. */
-export function matcherIn(text: string): AlertMatcher | null {
+export function parseAlertMatcher(text: string): AlertMatcher | null {
   const found = MATCHER.exec(text)?.groups
   if (!found) return null
   return {
     name: found['quoted'] ?? found['name']!,
     operator: found['operator'] as AlertMatcher['operator'],
-    value: found['text'] === undefined ? found['plain']! : textIn(found['text']),
+    value: found['text'] === undefined ? found['plain']! : parseStringLiteral(found['text']),
   }
 }
 
@@ -47,8 +47,8 @@ function readMatcher(item: Field): AlertMatcher[] {
     .match(/(?:"(?:\\.|[^"\\])*"|[^,"])+/g) ?? ['']
   return parts.flatMap(
     (part) =>
-      matcherIn(part) ??
-      (wrong(
+      parseAlertMatcher(part) ??
+      (reportField(
         item,
         `bad matcher format: ${text}`,
         'Write a label, an operator (=, !=, =~, !~) and a value: severity="page"',
@@ -59,9 +59,9 @@ function readMatcher(item: Field): AlertMatcher[] {
 
 function checkPattern(pattern: string, field: Field): void {
   try {
-    patternOf(pattern)
+    compileLabelPattern(pattern)
   } catch (error) {
     if (!(error instanceof PromqlError)) throw error
-    wrong(field, error.message, 'Write a regular expression of RE2 (github.com/google/re2/wiki/Syntax).')
+    reportField(field, error.message, 'Write a regular expression of RE2 (github.com/google/re2/wiki/Syntax).')
   }
 }

@@ -1,6 +1,6 @@
 import type { Range, TimeSpan } from '../../contract/alertmanager.ts'
-import { asItems, asText, wrong, type Field } from '../yaml/fields.ts'
-import { settingsIn } from '../images/settings-file.ts'
+import { asItems, asText, reportField, type Field } from '../yaml/fields.ts'
+import { readServerSettings } from '../images/settings-file.ts'
 
 const DAYS = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday']
 const MONTHS = [
@@ -26,7 +26,7 @@ export function readTimes(field: Field | undefined): Record<string, TimeSpan[]> 
   return Object.fromEntries(
     (field ? (asItems(field, `time_intervals: [{name: weekend, time_intervals: [${EXAMPLE}]}]`) ?? []) : []).map(
       (item) => {
-        const fields = settingsIn("a lab's Alertmanager", item, '{name: weekend, time_intervals: [...]}', [
+        const fields = readServerSettings("a lab's Alertmanager", item, '{name: weekend, time_intervals: [...]}', [
           'name',
           'time_intervals',
         ])
@@ -41,7 +41,7 @@ export function readTimes(field: Field | undefined): Record<string, TimeSpan[]> 
 }
 
 function readSpan(item: Field): TimeSpan {
-  const fields = settingsIn("a lab's Alertmanager", item, EXAMPLE, [
+  const fields = readServerSettings("a lab's Alertmanager", item, EXAMPLE, [
     'times',
     'weekdays',
     'days_of_month',
@@ -51,7 +51,7 @@ function readSpan(item: Field): TimeSpan {
   ])
   const location = fields.get('location')
   if (location && !/^(UTC|Etc\/UTC)$/.test(asText(location, 'UTC') ?? ''))
-    wrong(
+    reportField(
       location,
       "a lab's Alertmanager knows no time zone but UTC",
       'Write the times in UTC, and leave `location` out.',
@@ -83,13 +83,13 @@ function readRange(item: Field, example: string, read: (text: string) => number)
     Number.isInteger(to) &&
     (to >= from || (from > 0 && to < 0)) &&
     !(from === -1 && /[a-z]/.test(text))
-  if (!isRange && text !== '') wrong(item, `"${text}" is not a range of them`, `For example: ${example}`)
+  if (!isRange && text !== '') reportField(item, `"${text}" is not a range of them`, `For example: ${example}`)
   return [from, to]
 }
 
 /** The end does not belong to the range. */
 function readTimesOfDay(item: Field): Range {
-  const fields = settingsIn("a lab's Alertmanager", item, '{start_time: "09:00", end_time: "17:00"}', [
+  const fields = readServerSettings("a lab's Alertmanager", item, '{start_time: "09:00", end_time: "17:00"}', [
     'start_time',
     'end_time',
   ])
@@ -97,7 +97,8 @@ function readTimesOfDay(item: Field): Range {
     const field = fields.get(name) ?? item
     const text = field === item ? '' : (asText(field, '"09:00"') ?? '')
     const [, hour, minute] = /^([01]?\d|2[0-4]):([0-5]\d)$/.exec(text) ?? []
-    if (hour === undefined) wrong(field, `\`${name}\` must be a time of the day`, 'Write it in quotes, in UTC: "09:00"')
+    if (hour === undefined)
+      reportField(field, `\`${name}\` must be a time of the day`, 'Write it in quotes, in UTC: "09:00"')
     return Number(hour) * 60 + Number(minute)
   }
   return [minutes('start_time'), minutes('end_time') - 1]

@@ -1,11 +1,11 @@
 import type { CollectorConfig, CollectorPipeline, CollectorSignal } from '../../contract/collector.ts'
-import { asItems, asMap, asText, fieldOf, note, ownFields, wrong, type Field } from '../yaml/fields.ts'
-import { nearest } from '../problems.ts'
-import { fileAt, optionOf, readSettings, settingsIn, type Container } from '../images/settings-file.ts'
+import { asItems, asMap, asText, createField, note, ownFields, reportField, type Field } from '../yaml/fields.ts'
+import { findClosestName } from '../problems.ts'
+import { fileAt, getCommandOption, readSettings, readServerSettings, type Container } from '../images/settings-file.ts'
 import { readExporter } from './exporters.ts'
 import { readProcessor } from './processors.ts'
 import { readReceiver } from './receivers.ts'
-import { COLLECTOR, settingsOf } from './settings.ts'
+import { COLLECTOR, readComponentSettings } from './settings.ts'
 
 /** Where the two images have their file. */
 const FILES = { core: '/etc/otelcol/config.yaml', contrib: '/etc/otelcol-contrib/config.yaml' }
@@ -35,11 +35,11 @@ export function readCollector(
 ): CollectorConfig {
   const isContrib = /-contrib\b/.test(container.image ?? '')
   const [usual, other] = isContrib ? [FILES.contrib, FILES.core] : [FILES.core, FILES.contrib]
-  const path = optionOf(container, 'config')?.replace(/^file:/, '') ?? usual
+  const path = getCommandOption(container, 'config')?.replace(/^file:/, '') ?? usual
   const file = fileAt(path, container)
   if (!file) {
     if (path !== usual)
-      wrong(
+      reportField(
         service,
         `${path} is not in the container`,
         `Mount the file under \`volumes\`: ["./otel-collector.yaml:${path}"]`,
@@ -73,7 +73,7 @@ const withVariables = (text: string, environment: Readonly<Record<string, string
   )
 
 function readRoot(root: Field, isContrib: boolean): CollectorConfig {
-  const sections = settingsIn(
+  const sections = readServerSettings(
     COLLECTOR,
     root,
     'receivers: {otlp: {protocols: {http: {endpoint: "0.0.0.0:4318"}}}}',
@@ -81,12 +81,12 @@ function readRoot(root: Field, isContrib: boolean): CollectorConfig {
   )
   const service = sections.get('service')
   if (!service)
-    wrong(
+    reportField(
       root,
       '`service` is missing',
       'Say which parts work together: service: {pipelines: {traces: {receivers: [otlp], exporters: [debug]}}}',
     )
-  const inside = settingsOf(service, '{pipelines: {...}}', ['pipelines', 'extensions'], ['telemetry'])
+  const inside = readComponentSettings(service, '{pipelines: {...}}', ['pipelines', 'extensions'], ['telemetry'])
   const defined = (section: string): Map<string, Field> => componentsIn(sections.get(section), isContrib)
   const named = { receivers: defined('receivers'), processors: defined('processors'), exporters: defined('exporters') }
   const pipelines = inside.has('pipelines')
@@ -120,11 +120,11 @@ const SIGNALS: readonly string[] = ['traces', 'metrics', 'logs'] satisfies Colle
 function componentsIn(section: Field | undefined, isContrib: boolean): Map<string, Field> {
   const entries = (section && asMap(section, '{otlp: {...}}')?.entries) ?? []
   const components = new Map(
-    [...entries].map(([name, entry]) => [name, fieldOf(section!.key, name, entry, section!.problems)]),
+    [...entries].map(([name, entry]) => [name, createField(section!.key, name, entry, section!.problems)]),
   )
   for (const [name, field] of components)
     if (!isContrib && CONTRIB_ONLY.includes(typeOf(name)))
-      wrong(field, `this image has no \`${typeOf(name)}\``, 'Use the image otel/opentelemetry-collector-contrib.')
+      reportField(field, `this image has no \`${typeOf(name)}\``, 'Use the image otel/opentelemetry-collector-contrib.')
   return components
 }
 
@@ -136,13 +136,13 @@ function readPipeline(
   const signal = typeOf(name)
   if (!SIGNALS.includes(signal))
     return (
-      wrong(
+      reportField(
         field,
         `a lab's Collector has no pipelines for ${signal}`,
         'Write traces, metrics or logs, or traces/NAME for a second one.',
       ) ?? []
     )
-  const parts = settingsIn(COLLECTOR, field, '{receivers: [otlp], exporters: [debug]}', [
+  const parts = readServerSettings(COLLECTOR, field, '{receivers: [otlp], exporters: [debug]}', [
     'receivers',
     'processors',
     'exporters',
@@ -150,7 +150,7 @@ function readPipeline(
   const listOf = (section: keyof typeof named): string[] => {
     const list = parts.get(section)
     if (!list && section !== 'processors')
-      wrong(
+      reportField(
         field,
         `the pipeline ${name} has no ${section}`,
         `Name at least one: ${section}: [${section === 'receivers' ? 'otlp' : 'debug'}]`,
@@ -158,9 +158,9 @@ function readPipeline(
     return (list ? (asItems(list, '[otlp]') ?? []) : []).flatMap((item) => {
       const one = asText(item, 'otlp')
       if (one === null || named[section].has(one)) return one ?? []
-      const near = nearest(one, [...named[section].keys()])
+      const near = findClosestName(one, [...named[section].keys()])
       return (
-        wrong(
+        reportField(
           item,
           `the pipeline ${name} names "${one}", which is not under \`${section}\``,
           near ? `Did you mean ${near}?` : `Add it there, or remove it here.`,
@@ -189,12 +189,12 @@ function readExtensions(
   for (const item of used ? (asItems(used, '[health_check]') ?? []) : []) {
     const name = asText(item, 'health_check') ?? ''
     const field = defined.get(name)
-    if (!field) wrong(item, `"${name}" is not under \`extensions\``, `Add it there: extensions: {${name}: {}}`)
+    if (!field) reportField(item, `"${name}" is not under \`extensions\``, `Add it there: extensions: {${name}: {}}`)
     else if (typeOf(name) === 'health_check') health = readHealthCheck(field)
     else if (typeOf(name) === 'file_storage') storages.push(name)
     else if (/^(zpages|pprof|memory_ballast)$/.test(typeOf(name))) note(field, `\`${name}\` has no effect in a lab`)
     else
-      wrong(
+      reportField(
         field,
         `a lab's Collector has no extension \`${name}\``,
         'Remove it. Supported here: `health_check` and `file_storage`.',
@@ -204,7 +204,7 @@ function readExtensions(
 }
 
 function readHealthCheck(field: Field): CollectorConfig['health'] {
-  const settings = settingsOf(
+  const settings = readComponentSettings(
     field,
     '{endpoint: "0.0.0.0:13133"}',
     ['endpoint', 'path'],

@@ -1,7 +1,7 @@
 import type { Backoff, CollectorExporter, CollectorSignal, SendingQueue } from '../../contract/collector.ts'
 import { readDuration } from '../yaml/duration-field.ts'
-import { asFlag, asInteger, asText, ownFields, wrong, type Field } from '../yaml/fields.ts'
-import { readNumber, settingsOf } from './settings.ts'
+import { asFlag, asInteger, asText, ownFields, reportField, type Field } from '../yaml/fields.ts'
+import { readNumber, readComponentSettings } from './settings.ts'
 
 /** What to write in the place of exporters that a lab has not, or that are gone. */
 const INSTEAD: Readonly<Record<string, string>> = {
@@ -27,7 +27,7 @@ export function readExporter(field: Field, type: string, storages: readonly stri
     case 'prometheus':
       return readPrometheusExporter(field)
     default:
-      return wrong(
+      return reportField(
         field,
         `a lab's Collector has no exporter \`${type}\``,
         INSTEAD[type] ??
@@ -37,7 +37,7 @@ export function readExporter(field: Field, type: string, storages: readonly stri
 }
 
 function readDebug(field: Field): CollectorExporter {
-  const verbosity = settingsOf(
+  const verbosity = readComponentSettings(
     field,
     '{verbosity: detailed}',
     ['verbosity'],
@@ -45,7 +45,7 @@ function readDebug(field: Field): CollectorExporter {
   ).get('verbosity')
   const text = verbosity ? asText(verbosity, 'detailed') : 'basic'
   if (text === 'basic' || text === 'normal' || text === 'detailed') return { type: 'debug', verbosity: text }
-  wrong(verbosity!, `there is no verbosity "${text}"`, 'Write basic, normal or detailed.')
+  reportField(verbosity!, `there is no verbosity "${text}"`, 'Write basic, normal or detailed.')
   return { type: 'debug', verbosity: 'basic' }
 }
 
@@ -62,7 +62,7 @@ const WITHOUT = [
 
 function readOtlp(field: Field, isGrpc: boolean, storages: readonly string[]): CollectorExporter | null {
   const example = isGrpc ? '{endpoint: "jaeger:4317", tls: {insecure: true}}' : '{endpoint: "http://jaeger:4318"}'
-  const settings = settingsOf(
+  const settings = readComponentSettings(
     field,
     example,
     isGrpc ? NAMES : [...NAMES, 'encoding', 'traces_endpoint', 'metrics_endpoint', 'logs_endpoint'],
@@ -76,7 +76,7 @@ function readOtlp(field: Field, isGrpc: boolean, storages: readonly string[]): C
     !settings.has('metrics_endpoint') &&
     !settings.has('logs_endpoint')
   )
-    return wrong(field, 'the exporter has no `endpoint`', `For example: ${example}`)
+    return reportField(field, 'the exporter has no `endpoint`', `For example: ${example}`)
   const address = settings.get('endpoint') ?? field
   const url = isGrpc ? grpcUrl(address, endpoint, settings.get('tls')) : endpoint.replace(/\/$/, '')
   if (url === null) return null
@@ -108,19 +108,21 @@ function readOtlp(field: Field, isGrpc: boolean, storages: readonly string[]): C
 
 function checkUrl(field: Field, text: string): void {
   if (text.startsWith('https:'))
-    wrong(field, `${text} needs TLS, which the lab's servers do not have`, 'Write http:// instead.')
+    reportField(field, `${text} needs TLS, which the lab's servers do not have`, 'Write http:// instead.')
   else if (URL.parse(text)?.protocol !== 'http:')
-    wrong(field, `"${text}" is no address`, 'Write it with http:// and the port: http://jaeger:4318')
+    reportField(field, `"${text}" is no address`, 'Write it with http:// and the port: http://jaeger:4318')
 }
 
 /** gRPC has an address without a scheme, and TLS unless the file says otherwise. */
 function grpcUrl(field: Field, endpoint: string, tls: Field | undefined): string | null {
-  const insecure = settingsOf(tls, '{insecure: true}', ['insecure'], ['insecure_skip_verify']).get('insecure')
+  const insecure = readComponentSettings(tls, '{insecure: true}', ['insecure'], ['insecure_skip_verify']).get(
+    'insecure',
+  )
   const plain = endpoint.replace(/^http:\/\//, '')
   if (!/^[\w.-]+:\d+$/.test(plain))
-    return wrong(field, `"${endpoint}" is no address of a gRPC server`, 'Write its name and port: "jaeger:4317"')
+    return reportField(field, `"${endpoint}" is no address of a gRPC server`, 'Write its name and port: "jaeger:4317"')
   if (!endpoint.startsWith('http://') && !(insecure && asFlag(insecure)))
-    return wrong(
+    return reportField(
       tls ?? field,
       "the exporter uses TLS, which the lab's servers do not have",
       'Add tls: {insecure: true}',
@@ -129,7 +131,7 @@ function grpcUrl(field: Field, endpoint: string, tls: Field | undefined): string
 }
 
 function readRetry(field: Field | undefined): Backoff | null {
-  const settings = settingsOf(field, '{initial_interval: 5s}', [
+  const settings = readComponentSettings(field, '{initial_interval: 5s}', [
     'enabled',
     'initial_interval',
     'max_interval',
@@ -149,7 +151,7 @@ function readRetry(field: Field | undefined): Backoff | null {
 }
 
 function readQueue(field: Field | undefined, storages: readonly string[]): SendingQueue {
-  const settings = settingsOf(
+  const settings = readComponentSettings(
     field,
     '{queue_size: 1000}',
     ['enabled', 'queue_size', 'num_consumers', 'storage', 'wait_for_result'],
@@ -162,7 +164,7 @@ function readQueue(field: Field | undefined, storages: readonly string[]): Sendi
   if (flag('enabled') === false) return { queue: 1000, consumers: 1000, isSynchronous: true }
   const storage = settings.has('storage') ? asText(settings.get('storage')!, 'file_storage') : null
   if (storage !== null && !storages.includes(storage))
-    wrong(
+    reportField(
       settings.get('storage')!,
       `the service has no storage extension "${storage}"`,
       'Add a `file_storage` under `extensions`, and list it under `service.extensions`.',
@@ -185,7 +187,7 @@ function readPrometheusExporter(field: Field): CollectorExporter {
     'resource_to_telemetry_conversion',
     'add_metric_suffixes',
   ]
-  const settings = settingsOf(field, '{endpoint: "0.0.0.0:8889"}', names, [
+  const settings = readComponentSettings(field, '{endpoint: "0.0.0.0:8889"}', names, [
     'enable_open_metrics',
     'translation_strategy',
   ])
@@ -193,20 +195,22 @@ function readPrometheusExporter(field: Field): CollectorExporter {
   const address = endpoint ? (asText(endpoint, '"0.0.0.0:8889"') ?? '') : ''
   const port = Number(/:(\d{1,5})$/.exec(address)?.[1] ?? NaN)
   if (Number.isNaN(port))
-    wrong(
+    reportField(
       endpoint ?? field,
       'the exporter needs an `endpoint` with a port, where Prometheus scrapes it',
       'For example: endpoint: "0.0.0.0:8889"',
     )
   else if (/^(localhost|127\.)/.test(address))
-    wrong(
+    reportField(
       endpoint!,
       'the exporter listens on localhost, where Prometheus does not reach it',
       `Write endpoint: "0.0.0.0:${port}"`,
     )
   const labels = settings.get('const_labels')
   const flag = (one: Field | undefined, fallback: boolean): boolean => (one ? (asFlag(one) ?? fallback) : fallback)
-  const conversion = settingsOf(settings.get('resource_to_telemetry_conversion'), '{enabled: true}', ['enabled'])
+  const conversion = readComponentSettings(settings.get('resource_to_telemetry_conversion'), '{enabled: true}', [
+    'enabled',
+  ])
   return {
     type: 'prometheus',
     port,

@@ -6,10 +6,10 @@ import type {
   Literal,
 } from '../../contract/collector.ts'
 import { readDuration } from '../yaml/duration-field.ts'
-import { asItems, asText, wrong, type Field } from '../yaml/fields.ts'
+import { asItems, asText, reportField, type Field } from '../yaml/fields.ts'
 import { ConditionError, readCondition } from './condition.ts'
 import { readPolicy } from './sampling.ts'
-import { readNumber, settingsOf } from './settings.ts'
+import { readNumber, readComponentSettings } from './settings.ts'
 
 const MB = 1024 * 1024
 /** What limit_percentage is a part of: what a container of a lab has, if its file names no limit. */
@@ -18,7 +18,7 @@ const MACHINE = 1024 * MB
 export function readProcessor(field: Field, type: string): CollectorProcessor | null {
   switch (type) {
     case 'batch': {
-      const settings = settingsOf(
+      const settings = readComponentSettings(
         field,
         '{timeout: 1s}',
         ['timeout', 'send_batch_size', 'send_batch_max_size'],
@@ -36,9 +36,11 @@ export function readProcessor(field: Field, type: string): CollectorProcessor | 
     case 'attributes':
     case 'resource': {
       const name = type === 'attributes' ? 'actions' : 'attributes'
-      const list = settingsOf(field, `{${name}: [{key: team, value: shop, action: upsert}]}`, [name]).get(name)
+      const list = readComponentSettings(field, `{${name}: [{key: team, value: shop, action: upsert}]}`, [name]).get(
+        name,
+      )
       if (!list)
-        wrong(
+        reportField(
           field,
           `the processor has no \`${name}\``,
           `For example: ${name}: [{key: team, value: shop, action: upsert}]`,
@@ -56,7 +58,7 @@ export function readProcessor(field: Field, type: string): CollectorProcessor | 
       return {
         type,
         percentage: readNumber(
-          settingsOf(
+          readComponentSettings(
             field,
             '{sampling_percentage: 10}',
             ['sampling_percentage'],
@@ -66,7 +68,7 @@ export function readProcessor(field: Field, type: string): CollectorProcessor | 
         ),
       }
     case 'tail_sampling': {
-      const settings = settingsOf(
+      const settings = readComponentSettings(
         field,
         '{policies: [{name: errors, type: status_code, status_code: {status_codes: [ERROR]}}]}',
         ['decision_wait', 'policies', 'num_traces'],
@@ -74,7 +76,7 @@ export function readProcessor(field: Field, type: string): CollectorProcessor | 
       )
       const policies = settings.get('policies')
       if (!policies)
-        wrong(
+        reportField(
           field,
           'the processor has no `policies`',
           'For example: policies: [{name: errors, type: status_code, status_code: {status_codes: [ERROR]}}]',
@@ -89,7 +91,7 @@ export function readProcessor(field: Field, type: string): CollectorProcessor | 
       }
     }
     default:
-      return wrong(
+      return reportField(
         field,
         `a lab's Collector has no processor \`${type}\``,
         'Remove it, also from the pipelines. Supported here: `batch`, `memory_limiter`, `attributes`, `resource`, `filter`, `probabilistic_sampler` and `tail_sampling`.',
@@ -100,7 +102,7 @@ export function readProcessor(field: Field, type: string): CollectorProcessor | 
 /** It refuses data above the soft limit: the limit less the spike, which is a fifth by default. */
 function readMemoryLimiter(field: Field): CollectorProcessor {
   const example = '{check_interval: 1s, limit_mib: 400}'
-  const settings = settingsOf(
+  const settings = readComponentSettings(
     field,
     example,
     ['check_interval', 'limit_mib', 'limit_percentage', 'spike_limit_mib', 'spike_limit_percentage'],
@@ -110,10 +112,10 @@ function readMemoryLimiter(field: Field): CollectorProcessor {
   const limit = readNumber(settings.get(`limit_${unit}`), 0)
   const spike = readNumber(settings.get(`spike_limit_${unit}`), 0) || limit / 5
   if (readDuration(settings.get('check_interval'), 0) <= 0)
-    wrong(field, "'check_interval' must be greater than zero", `For example: memory_limiter: ${example}`)
-  else if (limit <= 0) wrong(field, 'the memory limiter has no limit', `For example: memory_limiter: ${example}`)
+    reportField(field, "'check_interval' must be greater than zero", `For example: memory_limiter: ${example}`)
+  else if (limit <= 0) reportField(field, 'the memory limiter has no limit', `For example: memory_limiter: ${example}`)
   else if (spike >= limit)
-    wrong(field, `'spike_limit_${unit}' must be smaller than 'limit_${unit}'`, 'A fifth of the limit is usual.')
+    reportField(field, `'spike_limit_${unit}' must be smaller than 'limit_${unit}'`, 'A fifth of the limit is usual.')
   return { type: 'memory_limiter', limit: (limit - spike) * bytes }
 }
 
@@ -126,7 +128,7 @@ const ACTIONS: readonly string[] = [
 ] satisfies AttributeAction['action'][]
 
 function readAction(item: Field): AttributeAction | null {
-  const settings = settingsOf(item, '{key: team, value: shop, action: upsert}', [
+  const settings = readComponentSettings(item, '{key: team, value: shop, action: upsert}', [
     'key',
     'value',
     'from_attribute',
@@ -135,16 +137,17 @@ function readAction(item: Field): AttributeAction | null {
   const text = (name: string): string => (settings.has(name) ? (asText(settings.get(name)!, 'team') ?? '') : '')
   const [key, action, from] = [text('key'), text('action').toLowerCase(), text('from_attribute')]
   if (!ACTIONS.includes(action))
-    return wrong(
+    return reportField(
       settings.get('action') ?? item,
       `there is no action "${action}"`,
       'Write insert, update, upsert, delete or hash.',
     )
-  if (key === '') return wrong(item, 'the action has no `key`', 'For example: {key: team, value: shop, action: upsert}')
+  if (key === '')
+    return reportField(item, 'the action has no `key`', 'For example: {key: team, value: shop, action: upsert}')
   const value = settings.get('value')?.value
   const needsValue = action !== 'delete' && action !== 'hash'
   if (needsValue && from === '' && value?.kind !== 'scalar')
-    return wrong(item, `the action ${action} needs a \`value\``, 'Add value: shop, or from_attribute: NAME.')
+    return reportField(item, `the action ${action} needs a \`value\``, 'Add value: shop, or from_attribute: NAME.')
   return {
     action: action as AttributeAction['action'],
     key,
@@ -156,9 +159,11 @@ const LEVELS: Readonly<Record<CollectorSignal, string>> = { traces: 'span', metr
 
 function readFilter(field: Field): CollectorProcessor {
   const example = '{traces: {span: [\'attributes["http.route"] == "/health"\']}}'
-  const settings = settingsOf(field, example, ['traces', 'metrics', 'logs'], ['error_mode'])
+  const settings = readComponentSettings(field, example, ['traces', 'metrics', 'logs'], ['error_mode'])
   const conditionsOf = (signal: CollectorSignal): Condition[] => {
-    const list = settingsOf(settings.get(signal), `{${LEVELS[signal]}: [...]}`, [LEVELS[signal]]).get(LEVELS[signal])
+    const list = readComponentSettings(settings.get(signal), `{${LEVELS[signal]}: [...]}`, [LEVELS[signal]]).get(
+      LEVELS[signal],
+    )
     return (list ? (asItems(list, example) ?? []) : []).flatMap((item) => {
       const text = asText(item, '\'attributes["http.route"] == "/health"\'')
       try {
@@ -166,7 +171,7 @@ function readFilter(field: Field): CollectorProcessor {
       } catch (error) {
         if (!(error instanceof ConditionError)) throw error
         return (
-          wrong(
+          reportField(
             item,
             `the condition cannot be read: ${error.message}`,
             'For example: \'attributes["http.route"] == "/health"\'',

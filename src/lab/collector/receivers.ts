@@ -1,27 +1,39 @@
 import type { CollectorConfig } from '../../contract/collector.ts'
-import { asText, wrong, type Field } from '../yaml/fields.ts'
-import { settingsOf } from './settings.ts'
+import { asText, reportField, type Field } from '../yaml/fields.ts'
+import { readComponentSettings } from './settings.ts'
 
 type Receiver = CollectorConfig['receivers'][string]
 
 export function readReceiver(field: Field, type: string): Receiver | null {
   if (type !== 'otlp')
-    return wrong(
+    return reportField(
       field,
       `a lab's Collector has no receiver \`${type}\``,
       "Remove it, also from the pipelines. Supported here: `otlp`, which takes what OpenTelemetry's SDKs export.",
     )
-  const protocols = settingsOf(field, '{protocols: {http: {endpoint: "0.0.0.0:4318"}}}', ['protocols']).get('protocols')
-  const named = settingsOf(protocols, '{http: {endpoint: "0.0.0.0:4318"}}', ['http', 'grpc'], [], ['http', 'grpc'])
+  const protocols = readComponentSettings(field, '{protocols: {http: {endpoint: "0.0.0.0:4318"}}}', ['protocols']).get(
+    'protocols',
+  )
+  const named = readComponentSettings(
+    protocols,
+    '{http: {endpoint: "0.0.0.0:4318"}}',
+    ['http', 'grpc'],
+    [],
+    ['http', 'grpc'],
+  )
   if (named.size === 0)
-    wrong(protocols ?? field, 'the receiver has no protocol', 'Write protocols: {http: {endpoint: "0.0.0.0:4318"}}')
+    reportField(
+      protocols ?? field,
+      'the receiver has no protocol',
+      'Write protocols: {http: {endpoint: "0.0.0.0:4318"}}',
+    )
   return { http: portOf(named.get('http'), 4318), grpc: portOf(named.get('grpc'), 4317) }
 }
 
 /** Null where it takes nothing from other services: without an address it listens on localhost. */
 function portOf(field: Field | undefined, usual: number): number | null {
   if (!field) return null
-  const endpoint = settingsOf(
+  const endpoint = readComponentSettings(
     field,
     `{endpoint: "0.0.0.0:${usual}"}`,
     ['endpoint'],
@@ -42,7 +54,7 @@ function portOf(field: Field | undefined, usual: number): number | null {
   if (!/^(localhost|127\.[\d.]+|\[::1\])$/.test(host)) return Number(port ?? usual)
   // Many files leave gRPC on localhost and never use it. An exporter that does is refused, as by the real Collector.
   if (usual === 4318)
-    wrong(
+    reportField(
       endpoint ?? field,
       'the receiver listens on localhost, where no other service reaches it',
       `Write endpoint: "0.0.0.0:${port ?? usual}"`,

@@ -1,7 +1,7 @@
 import type { SamplingPolicy } from '../../contract/collector.ts'
 import { patternProblem } from '../../protocols/re2/regexp.ts'
-import { asFlag, asItems, asText, wrong, type Field } from '../yaml/fields.ts'
-import { readNumber, settingsOf } from './settings.ts'
+import { asFlag, asItems, asText, reportField, type Field } from '../yaml/fields.ts'
+import { readNumber, readComponentSettings } from './settings.ts'
 
 const TYPES = [
   'always_sample',
@@ -17,14 +17,14 @@ const CODES = ['UNSET', 'OK', 'ERROR']
 
 /** One of the policies by which `tail_sampling` keeps a trace. */
 export function readPolicy(item: Field): SamplingPolicy | null {
-  const fields = settingsOf(item, '{name: errors, type: status_code, status_code: {status_codes: [ERROR]}}', [
-    'name',
-    'type',
-    ...TYPES,
-  ])
+  const fields = readComponentSettings(
+    item,
+    '{name: errors, type: status_code, status_code: {status_codes: [ERROR]}}',
+    ['name', 'type', ...TYPES],
+  )
   const type = fields.has('type') ? asText(fields.get('type')!, 'status_code') : ''
   const own = (example: string, names: readonly string[], without: readonly string[] = []): Map<string, Field> =>
-    settingsOf(fields.get(type ?? ''), example, names, without)
+    readComponentSettings(fields.get(type ?? ''), example, names, without)
   const texts = (field: Field | undefined): string[] =>
     field ? (asItems(field, '[ERROR]') ?? []).flatMap((one) => asText(one, 'ERROR') ?? []) : []
   const keyOf = (settings: Map<string, Field>): string =>
@@ -48,7 +48,7 @@ export function readPolicy(item: Field): SamplingPolicy | null {
       const list = own('{status_codes: [ERROR]}', ['status_codes']).get('status_codes')
       const codes = texts(list).map((text) => CODES.indexOf(text.toUpperCase()))
       if (codes.length === 0 || codes.includes(-1))
-        return wrong(
+        return reportField(
           list ?? item,
           'the policy needs `status_codes`: OK, ERROR or UNSET',
           'For example: status_code: {status_codes: [ERROR]}',
@@ -66,7 +66,7 @@ export function readPolicy(item: Field): SamplingPolicy | null {
       const values = texts(settings.get('values'))
       const [problem] = isPattern ? values.flatMap((value) => patternProblem(value) ?? []) : []
       if (problem !== undefined)
-        return wrong(
+        return reportField(
           settings.get('values')!,
           problem,
           'Write a regular expression of RE2 (github.com/google/re2/wiki/Syntax).',
@@ -92,7 +92,7 @@ export function readPolicy(item: Field): SamplingPolicy | null {
       }
     }
     default:
-      return wrong(
+      return reportField(
         fields.get('type') ?? item,
         `a lab's Collector has no policy of the type "${type ?? ''}"`,
         `Write one of these: ${TYPES.join(', ')}.`,

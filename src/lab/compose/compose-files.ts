@@ -1,8 +1,8 @@
-import { textOf, type FileContent } from '../../contract/files.ts'
+import { getFileText, type FileContent } from '../../contract/files.ts'
 import type { Lookup, Variables } from './interpolate.ts'
 import { readEnvFile } from './envfile.ts'
 import { resolvePath } from '../paths.ts'
-import { problemsIn, type Problems } from '../problems.ts'
+import { createProblems, type Problems } from '../problems.ts'
 import { readText } from '../read-text.ts'
 
 /** Files of the workspace by path. Files that are not text are bytes. */
@@ -20,23 +20,24 @@ const OVERRIDES = [
   'docker-compose.override.yaml',
 ]
 
-export const has = (files: LabFiles, path: string): boolean => Object.hasOwn(files, path)
+export const hasLabFile = (files: LabFiles, path: string): boolean => Object.hasOwn(files, path)
 
 /**
  * The project's Compose file, or null if there is none. This is the first file of COMPOSE_FILE in .env, or one with a
  * name that Compose looks for, or else the only one in a subfolder that builds the project's root or a folder beside
  * its own, such as docker/docker-compose.yml.
  */
-export function composeFileIn(files: LabFiles): string | null {
-  const [named = ''] = namedIn(readDotEnv(files, '', problemsIn('')))
-  return [named, ...COMPOSE_FILES].find((path) => has(files, path)) ?? fromBelow(files)
+export function findComposeFile(files: LabFiles): string | null {
+  const [named = ''] = namedIn(readDotEnv(files, '', createProblems('')))
+  return [named, ...COMPOSE_FILES].find((path) => hasLabFile(files, path)) ?? fromBelow(files)
 }
 
 function fromBelow(files: LabFiles): string | null {
   const building = (context: RegExp): string | null => {
     const below = Object.keys(files).filter(
       (path) =>
-        /^[^/]+\/(docker-)?compose(?![^/]*override)[^/]*\.ya?ml$/.test(path) && context.test(textOf(files, path) ?? ''),
+        /^[^/]+\/(docker-)?compose(?![^/]*override)[^/]*\.ya?ml$/.test(path) &&
+        context.test(getFileText(files, path) ?? ''),
     )
     const usual = below.filter((path) => COMPOSE_FILES.includes(path.slice(path.lastIndexOf('/') + 1)))
     return usual[0] ?? (below.length === 1 ? below[0]! : null)
@@ -81,7 +82,7 @@ export function readDotEnv(
  * override beside it. The override that `faultline export` writes is skipped, because it only puts toxiproxy between
  * the services on a real host.
  */
-export function filesBeside(
+export function listMergedComposeFiles(
   files: LabFiles,
   path: string,
   base: string,
@@ -89,19 +90,21 @@ export function filesBeside(
   problems: Problems,
 ): string[] {
   const named = namedIn(dotEnv)
-  if (named.length > 0) return named.filter((name) => !isWiring(files, name))
-  const override = overrideIn(files, base)
-  return override === undefined || isWiring(files, override) || readText(files, override, problems) === undefined
+  if (named.length > 0) return named.filter((name) => !isGeneratedOverride(files, name))
+  const override = findComposeOverride(files, base)
+  return override === undefined ||
+    isGeneratedOverride(files, override) ||
+    readText(files, override, problems) === undefined
     ? [path]
     : [path, override]
 }
 
 /** The override that Compose reads by itself, for a Compose file in this folder. */
-export const overrideIn = (files: LabFiles, folder: string): string | undefined =>
-  OVERRIDES.map((name) => resolvePath(folder, name)!).find((name) => has(files, name))
+export const findComposeOverride = (files: LabFiles, folder: string): string | undefined =>
+  OVERRIDES.map((name) => resolvePath(folder, name)!).find((name) => hasLabFile(files, name))
 
-export const isWiring = (files: LabFiles, path: string): boolean => {
-  const text = textOf(files, path)
+export const isGeneratedOverride = (files: LabFiles, path: string): boolean => {
+  const text = getFileText(files, path)
   return (
     text !== undefined &&
     /^(#.*\r?\n)*# (Puts toxiproxy and a tap between the services|Makes the services run in Docker)/.test(text)

@@ -1,10 +1,10 @@
-import { serverOf } from '../../contract/lab.ts'
+import { getServerSystem } from '../../contract/lab.ts'
 import { LIMITS } from '../../contract/limits.ts'
-import { listed, nearest, type Problems } from '../problems.ts'
+import { formatCodeList, findClosestName, type Problems } from '../problems.ts'
 import type { ReadService } from './service.ts'
 
 /** Checks everything that involves several services: unknown names, cycles, and host ports that are published twice. */
-export function checkTogether(
+export function checkAcrossServices(
   services: ReadService[],
   networks: Set<string>,
   volumes: Set<string>,
@@ -20,7 +20,7 @@ export function checkTogether(
 }
 
 function checkNumber(services: ReadService[], problems: Problems): void {
-  const programs = services.filter(({ service }) => serverOf(service) === undefined)
+  const programs = services.filter(({ service }) => getServerSystem(service) === undefined)
   const count = programs.reduce((sum, { service }) => sum + service.replicas, 0)
   if (count <= LIMITS.processes) return
   const first = programs[LIMITS.processes]?.place ?? programs.at(-1)!.place
@@ -53,7 +53,7 @@ function checkVolumes(services: ReadService[], declared: Set<string>, problems: 
   for (const { service, volumePlaces } of services) {
     for (const [name, place] of volumePlaces) {
       if (declared.has(name)) continue
-      const near = nearest(name, [...declared])
+      const near = findClosestName(name, [...declared])
       problems.add(
         place,
         `services.${service.name}.volumes`,
@@ -72,12 +72,12 @@ function checkDependencies(services: ReadService[], problems: Problems): void {
       const key = `services.${service.name}.depends_on`
       const target = services.find((s) => s.service.name === wanted)
       if (!target) {
-        const near = nearest(wanted, names)
+        const near = findClosestName(wanted, names)
         problems.add(
           place,
           key,
           `there is no service \`${wanted}\``,
-          `${near ? `Did you mean \`${near}\`? ` : ''}The services here: ${listed(names)}.`,
+          `${near ? `Did you mean \`${near}\`? ` : ''}The services here: ${formatCodeList(names)}.`,
         )
       } else if (condition === 'service_healthy' && !target.service.healthcheck && !isReported(problems, wanted)) {
         problems.add(

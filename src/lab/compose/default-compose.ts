@@ -1,6 +1,6 @@
-import { dockerfileIn } from '../dockerfile/build.ts'
+import { resolveDockerfileName } from '../dockerfile/build.ts'
 import { resolvePath } from '../paths.ts'
-import { has, type LabFiles } from './compose-files.ts'
+import { hasLabFile, type LabFiles } from './compose-files.ts'
 
 /**
  * The files in which a program is looked for, in the order of fastapi-cli. Source:
@@ -13,15 +13,15 @@ const PORT = 8000
  * The Compose file that a folder without one needs for its single service, and a description of it; null if there is
  * nothing to run.
  */
-export function defaultComposeFor(files: LabFiles, base: string): { compose: string; what: string } | null {
+export function buildDefaultCompose(files: LabFiles, base: string): { compose: string; what: string } | null {
   const textOf = (name: string): string | null => {
     const path = resolvePath(base, name)!
-    const text = has(files, path) ? files[path] : null
+    const text = hasLabFile(files, path) ? files[path] : null
     return typeof text === 'string' ? text : null
   }
   const service = (lines: string): string => `services:\n  app:\n    build: .\n${lines}`
   const ports = (port: number | string): string => `    ports: ["${port}:${port}"]\n`
-  const dockerfile = textOf(dockerfileIn(files, base))
+  const dockerfile = textOf(resolveDockerfileName(files, base))
   if (dockerfile !== null && /^\s*(CMD|ENTRYPOINT)\s/im.test(dockerfile)) {
     const command = /^\s*(CMD|ENTRYPOINT)\s.*/gim
     const port =

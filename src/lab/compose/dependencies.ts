@@ -1,5 +1,5 @@
 /** Reads how a service relates to others: those for which it waits, and the networks that it shares. */
-import { asFlag, asItems, asMap, asText, fieldOf, knownFields, wrong, type Field } from '../yaml/fields.ts'
+import { asFlag, asItems, asMap, asText, createField, knownFields, reportField, type Field } from '../yaml/fields.ts'
 import type { SourceLocation } from '../problems.ts'
 
 const CONDITIONS = ['service_started', 'service_healthy', 'service_completed_successfully'] as const
@@ -26,14 +26,15 @@ export function readDependsOn(field: Field): Dependency[] {
     })
   }
   return [...field.value.entries].flatMap(([service, entry]) => {
-    const item = fieldOf(field.key, service, entry, field.problems)
+    const item = createField(field.key, service, entry, field.problems)
     const map = asMap(item, '{condition: service_healthy}')
     const fields = map && knownFields(map, item.key, 'services.*.depends_on.*', item.problems)
     const [written, required] = [fields?.get('condition'), fields?.get('required')]
     const isOptional = required !== undefined && asFlag(required) === false
     const text = written ? asText(written, 'service_healthy') : 'service_started'
     const condition = CONDITIONS.find((c) => c === text)
-    if (written && !condition) wrong(written, `"${text}" is not a condition`, `Conditions: ${CONDITIONS.join(', ')}.`)
+    if (written && !condition)
+      reportField(written, `"${text}" is not a condition`, `Conditions: ${CONDITIONS.join(', ')}.`)
     return [
       {
         service,
@@ -63,7 +64,7 @@ export function readNetworks(field: Field): ServiceNetwork[] {
       name,
       line: entry.line,
       from: entry.from,
-      aliases: readAliases(fieldOf(field.key, name, entry, field.problems)),
+      aliases: readAliases(createField(field.key, name, entry, field.problems)),
     }))
   }
   return (asItems(field, 'networks: [front]') ?? []).flatMap((item) => {

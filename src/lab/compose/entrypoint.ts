@@ -1,11 +1,11 @@
-import { copiesOf, HOME, mountedIn } from '../../contract/container.ts'
-import type { Copied, LabService, ScriptProgram, Volume } from '../../contract/lab.ts'
+import { getCopyRules, HOME, listMountRules } from '../../contract/container.ts'
+import type { CopyRule, LabService, ScriptProgram, Volume } from '../../contract/lab.ts'
 import { splitWords } from '../../lib/shell-split.ts'
 import type { Image } from '../dockerfile/image.ts'
-import { joined } from '../paths.ts'
+import { joinContainerPath } from '../paths.ts'
 import type { Variables } from './interpolate.ts'
-import { asItems, asText, wrong, type Field } from '../yaml/fields.ts'
-import { noteOf, readCommand, shellImageOf, type Container } from '../shell/read-command.ts'
+import { asItems, asText, reportField, type Field } from '../yaml/fields.ts'
+import { formatRemark, readCommand, classifyShellImage, type Container } from '../shell/read-command.ts'
 import type { LabFiles } from './compose-files.ts'
 import type { SourceLocation } from '../problems.ts'
 
@@ -38,7 +38,7 @@ export function readProgram(
   const first = own ?? (entrypoint ? [] : (image?.entrypoint ?? []))
   const rest = command && !isEmpty(command) ? readWords(command) : entrypoint ? [] : (image?.command ?? [])
   const { base, copies } = placesOf(image, context, command !== undefined && !built.isExact)
-  const cwd = workingDir ? joined(base, asText(workingDir, HOME) ?? '.') : base
+  const cwd = workingDir ? joinContainerPath(base, asText(workingDir, HOME) ?? '.') : base
   const place =
     command ??
     entrypoint ??
@@ -53,11 +53,11 @@ export function readProgram(
   const container = {
     files,
     ...(image ? { written: image.written } : {}),
-    copies: [...(copies ?? copiesOf({ context })), ...mountedIn(built.volumes)],
+    copies: [...(copies ?? getCopyRules({ context })), ...listMountRules(built.volumes)],
     folders: [...(image?.folders ?? []), ...built.volumes.filter(({ file }) => !file).map(({ target }) => target)],
     environment,
     cwd,
-    image: shellImageOf(image?.base ?? built.imageName ?? ''),
+    image: classifyShellImage(image?.base ?? built.imageName ?? ''),
   }
   const programs = words.length > 0 && !reported ? readScripts(words, container, place, service) : null
   return {
@@ -89,7 +89,7 @@ function readScripts(
   const { programs, remarks } = readCommand(words, container, place)
   for (const remark of remarks) {
     if (remark.kind === 'error') problems.add(remark.place, `${key}.command`, remark.message, remark.help)
-    else problems.notes.add(noteOf(remark, problems))
+    else problems.notes.add(formatRemark(remark, problems))
   }
   return programs
 }
@@ -97,9 +97,9 @@ function readScripts(
 function missing(service: Field, command: Field | undefined, image: Image | null): void {
   // An unsupported image is already reported. It would have had a command of its own.
   if (service.problems.list.some(({ key }) => key === `${service.key}.image`)) return
-  if (command) wrong(command, 'the command is empty', `For example: ${COMMAND_EXAMPLE}`)
+  if (command) reportField(command, 'the command is empty', `For example: ${COMMAND_EXAMPLE}`)
   else
-    wrong(
+    reportField(
       service,
       'the service has no `command`',
       `${image ? 'Its Dockerfile has no CMD either' : 'There is no Dockerfile with a CMD either'}: write it here, such as ${COMMAND_EXAMPLE}`,
@@ -116,7 +116,7 @@ function placesOf(
   image: Image | null,
   context: string,
   hasCommand: boolean,
-): { base: string; copies?: readonly Copied[] } {
+): { base: string; copies?: readonly CopyRule[] } {
   if (!image) return { base: HOME }
   const base = hasCommand && image.cwd === '/' ? HOME : image.cwd
   if (isPlain(image.copies, context)) return { base }
@@ -125,9 +125,9 @@ function placesOf(
 }
 
 /** Whether a Dockerfile copies the whole context to /app, as most do. This equals having no Dockerfile. */
-function isPlain(copies: readonly Copied[], context: string): boolean {
+function isPlain(copies: readonly CopyRule[], context: string): boolean {
   const [whole] = copies.filter(({ from, to }) => from === context && to === HOME)
-  const [plain] = copiesOf({ context })
+  const [plain] = getCopyRules({ context })
   return (
     whole !== undefined &&
     copies.every(({ from, to, into }) => {
@@ -141,7 +141,7 @@ function isPlain(copies: readonly Copied[], context: string): boolean {
               : null
       if (inside === null || plain === undefined) return false
       const folder = inside.slice(0, Math.max(0, inside.lastIndexOf('/')))
-      return to === joined(HOME, into ? folder : inside) || (inside === '' && to === HOME)
+      return to === joinContainerPath(HOME, into ? folder : inside) || (inside === '' && to === HOME)
     })
   )
 }
@@ -150,7 +150,11 @@ export function readWords(field: Field): string[] {
   if (field.value.kind === 'list') {
     return (asItems(field, '["uvicorn", "main:app"]') ?? []).flatMap((item) => {
       if (item.value.kind === 'scalar' && typeof item.value.value === 'string') return [item.value.value]
-      wrong(item, 'an entry of a command must be text', 'Put it in quotes: ["uvicorn", "main:app", "--port", "8001"].')
+      reportField(
+        item,
+        'an entry of a command must be text',
+        'Put it in quotes: ["uvicorn", "main:app", "--port", "8001"].',
+      )
       return []
     })
   }
@@ -158,7 +162,7 @@ export function readWords(field: Field): string[] {
   if (text === null) return []
   const { words, error } = splitWords(text)
   if (error)
-    wrong(
+    reportField(
       field,
       `the command cannot be split into words: ${error}`,
       `Compose runs it without a shell: write sh -c "..." around it, or one program and its arguments: ${COMMAND_EXAMPLE}`,

@@ -1,4 +1,4 @@
-import { interpolate, type Lookup, type Mistake, type Variables } from './interpolate.ts'
+import { interpolate, type Lookup, type InterpolationProblem, type Variables } from './interpolate.ts'
 import type { Problems } from '../problems.ts'
 
 /**
@@ -32,7 +32,7 @@ interface Statement {
   value?: string | undefined
   /** The offset of the next entry. */
   end: number
-  errors: Mistake[]
+  errors: InterpolationProblem[]
 }
 
 const NAME = /[ \t]*(?:export[ \t]+)?([\p{L}\p{N}_.[\]-]+)[ \t]*(?:([=:])[ \t]*|(?=\n|$|#))/uy

@@ -1,8 +1,8 @@
 import { readEnvFile } from './envfile.ts'
-import { lookupIn, type Variables } from './interpolate.ts'
+import { createVariableLookup, type Variables } from './interpolate.ts'
 import { resolvePath } from '../paths.ts'
-import { asFlag, asItems, asText, fieldOf, knownFields, wrong, type Field } from '../yaml/fields.ts'
-import { has, type LabFiles } from './compose-files.ts'
+import { asFlag, asItems, asText, createField, knownFields, reportField, type Field } from '../yaml/fields.ts'
+import { hasLabFile, type LabFiles } from './compose-files.ts'
 import { readText } from '../read-text.ts'
 import { numberText, type ScalarTree } from '../yaml/tree.ts'
 
@@ -10,7 +10,7 @@ import { numberText, type ScalarTree } from '../yaml/tree.ts'
 type Values = Map<string, string | undefined>
 
 /** The environment of a service: its env files in order, with `environment` over them. */
-export function environmentOf(
+export function readServiceEnvironment(
   field: Field | undefined,
   envFile: Field | undefined,
   files: LabFiles,
@@ -24,11 +24,11 @@ export function environmentOf(
 
 /** Reads `environment:` as a map or a list. A name without a value takes it from .env, as in Compose. */
 function readEnvironment(field: Field, dotEnv: Variables): Values {
-  const find = lookupIn(dotEnv)
+  const find = createVariableLookup(dotEnv)
   const values: Values = new Map()
   if (field.value.kind === 'map') {
     for (const [name, entry] of field.value.entries)
-      values.set(name, readValue(fieldOf(field.key, name, entry, field.problems), name) ?? find(name))
+      values.set(name, readValue(createField(field.key, name, entry, field.problems), name) ?? find(name))
     return values
   }
   for (const item of asItems(field, 'environment: {PAYMENTS_URL: "http://payments:8002"}') ?? []) {
@@ -36,7 +36,7 @@ function readEnvironment(field: Field, dotEnv: Variables): Values {
     if (text === null) continue
     const equals = text.indexOf('=')
     const name = equals < 0 ? text : text.slice(0, equals)
-    if (!/^[^\s=]+$/.test(name)) wrong(item, `"${text}" is not NAME=value`, 'Write - NAME=value')
+    if (!/^[^\s=]+$/.test(name)) reportField(item, `"${text}" is not NAME=value`, 'Write - NAME=value')
     else values.set(name, equals < 0 ? find(name) : text.slice(equals + 1))
   }
   return values
@@ -47,7 +47,7 @@ function readValue(field: Field, name: string): string | null {
   const value = field.value.kind === 'scalar' ? field.value.value : undefined
   if (value === null) return null
   if (typeof value === 'number' || typeof value === 'string') return readScalar(field, field.value as ScalarTree, name)
-  return value === undefined ? wrong(field, `${name} must be text`, `Write ${name}: "value"`) : String(value)
+  return value === undefined ? reportField(field, `${name} must be text`, `Write ${name}: "value"`) : String(value)
 }
 
 /** Compose uses the value that YAML makes of a text without quotes, which is not always the text itself. */
@@ -64,7 +64,7 @@ function readScalar(field: Field, scalar: ScalarTree, name: string): string | nu
         ? 'a number with fewer digits'
         : null
   if (made === null) return numberText(scalar).replace(/^\+/, '')
-  return wrong(field, `Compose reads ${name}: ${written} as ${made}`, `Put it in quotes: ${name}: "${written}"`)
+  return reportField(field, `Compose reads ${name}: ${written} as ${made}`, `Put it in quotes: ${name}: "${written}"`)
 }
 
 /**
@@ -75,7 +75,8 @@ function readEnvFiles(field: Field, own: Values, files: LabFiles, dotEnv: Variab
   const items = field.value.kind === 'list' ? (asItems(field, 'env_file: [orders.env]') ?? []) : [field]
   // Variables in these files are looked up in .env first, then in the service, then in the previous files.
   return items.reduce<Variables>((before, item) => {
-    const find = (name: string): string | undefined => lookupIn(dotEnv)(name) ?? own.get(name) ?? lookupIn(before)(name)
+    const find = (name: string): string | undefined =>
+      createVariableLookup(dotEnv)(name) ?? own.get(name) ?? createVariableLookup(before)(name)
     return { ...before, ...readOne(item, files, find) }
   }, {})
 }
@@ -88,14 +89,14 @@ function readOne(item: Field, files: LabFiles, find: (name: string) => string | 
   const format = fields?.get('format')
   const isRaw = format !== undefined && asText(format, 'raw') === 'raw'
   if (format && !isRaw)
-    wrong(format, '`format` must be raw', 'Leave it out for NAME=value lines with quotes and variables.')
-  if (!written) wrong(item, 'an env_file without `path`', 'Write {path: orders.env, required: true}.')
+    reportField(format, '`format` must be raw', 'Leave it out for NAME=value lines with quotes and variables.')
+  if (!written) reportField(item, 'an env_file without `path`', 'Write {path: orders.env, required: true}.')
   const name = written ? asText(written, 'orders.env') : null
   if (name === null) return {}
   const path = resolvePath(item.from.base, name)
-  if (path === null || !has(files, path)) {
+  if (path === null || !hasLabFile(files, path)) {
     if (flag ? (asFlag(flag) ?? true) : true)
-      wrong(item, `there is no file ${name}`, wayOut(files, resolvePath(item.from.base, name)))
+      reportField(item, `there is no file ${name}`, wayOut(files, resolvePath(item.from.base, name)))
     return {}
   }
   const text = readText(files, path, item.problems) ?? ''

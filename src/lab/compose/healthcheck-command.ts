@@ -1,13 +1,13 @@
 import { ASSUMED_HEALTH, type NetworkProbe, type Probe } from '../../contract/lab.ts'
 import { parseScript } from '../../shell/syntax/parser.ts'
-import { literalOf, ShellProblem, type Script } from '../../shell/syntax/tree.ts'
+import { getLiteralText, ShellProblem, type Script } from '../../shell/syntax/tree.ts'
 import { healthPort } from '../images/server-images.ts'
 import type { SourceLocation, Problems } from '../problems.ts'
-import { noteOf, readCommand, type Container } from '../shell/read-command.ts'
-import { networkProbeOf } from './network-probe.ts'
+import { formatRemark, readCommand, type Container } from '../shell/read-command.ts'
+import { parseNetworkProbe } from './network-probe.ts'
 
 /** The service whose health is checked. A server has no `container` in which a command could run. */
-export interface Checked {
+export interface HealthcheckTarget {
   name: string
   dockerfile: string
   container: Container | null
@@ -16,13 +16,13 @@ export interface Checked {
 }
 
 /** The probe for the test of a health check: a list of words, or a line for the shell. It leaves a note if it differs. */
-export function probeFor(test: string[] | string, checked: Checked, place: SourceLocation): Probe {
+export function buildHealthProbe(test: string[] | string, checked: HealthcheckTarget, place: SourceLocation): Probe {
   const { name, container, problems } = checked
   const argv = typeof test === 'string' ? ['/bin/sh', '-c', test] : test
   const line = /(^|\/)(ba|da|a)?sh$/.test(argv[0]!) && argv[1] === '-c' ? argv[2] : undefined
   const commands = line === undefined ? [argv] : commandsIn(line)
   const note = (message: string, help: string): void =>
-    void problems.notes.add(noteOf({ place, message, help }, problems))
+    void problems.notes.add(formatRemark({ place, message, help }, problems))
   const assumed = (reason: string): Probe => {
     note(`the health check of ${name} cannot run, because ${reason}`, `Instead, ${ASSUMED_HEALTH}.`)
     return { kind: 'assumed' }
@@ -38,12 +38,14 @@ export function probeFor(test: string[] | string, checked: Checked, place: Sourc
     return probe
   }
   const plain =
-    commands.length === 1 && !/[$`|!]|&&/.test(line?.replace(OR_FAIL, '') ?? '') && networkProbeOf(commands[0]!, name)
+    commands.length === 1 &&
+    !/[$`|!]|&&/.test(line?.replace(OR_FAIL, '') ?? '') &&
+    parseNetworkProbe(commands[0]!, name)
   if (plain) return plain
   const { remarks } = readCommand(argv, container, place)
   const obstacle = remarks.find(({ kind }) => kind !== 'differs')
   if (obstacle) return assumed(obstacle.message)
-  for (const remark of remarks) problems.notes.add(noteOf(remark, problems))
+  for (const remark of remarks) problems.notes.add(formatRemark(remark, problems))
   return { kind: 'command', argv }
 }
 
@@ -58,11 +60,11 @@ function commandsIn(line: string): string[][] {
     if (error instanceof ShellProblem) return []
     throw error
   }
-  return script.commands.map(({ words }) => words.map((word) => literalOf(word) ?? ''))
+  return script.commands.map(({ words }) => words.map((word) => getLiteralText(word) ?? ''))
 }
 
 /** A server is healthy once it listens, whatever the command of its image would ask it. */
-function serverProbeOf([path = '', ...args]: string[], { name, environment }: Checked): NetworkProbe | null {
+function serverProbeOf([path = '', ...args]: string[], { name, environment }: HealthcheckTarget): NetworkProbe | null {
   const port = healthPort([path.split('/').at(-1)!, ...args], environment)
-  return networkProbeOf([path, ...args], name) ?? (port === undefined ? null : { kind: 'tcp', port })
+  return parseNetworkProbe([path, ...args], name) ?? (port === undefined ? null : { kind: 'tcp', port })
 }

@@ -2,8 +2,8 @@ import type { Healthcheck, Probe } from '../../contract/lab.ts'
 import { durationMs } from '../duration.ts'
 import { readDuration } from '../yaml/duration-field.ts'
 import { jsonWords, splitFlags, type Instruction } from '../dockerfile/instructions.ts'
-import { probeFor, type Checked } from './healthcheck-command.ts'
-import { asFlag, asInteger, asItems, asMap, asText, knownFields, wrong, type Field } from '../yaml/fields.ts'
+import { buildHealthProbe, type HealthcheckTarget } from './healthcheck-command.ts'
+import { asFlag, asInteger, asItems, asMap, asText, knownFields, reportField, type Field } from '../yaml/fields.ts'
 
 const EXAMPLE = `test: ["CMD", "python", "-c", "import urllib.request as r; r.urlopen('http://localhost:8001/health')"]`
 
@@ -19,7 +19,7 @@ const DEFAULTS = { intervalMs: 30_000, timeoutMs: 30_000, startPeriodMs: 0, retr
 export function readHealthcheck(
   field: Field | undefined,
   instruction: Instruction | null,
-  checked: Checked,
+  checked: HealthcheckTarget,
 ): Healthcheck | null {
   const image =
     instruction && !/^\s*NONE\s*$/i.test(instruction.rest) ? readImageHealthcheck(instruction, checked) : null
@@ -30,7 +30,7 @@ export function readHealthcheck(
   const disable = fields.get('disable')
   if (disable && asFlag(disable)) return null
   const test = fields.get('test')
-  if (!test && !image) return wrong(field, 'a healthcheck without `test`', `For example: ${EXAMPLE}`)
+  if (!test && !image) return reportField(field, 'a healthcheck without `test`', `For example: ${EXAMPLE}`)
   const probe = test ? readTest(test, checked) : image!.probe()
   const otherwise = image ?? DEFAULTS
   const retries = fields.get('retries')
@@ -53,14 +53,14 @@ export function readHealthcheck(
 }
 
 /** Reads HEALTHCHECK from a Dockerfile. Its test is read only if it is needed, because that may leave notes. */
-function readImageHealthcheck({ rest, line }: Instruction, checked: Checked): Times & { probe(): Probe } {
+function readImageHealthcheck({ rest, line }: Instruction, checked: HealthcheckTarget): Times & { probe(): Probe } {
   const [flags, test] = splitFlags(rest)
   const command = test.replace(/^CMD\s+/i, '')
   const place = { line, from: { file: checked.dockerfile, base: '' } }
   // 0 means Docker's default.
   const ms = (name: string, otherwise: number): number => durationMs(flags[name] ?? '') || otherwise
   return {
-    probe: () => probeFor(jsonWords(command) ?? command, checked, place),
+    probe: () => buildHealthProbe(jsonWords(command) ?? command, checked, place),
     intervalMs: ms('interval', DEFAULTS.intervalMs),
     timeoutMs: ms('timeout', DEFAULTS.timeoutMs),
     startPeriodMs: ms('start-period', 0),
@@ -69,14 +69,14 @@ function readImageHealthcheck({ rest, line }: Instruction, checked: Checked): Ti
   }
 }
 
-function readTest(test: Field, checked: Checked): Probe | null {
-  if (test.value.kind === 'scalar') return probeFor(asText(test, EXAMPLE) ?? '', checked, test)
+function readTest(test: Field, checked: HealthcheckTarget): Probe | null {
+  if (test.value.kind === 'scalar') return buildHealthProbe(asText(test, EXAMPLE) ?? '', checked, test)
   const words = asItems(test, EXAMPLE)?.map((item) => asText(item, '"CMD"') ?? '')
   if (!words) return null
   const [form, ...rest] = words
   if (form === 'NONE') return null
   if (form !== 'CMD' && form !== 'CMD-SHELL')
-    return wrong(test, 'the list must begin with "CMD", "CMD-SHELL" or "NONE"', `For example: ${EXAMPLE}`)
-  if (rest.length === 0) return wrong(test, 'the list has no command', `For example: ${EXAMPLE}`)
-  return probeFor(form === 'CMD' ? rest : rest.join(' '), checked, test)
+    return reportField(test, 'the list must begin with "CMD", "CMD-SHELL" or "NONE"', `For example: ${EXAMPLE}`)
+  if (rest.length === 0) return reportField(test, 'the list has no command', `For example: ${EXAMPLE}`)
+  return buildHealthProbe(form === 'CMD' ? rest : rest.join(' '), checked, test)
 }

@@ -1,6 +1,6 @@
 import type { LabService } from '../../contract/lab.ts'
 import type { Dependency, ServiceNetwork } from './dependencies.ts'
-import { asItems, asText, fieldOf, wrong, type Field } from '../yaml/fields.ts'
+import { asItems, asText, createField, reportField, type Field } from '../yaml/fields.ts'
 
 const HOST_NAME = /^[a-z0-9]([a-z0-9_.-]*[a-z0-9])?$/i
 
@@ -35,7 +35,7 @@ export function addLinkAliases(read: readonly { service: LabService; links?: Dep
 function readName(field: Field | undefined): string | null {
   const name = field ? asText(field, 'orders') : null
   if (name !== null && !HOST_NAME.test(name))
-    wrong(field!, `"${name}" cannot be a host name`, 'Use letters, digits, - and dots.')
+    reportField(field!, `"${name}" cannot be a host name`, 'Use letters, digits, - and dots.')
   return name
 }
 
@@ -45,7 +45,7 @@ function readHosts(field: Field | undefined): Record<string, string> {
   const pairs: [Field, string, string][] =
     field.value.kind === 'map'
       ? [...field.value.entries].map(([name, entry]) => {
-          const item = fieldOf(field.key, name, entry, field.problems)
+          const item = createField(field.key, name, entry, field.problems)
           return [item, name, asText(item, '10.1.2.3') ?? '']
         })
       : (asItems(field, 'extra_hosts: ["mail:10.1.2.3"]') ?? []).map((item) => {
@@ -55,7 +55,11 @@ function readHosts(field: Field | undefined): Record<string, string> {
   return Object.fromEntries(
     pairs.map(([item, name, address]) => {
       if (address !== 'host-gateway' && !/^\d{1,3}(\.\d{1,3}){3}$/.test(address))
-        wrong(item, `"${address}" is not an address`, 'Write NAME:ADDRESS with an IPv4 address, or NAME:host-gateway.')
+        reportField(
+          item,
+          `"${address}" is not an address`,
+          'Write NAME:ADDRESS with an IPv4 address, or NAME:host-gateway.',
+        )
       return [name.trim().toLowerCase(), address === 'host-gateway' ? '' : address]
     }),
   )

@@ -1,6 +1,6 @@
 import { INFERENCE_TIME, type InferenceTime } from '../../contract/inference.ts'
 import { readDuration } from '../yaml/duration-field.ts'
-import { asMap, fieldOf, wrong, type Field } from '../yaml/fields.ts'
+import { asMap, createField, reportField, type Field } from '../yaml/fields.ts'
 import type { MapTree } from '../yaml/tree.ts'
 
 const KEY = 'x-inference'
@@ -10,13 +10,13 @@ const EXAMPLE = `{call: ${INFERENCE_TIME.call}ms, row: ${INFERENCE_TIME.row}ms}`
 export function readInferenceTime(service: Field, map: MapTree): { inference?: InferenceTime } {
   const entry = map.entries.get(KEY)
   if (!entry) return {}
-  const field = fieldOf(service.key, KEY, entry, service.problems)
+  const field = createField(service.key, KEY, entry, service.problems)
   const times = { ...INFERENCE_TIME }
   for (const [name, value] of asMap(field, EXAMPLE)?.entries ?? []) {
-    const one = fieldOf(field.key, name, value, field.problems)
+    const one = createField(field.key, name, value, field.problems)
     if (name === 'call' || name === 'row' || name === 'load') times[name] = readDuration(one, times[name])
     else
-      wrong(
+      reportField(
         one,
         `\`${name}\` is not a model timing`,
         `Write \`call\` for each call, \`row\` for each row, and \`load\` for loading a model: ${KEY}: ${EXAMPLE}`,

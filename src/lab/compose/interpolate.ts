@@ -7,7 +7,7 @@ export type Variables = Record<string, string>
 
 /** Finds a variable's value. */
 export type Lookup = (name: string) => string | undefined
-export const lookupIn =
+export const createVariableLookup =
   (variables: Variables): Lookup =>
   (name) =>
     Object.hasOwn(variables, name) ? variables[name] : undefined
@@ -15,18 +15,18 @@ export const lookupIn =
 interface Interpolated {
   text: string
   /** Errors in the text. If there are any, the result is not reliable. */
-  errors: Mistake[]
+  errors: InterpolationProblem[]
 }
 
 /** `isUnset`: a variable without a value or a default, which Compose replaces by an empty text with a warning. */
-export interface Mistake {
+export interface InterpolationProblem {
   message: string
   help: string
   isUnset?: true
 }
 
 /** The deepest nesting of variables in the defaults of others. */
-const DEEPEST = 50
+const MAX_NESTING_DEPTH = 50
 
 export function interpolate(text: string, find: Lookup): Interpolated {
   const errors: Interpolated['errors'] = []
@@ -35,9 +35,9 @@ export function interpolate(text: string, find: Lookup): Interpolated {
 }
 
 function expand(text: string, find: Lookup, errors: Interpolated['errors'], depth = 0): string {
-  if (depth > DEEPEST) {
+  if (depth > MAX_NESTING_DEPTH) {
     errors.push({
-      message: `variables are nested too deeply: more than ${DEEPEST} in one another`,
+      message: `variables are nested too deeply: more than ${MAX_NESTING_DEPTH} in one another`,
       help: 'Set one of them in .env, and use that one here.',
     })
     return ''

@@ -1,4 +1,4 @@
-import { asMap, asText, fieldOf, knownFields, wrong, type Field } from '../yaml/fields.ts'
+import { asMap, asText, createField, knownFields, reportField, type Field } from '../yaml/fields.ts'
 
 const UNITS: Record<string, number> = { b: 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3 }
 
@@ -14,7 +14,7 @@ export function readLimits(fields: Map<string, Field>): { memory?: number } {
   if (!field || text === null || text === undefined) return {}
   const [, amount = '', unit = 'b'] = /^(\d+(?:\.\d+)?)\s*([bkmg])?(?:i?b)?$/i.exec(text) ?? []
   if (amount === '')
-    wrong(field, `"${text}" is not an amount of memory`, 'Write a number with its unit, such as 512m or 1g.')
+    reportField(field, `"${text}" is not an amount of memory`, 'Write a number with its unit, such as 512m or 1g.')
   return amount === '' || Number(amount) === 0
     ? {}
     : { memory: Math.round(Number(amount) * UNITS[unit.toLowerCase()]!) }
@@ -40,8 +40,8 @@ function checkUlimits(field: Field): void {
       (value) => value.kind !== 'scalar' || (Number(value.value) >= 0 && Number(value.value) < ENOUGH),
     )
     if ((name === 'nofile' || name === 'nproc') && isLow)
-      wrong(
-        fieldOf(field.key, name, entry, field.problems),
+      reportField(
+        createField(field.key, name, entry, field.problems),
         `a lab cannot set such a low limit on ${name}`,
         `Remove it, or write ${ENOUGH} or more.`,
       )

@@ -1,8 +1,8 @@
 import type { Variables } from './interpolate.ts'
 import { mergeTrees } from './merge.ts'
-import { folderOf, resolvePath } from '../paths.ts'
-import { listed, type SourceLocation, type Problems } from '../problems.ts'
-import { has, readDotEnv, type LabFiles } from './compose-files.ts'
+import { getParentFolder, resolvePath } from '../paths.ts'
+import { formatCodeList, type SourceLocation, type Problems } from '../problems.ts'
+import { hasLabFile, readDotEnv, type LabFiles } from './compose-files.ts'
 import { readText } from '../read-text.ts'
 import { readTree, type Entry, type MapTree, type Tree } from '../yaml/tree.ts'
 
@@ -27,7 +27,7 @@ export function loadModel(paths: readonly string[], loading: Loading): Tree | nu
 function loadFile(path: string, loading: Loading, place: SourceLocation = { line: 1 }, key = ''): Tree | null {
   const source = readText(loading.files, path, loading.problems)
   if (source === undefined) {
-    if (!has(loading.files, path))
+    if (!hasLabFile(loading.files, path))
       loading.problems.add(
         place,
         key,
@@ -93,7 +93,7 @@ function extended(name: string, services: MapTree, path: string, loading: Loadin
       written,
       key,
       `there is no service \`${service}\` in ${from.path}`,
-      `The services there: ${listed([...from.services.entries.keys()])}.`,
+      `The services there: ${formatCodeList([...from.services.entries.keys()])}.`,
     )
     return rest
   }
@@ -101,7 +101,7 @@ function extended(name: string, services: MapTree, path: string, loading: Loadin
     service,
     from.services,
     from.path,
-    { ...loading, base: file === undefined ? loading.base : folderOf(from.path) },
+    { ...loading, base: file === undefined ? loading.base : getParentFolder(from.path) },
     [...chain, step],
   )
   return mergeTrees(base, rest, loading.problems, ['services', name])
@@ -117,7 +117,7 @@ function servicesOf(
   const path = resolvePath(place.from?.base ?? loading.base, file)
   const source = path === null ? undefined : readText(loading.files, path, loading.problems)
   if (path === null || source === undefined) {
-    if (path === null || !has(loading.files, path))
+    if (path === null || !hasLabFile(loading.files, path))
       loading.problems.add(
         place,
         key,
@@ -126,7 +126,7 @@ function servicesOf(
       )
     return null
   }
-  const tree = readTree(source, loading.problems.within(path), loading.variables, folderOf(path))
+  const tree = readTree(source, loading.problems.within(path), loading.variables, getParentFolder(path))
   const services = tree?.kind === 'map' ? tree.entries.get('services')?.value : undefined
   if (services?.kind === 'map') return { path, services }
   if (tree)
@@ -182,7 +182,8 @@ function loadIncluded(item: Tree, key: string, path: string, loading: Loading): 
     return null
   }
   const folder = item.kind === 'map' ? textAt(item, 'project_directory') : undefined
-  const base = folder === undefined ? folderOf(first!) : (resolvePath(item.from.base, folder) ?? folderOf(first!))
+  const base =
+    folder === undefined ? getParentFolder(first!) : (resolvePath(item.from.base, folder) ?? getParentFolder(first!))
   // The variables of the including project take precedence over those of the folder.
   const envFiles = item.kind === 'map' ? textsAt(item, 'env_file') : []
   const variables =
@@ -200,8 +201,8 @@ function loadIncluded(item: Tree, key: string, path: string, loading: Loading): 
 
 function readNamedEnv(name: string, item: Tree, key: string, loading: Loading): Variables {
   const path = resolvePath(item.from.base, name)
-  if (path !== null && has(loading.files, path))
-    return readDotEnv(loading.files, folderOf(path), loading.problems, undefined, path)
+  if (path !== null && hasLabFile(loading.files, path))
+    return readDotEnv(loading.files, getParentFolder(path), loading.problems, undefined, path)
   loading.problems.add(
     item,
     key,

@@ -1,6 +1,6 @@
 import type { LabService } from '../../contract/lab.ts'
-import { serverOf } from '../../contract/lab.ts'
-import { codeOf } from '../python-source.ts'
+import { getServerSystem } from '../../contract/lab.ts'
+import { stripStringsAndComments } from '../python-source.ts'
 import type { LabFiles } from './compose-files.ts'
 
 const INI = /(^|\/)alembic\.ini$/
@@ -13,10 +13,10 @@ const MAKES_TABLES = /\bcreate_all\b|\bcommand\.upgrade\(|\balembic(\.config)?\.
  */
 export function migrationsNote(services: readonly LabService[], files: LabFiles): string[] {
   const ini = Object.keys(files).find((path) => INI.test(path))
-  const programs = services.filter((service) => serverOf(service) === undefined)
+  const programs = services.filter((service) => getServerSystem(service) === undefined)
   const service =
     ini === undefined ? undefined : programs.find(({ context }) => context === '' || ini.startsWith(`${context}/`))
-  if (!service || !services.some((one) => serverOf(one) === 'postgres')) return []
+  if (!service || !services.some((one) => getServerSystem(one) === 'postgres')) return []
   const commands = programs
     .flatMap(({ command, programs: started = [] }) => [command, ...started.map(({ argv }) => argv)])
     .map((argv) => argv.join(' '))
@@ -27,7 +27,7 @@ export function migrationsNote(services: readonly LabService[], files: LabFiles)
         path.endsWith('.py') &&
         !/(^|\/)(tests?|versions)\//.test(path) &&
         typeof text === 'string' &&
-        MAKES_TABLES.test(codeOf(text)),
+        MAKES_TABLES.test(stripStringsAndComments(text)),
     )
   return isMade
     ? []

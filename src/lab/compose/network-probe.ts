@@ -4,7 +4,7 @@ import type { NetworkProbe } from '../../contract/lab.ts'
  * The plain request or connection that a command makes to its own service, which the kernel can make by itself: curl,
  * wget, python -c with a URL, or nc. null for any other command.
  */
-export function networkProbeOf([path = '', ...args]: readonly string[], service: string): NetworkProbe | null {
+export function parseNetworkProbe([path = '', ...args]: readonly string[], service: string): NetworkProbe | null {
   const program = path.split('/').at(-1)
   if (program === 'curl' || program === 'wget') return httpProbe(program, args, service)
   if (program === 'python' || program === 'python3') return pythonProbe(args, service)

@@ -1,6 +1,6 @@
 import type { LabService } from '../../contract/lab.ts'
 import type { SourceLocation } from '../problems.ts'
-import { asInteger, asItems, asText, knownFields, wrong, type Field } from '../yaml/fields.ts'
+import { asInteger, asItems, asText, knownFields, reportField, type Field } from '../yaml/fields.ts'
 
 export interface Ports {
   ports: number[]
@@ -31,7 +31,7 @@ function isTcp({ value, problems }: Field): boolean {
   return !isUdp
 }
 
-const LONGEST_RANGE = 100
+const MAX_PORTS_PER_RANGE = 100
 const RANGE = /(\d+)-(\d+)/g
 
 /** Turns "8000-8001:9000-9001" into two entries. Of a range on the host alone, Docker takes one port. */
@@ -41,8 +41,12 @@ function onePerPort(item: Field): Field[] {
   const text = value.value
   const lengths = [...text.matchAll(RANGE)].map(([, first, last]) => Number(last) - Number(first) + 1)
   const count = /-\d+(\/tcp)?$/.test(text) ? (lengths.at(-1) ?? 1) : 1
-  if (count < 1 || count > LONGEST_RANGE || (count > 1 && lengths[0] !== count)) {
-    wrong(item, `${text}: a range has 1 to ${LONGEST_RANGE} ports, and as many on the host as in the container`, HELP)
+  if (count < 1 || count > MAX_PORTS_PER_RANGE || (count > 1 && lengths[0] !== count)) {
+    reportField(
+      item,
+      `${text}: a range has 1 to ${MAX_PORTS_PER_RANGE} ports, and as many on the host as in the container`,
+      HELP,
+    )
     return []
   }
   return Array.from({ length: count }, (_, i) => ({
@@ -60,7 +64,7 @@ function readShort(item: Field): Port | null {
   const text = asText(item, '"8001:8001"')
   if (text === null) return null
   const match = /^(?:(?:\d{1,3}(?:\.\d{1,3}){3}|\[[0-9a-fA-F:]+\]|localhost):)?(?:(\d*):)?(\d+)(?:\/tcp)?$/.exec(text)
-  if (!match) return wrong(item, `"${text}" is not a port`, HELP)
+  if (!match) return reportField(item, `"${text}" is not a port`, HELP)
   const container = inRange(item, Number(match[2]))
   const host = match[1] ? inRange(item, Number(match[1])) : 0
   return container === null || host === null ? null : { host: host || null, container }
@@ -71,13 +75,13 @@ function readLong(item: Field): Port | null {
   const fields = knownFields(item.value, item.key, 'services.*.ports', item.problems)
   const target = fields.get('target')
   if (!target)
-    return wrong(item, 'a port without `target`', "Name the container's port: {target: 8001, published: 8001}.")
+    return reportField(item, 'a port without `target`', "Name the container's port: {target: 8001, published: 8001}.")
   const protocol = fields.get('protocol')
   if (protocol && asText(protocol, 'tcp') !== 'tcp')
-    return wrong(protocol, '`protocol` must be tcp or udp', 'Leave it out.')
+    return reportField(protocol, '`protocol` must be tcp or udp', 'Leave it out.')
   const mode = fields.get('mode')
   if (mode && !['host', 'ingress'].includes(asText(mode, 'ingress') ?? '')) {
-    wrong(mode, '`mode` must be host or ingress', 'Leave it out.')
+    reportField(mode, '`mode` must be host or ingress', 'Leave it out.')
   }
   const container = asInteger(target, 1, 65_535)
   const published = fields.get('published')
@@ -96,11 +100,11 @@ export function readExpose(field: Field): number[] {
       const match = /^(\d+)(?:\/tcp)?$/.exec(text)
       const port = match
         ? inRange(item, Number(match[1]))
-        : wrong(item, `"${text}" is not a port`, 'Write one TCP port per entry, such as "8001".')
+        : reportField(item, `"${text}" is not a port`, 'Write one TCP port per entry, such as "8001".')
       return port === null ? [] : [port]
     })
 }
 
 function inRange(item: Field, port: number): number | null {
-  return port >= 1 && port <= 65_535 ? port : wrong(item, `${port} is not a port`, 'Ports range from 1 to 65535.')
+  return port >= 1 && port <= 65_535 ? port : reportField(item, `${port} is not a port`, 'Ports range from 1 to 65535.')
 }

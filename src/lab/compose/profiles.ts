@@ -1,6 +1,6 @@
 import type { Variables } from './interpolate.ts'
 import type { Problems } from '../problems.ts'
-import { wrong, type Field } from '../yaml/fields.ts'
+import { reportField, type Field } from '../yaml/fields.ts'
 import type { ReadService } from './service.ts'
 import type { Entry, Tree } from '../yaml/tree.ts'
 
@@ -19,7 +19,7 @@ export function chooseServices(services: readonly Field[], dotEnv: Variables): {
   const [first] = left
   if (chosen.length === 0 && first) {
     const profiles = first.value.kind === 'map' ? namesIn(first.value.entries.get('profiles')?.value) : []
-    wrong(
+    reportField(
       first,
       'every service has a profile, but no profile is active',
       `Add a line COMPOSE_PROFILES=${profiles[0]} to the file .env beside the Compose file, or remove \`profiles\`.`,
@@ -31,14 +31,14 @@ export function chooseServices(services: readonly Field[], dotEnv: Variables): {
 const namesIn = (tree: Tree | undefined): string[] =>
   tree?.kind === 'list' ? tree.items.flatMap((item) => (item.kind === 'scalar' ? [String(item.value)] : [])) : []
 
-export const entryOf = ({ value }: Field, key: string): Entry | undefined =>
+export const getMapEntry = ({ value }: Field, key: string): Entry | undefined =>
   value.kind === 'map' ? value.entries.get(key) : undefined
 
-export const nameOf = ({ key }: Field): string => key.slice('services.'.length)
+export const getServiceName = ({ key }: Field): string => key.slice('services.'.length)
 
 /** Removes the services that do not start. They are reported only if a started one waits for them. */
-export function leaveOut(left: readonly Field[], read: readonly ReadService[], problems: Problems): void {
-  const names = new Set(left.map(nameOf))
+export function dropInactiveServices(left: readonly Field[], read: readonly ReadService[], problems: Problems): void {
+  const names = new Set(left.map(getServiceName))
   for (let i = problems.list.length - 1; i >= 0; i--) {
     const [top, service] = problems.list[i]!.key.split('.')
     if (top === 'services' && service !== undefined && names.has(service) && read.length > 0) problems.list.splice(i, 1)

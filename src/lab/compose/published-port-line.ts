@@ -1,9 +1,9 @@
-import { problemsIn } from '../problems.ts'
+import { createProblems } from '../problems.ts'
 import { readTree, type Tree } from '../yaml/tree.ts'
 
 /** Finds where a Compose file publishes a port of the host for a service: the line and its text. */
 export function publishedLine(source: string, service: string, host: number): { line: number; text: string } | null {
-  const tree = readTree(source, problemsIn(''), null)
+  const tree = readTree(source, createProblems(''), null)
   const ports = inside(inside(inside(tree, 'services'), service), 'ports')
   if (ports?.kind !== 'list') return null
   const item = ports.items.find((port) => hostOf(port) === host)

@@ -1,6 +1,6 @@
 import type { LabService } from '../../contract/lab.ts'
 import { readDuration } from '../yaml/duration-field.ts'
-import { asInteger, asMap, asText, knownFields, wrong, type Field } from '../yaml/fields.ts'
+import { asInteger, asMap, asText, knownFields, reportField, type Field } from '../yaml/fields.ts'
 
 type Life = Pick<LabService, 'restart' | 'stop'>
 
@@ -25,7 +25,7 @@ function readRestart(field: Field | undefined): Life['restart'] {
   // YAML 1.1 reads a plain `no` as false, and so do many editors.
   const text = field.value.kind === 'scalar' && field.value.value === false ? 'no' : asText(field, 'on-failure')
   const [, policy, most] = /^(no|always|unless-stopped|on-failure)(?::(\d+))?$/.exec(text ?? '') ?? []
-  if (text !== null && policy === undefined) wrong(field, `"${text}" is not a restart policy`, HELP)
+  if (text !== null && policy === undefined) reportField(field, `"${text}" is not a restart policy`, HELP)
   return policy === undefined || policy === 'no'
     ? undefined
     : ending(policy === 'on-failure' ? 'failure' : 'any', Number(most ?? 0))
@@ -41,7 +41,7 @@ function readPolicy(deploy: Field | undefined): Life['restart'] | null {
   const [condition, most] = [fields.get('condition'), fields.get('max_attempts')]
   const text = condition ? asText(condition, 'on-failure') : 'any'
   if (text !== null && !['none', 'on-failure', 'any'].includes(text))
-    wrong(condition!, `"${text}" is not a condition`, 'Write none, on-failure or any.')
+    reportField(condition!, `"${text}" is not a condition`, 'Write none, on-failure or any.')
   const attempts = (most && asInteger(most, 0, 1000)) ?? 0
   return text === 'none' ? undefined : ending(text === 'on-failure' ? 'failure' : 'any', attempts)
 }
@@ -56,6 +56,6 @@ function readSignal(field: Field | undefined, interrupts: boolean): 'SIGTERM' | 
   if (!field) return interrupts ? 'SIGINT' : 'SIGTERM'
   const text = asText(field, 'SIGTERM')
   if (text === null || /^((SIG)?TERM|15)$/i.test(text)) return 'SIGTERM'
-  if (!/^((SIG)?INT|2)$/i.test(text)) wrong(field, `a lab cannot send ${text}`, 'Write SIGTERM or SIGINT.')
+  if (!/^((SIG)?INT|2)$/i.test(text)) reportField(field, `a lab cannot send ${text}`, 'Write SIGTERM or SIGINT.')
   return 'SIGINT'
 }

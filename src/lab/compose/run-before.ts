@@ -1,7 +1,7 @@
-import { copiesOf, HOME, mountedIn } from '../../contract/container.ts'
+import { getCopyRules, HOME, listMountRules } from '../../contract/container.ts'
 import type { Lab, LabService, ShellStep } from '../../contract/lab.ts'
-import { serverOf } from '../../contract/lab.ts'
-import { listed } from '../problems.ts'
+import { getServerSystem } from '../../contract/lab.ts'
+import { formatCodeList } from '../problems.ts'
 import { readCommand } from '../shell/read-command.ts'
 import type { LabFiles } from './compose-files.ts'
 
@@ -14,11 +14,11 @@ export class BeforeProblem extends Error {}
  */
 export function runBefore(lab: Lab, text: string, files: LabFiles): Lab {
   const [, name = '', command = ''] = /^\s*([^\s:]+):?\s+(.+)$/s.exec(text) ?? []
-  const programs = lab.services.filter((service) => serverOf(service) === undefined)
+  const programs = lab.services.filter((service) => getServerSystem(service) === undefined)
   const service = programs.find((one) => one.name === name)
   if (!service)
     throw new BeforeProblem(
-      `expected a service and a command, such as "${programs[0]?.name ?? 'orders'} alembic upgrade head". The services here: ${listed(programs.map((one) => one.name))}`,
+      `expected a service and a command, such as "${programs[0]?.name ?? 'orders'} alembic upgrade head". The services here: ${formatCodeList(programs.map((one) => one.name))}`,
     )
   const whole = { ...service, ...seeingAll(service) }
   const { notes: told, ...rest } = lab
@@ -50,7 +50,7 @@ function joined(service: LabService, text: string, files: LabFiles): ShellStep[]
     shellImage = 'debian',
   } = service
   const argv = ['sh', '-ec', text]
-  const copies = [...copiesOf(service), ...mountedIn(volumes)]
+  const copies = [...getCopyRules(service), ...listMountRules(volumes)]
   const { remarks } = readCommand(
     argv,
     { files, copies, written, folders, environment, cwd, image: shellImage },

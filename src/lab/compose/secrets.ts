@@ -1,22 +1,22 @@
 import type { Variables } from './interpolate.ts'
-import { joined, resolvePath } from '../paths.ts'
-import { listed } from '../problems.ts'
-import { asItems, asMap, asText, knownFields, ownFields, wrong, type Field } from '../yaml/fields.ts'
-import { has, type LabFiles } from './compose-files.ts'
+import { joinContainerPath, resolvePath } from '../paths.ts'
+import { formatCodeList } from '../problems.ts'
+import { asItems, asMap, asText, knownFields, ownFields, reportField, type Field } from '../yaml/fields.ts'
+import { hasLabFile, type LabFiles } from './compose-files.ts'
 import { readText } from '../read-text.ts'
 
 /**
  * The contents of the top-level `secrets` and `configs`, by name; null for one that could not be read (which is
  * reported).
  */
-export interface Stores {
+export interface SecretsAndConfigs {
   secrets: Map<string, string | null>
   configs: Map<string, string | null>
 }
 
 export function readStore(
   field: Field | undefined,
-  kind: keyof Stores,
+  kind: keyof SecretsAndConfigs,
   files: LabFiles,
   dotEnv: Variables,
 ): Map<string, string | null> {
@@ -29,7 +29,7 @@ export function readStore(
   )
 }
 
-function readOne(item: Field, kind: keyof Stores, files: LabFiles, dotEnv: Variables): string | null {
+function readOne(item: Field, kind: keyof SecretsAndConfigs, files: LabFiles, dotEnv: Variables): string | null {
   const map = asMap(item, '{file: ./token.txt}')
   if (!map) return null
   const fields = knownFields(map, item.key, `${kind}.*`, item.problems)
@@ -38,12 +38,18 @@ function readOne(item: Field, kind: keyof Stores, files: LabFiles, dotEnv: Varia
   if (variable) {
     const name = asText(variable, 'TOKEN')
     if (name === null || Object.hasOwn(dotEnv, name)) return name === null ? null : dotEnv[name]!
-    return wrong(variable, `${name} is not set`, `Add a line ${name}=... to the file .env beside the Compose file.`)
+    return reportField(
+      variable,
+      `${name} is not set`,
+      `Add a line ${name}=... to the file .env beside the Compose file.`,
+    )
   }
-  const name = file ? asText(file, './token.txt') : wrong(item, 'it names no `file`', 'Write {file: ./token.txt}.')
+  const name = file
+    ? asText(file, './token.txt')
+    : reportField(item, 'it names no `file`', 'Write {file: ./token.txt}.')
   if (name === null) return null
   const path = resolvePath(item.from.base, name)
-  if (path !== null && has(files, path)) return readText(files, path, item.problems) ?? null
+  if (path !== null && hasLabFile(files, path)) return readText(files, path, item.problems) ?? null
   // Compose looks for the file only if a service uses it.
   return null
 }
@@ -51,7 +57,11 @@ function readOne(item: Field, kind: keyof Stores, files: LabFiles, dotEnv: Varia
 /**
  * The files of a service with secrets and configs. By default a secret is at /run/secrets/NAME, and a config at /NAME.
  */
-export function readGiven(fields: Map<string, Field>, stores: Stores, cwd: string): Record<string, string> {
+export function readSecretsAndConfigs(
+  fields: Map<string, Field>,
+  stores: SecretsAndConfigs,
+  cwd: string,
+): Record<string, string> {
   return Object.fromEntries(
     (['secrets', 'configs'] as const).flatMap((kind) => {
       const field = fields.get(kind)
@@ -62,25 +72,30 @@ export function readGiven(fields: Map<string, Field>, stores: Stores, cwd: strin
   )
 }
 
-function readUse(item: Field, kind: keyof Stores, store: Map<string, string | null>, cwd: string): [string, string][] {
+function readUse(
+  item: Field,
+  kind: keyof SecretsAndConfigs,
+  store: Map<string, string | null>,
+  cwd: string,
+): [string, string][] {
   const inside =
     item.value.kind === 'map' ? knownFields(item.value, item.key, `services.*.${kind}`, item.problems) : null
   const source = inside ? inside.get('source') : item
-  const name = source ? asText(source, 'token') : wrong(item, 'it names no `source`', 'Write {source: token}.')
+  const name = source ? asText(source, 'token') : reportField(item, 'it names no `source`', 'Write {source: token}.')
   const target = inside?.get('target')
   if (name === null) return []
   const text = store.get(name)
   if (text === undefined) {
-    wrong(
+    reportField(
       item,
       `there is no ${kind.slice(0, -1)} \`${name}\``,
-      `Declare it at the top level: ${kind}: {${name}: {file: ./${name}.txt}}.${store.size > 0 ? ` There: ${listed([...store.keys()])}.` : ''}`,
+      `Declare it at the top level: ${kind}: {${name}: {file: ./${name}.txt}}.${store.size > 0 ? ` There: ${formatCodeList([...store.keys()])}.` : ''}`,
     )
     return []
   }
   if (text === null) {
     if (item.problems.list.length === 0)
-      wrong(
+      reportField(
         item,
         `the file of the ${kind.slice(0, -1)} \`${name}\` does not exist`,
         'Paths are relative to the Compose file. Add the file: any text will do. Never put a real secret in a lab.',
@@ -89,5 +104,5 @@ function readUse(item: Field, kind: keyof Stores, store: Map<string, string | nu
   }
   const folder = kind === 'secrets' ? '/run/secrets' : '/'
   const path = target ? (asText(target, '/run/secrets/token') ?? name) : name
-  return [[joined(path.startsWith('/') ? cwd : folder, path), text]]
+  return [[joinContainerPath(path.startsWith('/') ? cwd : folder, path), text]]
 }

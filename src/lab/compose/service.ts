@@ -2,12 +2,12 @@ import { HOME } from '../../contract/container.ts'
 import type { LabService } from '../../contract/lab.ts'
 import { LIMITS } from '../../contract/limits.ts'
 import { servesModels, type ServerSystem } from '../../contract/servers.ts'
-import { environmentOf } from './environment.ts'
+import { readServiceEnvironment } from './environment.ts'
 import { readHealthcheck } from './healthcheck.ts'
 import { bareBuild, readBuild } from '../dockerfile/build.ts'
 import type { Build } from '../dockerfile/image.ts'
 import { imageProblem, needsNoPassword, olderPython, serverImage } from '../images/supported.ts'
-import { leaveOutEmulation } from '../images/localstack.ts'
+import { dropEmulatorSettings } from '../images/localstack.ts'
 import { readCommand } from '../shell/read-command.ts'
 import { AZURE_HOST, isAzureImage } from '../functions/azure-image.ts'
 import { hasTimers, platformPort, readCloudFunction } from '../functions/cloud-function.ts'
@@ -29,11 +29,11 @@ import { readAlertmanager } from '../alertmanager/config.ts'
 import { collectorPorts, readCollector } from '../collector/collector.ts'
 import { readPrometheus } from '../prometheus/config.ts'
 import { readDependsOn, readLinks, readNetworks, type Dependency } from './dependencies.ts'
-import { asFlag, asInteger, asMap, asText, knownFields, note, wrong, type Field } from '../yaml/fields.ts'
+import { asFlag, asInteger, asMap, asText, knownFields, note, reportField, type Field } from '../yaml/fields.ts'
 import { listeningPorts } from '../images/server-images.ts'
-import { readGiven, type Stores } from './secrets.ts'
+import { readSecretsAndConfigs, type SecretsAndConfigs } from './secrets.ts'
 import type { LabFiles } from './compose-files.ts'
-import { mountsFor, readTmpfs, readVolumes, type ReadVolume } from './volumes.ts'
+import { copiesToMounts, readTmpfs, readVolumes, type ReadVolume } from './volumes.ts'
 
 /** A service with the places in its files that checks across services need. */
 export interface ReadService {
@@ -46,18 +46,18 @@ export interface ReadService {
   links?: Dependency[]
 }
 
-export interface Surroundings {
+export interface ComposeContext {
   files: LabFiles
   dotEnv: Variables
-  stores: Stores
+  stores: SecretsAndConfigs
   /** Set if an image has only the files that its Dockerfile copies, even if the service has a `command`. */
   isExact?: true
 }
 
-export function readService(field: Field, around: Surroundings): ReadService | null {
+export function readService(field: Field, around: ComposeContext): ReadService | null {
   const name = field.key.slice('services.'.length)
   if (!/^[a-z0-9][a-z0-9_.-]*$/i.test(name)) {
-    wrong(
+    reportField(
       field,
       `"${name}" cannot be a service name`,
       "Use letters, digits, - and _: the name is the service's host name.",
@@ -72,7 +72,7 @@ export function readService(field: Field, around: Surroundings): ReadService | n
   }
   const source = readSource(field, fields, around)
   if (source.build) field.problems.builds.set(name, source.build)
-  if (source.server?.system === 'aws') leaveOutEmulation(fields)
+  if (source.server?.system === 'aws') dropEmulatorSettings(fields)
   const ports = get('ports', readPorts, { ports: [], published: [] })
   const links = get('links', readLinks, [])
   const depends = [...get('depends_on', readDependsOn, []), ...links].filter(
@@ -88,7 +88,7 @@ export function readService(field: Field, around: Surroundings): ReadService | n
   if (system && !READ_FILES.includes(system)) checkServerFiles(field, fields, volumes)
   const written = {
     ...(source.environment ?? source.build?.image?.environment),
-    ...environmentOf(fields.get('environment'), fields.get('env_file'), around.files, around.dotEnv),
+    ...readServiceEnvironment(fields.get('environment'), fields.get('env_file'), around.files, around.dotEnv),
   }
   const { environment, arguments: started } = translated(field, source, written)
   const mounted = volumes.map(({ volume }) => volume)
@@ -130,7 +130,7 @@ export function readService(field: Field, around: Surroundings): ReadService | n
       })
   const replicas = readReplicas(fields)
   if ((lambda ?? cloud) && replicas > 1)
-    wrong(
+    reportField(
       field,
       'a function has no replicas: its platform starts as many copies as it needs',
       'Remove `replicas` or `scale`.',
@@ -150,7 +150,7 @@ export function readService(field: Field, around: Surroundings): ReadService | n
       readOnly,
       '`read_only` has no effect in a lab: the service can write to its disk. Mount a folder with :ro to protect it',
     )
-  const given = { ...source.written, ...readGiven(fields, around.stores, program.cwd ?? HOME) }
+  const given = { ...source.written, ...readSecretsAndConfigs(fields, around.stores, program.cwd ?? HOME) }
   const image = source.build?.image
   const added = { ...image?.written, ...given }
   const container = {
@@ -266,7 +266,7 @@ interface Source {
 /**
  * The source of the service's program: `build`, `image`, or both (then `image` is only the name of the built image).
  */
-function readSource(service: Field, fields: Map<string, Field>, around: Surroundings): Source {
+function readSource(service: Field, fields: Map<string, Field>, around: ComposeContext): Source {
   const build = fields.get('build')
   const image = fields.get('image')
   const imageName = image ? asText(image, 'python:3.14-slim') : null
@@ -280,7 +280,7 @@ function readSource(service: Field, fields: Map<string, Field>, around: Surround
         context: '',
         image: base,
         server,
-        copied: mountsFor(intoImageFolders(copies), around.files),
+        copied: copiesToMounts(intoImageFolders(copies), around.files),
         environment,
         program: nginxProgram(fields, read.image),
         written: removedFiles(read, around.files),
@@ -291,20 +291,20 @@ function readSource(service: Field, fields: Map<string, Field>, around: Surround
       context: '',
       image: base,
       server,
-      copied: mountsFor(copies, around.files),
+      copied: copiesToMounts(copies, around.files),
       environment,
       ...(command && !entrypoint ? { command } : {}),
     }
   }
   if (!image) {
-    wrong(
+    reportField(
       service,
       'the service has neither `build` nor `image`',
       'Write `build: ./folder` for your own code, or `image: redis` and the like for a broker.',
     )
   }
   const problem = image && imageName !== null ? imageProblem(imageName) : null
-  if (image && problem) wrong(image, problem.message, problem.help)
+  if (image && problem) reportField(image, problem.message, problem.help)
   if (isAzureImage(imageName)) return { context: '', image: imageName, build: bareBuild(imageName!, service.problems) }
   const server = imageName === null ? undefined : serverOf(imageName, fields)
   return {
@@ -338,7 +338,7 @@ function bareImage(
       : !installs && /^(uvicorn|fastapi|gunicorn|hypercorn|faststream|celery|pytest|alembic|flask)$/.test(program),
   )
   if (foreign)
-    wrong(
+    reportField(
       service,
       `${image} does not contain your files and packages, so \`${foreign.join(' ')}\` would fail`,
       'Write `build: .` instead of `image`, or the folder of the service: build: ./orders',
@@ -363,7 +363,7 @@ function translated(
           : environment,
     }
   const missing = server.publisher.missing?.(environment)
-  if (missing) wrong(service, ...missing)
+  if (missing) reportField(service, ...missing)
   const difference = server.publisher.note?.(environment)
   if (difference) note(service, difference)
   return server.publisher.translate(environment)
@@ -380,7 +380,11 @@ function serverProgram(
   const words = entrypoint ? readWords(entrypoint) : []
   const begin = servesModels(system) || /(^|\/)(redis|valkey)-server$/.test(words[0] ?? '') ? words : []
   if (entrypoint && begin.length === 0)
-    wrong(entrypoint, 'a lab simulates this image, and starts it automatically', 'Write its options in `command`.')
+    reportField(
+      entrypoint,
+      'a lab simulates this image, and starts it automatically',
+      'Write its options in `command`.',
+    )
   const command = fields.get('command')
   return { command: [...begin, ...(command ? withoutShell(command, readWords(command), environment) : started)] }
 }
@@ -393,7 +397,7 @@ function withoutShell(command: Field, words: string[], environment: Variables): 
   if (!/(^|\/)(ba|da|a)?sh$/.test(shell) || !/^-\w*c$/.test(flag) || script === undefined) return words
   const container = { files: {}, copies: [], folders: [], environment, cwd: '/', image: 'debian' } as const
   const { programs, remarks } = readCommand(words, container, command, true)
-  for (const { kind, message, help } of remarks) if (kind === 'error') wrong(command, message, help)
+  for (const { kind, message, help } of remarks) if (kind === 'error') reportField(command, message, help)
   if (/[;&|\n]/.test(script.trim()))
     note(command, 'a lab simulates this server, so only the last program of this command counts')
   // The image's own entry point passes its arguments on to the server.
@@ -417,7 +421,7 @@ function checkServerFiles(service: Field, fields: Map<string, Field>, volumes: r
 function checkNetworkMode(field: Field): void {
   const mode = asText(field, 'bridge')
   if (mode !== null && mode !== 'bridge' && mode !== 'default')
-    wrong(
+    reportField(
       field,
       `a lab does not support the network mode ${mode}`,
       'Remove this key: services reach each other by name, and `ports` publishes them. Use `networks` to keep some apart.',
@@ -430,7 +434,7 @@ function readReplicas(fields: Map<string, Field>): number {
   const inside = map && knownFields(map, deploy.key, 'services.*.deploy', deploy.problems)
   const mode = inside?.get('mode')
   if (mode && !['replicated', 'global'].includes(asText(mode, 'replicated') ?? ''))
-    wrong(mode, '`mode` must be replicated or global', 'Leave it out.')
+    reportField(mode, '`mode` must be replicated or global', 'Leave it out.')
   const replicas = inside?.get('replicas') ?? fields.get('scale')
   return (replicas && asInteger(replicas, 1, LIMITS.replicas)) ?? 1
 }

@@ -1,23 +1,23 @@
 import { imageProblem } from '../images/supported.ts'
 import type { Field } from '../yaml/fields.ts'
-import { entryOf, nameOf } from './profiles.ts'
+import { getMapEntry, getServiceName } from './profiles.ts'
 
 /** Gives a service whose `image` another service builds the `build` of that service. */
 export function withSharedImages(services: readonly Field[]): Field[] {
-  const builders = services.filter((service) => entryOf(service, 'build'))
+  const builders = services.filter((service) => getMapEntry(service, 'build'))
   return services.map((service) => {
     const image = imageOf(service)
-    if (service.value.kind !== 'map' || image === undefined || entryOf(service, 'build')) return service
+    if (service.value.kind !== 'map' || image === undefined || getMapEntry(service, 'build')) return service
     const builder =
       builders.find((other) => imageOf(other) === image) ?? builders.find((other) => isNamedAfter(image, other))
-    const build = builder && entryOf(builder, 'build')
+    const build = builder && getMapEntry(builder, 'build')
     if (!build) return service
     return { ...service, value: { ...service.value, entries: new Map(service.value.entries).set('build', build) } }
   })
 }
 
 function imageOf(service: Field): string | undefined {
-  const image = entryOf(service, 'image')?.value
+  const image = getMapEntry(service, 'image')?.value
   return image?.kind === 'scalar' ? String(image.value).replace(/:latest$/, '') : undefined
 }
 
@@ -25,5 +25,5 @@ function imageOf(service: Field): string | undefined {
 const isNamedAfter = (image: string, builder: Field): boolean =>
   imageOf(builder) === undefined &&
   !/[/:]/.test(image) &&
-  ['-', '_'].some((joint) => image.endsWith(joint + nameOf(builder))) &&
+  ['-', '_'].some((joint) => image.endsWith(joint + getServiceName(builder))) &&
   imageProblem(image) !== null

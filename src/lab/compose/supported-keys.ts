@@ -44,7 +44,7 @@ export const SUPPORTED_KEYS: readonly string[] = [
  * Keys without an effect in a lab: services that reach each other by name give the same responses without them. They are accepted, and a note
  * names them. A lab has no other users, no other processors and no log files, and computing takes no time.
  */
-export const LEFT_OUT_KEYS: readonly string[] = [
+export const IGNORED_KEYS: readonly string[] = [
   ...under(
     'services.*',
     `annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent cpu_count cpu_percent cpu_period cpu_quota cpu_shares cpus cpuset
@@ -80,11 +80,11 @@ const nextSteps = (keys: readonly string[], pattern: string): string[] => {
 /** The keys allowed directly below `pattern` ('' is the top level). */
 export const keysUnder = (pattern: string): string[] => nextSteps(SUPPORTED_KEYS, pattern)
 /** The keys that are accepted there without an effect. */
-export const leftOutUnder = (pattern: string): string[] => nextSteps(LEFT_OUT_KEYS, pattern)
+export const ignoredKeysUnder = (pattern: string): string[] => nextSteps(IGNORED_KEYS, pattern)
 
-const LEFT_OUT = LEFT_OUT_KEYS.map((key) => key.split('.'))
+const LEFT_OUT = IGNORED_KEYS.map((key) => key.split('.'))
 /** Whether a value belongs to a key without an effect. `key` has the form used in messages: services.orders.labels.0 */
-export function isLeftOut(key: string): boolean {
+export function isIgnoredKey(key: string): boolean {
   const steps = key.split('.')
   return LEFT_OUT.some(
     (pattern) => pattern.length <= steps.length && pattern.every((step, i) => step === '*' || step === steps[i]),
@@ -98,4 +98,4 @@ const INSTEAD: Record<string, string> = {
   volumes_from: 'Give both services the same `volumes`.',
 }
 
-export const insteadOf = (key: string): string | undefined => INSTEAD[key]
+export const getKeyAlternative = (key: string): string | undefined => INSTEAD[key]

@@ -1,8 +1,18 @@
-import type { Copied, LabService } from '../../contract/lab.ts'
-import { folderOf, joined, resolvePath } from '../paths.ts'
+import type { CopyRule, LabService } from '../../contract/lab.ts'
+import { getParentFolder, joinContainerPath, resolvePath } from '../paths.ts'
 import type { SourceLocation } from '../problems.ts'
-import { asFlag, asItems, asMap, asText, knownFields, note, ownFields, wrong, type Field } from '../yaml/fields.ts'
-import { has, type LabFiles } from './compose-files.ts'
+import {
+  asFlag,
+  asItems,
+  asMap,
+  asText,
+  knownFields,
+  note,
+  ownFields,
+  reportField,
+  type Field,
+} from '../yaml/fields.ts'
+import { hasLabFile, type LabFiles } from './compose-files.ts'
 
 export type Volume = NonNullable<LabService['volumes']>[number]
 /** If the volume must be declared under `volumes`: the line of its name. */
@@ -35,7 +45,7 @@ function readShort(item: Field, files: LabFiles): ReadVolume | null {
   if (target === undefined && source.startsWith('/')) return anonymous(item, source)
   const modes = mode.split(',').filter((word) => word !== '' && !MODES_WITHOUT_EFFECT.has(word))
   if (target === undefined || rest.length > 0 || modes.some((mode) => mode !== 'ro')) {
-    return wrong(item, `"${text}" is not a volume that a lab supports`, HELP)
+    return reportField(item, `"${text}" is not a volume that a lab supports`, HELP)
   }
   return make(item, files, source, target, modes.length > 0)
 }
@@ -46,11 +56,11 @@ function readLong(item: Field, files: LabFiles): ReadVolume | null {
   const type = fields.get('type')
   const kind = type ? asText(type, 'volume') : 'volume'
   if (type && !['volume', 'bind', 'tmpfs'].includes(kind ?? ''))
-    return wrong(type, '`type` must be volume, bind or tmpfs', HELP)
+    return reportField(type, '`type` must be volume, bind or tmpfs', HELP)
   const [source, target] = [fields.get('source'), fields.get('target')]
   if (target && kind === 'tmpfs') return readTmpfs(target)[0] ?? null
   if (target && !source && kind === 'volume') return anonymous(item, asText(target, '/data') ?? '')
-  if (!source || !target) return wrong(item, 'a volume needs `source` and `target`', HELP)
+  if (!source || !target) return reportField(item, 'a volume needs `source` and `target`', HELP)
   const readOnly = fields.get('read_only')
   const [from, to] = [asText(source, 'data'), asText(target, '/data')]
   return from === null || to === null
@@ -89,7 +99,7 @@ const TAKEN =
 function readTarget(item: Field, target: string): string | null {
   const path = target.replace(/\/+$/, '')
   if (!/^\/[^:]*[^/:]$/.test(path) || path.split('/').some((step) => step === '..' || step === '.')) {
-    return wrong(
+    return reportField(
       item,
       `"${target}" is not a path in the container`,
       'A volume appears at an absolute path, such as /data.',
@@ -109,7 +119,8 @@ function make(item: Field, files: LabFiles, source: string, target: string, read
   const path = readTarget(item, target)
   if (path === null) return null
   if (!/^[./~]/.test(source)) {
-    if (!/^[a-zA-Z0-9][a-zA-Z0-9_.-]*$/.test(source)) return wrong(item, `"${source}" cannot be a volume's name`, HELP)
+    if (!/^[a-zA-Z0-9][a-zA-Z0-9_.-]*$/.test(source))
+      return reportField(item, `"${source}" cannot be a volume's name`, HELP)
     return {
       volume: { name: source, target: path, readOnly },
       declared: { name: source, line: item.line, from: item.from },
@@ -124,30 +135,30 @@ function make(item: Field, files: LabFiles, source: string, target: string, read
   }
   const found = resolvePath(item.from.base, source)
   if (found === null) {
-    return wrong(
+    return reportField(
       item,
       `${source} is outside the project`,
       'Name a file or a folder beside the Compose file, such as ./data.',
     )
   }
   return {
-    volume: { name: `./${found}`, target: path, readOnly, ...(has(files, found) ? { file: true } : {}) },
+    volume: { name: `./${found}`, target: path, readOnly, ...(hasLabFile(files, found) ? { file: true } : {}) },
     declared: null,
   }
 }
 
 /** Mounts each file that a Dockerfile copies into the image of a server, which has no files of its own in a lab. */
-export function mountsFor(copies: readonly Copied[], files: LabFiles): ReadVolume[] {
+export function copiesToMounts(copies: readonly CopyRule[], files: LabFiles): ReadVolume[] {
   const targets = new Map<string, string>()
   for (const { from, to, into } of copies) {
-    const folder = from.includes('*') ? folderOf(from) : from
+    const folder = from.includes('*') ? getParentFolder(from) : from
     const [prefix = '', suffix = ''] = from.split('*')
     for (const path of Object.keys(files)) {
-      if (path === from) targets.set(into ? joined(to, path.slice(path.lastIndexOf('/') + 1)) : to, path)
+      if (path === from) targets.set(into ? joinContainerPath(to, path.slice(path.lastIndexOf('/') + 1)) : to, path)
       else if (
         folder === from ? from === '' || path.startsWith(`${from}/`) : path.startsWith(prefix) && path.endsWith(suffix)
       )
-        targets.set(joined(to, path.slice(folder === '' ? 0 : folder.length + 1)), path)
+        targets.set(joinContainerPath(to, path.slice(folder === '' ? 0 : folder.length + 1)), path)
     }
   }
   return [...targets].map(([target, path]) => ({

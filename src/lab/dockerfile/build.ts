@@ -1,12 +1,12 @@
 import type { Build, Image } from './image.ts'
-import { builtIn, readDockerfile } from './dockerfile.ts'
-import { ignoredIn } from './dockerignore.ts'
+import { findBuilderImage, readDockerfile } from './dockerfile.ts'
+import { listIgnoredFiles } from './dockerignore.ts'
 import type { Variables } from '../compose/interpolate.ts'
 import { imageProblem } from '../images/supported.ts'
 import { resolvePath } from '../paths.ts'
-import { problemsIn, type Problems } from '../problems.ts'
-import { asItems, asText, fieldOf, knownFields, wrong, type Field } from '../yaml/fields.ts'
-import { has, type LabFiles } from '../compose/compose-files.ts'
+import { createProblems, type Problems } from '../problems.ts'
+import { asItems, asText, createField, knownFields, reportField, type Field } from '../yaml/fields.ts'
+import { hasLabFile, type LabFiles } from '../compose/compose-files.ts'
 import { readText } from '../read-text.ts'
 
 /** An image that is used as it is, but whose program runs in a lab as that of a Dockerfile. */
@@ -27,10 +27,10 @@ export function readBuild(build: Field, files: LabFiles, dotEnv: Variables): Bui
   const context = (written ? readContext(written, files) : build.from.base) ?? ''
   const inline = fields.get('dockerfile_inline')
   const named = fields.get('dockerfile')
-  const name = named ? (asText(named, 'Dockerfile') ?? 'Dockerfile') : dockerfileIn(files, context)
+  const name = named ? (asText(named, 'Dockerfile') ?? 'Dockerfile') : resolveDockerfileName(files, context)
   const dockerfile = inline ? build.from.file : (resolvePath(context, name) ?? name)
   const text = inline ? asText(inline, 'FROM python:3.14-slim') : readText(files, dockerfile, build.problems)
-  const ignored = ignoredIn(files, context, dockerfile, build.problems)
+  const ignored = listIgnoredFiles(files, context, dockerfile, build.problems)
   if (text === null || text === undefined) return { context, image: null, dockerfile, ignored, installs: [] }
   const target = fields.get('target')
   const isIgnored = new Set(ignored)
@@ -39,7 +39,7 @@ export function readBuild(build: Field, files: LabFiles, dotEnv: Variables): Bui
     args: readArgs(fields.get('args'), dotEnv),
     target: target ? (asText(target, 'prod') ?? undefined) : undefined,
   }
-  const problems = problemsIn(dockerfile, build.problems.list)
+  const problems = createProblems(dockerfile, build.problems.list)
   const image = readDockerfile(
     text,
     context,
@@ -77,16 +77,16 @@ function insteadOfRunning(command: string): string {
 }
 
 /** The usual name, or the same in lower case, which Docker accepts, too. */
-export const dockerfileIn = (files: LabFiles, folder: string): string =>
-  ['Dockerfile', 'dockerfile'].find((name) => has(files, resolvePath(folder, name)!)) ?? 'Dockerfile'
+export const resolveDockerfileName = (files: LabFiles, folder: string): string =>
+  ['Dockerfile', 'dockerfile'].find((name) => hasLabFile(files, resolvePath(folder, name)!)) ?? 'Dockerfile'
 
 /** The image that says what kind of service a Dockerfile makes. */
-export const mainImageOf = (image: Image): string => builtIn(image) ?? image.base
+export const getMainImage = (image: Image): string => findBuilderImage(image) ?? image.base
 
 /** Reports a base image such as node, which does not run Python services. */
 function checkBase(image: Image, dockerfile: string, build: Field): void {
   const { line } = image
-  const problem = imageProblem(mainImageOf(image))
+  const problem = imageProblem(getMainImage(image))
   if (problem?.isOther)
     build.problems.add({ line, from: { file: dockerfile, base: '' } }, build.key, problem.message, problem.help)
 }
@@ -96,7 +96,7 @@ function readContext(written: Field, files: LabFiles): string | null {
   if (text === null) return null
   const path = resolvePath(written.from.base, text)
   if (path === null) {
-    return wrong(
+    return reportField(
       written,
       `${text} is outside the project`,
       text.startsWith('..')
@@ -107,7 +107,7 @@ function readContext(written: Field, files: LabFiles): string | null {
   const known = path === '' || Object.keys(files).some((f) => f.startsWith(`${path}/`))
   return known
     ? path
-    : wrong(written, `there is no folder ${text}`, `The folders here: ${foldersOf(files).join(', ') || 'none'}.`)
+    : reportField(written, `there is no folder ${text}`, `The folders here: ${foldersOf(files).join(', ') || 'none'}.`)
 }
 
 const foldersOf = (files: LabFiles): string[] =>
@@ -130,7 +130,7 @@ function readArgs(field: Field | undefined, dotEnv: Variables): Variables {
           ? dotEnv[name]
           : entry.value.kind === 'scalar'
             ? String(entry.value.value)
-            : asText(fieldOf(field.key, name, entry, field.problems), '"1"')
+            : asText(createField(field.key, name, entry, field.problems), '"1"')
         return value === undefined || value === null ? [] : [[name, value]]
       }),
     )

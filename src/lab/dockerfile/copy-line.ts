@@ -1,7 +1,7 @@
-import { joined } from '../paths.ts'
-import { listed } from '../problems.ts'
+import { joinContainerPath } from '../paths.ts'
+import { formatCodeList } from '../problems.ts'
 import { matchesPatterns } from './dockerignore.ts'
-import { splitFlags, valuesOf, type Instruction } from './instructions.ts'
+import { splitFlags, listFlagValues, type Instruction } from './instructions.ts'
 import { copiedFrom, type Tree } from './layer-files.ts'
 import type { Scope } from './scope.ts'
 import { expandDocument, WordProblem } from './words.ts'
@@ -39,11 +39,12 @@ export function readCopyLine(
   const { name, rest, heredocs } = instruction
   const [flags] = splitFlags(rest)
   const unknown = Object.keys(flags).find((flag) => !OPTIONS[name]!.includes(flag))
-  if (unknown !== undefined) throw new WordProblem(`it has no option --${unknown}, only ${listed(OPTIONS[name]!)}`)
+  if (unknown !== undefined)
+    throw new WordProblem(`it has no option --${unknown}, only ${formatCodeList(OPTIONS[name]!)}`)
   const words = scope.paths(instruction)
   if (words.length < 2) throw new WordProblem('it needs a source and a target')
   const [named, target] = [words.slice(0, -1).filter((word) => !word.startsWith('<<')), words.at(-1)!]
-  const to = joined(cwd, target)
+  const to = joinContainerPath(cwd, target)
   return {
     from: flags['from'],
     words,
@@ -56,23 +57,25 @@ export function readCopyLine(
     to,
     into: /(^|\/)\.?$/.test(target) || words.length > 2 || to === cwd || isFolder(to),
     keepsParents: flags['parents'] !== undefined && flags['parents'] !== 'false',
-    excluded: valuesOf('exclude', rest),
+    excluded: listFlagValues('exclude', rest),
   }
 }
 
 /** With --parents, a source keeps its path from the root, or from a `/./` in it. */
 export function splitAtPivot(source: string): [root: string, kept: string] {
   const at = source.indexOf('/./')
-  return at < 0 ? ['/', joined('/', source)] : [joined('/', source.slice(0, at)), joined('/', source.slice(at + 2))]
+  return at < 0
+    ? ['/', joinContainerPath('/', source)]
+    : [joinContainerPath('/', source.slice(0, at)), joinContainerPath('/', source.slice(at + 2))]
 }
 
 /** The files that one source of a line adds. */
 export function filesCopied({ to, into, keepsParents, excluded }: CopyLine, source: string, tree: Tree): Tree {
-  if (!keepsParents) return copiedFrom(tree, joined('/', source), to, into, excluded)
+  if (!keepsParents) return copiedFrom(tree, joinContainerPath('/', source), to, into, excluded)
   const [root, kept] = splitAtPivot(source)
   return new Map(
     [...copiedFrom(tree, root, '/', true, excluded)]
       .filter(([path]) => kept === '/' || matchesPatterns([kept], path.slice(1)))
-      .map(([path, file]) => [joined(to, path.slice(1)), file]),
+      .map(([path, file]) => [joinContainerPath(to, path.slice(1)), file]),
   )
 }

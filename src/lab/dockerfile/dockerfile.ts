@@ -1,15 +1,15 @@
 import type { Variables } from '../compose/interpolate.ts'
-import { instructionsIn, splitFlags, splitName, wordsOf, type Instruction } from './instructions.ts'
+import { parseInstructions, splitFlags, splitName, parseCommandForm, type Instruction } from './instructions.ts'
 import type { Image, Stage } from './image.ts'
-import { joined } from '../paths.ts'
+import { joinContainerPath } from '../paths.ts'
 import type { Problems } from '../problems.ts'
-import { readyIn, servesWsgi } from '../images/fastapi-images.ts'
+import { getImageDefaults, servesWsgi } from '../images/fastapi-images.ts'
 import { imageProblem } from '../images/supported.ts'
 import { copyFiles, hasFolder, type Context } from './copy-files.ts'
 import { readCopyLine } from './copy-line.ts'
 import { contextTree } from './layer-files.ts'
 import { isSystemWide } from './package-places.ts'
-import { effectsOf } from './run-lines.ts'
+import { inferRunEffects } from './run-lines.ts'
 import { Scope } from './scope.ts'
 import { WordProblem } from './words.ts'
 
@@ -71,7 +71,7 @@ export function readDockerfile(
       list.push({ line, message: `${name} cannot be read: ${error.message}`, help })
     }
   }
-  instructionsIn(text).forEach(apply)
+  parseInstructions(text).forEach(apply)
   const last = target === undefined ? stages.at(-1) : stages.find(({ name }) => name === target.toLowerCase())
   const built = new Set(last ? [last] : [])
   for (const stage of built) for (const needed of stage.needs) built.add(needed)
@@ -118,7 +118,7 @@ function begin(instruction: Instruction, stages: Stage[], global: Scope): { begu
     }
     return { begun, triggers: base.triggers }
   }
-  const ready = readyIn(image)
+  const ready = getImageDefaults(image)
   const gunicorn = { line, cwd: ready.cwd, words: ['pip', 'install', 'gunicorn'], copies: [] }
   const begun: Stage = {
     ...own,
@@ -159,7 +159,7 @@ function read(instruction: Instruction, stage: Stage, stages: Stage[], context: 
       scope.set(instruction)
       return
     case 'WORKDIR':
-      stage.cwd = joined(stage.cwd, scope.expand(rest, instruction))
+      stage.cwd = joinContainerPath(stage.cwd, scope.expand(rest, instruction))
       stage.knownFolders.push(stage.cwd)
       return
     case 'COPY':
@@ -172,16 +172,16 @@ function read(instruction: Instruction, stage: Stage, stages: Stage[], context: 
       return copyFiles(copy, instruction, stage, other, context)
     }
     case 'CMD':
-      stage.command = wordsOf(rest, stage.shell)
+      stage.command = parseCommandForm(rest, stage.shell)
       stage.hasOwnCommand = true
       return
     // An ENTRYPOINT cancels the command of the base image.
     case 'ENTRYPOINT':
-      stage.entrypoint = wordsOf(rest, stage.shell)
+      stage.entrypoint = parseCommandForm(rest, stage.shell)
       if (!stage.hasOwnCommand) stage.command = null
       return
     case 'SHELL':
-      stage.shell = wordsOf(rest, SHELL)
+      stage.shell = parseCommandForm(rest, SHELL)
       return
     case 'HEALTHCHECK':
       stage.healthcheck = /^none$/i.test(rest) ? null : instruction
@@ -196,7 +196,7 @@ function read(instruction: Instruction, stage: Stage, stages: Stage[], context: 
     case 'RUN':
       return run(instruction, stage)
     case 'VOLUME':
-      stage.folders.push(...scope.paths(instruction).map((path) => joined('/', path)))
+      stage.folders.push(...scope.paths(instruction).map((path) => joinContainerPath('/', path)))
       return
     case 'USER': {
       const user = scope.expand(rest, instruction)
@@ -230,7 +230,7 @@ const MAY_INSTALL =
 function run(instruction: Instruction, stage: Stage): void {
   const { line } = instruction
   const script = stage.scope.script(instruction)
-  const { folders, unknown, installs, protoc } = effectsOf(script, stage.cwd)
+  const { folders, unknown, installs, protoc } = inferRunEffects(script, stage.cwd)
   stage.folders.push(...folders)
   stage.missing.push(...unknown.map((command) => ({ line, command })))
   stage.protoc.push(...protoc.map((one) => ({ line, ...one })))
@@ -249,7 +249,7 @@ function run(instruction: Instruction, stage: Stage): void {
 /** Replaces `-r FILE` by its requirements if a here-document has written the file. */
 function withDocuments(words: readonly string[], cwd: string, { written }: Stage): string[] {
   const listAt = (i: number): string | undefined =>
-    /^(-r|--requirement)$/.test(words[i] ?? '') ? written[joined(cwd, words[i + 1] ?? '')] : undefined
+    /^(-r|--requirement)$/.test(words[i] ?? '') ? written[joinContainerPath(cwd, words[i + 1] ?? '')] : undefined
   return words.flatMap((word, i) =>
     listAt(i) === undefined ? (listAt(i - 1) === undefined ? [word] : []) : (listAt(i)!.match(/^\w[^#\n]*/gm) ?? []),
   )
@@ -259,7 +259,7 @@ function withDocuments(words: readonly string[], cwd: string, { written }: Stage
  * The image of another language in which the program was built, if the last stage is only a bare system around it, as
  * for Go.
  */
-export function builtIn({ base, unbuilt, installs, copies, command, entrypoint }: Image): string | undefined {
+export function findBuilderImage({ base, unbuilt, installs, copies, command, entrypoint }: Image): string | undefined {
   const isBare = /(^|\/)(scratch|alpine|busybox|debian|ubuntu|ubi\d*(-\w+)?)([:@]|$)|distroless\/(?!python)/.test(base)
   const words = [...(entrypoint ?? []), ...(command ?? []), ...copies.map(({ from }) => from)]
   return isBare && installs.length === 0 && !words.some((word) => /python|\.py\b/.test(word))

@@ -1,7 +1,7 @@
-import { fitsName } from '../../contract/container.ts'
+import { matchesWildcard } from '../../contract/container.ts'
 import { resolvePath } from '../paths.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
-import { has } from '../compose/compose-files.ts'
+import { hasLabFile } from '../compose/compose-files.ts'
 import { readText } from '../read-text.ts'
 import type { Problems } from '../problems.ts'
 
@@ -9,8 +9,10 @@ import type { Problems } from '../problems.ts'
  * The files of a `build` folder that its image never gets. They are listed in NAME.dockerignore beside the Dockerfile,
  * or else in the folder's .dockerignore. Source: https://docs.docker.com/build/concepts/context/#dockerignore-files
  */
-export function ignoredIn(files: LabFiles, context: string, dockerfile: string, problems: Problems): string[] {
-  const list = [`${dockerfile}.dockerignore`, resolvePath(context, '.dockerignore')!].find((path) => has(files, path))
+export function listIgnoredFiles(files: LabFiles, context: string, dockerfile: string, problems: Problems): string[] {
+  const list = [`${dockerfile}.dockerignore`, resolvePath(context, '.dockerignore')!].find((path) =>
+    hasLabFile(files, path),
+  )
   const rules = list === undefined ? [] : rulesIn(readText(files, list, problems) ?? '')
   if (rules.length === 0) return []
   const folder = context === '' ? '' : `${context}/`
@@ -59,7 +61,7 @@ function fits(pattern: readonly string[], path: readonly string[]): boolean {
     // Everything below a matching folder matches, too.
     if (at === pattern.length) return true
     if (pattern[at] === '**') [star, mark, at] = [at, i, at + 1]
-    else if (fitsName(pattern[at]!, path[i]!)) [at, i] = [at + 1, i + 1]
+    else if (matchesWildcard(pattern[at]!, path[i]!)) [at, i] = [at + 1, i + 1]
     else if (star < 0) return false
     else [at, i] = [star + 1, ++mark]
   }

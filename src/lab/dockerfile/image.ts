@@ -1,4 +1,4 @@
-import type { Copied, Install, ProtocRun } from '../../contract/lab.ts'
+import type { CopyRule, Install, ProtocRun } from '../../contract/lab.ts'
 import type { Variables } from '../compose/interpolate.ts'
 import type { Instruction } from './instructions.ts'
 import type { Scope } from './scope.ts'
@@ -14,7 +14,7 @@ export interface Image {
   base: string
   cwd: string
   environment: Variables
-  copies: Copied[]
+  copies: CopyRule[]
   entrypoint: string[] | null
   command: string[] | null
   healthcheck: Instruction | null

@@ -22,7 +22,7 @@ interface Heredoc {
  * [P33] Splits a Dockerfile into its instructions, each with its first line. Source: BuildKit's
  * frontend/dockerfile/parser/parser.go
  */
-export function instructionsIn(text: string): Instruction[] {
+export function parseInstructions(text: string): Instruction[] {
   const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/)
   const escape = escapeIn(lines)
   const instructions: Instruction[] = []
@@ -83,7 +83,7 @@ const heredocsIn = (rest: string): RegExpExecArray[] =>
   })
 
 /** The script of a RUN line without its options. A here-document by itself is the script, unless it names another interpreter. */
-export function scriptOf({ rest, heredocs }: Instruction): string {
+export function extractRunScript({ rest, heredocs }: Instruction): string {
   const command = splitFlags(rest)[1]
   const [only] = heredocs
   if (only === undefined || !/^<<-?\s*\S+$/.test(command))
@@ -106,11 +106,11 @@ export function splitFlags(rest: string): [Record<string, string>, string, [name
 }
 
 /** Every value of an option that may be repeated, such as --mount. */
-export const valuesOf = (option: string, rest: string): string[] =>
+export const listFlagValues = (option: string, rest: string): string[] =>
   splitFlags(rest)[2].flatMap(([name, value]) => (name === option ? [value] : []))
 
 /** The JSON form is used as it is. Any other form is run by the shell. */
-export const wordsOf = (rest: string, shell: string[]): string[] => jsonWords(rest) ?? [...shell, rest]
+export const parseCommandForm = (rest: string, shell: string[]): string[] => jsonWords(rest) ?? [...shell, rest]
 
 export function jsonWords(text: string): string[] | null {
   if (!text.startsWith('[')) return null

@@ -1,5 +1,5 @@
 import { containerPath } from '../../contract/container.ts'
-import { bytesOf, type Files } from '../../contract/files.ts'
+import { toFileBytes, type Files } from '../../contract/files.ts'
 import { hashWords } from '../../lib/hash-words.ts'
 import { matchesPatterns } from './dockerignore.ts'
 
@@ -30,10 +30,11 @@ export const pathsAt = (tree: Tree, pattern: string): string[] =>
   [...tree.keys()].filter((path) => containerPath({ from: pattern.slice(1), to: '/' }, path.slice(1)) !== null)
 
 /** What identifies these files in a cache key. */
-export const contentsOf = (tree: Tree, files: Files): string[][] =>
-  [...tree].map(([path, file]) => [path, digest(bytesOf(files[file]!))])
+export const digestTreeFiles = (tree: Tree, files: Files): string[][] =>
+  [...tree].map(([path, file]) => [path, digest(toFileBytes(files[file]!))])
 
-export const keyOf = (...inputs: unknown[]): string => digest(new TextEncoder().encode(JSON.stringify(inputs)))
+export const computeLayerKey = (...inputs: unknown[]): string =>
+  digest(new TextEncoder().encode(JSON.stringify(inputs)))
 
 const digest = (bytes: Uint8Array): string =>
   hashWords(Int32Array.from(bytes))

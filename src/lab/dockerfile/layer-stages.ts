@@ -1,12 +1,12 @@
 import type { Files } from '../../contract/files.ts'
 import type { BuildStep, Layer } from '../../contract/image.ts'
-import { joined } from '../paths.ts'
+import { joinContainerPath } from '../paths.ts'
 import { filesCopied, readCopyLine } from './copy-line.ts'
 import { readFrom, SHELL } from './dockerfile.ts'
-import { splitFlags, valuesOf, wordsOf, type Instruction } from './instructions.ts'
-import { contentsOf, copiedFrom, keyOf, pathsAt, type Tree } from './layer-files.ts'
-import { effectsOf } from './run-lines.ts'
-import { pipelinesIn } from './run-commands.ts'
+import { splitFlags, listFlagValues, parseCommandForm, type Instruction } from './instructions.ts'
+import { digestTreeFiles, copiedFrom, computeLayerKey, pathsAt, type Tree } from './layer-files.ts'
+import { inferRunEffects } from './run-lines.ts'
+import { parseRunPipelines } from './run-commands.ts'
 import { Scope } from './scope.ts'
 import { WordProblem } from './words.ts'
 
@@ -43,7 +43,7 @@ const BUILT_IN_USERS = ['root', 'daemon', 'bin', 'nobody', 'www-data']
 const ADDS_USERS = /^(useradd|adduser)$/
 const NEEDS_ROOT = /^(useradd|adduser|groupadd|addgroup|apt|apt-get|apk)$/
 
-export function stagesOf(instructions: Instruction[], build: Build): BuildStage[] {
+export function buildStages(instructions: Instruction[], build: Build): BuildStage[] {
   const global = new Scope({})
   const stages: BuildStage[] = []
   for (const instruction of instructions) {
@@ -70,7 +70,7 @@ function begin(instruction: Instruction, global: Scope, stages: BuildStage[]): B
     const copied = { layers: [...layers], tree: new Map(tree), scope: scope.inherited(), users: [...users] }
     return { ...parent, ...own, ...copied, needs: new Set([...needs, parent]), steps: [] }
   }
-  const key = keyOf(base)
+  const key = computeLayerKey(base)
   return {
     ...own,
     base,
@@ -104,7 +104,7 @@ function follow(instruction: Instruction, stage: BuildStage, stages: BuildStage[
     case 'ADD':
       return copy(instruction, stage, stages, build)
     case 'WORKDIR':
-      shown = stage.cwd = joined(stage.cwd, shown)
+      shown = stage.cwd = joinContainerPath(stage.cwd, shown)
       addStep(stage, instruction, stage.cwd)
       break
     case 'ARG':
@@ -120,11 +120,11 @@ function follow(instruction: Instruction, stage: BuildStage, stages: BuildStage[
       stage.stopSignal = shown
       break
     case 'SHELL':
-      stage.shell = wordsOf(rest, SHELL)
+      stage.shell = parseCommandForm(rest, SHELL)
       break
     case 'CMD':
     case 'ENTRYPOINT':
-      shown = `[${wordsOf(rest, stage.shell)
+      shown = `[${parseCommandForm(rest, stage.shell)
         .map((word) => JSON.stringify(word))
         .join(' ')}]`
   }
@@ -135,7 +135,7 @@ const assignments = (pairs: (readonly [string, string | undefined])[]): string =
   pairs.map(([key, value]) => (value === undefined ? key : `${key}=${value}`)).join(' ')
 
 function addStep(stage: BuildStage, { name, rest, line }: Instruction, inputs: unknown, installs = false): void {
-  stage.key = keyOf(stage.key, name, inputs)
+  stage.key = computeLayerKey(stage.key, name, inputs)
   stage.steps.push({ title: `${name} ${rest.replace(/\s+/g, ' ')}`, line, key: stage.key, installs })
 }
 
@@ -161,7 +161,7 @@ function copy(instruction: Instruction, stage: BuildStage, stages: BuildStage[],
   const added: Tree = new Map()
   let isMade = false
   for (const source of sources) {
-    const path = joined('/', source)
+    const path = joinContainerPath('/', source)
     for (const entry of filesCopied(read, source, tree)) added.set(...entry)
     // A single file of the project does not depend on what the other stage has run.
     isMade ||= other !== undefined && !tree.has(path)
@@ -177,7 +177,7 @@ function copy(instruction: Instruction, stage: BuildStage, stages: BuildStage[],
     splitFlags(rest)[2],
     words,
     read.documents,
-    contentsOf(added, files),
+    digestTreeFiles(added, files),
     isMade && other!.runKey,
   ])
   addLayer(stage, line, `${name} ${words.join(' ')} # buildkit`, {
@@ -198,17 +198,20 @@ function run(instruction: Instruction, stage: BuildStage, stages: BuildStage[], 
   const { rest, line, heredocs } = instruction
   const written = [splitFlags(rest)[1], ...heredocs.map(({ text }) => text.trimEnd())].join('\n')
   const script = stage.scope.script(instruction)
-  const mounts = valuesOf('mount', rest).map((mount) => mountedBy(mount, stage, stages, build))
+  const mounts = listFlagValues('mount', rest).map((mount) => mountedBy(mount, stage, stages, build))
   const mounted: Tree = new Map(mounts.flatMap(({ tree }) => [...tree]))
   checkUser(stage, stage.userLine)
   const deleted = followCommands(script, line, stage, mounted)
-  const installs = effectsOf(script, stage.cwd).installs.length > 0
-  const inputs = [rest, heredocs, stage.scope.variables, stage.user, stage.shell, contentsOf(mounted, build.files)]
+  const installs = inferRunEffects(script, stage.cwd).installs.length > 0
+  const inputs = [rest, heredocs, stage.scope.variables, stage.user, stage.shell, digestTreeFiles(mounted, build.files)]
   addStep(stage, instruction, [...inputs, mounts.map(({ key }) => key)], installs)
   stage.runKey = stage.key
   // The history has the value of every ARG: `runCommandString` in BuildKit's dockerfile2llb/convert.go.
   const args = Object.entries(stage.scope.args)
-  const words = [...(args.length > 0 ? [`|${args.length}`, assignments(args)] : []), ...wordsOf(written, stage.shell)]
+  const words = [
+    ...(args.length > 0 ? [`|${args.length}`, assignments(args)] : []),
+    ...parseCommandForm(written, stage.shell),
+  ]
   addLayer(stage, line, `RUN ${words.join(' ').replace(/\s+/g, ' ')} # buildkit`, { deleted, hasPackages: installs })
 }
 
@@ -223,8 +226,11 @@ function mountedBy(
   if ((options.get('type') ?? 'bind') !== 'bind') return { tree: new Map() }
   const from = options.get('from')
   const other = from === undefined ? undefined : sourceStage(from, stage, stages)
-  const source = joined('/', options.get('source') ?? options.get('src') ?? '/')
-  const target = joined(stage.cwd, options.get('target') ?? options.get('dst') ?? options.get('destination') ?? '.')
+  const source = joinContainerPath('/', options.get('source') ?? options.get('src') ?? '/')
+  const target = joinContainerPath(
+    stage.cwd,
+    options.get('target') ?? options.get('dst') ?? options.get('destination') ?? '.',
+  )
   const tree = from === undefined ? context : (other?.tree ?? new Map<string, string>())
   return { tree: copiedFrom(tree, source, target, false), key: other?.runKey }
 }
@@ -234,9 +240,9 @@ function followCommands(script: string, line: number, stage: BuildStage, mounted
   const deleted: string[] = []
   const fail = (message: string, help: string): number => stage.problems.push({ line, message, help })
   let cwd = stage.cwd
-  for (const { text: command, program, words: argv } of (pipelinesIn(script) ?? []).flat()) {
+  for (const { text: command, program, words: argv } of (parseRunPipelines(script) ?? []).flat()) {
     const words = argv.slice(1)
-    const paths = words.filter((word) => !word.startsWith('-')).map((word) => joined(cwd, word))
+    const paths = words.filter((word) => !word.startsWith('-')).map((word) => joinContainerPath(cwd, word))
     if (program === 'cd') cwd = paths[0] ?? cwd
     if (program === 'rm') deleted.push(...paths.flatMap((path) => pathsAt(stage.tree, path)))
     for (const path of deleted) stage.tree.delete(path)
@@ -247,10 +253,14 @@ function followCommands(script: string, line: number, stage: BuildStage, mounted
     if (/^(user|group)add$/.test(program) && stage.base.includes('alpine') && !hasRun(stage, script, /\bshadow\b/))
       fail(`/bin/sh: ${program}: not found`, 'Alpine has `adduser -D NAME` instead.')
     const list = /\bpip[\d.]* install\b.* (?:-r|--requirement)[ =](\S+)/.exec(command)?.[1]
-    if (list === undefined || stage.tree.has(joined(cwd, list)) || mounted.has(joined(cwd, list))) continue
+    if (list === undefined || stage.tree.has(joinContainerPath(cwd, list)) || mounted.has(joinContainerPath(cwd, list)))
+      continue
     // A command or a here-document may have written the file.
     if (!hasRun(stage, script, /\b(export|compile|freeze|cp|mv)\b|>|<</))
-      fail(`Could not open requirements file: ${joined(cwd, list)} does not exist`, 'Copy it there before this line.')
+      fail(
+        `Could not open requirements file: ${joinContainerPath(cwd, list)} does not exist`,
+        'Copy it there before this line.',
+      )
   }
   return deleted
 }

@@ -1,14 +1,14 @@
 import type { Files } from '../../contract/files.ts'
 import type { BuiltImage } from '../../contract/image.ts'
 import { resolvePath } from '../paths.ts'
-import { problemsIn } from '../problems.ts'
+import { createProblems } from '../problems.ts'
 import { readText } from '../read-text.ts'
-import { dockerfileIn } from './build.ts'
+import { resolveDockerfileName } from './build.ts'
 import { readDockerfile } from './dockerfile.ts'
-import { ignoredIn } from './dockerignore.ts'
+import { listIgnoredFiles } from './dockerignore.ts'
 import { contextTree } from './layer-files.ts'
-import { checkUser, stagesOf, type BuildStage } from './layer-stages.ts'
-import { instructionsIn } from './instructions.ts'
+import { checkUser, buildStages, type BuildStage } from './layer-stages.ts'
+import { parseInstructions } from './instructions.ts'
 
 /**
  * [P32] Works out the layers and the cache keys of `docker build FOLDER`. No command is run, so the only files in a
@@ -17,8 +17,8 @@ import { instructionsIn } from './instructions.ts'
 export function buildImage(files: Files, folder: string): BuiltImage {
   const context = resolvePath('', folder) ?? folder
   const prefix = context === '' ? '' : `${context}/`
-  const dockerfile = prefix + dockerfileIn(files, resolvePath('', folder) ?? '')
-  const problems = problemsIn(dockerfile)
+  const dockerfile = prefix + resolveDockerfileName(files, resolvePath('', folder) ?? '')
+  const problems = createProblems(dockerfile)
   const failed = {
     steps: [],
     layers: [],
@@ -35,9 +35,9 @@ export function buildImage(files: Files, folder: string): BuiltImage {
   const read = text === undefined ? null : readDockerfile(text, context, { args: {}, target: undefined }, problems)
   if (text === undefined || read === null || problems.list.length > 0) return { ...failed, problems: problems.list }
 
-  const ignored = new Set(ignoredIn(files, context, dockerfile, problems))
+  const ignored = new Set(listIgnoredFiles(files, context, dockerfile, problems))
   const sent = Object.keys(files).filter((path) => !ignored.has(path))
-  const stages = stagesOf(instructionsIn(text), {
+  const stages = buildStages(parseInstructions(text), {
     files,
     context: contextTree(sent, context),
   })

@@ -21,7 +21,7 @@ export function isSystemWide(words: readonly string[], script: string, variables
 }
 
 /** [P35] Whether copying a path from a stage may bring along the packages of an install. In doubt, it does. */
-export function isCarried(install: StageInstall, path: string, stage: Stage): boolean {
+export function mayCopyPackages(install: StageInstall, path: string, stage: Stage): boolean {
   if (stage.systemWide.has(install))
     return /^\/[*?[]|^\/$/.test(path) || path.startsWith('/usr/l') || SYSTEM.startsWith(path)
   return !/\.(py|txt|toml|lock|ini|cfg|sh|ya?ml|json)$/.test(path)

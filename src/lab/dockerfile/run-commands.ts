@@ -1,7 +1,7 @@
 import { SHELLS } from '../../shell/interpreter/start-shell.ts'
 import { parseScript } from '../../shell/syntax/parser.ts'
 import { ShellProblem, type Command, type List, type Word } from '../../shell/syntax/tree.ts'
-import { nameOf } from '../../shell/system/disk.ts'
+import { baseName } from '../../shell/system/disk.ts'
 
 /** A simple command of a RUN line. */
 export interface RunCommand {
@@ -19,7 +19,7 @@ export interface RunCommand {
  * The pipelines of a RUN line, in all its branches, and within `sh -c "..."` and `RUN <<EOF`. Returns null if the shell
  * cannot parse the line.
  */
-export function pipelinesIn(script: string): RunCommand[][] | null {
+export function parseRunPipelines(script: string): RunCommand[][] | null {
   try {
     // The shell cannot run a process substitution, but here nothing runs.
     return pipelinesOf(parseScript(script.replaceAll(/(?<=\s)<\(/g, '$(')).body)
@@ -47,9 +47,11 @@ function nestedIn(command: Command): RunCommand[][] | null {
   switch (command.kind) {
     case 'simple': {
       const { program, words } = runCommandOf(command)
-      if (SHELLS.includes(program) && /^-\w*c$/.test(words.at(-2) ?? '')) return pipelinesIn(words.at(-1)!)
+      if (SHELLS.includes(program) && /^-\w*c$/.test(words.at(-2) ?? '')) return parseRunPipelines(words.at(-1)!)
       const document = command.redirects.find(({ operator }) => operator === '<<')
-      return document && (program === '' || SHELLS.includes(program)) ? pipelinesIn(textOf(document.target)) : null
+      return document && (program === '' || SHELLS.includes(program))
+        ? parseRunPipelines(textOf(document.target))
+        : null
     }
     case 'if':
       return pipelinesOf([
@@ -77,7 +79,7 @@ function runCommandOf({ text, words: written, redirects }: Extract<Command, { ki
   const words = first < 0 ? [] : all.slice(first)
   return {
     text: text.replace(/\s+/g, ' '),
-    program: nameOf(words[0] ?? ''),
+    program: baseName(words[0] ?? ''),
     words,
     writesFile: redirects.some(
       ({ fd, operator, target }) => fd === 1 && /^&?>>?$/.test(operator) && !textOf(target).startsWith('/dev/'),

@@ -1,6 +1,6 @@
 import type { ProtocRun } from '../../contract/lab.ts'
-import { joined } from '../paths.ts'
-import { pipelinesIn, type RunCommand } from './run-commands.ts'
+import { joinContainerPath } from '../paths.ts'
+import { parseRunPipelines, type RunCommand } from './run-commands.ts'
 
 /** The results of a Dockerfile's RUN lines, except programs and packages. A lab does not run these lines. */
 export interface RunEffects {
@@ -79,9 +79,9 @@ const PACKAGES =
 const PROTOC = /^grpc[_.]tools\.protoc$/
 const BEFORE_PROTOC = /^(?:(?:uv|poetry|pdm|pipenv) run )?(?:\S*\/)?python[\d.]* -m$/
 
-export function effectsOf(script: string, cwd: string): RunEffects {
+export function inferRunEffects(script: string, cwd: string): RunEffects {
   const effects: RunEffects = { folders: [], unknown: [], installs: [], protoc: [] }
-  const pipelines = pipelinesIn(script)
+  const pipelines = parseRunPipelines(script)
   if (pipelines === null) return { ...effects, unknown: [script.replace(/\s+/g, ' ')] }
   let folder = cwd
   for (const pipeline of pipelines) {
@@ -89,7 +89,7 @@ export function effectsOf(script: string, cwd: string): RunEffects {
     const { program, words } = first
     for (const one of pipeline)
       if (PACKAGES.test(one.words.join(' '))) effects.installs.push({ words: one.words, cwd: folder })
-    if (program === 'cd') folder = joined(folder, words[1] ?? '')
+    if (program === 'cd') folder = joinContainerPath(folder, words[1] ?? '')
     const protoc = pipeline.length === 1 ? protocArgumentsOf(first) : null
     if (protoc !== null) effects.protoc.push({ cwd: folder, words: protoc })
     else if (program === 'mkdir')
@@ -97,7 +97,7 @@ export function effectsOf(script: string, cwd: string): RunEffects {
         ...words
           .slice(1)
           .filter((word) => /^[\w./-]+$/.test(word) && !word.startsWith('-'))
-          .map((word) => joined(folder, word)),
+          .map((word) => joinContainerPath(folder, word)),
       )
     else if (!isHarmless(pipeline)) effects.unknown.push(pipeline.map(({ text }) => text).join(' | '))
   }

@@ -1,6 +1,6 @@
-import { interpolate, lookupIn, type Variables } from '../compose/interpolate.ts'
+import { interpolate, createVariableLookup, type Variables } from '../compose/interpolate.ts'
 import { shellQuote } from '../../lib/shell-quote.ts'
-import { jsonWords, scriptOf, splitFlags, type Instruction } from './instructions.ts'
+import { jsonWords, extractRunScript, splitFlags, type Instruction } from './instructions.ts'
 import { expandWord, rawWords, WordProblem } from './words.ts'
 
 export const PATH = '/usr/local/bin:/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin'
@@ -59,8 +59,8 @@ export class Scope {
 
   /** The script of a RUN line. Its shell would replace the variables, so any syntax is allowed. */
   script(instruction: Instruction): string {
-    const written = scriptOf(instruction)
-    const find = (name: string): string => lookupIn(this.variables)(name) ?? ''
+    const written = extractRunScript(instruction)
+    const find = (name: string): string => createVariableLookup(this.variables)(name) ?? ''
     return (
       jsonWords(written)?.map(shellQuote).join(' ') ??
       interpolate(written.replaceAll('\\\n', '').replace(/\\\$/g, '$$$$'), find).text
@@ -72,8 +72,10 @@ export class Scope {
     return rawWords(instruction.rest, instruction.escape).map((word) => {
       const [name, fallback] = splitPair(word)
       const value =
-        lookupIn(this.#given)(name) ??
-        (fallback === undefined ? lookupIn(this.#global?.variables ?? {})(name) : this.expand(fallback, instruction))
+        createVariableLookup(this.#given)(name) ??
+        (fallback === undefined
+          ? createVariableLookup(this.#global?.variables ?? {})(name)
+          : this.expand(fallback, instruction))
       if (value !== undefined) {
         this.args = { ...this.args, [name]: value }
         this.variables = { ...this.variables, [name]: value }

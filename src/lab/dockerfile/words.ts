@@ -1,13 +1,13 @@
-import { lookupIn, type Variables } from '../compose/interpolate.ts'
+import { createVariableLookup, type Variables } from '../compose/interpolate.ts'
 
 /** A word that `docker build` refuses. */
 export class WordProblem extends Error {}
 
 /** Linux passes no longer variable on to a program. */
-const LONGEST_VALUE = 128 * 1024
+const MAX_VALUE_LENGTH = 128 * 1024
 /** Patterns take quadratic time. */
-const LONGEST_MATCHED = 2048
-const DEEPEST = 50
+const MAX_MATCHED_LENGTH = 2048
+const MAX_NESTING_DEPTH = 50
 const NAME = /\d+|[@*#?$!-]|[\p{L}\p{Nd}_]*/uy
 
 /**
@@ -46,7 +46,7 @@ class Lexer {
 
   constructor(text: string, variables: Variables, escape: string, hasQuotes: boolean) {
     this.#text = text
-    this.#find = lookupIn(variables)
+    this.#find = createVariableLookup(variables)
     this.#escape = escape
     this.#hasQuotes = hasQuotes
   }
@@ -94,7 +94,7 @@ class Lexer {
     if (name === '' && !isBraced) return '$'
     if (name === '') throw new WordProblem('a `${` lacks the name of a variable')
     if (!isBraced || this.#skip('}')) return this.#find(name) ?? ''
-    if (++this.#depth > DEEPEST) throw new WordProblem('its variables are nested too deeply')
+    if (++this.#depth > MAX_NESTING_DEPTH) throw new WordProblem('its variables are nested too deeply')
     const value = this.#modified(name)
     this.#depth--
     return value
@@ -116,7 +116,7 @@ class Lexer {
     const isDoubled = this.#skip(sign)
     const pattern = patternOf(this.until(sign === '/' ? '/' : '}', true))
     const letters = [...(value ?? '')]
-    if (Math.max(letters.length, pattern.length) > LONGEST_MATCHED)
+    if (Math.max(letters.length, pattern.length) > MAX_MATCHED_LENGTH)
       throw new WordProblem(`${name} is too long for a pattern`)
     if (sign === '/') return replaced(letters, pattern, this.until('}', true), isDoubled)
     const lengths = sign === '#' ? matches(pattern, letters) : matches(pattern.toReversed(), letters.toReversed())
@@ -126,7 +126,7 @@ class Lexer {
 }
 
 function bounded(value: string): string {
-  if (value.length > LONGEST_VALUE) throw new WordProblem(`a value has more than ${LONGEST_VALUE / 1024} kB`)
+  if (value.length > MAX_VALUE_LENGTH) throw new WordProblem(`a value has more than ${MAX_VALUE_LENGTH / 1024} kB`)
   return value
 }
 

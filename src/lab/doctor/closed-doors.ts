@@ -1,17 +1,17 @@
 import type { Finding } from '../../contract/doctor.ts'
-import { textOf, type Files } from '../../contract/files.ts'
-import { hasProgram, serverOf, type Lab } from '../../contract/lab.ts'
-import { listed } from '../problems.ts'
-import { programsOf, SERVERS } from './programs.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
+import { hasProgram, getServerSystem, type Lab } from '../../contract/lab.ts'
+import { formatCodeList } from '../problems.ts'
+import { listPythonPrograms, SERVERS } from './programs.ts'
 
 const LOCAL_ADDRESS = /\bhttps?:\/\/(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?![\w.-]*\w)(?::(\d+))?/g
 
 /** [P35] A project that people reach only through services that are left out, by its ports or by its README. */
-export function closedDoors({ services, omitted = [] }: Lab, files: Files): Finding[] {
-  const own = services.filter((service) => hasProgram(service) || serverOf(service) === 'nginx')
+export function unreachableProjectFindings({ services, omitted = [] }: Lab, files: Files): Finding[] {
+  const own = services.filter((service) => hasProgram(service) || getServerSystem(service) === 'nginx')
   // A worker needs no door, and a tool such as Flower is none.
   const [server] = own.filter(
-    (service) => service.ports.length > 0 || programsOf(service).some(({ name }) => SERVERS.includes(name)),
+    (service) => service.ports.length > 0 || listPythonPrograms(service).some(({ name }) => SERVERS.includes(name)),
   )
   const open = own.flatMap(({ published }) => published.map(({ host }) => host))
   const named = portsInReadme(files)
@@ -20,7 +20,7 @@ export function closedDoors({ services, omitted = [] }: Lab, files: Files): Find
   const doors = omitted.filter(({ published }) => published.some(isUsed))
   if (doors.length === 0) return []
   const ports = doors.flatMap(({ published }) => published.filter(isUsed))
-  const closed = `Nothing responds at ${ports.map((port) => `localhost:${port}`).join(', ')}, because the lab runs without ${listed(doors.map(({ name }) => name))}`
+  const closed = `Nothing responds at ${ports.map((port) => `localhost:${port}`).join(', ')}, because the lab runs without ${formatCodeList(doors.map(({ name }) => name))}`
   if (open.length === 0)
     return [
       {
@@ -44,7 +44,7 @@ function portsInReadme(files: Files): Map<number, { file: string; line: number }
   const places = Object.keys(files)
     .filter((file) => /^readme(\.\w+)?$/i.test(file))
     .flatMap((file) =>
-      (textOf(files, file) ?? '').split('\n').flatMap((text, i) =>
+      (getFileText(files, file) ?? '').split('\n').flatMap((text, i) =>
         [...text.matchAll(LOCAL_ADDRESS)].map(([address, port]) => {
           const usual = address.startsWith('https') ? 443 : 80
           return [Number(port ?? usual), { file, line: i + 1 }] as const

@@ -2,11 +2,11 @@ import { CLUSTER_FILE, isManifest } from '../../contract/cluster-files.ts'
 import type { Finding } from '../../contract/doctor.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
-import { kustomizationIn } from '../kubernetes/kustomize/kustomization.ts'
+import { findKustomizationFile } from '../kubernetes/kustomize/kustomization.ts'
 import { readManifests } from '../kubernetes/manifests.ts'
-import { containersIn, isSelected } from '../kubernetes/pods.ts'
-import { folderOf } from '../paths.ts'
-import { listed } from '../problems.ts'
+import { listPodContainers, isSelected } from '../kubernetes/pods.ts'
+import { getParentFolder } from '../paths.ts'
+import { formatCodeList } from '../problems.ts'
 import { unusedManifest } from '../read-lab.ts'
 
 /** Manifests that are not applied, and Services that lead nowhere. */
@@ -31,14 +31,14 @@ export function clusterFindings(files: Files, { cluster }: Lab, isWhole: boolean
   const taken = [...cluster.manifests, ...Object.values(cluster.kustomized ?? {}).flat()]
   // A note says how to choose another overlay.
   const isOfOverlay = (path: string): boolean =>
-    cluster.kustomized !== undefined && kustomizationIn(files, folderOf(path)) !== undefined
+    cluster.kustomized !== undefined && findKustomizationFile(files, getParentFolder(path)) !== undefined
   const others = Object.keys(files).filter(
     (path) => isManifest(path, files[path]) && !taken.includes(path) && !isOfOverlay(path),
   )
   const later = readManifests(files, others, false).objects.map(({ file }) => file)
   if (later.length === 0) return findings
-  const places = [...new Set(later.map((path) => (folderOf(path) === '' ? path : `${folderOf(path)}/`)))]
-  const message = `The manifests in ${listed(places)} are not applied at the start.`
+  const places = [...new Set(later.map((path) => (getParentFolder(path) === '' ? path : `${getParentFolder(path)}/`)))]
+  const message = `The manifests in ${formatCodeList(places)} are not applied at the start.`
   const wayOut = `Apply them with \`kubectl apply -f\`, or list all that the cluster starts with in a file ${CLUSTER_FILE}, one on each line.`
   return [...findings, { kind: 'difference', message, wayOut }]
 }
@@ -53,7 +53,7 @@ export interface Route {
 }
 
 /** The route through the first Service in front of each workload that has one. */
-export function routesOf(files: Files, { cluster }: Lab): Map<string, Route> {
+export function findWorkloadRoutes(files: Files, { cluster }: Lab): Map<string, Route> {
   const { objects } = readManifests(files, cluster?.manifests ?? [])
   const routes = objects.flatMap(({ object: service, file, lineOf }) => {
     if (service.kind !== 'Service' || service.spec.ports.length === 0) return []
@@ -61,7 +61,7 @@ export function routesOf(files: Files, { cluster }: Lab): Map<string, Route> {
     return objects
       .filter(({ object }) => isSelected(object, service))
       .map(({ object }): [string, Route] => {
-        const declared = containersIn(object).flatMap(({ container }) => container.ports ?? [])
+        const declared = listPodContainers(object).flatMap(({ container }) => container.ports ?? [])
         const route = {
           address: `${service.metadata.name}:${port}`,
           targetPort: declared.find(({ name }) => name === targetPort)?.containerPort ?? targetPort,

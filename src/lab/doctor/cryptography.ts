@@ -1,7 +1,7 @@
 import type { Finding } from '../../contract/doctor.ts'
 import { CRYPTOGRAPHY } from '../../contract/packs.ts'
 import type { Distribution, Resolution } from '../packages/resolve.ts'
-import { importsIn, type SourceLine } from './sources.ts'
+import { parseImportedModules, type SourceLine } from './sources.ts'
 
 /** The best-known names that python/cryptography lacks. */
 const LACKING =
@@ -14,7 +14,9 @@ const WAY_OUT = 'Use one of these, make keys and certificates beforehand, or run
 export function cryptographyFindings({ packs }: Resolution<Distribution>, lines: readonly SourceLine[]): Finding[] {
   const origin = packs.find(({ requirement }) => requirement.name === CRYPTOGRAPHY.name)
   if (!origin) return []
-  const users = new Set(lines.filter((line) => importsIn(line).includes(CRYPTOGRAPHY.name)).map(({ file }) => file))
+  const users = new Set(
+    lines.filter((line) => parseImportedModules(line).includes(CRYPTOGRAPHY.name)).map(({ file }) => file),
+  )
   for (const { file, line, text } of lines) {
     const name = users.has(file) ? LACKING.exec(text)?.[1] : undefined
     if (name)

@@ -1,18 +1,18 @@
-import { copiesOf, mountedIn } from '../../contract/container.ts'
+import { getCopyRules, listMountRules } from '../../contract/container.ts'
 import type { Finding } from '../../contract/doctor.ts'
 import type { Files } from '../../contract/files.ts'
 import { hasProgram, type Lab, type LabService, type SourceProblem } from '../../contract/lab.ts'
 import type { Build } from '../dockerfile/image.ts'
 import { readPartialLab } from '../read-lab.ts'
-import { closedDoors } from './closed-doors.ts'
+import { unreachableProjectFindings } from './closed-doors.ts'
 import { clusterFindings } from './cluster.ts'
-import { imageFindings, type Surroundings } from './image.ts'
-import { modulesOf } from './module-names.ts'
+import { imageFindings, type DoctorContext } from './image.ts'
+import { listPackageModules } from './module-names.ts'
 import { packageFindings, type ServicePackages } from './packages.ts'
-import { programsOf, workerFindings } from './programs.ts'
-import { withoutRepeats } from './repeats.ts'
-import { linesOf } from './sources.ts'
-import { placedCode, startImports } from './start-imports.ts'
+import { listPythonPrograms, workerFindings } from './programs.ts'
+import { mergeDuplicateFindings } from './repeats.ts'
+import { listPythonLines } from './sources.ts'
+import { mapCopiedPythonFiles, startImports } from './start-imports.ts'
 import { unsupportedCalls } from './unsupported-calls.ts'
 
 /** Returns the packages of each service of a lab; null for a service without any. */
@@ -32,10 +32,10 @@ export interface Examination {
  * Finds what will not run in a project, or will differ, without running it. Unlike `readLab`, it goes on to the
  * packages and the code when the Compose file has problems.
  */
-export async function examine(
+export async function examineProject(
   files: Files,
   resolvePackages: ResolvePackages,
-  around?: Surroundings,
+  around?: DoctorContext,
 ): Promise<Examination> {
   const { lab, problems, builds, fatalNotes } = readPartialLab(files)
   const blockers = problems.map(findingOf)
@@ -51,16 +51,16 @@ export async function examine(
       packages[i] ? serviceFindings(service, packages[i], builds?.get(service.name), files, around) : [],
     ),
     ...own.flatMap(workerFindings),
-    ...closedDoors(lab, files),
+    ...unreachableProjectFindings(lab, files),
     ...(lab.notes ?? []).flatMap((note) =>
-      differenceIn(note, lab).map((one): Finding => (fatalNotes?.has(note) ? { ...one, kind: 'blocker' } : one)),
+      noteToFindings(note, lab).map((one): Finding => (fatalNotes?.has(note) ? { ...one, kind: 'blocker' } : one)),
     ),
     ...clusterFindings(files, lab, problems.length === 0),
-    ...unsupportedCalls(linesOf(own, files)),
+    ...unsupportedCalls(listPythonLines(own, files)),
   ]
   const refused = lab.services.filter((service) => hasProblem(service)).map(({ name }) => name)
   return {
-    findings: withoutRepeats(
+    findings: mergeDuplicateFindings(
       findings,
       lab.services.map(({ name }) => name),
     ),
@@ -71,22 +71,27 @@ export async function examine(
 }
 
 const lackingModules = (packages: ServicePackages | null | undefined): string[] =>
-  packages?.resolution.lacking.flatMap(({ requirement }) => modulesOf(requirement.name)) ?? []
+  packages?.resolution.lacking.flatMap(({ requirement }) => listPackageModules(requirement.name)) ?? []
 
 function serviceFindings(
   service: LabService,
   packages: ServicePackages,
   build: Build | undefined,
   files: Files,
-  around: Surroundings | undefined,
+  around: DoctorContext | undefined,
 ): Finding[] {
   const { own } = packages.declared
-  const copies = [...own.flatMap((one) => one.copies), ...copiesOf(service), ...mountedIn(service.volumes)]
+  const copies = [...own.flatMap((one) => one.copies), ...getCopyRules(service), ...listMountRules(service.volumes)]
   // A script may go on after an earlier program has failed.
-  const imports = startImports(programsOf(service).slice(-1), placedCode(copies, Object.keys(files)), own, files)
+  const imports = startImports(
+    listPythonPrograms(service).slice(-1),
+    mapCopiedPythonFiles(copies, Object.keys(files)),
+    own,
+    files,
+  )
   return [
     ...(build && around ? imageFindings({ service, build, packages, imports }, files, around) : []),
-    ...packageFindings(packages, linesOf([service], files), imports),
+    ...packageFindings(packages, listPythonLines([service], files), imports),
   ]
 }
 
@@ -94,18 +99,18 @@ const findingOf = ({ file, line, message, help }: SourceProblem): Finding => ({
   kind: 'blocker',
   file,
   line,
-  message: sentence(message),
+  message: endSentence(message),
   wayOut: help,
 })
 
-export const sentence = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`)
+export const endSentence = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`)
 
 /** Converts a lab's note, which may begin with FILE:LINE. */
-export function differenceIn(note: string, { discoveryNotes = [] }: Lab): Finding[] {
+export function noteToFindings(note: string, { discoveryNotes = [] }: Lab): Finding[] {
   if (discoveryNotes.includes(note)) return []
   const [, file, line, message = note] = /^(\S*(?:\.\w+|Dockerfile))(?::(\d+))?: ([^]*)/.exec(note) ?? []
   const place = { ...(file === undefined ? {} : { file }), ...(line === undefined ? {} : { line: Number(line) }) }
-  return [{ kind: 'difference', ...place, message: sentence(message), wayOut: '' }]
+  return [{ kind: 'difference', ...place, message: endSentence(message), wayOut: '' }]
 }
 
 function without(refused: readonly string[], lab: Lab): Lab | null {

@@ -1,16 +1,16 @@
 import type { Files } from '../../contract/files.ts'
 import type { Install, LabService } from '../../contract/lab.ts'
 import type { Build } from '../dockerfile/image.ts'
-import { SPARED } from '../packages/alternatives.ts'
-import { decoded } from '../packages/decode.ts'
+import { UNNEEDED_PACKAGES } from '../packages/alternatives.ts'
+import { decodePackageList } from '../packages/decode.ts'
 import { evaluateMarker } from '../packages/markers.ts'
 import { readRequirement, type Requirement } from '../packages/requirement.ts'
 import type { Distribution } from '../packages/resolve.ts'
-import { installedBy } from '../packages/service-requirements.ts'
+import { readDockerfileRequirements } from '../packages/service-requirements.ts'
 import type { ServicePackages } from './packages.ts'
 
 /** Packages that a lab never fetches, and that are known to bring no others along. */
-const ALONE = new Set([...SPARED, 'pip', 'setuptools', 'uv', 'ruff', 'cython'])
+const ALONE = new Set([...UNNEEDED_PACKAGES, 'pip', 'setuptools', 'uv', 'ruff', 'cython'])
 /** Options with which Poetry, uv and PDM leave out the groups for development. */
 const ONLY_MAIN = /^--(only|no-default-groups|prod|production)(=|$)/
 const WITHOUT_SOME = /^--(without|no-dev|no-group)(=|$)/
@@ -30,7 +30,7 @@ export function packagesInImage(
 ): Set<string> | null {
   if (image === null || image.isOpaque || installsAtStart(service)) return null
   const installs = [...image.installed].map((install) => ({ ...install, file: dockerfile }))
-  const { asked, unread, python, isIncomplete } = installedBy({ ...service, installs }, files)
+  const { asked, unread, python, isIncomplete } = readDockerfileRequirements({ ...service, installs }, files)
   if (isIncomplete || unread.length > 0 || installs.some((install) => mayAddGroups(install, service, files)))
     return null
   const wanted: Pick<Requirement, 'name' | 'extras'>[] = [...asked]
@@ -66,6 +66,7 @@ function mayAddGroups({ words }: Install, { context }: LabService, files: Files)
     return false
   const groups = words.some((word) => WITHOUT_SOME.test(word)) ? OTHER_GROUPS : GROUPS
   return Object.entries(files).some(
-    ([path, text]) => path.startsWith(context) && path.endsWith('pyproject.toml') && groups.test(decoded(text)),
+    ([path, text]) =>
+      path.startsWith(context) && path.endsWith('pyproject.toml') && groups.test(decodePackageList(text)),
   )
 }

@@ -1,19 +1,19 @@
-import { mountedIn } from '../../contract/container.ts'
+import { listMountRules } from '../../contract/container.ts'
 import type { Finding } from '../../contract/doctor.ts'
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
 import type { Build } from '../dockerfile/image.ts'
-import { decoded } from '../packages/decode.ts'
+import { decodePackageList } from '../packages/decode.ts'
 import type { Distribution } from '../packages/resolve.ts'
-import { codeOf } from '../python-source.ts'
+import { stripStringsAndComments } from '../python-source.ts'
 import { packagesInImage } from './image-packages.ts'
-import { modulesOf, topOf } from './module-names.ts'
+import { listPackageModules, getTopLevelModule } from './module-names.ts'
 import type { ServicePackages } from './packages.ts'
-import { optionOf, programsOf, SERVERS } from './programs.ts'
-import { placedCode, type Import, type StartImports } from './start-imports.ts'
+import { getProgramOption, listPythonPrograms, SERVERS } from './programs.ts'
+import { mapCopiedPythonFiles, type Import, type StartImports } from './start-imports.ts'
 
 /** What only the command line knows about a project. */
-export interface Surroundings {
+export interface DoctorContext {
   /** The sandbox's packages, with all their requirements. */
   sandbox: ReadonlyMap<string, Distribution>
   /** Whether the project's folder has a path, even if a lab leaves it out. */
@@ -38,7 +38,7 @@ const NEEDED_FOR: readonly [module: RegExp, name: RegExp, needs: string][] = [
 const ONLY_HERE = 'A lab has it anyway, but with Docker the service cannot start.'
 
 /** [P35] What a lab provides although the image that Docker builds would lack it. */
-export function imageFindings(examined: Examined, files: Files, around: Surroundings): Finding[] {
+export function imageFindings(examined: Examined, files: Files, around: DoctorContext): Finding[] {
   const { image, dockerfile: file } = examined.build
   if (image === null) return []
   const { user, absent } = image
@@ -70,34 +70,35 @@ export function imageFindings(examined: Examined, files: Files, around: Surround
   ]
 }
 
-function missingPackages(examined: Examined, files: Files, { sandbox }: Surroundings): Finding[] {
+function missingPackages(examined: Examined, files: Files, { sandbox }: DoctorContext): Finding[] {
   const { service, build, packages, imports } = examined
   const installed = packagesInImage(service, build, packages, sandbox, files)
   if (installed === null) return []
   const image = build.image!
   const left = image.installs.findLast((install) => !image.installed.has(install))
   const modules = new Set([
-    ...[...installed].flatMap(modulesOf),
-    ...(packages.modules ?? []).map(topOf),
+    ...[...installed].flatMap(listPackageModules),
+    ...(packages.modules ?? []).map(getTopLevelModule),
     // The project may extend its search path.
     ...Object.keys(files).flatMap((path) => path.match(/[^/]+(?=\/__init__\.py$)/) ?? []),
   ])
-  const isMissing = (name: string): boolean => !installed.has(name) && !modulesOf(name).some((one) => modules.has(one))
-  const last = programsOf(service).at(-1)
+  const isMissing = (name: string): boolean =>
+    !installed.has(name) && !listPackageModules(name).some((one) => modules.has(one))
+  const last = listPythonPrograms(service).at(-1)
   const commands =
     last && COMMANDS.includes(last.name)
-      ? [last.name, ...commandNeeds(last.name, optionOf(last, '-k', '--worker-class'), installed)]
+      ? [last.name, ...commandNeeds(last.name, getProgramOption(last, '-k', '--worker-class'), installed)]
       : []
   const uses = [
     ...commands
       .filter(isMissing)
       .map((name) => ({ name, file: build.dockerfile, line: image.line, use: 'The command needs' })),
     ...imports.foreign.flatMap((one) => {
-      const name = [...sandbox.keys()].find((own) => modulesOf(own).includes(topOf(one.module)))
+      const name = [...sandbox.keys()].find((own) => listPackageModules(own).includes(getTopLevelModule(one.module)))
       const isOwn = Object.keys(files).some(
-        (path) => `/${path}`.endsWith(`/${topOf(one.module)}.py`) && path !== one.file,
+        (path) => `/${path}`.endsWith(`/${getTopLevelModule(one.module)}.py`) && path !== one.file,
       )
-      return [...(name === undefined || isOwn ? [] : [name]), ...implied(one, textOf(files, one.file) ?? '')]
+      return [...(name === undefined || isOwn ? [] : [name]), ...implied(one, getFileText(files, one.file) ?? '')]
         .filter(isMissing)
         .map((needed) => ({ name: needed, file: one.file, line: one.line, use: 'This line needs' }))
     }),
@@ -137,7 +138,9 @@ const implied = ({ module, names }: Import, source: string): string[] =>
   NEEDED_FOR.filter(
     ([from, pattern]) =>
       from.test(module) &&
-      names.some((name) => pattern.test(name) && codeOf(source).split(new RegExp(`\\b${name}\\b`)).length > 2),
+      names.some(
+        (name) => pattern.test(name) && stripStringsAndComments(source).split(new RegExp(`\\b${name}\\b`)).length > 2,
+      ),
   ).map(([, , needs]) => needs)
 
 /** The list of a service that names a package, although the image does not install it from there. */
@@ -146,7 +149,7 @@ function listedIn(name: string, { context }: LabService, files: Files): string {
     (path) =>
       path.startsWith(context) &&
       /(requirements.*\.txt|pyproject\.toml|Pipfile)$/.test(path) &&
-      decoded(files[path]!)
+      decodePackageList(files[path]!)
         .toLowerCase()
         .split(/[^\w.-]+/)
         .includes(name),
@@ -160,8 +163,8 @@ function missingCode({ service, build, packages, imports }: Examined, files: Fil
   if (isOpaque || missing.length > 0 || packages.declared.own.length > 0) return []
   const sent = Object.keys(files).filter((path) => !build.ignored.includes(path))
   const there = new Set([
-    ...placedCode(copies, sent).values(),
-    ...placedCode(mountedIn(service.volumes), Object.keys(files)).values(),
+    ...mapCopiedPythonFiles(copies, sent).values(),
+    ...mapCopiedPythonFiles(listMountRules(service.volumes), Object.keys(files)).values(),
   ])
   const [, file] =
     [...imports.own].find(([path, one]) => !there.has(one) && !(path in written) && !one.endsWith('__init__.py')) ?? []

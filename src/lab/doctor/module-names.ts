@@ -24,9 +24,9 @@ const MODULES: Readonly<Record<string, string[]>> = {
 }
 
 /** The top-level modules of a package, in lower case. */
-export function modulesOf(name: string): string[] {
+export function listPackageModules(name: string): string[] {
   const known = Object.hasOwn(MODULES, name) ? MODULES[name]! : [name.replace(/^python-/, '').replaceAll('-', '_')]
   return known.map((module) => module.toLowerCase())
 }
 
-export const topOf = (module: string): string => module.split('.')[0]!.toLowerCase()
+export const getTopLevelModule = (module: string): string => module.split('.')[0]!.toLowerCase()

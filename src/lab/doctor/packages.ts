@@ -1,14 +1,14 @@
 import type { Finding } from '../../contract/doctor.ts'
-import type { Declared } from '../packages/declared.ts'
-import { NOT_INSTALLED, substitutionsIn } from '../packages/package-notes.ts'
+import type { DeclaredPackages } from '../packages/declared.ts'
+import { NOT_INSTALLED, listSubstitutedPackages } from '../packages/package-notes.ts'
 import type { Distribution, Resolution } from '../packages/resolve.ts'
 import { cryptographyFindings } from './cryptography.ts'
-import { modulesOf, topOf } from './module-names.ts'
+import { listPackageModules, getTopLevelModule } from './module-names.ts'
 import type { StartImports } from './start-imports.ts'
-import { importsIn, type SourceLine } from './sources.ts'
+import { parseImportedModules, type SourceLine } from './sources.ts'
 
 export interface ServicePackages {
-  declared: Declared
+  declared: DeclaredPackages
   resolution: Resolution<Distribution>
   /** The top-level modules of the packages that were fetched. */
   modules?: readonly string[]
@@ -20,8 +20,8 @@ function lackingPackage(
   imported: ReadonlyMap<string, SourceLine>,
   { foreign }: StartImports,
 ): Finding {
-  const use = foreign.find(({ module }) => modulesOf(name).includes(topOf(module)))
-  const later = modulesOf(name).flatMap((module) => imported.get(module) ?? [])[0]
+  const use = foreign.find(({ module }) => listPackageModules(name).includes(getTopLevelModule(module)))
+  const later = listPackageModules(name).flatMap((module) => imported.get(module) ?? [])[0]
   const lack = `${name}${by === '' ? '' : `, which ${by} asks for,`} ${reason}.`
   const wayOut = instead === '' ? 'Replace it with a package in pure Python.' : `${instead}.`
   if (later && !use)
@@ -48,11 +48,13 @@ export function packageFindings(
   atStart: StartImports,
 ): Finding[] {
   const imported = new Map(
-    lines.toReversed().flatMap((line) => importsIn(line).map((module) => [module.toLowerCase(), line] as const)),
+    lines
+      .toReversed()
+      .flatMap((line) => parseImportedModules(line).map((module) => [module.toLowerCase(), line] as const)),
   )
   // The page offers to install these. Until it has, nothing is known about other versions.
   const isWaiting = ({ reason }: { reason: string }): boolean => reason === NOT_INSTALLED
-  const substitutions = resolution.pending.some(isWaiting) ? [] : substitutionsIn(resolution)
+  const substitutions = resolution.pending.some(isWaiting) ? [] : listSubstitutedPackages(resolution)
   return [
     ...declared.unread.map(({ place, message }): Finding => ({
       kind: 'difference',

@@ -12,7 +12,7 @@ export interface Program extends Omit<ScriptProgram, 'argv'> {
 const WRAPPER = /^(poetry|uv|pipenv|pdm|hatch|rye|run|env|opentelemetry-instrument|--(no-sync|frozen|locked|no-dev))$/
 const nameOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1)
 
-export function programsOf({ command, programs, cwd = HOME, environment }: LabService): Program[] {
+export function listPythonPrograms({ command, programs, cwd = HOME, environment }: LabService): Program[] {
   return (programs ?? [{ argv: command, cwd, environment }]).flatMap(({ argv, ...place }) => {
     const at = argv.findIndex((word) => !WRAPPER.test(nameOf(word)))
     const [first, ...args] = at < 0 ? [] : argv.slice(at)
@@ -30,7 +30,7 @@ export function programsOf({ command, programs, cwd = HOME, environment }: LabSe
 }
 
 /** The value of `--name value` or `--name=value`. */
-export function optionOf({ args }: Program, ...names: string[]): string | undefined {
+export function getProgramOption({ args }: Program, ...names: string[]): string | undefined {
   const at = args.findLastIndex((arg) => names.includes(arg.split('=')[0]!))
   return at < 0 ? undefined : (/=(.*)/.exec(args[at]!)?.[1] ?? args[at + 1])
 }
@@ -39,8 +39,8 @@ export const SERVERS = ['uvicorn', 'gunicorn', 'hypercorn', 'daphne', 'fastapi']
 
 /** [P35] Servers that ask for several processes. */
 export const workerFindings = (service: LabService): Finding[] =>
-  programsOf(service).flatMap((program): Finding[] => {
-    const count = Number(optionOf(program, '--workers', '-w') ?? program.environment['WEB_CONCURRENCY'])
+  listPythonPrograms(service).flatMap((program): Finding[] => {
+    const count = Number(getProgramOption(program, '--workers', '-w') ?? program.environment['WEB_CONCURRENCY'])
     if (!SERVERS.includes(program.name) || !(count > 1) || program.args.includes('--reload')) return []
     return [
       {

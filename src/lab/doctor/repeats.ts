@@ -1,4 +1,4 @@
-import { placeOf, type Finding } from '../../contract/doctor.ts'
+import { formatFindingLocation, type Finding } from '../../contract/doctor.ts'
 import { groupBy } from '../../lib/group-by.ts'
 
 const SERVICE = /^`[\w.-]+`(?=[: ])/
@@ -7,7 +7,7 @@ const SERVICE = /^`[\w.-]+`(?=[: ])/
  * [P35] Joins findings that differ only in their place, or in the service with which they begin. The first names the
  * others.
  */
-export function withoutRepeats(findings: readonly Finding[], services: readonly string[]): Finding[] {
+export function mergeDuplicateFindings(findings: readonly Finding[], services: readonly string[]): Finding[] {
   const serviceOf = ({ message }: Finding): string =>
     [SERVICE.exec(message)?.[0] ?? ''].find((name) => services.includes(name.slice(1, -1))) ?? ''
   const groups = groupBy(findings, (one) =>
@@ -15,7 +15,9 @@ export function withoutRepeats(findings: readonly Finding[], services: readonly 
   )
   return [...groups.values()].map((group) => {
     const first = group[0]!
-    const [, ...others] = new Set(group.map((one) => [serviceOf(one), placeOf(one)].filter(Boolean).join(' in ')))
+    const [, ...others] = new Set(
+      group.map((one) => [serviceOf(one), formatFindingLocation(one)].filter(Boolean).join(' in ')),
+    )
     return others.length === 0
       ? first
       : { ...first, message: `${first.message} The same goes for ${others.join(', ')}.` }

@@ -1,7 +1,7 @@
-import { containerPath, copiesOf } from '../../contract/container.ts'
+import { containerPath, getCopyRules } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
-import { codeOf } from '../python-source.ts'
+import { stripStringsAndComments } from '../python-source.ts'
 
 export interface SourceLine {
   file: string
@@ -16,19 +16,19 @@ const NOT_RUN =
 function isInContainer(service: LabService, file: string): boolean {
   const mounted = (service.volumes ?? []).flatMap(({ name }) => (name.startsWith('./') ? name.slice(2) : []))
   return (
-    copiesOf(service).some((copied) => containerPath(copied, file) !== null) ||
+    getCopyRules(service).some((copied) => containerPath(copied, file) !== null) ||
     mounted.some((name) => name === '' || file === name || file.startsWith(`${name}/`))
   )
 }
 
 /** The lines of Python code in the containers of these services. */
-export function linesOf(services: readonly LabService[], files: Files): SourceLine[] {
+export function listPythonLines(services: readonly LabService[], files: Files): SourceLine[] {
   return Object.entries(files).flatMap(([file, source]) =>
     typeof source === 'string' &&
     file.endsWith('.py') &&
     !NOT_RUN.test(file) &&
     services.some((service) => isInContainer(service, file))
-      ? codeOf(source)
+      ? stripStringsAndComments(source)
           .split('\n')
           .flatMap((text, i) => (text.trim() === '' ? [] : { file, line: i + 1, text }))
       : [],
@@ -36,7 +36,7 @@ export function linesOf(services: readonly LabService[], files: Files): SourceLi
 }
 
 /** The top-level modules that a line imports. */
-export function importsIn({ text }: SourceLine): string[] {
+export function parseImportedModules({ text }: SourceLine): string[] {
   const [, keyword, rest = ''] = /^\s*(from|import)\s(.*)/.exec(text) ?? []
   const names = keyword === 'import' ? rest.split(',') : keyword === 'from' ? [rest] : []
   return names.flatMap((name) => /^\w+/.exec(name.trimStart()) ?? [])

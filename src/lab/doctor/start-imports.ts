@@ -1,11 +1,11 @@
 import { containerPath } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
-import type { Copied } from '../../contract/lab.ts'
-import type { Declared } from '../packages/declared.ts'
-import { scriptsOf } from '../packages/own-project.ts'
-import { folderOf, joined } from '../paths.ts'
-import { codeOf } from '../python-source.ts'
-import { optionOf, SERVERS, type Program } from './programs.ts'
+import type { CopyRule } from '../../contract/lab.ts'
+import type { DeclaredPackages } from '../packages/declared.ts'
+import { listProjectScripts } from '../packages/own-project.ts'
+import { getParentFolder, joinContainerPath } from '../paths.ts'
+import { stripStringsAndComments } from '../python-source.ts'
+import { getProgramOption, SERVERS, type Program } from './programs.ts'
 
 /** `module` is a dotted name, which may begin with dots. `names`: what `from` takes from it. */
 export interface Import {
@@ -27,7 +27,7 @@ export interface StartImports {
  * function that is never called. `isMain`: the module runs as a program.
  */
 function importsAtTop(source: string, isMain = false): Import[] {
-  const lines = codeOf(source.replace(/^\uFEFF/, '')).split(/\r?\n/)
+  const lines = stripStringsAndComments(source.replace(/^\uFEFF/, '')).split(/\r?\n/)
   let indent: string | null = ''
   return lines.flatMap((text, i): Import[] => {
     if (text.trim() === '') return []
@@ -52,7 +52,7 @@ function importsAtTop(source: string, isMain = false): Import[] {
 }
 
 /** Where these rules put the Python files of a workspace. */
-export function placedCode(copies: readonly Copied[], names: readonly string[]): Map<string, string> {
+export function mapCopiedPythonFiles(copies: readonly CopyRule[], names: readonly string[]): Map<string, string> {
   const code = names.filter((name) => name.endsWith('.py'))
   return new Map(
     copies.flatMap((copied) =>
@@ -67,18 +67,22 @@ export function placedCode(copies: readonly Copied[], names: readonly string[]):
 const APPLICATION = /^([A-Za-z_][\w.]*):[A-Za-z_]/
 
 /** The modules and files with which a program begins, and the folder in which it looks for them. */
-function entryOf(program: Program, own: Declared['own']): { folder: string; modules: string[]; file?: string } {
+function entryOf(program: Program, own: DeclaredPackages['own']): { folder: string; modules: string[]; file?: string } {
   const { name, args, cwd, environment } = program
-  const folder = joined(cwd, optionOf(program, '--app-dir', '--chdir', '--workdir') ?? '.')
+  const folder = joinContainerPath(cwd, getProgramOption(program, '--app-dir', '--chdir', '--workdir') ?? '.')
   const file = /^(python|fastapi)$/.test(name) ? args.find((arg) => arg.endsWith('.py')) : undefined
   if (file !== undefined)
-    return { folder: name === 'python' ? joined(cwd, `${file}/..`) : cwd, modules: [], file: joined(cwd, file) }
-  const script = own.map(({ project }) => scriptsOf(project).get(name)).find(Boolean)
+    return {
+      folder: name === 'python' ? joinContainerPath(cwd, `${file}/..`) : cwd,
+      modules: [],
+      file: joinContainerPath(cwd, file),
+    }
+  const script = own.map(({ project }) => listProjectScripts(project).get(name)).find(Boolean)
   const named =
     name === 'flask'
-      ? [optionOf(program, '--app', '-A') ?? environment['FLASK_APP'] ?? 'app']
+      ? [getProgramOption(program, '--app', '-A') ?? environment['FLASK_APP'] ?? 'app']
       : name === 'celery'
-        ? [optionOf(program, '--app', '-A') ?? '']
+        ? [getProgramOption(program, '--app', '-A') ?? '']
         : name === 'fastapi'
           ? ['main', 'app.main']
           : [...SERVERS, 'faststream'].includes(name)
@@ -87,24 +91,28 @@ function entryOf(program: Program, own: Declared['own']): { folder: string; modu
   return { folder, modules: named.map((one) => one.replace(/(\.py)?(:.*)?$/, '').replaceAll('/', '.')) }
 }
 
-/** [P35] Follows the imports from a service's programs through its own code. `placed`: see `placedCode`. */
+/** [P35] Follows the imports from a service's programs through its own code. `placed`: see `mapCopiedPythonFiles`. */
 export function startImports(
   programs: readonly Program[],
   placed: ReadonlyMap<string, string>,
-  own: Declared['own'],
+  own: DeclaredPackages['own'],
   files: Files,
 ): StartImports {
   const found: StartImports = { own: new Map(), foreign: [] }
   for (const program of programs) {
     const { folder, modules, file } = entryOf(program, own)
     const paths = (program.environment['PYTHONPATH'] ?? '').split(':').filter(Boolean)
-    const roots = [folder, ...paths.map((path) => joined(program.cwd, path)), ...own.flatMap(({ path }) => path ?? [])]
+    const roots = [
+      folder,
+      ...paths.map((path) => joinContainerPath(program.cwd, path)),
+      ...own.flatMap(({ path }) => path ?? []),
+    ]
     /** The files that importing a module runs: those of its packages, and its own. */
     const filesOf = (module: string, within = roots): string[] => {
       const steps = module.split('.').filter(Boolean)
       const below = (root: string): string[] =>
         steps.flatMap((_, i) => {
-          const path = joined(root, steps.slice(0, i + 1).join('/'))
+          const path = joinContainerPath(root, steps.slice(0, i + 1).join('/'))
           return [`${path}/__init__.py`, `${path}.py`].find((one) => placed.has(one)) ?? []
         })
       return within.map(below).find((list) => list.length > 0) ?? []
@@ -119,7 +127,7 @@ export function startImports(
       found.own.set(path, placed.get(path)!)
       for (const one of importsAtTop(source, path === main)) {
         const dots = /^\.*/.exec(one.module)![0].length
-        const within = dots === 0 ? roots : [joined(folderOf(path) || '/', '../'.repeat(dots - 1))]
+        const within = dots === 0 ? roots : [joinContainerPath(getParentFolder(path) || '/', '../'.repeat(dots - 1))]
         const loaded = ['', ...one.names].flatMap((name) => filesOf(`${one.module}.${name}`, within))
         for (const next of loaded) queue.add(next)
         if (loaded.length === 0 && dots === 0) found.foreign.push({ ...one, file: placed.get(path)! })

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../contract/kubernetes.ts'
 import { hasProgram, type LabService } from '../../contract/lab.ts'
-import { podsOf } from '../kubernetes/pods.ts'
+import { getPodTemplate } from '../kubernetes/pods.ts'
 
 /** Manifests for what a lab provides by itself, and a real cluster does not. */
 
@@ -11,7 +11,7 @@ export const builtName = ({ name }: LabService): string => `${name.toLowerCase()
 const escaped = (text: string): string => text.replaceAll(/\$(?=[$(])/g, '$$$$')
 
 /** A Compose service as a Deployment. Its Service is headless, so that its name leads to all its ports, as in Compose. */
-export function objectsFor(service: LabService): object[] {
+export function serviceToKubeObjects(service: LabService): object[] {
   const { command, environment, replicas, cwd } = service
   const name = service.name.toLowerCase().replaceAll(/[_.]/g, '-')
   const labels = { 'faultline/service': name }
@@ -37,8 +37,8 @@ export function objectsFor(service: LabService): object[] {
 }
 
 /** The claims that pods use. In a lab they exist without a manifest. */
-export function claimsFor(objects: readonly KubeObject[]): object[] {
-  const volumes = objects.flatMap((object) => podsOf(object)?.spec.volumes ?? [])
+export function buildVolumeClaims(objects: readonly KubeObject[]): object[] {
+  const volumes = objects.flatMap((object) => getPodTemplate(object)?.spec.volumes ?? [])
   const names = new Set(volumes.flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? []))
   return [...names].map((name) => ({
     apiVersion: 'v1',

@@ -1,25 +1,25 @@
 import { stringify } from 'yaml'
 import { isManifest } from '../../contract/cluster-files.ts'
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { KubeObject } from '../../contract/kubernetes.ts'
 import { hasProgram, type LabService } from '../../contract/lab.ts'
 import { shellQuote } from '../../lib/shell-quote.ts'
-import { contextOf, dockerfileOf, lastPart, nameAndTag } from '../kubernetes/image-folders.ts'
+import { findBuildContext, findFolderDockerfile, lastPart, nameAndTag } from '../kubernetes/image-folders.ts'
 import { isKustomization } from '../kubernetes/kustomize/kustomization.ts'
 import { manifestsAt, readManifests } from '../kubernetes/manifests.ts'
-import { containersIn } from '../kubernetes/pods.ts'
+import { listPodContainers } from '../kubernetes/pods.ts'
 import { INGRESS_IMAGE } from '../nginx/image.ts'
-import { folderOf, resolvePath } from '../paths.ts'
-import { listed } from '../problems.ts'
-import { builtName, claimsFor, objectsFor } from './cluster-additions.ts'
-import { imageOf } from './dockerfile.ts'
-import type { Exported } from './exported.ts'
+import { getParentFolder, resolvePath } from '../paths.ts'
+import { formatCodeList } from '../problems.ts'
+import { builtName, buildVolumeClaims, serviceToKubeObjects } from './cluster-additions.ts'
+import { generateImageFiles } from './dockerfile.ts'
+import type { ExportInput } from './exported.ts'
 
 const ADDITIONS = 'faultline/additions.yaml'
 
 /** What a lab with a cluster needs on a real one: missing Dockerfiles and manifests, and the commands in `readme`. */
 export function clusterFiles(
-  exported: Exported,
+  exported: ExportInput,
   pins: ReadonlyMap<string, string>,
   readme: string,
 ): Record<string, string> {
@@ -33,10 +33,10 @@ export function clusterFiles(
   const beside = lab.services.filter(({ workload, image }) => workload === undefined && image !== INGRESS_IMAGE)
   const everyManifest = Object.keys(files).filter((path) => isManifest(path, files[path]))
   const containers = [...objectsIn(everyManifest, false), ...objectsIn(manifests.filter(isKustomization))]
-    .flatMap(containersIn)
+    .flatMap(listPodContainers)
     .map(({ container }) => container)
   const own = containers.flatMap((container) => {
-    const context = contextOf(files, images, container.image)
+    const context = findBuildContext(files, images, container.image)
     return context === undefined ? [] : [{ ...container, context }]
   })
   // `kubectl set image` may bring in a version that no manifest names.
@@ -55,9 +55,9 @@ export function clusterFiles(
     ...beside.filter(hasProgram).map((service) => [builtName(service), service.context] as const),
   ])
   const dockerfiles = [...new Set(builds.values())]
-    .filter((context) => dockerfileOf(files, context) === undefined)
+    .filter((context) => findFolderDockerfile(files, context) === undefined)
     .map((context) =>
-      imageOf(
+      generateImageFiles(
         context,
         lab.services.filter((service) => hasProgram(service) && service.context === context),
         files,
@@ -65,9 +65,9 @@ export function clusterFiles(
       ),
     )
   const declaresClaims = [...manifests, ...Object.values(kustomized).flat()].some((path) =>
-    /\bPersistentVolumeClaim\b|volumeClaimTemplates/.test(textOf(files, path) ?? ''),
+    /\bPersistentVolumeClaim\b|volumeClaimTemplates/.test(getFileText(files, path) ?? ''),
   )
-  const additions = [...beside.flatMap(objectsFor), ...(declaresClaims ? [] : claimsFor(objects))]
+  const additions = [...beside.flatMap(serviceToKubeObjects), ...(declaresClaims ? [] : buildVolumeClaims(objects))]
   const applied = [
     ...(additions.length > 0 ? [ADDITIONS] : []),
     ...shortened(
@@ -92,7 +92,7 @@ export function clusterFiles(
 /** Names a folder in place of its files, if all of them are applied. */
 function shortened(files: Files, manifests: readonly string[]): string[] {
   const isWhole = (folder: string): boolean => manifestsAt(files, folder).every((path) => manifests.includes(path))
-  return [...new Set(manifests.map((path) => (isWhole(folderOf(path)) ? folderOf(path) || '.' : path)))]
+  return [...new Set(manifests.map((path) => (isWhole(getParentFolder(path)) ? getParentFolder(path) || '.' : path)))]
 }
 
 interface Plan {
@@ -109,12 +109,12 @@ const block = (lines: string[]): string => ['```sh', ...lines, '```'].join('\n')
 
 /** The arguments of `docker build` that say what to build. */
 function sourceOf(files: Files, context: string): string {
-  const dockerfile = dockerfileOf(files, context) ?? ''
+  const dockerfile = findFolderDockerfile(files, context) ?? ''
   return `${dockerfile.includes('/') ? `--file ${shellQuote(resolvePath(context, dockerfile)!)} ` : ''}${shellQuote(context || '.')}`
 }
 
 function readmeOf(
-  { title, files, lab, checks, faults, hasWorld }: Exported,
+  { title, files, lab, checks, faults, hasWorld }: ExportInput,
   { builds, applied, pulled, objects, beside }: Plan,
 ): string {
   const inNamespace = ({ metadata: { namespace = 'default' } }: KubeObject): string =>
@@ -142,11 +142,11 @@ function readmeOf(
       'kubectl get pods --all-namespaces --watch',
     ]),
     pulled.length > 0 &&
-      `Kubernetes would try to download ${listed(pulled)} from a registry, although you have built and loaded it. Before you
+      `Kubernetes would try to download ${formatCodeList(pulled)} from a registry, although you have built and loaded it. Before you
 apply the manifests, write \`imagePullPolicy: IfNotPresent\` in each container that uses it.`,
     beside.length > 0 &&
-      `In the simulated lab, ${listed(beside.map(({ name }) => name))} ran beside the cluster.
-Here, \`${ADDITIONS}\` has a Deployment for each. They start in no particular order${mounting.length > 0 ? `, and the volumes of ${listed(mounting)} are not mounted` : ''}.`,
+      `In the simulated lab, ${formatCodeList(beside.map(({ name }) => name))} ran beside the cluster.
+Here, \`${ADDITIONS}\` has a Deployment for each. They start in no particular order${mounting.length > 0 ? `, and the volumes of ${formatCodeList(mounting)} are not mounted` : ''}.`,
     forwards.length > 0 &&
       `To reach a Service on localhost, run its line below. It connects you to a single pod, so it shows no load balancing, and
 it ends when a rollout replaces that pod.\n\n${block(forwards)}`,

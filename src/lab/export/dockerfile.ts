@@ -1,4 +1,4 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
 import { importedPackages } from './imported-packages.ts'
 
@@ -27,7 +27,7 @@ const placeIn =
 
 /** Whether a service's own Dockerfile installs none of the programs that the healthchecks run. */
 export function lacksProbe({ context, healthcheck }: LabService, files: Files): boolean {
-  const own = textOf(files, placeIn(context)('Dockerfile'))
+  const own = getFileText(files, placeIn(context)('Dockerfile'))
   return (
     own !== undefined &&
     (healthcheck?.probe.kind === 'http' || healthcheck?.probe.kind === 'tcp') &&
@@ -40,7 +40,7 @@ export function lacksProbe({ context, healthcheck }: LabService, files: Files): 
  * The files that a service without a Dockerfile needs to start: a Dockerfile, and the requirements.txt that it installs
  * if the folder has no list of packages.
  */
-export function imageOf(
+export function generateImageFiles(
   context: string,
   services: readonly LabService[],
   files: Files,
@@ -48,7 +48,7 @@ export function imageOf(
 ): Record<string, string> {
   const at = placeIn(context)
   if (at('Dockerfile') in files) return {}
-  const install = installOf((name) => textOf(files, at(name)))
+  const install = installOf((name) => getFileText(files, at(name)))
   const programs = [...new Set(services.flatMap(({ command }) => programOf(command)))].filter((name) =>
     pins.has(name.replace(/\[.*/, '')),
   )
@@ -81,7 +81,9 @@ export function imageOf(
 
 const usesFunctionsFramework = (folder: string, programs: readonly string[], files: Files): boolean =>
   programs.includes('functions-framework') ||
-  Object.keys(files).some((name) => name.startsWith(folder) && textOf(files, name)?.includes('functions_framework'))
+  Object.keys(files).some(
+    (name) => name.startsWith(folder) && getFileText(files, name)?.includes('functions_framework'),
+  )
 
 /** functions-framework requires an earlier cloudevents than the sandbox's, so pip refuses a list that pins both. */
 function requirementsOf(
@@ -122,7 +124,7 @@ function programOf(command: readonly string[]): string[] {
 function healthPrograms(files: Files): string[] {
   const compose = Object.keys(files)
     .filter((name) => /\.ya?ml$/.test(name))
-    .map((name) => textOf(files, name) ?? '')
+    .map((name) => getFileText(files, name) ?? '')
     .join('\n')
   return [
     ...new Set(
@@ -134,5 +136,5 @@ function healthPrograms(files: Files): string[] {
 }
 
 /** Maps names to versions in a requirements file. */
-export const pinsIn = (lock: string): Map<string, string> =>
+export const parsePinnedVersions = (lock: string): Map<string, string> =>
   new Map([...lock.matchAll(/^([a-z0-9-]+)==(\S+)/gm)].map(([, name, version]) => [name!, version!]))

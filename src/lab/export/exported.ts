@@ -3,7 +3,7 @@ import type { Lab } from '../../contract/lab.ts'
 import type { SavedFault } from '../../contract/lesson.ts'
 
 /** The data for a project that runs on the learner's own machine. */
-export interface Exported {
+export interface ExportInput {
   /** The title of the project's folder and README. */
   title: string
   files: Files

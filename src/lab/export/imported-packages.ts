@@ -1,4 +1,4 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
 
 /** Packages whose module has another name. */
@@ -68,7 +68,7 @@ export function importedPackages(
   const textsOf = (kind: RegExp): string[] =>
     Object.keys(files)
       .filter((path) => kind.test(path) && places.some((place) => place === '' || `${path}/`.startsWith(`${place}/`)))
-      .map((path) => textOf(files, path) ?? '')
+      .map((path) => getFileText(files, path) ?? '')
   const code = textsOf(/\.py$/).join('\n')
   if (/\b(?:import_module|__import__)\(/.test(code)) return null
   const modules = [...code.matchAll(IMPORT)].map(([, from, list]) => from ?? list).join(' ')

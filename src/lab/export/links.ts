@@ -1,4 +1,4 @@
-import { processesOf, serverOf, type Lab, type LabService } from '../../contract/lab.ts'
+import { listProcessNames, getServerSystem, type Lab, type LabService } from '../../contract/lab.ts'
 import { speaksHttp } from '../../contract/servers.ts'
 
 /**
@@ -14,10 +14,10 @@ export interface ProjectLink {
 }
 
 /** Every link that a program of the lab, or the client, may use. Brokers reach each other directly. */
-export function linksOf(lab: Lab): ProjectLink[] {
-  const programs = lab.services.filter((service) => speaksHttp(serverOf(service)))
+export function listProjectLinks(lab: Lab): ProjectLink[] {
+  const programs = lab.services.filter((service) => speaksHttp(getServerSystem(service)))
   const callers = [
-    ...programs.flatMap((service) => processesOf(service).map((from) => ({ from, itself: service.name }))),
+    ...programs.flatMap((service) => listProcessNames(service).map((from) => ({ from, itself: service.name }))),
     { from: 'client', itself: '' },
   ]
   return callers.flatMap(({ from, itself: own }) =>
@@ -29,7 +29,7 @@ export function linksOf(lab: Lab): ProjectLink[] {
           from,
           to: to.name,
           port,
-          raw: !speaksHttp(serverOf(to)),
+          raw: !speaksHttp(getServerSystem(to)),
         })),
       ),
   )
@@ -39,11 +39,11 @@ export function linksOf(lab: Lab): ProjectLink[] {
  * The network of a process. Each process has its own, so that all other names in it lead to toxiproxy. Brokers share
  * one.
  */
-export const networkOf = (service: LabService, process: string): string =>
-  speaksHttp(serverOf(service)) ? `at-${process}` : 'at-brokers'
+export const getProcessNetwork = (service: LabService, process: string): string =>
+  speaksHttp(getServerSystem(service)) ? `at-${process}` : 'at-brokers'
 
 /** The name under which a process can be reached directly. */
-export const itself = (process: string): string => `${process}-itself`
+export const getDirectHostname = (process: string): string => `${process}-itself`
 
 /** The information about a process for the checks: its service, and its kind of broker, if it is one. */
 interface ProjectProcess {
@@ -51,7 +51,7 @@ interface ProjectProcess {
   broker?: { system: string; port: number; environment: Record<string, string> }
 }
 
-export const knownOf = (service: LabService): ProjectProcess => ({
+export const toProjectProcess = (service: LabService): ProjectProcess => ({
   service: service.name,
   ...(speaksHttp(service.broker)
     ? {}

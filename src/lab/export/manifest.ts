@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import * as z from 'zod/mini'
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import { toHex } from '../../lib/bytes.ts'
 
 /** Lists what an export has added to the learner's files, so that an import can take it away again. */
@@ -14,18 +14,18 @@ const manifestSchema = z.object({
 export type Manifest = z.infer<typeof manifestSchema>
 
 /** Ignores the ends of lines, which Git changes on Windows. */
-export const digestOf = (text: string): string =>
+export const digestExportedFile = (text: string): string =>
   toHex(sha256(new TextEncoder().encode(text.replaceAll('\r\n', '\n')))).slice(0, 16)
 
-export const manifestOf = (title: string, added: Record<string, string>): Manifest => ({
+export const buildExportManifest = (title: string, added: Record<string, string>): Manifest => ({
   title,
-  added: Object.fromEntries(Object.entries(added).map(([path, text]) => [path, digestOf(text)])),
+  added: Object.fromEntries(Object.entries(added).map(([path, text]) => [path, digestExportedFile(text)])),
 })
 
 /** Returns null if there is none, or if it cannot be read. */
-export function manifestIn(files: Files): Manifest | null {
+export function readExportManifest(files: Files): Manifest | null {
   try {
-    return manifestSchema.parse(JSON.parse(textOf(files, MANIFEST) ?? ''))
+    return manifestSchema.parse(JSON.parse(getFileText(files, MANIFEST) ?? ''))
   } catch {
     return null
   }

@@ -1,13 +1,13 @@
 import { parseDocument } from 'yaml'
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { isRecord } from '../../lib/is-record.ts'
-import { listed } from '../problems.ts'
-import type { Exported } from './exported.ts'
-import { linksOf } from './links.ts'
+import { formatCodeList } from '../problems.ts'
+import type { ExportInput } from './exported.ts'
+import { listProjectLinks } from './links.ts'
 
 /** What keeps toxiproxy from standing between all services of a project. */
-export interface Obstacle {
+export interface ProxyObstacle {
   /** A sentence for the README. */
   why: string
   /** Whether the project is exported with toxiproxy all the same. */
@@ -15,21 +15,24 @@ export interface Obstacle {
 }
 
 /** [PG13] `own`: the project's Compose files. */
-export function obstacleIn({ lab, files, checks, faults }: Exported, own: readonly string[]): Obstacle | null {
+export function findProxyObstacle(
+  { lab, files, checks, faults }: ExportInput,
+  own: readonly string[],
+): ProxyObstacle | null {
   // Toxiproxy has one address in a caller's network, so only the port tells it which service is meant.
-  const links = linksOf(lab).filter(({ from }) => from !== 'client')
+  const links = listProjectLinks(lab).filter(({ from }) => from !== 'client')
   const shared = Object.values(Object.groupBy(links, ({ from, port }) => `${from}:${port}`)).find(
     (all) => all!.length > 1,
   )
   if (shared !== undefined)
     return {
-      why: `Toxiproxy needs a different port for each service, but ${listed(shared.map(({ to }) => to))} use ${shared[0]!.port}.`,
+      why: `Toxiproxy needs a different port for each service, but ${formatCodeList(shared.map(({ to }) => to))} use ${shared[0]!.port}.`,
       isWired: false,
     }
   const others = servicesOutside(lab, files, own)
   if (others.length === 0) return null
   return {
-    why: `The lab does not include ${listed(others)}, which cannot reach services behind toxiproxy.`,
+    why: `The lab does not include ${formatCodeList(others)}, which cannot reach services behind toxiproxy.`,
     isWired: Object.keys(checks).length > 0 || faults.length > 0,
   }
 }
@@ -37,7 +40,7 @@ export function obstacleIn({ lab, files, checks, faults }: Exported, own: readon
 /** Services such as Traefik or Adminer, which Docker starts and a lab leaves out. */
 function servicesOutside(lab: Lab, files: Files, own: readonly string[]): string[] {
   const declared = own.flatMap((path) => {
-    const document = parseDocument(textOf(files, path) ?? '', { logLevel: 'silent', merge: true })
+    const document = parseDocument(getFileText(files, path) ?? '', { logLevel: 'silent', merge: true })
     const all: unknown = document.toJS({ maxAliasCount: -1 })
     return Object.entries(isRecord(all) && isRecord(all['services']) ? all['services'] : {})
   })

@@ -1,8 +1,8 @@
 import { Document, Scalar, isMap, type YAMLMap } from 'yaml'
 import type { Files } from '../../contract/files.ts'
-import { processesOf, serverOf, type Lab, type LabService, type NetworkProbe } from '../../contract/lab.ts'
+import { listProcessNames, getServerSystem, type Lab, type LabService, type NetworkProbe } from '../../contract/lab.ts'
 import { lacksProbe } from './dockerfile.ts'
-import { itself, knownOf, linksOf, networkOf, type ProjectLink } from './links.ts'
+import { getDirectHostname, toProjectProcess, listProjectLinks, getProcessNetwork, type ProjectLink } from './links.ts'
 
 const API = 8474
 const TAP_CONTROL = 8475
@@ -32,11 +32,11 @@ interface Container {
 
 const containersOf = (lab: Lab): Container[] =>
   lab.services.flatMap((service) =>
-    processesOf(service).map((process, i) => ({
+    listProcessNames(service).map((process, i) => ({
       key: i === 0 ? service.name : process,
       process,
       service,
-      network: networkOf(service, process),
+      network: getProcessNetwork(service, process),
     })),
   )
 
@@ -45,8 +45,8 @@ const containersOf = (lab: Lab): Container[] =>
  * which has the names of all others there. Toxiproxy forwards a link to the tap, and the tap to the service. `base`:
  * the project's own Compose file.
  */
-export function wire(lab: Lab, base: string, files: Files): Wiring {
-  const links = linksOf(lab)
+export function wireThroughToxiproxy(lab: Lab, base: string, files: Files): Wiring {
+  const links = listProjectLinks(lab)
   const containers = containersOf(lab)
   const networks = [...new Set(containers.map(({ network }) => network))]
   const addressIn = (network: string) => `10.201.${networks.indexOf(network)}.2`
@@ -59,7 +59,7 @@ export function wire(lab: Lab, base: string, files: Files): Wiring {
     Object.fromEntries(
       containers
         .filter(({ service }) => service.name === to)
-        .map(({ process }) => [process, `${itself(process)}:${port}`]),
+        .map(({ process }) => [process, `${getDirectHostname(process)}:${port}`]),
     )
   return {
     override: overrideOf(lab, base, files, containers, networks, addressIn, ofClient.map(clientPort)),
@@ -81,7 +81,7 @@ export function wire(lab: Lab, base: string, files: Files): Wiring {
         containers.map(({ key, process, service }) => [
           process,
           {
-            ...knownOf(service),
+            ...toProjectProcess(service),
             container: key,
             address: service.published[0] ? `127.0.0.1:${service.published[0].host}` : null,
           },
@@ -110,8 +110,8 @@ function overrideOf(
           {
             ...(key === service.name ? {} : { extends: { file: base.split('/').at(-1), service: service.name } }),
             ...(service.replicas > 1 ? { deploy: { replicas: 1 } } : {}),
-            networks: { [network]: { aliases: [itself(process)] } },
-            ...(serverOf(service) === undefined
+            networks: { [network]: { aliases: [getDirectHostname(process)] } },
+            ...(getServerSystem(service) === undefined
               ? {
                   depends_on: { toxiproxy: { condition: 'service_started' }, tap: { condition: 'service_started' } },
                   ...forDocker(service, files, root),
@@ -165,7 +165,7 @@ function overrideOf(
 
 /** An override for a project that toxiproxy cannot be put into. */
 export function unwiredOverride({ services }: Lab, base: string, files: Files): string {
-  const programs = services.filter((service) => serverOf(service) === undefined)
+  const programs = services.filter((service) => getServerSystem(service) === undefined)
   const document = new Document({
     services: Object.fromEntries(programs.map((service) => [service.name, forDocker(service, files, rootFrom(base))])),
   })

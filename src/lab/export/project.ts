@@ -1,15 +1,15 @@
 import type { Files } from '../../contract/files.ts'
 import { asContainer } from '../functions/cloud-function.ts'
 import { clusterFiles } from './cluster.ts'
-import { composeFilesOf } from './compose-files.ts'
-import { imageOf, pinsIn } from './dockerfile.ts'
-import type { Exported } from './exported.ts'
-import { MANIFEST, manifestOf } from './manifest.ts'
-import { obstacleIn } from './obstacles.ts'
-import { unwiredOverride, wire } from './override.ts'
+import { planComposeFiles } from './compose-files.ts'
+import { generateImageFiles, parsePinnedVersions } from './dockerfile.ts'
+import type { ExportInput } from './exported.ts'
+import { MANIFEST, buildExportManifest } from './manifest.ts'
+import { findProxyObstacle } from './obstacles.ts'
+import { unwiredOverride, wireThroughToxiproxy } from './override.ts'
 import { withPortsInUse } from './ports-in-use.ts'
-import { readmeOf } from './readme.ts'
-import { withWhoseFiles } from './whose-files.ts'
+import { renderExportReadme } from './readme.ts'
+import { appendFileAttribution } from './whose-files.ts'
 
 /**
  * The files that every project includes: the pytest plugin and the tap (python/native and the fixture of
@@ -21,26 +21,27 @@ export interface Kit {
 }
 
 /** The name of the file with instructions. It does not replace the project's own README. */
-export const readmeName = (files: Exported['files']): string =>
+export const readmeName = (files: ExportInput['files']): string =>
   Object.keys(files).some((path) => /^readme(\.\w+)?$/i.test(path)) ? 'FAULTLINE.md' : 'README.md'
 
 /**
  * Exports a lab as a project for the learner's own machine, with `docker compose up` on the real images and `pytest
  * checks` against them. A cluster is exported for kubectl instead.
  */
-export function exportProject(given: Exported, kit: Kit): Files {
-  if (given.lab.cluster) return withAdded(given, clusterFiles(given, pinsIn(kit.lock), readmeName(given.files)))
+export function exportProject(given: ExportInput, kit: Kit): Files {
+  if (given.lab.cluster)
+    return withAdded(given, clusterFiles(given, parsePinnedVersions(kit.lock), readmeName(given.files)))
   const exported = { ...given, lab: withPortsInUse({ ...given.lab, services: given.lab.services.map(asContainer) }) }
-  const compose = composeFilesOf(exported.files)
-  const { override, ...wiring } = wire(exported.lab, compose.base, exported.files)
-  const obstacle = obstacleIn(exported, compose.own)
-  const pins = pinsIn(kit.lock)
+  const compose = planComposeFiles(exported.files)
+  const { override, ...wiring } = wireThroughToxiproxy(exported.lab, compose.base, exported.files)
+  const obstacle = findProxyObstacle(exported, compose.own)
+  const pins = parsePinnedVersions(kit.lock)
   const contexts = Object.groupBy(
     exported.lab.services.filter(({ broker }) => broker === undefined),
     ({ context }) => context,
   )
   const images = Object.entries(contexts).map(([context, services]) =>
-    imageOf(context, services!, exported.files, pins),
+    generateImageFiles(context, services!, exported.files, pins),
   )
   const generated: Record<string, string> = {
     ...(Object.assign({}, ...images) as Record<string, string>),
@@ -54,7 +55,7 @@ export function exportProject(given: Exported, kit: Kit): Files {
     'faultline/faults.json': json(exported.faults),
     'pytest.ini': '[pytest]\npythonpath = .\naddopts = -p faultline.plugin\n',
     '.dockerignore': 'checks\nfaultline\n**/__pycache__\n',
-    [readmeName(exported.files)]: readmeOf(exported, pins, compose, obstacle),
+    [readmeName(exported.files)]: renderExportReadme(exported, pins, compose, obstacle),
   }
   return { ...withAdded(exported, generated), ...compose.settings }
 }
@@ -62,10 +63,10 @@ export function exportProject(given: Exported, kit: Kit): Files {
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
 
 /** The learner's own files stay as they are. */
-function withAdded(exported: Exported, generated: Record<string, string>): Files {
+function withAdded(exported: ExportInput, generated: Record<string, string>): Files {
   const { title, files, checks } = exported
   const added = Object.fromEntries(Object.entries(generated).filter(([path]) => !Object.hasOwn(files, path)))
   const readme = readmeName(files)
-  if (Object.hasOwn(added, readme)) added[readme] = withWhoseFiles(added[readme]!, exported, added)
-  return { ...added, [MANIFEST]: json(manifestOf(title, added)), ...checks, ...files }
+  if (Object.hasOwn(added, readme)) added[readme] = appendFileAttribution(added[readme]!, exported, added)
+  return { ...added, [MANIFEST]: json(buildExportManifest(title, added)), ...checks, ...files }
 }

@@ -1,16 +1,16 @@
 import type { ComposeFiles } from './compose-files.ts'
-import type { Exported } from './exported.ts'
-import type { Obstacle } from './obstacles.ts'
+import type { ExportInput } from './exported.ts'
+import type { ProxyObstacle } from './obstacles.ts'
 
 /** The checks and their fixture run on the learner's own Python, so they must be written for this one. */
-export const OLDEST_PYTHON = '3.11'
+export const MIN_PYTHON_VERSION = '3.11'
 
 /** Explains how to run the project, and how it differs from the simulated lab. */
-export function readmeOf(
-  { title, files, lab, faults, checks, hasWorld }: Exported,
+export function renderExportReadme(
+  { title, files, lab, faults, checks, hasWorld }: ExportInput,
   pins: ReadonlyMap<string, string>,
   compose: ComposeFiles,
-  obstacle: Obstacle | null,
+  obstacle: ProxyObstacle | null,
 ): string {
   const clients = [
     ...new Set(
@@ -49,7 +49,7 @@ instead of refusing it.`
   const sections = [
     `# ${title}
 
-This project runs on your own machine. You need Docker with Compose 2.24 or later${hasChecks ? `, and Python ${OLDEST_PYTHON} or later for the checks` : ''}.
+This project runs on your own machine. You need Docker with Compose 2.24 or later${hasChecks ? `, and Python ${MIN_PYTHON_VERSION} or later for the checks` : ''}.
 
 \`\`\`sh
 docker compose up --build --detach

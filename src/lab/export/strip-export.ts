@@ -1,7 +1,7 @@
-import { textOf, type Files } from '../../contract/files.ts'
-import { isWiring } from '../compose/compose-files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
+import { isGeneratedOverride } from '../compose/compose-files.ts'
 import { withoutSettings } from './compose-files.ts'
-import { digestOf, MANIFEST, manifestIn, manifestOf, type Manifest } from './manifest.ts'
+import { digestExportedFile, MANIFEST, readExportManifest, buildExportManifest, type Manifest } from './manifest.ts'
 
 interface Unexported {
   files: Files
@@ -14,24 +14,25 @@ interface Unexported {
 
 /** The wiring describes the services as they were at the export, so it is always made anew. */
 const isGenerated = (files: Files, path: string): boolean =>
-  path.startsWith('faultline/') || (/^compose\.(override|faultline)\.yaml$/.test(path) && isWiring(files, path))
+  path.startsWith('faultline/') ||
+  (/^compose\.(override|faultline)\.yaml$/.test(path) && isGeneratedOverride(files, path))
 
 /**
  * [PG13] Takes away what `exportProject` has added. A Dockerfile or the like that was edited since then has become the
  * learner's own, and stays.
  */
 export function withoutExport(files: Files): Unexported {
-  const manifest = manifestIn(files) ?? inferredManifest(files)
+  const manifest = readExportManifest(files) ?? inferredManifest(files)
   if (manifest === null) return { files, removed: [], notes: [] }
-  const added = Object.keys(manifest.added).filter((path) => textOf(files, path) !== undefined)
-  const isEdited = (path: string): boolean => digestOf(textOf(files, path)!) !== manifest.added[path]
+  const added = Object.keys(manifest.added).filter((path) => getFileText(files, path) !== undefined)
+  const isEdited = (path: string): boolean => digestExportedFile(getFileText(files, path)!) !== manifest.added[path]
   // An edited Dockerfile still installs the requirements.txt beside it.
   const isNeeded = (path: string): boolean =>
     added.some((other) => other === path.replace(/requirements\.txt$/, 'Dockerfile') && isEdited(other))
   const isOwn = (path: string): boolean => !isGenerated(files, path) && (isEdited(path) || isNeeded(path))
   const gone = new Set([MANIFEST, ...added.filter((path) => !isOwn(path))])
   const kept = Object.fromEntries(Object.entries(files).filter(([path]) => !gone.has(path)))
-  const settings = textOf(files, '.env')
+  const settings = getFileText(files, '.env')
   if (settings !== undefined && withoutSettings(settings) !== settings) {
     kept['.env'] = withoutSettings(settings)
     if (kept['.env'] === '') delete kept['.env']
@@ -41,9 +42,9 @@ export function withoutExport(files: Files): Unexported {
   const notes = added
     .filter((path) => gone.has(path) && isEdited(path))
     .map((path) => `Your changes to \`${path}\` were not imported, because each download creates that file again.`)
-  if (textOf(files, 'faultline/faults.json')?.includes('{'))
+  if (getFileText(files, 'faultline/faults.json')?.includes('{'))
     notes.push('The saved faults in `faultline/faults.json` were not imported. You can still inject faults on the map.')
-  if (removed.some((path) => path.endsWith('.md') && /outside world/.test(textOf(files, path) ?? '')))
+  if (removed.some((path) => path.endsWith('.md') && /outside world/.test(getFileText(files, path) ?? '')))
     notes.push(
       'The original lab simulated hosts on the internet. They are not part of a download, so calls to them fail.',
     )
@@ -73,11 +74,11 @@ const ADDED_BY_0_1: [path: RegExp, text: RegExp][] = [
 export function inferredManifest(files: Files): Manifest | null {
   if (!['faultline/lab.json', 'faultline/tap.json'].every((path) => Object.hasOwn(files, path))) return null
   const added = Object.keys(files).flatMap((path): [string, string][] => {
-    const text = textOf(files, path)?.replaceAll('\r\n', '\n')
+    const text = getFileText(files, path)?.replaceAll('\r\n', '\n')
     if (text === undefined) return []
     const isAdded = isGenerated(files, path) || ADDED_BY_0_1.some(([name, all]) => name.test(path) && all.test(text))
     return isAdded ? [[path, text]] : []
   })
   const [, readme = ''] = added.find(([path]) => /^(README|FAULTLINE)\.md$/.test(path)) ?? []
-  return manifestOf(/^# (.*)/.exec(readme)?.[1] ?? '', Object.fromEntries(added))
+  return buildExportManifest(/^# (.*)/.exec(readme)?.[1] ?? '', Object.fromEntries(added))
 }

@@ -1,8 +1,8 @@
 import type { Files } from '../../contract/files.ts'
-import type { Exported } from './exported.ts'
+import type { ExportInput } from './exported.ts'
 
 /** Adds to a README which files the learner wrote, which the lesson gave them, and which the download has added. */
-export function withWhoseFiles(readme: string, { files, checks, own }: Exported, added: Files): string {
+export function appendFileAttribution(readme: string, { files, checks, own }: ExportInput, added: Files): string {
   if (own === undefined) return readme
   const given = Object.keys({ ...files, ...checks }).filter((path) => !own.includes(path))
   const section = `## Which files are yours

@@ -2,15 +2,15 @@ import type { FunctionSettings } from '../../contract/functions.ts'
 import { plans } from '../../contract/functions.ts'
 import type { LabService } from '../../contract/lab.ts'
 import { readDuration } from '../yaml/duration-field.ts'
-import { asFlag, asInteger, asMap, asText, fieldOf, wrong, type Field } from '../yaml/fields.ts'
-import { listed, nearest } from '../problems.ts'
+import { asFlag, asInteger, asMap, asText, createField, reportField, type Field } from '../yaml/fields.ts'
+import { formatCodeList, findClosestName } from '../problems.ts'
 import type { Variables } from '../compose/interpolate.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import type { MapTree } from '../yaml/tree.ts'
-import { within } from '../sam/properties.ts'
+import { readNestedSettings } from '../sam/properties.ts'
 import { AZURE_HOST } from './azure-image.ts'
 import { checkGoogleLimits, readVcpus } from './google-limits.ts'
-import { simulationOf } from './platform.ts'
+import { readSimulationSettings } from './platform.ts'
 
 const KEYS = [
   'cloud',
@@ -39,7 +39,7 @@ const DEFAULTS = {
 /**
  * Where a function's program comes from. `hasTimers`: whether one of its files has a trigger for a timer or a queue.
  */
-export interface Given extends Pick<LabService, 'command' | 'programs'> {
+export interface FunctionProgram extends Pick<LabService, 'command' | 'programs'> {
   memory: number | undefined
   hasTimers: () => boolean
 }
@@ -51,23 +51,23 @@ export interface Given extends Pick<LabService, 'command' | 'programs'> {
 export function readCloudFunction(
   service: Field,
   map: MapTree,
-  { command, programs, memory, hasTimers }: Given,
+  { command, programs, memory, hasTimers }: FunctionProgram,
 ): Pick<LabService, 'function' | 'broker'> | null {
   const entry = map.entries.get('x-function')
   if (!entry) return null
-  const field = fieldOf(service.key, 'x-function', entry, service.problems)
+  const field = createField(service.key, 'x-function', entry, service.problems)
   const isEmpty = field.value.kind === 'scalar' && field.value.value === null
   const inside = isEmpty ? null : asMap(field, EXAMPLE)
   const get = (name: string): Field | undefined => {
     const found = inside?.entries.get(name)
-    return found && fieldOf(field.key, name, found, field.problems)
+    return found && createField(field.key, name, found, field.problems)
   }
   for (const [name, one] of inside?.entries ?? [])
     if (!KEYS.includes(name))
-      wrong(
-        fieldOf(field.key, name, one, field.problems),
+      reportField(
+        createField(field.key, name, one, field.problems),
         `\`${name}\` is not a setting of a function`,
-        `${nearest(name, KEYS) ? `Did you mean \`${nearest(name, KEYS)}\`? ` : ''}There are ${listed(KEYS)}.`,
+        `${findClosestName(name, KEYS) ? `Did you mean \`${findClosestName(name, KEYS)}\`? ` : ''}There are ${formatCodeList(KEYS)}.`,
       )
   const argv = programs?.at(-1)?.argv ?? command
   const cloud =
@@ -87,7 +87,7 @@ export function readCloudFunction(
     number('max_instances', 1, 3000),
   ]
   const retry = get('retry')
-  const simulation = simulationOf(within(field))
+  const simulation = readSimulationSettings(readNestedSettings(field))
   const settings: FunctionSettings = {
     cloud,
     handler: argv.join(' '),
@@ -130,7 +130,7 @@ function oneOf<T extends string>(field: Field | undefined, allowed: readonly T[]
   if (!field || text === null) return null
   return (
     allowed.find((one) => one === text) ??
-    wrong(field, `"${text}" is not one of ${listed(allowed)}`, `For example: ${allowed[0]}`)
+    reportField(field, `"${text}" is not one of ${formatCodeList(allowed)}`, `For example: ${allowed[0]}`)
   )
 }
 

@@ -1,5 +1,5 @@
 import { processorShare, type FunctionSettings } from '../../contract/functions.ts'
-import { asText, note, wrong, type Field } from '../yaml/fields.ts'
+import { asText, note, reportField, type Field } from '../yaml/fields.ts'
 
 /** Returns a key of `x-function`. */
 type Get = (name: string) => Field | undefined
@@ -8,13 +8,13 @@ type Get = (name: string) => Field | undefined
 export function checkGoogleLimits({ plan, timeoutMs, perEnvironment = 1 }: FunctionSettings, get: Get): void {
   const longest = plan === 'gen1' ? 540 : 3600
   if (timeoutMs > 1000 * longest)
-    wrong(
+    reportField(
       get('timeout')!,
       `Google allows this function a timeout of ${longest} s at most`,
       `Write timeout: ${longest}s`,
     )
   if (plan === 'gen1' && perEnvironment > 1)
-    wrong(
+    reportField(
       get('concurrency')!,
       'an instance of the first generation handles one request at a time',
       'Remove `concurrency`, or write plan: gen2',
@@ -29,15 +29,16 @@ export function readVcpus(settings: FunctionSettings, get: Get, isCloudRun: bool
   const { cloud, plan, perEnvironment = 1 } = settings
   const field = get('cpu')
   if (cloud !== 'google' || plan === 'gen1') {
-    if (field) wrong(field, 'on this plan, the processor follows from the memory', 'Remove `cpu`, and set `mem_limit`.')
+    if (field)
+      reportField(field, 'on this plan, the processor follows from the memory', 'Remove `cpu`, and set `mem_limit`.')
     return undefined
   }
   if (field) {
     const vcpus = Number(asText(field, '1') ?? 1)
     if (!((vcpus >= 0.08 && vcpus <= 1) || [2, 4, 6, 8].includes(vcpus)))
-      wrong(field, '`cpu` must be between 0.08 and 1, or 2, 4, 6 or 8', 'For example: cpu: 1')
+      reportField(field, '`cpu` must be between 0.08 and 1, or 2, 4, 6 or 8', 'For example: cpu: 1')
     else if (vcpus < 1 && perEnvironment > 1)
-      wrong(field, 'Google refuses a `concurrency` above 1 with less than one vCPU', 'Write cpu: 1')
+      reportField(field, 'Google refuses a `concurrency` above 1 with less than one vCPU', 'Write cpu: 1')
     return vcpus
   }
   if (processorShare(settings) >= 1 || (!isCloudRun && perEnvironment === 1)) return undefined

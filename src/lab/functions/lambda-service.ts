@@ -1,14 +1,14 @@
 import type { FunctionSettings } from '../../contract/functions.ts'
-import { containerPath, mountedIn } from '../../contract/container.ts'
-import type { Copied, LabService, Volume } from '../../contract/lab.ts'
-import { asText, wrong, type Field } from '../yaml/fields.ts'
+import { containerPath, listMountRules } from '../../contract/container.ts'
+import type { CopyRule, LabService, Volume } from '../../contract/lab.ts'
+import { asText, reportField, type Field } from '../yaml/fields.ts'
 import type { Image } from '../dockerfile/image.ts'
 import type { Variables } from '../compose/interpolate.ts'
-import { joined } from '../paths.ts'
+import { joinContainerPath } from '../paths.ts'
 import { readWords } from '../compose/entrypoint.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { TASK_ROOT } from './lambda-image.ts'
-import { bytesIn } from './package-size.ts'
+import { sumIncludedBytes } from './package-size.ts'
 import { readExtension } from './platform.ts'
 
 /**
@@ -42,7 +42,7 @@ export function readLambda(
   const handler = words.at(-1) ?? ''
   const extension = readExtension(service)
   if (handler === '' && !extension.modelled)
-    wrong(
+    reportField(
       command ?? service,
       'the function has no handler',
       'Name the file and the function in it: command: app.handler for `def handler(event, context)` in app.py.',
@@ -50,16 +50,18 @@ export function readLambda(
   const place = fields.get('environment') ?? service
   const base = built?.cwd ?? TASK_ROOT
   const version = /python:(3\.\d+)/.exec(image)?.[1]
-  const mounted = mountedIn(volumes)
-  const inContainer: Copied[] = [...(built?.copies ?? []), ...mounted]
+  const mounted = listMountRules(volumes)
+  const inContainer: CopyRule[] = [...(built?.copies ?? []), ...mounted]
   return {
     command: [handler],
-    cwd: workingDir ? joined(base, asText(workingDir, TASK_ROOT) ?? '.') : base,
+    cwd: workingDir ? joinContainerPath(base, asText(workingDir, TASK_ROOT) ?? '.') : base,
     copies: built?.copies ?? [],
     function: {
       cloud: 'aws',
       handler,
-      packageBytes: bytesIn(files, (path) => inContainer.some((copied) => containerPath(copied, path) !== null)),
+      packageBytes: sumIncludedBytes(files, (path) =>
+        inContainer.some((copied) => containerPath(copied, path) !== null),
+      ),
       ...(version === undefined ? {} : { runtime: `python${version}` }),
       memoryMb:
         numberIn(place, environment, 'AWS_LAMBDA_FUNCTION_MEMORY_SIZE', [128, 10_240], 'megabytes') ??
@@ -81,6 +83,10 @@ function numberIn(
   if (!text) return undefined
   const value = /^\d+$/.test(text) ? Number(text) : NaN
   if (value >= least && value <= most) return value
-  wrong(place, `${name} is "${text}"`, `Write a whole number of ${unit} from ${least} to ${most}, as AWS takes them.`)
+  reportField(
+    place,
+    `${name} is "${text}"`,
+    `Write a whole number of ${unit} from ${least} to ${most}, as AWS takes them.`,
+  )
   return undefined
 }

@@ -1,9 +1,9 @@
 import type { FunctionSettings } from '../../contract/functions.ts'
 import { readDuration } from '../yaml/duration-field.ts'
-import { asInteger, fieldOf, wrong, type Field } from '../yaml/fields.ts'
-import { plainText } from '../sam/intrinsics.ts'
-import { within } from '../sam/properties.ts'
-import { partsOf, readModelled } from './modelled.ts'
+import { asInteger, createField, reportField, type Field } from '../yaml/fields.ts'
+import { getScalarText } from '../sam/intrinsics.ts'
+import { readNestedSettings } from '../sam/properties.ts'
+import { readSettingParts, readModelled } from './modelled.ts'
 
 type Fields = ReadonlyMap<string, Field>
 
@@ -15,23 +15,26 @@ const given = <T extends object>(values: T): { [K in keyof T]?: NonNullable<T[K]
   }
 
 /** How many environments a function has, and what becomes of its events, by the names of SAM's properties. */
-export function platformOf(
+export function readPlatformSettings(
   fields: Fields,
 ): Pick<FunctionSettings, 'reserved' | 'provisioned' | 'asynchronous' | 'allowsLoops'> {
-  const config = within(fields.get('EventInvokeConfig'))
-  const destinations = within(config.get('DestinationConfig'))
+  const config = readNestedSettings(fields.get('EventInvokeConfig'))
+  const destinations = readNestedSettings(config.get('DestinationConfig'))
   const [onSuccess, onFailure] = ['OnSuccess', 'OnFailure'].map((name) => {
-    const [field, to] = [destinations.get(name), plainText(within(destinations.get(name)).get('Destination')?.value)]
+    const [field, to] = [
+      destinations.get(name),
+      getScalarText(readNestedSettings(destinations.get(name)).get('Destination')?.value),
+    ]
     if (field && to === undefined)
-      wrong(
+      reportField(
         field,
         `\`${name}\` has no destination`,
         'Name a queue by its ARN: in a template Destination: !GetAtt Failed.Arn, elsewhere arn:aws:sqs:us-east-1:000000000000:failed',
       )
     return to
   })
-  const deadLetters = plainText(
-    within(fields.get('DeadLetterQueue') ?? fields.get('DeadLetterConfig')).get('TargetArn')?.value,
+  const deadLetters = getScalarText(
+    readNestedSettings(fields.get('DeadLetterQueue') ?? fields.get('DeadLetterConfig')).get('TargetArn')?.value,
   )
   const asynchronous = given({
     retries: numberIn(config.get('MaximumRetryAttempts'), 0, 2),
@@ -41,13 +44,13 @@ export function platformOf(
     deadLetters,
   })
   const loop = fields.get('RecursiveLoop')
-  if (loop && !/^(Allow|Terminate)$/.test(plainText(loop.value) ?? ''))
-    wrong(loop, '`RecursiveLoop` must be Allow or Terminate', 'For example: RecursiveLoop: Allow')
+  if (loop && !/^(Allow|Terminate)$/.test(getScalarText(loop.value) ?? ''))
+    reportField(loop, '`RecursiveLoop` must be Allow or Terminate', 'For example: RecursiveLoop: Allow')
   return given({
-    allowsLoops: plainText(loop?.value) === 'Allow' ? (true as const) : undefined,
+    allowsLoops: getScalarText(loop?.value) === 'Allow' ? (true as const) : undefined,
     reserved: numberIn(fields.get('ReservedConcurrentExecutions'), 0, 1_000_000),
     provisioned: numberIn(
-      within(fields.get('ProvisionedConcurrencyConfig')).get('ProvisionedConcurrentExecutions'),
+      readNestedSettings(fields.get('ProvisionedConcurrencyConfig')).get('ProvisionedConcurrentExecutions'),
       1,
       1_000_000,
     ),
@@ -58,10 +61,10 @@ export function platformOf(
 /**
  * What only a lab knows of a function: times that it takes instead of running a program, and how long a cold start is.
  */
-export function simulationOf(fields: Fields): Pick<FunctionSettings, 'modelled' | 'coldStart'> {
+export function readSimulationSettings(fields: Fields): Pick<FunctionSettings, 'modelled' | 'coldStart'> {
   const [modelled, coldStart] = [
     fields.get('modelled'),
-    partsOf(fields.get('cold_start'), ['base', 'per_mb'], '{base: 85ms, per_mb: 3ms}'),
+    readSettingParts(fields.get('cold_start'), ['base', 'per_mb'], '{base: 85ms, per_mb: 3ms}'),
   ]
   return {
     ...(modelled ? { modelled: readModelled(modelled) } : {}),
@@ -92,6 +95,10 @@ export function readExtension(service: Field): Partial<FunctionSettings> {
   const entry = service.value.kind === 'map' ? service.value.entries.get(KEY) : undefined
   const fields =
     entry &&
-    partsOf(fieldOf(service.key, KEY, entry, service.problems), NAMES, `${KEY}: {ReservedConcurrentExecutions: 5}`)
-  return fields ? { ...platformOf(fields), ...simulationOf(fields) } : {}
+    readSettingParts(
+      createField(service.key, KEY, entry, service.problems),
+      NAMES,
+      `${KEY}: {ReservedConcurrentExecutions: 5}`,
+    )
+  return fields ? { ...readPlatformSettings(fields), ...readSimulationSettings(fields) } : {}
 }

@@ -1,8 +1,8 @@
 import type { GrafanaConfig, GrafanaDashboard, GrafanaSource } from '../../contract/grafana.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { durationMs } from '../duration.ts'
-import { wrong, type Field } from '../yaml/fields.ts'
-import { problemsIn } from '../problems.ts'
+import { reportField, type Field } from '../yaml/fields.ts'
+import { createProblems } from '../problems.ts'
 import { readSettings, type Container, type SettingsFile } from '../images/settings-file.ts'
 import { readText } from '../read-text.ts'
 import type { Tree } from '../yaml/tree.ts'
@@ -11,7 +11,7 @@ const PORT = 3000
 const PROVISIONING = '/etc/grafana/provisioning'
 
 type Plain = Record<string, unknown>
-interface Found {
+interface ContainerFile {
   path: string
   file: SettingsFile
 }
@@ -45,7 +45,7 @@ export function readGrafana(
           ({ path }) => (path === folder || path.startsWith(`${folder}/`)) && path.endsWith('.json'),
         )
         if (own.length === 0)
-          wrong(
+          reportField(
             service,
             `the dashboards' folder ${folder} has no .json file in the container`,
             `Mount the folder of your dashboards: volumes: ["./dashboards:${folder}"]`,
@@ -57,7 +57,7 @@ export function readGrafana(
 }
 
 /** All files that a container has by its mounts and Compose's `configs`. */
-function filesIn({ volumes, given, files }: Container): Found[] {
+function filesIn({ volumes, given, files }: Container): ContainerFile[] {
   const mounted = volumes
     .filter(({ name }) => name.startsWith('./'))
     .flatMap(({ name, target, file }) => {
@@ -87,7 +87,7 @@ function readSource(source: Plain): GrafanaSource {
 }
 
 function readDashboard(file: SettingsFile, folder: string, service: Field): GrafanaDashboard[] {
-  const problems = problemsIn(file.name, service.problems.list)
+  const problems = createProblems(file.name, service.problems.list)
   const text = 'text' in file ? file.text : (readText(file.files, file.name, problems) ?? '')
   try {
     return [{ file: file.name, folder, content: JSON.parse(text.replace(/^\uFEFF/, '')) as unknown }]

@@ -5,7 +5,7 @@ import type { Variables } from '../compose/interpolate.ts'
 /**
  * The additions of an image to Python: the working directory, and the program that starts if a Dockerfile names none.
  */
-export interface Ready {
+export interface ImageDefaults {
   cwd: string
   environment: Variables
   command: string[] | null
@@ -22,7 +22,7 @@ export const servesWsgi = ({ UWSGI_INI, WORKER_CLASS }: Variables): boolean =>
  * FastAPI's own images start the project's main.py by themselves. Source:
  * https://github.com/tiangolo/uvicorn-gunicorn-docker
  */
-export function readyIn(image: string): Ready {
+export function getImageDefaults(image: string): ImageDefaults {
   if (isLambdaImage(image)) return { cwd: TASK_ROOT, environment: { LAMBDA_TASK_ROOT: TASK_ROOT }, command: null }
   if (isAzureImage(image))
     return { cwd: '/', environment: { AzureWebJobsScriptRoot: AZURE_HOST.root }, command: [AZURE_HOST.program] }

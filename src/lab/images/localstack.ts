@@ -6,7 +6,7 @@ import type { Field } from '../yaml/fields.ts'
  */
 const WITHOUT_EFFECT = /:4510-4559|\/docker\.sock$/
 
-export function leaveOutEmulation(fields: Map<string, Field>): void {
+export function dropEmulatorSettings(fields: Map<string, Field>): void {
   for (const name of ['ports', 'volumes']) {
     const field = fields.get(name)
     if (field?.value.kind !== 'list') continue

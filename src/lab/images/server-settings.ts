@@ -1,6 +1,6 @@
-import { serverOf, type LabService } from '../../contract/lab.ts'
+import { getServerSystem, type LabService } from '../../contract/lab.ts'
 import type { ServerSystem } from '../../contract/servers.ts'
-import { listed } from '../problems.ts'
+import { formatCodeList } from '../problems.ts'
 
 /**
  * The variables and options of a simulated server. A test checks that the server's code names each one that counts as
@@ -85,7 +85,7 @@ const settingOf = (name: string): string =>
 /** One note for each simulated server with variables or options that the real one would read, and this one does not. */
 export const serverSettingNotes = (services: readonly LabService[]): string[] =>
   services.flatMap((service) => {
-    const system = serverOf(service)
+    const system = getServerSystem(service)
     const settings = system && SERVER_SETTINGS[system]
     if (!settings) return []
     const options = settings.hasOptions ? service.command.flatMap((word) => /^--[\w.-]+/.exec(word) ?? []) : []
@@ -97,6 +97,6 @@ export const serverSettingNotes = (services: readonly LabService[]): string[] =>
     return unread.length === 0
       ? []
       : [
-          `${service.name}: ${listed(unread)} ${unread.length === 1 ? 'has' : 'have'} no effect in a lab. docs/projects/COMPOSE.md lists the settings that its servers read`,
+          `${service.name}: ${formatCodeList(unread)} ${unread.length === 1 ? 'has' : 'have'} no effect in a lab. docs/projects/COMPOSE.md lists the settings that its servers read`,
         ]
   })

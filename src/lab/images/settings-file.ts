@@ -1,10 +1,10 @@
-import { asMap, fieldOf, wrong, type Field } from '../yaml/fields.ts'
-import { folderOf } from '../paths.ts'
-import { listed, nearest, problemsIn } from '../problems.ts'
-import { has, type LabFiles } from '../compose/compose-files.ts'
+import { asMap, createField, reportField, type Field } from '../yaml/fields.ts'
+import { getParentFolder } from '../paths.ts'
+import { formatCodeList, findClosestName, createProblems } from '../problems.ts'
+import { hasLabFile, type LabFiles } from '../compose/compose-files.ts'
 import { readText } from '../read-text.ts'
 import { readTree } from '../yaml/tree.ts'
-import { accepted } from '../yaml/unread.ts'
+import { markAccepted } from '../yaml/unread.ts'
 import type { Volume } from '../compose/volumes.ts'
 
 /**
@@ -21,7 +21,7 @@ export interface Container {
 }
 
 /** The value of an option of its command: --NAME VALUE or --NAME=VALUE. */
-export const optionOf = ({ command }: Pick<Container, 'command'>, name: string): string | undefined =>
+export const getCommandOption = ({ command }: Pick<Container, 'command'>, name: string): string | undefined =>
   command.flatMap((word, i) =>
     word === `--${name}` ? [command[i + 1]] : word.startsWith(`--${name}=`) ? [word.slice(name.length + 3)] : [],
   )[0]
@@ -40,7 +40,7 @@ export function fileAt(path: string, { volumes, given, files }: Container): Sett
         ? `${name}${path.slice(target.length)}`
         : ''
     const inWorkspace = source.replace(/^\.\//, '')
-    if (source.startsWith('./') && has(files, inWorkspace)) return { name: inWorkspace, files }
+    if (source.startsWith('./') && hasLabFile(files, inWorkspace)) return { name: inWorkspace, files }
   }
   return null
 }
@@ -55,7 +55,7 @@ export function readSettings(
   change = (text: string): string => text,
 ): Field | null {
   const problems = {
-    ...problemsIn(file.name, service.problems.list),
+    ...createProblems(file.name, service.problems.list),
     uses: service.problems.uses,
     notes: service.problems.notes,
   }
@@ -64,7 +64,7 @@ export function readSettings(
     problems,
     null,
   )
-  return value && { key: '', line: 1, from: { file: file.name, base: folderOf(file.name) }, value, problems }
+  return value && { key: '', line: 1, from: { file: file.name, base: getParentFolder(file.name) }, value, problems }
 }
 
 /** Whether nothing, or only a comment, follows the key. */
@@ -74,7 +74,7 @@ export const isEmpty = ({ value }: Pick<Field, 'value'>): boolean => value.kind 
  * The settings in a map by their names. Those `without` an effect in a lab get a note, and unknown ones are reported. As
  * in the real servers, an empty key counts as absent, unless it is among `keptEmpty`. `server`: its name in messages.
  */
-export function settingsIn(
+export function readServerSettings(
   server: string,
   field: Field,
   example: string,
@@ -85,18 +85,18 @@ export function settingsIn(
   const settings = new Map<string, Field>()
   if (field.key === '' && isEmpty(field)) return settings
   for (const [name, entry] of asMap(field, example)?.entries ?? []) {
-    const one = fieldOf(field.key, name, entry, field.problems)
+    const one = createField(field.key, name, entry, field.problems)
     if (names.includes(name)) {
-      if (!isEmpty(entry) || keptEmpty.includes(name)) settings.set(name, accepted(one))
+      if (!isEmpty(entry) || keptEmpty.includes(name)) settings.set(name, markAccepted(one))
       continue
     }
-    const near = nearest(name, [...names])
-    if (without.includes(name) || (isEmpty(entry) && !near)) accepted(one)
+    const near = findClosestName(name, [...names])
+    if (without.includes(name) || (isEmpty(entry) && !near)) markAccepted(one)
     else
-      wrong(
+      reportField(
         one,
         `${server} does not support \`${name}\``,
-        `${near ? `Did you mean \`${near}\`?` : 'Remove it.'} Supported here: ${listed(names)}.`,
+        `${near ? `Did you mean \`${near}\`?` : 'Remove it.'} Supported here: ${formatCodeList(names)}.`,
       )
   }
   return settings

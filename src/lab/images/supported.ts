@@ -82,7 +82,7 @@ const INSTEAD: [RegExp, string, string][] = [
  * What a service of this image is for, if the others respond the same without it: `tool`, people look at others through
  * it; `front`, it stands between people and the others, such as a proxy or a front end. undefined: anything else.
  */
-export function omittedAs(image: string): 'tool' | 'front' | undefined {
+export function classifyOmittedImage(image: string): 'tool' | 'front' | undefined {
   const name = nameOf(splitTag(image)[0])
   // It runs only if the project gives it something to do.
   if (serverImageNamed(name)?.system === 'nginx') return 'front'

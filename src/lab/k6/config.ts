@@ -1,9 +1,9 @@
 import type { LoadTest } from '../../contract/k6.ts'
-import { asInteger, asItems, ownFields, wrong, type Field } from '../yaml/fields.ts'
+import { asInteger, asItems, ownFields, reportField, type Field } from '../yaml/fields.ts'
 import { fileAt, readSettings, type Container } from '../images/settings-file.ts'
-import { known } from './fields.ts'
-import { MOST_REDIRECTS, readRequest } from './requests.ts'
-import { OF_EXECUTORS, readScenario } from './scenarios.ts'
+import { readK6Fields } from './fields.ts'
+import { MAX_REDIRECTS, readRequest } from './requests.ts'
+import { EXECUTOR_OPTIONS, readScenario } from './scenarios.ts'
 import { readThresholds } from './thresholds.ts'
 
 const EXAMPLE = 'command: run /scripts/load.yaml'
@@ -19,17 +19,17 @@ export function readLoadTest(service: Field, container: Container): LoadTest | n
   const option = words.find((word) => word.startsWith('-'))
   const [path] = words
   if (run !== 'run' || path === undefined)
-    return wrong(service, 'k6 has no load test to run', `Name a YAML file: ${EXAMPLE}`)
+    return reportField(service, 'k6 has no load test to run', `Name a YAML file: ${EXAMPLE}`)
   if (option !== undefined)
-    return wrong(
+    return reportField(
       service,
       `a lab's k6 does not support the option ${option}`,
       'Write it in the file, such as `vus: 10` and `duration: 30s`.',
     )
-  if (!/\.ya?ml$/.test(path)) return wrong(service, `a lab's k6 runs no scripts, and ${path} is one`, HELP)
+  if (!/\.ya?ml$/.test(path)) return reportField(service, `a lab's k6 runs no scripts, and ${path} is one`, HELP)
   const file = fileAt(path, container)
   if (!file)
-    return wrong(
+    return reportField(
       service,
       `${path} is not in the container`,
       `Mount the file under \`volumes\`: ["./load.yaml:${path}"]`,
@@ -39,12 +39,12 @@ export function readLoadTest(service: Field, container: Container): LoadTest | n
 }
 
 function readTest(settings: Field): Omit<LoadTest, 'path'> {
-  const fields = known(settings, 'scenarios: {buyers: {...}}, requests: [...]', [
+  const fields = readK6Fields(settings, 'scenarios: {buyers: {...}}, requests: [...]', [
     'scenarios',
     'requests',
     'thresholds',
     'maxRedirects',
-    ...OF_EXECUTORS,
+    ...EXECUTOR_OPTIONS,
   ])
   const common = fields.get('requests')
   const requests = common ? (asItems(common, '[{url: "http://orders:8001/health"}]') ?? []).flatMap(readRequest) : []
@@ -60,6 +60,6 @@ function readTest(settings: Field): Omit<LoadTest, 'path'> {
   return {
     scenarios: tests,
     thresholds: thresholds ? readThresholds(thresholds) : [],
-    ...(redirects ? { maxRedirects: asInteger(redirects, 0, MOST_REDIRECTS) ?? 0 } : {}),
+    ...(redirects ? { maxRedirects: asInteger(redirects, 0, MAX_REDIRECTS) ?? 0 } : {}),
   }
 }

@@ -1,5 +1,5 @@
 import type { Field } from '../yaml/fields.ts'
-import { settingsIn } from '../images/settings-file.ts'
+import { readServerSettings } from '../images/settings-file.ts'
 
-export const known = (field: Field, example: string, names: readonly string[]): Map<string, Field> =>
-  settingsIn("a lab's k6", field, example, names)
+export const readK6Fields = (field: Field, example: string, names: readonly string[]): Map<string, Field> =>
+  readServerSettings("a lab's k6", field, example, names)

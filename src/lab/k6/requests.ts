@@ -1,12 +1,12 @@
 import type { Check, LoadRequest } from '../../contract/k6.ts'
 import { durationMs } from '../duration.ts'
 import { readDuration } from '../yaml/duration-field.ts'
-import { asInteger, asItems, asText, wrong, type Field } from '../yaml/fields.ts'
+import { asInteger, asItems, asText, reportField, type Field } from '../yaml/fields.ts'
 import { readTexts } from '../prometheus/fields.ts'
 import type { Tree } from '../yaml/tree.ts'
-import { known } from './fields.ts'
+import { readK6Fields } from './fields.ts'
 
-export const MOST_REDIRECTS = 1000
+export const MAX_REDIRECTS = 1000
 const ADDRESS = 'url: "http://orders:8001/orders"'
 
 /** A request with k6's names for its parameters. A text alone is a GET. */
@@ -14,7 +14,7 @@ export function readRequest(item: Field): LoadRequest[] {
   const isText = item.value.kind === 'scalar'
   const fields = isText
     ? new Map([['url', item]])
-    : known(item, `{method: POST, ${ADDRESS}, json: {item: cup}}`, [
+    : readK6Fields(item, `{method: POST, ${ADDRESS}, json: {item: cup}}`, [
         'name',
         'method',
         'url',
@@ -32,7 +32,7 @@ export function readRequest(item: Field): LoadRequest[] {
   // Placeholders are numbers.
   const address = URL.parse(url.replaceAll(/\$\{__(VU|ITER)\}/g, '1'))
   if (address?.protocol !== 'http:') {
-    wrong(
+    reportField(
       fields.get('url') ?? item,
       url === '' ? 'a request has no `url`' : `"${url}" is not the address of a service`,
       `Write http:// with the name and the port of a service: ${ADDRESS}`,
@@ -40,7 +40,7 @@ export function readRequest(item: Field): LoadRequest[] {
     return []
   }
   const json = fields.get('json')
-  if (json && fields.has('body')) wrong(json, 'a request has one body', 'Keep either `json` or `body`.')
+  if (json && fields.has('body')) reportField(json, 'a request has one body', 'Keep either `json` or `body`.')
   const method = text('method', json || fields.has('body') ? 'POST' : 'GET').toUpperCase()
   const headers = readTexts(fields.get('headers'), '{X-Request-ID: "1"}')
   const hasType = Object.keys(headers).some((name) => name.toLowerCase() === 'content-type')
@@ -54,7 +54,7 @@ export function readRequest(item: Field): LoadRequest[] {
       body: json ? JSON.stringify(plain(json.value)) : text('body', ''),
       headers: json && !hasType ? { 'Content-Type': 'application/json', ...headers } : headers,
       timeout: readDuration(fields.get('timeout'), 60_000),
-      ...(redirects ? { redirects: asInteger(redirects, 0, MOST_REDIRECTS) ?? 0 } : {}),
+      ...(redirects ? { redirects: asInteger(redirects, 0, MAX_REDIRECTS) ?? 0 } : {}),
       sleep: readSleep(fields.get('sleep')),
       checks: checks ? (asItems(checks, '["status == 200"]') ?? []).flatMap(readCheck) : [],
     },
@@ -76,7 +76,7 @@ function readSleep(field: Field | undefined): [number, number] {
   }
   const [least, most, ...more] = (asItems(field, '[1s, 3s]') ?? []).map((item) => readDuration(item, 0))
   if (least !== undefined && most !== undefined && more.length === 0 && least <= most) return [least, most]
-  wrong(field, '`sleep` has the shortest and the longest time', 'For example: sleep: [1s, 3s]')
+  reportField(field, '`sleep` has the shortest and the longest time', 'For example: sleep: [1s, 3s]')
   return [0, 0]
 }
 
@@ -96,7 +96,7 @@ function readCheck(item: Field): Check[] {
           : null
   if (of !== undefined && value !== null && (of === 'body') === (operator === 'includes'))
     return [{ text, of: of as Check['of'], operator, value }]
-  wrong(
+  reportField(
     item,
     `"${text}" is not a check`,
     'Write one of these forms: "status == 201", "duration < 200ms", "body includes paid".',

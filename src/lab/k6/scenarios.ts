@@ -1,13 +1,13 @@
 import type { Executor, LoadRequest, Scenario, Stage } from '../../contract/k6.ts'
 import { SERVER_LIMITS } from '../../contract/limits.ts'
 import { readDuration } from '../yaml/duration-field.ts'
-import { asInteger, asItems, asText, note, fieldOf, wrong, type Field } from '../yaml/fields.ts'
-import { listed, nearest } from '../problems.ts'
-import { known } from './fields.ts'
+import { asInteger, asItems, asText, note, createField, reportField, type Field } from '../yaml/fields.ts'
+import { formatCodeList, findClosestName } from '../problems.ts'
+import { readK6Fields } from './fields.ts'
 import { readRequest } from './requests.ts'
 
-const MOST = 1_000_000
-const MOST_VUS: number = SERVER_LIMITS.virtualUsers
+const MAX_ITERATIONS = 1_000_000
+const MAX_VUS: number = SERVER_LIMITS.virtualUsers
 
 /**
  * The settings of each executor, and those that it needs. Source:
@@ -31,7 +31,7 @@ type ExecutorName = keyof typeof EXECUTORS
 const isExecutor = (name: string): name is ExecutorName => Object.hasOwn(EXECUTORS, name)
 
 /** A file without `scenarios` may have these at its top, as k6's own options. */
-export const OF_EXECUTORS = ['vus', 'duration', 'iterations', 'stages']
+export const EXECUTOR_OPTIONS = ['vus', 'duration', 'iterations', 'stages']
 const VALUES: Record<string, string> = {
   rate: '20',
   duration: '30s',
@@ -54,16 +54,16 @@ export function readScenario(field: Field, name: string, common: readonly LoadRe
     : executorOf(field)
   if (wanted === null) return []
   const { names, needs } = EXECUTORS[wanted]
-  const fields = known(
+  const fields = readK6Fields(
     field,
     '{executor: constant-vus, vus: 10, duration: 30s}',
     isTop
-      ? ['scenarios', 'requests', 'thresholds', 'maxRedirects', ...OF_EXECUTORS]
+      ? ['scenarios', 'requests', 'thresholds', 'maxRedirects', ...EXECUTOR_OPTIONS]
       : ['executor', 'startTime', 'gracefulStop', 'requests', ...names],
   )
   for (const need of needs)
     if (!fields.has(need))
-      wrong(
+      reportField(
         field,
         `the scenario ${name} has no \`${need}\``,
         `${wanted} needs it. For example: ${need}: ${VALUES[need]}`,
@@ -71,7 +71,7 @@ export function readScenario(field: Field, name: string, common: readonly LoadRe
   const own = isTop ? undefined : fields.get('requests')
   const requests = own ? (asItems(own, '[{url: "http://orders:8001/health"}]') ?? []).flatMap(readRequest) : [...common]
   if (requests.length === 0 && field.problems.list.length === 0)
-    wrong(
+    reportField(
       field,
       `the scenario ${name} has no requests`,
       'Say what a virtual user does: requests: [{url: "http://orders:8001/health"}]',
@@ -97,19 +97,19 @@ export function readScenario(field: Field, name: string, common: readonly LoadRe
 
 function executorOf(field: Field): ExecutorName | null {
   const entry = field.value.kind === 'map' ? field.value.entries.get('executor') : undefined
-  const place = entry ? fieldOf(field.key, 'executor', entry, field.problems) : field
+  const place = entry ? createField(field.key, 'executor', entry, field.problems) : field
   const name = entry ? asText(place, 'constant-vus') : ''
   if (name === null || isExecutor(name)) return name
-  const near = nearest(name, Object.keys(EXECUTORS))
-  return wrong(
+  const near = findClosestName(name, Object.keys(EXECUTORS))
+  return reportField(
     place,
     name === '' ? 'a scenario has no `executor`' : `there is no executor "${name}"`,
-    `${near ? `Did you mean ${near}? ` : ''}There are ${listed(Object.keys(EXECUTORS))}.`,
+    `${near ? `Did you mean ${near}? ` : ''}There are ${formatCodeList(Object.keys(EXECUTORS))}.`,
   )
 }
 
 function readExecutor(name: ExecutorName, fields: Map<string, Field>): Executor {
-  const count = (key: string, fallback: number, most = MOST_VUS): number =>
+  const count = (key: string, fallback: number, most = MAX_VUS): number =>
     fields.has(key) ? (asInteger(fields.get(key)!, 0, most) ?? fallback) : fallback
   const time = (key: string, fallback: number): number => readDuration(fields.get(key), fallback)
   const vus = Math.max(1, count('vus', 1))
@@ -119,7 +119,7 @@ function readExecutor(name: ExecutorName, fields: Map<string, Field>): Executor 
       const unit = Math.max(1, time('timeUnit', 1000))
       const allocated = count('preAllocatedVUs', 1)
       const isConstant = name === 'constant-arrival-rate'
-      const start = count(isConstant ? 'rate' : 'startRate', 0, MOST) / unit
+      const start = count(isConstant ? 'rate' : 'startRate', 0, MAX_ITERATIONS) / unit
       const stages = isConstant
         ? [{ target: start, duration: time('duration', 0) }]
         : readStages(fields.get('stages')).map(({ target, duration }) => ({ target: target / unit, duration }))
@@ -138,7 +138,7 @@ function readExecutor(name: ExecutorName, fields: Map<string, Field>): Executor 
       return {
         kind: 'vus',
         start: count('startVUs', 1),
-        stages: readStages(fields.get('stages'), MOST_VUS),
+        stages: readStages(fields.get('stages'), MAX_VUS),
         gracefulRampDown: time('gracefulRampDown', 30_000),
       }
     case 'per-vu-iterations':
@@ -146,18 +146,18 @@ function readExecutor(name: ExecutorName, fields: Map<string, Field>): Executor 
       return {
         kind: 'iterations',
         vus,
-        iterations: count('iterations', 1, MOST),
+        iterations: count('iterations', 1, MAX_ITERATIONS),
         isShared: name === 'shared-iterations',
         maxDuration: time('maxDuration', time('duration', 600_000)),
       }
   }
 }
 
-const readStages = (field: Field | undefined, most = MOST): Stage[] =>
+const readStages = (field: Field | undefined, most = MAX_ITERATIONS): Stage[] =>
   (field ? (asItems(field, VALUES['stages']!) ?? []) : []).map((item) => {
-    const fields = known(item, '{target: 50, duration: 30s}', ['target', 'duration'])
+    const fields = readK6Fields(item, '{target: 50, duration: 30s}', ['target', 'duration'])
     for (const name of ['target', 'duration'])
-      if (!fields.has(name)) wrong(item, `a stage has no \`${name}\``, 'For example: {target: 50, duration: 30s}')
+      if (!fields.has(name)) reportField(item, `a stage has no \`${name}\``, 'For example: {target: 50, duration: 30s}')
     return {
       target: fields.has('target') ? (asInteger(fields.get('target')!, 0, most) ?? 0) : 0,
       duration: readDuration(fields.get('duration'), 0),

@@ -1,6 +1,6 @@
 import { METRICS, type Metric, type Threshold } from '../../contract/k6.ts'
-import { asItems, asText, ownFields, wrong, type Field } from '../yaml/fields.ts'
-import { listed } from '../problems.ts'
+import { asItems, asText, ownFields, reportField, type Field } from '../yaml/fields.ts'
+import { formatCodeList } from '../problems.ts'
 
 const EXAMPLE = '{http_req_duration: ["p(95)<200"]}'
 const CONDITION = /^\s*(count|rate|avg|min|max|med|p\((\d+(?:\.\d+)?)\))\s*(<=|>=|<|>|===?|!=)\s*(\d+(?:\.\d+)?)\s*$/
@@ -12,10 +12,10 @@ export const readThresholds = (field: Field): Threshold[] =>
     const key = one.key.slice(field.key.length + 1)
     const [, metric = '', selector = ''] = /^(\w+)(?:\{(.*)\})?$/.exec(key.trim()) ?? []
     if (!Object.hasOwn(METRICS, metric)) {
-      wrong(
+      reportField(
         one,
         `a lab's k6 has no metric "${key}"`,
-        `There are ${listed(Object.keys(METRICS))}, each also for a part: "http_req_duration{scenario:buyers}".`,
+        `There are ${formatCodeList(Object.keys(METRICS))}, each also for a part: "http_req_duration{scenario:buyers}".`,
       )
       return []
     }
@@ -42,10 +42,10 @@ function readCondition(item: Field, key: string, metric: Metric, tags: Record<st
   if (text !== null && possible.includes(percent === undefined ? aggregate : 'p(95)') && Number(percent ?? 0) <= 100)
     return [{ key, metric, tags, text, aggregate, operator, limit: Number(limit) }]
   if (text !== null)
-    wrong(
+    reportField(
       item,
       `"${text}" is not a threshold for ${metric}`,
-      `Compare one of ${listed(possible)} with a number${METRICS[metric] === 'trend' ? ' of ms' : ''}: "${possible.at(-1)}<${METRICS[metric] === 'rate' ? '0.01' : '200'}"`,
+      `Compare one of ${formatCodeList(possible)} with a number${METRICS[metric] === 'trend' ? ' of ms' : ''}: "${possible.at(-1)}<${METRICS[metric] === 'rate' ? '0.01' : '200'}"`,
     )
   return []
 }

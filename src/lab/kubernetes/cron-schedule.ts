@@ -1,6 +1,6 @@
 import { parseDuration } from '../../lib/go-duration.ts'
-import { instantOf, offsetAt } from '../../lib/time-zone.ts'
-import { MONTHS, nextTime, numbers, WEEKDAYS, type Times } from '../sam/schedule-times.ts'
+import { zonedTimeToUtc, offsetAt } from '../../lib/time-zone.ts'
+import { MONTHS, nextTime, parseCronField, WEEKDAYS, type Times } from '../sam/schedule-times.ts'
 
 /** The `schedule` of a CronJob. Source: https://pkg.go.dev/github.com/robfig/cron/v3, ParseStandard */
 
@@ -37,7 +37,7 @@ export function readSchedule(text: string): Schedule | string {
   const written = (SHORTHANDS.get(text) ?? text).trim().split(/\s+/)
   if (written.length !== 5) return `expected exactly 5 fields, found ${written.length}: [${written.join(' ')}]`
   const fields = written.map((field) => field.toUpperCase().replaceAll('?', '*'))
-  const sets = FIELDS.map(([, least, most, names], i) => numbers(fields[i]!, least, most, names))
+  const sets = FIELDS.map(([, least, most, names], i) => parseCronField(fields[i]!, least, most, names))
   const wrong = FIELDS[sets.indexOf(null)]
   if (wrong) return `${written[sets.indexOf(null)]} is no ${wrong[0]}, which goes from ${wrong[1]} to ${wrong[2]}`
   const [minutes, hours, dates, months, ofWeek] = sets as Set<number>[]
@@ -56,7 +56,7 @@ export function nextRun(schedule: Schedule, after: number, zone = 'UTC'): number
     if (zone === 'UTC' || 'every' in times) return onClock(times, after)
     for (let clock = after + offsetAt(after, zone); (clock = onClock(times, clock)) < Infinity;) {
       // The clocks may skip this time, or show it twice.
-      const at = [instantOf(clock, zone), clock - offsetAt(after, zone)].find(
+      const at = [zonedTimeToUtc(clock, zone), clock - offsetAt(after, zone)].find(
         (one) => one > after && one + offsetAt(one, zone) === clock,
       )
       if (at !== undefined) return at

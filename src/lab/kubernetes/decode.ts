@@ -1,7 +1,7 @@
 import { parseQuantity } from '../../contract/kubernetes.ts'
 import { isRecord } from '../../lib/is-record.ts'
-import { listed, nearest } from '../problems.ts'
-import { fieldIn } from './documents.ts'
+import { formatCodeList, findClosestName } from '../problems.ts'
+import { joinFieldPath } from './documents.ts'
 import type { Primitive, Shape, Struct } from './shapes.ts'
 
 /** Something wrong with a field, and the way out. */
@@ -61,7 +61,7 @@ function decodeValue(value: unknown, shape: Shape, at: Position, found: Decoded)
     decodeValue(one ?? zeroOf(inner), inner, { ...at, field }, found)
   if ('list' in shape && Array.isArray(value)) return value.map((one, i) => item(one, `${at.field}[${i}]`))
   if ('map' in shape && isRecord(value))
-    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, item(one, fieldIn(at.field, key))]))
+    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, item(one, joinFieldPath(at.field, key))]))
   return mismatch(value, shape, at, found)
 }
 
@@ -75,12 +75,12 @@ function decodeStruct(
   found: Decoded,
 ): object {
   const entries = Object.entries(value).flatMap(([name, one]) => {
-    const field = fieldIn(at.field, name)
+    const field = joinFieldPath(at.field, name)
     if (!Object.hasOwn(fields, name)) {
       found.malformed.push({ field, message: `unknown field "${field}"`, help: unknownFieldHelp(name, fields) })
       return []
     }
-    const decoded = decodeValue(one, fields[name]!, { field, owner: struct, path: fieldIn(at.path, name) }, found)
+    const decoded = decodeValue(one, fields[name]!, { field, owner: struct, path: joinFieldPath(at.path, name) }, found)
     return decoded === undefined ? [] : [[name, decoded] as const]
   })
   return Object.fromEntries(entries)
@@ -88,13 +88,13 @@ function decodeStruct(
 
 function unknownFieldHelp(name: string, fields: Record<string, Shape>): string {
   const names = Object.keys(fields)
-  const near = names.find((one) => one.toLowerCase() === name.toLowerCase()) ?? nearest(name, names)
+  const near = names.find((one) => one.toLowerCase() === name.toLowerCase()) ?? findClosestName(name, names)
   if (near) return `Did you mean \`${near}\`?`
   const supported = names.filter((one) => {
     const shape = fields[one]!
     return typeof shape === 'string' || 'struct' in shape || 'list' in shape || 'map' in shape
   })
-  return `Check its spelling and its indentation. Supported here: ${listed(supported)}.`
+  return `Check its spelling and its indentation. Supported here: ${formatCodeList(supported)}.`
 }
 
 const isInteger = (value: unknown, bits: number): boolean =>

@@ -82,7 +82,7 @@ interface Walk {
   mark(field: string, node: unknown): void
 }
 
-export const fieldIn = (parent: string, name: string): string => (parent === '' ? name : `${parent}.${name}`)
+export const joinFieldPath = (parent: string, name: string): string => (parent === '' ? name : `${parent}.${name}`)
 
 function valueOf(node: unknown, field: string, walk: Walk): unknown {
   walk.mark(field, node)
@@ -98,8 +98,8 @@ function valueOf(node: unknown, field: string, walk: Walk): unknown {
       continue
     }
     const name = String(isScalar(key) ? scalarOf(key) : key)
-    walk.mark(fieldIn(field, name), key)
-    own.push([name, valueOf(value, fieldIn(field, name), walk)])
+    walk.mark(joinFieldPath(field, name), key)
+    own.push([name, valueOf(value, joinFieldPath(field, name), walk)])
   }
   const inherited = merged.flatMap((value) => valueOf(value, field, walk)).reverse()
   return Object.fromEntries([...inherited.flatMap((map) => Object.entries(map ?? {})), ...own])
@@ -117,10 +117,13 @@ function scalarOf({ value, type, source = '', tag }: Scalar): unknown {
 }
 
 /** The items of a List, or else the document itself. */
-export function itemsOf(document: ManifestDocument): ManifestDocument[] {
+export function expandListDocument(document: ManifestDocument): ManifestDocument[] {
   const { value, lineOf } = document
   if (!isRecord(value) || !String(value['kind']).endsWith('List') || !Array.isArray(value['items'])) return [document]
   return value['items'].flatMap((item: unknown, i) =>
-    itemsOf({ value: item, lineOf: (field) => lineOf(field === '' ? `items[${i}]` : fieldIn(`items[${i}]`, field)) }),
+    expandListDocument({
+      value: item,
+      lineOf: (field) => lineOf(field === '' ? `items[${i}]` : joinFieldPath(`items[${i}]`, field)),
+    }),
   )
 }

@@ -1,14 +1,14 @@
 import { CLUSTER_FILE, hasWorkload, isManifest } from '../../contract/cluster-files.ts'
-import { textOf } from '../../contract/files.ts'
+import { getFileText } from '../../contract/files.ts'
 import type { LabCluster } from '../../contract/lab.ts'
 import { LIMITS } from '../../contract/limits.ts'
-import { has, type LabFiles } from '../compose/compose-files.ts'
-import { folderOf, resolvePath } from '../paths.ts'
-import { problemsIn, type Problems } from '../problems.ts'
+import { hasLabFile, type LabFiles } from '../compose/compose-files.ts'
+import { getParentFolder, resolvePath } from '../paths.ts'
+import { createProblems, type Problems } from '../problems.ts'
 import { readText } from '../read-text.ts'
 import { lastPart } from './image-folders.ts'
 import { kustomize } from './kustomize/build.ts'
-import { isKustomization, kustomizationIn } from './kustomize/kustomization.ts'
+import { isKustomization, findKustomizationFile } from './kustomize/kustomization.ts'
 import { withOverlays } from './kustomize/overlays.ts'
 import { manifestsAt } from './manifests.ts'
 
@@ -17,13 +17,15 @@ type Start = Pick<LabCluster, 'manifests' | 'kustomized' | 'maxPods'> & { compos
 const MAX_PODS = /^max-pods *[:=] */
 
 /** What a cluster starts with: manifests in the order in which they are applied, and perhaps a Compose file. */
-export function firstManifests(files: LabFiles, problems: Problems): Start {
+export function findInitialManifests(files: LabFiles, problems: Problems): Start {
   const lines = (readText(files, CLUSTER_FILE, problems) ?? '').split('\n').map((text, i) => ({
     path: text.replace(/(^|\s)#.*/, '').trim(),
     line: i + 1,
   }))
   const named = lines.filter(({ path }) => path !== '')
-  const compose = named.find(({ path }) => /^(docker-)?compose.*\.ya?ml$/.test(lastPart(path)) && has(files, path))
+  const compose = named.find(
+    ({ path }) => /^(docker-)?compose.*\.ya?ml$/.test(lastPart(path)) && hasLabFile(files, path),
+  )
   const limit = named.find(({ path }) => MAX_PODS.test(path))
   const places = named.filter((one) => one !== compose && one !== limit)
   for (const { path, line } of places)
@@ -53,10 +55,10 @@ function maxPodsIn({ path: text, line }: { path: string; line: number }, problem
 function foldersWithManifests(files: LabFiles): string[] {
   const paths = Object.keys(files).sort()
   const runs = (folder: string): boolean =>
-    paths.some((path) => folderOf(path) === folder && hasWorkload(path, files[path]))
+    paths.some((path) => getParentFolder(path) === folder && hasWorkload(path, files[path]))
   if (runs('k8s') || runs('')) return ['', 'k8s']
-  const charts = chartTemplatesIn(files)
-  const all = [...new Set(paths.filter((path) => isManifest(path, files[path])).map(folderOf))]
+  const charts = findHelmTemplateFolders(files)
+  const all = [...new Set(paths.filter((path) => isManifest(path, files[path])).map(getParentFolder))]
   const plain = all.filter(
     (folder) => !/(^|\/)(overlays|\.github)(\/|$)/.test(folder) && !charts.some((chart) => folder.startsWith(chart)),
   )
@@ -68,21 +70,21 @@ function foldersWithManifests(files: LabFiles): string[] {
 }
 
 /** The folders with the templates of Helm charts. */
-export const chartTemplatesIn = (files: LabFiles): string[] =>
+export const findHelmTemplateFolders = (files: LabFiles): string[] =>
   Object.keys(files)
     .filter((path) => lastPart(path) === 'Chart.yaml')
-    .map((path) => resolvePath(folderOf(path), 'templates')!)
+    .map((path) => resolvePath(getParentFolder(path), 'templates')!)
 
 const FIRST_STAGE = /(^|\/)(dev|development|local|base)(\/|$)/
 const LATER_STAGE = /(^|\/)(prod|production|staging|stage|qa|test|uat)(\/|$)/
 
 function manifestsIn(files: LabFiles, path: string): string[] {
   const found = manifestsAt(files, path)
-  const kustomization = kustomizationIn(files, resolvePath('', path) ?? path)
+  const kustomization = findKustomizationFile(files, resolvePath('', path) ?? path)
   if (kustomization !== undefined) return [kustomization]
   // Other YAML and JSON files lie at the top of a project, and beside a program. Those of Skaffold look like manifests.
-  const isDedicated = has(files, path) || /(^|\/)(k8s|kubernetes|manifests)\/?$/.test(path)
-  const isForTool = (file: string): boolean => /^kind: *Config\b/m.test(textOf(files, file) ?? '')
+  const isDedicated = hasLabFile(files, path) || /(^|\/)(k8s|kubernetes|manifests)\/?$/.test(path)
+  const isForTool = (file: string): boolean => /^kind: *Config\b/m.test(getFileText(files, file) ?? '')
   return isDedicated ? found : found.filter((file) => isManifest(file, files[file]) && !isForTool(file))
 }
 
@@ -91,10 +93,10 @@ function unpacked(files: LabFiles, paths: string[]): Pick<Start, 'manifests' | '
   const kustomized: Record<string, string[]> = {}
   const manifests = paths.flatMap((path) => {
     if (!isKustomization(path)) return [path]
-    const problems = problemsIn(path)
+    const problems = createProblems(path)
     const { sources, isPlain } = kustomize(files, path, problems)
     if (isPlain && problems.list.length === 0) return [...sources].filter((source) => !isKustomization(source))
-    kustomized[folderOf(path) || '.'] = [...sources]
+    kustomized[getParentFolder(path) || '.'] = [...sources]
     return [path]
   })
   return { manifests: [...new Set(manifests)], ...(Object.keys(kustomized).length > 0 && { kustomized }) }

@@ -1,12 +1,12 @@
-import { textOf } from '../../contract/files.ts'
+import { getFileText } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
 import { isRecord } from '../../lib/is-record.ts'
-import { has, type LabFiles } from '../compose/compose-files.ts'
-import { dockerfileIn } from '../dockerfile/build.ts'
+import { hasLabFile, type LabFiles } from '../compose/compose-files.ts'
+import { resolveDockerfileName } from '../dockerfile/build.ts'
 import { readDockerfile } from '../dockerfile/dockerfile.ts'
 import { imageProblem } from '../images/supported.ts'
-import { folderOf, resolvePath } from '../paths.ts'
-import { problemsIn } from '../problems.ts'
+import { getParentFolder, resolvePath } from '../paths.ts'
+import { createProblems } from '../problems.ts'
 import { parseYaml, plainValue } from '../yaml/parse.ts'
 
 /** Finds the folder that an image is built from. */
@@ -24,8 +24,8 @@ export function imageFolders(files: LabFiles): string[] {
   const paths = Object.keys(files).sort((a, b) => a.split('/').length - b.split('/').length || (a < b ? -1 : 1))
   const built = paths
     .filter((path) => /^[Dd]ockerfile$/.test(lastPart(path)))
-    .map(folderOf)
-    .map((folder) => (isApart(files, folder) ? folderOf(folder) : folder))
+    .map(getParentFolder)
+    .map((folder) => (isApart(files, folder) ? getParentFolder(folder) : folder))
   const plain = paths.filter((path) => path.includes('/') && path.endsWith('.py')).map((path) => path.split('/')[0]!)
   return [...new Set([...built, ...plain])]
 }
@@ -36,18 +36,20 @@ const isApart = (files: LabFiles, folder: string): boolean =>
   !Object.keys(files).some((path) => path.startsWith(`${folder}/`) && path.endsWith('.py'))
 
 /** The path of a folder's Dockerfile within the folder; undefined if it has none. */
-export const dockerfileOf = (files: LabFiles, folder: string): string | undefined =>
-  [dockerfileIn(files, folder), 'docker/Dockerfile'].find((name) => has(files, resolvePath(folder, name) ?? ''))
+export const findFolderDockerfile = (files: LabFiles, folder: string): string | undefined =>
+  [resolveDockerfileName(files, folder), 'docker/Dockerfile'].find((name) =>
+    hasLabFile(files, resolvePath(folder, name) ?? ''),
+  )
 
 /** The image that a folder's own is based on; '' if that is unknown. */
-export function baseOf(files: LabFiles, folder: string): string {
-  const text = textOf(files, resolvePath(folder, dockerfileOf(files, folder) ?? 'Dockerfile') ?? '') ?? ''
-  return readDockerfile(text, folder, { args: {}, target: undefined }, problemsIn(''))?.base ?? ''
+export function readBaseImage(files: LabFiles, folder: string): string {
+  const text = getFileText(files, resolvePath(folder, findFolderDockerfile(files, folder) ?? 'Dockerfile') ?? '') ?? ''
+  return readDockerfile(text, folder, { args: {}, target: undefined }, createProblems(''))?.base ?? ''
 }
 
 /** The folder that skaffold.yaml gives for an image. Source: https://skaffold.dev/docs/references/yaml/ */
 function skaffoldContext(files: LabFiles, name: string): string | null {
-  const config = plainValue(parseYaml(textOf(files, 'skaffold.yaml') ?? ''))
+  const config = plainValue(parseYaml(getFileText(files, 'skaffold.yaml') ?? ''))
   const artifacts = isRecord(config) && isRecord(config['build']) ? [config['build']['artifacts']].flat() : []
   const artifact = artifacts.filter(isRecord).find(({ image }) => nameAndTag(String(image)).name === name)
   return artifact ? resolvePath('', String(artifact['context'] ?? '.')) : null
@@ -64,11 +66,11 @@ export function folderOfImage(files: LabFiles, image: string): string | undefine
   const named = (wanted: string): string | undefined => folders.find((folder) => lastPart(folder) === wanted)
   const isEnd = (folder: string): boolean =>
     name.replaceAll('_', '-').endsWith(`-${lastPart(folder).replaceAll('_', '-')}`) &&
-    dockerfileOf(files, folder) !== undefined
+    findFolderDockerfile(files, folder) !== undefined
   const declared = skaffoldContext(files, name)
   return named(`${name}-${tag}`) ?? named(name) ?? folders.find((folder) => folder === declared) ?? folders.find(isEnd)
 }
 
 /** `images` knows the folders that were guessed at the start. */
-export const contextOf = (files: LabFiles, images: readonly LabService[], image: string): string | undefined =>
+export const findBuildContext = (files: LabFiles, images: readonly LabService[], image: string): string | undefined =>
   folderOfImage(files, image) ?? images.find((one) => one.image === nameAndTag(image).name)?.context

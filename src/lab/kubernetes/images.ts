@@ -3,9 +3,9 @@ import type { LabService } from '../../contract/lab.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { readService } from '../compose/service.ts'
 import { imageProblem, SANDBOX_PYTHON, serverImage } from '../images/supported.ts'
-import { listed, nearest, problemsIn, type Problems, type Source } from '../problems.ts'
+import { formatCodeList, findClosestName, createProblems, type Problems, type Source } from '../problems.ts'
 import type { Tree } from '../yaml/tree.ts'
-import { contextOf, dockerfileOf, imageFolders, lastPart, nameAndTag } from './image-folders.ts'
+import { findBuildContext, findFolderDockerfile, imageFolders, lastPart, nameAndTag } from './image-folders.ts'
 
 /** Images that projects use for their shell, mostly in init containers. */
 const SHELLS = /^(busybox|alpine|curl|bash|debian|ubuntu)$/
@@ -25,14 +25,16 @@ export function pullProblem(
   container: Container,
 ): { message: string; help: string } | null {
   const { image } = container
-  if (contextOf(files, images, image) !== undefined || isShell(container)) return null
+  if (findBuildContext(files, images, image) !== undefined || isShell(container)) return null
   const problem = imageProblem(image)
   if (problem === null) return null
   if (problem.isOther) return { message: problem.message, help: withoutCompose(problem.help) }
   const { name } = nameAndTag(image)
-  const built = imageFolders(files).filter((folder) => folder !== '' && dockerfileOf(files, folder) !== undefined)
-  const near = nearest(name, built.map(lastPart))
-  const known = built.length > 0 ? ` The folders with a Dockerfile: ${listed(built)}.` : ''
+  const built = imageFolders(files).filter(
+    (folder) => folder !== '' && findFolderDockerfile(files, folder) !== undefined,
+  )
+  const near = findClosestName(name, built.map(lastPart))
+  const known = built.length > 0 ? ` The folders with a Dockerfile: ${formatCodeList(built)}.` : ''
   return {
     message: `there is no folder ${name}/ to build the image ${image} from`,
     help: near
@@ -64,7 +66,7 @@ function treeOf(value: unknown, at: At): Tree {
 
 const buildOf = (files: LabFiles, folder: string): object => ({
   context: `./${folder}`,
-  dockerfile: dockerfileOf(files, folder),
+  dockerfile: findFolderDockerfile(files, folder),
 })
 
 /** The keys of a Compose service that say what runs. Kubernetes' `command` is Docker's entry point. */
@@ -88,7 +90,7 @@ export function readContainer(
   problems: Problems,
   line = 1,
 ): LabService {
-  const context = contextOf(files, images, container.image)
+  const context = findBuildContext(files, images, container.image)
   const {
     packages,
     pins,
@@ -123,7 +125,7 @@ function readAsService(files: LabFiles, name: string, problems: Problems, line: 
 /** The image of a folder, for its packages. Its problems count only once a container uses it. */
 export function readImage(files: LabFiles, folder: string, name = lastPart(folder)): LabService {
   return {
-    ...readAsService(files, name, problemsIn(''), 1, { build: buildOf(files, folder), image: name }),
+    ...readAsService(files, name, createProblems(''), 1, { build: buildOf(files, folder), image: name }),
     replicas: 0,
   }
 }
@@ -138,7 +140,7 @@ export function containerService(
 ): { service: LabService } | { error: string } {
   const pull = pullProblem(files, images, container)
   if (pull) return { error: `${pull.message}. ${pull.help}` }
-  const problems = problemsIn('')
+  const problems = createProblems('')
   const service = readContainer(files, images, workload, container, environment, problems)
   const unbuilt = problems.list.find(({ file }) => /(^|\/)[Dd]ockerfile$/.test(file))
   if (unbuilt) return { error: `${unbuilt.file}:${unbuilt.line}: ${unbuilt.message}. ${unbuilt.help}` }
@@ -152,7 +154,7 @@ export function commandProblem(
 ): { message: string; help: string } | null {
   if (command.length > 0 || broker) return null
   const way =
-    dockerfileOf(files, context) === undefined
+    findFolderDockerfile(files, context) === undefined
       ? `Write ${context === '' ? '' : `${context}/`}Dockerfile with a CMD`
       : 'Add a CMD to its Dockerfile'
   return { message: `the image ${image} has no command`, help: `${way}, or give the container a \`command\`.` }

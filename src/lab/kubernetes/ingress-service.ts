@@ -1,6 +1,6 @@
 import type { LabService } from '../../contract/lab.ts'
 import { INGRESS_IMAGE } from '../nginx/image.ts'
-import { INGRESS_VOLUME, routesIn, servicePortOf } from './ingress.ts'
+import { INGRESS_VOLUME, listIngressRoutes, resolveServicePort } from './ingress.ts'
 import type { ReadObject } from './manifests.ts'
 
 /** The Ingress controller, which runs beside the cluster if its first manifests have an Ingress. */
@@ -14,12 +14,12 @@ export function ingressController(
   if (ingresses.length === 0) return []
   for (const { object, file, lineOf } of ingresses) {
     const fallback = object.spec.defaultBackend
-    const backends = routesIn(object).map(({ field, backend }) => ({ field: `${field}.backend`, backend }))
+    const backends = listIngressRoutes(object).map(({ field, backend }) => ({ field: `${field}.backend`, backend }))
     for (const { field, backend } of [
       ...backends,
       ...(fallback ? [{ field: 'spec.defaultBackend', backend: fallback }] : []),
     ])
-      if (servicePortOf(backend, all) === undefined)
+      if (resolveServicePort(backend, all) === undefined)
         notes.add(
           `${file}:${lineOf(field)}: there is no Service \`${backend.service.name}\` with the port ${backend.service.port.name ?? backend.service.port.number}, so these requests get 503. Correct the name or the port`,
         )
@@ -36,7 +36,7 @@ export function ingressController(
     notes.add(
       `${ingresses[0]!.file}:${ingresses[0]!.line}: port 80 of localhost is taken, so reach this Ingress at http://${name}/`,
     )
-  const hosts = ingresses.flatMap(({ object }) => routesIn(object).map(({ host }) => host))
+  const hosts = ingresses.flatMap(({ object }) => listIngressRoutes(object).map(({ host }) => host))
   return [
     {
       name,

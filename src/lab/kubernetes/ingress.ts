@@ -30,16 +30,16 @@ const ANNOTATIONS = {
 export type Annotation = keyof typeof ANNOTATIONS
 
 /** As the real controller does, it takes the default in place of an invalid value. */
-export function annotationOf({ metadata }: Ingress, name: Annotation): string {
+export function readIngressAnnotation({ metadata }: Ingress, name: Annotation): string {
   const value = metadata.annotations?.[PREFIX + name] ?? ''
   return ANNOTATIONS[name].valid.test(value) ? value : ANNOTATIONS[name].otherwise
 }
 
 export const rewrites = (ingress: Ingress, path: string): boolean =>
-  !['', path].includes(annotationOf(ingress, 'rewrite-target'))
+  !['', path].includes(readIngressAnnotation(ingress, 'rewrite-target'))
 
 export const isPattern = (ingress: Ingress, path: string): boolean =>
-  annotationOf(ingress, 'use-regex') === 'true' || rewrites(ingress, path)
+  readIngressAnnotation(ingress, 'use-regex') === 'true' || rewrites(ingress, path)
 
 /** Annotations that ask for what a lab does anyway, or that only tune a real machine. */
 const MOOT =
@@ -56,7 +56,7 @@ export function ingressNotes(ingress: Ingress): [field: string, note: string][] 
       : `\`${key}\` has no effect in a lab. docs/projects/NGINX.md lists the annotations that it reads`
     return [[`metadata.annotations.${key}`, note]]
   })
-  const patterns = routesIn(ingress).flatMap(({ field, path }): [string, string][] => {
+  const patterns = listIngressRoutes(ingress).flatMap(({ field, path }): [string, string][] => {
     const problem = isPattern(ingress, path) && patternProblem(path)
     return problem
       ? [[`${field}.path`, `${path} never matches in a lab (${problem}). Write it without lookarounds`]]
@@ -74,7 +74,7 @@ export interface IngressRoute {
   backend: IngressBackend
 }
 
-export const routesIn = ({ spec }: Ingress): IngressRoute[] =>
+export const listIngressRoutes = ({ spec }: Ingress): IngressRoute[] =>
   (spec.rules ?? []).flatMap(({ host = '', http }, i) =>
     (http?.paths ?? []).map(({ path, pathType, backend }, j) => ({
       field: `spec.rules[${i}].http.paths[${j}]`,
@@ -86,7 +86,7 @@ export const routesIn = ({ spec }: Ingress): IngressRoute[] =>
   )
 
 /** The port of the Service that a backend names; undefined if there is none. */
-export function servicePortOf({ service }: IngressBackend, objects: readonly KubeObject[]): number | undefined {
+export function resolveServicePort({ service }: IngressBackend, objects: readonly KubeObject[]): number | undefined {
   const found = objects.find(({ kind, metadata }) => kind === 'Service' && metadata.name === service.name)
   if (found?.kind !== 'Service') return undefined
   const { name, number } = service.port

@@ -30,7 +30,7 @@ function isEqual(a: unknown, b: unknown): boolean {
 }
 
 /** Copies of copies double an object's size with each operation. */
-const LARGEST_COPY = 20_000
+const MAX_COPY_LENGTH = 20_000
 
 function applyOperation(object: unknown, operation: unknown): unknown {
   const { op, path, from, value = null } = isRecord(operation) ? operation : ({} as Record<string, unknown>)
@@ -43,8 +43,8 @@ function applyOperation(object: unknown, operation: unknown): unknown {
   if (op !== 'move' && op !== 'copy') return edited(object, op, path, value)
   const taken = isPointer(from) ? valueAt(object, from) : undefined
   if (taken === undefined) throw new PatchError(`the patch cannot ${op} from ${String(from)}: there is nothing`)
-  if (op === 'copy' && JSON.stringify(taken).length > LARGEST_COPY)
-    throw new PatchError(`the patch cannot copy ${String(from)}: it is longer than ${LARGEST_COPY} characters`)
+  if (op === 'copy' && JSON.stringify(taken).length > MAX_COPY_LENGTH)
+    throw new PatchError(`the patch cannot copy ${String(from)}: it is longer than ${MAX_COPY_LENGTH} characters`)
   return edited(op === 'move' ? edited(object, 'remove', from as string, null) : object, 'add', path, taken)
 }
 

@@ -1,4 +1,4 @@
-import { listed, nearest } from '../problems.ts'
+import { formatCodeList, findClosestName } from '../problems.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import type { Finding } from './decode.ts'
 import { SCHEMAS } from './schema.ts'
@@ -23,7 +23,7 @@ const WITHOUT_EFFECT: [kinds: string, because: string][] = [
 const BUILT_IN = /^(v\d\w*|(apps|batch|autoscaling|extensions|policy)(\/.*)?|[^./]*(\/.*)?)$/i
 
 /** What a document is: something to read with this schema, something to name in a note, or a problem. */
-export function kindOf(value: unknown): { schema: Struct } | { note: string } | { problem: Finding } {
+export function classifyDocument(value: unknown): { schema: Struct } | { note: string } | { problem: Finding } {
   const refuse = (field: string, message: string, help: string) => ({ problem: { field, message, help } })
   const { kind, apiVersion } = isRecord(value) ? value : ({} as Record<string, unknown>)
   if (!kind || !apiVersion || typeof kind !== 'string' || typeof apiVersion !== 'string') {
@@ -52,8 +52,12 @@ export function kindOf(value: unknown): { schema: Struct } | { note: string } | 
   if (kind === 'ReplicationController' || kind === 'PodTemplate')
     return refuse('kind', `a lab does not support the kind ${kind}`, 'Write a Deployment instead.')
   const names = [...Object.keys(SCHEMAS), ...WITHOUT_EFFECT.flatMap(([kinds]) => kinds.split(' '))]
-  const near = names.find((name) => name.toLowerCase() === kind.toLowerCase()) ?? nearest(kind, names)
-  return refuse('kind', unknown, near ? `Did you mean \`${near}\`?` : `A lab runs ${listed(Object.keys(SCHEMAS))}.`)
+  const near = names.find((name) => name.toLowerCase() === kind.toLowerCase()) ?? findClosestName(kind, names)
+  return refuse(
+    'kind',
+    unknown,
+    near ? `Did you mean \`${near}\`?` : `A lab runs ${formatCodeList(Object.keys(SCHEMAS))}.`,
+  )
 }
 
 const bracketed = (parts: string[]): string => (parts.length === 1 ? parts[0]! : `[${parts.join(', ')}]`)

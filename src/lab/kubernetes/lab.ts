@@ -1,28 +1,28 @@
 import { CLUSTER_FILE } from '../../contract/cluster-files.ts'
 import type { KubeObject } from '../../contract/kubernetes.ts'
 import type { Lab, LabCluster, LabService } from '../../contract/lab.ts'
-import { has, type LabFiles } from '../compose/compose-files.ts'
-import { problemsIn, type Problems } from '../problems.ts'
+import { hasLabFile, type LabFiles } from '../compose/compose-files.ts'
+import { createProblems, type Problems } from '../problems.ts'
 import { describeModels, readServices, type LabReading } from '../read-services.ts'
-import { firstManifests } from './first-manifests.ts'
+import { findInitialManifests } from './first-manifests.ts'
 import { ingressController } from './ingress-service.ts'
 import { readManifests, type ReadObject } from './manifests.ts'
 import { noteNginxPods } from './nginx-config-maps.ts'
 import { isSelected } from './pods.ts'
-import { imagesOf, scheduledWorkloadOf, workloadOf } from './workloads.ts'
+import { readWorkloadImages, readCronJobService, readWorkloadService } from './workloads.ts'
 
 /** Reads as much of a project with a cluster as its problems allow. */
 export function readCluster(files: LabFiles): LabReading {
-  const problems = problemsIn(CLUSTER_FILE)
-  const { manifests, compose, ...settings } = firstManifests(files, problems)
+  const problems = createProblems(CLUSTER_FILE)
+  const { manifests, compose, ...settings } = findInitialManifests(files, problems)
   const read = readManifests(files, manifests)
   problems.list.push(...read.problems)
   const objects = withoutRepeated(read.objects, problems)
-  const images = imagesOf(files, objects, problems)
+  const images = readWorkloadImages(files, objects, problems)
   const all = objects.map(({ object }) => object)
   const workloads = objects.flatMap((one) => {
-    if (one.object.kind !== 'CronJob') return workloadOf(files, images, one, all, problems) ?? []
-    const service = scheduledWorkloadOf(files, images, one, all, problems)
+    if (one.object.kind !== 'CronJob') return readWorkloadService(files, images, one, all, problems) ?? []
+    const service = readCronJobService(files, images, one, all, problems)
     // Its pods count as those of a workload with the same name.
     return service && !all.some(({ kind, metadata }) => RUNS.includes(kind) && metadata.name === service.name)
       ? service
@@ -35,7 +35,7 @@ export function readCluster(files: LabFiles): LabReading {
     ...all.flatMap((one) => (one.kind === 'Service' ? [one.metadata.name] : [])),
   ]
   const services = [...withoutReplaced(beside?.lab?.services ?? [], names), ...workloads]
-  if (services.length === 0 && problems.list.length === 0 && !has(files, CLUSTER_FILE))
+  if (services.length === 0 && problems.list.length === 0 && !hasLabFile(files, CLUSTER_FILE))
     problems
       .within(manifests[0] ?? 'k8s')
       .add(

@@ -1,20 +1,20 @@
 import type { KubeObject } from '../../contract/kubernetes.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
-import { folderOf, resolvePath } from '../paths.ts'
-import { problemsIn, type Problems } from '../problems.ts'
+import { getParentFolder, resolvePath } from '../paths.ts'
+import { createProblems, type Problems } from '../problems.ts'
 import { readText } from '../read-text.ts'
 import { unreadNotes } from '../yaml/unread.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { decode, type Finding } from './decode.ts'
 import { withDefaults } from './defaults.ts'
-import { itemsOf, readDocuments, type ManifestDocument } from './documents.ts'
+import { expandListDocument, readDocuments, type ManifestDocument } from './documents.ts'
 import { ingressNotes } from './ingress.ts'
-import { kindOf } from './kinds.ts'
+import { classifyDocument } from './kinds.ts'
 import { kustomize } from './kustomize/build.ts'
 import { isKustomization } from './kustomize/kustomization.ts'
 import { runsNginx } from './nginx-pods.ts'
-import { omissionOf, unsupportedIn, withoutEffectIn } from './unsupported.ts'
+import { explainOmittedWorkload, findUnsupportedFields, findNoEffectFields } from './unsupported.ts'
 import { invalidMessage, validate } from './validation.ts'
 
 export interface ReadObject {
@@ -42,7 +42,7 @@ export function manifestsAt(files: LabFiles, fileOrFolder: string): string[] {
   if (path === null) return []
   if (Object.hasOwn(files, path)) return [path]
   return Object.keys(files)
-    .filter((file) => folderOf(file) === path && /\.(ya?ml|json)$/.test(file))
+    .filter((file) => getParentFolder(file) === path && /\.(ya?ml|json)$/.test(file))
     .sort()
 }
 
@@ -53,11 +53,11 @@ export function manifestsAt(files: LabFiles, fileOrFolder: string): string[] {
 export function readManifests(files: LabFiles, paths: readonly string[], kustomizes = true): Manifests {
   const read: Manifests = { objects: [], omitted: [], problems: [], notes: [] }
   for (const path of paths) {
-    const problems = problemsIn(path, read.problems)
+    const problems = createProblems(path, read.problems)
     const documents =
       kustomizes && isKustomization(path)
         ? kustomized(files, path, problems)
-        : readDocuments(readText(files, path, problems) ?? '', problems).flatMap(itemsOf)
+        : readDocuments(readText(files, path, problems) ?? '', problems).flatMap(expandListDocument)
     for (const document of documents) {
       const object = readObject({ file: path, ...document }, files, problems, read.omitted)
       if (object) read.objects.push(object)
@@ -69,7 +69,7 @@ export function readManifests(files: LabFiles, paths: readonly string[], kustomi
 
 /** Nothing, if it fails: objects that lack a patch would only add misleading problems. */
 function kustomized(files: LabFiles, path: string, problems: Problems): ManifestDocument[] {
-  const own = problemsIn(path)
+  const own = createProblems(path)
   const { documents } = kustomize(files, path, own)
   for (const one of own.list) problems.within(one.file).add(one, one.key, one.message, one.help)
   for (const note of own.notes) problems.notes.add(note)
@@ -95,7 +95,7 @@ function readObject(
     }
     return null
   }
-  const kind = kindOf(value)
+  const kind = classifyDocument(value)
   if ('note' in kind) return note('kind', kind.note)
   if ('problem' in kind) return refuse([kind.problem])
   const decoded = decode(value, kind.schema)
@@ -108,14 +108,14 @@ function readObject(
     help: error.help ?? 'Correct this field: a real cluster refuses it too.',
   }))
   if (errors.length > 0) return refuse([...errors, ...decoded.unsupported])
-  const isWhole = decoded.unsupported.length === 0 && unsupportedIn(object).length === 0
-  const omission = isWhole && runsNginx(files, object) ? null : omissionOf(files, object)
+  const isWhole = decoded.unsupported.length === 0 && findUnsupportedFields(object).length === 0
+  const omission = isWhole && runsNginx(files, object) ? null : explainOmittedWorkload(files, object)
   if (omission) {
     omitted.push(object)
     return note('', omission)
   }
   const unsupported = [...decoded.unsupported]
-  if (unsupported.length === 0) unsupported.push(...unsupportedIn(object))
+  if (unsupported.length === 0) unsupported.push(...findUnsupportedFields(object))
   // The rest of a project is of use without its nightly backup.
   if (object.kind === 'CronJob' && unsupported[0]) {
     const { field, message, help } = unsupported[0]
@@ -124,7 +124,7 @@ function readObject(
   }
   if (unsupported.length > 0) return refuse(unsupported)
   if (object.kind === 'Ingress') for (const [field, text] of ingressNotes(object)) note(field, text)
-  for (const key of [...decoded.withoutEffect, ...withoutEffectIn(object)])
+  for (const key of [...decoded.withoutEffect, ...findNoEffectFields(object)])
     problems.uses.set(`${file}:${lineOf(key)}:${key}`, { ...placeOf(key), key, isAccepted: true, isRead: false })
   return { object, file, line: lineOf(''), given, lineOf }
 }

@@ -113,25 +113,25 @@ export const portName: Format = (text) =>
     /^-|-$/.test(text) && 'must not begin or end with a hyphen',
   ].filter((detail) => detail !== false)
 
-export const formatted = (field: string, text: string | undefined, check: Format): FieldError[] =>
+export const validateFormat = (field: string, text: string | undefined, check: Format): FieldError[] =>
   check(text ?? '').flatMap((detail) => invalid(field, text ?? '', detail))
 
-export const requiredName = (field: string, text: string | undefined, check: Format): FieldError[] =>
-  text ? formatted(field, text, check) : required(field)
+export const validateRequiredName = (field: string, text: string | undefined, check: Format): FieldError[] =>
+  text ? validateFormat(field, text, check) : required(field)
 
 export const validatePort = (field: string, port: IntOrString): FieldError[] =>
   typeof port === 'string'
-    ? formatted(field, port, portName)
+    ? validateFormat(field, port, portName)
     : when(port < 1 || port > 65535, invalid(field, port, 'must be between 1 and 65535, inclusive'))
 
 export const validateLabels = (field: string, labels: Labels = {}): FieldError[] =>
   Object.entries(labels).flatMap(([key, value]) => [
-    ...formatted(field, key, qualifiedName),
-    ...formatted(field, value, labelValue),
+    ...validateFormat(field, key, qualifiedName),
+    ...validateFormat(field, value, labelValue),
   ])
 
 export const validateAnnotations = (field: string, annotations: Labels = {}): FieldError[] =>
-  Object.keys(annotations).flatMap((key) => formatted(field, key, (text) => qualifiedName(text.toLowerCase())))
+  Object.keys(annotations).flatMap((key) => validateFormat(field, key, (text) => qualifiedName(text.toLowerCase())))
 
 export const validateSelector = (field: string, { matchLabels, matchExpressions }: LabelSelector): FieldError[] => [
   ...validateLabels(`${field}.matchLabels`, matchLabels),
@@ -144,7 +144,7 @@ export const validateSelector = (field: string, { matchLabels, matchExpressions 
             forbidden(`${at}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"),
           )
         : invalid(`${at}.operator`, operator ?? '', 'not a valid selector operator'),
-    formatted(`${at}.key`, key, qualifiedName),
-    forEach(`${at}.values`, values, (value, place) => [formatted(place, value, labelValue)]),
+    validateFormat(`${at}.key`, key, qualifiedName),
+    forEach(`${at}.values`, values, (value, place) => [validateFormat(place, value, labelValue)]),
   ]),
 ]

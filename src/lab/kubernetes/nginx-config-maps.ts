@@ -4,7 +4,7 @@ import type { LabFiles } from '../compose/compose-files.ts'
 import { readNginx } from '../nginx/service.ts'
 import type { Problems } from '../problems.ts'
 import type { ReadObject } from './manifests.ts'
-import { podsOf } from './pods.ts'
+import { getPodTemplate } from './pods.ts'
 
 /** Reads the configuration that ConfigMaps give to pods of nginx, for notes at their lines in the manifests. */
 export function noteNginxPods(
@@ -30,7 +30,7 @@ export function noteNginxPods(
 }
 
 function mountedTexts(object: KubeObject, objects: readonly ReadObject[]) {
-  const { containers = [], volumes = [] } = podsOf(object)?.spec ?? {}
+  const { containers = [], volumes = [] } = getPodTemplate(object)?.spec ?? {}
   return (containers[0]?.volumeMounts ?? []).flatMap(({ name, mountPath, subPath }) => {
     const source = volumes.find((one) => one.name === name)?.configMap
     const read = objects.find((one) => one.object.kind === 'ConfigMap' && one.object.metadata.name === source?.name)

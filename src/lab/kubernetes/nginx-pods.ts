@@ -1,19 +1,20 @@
-import { textOf } from '../../contract/files.ts'
+import { getFileText } from '../../contract/files.ts'
 import type { KubeObject } from '../../contract/kubernetes.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { serverImage } from '../images/supported.ts'
 import { resolvePath } from '../paths.ts'
-import { baseOf, dockerfileOf, folderOfImage } from './image-folders.ts'
-import { podsOf } from './pods.ts'
+import { readBaseImage, findFolderDockerfile, folderOfImage } from './image-folders.ts'
+import { getPodTemplate } from './pods.ts'
 
 /** Whether an object's pods run nginx with a configuration of the project: from a volume, or from their Dockerfile. */
 export function runsNginx(files: LabFiles, object: KubeObject): boolean {
-  const [container] = podsOf(object)?.spec.containers ?? []
+  const [container] = getPodTemplate(object)?.spec.containers ?? []
   if (!container) return false
   const folder = folderOfImage(files, container.image)
-  if (serverImage(folder === undefined ? container.image : baseOf(files, folder))?.system !== 'nginx') return false
+  if (serverImage(folder === undefined ? container.image : readBaseImage(files, folder))?.system !== 'nginx')
+    return false
   const dockerfile =
-    folder === undefined ? '' : textOf(files, resolvePath(folder, dockerfileOf(files, folder) ?? '') ?? '')
+    folder === undefined ? '' : getFileText(files, resolvePath(folder, findFolderDockerfile(files, folder) ?? '') ?? '')
   return (
     /^\s*(COPY|ADD)\b.* \/etc\/nginx/im.test(dockerfile ?? '') ||
     (container.volumeMounts ?? []).some(({ mountPath }) => mountPath.startsWith('/etc/nginx'))

@@ -1,5 +1,5 @@
 import {
-  matches,
+  matchesLabelSelector,
   parseQuantity,
   type Container,
   type EnvVar,
@@ -10,7 +10,9 @@ import {
 } from '../../contract/kubernetes.ts'
 
 /** The pods that an object describes, and the field in which it does; null if it describes none. */
-export function podsOf(object: KubeObject): { field: string; spec: PodSpec; labels: Labels | undefined } | null {
+export function getPodTemplate(
+  object: KubeObject,
+): { field: string; spec: PodSpec; labels: Labels | undefined } | null {
   if (object.kind === 'Pod') return { field: 'spec', spec: object.spec, labels: object.metadata.labels }
   if (object.kind === 'CronJob') {
     const { spec, metadata } = object.spec.jobTemplate.spec.template
@@ -21,8 +23,8 @@ export function podsOf(object: KubeObject): { field: string; spec: PodSpec; labe
 }
 
 /** The containers of an object's pods with their fields, in the order in which they run. */
-export function containersIn(object: KubeObject): { field: string; container: Container }[] {
-  const pods = podsOf(object)
+export function listPodContainers(object: KubeObject): { field: string; container: Container }[] {
+  const pods = getPodTemplate(object)
   return (['initContainers', 'containers'] as const).flatMap((list) =>
     (pods?.spec[list] ?? []).map((container, i) => ({ field: `${pods!.field}.${list}[${i}]`, container })),
   )
@@ -30,14 +32,16 @@ export function containersIn(object: KubeObject): { field: string; container: Co
 
 /** Whether a Service sends connections to an object's pods. */
 export function isSelected(object: KubeObject, { spec: { selector = {} } }: Service): boolean {
-  return Object.keys(selector).length > 0 && matches({ matchLabels: selector }, podsOf(object)?.labels)
+  return (
+    Object.keys(selector).length > 0 && matchesLabelSelector({ matchLabels: selector }, getPodTemplate(object)?.labels)
+  )
 }
 
 /**
  * The value of a `resourceFieldRef`, rounded up; null if a lab has none. A limit stands in for a missing request.
  * Source: kubernetes/pkg/api/v1/resource/helpers.go, ExtractContainerResourceValue
  */
-export function amountOf(
+export function resolveResourceFieldRef(
   { name, resources: { limits, requests } = {} }: Container,
   { containerName, resource, divisor }: NonNullable<NonNullable<EnvVar['valueFrom']>['resourceFieldRef']>,
 ): string | null {

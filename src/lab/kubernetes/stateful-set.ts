@@ -1,7 +1,10 @@
 import type { PodTemplate, StatefulSet } from '../../contract/kubernetes.ts'
 
 /** A StatefulSet's template as one of its pods gets it: with a claim of the pod's own for each `volumeClaimTemplates`. */
-export function templateFor({ spec: { template, volumeClaimTemplates = [] } }: StatefulSet, pod: string): PodTemplate {
+export function buildStatefulPodTemplate(
+  { spec: { template, volumeClaimTemplates = [] } }: StatefulSet,
+  pod: string,
+): PodTemplate {
   const claims = volumeClaimTemplates.map(({ metadata: { name = '' } = {} }) => ({
     name,
     persistentVolumeClaim: { claimName: `${name}-${pod}` },

@@ -1,10 +1,10 @@
 import type { Container, HorizontalPodAutoscaler, KubeObject, Service } from '../../contract/kubernetes.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
-import { omittedAs } from '../images/supported.ts'
+import { classifyOmittedImage } from '../images/supported.ts'
 import type { Finding } from './decode.ts'
 import { defaultPullPolicy } from './defaults.ts'
-import { baseOf, folderOfImage } from './image-folders.ts'
-import { amountOf, containersIn, podsOf } from './pods.ts'
+import { readBaseImage, folderOfImage } from './image-folders.ts'
+import { resolveResourceFieldRef, listPodContainers, getPodTemplate } from './pods.ts'
 import { ONLY_CPU } from './schema.ts'
 
 /** The values of a valid object that are beyond a lab. The schema knows the fields that are, whatever their value. */
@@ -12,10 +12,10 @@ import { ONLY_CPU } from './schema.ts'
 const refuse = (condition: unknown, field: string, what: string, help: string): Finding[] =>
   condition ? [{ field, message: `a lab does not support ${what}`, help }] : []
 
-export function unsupportedIn(object: KubeObject): Finding[] {
+export function findUnsupportedFields(object: KubeObject): Finding[] {
   if (object.kind === 'Service') return inService(object)
   if (object.kind === 'HorizontalPodAutoscaler') return inAutoscaler(object)
-  const pods = podsOf(object)
+  const pods = getPodTemplate(object)
   if (!pods) return []
   return [
     refuse(
@@ -25,7 +25,7 @@ export function unsupportedIn(object: KubeObject): Finding[] {
       'Give each its own Deployment and Service, or remove the sidecar. Work that ends can go into `initContainers`.',
     ),
     refuse(object.kind === 'Job' && object.spec.selector, 'spec.selector', 'a `selector` in a Job', 'Remove it.'),
-    ...containersIn(object).map(({ field, container }) => inContainer(field, container)),
+    ...listPodContainers(object).map(({ field, container }) => inContainer(field, container)),
   ].flat()
 }
 
@@ -53,7 +53,7 @@ function inContainer(field: string, container: Container): Finding[] {
     ),
     ...env.map(({ valueFrom: { resourceFieldRef: amount } = {} }, i) =>
       refuse(
-        amount && amountOf(container, amount) === null,
+        amount && resolveResourceFieldRef(container, amount) === null,
         `${field}.env[${i}].valueFrom.resourceFieldRef`,
         `${amount?.resource} as a variable here`,
         "Use the container's own CPU or memory. A limit must be set, because a lab has no node whose size could stand in.",
@@ -84,28 +84,30 @@ const inAutoscaler = ({ spec }: HorizontalPodAutoscaler): Finding[] =>
 const isCpu = ({ resource }: HorizontalPodAutoscaler['spec']['metrics'][number]): boolean => resource?.name === 'cpu'
 
 /** The fields that have no effect because of their value. */
-export function withoutEffectIn(object: KubeObject): string[] {
+export function findNoEffectFields(object: KubeObject): string[] {
   if (object.kind === 'HorizontalPodAutoscaler')
     return object.spec.metrics.flatMap((metric, i) =>
       isCpu(metric) ? [] : [`spec.metrics[${i}].resource.${metric.resource?.name}`],
     )
-  return containersIn(object).flatMap(({ field, container: { image, imagePullPolicy, resources, ports = [] } }) => [
-    // A lab has its images already, which is what the other policies ask for.
-    ...(imagePullPolicy === 'Always' && defaultPullPolicy(image) !== 'Always' ? [`${field}.imagePullPolicy`] : []),
-    ...(['limits', 'requests'] as const).flatMap((list) =>
-      Object.keys(resources?.[list] ?? {})
-        .filter((name) => name !== 'cpu' && name !== 'memory')
-        .map((name) => `${field}.resources.${list}.${name}`),
-    ),
-    ...ports.flatMap(({ protocol }, i) => (protocol === 'TCP' ? [] : [`${field}.ports[${i}].protocol`])),
-  ])
+  return listPodContainers(object).flatMap(
+    ({ field, container: { image, imagePullPolicy, resources, ports = [] } }) => [
+      // A lab has its images already, which is what the other policies ask for.
+      ...(imagePullPolicy === 'Always' && defaultPullPolicy(image) !== 'Always' ? [`${field}.imagePullPolicy`] : []),
+      ...(['limits', 'requests'] as const).flatMap((list) =>
+        Object.keys(resources?.[list] ?? {})
+          .filter((name) => name !== 'cpu' && name !== 'memory')
+          .map((name) => `${field}.resources.${list}.${name}`),
+      ),
+      ...ports.flatMap(({ protocol }, i) => (protocol === 'TCP' ? [] : [`${field}.ports[${i}].protocol`])),
+    ],
+  )
 }
 
 /** Says why a workload is left out, if it is a proxy, a front end or a tool, as a Compose service would be. */
-export function omissionOf(files: LabFiles, object: KubeObject): string | null {
-  const kinds = (podsOf(object)?.spec.containers ?? []).map(({ image }) => {
+export function explainOmittedWorkload(files: LabFiles, object: KubeObject): string | null {
+  const kinds = (getPodTemplate(object)?.spec.containers ?? []).map(({ image }) => {
     const folder = folderOfImage(files, image)
-    return omittedAs(folder === undefined ? image : baseOf(files, folder))
+    return classifyOmittedImage(folder === undefined ? image : readBaseImage(files, folder))
   })
   if (kinds.length === 0 || kinds.includes(undefined)) return null
   const because =

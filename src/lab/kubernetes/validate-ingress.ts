@@ -1,6 +1,6 @@
 import type { Ingress, IngressBackend } from '../../contract/kubernetes.ts'
 import { forEach, invalid, oneOf, required, when, type FieldError } from './field-errors.ts'
-import { formatted, portName, requiredName, serviceName, subdomain, validatePort } from './names.ts'
+import { validateFormat, portName, validateRequiredName, serviceName, subdomain, validatePort } from './names.ts'
 
 /** Source: ValidateIngressSpec in kubernetes/kubernetes, pkg/apis/networking/validation/validation.go */
 export function validateIngress({ spec: { defaultBackend, rules = [] } }: Ingress): FieldError[] {
@@ -11,7 +11,7 @@ export function validateIngress({ spec: { defaultBackend, rules = [] } }: Ingres
     ),
     defaultBackend ? validateBackend('spec.defaultBackend', defaultBackend) : [],
     forEach('spec.rules', rules, ({ host, http }, rule) => [
-      host ? formatted(`${rule}.host`, host.replace(/^\*\./, ''), subdomain) : [],
+      host ? validateFormat(`${rule}.host`, host.replace(/^\*\./, ''), subdomain) : [],
       when(http && !http.paths?.length, required(`${rule}.http.paths`)),
       forEach(`${rule}.http.paths`, http?.paths, ({ path = '', pathType, backend }, at) => [
         pathType === undefined
@@ -31,10 +31,10 @@ function validateBackend(field: string, backend: Partial<IngressBackend> | undef
   if (!backend?.service) return invalid(field, '', 'resource or service backend is required')
   const { name, port } = backend.service
   return [
-    requiredName(`${field}.service.name`, name, serviceName),
+    validateRequiredName(`${field}.service.name`, name, serviceName),
     when(port?.name && port.number, invalid(field, '', 'cannot set both port name & port number')),
     port?.name
-      ? formatted(`${field}.service.port.name`, port.name, portName)
+      ? validateFormat(`${field}.service.port.name`, port.name, portName)
       : port?.number
         ? validatePort(`${field}.service.port.number`, port.number)
         : required(field, 'port name or number is required'),

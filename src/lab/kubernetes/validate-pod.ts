@@ -24,10 +24,10 @@ import {
 import {
   configKey,
   dnsLabel,
-  formatted,
+  validateFormat,
   headerName,
   portName,
-  requiredName,
+  validateRequiredName,
   subdomain,
   validateAnnotations,
   validateLabels,
@@ -74,22 +74,22 @@ export function validatePodSpec(field: string, pod: PodSpec): FieldError[] {
 
 const validateContainer = (field: string, container: Container, volumes: PodVolume[]): FieldError[] =>
   [
-    requiredName(`${field}.name`, container.name, dnsLabel),
+    validateRequiredName(`${field}.name`, container.name, dnsLabel),
     when(container.image === '', required(`${field}.image`)),
     forEach(`${field}.ports`, container.ports, ({ name, containerPort, protocol }, at, earlier) => [
-      name ? formatted(`${at}.name`, name, portName) : [],
+      name ? validateFormat(`${at}.name`, name, portName) : [],
       when(name && earlier.some((one) => one.name === name), duplicate(`${at}.name`, name)),
       containerPort === 0 ? required(`${at}.containerPort`) : validatePort(`${at}.containerPort`, containerPort),
       oneOf(`${at}.protocol`, protocol, PROTOCOLS),
     ]),
     forEach(`${field}.env`, container.env, (variable, at) => [
-      requiredName(`${at}.name`, variable.name, variableName),
+      validateRequiredName(`${at}.name`, variable.name, variableName),
       validateValueFrom(`${at}.valueFrom`, variable),
     ]),
     forEach(`${field}.envFrom`, container.envFrom, ({ prefix, configMapRef, secretRef }, at) => [
-      formatted(`${at}.prefix`, prefix, variableName),
-      configMapRef ? requiredName(`${at}.configMapRef.name`, configMapRef.name, subdomain) : [],
-      secretRef ? requiredName(`${at}.secretRef.name`, secretRef.name, subdomain) : [],
+      validateFormat(`${at}.prefix`, prefix, variableName),
+      configMapRef ? validateRequiredName(`${at}.configMapRef.name`, configMapRef.name, subdomain) : [],
+      secretRef ? validateRequiredName(`${at}.secretRef.name`, secretRef.name, subdomain) : [],
       when(
         !configMapRef && !secretRef,
         invalid(`${field}.envFrom`, '', 'must specify one of: `configMapRef` or `secretRef`'),
@@ -129,8 +129,8 @@ function validateValueFrom(field: string, { value, valueFrom }: EnvVar): FieldEr
       const reference = valueFrom[source]
       if (!reference) return []
       return [
-        ...formatted(`${field}.${source}.name`, reference.name, subdomain),
-        ...requiredName(`${field}.${source}.key`, reference.key, configKey),
+        ...validateFormat(`${field}.${source}.name`, reference.name, subdomain),
+        ...validateRequiredName(`${field}.${source}.key`, reference.key, configKey),
       ]
     }),
     sources === 0
@@ -207,7 +207,7 @@ function validateHandler(field: string, handler: Handler): FieldError[] {
           ...validatePort(`${field}.httpGet.port`, httpGet!.port),
           ...oneOf(`${field}.httpGet.scheme`, httpGet!.scheme, ['HTTP', 'HTTPS']),
           ...(httpGet!.httpHeaders ?? []).flatMap(({ name }) =>
-            formatted(`${field}.httpGet.httpHeaders`, name, headerName),
+            validateFormat(`${field}.httpGet.httpHeaders`, name, headerName),
           ),
         ]
       : [],
@@ -262,7 +262,7 @@ function validateVolume(volume: PodVolume, field: string, earlier: PodVolume[]):
       ]),
     ),
     ...others.map((other) => forbidden(`${field}.${other}`, 'may not specify more than 1 volume type')),
-    requiredName(`${field}.name`, name, dnsLabel),
+    validateRequiredName(`${field}.name`, name, dnsLabel),
     when(
       earlier.some((one) => one.name === name),
       duplicate(`${field}.name`, name),

@@ -1,6 +1,6 @@
 import type { Service } from '../../contract/kubernetes.ts'
 import { duplicate, forbidden, forEach, invalid, oneOf, required, when, type FieldError } from './field-errors.ts'
-import { dnsLabel, formatted, validateLabels, validatePort } from './names.ts'
+import { dnsLabel, validateFormat, validateLabels, validatePort } from './names.ts'
 import { PROTOCOLS } from './validate-pod.ts'
 
 /** In the order and the words of ValidateService in kubernetes/kubernetes, pkg/apis/core/validation/validation.go. */
@@ -19,7 +19,7 @@ export function validateService({ spec: { type, clusterIP, ports, selector } }: 
       invalid('spec.clusterIPs[0]', 'None', `may not be set to 'None' for ${type} services`),
     ),
     forEach('spec.ports', ports, ({ name, port, protocol, targetPort }, at, earlier) => [
-      name ? formatted(`${at}.name`, name, dnsLabel) : when(ports.length > 1, required(`${at}.name`)),
+      name ? validateFormat(`${at}.name`, name, dnsLabel) : when(ports.length > 1, required(`${at}.name`)),
       when(name && earlier.some((one) => one.name === name), duplicate(`${at}.name`, name)),
       validatePort(`${at}.port`, port),
       oneOf(`${at}.protocol`, protocol, PROTOCOLS),

@@ -1,5 +1,5 @@
 import {
-  matches,
+  matchesLabelSelector,
   type CronJob,
   type Deployment,
   type IntOrString,
@@ -11,8 +11,8 @@ import {
 import { isTimeZone } from '../../lib/time-zone.ts'
 import { readSchedule } from './cron-schedule.ts'
 import { forbidden, invalid, nonNegative, oneOf, required, when, withHelp, type FieldError } from './field-errors.ts'
-import { formatted, percentage, validateLabels, validateSelector } from './names.ts'
-import { templateFor } from './stateful-set.ts'
+import { validateFormat, percentage, validateLabels, validateSelector } from './names.ts'
+import { buildStatefulPodTemplate } from './stateful-set.ts'
 import { validateTemplate } from './validate-pod.ts'
 
 /** In the order and the words of kubernetes/kubernetes, pkg/apis/{apps,batch}/validation/validation.go. */
@@ -43,7 +43,7 @@ export function validateReplicas({ kind, spec }: Deployment | ReplicaSet | State
       ? invalid('spec.selector', asInGo(selector), 'invalid label selector')
       : [
           ...when(
-            !selector || !matches(selector, labels),
+            !selector || !matchesLabelSelector(selector, labels),
             withHelp(
               'Give the template every label that the selector asks for.',
               invalid('spec.template.metadata.labels', labels, MISMATCH),
@@ -97,7 +97,7 @@ function validateStrategy({ type, rollingUpdate }: Deployment['spec']['strategy'
   const { maxSurge, maxUnavailable } = rollingUpdate!
   const amount = (value: IntOrString): number => Number(String(value).replace(/%$/, '')) || 0
   const validateAmount = (at: string, value: IntOrString): FieldError[] =>
-    typeof value === 'string' ? formatted(at, value, percentage) : nonNegative(at, value)
+    typeof value === 'string' ? validateFormat(at, value, percentage) : nonNegative(at, value)
   const unavailable = (detail: string): FieldError[] => invalid(`${field}.maxUnavailable`, maxUnavailable, detail)
   return [
     validateAmount(`${field}.maxUnavailable`, maxUnavailable),
@@ -127,7 +127,7 @@ export function validateStatefulSet(set: StatefulSet): FieldError[] {
     ),
     nonNegative('spec.updateStrategy.rollingUpdate.partition', strategy.rollingUpdate?.partition),
     nonNegative('spec.minReadySeconds', minReadySeconds),
-    validateReplicas({ ...set, spec: { ...set.spec, template: templateFor(set, 'pod') } }),
+    validateReplicas({ ...set, spec: { ...set.spec, template: buildStatefulPodTemplate(set, 'pod') } }),
   ].flat()
 }
 
@@ -158,7 +158,7 @@ function validateJobSpec(
 }
 
 /** The name of a CronJob's Job is eleven characters longer. */
-const LONGEST_CRON_JOB = 52
+const MAX_CRON_JOB_NAME_LENGTH = 52
 
 export function validateCronJob({ metadata: { name }, spec }: CronJob): FieldError[] {
   const { schedule, timeZone, concurrencyPolicy, jobTemplate } = spec
@@ -184,8 +184,8 @@ export function validateCronJob({ metadata: { name }, spec }: CronJob): FieldErr
     nonNegative('spec.successfulJobsHistoryLimit', spec.successfulJobsHistoryLimit),
     nonNegative('spec.failedJobsHistoryLimit', spec.failedJobsHistoryLimit),
     when(
-      name.length > LONGEST_CRON_JOB,
-      invalid('metadata.name', name, `must be no more than ${LONGEST_CRON_JOB} characters`),
+      name.length > MAX_CRON_JOB_NAME_LENGTH,
+      invalid('metadata.name', name, `must be no more than ${MAX_CRON_JOB_NAME_LENGTH} characters`),
     ),
   ].flat()
 }

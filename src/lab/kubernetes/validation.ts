@@ -1,7 +1,7 @@
 import type { KubeObject, ObjectOf, PodSpec } from '../../contract/kubernetes.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { forbidden, invalid, required, when, type FieldError } from './field-errors.ts'
-import { configKey, formatted, serviceName, subdomain, validateAnnotations, validateLabels } from './names.ts'
+import { configKey, validateFormat, serviceName, subdomain, validateAnnotations, validateLabels } from './names.ts'
 import { validateAutoscaler } from './validate-autoscaler.ts'
 import { validateIngress } from './validate-ingress.ts'
 import { validatePodSpec } from './validate-pod.ts'
@@ -22,7 +22,7 @@ export function validate(object: KubeObject): FieldError[] {
   return [
     name === ''
       ? required('metadata.name', 'name or generateName is required')
-      : formatted('metadata.name', name, object.kind === 'Service' ? serviceName : subdomain),
+      : validateFormat('metadata.name', name, object.kind === 'Service' ? serviceName : subdomain),
     validateLabels('metadata.labels', labels),
     validateAnnotations('metadata.annotations', annotations),
     validateContent(object),
@@ -50,7 +50,7 @@ function validateContent(object: KubeObject): FieldError[] {
     case 'HorizontalPodAutoscaler':
       return validateAutoscaler(object)
     default:
-      return Object.keys(object.data ?? {}).flatMap((key) => formatted(`data[${key}]`, key, configKey))
+      return Object.keys(object.data ?? {}).flatMap((key) => validateFormat(`data[${key}]`, key, configKey))
   }
 }
 

@@ -3,19 +3,26 @@ import type { LabService } from '../../contract/lab.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { imageProblem } from '../images/supported.ts'
 import { resolvePath } from '../paths.ts'
-import { nearest, problemsIn, type Problems } from '../problems.ts'
-import { baseOf, dockerfileOf, folderOfImage, imageFolders, lastPart, nameAndTag } from './image-folders.ts'
+import { findClosestName, createProblems, type Problems } from '../problems.ts'
+import {
+  readBaseImage,
+  findFolderDockerfile,
+  folderOfImage,
+  imageFolders,
+  lastPart,
+  nameAndTag,
+} from './image-folders.ts'
 import { commandProblem, pullProblem, readContainer, readImage } from './images.ts'
 import type { ReadObject } from './manifests.ts'
-import { containersIn } from './pods.ts'
+import { listPodContainers } from './pods.ts'
 
 /** Turns the first manifests into the images and the services of a lab. */
 
 /** Every folder in Python that a manifest names or that has a Dockerfile, since a later rollout may use it. */
-export function imagesOf(files: LabFiles, objects: readonly ReadObject[], problems: Problems): LabService[] {
-  const uses = objects.flatMap((read) => containersIn(read.object).map((one) => ({ ...one, read })))
+export function readWorkloadImages(files: LabFiles, objects: readonly ReadObject[], problems: Problems): LabService[] {
+  const uses = objects.flatMap((read) => listPodContainers(read.object).map((one) => ({ ...one, read })))
   const named = uses.flatMap(({ container }) => folderOfImage(files, container.image) ?? [])
-  const isPython = (folder: string): boolean => /python|\buv\b/.test(baseOf(files, folder))
+  const isPython = (folder: string): boolean => /python|\buv\b/.test(readBaseImage(files, folder))
   const isVersion = (folder: string): boolean => named.some((other) => folder.startsWith(`${other}-`))
   const folders = imageFolders(files).filter(
     (folder) => named.includes(folder) || isVersion(folder) || isPython(folder),
@@ -41,7 +48,7 @@ export function imagesOf(files: LabFiles, objects: readonly ReadObject[], proble
       (isOnly && (hasPrefix || !free.some((one) => one !== '' && resembles(name, one))) ? likely : undefined)
     if (folder === undefined || images.some(({ image }) => image === name)) continue
     images.push(readImage(files, folder, name))
-    const dockerfile = resolvePath(folder, dockerfileOf(files, folder) ?? '')
+    const dockerfile = resolvePath(folder, findFolderDockerfile(files, folder) ?? '')
     problems.notes.add(
       `${read.file}:${read.lineOf(`${field}.image`)}: there is no folder ${name}/, so the image ${container.image} is built from ${dockerfile}`,
     )
@@ -49,20 +56,20 @@ export function imagesOf(files: LabFiles, objects: readonly ReadObject[], proble
   return images
 }
 
-const resembles = (name: string, folder: string): boolean => nearest(name, [lastPart(folder)]) != null
+const resembles = (name: string, folder: string): boolean => findClosestName(name, [lastPart(folder)]) != null
 
 const ACCOUNT_FILES = '/var/run/secrets/kubernetes.io'
 
 /** The service that stands for an object's pods; null if it has none. Reports what keeps its containers from starting. */
-export function workloadOf(
+export function readWorkloadService(
   files: LabFiles,
   images: readonly LabService[],
   { object, file, lineOf }: ReadObject,
   all: readonly KubeObject[],
   problems: Problems,
 ): LabService | null {
-  const services = containersIn(object).map(({ field, container }) => {
-    const own = problemsIn(file)
+  const services = listPodContainers(object).map(({ field, container }) => {
+    const own = createProblems(file)
     const line = lineOf(`${field}.image`)
     const environment = environmentOf(container, all)
     const service = readContainer(files, images, object.metadata.name, container, environment, own, line)
@@ -91,12 +98,12 @@ const isDormant = (object: KubeObject): boolean =>
 
 const KINDS = ['StatefulSet', 'Job', 'CronJob', 'Pod'] as const
 
-/** Like `workloadOf`, but a CronJob that cannot run gets a note, and the rest of the lab runs. */
-export function scheduledWorkloadOf(
-  ...[files, images, read, all, problems]: Parameters<typeof workloadOf>
+/** Like `readWorkloadService`, but a CronJob that cannot run gets a note, and the rest of the lab runs. */
+export function readCronJobService(
+  ...[files, images, read, all, problems]: Parameters<typeof readWorkloadService>
 ): LabService | null {
-  const own = problemsIn(read.file)
-  const service = workloadOf(files, images, read, all, own)
+  const own = createProblems(read.file)
+  const service = readWorkloadService(files, images, read, all, own)
   const [first] = own.list
   for (const note of own.notes) problems.notes.add(note)
   if (!first) return service

@@ -1,8 +1,8 @@
-import type { Distribution, ModelCard, ModelField, Seen, Truth } from '../../contract/model-card.ts'
-import { asItems, asMap, asText, fieldOf, wrong, type Field } from '../yaml/fields.ts'
-import { folderOf } from '../paths.ts'
+import type { Distribution, ModelCard, ModelField, FieldSource, GroundTruth } from '../../contract/model-card.ts'
+import { asItems, asMap, asText, createField, reportField, type Field } from '../yaml/fields.ts'
+import { getParentFolder } from '../paths.ts'
 import type { Problems } from '../problems.ts'
-import { settingsIn } from '../images/settings-file.ts'
+import { readServerSettings } from '../images/settings-file.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { readText } from '../read-text.ts'
 import { readTree } from '../yaml/tree.ts'
@@ -20,9 +20,9 @@ type Read = Omit<ModelCard, 'file' | 'hash' | 'model' | 'version'> & Partial<Pic
 export function readCard(files: LabFiles, path: string, problems: Problems): Read | null {
   const value = readTree(readText(files, path, problems) ?? '', problems, null)
   if (!value) return null
-  const card: Field = { key: '', line: 1, from: { file: path, base: folderOf(path) }, value, problems }
-  if (value.kind !== 'map') return wrong(card, `${WHAT} is a map`, `For example: ${CARD}`)
-  const fields = settingsIn(WHAT, card, CARD, [
+  const card: Field = { key: '', line: 1, from: { file: path, base: getParentFolder(path) }, value, problems }
+  if (value.kind !== 'map') return reportField(card, `${WHAT} is a map`, `For example: ${CARD}`)
+  const fields = readServerSettings(WHAT, card, CARD, [
     'name',
     'version',
     'predicts',
@@ -67,7 +67,7 @@ const lastOf = ({ key }: Field): string => key.slice(key.indexOf('.') + 1)
 /** The fields of a map whose names the author chooses. */
 function eachIn(field: Field | undefined, example: string): Field[] {
   const map = field && asMap(field, example)
-  return map ? [...map.entries].map(([name, entry]) => fieldOf(field.key, name, entry, field.problems)) : []
+  return map ? [...map.entries].map(([name, entry]) => createField(field.key, name, entry, field.problems)) : []
 }
 
 /** Texts of a list, or a single one. */
@@ -87,7 +87,7 @@ const readValues = (field: Field | undefined): ModelField[] =>
         range: null,
         training: null,
       }
-    const fields = settingsIn(WHAT, one, FIELD, ['unit', 'about', 'range', 'quantiles', 'shares'])
+    const fields = readServerSettings(WHAT, one, FIELD, ['unit', 'about', 'range', 'quantiles', 'shares'])
     return {
       name,
       unit: textIn(fields, 'unit', 'km'),
@@ -101,14 +101,14 @@ function readRange(field: Field | undefined): [number, number] | null {
   const [from, to, ...more] = field ? numbersIn(field, '[0, 12]') : []
   if (!field || from === undefined) return null
   return to === undefined || to < from || more.length > 0
-    ? wrong(field, '`range` must be the least and the greatest value', 'For example: range: [0, 12]')
+    ? reportField(field, '`range` must be the least and the greatest value', 'For example: range: [0, 12]')
     : [from, to]
 }
 
 function readDistribution(fields: ReadonlyMap<string, Field>): Distribution | null {
   const [quantiles, shares] = [fields.get('quantiles'), fields.get('shares')]
   if (quantiles && shares)
-    return wrong(
+    return reportField(
       shares,
       '`quantiles` and `shares` are here both',
       'Keep `shares` if there are few different values, or else `quantiles`.',
@@ -121,7 +121,7 @@ function readDistribution(fields: ReadonlyMap<string, Field>): Distribution | nu
     const sum = each.reduce((all, [, share]) => all + share, 0)
     return Math.abs(sum - 1) < 0.02 && each.every(([, share]) => share >= 0)
       ? { shares: each }
-      : wrong(
+      : reportField(
           shares,
           `the shares have a sum of ${Number(sum.toPrecision(3))}`,
           'Together they must be 1, as in {bike: 0.7, car: 0.3}.',
@@ -132,7 +132,7 @@ function readDistribution(fields: ReadonlyMap<string, Field>): Distribution | nu
   const isRising = values.every((value, i) => i === 0 || value >= values[i - 1]!)
   return values.length >= 3 && isRising
     ? { quantiles: values }
-    : wrong(
+    : reportField(
         quantiles,
         '`quantiles` must be three or more rising numbers',
         'Write the least value of the training data, those in between and the greatest: [0.2, 1.5, 3, 4.4, 12]. In pandas: column.quantile([0, 0.25, 0.5, 0.75, 1]).',
@@ -146,13 +146,13 @@ function numberIn(field: Field, example: string): number | null {
   const value = field.value.kind === 'scalar' ? field.value.value : null
   return typeof value === 'number' && Number.isFinite(value)
     ? value
-    : wrong(field, `\`${lastOf(field)}\` must be a number`, `For example: ${example}`)
+    : reportField(field, `\`${lastOf(field)}\` must be a number`, `For example: ${example}`)
 }
 
 function readData(field: Field | undefined): ModelCard['data'] {
   if (!field) return {}
   if (field.value.kind === 'scalar') return { about: asText(field, 'data: 8,000 orders of last spring') ?? '' }
-  const fields = settingsIn(WHAT, field, '{about: orders of last spring, rows: 8000, licence: CC0-1.0}', [
+  const fields = readServerSettings(WHAT, field, '{about: orders of last spring, rows: 8000, licence: CC0-1.0}', [
     'about',
     'source',
     'licence',
@@ -170,32 +170,32 @@ function readData(field: Field | undefined): ModelCard['data'] {
   }
 }
 
-function readTruth(field: Field | undefined): Truth | null {
+function readTruth(field: Field | undefined): GroundTruth | null {
   if (!field) return null
-  const fields = settingsIn(WHAT, field, TRUTH, ['id', 'prediction', 'actual'])
+  const fields = readServerSettings(WHAT, field, TRUTH, ['id', 'prediction', 'actual'])
   const [prediction, actual] = [readSeen(fields.get('prediction')), readSeen(fields.get('actual'))]
   const id = textIn(fields, 'id', 'order_id')
   for (const name of ['id', 'prediction', 'actual'])
-    if (!fields.has(name)) wrong(field, `\`truth\` has no \`${name}\``, `For example: truth: ${TRUTH}`)
+    if (!fields.has(name)) reportField(field, `\`truth\` has no \`${name}\``, `For example: truth: ${TRUTH}`)
   return prediction && actual && id !== '' ? { id, prediction, actual } : null
 }
 
-function readSeen(field: Field | undefined): Seen | null {
+function readSeen(field: Field | undefined): FieldSource | null {
   if (!field) return null
-  const fields = settingsIn(WHAT, field, '{topic: deliveries, value: minutes}', ['request', 'topic', 'value'])
+  const fields = readServerSettings(WHAT, field, '{topic: deliveries, value: minutes}', ['request', 'topic', 'value'])
   const [request, topic, value] = [
     textIn(fields, 'request', 'POST /predict'),
     textIn(fields, 'topic', 'deliveries'),
     textIn(fields, 'value', 'minutes'),
   ]
   if (value === '')
-    return wrong(
+    return reportField(
       field,
       `\`${lastOf(field)}\` names no \`value\``,
       'Write the name of the field that holds it, such as value: minutes.',
     )
   if ((request === '') === (topic === ''))
-    return wrong(
+    return reportField(
       field,
       `\`${lastOf(field)}\` needs a \`request\` or a \`topic\``,
       'Write {request: POST /predict, value: minutes} or {topic: deliveries, value: minutes}.',
@@ -203,7 +203,7 @@ function readSeen(field: Field | undefined): Seen | null {
   if (topic !== '') return { topic, value }
   const [, method = '', path = ''] = /^([A-Za-z]+)\s+(\/\S*)$/.exec(request) ?? []
   return path === ''
-    ? wrong(
+    ? reportField(
         fields.get('request')!,
         `"${request}" is no request`,
         'Write its method and path, such as POST /predict or GET /orders/{order_id}/time.',

@@ -1,17 +1,17 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesOf, sizeOf, type FileContent } from '../../contract/files.ts'
+import { toFileBytes, computeBinarySize, type FileContent } from '../../contract/files.ts'
 import type { ModelCard } from '../../contract/model-card.ts'
-import { modelOf } from '../../contract/models.ts'
+import { parseModelPath } from '../../contract/models.ts'
 import { toHex } from '../../lib/bytes.ts'
-import { folderOf } from '../paths.ts'
-import { problemsIn } from '../problems.ts'
+import { getParentFolder } from '../paths.ts'
+import { createProblems } from '../problems.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { readCard } from './card.ts'
 
 const CARD = /(^|\/)(?<name>[^/]+\.)?model\.ya?ml$/
 
 /** No run can use a larger model. */
-const MOST = 100 * 1024 * 1024
+const MAX_MODEL_BYTES = 100 * 1024 * 1024
 
 /**
  * Reads the cards of a project's models: `model.yaml` beside a model, or `delivery.model.yaml` beside delivery.onnx. A
@@ -22,9 +22,9 @@ export function readCards(files: LabFiles): { cards: ModelCard[]; notes: string[
   const [cards, notes]: [ModelCard[], string[]] = [[], []]
   for (const path of Object.keys(files).sort()) {
     const found = CARD.exec(path)
-    const model = found && modelBeside(files, folderOf(path), found.groups?.['name'] ?? '')
+    const model = found && modelBeside(files, getParentFolder(path), found.groups?.['name'] ?? '')
     if (!model) continue
-    const problems = problemsIn(path)
+    const problems = createProblems(path)
     const card = readCard(files, path, problems)
     if (card && problems.list.length === 0)
       cards.push({ ...named(model), ...card, file: path, hash: hashOf(files, model) })
@@ -34,11 +34,11 @@ export function readCards(files: LabFiles): { cards: ModelCard[]; notes: string[
   return { cards, notes }
 }
 
-const named = (path: string): Pick<ModelCard, 'model' | 'version'> => modelOf(path)
+const named = (path: string): Pick<ModelCard, 'model' | 'version'> => parseModelPath(path)
 
 /** The model that a card describes: the one with its name, or else the only one in the folder. */
 function modelBeside(files: LabFiles, folder: string, name: string): string | null {
-  const models = Object.keys(files).filter((path) => folderOf(path) === folder && path.endsWith('.onnx'))
+  const models = Object.keys(files).filter((path) => getParentFolder(path) === folder && path.endsWith('.onnx'))
   const own = `${folder === '' ? '' : `${folder}/`}${name === '' ? 'model.' : name}onnx`
   return models.includes(own) ? own : name === '' && models.length === 1 ? models[0]! : null
 }
@@ -49,14 +49,15 @@ const hashes = new WeakMap<object, { others: readonly FileContent[]; hash: strin
 /** The hash that the runs of a model have: that of its file, and of the files beside it with its weights. */
 function hashOf(files: LabFiles, path: string): string | null {
   const file = files[path]!
-  if (typeof file === 'string') return toHex(sha256(bytesOf(file)))
+  if (typeof file === 'string') return toHex(sha256(toFileBytes(file)))
   const beside = Object.entries(files).filter(
-    ([other, content]) => typeof content !== 'string' && folderOf(other) === folderOf(path) && !other.endsWith('.onnx'),
+    ([other, content]) =>
+      typeof content !== 'string' && getParentFolder(other) === getParentFolder(path) && !other.endsWith('.onnx'),
   )
   const others = beside.map(([, content]) => content)
   const known = hashes.get(file)
   if (known?.others.length === others.length && others.every((one, i) => one === known.others[i])) return known.hash
-  const hash = sizeOf(file) > MOST ? null : hashWith(bytesOf(file), beside)
+  const hash = computeBinarySize(file) > MAX_MODEL_BYTES ? null : hashWith(toFileBytes(file), beside)
   hashes.set(file, { others, hash })
   return hash
 }
@@ -69,7 +70,7 @@ function hashWith(model: Uint8Array, beside: readonly [path: string, content: Fi
     .filter(({ place }) => place >= 0)
     .sort((a, b) => a.place - b.place)
   const hash = sha256.create().update(model)
-  for (const { content } of weights) hash.update(bytesOf(content))
+  for (const { content } of weights) hash.update(toFileBytes(content))
   return toHex(hash.digest())
 }
 

@@ -1,7 +1,7 @@
 import { compile, patternProblem } from '../../protocols/re2/regexp.ts'
 import { parseScript } from '../../shell/syntax/parser.ts'
 import { ShellProblem, type Script, type Word } from '../../shell/syntax/tree.ts'
-import { joined } from '../paths.ts'
+import { joinContainerPath } from '../paths.ts'
 import { ENTRY_POINT, MAIN_CONFIG } from './image.ts'
 
 /**
@@ -48,8 +48,8 @@ const HARMLESS = /^(set|echo|printf|env|printenv|cat|cut|awk|sleep|wait|true|:|t
 function run(start: Running, [program = '', ...args]: readonly string[], input?: string, output?: string): void {
   const { texts, cwd } = start
   const name = program.slice(program.lastIndexOf('/') + 1)
-  const script = texts.get(joined(cwd, program)) ?? texts.get(`/usr/local/bin/${program}`)
-  const paths = args.filter((arg) => !arg.startsWith('-')).map((arg) => joined(cwd, arg))
+  const script = texts.get(joinContainerPath(cwd, program)) ?? texts.get(`/usr/local/bin/${program}`)
+  const paths = args.filter((arg) => !arg.startsWith('-')).map((arg) => joinContainerPath(cwd, arg))
   if (script !== undefined) runScript(start, script, args)
   else if (program === ENTRY_POINT) {
     if (/^nginx(-debug)?$/.test(args[0] ?? '')) prepare(start)
@@ -59,7 +59,7 @@ function run(start: Running, [program = '', ...args]: readonly string[], input?:
     if (/^-\w*c$/.test(args[0] ?? '')) runScript(start, args[1] ?? '', args.slice(3))
     else run(start, args)
   } else if (/^nginx(-debug)?$/.test(name)) {
-    if (args.includes('-c')) start.main = joined('/etc/nginx', args[args.indexOf('-c') + 1] ?? '')
+    if (args.includes('-c')) start.main = joinContainerPath('/etc/nginx', args[args.indexOf('-c') + 1] ?? '')
   } else if (name === 'export') {
     for (const [, key, value] of args.map((arg) => /^(\w+)=([^]*)/.exec(arg) ?? []))
       if (key !== undefined) start.environment.set(key, value!)
@@ -108,9 +108,9 @@ function runScript(start: Running, text: string, args: readonly string[]): void 
       const words = command.words.flatMap((word) => (isAll(word) ? args : [textOf(word)]))
       const [input = piped, output] = ['<', '>'].map((sign) => {
         const redirect = command.redirects.find(({ operator }) => operator === sign)
-        return redirect && joined(start.cwd, textOf(redirect.target))
+        return redirect && joinContainerPath(start.cwd, textOf(redirect.target))
       })
-      piped = words[0] === 'cat' ? joined(start.cwd, words[1] ?? '') : undefined
+      piped = words[0] === 'cat' ? joinContainerPath(start.cwd, words[1] ?? '') : undefined
       run(start, words, input, output)
     }
   }
@@ -129,13 +129,16 @@ function prepare(start: Running): void {
 function fillTemplates(start: Running): void {
   const { environment } = start
   const setting = (name: string, otherwise: string): string => environment.get(`NGINX_ENVSUBST_${name}`) || otherwise
-  const folder = `${joined('/', setting('TEMPLATE_DIR', '/etc/nginx/templates'))}/`
+  const folder = `${joinContainerPath('/', setting('TEMPLATE_DIR', '/etc/nginx/templates'))}/`
   const suffix = setting('TEMPLATE_SUFFIX', '.template')
   const filter = setting('FILTER', '')
   const isChosen = (key: string): boolean =>
     environment.has(key) && patternProblem(filter) === null && compile(filter).occursIn(key)
   for (const path of [...start.texts.keys()].filter((one) => one.startsWith(folder) && one.endsWith(suffix))) {
-    const target = joined(setting('OUTPUT_DIR', '/etc/nginx/conf.d'), path.slice(folder.length, -suffix.length))
+    const target = joinContainerPath(
+      setting('OUTPUT_DIR', '/etc/nginx/conf.d'),
+      path.slice(folder.length, -suffix.length),
+    )
     substitute(start, path, target, isChosen)
   }
 }

@@ -50,7 +50,7 @@ http {
 }
 
 /** The version in an image's tag, or else the one that a lab claims. */
-export const versionOf = (image: string): string => {
+export const parseNginxVersion = (image: string): string => {
   const [, minor = '1.28', patch = '.0'] = /:(1\.\d+)(\.\d+)?/.exec(image) ?? []
   return minor + patch
 }

@@ -1,7 +1,7 @@
-import { fitsName } from '../../contract/container.ts'
+import { matchesWildcard } from '../../contract/container.ts'
 import { byteString } from '../../lib/bytes.ts'
-import { folderOf, joined } from '../paths.ts'
-import { nearest } from '../problems.ts'
+import { getParentFolder, joinContainerPath } from '../paths.ts'
+import { findClosestName } from '../problems.ts'
 import {
   COMBINED_FORMAT,
   DEFAULT_SETTINGS,
@@ -17,11 +17,11 @@ import {
   type VirtualServer,
 } from './config.ts'
 import { isRealDirective, REAL_DIRECTIVES } from './real-directives.ts'
-import { patternOf, readStep, type Reading, type Remark } from './script.ts'
-import { isMoot, SETTINGS } from './settings.ts'
-import { ConfigError, DEEPEST, parseDirectives, type Directive, type Place } from './syntax.ts'
+import { readRegexPattern, readStep, type ConfigReadState, type Remark } from './script.ts'
+import { isNoOpDirective, SETTINGS } from './settings.ts'
+import { ConfigError, MAX_NESTING_DEPTH, parseDirectives, type Directive, type Place } from './syntax.ts'
 import { readProxyPass, readUpstream } from './upstreams.ts'
-import { argsOf, blockOf } from './values.ts'
+import { requireArgs, requireBlock } from './values.ts'
 
 /**
  * Reads the configuration that begins at the path `main`. `remarks`: what a lab does differently. Throws a ConfigError
@@ -37,13 +37,13 @@ export function readConfig(
     maps: new Map(),
     logFormats: new Map([['combined', COMBINED_FORMAT]]),
   }
-  const reading: Reading = { config, remarks: [], defined: new Set(VARIABLES), used: [] }
+  const reading: ConfigReadState = { config, remarks: [], defined: new Set(VARIABLES), used: [] }
   const start = { file: main, line: 1 }
-  const top = withIncludes([{ name: 'include', args: [main], ...start }], { texts, main, left: MOST_INCLUDES }, 0)
+  const top = withIncludes([{ name: 'include', args: [main], ...start }], { texts, main, left: MAX_INCLUDES }, 0)
   // A module may add any directive.
   if (!top.some(({ name }) => name === 'load_module')) refuseUnknown(top)
   for (const directive of top) {
-    if (directive.name === 'http') readHttp(blockOf(directive), reading)
+    if (directive.name === 'http') readHttp(requireBlock(directive), reading)
     else if (/^(server|upstream|location|map)$/.test(directive.name)) notHere(directive)
     else skip(directive, reading)
   }
@@ -53,7 +53,7 @@ export function readConfig(
 }
 
 /** Files that include each other several times would otherwise take exponential time. */
-const MOST_INCLUDES = 2000
+const MAX_INCLUDES = 2000
 
 interface Including {
   texts: ReadonlyMap<string, string>
@@ -64,10 +64,10 @@ interface Including {
 function withIncludes(directives: readonly Directive[], including: Including, depth: number): Directive[] {
   const { texts, main } = including
   return directives.flatMap((directive) => {
-    if (depth > DEEPEST) throw new ConfigError(directive, 'blocks and includes are nested too deeply')
+    if (depth > MAX_NESTING_DEPTH) throw new ConfigError(directive, 'blocks and includes are nested too deeply')
     if (directive.name !== 'include')
       return directive.block ? { ...directive, block: withIncludes(directive.block, including, depth + 1) } : directive
-    const wanted = joined(folderOf(main), argsOf(directive, 1)[0])
+    const wanted = joinContainerPath(getParentFolder(main), requireArgs(directive, 1)[0])
     const paths = /[*?[]/.test(wanted) ? [...texts.keys()].filter((path) => fits(wanted, path)).sort() : [wanted]
     return paths.flatMap((path) => {
       const text = texts.get(path)
@@ -80,7 +80,7 @@ function withIncludes(directives: readonly Directive[], including: Including, de
 
 function fits(pattern: string, path: string): boolean {
   const [wanted, steps] = [pattern.split('/'), path.split('/')]
-  return wanted.length === steps.length && wanted.every((step, i) => fitsName(step, steps[i]!))
+  return wanted.length === steps.length && wanted.every((step, i) => matchesWildcard(step, steps[i]!))
 }
 
 /** The other blocks have data, such as `map` and `types`, or directives that a lab does not read. */
@@ -90,7 +90,7 @@ function refuseUnknown(block: readonly Directive[]): void {
   for (const directive of block) {
     const { name } = directive
     if (!isRealDirective(name))
-      throw new ConfigError(directive, `unknown directive "${name}"`, nearest(name, REAL_DIRECTIVES))
+      throw new ConfigError(directive, `unknown directive "${name}"`, findClosestName(name, REAL_DIRECTIVES))
     if (WITH_DIRECTIVES.test(name)) refuseUnknown(directive.block ?? [])
   }
 }
@@ -99,8 +99,8 @@ function notHere(directive: Directive): never {
   throw new ConfigError(directive, `"${directive.name}" directive is not allowed here`)
 }
 
-function skip(directive: Directive, { remarks }: Reading): void {
-  if (isMoot(directive)) return
+function skip(directive: Directive, { remarks }: ConfigReadState): void {
+  if (isNoOpDirective(directive)) return
   remarks.push({
     place: directive,
     message: `\`${directive.name}\` has no effect in a lab. docs/projects/NGINX.md lists the directives that its nginx reads`,
@@ -108,7 +108,7 @@ function skip(directive: Directive, { remarks }: Reading): void {
 }
 
 /** Returns a block's settings, and its other directives. The settings count wherever in the block they stand. */
-function split(block: readonly Directive[], outer: Settings, reading: Reading): [Settings, Directive[]] {
+function split(block: readonly Directive[], outer: Settings, reading: ConfigReadState): [Settings, Directive[]] {
   const own: Partial<Settings> = {}
   const others = block.filter((directive) => {
     if (!Object.hasOwn(SETTINGS, directive.name)) return true
@@ -119,7 +119,7 @@ function split(block: readonly Directive[], outer: Settings, reading: Reading): 
   return [{ ...outer, ...own }, others]
 }
 
-function readHttp(block: readonly Directive[], reading: Reading): void {
+function readHttp(block: readonly Directive[], reading: ConfigReadState): void {
   const { config } = reading
   const [settings, others] = split(block, DEFAULT_SETTINGS, reading)
   for (const directive of others.filter(({ name }) => name === 'upstream'))
@@ -128,7 +128,7 @@ function readHttp(block: readonly Directive[], reading: Reading): void {
     if (directive.name === 'server') config.servers.push(readServer(directive, settings, reading))
     else if (directive.name === 'map') readMap(directive, reading)
     else if (directive.name === 'log_format') {
-      const [name, ...parts] = argsOf(directive, 2, Infinity)
+      const [name, ...parts] = requireArgs(directive, 2, Infinity)
       config.logFormats.set(name, parts.filter((part) => !part.startsWith('escape=')).join(''))
       reading.used.push(directive)
     } else if (/^(http|events|location|listen|proxy_pass|user|worker_processes)$/.test(directive.name))
@@ -137,15 +137,15 @@ function readHttp(block: readonly Directive[], reading: Reading): void {
   }
 }
 
-function readMap(directive: Directive, reading: Reading): void {
-  const [source, variable] = argsOf(directive, 2)
+function readMap(directive: Directive, reading: ConfigReadState): void {
+  const [source, variable] = requireArgs(directive, 2)
   const map: VariableMap = { source, exact: new Map(), patterns: [], otherwise: '' }
-  for (const entry of blockOf(directive)) {
+  for (const entry of requireBlock(directive)) {
     const { name: key, args } = entry
     const [value] = args
     if (value === undefined) skip(entry, reading)
     else if (key === 'default') map.otherwise = value
-    else if (key.startsWith('~')) map.patterns.push([patternOf(entry, key, '', reading), value])
+    else if (key.startsWith('~')) map.patterns.push([readRegexPattern(entry, key, '', reading), value])
     else map.exact.set(key.replace(/^\\/, '').toLowerCase(), value)
     reading.used.push(entry)
   }
@@ -154,15 +154,15 @@ function readMap(directive: Directive, reading: Reading): void {
   reading.used.push(directive)
 }
 
-function readServer(server: Directive, outer: Settings, reading: Reading): VirtualServer {
-  const named = (name: string): Directive[] => blockOf(server).filter((one) => one.name === name)
+function readServer(server: Directive, outer: Settings, reading: ConfigReadState): VirtualServer {
+  const named = (name: string): Directive[] => requireBlock(server).filter((one) => one.name === name)
   const listens = named('listen').flatMap((one) => readListen(one, reading))
   const names = named('server_name').flatMap((one) =>
-    argsOf(one, 1, Infinity).map((name) =>
-      name.startsWith('~') ? `~${patternOf(one, '~*', name.slice(1), reading)}` : name.toLowerCase(),
+    requireArgs(one, 1, Infinity).map((name) =>
+      name.startsWith('~') ? `~${readRegexPattern(one, '~*', name.slice(1), reading)}` : name.toLowerCase(),
     ),
   )
-  const rest = blockOf(server).filter(({ name }) => name !== 'listen' && name !== 'server_name')
+  const rest = requireBlock(server).filter(({ name }) => name !== 'listen' && name !== 'server_name')
   return {
     ...readScope(rest, outer, null, reading),
     listens:
@@ -171,8 +171,8 @@ function readServer(server: Directive, outer: Settings, reading: Reading): Virtu
   }
 }
 
-function readListen(directive: Directive, { remarks }: Reading): Listen[] {
-  const [address, ...options] = argsOf(directive, 1, Infinity)
+function readListen(directive: Directive, { remarks }: ConfigReadState): Listen[] {
+  const [address, ...options] = requireArgs(directive, 1, Infinity)
   const remark = (message: string): number => remarks.push({ place: directive, message })
   if (address.startsWith('unix:') || options.includes('quic')) {
     remark(`nginx does not listen on ${address} here, because the network of a lab has only TCP`)
@@ -192,17 +192,17 @@ function readListen(directive: Directive, { remarks }: Reading): Listen[] {
 type Within = Pick<Location, 'modifier' | 'path'> | null
 
 /** Reads the inside of a server (`within` is null), of a location, or of an `if` in either. */
-function readScope(block: readonly Directive[], outer: Settings, within: Within, reading: Reading): Scope {
+function readScope(block: readonly Directive[], outer: Settings, within: Within, reading: ConfigReadState): Scope {
   const [settings, others] = split(block, outer, reading)
   const alias = others.find(({ name }) => name === 'alias')
-  if (alias) settings.root = { path: argsOf(alias, 1)[0], alias: within ?? notHere(alias) }
+  if (alias) settings.root = { path: requireArgs(alias, 1)[0], alias: within ?? notHere(alias) }
   const scope: Scope = { settings, script: [], locations: [] }
   for (const directive of others) {
     const { name } = directive
     const step = readStep(directive, reading, (inner) => readScope(inner, settings, within, reading))
     if (step) scope.script.push(step)
     else if (name === 'location') scope.locations.push(readLocation(directive, scope, reading))
-    else if (name === 'try_files') scope.tryFiles = argsOf(directive, 2, Infinity)
+    else if (name === 'try_files') scope.tryFiles = requireArgs(directive, 2, Infinity)
     else if (/^(proxy|uwsgi|fastcgi|scgi|grpc)_pass$/.test(name))
       scope.proxy = readProxyPass(directive, within ?? notHere(directive), reading)
     else if (/^(http|server|upstream|map|listen|server_name)$/.test(name)) notHere(directive)
@@ -215,22 +215,22 @@ function readScope(block: readonly Directive[], outer: Settings, within: Within,
   return scope
 }
 
-function readLocation(directive: Directive, { settings, locations }: Scope, reading: Reading): Location {
-  const [first, second] = argsOf(directive, 1, 2)
+function readLocation(directive: Directive, { settings, locations }: Scope, reading: ConfigReadState): Location {
+  const [first, second] = requireArgs(directive, 1, 2)
   const [, sign = '', rest = ''] =
     second === undefined ? /^(=|~\*?|)([^]*)$/.exec(first)! : ([null, first, second] as const)
   if (!['', '=', '^~', '~', '~*'].includes(sign))
     throw new ConfigError(directive, `invalid location modifier "${sign}"`)
   const within: Within = sign.startsWith('~')
-    ? { modifier: '~', path: patternOf(directive, sign, rest, reading) }
+    ? { modifier: '~', path: readRegexPattern(directive, sign, rest, reading) }
     : { modifier: rest.startsWith('@') ? '@' : (sign as Location['modifier']), path: rest }
   const kindOf = ({ modifier }: NonNullable<Within>): string => (modifier === '^~' ? '' : modifier)
   if (!/[~@]/.test(kindOf(within)) && locations.some((one) => one.path === rest && kindOf(one) === kindOf(within)))
     throw new ConfigError(directive, `duplicate location "${rest}"`)
-  return { ...within, ...readScope(blockOf(directive), settings, within, reading) }
+  return { ...within, ...readScope(requireBlock(directive), settings, within, reading) }
 }
 
-function noteUnknownVariables({ used, defined, remarks }: Reading): void {
+function noteUnknownVariables({ used, defined, remarks }: ConfigReadState): void {
   const unknown = new Map<string, Place>()
   for (const directive of used)
     for (const [, , braced, bare] of directive.args.join(' ').matchAll(VARIABLE)) {

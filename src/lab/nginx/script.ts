@@ -1,7 +1,7 @@
 import { patternProblem } from '../../protocols/re2/regexp.ts'
 import type { Condition, NginxConfig, Scope, Step } from './config.ts'
 import { ConfigError, type Directive, type Place } from './syntax.ts'
-import { argsOf, blockOf } from './values.ts'
+import { requireArgs, requireBlock } from './values.ts'
 
 /** Reads the directives of the rewrite module. Source: https://nginx.org/en/docs/http/ngx_http_rewrite_module.html */
 
@@ -12,7 +12,7 @@ export interface Remark {
 }
 
 /** `defined`: the names of variables. `used`: the directives whose arguments may have some. */
-export interface Reading {
+export interface ConfigReadState {
   config: NginxConfig
   remarks: Remark[]
   defined: Set<string>
@@ -24,7 +24,12 @@ const NEVER = '$a'
 /**
  * The pattern after `~` or `~*`, with which `sign` begins. A lab matches with RE2, in linear time, where nginx has PCRE.
  */
-export function patternOf(place: Place, sign: string, rest: string, { remarks, defined }: Reading): string {
+export function readRegexPattern(
+  place: Place,
+  sign: string,
+  rest: string,
+  { remarks, defined }: ConfigReadState,
+): string {
   const written = sign.replace(/^~\*?/, '') + rest
   const pattern = (sign.startsWith('~*') ? '(?i)' : '') + written
   for (const [, name] of written.matchAll(/\(\?P?<(\w+)>/g)) defined.add(name!.toLowerCase())
@@ -42,24 +47,24 @@ export const isAbsoluteUrl = (text: string): boolean => /^(https?:\/\/|\$scheme)
 /** null if the directive belongs to another module. */
 export function readStep(
   directive: Directive,
-  reading: Reading,
+  reading: ConfigReadState,
   readInner: (block: Directive[]) => Scope,
 ): Step | null {
   switch (directive.name) {
     case 'return': {
-      const [first, text] = argsOf(directive, 1, 2)
+      const [first, text] = requireArgs(directive, 1, 2)
       if (/^\d{1,3}$/.test(first)) return { kind: 'return', status: Number(first), ...(text !== undefined && { text }) }
       if (text === undefined && isAbsoluteUrl(first)) return { kind: 'return', status: 302, text: first }
       throw new ConfigError(directive, `invalid return code "${first}"`)
     }
     case 'rewrite': {
-      const [pattern, replacement, flag = ''] = argsOf(directive, 2, 3)
+      const [pattern, replacement, flag = ''] = requireArgs(directive, 2, 3)
       if (!/^(last|break|redirect|permanent|)$/.test(flag))
         throw new ConfigError(directive, `invalid parameter "${flag}"`)
-      return { kind: 'rewrite', pattern: patternOf(directive, '~', pattern, reading), replacement, flag }
+      return { kind: 'rewrite', pattern: readRegexPattern(directive, '~', pattern, reading), replacement, flag }
     }
     case 'set': {
-      const [variable, value] = argsOf(directive, 2)
+      const [variable, value] = requireArgs(directive, 2)
       if (!/^\$\w+$/.test(variable)) throw new ConfigError(directive, `invalid variable name "${variable}"`)
       const name = variable.slice(1).toLowerCase()
       reading.defined.add(name)
@@ -68,14 +73,14 @@ export function readStep(
     case 'break':
       return { kind: 'break' }
     case 'if':
-      return { kind: 'if', condition: readCondition(directive, reading), scope: readInner(blockOf(directive)) }
+      return { kind: 'if', condition: readCondition(directive, reading), scope: readInner(requireBlock(directive)) }
     default:
       return null
   }
 }
 
-function readCondition(directive: Directive, reading: Reading): Condition {
-  const words = [...argsOf(directive, 1, Infinity)]
+function readCondition(directive: Directive, reading: ConfigReadState): Condition {
+  const words = [...requireArgs(directive, 1, Infinity)]
   const wrong = new ConfigError(directive, `invalid condition "${words[0]}"`)
   if (!words[0]!.startsWith('(') || !words.at(-1)!.endsWith(')')) throw wrong
   if (words[0] === '(') words.shift()
@@ -92,5 +97,5 @@ function readCondition(directive: Directive, reading: Reading): Condition {
   const sides = { isNegated: second.startsWith('!'), left: first }
   return second.endsWith('=')
     ? { ...sides, operator: '=', right }
-    : { ...sides, operator: '~', right: patternOf(directive, second.replace('!', ''), right, reading) }
+    : { ...sides, operator: '~', right: readRegexPattern(directive, second.replace('!', ''), right, reading) }
 }

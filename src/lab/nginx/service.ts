@@ -1,11 +1,11 @@
-import { textOf } from '../../contract/files.ts'
-import type { Copied, LabService } from '../../contract/lab.ts'
+import { getFileText } from '../../contract/files.ts'
+import type { CopyRule, LabService } from '../../contract/lab.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { readWords, type Program } from '../compose/entrypoint.ts'
 import type { Build } from '../dockerfile/image.ts'
-import { instructionsIn } from '../dockerfile/instructions.ts'
+import { parseInstructions } from '../dockerfile/instructions.ts'
 import type { Container } from '../images/settings-file.ts'
-import { listed } from '../problems.ts'
+import { formatCodeList } from '../problems.ts'
 import { note, type Field } from '../yaml/fields.ts'
 import { runEntryPoint } from './entry-point.ts'
 import { DEFAULT_SITE, ENTRY_POINT, IMAGE_FOLDERS, imageFiles } from './image.ts'
@@ -22,12 +22,12 @@ export function nginxProgram(fields: Map<string, Field>, image: Build['image']):
   return { command: words, cwd: image?.cwd ?? '/', copies: [] }
 }
 
-export const intoImageFolders = (copies: readonly Copied[]): Copied[] =>
+export const intoImageFolders = (copies: readonly CopyRule[]): CopyRule[] =>
   copies.map((copied) => (IMAGE_FOLDERS.includes(copied.to) ? { ...copied, into: true } : copied))
 
 /** Many Dockerfiles remove the image's own site. An empty file does the same. */
 export function removedFiles(build: Build, files: LabFiles): Record<string, string> {
-  const removes = instructionsIn(textOf(files, build.dockerfile) ?? '').some(
+  const removes = parseInstructions(getFileText(files, build.dockerfile) ?? '').some(
     ({ name, rest }) =>
       name === 'RUN' && /\brm\b[^&;]*\s\/etc\/nginx\/conf\.d(\/(default\.conf|\*(\.conf)?)?)?(\s|;|$)/.test(rest),
   )
@@ -71,13 +71,13 @@ export function readNginx(
       volumes.flatMap(({ name, target, file }) => (name.startsWith('./') && !file ? [target] : [])),
     ),
     ...Object.entries(given),
-    ...[...mounted].map(([path, name]): [string, string] => [path, textOf(files, name) ?? '']),
+    ...[...mounted].map(([path, name]): [string, string] => [path, getFileText(files, name) ?? '']),
   ])
   const start = runEntryPoint(texts, command, environment, cwd)
   if (start.skipped.length > 0)
     note(
       service,
-      `nginx starts without ${listed([...new Set(start.skipped)])} of its start script, because a lab has no shell there. Only envsubst, export, cp, mv and rm count, outside loops and conditions`,
+      `nginx starts without ${formatCodeList([...new Set(start.skipped)])} of its start script, because a lab has no shell there. Only envsubst, export, cp, mv and rm count, outside loops and conditions`,
     )
   const noteAt = ({ file, line }: Place, message: string, isFatal = false): void => {
     const name = mounted.get(start.sources.get(file) ?? file)

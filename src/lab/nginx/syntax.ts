@@ -24,7 +24,7 @@ export class ConfigError extends Error {
 }
 
 /** Keeps the readers' recursion within the stack. */
-export const DEEPEST = 50
+export const MAX_NESTING_DEPTH = 50
 
 const SPACE = ' \t\r\n'
 const ESCAPES: Readonly<Record<string, string>> = { '"': '"', "'": "'", '\\': '\\', t: '\t', r: '\r', n: '\n' }
@@ -49,7 +49,7 @@ export function parseDirectives(text: string, file: string): Directive[] {
       const [name = fail(`unexpected "${character}"`), ...args] = words
       const block: Directive[] | null = character === '{' ? [] : null
       open.at(-1)!.push({ name, args, file, line: first, ...(block && { block }) })
-      if (block && open.push(block) > DEEPEST) fail('blocks are nested too deeply')
+      if (block && open.push(block) > MAX_NESTING_DEPTH) fail('blocks are nested too deeply')
       words = []
     } else if (!SPACE.includes(character)) {
       if (words.length === 0) first = line

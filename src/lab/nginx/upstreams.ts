@@ -1,15 +1,15 @@
 import { plainPeer, splitUrl, type Location, type Peer, type ProxyPass, type Upstream } from './config.ts'
-import type { Reading } from './script.ts'
+import type { ConfigReadState } from './script.ts'
 import { ConfigError, type Directive } from './syntax.ts'
-import { argsOf, blockOf, countOf, timeOf } from './values.ts'
+import { requireArgs, requireBlock, readCountArg, readTimeArg } from './values.ts'
 
 const NO_SOCKETS = 'the services of a lab share no Unix sockets. Let the application listen on a port, and name it here'
 
 /** Reads an `upstream` block. Returns the directives in it that it does not know. */
-export function readUpstream(directive: Directive, reading: Reading): Directive[] {
-  const name = argsOf(directive, 1)[0].toLowerCase()
+export function readUpstream(directive: Directive, reading: ConfigReadState): Directive[] {
+  const name = requireArgs(directive, 1)[0].toLowerCase()
   const upstream: Upstream = { peers: [], method: 'round-robin' }
-  const block = blockOf(directive)
+  const block = requireBlock(directive)
   if (reading.config.upstreams.has(name)) throw new ConfigError(directive, `duplicate upstream "${name}"`)
   if (!block.some((one) => one.name === 'server')) throw new ConfigError(directive, 'no servers are inside upstream')
   reading.config.upstreams.set(name, upstream)
@@ -22,8 +22,8 @@ export function readUpstream(directive: Directive, reading: Reading): Directive[
   })
 }
 
-function readPeer(directive: Directive, { remarks }: Reading): Peer[] {
-  const [written, ...options] = argsOf(directive, 1, Infinity)
+function readPeer(directive: Directive, { remarks }: ConfigReadState): Peer[] {
+  const [written, ...options] = requireArgs(directive, 1, Infinity)
   if (written.startsWith('unix:')) {
     remarks.push({ place: directive, message: `${written} gets no requests, because ${NO_SOCKETS}` })
     return []
@@ -40,9 +40,9 @@ function readPeer(directive: Directive, { remarks }: Reading): Peer[] {
   const peer: Peer = { ...plainPeer(url.host, url.port), written, place: `${directive.file}:${directive.line}` }
   for (const option of options) {
     const [key, value = ''] = option.split('=')
-    if (key === 'weight') peer.weight = Math.max(1, countOf(directive, value))
-    else if (key === 'max_fails') peer.maxFails = countOf(directive, value)
-    else if (key === 'fail_timeout') peer.failTimeout = timeOf(directive, value)
+    if (key === 'weight') peer.weight = Math.max(1, readCountArg(directive, value))
+    else if (key === 'max_fails') peer.maxFails = readCountArg(directive, value)
+    else if (key === 'fail_timeout') peer.failTimeout = readTimeArg(directive, value)
     else if (key === 'backup') peer.isBackup = true
     else if (key === 'down') peer.isDown = true
     else remarks.push({ place: directive, message: `\`${option}\` has no effect in a lab` })
@@ -53,9 +53,9 @@ function readPeer(directive: Directive, { remarks }: Reading): Peer[] {
 export function readProxyPass(
   directive: Directive,
   { modifier, path }: Pick<Location, 'modifier' | 'path'>,
-  { config, remarks }: Reading,
+  { config, remarks }: ConfigReadState,
 ): ProxyPass {
-  const [url] = argsOf(directive, 1)
+  const [url] = requireArgs(directive, 1)
   const lacking = obstacleTo(directive.name, url)
   if (lacking) {
     remarks.push({ place: directive, message: `this location responds with 502, because ${lacking}` })

@@ -2,24 +2,24 @@ import { ConfigError, type Directive } from './syntax.ts'
 
 /** The arguments of directives, with nginx's messages for wrong ones. Source: https://nginx.org/en/docs/syntax.html */
 
-export function argsOf(directive: Directive, least: number, most = least): [string, string, ...string[]] {
+export function requireArgs(directive: Directive, least: number, most = least): [string, string, ...string[]] {
   const { name, args } = directive
   if (args.length < least || args.length > most)
     throw new ConfigError(directive, `invalid number of arguments in "${name}" directive`)
   return args as [string, string, ...string[]]
 }
 
-export function blockOf(directive: Directive): Directive[] {
+export function requireBlock(directive: Directive): Directive[] {
   if (!directive.block) throw new ConfigError(directive, `directive "${directive.name}" has no opening "{"`)
   return directive.block
 }
 
-export function invalid(directive: Directive): never {
+export function throwInvalidValue(directive: Directive): never {
   throw new ConfigError(directive, `"${directive.name}" directive invalid value`)
 }
 
-export function flagOf(directive: Directive): boolean {
-  const [value] = argsOf(directive, 1)
+export function readFlagArg(directive: Directive): boolean {
+  const [value] = requireArgs(directive, 1)
   if (/^(on|off)$/i.test(value)) return value.toLowerCase() === 'on'
   throw new ConfigError(
     directive,
@@ -27,11 +27,11 @@ export function flagOf(directive: Directive): boolean {
   )
 }
 
-export const countOf = (directive: Directive, text = argsOf(directive, 1)[0]): number =>
-  /^\d{1,9}$/.test(text) ? Number(text) : invalid(directive)
+export const readCountArg = (directive: Directive, text = requireArgs(directive, 1)[0]): number =>
+  /^\d{1,9}$/.test(text) ? Number(text) : throwInvalidValue(directive)
 
-export function sizeOf(directive: Directive): number {
-  const [, digits, unit = ''] = /^(\d+)([kmg]?)$/i.exec(argsOf(directive, 1)[0]) ?? invalid(directive)
+export function readSizeArg(directive: Directive): number {
+  const [, digits, unit = ''] = /^(\d+)([kmg]?)$/i.exec(requireArgs(directive, 1)[0]) ?? throwInvalidValue(directive)
   return Number(digits) * 1024 ** (unit === '' ? 0 : 'kmg'.indexOf(unit.toLowerCase()) + 1)
 }
 
@@ -49,7 +49,7 @@ const UNITS: Readonly<Record<string, number>> = {
 }
 
 /** A time such as `90`, `500ms` or `1h 30m` in milliseconds; null if it is none. */
-export function timeIn(text: string): number | null {
+export function parseNginxTime(text: string): number | null {
   let total = 0
   const rest = text.replace(/(\d{1,12})(ms|[smhdwMy]|$) */g, (_, digits: string, unit: string) => {
     total += Number(digits) * UNITS[unit]!
@@ -59,7 +59,7 @@ export function timeIn(text: string): number | null {
 }
 
 /** No run lasts longer, and virtual time has to stay a safe integer. */
-const LONGEST = 30 * DAY
+const MAX_TIME_MS = 30 * DAY
 
-export const timeOf = (directive: Directive, text = argsOf(directive, 1)[0]): number =>
-  Math.min(timeIn(text) ?? invalid(directive), LONGEST)
+export const readTimeArg = (directive: Directive, text = requireArgs(directive, 1)[0]): number =>
+  Math.min(parseNginxTime(text) ?? throwInvalidValue(directive), MAX_TIME_MS)

@@ -21,7 +21,7 @@ export const STAND_INS: readonly { name: string; version: string; requires: stri
  * Packages that a lab does not need. uvicorn, redis and aiohttp are only slower without theirs, and Python has what
  * the backports add. The others start, name or watch processes, which the lab does itself.
  */
-export const SPARED: ReadonlySet<string> = new Set(
+export const UNNEEDED_PACKAGES: ReadonlySet<string> = new Set(
   words(`
   uvloop httptools watchfiles watchgod hiredis supervisor debugpy
   aiodns pycares cchardet ruamel-yaml-clib setproctitle backports-zoneinfo
@@ -35,7 +35,7 @@ export const ONLY_IF_NAMED: ReadonlySet<string> = new Set(['gunicorn'])
  * Packages whose Python files are of use without the compiled ones, which are only for speed, or have a stand-in in the
  * sandbox (pillow).
  */
-export const DO_WITHOUT: ReadonlySet<string> = new Set(
+export const WORKS_WITHOUT_EXTENSIONS: ReadonlySet<string> = new Set(
   words(`
   msgpack simplejson tornado zope-interface wrapt coverage charset-normalizer peewee pillow
   aiohttp aiokafka frozenlist markupsafe multidict propcache protobuf pydantic pyyaml sqlalchemy websockets yarl
@@ -44,7 +44,7 @@ export const DO_WITHOUT: ReadonlySet<string> = new Set(
 )
 
 /** Limits for packages whose later versions are not known to run here. A project may still ask for one of those. */
-export const NOT_LATER: ReadonlyMap<string, string> = new Map([
+export const VERSION_CEILINGS: ReadonlyMap<string, string> = new Map([
   // The lab's workers are compared with the real ones up to 5.6 (docs/projects/PACKS.md).
   ['celery', '<5.7'],
   ['kombu', '<5.7'],
@@ -80,6 +80,6 @@ const INSTEAD: readonly [names: string, instead: string][] = [
 ]
 
 /** The alternative to a compiled package; undefined if the package may run. */
-export const insteadOf: ReadonlyMap<string, string> = new Map(
+export const COMPILED_PACKAGE_ALTERNATIVES: ReadonlyMap<string, string> = new Map(
   INSTEAD.flatMap(([names, instead]) => words(names).map((name) => [name, instead] as const)),
 )

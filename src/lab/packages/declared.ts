@@ -1,5 +1,5 @@
-import type { Copied } from '../../contract/lab.ts'
-import { normalised, type RequirementLocation, type Requirement } from './requirement.ts'
+import type { CopyRule } from '../../contract/lab.ts'
+import { normalisePackageName, type RequirementLocation, type Requirement } from './requirement.ts'
 
 /** A requirement, and the line that contains it. */
 interface Asked extends Requirement {
@@ -32,11 +32,11 @@ interface Own {
   /** The folder in the container from which its modules are imported; null if it has none. */
   path: string | null
   /** Its modules that the image has only as part of the installed package. */
-  copies: Copied[]
+  copies: CopyRule[]
 }
 
 /** The packages for which a project asks. */
-export interface Declared {
+export interface DeclaredPackages {
   asked: Asked[]
   /** Version constraints by package name. They apply only if the package is needed. */
   constraints: Map<string, string>
@@ -54,7 +54,7 @@ export interface Declared {
   python?: string
 }
 
-export const nothing = (python?: string): Declared => ({
+export const createEmptyDeclared = (python?: string): DeclaredPackages => ({
   ...(python ? { python } : {}),
   asked: [],
   constraints: new Map(),
@@ -65,26 +65,28 @@ export const nothing = (python?: string): Declared => ({
 })
 
 /** Whether there is nothing to fetch, report or install. */
-export const isNothing = ({ asked, unread, own }: Declared): boolean => asked.length + unread.length + own.length === 0
+export const declaresNothing = ({ asked, unread, own }: DeclaredPackages): boolean =>
+  asked.length + unread.length + own.length === 0
 
 /** The comment that chooses the sandbox's version: of the packages that follow it, or else of all. */
 export const USE_SANDBOX = '# faultline: use-sandbox'
 
 /** Reads such comments from a package list of any format. */
-export function readComments(text: string, file: string, { fromSandbox }: Declared): void {
+export function readComments(text: string, file: string, { fromSandbox }: DeclaredPackages): void {
   for (const [i, line] of text.split(/\r\n?|\n/).entries()) {
     const names = /#\s*faultline:\s*use-sandbox(?![\w-])(.*)/.exec(line)?.[1]
     if (names === undefined) continue
-    for (const name of names.match(/[\w.-]+/g) ?? ['']) fromSandbox.set(normalised(name), { file, line: i + 1 })
+    for (const name of names.match(/[\w.-]+/g) ?? [''])
+      fromSandbox.set(normalisePackageName(name), { file, line: i + 1 })
   }
 }
 
 /** The comment that asks for the sandbox's version of a package, if there is one. */
-export const prefersSandbox = ({ fromSandbox }: Declared, name: string): RequirementLocation | undefined =>
+export const prefersSandbox = ({ fromSandbox }: DeclaredPackages, name: string): RequirementLocation | undefined =>
   fromSandbox.get(name) ?? fromSandbox.get('')
 
 /** The same text for two lists whose packages are resolved alike, wherever they are written. */
-export const contentOf = ({ asked, constraints, fromSandbox }: Declared): string =>
+export const computeRequirementsKey = ({ asked, constraints, fromSandbox }: DeclaredPackages): string =>
   JSON.stringify([
     asked.map(({ name, extras, specifier }) => [name, extras, specifier]),
     [...constraints],

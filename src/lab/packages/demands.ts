@@ -1,8 +1,8 @@
-import { ONLY_IF_NAMED, SPARED, TOOLS } from './alternatives.ts'
-import type { Declared } from './declared.ts'
+import { ONLY_IF_NAMED, UNNEEDED_PACKAGES, TOOLS } from './alternatives.ts'
+import type { DeclaredPackages } from './declared.ts'
 import { evaluateMarker } from './markers.ts'
 import { readRequirement, type RequirementLocation, type Requirement } from './requirement.ts'
-import { allOf, repaired } from './versions.ts'
+import { combineSpecifiers, repairSpecifier } from './versions.ts'
 
 /** One version of a package. `requires`: its own requirements, as in its METADATA. */
 export interface Distribution {
@@ -36,11 +36,14 @@ export interface Graph {
 }
 
 /** Returns what a project and its chosen packages ask for, level by level. */
-export function demandsOf({ asked, constraints }: Declared, graph: Graph): Demand[] {
+export function collectDemands({ asked, constraints }: DeclaredPackages, graph: Graph): Demand[] {
   const demands: Demand[] = asked
     .filter((one) => isNeeded(one, ''))
     .map(({ place, ...requirement }) => ({
-      requirement: { ...requirement, specifier: allOf([requirement.specifier, constraints.get(requirement.name)]) },
+      requirement: {
+        ...requirement,
+        specifier: combineSpecifiers([requirement.specifier, constraints.get(requirement.name)]),
+      },
       place,
       by: '',
       parent: '',
@@ -61,7 +64,7 @@ export function demandsOf({ asked, constraints }: Declared, graph: Graph): Deman
 }
 
 const isNeeded = ({ name }: Requirement, by: string): boolean =>
-  !TOOLS.has(name) && !SPARED.has(name) && (!ONLY_IF_NAMED.has(name) || by === '' || by === 'uvicorn-worker')
+  !TOOLS.has(name) && !UNNEEDED_PACKAGES.has(name) && (!ONLY_IF_NAMED.has(name) || by === '' || by === 'uvicorn-worker')
 
 function follow(
   { requirement: { name, extras }, place, by }: Demand,
@@ -74,7 +77,7 @@ function follow(
   return requires.flatMap((text): Demand[] => {
     const stated = readRequirement(text)
     if (stated === null || !evaluateMarker(stated.marker, extras)) return []
-    const requirement = { ...stated, specifier: repaired(stated.specifier) }
+    const requirement = { ...stated, specifier: repairSpecifier(stated.specifier) }
     const isExtra = !evaluateMarker(requirement.marker)
     if (!isOurs || isExtra) return [{ ...origin, requirement, isExtra, isInternal: false }]
     // The sandbox has everything that its own packages need. Only their extras can add something.

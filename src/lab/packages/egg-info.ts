@@ -3,7 +3,7 @@
  * `[redis:python_version < "3.9"]` holds an extra and a marker. Source:
  * https://setuptools.pypa.io/en/latest/deprecated/python_eggs.html#requires-txt
  */
-export function requiredBy(text: string): string[] {
+export function parseEggRequires(text: string): string[] {
   let condition = ''
   return text
     .split(/\r?\n/)

@@ -13,7 +13,7 @@ function valuesOf(words: readonly string[], option: RegExp): string[] {
  * The extras and dependency groups that a command of Poetry, uv or PDM names. PDM's `--group` takes either. Groups that
  * a tool installs without being asked, such as `dev`, are left out: a service does not need them.
  */
-export function selectionIn(words: readonly string[]): { extras: string[]; groups: string[] } {
+export function parseExtrasAndGroups(words: readonly string[]): { extras: string[]; groups: string[] } {
   const all = (flag: string): string[] => (words.includes(flag) ? [ALL] : [])
   return {
     extras: [...valuesOf(words, /^(--extras?|-E|--group|-G)$/), ...all('--all-extras')],

@@ -1,6 +1,6 @@
 import { groupBy } from '../../lib/group-by.ts'
 import { PYTHON_VERSION } from '../../contract/container.ts'
-import { fits, highestOf } from './versions.ts'
+import { satisfiesSpecifier, computeHighestAllowed } from './versions.ts'
 
 /** What is known about other versions of the sandbox's packages: which cannot run here, and which go together. */
 
@@ -65,8 +65,8 @@ const UNFIT_BY_NAME = groupBy(
 )
 
 /** Why the newest version that a specifier allows cannot run here; undefined if it may. */
-export const unfit = (name: string, specifier: string): Pick<Unfit, 'reason' | 'nearest'> | undefined =>
-  UNFIT_BY_NAME.get(name)?.find(({ versions }) => fits(highestOf(specifier), versions))
+export const findIncompatibility = (name: string, specifier: string): Pick<Unfit, 'reason' | 'nearest'> | undefined =>
+  UNFIT_BY_NAME.get(name)?.find(({ versions }) => satisfiesSpecifier(computeHighestAllowed(specifier), versions))
 
 export const isCompatible = (name: string): boolean => words(COMPATIBLE).includes(name)
 
@@ -99,7 +99,7 @@ const LIMITS: readonly [name: string, versions: string, limits: string][] = [
 ]
 
 /** The limits that a version sets for other packages, by their names. */
-export const limitsOf = (name: string, version: string): [name: string, specifier: string][] =>
-  LIMITS.filter(([one, versions]) => one === name && fits(version, versions)).flatMap(([, , limits]) =>
+export const getVersionConstraints = (name: string, version: string): [name: string, specifier: string][] =>
+  LIMITS.filter(([one, versions]) => one === name && satisfiesSpecifier(version, versions)).flatMap(([, , limits]) =>
     words(limits).map((limit) => limit.split(/(?=<)/) as [string, string]),
   )

@@ -1,38 +1,42 @@
-import { copiesOf, HOME } from '../../contract/container.ts'
+import { getCopyRules, HOME } from '../../contract/container.ts'
 import { servicesAndImages, type Lab, type Packages, type Pins } from '../../contract/lab.ts'
-import { USE_SANDBOX, type Declared } from './declared.ts'
-import { olderIn, setuptoolsIn } from './older-versions.ts'
+import { USE_SANDBOX, type DeclaredPackages } from './declared.ts'
+import { listOlderVersions, detectSetuptools } from './older-versions.ts'
 import type { Distribution, Resolution } from './resolve.ts'
 import { metadataOfProject, NO_VERSION } from './own-project.ts'
 import { metadataOfPacks } from './packs.ts'
-import { substitutionsIn, tell } from './package-notes.ts'
+import { listSubstitutedPackages, buildPackageNotes } from './package-notes.ts'
 
 /** The packages that a list adds to the sandbox's, those of which it needs earlier versions, and notes for the user. */
-export interface Provided {
+export interface ProvidedPackages {
   packages: Packages
   older: string[]
   pins: Pins | undefined
   notes: string[]
-  own: Declared['own']
+  own: DeclaredPackages['own']
   resolution: Resolution<Distribution>
 }
 
 /** `key`: the package's name in Lab.packages. */
 type Keyed = Distribution & { key: string }
 
-export const providedBy = (declared: Declared, resolution: Resolution<Keyed>, packages: Packages): Provided => ({
+export const buildProvidedPackages = (
+  declared: DeclaredPackages,
+  resolution: Resolution<Keyed>,
+  packages: Packages,
+): ProvidedPackages => ({
   packages: Object.assign(
     { ...packages, ...metadataOfPacks(resolution.needed) },
     ...declared.own.map(({ project, hasMetadata }) => (hasMetadata ? metadataOfProject(project) : {})),
   ),
-  older: [...olderIn(resolution), ...setuptoolsIn(declared, resolution)],
+  older: [...listOlderVersions(resolution), ...detectSetuptools(declared, resolution)],
   pins: pinsOf(declared, resolution),
-  notes: [...tell(declared, resolution), ...declared.own.flatMap(versionNote)],
+  notes: [...buildPackageNotes(declared, resolution), ...declared.own.flatMap(versionNote)],
   own: declared.own,
   resolution,
 })
 
-const versionNote = ({ lacksVersion, project: { file, name } }: Declared['own'][number]): string[] =>
+const versionNote = ({ lacksVersion, project: { file, name } }: DeclaredPackages['own'][number]): string[] =>
   lacksVersion
     ? [
         `${file}: only a build can tell the version of ${name}, so it is ${NO_VERSION} in a lab. If that matters, write the version in this file`,
@@ -40,7 +44,7 @@ const versionNote = ({ lacksVersion, project: { file, name } }: Declared['own'][
     : []
 
 /** Returns undefined if the service's versions are the sandbox's, or are fixed. */
-function pinsOf(declared: Declared, resolution: Resolution<Keyed>): Pins | undefined {
+function pinsOf(declared: DeclaredPackages, resolution: Resolution<Keyed>): Pins | undefined {
   const { replacing, needed, others, packages } = resolution
   if (replacing.length === 0 && others.every(({ reason }) => reason === '')) return undefined
   const replaced = replacing.map(({ name, version }) => {
@@ -48,7 +52,7 @@ function pinsOf(declared: Declared, resolution: Resolution<Keyed>): Pins | undef
     const hint = `${name} ${version} runs here on Python 3.14, which it may not support. For the sandbox's own version, add the line \`${USE_SANDBOX} ${name}\` to ${file}.`
     return [name, hint]
   })
-  const substituted = substitutionsIn(resolution)
+  const substituted = listSubstitutedPackages(resolution)
     .filter(({ isHarmless }) => !isHarmless)
     .map(({ name, file, line, message, wayOut }) => [name, `${file}:${line}: ${message} ${wayOut}`])
   return {
@@ -59,7 +63,7 @@ function pinsOf(declared: Declared, resolution: Resolution<Keyed>): Pins | undef
 }
 
 /** Returns a lab with the additional packages of each service, given in the order of `servicesAndImages`. */
-export function addPackages(lab: Lab, provided: readonly (Provided | null)[]): Lab {
+export function addPackages(lab: Lab, provided: readonly (ProvidedPackages | null)[]): Lab {
   const packages: Packages = Object.assign({}, ...provided.map((one) => one?.packages))
   const notes = [...new Set([...(lab.notes ?? []), ...provided.flatMap((one) => one?.notes ?? [])])]
   const all = servicesAndImages(lab).map((service, i) => {
@@ -76,7 +80,7 @@ export function addPackages(lab: Lab, provided: readonly (Provided | null)[]): L
     const code = installed.flatMap(({ copies }) => copies)
     return {
       ...service,
-      ...(code.length > 0 ? { copies: [...code, ...copiesOf(service)] } : {}),
+      ...(code.length > 0 ? { copies: [...code, ...getCopyRules(service)] } : {}),
       ...(roots.length > 0
         ? { environment: { ...service.environment, PYTHONPATH: [...new Set(paths)].join(':') } }
         : {}),

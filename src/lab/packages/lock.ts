@@ -1,7 +1,7 @@
 import { compare, valid } from '@renovatebot/pep440'
 import { sha256 as hash } from '@noble/hashes/sha2.js'
 import { toHex } from '../../lib/bytes.ts'
-import { contentOf, type Declared } from './declared.ts'
+import { computeRequirementsKey, type DeclaredPackages } from './declared.ts'
 
 /** A wheel of the package index. Its hash identifies it on every machine. */
 export interface Pin {
@@ -36,12 +36,13 @@ const MISSING = /^# lacking (?<name>[a-z0-9-]+)(?<specifier>\S*): (?<reason>.+)$
 
 const KEPT = /^# kept (?<name>[a-z0-9-]+) for list (?<list>[0-9a-f]+): (?<reason>.+)$/gm
 
-const idOf = (declared: Declared): string => toHex(hash(new TextEncoder().encode(contentOf(declared)))).slice(0, 12)
+const idOf = (declared: DeclaredPackages): string =>
+  toHex(hash(new TextEncoder().encode(computeRequirementsKey(declared)))).slice(0, 12)
 
 export const formatPin = ({ name, version, sha256 }: Pin): string => `${name}==${version} --hash=sha256:${sha256}\n`
 
 /** The name of a pinned package in Lab.packages. */
-export const keyOf = ({ name, version, sha256 }: Pin): string => `${name}-${version}-${sha256.slice(0, 12)}`
+export const formatPinKey = ({ name, version, sha256 }: Pin): string => `${name}-${version}-${sha256.slice(0, 12)}`
 
 /** The packages with which a project has been run: a requirements file with hashes, beside the Compose file. */
 export class Lock {
@@ -84,12 +85,12 @@ export class Lock {
    * The packages whose required version has turned out not to run with the rest of a list, each with the reason.
    * Finding that out again would need the index.
    */
-  keptFor(declared: Declared): Map<string, string> {
+  keptFor(declared: DeclaredPackages): Map<string, string> {
     const id = idOf(declared)
     return new Map(this.#kept.filter(({ list }) => list === id).map(({ name, reason }) => [name, reason]))
   }
 
-  keep(declared: Declared, reasons: ReadonlyMap<string, string>): void {
+  keep(declared: DeclaredPackages, reasons: ReadonlyMap<string, string>): void {
     const known = this.keptFor(declared)
     for (const [name, reason] of reasons) {
       if (known.has(name)) continue

@@ -1,6 +1,6 @@
 import { compare, valid } from '@renovatebot/pep440'
 import { PYTHON_VERSION } from '../../contract/container.ts'
-import { normalised } from './requirement.ts'
+import { normalisePackageName } from './requirement.ts'
 
 /** The values for the sandbox's Python. */
 const HERE: Record<string, string> = {
@@ -52,7 +52,7 @@ function tokensOf(marker: string): Token[] {
 }
 
 /** The deepest nesting of brackets. A marker with more counts as invalid. */
-const DEEPEST = 50
+const MAX_NESTING_DEPTH = 50
 
 class Reader {
   #at = 0
@@ -82,7 +82,7 @@ class Reader {
   }
 
   #one(): boolean {
-    if (this.#depth === DEEPEST || !this.#takes('(')) return this.#comparison()
+    if (this.#depth === MAX_NESTING_DEPTH || !this.#takes('(')) return this.#comparison()
     this.#depth++
     const answer = this.either()
     this.#depth--
@@ -100,7 +100,7 @@ class Reader {
   /** Extras are compared like package names. */
   #valueOf({ kind, value }: Token, other: Token): string {
     if (kind === 'word') return this.#here[value] ?? ''
-    return other.value === 'extra' ? normalised(value) : value
+    return other.value === 'extra' ? normalisePackageName(value) : value
   }
 
   #next(): Token {

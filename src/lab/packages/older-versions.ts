@@ -1,5 +1,5 @@
 import { compare, valid } from '@renovatebot/pep440'
-import type { Declared } from './declared.ts'
+import type { DeclaredPackages } from './declared.ts'
 import { evaluateMarker } from './markers.ts'
 import { readRequirement } from './requirement.ts'
 import type { Resolution, Distribution } from './resolve.ts'
@@ -21,7 +21,7 @@ const CHANGED: readonly [name: string, version: string, what: string][] = [
 ]
 
 /** The earlier versions for which a project was written. */
-export function olderIn({ others }: Resolution<Distribution>): string[] {
+export function listOlderVersions({ others }: Resolution<Distribution>): string[] {
   const wanted = others
     .filter(({ by }) => by === '')
     .flatMap(({ requirement: { name, specifier }, version: running }) =>
@@ -35,7 +35,7 @@ export function olderIn({ others }: Resolution<Distribution>): string[] {
 const SETUPTOOLS = 'setuptools'
 
 /** Names setuptools if a service has it. It is skipped as a tool, but programs get `distutils` and `pkg_resources` from it. */
-export const setuptoolsIn = ({ asked }: Declared, { packages }: Resolution<Distribution>): string[] =>
+export const detectSetuptools = ({ asked }: DeclaredPackages, { packages }: Resolution<Distribution>): string[] =>
   asked.some(({ name }) => name === SETUPTOOLS) || packages.some(({ requires }) => requires.some(isSetuptools))
     ? [SETUPTOOLS]
     : []

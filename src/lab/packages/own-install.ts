@@ -1,9 +1,9 @@
-import { containerPath, copiesOf, mountedIn } from '../../contract/container.ts'
+import { containerPath, getCopyRules, listMountRules } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
-import type { Copied, LabService } from '../../contract/lab.ts'
-import type { Declared } from './declared.ts'
-import { decoded } from './decode.ts'
-import { inFolder, ownProjectIn } from './own-project.ts'
+import type { CopyRule, LabService } from '../../contract/lab.ts'
+import type { DeclaredPackages } from './declared.ts'
+import { decodePackageList } from './decode.ts'
+import { joinPathParts, readOwnProject } from './own-project.ts'
 
 /** How a project of the workspace is installed. */
 interface OwnInstall {
@@ -12,7 +12,7 @@ interface OwnInstall {
   /** Whether the package only points to its code, instead of holding a copy. */
   isEditable: boolean
   /** The workspace files that the image has at that point. */
-  copies: readonly Copied[]
+  copies: readonly CopyRule[]
   /** Where the project is if `copies` does not say so, as with `RUN --mount`. */
   cwd: string
 }
@@ -24,26 +24,26 @@ export function installOwn(
   { folder, tool, isEditable, copies, cwd }: OwnInstall,
   service: Pick<LabService, 'context' | 'copies' | 'volumes'>,
   files: Files,
-  declared: Declared,
+  declared: DeclaredPackages,
 ): void {
-  const project = ownProjectIn(files, folder)
+  const project = readOwnProject(files, folder)
   if (project === null) return
   const placed = copies.map((copied) => containerPath(copied, project.file)).findLast((path) => path !== null)
-  const path = `/${inFolder((placed?.replace(/\/[^/]*$/, '') ?? cwd).slice(1), project.root)}`
+  const path = `/${joinPathParts((placed?.replace(/\/[^/]*$/, '') ?? cwd).slice(1), project.root)}`
   const isPackage = tool === 'uv' || tool === 'poetry' ? project.isPackageFor[tool] : true
   const code = project.modules.map((module) => ({
-    from: inFolder(folder, project.root, module),
-    to: `/${inFolder(path.slice(1), module)}`,
+    from: joinPathParts(folder, project.root, module),
+    to: `/${joinPathParts(path.slice(1), module)}`,
   }))
   const names = Object.keys(files)
-  const has = (rules: readonly Copied[], module: Copied): boolean => {
+  const has = (rules: readonly CopyRule[], module: CopyRule): boolean => {
     const file = names.find((name) => name.endsWith('.py') && containerPath(module, name) !== null)!
     return rules.some((copied) => containerPath(copied, file) === containerPath(module, file))
   }
-  const mounts = mountedIn(service.volumes)
+  const mounts = listMountRules(service.volumes)
   const built = isPackage && !isEditable ? code.filter((module) => placed === undefined || has(copies, module)) : []
   const isAsked = names.some(
-    (name) => name.endsWith('.py') && name.startsWith(folder) && READS_METADATA.test(decoded(files[name]!)),
+    (name) => name.endsWith('.py') && name.startsWith(folder) && READS_METADATA.test(decodePackageList(files[name]!)),
   )
   // Most services never look at their metadata, and start sooner without it.
   const hasMetadata = isPackage && (isAsked || project.entryPoints.length > 0)
@@ -57,6 +57,6 @@ export function installOwn(
     hasMetadata,
     lacksVersion: hasMetadata && isAsked && project.version === undefined,
     path: isImportable ? path : null,
-    copies: built.filter((module) => !has([...copiesOf(service), ...mounts], module)),
+    copies: built.filter((module) => !has([...getCopyRules(service), ...mounts], module)),
   })
 }

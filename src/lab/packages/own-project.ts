@@ -4,36 +4,37 @@ import type { Files } from '../../contract/files.ts'
 import type { Packages } from '../../contract/lab.ts'
 import { hashWords } from '../../lib/hash-words.ts'
 import type { OwnProject } from './declared.ts'
-import { decoded } from './decode.ts'
-import { at, type Table } from './project-file.ts'
-import { normalised } from './requirement.ts'
+import { decodePackageList } from './decode.ts'
+import { getNestedTable, type Table } from './project-file.ts'
+import { normalisePackageName } from './requirement.ts'
 import { readSetupCfg, readSetupPy } from './setup-files.ts'
-import { zipOf } from './wheel.ts'
+import { zipInstalledFiles } from './wheel.ts'
 
 export const PROJECT_FILES = ['pyproject.toml', 'setup.cfg', 'setup.py']
 
-export const inFolder = (...steps: string[]): string => steps.filter((step) => step !== '').join('/')
+export const joinPathParts = (...steps: string[]): string => steps.filter((step) => step !== '').join('/')
 const textIn = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined)
 
 /** Source: https://packaging.python.org/en/latest/specifications/pyproject-toml/ */
-export function ownProjectIn(files: Files, folder: string): OwnProject | null {
-  const read = (path: string): string => decoded(files[inFolder(folder, path)] ?? '')
+export function readOwnProject(files: Files, folder: string): OwnProject | null {
+  const read = (path: string): string => decodePackageList(files[joinPathParts(folder, path)] ?? '')
   const table = tableOf(read('pyproject.toml'))
-  const [project, poetry] = [at(table, 'project'), at(table, 'tool', 'poetry')]
+  const [project, poetry] = [getNestedTable(table, 'project'), getNestedTable(table, 'tool', 'poetry')]
   const [cfg, py] = [readSetupCfg(read('setup.cfg')), readSetupPy(read('setup.py'))]
   const names = [textIn(project['name'] ?? poetry['name']), cfg.name, py.name]
   const file = PROJECT_FILES[names.findIndex(Boolean)] ?? PROJECT_FILES.find((one) => read(one) !== '')
   if (file === undefined) return null
   const name = names.find(Boolean) ?? 'UNKNOWN'
   const groups: [string, unknown][] = [
-    ['console_scripts', { ...at(poetry, 'scripts'), ...at(project, 'scripts') }],
-    ...Object.entries({ ...at(poetry, 'plugins'), ...at(project, 'entry-points') }),
+    ['console_scripts', { ...getNestedTable(poetry, 'scripts'), ...getNestedTable(project, 'scripts') }],
+    ...Object.entries({ ...getNestedTable(poetry, 'plugins'), ...getNestedTable(project, 'entry-points') }),
   ]
   const entryPoints = [
     ...groups.flatMap(([group, entries]) =>
-      Object.entries(at({ entries }, 'entries')).flatMap(([key, value]): OwnProject['entryPoints'] => {
+      Object.entries(getNestedTable({ entries }, 'entries')).flatMap(([key, value]): OwnProject['entryPoints'] => {
         const target =
-          textIn(value) ?? textIn(at({ value }, 'value')['callable'] ?? at({ value }, 'value')['reference'])
+          textIn(value) ??
+          textIn(getNestedTable({ value }, 'value')['callable'] ?? getNestedTable({ value }, 'value')['reference'])
         return target?.match(/^[\w.]+\s*(:|$)/) ? [[group, `${key} = ${target}`]] : []
       }),
     ),
@@ -44,18 +45,24 @@ export function ownProjectIn(files: Files, folder: string): OwnProject | null {
   const code = Object.keys(files).flatMap((path) =>
     path.startsWith(prefix) && path.endsWith('.py') ? [path.slice(prefix.length)] : [],
   )
-  const named = [normalised(name).replaceAll('-', '_'), ...entryPoints.map(([, line]) => /=\s*(\w*)/.exec(line)?.[1])]
+  const named = [
+    normalisePackageName(name).replaceAll('-', '_'),
+    ...entryPoints.map(([, line]) => /=\s*(\w*)/.exec(line)?.[1]),
+  ]
   const { root, modules } = layoutOf(code, named)
-  const dynamic = at(table, 'tool', 'setuptools', 'dynamic', 'version')
+  const dynamic = getNestedTable(table, 'tool', 'setuptools', 'dynamic', 'version')
   const stated = textIn(project['version'] ?? poetry['version']) ?? py.version ?? cfg.version
   const [, kind, source] = /^(attr|file):\s*(.*)/.exec(stated ?? '') ?? []
   const versionFiles = [
-    textIn(at(table, 'tool', 'hatch', 'version')['path'] ?? at(table, 'tool', 'pdm', 'version')['path']),
+    textIn(
+      getNestedTable(table, 'tool', 'hatch', 'version')['path'] ??
+        getNestedTable(table, 'tool', 'pdm', 'version')['path'],
+    ),
     kind === 'file' ? source : textIn([dynamic['file']].flat()[0]),
     ...[
       (kind === 'attr' ? source : textIn(dynamic['attr']))?.split('.').slice(0, -1).join('/'),
       ...modules.flatMap((module) => ['', '/__version__', '/_version', '/version'].map((end) => module + end)),
-    ].flatMap((module) => (module ? ['', '.py', '/__init__.py'].map((end) => inFolder(root, module + end)) : [])),
+    ].flatMap((module) => (module ? ['', '.py', '/__init__.py'].map((end) => joinPathParts(root, module + end)) : [])),
   ]
   return {
     file: prefix + file,
@@ -67,7 +74,7 @@ export function ownProjectIn(files: Files, folder: string): OwnProject | null {
     root,
     modules,
     isPackageFor: {
-      uv: (at(table, 'tool', 'uv')['package'] ?? 'build-system' in table) === true,
+      uv: (getNestedTable(table, 'tool', 'uv')['package'] ?? 'build-system' in table) === true,
       poetry: poetry['package-mode'] !== false,
     },
   }
@@ -108,7 +115,7 @@ function layoutOf(
 }
 
 /** The commands of a project, each with its module. */
-export const scriptsOf = ({ entryPoints }: Pick<OwnProject, 'entryPoints'>): Map<string, string> =>
+export const listProjectScripts = ({ entryPoints }: Pick<OwnProject, 'entryPoints'>): Map<string, string> =>
   new Map(
     entryPoints.flatMap(([group, line]) => {
       const [, name, module] = /^(\S+?)\s*=\s*([\w.]+)/.exec(line) ?? []
@@ -130,8 +137,8 @@ export function metadataOfProject({ name, version = NO_VERSION, summary, entryPo
       ...entryPoints.flatMap(([its, line]) => (its === group ? `${line}\n` : [])),
     ]),
   }
-  const stem = [normalised(name), version].map((part) => part.replaceAll(/[^\w.]/g, '_')).join('-')
-  const archive = zipOf(
+  const stem = [normalisePackageName(name), version].map((part) => part.replaceAll(/[^\w.]/g, '_')).join('-')
+  const archive = zipInstalledFiles(
     Object.entries(texts).map(([file, lines]) => [`${stem}.dist-info/${file}`, strToU8(lines.join(''))]),
   )
   const digest = hashWords(Int32Array.from(archive)).map((half) => (half >>> 0).toString(16))

@@ -1,6 +1,6 @@
 import type { PackageProblem, SubstitutedPackage } from '../../contract/packages.ts'
 import { groupBy } from '../../lib/group-by.ts'
-import { USE_SANDBOX, type Declared } from './declared.ts'
+import { USE_SANDBOX, type DeclaredPackages } from './declared.ts'
 import { isCompatible } from './known-versions.ts'
 import type { Distribution, Resolution, Substitution } from './resolve.ts'
 
@@ -8,8 +8,8 @@ import type { Distribution, Resolution, Substitution } from './resolve.ts'
 const MAX_NAMED = 8
 
 /** The lines of a project's package lists that have no effect, each with the reason and the way out. */
-export const problemsIn = (
-  { unread }: Declared,
+export const listRequirementProblems = (
+  { unread }: DeclaredPackages,
   { lacking }: Pick<Resolution<Distribution>, 'lacking'>,
 ): PackageProblem[] => [
   ...unread.map(({ place, message }) => ({ ...place, message: `${message}.` })),
@@ -23,7 +23,7 @@ export const problemsIn = (
 export const NOT_INSTALLED = 'is not installed'
 
 /** The packages of a project that run in another version than it asks for, each with the reason and the way out. */
-export function substitutionsIn({ others, pending }: Resolution<Distribution>): SubstitutedPackage[] {
+export function listSubstitutedPackages({ others, pending }: Resolution<Distribution>): SubstitutedPackage[] {
   const [waiting] = pending
   return others.map(({ requirement: { name, specifier }, version, place, by, reason }) => {
     const why = reason || (waiting ? `${waiting.requirement.name} ${waiting.reason}` : 'its version is fixed here')
@@ -41,7 +41,7 @@ export function substitutionsIn({ others, pending }: Resolution<Distribution>): 
 }
 
 /** Notes for the user about the packages of a project, in a line each. */
-export function tell(declared: Declared, resolution: Resolution<Distribution>): string[] {
+export function buildPackageNotes(declared: DeclaredPackages, resolution: Resolution<Distribution>): string[] {
   const { others, pending } = resolution
   const [waiting] = pending.filter(({ reason }) => reason !== NOT_INSTALLED)
   const explained = new Set(
@@ -49,8 +49,8 @@ export function tell(declared: Declared, resolution: Resolution<Distribution>): 
   )
   return [
     ...[
-      ...problemsIn(declared, resolution),
-      ...substitutionsIn(resolution).filter(({ name }) => explained.has(name)),
+      ...listRequirementProblems(declared, resolution),
+      ...listSubstitutedPackages(resolution).filter(({ name }) => explained.has(name)),
     ].map(({ file, line, message }) => `${file}:${line}: ${message}`),
     ...(waiting
       ? [

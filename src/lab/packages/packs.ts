@@ -1,7 +1,7 @@
 import { strToU8 } from 'fflate'
 import type { Packages } from '../../contract/lab.ts'
 import { PACKS, type Pack } from '../../contract/packs.ts'
-import { zipOf } from './wheel.ts'
+import { zipInstalledFiles } from './wheel.ts'
 
 /**
  * The packs among the `needed` packages of a service, as packages with nothing but their metadata. That tells the service's libraries
@@ -18,5 +18,5 @@ export const metadataOfPacks = (needed: readonly string[]): Packages =>
 function archiveOf({ name, version, requires }: Pack): Uint8Array {
   const fields = [`Name: ${name}`, `Version: ${version}`, ...requires.map((one) => `Requires-Dist: ${one}`)]
   const folder = `${name.replaceAll('-', '_')}-${version}.dist-info`
-  return zipOf([[`${folder}/METADATA`, strToU8(`Metadata-Version: 2.1\n${fields.join('\n')}\n`)]])
+  return zipInstalledFiles([[`${folder}/METADATA`, strToU8(`Metadata-Version: 2.1\n${fields.join('\n')}\n`)]])
 }

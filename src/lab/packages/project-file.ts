@@ -1,15 +1,15 @@
 import { parse, TomlError } from 'smol-toml'
 import type { Files } from '../../contract/files.ts'
 import { isRecord } from '../../lib/is-record.ts'
-import { readComments, type Declared } from './declared.ts'
-import { decoded } from './decode.ts'
+import { readComments, type DeclaredPackages } from './declared.ts'
+import { decodePackageList } from './decode.ts'
 import { ALL } from './install-options.ts'
 import { evaluateMarker } from './markers.ts'
 import { readSetupCfg, readSetupPy } from './setup-files.ts'
-import { normalised, readRequirement } from './requirement.ts'
+import { normalisePackageName, readRequirement } from './requirement.ts'
 
 export type Table = Record<string, unknown>
-export const at = (table: Table, ...way: string[]): Table =>
+export const getNestedTable = (table: Table, ...way: string[]): Table =>
   way.reduce<Table>((table, key) => (isRecord(table[key]) ? table[key] : {}), table)
 
 /** Lock files, in which tools record the versions that they chose. */
@@ -22,7 +22,7 @@ const LOCKS = ['uv.lock', 'poetry.lock', 'pdm.lock']
 export function readProject(
   files: Files,
   folder: string,
-  declared: Declared,
+  declared: DeclaredPackages,
   extras: readonly string[] = [],
   groups: readonly string[] = [],
 ): void {
@@ -31,7 +31,7 @@ export function readProject(
     ['setup.cfg', readSetupCfg],
     ['setup.py', readSetupPy],
   ] as const) {
-    const setup = decoded(files[place(name)] ?? '')
+    const setup = decodePackageList(files[place(name)] ?? '')
     const { requires } = read(setup)
     new ProjectReader(setup, place(name), declared).list(requires)
     if (/extras_require|pbr/.test(setup) || (requires.length === 0 && setup.includes('install_requires')))
@@ -39,36 +39,44 @@ export function readProject(
   }
   const path = [place('pyproject.toml'), place('Pipfile')].find((one) => Object.hasOwn(files, one))
   if (path === undefined) return
-  const text = decoded(files[path]!)
+  const text = decodePackageList(files[path]!)
   readComments(text, path, declared)
   const table = tableIn(text, path, declared)
   const reader = new ProjectReader(text, path, declared)
-  const project = at(table, 'project')
+  const project = getNestedTable(table, 'project')
   reader.list(project['dependencies'])
-  if (/dependencies/.test(String(project['dynamic'])) && !('poetry' in at(table, 'tool'))) declared.isIncomplete = true
-  const poetry = at(table, 'tool', 'poetry')
+  if (/dependencies/.test(String(project['dynamic'])) && !('poetry' in getNestedTable(table, 'tool')))
+    declared.isIncomplete = true
+  const poetry = getNestedTable(table, 'tool', 'poetry')
   const chosen = (options: Table, names: readonly string[]): unknown[] =>
     names.includes(ALL) ? Object.values(options) : names.map((name) => named(options, name))
-  for (const list of chosen(at(project, 'optional-dependencies'), extras)) reader.list(list)
-  reader.map(at(poetry, 'dependencies'), chosen(at(poetry, 'extras'), extras).flat().map(String).map(normalised))
-  reader.map(at(table, 'packages'))
-  for (const options of [at(table, 'dependency-groups'), at(table, 'tool', 'pdm', 'dev-dependencies')])
+  for (const list of chosen(getNestedTable(project, 'optional-dependencies'), extras)) reader.list(list)
+  reader.map(
+    getNestedTable(poetry, 'dependencies'),
+    chosen(getNestedTable(poetry, 'extras'), extras).flat().map(String).map(normalisePackageName),
+  )
+  reader.map(getNestedTable(table, 'packages'))
+  for (const options of [
+    getNestedTable(table, 'dependency-groups'),
+    getNestedTable(table, 'tool', 'pdm', 'dev-dependencies'),
+  ])
     for (const list of chosen(options, groups)) reader.list(list)
-  for (const group of chosen(at(poetry, 'group'), groups).filter(isRecord)) reader.map(at(group, 'dependencies'))
+  for (const group of chosen(getNestedTable(poetry, 'group'), groups).filter(isRecord))
+    reader.map(getNestedTable(group, 'dependencies'))
   readLocks(files, folder, declared)
 }
 
 /** Reads the versions that a tool has chosen for a folder's project, or for all projects in a workspace. */
-export function readLocks(files: Files, folder: string, declared: Declared): void {
+export function readLocks(files: Files, folder: string, declared: DeclaredPackages): void {
   const place = (name: string): string => (folder === '' ? name : `${folder}/${name}`)
   const pipenv = place('Pipfile.lock')
   if (!Object.hasOwn(files, place('pyproject.toml')) && Object.hasOwn(files, pipenv))
-    readPipenvLock(decoded(files[pipenv]!), pipenv, declared)
+    readPipenvLock(decodePackageList(files[pipenv]!), pipenv, declared)
   for (const lock of LOCKS.map(place))
-    if (Object.hasOwn(files, lock)) readLock(tableIn(decoded(files[lock]!), lock, declared), declared)
+    if (Object.hasOwn(files, lock)) readLock(tableIn(decodePackageList(files[lock]!), lock, declared), declared)
 }
 
-function tableIn(text: string, path: string, declared: Declared): Table {
+function tableIn(text: string, path: string, declared: DeclaredPackages): Table {
   try {
     return parse(text)
   } catch (error) {
@@ -83,19 +91,19 @@ function tableIn(text: string, path: string, declared: Declared): Table {
 }
 
 const named = (table: Table, name: string): unknown =>
-  Object.entries(table).find(([key]) => normalised(key) === normalised(name.trim()))?.[1]
+  Object.entries(table).find(([key]) => normalisePackageName(key) === normalisePackageName(name.trim()))?.[1]
 
 /** A package that is locked in several versions gets no constraint. */
-function readLock(lock: Table, { constraints }: Declared): void {
+function readLock(lock: Table, { constraints }: DeclaredPackages): void {
   const packages = (Array.isArray(lock['package']) ? lock['package'] : []).filter(isRecord)
   const versions = new Map<string, unknown>()
   for (const { name, version } of packages)
-    versions.set(normalised(String(name)), versions.has(normalised(String(name))) ? null : version)
+    versions.set(normalisePackageName(String(name)), versions.has(normalisePackageName(String(name))) ? null : version)
   for (const [name, version] of versions) if (typeof version === 'string') constraints.set(name, `==${version}`)
 }
 
 /** Pipenv's lock is JSON: {"default": {"pika": {"version": "==1.3.2"}}} */
-function readPipenvLock(text: string, path: string, { constraints, unread }: Declared): void {
+function readPipenvLock(text: string, path: string, { constraints, unread }: DeclaredPackages): void {
   let lock: unknown
   try {
     lock = JSON.parse(text)
@@ -103,17 +111,17 @@ function readPipenvLock(text: string, path: string, { constraints, unread }: Dec
     unread.push({ place: { file: path, line: 1 }, message: 'not valid JSON' })
     return
   }
-  for (const [name, one] of Object.entries(isRecord(lock) ? at(lock, 'default') : {})) {
-    if (isRecord(one) && typeof one['version'] === 'string') constraints.set(normalised(name), one['version'])
+  for (const [name, one] of Object.entries(isRecord(lock) ? getNestedTable(lock, 'default') : {})) {
+    if (isRecord(one) && typeof one['version'] === 'string') constraints.set(normalisePackageName(name), one['version'])
   }
 }
 
 class ProjectReader {
   readonly #lines: string[]
   readonly #path: string
-  readonly #declared: Declared
+  readonly #declared: DeclaredPackages
 
-  constructor(text: string, path: string, declared: Declared) {
+  constructor(text: string, path: string, declared: DeclaredPackages) {
     this.#lines = text.split('\n')
     this.#path = path
     this.#declared = declared
@@ -135,13 +143,13 @@ class ProjectReader {
           this.#evaluateMarker(String(markers ?? '')) &&
           (python === undefined || this.#evaluateMarker(pythonMarker(String(python)))),
       )
-      if (normalised(name) === 'python' || choice === undefined) continue
-      if (choice['optional'] === true && !wanted.includes(normalised(name))) continue
+      if (normalisePackageName(name) === 'python' || choice === undefined) continue
+      if (choice['optional'] === true && !wanted.includes(normalisePackageName(name))) continue
       const address = ['git', 'path', 'url', 'file'].map((key) => choice[key]).find((value) => value !== undefined)
       const extras = Array.isArray(choice['extras']) ? `[${choice['extras'].join(',')}]` : ''
       this.#take(
         address === undefined
-          ? `${name}${extras}${specifierOf(String(choice['version'] ?? '*'))}`
+          ? `${name}${extras}${convertPoetrySpecifier(String(choice['version'] ?? '*'))}`
           : `${name} @ ${String(address)}`,
         name,
       )
@@ -180,7 +188,7 @@ class ProjectReader {
 }
 
 const pythonMarker = (versions: string): string =>
-  specifierOf(versions)
+  convertPoetrySpecifier(versions)
     .split(',')
     .filter(Boolean)
     .map((one) => one.replace(/^([<>=!~]+)(.*?)(\.\*)?$/, 'python_version $1 "$2"'))
@@ -190,7 +198,7 @@ const pythonMarker = (versions: string): string =>
  * Converts Poetry's `^1.2` and `~1.2` to the index's syntax. Source:
  * https://python-poetry.org/docs/dependency-specification/
  */
-export function specifierOf(version: string): string {
+export function convertPoetrySpecifier(version: string): string {
   const parts = version
     .replaceAll(/([<>=!~^])\s+/g, '$1')
     .split(/\s*,\s*|\s+/)

@@ -1,20 +1,25 @@
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { ListedPackage, PackageProblem, PackageReport } from '../../contract/packages.ts'
-import { NOT_INSTALLED, problemsIn } from './package-notes.ts'
+import { NOT_INSTALLED, listRequirementProblems } from './package-notes.ts'
 import type { Distribution, Resolution } from './resolve.ts'
-import { builtInOf, resolveServices, type ResolvedService, type Site } from './site.ts'
+import { indexBuiltInPackages, resolveServices, type ResolvedService, type Site } from './site.ts'
 
 const NO_INDEX =
   'cannot be installed, because this site has no package index. Download the project and run `npx faultline run`, ' +
   'which fetches its packages with pip'
 
 /** Says what each service of a project asks for, and what is missing. `index`: the host of the site's index. */
-export async function reportOn(files: Files, lab: Lab, site: Site, index: string | null): Promise<PackageReport> {
+export async function buildPackageReport(
+  files: Files,
+  lab: Lab,
+  site: Site,
+  index: string | null,
+): Promise<PackageReport> {
   const reason = index === null ? NO_INDEX : NOT_INSTALLED
   const resolved = await resolveServices(files, lab, site, 'project', async () => ({ reason, isTemporary: true }))
   const services = resolved.filter((service) => service !== null)
-  const builtIn = builtInOf(site)
+  const builtIn = indexBuiltInPackages(site)
   const missing = services.flatMap(({ resolution }) =>
     unmetIn(resolution).filter((one) => one.reason === NOT_INSTALLED),
   )
@@ -25,7 +30,7 @@ export async function reportOn(files: Files, lab: Lab, site: Site, index: string
       .filter(({ name }, i) => services.findIndex((other) => other.name === name) === i)
       .map((service) => ({ name: service.name, packages: listedBy(service, builtIn) })),
     missing: [...new Set(missing.map(({ requirement }) => requirement.name))],
-    problems: problemsOf(services),
+    problems: collectPackageProblems(services),
   }
 }
 
@@ -38,9 +43,11 @@ const unmetIn = ({ lacking, pending }: Resolution<Distribution>): Resolution<Dis
 ]
 
 /** The problems that installing would not solve. Services that share a list report each one once. */
-export function problemsOf(services: readonly ResolvedService[]): PackageProblem[] {
+export function collectPackageProblems(services: readonly ResolvedService[]): PackageProblem[] {
   const all = services.flatMap(({ declared, resolution }) =>
-    problemsIn(declared, { lacking: unmetIn(resolution).filter(({ reason }) => reason !== NOT_INSTALLED) }),
+    listRequirementProblems(declared, {
+      lacking: unmetIn(resolution).filter(({ reason }) => reason !== NOT_INSTALLED),
+    }),
   )
   return [...new Map(all.map((problem) => [JSON.stringify(problem), problem])).values()]
 }

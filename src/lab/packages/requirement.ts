@@ -16,7 +16,7 @@ export interface RequirementLocation {
   line: number
 }
 
-export const normalised = (name: string): string => name.toLowerCase().replaceAll(/[-_.]+/g, '-')
+export const normalisePackageName = (name: string): string => name.toLowerCase().replaceAll(/[-_.]+/g, '-')
 
 const NAME = '(?<name>[A-Za-z0-9](?:[A-Za-z0-9._-]*[A-Za-z0-9])?)'
 const EXTRAS = String.raw`(?:\s*\[(?<extras>[^\]]*)\])?`
@@ -33,10 +33,10 @@ export function readRequirement(text: string): Requirement | null {
   if (!found) return null
   const { name = '', extras = '', url = '', specifier = '', marker = '' } = found
   return {
-    name: normalised(name),
+    name: normalisePackageName(name),
     extras: extras
       .split(',')
-      .map((extra) => normalised(extra.trim()))
+      .map((extra) => normalisePackageName(extra.trim()))
       .filter((extra) => extra !== ''),
     specifier: specifier.replaceAll(/\s+/g, ''),
     marker: marker.trim(),

@@ -1,6 +1,6 @@
 import type { Files } from '../../contract/files.ts'
-import { readComments, type Declared } from './declared.ts'
-import { decoded } from './decode.ts'
+import { readComments, type DeclaredPackages } from './declared.ts'
+import { decodePackageList } from './decode.ts'
 import { evaluateMarker } from './markers.ts'
 import { readProject } from './project-file.ts'
 import { readRequirement } from './requirement.ts'
@@ -20,12 +20,12 @@ const ARCHIVE = /\.(whl|zip|tar\.gz)$/
 export function readRequirements(
   files: Files,
   path: string,
-  declared: Declared,
+  declared: DeclaredPackages,
   open: readonly string[] = [],
   isConstraint = false,
 ): void {
   if (!Object.hasOwn(files, path) || open.includes(path)) return
-  const content = decoded(files[path]!)
+  const content = decodePackageList(files[path]!)
   readComments(content, path, declared)
   for (const { text, line } of linesOf(content)) {
     const named = FILE.exec(text)?.groups
@@ -35,16 +35,16 @@ export function readRequirements(
       if (Object.hasOwn(files, other)) readRequirements(files, other, declared, [...open, path], constrains)
       else declared.unread.push({ place: { file: path, line }, message: `there is no file ${other}` })
     } else if (!text.startsWith('-') || EDITABLE.test(text))
-      take(files, text, { file: path, line }, declared, isConstraint)
+      readRequirementLine(files, text, { file: path, line }, declared, isConstraint)
   }
 }
 
 /** Reads one line of a file, or one argument of `pip install`. */
-export function take(
+export function readRequirementLine(
   files: Files,
   line: string,
   place: { file: string; line: number },
-  declared: Declared,
+  declared: DeclaredPackages,
   isConstraint = false,
 ): void {
   const text = unquoted(line.replace(EDITABLE, '').replace(OPTIONS, '').trim())

@@ -1,7 +1,7 @@
 import type { Distribution } from './demands.ts'
-import { fits } from './versions.ts'
+import { satisfiesSpecifier } from './versions.ts'
 
-export interface Wanted {
+export interface PackageQuery {
   name: string
   specifier: string
 }
@@ -16,10 +16,10 @@ export interface Refusal {
 /** A source of packages that the sandbox does not have. */
 export interface Source<T extends Distribution> {
   /** Returns the best version of each package that can run here. */
-  find(wanted: readonly Wanted[]): Promise<Map<string, T | Refusal>>
+  find(wanted: readonly PackageQuery[]): Promise<Map<string, T | Refusal>>
 }
 
-export const isThere = <T extends Distribution>(found: T | Refusal | undefined): found is T =>
+export const isDistribution = <T extends Distribution>(found: T | Refusal | undefined): found is T =>
   found !== undefined && 'version' in found
 
 /** What a source has answered so far, so that it is asked as little as possible. */
@@ -32,18 +32,18 @@ export class ResolutionCache<T extends Distribution> {
   }
 
   /** Returns undefined if the source has to be asked. A refusal also holds for every narrower specifier. */
-  get({ name, specifier }: Wanted): T | Refusal | undefined {
+  get({ name, specifier }: PackageQuery): T | Refusal | undefined {
     const parts = ['', ...specifier.split(',')]
     return this.#known
       .get(name)
       ?.find(({ specifier: asked, answer }) =>
-        isThere(answer)
-          ? asked === specifier || fits(answer.version, specifier)
+        isDistribution(answer)
+          ? asked === specifier || satisfiesSpecifier(answer.version, specifier)
           : asked.split(',').every((part) => parts.includes(part)),
       )?.answer
   }
 
-  async ask(wanted: readonly Wanted[]): Promise<void> {
+  async ask(wanted: readonly PackageQuery[]): Promise<void> {
     const found = await this.#source.find(wanted)
     for (const { name, specifier } of wanted) {
       const answer = found.get(name) ?? { reason: 'is not available' }

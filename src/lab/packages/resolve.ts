@@ -1,14 +1,14 @@
 import { ResolutionCache, type Source } from './resolution-cache.ts'
-import type { Declared } from './declared.ts'
+import type { DeclaredPackages } from './declared.ts'
 import type { Distribution } from './demands.ts'
 import type { Lock } from './lock.ts'
 import type { Resolution } from './resolution.ts'
-import { Resolver, type Supply } from './resolver.ts'
+import { Resolver, type PackageSources } from './resolver.ts'
 
-export type { Refusal, Source, Wanted } from './resolution-cache.ts'
+export type { Refusal, Source, PackageQuery } from './resolution-cache.ts'
 export type { Distribution } from './demands.ts'
 export type { Resolution, Substitution } from './resolution.ts'
-export { fits } from './versions.ts'
+export { satisfiesSpecifier } from './versions.ts'
 
 /**
  * Determines the packages to install for a list of requirements. A pack has a fixed version. So have the sandbox's own
@@ -16,12 +16,12 @@ export { fits } from './versions.ts'
  * those can run.
  */
 export async function resolve<T extends Distribution>(
-  declared: Declared,
+  declared: DeclaredPackages,
   inSandbox: (name: string) => Distribution | undefined,
   source: Source<T>,
   lock?: Lock,
 ): Promise<Resolution<T>> {
-  const supply: Supply<T> = { inSandbox, answers: new ResolutionCache(source) }
+  const supply: PackageSources<T> = { inSandbox, answers: new ResolutionCache(source) }
   const fixed = () => new Resolver(declared, supply, null).run()
   if (lock === undefined) return fixed()
   const kept = lock.keptFor(declared)

@@ -1,14 +1,14 @@
-import { CRYPTOGRAPHY, packNamed } from '../../contract/packs.ts'
+import { CRYPTOGRAPHY, findPack } from '../../contract/packs.ts'
 import { groupBy } from '../../lib/group-by.ts'
-import { insteadOf, NOT_LATER, ONLY_NEWEST } from './alternatives.ts'
-import { isThere, type ResolutionCache, type Refusal, type Wanted } from './resolution-cache.ts'
-import { prefersSandbox, type Declared } from './declared.ts'
-import { demandsOf, type RequirementOrigin, type Demand, type Distribution } from './demands.ts'
-import { isCompatible, limitsOf, unfit } from './known-versions.ts'
+import { COMPILED_PACKAGE_ALTERNATIVES, VERSION_CEILINGS, ONLY_NEWEST } from './alternatives.ts'
+import { isDistribution, type ResolutionCache, type Refusal, type PackageQuery } from './resolution-cache.ts'
+import { prefersSandbox, type DeclaredPackages } from './declared.ts'
+import { collectDemands, type RequirementOrigin, type Demand, type Distribution } from './demands.ts'
+import { isCompatible, getVersionConstraints, findIncompatibility } from './known-versions.ts'
 import type { Resolution } from './resolution.ts'
-import { allOf, beforeSeriesOf, fits, isExact, withLimit } from './versions.ts'
+import { combineSpecifiers, formatEarlierSeriesSpecifier, satisfiesSpecifier, isExact, withLimit } from './versions.ts'
 
-export interface Supply<T extends Distribution> {
+export interface PackageSources<T extends Distribution> {
   inSandbox(name: string): Distribution | undefined
   answers: ResolutionCache<T>
 }
@@ -24,9 +24,9 @@ interface Choice<T> {
 }
 
 /** How many earlier series of a package are tried, so that it accepts a version that the project pins. */
-const MOST_STEPS_BACK = 4
+const MAX_BACKTRACK_STEPS = 4
 /** Far more than any real list needs. Requirements that chase each other in a circle end here. */
-const MOST_ROUNDS = 300
+const MAX_ROUNDS = 300
 
 /**
  * Chooses a version of each package, round by round, until the choices agree. A package of the sandbox runs in the
@@ -34,8 +34,8 @@ const MOST_ROUNDS = 300
  * and so are those of the packages that cannot work with it.
  */
 export class Resolver<T extends Distribution> {
-  readonly #declared: Declared
-  readonly #supply: Supply<T>
+  readonly #declared: DeclaredPackages
+  readonly #supply: PackageSources<T>
   /** The packages that stay in the sandbox's version after a conflict or a refusal, with the reason; null if all of them stay. */
   readonly #kept: Map<string, string> | null
   /** The limits with which earlier versions of a package have been tried. */
@@ -44,14 +44,14 @@ export class Resolver<T extends Distribution> {
   #demands: Demand[] = []
 
   /** Adds to `kept`. */
-  constructor(declared: Declared, supply: Supply<T>, kept: Map<string, string> | null) {
+  constructor(declared: DeclaredPackages, supply: PackageSources<T>, kept: Map<string, string> | null) {
     this.#declared = declared
     this.#supply = supply
     this.#kept = kept
   }
 
   async run(): Promise<Resolution<T>> {
-    for (let round = 0; round < MOST_ROUNDS; round++) {
+    for (let round = 0; round < MAX_ROUNDS; round++) {
       if (await this.#chooseAll()) continue
       if (this.#kept === null || this.#pending().length > 0 || !this.#settleConflict(this.#kept)) break
       this.#choices = new Map()
@@ -64,7 +64,7 @@ export class Resolver<T extends Distribution> {
   /** Returns whether any choice has changed. */
   async #chooseAll(): Promise<boolean> {
     const before = this.#choices
-    this.#demands = demandsOf(this.#declared, {
+    this.#demands = collectDemands(this.#declared, {
       chosen: (name) => before.get(name)?.distribution,
       inSandbox: this.#supply.inSandbox,
       withInternal:
@@ -72,7 +72,9 @@ export class Resolver<T extends Distribution> {
         (this.#declared.constraints.size > 0 || [...before.keys()].some((name) => this.#isReplaced(name))),
     })
     const byName = [...groupBy(this.#demands, ({ requirement }) => requirement.name)]
-    const limits = [...before.values()].flatMap(({ package: one }) => (one ? limitsOf(one.name, one.version) : []))
+    const limits = [...before.values()].flatMap(({ package: one }) =>
+      one ? getVersionConstraints(one.name, one.version) : [],
+    )
     for (;;) {
       const results = byName.map(([name, demands]) => {
         const own = limits.flatMap(([limited, specifier]) => (limited === name ? [specifier] : []))
@@ -90,8 +92,8 @@ export class Resolver<T extends Distribution> {
   }
 
   /** Returns what to ask the source for, if the choice depends on that. */
-  #choose(name: string, demands: readonly Demand[], limits: readonly string[]): Choice<T> | Wanted {
-    const pack = packNamed(name)
+  #choose(name: string, demands: readonly Demand[], limits: readonly string[]): Choice<T> | PackageQuery {
+    const pack = findPack(name)
     if (pack)
       return {
         origin: 'pack',
@@ -101,7 +103,7 @@ export class Resolver<T extends Distribution> {
     const own = this.#supply.inSandbox(name)
     const required = this.#isOnlyNewest(name)
       ? ''
-      : allOf([
+      : combineSpecifiers([
           this.#declared.constraints.get(name),
           ...demands.map(({ requirement, isInternal }) => (isInternal ? '' : requirement.specifier)),
         ])
@@ -116,34 +118,34 @@ export class Resolver<T extends Distribution> {
             ...(own ? [pinned] : []),
           ]
     if (own) return this.#chooseInsteadOf(own, attempts)
-    if (insteadOf.has(name)) return { origin: 'nowhere' }
+    if (COMPILED_PACKAGE_ALTERNATIVES.has(name)) return { origin: 'nowhere' }
     let refusal: Refusal | undefined
     for (const specifier of attempts) {
-      const wanted = { name, specifier: withLimit(specifier, NOT_LATER.get(name)) }
+      const wanted = { name, specifier: withLimit(specifier, VERSION_CEILINGS.get(name)) }
       const answer = this.#supply.answers.get(wanted)
       if (answer === undefined) return wanted
-      if (isThere(answer)) return { origin: 'source', distribution: answer, package: answer }
+      if (isDistribution(answer)) return { origin: 'source', distribution: answer, package: answer }
       refusal = answer
       if (answer.isTemporary) break
     }
     return { origin: 'nowhere', refusal: refusal! }
   }
 
-  #chooseInsteadOf(own: Distribution, attempts: readonly string[]): Choice<T> | Wanted {
+  #chooseInsteadOf(own: Distribution, attempts: readonly string[]): Choice<T> | PackageQuery {
     const { name } = own
     const ours = { origin: 'sandbox', distribution: own } as const
     const kept = this.#whyKept(name)
     if (kept !== undefined) return { ...ours, reason: kept }
     let why: { reason?: string; refusal?: Refusal } = {}
     for (const specifier of attempts) {
-      if (fits(own.version, specifier)) break
-      const known = unfit(name, specifier)
+      if (satisfiesSpecifier(own.version, specifier)) break
+      const known = findIncompatibility(name, specifier)
       why = known ? { reason: known.reason } : {}
       if (known && known.nearest === undefined) continue
       const wanted = { name, specifier: known?.nearest ?? specifier }
       const answer = this.#supply.answers.get(wanted)
       if (answer === undefined) return wanted
-      if (isThere(answer)) return { origin: 'source', distribution: answer, package: answer, ...why }
+      if (isDistribution(answer)) return { origin: 'source', distribution: answer, package: answer, ...why }
       why = { reason: `${name}${wanted.specifier} ${answer.reason}`, refusal: answer }
       if (answer.isTemporary) break
     }
@@ -159,13 +161,15 @@ export class Resolver<T extends Distribution> {
   /** What the project itself says about a package's version. */
   #pinOf(name: string): string {
     const { asked, constraints } = this.#declared
-    return allOf([...asked.map((one) => (one.name === name ? one.specifier : '')), constraints.get(name)])
+    return combineSpecifiers([...asked.map((one) => (one.name === name ? one.specifier : '')), constraints.get(name)])
   }
 
   #isOnlyNewest(name: string): boolean {
     if (!ONLY_NEWEST.has(name)) return false
     const pinned = this.#pinOf('fastapi')
-    const isOurs = fits(this.#supply.inSandbox('fastapi')?.version ?? '', pinned) || unfit('fastapi', pinned)
+    const isOurs =
+      satisfiesSpecifier(this.#supply.inSandbox('fastapi')?.version ?? '', pinned) ||
+      findIncompatibility('fastapi', pinned)
     return Boolean(isOurs) || this.#whyKept('fastapi') !== undefined
   }
 
@@ -178,7 +182,7 @@ export class Resolver<T extends Distribution> {
     for (const { requirement, parent, isExtra } of this.#demands) {
       const { name, specifier } = requirement
       const { origin, distribution, refusal } = this.#choices.get(name)!
-      if (parent === '' || (distribution && fits(distribution.version, specifier))) continue
+      if (parent === '' || (distribution && satisfiesSpecifier(distribution.version, specifier))) continue
       const dependant = this.#choices.get(parent)!
       const asking = `${parent} ${dependant.distribution!.version} needs ${name}${specifier}`
       if (this.#isReplaced(name)) {
@@ -201,9 +205,9 @@ export class Resolver<T extends Distribution> {
   /** Tries the series before a package's present version. Returns false if there is no point in that. */
   #stepBack({ name, version }: Distribution): boolean {
     const steps = this.#stepsBack.get(name) ?? []
-    const limit = beforeSeriesOf(version)
+    const limit = formatEarlierSeriesSpecifier(version)
     const isFree = !isExact(this.#pinOf(name)) && !this.#isOnlyNewest(name)
-    if (!isFree || steps.includes(limit) || steps.length === MOST_STEPS_BACK) return false
+    if (!isFree || steps.includes(limit) || steps.length === MAX_BACKTRACK_STEPS) return false
     this.#stepsBack.set(name, [...steps, limit])
     return true
   }
@@ -225,8 +229,9 @@ export class Resolver<T extends Distribution> {
       const { name, specifier: stated } = demand.requirement
       const { origin, distribution, reason } = this.#choices.get(name)!
       const locked = this.#kept === null || demand.parent === '' ? '' : this.#declared.constraints.get(name)
-      const specifier = allOf([demand.isInternal ? '' : stated, locked])
-      if (!distribution || fits(distribution.version, specifier) || (origin === 'source' && !reason)) return []
+      const specifier = combineSpecifiers([demand.isInternal ? '' : stated, locked])
+      if (!distribution || satisfiesSpecifier(distribution.version, specifier) || (origin === 'source' && !reason))
+        return []
       return {
         ...askingOf(demand),
         requirement: { ...demand.requirement, specifier },
@@ -236,14 +241,14 @@ export class Resolver<T extends Distribution> {
     })
     const lacking = this.#demands.flatMap((demand) => {
       const { origin, refusal } = this.#choices.get(demand.requirement.name)!
-      const instead = insteadOf.get(demand.requirement.name) ?? ''
+      const instead = COMPILED_PACKAGE_ALTERNATIVES.get(demand.requirement.name) ?? ''
       return origin === 'nowhere' ? [{ ...askingOf(demand), reason: refusal?.reason ?? COMPILED, instead }] : []
     })
     return {
       packages,
       replacing: packages.filter(({ name }) => this.#isReplaced(name)),
       needed: [...this.#choices.keys()],
-      packs: firstOfEach(this.#demands.filter(({ requirement }) => packNamed(requirement.name))).map(askingOf),
+      packs: firstOfEach(this.#demands.filter(({ requirement }) => findPack(requirement.name))).map(askingOf),
       others: firstOfEach(others),
       lacking: firstOfEach(lacking),
       pending: this.#pending(),

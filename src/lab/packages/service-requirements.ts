@@ -1,15 +1,15 @@
-import { copiesOf, HOME, workspacePath } from '../../contract/container.ts'
+import { getCopyRules, HOME, workspacePath } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Install, LabService } from '../../contract/lab.ts'
-import { isNothing, nothing, readComments, type Declared } from './declared.ts'
+import { declaresNothing, createEmptyDeclared, readComments, type DeclaredPackages } from './declared.ts'
 import { TOOLS } from './alternatives.ts'
 import { readLocks, readProject } from './project-file.ts'
-import { decoded } from './decode.ts'
-import { selectionIn } from './install-options.ts'
+import { decodePackageList } from './decode.ts'
+import { parseExtrasAndGroups } from './install-options.ts'
 import { installOwn } from './own-install.ts'
-import { inFolder, ownProjectIn, PROJECT_FILES, scriptsOf } from './own-project.ts'
-import { normalised } from './requirement.ts'
-import { readRequirements, take } from './requirements-file.ts'
+import { joinPathParts, readOwnProject, PROJECT_FILES, listProjectScripts } from './own-project.ts'
+import { normalisePackageName } from './requirement.ts'
+import { readRequirements, readRequirementLine } from './requirements-file.ts'
 
 /** Options of `pip install` that take the next word as their value. */
 const WITH_VALUE = new Set([
@@ -42,23 +42,27 @@ type Built = Pick<LabService, 'context' | 'copies' | 'installs' | 'older'> &
  * The packages in a service's image: those that its Dockerfile installs, or else those in requirements.txt,
  * pyproject.toml or Pipfile of its folder.
  */
-export function declaredBy(service: Built, files: Files): Declared {
-  const declared = installedBy(service, files)
+export function readServiceRequirements(service: Built, files: Files): DeclaredPackages {
+  const declared = readDockerfileRequirements(service, files)
   const { python, unread, asked } = declared
   installAtStart(service, files, declared)
   if (unread.length > 0 || asked.some(({ name }) => !TOOLS.has(name))) return declared
   // The image may copy other things, such as static files, before the folder with the program.
-  const folders = new Set(copiesOf(service).map(({ from }) => from))
-  const lists = [...(folders.size > 0 ? folders : [''])].map((folder) => declaredIn(files, folder, [], python))
-  const list = lists.find((one) => !isNothing(one)) ?? lists[0]!
+  const folders = new Set(getCopyRules(service).map(({ from }) => from))
+  const lists = [...(folders.size > 0 ? folders : [''])].map((folder) =>
+    readFolderRequirements(files, folder, [], python),
+  )
+  const list = lists.find((one) => !declaresNothing(one)) ?? lists[0]!
   return { ...list, own: declared.own }
 }
 
 /** The packages that the commands of a Dockerfile name. */
-export function installedBy(service: Built, files: Files): Declared {
-  const declared = nothing(service.older?.find((name) => name.startsWith('python3.'))?.slice('python'.length))
+export function readDockerfileRequirements(service: Built, files: Files): DeclaredPackages {
+  const declared = createEmptyDeclared(
+    service.older?.find((name) => name.startsWith('python3.'))?.slice('python'.length),
+  )
   for (const install of service.installs ?? []) {
-    readComments(decoded(files[install.file] ?? ''), install.file, declared)
+    readComments(decodePackageList(files[install.file] ?? ''), install.file, declared)
     const tool = readInstall(install, service, files, declared)
     for (const named of declared.folders.splice(0)) installOwn({ ...install, ...named, tool }, service, files, declared)
   }
@@ -66,15 +70,15 @@ export function installedBy(service: Built, files: Files): Declared {
 }
 
 /** `uv run` installs the project first. `poetry run` knows its commands, and so does a folder without a Dockerfile. */
-function installAtStart(service: Built, files: Files, declared: Declared): void {
+function installAtStart(service: Built, files: Files, declared: DeclaredPackages): void {
   const { command = [], programs = [], cwd = HOME } = service
-  const copies = copiesOf(service)
+  const copies = getCopyRules(service)
   const file = PROJECT_FILES.map((name) =>
-    workspacePath(copies, `/${inFolder(cwd.slice(1), name)}`, Object.keys(files)),
+    workspacePath(copies, `/${joinPathParts(cwd.slice(1), name)}`, Object.keys(files)),
   ).find(Boolean)
   const folder = file?.replace(/\/?[^/]*$/, '')
   if (folder === undefined || declared.own.some(({ path }) => path !== null)) return
-  const scripts = scriptsOf(ownProjectIn(files, folder) ?? { entryPoints: [] })
+  const scripts = listProjectScripts(readOwnProject(files, folder) ?? { entryPoints: [] })
   const commands = [command, ...programs.map(({ argv }) => argv)]
   const runs = (tool: string) =>
     commands.filter(([first = '', verb]) => verb === 'run' && `/${first}`.endsWith(`/${tool}`))
@@ -85,11 +89,16 @@ function installAtStart(service: Built, files: Files, declared: Declared): void 
 }
 
 /** The usual names of groups with the packages for tests. */
-export const TESTS = ['dev', 'test', 'tests', 'testing']
+export const TEST_GROUPS = ['dev', 'test', 'tests', 'testing']
 
 /** The requirements of a folder without a Dockerfile, and those of `groups` for its tests. */
-export function declaredIn(files: Files, folder: string, groups: readonly string[] = [], python?: string): Declared {
-  const declared = nothing(python)
+export function readFolderRequirements(
+  files: Files,
+  folder: string,
+  groups: readonly string[] = [],
+  python?: string,
+): DeclaredPackages {
+  const declared = createEmptyDeclared(python)
   const place = (name: string): string => (folder === '' ? name : `${folder}/${name}`)
   const lists = [
     'requirements.txt',
@@ -111,7 +120,7 @@ function readInstall(
   { file, line, cwd, words, copies }: Install,
   { context }: Built,
   files: Files,
-  declared: Declared,
+  declared: DeclaredPackages,
 ): string {
   const names = Object.keys(files)
   const inWorkspace = (path: string): string | null => {
@@ -134,7 +143,7 @@ function readInstall(
       .findLast((word) => /^[a-z]/.test(word)) ?? ''
   if (OF_PROJECTS.test(tool) || tool === 'setup.py') {
     const member = memberIn(files, words)
-    const { extras, groups } = selectionIn(words)
+    const { extras, groups } = parseExtrasAndGroups(words)
     readProject(files, member ?? folder, declared, extras, groups)
     if (member !== null) readLocks(files, folder, declared)
     const isEditable = tool === 'setup.py' ? words[at] === 'develop' : !words.includes('--no-editable')
@@ -149,7 +158,7 @@ function readInstall(
   const asFolder = (word: string): string => {
     const [, path = '', extras = ''] = /^([^[]*)(.*)$/s.exec(word)!
     // A wheel that the build has made is that of the project itself.
-    const isBuilt = /(^|\/)dist\/|\.whl$/.test(path) && inWorkspace(path) === null && ownProjectIn(files, folder)
+    const isBuilt = /(^|\/)dist\/|\.whl$/.test(path) && inWorkspace(path) === null && readOwnProject(files, folder)
     const named = isBuilt ? folder : /^\.|\//.test(path) ? projectAt(path) : null
     return named === null ? word.replace(/^\.(?=$|\[|\/)/, `/${folder}`) : `/${named}${extras}`
   }
@@ -165,8 +174,8 @@ function readInstall(
       else readRequirements(files, path, declared, [], option === '-c' || option === '--constraint')
     } else if (WITH_VALUE.has(word)) rest.shift()
     else if (word === '-e' || word === '--editable')
-      take(files, `-e ${asFolder(rest.shift() ?? '.')}`, { file, line }, declared)
-    else if (/^[\w./]/.test(word)) take(files, asFolder(word), { file, line }, declared)
+      readRequirementLine(files, `-e ${asFolder(rest.shift() ?? '.')}`, { file, line }, declared)
+    else if (/^[\w./]/.test(word)) readRequirementLine(files, asFolder(word), { file, line }, declared)
   }
   return tool
 }
@@ -177,7 +186,9 @@ function memberIn(files: Files, words: readonly string[]): string | null {
   const name = named < 0 ? undefined : (words[named]!.split('=')[1] ?? words[named + 1])
   if (name === undefined) return null
   const isNamed = (text: string): boolean =>
-    normalised(/^name\s*=\s*["']([^"']+)["']/m.exec(text)?.[1] ?? '') === normalised(name)
-  const path = Object.keys(files).find((file) => /(^|\/)pyproject\.toml$/.test(file) && isNamed(decoded(files[file]!)))
+    normalisePackageName(/^name\s*=\s*["']([^"']+)["']/m.exec(text)?.[1] ?? '') === normalisePackageName(name)
+  const path = Object.keys(files).find(
+    (file) => /(^|\/)pyproject\.toml$/.test(file) && isNamed(decodePackageList(files[file]!)),
+  )
   return path === undefined ? null : path.replace(/\/?pyproject\.toml$/, '')
 }

@@ -2,14 +2,21 @@ import type { Files } from '../../contract/files.ts'
 import { hasProgram, servicesAndImages, type Lab } from '../../contract/lab.ts'
 import { NOT_IN_COURSE, PACKAGE_LOCK } from '../../contract/packages.ts'
 import { PACKS, type PackUse } from '../../contract/packs.ts'
-import { isNothing, type Declared } from './declared.ts'
+import { declaresNothing, type DeclaredPackages } from './declared.ts'
 import { STAND_INS } from './alternatives.ts'
-import { decoded } from './decode.ts'
-import { addPackages, providedBy } from './lab.ts'
-import { keyOf, Lock, type Pin } from './lock.ts'
+import { decodePackageList } from './decode.ts'
+import { addPackages, buildProvidedPackages } from './lab.ts'
+import { formatPinKey, Lock, type Pin } from './lock.ts'
 import { NOT_INSTALLED } from './package-notes.ts'
-import { declaredBy } from './service-requirements.ts'
-import { fits, resolve, type Distribution, type Refusal, type Resolution, type Wanted } from './resolve.ts'
+import { readServiceRequirements } from './service-requirements.ts'
+import {
+  satisfiesSpecifier,
+  resolve,
+  type Distribution,
+  type Refusal,
+  type Resolution,
+  type PackageQuery,
+} from './resolve.ts'
 
 /** A package that a site offers in addition to the sandbox's, in a file of its own. */
 export interface SitePackage extends Distribution {
@@ -18,7 +25,7 @@ export interface SitePackage extends Distribution {
 }
 
 /** A package that the page has downloaded from the index. `sha256`: the hash of the index's file. */
-export interface Downloaded extends SitePackage {
+export interface DownloadedPackage extends SitePackage {
   sha256: string
 }
 
@@ -34,13 +41,13 @@ export interface Site {
   here: readonly { name: string; version: string; requires?: readonly string[] }[]
   packages: readonly SitePackage[]
   /** The packages that this browser has downloaded. Only projects use them. */
-  downloaded?: readonly Downloaded[]
+  downloaded?: readonly DownloadedPackage[]
   /** Returns the archive of a package of either list. */
   get(key: string): Promise<Uint8Array>
 }
 
 /** A package that neither the site nor the browser has. */
-export interface Needed extends Wanted {
+export interface NeededPackage extends PackageQuery {
   /** The SHA-256 hashes that its --hash options allow; null if it has no such option. */
   hashes: readonly string[] | null
   /** The file that the project's lock asks for. */
@@ -49,7 +56,7 @@ export interface Needed extends Wanted {
 
 export interface ResolvedService {
   name: string
-  declared: Declared
+  declared: DeclaredPackages
   resolution: Resolution<SitePackage>
 }
 
@@ -58,9 +65,9 @@ const REASONS: Record<PackUse, string> = {
   project: NOT_INSTALLED,
 }
 
-export const lockIn = (files: Files): Lock => new Lock(decoded(files[PACKAGE_LOCK] ?? ''))
+export const readPackageLock = (files: Files): Lock => new Lock(decodePackageList(files[PACKAGE_LOCK] ?? ''))
 
-export const builtInOf = ({ here }: Pick<Site, 'here'>): Map<string, Distribution> =>
+export const indexBuiltInPackages = ({ here }: Pick<Site, 'here'>): Map<string, Distribution> =>
   new Map([...here.map((one) => ({ requires: [], ...one })), ...STAND_INS, ...PACKS].map((one) => [one.name, one]))
 
 /**
@@ -72,16 +79,19 @@ export function resolveServices(
   lab: Lab,
   site: Site,
   use: PackUse,
-  obtain = async (_needed: Needed): Promise<SitePackage | Refusal> => ({ reason: REASONS[use], isTemporary: true }),
-  lock = lockIn(use === 'project' ? files : {}),
+  obtain = async (_needed: NeededPackage): Promise<SitePackage | Refusal> => ({
+    reason: REASONS[use],
+    isTemporary: true,
+  }),
+  lock = readPackageLock(use === 'project' ? files : {}),
 ): Promise<(ResolvedService | null)[]> {
-  const builtIn = builtInOf(site)
-  const findOne = async (wanted: Wanted, declared: Declared): Promise<SitePackage | Refusal> => {
+  const builtIn = indexBuiltInPackages(site)
+  const findOne = async (wanted: PackageQuery, declared: DeclaredPackages): Promise<SitePackage | Refusal> => {
     const { name, specifier } = wanted
     const hashes = use === 'project' ? hashesOf(name, declared) : null
     const pin = lock
       .of(name)
-      .find(({ version, sha256 }) => fits(version, specifier) && (hashes?.includes(sha256) ?? true))
+      .find(({ version, sha256 }) => satisfiesSpecifier(version, specifier) && (hashes?.includes(sha256) ?? true))
     const needed = { ...wanted, hashes, pin }
     const reason = lock.missing(name, specifier)
     return inPage(needed, site) ?? (pin || reason === undefined ? obtain(needed) : { reason })
@@ -89,8 +99,8 @@ export function resolveServices(
   return Promise.all(
     servicesAndImages(lab).map(async (service) => {
       if (!hasProgram(service)) return null
-      const declared = declaredBy(service, files)
-      const find = async (wanted: readonly Wanted[]) =>
+      const declared = readServiceRequirements(service, files)
+      const find = async (wanted: readonly PackageQuery[]) =>
         new Map(await Promise.all(wanted.map(async (one) => [one.name, await findOne(one, declared)] as const)))
       const resolution = await resolve(
         declared,
@@ -103,15 +113,15 @@ export function resolveServices(
   )
 }
 
-function hashesOf(name: string, { asked }: Declared): string[] | null {
+function hashesOf(name: string, { asked }: DeclaredPackages): string[] | null {
   const all = asked.flatMap((one) => (one.name === name ? (one.hashes ?? []) : []))
   return all.length === 0 ? null : all.flatMap((hash) => /^sha256:(.*)$/.exec(hash)?.slice(1) ?? [])
 }
 
 /** A downloaded package counts only if the lock names it, so that a project has the same versions everywhere. */
-function inPage({ name, specifier, hashes, pin }: Needed, site: Site): SitePackage | undefined {
-  const offered = site.packages.filter((one) => one.name === name && fits(one.version, specifier))
-  const isFile = (one: SitePackage, sha256: string): boolean => one.key === keyOf({ ...one, sha256 })
+function inPage({ name, specifier, hashes, pin }: NeededPackage, site: Site): SitePackage | undefined {
+  const offered = site.packages.filter((one) => one.name === name && satisfiesSpecifier(one.version, specifier))
+  const isFile = (one: SitePackage, sha256: string): boolean => one.key === formatPinKey({ ...one, sha256 })
   if (pin === undefined) return offered.find((one) => hashes?.some((hash) => isFile(one, hash)) ?? true)
   return (
     offered.find((one) => isFile(one, pin.sha256)) ??
@@ -122,10 +132,10 @@ function inPage({ name, specifier, hashes, pin }: Needed, site: Site): SitePacka
 /** Adds packages to a lab in a page: those that its files require and the page has. Notes name the others. */
 export async function withSitePackages(files: Files, lab: Lab, site: Site, use: PackUse = 'lesson'): Promise<Lab> {
   const provide = async (service: ResolvedService | null) => {
-    if (service === null || isNothing(service.declared)) return null
+    if (service === null || declaresNothing(service.declared)) return null
     const { declared, resolution } = service
     const archives = await Promise.all(resolution.packages.map(async ({ key }) => [key, await site.get(key)] as const))
-    return providedBy(declared, resolution, Object.fromEntries(archives))
+    return buildProvidedPackages(declared, resolution, Object.fromEntries(archives))
   }
   return addPackages(lab, await Promise.all((await resolveServices(files, lab, site, use)).map(provide)))
 }

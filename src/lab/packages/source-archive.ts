@@ -1,8 +1,8 @@
 import { gunzipSync, strFromU8, strToU8, unzipSync } from 'fflate'
 import { unpackTar } from 'modern-tar'
-import { DO_WITHOUT } from './alternatives.ts'
+import { WORKS_WITHOUT_EXTENSIONS } from './alternatives.ts'
 import { readMetadata } from './metadata.ts'
-import { requiredBy } from './egg-info.ts'
+import { parseEggRequires } from './egg-info.ts'
 
 type Content = Map<string, Uint8Array>
 
@@ -22,7 +22,7 @@ export async function filesOfSource(archive: Uint8Array): Promise<Content | { re
   const text = (path: string | undefined): string => strFromU8(content.get(path ?? '') ?? new Uint8Array())
   const { name, version, requires } = readMetadata(text('PKG-INFO'))
   const compiled = [...content.keys()].find((path) => TO_COMPILE.test(path) && !BESIDE.test(path))
-  if (compiled !== undefined && !DO_WITHOUT.has(name))
+  if (compiled !== undefined && !WORKS_WITHOUT_EXTENSIONS.has(name))
     return {
       reason: `cannot run here: the package index has only its source, and that has parts to compile (${compiled})`,
     }
@@ -36,7 +36,7 @@ export async function filesOfSource(archive: Uint8Array): Promise<Content | { re
   ])
   if (name === '' || modules.length === 0)
     return { reason: 'cannot run here: the package index has only its source, which does not say what its modules are' }
-  const asked = requires.length > 0 ? requires : requiredBy(text(`${info}requires.txt`))
+  const asked = requires.length > 0 ? requires : parseEggRequires(text(`${info}requires.txt`))
   const own = `${name.replaceAll('-', '_')}-${version}.dist-info`
   const scripts = content.get(`${info}entry_points.txt`)
   return new Map([

@@ -14,7 +14,7 @@ const METADATA = /^[^/]+\.dist-info\/METADATA$/
 const MTIME = new Date(1980, 0, 1)
 
 /** Returns the files that pip would install from a wheel into site-packages, without compiled ones. */
-export function filesOf(wheel: Uint8Array): Map<string, Uint8Array> {
+export function extractWheelFiles(wheel: Uint8Array): Map<string, Uint8Array> {
   const entries = Object.entries(unzipSync(wheel, { filter: ({ name }) => !name.endsWith('/') && !FOREIGN.test(name) }))
   return new Map(
     entries
@@ -24,7 +24,7 @@ export function filesOf(wheel: Uint8Array): Map<string, Uint8Array> {
 }
 
 /** Packs installed files into an archive for Lab.packages. */
-export function zipOf(files: Iterable<readonly [string, Uint8Array]>): Uint8Array {
+export function zipInstalledFiles(files: Iterable<readonly [string, Uint8Array]>): Uint8Array {
   const entries = [...files].map(([name, bytes]): [string, Zippable[string]] => [
     name,
     [bytes, { level: 0, mtime: MTIME }],
@@ -33,17 +33,18 @@ export function zipOf(files: Iterable<readonly [string, Uint8Array]>): Uint8Arra
 }
 
 /** Reads the metadata from an archive of installed files. */
-export const metadataIn = (archive: Uint8Array): Distribution =>
-  metadataOf(new Map(Object.entries(unzipSync(archive, { filter: ({ name }) => METADATA.test(name) }))))
+export const readArchiveMetadata = (archive: Uint8Array): Distribution =>
+  readInstalledMetadata(new Map(Object.entries(unzipSync(archive, { filter: ({ name }) => METADATA.test(name) }))))
 
 /** The top-level modules in an archive of installed files. */
-export function modulesIn(archive: Uint8Array): string[] {
+export function listArchiveModules(archive: Uint8Array): string[] {
   const names = new Set<string>()
   unzipSync(archive, { filter: ({ name }) => !names.add(name.split('/')[0]!.replace(/\.py$/, '')) })
   return [...names].filter((name) => /^\w+$/.test(name))
 }
 
-export const metadataOf = (files: ReadonlyMap<string, Uint8Array>): Distribution => readMetadata(metadataText(files))
+export const readInstalledMetadata = (files: ReadonlyMap<string, Uint8Array>): Distribution =>
+  readMetadata(metadataText(files))
 
 /** The text of the METADATA file among installed files; '' if there is none. */
 export const metadataText = (files: ReadonlyMap<string, Uint8Array>): string =>

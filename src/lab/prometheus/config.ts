@@ -1,10 +1,10 @@
 import type { AlertmanagerAddress, PrometheusConfig, ScrapeTarget } from '../../contract/prometheus.ts'
 import type { RuleGroup } from '../../contract/rules.ts'
-import { asItems, asText, note, wrong, type Field } from '../yaml/fields.ts'
-import { folderOf, joined } from '../paths.ts'
-import { fileAt, optionOf, readSettings, type Container, type SettingsFile } from '../images/settings-file.ts'
-import { known, readTexts, readTime } from './fields.ts'
-import { pathsLike } from './paths.ts'
+import { asItems, asText, note, reportField, type Field } from '../yaml/fields.ts'
+import { getParentFolder, joinContainerPath } from '../paths.ts'
+import { fileAt, getCommandOption, readSettings, type Container, type SettingsFile } from '../images/settings-file.ts'
+import { readPrometheusFields, readTexts, readTime } from './fields.ts'
+import { globContainerFiles } from './paths.ts'
 import { readRelabelling } from './relabelling.ts'
 import { readRuleFile, type RuleDefaults } from './rules.ts'
 import { readAddress, readStaticTargets, readTargets } from './targets.ts'
@@ -30,7 +30,7 @@ const ITSELF: ScrapeTarget = {
  * Source: https://prometheus.io/docs/prometheus/latest/configuration/configuration/
  */
 export function readPrometheus(service: Field, container: Container): PrometheusConfig {
-  const flag = (name: string): string | undefined => optionOf(container, name)
+  const flag = (name: string): string | undefined => getCommandOption(container, name)
   const port = Number(/:(\d+)$/.exec(flag('web.listen-address') ?? '')?.[1] ?? PORT)
   const maxSamples = Number(flag('query.max-samples'))
   const config: PrometheusConfig = {
@@ -56,7 +56,11 @@ export function readPrometheus(service: Field, container: Container): Prometheus
   const file = fileAt(path, container)
   if (file) return { ...config, ...readFile(file, path, container, config.experimental, service) }
   if (path !== USUAL)
-    wrong(service, `${path} is not in the container`, `Mount the file under \`volumes\`: ["./prometheus.yml:${USUAL}"]`)
+    reportField(
+      service,
+      `${path} is not in the container`,
+      `Mount the file under \`volumes\`: ["./prometheus.yml:${USUAL}"]`,
+    )
   return config
 }
 
@@ -82,7 +86,7 @@ function readFile(
 ): Partial<OfFile> {
   const settings = readSettings(file, service)
   if (!settings) return {}
-  const root = known(
+  const root = readPrometheusFields(
     settings,
     'scrape_configs: [...]',
     ['global', 'scrape_configs', 'rule_files', 'alerting'],
@@ -90,7 +94,7 @@ function readFile(
   )
   const global = root.get('global')
   const times = global
-    ? known(
+    ? readPrometheusFields(
         global,
         'scrape_interval: 15s',
         ['scrape_interval', 'scrape_timeout', 'evaluation_interval', 'rule_query_offset', 'external_labels'],
@@ -124,11 +128,11 @@ export function readRules(
   const found = (patterns ? (asItems(patterns, 'rule_files: ["rules/*.yml"]') ?? []) : []).flatMap((item) => {
     const pattern = asText(item, '"rules/*.yml"')
     if (pattern === null) return []
-    const paths = pathsLike(joined(folderOf(path), pattern), container)
+    const paths = globContainerFiles(joinContainerPath(getParentFolder(path), pattern), container)
     if (paths.length === 0)
-      wrong(
+      reportField(
         item,
-        `no file matches ${joined(folderOf(path), pattern)}`,
+        `no file matches ${joinContainerPath(getParentFolder(path), pattern)}`,
         'Put the rules where the pattern finds them. In a container, their folder has to be mounted under `volumes`.',
       )
     return paths
@@ -139,7 +143,9 @@ export function readRules(
 const MANAGERS = 'alertmanagers: [{static_configs: [{targets: ["alertmanager:9093"]}]}]'
 
 function readAlerting(field: Field | undefined): Pick<PrometheusConfig, 'alertmanagers' | 'alertRelabelling'> {
-  const fields = field ? known(field, MANAGERS, ['alertmanagers', 'alert_relabel_configs']) : new Map<string, Field>()
+  const fields = field
+    ? readPrometheusFields(field, MANAGERS, ['alertmanagers', 'alert_relabel_configs'])
+    : new Map<string, Field>()
   const managers = fields.get('alertmanagers')
   return {
     alertmanagers: managers ? (asItems(managers, MANAGERS) ?? []).flatMap(readAlertmanager) : [],
@@ -148,7 +154,7 @@ function readAlerting(field: Field | undefined): Pick<PrometheusConfig, 'alertma
 }
 
 function readAlertmanager(item: Field): AlertmanagerAddress[] {
-  const fields = known(item, '{static_configs: [{targets: ["alertmanager:9093"]}]}', [
+  const fields = readPrometheusFields(item, '{static_configs: [{targets: ["alertmanager:9093"]}]}', [
     'static_configs',
     'scheme',
     'path_prefix',
@@ -157,10 +163,10 @@ function readAlertmanager(item: Field): AlertmanagerAddress[] {
   ])
   const scheme = fields.get('scheme')
   if (scheme && asText(scheme, 'http') !== 'http')
-    wrong(scheme, "a lab's Prometheus speaks http only", 'Remove this line.')
+    reportField(scheme, "a lab's Prometheus speaks http only", 'Remove this line.')
   const version = fields.get('api_version')
   if (version && asText(version, 'v2') !== 'v2')
-    wrong(version, 'Alertmanager has version v2 of its API only', 'Remove this line.')
+    reportField(version, 'Alertmanager has version v2 of its API only', 'Remove this line.')
   const prefix = fields.get('path_prefix')
   const path = `${((prefix && asText(prefix, '/')) ?? '').replace(/\/$/, '')}/api/v2/alerts`
   const timeout = readTime(fields.get('timeout'), 10_000)

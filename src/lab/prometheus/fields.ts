@@ -1,24 +1,24 @@
-import { durationIn } from '../../protocols/promql/literals.ts'
-import { asText, ownFields, wrong, type Field } from '../yaml/fields.ts'
-import { settingsIn } from '../images/settings-file.ts'
+import { parsePromDuration } from '../../protocols/promql/literals.ts'
+import { asText, ownFields, reportField, type Field } from '../yaml/fields.ts'
+import { readServerSettings } from '../images/settings-file.ts'
 import { numberText } from '../yaml/tree.ts'
 
-export const known = (
+export const readPrometheusFields = (
   field: Field,
   example: string,
   names: readonly string[],
   without?: readonly string[],
   keptEmpty?: readonly string[],
-): Map<string, Field> => settingsIn("a lab's Prometheus", field, example, names, without, keptEmpty)
+): Map<string, Field> => readServerSettings("a lab's Prometheus", field, example, names, without, keptEmpty)
 
 /** A duration as Prometheus writes it, in ms: 30s, 1h30m, 2d, 0. */
 export function readTime(field: Field | undefined, fallback: number): number {
   if (!field) return fallback
   const text = asText(field, '5m')
   if (text === null) return fallback
-  const ms = text === '0' ? 0 : durationIn(text)
+  const ms = text === '0' ? 0 : parsePromDuration(text)
   if (ms === null)
-    wrong(
+    reportField(
       field,
       `not a valid duration string: "${text}"`,
       'Write whole numbers with their units, from the largest to the smallest: 30s, 5m, 1h30m, 2d.',
@@ -37,7 +37,7 @@ export function readTexts(field: Field | undefined, example: string): Record<str
         return [
           [name, value.value === null ? '' : typeof value.value === 'number' ? numberText(value) : String(value.value)],
         ]
-      wrong(
+      reportField(
         one,
         `\`${name}\` must be text`,
         'Put a text that begins with a brace in quotes: "{{ $labels.instance }} is down".',

@@ -1,7 +1,7 @@
 import type { Container } from '../images/settings-file.ts'
 
 /** The files of a container that a pattern of Go's filepath.Glob stands for. Its `*` and `?` stand for no slash. */
-export function pathsLike(pattern: string, { volumes, given, files }: Container): string[] {
+export function globContainerFiles(pattern: string, { volumes, given, files }: Container): string[] {
   const wanted = patternLike(pattern)
   const mounted = volumes
     .filter(({ name }) => name.startsWith('./'))

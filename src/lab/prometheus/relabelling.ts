@@ -1,9 +1,9 @@
 import type { RelabelRule } from '../../contract/rules.ts'
 import { PromqlError } from '../../protocols/promql/errors.ts'
-import { patternOf } from '../../protocols/promql/patterns.ts'
-import { asItems, asText, wrong, type Field } from '../yaml/fields.ts'
-import { listed } from '../problems.ts'
-import { known } from './fields.ts'
+import { compileLabelPattern } from '../../protocols/promql/patterns.ts'
+import { asItems, asText, reportField, type Field } from '../yaml/fields.ts'
+import { formatCodeList } from '../problems.ts'
+import { readPrometheusFields } from './fields.ts'
 
 const ACTIONS: readonly RelabelRule['action'][] = [
   'replace',
@@ -25,7 +25,7 @@ export function readRelabelling(field: Field | undefined): RelabelRule[] {
 }
 
 function readStep(item: Field): RelabelRule {
-  const fields = known(
+  const fields = readPrometheusFields(
     item,
     EXAMPLE,
     ['action', 'source_labels', 'separator', 'regex', 'replacement', 'target_label'],
@@ -51,23 +51,27 @@ function readStep(item: Field): RelabelRule {
     target: text('target_label', ''),
   }
   if (!ACTIONS.includes(rule.action))
-    wrong(
+    reportField(
       fields.get('action')!,
       `a lab's Prometheus does not support the action "${rule.action}"`,
-      `Supported here: ${listed(ACTIONS)}.`,
+      `Supported here: ${formatCodeList(ACTIONS)}.`,
     )
   const needsTarget = ACTIONS.includes(rule.action) && !/^(keep|drop|label.*)$/.test(rule.action)
   if (needsTarget && rule.target === '')
-    wrong(
+    reportField(
       item,
       `relabel configuration for ${rule.action} action requires 'target_label' value`,
       `For example: ${EXAMPLE}`,
     )
   try {
-    patternOf(rule.regex)
+    compileLabelPattern(rule.regex)
   } catch (error) {
     if (!(error instanceof PromqlError)) throw error
-    wrong(fields.get('regex')!, error.message, 'Write a regular expression of RE2 (github.com/google/re2/wiki/Syntax).')
+    reportField(
+      fields.get('regex')!,
+      error.message,
+      'Write a regular expression of RE2 (github.com/google/re2/wiki/Syntax).',
+    )
     return { ...rule, regex: '(.*)' }
   }
   return ACTIONS.includes(rule.action) ? rule : { ...rule, action: 'replace' }

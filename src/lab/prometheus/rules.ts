@@ -3,9 +3,9 @@ import { PromqlError } from '../../protocols/promql/errors.ts'
 import { NAME } from '../../protocols/promql/labels.ts'
 import { parse } from '../../protocols/promql/parse.ts'
 import { templateProblem } from '../../protocols/rules/template/expand.ts'
-import { asInteger, asItems, asText, wrong, type Field } from '../yaml/fields.ts'
+import { asInteger, asItems, asText, reportField, type Field } from '../yaml/fields.ts'
 import { fileAt, readSettings, type Container } from '../images/settings-file.ts'
-import { known, readTexts, readTime } from './fields.ts'
+import { readPrometheusFields, readTexts, readTime } from './fields.ts'
 
 /** What the groups of all files have in common. `interval`: of those that name none. */
 export interface RuleDefaults {
@@ -24,14 +24,14 @@ const RULE = '{alert: HighErrorRate, expr: "job:errors:ratio > 0.05", for: 5m}'
 export function readRuleFile(path: string, container: Container, defaults: RuleDefaults, from: Field): RuleGroup[] {
   const settings = readSettings(fileAt(path, container)!, from)
   if (!settings) return []
-  const root = known(settings, GROUPS, ['groups'])
+  const root = readPrometheusFields(settings, GROUPS, ['groups'])
   const names = new Set<string>()
   const groups = root.get('groups')
   return groups ? (asItems(groups, GROUPS) ?? []).map((item) => readGroup(item, path, names, defaults)) : []
 }
 
 function readGroup(item: Field, file: string, names: Set<string>, defaults: RuleDefaults): RuleGroup {
-  const fields = known(item, '{name: shop, rules: [...]}', [
+  const fields = readPrometheusFields(item, '{name: shop, rules: [...]}', [
     'name',
     'interval',
     'limit',
@@ -41,9 +41,10 @@ function readGroup(item: Field, file: string, names: Set<string>, defaults: Rule
   ])
   const named = fields.get('name')
   const name = named ? (asText(named, 'name: shop') ?? '') : ''
-  if (!named) wrong(item, 'Groupname must not be empty', 'Give the group a name of its own in this file: name: shop')
+  if (!named)
+    reportField(item, 'Groupname must not be empty', 'Give the group a name of its own in this file: name: shop')
   if (names.has(name))
-    wrong(
+    reportField(
       named ?? item,
       `groupname: "${name}" is repeated in the same file`,
       'Give each group of a file a name of its own.',
@@ -74,13 +75,21 @@ interface Place {
 }
 
 function readRule(item: Field, group: Place): Rule[] {
-  const fields = known(item, RULE, ['record', 'alert', 'expr', 'for', 'keep_firing_for', 'labels', 'annotations'])
+  const fields = readPrometheusFields(item, RULE, [
+    'record',
+    'alert',
+    'expr',
+    'for',
+    'keep_firing_for',
+    'labels',
+    'annotations',
+  ])
   const text = (name: string): string =>
     fields.has(name) ? (asText(fields.get(name)!, `${name}: ${name === 'expr' ? 'up == 0' : 'Down'}`) ?? '') : ''
   const [record, alert, expr] = [text('record'), text('alert'), text('expr')]
   /** In Prometheus' words, with the way out after them. */
   const complain = (message: string, help: string, field: Field = item): void => {
-    wrong(field, `group "${group.name}", rule ${group.number}, "${alert || record}": ${message}`, help)
+    reportField(field, `group "${group.name}", rule ${group.number}, "${alert || record}": ${message}`, help)
   }
   if (fields.has('record') && fields.has('alert'))
     complain("only one of 'record' and 'alert' must be set", 'Make two rules of it.')

@@ -5,10 +5,10 @@ import type {
   ScrapeTarget,
   TargetDiscovery,
 } from '../../contract/prometheus.ts'
-import { readHostAndPort, targetAt } from '../../protocols/rules/target.ts'
-import { asFlag, asInteger, asItems, asText, ownFields, wrong, type Field } from '../yaml/fields.ts'
-import { listed } from '../problems.ts'
-import { known, readTexts, readTime } from './fields.ts'
+import { readHostAndPort, buildScrapeTarget } from '../../protocols/rules/target.ts'
+import { asFlag, asInteger, asItems, asText, ownFields, reportField, type Field } from '../yaml/fields.ts'
+import { formatCodeList } from '../problems.ts'
+import { readPrometheusFields, readTexts, readTime } from './fields.ts'
 import { readRelabelling } from './relabelling.ts'
 
 /** What holds for jobs that say nothing else, in ms. */
@@ -47,23 +47,23 @@ export function readTargets(scrapes: Field | undefined, usual: ScrapeTimes): Tar
 }
 
 function readJob(item: Field, usual: ScrapeTimes, jobs: Set<string>): Targets {
-  const fields = known(item, JOB, OF_JOB, ['enable_compression', 'scrape_protocols'])
+  const fields = readPrometheusFields(item, JOB, OF_JOB, ['enable_compression', 'scrape_protocols'])
   const text = (name: string, fallback: string): string =>
     fields.has(name) ? (asText(fields.get(name)!, fallback) ?? fallback) : fallback
   const job = text('job_name', '')
   if (job === '' || jobs.has(job))
-    wrong(
+    reportField(
       fields.get('job_name') ?? item,
       job === '' ? 'a job needs a `job_name`' : `there are two jobs named ${job}`,
       'Give each job a name of its own: job_name: orders',
     )
   jobs.add(job)
   if (text('scheme', 'http') !== 'http')
-    wrong(fields.get('scheme')!, "a lab's Prometheus speaks http only", 'Remove this line.')
+    reportField(fields.get('scheme')!, "a lab's Prometheus speaks http only", 'Remove this line.')
   const interval = readTime(fields.get('scrape_interval'), usual.interval)
   const timeout = readTime(fields.get('scrape_timeout'), Math.min(usual.timeout, interval))
   if (timeout > interval || interval <= 0)
-    wrong(
+    reportField(
       fields.get('scrape_timeout') ?? item,
       `the job ${job} has a longer timeout than interval`,
       'Write a shorter `scrape_timeout`.',
@@ -82,7 +82,7 @@ function readJob(item: Field, usual: ScrapeTimes, jobs: Set<string>): Targets {
   const relabelling = readRelabelling(fields.get('relabel_configs'))
   const targets = readStaticTargets(fields.get('static_configs'), '"orders:8001"').flatMap(
     ({ item: field, address, labels }): ScrapeTarget[] => {
-      const target = targetAt(address, labels, shared, relabelling)
+      const target = buildScrapeTarget(address, labels, shared, relabelling)
       if (typeof target === 'string') readAddress(field, target, 80)
       return target === null || typeof target === 'string' ? [] : [target]
     },
@@ -109,23 +109,27 @@ function readFallback(field: Field | undefined): Pick<ScrapeJob, 'fallbackFormat
   const name = field ? asText(field, 'PrometheusText0.0.4') : null
   const fallbackFormat = PROTOCOLS.get(name ?? '')
   if (name !== null && !fallbackFormat)
-    wrong(field!, `a lab's Prometheus has no scrape protocol ${name}`, `There are ${listed([...PROTOCOLS.keys()])}.`)
+    reportField(
+      field!,
+      `a lab's Prometheus has no scrape protocol ${name}`,
+      `There are ${formatCodeList([...PROTOCOLS.keys()])}.`,
+    )
   return fallbackFormat ? { fallbackFormat } : {}
 }
 
 const BY_NAME = '{names: [orders], type: A, port: 8001}'
 
 function readDiscovery(item: Field): Pick<TargetDiscovery, 'names' | 'port' | 'refresh'> {
-  const fields = known(item, BY_NAME, ['names', 'type', 'port', 'refresh_interval'])
+  const fields = readPrometheusFields(item, BY_NAME, ['names', 'type', 'port', 'refresh_interval'])
   const type = fields.get('type')
   if ((type && asText(type, 'A')) !== 'A')
-    wrong(
+    reportField(
       type ?? item,
       'a lab has no DNS records but A, and `type` is SRV by default',
       'Write `type: A`, and the `port`.',
     )
   const [names, port] = [fields.get('names'), fields.get('port')]
-  if (!names || !port) wrong(item, `\`${names ? 'port' : 'names'}\` is missing`, `Write it like this: ${BY_NAME}`)
+  if (!names || !port) reportField(item, `\`${names ? 'port' : 'names'}\` is missing`, `Write it like this: ${BY_NAME}`)
   return {
     names: names ? (asItems(names, '[orders]') ?? []).flatMap((name) => asText(name, 'orders') ?? []) : [],
     port: (port && asInteger(port, 1, 65_535)) ?? 80,
@@ -140,7 +144,7 @@ export function readStaticTargets(
 ): { item: Field; address: string; labels: Record<string, string> }[] {
   return field
     ? (asItems(field, `static_configs: [{targets: [${example}]}]`) ?? []).flatMap((group) => {
-        const fields = known(group, `{targets: [${example}]}`, ['targets', 'labels'])
+        const fields = readPrometheusFields(group, `{targets: [${example}]}`, ['targets', 'labels'])
         const labels = readTexts(fields.get('labels'), '{team: shop}')
         const targets = fields.get('targets')
         return targets
@@ -157,7 +161,7 @@ export function readStaticTargets(
 export function readAddress(item: Field, address: string, port: number): { host: string; port: number } | null {
   return (
     readHostAndPort(address, port) ??
-    wrong(
+    reportField(
       item,
       `"${address}" is not the address of a service`,
       'Write its name and its port in the container: "orders:8001". The path has a field of its own.',

@@ -1,11 +1,11 @@
 import type { SourceProblem } from '../../contract/lab.ts'
-import { textsOf } from '../../contract/files.ts'
-import { numberIn } from '../../protocols/promql/literals.ts'
+import { selectTextFiles } from '../../contract/files.ts'
+import { parseNumberLiteral } from '../../protocols/promql/literals.ts'
 import type { AlertTest, ExpressionTest, UnitTest, UnitTestFile } from '../../protocols/rules/unit-test.ts'
 import { runUnitTests, type UnitTestResult } from '../../protocols/rules/run-unit-tests.ts'
-import { asFlag, asItems, asText, wrong, type Field } from '../yaml/fields.ts'
-import { problemsIn } from '../problems.ts'
-import { fileAt, readSettings, settingsIn, type Container } from '../images/settings-file.ts'
+import { asFlag, asItems, asText, reportField, type Field } from '../yaml/fields.ts'
+import { createProblems } from '../problems.ts'
+import { fileAt, readSettings, readServerSettings, type Container } from '../images/settings-file.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { readRules } from './config.ts'
 import { readTexts, readTime } from './fields.ts'
@@ -15,7 +15,7 @@ const EXPRESSION = '{expr: up, eval_time: 5m, exp_samples: [{labels: \'up{job="s
 const SERIES = '{series: \'up{job="shop"}\', values: "1 1 0x10"}'
 
 const known = (field: Field, example: string, names: readonly string[]): Map<string, Field> =>
-  settingsIn('a file of unit tests', field, example, names)
+  readServerSettings('a file of unit tests', field, example, names)
 const itemsOf = (field: Field | undefined, example: string): Field[] =>
   field ? (asItems(field, `[${example}]`) ?? []) : []
 const textIn = (field: Field | undefined, fallback: string): string => (field ? (asText(field, fallback) ?? '') : '')
@@ -30,10 +30,10 @@ export function testRules(files: LabFiles, path: string): { problems: SourceProb
   const container: Container = {
     command: [],
     volumes: [],
-    given: Object.fromEntries(Object.entries(textsOf(files)).map(([name, text]) => [`/${name}`, text])),
+    given: Object.fromEntries(Object.entries(selectTextFiles(files)).map(([name, text]) => [`/${name}`, text])),
     files: {},
   }
-  const problems = problemsIn(path, list)
+  const problems = createProblems(path, list)
   const file = fileAt(`/${path}`, container)
   const from: Field = {
     key: '',
@@ -42,7 +42,8 @@ export function testRules(files: LabFiles, path: string): { problems: SourceProb
     value: { kind: 'scalar', line: 1, from: { file: path, base: '' }, value: null },
     problems,
   }
-  if (!file) wrong(from, `there is no file ${path}`, 'Name a file of the project that holds unit tests for rules.')
+  if (!file)
+    reportField(from, `there is no file ${path}`, 'Name a file of the project that holds unit tests for rules.')
   const settings = file && readSettings(file, from)
   const read = settings && readFile(settings, `/${path}`, container)
   const results = read && list.length === 0 ? runUnitTests(read.file, read.groups) : []
@@ -50,7 +51,7 @@ export function testRules(files: LabFiles, path: string): { problems: SourceProb
 }
 
 /** Why unit tests do not pass, in promtool's words; [] if they do. */
-export function failuresIn(files: LabFiles, path: string): string[] {
+export function listRuleTestFailures(files: LabFiles, path: string): string[] {
   const { problems, results } = testRules(files, path)
   return [
     ...problems.map(({ file, line, message, help }) => `${file}:${line}: ${message}\n    ${help}`),
@@ -117,14 +118,18 @@ function startOf(field: Field | undefined): number {
   if (!field || text === '') return 0
   const time = /^[\d.]+$/.test(text) ? Number(text) * 1000 : Date.parse(text)
   if (Number.isNaN(time))
-    wrong(field, `cannot parse "${text}" to a valid timestamp`, 'Write a date with its time: 2026-01-01T00:00:00Z')
+    reportField(
+      field,
+      `cannot parse "${text}" to a valid timestamp`,
+      'Write a date with its time: 2026-01-01T00:00:00Z',
+    )
   return Number.isNaN(time) ? 0 : time
 }
 
 function readAlert(item: Field): AlertTest {
   const fields = known(item, ALERT, ['eval_time', 'alertname', 'exp_alerts'])
   if (!fields.has('alertname'))
-    wrong(item, 'an item under alert_rule_test misses required attribute alertname', `For example: ${ALERT}`)
+    reportField(item, 'an item under alert_rule_test misses required attribute alertname', `For example: ${ALERT}`)
   return {
     at: readTime(fields.get('eval_time'), 0),
     alert: textIn(fields.get('alertname'), 'Down'),
@@ -140,7 +145,8 @@ function readAlert(item: Field): AlertTest {
 
 function readExpression(item: Field): ExpressionTest {
   const fields = known(item, EXPRESSION, ['expr', 'eval_time', 'exp_samples'])
-  if (!fields.has('expr')) wrong(item, 'an item under promql_expr_test has no `expr`', `For example: ${EXPRESSION}`)
+  if (!fields.has('expr'))
+    reportField(item, 'an item under promql_expr_test has no `expr`', `For example: ${EXPRESSION}`)
   return {
     at: readTime(fields.get('eval_time'), 0),
     expr: textIn(fields.get('expr'), 'up'),
@@ -148,7 +154,7 @@ function readExpression(item: Field): ExpressionTest {
       const own = known(one, '{labels: up, value: 1}', ['labels', 'value'])
       return {
         labels: textIn(own.get('labels'), 'up'),
-        value: own.has('value') ? numberIn(textIn(own.get('value'), '1')) : 0,
+        value: own.has('value') ? parseNumberLiteral(textIn(own.get('value'), '1')) : 0,
       }
     }),
   }

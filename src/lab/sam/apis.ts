@@ -1,13 +1,13 @@
 import { GATEWAY_PORT, type GatewayApi, type GatewayRoute } from '../../contract/gateway.ts'
 import type { LabService } from '../../contract/lab.ts'
-import { asInteger, asText, wrong, type Field } from '../yaml/fields.ts'
-import { listed } from '../problems.ts'
+import { asInteger, asText, reportField, type Field } from '../yaml/fields.ts'
+import { formatCodeList } from '../problems.ts'
 import { readCors } from './cors.ts'
 import type { FunctionEvent } from './events.ts'
 import type { ReadFunction } from './function.ts'
-import { plainText } from './intrinsics.ts'
-import { routesIn } from './openapi.ts'
-import { propertiesOf, within } from './properties.ts'
+import { getScalarText } from './intrinsics.ts'
+import { readOpenApiRoutes } from './openapi.ts'
+import { readResourceProperties, readNestedSettings } from './properties.ts'
 import type { Resource, Template } from './template.ts'
 
 export interface ReadApi {
@@ -60,15 +60,15 @@ function routeOf(
   const api = (id && asText(id, `!Ref ${kind.byDefault}`)) ?? kind.byDefault
   const target = resources.get(api)
   if (target?.type !== kind.type)
-    return wrong(
+    return reportField(
       id!,
       `\`${api}\` is no ${kind.type}`,
-      `Refer to one: ${kind.api}: !Ref Name. Those here: ${listed([...resources.values()].filter((one) => one.type === kind.type).map((one) => one.id))}.`,
+      `Refer to one: ${kind.api}: !Ref Name. Those here: ${formatCodeList([...resources.values()].filter((one) => one.type === kind.type).map((one) => one.id))}.`,
     )
   if (type === 'Api' && (!path || !method))
-    return wrong(event, 'an event of an Api needs `Path` and `Method`', 'For example: Path: /hello, Method: get')
+    return reportField(event, 'an event of an Api needs `Path` and `Method`', 'For example: Path: /hello, Method: get')
   if (method && !path)
-    return wrong(
+    return reportField(
       event,
       'this event has a `Method`, but no `Path`',
       'Add one, such as Path: /hello. Without both, the event takes every request that no other route takes.',
@@ -76,17 +76,17 @@ function routeOf(
   const at = path ? asText(path, '/hello') : '$default'
   if (at === null) return null
   if (!at.startsWith('/') && at !== '$default')
-    return wrong(path!, `the path ${at} does not begin with a slash`, `Write /${at}`)
+    return reportField(path!, `the path ${at} does not begin with a slash`, `Write /${at}`)
   return {
     api,
     route: {
       method:
         at === '$default'
           ? 'ANY'
-          : (plainText(method?.value) ?? 'ANY').toUpperCase().replace('X-AMAZON-APIGATEWAY-ANY-METHOD', 'ANY'),
+          : (getScalarText(method?.value) ?? 'ANY').toUpperCase().replace('X-AMAZON-APIGATEWAY-ANY-METHOD', 'ANY'),
       path: at,
       function: name,
-      format: /^1/.test(plainText(format?.value) ?? kind.format) ? '1.0' : '2.0',
+      format: /^1/.test(getScalarText(format?.value) ?? kind.format) ? '1.0' : '2.0',
       timeoutMs: (timeout && asInteger(timeout, 50, 900_000)) ?? kind.waits,
     },
   }
@@ -99,21 +99,21 @@ function readApi(
   template: Template,
 ): ReadApi | null {
   const { id, type, line, properties } = resource
-  const fields = propertiesOf(type, resource, template.scope)
+  const fields = readResourceProperties(type, resource, template.scope)
   const isHttp = type === 'AWS::Serverless::HttpApi'
   const stage = fields.get('StageName')
-  const routes = [...own, ...routesIn(fields.get('DefinitionBody'), isHttp, functions, template)]
+  const routes = [...own, ...readOpenApiRoutes(fields.get('DefinitionBody'), isHttp, functions, template)]
   const uri = fields.get('DefinitionUri')
   if (uri)
-    wrong(
+    reportField(
       uri,
       'a lab does not read the definition of an API from another file',
       'Write the routes as events of the functions, or the definition as DefinitionBody.',
     )
   if (routes.length === 0) return null
   const cors = readCors(fields.get('CorsConfiguration') ?? fields.get('Cors'))
-  const variables = [...within(fields.get('StageVariables') ?? fields.get('Variables'))].map(
-    ([name, { value }]) => [name, plainText(value) ?? ''] as const,
+  const variables = [...readNestedSettings(fields.get('StageVariables') ?? fields.get('Variables'))].map(
+    ([name, { value }]) => [name, getScalarText(value) ?? ''] as const,
   )
   const binary = fields.get('BinaryMediaTypes')?.value
   const gateway: GatewayApi = {
@@ -123,7 +123,7 @@ function readApi(
     ...(cors ? { cors } : {}),
     ...(variables.length > 0 ? { variables: Object.fromEntries(variables) } : {}),
     ...(binary?.kind === 'list'
-      ? { binary: binary.items.map((item) => (plainText(item) ?? '').replaceAll('~1', '/')) }
+      ? { binary: binary.items.map((item) => (getScalarText(item) ?? '').replaceAll('~1', '/')) }
       : {}),
   }
   return {

@@ -1,12 +1,12 @@
 import type { AwsCall } from '../../contract/aws.ts'
 import type { LabService } from '../../contract/lab.ts'
-import { wrong, type Field } from '../yaml/fields.ts'
+import { reportField, type Field } from '../yaml/fields.ts'
 import type { Tree } from '../yaml/tree.ts'
 import type { FunctionEvent } from './events.ts'
 import type { ReadFunction } from './function.ts'
-import { plainText } from './intrinsics.ts'
-import { AWS, AWS_PORT, nameIn } from './names.ts'
-import { entriesOf, propertiesOf, within, type KnownType } from './properties.ts'
+import { getScalarText } from './intrinsics.ts'
+import { AWS, AWS_PORT, extractResourceName } from './names.ts'
+import { readMapEntries, readResourceProperties, readNestedSettings, type KnownType } from './properties.ts'
 import type { Template } from './template.ts'
 
 type Values = Record<string, unknown>
@@ -38,7 +38,7 @@ const texts = (values: Values): Record<string, string> =>
  * The calls that create what a template declares for the AWS of the lab: queues, topics, tables, and what brings their
  * messages to functions.
  */
-export function callsFor(
+export function buildProvisioningCalls(
   template: Template,
   functions: readonly ReadFunction[],
   events: readonly FunctionEvent[],
@@ -46,7 +46,7 @@ export function callsFor(
   const all = <T extends KnownType>(type: T): [id: string, fields: Map<string, Field>][] =>
     [...template.resources.values()]
       .filter((one) => one.type === type)
-      .map((one) => [one.id, propertiesOf(type, one, template.scope)])
+      .map((one) => [one.id, readResourceProperties(type, one, template.scope)])
   const queues = all('AWS::SQS::Queue').map(([id, fields]) => queue(nameOf(id, template), fields))
   return [
     ...deadLettersFirst(queues),
@@ -71,7 +71,7 @@ function deadLettersFirst(queues: readonly AwsCall[]): AwsCall[] {
     if (met.has(one)) return
     met.add(one)
     const policy = String((one.input['Attributes'] as Values)['RedrivePolicy'])
-    const target = byName.get(nameIn(/"deadLetterTargetArn"\s*:\s*"([^"]*)"/.exec(policy)?.[1] ?? ''))
+    const target = byName.get(extractResourceName(/"deadLetterTargetArn"\s*:\s*"([^"]*)"/.exec(policy)?.[1] ?? ''))
     if (target) add(target)
     ordered.push(one)
   }
@@ -88,16 +88,16 @@ const arnOf = (id: string, template: Template): string => attribute(id, 'Arn', t
 
 /** CloudFormation adds .fifo only to the names that it makes up. */
 function checkFifoName(name: Field | undefined, fifo: Field | undefined): void {
-  const text = plainText(name?.value)
-  if (name && text !== undefined && plainText(fifo?.value) === 'true' && !text.endsWith('.fifo'))
-    wrong(name, 'the name of a FIFO queue or topic must end in .fifo', `Write ${text}.fifo`)
+  const text = getScalarText(name?.value)
+  if (name && text !== undefined && getScalarText(fifo?.value) === 'true' && !text.endsWith('.fifo'))
+    reportField(name, 'the name of a FIFO queue or topic must end in .fifo', `Write ${text}.fifo`)
 }
 
 /** `!Ref` gives a queue's URL, which AWS refuses here. */
 function checkRedrive(policy: Field | undefined): void {
-  const target = entriesOf(policy).get('deadLetterTargetArn')
-  if (target && plainText(target.value)?.startsWith('arn:') === false)
-    wrong(target, '`deadLetterTargetArn` must be an ARN', 'Write !GetAtt NAME.Arn in place of !Ref NAME.')
+  const target = readMapEntries(policy).get('deadLetterTargetArn')
+  if (target && getScalarText(target.value)?.startsWith('arn:') === false)
+    reportField(target, '`deadLetterTargetArn` must be an ARN', 'Write !GetAtt NAME.Arn in place of !Ref NAME.')
 }
 
 function queue(name: string, fields: Map<string, Field>): AwsCall {
@@ -182,9 +182,9 @@ function table(name: string, fields: Map<string, Field>): AwsCall[] {
  * Source: https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/sam-resource-simpletable.html
  */
 function simpleTable(name: string, fields: Map<string, Field>): AwsCall {
-  const key = within(fields.get('PrimaryKey'))
-  const attributeName = plainText(key.get('Name')?.value) ?? 'id'
-  const type = { Number: 'N', Binary: 'B' }[plainText(key.get('Type')?.value) ?? ''] ?? 'S'
+  const key = readNestedSettings(fields.get('PrimaryKey'))
+  const attributeName = getScalarText(key.get('Name')?.value) ?? 'id'
+  const type = { Number: 'N', Binary: 'B' }[getScalarText(key.get('Type')?.value) ?? ''] ?? 'S'
   const throughput = valuesOf(fields)['ProvisionedThroughput']
   return {
     service: 'dynamodb',
@@ -207,15 +207,15 @@ function source(
   const from = { SQS: 'Queue', SNS: 'Topic', DynamoDB: 'Stream' }[type as string]
   if (from === undefined) return null
   const field = properties.get(from)
-  const arn = plainText(field?.value)
+  const arn = getScalarText(field?.value)
   if (!field || arn === undefined)
-    return wrong(
+    return reportField(
       place,
       `this event has no \`${from}\``,
       `For example: ${from}: ${type === 'SNS' ? '!Ref Orders' : `!GetAtt Orders.${type === 'SQS' ? 'Arn' : 'StreamArn'}`}`,
     )
   if (!arn.startsWith('arn:'))
-    return wrong(
+    return reportField(
       field,
       `\`${from}\` must be an ARN`,
       `Write !GetAtt NAME.${type === 'SQS' ? 'Arn' : 'StreamArn'} in place of !Ref NAME.`,
@@ -224,13 +224,13 @@ function source(
   const target = functions.find(({ service }) => service.name === name)!
   if (type === 'SNS') {
     if (arn.endsWith('.fifo') && !settings['SqsSubscription'])
-      return wrong(
+      return reportField(
         field,
         'only queues can subscribe to a FIFO topic',
         'Subscribe an AWS::SQS::Queue to the topic, and give the function an event of the type SQS.',
       )
     if (settings['SqsSubscription'])
-      return wrong(
+      return reportField(
         properties.get('SqsSubscription')!,
         'a lab makes no queue between a topic and a function',
         'Declare the queue: an AWS::SQS::Queue, an AWS::SNS::Subscription that fills it, and an event of the type SQS.',
@@ -264,20 +264,22 @@ const functionArn = (name: string): string => `arn:aws:lambda:us-east-1:00000000
  */
 function checkVisibility(arn: string, field: Field, { service }: ReadFunction, template: Template): void {
   const resource = [...template.resources.values()].find(
-    (one) => one.type === 'AWS::SQS::Queue' && nameOf(one.id, template) === nameIn(arn),
+    (one) => one.type === 'AWS::SQS::Queue' && nameOf(one.id, template) === extractResourceName(arn),
   )
   if (!resource)
-    return void wrong(
+    return void reportField(
       field,
-      `there is no queue ${nameIn(arn)} in this template`,
+      `there is no queue ${extractResourceName(arn)} in this template`,
       'Declare it as AWS::SQS::Queue, and refer to it: !GetAtt NAME.Arn',
     )
   const seconds = Number(
-    plainText(propertiesOf('AWS::SQS::Queue', resource, template.scope).get('VisibilityTimeout')?.value) ?? 30,
+    getScalarText(
+      readResourceProperties('AWS::SQS::Queue', resource, template.scope).get('VisibilityTimeout')?.value,
+    ) ?? 30,
   )
   const timeout = service.function!.timeoutMs / 1000
   if (seconds < timeout)
-    wrong(
+    reportField(
       field,
       `the queue shows a message again after ${seconds} s, but the function may work for ${timeout} s, which AWS refuses`,
       `Give \`${resource.id}\` a VisibilityTimeout of ${6 * timeout}, six times the function's Timeout.`,

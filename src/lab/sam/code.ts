@@ -1,10 +1,10 @@
-import type { Copied, Install, LabService } from '../../contract/lab.ts'
-import { asItems, asText, wrong, type Field } from '../yaml/fields.ts'
+import type { CopyRule, Install, LabService } from '../../contract/lab.ts'
+import { asItems, asText, reportField, type Field } from '../yaml/fields.ts'
 import { TASK_ROOT } from '../functions/lambda-image.ts'
 import { resolvePath } from '../paths.ts'
-import { plainText } from './intrinsics.ts'
-import { nameIn } from './names.ts'
-import { propertiesOf } from './properties.ts'
+import { getScalarText } from './intrinsics.ts'
+import { extractResourceName } from './names.ts'
+import { readResourceProperties } from './properties.ts'
 import type { Template } from './template.ts'
 
 /** Where Lambda has the layers of a function. */
@@ -16,7 +16,7 @@ export function codeFolder(field: Field | undefined, { base, files }: Template):
   if (text === null) return null
   const folder = resolvePath(base, text)
   if (folder === null)
-    return wrong(
+    return reportField(
       field!,
       `${text} is outside the project`,
       text.startsWith('..')
@@ -24,11 +24,15 @@ export function codeFolder(field: Field | undefined, { base, files }: Template):
         : 'Name a folder beside the template, such as hello_world/.',
     )
   if (Object.hasOwn(files, folder) && /\.(zip|jar)$/.test(folder))
-    return wrong(field!, `${text} is an archive`, 'Name the folder with the code: a lab needs no `sam build`.')
+    return reportField(field!, `${text} is an archive`, 'Name the folder with the code: a lab needs no `sam build`.')
   const isThere = folder === '' || Object.keys(files).some((path) => path.startsWith(`${folder}/`))
   return isThere
     ? folder
-    : wrong(field!, `there is no folder ${text}`, `The folders here: ${foldersIn(files, base).join(', ') || 'none'}.`)
+    : reportField(
+        field!,
+        `there is no folder ${text}`,
+        `The folders here: ${foldersIn(files, base).join(', ') || 'none'}.`,
+      )
 }
 
 function foldersIn(files: Template['files'], base: string): string[] {
@@ -51,7 +55,7 @@ export function checkHandler(handler: Field, folder: string, { files }: Template
   const name = text.slice(0, Math.max(0, text.lastIndexOf('.'))).replaceAll('.', '/')
   const at = (path: string): string => (folder === '' ? path : `${folder}/${path}`)
   if (name === '')
-    wrong(
+    reportField(
       handler,
       `the handler \`${text}\` names no function`,
       'Write the file and the function: app.lambda_handler for lambda_handler in app.py.',
@@ -60,7 +64,7 @@ export function checkHandler(handler: Field, folder: string, { files }: Template
     const there = Object.keys(files)
       .filter((path) => path.endsWith('.py') && path.startsWith(at('')) && !path.slice(at('').length).includes('/'))
       .map((path) => path.slice(at('').length))
-    wrong(
+    reportField(
       handler,
       `there is no ${at(`${name}.py`)} for the handler \`${text}\``,
       `A handler is FILE.FUNCTION, in the folder of CodeUri. The files there: ${there.slice(0, 10).join(', ') || 'none'}.`,
@@ -74,22 +78,22 @@ const KNOWN_LAYERS: readonly [name: RegExp, packages: string][] = [
 ]
 
 /** The files and packages of a function: its own folder, and over it those of its layers. */
-export function contentsOf(
+export function readFunctionContents(
   id: string,
   folder: string,
   layers: Field | undefined,
   template: Template,
 ): Pick<LabService, 'copies' | 'installs'> {
-  const copies: Copied[] = [{ from: folder, to: TASK_ROOT }]
+  const copies: CopyRule[] = [{ from: folder, to: TASK_ROOT }]
   const installs: Install[] = []
   const file = layers?.from.file ?? ''
   for (const item of (layers && asItems(layers, '[!Ref SharedLayer]')) ?? []) {
-    const text = plainText(item.value) ?? ''
-    const layer = template.resources.get(nameIn(text))
+    const text = getScalarText(item.value) ?? ''
+    const layer = template.resources.get(extractResourceName(text))
     const known = KNOWN_LAYERS.find(([name]) => name.test(text))
     if (layer?.type === 'AWS::Serverless::LayerVersion') {
       const from = codeFolder(
-        propertiesOf('AWS::Serverless::LayerVersion', layer, template.scope).get('ContentUri'),
+        readResourceProperties('AWS::Serverless::LayerVersion', layer, template.scope).get('ContentUri'),
         template,
       )
       // `sam build` puts what it builds into the folder that Python looks in.

@@ -1,7 +1,7 @@
-import { asText, wrong, type Field } from '../yaml/fields.ts'
-import { listed, nearest } from '../problems.ts'
+import { asText, reportField, type Field } from '../yaml/fields.ts'
+import { formatCodeList, findClosestName } from '../problems.ts'
 import type { ReadFunction } from './function.ts'
-import { unknownProperty, within } from './properties.ts'
+import { unknownProperty, readNestedSettings } from './properties.ts'
 import { checkSpelling } from './spelling.ts'
 
 /** What SAM takes for every source that Lambda reads by itself, and for some of them ignores. */
@@ -53,16 +53,16 @@ export interface FunctionEvent {
 }
 
 /** The events of a function. Those that a lab cannot send are problems: the function would wait for them in vain. */
-export function eventsOf({ service, events }: ReadFunction): FunctionEvent[] {
+export function readFunctionEvents({ service, events }: ReadFunction): FunctionEvent[] {
   return [...events].flatMap(([name, event]) => {
     checkSpelling('event', event.value, event.key, event.problems)
-    const written = within(event).get('Type')
+    const written = readNestedSettings(event).get('Type')
     const text = written
       ? asText(written, 'HttpApi')
-      : wrong(event, `the event \`${name}\` has no type`, 'For example: Type: HttpApi')
+      : reportField(event, `the event \`${name}\` has no type`, 'For example: Type: HttpApi')
     const type = TYPES.find((one) => one === text)
     if (text !== null && !type) refuse(written!, text)
-    const properties = within(within(event).get('Properties'))
+    const properties = readNestedSettings(readNestedSettings(event).get('Properties'))
     return type && areKnown(properties, PROPERTIES[type].split(' '))
       ? [{ name, type, function: service.name, place: event, properties }]
       : []
@@ -78,15 +78,15 @@ function areKnown(properties: ReadonlyMap<string, Field>, names: readonly string
 
 function refuse(place: Field, type: string): void {
   if (Object.hasOwn(ELSEWHERE, type))
-    return void wrong(
+    return void reportField(
       place,
       `a lab has no ${ELSEWHERE[type]}, so this event would never come`,
-      `Remove the event: the function can still be called. Or let another one bring it: ${listed(TYPES)}.`,
+      `Remove the event: the function can still be called. Or let another one bring it: ${formatCodeList(TYPES)}.`,
     )
-  const near = nearest(type, [...TYPES, ...Object.keys(ELSEWHERE)])
-  wrong(
+  const near = findClosestName(type, [...TYPES, ...Object.keys(ELSEWHERE)])
+  reportField(
     place,
     `there is no event of the type \`${type}\``,
-    `${near ? `Did you mean ${near}? ` : ''}A lab has ${listed(TYPES)}.`,
+    `${near ? `Did you mean ${near}? ` : ''}A lab has ${formatCodeList(TYPES)}.`,
   )
 }

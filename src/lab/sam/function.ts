@@ -1,16 +1,16 @@
 import type { FunctionSettings } from '../../contract/functions.ts'
 import type { LabService } from '../../contract/lab.ts'
-import { asInteger, asText, wrong, type Field } from '../yaml/fields.ts'
+import { asInteger, asText, reportField, type Field } from '../yaml/fields.ts'
 import { INVOKE_PORT, TASK_ROOT } from '../functions/lambda-image.ts'
-import { bytesIn } from '../functions/package-size.ts'
-import { platformOf, simulationOf } from '../functions/platform.ts'
+import { sumIncludedBytes } from '../functions/package-size.ts'
+import { readPlatformSettings, readSimulationSettings } from '../functions/platform.ts'
 import { olderPython, SANDBOX_PYTHON } from '../images/supported.ts'
-import { checkHandler, codeFolder, contentsOf } from './code.ts'
+import { checkHandler, codeFolder, readFunctionContents } from './code.ts'
 import { readCors } from './cors.ts'
-import { fromImage } from './image.ts'
-import { plainText } from './intrinsics.ts'
+import { readImageFunction } from './image.ts'
+import { getScalarText } from './intrinsics.ts'
 import { ACCOUNT, REGION } from './names.ts'
-import { propertiesOf, within } from './properties.ts'
+import { readResourceProperties, readNestedSettings } from './properties.ts'
 import type { Resource, Template } from './template.ts'
 
 export interface ReadFunction {
@@ -35,25 +35,29 @@ export function readFunction(resource: FunctionResource, template: Template): Re
     line,
     properties: { from },
   } = resource
-  const fields = propertiesOf(type, resource, template.scope)
+  const fields = readResourceProperties(type, resource, template.scope)
   const place: Field = { key: `Resources.${id}`, line, from, value: resource.properties, problems: template.problems }
-  const isImage = fields.has('ImageUri') || plainText(fields.get('PackageType')?.value) === 'Image'
-  const simulation = simulationOf(
-    within(resource.metadata && { ...place, key: `${place.key}.Metadata`, value: resource.metadata }),
+  const isImage = fields.has('ImageUri') || getScalarText(fields.get('PackageType')?.value) === 'Image'
+  const simulation = readSimulationSettings(
+    readNestedSettings(resource.metadata && { ...place, key: `${place.key}.Metadata`, value: resource.metadata }),
   )
   const program = isImage
-    ? fromImage(resource, place, fields.get('ImageConfig'), template)
+    ? readImageFunction(resource, place, fields.get('ImageConfig'), template)
     : fromCode(id, place, fields, template, simulation.modelled === undefined)
   if (!program) return null
   const provisioned = fields.get('ProvisionedConcurrencyConfig')
   if (provisioned && !resource.properties.entries.has('AutoPublishAlias'))
-    wrong(provisioned, 'SAM refuses `ProvisionedConcurrencyConfig` without an alias', 'Add AutoPublishAlias: live')
-  const name = plainText(fields.get('FunctionName')?.value) ?? id
+    reportField(
+      provisioned,
+      'SAM refuses `ProvisionedConcurrencyConfig` without an alias',
+      'Add AutoPublishAlias: live',
+    )
+  const name = getScalarText(fields.get('FunctionName')?.value) ?? id
   const url = fields.get('FunctionUrlConfig')
-  const cors = url && readCors(within(url).get('Cors'))
+  const cors = url && readCors(readNestedSettings(url).get('Cors'))
   return {
     place,
-    events: within(fields.get('Events')),
+    events: readNestedSettings(fields.get('Events')),
     hasUrl: url !== undefined,
     service: {
       ...program,
@@ -77,7 +81,7 @@ function fromCode(
   const [runtime, handler] = [fields.get('Runtime'), fields.get('Handler')]
   const python = runtime && asText(runtime, 'python3.14')
   if (!runtime || !handler)
-    return wrong(
+    return reportField(
       place,
       `\`${id}\` has no ${runtime ? 'Handler' : 'Runtime'}`,
       'For example: Handler: app.lambda_handler, Runtime: python3.14',
@@ -96,7 +100,7 @@ function fromCode(
   const code = codeOf(fields, template)
   if (code === null) return null
   if (!code.written && runs) checkHandler(handler, code.folder, template)
-  const name = plainText(handler.value) ?? ''
+  const name = getScalarText(handler.value) ?? ''
   return {
     name: id,
     context: code.folder,
@@ -118,7 +122,7 @@ function fromCode(
     replicas: 1,
     networks: ['default'],
     cwd: TASK_ROOT,
-    ...contentsOf(id, code.folder, fields.get('Layers'), template),
+    ...readFunctionContents(id, code.folder, fields.get('Layers'), template),
     ...olderPython(python),
     ...(code.written ? { written: code.written, copies: [] } : {}),
   }
@@ -130,12 +134,12 @@ function codeOf(
   template: Template,
 ): { folder: string; bytes: number; written?: Record<string, string> } | null {
   const code = fields.get('Code')
-  const inline = fields.get('InlineCode') ?? within(code).get('ZipFile')
+  const inline = fields.get('InlineCode') ?? readNestedSettings(code).get('ZipFile')
   const text = inline && asText(inline, '"def handler(event, context): ..."')
   if (text !== undefined && text !== null)
     return { folder: '', bytes: text.length, written: { [`${TASK_ROOT}/index.py`]: text } }
   if (code?.value.kind === 'map' || fields.get('CodeUri')?.value.kind === 'map')
-    return wrong(
+    return reportField(
       code ?? fields.get('CodeUri')!,
       'a lab does not fetch code from S3',
       'Name the folder with the code: CodeUri: hello_world/',
@@ -143,7 +147,7 @@ function codeOf(
   const folder = codeFolder(code ?? fields.get('CodeUri'), template)
   return folder === null
     ? null
-    : { folder, bytes: bytesIn(template.files, (path) => folder === '' || path.startsWith(`${folder}/`)) }
+    : { folder, bytes: sumIncludedBytes(template.files, (path) => folder === '' || path.startsWith(`${folder}/`)) }
 }
 
 /** Source of the defaults and limits: https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html */
@@ -154,10 +158,10 @@ function settingsOf(
     (field && asInteger(field, least, most)) ?? undefined
   const processor = fields.get('Architectures')?.value
   return {
-    plan: processor?.kind === 'list' && plainText(processor.items[0]) === 'arm64' ? 'arm64' : 'x86_64',
+    plan: processor?.kind === 'list' && getScalarText(processor.items[0]) === 'arm64' ? 'arm64' : 'x86_64',
     memoryMb: number(fields.get('MemorySize'), 128, 10_240) ?? 128,
     timeoutMs: 1000 * (number(fields.get('Timeout'), 1, 900) ?? 3),
-    ...platformOf(fields),
+    ...readPlatformSettings(fields),
   }
 }
 
@@ -165,9 +169,9 @@ function settingsOf(
 const API_ADDRESS = new RegExp(`https://(\\w+)\\.execute-api\\.${REGION}\\.amazonaws\\.com`, 'g')
 
 function environmentOf(field: Field | undefined, name: string): Record<string, string> {
-  const variables = [...within(within(field).get('Variables'))].flatMap(([variable, value]) => {
-    const text = plainText(value.value)
-    if (text === undefined) wrong(value, `\`${variable}\` must be text`, 'For example: LOG_LEVEL: INFO')
+  const variables = [...readNestedSettings(readNestedSettings(field).get('Variables'))].flatMap(([variable, value]) => {
+    const text = getScalarText(value.value)
+    if (text === undefined) reportField(value, `\`${variable}\` must be text`, 'For example: LOG_LEVEL: INFO')
     return text === undefined ? [] : [[variable, text.replace(API_ADDRESS, 'http://$1:3000')] as const]
   })
   return {

@@ -1,25 +1,25 @@
 import type { LabService } from '../../contract/lab.ts'
-import { asText, wrong, type Field } from '../yaml/fields.ts'
+import { asText, reportField, type Field } from '../yaml/fields.ts'
 import { readService } from '../compose/service.ts'
 import type { Tree } from '../yaml/tree.ts'
-import { plainText } from './intrinsics.ts'
-import { entriesOf, within } from './properties.ts'
+import { getScalarText } from './intrinsics.ts'
+import { readMapEntries, readNestedSettings } from './properties.ts'
 import type { Resource, Template } from './template.ts'
 
 /**
  * A function whose image `sam build` makes from a Dockerfile: it is read as if a Compose file built it. Source:
  * https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/serverless-sam-cli-using-build.html#build-container-image
  */
-export function fromImage(
+export function readImageFunction(
   { id, metadata }: Resource,
   place: Field,
   config: Field | undefined,
   { files, scope: { problems } }: Template,
 ): LabService | null {
-  const given = entriesOf(metadata && { ...place, key: `Resources.${id}.Metadata`, value: metadata })
+  const given = readMapEntries(metadata && { ...place, key: `Resources.${id}.Metadata`, value: metadata })
   const [context, dockerfile] = ['DockerContext', 'Dockerfile'].map((name) => given.get(name))
   if (!dockerfile)
-    return wrong(
+    return reportField(
       place,
       `the image of \`${id}\` is not in the project`,
       'Name its Dockerfile: Metadata: {DockerContext: ./hello, Dockerfile: Dockerfile}',
@@ -30,14 +30,14 @@ export function fromImage(
     ...at,
     entries: new Map(entries.flatMap(([name, value]) => (value ? [[name, { ...at, value }] as const] : []))),
   })
-  const settings = within(config)
+  const settings = readNestedSettings(config)
   const folder: Tree = { kind: 'scalar', ...at, value: context ? asText(context, './hello') : '.' }
   const service = map([
     [
       'build',
       map([
         ['context', folder],
-        ['dockerfile', { kind: 'scalar', ...at, value: plainText(dockerfile.value) ?? 'Dockerfile' }],
+        ['dockerfile', { kind: 'scalar', ...at, value: getScalarText(dockerfile.value) ?? 'Dockerfile' }],
       ]),
     ],
     ['command', settings.get('Command')?.value],
@@ -51,7 +51,7 @@ export function fromImage(
   if (!read) return null
   return read.service.function
     ? read.service
-    : wrong(
+    : reportField(
         dockerfile,
         `the image of \`${id}\` is not one of AWS for functions in Python`,
         'Begin its Dockerfile with FROM public.ecr.aws/lambda/python:3.14',

@@ -1,8 +1,8 @@
-import { nearest, type SourceLocation, type Problems } from '../problems.ts'
+import { findClosestName, type SourceLocation, type Problems } from '../problems.ts'
 import { numberText, type ListTree, type MapTree, type ScalarTree, type Tree } from '../yaml/tree.ts'
 
 /** Why a name has no value, and the way out. */
-export interface Unknown {
+export interface UnresolvedName {
   message: string
   help: string
 }
@@ -11,11 +11,11 @@ export interface Unknown {
 export interface Scope {
   problems: Problems
   /** A parameter, a resource, or one of AWS's own names such as AWS::Region. null: AWS::NoValue. */
-  ref(name: string): Tree | string | null | Unknown
+  ref(name: string): Tree | string | null | UnresolvedName
   /** An attribute of a resource, such as its ARN. */
-  attribute(resource: string, attribute: string): string | Unknown
-  condition(name: string): boolean | Unknown
-  mapping(names: readonly string[]): Tree | Unknown
+  attribute(resource: string, attribute: string): string | UnresolvedName
+  condition(name: string): boolean | UnresolvedName
+  mapping(names: readonly string[]): Tree | UnresolvedName
 }
 
 /** A call of a function in either form: `!Ref Name` or `Ref: Name`. */
@@ -25,7 +25,7 @@ interface Call {
 }
 
 /** The call that a value consists of, or null if it is a plain value. */
-export function callIn(tree: Tree): Call | null {
+export function parseIntrinsicCall(tree: Tree): Call | null {
   if (tree.tag !== undefined) {
     const { tag, ...argument } = tree
     return { name: tag, argument }
@@ -40,7 +40,7 @@ export function callIn(tree: Tree): Call | null {
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/intrinsic-function-reference.html
  */
 export function evaluate(tree: Tree, key: string, scope: Scope): Tree | null {
-  const call = callIn(tree)
+  const call = parseIntrinsicCall(tree)
   if (call) return run(call, tree, key, scope)
   if (tree.kind === 'scalar') return tree
   if (tree.kind === 'list')
@@ -53,10 +53,10 @@ export function evaluate(tree: Tree, key: string, scope: Scope): Tree | null {
 }
 
 /** The text of a plain value; undefined for a list, a map or nothing. */
-export const plainText = (tree: Tree | null | undefined): string | undefined =>
+export const getScalarText = (tree: Tree | null | undefined): string | undefined =>
   tree?.kind === 'scalar' && tree.value !== null ? numberText(tree) : undefined
 
-type Run = (argument: Tree, call: Calling) => Tree | string | null | Unknown
+type Run = (argument: Tree, call: Calling) => Tree | string | null | UnresolvedName
 
 /** Where a function is called. */
 interface Calling {
@@ -65,7 +65,7 @@ interface Calling {
   scope: Scope
 }
 
-const isUnknown = (value: Tree | string | null | Unknown): value is Unknown =>
+const isUnknown = (value: Tree | string | null | UnresolvedName): value is UnresolvedName =>
   typeof value === 'object' && value !== null && 'message' in value
 const scalar = ({ line, from }: Tree, value: string): ScalarTree => ({ kind: 'scalar', line, from, value })
 
@@ -78,52 +78,52 @@ function run({ name, argument }: Call, at: Tree, key: string, scope: Scope): Tre
 }
 
 const FUNCTIONS: Record<string, Run> = {
-  Ref: (argument, { scope }) => scope.ref(plainText(argument) ?? ''),
+  Ref: (argument, { scope }) => scope.ref(getScalarText(argument) ?? ''),
   GetAtt(argument, { scope }) {
     const names =
       argument.kind === 'list'
-        ? argument.items.map((item) => plainText(item) ?? '')
-        : (plainText(argument) ?? '').split('.')
+        ? argument.items.map((item) => getScalarText(item) ?? '')
+        : (getScalarText(argument) ?? '').split('.')
     return scope.attribute(names[0] ?? '', names.slice(1).join('.'))
   },
   Sub: substitute,
   Join(argument, call) {
     const [separator, texts] = argumentsOf(argument, call)
-    const items = texts?.kind === 'list' ? texts.items.map((item) => plainText(item)) : []
+    const items = texts?.kind === 'list' ? texts.items.map((item) => getScalarText(item)) : []
     return texts?.kind === 'list' && !items.includes(undefined)
-      ? items.join(plainText(separator) ?? '')
+      ? items.join(getScalarText(separator) ?? '')
       : malformed('Join', '!Join ["-", [orders, !Ref Stage]]')
   },
   Split(argument, call) {
     const [separator, text] = argumentsOf(argument, call)
-    const whole = plainText(text)
+    const whole = getScalarText(text)
     if (whole === undefined) return malformed('Split', '!Split [",", !Ref Names]')
     return {
       kind: 'list',
       line: call.at.line,
       from: call.at.from,
-      items: whole.split(plainText(separator) ?? ',').map((part) => scalar(call.at, part)),
+      items: whole.split(getScalarText(separator) ?? ',').map((part) => scalar(call.at, part)),
     }
   },
   Select(argument, call) {
     const [index, list] = argumentsOf(argument, call)
-    const item = list?.kind === 'list' ? list.items[Number(plainText(index) ?? NaN)] : undefined
+    const item = list?.kind === 'list' ? list.items[Number(getScalarText(index) ?? NaN)] : undefined
     return item ?? malformed('Select', '!Select [0, [first, second]], with an index that the list has')
   },
   If(argument, { key, scope }) {
     const [name, then, otherwise] = argument.kind === 'list' ? argument.items : []
     if (!then || !otherwise) return malformed('If', '!If [IsProduction, 1024, 128]')
-    const holds = scope.condition(plainText(name) ?? '')
+    const holds = scope.condition(getScalarText(name) ?? '')
     return typeof holds === 'boolean' ? evaluate(holds ? then : otherwise, key, scope) : holds
   },
   FindInMap(argument, call) {
-    const names = argumentsOf(argument, call).map((item) => plainText(item) ?? '')
+    const names = argumentsOf(argument, call).map((item) => getScalarText(item) ?? '')
     return names.length < 3
       ? malformed('FindInMap', '!FindInMap [Sizes, !Ref Stage, Memory]')
       : call.scope.mapping(names)
   },
   Base64(argument, { key, scope }) {
-    const text = plainText(evaluate(argument, key, scope))
+    const text = getScalarText(evaluate(argument, key, scope))
     return text === undefined
       ? malformed('Base64', '!Base64 text')
       : btoa(String.fromCodePoint(...new TextEncoder().encode(text)))
@@ -135,7 +135,7 @@ const FUNCTIONS: Record<string, Run> = {
     items: ['a', 'b', 'c'].map((zone) => scalar(at, `us-east-1${zone}`)),
   }),
   ImportValue(argument, { key, scope }) {
-    const name = plainText(evaluate(argument, key, scope))
+    const name = getScalarText(evaluate(argument, key, scope))
     return {
       message: `a lab has no other stacks, so \`${name ?? 'this value'}\` cannot be imported`,
       help: 'Write the value itself, or make it a parameter with a Default.',
@@ -143,13 +143,13 @@ const FUNCTIONS: Record<string, Run> = {
   },
 }
 
-const malformed = (name: string, example: string): Unknown => ({
+const malformed = (name: string, example: string): UnresolvedName => ({
   message: `\`${name}\` cannot be read`,
   help: `For example: ${example}`,
 })
 
-function unsupported(name: string): Unknown {
-  const near = nearest(name, Object.keys(FUNCTIONS))
+function unsupported(name: string): UnresolvedName {
+  const near = findClosestName(name, Object.keys(FUNCTIONS))
   return {
     message: `a lab does not know the function \`${name}\``,
     help: `${near ? `Did you mean !${near}? ` : ''}Write the value itself. Supported: ${Object.keys(FUNCTIONS).join(', ')}.`,
@@ -162,12 +162,12 @@ function argumentsOf(argument: Tree, { key, scope }: Calling): Tree[] {
 }
 
 /** `!Sub text with ${Name}`, or `!Sub [text, {Name: value}]` */
-function substitute(argument: Tree, { key, scope }: Calling): string | Unknown {
+function substitute(argument: Tree, { key, scope }: Calling): string | UnresolvedName {
   const [template, own] = argument.kind === 'list' ? argument.items : [argument]
-  const text = plainText(template)
+  const text = getScalarText(template)
   if (text === undefined) return malformed('Sub', '!Sub "orders-${Stage}"')
   const values = own?.kind === 'map' ? own : undefined
-  let unknown: Unknown | null = null
+  let unknown: UnresolvedName | null = null
   const whole = text.replace(/\$\{(!?)([^}]*)\}/g, (_whole, literal: string, name: string) => {
     if (literal !== '') return `\${${name}}`
     const value = valueIn(name.trim(), values, key, scope)
@@ -178,7 +178,7 @@ function substitute(argument: Tree, { key, scope }: Calling): string | Unknown {
   return unknown ?? whole
 }
 
-function valueIn(name: string, own: MapTree | undefined, key: string, scope: Scope): string | Unknown {
+function valueIn(name: string, own: MapTree | undefined, key: string, scope: Scope): string | UnresolvedName {
   const given = own?.entries.get(name)
   const dot = name.indexOf('.')
   const value = given
@@ -187,19 +187,19 @@ function valueIn(name: string, own: MapTree | undefined, key: string, scope: Sco
       ? scope.ref(name)
       : scope.attribute(name.slice(0, dot), name.slice(dot + 1))
   if (isUnknown(value)) return value
-  const text = typeof value === 'string' ? value : plainText(value)
+  const text = typeof value === 'string' ? value : getScalarText(value)
   return text ?? { message: `\`${name}\` is no text`, help: 'A list cannot be part of a text: use !Join.' }
 }
 
 /** Whether a condition holds: `!Equals [!Ref Stage, prod]` and what And, Or, Not and Condition make of such. */
 export function holds(tree: Tree, key: string, scope: Scope): boolean {
   const only = tree.kind === 'map' ? tree.entries.get('Condition') : undefined
-  const call = only ? { name: 'Condition', argument: only.value } : callIn(tree)
+  const call = only ? { name: 'Condition', argument: only.value } : parseIntrinsicCall(tree)
   const items = call?.argument.kind === 'list' ? (call.argument as ListTree).items : []
   const each = (): boolean[] => items.map((item) => holds(item, key, scope))
   switch (call?.name) {
     case 'Equals': {
-      const [one, other] = items.map((item) => plainText(evaluate(item, key, scope)) ?? '')
+      const [one, other] = items.map((item) => getScalarText(evaluate(item, key, scope)) ?? '')
       return one === other
     }
     case 'And':
@@ -209,14 +209,19 @@ export function holds(tree: Tree, key: string, scope: Scope): boolean {
     case 'Not':
       return !each()[0]
     case 'Condition':
-      return orReport(scope.condition(plainText(call.argument) ?? ''), tree, key, scope.problems)
+      return orReport(scope.condition(getScalarText(call.argument) ?? ''), tree, key, scope.problems)
     default:
       scope.problems.add(tree, key, 'this is no condition', 'For example: IsProduction: !Equals [!Ref Stage, prod]')
       return false
   }
 }
 
-export function orReport(value: boolean | Unknown, place: SourceLocation, key: string, problems: Problems): boolean {
+export function orReport(
+  value: boolean | UnresolvedName,
+  place: SourceLocation,
+  key: string,
+  problems: Problems,
+): boolean {
   if (typeof value === 'boolean') return value
   problems.add(place, key, value.message, value.help)
   return false

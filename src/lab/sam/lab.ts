@@ -1,20 +1,20 @@
 import { describesFunctions, type LabService } from '../../contract/lab.ts'
 import { unreadNotes } from '../yaml/unread.ts'
 import type { Field } from '../yaml/fields.ts'
-import { listed, type Problems } from '../problems.ts'
+import { formatCodeList, type Problems } from '../problems.ts'
 import type { ReadService } from '../compose/service.ts'
-import { has, type LabFiles } from '../compose/compose-files.ts'
-import { awsService, callsAws, callsFor } from './aws.ts'
+import { hasLabFile, type LabFiles } from '../compose/compose-files.ts'
+import { awsService, callsAws, buildProvisioningCalls } from './aws.ts'
 import { readApis } from './apis.ts'
-import { eventsOf } from './events.ts'
+import { readFunctionEvents } from './events.ts'
 import { isFunction, readFunction } from './function.ts'
 import { AWS_ADDRESS, TEMPLATES } from './names.ts'
 import { readSchedules } from './schedules.ts'
 import { readTemplate, type Resource } from './template.ts'
 
 /** The project's SAM template: the one in its root, or else the only one in a subfolder. null if there is none. */
-export function templateIn(files: LabFiles, where: 'root' | 'below'): string | null {
-  const isTemplate = (path: string): boolean => has(files, path) && describesFunctions(files[path])
+export function findSamTemplate(files: LabFiles, where: 'root' | 'below'): string | null {
+  const isTemplate = (path: string): boolean => hasLabFile(files, path) && describesFunctions(files[path])
   if (where === 'root') return TEMPLATES.find(isTemplate) ?? null
   const below = Object.keys(files).filter(
     (path) => TEMPLATES.includes(path.slice(path.indexOf('/') + 1)) && isTemplate(path),
@@ -47,8 +47,8 @@ export function readSam(files: LabFiles, path: string, all: Problems, taken: rea
       )
     return []
   }
-  const events = functions.flatMap(eventsOf)
-  const [apis, calls] = [readApis(functions, events, template), callsFor(template, functions, events)]
+  const events = functions.flatMap(readFunctionEvents)
+  const [apis, calls] = [readApis(functions, events, template), buildProvisioningCalls(template, functions, events)]
   const usesAws = calls.length > 0 || functions.some((one) => callsAws(one, template))
   const open = opener(taken)
   noteOthers([...template.resources.values()], path, problems)
@@ -113,8 +113,10 @@ function noteOthers(resources: readonly Resource[], path: string, { notes, leftO
   const others = resources
     .filter(({ type }) => !SIMULATED.test(type) && !IDLE.test(type))
     .map(({ id, type }) => `${id} (${type})`)
-  if (others.length > 0) notes.add(`${path}: a lab does not have ${listed(others)}`)
+  if (others.length > 0) notes.add(`${path}: a lab does not have ${formatCodeList(others)}`)
   if (leftOut.size > 0)
-    notes.add(`${path}: ${listed([...leftOut].sort())} ${leftOut.size === 1 ? 'has' : 'have'} no effect in a lab`)
+    notes.add(
+      `${path}: ${formatCodeList([...leftOut].sort())} ${leftOut.size === 1 ? 'has' : 'have'} no effect in a lab`,
+    )
   leftOut.clear()
 }

@@ -15,7 +15,7 @@ export const REGION = 'us-east-1'
  * AWS's own names. null: the value is left out. Source:
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/TemplateReference/pseudo-parameter-reference.html
  */
-export const OWN_NAMES: Readonly<Record<string, string | null>> = {
+export const PSEUDO_PARAMETERS: Readonly<Record<string, string | null>> = {
   'AWS::Region': REGION,
   'AWS::AccountId': ACCOUNT,
   'AWS::Partition': 'aws',
@@ -47,7 +47,7 @@ const IMPLICIT: readonly [suffix: RegExp, type: string][] = [
  * The type of a resource that SAM adds by itself, and that a template may refer to; undefined if there is none of this
  * name.
  */
-export function implicitIn(id: string, { entries }: MapTree): string | undefined {
+export function getImplicitResourceType(id: string, { entries }: MapTree): string | undefined {
   if (id === 'ServerlessRestApi') return 'AWS::Serverless::Api'
   if (id === 'ServerlessHttpApi') return 'AWS::Serverless::HttpApi'
   const owner = [...entries.keys()].find((name) => name !== id && id.startsWith(name))
@@ -58,17 +58,17 @@ export function implicitIn(id: string, { entries }: MapTree): string | undefined
  * What `!Ref` gives for a resource. Source: the section "Return values" of each resource's page in CloudFormation's
  * reference.
  */
-export function refOf(type: string, id: string, name: string): string {
+export function resolveRef(type: string, id: string, name: string): string {
   if (type === 'AWS::SQS::Queue') return `${AWS_ADDRESS}/${ACCOUNT}/${name}`
   if (type === 'AWS::SNS::Topic') return arn('sns', name)
   return type === 'AWS::Serverless::HttpApi' || type === 'AWS::Serverless::Api' ? id : name
 }
 
 /** What `!GetAtt` gives for a resource. */
-export function attributeOf(type: string, id: string, name: string, attribute: string): string {
+export function resolveGetAtt(type: string, id: string, name: string, attribute: string): string {
   if (attribute === 'StreamArn') return `${arn('dynamodb', `table/${name}`)}/stream/1`
   if (/^(Queue|Topic|Table)Name$/.test(attribute)) return name
-  if (attribute === 'QueueUrl') return refOf(type, id, name)
+  if (attribute === 'QueueUrl') return resolveRef(type, id, name)
   if (attribute === 'FunctionUrl') return `http://${id.replace(/Url$/, '')}:${INVOKE_PORT}/`
   if (attribute === 'ApiEndpoint') return `https://${id}.execute-api.${REGION}.amazonaws.com`
   if (!attribute.endsWith('Arn')) return `${name}.${attribute}`
@@ -80,4 +80,4 @@ export function attributeOf(type: string, id: string, name: string, attribute: s
 }
 
 /** The name at the end of an ARN or of a queue's address: what a resource of the template is called there. */
-export const nameIn = (text: string): string => /([^:/]+)(?:\/stream\/[^/]*)?$/.exec(text)?.[1] ?? text
+export const extractResourceName = (text: string): string => /([^:/]+)(?:\/stream\/[^/]*)?$/.exec(text)?.[1] ?? text

@@ -1,9 +1,9 @@
 import type { GatewayRoute } from '../../contract/gateway.ts'
 import type { Field } from '../yaml/fields.ts'
 import type { ReadFunction } from './function.ts'
-import { plainText } from './intrinsics.ts'
-import { nameIn } from './names.ts'
-import { entriesOf } from './properties.ts'
+import { getScalarText } from './intrinsics.ts'
+import { extractResourceName } from './names.ts'
+import { readMapEntries } from './properties.ts'
 import type { Template } from './template.ts'
 
 /** The extension of OpenAPI in which a method says what answers it. */
@@ -14,23 +14,24 @@ const ANY = 'x-amazon-apigateway-any-method'
  * The routes of a definition in OpenAPI that lead to functions. A note names the others. Source:
  * https://docs.aws.amazon.com/apigateway/latest/developerguide/api-gateway-swagger-extensions-integration.html
  */
-export function routesIn(
+export function readOpenApiRoutes(
   definition: Field | undefined,
   isHttp: boolean,
   functions: readonly ReadFunction[],
   { problems }: Template,
 ): GatewayRoute[] {
-  return [...entriesOf(entriesOf(definition).get('paths'))].flatMap(([path, methods]) =>
-    [...entriesOf(methods)].flatMap(([method, operation]) => {
-      const integration = entriesOf(entriesOf(operation).get(INTEGRATION))
-      const text = (name: string): string => plainText(integration.get(name)?.value) ?? ''
+  return [...readMapEntries(readMapEntries(definition).get('paths'))].flatMap(([path, methods]) =>
+    [...readMapEntries(methods)].flatMap(([method, operation]) => {
+      const integration = readMapEntries(readMapEntries(operation).get(INTEGRATION))
+      const text = (name: string): string => getScalarText(integration.get(name)?.value) ?? ''
       const target = /functions\/(.*)\/invocations/.exec(text('uri'))?.[1]
       const found =
         target === undefined
           ? undefined
           : functions.find(
               ({ service }) =>
-                service.name === nameIn(target) || service.aliases?.some(({ name }) => name === nameIn(target)),
+                service.name === extractResourceName(target) ||
+                service.aliases?.some(({ name }) => name === extractResourceName(target)),
             )
       if (found && text('type').toLowerCase() === 'aws_proxy') {
         return [

@@ -1,13 +1,13 @@
 import { parse } from 'smol-toml'
-import { folderOf, resolvePath } from '../paths.ts'
+import { getParentFolder, resolvePath } from '../paths.ts'
 import type { Source } from '../problems.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { readText } from '../read-text.ts'
 import type { Entry, Tree } from '../yaml/tree.ts'
 import type { Problems } from '../problems.ts'
-import type { Unknown } from './intrinsics.ts'
+import type { UnresolvedName } from './intrinsics.ts'
 
-export type Parameters = ReadonlyMap<string, Tree | Unknown>
+export type Parameters = ReadonlyMap<string, Tree | UnresolvedName>
 
 /** The values of a template's parameters: those that `samconfig.toml` gives them, or else their defaults. */
 export function readParameters(
@@ -19,7 +19,7 @@ export function readParameters(
   if (declared?.value.kind !== 'map') return new Map()
   const given = overridesIn(files, template, problems)
   return new Map(
-    [...declared.value.entries].map(([name, { line, from, value }]): [string, Tree | Unknown] => {
+    [...declared.value.entries].map(([name, { line, from, value }]): [string, Tree | UnresolvedName] => {
       const [type, byDefault] =
         value.kind === 'map' ? [value.entries.get('Type')?.value, value.entries.get('Default')?.value] : []
       const text: Tree | undefined = given.has(name)
@@ -53,7 +53,7 @@ const COMMANDS = ['global', 'deploy', 'local_start_api']
  * Source: https://docs.aws.amazon.com/serverless-application-model/latest/developerguide/serverless-sam-cli-config.html
  */
 function overridesIn(files: LabFiles, template: string, problems: Problems): Map<string, string> {
-  const path = resolvePath(folderOf(template), 'samconfig.toml')!
+  const path = resolvePath(getParentFolder(template), 'samconfig.toml')!
   const text = readText(files, path, problems)
   if (text === undefined) return new Map()
   let config: Table

@@ -1,7 +1,7 @@
-import { listed, nearest, type Problems } from '../problems.ts'
+import { formatCodeList, findClosestName, type Problems } from '../problems.ts'
 import type { Field } from '../yaml/fields.ts'
 import type { MapTree } from '../yaml/tree.ts'
-import { accepted, watched } from '../yaml/unread.ts'
+import { markAccepted, trackReads } from '../yaml/unread.ts'
 import { evaluate, type Scope } from './intrinsics.ts'
 
 /**
@@ -73,7 +73,7 @@ export type KnownType = keyof typeof KNOWN
 const words = (text: string): string[] => text.split(' ')
 
 /** The properties that a lab reads, with their functions called. Notes name those that would make a difference. */
-export function propertiesOf(
+export function readResourceProperties(
   type: KnownType,
   { id, properties }: { id: string; properties: MapTree },
   scope: Scope,
@@ -84,7 +84,7 @@ export function propertiesOf(
     const key = `Resources.${id}.Properties.${name}`
     if (words(read).includes(name)) {
       const given = evaluate(value, key, scope)
-      if (given) found.set(name, accepted(watched({ key, line, from, value: given, problems: scope.problems })))
+      if (given) found.set(name, markAccepted(trackReads({ key, line, from, value: given, problems: scope.problems })))
     } else if (words(other).includes(name)) scope.problems.leftOut.add(`${id}.${name}`)
     else if (!words(idle).includes(name))
       unknownProperty(name, { line, from }, key, [...words(read), ...words(idle)], scope.problems)
@@ -100,26 +100,26 @@ export function unknownProperty(
   problems: Problems,
   of = 'resource',
 ): void {
-  const near = nearest(name, names)
+  const near = findClosestName(name, names)
   problems.add(
     place,
     key,
     `\`${name}\` is no property of this ${of}`,
-    near ? `Did you mean \`${near}\`?` : `Remove it. The properties here: ${listed(names)}.`,
+    near ? `Did you mean \`${near}\`?` : `Remove it. The properties here: ${formatCodeList(names)}.`,
   )
 }
 
 /** The settings in a map within a property. A note names those that nobody reads. */
-export const within = (field: Field | undefined): Map<string, Field> =>
-  new Map([...entriesOf(field)].map(([name, setting]) => [name, accepted(setting)]))
+export const readNestedSettings = (field: Field | undefined): Map<string, Field> =>
+  new Map([...readMapEntries(field)].map(([name, setting]) => [name, markAccepted(setting)]))
 
 /** The entries of a map that also holds what is meant for other tools. */
-export function entriesOf(field: Field | undefined): Map<string, Field> {
+export function readMapEntries(field: Field | undefined): Map<string, Field> {
   if (field?.value.kind !== 'map') return new Map()
   return new Map(
     [...field.value.entries].map(([name, { line, from, value }]) => [
       name,
-      watched({ key: `${field.key}.${name}`, line, from, value, problems: field.problems }),
+      trackReads({ key: `${field.key}.${name}`, line, from, value, problems: field.problems }),
     ]),
   )
 }

@@ -35,13 +35,17 @@ export function readTimes(expression: string): Times | null {
 }
 
 function readCron([minute = '', hour = '', day = '', month = '', weekday = '', year = '']: string[]): Times | null {
-  const [minutes, hours, months] = [numbers(minute, 0, 59), numbers(hour, 0, 23), numbers(month, 1, 12, MONTHS)]
-  const years = year === '*' ? null : numbers(year, 1970, 2199)
+  const [minutes, hours, months] = [
+    parseCronField(minute, 0, 59),
+    parseCronField(hour, 0, 23),
+    parseCronField(month, 1, 12, MONTHS),
+  ]
+  const years = year === '*' ? null : parseCronField(year, 1970, 2199)
   const days = day === '?' || day === '*' ? null : day.split(',')
   const weekdays = weekday === '?' || weekday === '*' ? null : weekday.split(',')
-  const isDay = (part: string): boolean => part === 'L' || numbers(part, 1, 31) !== null
+  const isDay = (part: string): boolean => part === 'L' || parseCronField(part, 1, 31) !== null
   const isWeekday = (part: string): boolean =>
-    /^[1-7]?L$|^[1-7]#[1-5]$/.test(part) || numbers(part, 1, 7, WEEKDAYS) !== null
+    /^[1-7]?L$|^[1-7]#[1-5]$/.test(part) || parseCronField(part, 1, 7, WEEKDAYS) !== null
   // One of the two has to be a question mark.
   if (
     (day === '?') === (weekday === '?') ||
@@ -57,7 +61,12 @@ function readCron([minute = '', hour = '', day = '', month = '', weekday = '', y
 }
 
 /** The numbers of a field such as 5, 1-5, MON-FRI, 0/15 or a list of such; null if it is none. */
-export function numbers(field: string, least: number, most: number, names: readonly string[] = []): Set<number> | null {
+export function parseCronField(
+  field: string,
+  least: number,
+  most: number,
+  names: readonly string[] = [],
+): Set<number> | null {
   const found = new Set<number>()
   for (const part of field.split(',')) {
     const [, range = '', step] = /^([^/]+)(?:\/([1-9]\d*))?$/.exec(part) ?? []
@@ -105,13 +114,14 @@ const sorted = (all: ReadonlySet<number>): number[] => [...all].sort((a, b) => a
 function isOn({ days, months, weekdays, years }: Cron, day: number): boolean {
   const { year, month, date, length } = dateOf(day)
   if (!months.has(month) || (years && !years.has(year))) return false
-  if (days && !days.some((part) => (part === 'L' ? date === length : numbers(part, 1, 31)!.has(date)))) return false
+  if (days && !days.some((part) => (part === 'L' ? date === length : parseCronField(part, 1, 31)!.has(date))))
+    return false
   const weekday = ((day + 4) % 7) + 1
   return (
     !weekdays ||
     weekdays.some((part) => {
       const [, one, nth] = /^([1-7]?)(L|#\d)$/.exec(part) ?? []
-      if (nth === undefined) return numbers(part, 1, 7, WEEKDAYS)!.has(weekday)
+      if (nth === undefined) return parseCronField(part, 1, 7, WEEKDAYS)!.has(weekday)
       if (one === '') return weekday === 7
       return weekday === Number(one) && (nth === 'L' ? date > length - 7 : Math.ceil(date / 7) === Number(nth.slice(1)))
     })

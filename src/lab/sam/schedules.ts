@@ -1,8 +1,8 @@
 import type { LabService } from '../../contract/lab.ts'
 import type { FunctionSchedule } from '../../contract/schedule.ts'
-import { asText, wrong, type Field } from '../yaml/fields.ts'
+import { asText, reportField, type Field } from '../yaml/fields.ts'
 import type { FunctionEvent } from './events.ts'
-import { plainText } from './intrinsics.ts'
+import { getScalarText } from './intrinsics.ts'
 import { readTimes } from './schedule-times.ts'
 
 /** No function and no API can have a name with a dot. */
@@ -37,23 +37,23 @@ function scheduleOf({ name, type, function: target, place, properties }: Functio
   if (type !== 'Schedule' && type !== 'ScheduleV2') return null
   const field = properties.get(type === 'Schedule' ? 'Schedule' : 'ScheduleExpression')
   if (!field)
-    return wrong(
+    return reportField(
       place,
       `the event \`${name}\` has no time`,
       `For example: ${type === 'Schedule' ? 'Schedule' : 'ScheduleExpression'}: rate(5 minutes)`,
     )
   const expression = asText(field, 'rate(5 minutes)')
   const input = properties.get('Input')
-  const zone = plainText(properties.get('ScheduleExpressionTimezone')?.value) ?? 'UTC'
+  const zone = getScalarText(properties.get('ScheduleExpressionTimezone')?.value) ?? 'UTC'
   if (expression === null) return null
   if (!readTimes(expression))
-    return wrong(
+    return reportField(
       field,
       `\`${expression}\` is no schedule`,
       'Write rate(5 minutes), cron(0 12 * * ? *) with six fields of which one day is ?, or at(2026-01-31T12:00:00).',
     )
   if (type === 'Schedule' && /^\s*(at\(|rate\(\s*(1\s+\w+s|(?!1\s)\d+\s+\w+[^s\s])\s*\))/.test(expression))
-    return wrong(
+    return reportField(
       field,
       `EventBridge refuses \`${expression}\` in a rule`,
       'Write the unit in the singular for 1, and in the plural otherwise: rate(1 minute), rate(5 minutes). For at(...), use Type: ScheduleV2.',
@@ -64,8 +64,8 @@ function scheduleOf({ name, type, function: target, place, properties }: Functio
       `${field.from.file}:${field.line}: the times of \`${name}\` are in UTC in a lab, not in ${zone}`,
     )
   const isOff =
-    /^false$/i.test(plainText(properties.get('Enabled')?.value) ?? '') ||
-    plainText(properties.get('State')?.value) === 'DISABLED'
+    /^false$/i.test(getScalarText(properties.get('Enabled')?.value) ?? '') ||
+    getScalarText(properties.get('State')?.value) === 'DISABLED'
   return isOff
     ? null
     : {
@@ -85,6 +85,7 @@ function readDate(field: Field | undefined): number | undefined {
   const time = /^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/.test(text) ? Date.parse(text) : NaN
   if (!Number.isNaN(time)) return time
   return (
-    wrong(field!, `\`${text}\` is no date with a time and its zone`, 'For example: 2026-01-31T12:00:00Z') ?? undefined
+    reportField(field!, `\`${text}\` is no date with a time and its zone`, 'For example: 2026-01-31T12:00:00Z') ??
+    undefined
   )
 }

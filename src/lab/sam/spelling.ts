@@ -1,4 +1,4 @@
-import { nearest, type Problems } from '../problems.ts'
+import { findClosestName, type Problems } from '../problems.ts'
 import type { Tree } from '../yaml/tree.ts'
 
 /**
@@ -22,7 +22,7 @@ export function checkSpelling(level: keyof typeof NAMES, map: Tree | undefined, 
   if (map?.kind !== 'map') return
   const names = NAMES[level].split(' ')
   for (const [name, place] of map.entries) {
-    const near = names.includes(name) ? null : nearest(name, names)
+    const near = names.includes(name) ? null : findClosestName(name, names)
     if (near) problems.add(place, key, `AWS does not know \`${name}\` here`, `Did you mean \`${near}\`?`)
   }
 }

@@ -1,10 +1,18 @@
-import { listed, nearest, type Problems } from '../problems.ts'
-import { folderOf } from '../paths.ts'
+import { formatCodeList, findClosestName, type Problems } from '../problems.ts'
+import { getParentFolder } from '../paths.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { readText } from '../read-text.ts'
 import { readTree, type Entry, type MapTree, type Tree } from '../yaml/tree.ts'
-import { callIn, evaluate, holds, orReport, plainText, type Scope, type Unknown } from './intrinsics.ts'
-import { attributeOf, implicitIn, OWN_NAMES, refOf } from './names.ts'
+import {
+  parseIntrinsicCall,
+  evaluate,
+  holds,
+  orReport,
+  getScalarText,
+  type Scope,
+  type UnresolvedName,
+} from './intrinsics.ts'
+import { resolveGetAtt, getImplicitResourceType, PSEUDO_PARAMETERS, resolveRef } from './names.ts'
 import { readParameters } from './parameters.ts'
 import { checkSpelling } from './spelling.ts'
 
@@ -34,7 +42,7 @@ const EXAMPLE =
 
 /** Reads a SAM or CloudFormation template. null if it cannot be read, with the reason in `problems`. */
 export function readTemplate(files: LabFiles, path: string, problems: Problems): Template | null {
-  const tree = readTree(readText(files, path, problems) ?? '', problems, null, folderOf(path))
+  const tree = readTree(readText(files, path, problems) ?? '', problems, null, getParentFolder(path))
   if (!tree) return null
   const written = tree.kind === 'map' ? tree.entries.get('Resources')?.value : undefined
   if (tree.kind !== 'map' || written?.kind !== 'map') {
@@ -53,7 +61,7 @@ export function readTemplate(files: LabFiles, path: string, problems: Problems):
     scope,
     problems,
     files,
-    base: folderOf(path),
+    base: getParentFolder(path),
   }
 }
 
@@ -110,7 +118,7 @@ function withGlobals({ type, properties }: Resource, globals: Tree | undefined):
 }
 
 function merged(under: Tree, over: Tree): Tree {
-  if (callIn(under) || callIn(over)) return over
+  if (parseIntrinsicCall(under) || parseIntrinsicCall(over)) return over
   if (under.kind === 'list' && over.kind === 'list') return { ...over, items: [...under.items, ...over.items] }
   if (under.kind !== 'map' || over.kind !== 'map') return over
   const entries = new Map(under.entries)
@@ -135,7 +143,7 @@ function scopeOf(
   const typeOf = (id: string): string | undefined => {
     const value = resources.entries.get(id)?.value
     const type = value?.kind === 'map' ? value.entries.get('Type')?.value : undefined
-    return type?.kind === 'scalar' ? String(type.value) : implicitIn(id, resources)
+    return type?.kind === 'scalar' ? String(type.value) : getImplicitResourceType(id, resources)
   }
   const open = new Set<string>()
   const nameOf = (id: string): string => {
@@ -144,31 +152,31 @@ function scopeOf(
     const written = properties?.kind === 'map' ? properties.entries.get(NAME_OF[type ?? ''] ?? '')?.value : undefined
     if (properties?.kind !== 'map' || open.has(`Resources.${id}`)) return id
     open.add(`Resources.${id}`)
-    const given = written && plainText(evaluate(written, `Resources.${id}.Properties`, scope))
+    const given = written && getScalarText(evaluate(written, `Resources.${id}.Properties`, scope))
     open.delete(`Resources.${id}`)
     const [whole, isFifo] = [
       given ?? id,
-      FIFO.some((property) => plainText(properties!.entries.get(property)?.value) === 'true'),
+      FIFO.some((property) => getScalarText(properties!.entries.get(property)?.value) === 'true'),
     ]
     return isFifo && !whole.endsWith('.fifo') ? `${whole}.fifo` : whole
   }
   const scope: Scope = {
     problems,
     ref(name) {
-      if (Object.hasOwn(OWN_NAMES, name)) return OWN_NAMES[name]!
+      if (Object.hasOwn(PSEUDO_PARAMETERS, name)) return PSEUDO_PARAMETERS[name]!
       const type = typeOf(name)
       return (
         parameters.get(name) ??
         (type === undefined
           ? unknownName(name, [...parameters.keys(), ...resources.entries.keys()])
-          : refOf(type, name, nameOf(name)))
+          : resolveRef(type, name, nameOf(name)))
       )
     },
     attribute(id, attribute) {
       const type = typeOf(id)
       return type === undefined
         ? unknownName(id, [...resources.entries.keys()])
-        : attributeOf(type, id, nameOf(id), attribute)
+        : resolveGetAtt(type, id, nameOf(id), attribute)
     },
     condition(name) {
       const condition = conditions.get(name)
@@ -190,7 +198,7 @@ function scopeOf(
       return (
         found ?? {
           message: `\`Mappings\` has no ${names.join('.')}`,
-          help: `Add it, or correct the names. The maps here: ${listed([...mappings.keys()]) || 'none'}.`,
+          help: `Add it, or correct the names. The maps here: ${formatCodeList([...mappings.keys()]) || 'none'}.`,
         }
       )
     },
@@ -212,10 +220,10 @@ const NAME_OF: Readonly<Record<string, string>> = {
   'AWS::S3::Bucket': 'BucketName',
 }
 
-function unknownName(name: string, names: readonly string[], what = 'parameter or resource'): Unknown {
-  const near = nearest(name, names)
+function unknownName(name: string, names: readonly string[], what = 'parameter or resource'): UnresolvedName {
+  const near = findClosestName(name, names)
   return {
     message: `there is no ${what} \`${name}\``,
-    help: `${near ? `Did you mean \`${near}\`? ` : ''}The names here: ${listed(names) || 'none'}.`,
+    help: `${near ? `Did you mean \`${near}\`? ` : ''}The names here: ${formatCodeList(names) || 'none'}.`,
   }
 }

@@ -1,17 +1,17 @@
 import type { SourceProblem } from '../../contract/lab.ts'
-import { nearest } from '../../lib/spelling.ts'
-import { has, type LabFiles } from '../compose/compose-files.ts'
+import { findClosestName } from '../../lib/spelling.ts'
+import { hasLabFile, type LabFiles } from '../compose/compose-files.ts'
 import { TEMPLATES } from './names.ts'
 
 /** What a template in the project's root lacks, if it has no function. null if there is no file of that name. */
-export function withoutFunction(files: LabFiles): SourceProblem | null {
-  const file = TEMPLATES.find((path) => has(files, path))
+export function diagnoseMissingFunction(files: LabFiles): SourceProblem | null {
+  const file = TEMPLATES.find((path) => hasLabFile(files, path))
   if (file === undefined) return null
   const text = files[file]
   const lines = typeof text === 'string' ? text.split('\n') : []
   for (const [i, line] of lines.entries()) {
     const [type, group, last = ''] = /\bAWS::(Serverless|Lambda)::(\w+)/.exec(line) ?? []
-    if (nearest(last, ['Function']))
+    if (findClosestName(last, ['Function']))
       return {
         file,
         line: i + 1,

@@ -1,11 +1,11 @@
-import { copiesOf } from '../../contract/container.ts'
+import { getCopyRules } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
-import type { Declared } from '../packages/declared.ts'
-import { decoded } from '../packages/decode.ts'
+import type { DeclaredPackages } from '../packages/declared.ts'
+import { decodePackageList } from '../packages/decode.ts'
 import { evaluateMarker } from '../packages/markers.ts'
-import { normalised, readRequirement } from '../packages/requirement.ts'
-import { declaredBy } from '../packages/service-requirements.ts'
+import { normalisePackageName, readRequirement } from '../packages/requirement.ts'
+import { readServiceRequirements } from '../packages/service-requirements.ts'
 import { readLab } from '../read-lab.ts'
 import { addToList } from './packages.ts'
 
@@ -42,13 +42,13 @@ function addOne(files: Files, service: LabService, text: string, builtIn: Readon
   const condition = marker === '' ? '' : `; ${marker.replaceAll('"', "'")}`
   const written = `${name}${extras.length === 0 ? '' : `[${extras.join()}]`}${specifier}${condition}`
   const folder = service.context.replace(/^\.?\/+|^\.$|\/+$/g, '')
-  const usual = [folder, copiesOf(service)[0]?.from ?? ''].flatMap((one) =>
+  const usual = [folder, getCopyRules(service)[0]?.from ?? ''].flatMap((one) =>
     ['requirements.txt', 'pyproject.toml', 'Pipfile'].map((name) => (one === '' ? name : `${one}/${name}`)),
   )
   const places = [...usual.map((file) => ({ file, line: 1 })), ...asked.map(({ place }) => place)]
   const edits = [
     ...places.flatMap(({ file, line }) => {
-      const edited = Object.hasOwn(files, file) ? addToList(file, line, decoded(files[file]!), written) : null
+      const edited = Object.hasOwn(files, file) ? addToList(file, line, decodePackageList(files[file]!), written) : null
       return edited === null ? [] : [{ [file]: edited }]
     }),
     ...(Object.hasOwn(files, usual[0]!) ? [] : [{ [usual[0]!]: firstList(files, folder, written, builtIn) }]),
@@ -67,14 +67,16 @@ function addOne(files: Files, service: LabService, text: string, builtIn: Readon
 }
 
 /** Reads the lab again, because an edit of a Dockerfile changes the service. */
-const declaredNow = (service: LabService, files: Files): Declared =>
-  declaredBy(readLab(files).lab?.services.find(({ name }) => name === service.name) ?? service, files)
+const declaredNow = (service: LabService, files: Files): DeclaredPackages =>
+  readServiceRequirements(readLab(files).lab?.services.find(({ name }) => name === service.name) ?? service, files)
 
 /** A new list also names the sandbox's packages that the code imports, because Docker installs only what is listed. */
 function firstList(files: Files, folder: string, text: string, builtIn: ReadonlySet<string>): string {
   const imported = Object.entries(files)
     .filter(([path]) => path.endsWith('.py') && (folder === '' || path.startsWith(`${folder}/`)))
-    .flatMap(([, file]) => [...decoded(file).matchAll(/^(?:import|from) (\w+)/gm)].map(([, name]) => normalised(name!)))
+    .flatMap(([, file]) =>
+      [...decodePackageList(file).matchAll(/^(?:import|from) (\w+)/gm)].map(([, name]) => normalisePackageName(name!)),
+    )
     .filter((name) => builtIn.has(name) && name !== readRequirement(text)!.name)
   return [...new Set(imported.sort()), text].map((line) => `${line}\n`).join('')
 }

@@ -1,8 +1,8 @@
-import { editsOf, type Files } from '../../contract/files.ts'
+import { computeFileEdits, type Files } from '../../contract/files.ts'
 import type { AddChoice, AddKind, AddOffer, AddPlan, AddRefusal } from '../../contract/scaffold.ts'
 import type { Recipe } from './connect.ts'
 import { Draft, Refused } from './draft.ts'
-import { programOf, runsOwnCode } from './program.ts'
+import { locateProgram, runsOwnCode } from './program.ts'
 import { addBroker } from './recipes/broker.ts'
 import { KAFKA, NATS, RABBITMQ, REDIS } from './recipes/brokers.ts'
 import { addFunction } from './recipes/function.ts'
@@ -44,7 +44,7 @@ export const offer = (files: Readonly<Files>, kind: AddKind): AddOffer | AddRefu
       .flatMap(({ dependsOn }) => dependsOn)
       .flatMap(({ service, condition }) => (condition === 'service_completed_successfully' ? [service] : []))
     const lasting = services.filter((service) => !jobs.includes(service))
-    const understood = lasting.filter((service) => programOf(draft, service).isFastApi)
+    const understood = lasting.filter((service) => locateProgram(draft, service).isFastApi)
     const best = understood.length > 0 ? understood : lasting
     const defaults = {
       kind,
@@ -62,7 +62,9 @@ export const plan = (files: Readonly<Files>, choice: AddChoice): AddPlan | AddRe
     checkNames(draft, choice)
     const { show, next } = KINDS[choice.kind].recipe(draft, choice)
     draft.reread()
-    const edits = Object.fromEntries(Object.keys(editsOf(files, draft.files)).map((path) => [path, draft.text(path)]))
+    const edits = Object.fromEntries(
+      Object.keys(computeFileEdits(files, draft.files)).map((path) => [path, draft.text(path)]),
+    )
     return { edits, show, next, notes: draft.notes }
   })
 

@@ -4,7 +4,14 @@ import { addDependency, addVariable, type Condition } from './edit/compose.ts'
 import { indented } from './edit/text.ts'
 import { addStep, ensureHandler, type Handler } from './items.ts'
 import { requirePackages } from './packages.ts'
-import { addModule, importOf, programOf, servicesOf, setUpInEntry, type Program } from './program.ts'
+import {
+  addModule,
+  formatImportLine,
+  locateProgram,
+  listServicesSharingEntry,
+  setUpInEntry,
+  type Program,
+} from './program.ts'
 
 /** Changes the draft. Returns the file to open, and what to try. */
 export type Recipe = (draft: Draft, choice: AddChoice) => { show: string; next: NextStep }
@@ -12,12 +19,12 @@ export type Recipe = (draft: Draft, choice: AddChoice) => { show: string; next: 
 export const identifier = (name: string): string => name.toLowerCase().replaceAll(/\W/g, '_')
 
 /** Gives a service the address of another in a new variable, and makes it wait for that one. Returns the variable. */
-export function link(draft: Draft, program: Program, to: Link): string {
+export function linkService(draft: Draft, program: Program, to: Link): string {
   const variable = freeName(
     `${identifier(to.name).toUpperCase()}_${to.suffix ?? 'URL'}`,
     (name) => Object.hasOwn(program.service.environment, name) || new RegExp(`\\b${name}\\b`).test(program.sources),
   )
-  for (const service of servicesOf(draft, program))
+  for (const service of listServicesSharingEntry(draft, program))
     draft.editService(service, (text) =>
       addDependency(addVariable(text, service, variable, to.address), service, to.name, to.until ?? 'service_healthy'),
     )
@@ -110,7 +117,7 @@ def ${client.action}(item: dict) -> None:
 /** Says which lines a service that is not built on FastAPI needs, besides the import of a module. */
 export function noteLines(draft: Draft, program: Program, module: string, ...lines: string[]): void {
   const reason = `\`${program.service.name}\` is not a FastAPI service, so Add leaves its code alone.`
-  const code = [importOf(program, module), ...lines].join('\n\n')
+  const code = [formatImportLine(program, module), ...lines].join('\n\n')
   draft.note(`${reason} Add these lines to ${program.entry ?? 'it'}:`, code)
 }
 
@@ -120,8 +127,8 @@ export function noteCall(draft: Draft, program: Program, module: string, action:
 
 /** Makes a service hand each new item to another. Returns its handler, or null if the learner has lines to add. */
 export function connectClient(draft: Draft, service: string, to: Link, client: Client): Handler | null {
-  const program = programOf(draft, service)
-  const variable = link(draft, program, to)
+  const program = locateProgram(draft, service)
+  const variable = linkService(draft, program, to)
   requirePackages(draft, program, client.packages)
   if (!program.isFastApi) {
     noteCall(draft, program, addModule(draft, program, client.module, blockingModule(client, variable)), client.action)
@@ -141,10 +148,10 @@ export function addCheck(draft: Draft, name: string, test: string, body: string)
 }
 
 /** The first lines of most checks. */
-export const creatingItem = (url: string): string => `response = lab.post("${url}", json={"name": "teapot"})
+export const renderCreateItemLines = (url: string): string => `response = lab.post("${url}", json={"name": "teapot"})
 assert response.status == 201, f"got {response.status}, expected 201"`
 
 /** The lines of a check that wait until the created item is listed. */
-export const awaitingItem = (url: string, service: string): string => `item_id = response.json()["id"]
+export const renderAwaitItemLines = (url: string, service: string): string => `item_id = response.json()["id"]
 arrived = lab.wait(lambda: item_id in lab.get("${url}").text)
 assert arrived, f"${service} does not list item {item_id}"`

@@ -1,10 +1,10 @@
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
 import type { AddNote, AddRefusal } from '../../contract/scaffold.ts'
-import { COMPOSE_FILES, composeFileIn, filesBeside, readVariables } from '../compose/compose-files.ts'
-import { defaultComposeFor } from '../compose/default-compose.ts'
-import { folderOf, resolvePath } from '../paths.ts'
-import { problemsIn } from '../problems.ts'
+import { COMPOSE_FILES, findComposeFile, listMergedComposeFiles, readVariables } from '../compose/compose-files.ts'
+import { buildDefaultCompose } from '../compose/default-compose.ts'
+import { getParentFolder, resolvePath } from '../paths.ts'
+import { createProblems } from '../problems.ts'
 import { hasLab, readLab } from '../read-lab.ts'
 import { addService } from './edit/compose.ts'
 import { keysAt } from './edit/yaml.ts'
@@ -38,10 +38,10 @@ export class Draft {
 
   constructor(files: Readonly<Files>) {
     this.files = { ...files }
-    const found = composeFileIn(files)
+    const found = findComposeFile(files)
     this.composePath = found ?? COMPOSE_FILES[0]!
     if (hasLab(files)) this.services = this.#read('Correct this first:')
-    if (found === null) this.files[this.composePath] = defaultComposeFor(files, '')?.compose ?? 'services:\n'
+    if (found === null) this.files[this.composePath] = buildDefaultCompose(files, '')?.compose ?? 'services:\n'
   }
 
   reread(): void {
@@ -63,7 +63,7 @@ export class Draft {
   }
 
   text(path: string): string {
-    return textOf(this.files, path) ?? ''
+    return getFileText(this.files, path) ?? ''
   }
 
   /** Whether a file or a folder has this path. Case is ignored, as on the disks of Windows and macOS. */
@@ -73,7 +73,7 @@ export class Draft {
 
   /** The project path of something that the Compose file calls `./path`. */
   beside(path: string): string {
-    return resolvePath(folderOf(this.composePath), path)!
+    return resolvePath(getParentFolder(this.composePath), path)!
   }
 
   note(text: string, code?: string): void {
@@ -129,7 +129,13 @@ export class Draft {
   }
 
   #composeFiles(): string[] {
-    const [base, problems] = [folderOf(this.composePath), problemsIn(this.composePath)]
-    return filesBeside(this.files, this.composePath, base, readVariables(this.files, base, problems), problems)
+    const [base, problems] = [getParentFolder(this.composePath), createProblems(this.composePath)]
+    return listMergedComposeFiles(
+      this.files,
+      this.composePath,
+      base,
+      readVariables(this.files, base, problems),
+      problems,
+    )
   }
 }

@@ -1,8 +1,16 @@
 import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Draft } from './draft.ts'
-import { bodyOf, codeOf, statementsOf, type Statement } from './edit/python.ts'
+import { getBlockStatements, maskStringsAndComments, splitStatements, type Statement } from './edit/python.ts'
 import { insertLines, splice } from './edit/text.ts'
-import { addModule, importInto, modulesNamed, pathIn, setUpInEntry, usesModule, type Program } from './program.ts'
+import {
+  addModule,
+  importInto,
+  modulesNamed,
+  resolveProgramPath,
+  setUpInEntry,
+  usesModule,
+  type Program,
+} from './program.ts'
 
 /**
  * All starter code is about one resource, the item. A service has one function through which each new item passes, and
@@ -69,19 +77,19 @@ export const postItem = (url: string): SavedRequest => ({
   body: '{"name": "teapot"}',
 })
 
-interface Found {
+interface StarterHandler {
   body: Statement[]
   /** The route of an API's function; null for a consumer's. */
   path: string | null
 }
 
 /** Recognises the function of the starter code, also after the learner has added to it. */
-function findIn(text: string): Found | null {
-  const statements = statementsOf(text)
+function findIn(text: string): StarterHandler | null {
+  const statements = splitStatements(text)
   const at = statements.findIndex(({ code }) =>
     /^async def (create_item\(new: Item|handle_item\(item: dict)\b/.test(code),
   )
-  const body = at < 0 ? [] : bodyOf(statements, at)
+  const body = at < 0 ? [] : getBlockStatements(statements, at)
   if (body.length === 0) return null
   if (statements[at]!.code.includes('handle_item')) return { body, path: null }
   const decorator = statements[at - 1]
@@ -96,7 +104,7 @@ const endsWithReturn = (body: readonly Statement[]): boolean =>
 export function findHandler(draft: Draft, program: Program): Handler | null {
   const modules = modulesNamed(program, 'items')
     .filter((module) => !program.isShared || usesModule(draft, program, module))
-    .map((module) => pathIn(program, `${module}.py`))
+    .map((module) => resolveProgramPath(program, `${module}.py`))
   for (const file of [program.entry ?? [], modules].flat()) {
     const found = findIn(draft.text(file))
     if (found === null) continue
@@ -125,7 +133,7 @@ export function ensureHandler(draft: Draft, program: Program): Handler {
   const path = /["']\/(items\b|\{)/.test(program.sources) ? '/example/items' : '/items'
   const module = addModule(draft, program, 'items', itemsModule(path))
   setUpInEntry(draft, program, module, (app) => `${app}.include_router(${module}.router)`)
-  return { file: pathIn(program, `${module}.py`), list: program.url + path, source: program.url + path }
+  return { file: resolveProgramPath(program, `${module}.py`), list: program.url + path, source: program.url + path }
 }
 
 /** Adds `await module.call(item)` to the handler: as its last step, or with `first` before the other additions. */
@@ -141,9 +149,11 @@ export function addStep(draft: Draft, program: Program, { file }: Handler, call:
 
 /** The fields that the learner has added to `Item`. */
 export function ownFields(draft: Draft, { file }: Handler): string[] {
-  const statements = statementsOf(draft.text(file))
+  const statements = splitStatements(draft.text(file))
   const at = statements.findIndex(({ code }) => code.startsWith('class Item('))
-  const fields = (at < 0 ? [] : bodyOf(statements, at)).flatMap(({ code }) => /^\w+(?=: *\S)/.exec(code) ?? [])
+  const fields = (at < 0 ? [] : getBlockStatements(statements, at)).flatMap(
+    ({ code }) => /^\w+(?=: *\S)/.exec(code) ?? [],
+  )
   return fields.filter((field) => field !== 'id' && field !== 'name')
 }
 
@@ -152,7 +162,7 @@ export function isInMemory(draft: Draft, { file }: Handler): boolean {
   const text = draft.text(file).replaceAll('\r\n', '\n')
   return (
     [`${IN_MEMORY}\n`, KEEP, LIST].every((part) => text.includes(part)) &&
-    codeOf(text).match(/\bITEMS\b/g)?.length === 3
+    maskStringsAndComments(text).match(/\bITEMS\b/g)?.length === 3
   )
 }
 

@@ -1,9 +1,9 @@
 import { satisfies } from '@renovatebot/pep440'
-import { textOf } from '../../contract/files.ts'
+import { getFileText } from '../../contract/files.ts'
 import { TOOLS } from '../packages/alternatives.ts'
 import { readRequirement } from '../packages/requirement.ts'
-import { declaredBy } from '../packages/service-requirements.ts'
-import { folderOf, resolvePath } from '../paths.ts'
+import { readServiceRequirements } from '../packages/service-requirements.ts'
+import { getParentFolder, resolvePath } from '../paths.ts'
 import type { Draft } from './draft.ts'
 import { addToDockerfile, addToRequirements, addToToml } from './edit/requirements.ts'
 import type { Program } from './program.ts'
@@ -30,7 +30,7 @@ const LOCKS = ['uv.lock', 'poetry.lock', 'pdm.lock', 'Pipfile.lock']
 
 /** Adds the packages that a service lacks to the file in which it lists its others. */
 export function requirePackages(draft: Draft, { service, folder }: Program, wanted: readonly string[]): void {
-  const asked = declaredBy(service, draft.files).asked.filter(({ name }) => !TOOLS.has(name))
+  const asked = readServiceRequirements(service, draft.files).asked.filter(({ name }) => !TOOLS.has(name))
   const fastapi = asked.find(({ name }) => name === 'fastapi')
   if (fastapi?.specifier && !satisfies(FASTAPI_VERSION, fastapi.specifier) && !fastapi.specifier.includes('0.168'))
     draft.note(
@@ -41,14 +41,14 @@ export function requirePackages(draft: Draft, { service, folder }: Program, want
   if (missing.length === 0) return
   const usual = ['requirements.txt', 'pyproject.toml'].map((name) => resolvePath(service.context || folder, name)!)
   const { file, line } = (fastapi ?? asked[0])?.place ?? { file: usual.find((path) => draft.has(path)), line: 1 }
-  const text = file === undefined ? null : (textOf(draft.files, file) ?? null)
+  const text = file === undefined ? null : (getFileText(draft.files, file) ?? null)
   const changed = missing.reduce((sofar, one) => (sofar === null ? null : addToList(file!, line, sofar, one)), text)
   if (file === undefined || changed === null) {
     const where = file === undefined ? `the image of \`${service.name}\`` : file
     return draft.note(`The lab has these packages already. For Docker, add them to ${where}:`, missing.join('\n'))
   }
   draft.files[file] = changed
-  const lock = LOCKS.map((name) => resolvePath(folderOf(file), name)!).find((path) => draft.has(path))
+  const lock = LOCKS.map((name) => resolvePath(getParentFolder(file), name)!).find((path) => draft.has(path))
   if (lock !== undefined) draft.note(`${file} has new packages. Update ${lock} before you run the project in Docker.`)
 }
 

@@ -1,9 +1,9 @@
-import { copiesOf, HOME, workspacePath } from '../../contract/container.ts'
-import { textOf } from '../../contract/files.ts'
-import { serverOf, type LabService } from '../../contract/lab.ts'
-import { folderOf, joined, resolvePath } from '../paths.ts'
+import { getCopyRules, HOME, workspacePath } from '../../contract/container.ts'
+import { getFileText } from '../../contract/files.ts'
+import { getServerSystem, type LabService } from '../../contract/lab.ts'
+import { getParentFolder, joinContainerPath, resolvePath } from '../paths.ts'
 import { freeName, type Draft } from './draft.ts'
-import { addBelowApp, addImport, codeOf } from './edit/python.ts'
+import { addBelowApp, addImport, maskStringsAndComments } from './edit/python.ts'
 import { insertLines, nextLine } from './edit/text.ts'
 
 /** Where the Python code of a service is, and how it is imported. */
@@ -27,21 +27,23 @@ export interface Program {
   isFastApi: boolean
 }
 
-export const runsOwnCode = (service: LabService): boolean => serverOf(service) === undefined
+export const runsOwnCode = (service: LabService): boolean => getServerSystem(service) === undefined
 
 const USUAL_ENTRIES = ['main.py', 'app.py', 'api.py', 'app/main.py', 'wsgi.py']
 
-export function programOf(draft: Draft, name: string): Program {
+export function locateProgram(draft: Draft, name: string): Program {
   const service = draft.service(name)
   const words = service.programs?.at(-1)?.argv ?? service.command
   const mounted = (service.volumes ?? []).filter((volume) => volume.name.startsWith('./') && !volume.file)
-  const copies = [...copiesOf(service), ...mounted.map((one) => ({ from: one.name.slice(2), to: one.target }))]
+  const copies = [...getCopyRules(service), ...mounted.map((one) => ({ from: one.name.slice(2), to: one.target }))]
   const paths = Object.keys(draft.files).filter((path) => path.endsWith('.py') && !path.startsWith('checks/'))
   const cwd = service.programs?.at(-1)?.cwd ?? service.cwd ?? HOME
   const roots = [optionIn(words, '--app-dir'), '.', ...(service.environment['PYTHONPATH']?.split(':') ?? []), 'src']
   const find = (file: string): string | undefined =>
     roots
-      .map((root) => (root === undefined ? null : workspacePath(copies, joined(joined(cwd, root), file), paths)))
+      .map((root) =>
+        root === undefined ? null : workspacePath(copies, joinContainerPath(joinContainerPath(cwd, root), file), paths),
+      )
       .find((path) => path !== null)
 
   const [, application, served = 'app'] =
@@ -59,11 +61,14 @@ export function programOf(draft: Draft, name: string): Program {
       const entry = find(file)
       // Python puts a script's folder on the path; the commands of FastAPI and Flask import it as part of its package.
       const isScript = /^python/.test(words[0] ?? '') && !words.includes('-m')
-      return { entry, pkg: entry === undefined || isScript ? '' : packageOf(draft, folderOf(entry), service.context) }
+      return {
+        entry,
+        pkg: entry === undefined || isScript ? '' : packageOf(draft, getParentFolder(entry), service.context),
+      }
     }),
   ]
   const { entry = null, pkg = '' } = candidates.find((one) => one.entry !== undefined) ?? {}
-  const folder = entry === null ? service.context : folderOf(entry)
+  const folder = entry === null ? service.context : getParentFolder(entry)
   const others = draft.services.filter((other) => other !== service)
   const nested = others.map(({ context }) => context).filter((other) => other !== folder && isIn(other, folder))
   const own = paths.filter((path) => isIn(path, folder) && !nested.some((other) => isIn(path, other)))
@@ -85,39 +90,39 @@ function optionIn(words: readonly string[], option: string): string | undefined 
 
 function packageOf(draft: Draft, folder: string, context: string): string {
   if (folder === context || folder === '' || !draft.has(`${folder}/__init__.py`)) return ''
-  return [packageOf(draft, folderOf(folder), context), folder.split('/').at(-1)].filter(Boolean).join('.')
+  return [packageOf(draft, getParentFolder(folder), context), folder.split('/').at(-1)].filter(Boolean).join('.')
 }
 
-export const pathIn = ({ folder }: Program, name: string): string => resolvePath(folder, name)!
+export const resolveProgramPath = ({ folder }: Program, name: string): string => resolvePath(folder, name)!
 
-export const importOf = ({ pkg }: Program, module: string): string =>
+export const formatImportLine = ({ pkg }: Program, module: string): string =>
   pkg === '' ? `import ${module}` : `from ${pkg} import ${module}`
 
 /** Whether the entry file names a module. */
 export const usesModule = (draft: Draft, { entry }: Program, module: string): boolean =>
-  entry !== null && new RegExp(`\\b${module}\\.`).test(codeOf(draft.text(entry)))
+  entry !== null && new RegExp(`\\b${module}\\.`).test(maskStringsAndComments(draft.text(entry)))
 
 /** The modules beside the entry file that are called `stem`, `stem2` and so on. */
 export const modulesNamed = (program: Program, stem: string): string[] =>
   program.paths
-    .filter((path) => path.replace(/\d*\.py$/, '') === pathIn(program, stem))
+    .filter((path) => path.replace(/\d*\.py$/, '') === resolveProgramPath(program, stem))
     .map((path) => path.slice(path.lastIndexOf('/') + 1, -'.py'.length))
 
 /** The module that an earlier addition wrote with this text, if the learner has not changed it since. */
 export const moduleWith = (draft: Draft, program: Program, stem: string, text: string): string | undefined =>
-  modulesNamed(program, stem).find((module) => draft.text(pathIn(program, `${module}.py`)) === text)
+  modulesNamed(program, stem).find((module) => draft.text(resolveProgramPath(program, `${module}.py`)) === text)
 
 /** Writes a new module beside the entry file, under a name that the program does not use yet. Returns that name. */
 export function addModule(draft: Draft, program: Program, wanted: string, text: string): string {
-  const code = codeOf(program.sources)
+  const code = maskStringsAndComments(program.sources)
   const module = freeName(
     wanted,
     (name) =>
-      draft.has(pathIn(program, name)) ||
-      draft.has(pathIn(program, `${name}.py`)) ||
+      draft.has(resolveProgramPath(program, name)) ||
+      draft.has(resolveProgramPath(program, `${name}.py`)) ||
       new RegExp(`(?<![\\w.])${name}\\b`).test(code),
   )
-  draft.files[pathIn(program, `${module}.py`)] = text
+  draft.files[resolveProgramPath(program, `${module}.py`)] = text
   copyIntoImage(draft, program, `${module}.py`)
   return module
 }
@@ -125,7 +130,7 @@ export function addModule(draft: Draft, program: Program, wanted: string, text: 
 /** A Dockerfile that copies the entry file by name has to copy the new file, too. */
 function copyIntoImage(draft: Draft, { service, entry }: Program, file: string): void {
   const dockerfile = service.installs?.[0]?.file ?? resolvePath(service.context, 'Dockerfile')!
-  const text = textOf(draft.files, dockerfile)
+  const text = getFileText(draft.files, dockerfile)
   if (entry === null || text === undefined || !/dockerfile/i.test(dockerfile)) return
   const name = entry.split('/').at(-1)!
   const isEntry = (word: string): boolean => word.split('/').at(-1) === name
@@ -142,9 +147,9 @@ function copyIntoImage(draft: Draft, { service, entry }: Program, file: string):
 
 /** Imports one of the program's modules in one of its files, unless the file does so already. */
 export function importInto(draft: Draft, program: Program, path: string, module: string): void {
-  const line = importOf(program, module)
+  const line = formatImportLine(program, module)
   const isOwn = (name: string): boolean =>
-    name === program.pkg.split('.')[0] || draft.has(pathIn(program, `${name}.py`))
+    name === program.pkg.split('.')[0] || draft.has(resolveProgramPath(program, `${name}.py`))
   if (!draft.text(path).split(/\r?\n/).includes(line)) draft.edit(path, (text) => addImport(text, line, isOwn))
 }
 
@@ -160,7 +165,7 @@ export function setUpInEntry(
   if (entry === null || changed === null) {
     draft.note(
       `Add could not find where \`${service.name}\` creates its application. Add these lines there:`,
-      `${importOf(program, module)}\n\n${lineFor(served)}`,
+      `${formatImportLine(program, module)}\n\n${lineFor(served)}`,
     )
     return false
   }
@@ -170,8 +175,8 @@ export function setUpInEntry(
 }
 
 /** The services that start the same file. What that file needs, they all need. */
-export const servicesOf = (draft: Draft, { service, entry }: Program): string[] =>
+export const listServicesSharingEntry = (draft: Draft, { service, entry }: Program): string[] =>
   draft.services
     .filter(runsOwnCode)
     .map(({ name }) => name)
-    .filter((name) => name === service.name || (entry !== null && programOf(draft, name).entry === entry))
+    .filter((name) => name === service.name || (entry !== null && locateProgram(draft, name).entry === entry))

@@ -1,15 +1,15 @@
 import { containerPath, workspacePath } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
-import type { Copied, ScriptProgram, ShellImage } from '../../contract/lab.ts'
+import type { CopyRule, ScriptProgram, ShellImage } from '../../contract/lab.ts'
 import { needsShell } from '../../shell/execute.ts'
-import { LACKING_BUILTINS } from '../../shell/interpreter/builtins.ts'
+import { UNSUPPORTED_BUILTINS } from '../../shell/interpreter/builtins.ts'
 import { SHELLS } from '../../shell/interpreter/start-shell.ts'
-import { rehearse, type Rehearsal } from '../../shell/rehearsal.ts'
+import { dryRunCommand, type DryRunResult } from '../../shell/rehearsal.ts'
 import { parseScript } from '../../shell/syntax/parser.ts'
-import { literalOf, ShellProblem } from '../../shell/syntax/tree.ts'
-import { Disk, nameOf } from '../../shell/system/disk.ts'
+import { getLiteralText, ShellProblem } from '../../shell/syntax/tree.ts'
+import { Disk, baseName } from '../../shell/system/disk.ts'
 import type { ScriptLocation as ScriptPlace } from '../../shell/system/messages.ts'
-import { adviceFor } from '../../shell/utilities/lacking.ts'
+import { getMissingCommandAdvice } from '../../shell/utilities/lacking.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import type { Variables } from '../compose/interpolate.ts'
 import type { SourceLocation, Problems } from '../problems.ts'
@@ -17,7 +17,7 @@ import type { SourceLocation, Problems } from '../problems.ts'
 /** What a command finds in its container. `copies`: where the workspace's files are, including mounted ones. */
 export interface Container {
   files: LabFiles
-  copies: readonly Copied[]
+  copies: readonly CopyRule[]
   /** Files that the Dockerfile itself holds, by their paths. */
   written?: Readonly<Record<string, string>>
   folders: readonly string[]
@@ -41,7 +41,7 @@ interface CommandReading {
   remarks: Remark[]
 }
 
-export const noteOf = ({ place, message, help }: Omit<Remark, 'kind'>, { file }: Problems): string =>
+export const formatRemark = ({ place, message, help }: Omit<Remark, 'kind'>, { file }: Problems): string =>
   `${place.from?.file ?? file}:${place.line}: ${message}. ${help}`
 
 /** A rehearsal does not look into binary files, which may be large. */
@@ -67,7 +67,7 @@ export function readCommand(
   Object.assign(placed, container.written)
   if (!needsShell(argv, Object.keys(placed))) return { programs: null, remarks: [] }
   const env = { HOME: '/root', ...environment }
-  const { programs, complaints, scripts, exit } = rehearse(
+  const { programs, complaints, scripts, exit } = dryRunCommand(
     { argv: [...argv], env, cwd, image, ...(isServer ? { hasEveryProgram: true } : {}) },
     new Disk(placed, 0),
   )
@@ -85,7 +85,7 @@ export function readCommand(
     })
   for (const { message, help, isMissingFile, place: at } of complaints) {
     // A shell that has found no script to read.
-    const isFatal = scripts.length === 0 && SHELLS.includes(nameOf(argv[0]!))
+    const isFatal = scripts.length === 0 && SHELLS.includes(baseName(argv[0]!))
     if (!remarks.some((remark) => remark.message === message))
       remarks.push({
         kind: isFatal ? 'error' : 'lacking',
@@ -100,7 +100,7 @@ export function readCommand(
 
 /** Looks through a whole script, including the branches that the rehearsal has not taken. */
 function remarksOn(
-  { text, dialect }: Rehearsal['scripts'][number],
+  { text, dialect }: DryRunResult['scripts'][number],
   placeOf: (line: number) => SourceLocation,
 ): Remark[] {
   try {
@@ -108,13 +108,13 @@ function remarksOn(
     const functions = new Set(text.match(/(?<=function )[\w-]+|(?<![\w-])[\w-]+(?= ?\(\))/g))
     const remarks: Remark[] = []
     for (const { line, words } of commands) {
-      const [first = '', ...rest] = words.map((word) => literalOf(word) ?? '')
-      const name = nameOf(first === 'exec' ? (rest[0] ?? '') : first)
-      const advice = adviceFor(name)
+      const [first = '', ...rest] = words.map((word) => getLiteralText(word) ?? '')
+      const name = baseName(first === 'exec' ? (rest[0] ?? '') : first)
+      const advice = getMissingCommandAdvice(name)
       const isDefined = functions.has(name)
       if (advice !== null && !isDefined)
         remarks.push({ kind: 'lacking', place: placeOf(line), message: `a lab has no \`${name}\``, help: advice })
-      if (LACKING_BUILTINS.includes(first) && !isDefined)
+      if (UNSUPPORTED_BUILTINS.includes(first) && !isDefined)
         remarks.push({
           kind: 'lacking',
           place: placeOf(line),
@@ -140,7 +140,7 @@ function remarksOn(
 }
 
 /** Which shells an image has. Python's images up to 3.5, and those named after Debian 10 or earlier, have bash 5.0 or earlier. */
-export function shellImageOf(image: string): ShellImage {
+export function classifyShellImage(image: string): ShellImage {
   if (/alpine|busybox/.test(image)) return 'alpine'
   return /buster|stretch|jessie|^python:(2|3\.[0-5])\b/.test(image) ? 'old-debian' : 'debian'
 }

@@ -1,7 +1,7 @@
-import { insteadOf, keysUnder, leftOutUnder } from '../compose/supported-keys.ts'
-import { listed, nearest, type Problems, type Source } from '../problems.ts'
+import { getKeyAlternative, keysUnder, ignoredKeysUnder } from '../compose/supported-keys.ts'
+import { formatCodeList, findClosestName, type Problems, type Source } from '../problems.ts'
 import { numberText, type Entry, type MapTree, type Tree } from './tree.ts'
-import { accepted, watched } from './unread.ts'
+import { markAccepted, trackReads } from './unread.ts'
 
 /** A value of the tree with its key, for the readers below. */
 export interface Field {
@@ -12,8 +12,8 @@ export interface Field {
   problems: Problems
 }
 
-export const fieldOf = (parent: string, name: string, entry: Entry, problems: Problems): Field =>
-  watched({
+export const createField = (parent: string, name: string, entry: Entry, problems: Problems): Field =>
+  trackReads({
     key: parent === '' ? name : `${parent}.${name}`,
     line: entry.line,
     from: entry.from,
@@ -22,7 +22,7 @@ export const fieldOf = (parent: string, name: string, entry: Entry, problems: Pr
   })
 
 /** Reports a problem at the field's own line. */
-export function wrong(field: Field, message: string, help: string): null {
+export function reportField(field: Field, message: string, help: string): null {
   field.problems.add(field, field.key, message, help)
   return null
 }
@@ -36,23 +36,23 @@ const READ_EARLIER = /^(version|include|services\..+\.(profiles|extends|protocol
  */
 export function knownFields(map: MapTree, parent: string, pattern: string, problems: Problems): Map<string, Field> {
   const allowed = keysUnder(pattern)
-  const leftOut = leftOutUnder(pattern)
+  const leftOut = ignoredKeysUnder(pattern)
   const fields = new Map<string, Field>()
   for (const [name, entry] of map.entries) {
     if (name.startsWith('x-')) continue
-    const field = fieldOf(parent, name, entry, problems)
-    if (allowed.includes(name)) fields.set(name, READ_EARLIER.test(field.key) ? field : accepted(field))
+    const field = createField(parent, name, entry, problems)
+    if (allowed.includes(name)) fields.set(name, READ_EARLIER.test(field.key) ? field : markAccepted(field))
     else if (leftOut.includes(name)) problems.leftOut.add(name)
-    else wrong(field, `\`${name}\` is not supported here`, unknownKeyHelp(name, allowed))
+    else reportField(field, `\`${name}\` is not supported here`, unknownKeyHelp(name, allowed))
   }
   return fields
 }
 
 function unknownKeyHelp(name: string, allowed: string[]): string {
-  const near = nearest(name, allowed)
-  const supported = `Supported here: ${listed(allowed)}.`
+  const near = findClosestName(name, allowed)
+  const supported = `Supported here: ${formatCodeList(allowed)}.`
   if (near) return `Did you mean \`${near}\`? ${supported}`
-  return [insteadOf(name), supported].filter(Boolean).join(' ')
+  return [getKeyAlternative(name), supported].filter(Boolean).join(' ')
 }
 
 /** Accepts a value that a lab does not honour, and says so when the lab starts. */
@@ -63,17 +63,17 @@ export function note(field: Field, message: string): void {
 /** The fields of a map whose names the author chooses (services, networks). */
 export function ownFields(field: Field, what: string, example: string): Field[] {
   if (field.value.kind !== 'map') {
-    wrong(field, `${what} must be a map of names`, `For example: ${example}`)
+    reportField(field, `${what} must be a map of names`, `For example: ${example}`)
     return []
   }
   const own = [...field.value.entries].filter(([name]) => !name.startsWith('x-'))
-  return own.map(([name, entry]) => fieldOf(field.key, name, entry, field.problems))
+  return own.map(([name, entry]) => createField(field.key, name, entry, field.problems))
 }
 
 export function asMap(field: Field, example: string): MapTree | null {
   return field.value.kind === 'map'
     ? field.value
-    : wrong(field, `${named(field.key)} must be a map`, `For example: ${example}`)
+    : reportField(field, `${named(field.key)} must be a map`, `For example: ${example}`)
 }
 
 /** Reads text. A number is used as written, and anything else is reported. */
@@ -81,7 +81,7 @@ export function asText(field: Field, example: string): string | null {
   const { value } = field
   if (value.kind === 'scalar' && typeof value.value === 'string' && value.value !== '') return value.value
   if (value.kind === 'scalar' && typeof value.value === 'number') return numberText(value)
-  return wrong(
+  return reportField(
     field,
     `${named(field.key)} must be text${value.kind === 'scalar' && value.value === null ? ', but it is empty' : ''}`,
     `For example: ${example}`,
@@ -97,7 +97,7 @@ export function asInteger(field: Field, least: number, most: number): number | n
         ? Number(value.value)
         : value.value
   if (typeof n === 'number' && Number.isInteger(n) && n >= least && n <= most) return n
-  return wrong(
+  return reportField(
     field,
     `${named(field.key)} must be a whole number from ${least} to ${most}`,
     `Write a number, such as ${typeof n === 'number' && n > most ? most : Math.max(least, 1)}.`,
@@ -109,7 +109,7 @@ export function asFlag(field: Field): boolean | null {
   const v = value.kind === 'scalar' ? value.value : null
   if (v === true || v === 'true') return true
   if (v === false || v === 'false') return false
-  return wrong(field, `${named(field.key)} must be true or false`, 'Write true or false.')
+  return reportField(field, `${named(field.key)} must be true or false`, 'Write true or false.')
 }
 
 /** The items of a list. A single scalar counts as a list of one; a map is reported, and the result is null. */
@@ -124,7 +124,7 @@ export function asItems(field: Field, example: string): Field[] | null {
       problems: field.problems,
     }))
   }
-  return wrong(field, `${named(field.key)} must be a list`, `For example: ${example}`)
+  return reportField(field, `${named(field.key)} must be a list`, `For example: ${example}`)
 }
 
 /** The name of a value in messages: its key, or the list of which it is an entry. */

@@ -1,7 +1,7 @@
 import { isAlias, isMap, isScalar, isSeq } from 'yaml'
 import type { Node as YamlNode, Pair, YAMLMap } from 'yaml'
-import { interpolate, lookupIn, type Variables } from '../compose/interpolate.ts'
-import { isLeftOut } from '../compose/supported-keys.ts'
+import { interpolate, createVariableLookup, type Variables } from '../compose/interpolate.ts'
+import { isIgnoredKey } from '../compose/supported-keys.ts'
 import type { Problems, Source } from '../problems.ts'
 import { parseYaml } from './parse.ts'
 
@@ -152,8 +152,8 @@ function mergeInto(entries: Map<string, Entry>, from: Tree, place: { line: numbe
 
 function scalarValue(value: unknown, b: Building, key: string, line: number): ScalarTree['value'] {
   // Values without an effect need no variables: Compose only warns about unset ones.
-  if (typeof value === 'string' && b.variables && value.includes('$') && !isLeftOut(key)) {
-    const { text, errors } = interpolate(value, lookupIn(b.variables))
+  if (typeof value === 'string' && b.variables && value.includes('$') && !isIgnoredKey(key)) {
+    const { text, errors } = interpolate(value, createVariableLookup(b.variables))
     // A shell in the container uses the service's own variables.
     const own = /\.(command|entrypoint)(\.\d+)?$/.test(key)
       ? ' For a variable that the service itself has, write two dollar signs: $$NAME.'

@@ -18,7 +18,7 @@ function useOf({ key, line, from: { file }, problems }: Setting): SettingUse {
 }
 
 /** Returns a field that records when a reader looks at its value. */
-export function watched<T extends Setting>(setting: T): T {
+export function trackReads<T extends Setting>(setting: T): T {
   const { value } = setting
   return {
     ...setting,
@@ -33,7 +33,7 @@ export function watched<T extends Setting>(setting: T): T {
  * Records that a reader allows a watched field. Unless its value is read, `unreadNotes` names it. So a key cannot be
  * allowed and then forgotten.
  */
-export function accepted<T extends Setting>(setting: T): T {
+export function markAccepted<T extends Setting>(setting: T): T {
   useOf(setting).isAccepted = true
   return setting
 }

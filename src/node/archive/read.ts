@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { contentOf } from '../../contract/files.ts'
-import { isFolderPath, isIgnoredName, isLitter, type FolderReading } from '../../contract/folder.ts'
+import { toFileContent } from '../../contract/files.ts'
+import { isFolderPath, isIgnoredName, isJunkFile, type FolderReading } from '../../contract/folder.ts'
 import { LIMITS } from '../../contract/limits.ts'
-import { messageOf } from '../../lib/error-message.ts'
-import { Intake } from '../../contract/folder-intake.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { FolderIntake } from '../../contract/folder-intake.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { tooLarge, type Selection } from './entries.ts'
 import { unpack } from './unpack.ts'
@@ -14,13 +14,13 @@ const MAX_UNPACKED_BYTES = 4 * LIMITS.folderBytes
 
 /** A virtual environment can have any name, but always has site-packages. */
 const isIgnored = (name: string): boolean =>
-  name.split('/').some((part) => isLitter(part) || isIgnoredName(part) || part === 'site-packages')
+  name.split('/').some((part) => isJunkFile(part) || isIgnoredName(part) || part === 'site-packages')
 
 /**
  * Reads the files of a project from an archive. Throws a UsageError whose message is worded to follow the file's name.
  */
 export async function filesInArchive(bytes: Uint8Array, fileName: string): Promise<FolderReading> {
-  const intake = new Intake()
+  const intake = new FolderIntake()
   let size = 0
   const selection: Selection = {
     maxBytes: MAX_UNPACKED_BYTES,
@@ -38,18 +38,18 @@ export async function filesInArchive(bytes: Uint8Array, fileName: string): Promi
   }
   const entries = await unpack(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length), fileName, selection).catch(
     (error: unknown) => {
-      throw new UsageError(`cannot be unpacked: ${messageOf(error)}`)
+      throw new UsageError(`cannot be unpacked: ${getErrorMessage(error)}`)
     },
   )
   for (const entry of entries)
-    intake.add(entry.name, contentOf(entry.bytes), entry.bytes.length, (words) => new UsageError(words))
+    intake.add(entry.name, toFileContent(entry.bytes), entry.bytes.length, (words) => new UsageError(words))
   return intake.reading()
 }
 
 /** Reads a project from an archive on disk, without the folder that holds all of its files. */
 export async function readArchive(file: string): Promise<FolderReading> {
   const { files, left } = await filesInArchive(await readFile(file), path.basename(file)).catch((error: unknown) => {
-    throw new UsageError(`${file} ${messageOf(error)}. Download the project again, or give its folder.`)
+    throw new UsageError(`${file} ${getErrorMessage(error)}. Download the project again, or give its folder.`)
   })
   const names = Object.keys(files)
   const [top = ''] = names.map((name) => name.slice(0, name.indexOf('/') + 1))

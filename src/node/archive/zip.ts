@@ -36,7 +36,7 @@ function recordsOf(zip: Buffer): ZipRecord[] {
 }
 
 /** Makes a zip whose bytes depend only on the files. fflate writes local time, so the date is a local one. */
-export const zipOf = (files: Readonly<Record<string, string | Uint8Array>>): Uint8Array =>
+export const createZip = (files: Readonly<Record<string, string | Uint8Array>>): Uint8Array =>
   zipSync(
     Object.fromEntries(
       Object.entries(files).map(([name, content]) => [name, typeof content === 'string' ? strToU8(content) : content]),

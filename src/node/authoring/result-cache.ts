@@ -3,7 +3,7 @@ import path from 'node:path'
 import v8 from 'node:v8'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import type { OutsideRequest, OutsideWorld } from '../../contract/world.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { warnOnce } from '../warnings.ts'
 import { sha256, writeAtomic } from '../system/files.ts'
 import type { Cache } from '../../authoring/cache-port.ts'
@@ -61,7 +61,7 @@ function digestOf(value: unknown): string {
 }
 
 const outcomeOf = (response: ReturnType<OutsideWorld>): Promise<string> =>
-  response.then(digestOf, (error: unknown) => digestOf(messageOf(error)))
+  response.then(digestOf, (error: unknown) => digestOf(getErrorMessage(error)))
 
 function recording(world: OutsideWorld, exchanges: Exchange[]): OutsideWorld {
   return async (request) => {
@@ -89,7 +89,7 @@ function write(file: string, entry: Entry<unknown>): void {
   try {
     writeAtomic(file, gzipSync(v8.serialize(entry)))
   } catch (error) {
-    const { code = messageOf(error) } = error as NodeJS.ErrnoException
+    const { code = getErrorMessage(error) } = error as NodeJS.ErrnoException
     warnOnce(`${path.dirname(file)}: results cannot be cached here (${code}), so the next check will run them again.`)
   }
 }

@@ -1,4 +1,4 @@
-import { zipOf } from '../../lab/packages/wheel.ts'
+import { zipInstalledFiles } from '../../lab/packages/wheel.ts'
 import { Compiler } from './compiler.ts'
 import { PYTHON } from './lock-file.ts'
 
@@ -6,7 +6,7 @@ import { PYTHON } from './lock-file.ts'
  * Packs the files into an archive, with the bytecode of each module, so that services need not compile them at each
  * start. `folder`: where programs find the files. `own`: a compiler to use instead of the one that this process shares.
  */
-export async function archiveOf(
+export async function buildPackageArchive(
   files: ReadonlyMap<string, Uint8Array>,
   folder: string,
   own?: Compiler,
@@ -22,7 +22,7 @@ export async function archiveOf(
         ? [[sources[i]!.name.replace(/([^/]+)\.py$/, `__pycache__/$1.cpython-${PYTHON.replace('.', '')}.pyc`), code]]
         : [],
     )
-  return zipOf([...files, ...compiled])
+  return zipInstalledFiles([...files, ...compiled])
 }
 
 let compiling: Promise<Compiler> | null = null

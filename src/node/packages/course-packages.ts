@@ -4,7 +4,7 @@ import { readLab } from '../../lab/read-lab.ts'
 import type { LessonOnDisk } from '../../course/lesson/load.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import type { ServedPackage } from '../../lab/packages/site.ts'
-import { metadataIn } from '../../lab/packages/wheel.ts'
+import { readArchiveMetadata } from '../../lab/packages/wheel.ts'
 import { sha256 } from '../system/files.ts'
 import { withPackagesOrWarn } from './provide.ts'
 
@@ -26,7 +26,7 @@ export async function packagesOfCourse(
     }
   }
   const list = Object.entries(packages).map(([key, archive]) => ({
-    ...metadataIn(archive),
+    ...readArchiveMetadata(archive),
     key,
     archiveSha256: sha256(archive),
   }))

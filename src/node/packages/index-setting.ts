@@ -52,7 +52,7 @@ async function indexOfPip(env: NodeJS.ProcessEnv): Promise<string | null> {
   return /--index-url <url>[^(]*\(default:?\s+(\S+?)\)\.?\s/.exec(help.output)?.[1] ?? null
 }
 
-export const textOfSetting = ({ url }: IndexSetting): string => `${JSON.stringify({ url })}\n`
+export const serializeIndexSetting = ({ url }: IndexSetting): string => `${JSON.stringify({ url })}\n`
 
 export const writeIndexSetting = (site: string, setting: IndexSetting): void =>
-  writeAtomic(path.join(site, INDEX_SETTING), textOfSetting(setting))
+  writeAtomic(path.join(site, INDEX_SETTING), serializeIndexSetting(setting))

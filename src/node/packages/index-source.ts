@@ -3,15 +3,15 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { PYTHON, SOURCES } from './lock-file.ts'
 import { fetchBest, findPip, isUnreachable, lastError, runPip, type Pip } from './pip.ts'
-import { DO_WITHOUT } from '../../lab/packages/alternatives.ts'
-import { fits, type Refusal, type Source, type Wanted } from '../../lab/packages/resolve.ts'
+import { WORKS_WITHOUT_EXTENSIONS } from '../../lab/packages/alternatives.ts'
+import { satisfiesSpecifier, type Refusal, type Source, type PackageQuery } from '../../lab/packages/resolve.ts'
 import { formatPin, type Lock, type Pin } from '../../lab/packages/lock.ts'
-import { normalised } from '../../lab/packages/requirement.ts'
+import { normalisePackageName } from '../../lab/packages/requirement.ts'
 import { filesOfSource } from '../../lab/packages/source-archive.ts'
-import { filesOf } from '../../lab/packages/wheel.ts'
-import type { PackageStore, Stored } from './store.ts'
+import { extractWheelFiles } from '../../lab/packages/wheel.ts'
+import type { PackageStore, StoredPackage } from './store.ts'
 
-type Found = Map<string, Stored | Refusal>
+type LookupResults = Map<string, StoredPackage | Refusal>
 
 /** `pip download` starts again after each package that has no wheel, which takes minutes for a long list. */
 const MANY = 4
@@ -23,12 +23,12 @@ const VERSIONS = /^ERROR: Could not find a version that satisfies the requiremen
  * first. If a package has no wheel, its source archive is used, but only if it needs no build:
  * building a package means running its code.
  */
-export class IndexSource implements Source<Stored> {
+export class IndexSource implements Source<StoredPackage> {
   readonly #store: PackageStore
   readonly #lock: Lock
   readonly #onFetch: (names: string[]) => void
   /** What the index has answered, by name and specifier. */
-  readonly #fetched = new Map<string, Stored | Refusal>()
+  readonly #fetched = new Map<string, StoredPackage | Refusal>()
   #pip: Promise<Pip | Error> | null = null
 
   constructor(store: PackageStore, lock: Lock, onFetch: (names: string[]) => void) {
@@ -37,8 +37,8 @@ export class IndexSource implements Source<Stored> {
     this.#onFetch = onFetch
   }
 
-  async find(wanted: readonly Wanted[]): Promise<Found> {
-    const found: Found = new Map()
+  async find(wanted: readonly PackageQuery[]): Promise<LookupResults> {
+    const found: LookupResults = new Map()
     await this.#fetchPins(wanted.flatMap((one) => this.#pinOf(one) ?? []))
     for (const { name, specifier } of wanted) {
       const reason = this.#lock.missing(name, specifier)
@@ -52,10 +52,10 @@ export class IndexSource implements Source<Stored> {
     const rest = wanted.filter(({ name }) => !found.has(name))
     if (rest.length > 0) this.#onFetch(rest.map(({ name }) => name))
     await this.#fetchPartlyCompiled(
-      rest.filter(({ name }) => DO_WITHOUT.has(name)),
+      rest.filter(({ name }) => WORKS_WITHOUT_EXTENSIONS.has(name)),
       found,
     )
-    const open = (): Wanted[] => rest.filter(({ name }) => !found.has(name))
+    const open = (): PackageQuery[] => rest.filter(({ name }) => !found.has(name))
     const before = found.size
     if (open().length > MANY) await this.#fetchWheels(open(), found)
     // If nothing has arrived, the index may have failed, and a package may have a wheel after all.
@@ -65,13 +65,13 @@ export class IndexSource implements Source<Stored> {
     return found
   }
 
-  #pinOf({ name, specifier }: Pick<Wanted, 'name' | 'specifier'>): Pin | undefined {
-    return this.#lock.of(name).find(({ version }) => fits(version, specifier))
+  #pinOf({ name, specifier }: Pick<PackageQuery, 'name' | 'specifier'>): Pin | undefined {
+    return this.#lock.of(name).find(({ version }) => satisfiesSpecifier(version, specifier))
   }
 
   /** Puts the wheels of a long lock into the store with one start of pip. What this misses is fetched on its own. */
   async #fetchPins(pins: readonly Pin[]): Promise<void> {
-    const absent = pins.filter((pin) => !DO_WITHOUT.has(pin.name) && !this.#store.has(pin))
+    const absent = pins.filter((pin) => !WORKS_WITHOUT_EXTENSIONS.has(pin.name) && !this.#store.has(pin))
     if (absent.length <= MANY) return
     this.#onFetch(absent.map(({ name }) => name))
     const options = [`--python-version=${PYTHON}`, '--only-binary=:all:', ...SOURCES.any]
@@ -80,9 +80,9 @@ export class IndexSource implements Source<Stored> {
       await this.#store.add(wheel)
   }
 
-  async #fetchPin(pin: Pin): Promise<Stored | Refusal> {
+  async #fetchPin(pin: Pin): Promise<StoredPackage | Refusal> {
     this.#onFetch([pin.name])
-    const options = ['--require-hashes', ...(DO_WITHOUT.has(pin.name) ? SOURCES.foreign : SOURCES.any)]
+    const options = ['--require-hashes', ...(WORKS_WITHOUT_EXTENSIONS.has(pin.name) ? SOURCES.foreign : SOURCES.any)]
     const { wheels, output } = await this.#download([formatPin(pin)], options)
     if (wheels[0]) return this.#store.add(wheels[0])
     return (
@@ -94,11 +94,11 @@ export class IndexSource implements Source<Stored> {
   }
 
   /** Any file of these will do. Their lists of files are long, so each is read once, not once for each kind of file. */
-  async #fetchPartlyCompiled(wanted: readonly Wanted[], found: Found): Promise<void> {
+  async #fetchPartlyCompiled(wanted: readonly PackageQuery[], found: LookupResults): Promise<void> {
     if (wanted.length === 0) return
     const { files, names } = await this.#best(wanted, SOURCES.foreign)
     for (const [i, file] of files.entries()) {
-      const content = names[i]!.endsWith('.whl') ? filesOf(file) : await filesOfSource(file)
+      const content = names[i]!.endsWith('.whl') ? extractWheelFiles(file) : await filesOfSource(file)
       if (!(content instanceof Map)) continue
       const stored = await this.#store.add(file, content)
       found.set(stored.name, stored)
@@ -106,7 +106,7 @@ export class IndexSource implements Source<Stored> {
   }
 
   /** Leaves out those that have no wheel for every machine. */
-  async #fetchWheels(wanted: readonly Wanted[], found: Found): Promise<void> {
+  async #fetchWheels(wanted: readonly PackageQuery[], found: LookupResults): Promise<void> {
     for (const wheel of (await this.#best(wanted, ['--only-binary=:all:', ...SOURCES.any])).files) {
       const stored = await this.#store.add(wheel)
       found.set(stored.name, stored)
@@ -114,28 +114,28 @@ export class IndexSource implements Source<Stored> {
   }
 
   /** Leaves out those that have no source archive. */
-  async #fetchSources(wanted: readonly Wanted[], found: Found): Promise<void> {
+  async #fetchSources(wanted: readonly PackageQuery[], found: LookupResults): Promise<void> {
     const { files, names } = await this.#best(wanted, ['--no-binary=:all:'])
     for (const [i, archive] of files.entries()) {
-      const asked = wanted.find(({ name }) => name === normalised(names[i]!.replace(/-\d[^-]*$/, '')))
+      const asked = wanted.find(({ name }) => name === normalisePackageName(names[i]!.replace(/-\d[^-]*$/, '')))
       if (!asked) continue
       const content = await filesOfSource(archive)
       this.#settle(asked, content instanceof Map ? await this.#store.add(archive, content) : content, found)
     }
   }
 
-  #best(wanted: readonly Wanted[], options: readonly string[]) {
+  #best(wanted: readonly PackageQuery[], options: readonly string[]) {
     const lines = wanted.map(({ name, specifier }): [string, null] => [name + specifier, null])
     return this.#inFolder((pip, folder) => fetchBest(pip, folder, [`--python-version=${PYTHON}`, ...options], lines))
   }
 
-  #settle(wanted: Wanted, one: Stored | Refusal, found: Found): void {
+  #settle(wanted: PackageQuery, one: StoredPackage | Refusal, found: LookupResults): void {
     found.set(wanted.name, one)
     if ('reason' in one) this.#lock.addMissing({ ...wanted, reason: one.reason })
   }
 
   /** Asks pip for all packages at once. pip names the first one that is unavailable, so ask again without it. */
-  async #fetch(wanted: readonly Wanted[], found: Found): Promise<void> {
+  async #fetch(wanted: readonly PackageQuery[], found: LookupResults): Promise<void> {
     let rest = [...wanted]
     while (rest.length > 0) {
       const { wheels, output } = await this.#download(
@@ -149,7 +149,7 @@ export class IndexSource implements Source<Stored> {
       if (wheels.length > 0) return
       const missing = isUnreachable(output)
         ? undefined
-        : rest.find(({ name }) => name === normalised(MISSING.exec(output)?.groups!['name'] ?? ''))
+        : rest.find(({ name }) => name === normalisePackageName(MISSING.exec(output)?.groups!['name'] ?? ''))
       if (!missing) {
         for (const { name } of rest)
           found.set(name, { reason: `could not be fetched: ${lastError(output)}`, isTemporary: true })
@@ -164,7 +164,7 @@ export class IndexSource implements Source<Stored> {
   }
 
   /** Returns null if there is no source archive either. */
-  async #fetchSource(wanted: string, sha256?: string): Promise<Stored | Refusal | null> {
+  async #fetchSource(wanted: string, sha256?: string): Promise<StoredPackage | Refusal | null> {
     const {
       files: [archive],
     } = await this.#inFolder((pip, folder) =>

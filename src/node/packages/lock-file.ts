@@ -37,7 +37,7 @@ export const SOURCES = {
 } as const
 export type Source = keyof typeof SOURCES
 
-export function sourceOf(wheelFile: string): Source {
+export function classifyWheel(wheelFile: string): Source {
   if (wheelFile.endsWith('-none-any.whl')) return 'any'
   return wheelFile.includes('emscripten') ? 'wasm' : 'foreign'
 }

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import { Lock } from '../../lab/packages/lock.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 
 /** The lock of a project on this machine. */
 export class ProjectLock extends Lock {
@@ -30,7 +30,7 @@ export class ProjectLock extends Lock {
       await rename(draft, this.#file)
       return null
     } catch (error) {
-      return `${this.#file} cannot be written, so another machine may get other versions: ${messageOf(error)}`
+      return `${this.#file} cannot be written, so another machine may get other versions: ${getErrorMessage(error)}`
     }
   }
 }

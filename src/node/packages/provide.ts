@@ -1,17 +1,17 @@
 import type { Files } from '../../contract/files.ts'
 import { hasProgram, servicesAndImages, type Lab } from '../../contract/lab.ts'
 import type { PackUse } from '../../contract/packs.ts'
-import { addPackages, providedBy, type Provided } from '../../lab/packages/lab.ts'
-import { isNothing, type Declared } from '../../lab/packages/declared.ts'
-import { declaredBy } from '../../lab/packages/service-requirements.ts'
+import { addPackages, buildProvidedPackages, type ProvidedPackages } from '../../lab/packages/lab.ts'
+import { declaresNothing, type DeclaredPackages } from '../../lab/packages/declared.ts'
+import { readServiceRequirements } from '../../lab/packages/service-requirements.ts'
 import { resolve, type Distribution, type Resolution, type Source } from '../../lab/packages/resolve.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { warnOnce } from '../warnings.ts'
 import { PACKAGES } from '../sandbox/places.ts'
 import { IndexSource } from './index-source.ts'
 import { ProjectLock } from './lock.ts'
 import { preinstalledPackages } from './preinstalled.ts'
-import { PackageStore, type Stored } from './store.ts'
+import { PackageStore, type StoredPackage } from './store.ts'
 
 let sandbox: Promise<ReadonlyMap<string, Distribution>> | null = null
 
@@ -20,8 +20,10 @@ let sandbox: Promise<ReadonlyMap<string, Distribution>> | null = null
  * null if it has none. Only a project may replace the sandbox's versions.
  */
 export async function withPackages(dir: string | null, files: Files, lab: Lab, use: PackUse = 'lesson'): Promise<Lab> {
-  const declared = servicesAndImages(lab).map((service) => (hasProgram(service) ? declaredBy(service, files) : null))
-  const provided = await provide(
+  const declared = servicesAndImages(lab).map((service) =>
+    hasProgram(service) ? readServiceRequirements(service, files) : null,
+  )
+  const provided = await providePackages(
     dir,
     declared.filter((one) => one !== null),
     use,
@@ -40,7 +42,7 @@ export async function withPackagesOrWarn(
   use: PackUse = 'lesson',
 ): Promise<Lab> {
   const provided = await withPackages(dir, files, lab, use)
-  for (const note of (provided.notes ?? []).slice(lab.notes?.length ?? 0)) warnOnce(plain(note))
+  for (const note of (provided.notes ?? []).slice(lab.notes?.length ?? 0)) warnOnce(escapeControlChars(note))
   return provided
 }
 
@@ -48,12 +50,12 @@ export async function withPackagesOrWarn(
  * Returns the packages that each list adds to the sandbox's. Calls are sequential, because each one uses what the
  * previous one has locked.
  */
-export function provide(
+export function providePackages(
   dir: string | null,
-  lists: readonly Declared[],
+  lists: readonly DeclaredPackages[],
   use: PackUse,
-): Promise<Map<Declared, Provided>> {
-  if (lists.every(isNothing)) return Promise.resolve(new Map())
+): Promise<Map<DeclaredPackages, ProvidedPackages>> {
+  if (lists.every(declaresNothing)) return Promise.resolve(new Map())
   const provided = last.then(() => provideNow(dir, lists, use))
   last = provided.catch(() => {})
   return provided
@@ -63,10 +65,10 @@ let last: Promise<unknown> = Promise.resolve()
 
 async function provideNow(
   dir: string | null,
-  lists: readonly Declared[],
+  lists: readonly DeclaredPackages[],
   use: PackUse,
-): Promise<Map<Declared, Provided>> {
-  const provided = new Map<Declared, Provided>()
+): Promise<Map<DeclaredPackages, ProvidedPackages>> {
+  const provided = new Map<DeclaredPackages, ProvidedPackages>()
   const here = await (sandbox ??= preinstalledPackages())
   const lock = await ProjectLock.read(dir)
   const source =
@@ -75,13 +77,13 @@ async function provideNow(
       : new IndexSource(new PackageStore(PACKAGES), lock, (names) =>
           warnOnce(`Fetching Python packages: ${names.join(', ')}`),
         )
-  const known = new Map<string, Resolution<Stored>>()
+  const known = new Map<string, Resolution<StoredPackage>>()
   for (const list of lists) {
     const key = JSON.stringify([list.asked, [...list.constraints], [...list.fromSandbox]])
     const resolution =
       known.get(key) ?? (await resolve(list, (name) => here.get(name), source, use === 'project' ? lock : undefined))
     known.set(key, resolution)
-    const own = providedBy(
+    const own = buildProvidedPackages(
       list,
       resolution,
       Object.fromEntries(resolution.packages.map(({ key: name, archive }) => [name, archive])),
@@ -91,12 +93,12 @@ async function provideNow(
   // Only now, so that one service's earlier version does not become another's.
   for (const { packages } of known.values()) for (const one of packages) lock.add(one)
   const problem = await lock.save()
-  if (problem !== null) warnOnce(plain(problem))
+  if (problem !== null) warnOnce(escapeControlChars(problem))
   return provided
 }
 
 /** Used if the command must not write anything. */
-const NO_SOURCE: Source<Stored> = {
+const NO_SOURCE: Source<StoredPackage> = {
   find: async (wanted) =>
     new Map(
       wanted.map(({ name }) => [

@@ -4,12 +4,12 @@ import path from 'node:path'
 import { sha256, writeAtomic } from '../system/files.ts'
 import type { Distribution } from '../../lab/packages/resolve.ts'
 import { PACKAGES_ROOT } from '../../process/image.ts'
-import { keyOf, type Pin } from '../../lab/packages/lock.ts'
-import { filesOf, metadataIn, metadataOf } from '../../lab/packages/wheel.ts'
-import { archiveOf } from './archive.ts'
+import { formatPinKey, type Pin } from '../../lab/packages/lock.ts'
+import { extractWheelFiles, readArchiveMetadata, readInstalledMetadata } from '../../lab/packages/wheel.ts'
+import { buildPackageArchive } from './archive.ts'
 
 /** A package that is stored on this machine. */
-export interface Stored extends Distribution {
+export interface StoredPackage extends Distribution {
   /** The package's key in Lab.packages. */
   key: string
   archive: Uint8Array
@@ -27,30 +27,33 @@ export class PackageStore {
     return existsSync(this.#fileOf(pin))
   }
 
-  async get(pin: Pin): Promise<Stored | null> {
+  async get(pin: Pin): Promise<StoredPackage | null> {
     const archive = await readFile(this.#fileOf(pin)).catch(() => null)
     return archive && storedAs(pin, new Uint8Array(archive))
   }
 
   /** Adds a fetched wheel, or another file of the index together with the files to install from it. */
-  async add(fetched: Uint8Array, files: ReadonlyMap<string, Uint8Array> = filesOf(fetched)): Promise<Stored> {
-    const pin = { ...metadataOf(files), sha256: sha256(fetched) }
+  async add(
+    fetched: Uint8Array,
+    files: ReadonlyMap<string, Uint8Array> = extractWheelFiles(fetched),
+  ): Promise<StoredPackage> {
+    const pin = { ...readInstalledMetadata(files), sha256: sha256(fetched) }
     // Compiling takes long, and another project may have fetched the same file.
     const known = await this.get(pin)
     if (known) return known
-    const archive = await archiveOf(files, `${PACKAGES_ROOT}/${keyOf(pin)}`)
+    const archive = await buildPackageArchive(files, `${PACKAGES_ROOT}/${formatPinKey(pin)}`)
     writeAtomic(this.#fileOf(pin), archive)
     return storedAs(pin, archive)
   }
 
   #fileOf(pin: Pin): string {
-    return path.join(this.#folder, `${keyOf(pin)}.zip`)
+    return path.join(this.#folder, `${formatPinKey(pin)}.zip`)
   }
 }
 
-const storedAs = (pin: Pin, archive: Uint8Array): Stored => ({
-  ...metadataIn(archive),
-  key: keyOf(pin),
+const storedAs = (pin: Pin, archive: Uint8Array): StoredPackage => ({
+  ...readArchiveMetadata(archive),
+  key: formatPinKey(pin),
   archive,
   sha256: pin.sha256,
 })

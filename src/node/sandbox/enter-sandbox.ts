@@ -1,7 +1,7 @@
 import { constants } from 'node:fs'
 import module from 'node:module'
 import { openPool } from '../../process/open-pool.ts'
-import { compiled as libraries } from '../../process/instance.ts'
+import { compiledLibraries as libraries } from '../../process/instance.ts'
 import { installPlatform, type Platform } from '../../process/virtual-clocks.ts'
 import { MachinePool } from '../../process/pool.ts'
 import { readImage } from '../../process/read-image.ts'
@@ -11,7 +11,7 @@ import { CAN_DROP } from './permissions.ts'
 import { COMPILED, IMAGE, PROGRAM } from './places.ts'
 
 /** The tools of a process that runs learners' code. */
-export interface Inside {
+export interface SandboxContext {
   pool: MachinePool
   platform: Platform
 }
@@ -19,7 +19,7 @@ export interface Inside {
 /**
  * Results that one thread shares with others: the compiled program, and whether the memory snapshot fits this engine.
  */
-export interface Compiled {
+export interface SharedCompilation {
   program: WebAssembly.Module
   libraries: ReadonlyMap<string, WebAssembly.Module>
   isSnapshotGood: boolean
@@ -33,7 +33,7 @@ export interface Compiled {
 export async function enterSandbox(
   onColdBoot: () => void,
   startsThreads = false,
-): Promise<Inside & { compiled: Compiled }> {
+): Promise<SandboxContext & { compiled: SharedCompilation }> {
   process.on('disconnect', () => process.exit())
   // The terminal sends these signals to the whole process group, but the command decides when the sandbox ends.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {})
@@ -46,8 +46,8 @@ export async function enterSandbox(
 /** Creates the interpreters of a thread. */
 export async function openInterpreters(
   onColdBoot: () => void,
-  known?: Compiled,
-): Promise<Inside & { compiled: Compiled }> {
+  known?: SharedCompilation,
+): Promise<SandboxContext & { compiled: SharedCompilation }> {
   // Emscripten reads the numbers of open()'s flags from process.binding, which is forbidden here.
   Object.assign(process, { binding: () => ({ fs: constants }) })
   silenceInterpreter()

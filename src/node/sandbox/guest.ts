@@ -1,13 +1,13 @@
 import { parentPort, workerData, type MessagePort } from 'node:worker_threads'
 import type { Process, ProcessSpec } from '../../contract/process.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { createProcessFactory } from '../../process/factory.ts'
 import type { GuestCall, GuestReply } from './guest-messages.ts'
-import { openInterpreters, type Compiled } from './enter-sandbox.ts'
-import { machineFailureOf } from '../../contract/machine-failure.ts'
+import { openInterpreters, type SharedCompilation } from './enter-sandbox.ts'
+import { toMachineFailure } from '../../contract/machine-failure.ts'
 
 /** The thread that runs a learner's services during grading. The kernel and the judge run in another thread. */
-const { signal, port, compiled } = workerData as { signal: Int32Array; port: MessagePort; compiled: Compiled }
+const { signal, port, compiled } = workerData as { signal: Int32Array; port: MessagePort; compiled: SharedCompilation }
 
 const { pool, platform } = await openInterpreters(() => {}, compiled)
 // Code that escapes from Python into JavaScript must not reach functions that affect the whole process.
@@ -80,7 +80,7 @@ port.on('message', (call: GuestCall) => {
   if (call.do === 'answer') return void asked.get(call.process)?.(call.text)
   doIt(call).then(
     (result) => reply({ result }),
-    (error: unknown) => reply({ error: messageOf(machineFailureOf(error) ?? error) }),
+    (error: unknown) => reply({ error: getErrorMessage(toMachineFailure(error) ?? error) }),
   )
 })
 parentPort!.postMessage('ready')

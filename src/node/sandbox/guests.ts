@@ -4,7 +4,7 @@ import type { Process, ProcessFactory, StepResult } from '../../contract/process
 import type { ProcessLimits } from '../../process/pyodide-process.ts'
 import type { Guests } from '../../runtime/engine/isolated-services.ts'
 import { readStep, type GuestCall, type GuestReply } from './guest-messages.ts'
-import type { Compiled } from './enter-sandbox.ts'
+import type { SharedCompilation } from './enter-sandbox.ts'
 
 /**
  * Milliseconds that a call may take. The limits of a step are far below this, so only a guest that has taken over its
@@ -17,7 +17,7 @@ const TIMEOUT_MS = 60_000
  * neither the kernel nor the judge there. The kernel waits for each step, so a run is the same as with everything in
  * one thread.
  */
-export async function openGuests(compiled: Compiled): Promise<Guests> {
+export async function openGuests(compiled: SharedCompilation): Promise<Guests> {
   const signal = new Int32Array(new SharedArrayBuffer(4))
   const { port1, port2 } = new MessageChannel()
   const worker = new Worker(new URL('./guest.ts', import.meta.url), {

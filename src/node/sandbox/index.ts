@@ -4,7 +4,7 @@ import type { BootProgress, EngineMessage, HostMessage, SandboxRuntime } from '.
 import type { Channel, ChannelHandlers } from '../../runtime/client/channel.ts'
 import { createRemoteRuntime } from '../../runtime/client/remote-runtime.ts'
 import { killOnExit } from './kill-on-exit.ts'
-import { BRIEF, ENVIRONMENT, FLAGS, HEAP } from './permissions.ts'
+import { SHORT_LIVED_FLAGS, ENVIRONMENT, FLAGS, HEAP } from './permissions.ts'
 import { CHILD } from './places.ts'
 
 interface ProcessRuntimeOptions {
@@ -51,7 +51,7 @@ export function createProcessRuntime({
   onMemory = () => {},
 }: Partial<ProcessRuntimeOptions> = {}): SandboxRuntime {
   const args = hasGuests ? ['apart'] : frame === undefined ? [] : [String(frame)]
-  const flags = [...FLAGS, ...(isBrief ? BRIEF : []), ...(hasGuests ? ['--allow-worker'] : [])]
+  const flags = [...FLAGS, ...(isBrief ? SHORT_LIVED_FLAGS : []), ...(hasGuests ? ['--allow-worker'] : [])]
   const starting = new Set<() => void>()
   const runtime = createRemoteRuntime(
     (handlers, onProgress) => open(handlers, onProgress, timeoutSeconds, { args, flags, givesWay, onMemory }, starting),

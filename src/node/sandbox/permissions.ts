@@ -17,7 +17,7 @@ const [COMPILER, NO_FEEDBACK] = process.version.startsWith('v26.')
  * would not pay. Functions do not count their calls for the optimising compiler, which would take a twentieth of the
  * time. Garbage is collected only when there is a lot of it.
  */
-export const BRIEF = ['--wasm-tiering-budget=2147483647', '--initial-old-space-size=1024', ...NO_FEEDBACK]
+export const SHORT_LIVED_FLAGS = ['--wasm-tiering-budget=2147483647', '--initial-old-space-size=1024', ...NO_FEEDBACK]
 
 /** `process.permission.drop` came with Node 26.3, and the package also runs on earlier versions. */
 const [MAJOR = 0, MINOR = 0] = process.versions.node.split('.').map(Number)

@@ -12,7 +12,7 @@ const ATTEMPTS = 50
 const PAUSE_MS = 100
 
 /** Renames something that was just written. On Windows, it waits for virus scanners and indexers to close it. */
-export function moveFinished(from: string, to: string): void {
+export function renameWithRetry(from: string, to: string): void {
   for (let attempt = 1; ; attempt++) {
     try {
       return fs.renameSync(from, to)
@@ -29,14 +29,14 @@ export function writeAtomic(file: string, data: string | Uint8Array, mode = 0o66
   fs.mkdirSync(path.dirname(file), { recursive: true })
   const temp = `${file}.${process.pid}.${randomBytes(3).toString('hex')}.tmp`
   fs.writeFileSync(temp, data, { mode })
-  moveFinished(temp, file)
+  renameWithRetry(temp, file)
 }
 
 /** Replaces the folder `target` by the finished folder `temp`. */
 export function replaceFolder(temp: string, target: string): void {
   fs.rmSync(target, { recursive: true, force: true, maxRetries: 5 })
   fs.mkdirSync(path.dirname(target), { recursive: true })
-  moveFinished(temp, target)
+  renameWithRetry(temp, target)
 }
 
 /** Returns all files in `folder` as sorted relative paths with forward slashes; none if the folder is missing. */

@@ -16,24 +16,24 @@ const pathsIn = (file: string, source: string, pattern: RegExp): string[] =>
   )
 
 /** Returns the files that one of our scripts imports when it runs. All paths are relative to the project's root. */
-export const importsIn = (file: string, source: string): string[] => pathsIn(file, source, IMPORT)
+export const listImports = (file: string, source: string): string[] => pathsIn(file, source, IMPORT)
 
 /** Returns `entries` and everything that `next` leads to from them, directly or not. */
-export function reachable(entries: Iterable<string>, next: (file: string) => Iterable<string>): Set<string> {
+export function findReachable(entries: Iterable<string>, next: (file: string) => Iterable<string>): Set<string> {
   const found = new Set(entries)
   for (const file of found) for (const other of next(file)) found.add(other)
   return found
 }
 
 /** Returns the sorted files of these programs: all that they import or start, apart from libraries. */
-export function sourcesOf(root: string, entries: string[]): string[] {
+export function collectSources(root: string, entries: string[]): string[] {
   const exists = (file: string): boolean => fs.existsSync(path.join(root, file))
   const missing = entries.find((entry) => !exists(entry))
   if (missing !== undefined) throw new Error(`${path.join(root, missing)} is missing`)
-  const files = reachable(entries, (file) => {
+  const files = findReachable(entries, (file) => {
     if (!isScript(file) || !exists(file)) return []
     const source = fs.readFileSync(path.join(root, file), 'utf8')
-    return [...importsIn(file, source), ...pathsIn(file, source, PROGRAM)]
+    return [...listImports(file, source), ...pathsIn(file, source, PROGRAM)]
   })
   return [...files].filter(exists).sort()
 }

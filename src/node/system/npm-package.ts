@@ -28,7 +28,7 @@ export const readNpmArchive = (one: NpmPackage): Buffer =>
 export function readNpmPackage(one: NpmPackage): (file: string) => Buffer {
   const tar = readNpmArchive(one)
   return (file) => {
-    const found = fileIn(tar, file)
+    const found = readTarFile(tar, file)
     if (found === null) throw new Error(`${one.name} has no ${file}.`)
     return found
   }
@@ -69,14 +69,14 @@ const textAt = (tar: Buffer, at: number, length: number): string =>
     .replace(/\0.*$/s, '')
 
 /** Reads a file from a tar archive (ustar); null if it is missing. */
-export const fileIn = (tar: Buffer, name: string): Buffer | null =>
-  filesIn(tar).find(([found]) => found === name)?.[1] ?? null
+export const readTarFile = (tar: Buffer, name: string): Buffer | null =>
+  listTarEntries(tar).find(([found]) => found === name)?.[1] ?? null
 
 /**
  * Lists the files of a tar archive; a folder has no content (null). Each file has a header of 512 bytes, then its
  * content in blocks of 512.
  */
-export function filesIn(tar: Buffer): [name: string, content: Buffer | null][] {
+export function listTarEntries(tar: Buffer): [name: string, content: Buffer | null][] {
   const found: [string, Buffer | null][] = []
   for (let at = 0; at + BLOCK <= tar.length;) {
     const size = Number.parseInt(textAt(tar, at + 124, 12).trim() || '0', 8),

@@ -3,13 +3,13 @@ import { createAuthoring, type Upload } from '../authoring/stores/authoring.ts'
 import { Pages } from '../authoring/ui/Pages.tsx'
 import type { AppStores, StorePorts } from '../stores/index.ts'
 import { listFolder } from './import/folder.ts'
-import { sift } from './import/skip-files.ts'
+import { filterProjectFiles } from './import/skip-files.ts'
 import { listZip } from './import/zip.ts'
 
 async function listUpload(picked: readonly File[]): Promise<Upload> {
   const isZip = picked.length === 1 && !picked[0]!.webkitRelativePath
   const listing = isZip ? await listZip(picked[0]!, navigator.language) : listFolder(picked)
-  const { entries, left, refused } = sift(listing)
+  const { entries, left, refused } = filterProjectFiles(listing)
   return { name: listing.name, origin: listing.origin, entries, left: [...left, ...refused] }
 }
 

@@ -1,4 +1,4 @@
-import { variantOf } from '../../contract/drawn-values.ts'
+import { detectVariant } from '../../contract/drawn-values.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { Draft } from '../stores/persist/types.ts'
@@ -22,7 +22,7 @@ export function chosenVariant(
   { draft, kept, keep, draw }: VariantMemory,
 ): number {
   if (draft)
-    return variantOf(
+    return detectVariant(
       variants,
       draft.start ?? (Object.fromEntries(Object.entries(draft.edits).filter(([, file]) => file !== null)) as Files),
     )
@@ -36,10 +36,10 @@ export function chosenVariant(
 export function linkedVariant(
   variants: readonly Pick<Lesson, 'start'>[],
   start: string,
-  digestOf: (files: Files) => string,
+  computeFilesDigest: (files: Files) => string,
 ): number {
   return Math.max(
     0,
-    variants.findIndex((one) => digestOf(one.start) === start),
+    variants.findIndex((one) => computeFilesDigest(one.start) === start),
   )
 }

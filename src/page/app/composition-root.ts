@@ -6,17 +6,17 @@ import type { Lesson } from '../../contract/lesson.ts'
 import type { RunLink } from '../../contract/link.ts'
 import type { PackUse } from '../../contract/packs.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
-import { clusterFileIn } from '../../contract/cluster-files.ts'
+import { findClusterFile } from '../../contract/cluster-files.ts'
 import type { LabReading } from '../../lab/read-lab.ts'
 import { toHex } from '../../lib/bytes.ts'
 import { openDatabase } from '../stores/persist/database.ts'
 import {
-  answersOf,
-  chosenVariantsOf,
-  journalOf,
+  createAnswerStorage,
+  createVariantStorage,
+  createLocalJournal,
   localFolderJournal,
   localSettings,
-  sittingsOf,
+  createSittingStorage,
 } from '../stores/persist/local.ts'
 import { openTabChannel } from '../stores/persist/tabs.ts'
 import {
@@ -30,7 +30,7 @@ import {
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { HostRuntime } from '../../runtime/remote/index.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
-import { builtLab, keepLab } from './built-labs.ts'
+import { findBuiltLab, cacheBuiltLab } from './built-labs.ts'
 import { chosenRuntime } from './chosen-runtime.ts'
 import { chosenVariant, linkedVariant } from './chosen-variant.ts'
 import { folderPicker } from './folder-picker.ts'
@@ -63,7 +63,7 @@ async function loadLesson(id: string, choose: (variants: readonly Lesson[]) => P
   const { variants, ...first } = await lessonOf(id)
   const { lab, ...lesson } = variants ? variants[await choose(variants)]! : first
   if (!lab) return lesson
-  keepLab(lesson.start, lab)
+  cacheBuiltLab(lesson.start, lab)
   if (!lessonsWithPackages.includes(id))
     for (const list of listsIn({ ...lesson.start, ...lesson.solution })) fulfilled.add(list)
   return lesson
@@ -82,7 +82,7 @@ const loadTexts = async () => (await import('virtual:lesson-search')).default
  * project that is not a lesson's own.
  */
 async function readLab(files: Files, use: PackUse): Promise<LabReading> {
-  const built = builtLab(files)
+  const built = findBuiltLab(files)
   const reading = built ? { lab: built, problems: [] } : await readFiles(files)
   if (!reading.lab || listsIn(files).every((list) => fulfilled.has(list))) return reading
   return { ...reading, lab: await (await import('./packages.ts')).withPackages(files, reading.lab, use) }
@@ -90,24 +90,24 @@ async function readLab(files: Files, use: PackUse): Promise<LabReading> {
 
 /** Only a project with manifests loads their reader. */
 async function readFiles(files: Files): Promise<LabReading> {
-  if (clusterFileIn(files) !== undefined) return (await import('../../lab/read-lab.ts')).readLab(files)
+  if (findClusterFile(files) !== undefined) return (await import('../../lab/read-lab.ts')).readLab(files)
   const { readServices, withoutPartial } = await import('../../lab/read-services.ts')
   return withoutPartial(readServices(files))
 }
 
 const earlierEditions = async (lesson: Lesson): Promise<Lesson[]> =>
-  ofClass?.earlierEditionsOf(lesson) ?? (await import('./earlier-editions.ts')).earlierEditionsOf(lesson)
+  ofClass?.earlierEditionsOf(lesson) ?? (await import('./earlier-editions.ts')).fetchEarlierEditions(lesson)
 
 /** Returns the lesson in the variant and edition that a link was made on, or else as it is now. */
 async function loadLinked(id: string, { start }: RunLink): Promise<Lesson> {
-  const { digestOf } = await import('./run-links.ts')
-  const lesson = await loadLesson(id, async (variants) => linkedVariant(variants, start, digestOf))
-  if (digestOf(lesson.start) === start) return lesson
-  return (await earlierEditions(lesson)).find((edition) => digestOf(edition.start) === start) ?? lesson
+  const { computeFilesDigest } = await import('./run-links.ts')
+  const lesson = await loadLesson(id, async (variants) => linkedVariant(variants, start, computeFilesDigest))
+  if (computeFilesDigest(lesson.start) === start) return lesson
+  return (await earlierEditions(lesson)).find((edition) => computeFilesDigest(edition.start) === start) ?? lesson
 }
 
 /** The composition root: the only place that chooses which implementation stands behind each port. */
-export async function compose(platform?: Platform, school?: SchoolClient): Promise<AppStores> {
+export async function composeApp(platform?: Platform, school?: SchoolClient): Promise<AppStores> {
   ofClass = school?.course
   const cards = ofClass?.cards ?? ofSite
   const place = new URL('.', document.baseURI).pathname
@@ -132,7 +132,7 @@ export async function compose(platform?: Platform, school?: SchoolClient): Promi
     return link
       ? loadLinked(id, link)
       : loadLesson(id, async (variants) => {
-          const chosen = chosenVariantsOf(owner)
+          const chosen = createVariantStorage(owner)
           return chosenVariant(variants, {
             draft: await database.drafts.load(id).catch(() => null),
             kept: chosen.read(id),
@@ -154,13 +154,14 @@ export async function compose(platform?: Platform, school?: SchoolClient): Promi
       readLab: (files) => readLab(files, 'project'),
       packages: async () => (await import('./package-installer.ts')).packageInstaller,
     },
-    testRules: async (files, path) => (await import('../../lab/prometheus/unit-tests.ts')).failuresIn(files, path),
+    testRules: async (files, path) =>
+      (await import('../../lab/prometheus/unit-tests.ts')).listRuleTestFailures(files, path),
     buildImage: async (files, folder) => (await import('../../lab/dockerfile/layers.ts')).buildImage(files, folder),
     swarmFile: () => import('./swarm-file.ts'),
     composeCompletions: async () => (await import('../../lab/compose/completions.ts')).composeCompletions,
     loadWorld,
     projectOf: async (lesson, files) =>
-      (await import('./export-project.ts')).projectOf(
+      (await import('./export-project.ts')).buildExportedProject(
         lesson,
         files,
         Object.hasOwn(worlds, ofClass?.worldOf(lesson.id) ?? lesson.id),
@@ -169,14 +170,14 @@ export async function compose(platform?: Platform, school?: SchoolClient): Promi
     links: () => import('./run-links.ts'),
     drafts: database.drafts,
     progress: database.progress,
-    journal: journalOf(owner, place),
+    journal: createLocalJournal(owner, place),
     folders: folderPicker(window, newId),
     folderJournal: localFolderJournal,
     renderReadme: async (text) => (await import('../../course/lesson/readme.ts')).renderReadme(text),
-    requestsInReadme: async (text) => (await import('../../course/lesson/readme.ts')).requestsIn(text),
+    requestsInReadme: async (text) => (await import('../../course/lesson/readme.ts')).extractReadmeRequests(text),
     settings: localSettings,
-    sittings: sittingsOf(owner),
-    answers: answersOf(owner),
+    sittings: createSittingStorage(owner),
+    answers: createAnswerStorage(owner),
     checkpoints: async () => (await import('../stores/persist/checkpoint-database.ts')).openCheckpoints(owner),
     versionStorage: async () => (await import('../stores/persist/version-database.ts')).openVersionDatabase(owner),
     projects: async () =>
@@ -221,8 +222,8 @@ async function ownRuntime(host: string | null): Promise<SandboxRuntime> {
 const webContainer = async () => (await import('./web-container.ts')).pageWebContainer()
 
 async function hostRuntime(host: string): Promise<HostRuntime> {
-  const { createHostRuntime, socketLine } = await import('../../runtime/remote/index.ts')
-  return createHostRuntime(socketLine(host))
+  const { createHostRuntime, createWebSocketOpener } = await import('../../runtime/remote/index.ts')
+  return createHostRuntime(createWebSocketOpener(host))
 }
 
 /** The address of this page where the server sends the headers that a WebContainer needs. */

@@ -1,17 +1,17 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
-import type { Downloaded } from '../../lab/packages/site.ts'
+import type { DownloadedPackage } from '../../lab/packages/site.ts'
 
 /**
  * The packages that this browser has downloaded, for all projects. A key names its content, so rows never change. It is
  * only a cache: a project's lock says how to get each package again.
  */
 interface Tables extends DBSchema {
-  packages: { key: string; value: Downloaded }
+  packages: { key: string; value: DownloadedPackage }
   archives: { key: string; value: Uint8Array }
 }
 
 /** What this page has downloaded or read. It stands in for the database if the browser blocks that. */
-const known = new Map<string, Downloaded>()
+const known = new Map<string, DownloadedPackage>()
 const archives = new Map<string, Uint8Array>()
 
 async function using<T>(action: (db: IDBPDatabase<Tables>) => Promise<T>): Promise<T> {
@@ -24,7 +24,7 @@ async function using<T>(action: (db: IDBPDatabase<Tables>) => Promise<T>): Promi
   return action(db).finally(() => db.close())
 }
 
-export async function listDownloaded(): Promise<Downloaded[]> {
+export async function listDownloaded(): Promise<DownloadedPackage[]> {
   const stored = await using((db) => db.getAll('packages')).catch(() => [])
   return [...new Map([...stored.map((one) => [one.key, one] as const), ...known]).values()]
 }
@@ -39,7 +39,7 @@ export async function downloadedArchive(key: string): Promise<Uint8Array> {
 
 /** Resolves to false if the browser refuses to store the package. */
 export function keepDownloaded(
-  { name, version, sha256, key, requires }: Downloaded,
+  { name, version, sha256, key, requires }: DownloadedPackage,
   archive: Uint8Array,
 ): Promise<boolean> {
   const about = { name, version, sha256, key, requires }

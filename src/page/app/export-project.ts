@@ -1,8 +1,8 @@
-import { isSame, type Files } from '../../contract/files.ts'
+import { isSameContent, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { composeFileIn } from '../../lab/compose/compose-files.ts'
-import { defaultComposeFor } from '../../lab/compose/default-compose.ts'
-import { templateIn } from '../../lab/sam/lab.ts'
+import { findComposeFile } from '../../lab/compose/compose-files.ts'
+import { buildDefaultCompose } from '../../lab/compose/default-compose.ts'
+import { findSamTemplate } from '../../lab/sam/lab.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { exportProject, type Kit } from '../../lab/export/project.ts'
 import lock from '../../../python/requirements.lock?raw'
@@ -23,14 +23,18 @@ const kit: Kit = {
  * [PG13] Turns a workspace into a project for the learner's own machine. If it has no lab that Docker or Kubernetes could run, returns
  * the files and the checks as they are.
  */
-export function projectOf({ title, checks, faults, start, milestone }: Lesson, files: Files, hasWorld: boolean): Files {
+export function buildExportedProject(
+  { title, checks, faults, start, milestone }: Lesson,
+  files: Files,
+  hasWorld: boolean,
+): Files {
   // Compose ignores the functions of a SAM template, so they cannot be wired.
-  const template = templateIn(files, 'root')
+  const template = findSamTemplate(files, 'root')
   const { lab } = readLab(Object.fromEntries(Object.entries(files).filter(([path]) => path !== template)))
-  const isForCompose = composeFileIn(files) !== null || (template === null && defaultComposeFor(files, '') !== null)
+  const isForCompose = findComposeFile(files) !== null || (template === null && buildDefaultCompose(files, '') !== null)
   const written = () =>
     Object.keys(files)
-      .filter((path) => !isSame(start[path], files[path]))
+      .filter((path) => !isSameContent(start[path], files[path]))
       .sort()
   return lab === null || !(isForCompose || lab.cluster)
     ? { ...checks, ...files }

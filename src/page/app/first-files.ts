@@ -8,7 +8,7 @@ const first = import.meta.glob<string>(
 )
 const FIRST = '../../../sandbox-templates/fastapi-service/'
 
-export async function firstFiles(): Promise<Record<string, string>> {
+export async function loadDefaultTemplate(): Promise<Record<string, string>> {
   const entries = await Promise.all(
     Object.entries(first).map(async ([path, load]): Promise<[string, string]> => [
       path.slice(FIRST.length),

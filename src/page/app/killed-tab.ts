@@ -7,19 +7,19 @@
  *   and soon expires: a phone ends hidden pages without notice, and so does a computer that is switched off.
  */
 import { toHex } from '../../lib/bytes.ts'
-import { setShortage, TAB_KEY } from '../stores/persist/out-of-memory.ts'
-import { attempt, readJson } from '../stores/persist/storage.ts'
+import { setMemoryShortage, TAB_KEY } from '../stores/persist/out-of-memory.ts'
+import { tryWebStorage, readJson } from '../stores/persist/storage.ts'
 
 /** In milliseconds. */
 const RENEWED_EVERY = 30_000
 const EXPIRES_AFTER = 180_000
 
 const lockOf = (id: string): string => `${TAB_KEY} ${id}`
-const sessionMark = (): string | null => attempt(() => sessionStorage.getItem(TAB_KEY)) ?? null
+const sessionMark = (): string | null => tryWebStorage(() => sessionStorage.getItem(TAB_KEY)) ?? null
 const sharedMark = () => readJson(TAB_KEY) as { id?: string; at?: number } | null | undefined
 
 function removeSharedMark(id: string | null | undefined): void {
-  if (sharedMark()?.id === id) attempt((storage) => storage.removeItem(TAB_KEY))
+  if (sharedMark()?.id === id) tryWebStorage((storage) => storage.removeItem(TAB_KEY))
 }
 
 /** Null on a page without locks, such as one that is served over plain HTTP. */
@@ -35,13 +35,13 @@ async function examineMarks(): Promise<void> {
   const isAlive = (id: string): boolean => held?.includes(lockOf(id)) ?? false
   // A duplicated or restored tab inherits the mark, but has not been reloaded.
   if (own !== null && !isAlive(own)) {
-    if ((document as { wasDiscarded?: boolean }).wasDiscarded) setShortage('discarded')
-    else if (wasReloaded()) setShortage('tab')
+    if ((document as { wasDiscarded?: boolean }).wasDiscarded) setMemoryShortage('discarded')
+    else if (wasReloaded()) setMemoryShortage('tab')
   }
-  attempt(() => sessionStorage.removeItem(TAB_KEY))
+  tryWebStorage(() => sessionStorage.removeItem(TAB_KEY))
   // The other tab may have closed while the locks were listed.
   if (other?.id === undefined || held === null || isAlive(other.id) || sharedMark()?.id !== other.id) return
-  if (Date.now() - (other.at ?? 0) < EXPIRES_AFTER) setShortage('tab')
+  if (Date.now() - (other.at ?? 0) < EXPIRES_AFTER) setMemoryShortage('tab')
   removeSharedMark(other.id)
 }
 
@@ -55,18 +55,18 @@ function markTab(): void {
   const { signal } = left
   const renew = (): void => {
     if (document.hidden) removeSharedMark(id)
-    else attempt((storage) => storage.setItem(TAB_KEY, JSON.stringify({ id, at: Date.now() })))
+    else tryWebStorage((storage) => storage.setItem(TAB_KEY, JSON.stringify({ id, at: Date.now() })))
   }
   const mark = (): Promise<void> =>
     new Promise((release) => {
       if (signal.aborted) return release()
-      attempt(() => sessionStorage.setItem(TAB_KEY, id))
+      tryWebStorage(() => sessionStorage.setItem(TAB_KEY, id))
       renew()
       const timer = setInterval(renew, RENEWED_EVERY)
       document.addEventListener('visibilitychange', renew, { signal })
       signal.addEventListener('abort', () => {
         clearInterval(timer)
-        attempt(() => sessionStorage.removeItem(TAB_KEY))
+        tryWebStorage(() => sessionStorage.removeItem(TAB_KEY))
         removeSharedMark(id)
         release()
       })

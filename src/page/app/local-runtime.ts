@@ -1,7 +1,7 @@
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { createLocalRuntime } from '../../runtime/local/index.ts'
-import { isFrugal } from '../stores/frugal.ts'
-import { setShortage } from '../stores/persist/out-of-memory.ts'
+import { isLowMemoryMode } from '../stores/frugal.ts'
+import { setMemoryShortage } from '../stores/persist/out-of-memory.ts'
 import { isPageOutdated } from '../ui/common/page-version.ts'
 import { watchTab } from './killed-tab.ts'
 
@@ -9,7 +9,7 @@ import { watchTab } from './killed-tab.ts'
 export async function localRuntime(): Promise<SandboxRuntime> {
   await watchTab()
   return createLocalRuntime(new URL('sandbox/', document.baseURI).href, isPageOutdated, {
-    isFrugal,
-    ranOut: setShortage,
+    isFrugal: isLowMemoryMode,
+    ranOut: setMemoryShortage,
   })
 }

@@ -1,16 +1,16 @@
 import { createRoot } from 'react-dom/client'
 import { SCHOOL_TAG } from '../../contract/school.ts'
 import { TAB_KEY } from '../stores/persist/out-of-memory.ts'
-import { attempt } from '../stores/persist/storage.ts'
+import { tryWebStorage } from '../stores/persist/storage.ts'
 import { App } from '../ui/App.tsx'
 import { loadCourseIndex } from '../ui/pages/LazyCourseIndex.tsx'
-import { compose } from './composition-root.ts'
-import { workOffline } from './offline/register.ts'
+import { composeApp } from './composition-root.ts'
+import { registerServiceWorker } from './offline/register.ts'
 import { account } from './web-container-account.ts'
 
 // The reader of a blog post has not asked for a copy of the course.
-if (!location.hash.startsWith('#/embed/')) workOffline()
-if (attempt((storage) => storage.getItem(TAB_KEY) ?? sessionStorage.getItem(TAB_KEY)))
+if (!location.hash.startsWith('#/embed/')) registerServiceWorker()
+if (tryWebStorage((storage) => storage.getItem(TAB_KEY) ?? sessionStorage.getItem(TAB_KEY)))
   import('./killed-tab.ts').then(({ findKilledTab }) => findKilledTab()).catch(() => {})
 if (import.meta.env.DEV) await (await import('../mocks/in-page.ts')).mockFromAddress()
 
@@ -23,7 +23,10 @@ async function show(): Promise<void> {
   const platform = forPlatform === null ? undefined : await (await import('./lms/open.ts')).connect(forPlatform)
   const isSchool = document.querySelector(`meta[name="${SCHOOL_TAG}"]`) !== null
   const around = isSchool ? import('../ui/school/learner/InSchool.tsx') : undefined
-  const stores = await compose(platform, isSchool ? await (await import('./school/open.ts')).openSchool() : undefined)
+  const stores = await composeApp(
+    platform,
+    isSchool ? await (await import('./school/open.ts')).openSchool() : undefined,
+  )
   const Around = (await around)?.InSchool
   await index
   createRoot(document.getElementById('root')!).render(<App stores={stores} Around={Around} />)

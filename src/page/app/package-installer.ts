@@ -2,12 +2,12 @@ import { hasProgram, servicesAndImages } from '../../contract/lab.ts'
 import { INDEX_SETTING, type PackageInstaller, type PackageVersion } from '../../contract/packages.ts'
 import { indexAddress } from '../../lab/packages/index-address.ts'
 import type { Network } from '../../lab/packages/install/index-client.ts'
-import { reportOn } from '../../lab/packages/report.ts'
-import { builtInOf } from '../../lab/packages/site.ts'
+import { buildPackageReport } from '../../lab/packages/report.ts'
+import { indexBuiltInPackages } from '../../lab/packages/site.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { keepDownloaded } from './downloaded-packages.ts'
-import { siteFor } from './packages.ts'
+import { loadSitePackages } from './packages.ts'
 
 const NO_LAB = 'Correct the problems in the Compose file first.'
 /** How long (ms) one request may take, including its body. */
@@ -43,15 +43,20 @@ export const packageInstaller: PackageInstaller = {
   async inspect(files) {
     const { lab } = readLab(files)
     if (lab === null) return null
-    const [site, index] = await Promise.all([siteFor('project'), indexOfSite()])
-    return reportOn(files, lab, site, index === undefined ? 'the package index' : index && new URL(index).host)
+    const [site, index] = await Promise.all([loadSitePackages('project'), indexOfSite()])
+    return buildPackageReport(
+      files,
+      lab,
+      site,
+      index === undefined ? 'the package index' : index && new URL(index).host,
+    )
   },
 
   async install(files, onProgress, signal) {
     const [{ install }, { IndexClient }, site, url] = await Promise.all([
       import('../../lab/packages/install/install.ts'),
       import('../../lab/packages/install/index-client.ts'),
-      siteFor('project'),
+      loadSitePackages('project'),
       indexOfSite(),
     ])
     const { lab } = readLab(files)
@@ -64,7 +69,7 @@ export const packageInstaller: PackageInstaller = {
 
   async add(files, name, requirements) {
     const { addRequirements } = await import('../../lab/scaffold/add-package.ts')
-    const builtIn = builtInOf(await siteFor('project'))
+    const builtIn = indexBuiltInPackages(await loadSitePackages('project'))
     const { lab } = readLab(files)
     const service = lab ? servicesAndImages(lab).find((one) => one.name === name && hasProgram(one)) : undefined
     if (service === undefined) throw new Error(NO_LAB)
@@ -72,8 +77,8 @@ export const packageInstaller: PackageInstaller = {
   },
 
   async available() {
-    const site = await siteFor('project')
-    const builtIn = new Map([...builtInOf(site), ...site.packages.map((one) => [one.name, one] as const)])
+    const site = await loadSitePackages('project')
+    const builtIn = new Map([...indexBuiltInPackages(site), ...site.packages.map((one) => [one.name, one] as const)])
     return { builtIn: byName(builtIn.values()), downloaded: byName(site.downloaded ?? []) }
   },
 }

@@ -3,8 +3,8 @@ import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { PackUse } from '../../contract/packs.ts'
 import { withSitePackages, type Site } from '../../lab/packages/site.ts'
-import { contentOf } from '../../lib/decompress.ts'
-import { fetchOk, retryUnlessUpdated, tabManifest, verified } from '../../lib/site-download.ts'
+import { decompressSiteFile } from '../../lib/decompress.ts'
+import { fetchOk, retryUnlessUpdated, tabManifest, verifyHash } from '../../lib/site-download.ts'
 import { nameInSite } from '../../lib/site-file.ts'
 import type { ImageManifest } from '../../process/image.ts'
 import { isPageOutdated } from '../ui/common/page-version.ts'
@@ -19,7 +19,10 @@ async function download(key: string): Promise<Uint8Array> {
   const address = new URL(nameInSite(file), document.baseURI).href
   const content = await retryUnlessUpdated(async (init) => {
     const response = await fetchOk(address, init)
-    return verified(file, await (compressed ? contentOf({ ...file, ...compressed }, response.body!) : response.blob()))
+    return verifyHash(
+      file,
+      await (compressed ? decompressSiteFile({ ...file, ...compressed }, response.body!) : response.blob()),
+    )
   }, isPageOutdated)
   return new Uint8Array(await content.arrayBuffer())
 }
@@ -32,7 +35,7 @@ function archive(key: string): Promise<Uint8Array> {
 }
 
 /** The packages that the page has for a lesson or for a project. */
-export async function siteFor(use: PackUse): Promise<Site> {
+export async function loadSitePackages(use: PackUse): Promise<Site> {
   const [image, { default: extras }, downloads] = await Promise.all([
     tabManifest<ImageManifest>(new URL('sandbox/', document.baseURI).href),
     import('virtual:package-extras'),
@@ -49,4 +52,4 @@ export async function siteFor(use: PackUse): Promise<Site> {
 }
 
 export const withPackages = async (files: Files, lab: Lab, use: PackUse): Promise<Lab> =>
-  withSitePackages(files, lab, await siteFor(use), use)
+  withSitePackages(files, lab, await loadSitePackages(use), use)

@@ -1,11 +1,11 @@
 import lock from '../../../python/requirements.lock?raw'
 import type { LabEvent } from '../../contract/events.ts'
-import { digestOf } from '../../contract/link-encoding.ts'
+import { computeFilesDigest } from '../../contract/link-encoding.ts'
 import { Log } from '../../kernel/log.ts'
 
-export { digestOf, readLink, writeLink } from '../../contract/link-encoding.ts'
+export { computeFilesDigest, readLink, writeLink } from '../../contract/link-encoding.ts'
 
-export const sandbox = digestOf({ lock })
+export const sandbox = computeFilesDigest({ lock })
 
 /** The number of events to hash before the page may do other work; they take some milliseconds. */
 const AT_ONCE = 500

@@ -9,7 +9,7 @@ import '../ui/design/base.css'
 import { cards, loadLesson, title } from 'virtual:lessons'
 import { readJson, SETTINGS_KEY } from '../stores/persist/storage.ts'
 import type { TextSettings } from '../ui/early/early-page-html.ts'
-import { endEarlyText, isEarlyTextOf, showEarlyText } from '../ui/early/early-text.ts'
+import { endEarlyText, isEarlyTextShown, showEarlyText } from '../ui/early/early-text.ts'
 
 const lessonIn = (hash: string) => /^#\/lesson\/([^/]+\/[^/?]+)\/?(.*)/.exec(hash)
 
@@ -27,7 +27,7 @@ async function showText(id: string, heading: string): Promise<void> {
   }
   showEarlyText(lesson, { title, cards }, settings, decodeURI(heading))
   addEventListener('hashchange', () => {
-    if (!isEarlyTextOf(lessonIn(location.hash)?.[1] ?? '')) endEarlyText()
+    if (!isEarlyTextShown(lessonIn(location.hash)?.[1] ?? '')) endEarlyText()
   })
   // Browsers draw no frames for a page in the background.
   if (!document.hidden)

@@ -30,7 +30,7 @@ function documentOf(text: string) {
   return document
 }
 
-export function setUpIn(text: string): SetUp {
+export function parseSwarmSetUp(text: string): SetUp {
   const { before, setup, headers } = (documentOf(text).toJS() ?? {}) as Record<string, unknown>
   const lines = Object.entries(isRecord(headers) ? headers : {}).map(([name, value]) => `${name}: ${String(value)}`)
   const textOf = (list: unknown): string => (Array.isArray(list) ? list.join('\n') : '')
@@ -38,7 +38,7 @@ export function setUpIn(text: string): SetUp {
 }
 
 /** The file with this set-up. Its other keys and its comments stay. Null if nothing is left of it. */
-export function withSetUpIn(text: string, { before, setup, headers }: SetUp): string | null {
+export function writeSwarmSetUp(text: string, { before, setup, headers }: SetUp): string | null {
   const linesOf = (all: string): string[] => all.split('\n').flatMap((line) => line.trim() || [])
   const values = {
     before: linesOf(before),

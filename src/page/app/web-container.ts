@@ -1,7 +1,7 @@
 import { auth, configureAPIKey, WebContainer } from '@webcontainer/api'
 import { pageEnvironment } from '../../runtime/webcontainer/environment.ts'
 import { createWebContainerRuntime, type WebContainerRuntime } from '../../runtime/webcontainer/index.ts'
-import { hostFilesFrom, PAGE_PROJECT } from '../../runtime/webcontainer/site-files.ts'
+import { downloadHostFiles, PAGE_PROJECT } from '../../runtime/webcontainer/site-files.ts'
 import { account, settings } from './web-container-account.ts'
 
 let only: WebContainerRuntime | undefined
@@ -14,6 +14,6 @@ export async function pageWebContainer(): Promise<WebContainerRuntime> {
     api: { WebContainer, auth, configureAPIKey },
     environment: pageEnvironment(settings),
     project: PAGE_PROJECT,
-    hostFiles: () => hostFilesFrom(new URL(document.baseURI)),
+    hostFiles: () => downloadHostFiles(new URL(document.baseURI)),
   }))
 }

@@ -1,6 +1,6 @@
 import { openDB, type IDBPDatabase } from 'idb'
 import type { Folder } from '../../contract/folder.ts'
-import { handleFolder } from './handle.ts'
+import { createHandleFolder } from './handle.ts'
 
 /** The last open folder, by the handle that the browser lets a page keep. */
 interface Kept {
@@ -31,7 +31,7 @@ export async function pickFolder(page: object, newId: () => string): Promise<Fol
       if (error instanceof Error && error.name === 'AbortError') return null
       throw error
     })
-  return handle === null ? null : handleFolder(handle, await keep(handle, newId))
+  return handle === null ? null : createHandleFolder(handle, await keep(handle, newId))
 }
 
 /** Remembers the folder. The same folder keeps its id; if nothing can be stored, the id lasts as long as this page. */
@@ -51,13 +51,13 @@ async function lastKept(): Promise<Kept | null> {
   return kept ?? null
 }
 
-export interface Last {
+export interface RecentFolder {
   name: string
   isAllowed: boolean
   open(): Promise<Folder | null>
 }
 
-export async function lastFolder(): Promise<Last | null> {
+export async function lastFolder(): Promise<RecentFolder | null> {
   const kept = await lastKept().catch(() => null)
   if (kept === null) return null
   const { handle, id } = kept
@@ -67,7 +67,7 @@ export async function lastFolder(): Promise<Last | null> {
     isAllowed: (await asked.queryPermission?.({ mode: 'readwrite' })) !== 'prompt',
     async open() {
       const permission = (await asked.requestPermission?.({ mode: 'readwrite' })) ?? 'granted'
-      return permission === 'granted' ? handleFolder(handle, id) : null
+      return permission === 'granted' ? createHandleFolder(handle, id) : null
     },
   }
 }

@@ -1,7 +1,7 @@
-import { bytesOf, contentOf, isSame, type FileContent } from '../../contract/files.ts'
+import { toFileBytes, toFileContent, isSameContent, type FileContent } from '../../contract/files.ts'
 import { isFolderPath, isIgnoredName, type Folder, type FolderReading } from '../../contract/folder.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
-import { Intake } from '../../contract/folder-intake.ts'
+import { FolderIntake } from '../../contract/folder-intake.ts'
 
 /** A folder that the browser may edit (File System Access). */
 
@@ -17,7 +17,7 @@ interface Seen {
   content: FileContent | null
 }
 
-export function handleFolder(
+export function createHandleFolder(
   root: FileSystemDirectoryHandle,
   id: string,
   page: Window & typeof globalThis = window,
@@ -27,7 +27,7 @@ export function handleFolder(
 
   async function read(): Promise<FolderReading> {
     const next = new Map<string, Seen>()
-    const intake = new Intake()
+    const intake = new FolderIntake()
     for await (const [path, handle] of walk(root, '')) {
       const file = await handle.getFile()
       const { lastModified, size } = file
@@ -36,7 +36,7 @@ export function handleFolder(
       next.set(path, { lastModified, size, content: null })
       if (isSeen && before.content === null) intake.leaveLarge(path, size)
       else if (intake.takes(path, size)) {
-        const content = isSeen ? before.content! : contentOf(new Uint8Array(await file.arrayBuffer()))
+        const content = isSeen ? before.content! : toFileContent(new Uint8Array(await file.arrayBuffer()))
         intake.add(
           path,
           content,
@@ -59,14 +59,14 @@ export function handleFolder(
     const now = await contentThere(folder, name)
     if (before === null && typeof now === 'object' && now !== null)
       throw new Error(`${path} already exists and is not a text file, so it was not overwritten. Choose another name.`)
-    if (!isSame(now, before)) return false
+    if (!isSameContent(now, before)) return false
     if (content === null) {
       if (before !== null) await folder.removeEntry(name)
       return true
     }
     // The browser replaces the old file only once the new one is complete.
     const out = await (await folder.getFileHandle(name, { create: true })).createWritable()
-    await out.write(bytesOf(content))
+    await out.write(toFileBytes(content))
     await out.close()
     return true
   }
@@ -100,7 +100,7 @@ async function* walk(folder: FileSystemDirectoryHandle, below: string): AsyncGen
 /** Returns null if there is no such file. */
 async function contentThere(folder: FileSystemDirectoryHandle, name: string): Promise<FileContent | null> {
   const handle = await folder.getFileHandle(name).catch(orNull)
-  return handle === null ? null : contentOf(new Uint8Array(await (await handle.getFile()).arrayBuffer()))
+  return handle === null ? null : toFileContent(new Uint8Array(await (await handle.getFile()).arrayBuffer()))
 }
 
 /** Returns the folder that contains a path's file; null if it does not exist and must not be created. */

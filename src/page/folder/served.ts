@@ -5,7 +5,7 @@ import type { Folder } from '../../contract/folder.ts'
 /** The folder that `faultline open` serves, beside this very page. */
 
 /** The page's requests to it. Each carries the token, which no other page of this machine has. */
-export const SERVED = { files: 'folder/files', file: 'folder/file', changes: 'folder/changes' } as const
+export const FOLDER_ENDPOINTS = { files: 'folder/files', file: 'folder/file', changes: 'folder/changes' } as const
 
 const readingSchema = z.object({
   name: z.string(),
@@ -37,7 +37,7 @@ export async function servedFolder(base: string, token: string): Promise<Folder>
       problem.success ? problem.data.error : `The folder's server responded with status ${response.status}.`,
     )
   }
-  const read = async () => readingSchema.parse(await ask(SERVED.files))
+  const read = async () => readingSchema.parse(await ask(FOLDER_ENDPOINTS.files))
 
   const { name, id } = await read()
   return {
@@ -50,7 +50,7 @@ export async function servedFolder(base: string, token: string): Promise<Folder>
     async write(path, text, before) {
       const body = JSON.stringify({ path, text, before })
       const keepalive = new TextEncoder().encode(body).length < OUTLIVES_THE_PAGE
-      const answer = await ask(SERVED.file, {
+      const answer = await ask(FOLDER_ENDPOINTS.file, {
         method: 'PUT',
         headers: { 'content-type': 'application/json' },
         body,
@@ -59,7 +59,7 @@ export async function servedFolder(base: string, token: string): Promise<Folder>
       return writtenSchema.parse(answer).written
     },
     watch(changed) {
-      const address = new URL(SERVED.changes, base)
+      const address = new URL(FOLDER_ENDPOINTS.changes, base)
       address.searchParams.set('token', token)
       const source = new EventSource(address)
       source.addEventListener('change', changed)

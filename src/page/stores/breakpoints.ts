@@ -7,7 +7,7 @@ import type { RunStore } from './run/state.ts'
 import type { UiStore } from './ui.ts'
 
 /** Returns null if there is nothing to stop at. Such a run gets no command, so its log is the same as without a debugger. */
-export function breakpointsIn(ui: UiStore, files: ProjectFiles): SourceLine[] | null {
+export function collectBreakpoints(ui: UiStore, files: ProjectFiles): SourceLine[] | null {
   const places = ui.getState().breakpoints.filter(({ file }) => file in files)
   const hasCall = Object.entries(files).some(
     ([path, text]) => path.endsWith('.py') && typeof text === 'string' && /\bbreakpoint\(/.test(text),
@@ -38,7 +38,7 @@ export function followBreakpoints(run: RunStore, ui: UiStore, files: () => Proje
     // A command would take a learner who looks at the past back there.
     if ((status !== 'running' && status !== 'paused') || ui.getState().cursor !== null) return
     const last = lastSent(events)
-    const places = breakpointsIn(ui, files()) ?? (last ? [] : null)
+    const places = collectBreakpoints(ui, files()) ?? (last ? [] : null)
     const command = places && ({ type: 'breakpoints', places } as const)
     if (command && JSON.stringify(command) !== JSON.stringify(last)) run.getState().send(command)
   }

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { explained } from '../../contract/explained.ts'
-import { starterOf } from '../../contract/milestones.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { buildExplainOption } from '../../contract/explained.ts'
+import { buildStarterFiles } from '../../contract/milestones.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import {
   gradedFiles,
   gradedLab,
@@ -15,10 +15,10 @@ import {
 } from './contract.ts'
 import type { ProjectFiles } from './files.ts'
 import type { StorePorts } from './ports.ts'
-import { labOf, requestOf } from './run/request.ts'
-import { outOfReach, type Failure } from './run/failures.ts'
+import { readValidLab, buildRunRequest } from './run/request.ts'
+import { toUnreachableFailure, type Failure } from './run/failures.ts'
 import { createPointsOfNoReturn, type PointOfNoReturnSearch } from './points-of-no-return.ts'
-import { UNCHECKED } from './unchecked.ts'
+import { INITIAL_CHECKS_STATE } from './unchecked.ts'
 import { isMachineFailure } from '../../contract/machine-failure.ts'
 
 /** [U70] A coding step, with the names of its checks. */
@@ -116,10 +116,10 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
     step: CheckedStep | null,
   ): CheckRequest => {
     return {
-      run: requestOf(runId, files, lab, lesson.seeds[0] ?? 1),
+      run: buildRunRequest(runId, files, lab, lesson.seeds[0] ?? 1),
       checks: { ...inputs.checks() },
       seeds: lesson.seeds,
-      ...explained(starterOf(lesson)),
+      ...buildExplainOption(buildStarterFiles(lesson)),
       ...(first.length > 0 ? { first } : {}),
       ...(step && { names: step.names }),
     }
@@ -127,9 +127,9 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
 
   async function labToGrade(own: ProjectFiles): Promise<Lab | null> {
     const { files, putBack } = gradedFiles(lesson, own)
-    const { lab } = await labOf(files, ports)
+    const { lab } = await readValidLab(files, ports)
     if (lab && inputs.setUp) return inputs.setUp(lab, files)
-    return lab && gradedLab(lesson, lab, putBack.length === 0 ? lab : (await labOf(own, ports)).lab)
+    return lab && gradedLab(lesson, lab, putBack.length === 0 ? lab : (await readValidLab(own, ports)).lab)
   }
 
   async function prepare(): Promise<void> {
@@ -153,7 +153,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   }
 
   const store = createStore<ChecksState>()((set, get) => ({
-    ...UNCHECKED,
+    ...INITIAL_CHECKS_STATE,
 
     findPointOfNoReturn: async (check) => {
       const { request } = get()
@@ -213,8 +213,8 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         })
         if (verdict.error === '' && !step) inputs.onVerdict(verdict, own)
       } catch (error) {
-        const away = outOfReach(error)
-        ifCurrent(() => (away === null ? failed(messageOf(error)) : { status: 'failed', failure: away }))
+        const away = toUnreachableFailure(error)
+        ifCurrent(() => (away === null ? failed(getErrorMessage(error)) : { status: 'failed', failure: away }))
       } finally {
         if (!step) inputs.onChecked?.(own, get().status === 'done' ? get().verdict : null)
       }

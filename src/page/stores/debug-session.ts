@@ -1,12 +1,12 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { Probe, Probed, RecordRequest } from '../../contract/recording.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import type { Probe, ProbeResult, RecordRequest } from '../../contract/recording.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { Timeline, windowAround } from '../../views/debugger/index.ts'
 import { logKey } from './checks.ts'
 import type { LabEvent, RunRequest } from './contract.ts'
 import type { LessonStores } from './lesson-stores.ts'
-import { outOfReach } from './run/failures.ts'
-import { commandsOf } from './run/past-run.ts'
+import { toUnreachableFailure } from './run/failures.ts'
+import { extractCommands } from './run/past-run.ts'
 import type { LogSource } from './ui.ts'
 
 type DebugState =
@@ -25,7 +25,7 @@ export interface DebugSession {
   goTo(step: number | undefined): void
   /** Goes to the next breakpoint of the recording. Without one, closes the debugger and lets the lab run on. */
   resume(): void
-  probe(probe: Probe): Promise<Probed>
+  probe(probe: Probe): Promise<ProbeResult>
   close(): void
   dispose(): void
 }
@@ -64,7 +64,7 @@ export function openDebugSession(stores: LessonStores, source: LogSource, seq: n
     const replayed = events.slice(0, window.events)
     request = {
       ...window,
-      run: { ...base, seed: first.kind === 'run.start' ? first.seed : base.seed, commands: commandsOf(replayed) },
+      run: { ...base, seed: first.kind === 'run.start' ? first.seed : base.seed, commands: extractCommands(replayed) },
       hash: await (await ports.links!()).hashLog(replayed, replayed.length),
       hidden: sitting ? Object.keys(base.files).filter((path) => !(path in lesson.start || path in files)) : [],
     }
@@ -114,7 +114,10 @@ export function openDebugSession(stores: LessonStores, source: LogSource, seq: n
 
   const fail = (detail: string) => store.setState({ status: 'failed', detail }, true)
   if (!began || !events[seq] || !ports.runtime.record || !ports.links) fail('This run cannot be replayed in this page.')
-  else record(began, events[0]!).catch((error: unknown) => fail(outOfReach(error)?.detail ?? messageOf(error)))
+  else
+    record(began, events[0]!).catch((error: unknown) =>
+      fail(toUnreachableFailure(error)?.detail ?? getErrorMessage(error)),
+    )
 
   return {
     store,

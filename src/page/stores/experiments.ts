@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { ExperimentChange, ExperimentVerdict } from '../../contract/experiment.ts'
-import { messageOf } from '../../lib/error-message.ts'
-import { textOf } from './contract.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { getFileText } from './contract.ts'
 import type { ProjectFiles } from './files.ts'
 import type { ExperimentTools } from './ports.ts'
 import { isLive, type RunStore } from './run/state.ts'
@@ -48,12 +48,12 @@ const experimentsIn = (files: ProjectFiles): string[] =>
     .filter(
       (path) =>
         /\.(ya?ml|json)$/.test(path) &&
-        (path.startsWith(FOLDER) || /^ *["']?steady-state-hypothesis["']? *:/m.test(textOf(files, path) ?? '')),
+        (path.startsWith(FOLDER) || /^ *["']?steady-state-hypothesis["']? *:/m.test(getFileText(files, path) ?? '')),
     )
     .sort()
 
 export function createExperiments(workspace: WorkspaceStore, run: RunStore, tools: ExperimentTools): ExperimentsStore {
-  const textIn = (file: string): string => textOf(workspace.getState().files, file) ?? ''
+  const textIn = (file: string): string => getFileText(workspace.getState().files, file) ?? ''
   const services = (): string[] => run.getState().lab?.services.map(({ name }) => name) ?? []
   return createStore<ExperimentsState>()((set, get) => ({
     chosen: '',
@@ -91,7 +91,7 @@ export function createExperiments(workspace: WorkspaceStore, run: RunStore, tool
         const outcome = await tools.run(textIn(file), file, run, (line) => set({ lines: [...get().lines, line] }))
         set({ outcome: { ...outcome, file, runId: run.getState().runId } })
       } catch (error) {
-        set({ problem: messageOf(error) })
+        set({ problem: getErrorMessage(error) })
       } finally {
         set({ running: '' })
       }

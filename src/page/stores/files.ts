@@ -1,6 +1,6 @@
 import type { Files } from './contract.ts'
 
-export { applyEdits, editsOf, isSame } from './contract.ts'
+export { applyEdits, computeFileEdits, isSameContent } from './contract.ts'
 
 export type ProjectFiles = Readonly<Files>
 

@@ -1,5 +1,5 @@
 import { hasLittleMemory } from '../../lib/device.ts'
-import { shortage } from './persist/out-of-memory.ts'
+import { memoryShortage } from './persist/out-of-memory.ts'
 
 /** [K30] Whether the page saves memory at the cost of time. */
-export const isFrugal = (): boolean => shortage.getState() !== null || hasLittleMemory(navigator)
+export const isLowMemoryMode = (): boolean => memoryShortage.getState() !== null || hasLittleMemory(navigator)

@@ -1,8 +1,8 @@
 import type { Lesson } from './contract.ts'
 import { applyEdits } from './files.ts'
-import { lessonOf } from './folder/lesson.ts'
+import { folderToLesson } from './folder/lesson.ts'
 import { followRuns, onChange } from './follow-runs.ts'
-import { HOSTED } from './reserved-lesson-ids.ts'
+import { HOSTED_LESSON_ID } from './reserved-lesson-ids.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import { createChecks } from './checks.ts'
 import { NO_AUTOSAVE } from './persist/autosave.ts'
@@ -12,7 +12,7 @@ import { createRun } from './run/index.ts'
 import type { SettingsStore } from './settings.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
 import { createUi } from './ui.ts'
-import { contentOf, createWorkspace } from './workspace.ts'
+import { getInitialContent, createWorkspace } from './workspace.ts'
 import { RunJoiner } from './run/join.ts'
 
 /**
@@ -26,9 +26,9 @@ export async function openHosted(
   ports: StorePorts,
 ): Promise<LessonStores> {
   const lesson: Lesson = {
-    ...lessonOf(host, {}),
-    id: HOSTED,
-    part: { id: HOSTED, title: 'A host on this machine', order: 0 },
+    ...folderToLesson(host, {}),
+    id: HOSTED_LESSON_ID,
+    part: { id: HOSTED_LESSON_ID, title: 'A host on this machine', order: 0 },
     summary: 'The lab that faultline host runs. Your actions here apply to it directly; edit its files in its folder.',
   }
   const workspace = createWorkspace(lesson, null)
@@ -55,11 +55,11 @@ export async function openHosted(
     const { began } = run.store.getState()
     if (began === null) return
     const start = began.files
-    const { open } = lessonOf(host, start, began.lab.services.map(contextFolder))
+    const { open } = folderToLesson(host, start, began.lab.services.map(contextFolder))
     workspace.setState({
       start,
       known: start,
-      ...contentOf({ ...lesson, start, open }, null),
+      ...getInitialContent({ ...lesson, start, open }, null),
       revision: workspace.getState().revision + 1,
     })
     seen = 0

@@ -24,50 +24,56 @@ export type {
   DraftStorage,
   FolderJournal,
   Journal,
-  Journalled,
+  JournalContent,
   Step,
   TabChannel,
   TabMessage,
-  Unwritten,
+  UnwrittenEdits,
 } from './persist/types.ts'
 export { PANELS, PANEL_KEYS, PANEL_TITLES, type PanelId } from './contract.ts'
-export { countOf, commonPrefixLength, pastMoment } from './run/time-travel.ts'
-export type { LeftRun } from './run/left-run.ts'
+export { countPastEvents, commonPrefixLength, pastMoment } from './run/time-travel.ts'
+export type { AbandonedRun } from './run/left-run.ts'
 export { type Enlargeable, type LogSource, type Sheet, type UiState } from './ui.ts'
-export { chosenPlace, type RuntimeChoice } from './runtime-choice.ts'
+export { resolveRuntimeChoice, type RuntimeChoice } from './runtime-choice.ts'
 
-export type { HeldBack } from './run/reload-plan.ts'
+export type { BlockedReload } from './run/reload-plan.ts'
 export { isLive, isSkipping, isStarting, type RunState, type Speed } from './run/state.ts'
-export { fetchWhole, headerOf, send as sendIntoLab, type LabRequest, type WholeAnswer } from './browse/http.ts'
+export {
+  fetchBuffered,
+  getHeaderValue,
+  sendLabRequest as sendIntoLab,
+  type LabRequest,
+  type BufferedResponse,
+} from './browse/http.ts'
 export { openWebSocket, type LabWebSocket } from './browse/websocket.ts'
 export type { Dial } from './browse/sockets.ts'
 export { findNestedProjects } from './folder/nested-projects.ts'
 export { CookieJar } from './browse/cookies.ts'
-export { correctionsOf, type Correction } from './lesson-corrections.ts'
+export { listLessonCorrections, type Correction } from './lesson-corrections.ts'
 export { canEdit } from './workspace.ts'
 export type { Loss, SaveState, WorkspaceState } from './workspace.ts'
 export type { ExperimentsState, ExperimentsStore } from './experiments.ts'
 export { canShare } from './shared-moment.ts'
-export { FOLDER_LINK, HOSTED } from './reserved-lesson-ids.ts'
-export type { FolderConflict, LessonStores, OpenFolder, Shared, SharedState } from './lesson-stores.ts'
+export { FOLDER_LINK_ID, HOSTED_LESSON_ID } from './reserved-lesson-ids.ts'
+export type { FolderConflict, LessonStores, OpenFolder, SharedRunView, SharedState } from './lesson-stores.ts'
 export type { NewProject, OpenProject, Project, ProjectCard, Projects, ProjectStorage } from './playground/types.ts'
-export type { Imported, ImportSource } from './playground/import.ts'
+export type { ImportedProject, ImportSource } from './playground/import.ts'
 export { isOwnProject } from './lesson-stores.ts'
-export type { Arrival } from './replay.ts'
+export type { ReplayStatus } from './replay.ts'
 export type { TerminalLine, TerminalStore } from './terminal/terminal.ts'
 export { CHECKS_BROKEN, logKey } from './checks.ts'
 
 export { checksUnderWay, summariseChecks, type CheckSummary, type CheckUnderWay } from './check-summary.ts'
 export { passedEarlier } from './passed-earlier.ts'
 export { finishedWith, hasPassed, isComplete } from './progress.ts'
-export type { Restored } from './backup/types.ts'
+export type { RestoreResult } from './backup/types.ts'
 export type { Settings, Theme } from './settings.ts'
-export { processesOf } from './contract.ts'
+export { listProcessNames } from './contract.ts'
 export {
   createProblemReader,
   serviceFailures,
-  markersOf,
-  placeOf,
+  buildProblemMarkers,
+  resolveWorkspacePath,
   type ServiceFailure,
   type Marker,
 } from './problems.ts'

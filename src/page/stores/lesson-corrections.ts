@@ -1,5 +1,5 @@
 import type { FileContent } from './contract.ts'
-import { editsOf, isSame, type ProjectFiles } from './files.ts'
+import { computeFileEdits, isSameContent, type ProjectFiles } from './files.ts'
 import { mergeText } from './merge-text.ts'
 import type { WorkspaceState } from './workspace.ts'
 
@@ -24,12 +24,12 @@ export interface Correction {
  * Returns what has changed in the lesson's files since the edition that the learner knows. Files that the learner has
  * not edited already have the correction.
  */
-export function correctionsOf({
+export function listLessonCorrections({
   known,
   start,
   files,
 }: Pick<WorkspaceState, 'known' | 'start' | 'files'>): Correction[] {
-  return Object.entries(editsOf(known, start)).map(([path, after]) =>
+  return Object.entries(computeFileEdits(known, start)).map(([path, after]) =>
     correctionOf(path, known[path] ?? null, after, files),
   )
 }
@@ -41,7 +41,7 @@ function correctionOf(
   files: ProjectFiles,
 ): Correction {
   const mine = files[path] ?? null
-  if (isSame(mine, after)) return { path, before, after, kind: 'there', merged: after }
+  if (isSameContent(mine, after)) return { path, before, after, kind: 'there', merged: after }
   const merged =
     typeof before === 'string' && typeof after === 'string' && typeof mine === 'string'
       ? mergeText(before, mine, after)

@@ -3,15 +3,15 @@ import type { BreaksStore } from './breaks/state.ts'
 import type { ChecksStore } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
 import type { FileContent, Files, LeftOut, Lesson, RunLink } from './contract.ts'
-import type { Beginnings } from './milestones.ts'
+import type { StartingPoints } from './milestones.ts'
 import type { PackagesStore } from './packages.ts'
 import type { Autosave } from './persist/autosave.ts'
 import type { OpenProject } from './playground/types.ts'
-import type { Arrival } from './replay.ts'
+import type { ReplayStatus } from './replay.ts'
 import type { RunStore } from './run/state.ts'
 import type { SittingStore } from './sitting/state.ts'
 import type { TerminalStore } from './terminal/terminal.ts'
-import type { TryOut } from './trial-run.ts'
+import type { TrialRunner } from './trial-run.ts'
 import type { UiStore } from './ui.ts'
 import type { VersionsStore } from './versions/versions.ts'
 import type { WorkspaceStore } from './workspace.ts'
@@ -27,9 +27,9 @@ export interface LessonStores {
   /** Only during and after a drill or an exam. */
   sitting?: SittingStore
   /** Only in the learner's own work on a milestone that continues another. */
-  beginnings?: Beginnings
+  beginnings?: StartingPoints
   /** Only available in the learner's own work on a lesson. */
-  tryOut?: TryOut
+  tryOut?: TrialRunner
   /** The files of each Check. Only in the learner's own work on a lesson. Loaded when first used. */
   versions?: () => Promise<VersionsStore>
   /** Only available if the learner's own files run here. Loaded when first used; the same object from then on. */
@@ -39,7 +39,7 @@ export interface LessonStores {
   /** Loaded when first used; the same object from then on. */
   terminal(): Promise<TerminalStore>
   /** The shared run that the page shows; null in the learner's own work. */
-  shared: Shared | null
+  shared: SharedRunView | null
   /** The folder that contains these files; null in a lesson. */
   folder: OpenFolder | null
   /** Only in a project of the playground. */
@@ -84,11 +84,11 @@ export interface SharedState {
   otherLesson: boolean
   /** The run was made with other versions of the sandbox's libraries. */
   otherLibraries: boolean
-  arrival: Arrival
+  arrival: ReplayStatus
 }
 
 /** Somebody else's run. Nothing of it is stored unless the learner takes it over. */
-export interface Shared {
+export interface SharedRunView {
   store: StoreApi<SharedState>
   /** Counts the learner's own edited files that taking over this run would replace. */
   ownEdits(): Promise<number>

@@ -1,17 +1,17 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Milestone } from '../../contract/lesson.ts'
-import { starterOf } from '../../contract/milestones.ts'
-import { architectureOf } from '../../views/reducers/architecture.ts'
-import { applyEdits, editsOf, gradedFiles, type Files, type Lesson } from './contract.ts'
+import { buildStarterFiles } from '../../contract/milestones.ts'
+import { buildArchitectureDiagram } from '../../views/reducers/architecture.ts'
+import { applyEdits, computeFileEdits, gradedFiles, type Files, type Lesson } from './contract.ts'
 import type { ProjectFiles } from './files.ts'
 import { loadDraft } from './persist/autosave.ts'
 import type { Draft } from './persist/types.ts'
 import type { StorePorts } from './ports.ts'
-import type { TryOut } from './trial-run.ts'
+import type { TrialRunner } from './trial-run.ts'
 import type { WorkspaceState } from './workspace.ts'
 
 /** Files with which a learner can begin a milestone. */
-export interface Beginning {
+export interface StartingPoint {
   files: ProjectFiles
   /** The earlier milestone that they come from, if the course has it. */
   from: Pick<Lesson, 'id' | 'title'> | null
@@ -19,11 +19,11 @@ export interface Beginning {
   leftOut: readonly string[]
 }
 
-export interface Beginnings {
+export interface StartingPoints {
   /** The learner's work in the latest milestone that has any. */
-  own: Beginning | null
+  own: StartingPoint | null
   /** The model solution of the previous milestone; null in a site without solutions. */
-  model: Beginning | null
+  model: StartingPoint | null
 }
 
 interface Sources extends Pick<StorePorts, 'drafts' | 'journal'> {
@@ -31,24 +31,24 @@ interface Sources extends Pick<StorePorts, 'drafts' | 'journal'> {
   loadLesson(id: string): Promise<Lesson | null>
 }
 
-export const areSame = (some: ProjectFiles, others: ProjectFiles): boolean =>
-  Object.keys(editsOf(some, others)).length === 0
+export const areFilesEqual = (some: ProjectFiles, others: ProjectFiles): boolean =>
+  Object.keys(computeFileEdits(some, others)).length === 0
 
 /** Whether a draft has files of the learner's own, and not only what the milestone offers. */
 function hasWork(lesson: Lesson, draft: Draft | null): draft is Draft {
   const files = applyEdits(lesson.start, draft?.edits ?? {})
-  return !areSame(files, lesson.start) && !areSame(files, starterOf(lesson))
+  return !areFilesEqual(files, lesson.start) && !areFilesEqual(files, buildStarterFiles(lesson))
 }
 
 /** [D17] Finds what a learner can begin this milestone with. */
-export async function beginningsOf(
+export async function findStartingPoints(
   lesson: Lesson,
   { earlier, model }: Milestone,
   sources: Sources,
-): Promise<Beginnings> {
+): Promise<StartingPoints> {
   const lessons = await Promise.all(earlier.map((id) => sources.loadLesson(id)))
   const hasModel = Object.keys(model).length > 0
-  const offered = hasModel ? { files: starterOf(lesson), from: lessons[0] ?? null, leftOut: [] } : null
+  const offered = hasModel ? { files: buildStarterFiles(lesson), from: lessons[0] ?? null, leftOut: [] } : null
   for (const from of lessons.filter((one) => one !== null)) {
     const { draft } = await loadDraft(from.id, sources)
     if (!hasWork(from, draft)) continue
@@ -62,16 +62,16 @@ export async function beginningsOf(
 }
 
 /** [D17] Returns the draft to open. Work that the learner has done in this milestone is never replaced. */
-export function draftToOpen(lesson: Lesson, draft: Draft | null, { own, model }: Beginnings): Draft | null {
+export function draftToOpen(lesson: Lesson, draft: Draft | null, { own, model }: StartingPoints): Draft | null {
   const beginning = own ?? model
   if (hasWork(lesson, draft) || beginning === null) return draft
-  const edits = editsOf(lesson.start, beginning.files)
+  const edits = computeFileEdits(lesson.start, beginning.files)
   return { lessonId: lesson.id, version: 0, open: lesson.open, active: lesson.open[0] ?? '', edits }
 }
 
 /** Replaces the workspace's files, in a step that can be undone. */
-export function beginWith(workspace: StoreApi<WorkspaceState>, { files }: Beginning): void {
-  workspace.getState().applyEdits(editsOf(workspace.getState().files, files))
+export function beginWith(workspace: StoreApi<WorkspaceState>, { files }: StartingPoint): void {
+  workspace.getState().applyEdits(computeFileEdits(workspace.getState().files, files))
 }
 
 const IGNORED = '__pycache__/\n.pytest_cache/\n.venv/\nnode_modules/\n'
@@ -79,7 +79,7 @@ const IGNORED = '__pycache__/\n.pytest_cache/\n.venv/\nnode_modules/\n'
 const SETTLE = 10
 
 /** [D18] What a repository has beside the project: a diagram from a run of its files, and a .gitignore. */
-export async function repositoryFiles({ requests: saved, start }: Lesson, tryOut: TryOut): Promise<Files> {
+export async function repositoryFiles({ requests: saved, start }: Lesson, tryOut: TrialRunner): Promise<Files> {
   // A lesson also lets the learner look into its partners, such as the payment provider. No client of the system does.
   const partners = Object.keys(start).flatMap((path) => /^partners\/([^/]+)\//.exec(path)?.[1] ?? [])
   const requests = saved.filter(({ url }) => !partners.includes(/^\w+:\/\/([^/:]*)/.exec(url)?.[1] ?? ''))
@@ -90,7 +90,7 @@ This diagram was drawn from a run of the services, so it shows the traffic that 
 and dotted arrows are messages.
 
 \`\`\`mermaid
-${architectureOf(events)}
+${buildArchitectureDiagram(events)}
 \`\`\`
 `
   return { 'ARCHITECTURE.md': text, '.gitignore': IGNORED }

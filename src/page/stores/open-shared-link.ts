@@ -1,25 +1,25 @@
 import { createStore } from 'zustand/vanilla'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
-import { setUpForChecks, withBefore } from './breaks/set-up.ts'
+import { setUpForChecks, withSetUpCommands } from './breaks/set-up.ts'
 import { createChecks } from './checks.ts'
-import { DEFAULT_EPOCH, servicesIn, textOf, type Lesson, type RunLink } from './contract.ts'
-import { applyEdits, editsOf, type ProjectFiles } from './files.ts'
+import { DEFAULT_EPOCH, selectServiceFiles, getFileText, type Lesson, type RunLink } from './contract.ts'
+import { applyEdits, computeFileEdits, type ProjectFiles } from './files.ts'
 import { lessonOfLink } from './folder/lesson.ts'
 import { followRuns } from './follow-runs.ts'
-import { FOLDER_LINK } from './reserved-lesson-ids.ts'
+import { FOLDER_LINK_ID } from './reserved-lesson-ids.ts'
 import type { LessonStores, SharedState } from './lesson-stores.ts'
 import { replaceDraft } from './persist/replace-draft.ts'
 import { loadDraft, NO_AUTOSAVE } from './persist/autosave.ts'
 import type { Draft } from './persist/types.ts'
 import { openPackages, writeLock } from './packages.ts'
 import { filesAfter } from './run/past-run.ts'
-import { originOf, type LoadLesson } from './playground/origin.ts'
+import { loadProjectOrigin, type LoadLesson } from './playground/origin.ts'
 import { hasRun, projectLink } from './playground/project-link.ts'
 import type { LabReading, StorePorts } from './ports.ts'
 import { watchReplay } from './replay.ts'
 import { createRun } from './run/index.ts'
 import type { SettingsStore } from './settings.ts'
-import { runLinkOf } from './share-link.ts'
+import { buildRunLink } from './share-link.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
 import { createUi } from './ui.ts'
 import { createWorkspace } from './workspace.ts'
@@ -43,12 +43,12 @@ export async function openShared(
   const began = applyEdits(lesson.start, link.edits)
   const shown = filesShown(began, link)
   // A folder's or a project's files are no edits of anything, so none is marked as changed.
-  const base = lesson.id === FOLDER_LINK ? { ...lesson, start: { ...shown } } : lesson
+  const base = lesson.id === FOLDER_LINK_ID ? { ...lesson, start: { ...shown } } : lesson
   const workspace = createWorkspace(base, draftOf(base, shown))
   workspace.setState({ hold: 'viewing' })
   const all = () => workspace.getState().files
   // A project's checks are among its files, but its services do not get them.
-  const files = link.project === undefined ? all : () => servicesIn(all())
+  const files = link.project === undefined ? all : () => selectServiceFiles(all())
   const replay = { files: began, epoch: link.epoch ?? DEFAULT_EPOCH, commands: link.commands, until: link.until }
   // If the link does not pin its packages, the receiver's choice of versions applies to the replay.
   let lock: ProjectFiles = {}
@@ -56,7 +56,7 @@ export async function openShared(
   const readLab = (read: ProjectFiles) => {
     const plain = ports.readLab({ ...read, ...lock })
     const { before } = link
-    const reading = before ? Promise.resolve(plain).then((one) => withBefore(one, before, read, ports)) : plain
+    const reading = before ? Promise.resolve(plain).then((one) => withSetUpCommands(one, before, read, ports)) : plain
     return hasInit ? Promise.resolve(reading).then(withInit) : reading
   }
   const run = createRun(
@@ -77,7 +77,7 @@ export async function openShared(
   const ui = createUi()
   const store = createStore<SharedState>()(() => ({
     link,
-    otherLesson: links.digestOf(lesson.start) !== link.start,
+    otherLesson: links.computeFilesDigest(lesson.start) !== link.start,
     otherLibraries: links.sandbox !== link.sandbox,
     arrival: { kind: hasRun(link) ? 'playing' : 'no-run' },
   }))
@@ -122,7 +122,7 @@ export async function openShared(
     folder: null,
     project: () => ports.projectOf(lesson, { ...files() }),
     async share() {
-      const shared = await runLinkOf(lesson, run.store.getState(), ui.getState(), ports)
+      const shared = await buildRunLink(lesson, run.store.getState(), ui.getState(), ports)
       const { failure, moment } = link
       const again = {
         ...shared,
@@ -157,10 +157,10 @@ export async function openSharedFolder(
   how: Opening = {},
 ): Promise<LessonStores> {
   const files = filesShown(applyEdits({}, link.edits), link)
-  const readme = textOf(files, 'README.md') ?? ''
+  const readme = getFileText(files, 'README.md') ?? ''
   const [prose, origin] = await Promise.all([
     readme === '' ? [] : ports.renderReadme(readme),
-    originOf({ lesson: link.project?.lesson, files }, loadLesson, ports),
+    loadProjectOrigin({ lesson: link.project?.lesson, files }, loadLesson, ports),
   ])
   return openShared({ ...lessonOfLink(link, files, prose), ...origin.kept }, link, settings, origin.ports, how)
 }
@@ -179,7 +179,7 @@ export function filesAtMoment(began: ProjectFiles, { commands, moment, until }: 
 
 /** Makes a draft that opens the lesson's first file in front, and the changed files beside it. */
 function draftOf(lesson: Lesson, files: ProjectFiles): Draft {
-  const edits = editsOf(lesson.start, files)
+  const edits = computeFileEdits(lesson.start, files)
   const changed = Object.keys(edits).filter((path) => files[path] !== undefined && !lesson.open.includes(path))
   const open = [...lesson.open.filter((path) => files[path] !== undefined), ...changed]
   return { lessonId: lesson.id, version: 0, edits, open, active: open[0] ?? '', start: { ...lesson.start } }

@@ -1,26 +1,26 @@
 import type { BreaksStore } from './breaks/state.ts'
 import { createChecks, type ChecksControl, type ChecksInputs } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
-import { editsOf } from './files.ts'
+import { computeFileEdits } from './files.ts'
 import { followRuns, onChange } from './follow-runs.ts'
 import { isStarting, type RunStore } from './run/state.ts'
 import { pastMoment } from './run/time-travel.ts'
 import type { StorePorts } from './ports.ts'
 import type { LessonStores } from './lesson-stores.ts'
-import type { TryOut } from './trial-run.ts'
-import { chosenPlace } from './runtime-choice.ts'
+import type { TrialRunner } from './trial-run.ts'
+import { resolveRuntimeChoice } from './runtime-choice.ts'
 import { createRun, type RunControl } from './run/index.ts'
 import type { SettingsStore } from './settings.ts'
 import { createUi, type UiStore } from './ui.ts'
 import type { WorkspaceStore } from './workspace.ts'
-import { breakpointsIn, followBreakpoints } from './breakpoints.ts'
+import { collectBreakpoints, followBreakpoints } from './breakpoints.ts'
 
 interface OwnRun extends Pick<LessonStores, 'experiments'> {
   breaks: NonNullable<LessonStores['breaks']>
   run: RunControl
   checks: ChecksControl
   ui: UiStore
-  tryOut: TryOut
+  tryOut: TrialRunner
   dispose(): void
 }
 
@@ -36,7 +36,8 @@ export function openOwnRun(
 ): OwnRun {
   const { lesson, files } = inputs
   /** After a place was unavailable, it is not tried again until the learner chooses a place. */
-  const place = () => (run.store.getState().fallback === null ? chosenPlace(settings.getState(), lesson) : 'local')
+  const place = () =>
+    run.store.getState().fallback === null ? resolveRuntimeChoice(settings.getState(), lesson) : 'local'
   const own =
     ports.runtimeFor === undefined
       ? ports
@@ -46,7 +47,7 @@ export function openOwnRun(
       lessonId: lesson.id,
       seed: lesson.seeds[0] ?? 1,
       files,
-      breakpoints: () => breakpointsIn(ui, files()),
+      breakpoints: () => collectBreakpoints(ui, files()),
       past: () => pastMoment(ui.getState(), run.store.getState()),
     },
     own,
@@ -69,14 +70,14 @@ export function openOwnRun(
       // A lab that is waiting for the sandbox comes first.
       (state) => state.boot?.phase === 'ready' && !isStarting(state),
       (isLoaded) => {
-        if (isLoaded) checks.sandboxLoaded(Object.keys(editsOf(lesson.start, files())).length > 0)
+        if (isLoaded) checks.sandboxLoaded(Object.keys(computeFileEdits(lesson.start, files())).length > 0)
       },
     ),
     ...followRuns(run.store, checks.store, ui),
     ...followBreakpoints(run.store, ui, files),
     onChange(
       settings,
-      (state) => chosenPlace(state, lesson),
+      (state) => resolveRuntimeChoice(state, lesson),
       () => {
         const { status } = run.store.getState()
         run.store.setState({ fallback: null, ...(status === 'failed' ? { status: 'idle', failure: null } : {}) })

@@ -7,9 +7,9 @@ import {
   type PackageProblem,
   type PackageReport,
 } from '../../contract/packages.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { definesLab } from './contract.ts'
-import { editsOf, type ProjectFiles } from './files.ts'
+import { computeFileEdits, type ProjectFiles } from './files.ts'
 import { onChange } from './follow-runs.ts'
 import type { StorePorts } from './ports.ts'
 import { createProblemReader } from './problems.ts'
@@ -113,7 +113,7 @@ function follow(project: Project, load: () => Promise<PackageInstaller>, timers:
         // Other downloads may still be under way.
         installing?.abort()
         installing = null
-        set({ prompt: { kind: 'failed', names: prompt.names, reason: messageOf(error) } })
+        set({ prompt: { kind: 'failed', names: prompt.names, reason: getErrorMessage(error) } })
         return null
       }
     },
@@ -246,4 +246,4 @@ const subjectOf = (prompt: PackagePrompt | null): string =>
   JSON.stringify(prompt?.kind === 'question' ? prompt.names : prompt)
 
 const hasNewLists = (before: ProjectFiles, now: ProjectFiles): boolean =>
-  Object.keys(editsOf(before, now)).some((path) => definesLab(path, before, now))
+  Object.keys(computeFileEdits(before, now)).some((path) => definesLab(path, before, now))

@@ -1,4 +1,4 @@
-import { applyEdits, editsOf } from './files.ts'
+import { applyEdits, computeFileEdits } from './files.ts'
 import type { LessonProgress } from './ports.ts'
 import type { WorkspaceState } from './workspace.ts'
 
@@ -8,5 +8,5 @@ export function passedEarlier(
   { start, files }: Pick<WorkspaceState, 'start' | 'files'>,
 ): boolean {
   const work = progress?.work
-  return work !== undefined && Object.keys(editsOf(applyEdits(start, work.edits), files)).length === 0
+  return work !== undefined && Object.keys(computeFileEdits(applyEdits(start, work.edits), files)).length === 0
 }

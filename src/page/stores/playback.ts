@@ -4,7 +4,7 @@ import type { Lab, LabEvent, Ns, SandboxRuntime, SavedRequest } from './contract
 import type { LessonStores } from './lesson-stores.ts'
 import { createRun } from './run/index.ts'
 import { createUi } from './ui.ts'
-import { UNCHECKED } from './unchecked.ts'
+import { INITIAL_CHECKS_STATE } from './unchecked.ts'
 
 /** A recorded run. */
 export interface Recording {
@@ -45,7 +45,7 @@ export function playBack({ lab, events }: Recording, speed: number): Playback {
   )
   run.setState({ lab, status: 'running' })
   const checks: ChecksStore = createStore<ChecksState>()(() => ({
-    ...UNCHECKED,
+    ...INITIAL_CHECKS_STATE,
     run: refuse,
     findPointOfNoReturn: refuse,
     cancelPointOfNoReturn() {},

@@ -1,7 +1,7 @@
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import type { CheckRequest, CheckResult, PointOfNoReturn } from './contract.ts'
 import type { StorePorts } from './ports.ts'
-import { outOfReach } from './run/failures.ts'
+import { toUnreachableFailure } from './run/failures.ts'
 
 /** The search for the point of no return of one failed check. */
 export type PointOfNoReturnSearch =
@@ -49,7 +49,7 @@ export function createPointsOfNoReturn(
     } catch (error) {
       say({
         status: 'failed',
-        detail: outOfReach(error)?.detail ?? messageOf(error),
+        detail: toUnreachableFailure(error)?.detail ?? getErrorMessage(error),
       })
     }
   }

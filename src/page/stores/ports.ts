@@ -222,7 +222,7 @@ export interface RunLinks {
   writeLink(link: RunLink): string
   /** Reads the part of a link after /run/. If it cannot be read, throws an error with a `help`. */
   readLink(text: string): RunLink
-  digestOf(files: Readonly<Files>): string
+  computeFilesDigest(files: Readonly<Files>): string
   /** Digest of the packages of this page's sandbox. */
   readonly sandbox: string
   /** The log's hash (SPEC L1) over the first `count` events. */

@@ -1,4 +1,4 @@
-import { processesOf, type Lab, type LabEvent, type SourceProblem } from './contract.ts'
+import { listProcessNames, type Lab, type LabEvent, type SourceProblem } from './contract.ts'
 import type { LabWithPods } from './cluster/with-pods.ts'
 import type { ProjectFiles } from './files.ts'
 import { contextFolder } from './run/affected-services.ts'
@@ -11,7 +11,7 @@ export interface Marker {
 }
 
 /** A problem as its process reported it; `file` is '' if the process named none. */
-export interface Found {
+export interface ReportedProblem {
   process: string
   seq: number
   code: string
@@ -39,11 +39,11 @@ type FailureKind = 'was ended' | 'ended by itself' | 'cannot be reached'
 export function createProblemReader() {
   let log: readonly LabEvent[] = []
   let read = 0
-  let found: Found[] = []
+  let found: ReportedProblem[] = []
 
   return {
     /** Continues after the last event it has read, or starts again if given another log. */
-    read(events: readonly LabEvent[]): readonly Found[] {
+    read(events: readonly LabEvent[]): readonly ReportedProblem[] {
       if (events !== log) {
         log = events
         read = 0
@@ -55,7 +55,7 @@ export function createProblemReader() {
   }
 }
 
-function withEvent(found: Found[], event: LabEvent): Found[] {
+function withEvent(found: ReportedProblem[], event: LabEvent): ReportedProblem[] {
   // A Job that has completed is well, whatever became of its earlier pods.
   if (event.kind === 'cluster.pod' && event.status === 'Completed' && event.revision === 0)
     return found.filter(({ process }) => process.replace(/-\w{5}$/, '') !== event.workload)
@@ -91,14 +91,14 @@ function withEvent(found: Found[], event: LabEvent): Found[] {
 }
 
 /** Finds the places of problems in the workspace. Problems without one appear only in the log. */
-export function markersOf(
-  found: readonly Found[],
+export function buildProblemMarkers(
+  found: readonly ReportedProblem[],
   compose: readonly SourceProblem[],
   files: ProjectFiles,
   lab: Lab | null,
 ): Marker[] {
   const fromRun = found.flatMap(({ process, file, line, message }) => {
-    const path = placeOf(process, file, files, lab)
+    const path = resolveWorkspacePath(process, file, files, lab)
     return path === undefined ? [] : [{ path, line, message }]
   })
   const fromCompose = compose.map(({ file, line, message, help }) => ({
@@ -117,11 +117,13 @@ const NOT_LOADED = /Error loading ASGI app\. (.+)/
 const LOAD = 'load'
 
 /** If the module's file is missing, the message names the file, because it was probably deleted or renamed. */
-function whyNotLoaded({ process, message }: Found, files: ProjectFiles, lab: Lab | null): string {
+function whyNotLoaded({ process, message }: ReportedProblem, files: ProjectFiles, lab: Lab | null): string {
   const module = /^Could not import module "([\w.]+)"/.exec(message)?.[1]?.replaceAll('.', '/')
   if (
     module === undefined ||
-    [`${module}.py`, `${module}/__init__.py`].some((file) => placeOf(process, file, files, lab) !== undefined)
+    [`${module}.py`, `${module}/__init__.py`].some(
+      (file) => resolveWorkspacePath(process, file, files, lab) !== undefined,
+    )
   )
     return message
   const folder = contextOf(process, lab)
@@ -130,7 +132,7 @@ function whyNotLoaded({ process, message }: Found, files: ProjectFiles, lab: Lab
 
 /** The pods of one workload fail alike, so their failures count as one. */
 export function serviceFailures(
-  found: readonly Found[],
+  found: readonly ReportedProblem[],
   files: ProjectFiles,
   lab: LabWithPods | null,
 ): ServiceFailure[] {
@@ -138,7 +140,7 @@ export function serviceFailures(
     const what = kindOf(problem, found, lab)
     if (what === null) return []
     const { process, seq, file, line, message } = problem
-    const path = placeOf(process, file, files, lab)
+    const path = resolveWorkspacePath(process, file, files, lab)
     const words =
       problem.code === EXIT
         ? `${message}. Its output is in the logs.`
@@ -159,8 +161,8 @@ export function serviceFailures(
 }
 
 function kindOf(
-  { process, code, message, exitCode }: Found,
-  found: readonly Found[],
+  { process, code, message, exitCode }: ReportedProblem,
+  found: readonly ReportedProblem[],
   lab: Lab | null,
 ): FailureKind | null {
   if (code === 'port' || code === 'host') return 'cannot be reached'
@@ -175,7 +177,7 @@ function kindOf(
     return 'was ended'
   if (code === LOAD) return 'ended by itself'
   if (code !== EXIT) return null
-  const service = lab?.services.find((one) => processesOf(one).includes(process))
+  const service = lab?.services.find((one) => listProcessNames(one).includes(process))
   // A pod with ports may be a Job, or have an init container. If it should have stayed, its status says so.
   const isJob =
     service?.ports.length === 0 || (lab?.cluster !== undefined && (!service || service.workload !== undefined))
@@ -187,11 +189,15 @@ function kindOf(
 }
 
 /** Returns the workspace file that a process calls by this name; undefined if there is none. */
-export const placeOf = (process: string, file: string, files: ProjectFiles, lab: Lab | null): string | undefined =>
-  pathOf(file, contextOf(process, lab), files)
+export const resolveWorkspacePath = (
+  process: string,
+  file: string,
+  files: ProjectFiles,
+  lab: Lab | null,
+): string | undefined => pathOf(file, contextOf(process, lab), files)
 
 function contextOf(process: string, lab: Lab | null): string {
-  const service = lab?.services.find((service) => processesOf(service).includes(process))
+  const service = lab?.services.find((service) => listProcessNames(service).includes(process))
   return service === undefined ? '' : contextFolder(service)
 }
 

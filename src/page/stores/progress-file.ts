@@ -9,7 +9,7 @@ import type { Project } from './playground/types.ts'
 import type { LessonProgress } from './ports.ts'
 import { settingsSchema, type Settings } from './settings.ts'
 import { incidentSchema, type Incident } from './sitting/incident-history.ts'
-import { clockSchema, type Kept } from './sitting/saved-sitting.ts'
+import { clockSchema, type SittingSnapshot } from './sitting/saved-sitting.ts'
 import type { LessonVersions, Version } from './versions/types.ts'
 
 /**
@@ -28,7 +28,7 @@ export interface ProgressFile {
   settings: Partial<Settings>
 }
 
-export interface BackedUpSitting extends Kept {
+export interface BackedUpSitting extends SittingSnapshot {
   /** The candidate has saved the sitting's own file. */
   isSaved: boolean
   /** The files in its editor, including changes that were not deployed. */

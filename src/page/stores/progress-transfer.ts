@@ -1,12 +1,12 @@
 import { canonicalJson } from '../../lib/canonical-json.ts'
-import { messageOf } from '../../lib/error-message.ts'
-import { FULL, passedOnly, readDraft, restoreDraft } from './backup/drafts.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { STORAGE_FULL_MESSAGE, draftsFromPassedWork, readDraft, restoreDraft } from './backup/drafts.ts'
 import { backUpProjects, restoreProject } from './backup/projects.ts'
 import { backUpSettings, restoreSettings } from './backup/settings.ts'
-import { backUpSitting, nameOf, restoreSitting, TODAY } from './backup/sittings.ts'
-import type { Restored } from './backup/types.ts'
+import { backUpSitting, getSittingName, restoreSitting, TODAY } from './backup/sittings.ts'
+import type { RestoreResult } from './backup/types.ts'
 import type { LessonCard } from './contract.ts'
-import { draftIdOf } from './playground/ids.ts'
+import { toDraftId } from './playground/ids.ts'
 import type { Projects } from './playground/types.ts'
 import type { LessonProgress, StorePorts } from './ports.ts'
 import { readProgress, writeProgress, type ProgressFile } from './progress-file.ts'
@@ -24,7 +24,7 @@ interface App {
 }
 
 /** The drafts of sittings and projects are backed up with those. */
-const isLesson = (id: string): boolean => id.includes('/') && !id.includes('@') && !id.startsWith(draftIdOf(''))
+const isLesson = (id: string): boolean => id.includes('/') && !id.includes('@') && !id.startsWith(toDraftId(''))
 
 /** [K18] Returns all of the learner's work as the text of a backup. `warn` is told why a part could not be read. */
 export async function saveProgress(app: App, ports: StorePorts, warn: (problem: string) => void): Promise<string> {
@@ -38,11 +38,11 @@ export async function saveProgress(app: App, ports: StorePorts, warn: (problem: 
     app
       .projects()
       .then(backUpProjects)
-      .catch((error: unknown) => void warn(messageOf(error))),
+      .catch((error: unknown) => void warn(getErrorMessage(error))),
     ports
       .versionStorage()
       .then((storage) => storage.all())
-      .catch(() => void warn(FULL)),
+      .catch(() => void warn(STORAGE_FULL_MESSAGE)),
   ])
   const content: ProgressFile = {
     lessons: Object.values(app.progress.getState().byLesson),
@@ -76,12 +76,12 @@ async function readOtherTabs({ progress }: App, ports: StorePorts): Promise<void
 }
 
 /** [K19] Merges a backup into this browser's work, and replaces none of that. Rejects if the text is not a backup. */
-export async function loadProgress(text: string, app: App, ports: StorePorts): Promise<Restored> {
+export async function loadProgress(text: string, app: App, ports: StorePorts): Promise<RestoreResult> {
   const file = readProgress(text)
   const { lessons, drafts } = file
   const named = new Set([...lessons, ...drafts].map(({ lessonId }) => lessonId))
   const results = lessons.filter((one) => differsFrom(app.progress.getState().byLesson, one)).length
-  const restored: Restored = {
+  const restored: RestoreResult = {
     ...{ results, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0 },
     ...{ versions: [], answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
     unknown: [...named].filter((id) => !app.cards.some((card) => card.id === id)),
@@ -93,16 +93,16 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
       try {
         await restore(item)
       } catch (error) {
-        restored.problem = messageOf(error)
+        restored.problem = getErrorMessage(error)
       }
     }
   }
 
   await app.progress.getState().merge(lessons)
-  if (lessons.length > 0 && app.progress.getState().problem !== '') restored.problem = FULL
+  if (lessons.length > 0 && app.progress.getState().problem !== '') restored.problem = STORAGE_FULL_MESSAGE
   // The passed work of a sitting is its record, which no editor opens.
   const edited = lessons.filter(({ lessonId }) => !app.cards.some(({ id, isSitting }) => isSitting && id === lessonId))
-  await each([...drafts, ...passedOnly(edited, drafts)], async (draft) => {
+  await each([...drafts, ...draftsFromPassedWork(edited, drafts)], async (draft) => {
     const outcome = await restoreDraft(draft, ports)
     if (outcome !== 'same') (outcome === 'kept' ? restored.kept : restored.files).push(draft.lessonId)
   })
@@ -111,20 +111,20 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
     const storage = await ports.versionStorage()
     const after = await storage
       .update(lessonId, (own) => mergeVersions((before = own), versions))
-      .catch(() => Promise.reject(new Error(FULL)))
+      .catch(() => Promise.reject(new Error(STORAGE_FULL_MESSAGE)))
     if (after.some((version) => !before.includes(version))) restored.versions.push(lessonId)
   })
   await each(file.projects, async (one) => restoreProject(one, await app.projects(), await ports.links(), restored))
   await each(file.sittings, async (sitting) => {
     const outcome = await restoreSitting(sitting, ports)
-    if (outcome !== null) restored.sittings.push({ name: nameOf(sitting.record), outcome })
+    if (outcome !== null) restored.sittings.push({ name: getSittingName(sitting.record), outcome })
   })
   await each(file.incidents, (incident) => {
     const has = () =>
       readIncidents(ports.sittings).some((own) => own.day === incident.day && own.passed >= incident.passed)
     if (has()) return
     recordIncident(ports.sittings, incident)
-    if (!has()) throw new Error(FULL)
+    if (!has()) throw new Error(STORAGE_FULL_MESSAGE)
     restored.incidents++
   })
   await each(file.answers, ({ lessonId, answers }) => {
@@ -132,7 +132,7 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
     if (answers.every((answer) => own.includes(answer))) return
     // A union could give one question two answers.
     if (!own.every((answer) => answers.includes(answer))) return void restored.keptAnswers.push(lessonId)
-    if (ports.answers?.write(lessonId, answers) === false) throw new Error(FULL)
+    if (ports.answers?.write(lessonId, answers) === false) throw new Error(STORAGE_FULL_MESSAGE)
     restored.answers.push(lessonId)
   })
   await each(file.variants, async ({ lessonId, variant }) => {

@@ -1,11 +1,11 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { editionsOf, inEdition } from '../../contract/course-editions.ts'
+import { listCourseEditions, selectEditionLessons } from '../../contract/course-editions.ts'
 import { summariseChecks } from './check-summary.ts'
 import type { ChecksState } from './checks.ts'
 import type { LessonCard, Verdict } from './contract.ts'
-import { corrects, rescored } from './earlier-scores.ts'
+import { supersedesScore, rescoreProgress } from './earlier-scores.ts'
 import type { LessonProgress, PassedWork, ProgressStorage } from './ports.ts'
-import { secondHalvesOf } from './second-halves.ts'
+import { deriveSplitPasses } from './second-halves.ts'
 
 export interface ProgressState {
   /** False until the stored progress has been read. Until then, show nothing about progress. */
@@ -32,7 +32,8 @@ export function createProgress(
   now: () => number,
   cards: readonly LessonCard[] = [],
 ): ProgressStore {
-  const read = async (): Promise<LessonProgress[]> => (await storage.load()).map((stored) => rescored(stored, cards))
+  const read = async (): Promise<LessonProgress[]> =>
+    (await storage.load()).map((stored) => rescoreProgress(stored, cards))
   return createStore<ProgressState>()((set, get) => {
     const take = (progress: LessonProgress): LessonProgress => {
       const before = get().byLesson[progress.lessonId]
@@ -55,7 +56,7 @@ export function createProgress(
     const keepSecondHalves = async (results: readonly LessonProgress[]): Promise<void> => {
       const lacking = results
         .filter(isComplete)
-        .flatMap((pass) => secondHalvesOf(pass, cards))
+        .flatMap((pass) => deriveSplitPasses(pass, cards))
         .filter(({ lessonId, work }) => {
           const own = get().byLesson[lessonId]
           return !isComplete(own) || (work !== undefined && own!.work === undefined)
@@ -80,7 +81,7 @@ export function createProgress(
       async record(lessonId, verdict, work) {
         const progress = progressOf(lessonId, verdict)
         if (!isComplete(progress)) return keep(progress)
-        const [edition] = editionsOf(cards)
+        const [edition] = listCourseEditions(cards)
         const finished = { ...progress, finished: now(), ...(edition && { edition }) }
         await keep(finished)
         const passed = await work?.().catch(() => undefined)
@@ -88,7 +89,7 @@ export function createProgress(
       },
       tick: (lessonId, step) => keep({ ...NOTHING, lessonId, steps: [step] }),
       async merge(others) {
-        for (const other of others) await keep(rescored(other, cards))
+        for (const other of others) await keep(rescoreProgress(other, cards))
         await keepSecondHalves(others)
       },
     }
@@ -120,7 +121,7 @@ function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly Les
   const ahead =
     lead(isComplete) ||
     (before.pointsMax !== now.pointsMax && lead((result) => canBeConfirmed(result, cards))) ||
-    lead((result) => corrects(result, result === now ? before : now)) ||
+    lead((result) => supersedesScore(result, result === now ? before : now)) ||
     before.points - now.points ||
     lead(({ total }) => total > 0)
   const [best, other] = ahead > 0 ? [before, now] : [now, before]
@@ -164,10 +165,10 @@ export const isPassedBefore = (progress: LessonProgress | undefined, next: strin
  * were added after the learner had passed all the others are not required.
  */
 export function finishedWith(cards: readonly LessonCard[], byLesson: ProgressState['byLesson']): LessonCard[] | null {
-  const editions = editionsOf(cards)
+  const editions = listCourseEditions(cards)
   return (
     editions
-      .map((edition) => inEdition(cards, edition))
+      .map((edition) => selectEditionLessons(cards, edition))
       .find((its, i) => its.every(({ id }) => isPassedBefore(byLesson[id], editions[i - 1]))) ?? null
   )
 }

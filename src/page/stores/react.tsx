@@ -5,7 +5,7 @@ import { countChecks } from './check-summary.ts'
 import type { ChecksState } from './checks.ts'
 import { logKey } from './checks.ts'
 import type { LabEvent, Lesson, Ns } from './contract.ts'
-import { checksIn, textsOf } from './contract.ts'
+import { selectPytestFiles, selectTextFiles } from './contract.ts'
 import type { Timers } from './ports.ts'
 import type { ProgressState } from './progress.ts'
 import { createDisplayedLog, type DisplayedLog, type Frames } from './displayed-log.ts'
@@ -80,7 +80,9 @@ export const useUi = <T,>(select: (state: UiState) => T): T => use(useLessonStor
 export function useCheckCount(): number {
   const stores = useLessonStores()
   const isOwn = isOwnProject(stores)
-  return useWorkspace((workspace) => countChecks(isOwn ? textsOf(checksIn(workspace.files)) : stores.lesson.checks))
+  return useWorkspace((workspace) =>
+    countChecks(isOwn ? selectTextFiles(selectPytestFiles(workspace.files)) : stores.lesson.checks),
+  )
 }
 
 export const useLesson = (): Lesson => useLessonStores().lesson
@@ -144,7 +146,7 @@ function useOtherLog(): readonly LabEvent[] | null {
 }
 
 /** Virtual time at the end of the log that is viewed, for handlers that need it once. */
-export const endOf = (source: LogSource, run: Pick<RunState, 'clock'>, checks: Pick<ChecksState, 'logs'>): Ns =>
+export const getLogEndTime = (source: LogSource, run: Pick<RunState, 'clock'>, checks: Pick<ChecksState, 'logs'>): Ns =>
   source.kind === 'run'
     ? run.clock.now
     : source.kind === 'left'

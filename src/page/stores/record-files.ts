@@ -8,7 +8,7 @@ const folderOf = (lessonId: string): string => lessonId.slice(lessonId.indexOf('
  * Returns a finished part of the course as files: a project for each lesson as it passed, with the results of its
  * checks. `faultline test` can grade each again.
  */
-export async function recordOf(
+export async function buildRecordFiles(
   name: string,
   cards: readonly LessonCard[],
   byLesson: Readonly<Record<string, LessonProgress>>,

@@ -4,7 +4,7 @@ import type { RunState, RunStore } from './run/state.ts'
 import type { UiStore } from './ui.ts'
 
 /** How a replayed run compares with the shared one. */
-export type Arrival =
+export type ReplayStatus =
   | { kind: 'playing' }
   /** The link holds a project without a run. */
   | { kind: 'no-run' }
@@ -31,13 +31,13 @@ export function watchReplay(
   run: RunStore,
   ui: UiStore,
   links: Pick<RunLinks, 'hashLog' | 'sandbox'>,
-  tell: (arrival: Arrival) => void,
+  tell: (arrival: ReplayStatus) => void,
 ): () => void {
   const { moment } = link
   let log: readonly LabEvent[] | null = null
   let told = false
 
-  const arrive = (arrival: Arrival) => {
+  const arrive = (arrival: ReplayStatus) => {
     told = true
     tell(arrival)
   }

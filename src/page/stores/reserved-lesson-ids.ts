@@ -1,7 +1,7 @@
 /** Ids reserved for pages that are not lessons. */
 
 /** A shared run of somebody's folder. The link does not reveal the folder's name. */
-export const FOLDER_LINK = 'folder'
+export const FOLDER_LINK_ID = 'folder'
 
 /** The lab that a host runs. */
-export const HOSTED = 'host'
+export const HOSTED_LESSON_ID = 'host'

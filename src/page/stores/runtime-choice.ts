@@ -10,7 +10,7 @@ export interface Choice {
 }
 
 /** Returns the place that the learner has chosen. Without a choice, the lesson decides; its default is this page. */
-export function chosenPlace({ runtime, hosts }: Choice, lesson: Pick<Lesson, 'runtime'>): RuntimeChoice {
+export function resolveRuntimeChoice({ runtime, hosts }: Choice, lesson: Pick<Lesson, 'runtime'>): RuntimeChoice {
   if (runtime === 'lesson') return lesson.runtime ?? 'local'
   return runtime === 'host' ? ((hosts.at(-1) as RuntimeChoice | undefined) ?? 'local') : runtime
 }

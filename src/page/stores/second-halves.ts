@@ -1,4 +1,4 @@
-import { isOfWhole } from '../../contract/course-editions.ts'
+import { coversUnsplitLesson } from '../../contract/course-editions.ts'
 import type { LessonCard } from './contract.ts'
 import type { LessonProgress } from './ports.ts'
 
@@ -6,12 +6,12 @@ import type { LessonProgress } from './ports.ts'
  * [D24] The passes that come with a pass of a lesson from before it was split. They have its files, but the results of
  * its checks stay with the first half.
  */
-export const secondHalvesOf = (
+export const deriveSplitPasses = (
   { steps: _steps, work, ...pass }: LessonProgress,
   cards: readonly LessonCard[],
 ): LessonProgress[] =>
   cards
-    .filter((card) => card.splitFrom === pass.lessonId && isOfWhole(pass.passed, card))
+    .filter((card) => card.splitFrom === pass.lessonId && coversUnsplitLesson(pass.passed, card))
     .map(({ id, points }) => ({
       ...pass,
       lessonId: id,

@@ -1,25 +1,25 @@
-import { setUpCommandsOf } from '../../contract/set-up.ts'
+import { listSetUpCommands } from '../../contract/set-up.ts'
 import { DEFAULT_EPOCH, type LabEvent, type Lesson, type LinkMoment, type RunLink } from './contract.ts'
-import { editsOf } from './files.ts'
-import { commandsOf } from './run/past-run.ts'
+import { computeFileEdits } from './files.ts'
+import { extractCommands } from './run/past-run.ts'
 import type { RunLinks, StorePorts } from './ports.ts'
-import { momentOf, type Looked, type Recorded } from './shared-moment.ts'
+import { findMomentInView, type ViewSelection, type RunRecording } from './shared-moment.ts'
 
 /** Returns the path of a link that replays this run and shows the moment in view. */
-export async function shareOf(
+export async function buildSharePath(
   lesson: Lesson,
-  run: Recorded,
-  ui: Looked,
+  run: RunRecording,
+  ui: ViewSelection,
   ports: Pick<StorePorts, 'links'>,
 ): Promise<string> {
-  const link = await runLinkOf(lesson, run, ui, ports)
+  const link = await buildRunLink(lesson, run, ui, ports)
   return (await ports.links()).writeLink(link)
 }
 
-export async function runLinkOf(
+export async function buildRunLink(
   lesson: Lesson,
-  run: Recorded,
-  ui: Looked,
+  run: RunRecording,
+  ui: ViewSelection,
   ports: Pick<StorePorts, 'links'>,
 ): Promise<RunLink> {
   const { events, clock, began } = run
@@ -27,16 +27,16 @@ export async function runLinkOf(
   // [U62] A run that has gone on, or has taken another course, is no longer only about its failure.
   const isFailing =
     found && events[found.event.seq] === found.event && (clock.now <= found.until || ui.selectedSeq === found.event.seq)
-  const at = isFailing && ui.cursor === null ? found.event : momentOf(events, ui)
+  const at = isFailing && ui.cursor === null ? found.event : findMomentInView(events, ui)
   if (began === null || at === null || ui.source.kind !== 'run') throw new Error('There is no run to link to yet.')
   // Read the commands first, because the log keeps growing.
-  const commands = commandsOf(events)
-  const before = setUpCommandsOf(began.lab)
+  const commands = extractCommands(events)
+  const before = listSetUpCommands(began.lab)
   const links = await ports.links()
   return {
     lesson: lesson.id,
-    start: links.digestOf(lesson.start),
-    edits: editsOf(lesson.start, began.files),
+    start: links.computeFilesDigest(lesson.start),
+    edits: computeFileEdits(lesson.start, began.files),
     seed: began.seed,
     ...(began.epoch === DEFAULT_EPOCH ? {} : { epoch: began.epoch }),
     sandbox: links.sandbox,

@@ -1,28 +1,28 @@
-import { isWire } from '../../contract/breakpoint.ts'
+import { isConnectionEvent } from '../../contract/breakpoint.ts'
 import { countAt } from '../../views/reducers/binary-search.ts'
 import type { LabEvent } from './contract.ts'
 import type { RunState } from './run/state.ts'
 import type { UiState } from './ui.ts'
 
-export type Looked = Pick<UiState, 'cursor' | 'selectedSeq' | 'source' | 'found'>
-export type Recorded = Pick<RunState, 'events' | 'clock' | 'began'>
+export type ViewSelection = Pick<UiState, 'cursor' | 'selectedSeq' | 'source' | 'found'>
+export type RunRecording = Pick<RunState, 'events' | 'clock' | 'began'>
 
 /**
  * Whether a link to the current view is possible. The world of a check has none, because its commands alone cannot
  * replay it.
  */
-export const canShare = ({ events, began }: Recorded, { source }: Looked): boolean =>
-  source.kind === 'run' && began !== null && momentOf(events, { cursor: null, selectedSeq: null }) !== null
+export const canShare = ({ events, began }: RunRecording, { source }: ViewSelection): boolean =>
+  source.kind === 'run' && began !== null && findMomentInView(events, { cursor: null, selectedSeq: null }) !== null
 
 /** Returns the event in view: the selected one, or the last meaningful one before the cursor. Null if there is none. */
-export function momentOf(
+export function findMomentInView(
   events: readonly LabEvent[],
-  { cursor, selectedSeq }: Omit<Looked, 'source'>,
+  { cursor, selectedSeq }: Omit<ViewSelection, 'source'>,
 ): LabEvent | null {
   const selected = selectedSeq === null ? undefined : events[selectedSeq]
   if (selected !== undefined && comesAgain(selected)) return selected
   let last = selected?.seq ?? (cursor === null ? events.length : countAt(events, cursor)) - 1
-  while (last > 0 && (isWire(events[last]!) || !comesAgain(events[last]!))) last--
+  while (last > 0 && (isConnectionEvent(events[last]!) || !comesAgain(events[last]!))) last--
   return events[last] ?? null
 }
 

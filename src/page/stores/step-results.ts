@@ -23,7 +23,7 @@ export interface Frontier {
  * [U71] Returns the frontier if the first steps pass and the later ones do not. A guard or a check of an earlier
  * milestone that fails is never left for later.
  */
-export function frontierOf(lesson: Lesson, summaries: readonly CheckSummary[]): Frontier | null {
+export function findStepFrontier(lesson: Lesson, summaries: readonly CheckSummary[]): Frontier | null {
   const passedAtFirst = [...(lesson.guards ?? []), ...(lesson.milestone?.inherited ?? [])]
   const steps = codingSteps(lesson).filter(({ checks }) => checks?.some((name) => !passedAtFirst.includes(name)))
   const passes = ({ checks }: CodingStep): boolean => checks!.every((name) => hasNamedPassed(summaries, name))

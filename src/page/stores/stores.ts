@@ -13,7 +13,7 @@ import type {
 } from './contract.ts'
 import type { Certificates } from './certificate/open.ts'
 import type { ReminderStore } from './backup/reminder.ts'
-import type { Restored } from './backup/types.ts'
+import type { RestoreResult } from './backup/types.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import { autosaveWorkspace, loadDraft } from './persist/autosave.ts'
 import type { Draft } from './persist/types.ts'
@@ -23,18 +23,18 @@ import type { PlatformStore } from './learning-platform.ts'
 import type { Projects } from './playground/types.ts'
 import type { AnswerStorage, ComposeWords, FolderPicker, StorePorts } from './ports.ts'
 import { createProgress, type ProgressStore } from './progress.ts'
-import { workOf } from './completed-work.ts'
+import { capturePassedWork } from './completed-work.ts'
 import type { DailyReview } from './review/daily-review.ts'
 import type { SchoolClient } from './school/client.ts'
 import type { SchoolWork } from './school/work.ts'
 import { createSettings, type SettingsStore } from './settings.ts'
 import type { ExamSeat } from './school/exam.ts'
 import type { Incident } from './sitting/incident-history.ts'
-import type { Finished } from './sitting/saved-sitting.ts'
+import type { FinishedSitting } from './sitting/saved-sitting.ts'
 import type { Seat } from './sitting/open.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
 import type { VersionsStore } from './versions/versions.ts'
-import { contentOf, createWorkspace, lossOf } from './workspace.ts'
+import { getInitialContent, createWorkspace, computeLoss } from './workspace.ts'
 
 /** The stores that exist as long as the page. */
 export interface AppStores {
@@ -64,7 +64,7 @@ export interface AppStores {
   answers: AnswerStorage | null
   /** Write and restore a backup of all the learner's work. `warn` is told why a part of it could not be read. */
   saveProgress(warn?: (problem: string) => void): Promise<string>
-  loadProgress(text: string): Promise<Restored>
+  loadProgress(text: string): Promise<RestoreResult>
   /** How safe the work is in this browser, and how much of it has no backup. Loaded when first used. */
   reminder(): Promise<ReminderStore | null>
   /** `link`: loads the variant of the lesson on which the link was made, instead of the learner's own. */
@@ -81,7 +81,7 @@ export interface AppStores {
   /** The same for an exam that the school deals to this class. */
   examSeat(lesson: string, classId: string): Promise<ExamSeat>
   /** The learner's last sitting of a lesson, if it was handed in. The course need not have the lesson any more. */
-  finishedSitting(lessonId: string): Promise<Finished | null>
+  finishedSitting(lessonId: string): Promise<FinishedSitting | null>
   /** The incidents of the day that the learner has handed in, latest first. */
   loadIncidents(): Promise<Incident[]>
   /** Makes and verifies certificates of self-study. Loaded when first used. */
@@ -191,7 +191,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     async seatAt(lesson, isDaily) {
       const { sitting } = lesson
       if (sitting === undefined) return null
-      const seat = (await import('./sitting/open.ts')).seatAt({ ...lesson, sitting }, isDaily, {
+      const seat = (await import('./sitting/open.ts')).createSeat({ ...lesson, sitting }, isDaily, {
         settings,
         progress,
         ports,
@@ -238,16 +238,18 @@ function withReplaced(stores: LessonStores, replaced: Map<string, Draft>): Lesso
   const former = replaced.get(lesson.id)
   replaced.delete(lesson.id)
   if (former !== undefined)
-    workspace.setState({ lost: [lossOf('replacing', contentOf(lesson, former), workspace.getState().files)] })
+    workspace.setState({
+      lost: [computeLoss('replacing', getInitialContent(lesson, former), workspace.getState().files)],
+    })
   return stores
 }
 
 /** A milestone of a project begins with the files of an earlier one. */
 async function carriedOver(lesson: Lesson, draft: Draft | null, course: Course, { drafts, journal }: StorePorts) {
   if (!lesson.milestone?.earlier.length) return { opened: draft }
-  const { beginningsOf, draftToOpen } = await import('./milestones.ts')
+  const { findStartingPoints, draftToOpen } = await import('./milestones.ts')
   const loadLesson = async (id: string) => (course.cards.some((card) => card.id === id) ? course.loadLesson(id) : null)
-  const beginnings = await beginningsOf(lesson, lesson.milestone, { drafts, journal, loadLesson })
+  const beginnings = await findStartingPoints(lesson, lesson.milestone, { drafts, journal, loadLesson })
   return { beginnings, opened: draftToOpen(lesson, draft, beginnings) }
 }
 
@@ -270,7 +272,7 @@ async function openLesson(
   )
   const files = () => workspace.getState().files
   const onVerdict = (verdict: Verdict, checked: ProjectFiles) => {
-    void progress.getState().record(lesson.id, verdict, () => workOf(lesson, checked, verdict, ports))
+    void progress.getState().record(lesson.id, verdict, () => capturePassedWork(lesson, checked, verdict, ports))
     const { school } = ports
     if (school)
       import('./school/report-check-run.ts')
@@ -319,7 +321,7 @@ async function openLesson(
       const [state, view] = [run.getState(), own.ui.getState()]
       // The log keeps growing while the code loads.
       const recorded = { ...state, events: [...state.events] }
-      return (await import('./share-link.ts')).shareOf(lesson, recorded, view, ports)
+      return (await import('./share-link.ts')).buildSharePath(lesson, recorded, view, ports)
     },
     async dispose() {
       own.dispose()

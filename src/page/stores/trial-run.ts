@@ -1,7 +1,7 @@
 import type { CheckRequest, LabEvent, Lesson, SavedFault, SavedRequest } from './contract.ts'
 import type { ChecksPorts } from './checks.ts'
 import type { ProjectFiles } from './files.ts'
-import { labOf, requestOf } from './run/request.ts'
+import { readValidLab, buildRunRequest } from './run/request.ts'
 
 /** What to do to a fresh copy of the lab: inject the faults, then send the requests one after another. */
 export interface Trial {
@@ -30,26 +30,26 @@ def test_trial(lab):
 `
 
 /** The id and seed under which the log can be shown. */
-export interface Tried {
+export interface TrialLog {
   events: readonly LabEvent[]
   id: string
   seed: number
 }
 
 /** Runs a trial on the learner's files in a separate lab. Rejects with a message for the learner. */
-export type TryOut = (trial: Trial) => Promise<Tried>
+export type TrialRunner = (trial: Trial) => Promise<TrialLog>
 
 /**
  * Runs a trial on the learner's present files in a separate lab, while the learner's own run continues. It is
  * implemented as a check that fails, so every runtime supports it. Rejects with a message for the learner.
  */
-export async function tryOut(trial: Trial, lesson: Lesson, files: ProjectFiles, ports: ChecksPorts): Promise<Tried> {
-  const { lab, problems } = await labOf(files, ports)
+export async function tryOut(trial: Trial, lesson: Lesson, files: ProjectFiles, ports: ChecksPorts): Promise<TrialLog> {
+  const { lab, problems } = await readValidLab(files, ports)
   if (lab === null)
     throw new Error(problems.map(({ file, line, message, help }) => `${file}:${line}: ${message} ${help}`).join(' '))
   const seed = lesson.seeds[0] ?? 1
   const request: CheckRequest = {
-    run: requestOf(ports.newId(), files, lab, seed),
+    run: buildRunRequest(ports.newId(), files, lab, seed),
     checks: { 'checks/test_trial.py': CHECK.replace('TRIAL', () => JSON.stringify(planOf(trial))) },
     seeds: [seed],
   }

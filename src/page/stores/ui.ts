@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Layout } from '../../contract/workbench.ts'
 import type { LabEvent, Ns, PanelId, RunLink } from './contract.ts'
-import type { LeftRun } from './run/left-run.ts'
+import type { AbandonedRun } from './run/left-run.ts'
 import type { SourceLine } from '../../contract/process.ts'
 
 /**
@@ -11,7 +11,7 @@ import type { SourceLine } from '../../contract/process.ts'
  */
 export type LogSource =
   | { kind: 'run' }
-  | { kind: 'left'; run: LeftRun }
+  | { kind: 'left'; run: AbandonedRun }
   | { kind: 'check'; id: string; seed: number; title: string }
 
 /** The part of the page that a phone shows in full height. */
@@ -108,7 +108,7 @@ export interface UiState {
   /** Shows the world of a failed check in the panels, at the moment that explains the failure. */
   showCheck(source: Omit<Extract<LogSource, { kind: 'check' }>, 'kind'>, t: Ns, seq?: number, panel?: PanelId): void
   /** Shows a run that the learner left in the panels, at its end. */
-  showLeft(run: LeftRun): void
+  showLeft(run: AbandonedRun): void
   setSending(request: SavedRequest, isQueued: boolean): void
   /** `range`: the characters of the line to select, counted from 0. */
   revealCode(path: string, line: number, range?: readonly [number, number]): void

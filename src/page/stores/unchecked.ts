@@ -1,5 +1,5 @@
 /** The state of the checks before the first run. The first page needs it without the store that runs them. */
-export const UNCHECKED = {
+export const INITIAL_CHECKS_STATE = {
   status: 'idle',
   expected: null,
   planned: [],

@@ -1,6 +1,14 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { FileContent, FileEdits, Lesson } from './contract.ts'
-import { applyEdits, editsOf, isSame, isWithin, pathProblem, placeProblem, type ProjectFiles } from './files.ts'
+import {
+  applyEdits,
+  computeFileEdits,
+  isSameContent,
+  isWithin,
+  pathProblem,
+  placeProblem,
+  type ProjectFiles,
+} from './files.ts'
 import type { Draft } from './persist/types.ts'
 
 /** Whether the learner's edits are saved. */
@@ -15,10 +23,10 @@ export type SaveState =
  * a newer version while this one had edits of its own; the learner chooses a version. `viewing`: the files belong to a
  * shared run, not to the learner.
  */
-export type Hold = 'editing' | 'reading' | 'conflict' | 'viewing'
+export type EditLock = 'editing' | 'reading' | 'conflict' | 'viewing'
 
 /** Learners can go on typing before they choose a version. These edits belong to this tab's version. */
-export const canEdit = (hold: Hold): boolean => hold === 'editing' || hold === 'conflict'
+export const canEdit = (hold: EditLock): boolean => hold === 'editing' || hold === 'conflict'
 
 /** Files that a deletion or reset removed. They are kept as long as the page is open. */
 export interface Loss {
@@ -31,11 +39,11 @@ export interface Loss {
 }
 
 /** Returns what is lost when `files` replace those of a workspace. */
-export const lossOf = (
+export const computeLoss = (
   how: Loss['how'],
   { files: now, open, active }: Pick<WorkspaceState, 'files' | 'open' | 'active'>,
   files: ProjectFiles,
-): Loss => ({ how, before: editsOf(files, now), after: editsOf(now, files), open, active })
+): Loss => ({ how, before: computeFileEdits(files, now), after: computeFileEdits(now, files), open, active })
 
 export interface WorkspaceState {
   /** The lesson's own files, to which a reset returns. */
@@ -50,7 +58,7 @@ export interface WorkspaceState {
   /** The file in front; '' when no tab is open. */
   active: string
   save: SaveState
-  hold: Hold
+  hold: EditLock
   /** Grows with every change of `files`, and is cheap to compare. */
   revision: number
   /** Losses that can be undone, latest last. */
@@ -90,7 +98,7 @@ export function createWorkspace(lesson: Lesson, draft: Draft | null): WorkspaceS
     }
     /** Makes a change that removes the learner's text but can be undone. */
     const lose = (how: Loss['how'], files: ProjectFiles, rest: Partial<WorkspaceState>, lost = get().lost) =>
-      change(files, { ...rest, lost: [...lost, lossOf(how, get(), files)] })
+      change(files, { ...rest, lost: [...lost, computeLoss(how, get(), files)] })
     const without = (path: string): Partial<WorkspaceState> => {
       const { open, active } = get()
       const at = open.indexOf(active)
@@ -101,7 +109,7 @@ export function createWorkspace(lesson: Lesson, draft: Draft | null): WorkspaceS
     return {
       start,
       known: draft?.start ?? start,
-      ...contentOf(lesson, draft),
+      ...getInitialContent(lesson, draft),
       save: { kind: 'saved' },
       hold: 'editing',
       revision: 0,
@@ -142,7 +150,7 @@ export function createWorkspace(lesson: Lesson, draft: Draft | null): WorkspaceS
         else lose('resetting', { ...get().files, [path]: original }, {})
       },
       resetAll() {
-        lose('resetting', start, contentOf(lesson, null))
+        lose('resetting', start, getInitialContent(lesson, null))
       },
       bringBack(loss) {
         const { files, open: tabs, lost } = get()
@@ -154,7 +162,7 @@ export function createWorkspace(lesson: Lesson, draft: Draft | null): WorkspaceS
         const rest = { open, active: loss.active }
         const left = lost.filter((other) => other !== loss)
         const isNewer = paths.some(
-          (path) => files[path] !== undefined && !isSame(files[path], loss.after[path] ?? undefined),
+          (path) => files[path] !== undefined && !isSameContent(files[path], loss.after[path] ?? undefined),
         )
         if (isNewer) lose('replacing', back, rest, left)
         else change(back, { ...rest, lost: left })
@@ -172,14 +180,17 @@ export function createWorkspace(lesson: Lesson, draft: Draft | null): WorkspaceS
       knowStart() {
         if (canEdit(get().hold)) set({ known: start })
       },
-      isChanged: (path) => !isSame(get().files[path], start[path]),
-      isEdited: () => Object.keys(editsOf(start, get().files)).length > 0,
+      isChanged: (path) => !isSameContent(get().files[path], start[path]),
+      isEdited: () => Object.keys(computeFileEdits(start, get().files)).length > 0,
     }
   })
 }
 
 /** Returns the files and tabs of a draft, or those that the lesson opens with if there is none. */
-export function contentOf(lesson: Lesson, draft: Draft | null): Pick<WorkspaceState, 'files' | 'open' | 'active'> {
+export function getInitialContent(
+  lesson: Lesson,
+  draft: Draft | null,
+): Pick<WorkspaceState, 'files' | 'open' | 'active'> {
   const files = draft === null ? lesson.start : applyEdits(lesson.start, draft.edits)
   const wanted = draft === null ? lesson.open : draft.open
   const open = wanted.filter((path) => files[path] !== undefined)

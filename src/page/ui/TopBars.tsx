@@ -3,7 +3,7 @@ import { useRoute } from 'wouter'
 import { reportUpdate, siteUpdate, UPDATED } from '../../lib/site-update.ts'
 import { useAppStores } from '../stores/index.ts'
 import { isInForeignFrame, isWebKit } from '../stores/persist/environment.ts'
-import { shortage } from '../stores/persist/out-of-memory.ts'
+import { memoryShortage } from '../stores/persist/out-of-memory.ts'
 import { Button } from './design/Button.tsx'
 import { Guard } from './design/Guard.tsx'
 import { isPageOutdated } from './common/page-version.ts'
@@ -19,7 +19,7 @@ const BackupReminder = lazy(() => import('./backup/BackupReminder.tsx'))
 export function TopBars() {
   const { platform, schoolWork } = useAppStores()
   const [isEmbedded] = useRoute('/embed/*')
-  const loss = useSyncExternalStore(shortage.subscribe, shortage.getState)
+  const loss = useSyncExternalStore(memoryShortage.subscribe, memoryShortage.getState)
   return (
     <div ref={reserveHeight}>
       <Updated />

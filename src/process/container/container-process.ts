@@ -5,15 +5,15 @@ import type {
   ProcessOutput,
   ProcessSpec,
   StepResult,
-  Weighed,
+  MeasurableCheckpoint,
 } from '../../contract/process.ts'
 import { SIGNALS } from '../../contract/signals.ts'
 import { seedStream } from '../../lib/random.ts'
 import { nsToMs, type Ns } from '../../lib/time.ts'
 import { Disk } from '../../shell/system/disk.ts'
 import type { Event, Launch, Request } from '../../shell/system/messages.ts'
-import type { LeftFiles } from '../filesystem.ts'
-import { isMounted, leftOf, listingOf, type Listing } from './file-sync.ts'
+import type { PersistedFiles } from '../filesystem.ts'
+import { isMounted, toPersistedFiles, buildListing, type Listing } from './file-sync.ts'
 import { Program, type ProgramCheckpoint } from './program.ts'
 import { Session, type SessionState } from './session.ts'
 import { isNetworkOutput, SocketTable, type SocketTableState } from './socket-table.ts'
@@ -70,7 +70,7 @@ export class ContainerProcess implements Process {
     this.#disk = new Disk(files, epoch, readOnly)
     for (const folder of [cwd, ...volumes.filter(({ file }) => !file).map(({ target }) => target)])
       this.#disk.place(folder, this.#disk.folder())
-    for (const [path, entry] of listingOf(left as LeftFiles)) this.#disk.place(path, entry)
+    for (const [path, entry] of buildListing(left as PersistedFiles)) this.#disk.place(path, entry)
   }
 
   async step(now: Ns, inputs: ProcessInput[], clock?: Clock): Promise<StepResult> {
@@ -210,7 +210,7 @@ export class ContainerProcess implements Process {
 
   #launch(session: string, pid: number, { argv, env, cwd, stdin, routes }: Launch): void {
     const id = ++this.#own.started
-    const left = leftOf(this.#disk.entries, this.#spec.volumes)
+    const left = toPersistedFiles(this.#disk.entries, this.#spec.volumes)
     const listing = new Map(left.map(([path]) => [path, this.#disk.entries.get(path)!]))
     const own = { argv, env, cwd, left, stdin, entropy: this.#entropy(`program ${id}`), hasInit: pid !== 1 }
     const inbox: ProcessInput[] = [...Object.values(this.#own.settings), { kind: 'start' }]
@@ -282,7 +282,7 @@ export class ContainerProcess implements Process {
     return this.#programs.every((program) => program.hasCheckpoint())
   }
 
-  checkpoint(earlier?: unknown): (Snapshot & Weighed) | null {
+  checkpoint(earlier?: unknown): (Snapshot & MeasurableCheckpoint) | null {
     if (!this.hasCheckpoint()) return null
     const before = (earlier as Snapshot | null | undefined)?.programs
     const programs = this.#programs.map((program) =>
@@ -332,9 +332,11 @@ export class ContainerProcess implements Process {
     this.restore(saved)
   }
 
-  leave(): LeftFiles {
+  leave(): PersistedFiles {
     this.#flush(true)
-    return leftOf(this.#disk.entries, this.#spec.volumes).filter(([path]) => !isMounted(path, this.#spec.volumes))
+    return toPersistedFiles(this.#disk.entries, this.#spec.volumes).filter(
+      ([path]) => !isMounted(path, this.#spec.volumes),
+    )
   }
 
   kill(): void {
@@ -345,5 +347,5 @@ export class ContainerProcess implements Process {
 
 function* partsOf({ entries, programs }: Snapshot): Iterable<Uint8Array> {
   for (const entry of entries.values()) if (entry.kind === 'file') yield entry.bytes
-  for (const { image, isSaved } of programs) if (!isSaved) yield* (image as Weighed).parts()
+  for (const { image, isSaved } of programs) if (!isSaved) yield* (image as MeasurableCheckpoint).parts()
 }

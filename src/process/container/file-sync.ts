@@ -1,7 +1,7 @@
 import type { Mount, ProcessInput } from '../../contract/process.ts'
 import { sameBytes } from '../../lib/bytes.ts'
 import { isWithin, type Disk, type Entry } from '../../shell/system/disk.ts'
-import { usableMode, type LeftFiles } from '../filesystem.ts'
+import { usableMode, type PersistedFiles } from '../filesystem.ts'
 
 /**
  * Each Python program has its own copy of the container's files. These functions keep it in step with the container's
@@ -14,7 +14,7 @@ export const isMounted = (path: string, mounts: readonly Mount[] = []): boolean 
   mounts.some(({ target }) => isWithin(path, target))
 
 /** The disk as a new program finds it, without the files of volumes. */
-export const leftOf = (entries: Listing, mounts?: readonly Mount[]): LeftFiles =>
+export const toPersistedFiles = (entries: Listing, mounts?: readonly Mount[]): PersistedFiles =>
   [...entries]
     .filter(([path, { kind }]) => path !== '/' && (kind === 'folder' || !isMounted(path, mounts)))
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -25,7 +25,7 @@ export const leftOf = (entries: Listing, mounts?: readonly Mount[]): LeftFiles =
     ])
 
 /** The listing of a program's files. What is as it is in `before` is the same object. */
-export function listingOf(left: LeftFiles, before: Listing = new Map()): Listing {
+export function buildListing(left: PersistedFiles, before: Listing = new Map()): Listing {
   return new Map(
     left.map(([path, bytes, { mode, mtime, target } = { mode: 0o755, mtime: 0 }]): [string, Entry] => {
       const old = before.get(path)
@@ -48,7 +48,7 @@ export function applyChanges(disk: Disk, before: Listing, after: Listing, mounts
 }
 
 /** The inputs that bring a program's files up to date, and its listing after them. */
-export function updatesFor(before: Listing, disk: Disk): { inputs: ProcessInput[]; listing: Listing } {
+export function computeFileUpdates(before: Listing, disk: Disk): { inputs: ProcessInput[]; listing: Listing } {
   const inputs: ProcessInput[] = []
   const listing = new Map(before)
   for (const [path, { kind }] of before) {

@@ -2,8 +2,8 @@ import type { Clock, Mount, Process, ProcessInput, ProcessSpec, StepResult } fro
 import type { Ns } from '../../lib/time.ts'
 import type { Disk } from '../../shell/system/disk.ts'
 import type { Launch } from '../../shell/system/messages.ts'
-import type { LeftFiles } from '../filesystem.ts'
-import { applyChanges, listingOf, updatesFor, type Listing } from './file-sync.ts'
+import type { PersistedFiles } from '../filesystem.ts'
+import { applyChanges, buildListing, computeFileUpdates, type Listing } from './file-sync.ts'
 
 interface ProgramState {
   /** Counts the programs of a container. */
@@ -74,7 +74,7 @@ export class Program {
 
   #files(): Listing {
     if (!this.#process) return this.#waiting?.files ?? this.state.listing
-    return listingOf(this.#process.leave!() as LeftFiles, this.state.listing)
+    return buildListing(this.#process.leave!() as PersistedFiles, this.state.listing)
   }
 
   /** Writes what it has changed to the disk. */
@@ -98,7 +98,7 @@ export class Program {
   /** Sends it what others have changed on the disk, before its other inputs. */
   refresh(disk: Disk): void {
     if (this.state.version === disk.version) return
-    const { inputs, listing } = updatesFor(this.state.listing, disk)
+    const { inputs, listing } = computeFileUpdates(this.state.listing, disk)
     this.#change({ inbox: [...inputs, ...this.state.inbox], listing, version: disk.version })
   }
 

@@ -3,15 +3,15 @@ import type { ProcessInput } from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { PyodideProcess } from '../pyodide-process.ts'
 import { Pipes } from './pipes.ts'
-import { pathOf } from '../open-files.ts'
+import { buildNodePath } from '../open-files.ts'
 import { RecordLocks, type LockAnswer, type LockRequest } from './record-locks.ts'
 import { SharedSockets } from './shared-sockets.ts'
 import type { SystemCalls } from './system-calls.ts'
 
 /** One process of a program. */
-export interface Member {
+export interface ProcessEntry {
   pid: number
-  parent: Member | null
+  parent: ProcessEntry | null
   /** The pid of its group's leader; 0 for the group of the first process. */
   group: number
   /** null until the copy of its parent is made, and after its end. */
@@ -32,11 +32,11 @@ const NO_WAL =
 
 const encoder = new TextEncoder()
 
-export function notify(member: Member, notice: string): void {
+export function notify(member: ProcessEntry, notice: string): void {
   if (member.status === null) member.inputs.push({ kind: 'data', fd: NOTICES, bytes: encoder.encode(notice) })
 }
 
-const newMember = (pid: number, parent: Member | null): Member => ({
+const newMember = (pid: number, parent: ProcessEntry | null): ProcessEntry => ({
   pid,
   parent,
   group: parent?.group ?? 0,
@@ -51,9 +51,9 @@ export class ProcessTable {
   readonly first = newMember(0, null)
   /** In the order of their starts. A process that has ended stays until its parent has waited for it. */
   readonly members = new Set([this.first])
-  readonly pipes = new Pipes<Member>((member) => notify(member, 'wake'))
+  readonly pipes = new Pipes<ProcessEntry>((member) => notify(member, 'wake'))
   readonly sockets = new SharedSockets(this.first)
-  readonly locks = new RecordLocks<Member>()
+  readonly locks = new RecordLocks<ProcessEntry>()
   /** What the program has to be told on its stderr. */
   readonly warnings: string[] = []
   #hasWarned = false
@@ -103,7 +103,7 @@ export class ProcessTable {
     if (!file.name.endsWith('-shm') || !this.locks.isUsedByAnother(this.current, file))
       return this.locks.request(this.current, request)
     // SQLite would wait for ever for the other process's writes to show in its own copy of the memory.
-    if (!this.#hasWarned) this.warnings.push(`${pathOf(file).replace(/-shm$/, '')}: ${NO_WAL}\n`)
+    if (!this.#hasWarned) this.warnings.push(`${buildNodePath(file).replace(/-shm$/, '')}: ${NO_WAL}\n`)
     this.#hasWarned = true
     return 'unavailable'
   }
@@ -114,7 +114,7 @@ export class ProcessTable {
     return member ? this.#groupOf(member) : 0
   }
 
-  #groupOf({ group }: Member): number {
+  #groupOf({ group }: ProcessEntry): number {
     return group || this.first.pid
   }
 }

@@ -1,7 +1,7 @@
 import type { Clock, Process, ProcessInput, ProcessOutput, ProcessSpec, StepResult } from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { PyodideProcess } from '../pyodide-process.ts'
-import { notify, ProcessTable, SIGKILL, systemCalls, type Member } from './process-table.ts'
+import { notify, ProcessTable, SIGKILL, systemCalls, type ProcessEntry } from './process-table.ts'
 import type { SystemCalls } from './system-calls.ts'
 import { isSetting } from '../settings.ts'
 
@@ -63,7 +63,7 @@ export class ProcessTree implements Process {
 
   async #takeTurns(step: Step): Promise<StepResult> {
     const table = this.#table
-    const isDue = ({ inputs, deadline, interpreter }: Member): boolean =>
+    const isDue = ({ inputs, deadline, interpreter }: ProcessEntry): boolean =>
       interpreter !== null && (inputs.length > 0 || (deadline !== null && deadline <= step.now))
     while (table.first.status === null) {
       const members = [...table.members]
@@ -81,12 +81,12 @@ export class ProcessTree implements Process {
     return { outputs, deadline: isOver ? null : Math.min(...deadlines), ticks, ...(wrote ? { wrote } : {}) }
   }
 
-  async #run(member: Member, step: Step): Promise<void> {
+  async #run(member: ProcessEntry, step: Step): Promise<void> {
     this.#table.current = member
     this.#take(member, await member.interpreter!.step(step.now, member.inputs.splice(0), step.clock), step)
   }
 
-  #take(member: Member, { outputs, deadline, ticks = 0, wrote }: StepResult, step: Step): void {
+  #take(member: ProcessEntry, { outputs, deadline, ticks = 0, wrote }: StepResult, step: Step): void {
     const { first, sockets, warnings } = this.#table
     for (const text of warnings.splice(0)) step.outputs.push({ kind: 'stderr', text })
     member.deadline = deadline
@@ -102,7 +102,7 @@ export class ProcessTree implements Process {
   }
 
   /** Copies the parent, and runs the child until it waits for something. Only then does the parent continue. */
-  async #start(child: Member, step: Step): Promise<void> {
+  async #start(child: ProcessEntry, step: Step): Promise<void> {
     const table = this.#table
     const parent = child.parent!
     const interpreter = await this.#copyOf(parent)
@@ -118,7 +118,7 @@ export class ProcessTree implements Process {
   }
 
   /** Returns null if the parent cannot be copied, or ends before there is an interpreter. */
-  async #copyOf(parent: Member): Promise<PyodideProcess | null> {
+  async #copyOf(parent: ProcessEntry): Promise<PyodideProcess | null> {
     for (;;) {
       const interpreter = this.#spare.pop() ?? (await this.#make(this.#calls))
       const outcome = parent.status === null ? interpreter.becomeCopyOf(parent.interpreter!) : null
@@ -128,7 +128,7 @@ export class ProcessTree implements Process {
     }
   }
 
-  #bury(member: Member, step: Step): void {
+  #bury(member: ProcessEntry, step: Step): void {
     const { locks, pipes, sockets } = this.#table
     this.#spare.push(member.interpreter!)
     Object.assign(member, { interpreter: null, deadline: null, inputs: [] })

@@ -10,7 +10,7 @@ import {
 } from '../../contract/inference.ts'
 import { LIMITS } from '../../contract/limits.ts'
 import { toHex } from '../../lib/bytes.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { Malformed } from '../../protocols/protobuf/wire.ts'
 import { readModelFile, type ClassMap, type ModelFile } from './model-file.ts'
 import { startModule, type Native, type RuntimeFiles } from './module.ts'
@@ -112,7 +112,7 @@ class OnnxRuntime implements Inference {
       this.#native = this.#starting = null
       this.#open.clear()
       void this.ready().catch(() => {})
-      throw new ModelError('RUNTIME_EXCEPTION', `The model has ended the runtime: ${messageOf(error)}`)
+      throw new ModelError('RUNTIME_EXCEPTION', `The model has ended the runtime: ${getErrorMessage(error)}`)
     }
   }
 

@@ -1,6 +1,12 @@
 import type { ModelMeta } from '../../contract/inference.ts'
 import { concat } from '../../lib/bytes.ts'
-import { bytesIn, fieldsOf, numbersIn, textOf, writeField } from '../../protocols/protobuf/fields.ts'
+import {
+  fieldToBytes,
+  readProtoFields,
+  readRepeatedInt64,
+  fieldToString,
+  writeField,
+} from '../../protocols/protobuf/fields.ts'
 
 /** What the WebAssembly module does not tell about a model, read from its file (onnx.proto). */
 export interface ModelFile {
@@ -52,17 +58,17 @@ export function readModelFile(bytes: Uint8Array): ModelFile {
   }
   const found: ModelFile = { meta, external: [], isRandom: false, maps: new Map(), bytes }
   const parts: Uint8Array[] = []
-  for (const { number, value, start, end } of fieldsOf(bytes)) {
+  for (const { number, value, start, end } of readProtoFields(bytes)) {
     let part = bytes.subarray(start, end)
-    if (number === MODEL.producer) meta.producer = textOf(value)
-    else if (number === MODEL.domain) meta.domain = textOf(value)
+    if (number === MODEL.producer) meta.producer = fieldToString(value)
+    else if (number === MODEL.domain) meta.domain = fieldToString(value)
     else if (number === MODEL.version) meta.version = Number(BigInt.asIntN(64, value as bigint))
-    else if (number === MODEL.description) meta.description = textOf(value)
+    else if (number === MODEL.description) meta.description = fieldToString(value)
     else if (number === MODEL.custom) {
-      const [key, entry] = pairIn(bytesIn(value))
+      const [key, entry] = pairIn(fieldToBytes(value))
       meta.custom[key] = entry
     } else if (number === MODEL.graph) {
-      const graph = bytesIn(value)
+      const graph = fieldToBytes(value)
       readGraph(graph, found)
       if (found.maps.size > 0) part = writeField(MODEL.graph, withoutMaps(graph, found.maps))
     }
@@ -74,20 +80,20 @@ export function readModelFile(bytes: Uint8Array): ModelFile {
 
 /** A key and its value (StringStringEntryProto). */
 function pairIn(message: Uint8Array): [key: string, value: string] {
-  const texts = new Map([...fieldsOf(message)].map(({ number, value }) => [number, textOf(value)]))
+  const texts = new Map([...readProtoFields(message)].map(({ number, value }) => [number, fieldToString(value)]))
   return [texts.get(1) ?? '', texts.get(2) ?? '']
 }
 
 function readGraph(graph: Uint8Array, found: ModelFile): void {
   const outputs = new Set<string>()
   const zips: { output: string; map: ClassMap }[] = []
-  for (const { number, value } of fieldsOf(graph)) {
-    if (number === GRAPH.name) found.meta.graph = textOf(value)
-    else if (number === GRAPH.description) found.meta.graphDescription = textOf(value)
-    else if (number === GRAPH.initializer) readTensor(bytesIn(value), found)
-    else if (number === GRAPH.output) outputs.add(nameIn(bytesIn(value), VALUE.name))
+  for (const { number, value } of readProtoFields(graph)) {
+    if (number === GRAPH.name) found.meta.graph = fieldToString(value)
+    else if (number === GRAPH.description) found.meta.graphDescription = fieldToString(value)
+    else if (number === GRAPH.initializer) readTensor(fieldToBytes(value), found)
+    else if (number === GRAPH.output) outputs.add(nameIn(fieldToBytes(value), VALUE.name))
     else if (number === GRAPH.node) {
-      const node = bytesIn(value)
+      const node = fieldToBytes(value)
       if (nameIn(node, NODE.type) === 'ZipMap') zips.push({ output: nameIn(node, NODE.output), map: classMap(node) })
       readNode(node, found)
     }
@@ -96,46 +102,50 @@ function readGraph(graph: Uint8Array, found: ModelFile): void {
 }
 
 function readNode(node: Uint8Array, found: ModelFile): void {
-  for (const { number, value } of fieldsOf(node)) {
-    if (number === NODE.type) found.isRandom ||= RANDOM.has(textOf(value))
+  for (const { number, value } of readProtoFields(node)) {
+    if (number === NODE.type) found.isRandom ||= RANDOM.has(fieldToString(value))
     if (number !== NODE.attribute) continue
-    for (const inner of fieldsOf(bytesIn(value))) {
+    for (const inner of readProtoFields(fieldToBytes(value))) {
       if (inner.number === ATTRIBUTE.tensor || inner.number === ATTRIBUTE.tensors)
-        readTensor(bytesIn(inner.value), found)
+        readTensor(fieldToBytes(inner.value), found)
       else if (inner.number === ATTRIBUTE.graph || inner.number === ATTRIBUTE.graphs)
-        readInnerGraph(bytesIn(inner.value), found)
+        readInnerGraph(fieldToBytes(inner.value), found)
     }
   }
 }
 
 /** The graph of a loop or a condition. */
 function readInnerGraph(graph: Uint8Array, found: ModelFile): void {
-  for (const { number, value } of fieldsOf(graph)) {
-    if (number === GRAPH.node) readNode(bytesIn(value), found)
-    else if (number === GRAPH.initializer) readTensor(bytesIn(value), found)
+  for (const { number, value } of readProtoFields(graph)) {
+    if (number === GRAPH.node) readNode(fieldToBytes(value), found)
+    else if (number === GRAPH.initializer) readTensor(fieldToBytes(value), found)
   }
 }
 
 function readTensor(tensor: Uint8Array, found: ModelFile): void {
-  for (const { number, value } of fieldsOf(tensor)) {
+  for (const { number, value } of readProtoFields(tensor)) {
     if (number !== TENSOR.external) continue
-    const [key, location] = pairIn(bytesIn(value))
+    const [key, location] = pairIn(fieldToBytes(value))
     if (key === 'location' && !found.external.includes(location)) found.external.push(location)
   }
 }
 
 const nameIn = (message: Uint8Array, wanted: number): string => {
-  for (const { number, value } of fieldsOf(message)) if (number === wanted) return textOf(value)
+  for (const { number, value } of readProtoFields(message)) if (number === wanted) return fieldToString(value)
   return ''
 }
 
 function classMap(zip: Uint8Array): ClassMap {
-  for (const { number, value } of fieldsOf(zip)) {
+  for (const { number, value } of readProtoFields(zip)) {
     if (number !== NODE.attribute) continue
-    const fields = [...fieldsOf(bytesIn(value))]
-    const strings = fields.filter((field) => field.number === ATTRIBUTE.strings).map((field) => textOf(field.value))
+    const fields = [...readProtoFields(fieldToBytes(value))]
+    const strings = fields
+      .filter((field) => field.number === ATTRIBUTE.strings)
+      .map((field) => fieldToString(field.value))
     if (strings.length > 0) return { type: 'seq(map(string,tensor(float)))', classes: strings }
-    const ints = fields.filter((field) => field.number === ATTRIBUTE.ints).flatMap((field) => numbersIn(field.value))
+    const ints = fields
+      .filter((field) => field.number === ATTRIBUTE.ints)
+      .flatMap((field) => readRepeatedInt64(field.value))
     if (ints.length > 0) return { type: 'seq(map(int64,tensor(float)))', classes: ints }
   }
   return { type: 'seq(map(int64,tensor(float)))', classes: [] }
@@ -147,8 +157,8 @@ function classMap(zip: Uint8Array): ClassMap {
  */
 function withoutMaps(graph: Uint8Array, maps: ReadonlyMap<string, unknown>): Uint8Array {
   return concat(
-    [...fieldsOf(graph)].map(({ number, value, start, end }) => {
-      const message = bytesIn(value)
+    [...readProtoFields(graph)].map(({ number, value, start, end }) => {
+      const message = fieldToBytes(value)
       if (number === GRAPH.node && nameIn(message, NODE.type) === 'ZipMap' && maps.has(nameIn(message, NODE.output))) {
         return writeField(
           GRAPH.node,

@@ -143,11 +143,12 @@ export function readText({ memory }: Native, at: number, end?: number): string {
 }
 
 /** Copies bytes into the module's memory. Throws if there is no space. */
-export function place({ ort, memory }: Native, bytes: Uint8Array): number {
+export function copyBytesToWasm({ ort, memory }: Native, bytes: Uint8Array): number {
   const at = ort._malloc(Math.max(bytes.length, 1))
   if (at === 0) throw new ModelError('RUNTIME_EXCEPTION', 'std::bad_alloc')
   new Uint8Array(memory.buffer).set(bytes, at)
   return at
 }
 
-export const placeText = (native: Native, text: string): number => place(native, encoder.encode(`${text}\0`))
+export const copyTextToWasm = (native: Native, text: string): number =>
+  copyBytesToWasm(native, encoder.encode(`${text}\0`))

@@ -1,7 +1,7 @@
 import type { Tensor, ValueInfo } from '../../contract/inference.ts'
 import type { ModelFile } from './model-file.ts'
-import { lastError, place, placeText, readText, type Native } from './module.ts'
-import { elementType, placeTensor, readTensor, typeName } from './tensors.ts'
+import { lastError, copyBytesToWasm, copyTextToWasm, readText, type Native } from './module.ts'
+import { elementType, copyTensorToWasm, readTensor, typeName } from './tensors.ts'
 
 /** All optimisations, as Python's package has them by default. */
 const ALL = 99
@@ -10,7 +10,7 @@ const FATAL = 4
 /** Creates a session of the module and returns its handle. `external`: the files with the model's weights. */
 export function createSession(native: Native, { bytes }: ModelFile, external: ReadonlyMap<string, Uint8Array>): number {
   const { ort } = native
-  const at = place(native, bytes)
+  const at = copyBytesToWasm(native, bytes)
   const options = ort._OrtCreateSessionOptions(ALL, true, true, 0, false, 0, 0, FATAL, 0, 0)
   try {
     if (options === 0) throw lastError(native)
@@ -86,12 +86,12 @@ export function runSession(
     return at
   }
   const pointers = (list: readonly number[]): number =>
-    keep(place(native, new Uint8Array(new Uint32Array(list).buffer)))
+    keep(copyBytesToWasm(native, new Uint8Array(new Uint32Array(list).buffer)))
   try {
-    const names = pointers(Object.keys(inputs).map((name) => keep(placeText(native, name))))
-    for (const tensor of Object.values(inputs)) tensors.push(placeTensor(native, tensor, allocated))
+    const names = pointers(Object.keys(inputs).map((name) => keep(copyTextToWasm(native, name))))
+    for (const tensor of Object.values(inputs)) tensors.push(copyTensorToWasm(native, tensor, allocated))
     const values = pointers(tensors)
-    const wanted = pointers(outputs.map((name) => keep(placeText(native, name))))
+    const wanted = pointers(outputs.map((name) => keep(copyTextToWasm(native, name))))
     const results = pointers(outputs.map(() => 0))
     const failed = ort._OrtRun(session, names, values, tensors.length, wanted, outputs.length, results, 0) !== 0
     const made = [...new Uint32Array(memory.buffer, results, outputs.length)]

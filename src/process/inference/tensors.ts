@@ -1,5 +1,5 @@
 import { ModelError, type Elements, type ElementType, type Tensor } from '../../contract/inference.ts'
-import { lastError, place, placeText, readText, type Native } from './module.ts'
+import { lastError, copyBytesToWasm, copyTextToWasm, readText, type Native } from './module.ts'
 
 type NumberType = Exclude<ElementType, 'string'>
 type NumberArray = Elements[NumberType]
@@ -42,7 +42,7 @@ export const elementType = (code: number): ElementType | null => types.get(code)
 export const typeName = (element: ElementType): string => `tensor(${names.get(element)!})`
 
 /** Copies a tensor into the module. `allocated` receives what has to be freed after the run. */
-export function placeTensor(native: Native, { type, shape, data }: Tensor, allocated: number[]): number {
+export function copyTensorToWasm(native: Native, { type, shape, data }: Tensor, allocated: number[]): number {
   const count = shape.reduce((product, size) => product * size, 1)
   if (data.length !== count)
     throw new ModelError(
@@ -54,8 +54,11 @@ export function placeTensor(native: Native, { type, shape, data }: Tensor, alloc
     return at
   }
   const bytes =
-    type === 'string' ? bytesOf(new Uint32Array(data.map((text) => keep(placeText(native, text))))) : bytesOf(data)
-  const [at, dims] = [keep(place(native, bytes)), keep(place(native, bytesOf(new Int32Array(shape))))]
+    type === 'string' ? bytesOf(new Uint32Array(data.map((text) => keep(copyTextToWasm(native, text))))) : bytesOf(data)
+  const [at, dims] = [
+    keep(copyBytesToWasm(native, bytes)),
+    keep(copyBytesToWasm(native, bytesOf(new Int32Array(shape)))),
+  ]
   const tensor = native.ort._OrtCreateTensor(codes.get(type)!, at, bytes.length, dims, shape.length, CPU)
   if (tensor === 0) throw lastError(native)
   return tensor

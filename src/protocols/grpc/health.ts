@@ -1,8 +1,8 @@
 import { concat } from '../../lib/bytes.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
-import { headerOf } from '../http/header.ts'
+import { getHeader } from '../http/header.ts'
 import {
-  contentOf,
+  stripPadding,
   DATA,
   dataFrames,
   END_STREAM,
@@ -18,8 +18,8 @@ import {
 } from '../http2/frames.ts'
 import { decodeHeaders, headerTable, type Headers } from '../http2/hpack.ts'
 import { Writer } from '../protobuf/wire.ts'
-import { messagesIn, withPrefix } from './messages.ts'
-import { grpcStatusOf } from './status.ts'
+import { splitGrpcMessages, withPrefix } from './messages.ts'
+import { readGrpcStatus } from './status.ts'
 import type { HealthResponse } from '../../contract/cluster.ts'
 
 /** One health check on a connection of its own. Source: https://github.com/grpc/grpc/blob/master/doc/health-checking.md */
@@ -55,11 +55,11 @@ export function healthResponse(received: Uint8Array): HealthResponse | null {
   if (!frames.some((frame) => endsStream(frame) || frame.type === RST_STREAM)) return null
   const table = headerTable()
   const headers = frames.flatMap(({ type, payload }) => (type === HEADERS ? (decodeHeaders(table, payload) ?? []) : []))
-  const [message] = messagesIn(concat(frames.filter(({ type }) => type === DATA).map(contentOf)))
+  const [message] = splitGrpcMessages(concat(frames.filter(({ type }) => type === DATA).map(stripPadding)))
   const state = message?.bytes[0] === STATE ? (message.bytes[1] ?? 0) : 0
   return {
-    code: grpcStatusOf({ headers }) ?? 'INTERNAL',
-    message: percentDecode(headerOf({ headers }, 'grpc-message') ?? ''),
+    code: readGrpcStatus({ headers }) ?? 'INTERNAL',
+    message: percentDecode(getHeader({ headers }, 'grpc-message') ?? ''),
     state: STATES[state] ?? String(state),
   }
 }

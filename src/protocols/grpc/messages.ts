@@ -1,5 +1,5 @@
 import { concat, toHex } from '../../lib/bytes.ts'
-import { uint32, uint32In } from '../http2/frames.ts'
+import { uint32, readUint32 } from '../http2/frames.ts'
 import { Malformed, Reader } from '../protobuf/wire.ts'
 
 /** A message of a call. `bytes` is shorter than `size` if only the start of the stream was kept. */
@@ -10,15 +10,15 @@ export interface GrpcMessage {
 }
 
 const PREFIX = 5
-const DEEPEST = 8
+const MAX_DEPTH = 8
 
 export const withPrefix = (message: Uint8Array): Uint8Array =>
   concat([Uint8Array.of(0), uint32(message.length), message])
 
-export function messagesIn(stream: Uint8Array): GrpcMessage[] {
+export function splitGrpcMessages(stream: Uint8Array): GrpcMessage[] {
   const messages: GrpcMessage[] = []
   for (let at = 0; at + PREFIX <= stream.length;) {
-    const size = uint32In(stream, at + 1)
+    const size = readUint32(stream, at + 1)
     messages.push({ isCompressed: stream[at] !== 0, size, bytes: stream.subarray(at + PREFIX, at + PREFIX + size) })
     at += PREFIX + size
   }
@@ -29,7 +29,8 @@ export function messagesIn(stream: Uint8Array): GrpcMessage[] {
  * Shows each message on a line, much as `protoc --decode_raw` does. Fields have numbers, because their names are not on
  * the wire.
  */
-export const describeMessages = (stream: Uint8Array): string => messagesIn(stream).map(describeMessage).join('\n')
+export const describeMessages = (stream: Uint8Array): string =>
+  splitGrpcMessages(stream).map(describeMessage).join('\n')
 
 function describeMessage({ isCompressed, size, bytes }: GrpcMessage): string {
   if (isCompressed) return `(${size} bytes, compressed)`
@@ -62,7 +63,7 @@ function describeValue(value: bigint | Uint8Array, wire: number, depth: number):
   if (wire === 5) return String(Number(view.getFloat32(0, true).toPrecision(7)))
   const text = textIn(value)
   if (text !== null) return JSON.stringify(text)
-  return (depth < DEEPEST ? fieldsIn(value, depth + 1) : null) ?? `0x${toHex(value)}`
+  return (depth < MAX_DEPTH ? fieldsIn(value, depth + 1) : null) ?? `0x${toHex(value)}`
 }
 
 const utf8 = new TextDecoder()

@@ -1,4 +1,4 @@
-import { headerOf } from '../http/header.ts'
+import { getHeader } from '../http/header.ts'
 import type { Headers } from '../http2/hpack.ts'
 
 /**
@@ -28,12 +28,12 @@ const CODES = [
 export type StatusName = (typeof CODES)[number][0]
 
 const statusIn = (headers: Headers): (typeof CODES)[number] | undefined => {
-  const code = headerOf({ headers }, 'grpc-status')
+  const code = getHeader({ headers }, 'grpc-status')
   return code === undefined ? undefined : (CODES[Number(code)] ?? CODES[2])
 }
 
 /** The name of a response's gRPC status; undefined if the response is not gRPC's. */
-export const grpcStatusOf = ({ headers }: { headers: Headers }): StatusName | undefined => statusIn(headers)?.[0]
+export const readGrpcStatus = ({ headers }: { headers: Headers }): StatusName | undefined => statusIn(headers)?.[0]
 
 /** The HTTP status that means the same as the gRPC status of these trailers. */
 export const equivalentStatus = (trailers: Headers): number | undefined => statusIn(trailers)?.[1]
@@ -72,4 +72,4 @@ export function statusTrailers(name: StatusName, message = ''): Headers {
 
 /** Whether a request is a gRPC call. gRPC-Web and the lab's own servers, which use HTTP/1.1, ask for no trailers. */
 export const isGrpcCall = (request: { headers: Headers }): boolean =>
-  /^application\/grpc($|[+;])/.test(headerOf(request, 'content-type') ?? '') && headerOf(request, 'te') === 'trailers'
+  /^application\/grpc($|[+;])/.test(getHeader(request, 'content-type') ?? '') && getHeader(request, 'te') === 'trailers'

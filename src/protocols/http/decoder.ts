@@ -1,6 +1,6 @@
-import { joined } from '../../lib/bytes.ts'
+import { concatOrReuse } from '../../lib/bytes.ts'
 import type { Ns } from '../../lib/time.ts'
-import { headerOf } from './header.ts'
+import { getHeader } from './header.ts'
 
 /**
  * An incremental HTTP/1.1 decoder whose whole state is plain data (docs/contributing/DECISIONS.md explains why
@@ -43,12 +43,12 @@ export interface Head {
 type Boundary = 'head' | 'end' | 'off' | null
 
 /** Bytes of a body kept for the log. */
-export const BODY_KEPT = 16 * 1024
+export const MAX_LOGGED_BODY_BYTES = 16 * 1024
 const HEAD_MAX = 64 * 1024
 const CR = 13
 const LF = 10
 
-export function httpDecoder(role: 'request' | 'response', keep = BODY_KEPT): HttpDecoder {
+export function httpDecoder(role: 'request' | 'response', keep = MAX_LOGGED_BODY_BYTES): HttpDecoder {
   return {
     role,
     phase: 'head',
@@ -125,7 +125,7 @@ export function finish(d: HttpDecoder): Boundary {
 /** The kept part of the body as UTF-8 text, up to `most` bytes, cut between two characters. */
 export function bodyText(d: HttpDecoder, most = Infinity): { text: string; size: number } {
   if (d.kept === 0) return { text: '', size: d.size }
-  const bytes = joined(d.body).subarray(0, most)
+  const bytes = concatOrReuse(d.body).subarray(0, most)
   return { text: decodeText(d.size > bytes.length ? wholeCharacters(bytes) : bytes), size: d.size }
 }
 
@@ -137,7 +137,7 @@ function wholeCharacters(bytes: Uint8Array): Uint8Array {
   return lead + needs > bytes.length ? bytes.subarray(0, lead) : bytes
 }
 
-export const bodyBytes = (d: HttpDecoder): Uint8Array => joined(d.body)
+export const bodyBytes = (d: HttpDecoder): Uint8Array => concatOrReuse(d.body)
 
 /** Returns the pieces of the body that are kept, and forgets them, so that a caller can stream a body. */
 export function takeBody(d: HttpDecoder): Uint8Array[] {
@@ -168,7 +168,7 @@ function turnOff(d: HttpDecoder, bytes: Uint8Array): Boundary {
 function readHead(d: HttpDecoder, bytes: Uint8Array, method: string): Boundary | 'more' | 'interim' {
   const before = d.partial?.length ?? 0
   const fresh = bytes.subarray(d.offset)
-  let text = d.partial === null ? fresh : joined([d.partial, fresh])
+  let text = d.partial === null ? fresh : concatOrReuse([d.partial, fresh])
   // A server ignores empty lines before a request line (RFC 9112, 2.2).
   let skipped = 0
   while (d.role === 'request' && (text[skipped] === CR || text[skipped] === LF)) skipped++
@@ -246,8 +246,8 @@ function parseHead(role: 'request' | 'response', text: string): Head | null {
 function frameBody(d: HttpDecoder, head: Head, method: string): boolean {
   const response = d.role === 'response'
   const bodiless = response && (head.status < 200 || head.status === 204 || head.status === 304 || method === 'HEAD')
-  const coding = headerOf(head, 'transfer-encoding')
-  const length = headerOf(head, 'content-length')
+  const coding = getHeader(head, 'transfer-encoding')
+  const length = getHeader(head, 'content-length')
   if (bodiless) d.phase = 'end'
   else if (coding !== undefined) d.phase = /(^|,)\s*chunked\s*$/i.test(coding) ? 'chunk-size' : 'until-close'
   else if (length !== undefined) {
@@ -271,7 +271,7 @@ function readLine(d: HttpDecoder, bytes: Uint8Array): string | null {
   if (d.offset >= bytes.length) return null
   const eol = bytes.indexOf(LF, d.offset)
   const part = bytes.subarray(d.offset, eol < 0 ? bytes.length : eol)
-  const line = d.partial === null ? part : joined([d.partial, part])
+  const line = d.partial === null ? part : concatOrReuse([d.partial, part])
   if (eol < 0) {
     d.partial = line.slice()
     d.offset = bytes.length

@@ -1,4 +1,4 @@
-import { concat, joined } from '../../lib/bytes.ts'
+import { concat, concatOrReuse } from '../../lib/bytes.ts'
 import { encodeHeaders, type Headers } from './hpack.ts'
 
 /** The frames of HTTP/2 (RFC 9113). */
@@ -38,7 +38,8 @@ export const frameReader = (skips = 0): FrameReader => ({ skips, partial: [], mi
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
 
 /** Returns 0 if the bytes are too short. */
-export const uint32In = (bytes: Uint8Array, at = 0): number => (bytes.length < at + 4 ? 0 : viewOf(bytes).getUint32(at))
+export const readUint32 = (bytes: Uint8Array, at = 0): number =>
+  bytes.length < at + 4 ? 0 : viewOf(bytes).getUint32(at)
 export const uint32 = (value: number): Uint8Array => Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value)
 
 /** Returns the frames that these bytes complete. */
@@ -48,14 +49,14 @@ export function readFrames(reader: FrameReader, bytes: Uint8Array): Frame[] {
   reader.partial.push(bytes.subarray(skipped))
   reader.missing -= bytes.length - skipped
   if (reader.missing > 0) return []
-  const all = joined(reader.partial)
+  const all = concatOrReuse(reader.partial)
   const frames: Frame[] = []
   let at = 0
   for (;;) {
-    const end = at + HEAD + (uint32In(all, at) >>> 8)
+    const end = at + HEAD + (readUint32(all, at) >>> 8)
     reader.missing = end - all.length
     if (reader.missing > 0) break
-    const stream = uint32In(all, at + 5) & LAST_STREAM
+    const stream = readUint32(all, at + 5) & LAST_STREAM
     const frame = assemble(reader, {
       type: all[at + 3]!,
       flags: all[at + 4]!,
@@ -71,16 +72,20 @@ export function readFrames(reader: FrameReader, bytes: Uint8Array): Frame[] {
 
 function assemble(reader: FrameReader, frame: Frame): Frame | null {
   if (frame.type === HEADERS)
-    reader.block = [{ ...frame, payload: contentOf(frame).subarray(frame.flags & HAS_PRIORITY ? 5 : 0) }]
+    reader.block = [{ ...frame, payload: stripPadding(frame).subarray(frame.flags & HAS_PRIORITY ? 5 : 0) }]
   else if (frame.type === CONTINUATION && reader.block.length > 0) reader.block.push(frame)
   else return frame
   if (!(frame.flags & END_HEADERS)) return null
   const parts = reader.block.splice(0)
-  return { ...parts[0]!, flags: parts[0]!.flags & END_STREAM, payload: joined(parts.map(({ payload }) => payload)) }
+  return {
+    ...parts[0]!,
+    flags: parts[0]!.flags & END_STREAM,
+    payload: concatOrReuse(parts.map(({ payload }) => payload)),
+  }
 }
 
 /** The payload of a DATA frame without its padding. */
-export const contentOf = ({ flags, payload }: Frame): Uint8Array =>
+export const stripPadding = ({ flags, payload }: Frame): Uint8Array =>
   flags & PADDED ? payload.subarray(1, Math.max(1, payload.length - (payload[0] ?? 0))) : payload
 
 export const endsStream = ({ type, flags }: Frame): boolean =>
@@ -120,7 +125,12 @@ export const dataFrames = (stream: number, data: Uint8Array): Frame[] =>
   piecesOf(data).map((payload) => ({ type: DATA, flags: 0, stream, payload }))
 
 /** Lets the peer send so many more bytes on the connection. */
-export const credit = (bytes: number): Frame => ({ type: WINDOW_UPDATE, flags: 0, stream: 0, payload: uint32(bytes) })
+export const windowUpdateFrame = (bytes: number): Frame => ({
+  type: WINDOW_UPDATE,
+  flags: 0,
+  stream: 0,
+  payload: uint32(bytes),
+})
 
 const INITIAL_WINDOW_SIZE = 4
 const WIDE_WINDOW = 2 ** 30
@@ -128,5 +138,5 @@ const WIDE_WINDOW = 2 ** 30
 /** The first frames of an end that reads everything at once, and so never holds up a stream. */
 export const GREETING: readonly Frame[] = [
   { type: SETTINGS, flags: 0, stream: 0, payload: Uint8Array.of(0, INITIAL_WINDOW_SIZE, ...uint32(WIDE_WINDOW)) },
-  credit(WIDE_WINDOW),
+  windowUpdateFrame(WIDE_WINDOW),
 ]

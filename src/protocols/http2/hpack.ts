@@ -14,9 +14,9 @@ export interface HeaderTable {
 export const headerTable = (): HeaderTable => ({ entries: [], size: 0, capacity: 4096 })
 
 const ENTRY_OVERHEAD = 32
-const LARGEST_CAPACITY = 65_536
+const MAX_TABLE_BYTES = 65_536
 /** A block may name a large entry many times. */
-const LARGEST_LIST = 1024 * 1024
+const MAX_HEADER_LIST_BYTES = 1024 * 1024
 
 /** Appendix A. */
 const STATIC_TABLE: Headers = `
@@ -90,7 +90,7 @@ class BlockReader {
       if (header === null) continue
       headers.push(header)
       size += sizeOf(header)
-      if (size > LARGEST_LIST) throw new Undecodable()
+      if (size > MAX_HEADER_LIST_BYTES) throw new Undecodable()
     }
     return headers
   }
@@ -101,7 +101,7 @@ class BlockReader {
     if (first & 128) return this.#entry(this.#integer(127))
     if (first < 32) return this.#literal(15)
     const header = first & 64 ? this.#literal(63) : null
-    if (header === null) table.capacity = Math.min(this.#integer(31), LARGEST_CAPACITY)
+    if (header === null) table.capacity = Math.min(this.#integer(31), MAX_TABLE_BYTES)
     else {
       table.entries.unshift([...header])
       table.size += sizeOf(header)

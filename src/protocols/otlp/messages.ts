@@ -91,7 +91,7 @@ export interface MessageField {
 const read = new Map<string, readonly MessageField[]>()
 
 /** The fields of a message; undefined if the type is none. */
-export function fieldsOf(message: string): readonly MessageField[] | undefined {
+export function getMessageFields(message: string): readonly MessageField[] | undefined {
   const known = read.get(message)
   if (known || !Object.hasOwn(MESSAGES, message)) return known
   const fields = MESSAGES[message]!.split(', ').map((text): MessageField => {

@@ -1,8 +1,8 @@
-import { decimal } from '../promql/literals.ts'
+import { formatDecimal } from '../promql/literals.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import {
-  attributeOf,
-  textOf,
+  findAttribute,
+  formatAnyValue,
   type HistogramPoint,
   type Item,
   type KeyValue,
@@ -41,7 +41,7 @@ export interface Series {
  * Source: https://opentelemetry.io/docs/specs/otel/compatibility/prometheus_and_openmetrics/, and Prometheus' own
  * translator (github.com/prometheus/otlptranslator).
  */
-export function seriesOf(items: readonly Item<'metrics'>[], translation: Translation): Series[] {
+export function toPrometheusSeries(items: readonly Item<'metrics'>[], translation: Translation): Series[] {
   const series = items.flatMap((item) => seriesOfMetric(item, translation))
   for (const [resource, own] of groupBy(items, (item) => item.resource)) {
     const times = own.flatMap(
@@ -108,7 +108,7 @@ function valuesOf(kind: Data['kind'], point: Point): Value[] {
     return [
       ...(point as SummaryPoint).quantileValues.map(({ quantile, value }): Value => [
         '',
-        { quantile: decimal(quantile) },
+        { quantile: formatDecimal(quantile) },
         value,
       ]),
       ...totals,
@@ -117,7 +117,7 @@ function valuesOf(kind: Data['kind'], point: Point): Value[] {
   let below = 0
   const buckets = explicitBounds.map((bound, i): Value => [
     '_bucket',
-    { le: decimal(bound) },
+    { le: formatDecimal(bound) },
     (below += Number(bucketCounts[i] ?? 0n)),
   ])
   return [...buckets, ['_bucket', { le: '+Inf' }, Number(count)], ...totals]
@@ -128,8 +128,8 @@ const milli = (nano: bigint): number => Number(nano / 1_000_000n)
 /** `job` and `instance`, by which Prometheus tells its targets apart. */
 function identity({ attributes }: Resource): Record<string, string> {
   const text = (key: string): string => {
-    const value = attributeOf(attributes, key)
-    return value ? textOf(value) : ''
+    const value = findAttribute(attributes, key)
+    return value ? formatAnyValue(value) : ''
   }
   const [name, namespace, instance] = [text('service.name'), text('service.namespace'), text('service.instance.id')]
   return {
@@ -162,7 +162,7 @@ function labelsOf(attributes: readonly KeyValue[]): Record<string, string> {
   const labels: Record<string, string> = {}
   for (const { key, value } of attributes.toSorted((a, b) => (a.key < b.key ? -1 : 1))) {
     const name = labelName(key)
-    labels[name] = Object.hasOwn(labels, name) ? `${labels[name]};${textOf(value)}` : textOf(value)
+    labels[name] = Object.hasOwn(labels, name) ? `${labels[name]};${formatAnyValue(value)}` : formatAnyValue(value)
   }
   return labels
 }
@@ -232,7 +232,7 @@ function metricName(
 }
 
 /** The text that Prometheus scrapes. Source: https://prometheus.io/docs/instrumenting/exposition_formats/ */
-export function expositionOf(series: readonly Series[], withTimes: boolean): string {
+export function formatExposition(series: readonly Series[], withTimes: boolean): string {
   const families = [...groupBy(series, ({ family }) => family)].sort(([a], [b]) => (a < b ? -1 : 1))
   const quoted = (text: string): string =>
     `"${text.replace(/[\\"\n]/g, (sign) => (sign === '\n' ? '\\n' : `\\${sign}`))}"`
@@ -242,7 +242,7 @@ export function expositionOf(series: readonly Series[], withTimes: boolean): str
         const named = Object.entries(labels)
           .filter(([, text]) => text !== '')
           .map(([name, text]) => `${name}=${quoted(text)}`)
-        return `${__name__}${named.length === 0 ? '' : `{${named.join(',')}}`} ${decimal(value)}${withTimes ? ` ${time}` : ''}\n`
+        return `${__name__}${named.length === 0 ? '' : `{${named.join(',')}}`} ${formatDecimal(value)}${withTimes ? ` ${time}` : ''}\n`
       })
       return `# HELP ${family} ${own[0]!.help.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')}\n# TYPE ${family} ${own[0]!.type}\n${lines.join('')}`
     })

@@ -139,8 +139,8 @@ const SCALARS: Readonly<Record<string, Scalar<unknown>>> = {
 }
 
 /** Of a field's type; an enumeration is an `int`. */
-export const scalarOf = (type: string): Scalar<unknown> => SCALARS[type] ?? int
+export const getScalarCodec = (type: string): Scalar<unknown> => SCALARS[type] ?? int
 
 /** For JSON.stringify: what it has no words for. */
-export const jsonValue = (_key: string, value: unknown): unknown =>
+export const jsonReplacer = (_key: string, value: unknown): unknown =>
   typeof value === 'bigint' ? String(value) : value instanceof Uint8Array ? toBase64(value) : value

@@ -138,7 +138,7 @@ function parsed(body: Uint8Array): unknown {
 }
 
 /** The message for an export: one part for each resource, and in it one for each scope. */
-export function exportOf(signal: Signal, items: readonly Item[]): Message {
+export function buildExportMessage(signal: Signal, items: readonly Item[]): Message {
   const [resources, scopes, records] = LEVELS[signal]
   return {
     [resources]: [...groupBy(items, ({ resource }) => resource)].map(([resource, ofResource]) => ({
@@ -154,20 +154,20 @@ export function exportOf(signal: Signal, items: readonly Item[]): Message {
 }
 
 export const writeExport = (signal: Signal, items: readonly Item[]): Uint8Array =>
-  encode(signal, exportOf(signal, items))
+  encode(signal, buildExportMessage(signal, items))
 
 /** How many spans, data points or log records these are: what OTLP counts. */
-export const countOf = (items: readonly Item[]): number =>
-  items.reduce((sum, { record }) => sum + ('unit' in record ? pointsOf(record).length : 1), 0)
+export const countRecords = (items: readonly Item[]): number =>
+  items.reduce((sum, { record }) => sum + ('unit' in record ? getDataPoints(record).length : 1), 0)
 
-export const pointsOf = ({ gauge, sum, histogram, exponentialHistogram, summary }: Metric): readonly Point[] =>
+export const getDataPoints = ({ gauge, sum, histogram, exponentialHistogram, summary }: Metric): readonly Point[] =>
   (gauge ?? sum ?? histogram ?? exponentialHistogram ?? summary)?.dataPoints ?? []
 
-export const attributeOf = (attributes: readonly KeyValue[], key: string): AnyValue | undefined =>
+export const findAttribute = (attributes: readonly KeyValue[], key: string): AnyValue | undefined =>
   attributes.find((one) => one.key === key)?.value
 
 /** A value as text: lists and maps as JSON. */
-export function textOf(value: AnyValue): string {
+export function formatAnyValue(value: AnyValue): string {
   const plain = plainOf(value)
   return plain === null ? '' : typeof plain === 'object' ? JSON.stringify(plain) : String(plain)
 }

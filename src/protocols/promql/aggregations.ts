@@ -4,7 +4,7 @@ import type { Invocation, Value } from './functions/function.ts'
 import { isName } from './functions/labelling.ts'
 import { remarkOnQuantile } from './functions/quantile-remark.ts'
 import type { Labels } from './labels.ts'
-import { decimal } from './literals.ts'
+import { formatDecimal } from './literals.ts'
 import type { Sample } from './series.ts'
 import { mean, quantile, sum, variance } from './statistics.ts'
 
@@ -91,7 +91,7 @@ function countValues(
 ): Sample[] {
   if (!isName(label)) throw new PromqlError(`invalid label name ${source}`, place)
   const labelled = vector.map(({ labels, value }) => ({
-    labels: (without ? labels.without(names) : labels.only(names)).with([[label, decimal(value)]]),
+    labels: (without ? labels.without(names) : labels.only(names)).with([[label, formatDecimal(value)]]),
     value,
   }))
   return groupsOf(labelled, [], true).map(({ labels, samples }) => ({ labels, value: samples.length }))

@@ -1,4 +1,4 @@
-import { inWords, SERVER_LIMITS } from '../../contract/limits.ts'
+import { formatThousands, SERVER_LIMITS } from '../../contract/limits.ts'
 import { PromqlError } from './errors.ts'
 
 /** A query that is too large. The message is that of Prometheus; `help` names the lab's limit and the way out. */
@@ -24,7 +24,7 @@ export class Budget {
 
   hold(samples: number): void {
     this.held += samples
-    if (this.held > this.#mostHeld) throw new QueryLimitError(`hold ${inWords(this.#mostHeld)} samples at once`)
+    if (this.held > this.#mostHeld) throw new QueryLimitError(`hold ${formatThousands(this.#mostHeld)} samples at once`)
   }
 
   spend(samples: number): void {
@@ -35,6 +35,6 @@ export class Budget {
   /** Refuses work that is certain to come, before it is done. */
   expect(samples: number): void {
     if (this.#work + samples > SERVER_LIMITS.queryWork)
-      throw new QueryLimitError(`read and calculate ${inWords(SERVER_LIMITS.queryWork)} samples in a lab`)
+      throw new QueryLimitError(`read and calculate ${formatThousands(SERVER_LIMITS.queryWork)} samples in a lab`)
   }
 }

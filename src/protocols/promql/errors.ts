@@ -1,5 +1,5 @@
 /** A position in the text of an expression. */
-export interface Place {
+export interface SourceRange {
   from: number
   to: number
 }
@@ -7,8 +7,8 @@ export interface Place {
 /** An error in an expression, or in the data to which it applies. */
 export class PromqlError extends Error {
   override readonly name = 'PromqlError'
-  readonly place: Place | null
-  constructor(message: string, place: Place | null = null) {
+  readonly place: SourceRange | null
+  constructor(message: string, place: SourceRange | null = null) {
     super(message)
     this.place = place
   }
@@ -18,11 +18,11 @@ export class PromqlError extends Error {
 export interface Remark {
   level: 'info' | 'warning'
   text: string
-  place: Place
+  place: SourceRange
 }
 
 /** Formats a remark like Prometheus, with the line and column. */
-export function remarkText({ level, text, place }: Remark, expression: string): string {
+export function formatRemark({ level, text, place }: Remark, expression: string): string {
   const before = expression.slice(0, place.from).split('\n')
   return `PromQL ${level}: ${text} (${before.length}:${before.at(-1)!.length + 1})`
 }

@@ -1,11 +1,11 @@
 import { aggregate } from './aggregations.ts'
 import { Budget } from './budget.ts'
-import { PromqlError, type Place, type Remark } from './errors.ts'
+import { PromqlError, type SourceRange, type Remark } from './errors.ts'
 import type { Expression, Selector, Subquery } from './expression.ts'
 import type { Query, Value } from './functions/function.ts'
 import { FUNCTIONS } from './functions/table.ts'
 import { Labels } from './labels.ts'
-import { operate } from './operations.ts'
+import { applyOperation } from './operations.ts'
 import { parse, type ParseOptions } from './parse.ts'
 import {
   countUntil,
@@ -59,7 +59,7 @@ export function evaluateRange(
 
 const limitsOf = ({ lookback = 300_000, subqueryStep = 60_000 }: Options) => ({ lookback, subqueryStep })
 
-const MOST_REMARKS = 100
+const MAX_REMARKS = 100
 /** Making a set of labels takes about as long as one sample does for every few of its characters. */
 const CHARACTERS_PER_SAMPLE = 4
 
@@ -155,7 +155,7 @@ class Evaluation {
             )
       }
       case 'operation': {
-        const result = operate(expression, this.at(expression.left, time), this.at(expression.right, time))
+        const result = applyOperation(expression, this.at(expression.left, time), this.at(expression.right, time))
         return typeof result === 'number' ? result : distinct(result, expression.place)
       }
       case 'aggregation': {
@@ -179,9 +179,9 @@ class Evaluation {
     }
   }
 
-  readonly #remark = (level: Remark['level'], text: string, place: Place): void => {
+  readonly #remark = (level: Remark['level'], text: string, place: SourceRange): void => {
     if (
-      this.remarks.length < MOST_REMARKS &&
+      this.remarks.length < MAX_REMARKS &&
       !this.remarks.some((before) => before.text === text && before.place === place)
     )
       this.remarks.push({ level, text, place })
@@ -242,7 +242,7 @@ function workOn(expression: Expression, value: Value): number {
   return (value as Sample[]).reduce((sum, { labels }) => sum + labels.key.length / CHARACTERS_PER_SAMPLE, 1)
 }
 
-function distinct(vector: readonly Sample[], place: Place): readonly Sample[] {
+function distinct(vector: readonly Sample[], place: SourceRange): readonly Sample[] {
   if (new Set(vector.map(({ labels }) => labels.key)).size < vector.length)
     throw new PromqlError('vector cannot contain metrics with the same labelset', place)
   return vector

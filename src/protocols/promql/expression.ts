@@ -1,4 +1,4 @@
-import type { Place } from './errors.ts'
+import type { SourceRange } from './errors.ts'
 import type { Matcher } from './matchers.ts'
 
 /** The result of an expression: one number, a text, one value for each series, or a range of points for each series. */
@@ -13,26 +13,26 @@ interface Shifted {
 interface NumberLiteral {
   type: 'number'
   kind: 'scalar'
-  place: Place
+  place: SourceRange
   value: number
 }
 interface TextLiteral {
   type: 'text'
   kind: 'string'
-  place: Place
+  place: SourceRange
   value: string
 }
 export interface Selector extends Shifted {
   type: 'selector'
   kind: 'vector'
-  place: Place
+  place: SourceRange
   matchers: readonly Matcher[]
 }
 /** `range` in ms. */
 interface RangeSelector {
   type: 'range'
   kind: 'matrix'
-  place: Place
+  place: SourceRange
   selector: Selector
   range: number
 }
@@ -40,7 +40,7 @@ interface RangeSelector {
 export interface Subquery extends Shifted {
   type: 'subquery'
   kind: 'matrix'
-  place: Place
+  place: SourceRange
   of: Expression
   range: number
   step: number | null
@@ -48,13 +48,13 @@ export interface Subquery extends Shifted {
 interface Negation {
   type: 'negation'
   kind: 'scalar' | 'vector'
-  place: Place
+  place: SourceRange
   of: Expression
 }
 export interface Call {
   type: 'call'
   kind: Kind
-  place: Place
+  place: SourceRange
   name: string
   of: readonly Expression[]
 }
@@ -65,7 +65,7 @@ export interface Call {
 export interface Aggregation {
   type: 'aggregation'
   kind: 'vector'
-  place: Place
+  place: SourceRange
   name: string
   parameter: Expression | null
   of: Expression
@@ -75,7 +75,7 @@ export interface Aggregation {
 export interface Operation {
   type: 'operation'
   kind: 'scalar' | 'vector'
-  place: Place
+  place: SourceRange
   operator: Operator
   left: Expression
   right: Expression

@@ -11,7 +11,7 @@ const UNITS: Record<string, number> = {
 }
 
 /** Parses a duration such as `1h30m` to ms; null if the text is not one. */
-export function durationIn(text: string): number | null {
+export function parsePromDuration(text: string): number | null {
   if (!/^(?:\d+(?:ms|[smhdwy]))+$/.test(text)) return null
   return [...text.matchAll(/(\d+)(ms|[smhdwy])/g)].reduce(
     (sum, [, count, unit]) => sum + Number(count) * UNITS[unit!]!,
@@ -20,13 +20,13 @@ export function durationIn(text: string): number | null {
 }
 
 /** Parses `12.5e3`, `0x1F`, `1_000`, `-Inf`, or a duration, which becomes seconds. */
-export function numberIn(text: string): number {
+export function parseNumberLiteral(text: string): number {
   const [, sign, rest = ''] = /^([+-]?)\s*(.*)$/s.exec(text)!
   const size = /^inf$/i.test(rest)
     ? Infinity
     : /^nan$/i.test(rest)
       ? NaN
-      : (inSeconds(durationIn(rest)) ?? Number(rest.replaceAll('_', '')))
+      : (inSeconds(parsePromDuration(rest)) ?? Number(rest.replaceAll('_', '')))
   return sign === '-' ? -size : size
 }
 
@@ -35,7 +35,7 @@ const inSeconds = (ms: number | null): number | null => (ms === null ? null : ms
 const ESCAPES: Record<string, string> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' }
 
 /** Parses a quoted text with Go's escapes. Invalid UTF-8 becomes U+FFFD. */
-export function textIn(quoted: string): string {
+export function parseStringLiteral(quoted: string): string {
   const inside = quoted.slice(1, -1)
   if (quoted.startsWith('`')) return inside
   const bytes: number[] = []
@@ -58,7 +58,7 @@ function unknown(escape: string): never {
 }
 
 /** Formats a number like `count_values`: all digits, no exponent. */
-export function decimal(value: number): string {
+export function formatDecimal(value: number): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf'
   const [, sign, whole = '', part = '', exponent] = /^(-?)(\d+)(?:\.(\d+))?(?:e([+-]\d+))?$/.exec(String(value))!
   if (exponent === undefined) return Object.is(value, -0) ? '-0' : String(value)

@@ -1,5 +1,5 @@
 import type { Labels } from './labels.ts'
-import { patternOf } from './patterns.ts'
+import { compileLabelPattern } from './patterns.ts'
 
 export type MatchOperator = '=' | '!=' | '=~' | '!~'
 
@@ -13,7 +13,7 @@ export interface Matcher {
 
 /** Throws a PromqlError if the regular expression is invalid. */
 export function matcher(name: string, operator: MatchOperator, value: string): Matcher {
-  const pattern = operator.endsWith('~') ? patternOf(value) : null
+  const pattern = operator.endsWith('~') ? compileLabelPattern(value) : null
   const isMet = pattern ? pattern.matches : (text: string) => text === value
   return { name, operator, value, matches: operator.startsWith('!') ? (text) => !isMet(text) : isMet }
 }

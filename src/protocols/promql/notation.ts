@@ -1,26 +1,26 @@
 import { PromqlError } from './errors.ts'
 import { Labels } from './labels.ts'
-import { numberIn } from './literals.ts'
+import { parseNumberLiteral } from './literals.ts'
 import { parse } from './parse.ts'
 
 /**
  * A value in the notation: a number, none at this step, the end of the series, or a native histogram, which the lab
  * does not support.
  */
-export type Noted = number | 'none' | 'stale' | 'histogram'
+export type NotationValue = number | 'none' | 'stale' | 'histogram'
 
 /**
  * Parses a series with one value for each step, such as `http_requests{job="api"} 0+10x5 _ stale`. Source:
  * https://prometheus.io/docs/prometheus/latest/configuration/unit_testing_rules/#series
  */
-export function notedSeries(line: string): { labels: Labels; values: Noted[] } {
+export function parseSeriesNotation(line: string): { labels: Labels; values: NotationValue[] } {
   const written =
     /^\s*(?:[A-Za-z_:][\w:]*)?\s*(?:\{(?!\{)(?:[^"'`}]|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`[^`]*`)*\})?/.exec(line)![0]
-  return { labels: notedLabels(written), values: notedValues(line.slice(written.length)) }
+  return { labels: parseLabelNotation(written), values: parseValueNotation(line.slice(written.length)) }
 }
 
 /** Parses labels. `{}` means none, although it is not a valid selector. */
-export function notedLabels(text: string): Labels {
+export function parseLabelNotation(text: string): Labels {
   if (/^\s*\{\s*\}\s*$/.test(text)) return Labels.NONE
   const selector = parse(text)
   if (selector.type !== 'selector' || selector.matchers.some(({ operator }) => operator !== '='))
@@ -35,8 +35,8 @@ const STEPS = new RegExp(
   'i',
 )
 
-export function notedValues(text: string): Noted[] {
-  return (text.match(/\{\{.*?\}\}(?:[+-]\{\{.*?\}\})?(?:x\d+)?|\S+/g) ?? []).flatMap((token): Noted[] => {
+export function parseValueNotation(text: string): NotationValue[] {
+  return (text.match(/\{\{.*?\}\}(?:[+-]\{\{.*?\}\})?(?:x\d+)?|\S+/g) ?? []).flatMap((token): NotationValue[] => {
     if (token === 'stale') return ['stale']
     if (token.startsWith('{{'))
       return Array.from({ length: Number(/x(\d+)$/.exec(token)?.[1] ?? 0) + 1 }, () => 'histogram')
@@ -45,8 +45,8 @@ export function notedValues(text: string): Noted[] {
     const { none, first = '', growth = '0', times } = found
     // `_x3` means three missing values. `1x3` means a value and three repetitions.
     if (none) return Array.from({ length: Number(times ?? 1) }, () => 'none')
-    const values = [numberIn(first)]
-    while (values.length <= Number(times ?? 0)) values.push(values.at(-1)! + numberIn(growth))
+    const values = [parseNumberLiteral(first)]
+    while (values.length <= Number(times ?? 0)) values.push(values.at(-1)! + parseNumberLiteral(growth))
     return values
   })
 }

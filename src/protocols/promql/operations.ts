@@ -38,7 +38,7 @@ function compute({ operator, bool }: Operation, left: number, right: number): nu
 /** Only a filtering comparison leaves the values unchanged, and so keeps the metric's name. */
 const keepsName = ({ operator, bool }: Operation): boolean => operator in COMPARISONS && !bool
 
-export function operate(operation: Operation, left: Value, right: Value): number | Sample[] {
+export function applyOperation(operation: Operation, left: Value, right: Value): number | Sample[] {
   if (typeof left === 'number' && typeof right === 'number') return compute(operation, left, right)!
   if (typeof left === 'number')
     return withNumber(operation, right as Sample[], (value) =>

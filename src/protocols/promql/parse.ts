@@ -1,7 +1,7 @@
 import { parser } from '@prometheus-io/lezer-promql'
 import type { SyntaxNode, Tree } from '@lezer/common'
-import { inWords, SERVER_LIMITS } from '../../contract/limits.ts'
-import { PromqlError, type Place } from './errors.ts'
+import { formatThousands, SERVER_LIMITS } from '../../contract/limits.ts'
+import { PromqlError, type SourceRange } from './errors.ts'
 import type {
   Aggregation,
   Call,
@@ -15,7 +15,7 @@ import type {
 } from './expression.ts'
 import { FUNCTIONS } from './functions/table.ts'
 import { NAME } from './labels.ts'
-import { durationIn, numberIn, textIn } from './literals.ts'
+import { parsePromDuration, parseNumberLiteral, parseStringLiteral } from './literals.ts'
 import { matcher, type Matcher, type MatchOperator } from './matchers.ts'
 
 /** `experimental`: allows functions that a server supports only with --enable-feature=promql-experimental-functions. */
@@ -27,15 +27,15 @@ export interface ParseOptions {
 export function parse(text: string, options: ParseOptions = {}): Expression {
   const key = `${options.experimental === true} ${text}`
   const expression = known.get(key) ?? new Reader(text, options).whole()
-  if (known.size < MOST_KNOWN) known.set(key, expression)
+  if (known.size < MAX_CACHED_EXPRESSIONS) known.set(key, expression)
   return expression
 }
 
 /** Rules and dashboards evaluate the same few expressions again and again. */
 const known = new Map<string, Expression>()
-const MOST_KNOWN = 1000
+const MAX_CACHED_EXPRESSIONS = 1000
 
-const TOO_DEEP = `the expression is nested too deeply: a lab reads ${inWords(SERVER_LIMITS.queryLevels)} levels`
+const TOO_DEEP = `the expression is nested too deeply: a lab reads ${formatThousands(SERVER_LIMITS.queryLevels)} levels`
 
 const WITH_PARAMETER: Record<string, Kind> = {
   topk: 'scalar',
@@ -74,7 +74,7 @@ class Reader {
       (token) => (/^\d/.test(token) ? token.replace('.', ' ') : token),
     )
     const tree = parser.parse(text)
-    let broken: Place | null = null
+    let broken: SourceRange | null = null
     let levels = 0
     tree.iterate({
       enter: ({ type, from, to }) => {
@@ -109,7 +109,7 @@ class Reader {
   }
 
   /** The parser reports only where it stopped. */
-  #refuse({ from, to }: Place): never {
+  #refuse({ from, to }: SourceRange): never {
     const called = /([A-Za-z_]\w*)\s*$/.exec(this.#text.slice(0, from))?.[1]
     if (this.#text.trim() === '') throw new PromqlError('no expression found in input', { from, to })
     if (called && this.#text[from] === '(')
@@ -137,9 +137,9 @@ class Reader {
     const place = { from: node.from, to: node.to }
     switch (node.name) {
       case 'NumberDurationLiteral':
-        return { type: 'number', kind: 'scalar', place, value: numberIn(this.#of(node)) }
+        return { type: 'number', kind: 'scalar', place, value: parseNumberLiteral(this.#of(node)) }
       case 'StringLiteral':
-        return { type: 'text', kind: 'string', place, value: textIn(this.#of(node)) }
+        return { type: 'text', kind: 'string', place, value: parseStringLiteral(this.#of(node)) }
       case 'ParenExpr':
         return this.#inside(node)
       case 'VectorSelector':
@@ -201,7 +201,7 @@ class Reader {
   /** Calculations with durations need a server flag that is off by default. */
   #duration(node: SyntaxNode): number {
     const [, sign, text = ''] = /^([+-]?)\s*(.*)$/s.exec(this.#of(node))!
-    const ms = durationIn(text) ?? Number(text) * 1000
+    const ms = parsePromDuration(text) ?? Number(text) * 1000
     if (!Number.isFinite(ms)) fail(`${text} is not a duration such as 5m`, node)
     if (ms === 0 && node.name === 'DurationExpr') fail('duration must be greater than 0', node)
     return sign === '-' ? -ms : ms
@@ -210,7 +210,7 @@ class Reader {
   #moment(node: SyntaxNode): number | 'start' | 'end' {
     const literal = node.getChildren('NumberDurationLiteral').at(-1)
     if (!literal) return node.getChild('AtModifierPreprocessors')!.getChild('AtStart') ? 'start' : 'end'
-    const ms = Math.round(numberIn(this.#of(literal)) * 1000)
+    const ms = Math.round(parseNumberLiteral(this.#of(literal)) * 1000)
     return Number.isFinite(ms) ? ms : fail(`timestamp out of bounds for @ modifier: ${this.#of(literal)}`, literal)
   }
 
@@ -227,7 +227,7 @@ class Reader {
     const name = node.getChild('Identifier')
     if (name) matchers.push(matcher(NAME, '=', this.#of(name)))
     for (let one = node.getChild('LabelMatchers')?.firstChild; one; one = one.nextSibling) {
-      if (one.name === 'QuotedLabelName') matchers.push(matcher(NAME, '=', textIn(this.#of(one))))
+      if (one.name === 'QuotedLabelName') matchers.push(matcher(NAME, '=', parseStringLiteral(this.#of(one))))
       else matchers.push(this.#matcher(one))
     }
     if (name && matchers.slice(1).some((one) => one.name === NAME && one.operator === '='))
@@ -240,14 +240,14 @@ class Reader {
   #matcher(node: SyntaxNode): Matcher {
     const [name, operator, value] = [node.firstChild!, node.getChild('MatchOp')!, node.lastChild!]
     try {
-      return matcher(this.#name(name), this.#of(operator) as MatchOperator, textIn(this.#of(value)))
+      return matcher(this.#name(name), this.#of(operator) as MatchOperator, parseStringLiteral(this.#of(value)))
     } catch (error) {
       return error instanceof PromqlError ? fail(error.message, value) : fail(String(error), value)
     }
   }
 
   #name(node: SyntaxNode): string {
-    return node.name === 'LabelName' ? this.#of(node) : textIn(this.#of(node))
+    return node.name === 'LabelName' ? this.#of(node) : parseStringLiteral(this.#of(node))
   }
 
   #names(node: SyntaxNode | null): string[] {
@@ -376,6 +376,6 @@ const COMPARISONS = new Set<string>(['==', '!=', '>', '<', '>=', '<='])
 const SETS = new Set<string>(['and', 'or', 'unless'])
 const OPERATORS = new Set<string>(['+', '-', '*', '/', '%', '^', 'atan2', ...COMPARISONS, ...SETS])
 
-function fail(message: string, { from, to }: Place): never {
+function fail(message: string, { from, to }: SourceRange): never {
   throw new PromqlError(message, { from, to })
 }

@@ -10,7 +10,7 @@ export interface ProtoField {
 }
 
 /** Reads the fields of a message in their order. Throws Malformed. */
-export function* fieldsOf(message: Uint8Array): Generator<ProtoField> {
+export function* readProtoFields(message: Uint8Array): Generator<ProtoField> {
   const reader = new Reader(message)
   while (!reader.isAtEnd) {
     const start = reader.at
@@ -22,14 +22,14 @@ export function* fieldsOf(message: Uint8Array): Generator<ProtoField> {
 
 const decoder = new TextDecoder()
 
-export const textOf = (value: ProtoField['value']): string =>
+export const fieldToString = (value: ProtoField['value']): string =>
   typeof value === 'bigint' ? String(value) : decoder.decode(value)
 
-export const bytesIn = (value: ProtoField['value']): Uint8Array =>
+export const fieldToBytes = (value: ProtoField['value']): Uint8Array =>
   typeof value === 'bigint' ? new Uint8Array() : value
 
 /** Reads a repeated int64, whose numbers come one to a field or packed into a single field. */
-export function numbersIn(value: ProtoField['value']): bigint[] {
+export function readRepeatedInt64(value: ProtoField['value']): bigint[] {
   if (typeof value === 'bigint') return [BigInt.asIntN(64, value)]
   const numbers: bigint[] = []
   const packed = new Reader(value)

@@ -1,5 +1,5 @@
 import type { AlertState } from '../../contract/alerts.ts'
-import { inWords, SERVER_LIMITS } from '../../contract/limits.ts'
+import { formatThousands, SERVER_LIMITS } from '../../contract/limits.ts'
 import { evaluateAt, type Options } from '../promql/evaluate.ts'
 import { Labels } from '../promql/labels.ts'
 import type { Sample } from '../promql/series.ts'
@@ -24,7 +24,7 @@ export interface RuleContext {
 /** A rule that fails. What it found does not count. */
 export class RuleError extends Error {}
 
-export const TOO_MANY_SERIES = `A lab's Prometheus keeps ${inWords(SERVER_LIMITS.series)} series. Remove labels that have many values, such as IDs.`
+export const TOO_MANY_SERIES = `A lab's Prometheus keeps ${formatThousands(SERVER_LIMITS.series)} series. Remove labels that have many values, such as IDs.`
 
 /** The value of a rule's expression. Throws a PromqlError or a RuleError. */
 export function query(

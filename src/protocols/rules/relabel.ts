@@ -1,6 +1,6 @@
 import type { RelabelRule } from '../../contract/rules.ts'
 import { Labels } from '../promql/labels.ts'
-import { patternOf } from '../promql/patterns.ts'
+import { compileLabelPattern } from '../promql/patterns.ts'
 
 /**
  * Takes labels through the steps of a relabelling; null: what has them is dropped. Source: Prometheus' model/relabel
@@ -13,7 +13,7 @@ export function relabel(labels: Labels, rules: readonly RelabelRule[]): Labels |
 
 function step(labels: Labels, { action, source, separator, regex, replacement, target }: RelabelRule): Labels | null {
   const value = source.map((name) => labels.get(name)).join(separator)
-  const pattern = patternOf(regex)
+  const pattern = compileLabelPattern(regex)
   switch (action) {
     case 'keep':
       return pattern.matches(value) ? labels : null

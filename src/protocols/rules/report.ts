@@ -23,7 +23,7 @@ const UNITS: readonly [unit: string, ms: number, isWhole: boolean][] = [
 ]
 
 /** As Prometheus writes a duration: 1h30m. Years and weeks only where nothing is left. */
-export function durationText(ms: number): string {
+export function formatPromDuration(ms: number): string {
   let left = ms
   const parts = UNITS.map(([unit, size, isWhole]) => {
     if (left < size || (isWhole && left % size !== 0)) return ''
@@ -45,7 +45,7 @@ function alertsText(alerts: readonly ShownAlert[]): string {
   return `[\n${alerts.map(({ labels, annotations }, i) => `${i}:${indented(`\nLabels:${labels}\nAnnotations:${annotations}`, '  ')}`).join(',\n')}\n]`
 }
 
-export function wrongAlerts(
+export function formatAlertMismatch(
   test: string,
   alert: string,
   at: number,
@@ -53,7 +53,7 @@ export function wrongAlerts(
   got: readonly ShownAlert[],
 ): string {
   const shown = (alerts: readonly ShownAlert[]): string => indented(alertsText(alerts), ' '.repeat(12))
-  return `${test === '' ? '' : `    name: ${test},\n`}    alertname: ${alert}, time: ${durationText(at)}, \n        exp:${shown(expected)}, \n        got:${shown(got)}`
+  return `${test === '' ? '' : `    name: ${test},\n`}    alertname: ${alert}, time: ${formatPromDuration(at)}, \n        exp:${shown(expected)}, \n        got:${shown(got)}`
 }
 
 const samplesText = (samples: readonly ShownSample[]): string =>
@@ -64,10 +64,10 @@ const samplesText = (samples: readonly ShownSample[]): string =>
     )
     .join(', ') || 'nil'
 
-export const wrongSamples = (
+export const formatSampleMismatch = (
   expr: string,
   at: number,
   expected: readonly ShownSample[],
   got: readonly ShownSample[],
 ): string =>
-  `    expr: ${JSON.stringify(expr)}, time: ${durationText(at)},\n        exp: ${samplesText(expected)}\n        got: ${samplesText(got)}`
+  `    expr: ${JSON.stringify(expr)}, time: ${formatPromDuration(at)},\n        exp: ${samplesText(expected)}\n        got: ${samplesText(got)}`

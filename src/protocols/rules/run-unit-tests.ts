@@ -1,13 +1,19 @@
 import type { RuleGroup } from '../../contract/rules.ts'
-import { isAlerting, nameOf } from '../../contract/rules.ts'
+import { isAlerting, getRuleName } from '../../contract/rules.ts'
 import { PromqlError } from '../promql/errors.ts'
 import { Labels } from '../promql/labels.ts'
-import { notedLabels, notedSeries } from '../promql/notation.ts'
+import { parseLabelNotation, parseSeriesNotation } from '../promql/notation.ts'
 import { Store } from '../promql/store.ts'
 import { query, RuleError, type RuleContext } from './context.ts'
 import { evaluateGroup } from './evaluate.ts'
-import { durationText, wrongAlerts, wrongSamples, type ShownAlert, type ShownSample } from './report.ts'
-import { activeIn, newGroupState, type GroupState } from './state.ts'
+import {
+  formatPromDuration,
+  formatAlertMismatch,
+  formatSampleMismatch,
+  type ShownAlert,
+  type ShownSample,
+} from './report.ts'
+import { listActiveAlerts, newGroupState, type GroupState } from './state.ts'
 import type { AlertTest, ExpressionTest, UnitTest, UnitTestFile } from './unit-test.ts'
 
 /** How one test went: `failures` in promtool's words, none where it has passed. */
@@ -74,7 +80,7 @@ class Run {
   /** Loads the values of the test's series up to a time, as they would have been scraped by then. */
   #loader(): (until: number) => void {
     const { series, interval, start } = this.#test
-    const waiting = series.map((one) => ({ ...notedSeries(`${one.series} ${one.values}`), next: 0 }))
+    const waiting = series.map((one) => ({ ...parseSeriesNotation(`${one.series} ${one.values}`), next: 0 }))
     return (until) => {
       for (const one of waiting) {
         for (; one.next < one.values.length && start + one.next * interval <= until; one.next++) {
@@ -92,7 +98,9 @@ class Run {
     return this.#groups.flatMap(({ group, state }) => {
       evaluateGroup(group, state, time, this.#context)
       return state.rules.flatMap(({ error }, i) =>
-        error === '' ? [] : [`    rule: ${nameOf(group.rules[i]!)}, time: ${durationText(time)}, err: ${error}`],
+        error === ''
+          ? []
+          : [`    rule: ${getRuleName(group.rules[i]!)}, time: ${formatPromDuration(time)}, err: ${error}`],
       )
     })
   }
@@ -109,7 +117,7 @@ class Run {
         state.rules.flatMap((rule, i) => {
           const own = group.rules[i]!
           if (!isAlerting(own) || own.alert !== alert) return []
-          return activeIn(rule)
+          return listActiveAlerts(rule)
             .filter((one) => one.state === 'firing')
             .map(({ labels, annotations }) => ({
               labels: Labels.of(Object.entries(labels)),
@@ -119,22 +127,22 @@ class Run {
       ),
     )
     const isSame = wanted.length === got.length && wanted.every((one, i) => keyOf(one) === keyOf(got[i]!))
-    return isSame ? [] : [wrongAlerts(this.#test.name, alert, at, wanted, got)]
+    return isSame ? [] : [formatAlertMismatch(this.#test.name, alert, at, wanted, got)]
   }
 
   #checkExpression({ at, expr, expected }: ExpressionTest): string[] {
     try {
       const got = byLabels(query(expr, this.#test.start + at, this.#context))
       const wanted = byLabels(
-        expected.map(({ labels, value }) => ({ labels: notedLabels(labels === '' ? '{}' : labels), value })),
+        expected.map(({ labels, value }) => ({ labels: parseLabelNotation(labels === '' ? '{}' : labels), value })),
       )
       const isSame =
         wanted.length === got.length &&
         wanted.every(({ labels, value }, i) => labels.key === got[i]!.labels.key && this.#isEqual(value, got[i]!.value))
-      return isSame ? [] : [wrongSamples(expr, at, wanted, got)]
+      return isSame ? [] : [formatSampleMismatch(expr, at, wanted, got)]
     } catch (error) {
       if (error instanceof PromqlError || error instanceof RuleError)
-        return [`    expr: ${JSON.stringify(expr)}, time: ${durationText(at)}, err: ${error.message}`]
+        return [`    expr: ${JSON.stringify(expr)}, time: ${formatPromDuration(at)}, err: ${error.message}`]
       throw error
     }
   }

@@ -45,12 +45,12 @@ export const newGroupState = (rules: readonly unknown[], isRestored = false): Gr
 export const newRuleState = (): RuleState => ({ alerts: new Map(), written: [], evaluatedAt: null, error: '' })
 
 /** `unknown` before the first evaluation; else the worst of its alerts. */
-export function stateOf({ alerts, evaluatedAt }: RuleState): AlertState | 'unknown' {
+export function summarizeRuleState({ alerts, evaluatedAt }: RuleState): AlertState | 'unknown' {
   if (evaluatedAt === null) return 'unknown'
   const states = new Set([...alerts.values()].map(({ state }) => state))
   return states.has('firing') ? 'firing' : states.has('pending') ? 'pending' : 'inactive'
 }
 
 /** Those that are pending or firing. */
-export const activeIn = ({ alerts }: RuleState): ActiveAlert[] =>
+export const listActiveAlerts = ({ alerts }: RuleState): ActiveAlert[] =>
   [...alerts.values()].filter(({ resolvedAt }) => resolvedAt === null)

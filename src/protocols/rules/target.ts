@@ -13,7 +13,7 @@ export function readHostAndPort(address: string, port: number): { host: string; 
  * Makes the target of a job at an address, with the labels that relabelling leaves it. Returns null where relabelling
  * drops it, and the address where that is none.
  */
-export function targetAt(
+export function buildScrapeTarget(
   address: string,
   own: Record<string, string>,
   job: ScrapeJob,

@@ -3,7 +3,7 @@ import type { Question, Reply, StatementReader } from './reader.ts'
 /** What clients send when they connect. Some of it carries a password. */
 const SETUP = new Set(['HELLO', 'AUTH', 'CLIENT', 'SELECT'])
 /** The most bytes of a key, or of an error. */
-const LONGEST = 200
+const MAX_TEXT_BYTES = 200
 const [CR, LF, STAR, DOLLAR, MINUS] = [13, 10, 42, 36, 45]
 
 const decoder = new TextDecoder()
@@ -48,4 +48,4 @@ function reply(bytes: Uint8Array): Reply {
 }
 
 const shortText = (bytes: Uint8Array): string =>
-  decoder.decode(bytes.subarray(0, LONGEST)) + (bytes.length > LONGEST ? '\u2026' : '')
+  decoder.decode(bytes.subarray(0, MAX_TEXT_BYTES)) + (bytes.length > MAX_TEXT_BYTES ? '\u2026' : '')

@@ -10,7 +10,7 @@ interface Place {
 }
 
 /** GitHub shows ten error annotations for a step. The job summary has every failure. */
-const MOST = 10
+const MAX_ANNOTATIONS = 10
 
 const data = (text: string): string => text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A')
 const property = (text: string): string => data(text).replaceAll(':', '%3A').replaceAll(',', '%2C')
@@ -27,7 +27,7 @@ export function annotations({ blocker, rows }: Feedback, repository: string, les
   const failures = rows
     .filter(({ passed }) => !passed)
     .map(({ id, name, text }) => annotation(name, text || 'This check failed.', placeOfCheck(id, repository, lesson)))
-  return [...first, ...failures].slice(0, MOST)
+  return [...first, ...failures].slice(0, MAX_ANNOTATIONS)
 }
 
 /** `file` is a path in the lesson's project. The repository may have it deeper down, or higher up. */

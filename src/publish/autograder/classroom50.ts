@@ -3,7 +3,7 @@ import type { Feedback } from './feedback.ts'
 type Environment = Record<string, string | undefined>
 
 /** Classroom 50 takes only whole numbers. Returns the factor for checks that are worth these points. */
-export const scaleFor = (points: number[]): number =>
+export const computePointScale = (points: number[]): number =>
   [1, 10].find((scale) => points.every((one) => Math.abs(one * scale - Math.round(one * scale)) < 1e-6)) ?? 100
 
 /**

@@ -5,7 +5,7 @@ import { readCourse } from '../../course/lesson/course.ts'
 import { loadLesson } from '../../course/lesson/load.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { LessonLocation } from '../../node/find-lessons.ts'
-import { gradedLessons } from '../../grading/course.ts'
+import { loadGradedLessons } from '../../grading/course.ts'
 import { NOTHING_WITHHELD, readWithheld } from '../../grading/grading-yaml.ts'
 import { courseCopy } from './course-copy.ts'
 import { inFolder } from './folders.ts'
@@ -25,7 +25,7 @@ export interface Contents {
 }
 
 /** Collects what an autograder has to know about a lesson. */
-export async function contentsOf(
+export async function collectAutograderContents(
   { folder, chosenBy }: LessonLocation,
   platform: Platform,
   withheldDir?: string,
@@ -40,7 +40,7 @@ export async function contentsOf(
     )
   }
   const course = chosenBy ?? path.resolve(folder, '..', '..')
-  const lessons = await gradedLessons(course, folder)
+  const lessons = await loadGradedLessons(course, folder)
   // The folder may hold checks for the course's other lessons as well.
   const withheld =
     withheldDir === undefined

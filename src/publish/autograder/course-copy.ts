@@ -2,19 +2,19 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { stringify } from 'yaml'
 import { EARLIER_EDITIONS, earlierEditionsText } from '../../contract/earlier-editions.ts'
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import { hasProgram } from '../../contract/lab.ts'
 import type { Lesson, LoadedLesson } from '../../contract/lesson.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { BUILT_IN } from '../../course/lesson/built-in.ts'
 import { readCourse } from '../../course/lesson/course.ts'
-import { readFront } from '../../course/lesson/frontmatter.ts'
+import { readFrontmatter } from '../../course/lesson/frontmatter.ts'
 import { readFiles } from '../../course/lesson/load.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
-import { declaredBy } from '../../lab/packages/service-requirements.ts'
+import { readServiceRequirements } from '../../lab/packages/service-requirements.ts'
 import { isSitting } from '../../course/sitting/plan.ts'
 import { archiveText } from '../../grading/editions/archive.ts'
-import { editionsOf } from '../../grading/editions/course.ts'
+import { loadSittingEditions } from '../../grading/editions/course.ts'
 import { inFolder } from './folders.ts'
 
 /** Matches a file of the solution or of a variant's solution, and captures its path in the project. */
@@ -50,8 +50,8 @@ export async function courseCopy(folder: string, loaded: LoadedLesson, isPublic:
   }
   // [D14] The grader must not take an earlier starter for the learner's work.
   if (loaded.earlier) files[EARLIER_EDITIONS] = earlierEditionsText(loaded.earlier)
-  const text = textOf(source, 'lesson.md')!
-  const { bodyLine, data } = readFront(text, 'lesson.md', [])
+  const text = getFileText(source, 'lesson.md')!
+  const { bodyLine, data } = readFrontmatter(text, 'lesson.md', [])
   files['lesson.md'] = `${text
     .split('\n')
     .slice(0, bodyLine - 1)
@@ -62,7 +62,7 @@ export async function courseCopy(folder: string, loaded: LoadedLesson, isPublic:
   const template = data?.template ?? /^template:\s*["']?([\w.-]+)/m.exec(files['lesson.md'])?.[1]
   const course = { ...inFolder(`lessons/${lesson.id}`, files), ...(await surroundings(folder, loaded, template)) }
   // A candidate may have sat an earlier edition.
-  const { archived = [] } = isSitting(lesson) ? await editionsOf(lesson, loaded.chosenBy ?? folder) : {}
+  const { archived = [] } = isSitting(lesson) ? await loadSittingEditions(lesson, loaded.chosenBy ?? folder) : {}
   if (archived.length > 0) course['lessons/editions.json'] = archiveText(archived)
   return { files: course, packageLists }
 }
@@ -70,7 +70,7 @@ export async function courseCopy(folder: string, loaded: LoadedLesson, isPublic:
 /** A milestone is copied without the earlier ones, so it takes over their files and becomes the first of its project. */
 function standingAlone(source: Files, { milestone, start, solution, checks }: Lesson): Files {
   if (!milestone?.earlier.length) return source
-  const text = textOf(source, 'lesson.md')!.replace(/^project:.*\n/m, '')
+  const text = getFileText(source, 'lesson.md')!.replace(/^project:.*\n/m, '')
   return {
     ...inFolder('start', start),
     ...inFolder('solution', solution),
@@ -121,7 +121,7 @@ function packageListsOf({ start, solution }: Lesson): string[] {
   const declared = (files: Files): string =>
     JSON.stringify(
       services.map((service) => {
-        const { asked, constraints, own } = declaredBy(service, files)
+        const { asked, constraints, own } = readServiceRequirements(service, files)
         return [asked, [...constraints], own]
       }),
     )

@@ -1,7 +1,7 @@
 import { failureText } from '../../contract/failure-text.ts'
 import { plural } from '../../lib/plural.ts'
 import { WITHHELD_CHECKS } from '../../contract/withheld.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import type { Check, Grade } from './outcome.ts'
 
 /** A check over all its seeds, with only what the learner may know about it. */
@@ -39,18 +39,20 @@ export interface Feedback {
 }
 
 /** In characters. A learner's service decides how long a message is, and platforms limit the size of a report. */
-const LONGEST = 1500
-export const clipped = (text: string, most = LONGEST): string =>
-  plain(text.length <= most ? text : `${text.slice(0, most / 2)}\n[...]\n${text.slice(-most / 2)}`).toWellFormed()
+const MAX_MESSAGE_LENGTH = 1500
+export const truncateMiddle = (text: string, most = MAX_MESSAGE_LENGTH): string =>
+  escapeControlChars(
+    text.length <= most ? text : `${text.slice(0, most / 2)}\n[...]\n${text.slice(-most / 2)}`,
+  ).toWellFormed()
 
 const ON_WITHHELD_SEED = "It passes on the lesson's own seeds, but fails on one that your instructor added."
 const brokenGuard = (cost: number): string => `This worked in the starter. Breaking it costs ${plural(cost, 'point')}.`
 
 /** [AG3] Turns a grade into feedback for the learner. */
-export function feedbackOf(grade: Grade, withheldSeeds: readonly number[]): Feedback {
+export function buildFeedback(grade: Grade, withheldSeeds: readonly number[]): Feedback {
   const { points, pointsMax, notStarted, sitting } = grade
   const verdict = sitting ? `${sitting.passed ? 'Passed' : 'Not passed'}. ${sitting.reason}`.trim() : ''
-  const notes = [verdict, clipped(grade.notes?.join('\n') ?? '')].filter((note) => note !== '')
+  const notes = [verdict, truncateMiddle(grade.notes?.join('\n') ?? '')].filter((note) => note !== '')
   const blocked = new Set(grade.checks.filter(({ message }) => message === notStarted?.message).map(({ id }) => id))
   const counted = grade.checks.filter(({ id, outcome }) => outcome !== 'skipped' && !blocked.has(id))
   let hidden = 0
@@ -60,7 +62,7 @@ export function feedbackOf(grade: Grade, withheldSeeds: readonly number[]): Feed
     const passed = failures.length === 0
     return {
       id: check.hidden ? '' : check.id,
-      name: check.hidden ? `Hidden check ${++hidden}` : clipped(check.title, 200),
+      name: check.hidden ? `Hidden check ${++hidden}` : truncateMiddle(check.title, 200),
       passed,
       guard: check.guard === true,
       withheld: check.id.startsWith(WITHHELD_CHECKS),
@@ -74,9 +76,10 @@ export function feedbackOf(grade: Grade, withheldSeeds: readonly number[]): Feed
 }
 
 function blockerOf({ notStarted, problem }: Grade): Blocker | undefined {
-  if (!notStarted) return problem === '' ? undefined : { title: 'The checks could not finish', text: clipped(problem) }
+  if (!notStarted)
+    return problem === '' ? undefined : { title: 'The checks could not finish', text: truncateMiddle(problem) }
   const { service, message, traceback, file, line } = notStarted
-  const text = `${clipped(message)}\n\n${clipped(traceback, 4 * LONGEST)}`.trim()
+  const text = `${truncateMiddle(message)}\n\n${truncateMiddle(traceback, 4 * MAX_MESSAGE_LENGTH)}`.trim()
   return { title: `${service} did not start`, text, file, line }
 }
 
@@ -85,6 +88,6 @@ function explanation(failures: Check[], withheldSeeds: readonly number[]): strin
   const check = open ?? failures[0]!
   const { cost } = check
   const { message, hint } = failureText(check)
-  const reason = open === undefined ? ON_WITHHELD_SEED : clipped(message)
-  return [reason, hint && `Hint: ${clipped(hint)}`, cost && brokenGuard(cost)].filter(Boolean).join('\n')
+  const reason = open === undefined ? ON_WITHHELD_SEED : truncateMiddle(message)
+  return [reason, hint && `Hint: ${truncateMiddle(hint)}`, cost && brokenGuard(cost)].filter(Boolean).join('\n')
 }

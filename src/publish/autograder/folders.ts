@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { bytesOf, type Files } from '../../contract/files.ts'
+import { toFileBytes, type Files } from '../../contract/files.ts'
 
 export const inFolder = (folder: string, files: Files): Files =>
   Object.fromEntries(Object.entries(files).map(([name, content]) => [`${folder}/${name}`, content]))
@@ -9,7 +9,7 @@ export const inFolder = (folder: string, files: Files): Files =>
 export function writeFiles(folder: string, files: Files): void {
   for (const [name, content] of Object.entries(files)) {
     fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true })
-    fs.writeFileSync(path.join(folder, name), bytesOf(content))
+    fs.writeFileSync(path.join(folder, name), toFileBytes(content))
   }
 }
 

@@ -4,7 +4,7 @@ import { writeAtomic } from '../../node/system/files.ts'
 import { BROKEN, FAILED, OK } from '../../node/errors.ts'
 import { annotation, annotations } from './annotations.ts'
 import { classroom50Result } from './classroom50.ts'
-import { clipped, feedbackOf } from './feedback.ts'
+import { truncateMiddle, buildFeedback } from './feedback.ts'
 import type { Manifest } from './manifest.ts'
 import { markdownNotGraded, markdownReport } from './markdown.ts'
 import type { Outcome } from './outcome.ts'
@@ -23,12 +23,12 @@ export function reportToGitHub(
   log: (line: string) => void,
 ): number {
   if (outcome.kind !== 'graded') {
-    log(annotation('Not graded', clipped(outcome.problem)))
+    log(annotation('Not graded', truncateMiddle(outcome.problem)))
     addToSummary(markdownNotGraded(manifest.title, ADVICE[outcome.kind], outcome.problem))
     // [AG5] After this exit code Classroom 50 publishes no release, and so collects no score.
     return BROKEN
   }
-  const feedback = feedbackOf(outcome.grade, manifest.withheldSeeds)
+  const feedback = buildFeedback(outcome.grade, manifest.withheldSeeds)
   const failures = annotations(feedback, repository, lesson)
   for (const line of failures) log(line)
   log(`${feedback.points} of ${feedback.pointsMax} points`)

@@ -4,8 +4,8 @@ import path from 'node:path'
 import { isIgnoredName } from '../../contract/folder.ts'
 import { withTemporaryFolder, writeFiles } from './folders.ts'
 import { lessonPath, WITHHELD, type Manifest } from './manifest.ts'
-import { NO_FILES, OUT_OF_MEMORY, outcomeOf, type Outcome } from './outcome.ts'
-import { SECONDS } from './time-limit.ts'
+import { NO_FILES, OUT_OF_MEMORY, parseGradeOutcome, type Outcome } from './outcome.ts'
+import { DEFAULT_GRADING_SECONDS } from './time-limit.ts'
 import { gradingYaml } from './withheld.ts'
 
 const LEARNER = 'submission'
@@ -50,14 +50,14 @@ export function gradeOne(autograder: string, manifest: Manifest, submission: str
         '--jobs',
         '1',
         '--seconds',
-        String(SECONDS),
+        String(DEFAULT_GRADING_SECONDS),
         '--random-runs',
         String(manifest.randomRuns),
       ],
       { cwd: path.dirname(folder), encoding: 'utf8', stdio: ['ignore', 'ignore', 'pipe'] },
     )
     const results = path.join(temp, 'out', 'results.json')
-    if (fs.existsSync(results)) return outcomeOf(JSON.parse(fs.readFileSync(results, 'utf8')))
+    if (fs.existsSync(results)) return parseGradeOutcome(JSON.parse(fs.readFileSync(results, 'utf8')))
     return { kind: 'broken', problem: error?.message ?? (signal === 'SIGKILL' ? OUT_OF_MEMORY : stderr.trim()) }
   })
 }

@@ -3,10 +3,10 @@ import path from 'node:path'
 import * as z from 'zod'
 import { writeAtomic } from '../../node/system/files.ts'
 import { BROKEN, OK } from '../../node/errors.ts'
-import { plain } from '../../lib/terminal-text.ts'
-import { clipped, feedbackOf, type Feedback } from './feedback.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
+import { truncateMiddle, buildFeedback, type Feedback } from './feedback.ts'
 import type { Manifest } from './manifest.ts'
-import { failuresOf, type Outcome } from './outcome.ts'
+import { listGradeFailures, type Outcome } from './outcome.ts'
 
 /** results.json, as docs/specs.md in gradescope/autograder_samples defines it. */
 interface Test {
@@ -56,7 +56,7 @@ const notGraded = (problem: string): Results & typeof AS_TEXT => ({
   output:
     'Your submission could not be graded, so the score of 0 says nothing about your work. ' +
     'Fix the problem below and submit again, or ask your instructor.',
-  tests: [{ name: 'Not graded', status: 'failed', output: clipped(problem), visibility: 'visible' }],
+  tests: [{ name: 'Not graded', status: 'failed', output: truncateMiddle(problem), visibility: 'visible' }],
 })
 
 /** Writes results/results.json under `root`, and returns the exit code. */
@@ -69,13 +69,13 @@ export function reportToGradescope(
   const file = path.join(root, 'results', 'results.json')
   const write = (results: Results): void => writeAtomic(file, `${JSON.stringify(results, null, 2)}\n`)
   if (outcome.kind === 'graded') {
-    write(gradescopeResults(feedbackOf(outcome.grade, withheldSeeds)))
+    write(gradescopeResults(buildFeedback(outcome.grade, withheldSeeds)))
     const { points, pointsMax, sitting } = outcome.grade
-    const lines = [`${points} of ${pointsMax} points`, ...(sitting?.notes ?? []), ...failuresOf(outcome.grade)]
-    for (const line of lines) log(clipped(line))
+    const lines = [`${points} of ${pointsMax} points`, ...(sitting?.notes ?? []), ...listGradeFailures(outcome.grade)]
+    for (const line of lines) log(truncateMiddle(line))
     return OK
   }
-  log(`Not graded: ${plain(outcome.problem)}`)
+  log(`Not graded: ${escapeControlChars(outcome.problem)}`)
   if (outcome.kind === 'unusable') write(notGraded(outcome.problem))
   // Without results, Gradescope records an error of the autograder, which is not the learner's fault.
   else fs.rmSync(file, { force: true })

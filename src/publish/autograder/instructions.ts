@@ -5,7 +5,7 @@ import { BUNDLE, TEMPLATE } from './layout.ts'
 import type { Manifest } from './manifest.ts'
 import { TRAITS } from './platforms.ts'
 
-export interface Built {
+export interface BuiltAutograder {
   manifest: Manifest
   out: string
   /** The package's file name and address. */
@@ -21,19 +21,19 @@ export interface Built {
 }
 
 /** What the instructor has to do with an autograder, step by step, followed by what else they should know. */
-export function instructions(built: Built): string {
+export function instructions(built: BuiltAutograder): string {
   const steps = built.manifest.platform === 'gradescope' ? gradescopeSteps(built) : gitHubSteps(built)
   return [steps.map((step, i) => `  ${i + 1}. ${step}`).join('\n'), ...notes(built)].join('\n\n')
 }
 
-const gradescopeSteps = ({ out, pointsMax, gigabytes, minutes }: Built): string[] => [
+const gradescopeSteps = ({ out, pointsMax, gigabytes, minutes }: BuiltAutograder): string[] => [
   `Create a programming assignment with ${pointsMax} autograder points.`,
   `In its autograder settings, choose a container with at least ${gigabytes} GB and a timeout of ` +
     `${Math.ceil(minutes / 10) * 10} minutes. The default of 768 MB is too small.`,
   `Upload ${out} under "Configure Autograder", and try it with "Test Autograder".`,
 ]
 
-function gitHubSteps({ manifest: { platform }, out, file, url }: Built): string[] {
+function gitHubSteps({ manifest: { platform }, out, file, url }: BuiltAutograder): string[] {
   const [, repository, tag] =
     /^https:\/\/github\.com\/([\w.-]+\/[\w.-]+)\/releases\/download\/([\w.-]+)\//.exec(url) ?? []
   const upload =
@@ -54,7 +54,7 @@ function gitHubSteps({ manifest: { platform }, out, file, url }: Built): string[
   ]
 }
 
-function notes({ manifest, packageLists, variants, isWithheld }: Built): string[] {
+function notes({ manifest, packageLists, variants, isWithheld }: BuiltAutograder): string[] {
   const { platform, randomRuns, packages, scale } = manifest
   const { name, minutes, exposure } = TRAITS[platform]
   const isPublic = exposure !== null

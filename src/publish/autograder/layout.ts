@@ -3,7 +3,7 @@ import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { unzipSync, zipSync, type Zippable } from 'fflate'
 import { megabytes, replaceFolder, writeAtomic } from '../../node/system/files.ts'
-import { bytesOf, type Files } from '../../contract/files.ts'
+import { toFileBytes, type Files } from '../../contract/files.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { inFolder, writeFiles } from './folders.ts'
 import type { GraderPackage } from './grader-package.ts'
@@ -27,7 +27,7 @@ export const BUNDLE = 'autograder'
 const IN_REPOSITORY = `${TEMPLATE}/.github/faultline`
 
 /** MAX_FETCH_BYTES in Classroom 50's runner.py: it refuses a larger autograder. */
-const LARGEST_BUNDLE = 10 * 1024 * 1024
+const MAX_BUNDLE_BYTES = 10 * 1024 * 1024
 /** fflate writes local time. With a fixed one, the same lesson gives the same zip. */
 const MTIME = new Date(1980, 0, 1)
 const UNIX = 3
@@ -60,23 +60,23 @@ function gradescopeZip(files: Files, grader: GraderPackage): Uint8Array {
   const entries: Zippable = Object.fromEntries(
     Object.entries(all).map(([name, content]) => [
       name,
-      [bytesOf(content), mode(/^(\w+\.sh|run_autograder)$/.test(name) ? 0o755 : 0o644)],
+      [toFileBytes(content), mode(/^(\w+\.sh|run_autograder)$/.test(name) ? 0o755 : 0o644)],
     ]),
   )
   return zipSync({ ...entries, [grader.name]: [grader.bytes, { ...mode(0o644), level: 0 }] })
 }
 
 function withinLimit(files: Files): Files {
-  const size = gzipSync(Buffer.concat(Object.values(files).map(bytesOf))).length
-  if (size < LARGEST_BUNDLE) return files
+  const size = gzipSync(Buffer.concat(Object.values(files).map(toFileBytes))).length
+  if (size < MAX_BUNDLE_BYTES) return files
   throw new UsageError(
     `the lesson's files take ${megabytes(size)} compressed, and Classroom 50 accepts ` +
-      `${megabytes(LARGEST_BUNDLE)}. Make its data smaller, or use --autograder github.`,
+      `${megabytes(MAX_BUNDLE_BYTES)}. Make its data smaller, or use --autograder github.`,
   )
 }
 
 /** Refuses to replace anything but an older autograder. */
-export function refuseOther(platform: Platform, out: string): void {
+export function assertReplaceableOutput(platform: Platform, out: string): void {
   const found = fs.statSync(out, { throwIfNoEntry: false })
   if (!found) return
   if (platform === 'gradescope' ? found.isFile() && isOurZip(out) : found.isDirectory() && isOurFolder(out)) return

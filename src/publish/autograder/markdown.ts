@@ -1,4 +1,4 @@
-import { clipped, type Feedback, type Row } from './feedback.ts'
+import { truncateMiddle, type Feedback, type Row } from './feedback.ts'
 
 /** [AG7] Escapes all punctuation, so that no text becomes markup or ends its table cell. */
 const inline = (text: string): string => text.replace(/\s+/g, ' ').replace(/[!-/:-@[-`{-~]/g, '\\$&')
@@ -12,7 +12,7 @@ function block(text: string): string {
 }
 
 /** In characters. GitHub accepts 125,000 for the text of a release, which is where Classroom 50 puts the report. */
-const LONGEST = 100_000
+const MAX_REPORT_LENGTH = 100_000
 
 const [PASSED, FAILED] = ['\u2705 Passed', '\u274c Failed']
 const tableRow = ({ name, passed, guard, points, pointsMax }: Row): string =>
@@ -27,11 +27,12 @@ export function markdownReport(title: string, { points, pointsMax, notes, blocke
   let report = parts.join('\n\n')
   for (const { name, text } of rows.filter((row) => row.text !== '')) {
     const detail = `\n\n### ${inline(name)}\n\n${block(text)}`
-    if (report.length + detail.length > LONGEST) return `${report}\n\nThere is no room to explain the other failures.\n`
+    if (report.length + detail.length > MAX_REPORT_LENGTH)
+      return `${report}\n\nThere is no room to explain the other failures.\n`
     report += detail
   }
   return `${report}\n`
 }
 
 export const markdownNotGraded = (title: string, advice: string, problem: string): string =>
-  `## ${inline(title)}: not graded\n\n${advice}\n\n${block(clipped(problem))}\n`
+  `## ${inline(title)}: not graded\n\n${advice}\n\n${block(truncateMiddle(problem))}\n`

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import { fullName } from '../../course/lesson/lesson-names.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { didYouMean, findLesson, openCourse, placeIn, type LessonLocation } from '../../node/find-lessons.ts'
+import { didYouMean, findLesson, openCourse, toLessonLocation, type LessonLocation } from '../../node/find-lessons.ts'
 import { TRAITS, type Platform } from './platforms.ts'
 
 export interface AutograderOptions {
@@ -53,7 +53,7 @@ export const downloadUrl = (folder: string, file: string): string =>
   `${new URL(folder).href.replace(/\/+$/, '').replace(/\/releases\/tag\//, '/releases/download/')}/${file}`
 
 /** Finds the lesson, which may be given by its path or its name. A course of one lesson needs neither. */
-export function lessonFor(courseDir: string, given: string | undefined): LessonLocation {
+export function resolveLessonOption(courseDir: string, given: string | undefined): LessonLocation {
   const found = findLesson(given ?? courseDir, courseDir)
   if (found !== null) return found
   const course = fs.existsSync(courseDir) ? openCourse(courseDir) : null
@@ -65,5 +65,5 @@ export function lessonFor(courseDir: string, given: string | undefined): LessonL
     throw new UsageError(`there is no lesson ${given}. ${help}`)
   }
   if (second) throw new UsageError(`an autograder grades one lesson. Say which: --lesson ${example}`)
-  return placeIn(course, first)
+  return toLessonLocation(course, first)
 }

@@ -59,7 +59,7 @@ export const OUT_OF_MEMORY = 'The grader was killed, most likely because the mac
 export const NO_FILES = 'No files were submitted.'
 
 /** [AG5] Reads the results.json of a class of one learner. */
-export function outcomeOf(json: unknown): Outcome {
+export function parseGradeOutcome(json: unknown): Outcome {
   const {
     results: [result],
     ungraded,
@@ -80,7 +80,7 @@ export function outcomeOf(json: unknown): Outcome {
 }
 
 /** Everything that failed, for the instructor: unlike feedback, it hides nothing. */
-export function failuresOf({ notStarted, problem, checks }: Grade): string[] {
+export function listGradeFailures({ notStarted, problem, checks }: Grade): string[] {
   if (notStarted) return [notStarted.message]
   const failed = checks
     .filter(({ outcome }) => outcome === 'failed' || outcome === 'error')

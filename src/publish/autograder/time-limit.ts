@@ -1,10 +1,10 @@
 import { GRADED_RUNS, RANDOM_RUNS } from '../../contract/grade.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { secondsFor, type GradedLesson } from '../../grading/grader.ts'
+import { computeTimeoutSeconds, type GradedLesson } from '../../grading/grader.ts'
 import { TRAITS, type Platform } from './platforms.ts'
 
 /** The time for a submission's checks, as `faultline grade` allows by default. */
-export const SECONDS = 300
+export const DEFAULT_GRADING_SECONDS = 300
 /** The time for downloads, start-up and the report. */
 const OVERHEAD = 120
 
@@ -18,7 +18,7 @@ export function timeLimit(
 ): { randomRuns: number; minutes: number } {
   const { name, minutes: allowed } = TRAITS[platform]
   const minutesFor = (randomRuns: number): number =>
-    Math.ceil((secondsFor(graded, { seconds: SECONDS, randomRuns }) + OVERHEAD) / 60)
+    Math.ceil((computeTimeoutSeconds(graded, { seconds: DEFAULT_GRADING_SECONDS, randomRuns }) + OVERHEAD) / 60)
   const randomRuns = [GRADED_RUNS, 500, 200, 100, 50, RANDOM_RUNS].find((runs) => minutesFor(runs) <= allowed)
   if (randomRuns !== undefined) return { randomRuns, minutes: minutesFor(randomRuns) }
   throw new UsageError(

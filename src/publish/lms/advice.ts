@@ -4,7 +4,7 @@ import { isPerLesson } from './scorm.ts'
 
 const SOLUTIONS = 'Learners can open the solutions. If the score counts, build with --no-solutions.'
 
-export const adviceOn = (scos: readonly string[], hasSolutions = false): string =>
+export const formatScormAdvice = (scos: readonly string[], hasSolutions = false): string =>
   [adviceOnLayout(scos), ...(hasSolutions ? [SOLUTIONS] : [])].join('\n')
 
 const ROOM = `Moodle's default frame is too small for a lab. Under "Appearance", set "Display package" to "New window"`
@@ -30,7 +30,7 @@ Do not upload it over a package that was built as one SCO: Moodle would delete y
  * Moodle deletes the results of every SCO that a newer package lacks (scorm_parse_scorm in
  * mod/scorm/datamodels/scormlib.php).
  */
-export function warningOn(before: readonly string[], scos: readonly string[]): string | null {
+export function describeLostScos(before: readonly string[], scos: readonly string[]): string | null {
   const lost = before.filter((sco) => !scos.includes(sco))
   if (lost.length === 0) return null
   const danger = 'If learners have used it, uploading the new one in its place deletes'

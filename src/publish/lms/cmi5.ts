@@ -1,5 +1,5 @@
-import { escaped } from '../../grading/result-formats.ts'
-import { uuidOf } from '../../node/uuid.ts'
+import { escapeMarkup } from '../../grading/result-formats.ts'
+import { deriveUuidUrn } from '../../node/uuid.ts'
 import { launchPage } from './launch.ts'
 import type { Entry, Outline, OutlineLesson, OutlinePart } from './outline.ts'
 
@@ -9,12 +9,15 @@ import type { Entry, Outline, OutlineLesson, OutlinePart } from './outline.ts'
  */
 export const courseStructure = (course: Outline): string => `<?xml version="1.0" encoding="UTF-8"?>
 <courseStructure xmlns="https://w3id.org/xapi/profiles/cmi5/v1/CourseStructure.xsd">
-  <course id="${uuidOf(course.name)}">${textsOf(course)}</course>
+  <course id="${deriveUuidUrn(course.name)}">${textsOf(course)}</course>
 ${course.parts.map((part) => blockOf(course, part)).join('\n')}
 </courseStructure>
 `
 
-const blockOf = (course: Outline, part: OutlinePart): string => `  <block id="${uuidOf(`${course.name} ${part.name}`)}">
+const blockOf = (
+  course: Outline,
+  part: OutlinePart,
+): string => `  <block id="${deriveUuidUrn(`${course.name} ${part.name}`)}">
     ${textsOf(part)}
 ${part.lessons.map((lesson) => unitOf(course, lesson)).join('\n')}
   </block>`
@@ -23,7 +26,7 @@ ${part.lessons.map((lesson) => unitOf(course, lesson)).join('\n')}
 const unitOf = (
   course: Outline,
   lesson: OutlineLesson,
-): string => `    <au id="${uuidOf(`${course.name} ${lesson.name}`)}" moveOn="CompletedAndPassed" masteryScore="1" launchMethod="OwnWindow">
+): string => `    <au id="${deriveUuidUrn(`${course.name} ${lesson.name}`)}" moveOn="CompletedAndPassed" masteryScore="1" launchMethod="OwnWindow">
       ${textsOf(lesson)}
       <url>${launchPage(lesson.name)}</url>
     </au>`
@@ -31,4 +34,4 @@ const unitOf = (
 const textsOf = ({ title, summary }: Entry): string =>
   `<title>${inEnglish(title)}</title><description>${inEnglish(summary)}</description>`
 /** The same language that the page declares. */
-const inEnglish = (text: string): string => `<langstring lang="en">${escaped(text)}</langstring>`
+const inEnglish = (text: string): string => `<langstring lang="en">${escapeMarkup(text)}</langstring>`

@@ -22,7 +22,7 @@ export interface Outline extends Entry {
 }
 
 /** A course is identified by its title, or by its lessons if it has none. */
-export function outlineOf({
+export function buildCourseOutline({
   look: { title, summary },
   inPage: { cards },
 }: Pick<SiteCourse, 'look' | 'inPage'>): Outline {

@@ -7,7 +7,7 @@ import type { PlatformOfPage } from '../site/page.ts'
 import { courseStructure } from './cmi5.ts'
 import { launchPage, launchText } from './launch.ts'
 import type { Outline } from './outline.ts'
-import { imsManifest, scosIn } from './scorm.ts'
+import { imsManifest, extractScoIds } from './scorm.ts'
 
 export type PackageKind = PlatformOfPage['kind']
 const MANIFEST: Record<PackageKind, string> = { scorm: 'imsmanifest.xml', cmi5: 'cmi5.xml' }
@@ -40,7 +40,7 @@ export function packageSite(
 }
 
 /** Refuses to replace anything but an older package. */
-export function refuseOtherFile(file: string): void {
+export function assertReplaceablePackage(file: string): void {
   if (!fs.existsSync(file)) return
   if (
     fs.statSync(file).isFile() &&
@@ -56,7 +56,7 @@ export function refuseOtherFile(file: string): void {
 export function scosOfPackage(file: string): string[] {
   if (!fs.existsSync(file)) return []
   const manifest = unzipSync(fs.readFileSync(file), { filter: ({ name }) => name === MANIFEST.scorm })[MANIFEST.scorm]
-  return manifest === undefined ? [] : scosIn(strFromU8(manifest))
+  return manifest === undefined ? [] : extractScoIds(strFromU8(manifest))
 }
 
 function namesIn(zip: Uint8Array): string[] {

@@ -1,10 +1,11 @@
-import { escaped } from '../../grading/result-formats.ts'
+import { escapeMarkup } from '../../grading/result-formats.ts'
 import { launchPage } from './launch.ts'
 import type { Outline, OutlineLesson, OutlinePart } from './outline.ts'
 
 /** The longest title that the schema of IMS Content Packaging 1.1.2 takes. */
-const LONGEST_TITLE = 200
-const titleOf = (text: string): string => `<title>${escaped([...text].slice(0, LONGEST_TITLE).join(''))}</title>`
+const MAX_TITLE_LENGTH = 200
+const titleOf = (text: string): string =>
+  `<title>${escapeMarkup([...text].slice(0, MAX_TITLE_LENGTH).join(''))}</title>`
 
 /** The identifier of the SCO for the whole course. Platforms keep learners' results by it, so it must never change. */
 const COURSE = 'course'
@@ -22,7 +23,7 @@ export function imsManifest({ name, title, parts }: Outline, files: readonly str
     ? parts.map(itemOfPart)
     : [`      <item identifier="${COURSE}" identifierref="site">${titleOf(title)}</item>`]
   const site = `    <resource identifier="site" type="webcontent" adlcp:scormtype="${perLesson ? 'asset' : 'sco'}" href="index.html">
-${files.map((file) => `      <file href="${escaped(encodeURI(file))}"/>`).join('\n')}
+${files.map((file) => `      <file href="${escapeMarkup(encodeURI(file))}"/>`).join('\n')}
     </resource>`
   return `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="${name}" version="1.0" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
@@ -41,7 +42,7 @@ ${[...(perLesson ? parts.flatMap(({ lessons }) => lessons.map(resourceOf)) : [])
 }
 
 /** Returns the identifiers of the SCOs in a manifest that `imsManifest` wrote. */
-export const scosIn = (manifest: string): string[] =>
+export const extractScoIds = (manifest: string): string[] =>
   Array.from(manifest.matchAll(/<item identifier="([^"]+)" identifierref=/g), ([, identifier]) => identifier!)
 
 export const isPerLesson = (scos: readonly string[]): boolean => !scos.includes(COURSE)

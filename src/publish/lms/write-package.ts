@@ -8,7 +8,7 @@ import { makeSite } from '../site/make-site.ts'
 import type { OptionalPart } from '../site/optional-parts.ts'
 import { writeAtomic } from '../../node/system/files.ts'
 import { LAUNCHER_SCRIPT, launcherPage } from './launcher.ts'
-import { outlineOf } from './outline.ts'
+import { buildCourseOutline } from './outline.ts'
 import { packageSite, type PackageKind } from './package.ts'
 
 interface PackageOptions {
@@ -24,7 +24,7 @@ interface PackageOptions {
 /** Writes a course's package for a learning platform. */
 export async function writePackage(course: SiteCourse, out: string, options: PackageOptions): Promise<void> {
   const { kind, perLesson, local, leftOut, index, site } = options
-  const outline = outlineOf(course)
+  const outline = buildCourseOutline(course)
   const write = (folder: string): void => writeAtomic(out, packageSite(kind, outline, folder, { perLesson }))
   if (site === undefined)
     return makeSite(course, out, { local, leftOut, index, platform: { kind, course: outline.name } }, write)

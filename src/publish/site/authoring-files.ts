@@ -1,8 +1,8 @@
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { LIBRARY_FILE, sourceFileOf, type AuthoringLibrary } from '../../contract/authoring-library.ts'
+import { LIBRARY_FILE, getLessonSourcePath, type AuthoringLibrary } from '../../contract/authoring-library.ts'
 import { EARLIER_EDITIONS } from '../../contract/earlier-editions.ts'
-import { textOf } from '../../contract/files.ts'
+import { getFileText } from '../../contract/files.ts'
 import { BUILT_IN } from '../../course/lesson/built-in.ts'
 import { BUILT_IN_LESSONS, readCourse } from '../../course/lesson/course.ts'
 import { readFiles, readTemplates, type LessonOnDisk } from '../../course/lesson/load.ts'
@@ -27,12 +27,12 @@ export async function authoringFiles(
   }
   for (const { lesson, folder, chosenBy } of lessons) {
     const { [EARLIER_EDITIONS]: _archive, ...source } = await readFiles(folder, [])
-    const world = textOf(source, 'world.ts')
+    const world = getFileText(source, 'world.ts')
     if (world !== undefined) library.worlds[lesson.id] = world
     const isBuiltIn = chosenBy !== undefined || path.resolve(folder).startsWith(BUILT_IN_LESSONS + path.sep)
     if (!solutions || !isBuiltIn || lesson.sitting) continue
     library.sources.push(lesson.id)
-    add(sourceFileOf(lesson.id), source)
+    add(getLessonSourcePath(lesson.id), source)
   }
   add(LIBRARY_FILE, library)
   return files

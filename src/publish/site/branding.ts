@@ -1,8 +1,8 @@
 import { escapeHtml } from '../../lib/escape-html.ts'
-import { paletteOf } from '../../course/lesson/palette.ts'
+import { buildPaletteCss } from '../../course/lesson/palette.ts'
 
 /** A course's name, summary and colour. */
-export interface Look {
+export interface CourseBranding {
   title?: string
   summary?: string
   colour?: string
@@ -12,20 +12,22 @@ export interface Look {
  * Replaces what `found` matches. Throws if there is no match, because a renamed part of the page would otherwise go
  * unnoticed.
  */
-export function put(page: string, found: RegExp, text: string): string {
+export function replaceOrThrow(page: string, found: RegExp, text: string): string {
   if (!found.test(page)) throw new Error(`the page has no ${found.source}`)
   return page.replace(found, () => text)
 }
 
 /** Returns the page's index.html with the look of a course. Its scripts and styles do not change. */
-export function withBranding(page: string, { title, summary, colour }: Look): string {
+export function withBranding(page: string, { title, summary, colour }: CourseBranding): string {
   let own = page
-  if (title !== undefined) own = put(own, /<title>[^<]*<\/title>/, `<title>${escapeHtml(title)}</title>`)
+  if (title !== undefined) own = replaceOrThrow(own, /<title>[^<]*<\/title>/, `<title>${escapeHtml(title)}</title>`)
   if (summary !== undefined)
-    own = put(
+    own = replaceOrThrow(
       own,
       /<meta name="description" content="[^"]*"/,
       `<meta name="description" content="${escapeHtml(summary)}"`,
     )
-  return colour === undefined ? own : put(own, /<\/head>/, `<style>${paletteOf(colour)}</style></head>`)
+  return colour === undefined
+    ? own
+    : replaceOrThrow(own, /<\/head>/, `<style>${buildPaletteCss(colour)}</style></head>`)
 }

@@ -26,4 +26,4 @@ export async function pageForAnyCourse(): Promise<{ page: string; image: string 
 }
 
 /** Makes the xz files that a site asks for. */
-export const xzOf: XzSource = (job) => encodeXz(job)
+export const ensureXzFile: XzSource = (job) => encodeXz(job)

@@ -10,7 +10,7 @@ const brotli = promisify(zlib.brotliCompress)
 const COMPRESSED_ALREADY = /\.(woff2?|png|jpe?g|webp|avif|zip|gz|br|xz)$/
 /** Large files that few visits load. The site has no room for a second copy of them. */
 const SELDOM_LOADED = /^(host[\\/]|THIRD-PARTY-NOTICES|assets[\\/](redoc|_virtual_lesson-search))/
-const SMALLEST = 1024
+const MIN_COMPRESSED_FILE_BYTES = 1024
 /** Brotli's best levels take minutes for a few percent (65 MB of snapshot: 0.8 s at 5, 15 s at 9). */
 const brotliLevel = (size: number): number => (size > 4_000_000 ? 5 : size > 500_000 ? 9 : 11)
 /** Part of a cached file's name. Change it together with the levels. */
@@ -36,7 +36,7 @@ const encoders = {
  * Compresses the bytes, and returns the file that has the result. It is cached by content, so that an unchanged
  * interpreter is not compressed again at each build.
  */
-export async function compressed(bytes: Uint8Array, encoding: keyof typeof encoders): Promise<string> {
+export async function compressCached(bytes: Uint8Array, encoding: keyof typeof encoders): Promise<string> {
   const kept = path.join(KEPT, `${sha256(bytes)}.${LEVELS}.${encoding}`)
   if (!fs.existsSync(kept)) writeAtomic(kept, await encoders[encoding](bytes))
   return kept
@@ -52,8 +52,8 @@ export async function addVariants(folder: string, encodings: readonly Encoding[]
   await Promise.all(
     files.flatMap((file) => {
       const content = fs.readFileSync(file)
-      return (content.length < SMALLEST ? [] : encodings).map(async (encoding) => {
-        const variant = await compressed(content, encoding)
+      return (content.length < MIN_COMPRESSED_FILE_BYTES ? [] : encodings).map(async (encoding) => {
+        const variant = await compressCached(content, encoding)
         // A server may be running, and must never send half a file.
         if (fs.statSync(variant).size < content.length) writeAtomic(`${file}.${encoding}`, fs.readFileSync(variant))
       })

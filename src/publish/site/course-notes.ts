@@ -1,7 +1,7 @@
 import type { LoadedLesson } from '../../contract/lesson.ts'
-import { catalogueOf } from '../../course/lesson/catalogue.ts'
+import { buildCatalogue } from '../../course/lesson/catalogue.ts'
 import type { Course } from '../../course/lesson/course.ts'
-import { countHints, exposuresIn, type Exposure } from '../../course/lesson/hide-solutions.ts'
+import { countHints, createLeakFinder, type SolutionLeak } from '../../course/lesson/hide-solutions.ts'
 import { plural } from '../../lib/plural.ts'
 import { builtInEditions } from '../../course/lesson/edition-folders.ts'
 
@@ -17,7 +17,7 @@ export function noteOnLinks(lessons: readonly LoadedLesson[]): string[] {
 
 /** [D8] Built-in lessons that the course puts before one that they build on. */
 export function noteOnOrder(course: Course): string[] {
-  const lessons = course.isListed ? catalogueOf(course).flatMap((part) => part.lessons) : []
+  const lessons = course.isListed ? buildCatalogue(course).flatMap((part) => part.lessons) : []
   return lessons.flatMap(({ id, buildsOn }, i) => {
     const later = lessons.slice(i + 1).filter((one) => buildsOn.includes(one.id))
     return later.length === 0 ? [] : [`${id} comes before what it builds on: ${later.map((one) => one.id).join(', ')}.`]
@@ -39,7 +39,7 @@ export function noteOnEditions({ lessons, editionOf }: Course): string[] {
 export function notesOnSolutions(lessons: readonly LoadedLesson[], published: readonly LoadedLesson[]): string[] {
   const hintsIn = (some: readonly LoadedLesson[]): number => countHints(some.flatMap(({ lesson }) => lesson.prose))
   const removed = hintsIn(lessons) - hintsIn(published)
-  const exposuresOf = exposuresIn(published)
+  const exposuresOf = createLeakFinder(published)
   const shown = lessons.flatMap(({ lesson }) => {
     const { of, found } = exposuresOf(lesson)
     const other = found.find((one) => one.lesson !== lesson.id)
@@ -64,5 +64,5 @@ export function notesOnSolutions(lessons: readonly LoadedLesson[], published: re
   return [lines.join('\n')]
 }
 
-const placeText = ({ lesson, place }: Exposure, own: string): string =>
+const placeText = ({ lesson, place }: SolutionLeak, own: string): string =>
   lesson === own ? `its ${place}` : `the ${place} of ${lesson}`

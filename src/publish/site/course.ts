@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { CourseInPage } from '../../course/lesson/course-in-page.ts'
-import { bytesOf } from '../../contract/files.ts'
+import { toFileBytes } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { OFFLINE_NEEDS } from '../../contract/offline.ts'
@@ -9,22 +9,22 @@ import { readCourse } from '../../course/lesson/course.ts'
 import { textOfCourse } from '../../course/lesson/course-text.ts'
 import { servedFiles } from './served-files.ts'
 import { withoutPool, withoutSolution } from '../../course/lesson/hide-solutions.ts'
-import { cardOf, jsonModule, lessonModule, reviewsModule } from '../../course/lesson/page-modules.ts'
+import { toLessonCard, jsonModule, lessonModule, reviewsModule } from '../../course/lesson/page-modules.ts'
 import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { starterNote } from '../../grading/editions/archive-note.ts'
 import { siteVersions } from '../../grading/editions/course.ts'
-import { problemsUnder, warnOfMisplaced, withoutRepeats } from '../../node/find-lessons.ts'
+import { prefixProblemPaths, warnOfMisplaced, dedupeProblems } from '../../node/find-lessons.ts'
 import { authoringFiles } from './authoring-files.ts'
-import type { Look } from './branding.ts'
+import type { CourseBranding } from './branding.ts'
 import { noteOnEditions, noteOnLinks, noteOnOrder, notesOnSolutions } from './course-notes.ts'
 import { packageFiles } from './package-files.ts'
 import { worldScript } from './world-script.ts'
 
 /** A course in the form of the page: the data for its index.html, and the files beside it. */
 export interface SiteCourse {
-  look: Look
+  look: CourseBranding
   /** The lessons that the site has, with their solutions even if it has none. */
   lessons: Lesson[]
   inPage: CourseInPage
@@ -76,7 +76,7 @@ export async function siteCourse(
     const world = await textAt(file)
     if (world !== null) worlds[lesson.id] = add(`${lesson.id}-world`, worldScript(world, file))
     for (const [name, content] of Object.entries(servedFiles(one)))
-      files.set(`lessons/${lesson.id}/${name}`, bytesOf(content))
+      files.set(`lessons/${lesson.id}/${name}`, toFileBytes(content))
   }
   const packages = await packageFiles(whole)
   for (const [name, content] of packages.files) files.set(name, content)
@@ -87,7 +87,7 @@ export async function siteCourse(
     title: course.title ?? '',
     summary: course.summary ?? '',
     audience: course.audience,
-    cards: whole.map((one) => cardOf((dealsExams ? withoutPool(one) : one).lesson)),
+    cards: whole.map((one) => toLessonCard((dealsExams ? withoutPool(one) : one).lesson)),
     lessons,
     worlds,
     glossary: add('glossary', jsonModule(text.glossary)),
@@ -112,10 +112,10 @@ export async function siteCourse(
       ...whole.map(starterNote).filter((note) => note !== ''),
       ...(solutions ? [] : notesOnSolutions(whole, dealsExams ? shown.map(withoutPool) : shown)),
     ],
-    problems: withoutRepeats([
-      ...problemsUnder(folder, read.problems),
-      ...all.flatMap((one) => problemsUnder(one.folder, one.problems)),
-      ...problemsUnder(folder, text.problems),
+    problems: dedupeProblems([
+      ...prefixProblemPaths(folder, read.problems),
+      ...all.flatMap((one) => prefixProblemPaths(one.folder, one.problems)),
+      ...prefixProblemPaths(folder, text.problems),
     ]),
   }
 }

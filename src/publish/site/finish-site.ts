@@ -16,7 +16,7 @@ interface Finish extends Packing {
 }
 
 /** The largest file that every static host accepts (the limit of Cloudflare Pages). */
-const LARGEST = 25 * 1024 * 1024
+const MAX_HOSTED_FILE_BYTES = 25 * 1024 * 1024
 
 /** [K21] Files that switch off a host's defaults. */
 const FOR_HOSTS = {
@@ -52,7 +52,7 @@ export const sizeOfFolder = (folder: string): number =>
 
 /** Makes the build fail if a file is too large for a host, before the host itself refuses it. */
 function refuseLargeFiles(folder: string): void {
-  const large = listFiles(folder).filter((name) => fs.statSync(path.join(folder, name)).size > LARGEST)
+  const large = listFiles(folder).filter((name) => fs.statSync(path.join(folder, name)).size > MAX_HOSTED_FILE_BYTES)
   if (large.length > 0)
     throw new Error(`${large.join(', ')}: larger than 25 MiB, the most that Cloudflare Pages takes of a file`)
 }

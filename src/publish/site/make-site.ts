@@ -4,7 +4,7 @@ import { AUTHORING } from '../../contract/authoring-library.ts'
 import { LAUNCHER_SCRIPT } from '../lms/launcher.ts'
 import { writeIndexSetting, type IndexSetting } from '../../node/packages/index-setting.ts'
 import { Progress } from '../../node/system/step-progress.ts'
-import { pageForAnyCourse, xzOf } from './built-page.ts'
+import { pageForAnyCourse, ensureXzFile } from './built-page.ts'
 import type { SiteCourse } from './course.ts'
 import { finishSite } from './finish-site.ts'
 import type { OptionalPart } from './optional-parts.ts'
@@ -59,7 +59,7 @@ export async function makeSite(
     // Brotli would take most of a minute, and few hosts serve such files.
     const variants = local || platform ? [] : (['gz'] as const)
     const from = { image, editor: path.join(page, 'editor') }
-    await finishSite(next, { ...from, target, variants, xzOf: local ? undefined : xzOf, leftOut }, progress)
+    await finishSite(next, { ...from, target, variants, xzOf: local ? undefined : ensureXzFile, leftOut }, progress)
     progress.note('done')
     finish(next)
   } finally {

@@ -1,4 +1,4 @@
-import { serverOf } from '../../contract/lab.ts'
+import { getServerSystem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { readLab } from '../../lab/read-lab.ts'
@@ -94,9 +94,9 @@ export function unneededParts(lessons: readonly Lesson[], { isPackage }: { isPac
 /** Some images of PostgreSQL do not have it in their name. */
 const runsPostgres = ({ start, solution }: Lesson): boolean =>
   [start, overlay(start, solution)].some((files) =>
-    readLab(files).lab?.services.some((service) => serverOf(service) === 'postgres'),
+    readLab(files).lab?.services.some((service) => getServerSystem(service) === 'postgres'),
   )
 
 /** Returns the one of these parts to which a file belongs. */
-export const partOf = (file: string, parts: readonly OptionalPart[]): OptionalPart | undefined =>
+export const findOptionalPart = (file: string, parts: readonly OptionalPart[]): OptionalPart | undefined =>
   parts.find(({ paths }) => paths.some((path) => file.startsWith(path)))

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { strToU8 } from 'fflate'
 import { leftOutMessage, type EditorManifest, type SiteFile } from '../../lib/site-file.ts'
 import { sha256, writeAtomic } from '../../node/system/files.ts'
-import { FURTHER_SOURCES, partOf } from './optional-parts.ts'
+import { FURTHER_SOURCES, findOptionalPart } from './optional-parts.ts'
 import type { Packing } from './packing.ts'
 import { SOURCES, splitSources, storedZip, type Entry } from './split-sources.ts'
 import { storeAs, storeGzipped } from './store-file.ts'
@@ -24,7 +24,7 @@ export async function packEditor(editor: string, folder: string, packing: Packin
   if (target === 'platform') {
     // Compressed as a whole, the sources are half the size. The editor then holds them uncompressed.
     const { common, further } = splitSources(sources!)
-    const part = partOf(FURTHER_SOURCES, leftOut)
+    const part = findOptionalPart(FURTHER_SOURCES, leftOut)
     files.push(
       store(SOURCES, storedZip(common)),
       part ? storeStandIns(further, leftOutMessage(part.name), folder) : store(FURTHER_SOURCES, storedZip(further)),

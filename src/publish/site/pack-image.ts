@@ -11,7 +11,7 @@ import {
 } from '../../process/image.ts'
 import { swapNearPointers } from '../../process/near-pointers.ts'
 import { listFiles, sha256File, writeAtomic } from '../../node/system/files.ts'
-import { partOf } from './optional-parts.ts'
+import { findOptionalPart } from './optional-parts.ts'
 import type { Packing } from './packing.ts'
 import { storeAs, storeGzipped } from './store-file.ts'
 import type { XzJob } from './xz.ts'
@@ -48,7 +48,7 @@ export async function packImage(image: string, folder: string, packing: Packing)
 
   const store = async (file: ImageFile): Promise<ImageFile> => {
     if (first?.parts.includes(file.name ?? file.path)) return file
-    const part = partOf(file.path, leftOut)
+    const part = findOptionalPart(file.path, leftOut)
     if (part) return { ...file, leftOut: part.name }
     const bytes = read(file)
     const isMemory = file.path === MORE_FILE || file.path.includes('/memory/')

@@ -5,7 +5,7 @@ import { escapeHtml } from '../../lib/escape-html.ts'
 import { PLATFORM_PAGE } from '../../contract/lms-launcher.ts'
 import { sha256 } from '../../node/system/files.ts'
 import { isolatedPage } from './isolated-page.ts'
-import { put, withBranding, type Look } from './branding.ts'
+import { replaceOrThrow, withBranding, type CourseBranding } from './branding.ts'
 
 /** Reads a file of the page that was built without a course. */
 export type ReadPage = (name: string) => string
@@ -26,7 +26,7 @@ export interface HostedPage {
 }
 
 interface OfCourse {
-  look: Look
+  look: CourseBranding
   inPage: CourseInPage
   added: readonly string[]
   platform?: PlatformOfPage | undefined
@@ -40,7 +40,7 @@ export function pageFiles(
   { look, inPage, added, platform, hosted, isSchool }: OfCourse,
 ): Map<string, string> {
   const page = withPlatform(indexPage(read('index.html'), look, inPage), platform)
-  const index = isSchool ? put(page, /<\/head>/, `<meta name="${SCHOOL_TAG}"></head>`) : page
+  const index = isSchool ? replaceOrThrow(page, /<\/head>/, `<meta name="${SCHOOL_TAG}"></head>`) : page
   const forLaunchers = hosted && [[PLATFORM_PAGE, withPlatform(index, { kind: 'hosted', ...hosted })] as const]
   return new Map<string, string>([
     ['index.html', index],
@@ -51,15 +51,15 @@ export function pageFiles(
   ])
 }
 
-function indexPage(page: string, look: Look, inPage: CourseInPage): string {
+function indexPage(page: string, look: CourseBranding, inPage: CourseInPage): string {
   // `</script>` would end the script, so the data must not contain any <.
-  const withCourse = put(
+  const withCourse = replaceOrThrow(
     page,
     /(?<=<script type="application\/json" id="course">)[^<]*/,
     JSON.stringify(inPage).replaceAll('<', '\\u003c'),
   )
   return withBranding(
-    put(withCourse, /(?<=, lessons = )\{\}/, JSON.stringify(inPage.lessons).replaceAll('<', '\\u003c')),
+    replaceOrThrow(withCourse, /(?<=, lessons = )\{\}/, JSON.stringify(inPage.lessons).replaceAll('<', '\\u003c')),
     look,
   )
 }
@@ -68,10 +68,10 @@ function withPlatform(page: string, platform?: { kind: string; course: string; o
   if (platform === undefined) return page
   const origins = platform.origins ? ` data-origins="${escapeHtml(platform.origins.join(' '))}"` : ''
   const tag = `<meta name="learning-platform" content="${platform.kind}" data-course="${platform.course}"${origins}>`
-  return put(page, /<\/head>/, `${tag}</head>`)
+  return replaceOrThrow(page, /<\/head>/, `${tag}</head>`)
 }
 
-function manifest(text: string, { title, summary }: Look): string {
+function manifest(text: string, { title, summary }: CourseBranding): string {
   const name = title === undefined ? {} : { name: title, short_name: title }
   return JSON.stringify(
     { ...(JSON.parse(text) as object), ...name, ...(summary === undefined ? {} : { description: summary }) },
@@ -91,5 +91,5 @@ function serviceWorker(script: string, { version }: CourseInPage, added: readonl
   // Use the course's version from index.html, because the page's first script is the same for every version of the
   // course.
   const own = { ...page, version: sha256(page.version + version).slice(0, 12), entry: version, files }
-  return put(script, /^self\.page=.*$/m, `self.page=${JSON.stringify(own)};`)
+  return replaceOrThrow(script, /^self\.page=.*$/m, `self.page=${JSON.stringify(own)};`)
 }

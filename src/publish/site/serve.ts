@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import path from 'node:path'
-import { contentType, variantOf } from './static-file.ts'
+import { contentType, pickEncodedVariant } from './static-file.ts'
 
 /**
  * Larger files are sent uncompressed to a browser on this machine, because unpacking would take longer than copying.
@@ -43,7 +43,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   const tries = options.exact ? 1 : TRIES
   for (let port = options.port; port < options.port + tries; port++) {
     const servers = await listenOn(port, (request, response) => {
-      if (options.before?.(request, response) !== true) answer([options.root].flat(), base, request, response)
+      if (options.before?.(request, response) !== true) serveStaticFile([options.root].flat(), base, request, response)
     })
     if (servers === null) continue
     const taken = (servers[0]!.address() as { port: number }).port
@@ -99,7 +99,7 @@ const closeAll = async (servers: Server[]): Promise<void> => {
 }
 
 /** Responds with the file that a request names. */
-export function answer(
+export function serveStaticFile(
   roots: readonly string[],
   base: string,
   request: IncomingMessage,
@@ -113,14 +113,14 @@ export function answer(
   const [pathname = '/'] = (request.url ?? '/').split('?')
   if (`${pathname}/` === base) return redirect(response, base)
   const file = pathname.startsWith(base)
-    ? roots.map((root) => fileFor(root, pathname.slice(base.length))).find((found) => found !== null)
+    ? roots.map((root) => resolveStaticFile(root, pathname.slice(base.length))).find((found) => found !== null)
     : undefined
   if (file === undefined) return refuse(response, 404, 'There is no such file.')
   send(file, request, response)
 }
 
 /** Returns the file for a path, or null. Paths cannot lead outside `root`. */
-export function fileFor(root: string, relative: string): string | null {
+export function resolveStaticFile(root: string, relative: string): string | null {
   let decoded: string
   try {
     decoded = decodeURIComponent(relative)
@@ -141,7 +141,7 @@ function send(file: string, request: IncomingMessage, response: ServerResponse):
       ? ''
       : String(request.headers['accept-encoding'] ?? '')
   for (const [name, value] of isolationOf(file)) response.setHeader(name, value)
-  const variant = variantOf(file, packed)
+  const variant = pickEncodedVariant(file, packed)
   const stat = fs.statSync(variant.file)
   const etag = `"${stat.size.toString(36)}-${Math.round(stat.mtimeMs).toString(36)}${variant.encoding ? `-${variant.encoding}` : ''}"`
   response.setHeader('etag', etag)

@@ -39,7 +39,7 @@ function accepted(header: string): Set<string> {
 }
 
 /** The smallest variant of a file that the client can read. */
-export function variantOf(file: string, acceptEncoding: string): { file: string; encoding: string | null } {
+export function pickEncodedVariant(file: string, acceptEncoding: string): { file: string; encoding: string | null } {
   const names = accepted(acceptEncoding)
   const found = ENCODINGS.find(({ encoding, ending }) => names.has(encoding) && fs.existsSync(file + ending))
   return found ? { file: file + found.ending, encoding: found.encoding } : { file, encoding: null }

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { nameInSite, type SiteFile } from '../../lib/site-file.ts'
-import { compressed } from './compress.ts'
+import { compressCached } from './compress.ts'
 import type { Packing } from './packing.ts'
 
 /** Copies a compressed file into a folder of a site, and returns the manifest's entry for it. */
@@ -19,4 +19,4 @@ export const storeGzipped = async <File extends SiteFile>(
   folder: string,
   file: File,
   target: Packing['target'],
-): Promise<File> => storeAs('gz', await compressed(bytes, target === 'local' ? 'quick.gz' : 'gz'), folder, file)
+): Promise<File> => storeAs('gz', await compressCached(bytes, target === 'local' ? 'quick.gz' : 'gz'), folder, file)

@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { findPython } from '../../node/bootstrap/python.mjs'
-import { moveFinished, sha256 } from '../../node/system/files.ts'
+import { renameWithRetry, sha256 } from '../../node/system/files.ts'
 import { CACHE } from '../../node/system/paths.ts'
 import { warnOnce } from '../../node/warnings.ts'
 
@@ -61,7 +61,7 @@ export async function encodeXz(job: XzJob, level = BEST): Promise<string> {
 /** Like `encodeXz`, but warns and returns null if this machine cannot do it. */
 export const tryXz = (job: XzJob, level = BEST): Promise<string | null> =>
   encodeXz(job, level).catch((error: unknown) => {
-    warnOnce(`The site will be larger, because it has to do without xz. ${messageOf(error)}`)
+    warnOnce(`The site will be larger, because it has to do without xz. ${getErrorMessage(error)}`)
     return null
   })
 
@@ -83,7 +83,7 @@ function encode(job: XzJob, level: number, target: string): Promise<void> {
     child.on('error', reject)
     child.on('close', (code) => {
       if (code === 0) {
-        moveFinished(temp, target)
+        renameWithRetry(temp, target)
         resolve()
         return
       }

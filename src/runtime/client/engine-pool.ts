@@ -6,10 +6,10 @@ import { Engine } from './engine.ts'
  * How many milliseconds a run has the machine to itself before a spare engine is started. The watchdog cannot need one
  * earlier.
  */
-export const SPARE_AFTER = 8000
+export const SPARE_DELAY_MS = 8000
 
 /** How many milliseconds an engine that has never worked is kept for the next lab. */
-export const KEEP_UNUSED = 20_000
+export const UNUSED_ENGINE_TTL_MS = 20_000
 
 /** An engine that is open or being opened. */
 interface Slot {
@@ -75,7 +75,7 @@ export class EnginePool {
       this.#spareTimer = null
       // Whoever needs the spare will find out why it cannot be opened.
       this.engine(1, false).catch(() => {})
-    }, SPARE_AFTER)
+    }, SPARE_DELAY_MS)
   }
 
   /**
@@ -87,7 +87,7 @@ export class EnginePool {
     const [first] = this.#slots
     const isUnused = first !== undefined && !first.isAwaited && !first.ready?.hasWorked
     this.#retire(this.#slots.splice(isUnused ? 1 : 0))
-    if (isUnused) this.#unusedTimer = setTimeout(() => this.#retire(this.#slots.splice(0)), KEEP_UNUSED)
+    if (isUnused) this.#unusedTimer = setTimeout(() => this.#retire(this.#slots.splice(0)), UNUSED_ENGINE_TTL_MS)
   }
 
   #retire(slots: Slot[]): void {

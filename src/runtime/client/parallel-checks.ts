@@ -1,4 +1,4 @@
-import { isSame as isSameFile } from '../../contract/files.ts'
+import { isSameContent as isSameFile } from '../../contract/files.ts'
 import type { CheckRequest, Verdict } from '../../contract/grade.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
 import type { OutsideWorld } from '../../contract/world.ts'

@@ -4,7 +4,7 @@ import type { StoredRun } from '../../contract/saved-run.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
 import type { EnginePool } from './engine-pool.ts'
 import { Inspections } from './inspections.ts'
-import { Saving, type SavingOptions } from './save-checkpoints.ts'
+import { CheckpointWriter, type CheckpointWriterOptions } from './save-checkpoints.ts'
 
 export interface RunOptions {
   /** Keep a second engine ready, which takes over when the first one has to be ended. */
@@ -14,7 +14,7 @@ export interface RunOptions {
   /** Unattended runs report less often. Not for a host, which has other listeners and may be of an older version. */
   rests?: boolean
   /** Runs can be saved, and continued from what they have saved. */
-  saving?: SavingOptions
+  saving?: CheckpointWriterOptions
 }
 
 /** Starts a lab in the first engine. `stored`: a checkpoint to continue from. */
@@ -31,7 +31,7 @@ export async function startRemoteRun(
   const fits = stored !== undefined && stored.saved.build === (await options.saving?.build())
   if (stored !== undefined && !fits) listener.resumed?.('build')
   const from = fits ? stored.saved.parts.map((id, i): [number, Blob] => [id, stored.parts[i]!]) : undefined
-  const saving = options.saving && new Saving(runId, engine.post, options.saving)
+  const saving = options.saving && new CheckpointWriter(runId, engine.post, options.saving)
   const inspections = new Inspections(runId, engine.post)
   let summarized: (summary: RunSummary) => void
   const summary = new Promise<RunSummary>((resolve) => {

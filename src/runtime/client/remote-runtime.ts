@@ -6,7 +6,7 @@ import type { OpenChannel } from './channel.ts'
 import { EnginePool } from './engine-pool.ts'
 import { ParallelChecks } from './parallel-checks.ts'
 import { startRemoteRun, type RunOptions } from './remote-run.ts'
-import type { Probed, Recording } from '../../contract/recording.ts'
+import type { ProbeResult, Recording } from '../../contract/recording.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { RunRequest } from '../../contract/run.ts'
 
@@ -92,7 +92,7 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
 
     async probe(request, probe, world) {
       const engine = await engineFor(request.run)
-      return engine.call<Probed>(
+      return engine.call<ProbeResult>(
         { type: 'record', runId: `record-${++lastId.search}`, ...request, probe, hasWorld: world !== undefined },
         (message, finish) => {
           if (message.type === 'probed') finish(message.probed)

@@ -1,8 +1,8 @@
 import type { EngineMessage, HostMessage } from '../../contract/runtime.ts'
-import { MOST_SAVED_BYTES, type KeepPart, type SavedRun } from '../../contract/saved-run.ts'
+import { MAX_SAVED_BYTES, type KeepPart, type SavedRun } from '../../contract/saved-run.ts'
 
 /** What a runtime needs to save runs. */
-export interface SavingOptions {
+export interface CheckpointWriterOptions {
   /** Identifies the sandbox's code and files. */
   build(): Promise<string>
   /** Compresses with gzip, on another thread. It may take the bytes away. */
@@ -19,14 +19,14 @@ interface Pending {
 }
 
 /** The client's side of saving one run: it compresses the parts and tells the engine when each is stored. */
-export class Saving {
+export class CheckpointWriter {
   readonly #runId: string
   readonly #post: (message: HostMessage) => void
-  readonly #options: SavingOptions
+  readonly #options: CheckpointWriterOptions
   #pending: Pending | null = null
   #isOver = false
 
-  constructor(runId: string, post: (message: HostMessage) => void, options: SavingOptions) {
+  constructor(runId: string, post: (message: HostMessage) => void, options: CheckpointWriterOptions) {
     this.#runId = runId
     this.#post = post
     this.#options = options
@@ -62,7 +62,7 @@ export class Saving {
   }
 
   #store(pending: Pending, id: number, bytes: Uint8Array): void {
-    const isTooLarge = (pending.bytes += bytes.length) > MOST_SAVED_BYTES
+    const isTooLarge = (pending.bytes += bytes.length) > MAX_SAVED_BYTES
     pending.stored = pending.stored.then(async () => {
       if (isTooLarge) throw new Error('the lab is too large for a checkpoint')
       await pending.keep(id, await this.#options.compress(bytes))

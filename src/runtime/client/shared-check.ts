@@ -1,6 +1,6 @@
 import type { CheckRequest, CheckResult, PlannedCheck, Verdict } from '../../contract/grade.ts'
 import type { CheckListener, EngineMessage, HostMessage } from '../../contract/runtime.ts'
-import { verdictOf } from '../../checks/grade/verdict.ts'
+import { computeVerdict } from '../../checks/grade/verdict.ts'
 import { CheckAssignment } from './check-assignment.ts'
 
 /** One engine's part in the run. */
@@ -163,6 +163,6 @@ export class SharedCheck {
     const places = new Map((this.#planned ?? []).map((check, place) => [keyOf(check), place]))
     const results = this.#results.toSorted((a, b) => (places.get(keyOf(a)) ?? 0) - (places.get(keyOf(b)) ?? 0))
     // A judge that died without losing a check does not affect the verdict.
-    this.#end(verdictOf(results, this.#isWhole ? '' : this.#error))
+    this.#end(computeVerdict(results, this.#isWhole ? '' : this.#error))
   }
 }

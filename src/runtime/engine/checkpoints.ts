@@ -1,14 +1,14 @@
 import type { TimedCommand } from '../../contract/commands.ts'
-import type { Weighed } from '../../contract/process.ts'
+import type { MeasurableCheckpoint } from '../../contract/process.ts'
 import type { TravelTarget } from '../../contract/runtime.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
 import { estimateSize } from './estimate-size.ts'
-import { ROOMY } from './memory-settings.ts'
+import { DEFAULT_MEMORY_SETTINGS } from './memory-settings.ts'
 
 /** A rollout runs old and new pods side by side, and has to fit into a tab all the same. */
 export const CLUSTER_CHECKPOINT_BYTES = 80e6
 /** How many checkpoints there may be. */
-const MOST = 60
+const MAX_CHECKPOINTS = 60
 /** Replaying this many milliseconds of work is preferred to another checkpoint. */
 const NEAR = 50
 /** The same while somebody is waiting for the lab, which stands still during a checkpoint. */
@@ -42,7 +42,7 @@ export class Checkpoints {
   /** The earliest time (ms) for the next checkpoint. */
   #next = 0
 
-  constructor(realNow: () => number, mostBytes = ROOMY.checkpointBytes) {
+  constructor(realNow: () => number, mostBytes = DEFAULT_MEMORY_SETTINGS.checkpointBytes) {
     this.#mostBytes = mostBytes
     this.#realNow = realNow
   }
@@ -92,7 +92,7 @@ export class Checkpoints {
       if (holders === 0) this.#bytes += part.byteLength
       this.#holders.set(part, holders + 1)
     }
-    while (this.#kept.length > MOST || this.#bytes > this.#mostBytes) {
+    while (this.#kept.length > MAX_CHECKPOINTS || this.#bytes > this.#mostBytes) {
       const least = this.#leastUseful()
       if (least === null) return
       this.#drop(least)
@@ -161,7 +161,8 @@ function keyOf(command: TimedCommand): string {
   return key
 }
 
-const isWeighed = (image: unknown): image is Weighed => typeof image === 'object' && image !== null && 'parts' in image
+const isWeighed = (image: unknown): image is MeasurableCheckpoint =>
+  typeof image === 'object' && image !== null && 'parts' in image
 
 function* partsOf({ state, processes }: Checkpoint): Iterable<Uint8Array> {
   for (const saved of processes) if (isWeighed(saved?.image)) yield* saved.image.parts()

@@ -8,7 +8,7 @@ import type { SocketNews } from '../../contract/sockets.ts'
 import type { OutsideRequest, OutsideResponse, OutsideWorld } from '../../contract/world.ts'
 import { runChecks, type CheckDeps } from '../../checks/grade/run-checks.ts'
 import { createProcessFactory } from '../../process/factory.ts'
-import { luaOf } from '../../process/lua.ts'
+import { loadLuaModule } from '../../process/lua.ts'
 import type { Platform } from '../../process/virtual-clocks.ts'
 import type { MachinePool } from '../../process/pool.ts'
 import { withPostgres } from '../../servers/postgres/process.ts'
@@ -25,14 +25,14 @@ import { bisectCheck } from './bisect-check.ts'
 import { runProgram } from './run-program.ts'
 import { runPytest } from './run-pytest.ts'
 import { cachedOutsideWorld } from './cached-outside-world.ts'
-import { searchesOf } from './searches.ts'
+import { createSearches } from './searches.ts'
 import { runSwarm } from './run-swarm.ts'
-import { tellStarting } from './start-progress.ts'
+import { trackStartProgress } from './start-progress.ts'
 import { RecordedRun } from './debug/recorded-run.ts'
 import type { ReplayDeps } from './debug/replay-process.ts'
 import type { CreateWorld } from './debug/tape.ts'
 import { Housekeeping } from './housekeeping.ts'
-import { ROOMY } from './memory-settings.ts'
+import { DEFAULT_MEMORY_SETTINGS } from './memory-settings.ts'
 
 const EXEC_LIMITS = { memory: 2048 * 1024 * 1024, ticks: Number.MAX_SAFE_INTEGER, output: 1_000_000_000 }
 /**
@@ -86,7 +86,7 @@ export class Engine {
     this.#pool = pool
     this.#platform = platform
     this.#host = host
-    this.#steps = new StepCache((host.memory ?? ROOMY).stepBytes)
+    this.#steps = new StepCache((host.memory ?? DEFAULT_MEMORY_SETTINGS).stepBytes)
     this.#housekeeping = new Housekeeping(pool, host)
     this.#judges = new Judges(pool, platform)
     this.#controlPlane = new LazyControlPlane(() => host.controlPlane())
@@ -270,12 +270,12 @@ export class Engine {
     { onSocket, wrap }: Pick<NewWorldOptions, 'onSocket' | 'wrap'> = {},
   ): World {
     const processes = request.lab.services.reduce((sum, { replicas }) => sum + replicas, 0)
-    const tell = tellStarting(processes, (starting) => this.#host.post({ type: 'starting', runId, starting }))
+    const tell = trackStartProgress(processes, (starting) => this.#host.post({ type: 'starting', runId, starting }))
     return newWorld({
       request,
       factory,
       onEvents,
-      lua: () => luaOf(this.#pool.optional),
+      lua: () => loadLuaModule(this.#pool.optional),
       wrap: (own) => (wrap ? wrap(tell(own)) : tell(own)),
       ...(request.lab.cluster ? { controlPlane: this.#controlPlane.port } : {}),
       ...(outside ? { outside } : {}),
@@ -299,7 +299,7 @@ export class Engine {
       {
         ...this.#judging(isolated),
         createWorld: (run, onEvents) => this.#patient(this.#checkedWorld(runId, run, isolated, onEvents, outside)),
-        searches: searchesOf({
+        searches: createSearches({
           createWorld: (run, onEvents, wrap) =>
             this.#patient(this.#checkedWorld(runId, run, isolated, onEvents, outside, wrap)),
           realNow: this.#platform.realNow,
@@ -458,7 +458,7 @@ export class Engine {
       this.#patient(this.#checkedWorld(runId, run, null, onEvents, outside, wrap))
     const exit = await runPytest(request, {
       createWorld,
-      searches: searchesOf({ createWorld, realNow, turn: () => this.#turn() }),
+      searches: createSearches({ createWorld, realNow, turn: () => this.#turn() }),
       realNow,
       run: (program) => runProgram(program, this.#pool, this.#platform, output),
       output,

@@ -1,6 +1,6 @@
 import { inspectionSchema, type Inspection, type TableChoice } from '../../contract/inspection.ts'
 import type { World } from '../../kernel/index.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 
 /** Reads the tables of a database, between two steps of its world. Whatever goes wrong, the run continues. */
 export async function inspect(world: World, process: string, table: TableChoice): Promise<Inspection> {
@@ -10,6 +10,6 @@ export async function inspect(world: World, process: string, table: TableChoice)
     // A service can redefine what the catalogue returns, and the page drops a message that has another shape.
     return inspectionSchema.parse(await handle.inspect(table))
   } catch (error) {
-    return { error: `The tables of ${process} could not be read: ${messageOf(error)}` }
+    return { error: `The tables of ${process} could not be read: ${getErrorMessage(error)}` }
   }
 }

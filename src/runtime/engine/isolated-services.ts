@@ -1,4 +1,4 @@
-import { processesOf, type Lab } from '../../contract/lab.ts'
+import { listProcessNames, type Lab } from '../../contract/lab.ts'
 import type { ProcessFactory, ProcessSpec } from '../../contract/process.ts'
 import type { ProcessLimits } from '../../process/pyodide-process.ts'
 import { StepCache } from '../../process/step-cache.ts'
@@ -18,7 +18,7 @@ export class IsolatedServices {
 
   constructor(guests: Guests, lab: Lab, names: readonly string[]) {
     this.#guests = guests
-    this.#names = new Set(lab.services.filter(({ name }) => names.includes(name)).flatMap(processesOf))
+    this.#names = new Set(lab.services.filter(({ name }) => names.includes(name)).flatMap(listProcessNames))
   }
 
   /** `own` creates all other processes. */

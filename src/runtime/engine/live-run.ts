@@ -2,7 +2,7 @@ import type { Pace, WorldCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
 import type { TableChoice } from '../../contract/inspection.ts'
 import type { RunRequest } from '../../contract/run.ts'
-import { isWire, meets, type Stop } from '../../contract/breakpoint.ts'
+import { isConnectionEvent, matchesBreakpoint, type Stop } from '../../contract/breakpoint.ts'
 import type { ClockState, TravelTarget, RunSummary } from '../../contract/runtime.ts'
 import type { World } from '../../kernel/index.ts'
 import { CLUSTER_CHECKPOINT_BYTES } from './checkpoints.ts'
@@ -11,7 +11,7 @@ import { inspect } from './inspect.ts'
 import { resume, type Parts } from './saved/resume.ts'
 import { Saver } from './saved/saver.ts'
 import { TimeTravel } from './time-travel.ts'
-import { ROOMY } from './memory-settings.ts'
+import { DEFAULT_MEMORY_SETTINGS } from './memory-settings.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { labMemory } from '../lab-memory.ts'
 
@@ -39,9 +39,9 @@ const MAX_LAG = 250
  */
 const CATCHING_UP = 2
 /** Timers are only this exact (ms). A shorter wait is replaced by handling messages. */
-const SHORTEST_SLEEP = 1.5
+const MIN_SLEEP_MS = 1.5
 /** The most steps until the next event. A program that only wakes itself never logs one. */
-const MOST_STEPS = 10_000
+const MAX_STEPS_PER_EVENT = 10_000
 /**
  * The most virtual time in one slice at "as fast as possible", so that a lab with a heartbeat can still be controlled.
  */
@@ -112,10 +112,10 @@ export class LiveRun {
       if (event.seq >= this.#told) this.#events.push(event)
       if (event.kind === 'command') this.#isUrgent = true
       if (event.kind === 'command' || event.kind === 'process.ready') this.#awaitedUntil = realNow() + AWAITED
-      if (!isWire(event)) this.#lastTelling = event.seq
+      if (!isConnectionEvent(event)) this.#lastTelling = event.seq
       if (this.#stopsAt(event)) this.#stoppedAt ??= event.seq
     })
-    const { checkpointBytes } = host.memory ?? ROOMY
+    const { checkpointBytes } = host.memory ?? DEFAULT_MEMORY_SETTINGS
     const mostBytes = request.lab.cluster ? Math.min(checkpointBytes, CLUSTER_CHECKPOINT_BYTES) : checkpointBytes
     this.#timeTravel = returns ? new TimeTravel(this.#world, realNow, mostBytes) : null
     this.#saver = new Saver(this.#world, request, (message) => {
@@ -133,7 +133,7 @@ export class LiveRun {
     if (this.isReturning || mode === 'paused') return false
     // A replay or an experiment runs to its end, whichever breakpoints were set on the way.
     if (event.kind === 'process.breakpoint' && (mode === 'paced' || mode === 'max')) return true
-    return this.#stop !== null && meets(event, this.#stop)
+    return this.#stop !== null && matchesBreakpoint(event, this.#stop)
   }
 
   /** Whether the run is replaying events that have already happened. */
@@ -270,7 +270,7 @@ export class LiveRun {
     const world = this.#world
     const last = this.#lastTelling
     this.#stoppedAt = undefined
-    for (let left = toEvent ? MOST_STEPS : 1; left > 0 && !world.ended && this.#lastTelling === last; left--) {
+    for (let left = toEvent ? MAX_STEPS_PER_EVENT : 1; left > 0 && !world.ended && this.#lastTelling === last; left--) {
       this.#did = world.nextInWords()
       await world.step()
       if (this.#did === '') return
@@ -357,8 +357,8 @@ export class LiveRun {
   async #rest(quiet: number): Promise<void> {
     const awaited = this.#acts.length > 0 || this.#stopping || this.#singleSteps.length > 0
     const ms = awaited ? 0 : Math.min(this.#restMs(), quiet || Infinity)
-    if (quiet === 0 && (ms >= SHORTEST_SLEEP || this.#realNow() - this.#clockSentAt >= FRAME)) this.#tellClock()
-    if (ms < SHORTEST_SLEEP) return this.#host.turn()
+    if (quiet === 0 && (ms >= MIN_SLEEP_MS || this.#realNow() - this.#clockSentAt >= FRAME)) this.#tellClock()
+    if (ms < MIN_SLEEP_MS) return this.#host.turn()
     const sleep = this.#host.sleep(ms)
     this.#wake = sleep.wake
     await sleep.done

@@ -13,7 +13,7 @@ export interface MemorySettings {
   collectEveryMs: number
 }
 
-export const ROOMY: MemorySettings = {
+export const DEFAULT_MEMORY_SETTINGS: MemorySettings = {
   checkpointBytes: 400e6,
   stepBytes: 200e6,
   spareInterpreters: 3,
@@ -21,7 +21,7 @@ export const ROOMY: MemorySettings = {
   largestBesideCheck: 600,
   collectEveryMs: 6000,
 }
-export const FRUGAL: MemorySettings = {
+export const LOW_MEMORY_SETTINGS: MemorySettings = {
   checkpointBytes: 60e6,
   stepBytes: 64e6,
   spareInterpreters: 0,

@@ -4,13 +4,13 @@ import type { Scenario, SwarmNews, SwarmRequest } from '../../contract/swarm.ts'
 import type { Traffic } from '../../checks/explore/discover/gather-traffic.ts'
 import { Planner } from '../../checks/explore/discover/planner.ts'
 import { DEFAULT_SCENARIO } from '../../checks/explore/scenario.ts'
-import { Swarm, worldSeedOf, type SwarmDeps } from '../../checks/explore/swarm.ts'
-import { printedCauseIn } from '../../checks/grade/cause/printed-cause.ts'
+import { Swarm, toWorldSeed, type SwarmDeps } from '../../checks/explore/swarm.ts'
+import { createCauseFinder } from '../../checks/grade/cause/printed-cause.ts'
 import type { CheckDeps } from '../../checks/grade/run-checks.ts'
 import { startAll } from '../../checks/grade/wait-until-ready.ts'
 import { findWhatBreaks, tryAgain } from '../../checks/rules/search.ts'
 import { recordChecks } from './record-checks.ts'
-import { searchesOf, type SearchDeps } from './searches.ts'
+import { createSearches, type SearchDeps } from './searches.ts'
 
 interface Deps extends SearchDeps, Pick<CheckDeps, 'judge' | 'learnerTests'> {
   isCancelled(): boolean
@@ -22,7 +22,7 @@ type Booted = Awaited<ReturnType<SwarmDeps['boot']>>
 /** Does a task of "Find what breaks" (SPEC PG19, PG20). Resolves early if it is cancelled. */
 export async function runSwarm({ run, task }: SwarmRequest, given: Deps): Promise<void> {
   const deps = cancellable(given)
-  const causeIn = printedCauseIn(run)
+  const causeIn = createCauseFinder(run)
   const planner = new Planner({ ...run, causeIn }, (seed) => bootLab({ ...run, seed }, deps))
   let swarm: Swarm | null = null
   const open = (scenario: Scenario) => ({
@@ -40,7 +40,7 @@ export async function runSwarm({ run, task }: SwarmRequest, given: Deps): Promis
     deps.tell({ kind: 'phase', phase: 'starting' })
     const traffic: Traffic = isWritten
       ? { scenario: written, sources: ['file'], notes: [], reach: [] }
-      : await planner.plan(worldSeedOf(task.firstSeed), written, { sent: task.sent, checks: checked.requests })
+      : await planner.plan(toWorldSeed(task.firstSeed), written, { sent: task.sent, checks: checked.requests })
     const scenario = { ...traffic.scenario, unhandled: written.unhandled ?? true }
     const opened = open(scenario)
     const reach = [...(await opened.swarm.withoutFaults(task.firstSeed)).reach, ...traffic.reach]
@@ -91,7 +91,7 @@ async function check(run: RunRequest, checks: Files, deps: Deps) {
   deps.tell({ kind: 'phase', phase: 'checking' })
   const { verdict, requests } = await recordChecks(
     { run, checks, seeds: [run.seed] },
-    { ...deps, searches: searchesOf(deps) },
+    { ...deps, searches: createSearches(deps) },
   )
   const failed = verdict.results.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
   const notes =

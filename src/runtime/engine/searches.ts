@@ -6,11 +6,11 @@ import type { WorldCommand } from '../../contract/commands.ts'
 import { DEFAULT_RESTART, explore } from '../../checks/explore/explore.ts'
 import { Histories } from '../../checks/explore/process-hashes.ts'
 import { drawSchedule, type Targets } from '../../checks/explore/random-faults.ts'
-import { commandsOf, describe } from '../../checks/explore/schedule.ts'
-import { targetsOf } from '../../checks/explore/swarm.ts'
+import { toScheduleCommands, describeInjection } from '../../checks/explore/schedule.ts'
+import { findFaultTargets } from '../../checks/explore/swarm.ts'
 import { FreshWorlds } from '../../checks/grade/fresh-worlds.ts'
 import { overrideMembers } from '../../checks/grade/override-members.ts'
-import { NotFound, type Found, type Search, type Searches } from '../../checks/grade/search-port.ts'
+import { NotFound, type SearchedWorld, type Search, type Searches } from '../../checks/grade/search-port.ts'
 import { startAll } from '../../checks/grade/wait-until-ready.ts'
 import type { GradeWorld } from '../../checks/grade/advance-time.ts'
 import type { World } from '../../kernel/index.ts'
@@ -31,7 +31,7 @@ export interface SearchDeps {
 const MARK_AFTER = 120
 const ns = (seconds: number): Ns => Math.round(seconds * SECOND)
 
-export const searchesOf = (deps: SearchDeps): Searches => ({
+export const createSearches = (deps: SearchDeps): Searches => ({
   everyOrder(run, plan, onEvent) {
     const histories = new Histories()
     const boot = async () => {
@@ -82,7 +82,7 @@ export const searchesOf = (deps: SearchDeps): Searches => ({
     return {
       async next() {
         if (number > plan.runs) return null
-        if (last && !targets) targets = targetsOf(last.world, last.seq, run.lab, plan.crash)
+        if (last && !targets) targets = findFaultTargets(last.world, last.seq, run.lab, plan.crash)
         const { world: fresh, notStarted } = await worlds.fresh(plan.seed)
         if (notStarted) throw new NotFound(notStarted.problem)
         worlds.onEvent = onEvent
@@ -90,7 +90,10 @@ export const searchesOf = (deps: SearchDeps): Searches => ({
         last = { world, seq: world.log.events.length }
         const faults = targets ? drawSchedule(plan.seed * 1000 + number, targets, length) : []
         number++
-        return { world: withCommands(world, commandsOf(faults, length)), words: faults.map(describe).join(', ') }
+        return {
+          world: withCommands(world, toScheduleCommands(faults, length)),
+          words: faults.map(describeInjection).join(', '),
+        }
       },
       async close() {
         worlds.dispose()
@@ -100,11 +103,11 @@ export const searchesOf = (deps: SearchDeps): Searches => ({
 })
 
 /** Turns a search that calls back for each world into one whose next world is asked for. */
-function pulled(run: (look: (found: Found) => Promise<boolean>) => Promise<void>): Search {
-  let taken = new Deferred<Found | null>()
+function pulled(run: (look: (found: SearchedWorld) => Promise<boolean>) => Promise<void>): Search {
+  let taken = new Deferred<SearchedWorld | null>()
   let goOn: ((more: boolean) => void) | null = null
   let running: Promise<void> | null = null
-  const look = (found: Found): Promise<boolean> =>
+  const look = (found: SearchedWorld): Promise<boolean> =>
     new Promise((resolve) => {
       goOn = resolve
       taken.resolve(found)

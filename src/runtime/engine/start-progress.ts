@@ -1,13 +1,13 @@
 import type { Process, ProcessFactory } from '../../contract/process.ts'
-import type { Starting } from '../../contract/runtime.ts'
+import type { StartCounts } from '../../contract/runtime.ts'
 
 /**
  * Reports the progress of starting a lab with `of` processes. A program imports its modules in its first step. Later
  * starts are restarts and do not count.
  */
-export function tellStarting(
+export function trackStartProgress(
   of: number,
-  tell: (starting: Starting) => void,
+  tell: (starting: StartCounts) => void,
 ): (factory: ProcessFactory) => ProcessFactory {
   let made = 0
   let started = 0

@@ -2,7 +2,7 @@ import type { Server } from 'node:net'
 import type { EventOf } from '../../contract/events.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { listenOnLoopback, type Refusal } from './listen.ts'
-import { addressOf, relayServer, type Address, type PortOptions } from './ports.ts'
+import { createPortAddress, relayServer, type Address, type PortOptions } from './ports.ts'
 import type { Relays } from './relays.ts'
 
 export interface ClusterPortOptions extends PortOptions {
@@ -35,7 +35,7 @@ export class ClusterPorts {
   follow({ services }: EventOf<'cluster.services'>): void {
     const wanted = services.flatMap(({ name, published }) => {
       const broker = this.#lab.services.find((service) => service.name === name)?.broker
-      return published.map((port) => addressOf(name, broker, port))
+      return published.map((port) => createPortAddress(name, broker, port))
     })
     this.#last = this.#last.then(() => this.#open(wanted))
   }

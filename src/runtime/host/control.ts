@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { Duplex } from 'node:stream'
 import { WebSocketServer, type WebSocket } from 'ws'
 import { readText, toWire } from '../remote/wire.ts'
-import { serveLine, type Joinable } from '../remote/serve.ts'
+import { serveHostConnection, type JoinableRuntime } from '../remote/serve.ts'
 import { isOwnHostName, isSameToken } from './access-control.ts'
 import { listenOnLoopback } from './listen.ts'
 
@@ -31,7 +31,7 @@ export interface Control {
 }
 
 /** The size limit of a message, larger than any that a run sends. A larger one closes the connection. */
-const LARGEST = 256 * 1024 * 1024
+const MAX_MESSAGE_BYTES = 256 * 1024 * 1024
 const TRIES = 50
 const LOCAL_ORIGIN = /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/
 
@@ -40,9 +40,9 @@ const LOCAL_ORIGIN = /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/
  * must know the token, come from a page of this machine or of a named origin, and have used one of this machine's own
  * names.
  */
-export async function openControl(runtime: Joinable, options: ControlOptions): Promise<Control> {
+export async function openControl(runtime: JoinableRuntime, options: ControlOptions): Promise<Control> {
   const token = options.token ?? randomBytes(16).toString('hex')
-  const sockets = new WebSocketServer({ noServer: true, maxPayload: LARGEST })
+  const sockets = new WebSocketServer({ noServer: true, maxPayload: MAX_MESSAGE_BYTES })
   const make = (): Server =>
     createServer((request, response) => {
       if (!options.pages?.(request, response)) answer(request, response, options.bridge)
@@ -90,8 +90,8 @@ function refuse(socket: Duplex, status: string): void {
   socket.end(`HTTP/1.1 ${status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`)
 }
 
-function serve(runtime: Joinable, line: WebSocket): void {
-  const served = serveLine(runtime, (message) => {
+function serve(runtime: JoinableRuntime, line: WebSocket): void {
+  const served = serveHostConnection(runtime, (message) => {
     if (line.readyState === line.OPEN) line.send(toWire(message))
   })
   line.on('message', (data, isBinary) => {

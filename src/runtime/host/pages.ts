@@ -5,7 +5,7 @@ import type { Address } from './ports.ts'
 /**
  * Local copies of the files that FastAPI's documentation pages fetch from a CDN: paths on this machine, by file name.
  */
-export type KeptFiles = Readonly<Record<string, string>>
+export type LocalCdnFiles = Readonly<Record<string, string>>
 
 /** The addresses in FastAPI's pages: https://fastapi.tiangolo.com/how-to/custom-docs-ui-assets/ */
 const AT_CDN = /https:\/\/cdn\.jsdelivr\.net\/npm\/(?:swagger-ui-dist@[\w.-]+|redoc@[\w.-]+\/bundles)\/([\w.-]+)/g
@@ -19,7 +19,7 @@ const DROPPED = ['connection', 'keep-alive', 'transfer-encoding']
  * through unchanged, except for FastAPI's documentation pages: their scripts and styles come from here instead of a
  * CDN, so that they work offline. The lab's own ports are not affected. Returns true if the request was for a service.
  */
-export function servicePages(addresses: () => readonly Address[], kept: KeptFiles) {
+export function servicePages(addresses: () => readonly Address[], kept: LocalCdnFiles) {
   return (request: IncomingMessage, response: ServerResponse): boolean => {
     const name = /^([\w.-]+)\.localhost:\d+$/.exec(request.headers.host ?? '')?.[1]
     if (name === undefined) return false
@@ -41,10 +41,15 @@ export function servicePages(addresses: () => readonly Address[], kept: KeptFile
   }
 }
 
-const placeOf = (kept: KeptFiles, name: string): string | undefined =>
+const placeOf = (kept: LocalCdnFiles, name: string): string | undefined =>
   Object.hasOwn(kept, name) && fs.existsSync(kept[name]!) ? kept[name] : undefined
 
-function passOn(request: IncomingMessage, response: ServerResponse, { service, port }: Address, kept: KeptFiles): void {
+function passOn(
+  request: IncomingMessage,
+  response: ServerResponse,
+  { service, port }: Address,
+  kept: LocalCdnFiles,
+): void {
   const { host, origin } = request.headers
   const there = {
     ...request.headers,
@@ -73,7 +78,7 @@ async function sendPage(
   answer: IncomingMessage,
   response: ServerResponse,
   headers: OutgoingHttpHeaders,
-  kept: KeptFiles,
+  kept: LocalCdnFiles,
 ): Promise<void> {
   const page = Buffer.concat((await answer.toArray()) as Buffer[]).toString('latin1')
   const own = page.replaceAll(AT_CDN, (there, name: string) => (placeOf(kept, name) === undefined ? there : OWN + name))

@@ -1,8 +1,8 @@
 import { createServer, type Server } from 'node:net'
-import { textOf } from '../../contract/files.ts'
+import { getFileText } from '../../contract/files.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import { speaksHttp, type ServerSystem } from '../../contract/servers.ts'
-import { composeFileIn } from '../../lab/compose/compose-files.ts'
+import { findComposeFile } from '../../lab/compose/compose-files.ts'
 import { publishedLine } from '../../lab/compose/published-port-line.ts'
 import { listenOnLoopback, type Refusal } from './listen.ts'
 import type { Relays } from './relays.ts'
@@ -46,12 +46,12 @@ function wayOut(port: number, why: Refusal, file: string): string {
 }
 
 function composeIn(files: RunRequest['files']): { file: string; source: string } {
-  const file = composeFileIn(files) ?? ''
-  return { file, source: textOf(files, file) ?? '' }
+  const file = findComposeFile(files) ?? ''
+  return { file, source: getFileText(files, file) ?? '' }
 }
 
 /** Its `port` is 0 until it is open. */
-export const addressOf = (service: string, broker: ServerSystem | undefined, published: number): Address => ({
+export const createPortAddress = (service: string, broker: ServerSystem | undefined, published: number): Address => ({
   service,
   published,
   port: 0,
@@ -73,7 +73,7 @@ export async function openPorts(
 ): Promise<() => Promise<OpenPorts>> {
   const servers: Server[] = []
   const published = lab.services.flatMap(({ name, broker, published: ports, workload }) =>
-    workload ? [] : ports.map(({ host }) => addressOf(name, broker, host)),
+    workload ? [] : ports.map(({ host }) => createPortAddress(name, broker, host)),
   )
   const close = (): void => {
     for (const server of servers) server.close()

@@ -3,7 +3,7 @@ import type { CheckRequest } from '../../contract/grade.ts'
 import type { CheckListener, ClockState, Run, RunListener, RunSummary, SandboxRuntime } from '../../contract/runtime.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import type { OutsideWorld } from '../../contract/world.ts'
-import type { Joinable, Joined } from '../remote/serve.ts'
+import type { JoinableRuntime, SharedRun } from '../remote/serve.ts'
 import { ClusterPorts, type ClusterPortOptions } from './cluster-ports.ts'
 import { openPorts, type Address, type OpenPorts } from './ports.ts'
 import { Relays } from './relays.ts'
@@ -28,7 +28,7 @@ interface Live {
  * A sandbox whose labs have real ports: during a run, its published ports listen on this machine's loopback. There is
  * one lab at a time, shared by the command line and all connected pages.
  */
-export class Session implements Joinable {
+export class Session implements JoinableRuntime {
   readonly #runtime: SandboxRuntime
   readonly #options: SessionOptions
   #live: Live | null = null
@@ -47,7 +47,7 @@ export class Session implements Joinable {
     return starting
   }
 
-  current(): Joined | null {
+  current(): SharedRun | null {
     const live = this.#live
     if (!live?.run) return null
     return {

@@ -1,5 +1,5 @@
 import { FrameDecoder, frameEncoder, READY } from '../remote/framing.ts'
-import { serveLine, type Joinable } from '../remote/serve.ts'
+import { serveHostConnection, type JoinableRuntime } from '../remote/serve.ts'
 import { readText, toWire } from '../remote/wire.ts'
 
 /** A raw terminal passes this key on, instead of sending SIGINT. */
@@ -9,10 +9,14 @@ const CTRL_C = '\x03'
  * [W13] Serves the sandbox port on this process's input and output, until the input ends or `stopped` resolves.
  * Resolves to the reason if the input was damaged, and to null otherwise.
  */
-export async function serveStdio(runtime: Joinable, token: string, stopped: Promise<void>): Promise<string | null> {
+export async function serveStdio(
+  runtime: JoinableRuntime,
+  token: string,
+  stopped: Promise<void>,
+): Promise<string | null> {
   const { stdin, stdout } = process
   const encode = frameEncoder(token, 'host')
-  const served = serveLine(runtime, (message) => stdout.write(encode(toWire(message))))
+  const served = serveHostConnection(runtime, (message) => stdout.write(encode(toWire(message))))
   // This turns off the echo, which could otherwise land in the middle of a frame.
   if (stdin.isTTY) stdin.setRawMode(true)
   const damage = await new Promise<string | null>((resolve) => {

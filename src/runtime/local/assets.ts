@@ -1,11 +1,11 @@
 import type { BootProgress } from '../../contract/runtime.ts'
-import { contentOf } from '../../lib/decompress.ts'
-import { messageOf } from '../../lib/error-message.ts'
-import { isManifestOutdated, retryUnlessUpdated, tabManifest, verified } from '../../lib/site-download.ts'
-import { addressOf, leftOutMessage } from '../../lib/site-file.ts'
+import { decompressSiteFile } from '../../lib/decompress.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { isManifestOutdated, retryUnlessUpdated, tabManifest, verifyHash } from '../../lib/site-download.ts'
+import { buildVersionedUrl, leftOutMessage } from '../../lib/site-file.ts'
 import { MORE_FILE, LAZY_ARCHIVES, type ImageFile, type ImageManifest, type PackedFiles } from '../../process/image.ts'
 import { Download } from './download.ts'
-import { loadKeptSnapshot } from './snapshot-cache.ts'
+import { loadCachedSnapshot } from './snapshot-cache.ts'
 
 /** All files for the frame's worker. They are Blobs, so that sending them copies nothing on the page's thread. */
 export interface SandboxAssets {
@@ -32,7 +32,7 @@ export function downloadAssets(base: string, onProgress: (progress: BootProgress
   const worker = get(`${base}worker.js`, { cache: 'no-cache' }).then((response) => response.text())
   const manifest = tabManifest<ImageManifest>(base, get)
   const first = manifest.then(async (known) => {
-    const kept = await loadKeptSnapshot(known)
+    const kept = await loadCachedSnapshot(known)
     const own = kept ? [{ name: 'snapshot', blob: Promise.resolve(kept) }] : []
     if (known.first) return { parts: own, packed: downloadPacked(base, known.first, onProgress) }
     const files = [
@@ -93,7 +93,7 @@ function downloadPacked(base: string, packed: PackedFiles, onProgress: (progress
   const { size } = packed
   let loaded = 0
   return new Download(
-    get(base + addressOf(packed)).then((response) => response.body!),
+    get(base + buildVersionedUrl(packed)).then((response) => response.body!),
     (bytes) => {
       onProgress({ phase: 'download', loaded: Math.min((loaded += bytes), size), total: size })
     },
@@ -127,7 +127,7 @@ export async function get(url: string, init?: RequestInit): Promise<Response> {
     response = await fetch(url, init)
   } catch (error) {
     throw new Error(
-      `The lab needs a file that is not stored for offline use and could not be downloaded (${url.split('?')[0]}: ${messageOf(error)}). Check the connection and try again.`,
+      `The lab needs a file that is not stored for offline use and could not be downloaded (${url.split('?')[0]}: ${getErrorMessage(error)}). Check the connection and try again.`,
     )
   }
   if (!response.ok) throw new Error(`The sandbox could not be downloaded: ${url} returned ${response.status}.`)
@@ -138,7 +138,7 @@ export async function get(url: string, init?: RequestInit): Promise<Response> {
 export async function download(base: string, file: ImageFile): Promise<Blob> {
   if (file.leftOut !== undefined) throw new Error(leftOutMessage(file.leftOut))
   return retryUnlessUpdated(
-    async (init) => verified(file, await fetchContent(base, file, () => {}, init)),
+    async (init) => verifyHash(file, await fetchContent(base, file, () => {}, init)),
     () => isManifestOutdated(base),
   )
 }
@@ -150,7 +150,7 @@ async function fetchContent(
   report: (bytes: number) => void,
   init: RequestInit | undefined,
 ): Promise<Blob> {
-  const response = await get(base + addressOf(file), init)
+  const response = await get(base + buildVersionedUrl(file), init)
   if (file.gz === undefined && file.xz === undefined) {
     // The data goes directly from the network to the blob, without passing through this thread.
     const blob = await response.blob()
@@ -165,5 +165,5 @@ async function fetchContent(
       },
     }),
   )
-  return contentOf(file, counted)
+  return decompressSiteFile(file, counted)
 }

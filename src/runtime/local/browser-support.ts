@@ -26,7 +26,7 @@ const NEEDS: readonly (readonly [name: string, purpose: string, isThere: (scope:
  * Why this browser cannot run labs in the page; null if it can. The function checks each feature, and loads
  * nothing. The browser's name affects only the advice.
  */
-export function lackingIn(scope: Scope): RuntimeUnavailable | null {
+export function checkBrowserSupport(scope: Scope): RuntimeUnavailable | null {
   const need = NEEDS.find(([, , isThere]) => !isThere(scope))
   return need === undefined
     ? null

@@ -1,19 +1,19 @@
-import { digestOf } from '../../contract/link-encoding.ts'
+import { computeFilesDigest } from '../../contract/link-encoding.ts'
 import { machineFailure, outOfMemory, type MemoryLoss } from '../../contract/machine-failure.ts'
 import type { EngineMessage, SandboxRuntime } from '../../contract/runtime.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { isManifestOutdated } from '../../lib/site-download.ts'
 import { reportUpdate, SiteUpdated, UPDATED } from '../../lib/site-update.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
-import { lackingIn } from './browser-support.ts'
+import { checkBrowserSupport } from './browser-support.ts'
 import { downloadAssets, type Part, type SandboxAssets } from './assets.ts'
 import { compressor } from './compress.ts'
 import type { Download } from './download.ts'
 import { openFrame } from './frame.ts'
 import { judgeCount } from './judge-count.ts'
-import { keepSnapshot } from './snapshot-cache.ts'
-import { untilUpdated } from './until-updated.ts'
+import { cacheSnapshot } from './snapshot-cache.ts'
+import { abortChecksOnUpdate } from './until-updated.ts'
 import { hasLittleMemory } from '../../lib/device.ts'
 
 /** [K26] What the page remembers about this browser's memory. */
@@ -38,7 +38,7 @@ export function createLocalRuntime(
   isPageOutdated = async () => false,
   memory = NO_RECORD,
 ): SandboxRuntime {
-  const lacking = lackingIn(globalThis)
+  const lacking = checkBrowserSupport(globalThis)
   if (lacking !== null) throw lacking
   const { isFrugal } = memory
   let downloading: SandboxAssets | null = null
@@ -70,7 +70,7 @@ export function createLocalRuntime(
         if (error instanceof SiteUpdated) return updated.abort(error)
         if (downloading === assets) downloading = null
         removeFrame()
-        fail(machineFailure(messageOf(error)).message)
+        fail(machineFailure(getErrorMessage(error)).message)
       }
       const killed = (): void => {
         removeFrame()
@@ -118,7 +118,7 @@ export function createLocalRuntime(
               .then((part) => sendParts(port, [part]))
               .catch((error: unknown) => {
                 if (error instanceof SiteUpdated) updated.abort(error)
-                else port.postMessage({ type: 'lost', name: archive, reason: messageOf(error) })
+                else port.postMessage({ type: 'lost', name: archive, reason: getErrorMessage(error) })
               })
           } else handlers.message(message)
         }
@@ -146,10 +146,10 @@ export function createLocalRuntime(
     rests: true,
     judges: (lab) => (isFrugal() ? 0 : judgeCount(lab, navigator.hardwareConcurrency)),
     onSnapshot: (bytes) => {
-      void downloading?.manifest.then((manifest) => keepSnapshot(manifest, bytes))
+      void downloading?.manifest.then((manifest) => cacheSnapshot(manifest, bytes))
     },
   })
-  return untilUpdated(runtime, updated.signal)
+  return abortChecksOnUpdate(runtime, updated.signal)
 }
 
 /** Why a task of the engine has ended, if the message says so. It is not validated yet. */
@@ -162,7 +162,7 @@ function failureIn(message: EngineMessage): unknown {
 
 /** The manifest has the hashes of all files besides the worker's script. */
 const buildOf = async ({ manifest, worker }: SandboxAssets): Promise<string> =>
-  digestOf({ manifest: JSON.stringify(await manifest), worker: await worker })
+  computeFilesDigest({ manifest: JSON.stringify(await manifest), worker: await worker })
 
 /** Sends each part as soon as it has arrived. */
 async function sendParts(port: MessagePort, parts: Part[]): Promise<void> {

@@ -22,7 +22,7 @@ declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBu
 const SNAPSHOT = 'snapshot'
 
 /** The files of the sandbox by name. Each can be awaited. */
-export class Parts {
+export class SandboxFileStore {
   readonly #here = new Map<string, PromiseWithResolvers<Blob | Uint8Array<ArrayBuffer>>>()
   readonly #manifest = Promise.withResolvers<ImageManifest>()
   readonly #begun = Promise.withResolvers<Uint8Array<ArrayBuffer>>()

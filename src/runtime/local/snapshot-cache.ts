@@ -17,7 +17,7 @@ const database = (): Promise<IDBPDatabase> =>
 const keyOf = (manifest: ImageManifest): string =>
   [manifest.format, ...manifest.files.map((file) => file.sha256.slice(0, 8)), navigator.userAgent].join(' ')
 
-export async function loadKeptSnapshot(manifest: ImageManifest): Promise<Blob | null> {
+export async function loadCachedSnapshot(manifest: ImageManifest): Promise<Blob | null> {
   try {
     const db = await database()
     const found: unknown = await db.get(STORE, keyOf(manifest))
@@ -28,7 +28,7 @@ export async function loadKeptSnapshot(manifest: ImageManifest): Promise<Blob | 
   }
 }
 
-export async function keepSnapshot(manifest: ImageManifest, bytes: Uint8Array): Promise<void> {
+export async function cacheSnapshot(manifest: ImageManifest, bytes: Uint8Array): Promise<void> {
   try {
     const db = await database()
     await db.clear(STORE)

@@ -1,7 +1,7 @@
 import { XzReadableStream } from 'xz-decompress'
 import { releaseDecoder } from '../../lib/decompress.ts'
 import type { ImageManifest } from '../../process/image.ts'
-import { lengthBeforePages, MEASURE } from '../../process/memory-image.ts'
+import { lengthBeforePages, SNAPSHOT_HEADER_BYTES } from '../../process/memory-image.ts'
 import { swapNearPointers } from '../../process/near-pointers.ts'
 
 type Take = (name: string, bytes: Uint8Array<ArrayBuffer>) => void
@@ -46,4 +46,4 @@ export async function unpack(
 
 /** Whether the first `length` bytes of a snapshot contain everything but its pages. */
 const hasBegun = (snapshot: Uint8Array, length: number): boolean =>
-  length >= MEASURE && length >= lengthBeforePages(snapshot)
+  length >= SNAPSHOT_HEADER_BYTES && length >= lengthBeforePages(snapshot)

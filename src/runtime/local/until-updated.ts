@@ -4,7 +4,7 @@ import type { SandboxRuntime } from '../../contract/runtime.ts'
  * [K20] Cancels the checks of a runtime whose engines were ended because the site was updated. Their results would
  * blame the learner for it. `updated` is aborted with the error to report.
  */
-export function untilUpdated(runtime: SandboxRuntime, updated: AbortSignal): SandboxRuntime {
+export function abortChecksOnUpdate(runtime: SandboxRuntime, updated: AbortSignal): SandboxRuntime {
   return {
     ...runtime,
     check: (request, listener, world) =>

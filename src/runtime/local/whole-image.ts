@@ -1,4 +1,4 @@
-import { paced } from '../../lib/decompress.ts'
+import { paceStream } from '../../lib/decompress.ts'
 import type { ImageManifest } from '../../process/image.ts'
 import { download } from './assets.ts'
 import { unpack } from './unpack.ts'
@@ -15,7 +15,7 @@ export async function downloadImage(base: string, manifest: ImageManifest): Prom
   const packed =
     first &&
     download(base, first).then((blob) =>
-      unpack(paced(blob.stream()), manifest, (name, bytes) => image.set(byName.get(name)!.path, bytes)),
+      unpack(paceStream(blob.stream()), manifest, (name, bytes) => image.set(byName.get(name)!.path, bytes)),
     )
   await Promise.all([...single, packed])
   return image

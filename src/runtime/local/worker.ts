@@ -1,5 +1,5 @@
 import type { ControlPlane } from '../../contract/cluster.ts'
-import { machineFailureOf } from '../../contract/machine-failure.ts'
+import { toMachineFailure } from '../../contract/machine-failure.ts'
 import {
   CONTROL_PLANE_FILE,
   MORE_FILE,
@@ -9,13 +9,13 @@ import {
   type SandboxImage,
 } from '../../process/image.ts'
 import { installPlatform } from '../../process/virtual-clocks.ts'
-import { INSTEAD_OF_STDLIB, precompile } from '../../process/instance.ts'
+import { STDLIB_PLACEHOLDER, precompile } from '../../process/instance.ts'
 import { openPool } from '../../process/open-pool.ts'
 import { Engine } from '../engine/engine.ts'
 import { silenceInterpreter } from '../engine/silence-console.ts'
 import { interruptibleSleep } from '../engine/sleep.ts'
-import { Parts } from './sandbox-files.ts'
-import { FRUGAL, ROOMY } from '../engine/memory-settings.ts'
+import { SandboxFileStore } from './sandbox-files.ts'
+import { LOW_MEMORY_SETTINGS, DEFAULT_MEMORY_SETTINGS } from '../engine/memory-settings.ts'
 import { collectGarbage } from './collect-garbage.ts'
 
 /**
@@ -28,7 +28,7 @@ const NOWHERE = 'https://sandbox.invalid/'
  */
 const UNDISTURBED = 4000
 
-async function imageOf(parts: Parts, askForRare: (path: string) => void): Promise<SandboxImage> {
+async function imageOf(parts: SandboxFileStore, askForRare: (path: string) => void): Promise<SandboxImage> {
   const manifest = await parts.manifest
   const libs = Promise.all(
     manifest.libs.map(async (lib) => {
@@ -91,11 +91,11 @@ async function imageOf(parts: Parts, askForRare: (path: string) => void): Promis
 }
 
 /** Answers the requests of Pyodide's loader, which fetches its two files by name. Both are already here. */
-function answerFetches(parts: Parts): void {
+function answerFetches(parts: SandboxFileStore): void {
   self.fetch = async (input) => {
     const url = typeof input === 'string' ? input : input instanceof URL ? input.href : input.url
     if (url === `${NOWHERE}stdlib.zip`) return new Response(await parts.bytes('stdlib.zip'))
-    if (url === NOWHERE + INSTEAD_OF_STDLIB) return new Response()
+    if (url === NOWHERE + STDLIB_PLACEHOLDER) return new Response()
     // The program is already compiled, so instance.ts never reads these bytes.
     if (url === `${NOWHERE}pyodide.asm.wasm`)
       return new Response(new Uint8Array(), { headers: { 'content-type': 'application/wasm' } })
@@ -118,7 +118,7 @@ function turns(): () => Promise<void> {
 async function boot(port: MessagePort): Promise<void> {
   const progress = (phase: 'compile' | 'restore' | 'cold-boot' | 'ready') =>
     port.postMessage({ type: 'progress', runId: '', phase, loaded: 0, total: 1 })
-  const parts = new Parts()
+  const parts = new SandboxFileStore()
   let engine: Engine | null = null
   port.onmessage = ({ data }) => {
     if (!parts.take(data)) engine?.receive(data)
@@ -140,7 +140,7 @@ async function boot(port: MessagePort): Promise<void> {
       return parts.hurried
     },
   })
-  const settings = parts.isFrugal ? FRUGAL : ROOMY
+  const settings = parts.isFrugal ? LOW_MEMORY_SETTINGS : DEFAULT_MEMORY_SETTINGS
   engine = new Engine(pool, platform, {
     memory: settings,
     post: (message) => port.postMessage(message),
@@ -167,7 +167,7 @@ addEventListener(
     const port = event.ports[0]!
     boot(port).catch((error: unknown) => {
       const message = error instanceof Error ? `${error.message}\n${error.stack ?? ''}` : String(error)
-      port.postMessage({ type: 'failed', runId: '', message: machineFailureOf(error)?.message ?? message })
+      port.postMessage({ type: 'failed', runId: '', message: toMachineFailure(error)?.message ?? message })
     })
   },
   { once: true },

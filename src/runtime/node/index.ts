@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
-import type { SavingOptions } from '../client/save-checkpoints.ts'
+import type { CheckpointWriterOptions } from '../client/save-checkpoints.ts'
 
 const IMAGE = fileURLToPath(new URL('../../../public/sandbox', import.meta.url))
 
@@ -13,7 +13,7 @@ interface NodeOptions {
   spare?: boolean
   judges?: number
   returns?: boolean
-  saving?: SavingOptions
+  saving?: CheckpointWriterOptions
   worker?: URL
 }
 
@@ -51,7 +51,7 @@ export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
           },
         })
       })
-      worker.on('error', (error) => gone(messageOf(error)))
+      worker.on('error', (error) => gone(getErrorMessage(error)))
       worker.on('exit', (code) => gone(`the sandbox's thread ended with code ${code}`))
     })
   const runtime = createRemoteRuntime(open, {

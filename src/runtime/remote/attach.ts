@@ -2,14 +2,14 @@ import { fromHostSchema, type FromHost, type ToHost } from '../../contract/remot
 import type { JoinedRun, RunListener, RunSummary } from '../../contract/runtime.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import { Inspections } from '../client/inspections.ts'
-import type { Line, OpenLine } from './line.ts'
+import type { HostConnection, OpenHostConnection } from './line.ts'
 import { readText, toWire } from './wire.ts'
 
 /** Joins the run of a host over a separate connection, which ends with the run. */
-export async function attachOver(openLine: OpenLine, listener: RunListener): Promise<JoinedRun | null> {
+export async function attachOver(openLine: OpenHostConnection, listener: RunListener): Promise<JoinedRun | null> {
   const runId = `joined-${Date.now()}-${++joins}`
   const began = Date.now()
-  let line: Line | null = null
+  let line: HostConnection | null = null
   let answered: (request: RunRequest | null) => void = () => {}
   let refused: (error: Error) => void = () => {}
   let over: (summary: RunSummary) => void = () => {}

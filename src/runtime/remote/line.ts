@@ -1,7 +1,7 @@
 import { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
 
 /** A connection to a host for text messages, such as a WebSocket. */
-export interface Line {
+export interface HostConnection {
   send(text: string): void
   close(): void
 }
@@ -13,11 +13,11 @@ interface LineHandlers {
 }
 
 /** Resolves when the connection is open. Rejects with a message for the user. */
-export type OpenLine = (handlers: LineHandlers) => Promise<Line>
+export type OpenHostConnection = (handlers: LineHandlers) => Promise<HostConnection>
 
 /** A connection over this engine's own WebSocket, in a page or in Node. */
-export const socketLine =
-  (address: string): OpenLine =>
+export const createWebSocketOpener =
+  (address: string): OpenHostConnection =>
   (handlers) =>
     new Promise((resolve, reject) => {
       const socket = new WebSocket(address)

@@ -10,17 +10,17 @@ import {
 } from '../../contract/runtime.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import type { OutsideResponse, OutsideWorld } from '../../contract/world.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 
 /** A runtime whose run others can join. */
-export interface Joinable extends SandboxRuntime {
+export interface JoinableRuntime extends SandboxRuntime {
   /** The current run; null if there is none. */
-  current(): Joined | null
+  current(): SharedRun | null
   /** Returns an unused number for a connection into the run. */
   newSocket(): number
 }
 
-export interface Joined {
+export interface SharedRun {
   request: RunRequest
   run: Run
   /**
@@ -47,7 +47,7 @@ interface ServedLine {
   gone(): void
 }
 
-export function serveLine(runtime: Joinable, post: (message: FromHost) => void): ServedLine {
+export function serveHostConnection(runtime: JoinableRuntime, post: (message: FromHost) => void): ServedLine {
   const runs = new Map<string, Promise<Run>>()
   const sockets = new Map<string, Sockets>()
   const leaving: (() => void)[] = []
@@ -88,7 +88,7 @@ export function serveLine(runtime: Joinable, post: (message: FromHost) => void):
   const failed =
     (runId: string) =>
     (error: unknown): void =>
-      say({ type: 'failed', runId, message: messageOf(error) })
+      say({ type: 'failed', runId, message: getErrorMessage(error) })
 
   function start(request: RunRequest, hasWorld: boolean): void {
     const { runId } = request

@@ -1,12 +1,18 @@
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import type { Channel } from '../client/channel.ts'
 import type { Container, ContainerApi } from './api.ts'
-import { coepOf, frameAddress, obstacle, originOf, type Environment } from './environment.ts'
-import { failureOf, failures } from './failures.ts'
+import {
+  detectCoepMode,
+  frameAddress,
+  checkPrerequisites,
+  getWebContainerOrigin,
+  type Environment,
+} from './environment.ts'
+import { toRuntimeUnavailable, failures } from './failures.ts'
 import { startHost } from './host-process.ts'
 import { probe, type ContainerFacts } from './probe.ts'
-import { HOST_FOLDER, treeOf, withHost, type HostFiles, type ProjectFiles } from './project.ts'
+import { HOST_FOLDER, toFileSystemTree, withHost, type HostFiles, type ProjectFiles } from './project.ts'
 import { openTerminal, OutputTail } from './terminal.ts'
 
 /** Seconds after which work counts as failed. No call of the package has a limit of its own. */
@@ -40,16 +46,16 @@ export interface BootOptions {
  */
 export async function bootHost(options: BootOptions): Promise<Channel> {
   const { environment } = options
-  const origin = originOf()
-  const inTheWay = obstacle(environment)
+  const origin = getWebContainerOrigin()
+  const inTheWay = checkPrerequisites(environment)
   if (inTheWay) throw inTheWay
   // A container's programs run on the browser's own engine.
   if (!environment.hasJspi) throw failures.noJspi('This browser')
   options.onStep('reach')
-  const coep = await coepOf(environment)
+  const coep = await detectCoepMode(environment)
   await environment.reach(frameAddress(origin, coep, environment.clientId)).catch((error: unknown) => {
     // Under require-corp, the browser also rejects the error page with which the service turns a site away.
-    throw failures.unreachable(origin, messageOf(error), coep === 'require-corp' ? environment : undefined)
+    throw failures.unreachable(origin, getErrorMessage(error), coep === 'require-corp' ? environment : undefined)
   })
   options.onStep('boot')
   return hostIn(await boot(options, coep, origin), options)
@@ -62,7 +68,7 @@ async function hostIn(container: Container, options: BootOptions): Promise<Chann
     container.on('port', (port, type) => {
       if (type === 'close') options.onPort(port, null)
     }),
-    container.on('error', ({ message }) => fail(failureOf(new Error(message)))),
+    container.on('error', ({ message }) => fail(toRuntimeUnavailable(new Error(message)))),
   ]
   let isClosed = false
   const close = (): void => {
@@ -103,7 +109,7 @@ async function hostIn(container: Container, options: BootOptions): Promise<Chann
     return { post: host.post, close }
   } catch (error) {
     close()
-    throw failureOf(error)
+    throw toRuntimeUnavailable(error)
   }
 }
 
@@ -124,13 +130,13 @@ async function boot(
       return failures.refused(origin, SHORT, environment)
     })
   } catch (error) {
-    throw failureOf(error, origin)
+    throw toRuntimeUnavailable(error, origin)
   }
 }
 
 function download({ hostFiles }: BootOptions): Promise<HostFiles> {
   const files = hostFiles().catch((error: unknown) => {
-    throw failures.assets(messageOf(error))
+    throw failures.assets(getErrorMessage(error))
   })
   return within(DOWNLOAD, files, () => failures.stalled('get its files from this site', DOWNLOAD, ''))
 }
@@ -142,7 +148,7 @@ async function mount(container: Container, project: ProjectFiles, host: HostFile
     if (typeof content === 'string') texts[`${HOST_FOLDER}/${path}`] = content
     else bytes.push([`${HOST_FOLDER}/${path}`, content])
   }
-  await container.mount(treeOf(texts))
+  await container.mount(toFileSystemTree(texts))
   for (const [path, content] of bytes) {
     await container.fs.mkdir(path.slice(0, path.lastIndexOf('/')), { recursive: true })
     await container.fs.writeFile(path, content)

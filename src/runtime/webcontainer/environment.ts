@@ -18,7 +18,7 @@ export interface Environment extends SiteAccount {
 }
 
 /** The origin of WebContainers. A site can set its own (@webcontainer/api reads the same name). */
-export const originOf = (scope: { WEBCONTAINER_API_IFRAME_URL?: unknown } = globalThis as never): string =>
+export const getWebContainerOrigin = (scope: { WEBCONTAINER_API_IFRAME_URL?: unknown } = globalThis as never): string =>
   new URL(
     typeof scope.WEBCONTAINER_API_IFRAME_URL === 'string'
       ? scope.WEBCONTAINER_API_IFRAME_URL
@@ -63,7 +63,7 @@ export function pageEnvironment({ apiKey, clientId }: AccountSettings = {}): Env
 const REACH_MS = 10_000
 
 /** Why a WebContainer cannot start here, as far as this is known before trying; null if nothing is in the way. */
-export function obstacle(environment: Environment): RuntimeUnavailable | null {
+export function checkPrerequisites(environment: Environment): RuntimeUnavailable | null {
   if (!environment.hasWebAssembly) return failures.unsupported('WebAssembly')
   if (!environment.hasServiceWorker) return failures.unsupported('service workers')
   if (!environment.crossOriginIsolated) return failures.notIsolated()
@@ -72,7 +72,7 @@ export function obstacle(environment: Environment): RuntimeUnavailable | null {
 }
 
 /** The mode for the boot, which has to match the headers of the page. It cannot change after a page's first boot. */
-export async function coepOf(environment: Environment): Promise<'require-corp' | 'credentialless'> {
+export async function detectCoepMode(environment: Environment): Promise<'require-corp' | 'credentialless'> {
   const policy = await environment.embedderPolicy().catch(() => null)
   return policy?.trim().toLowerCase().startsWith('require-corp') ? 'require-corp' : 'credentialless'
 }

@@ -1,5 +1,5 @@
 import { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 
 const RELOAD = 'Reload the page to try again.'
 
@@ -100,9 +100,9 @@ const MEMORY = /out of memory|allocation failed|could not allocate|array buffer 
 const SECOND = /only a single webcontainer instance/i
 
 /** Converts an error of the package or the browser to one of ours. `bootingFrom`: the service, until it has booted. */
-export function failureOf(error: unknown, bootingFrom?: string): RuntimeUnavailable {
+export function toRuntimeUnavailable(error: unknown, bootingFrom?: string): RuntimeUnavailable {
   if (error instanceof RuntimeUnavailable) return error
-  const message = messageOf(error)
+  const message = getErrorMessage(error)
   if (SECOND.test(message)) return failures.secondBoot()
   if (MEMORY.test(message)) return failures.outOfMemory()
   if (/SharedArrayBuffer|crossOriginIsolated|could not be cloned/i.test(message)) return failures.notIsolated()

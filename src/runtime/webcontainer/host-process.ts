@@ -1,7 +1,7 @@
 import type { ToHost } from '../../contract/remote-messages.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
 import { toHex } from '../../lib/bytes.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { FrameDecoder, frameEncoder } from '../remote/framing.ts'
 import { readText, toWire } from '../remote/wire.ts'
 import type { Container } from './api.ts'
@@ -39,7 +39,7 @@ export async function startHost(
     decoder.end()
     onFailure(failures.ended(`${output.text()}\n${how}`.trim()))
   }
-  void process.exit.then((code) => `Exit code ${code}.`, messageOf).then(ended)
+  void process.exit.then((code) => `Exit code ${code}.`, getErrorMessage).then(ended)
   await ready
   return {
     post,

@@ -1,6 +1,6 @@
 import type { Container } from './api.ts'
 import { failures } from './failures.ts'
-import { treeOf } from './project.ts'
+import { toFileSystemTree } from './project.ts'
 import { openTerminal, type OutputTail } from './terminal.ts'
 
 /** What a container reports about itself. */
@@ -23,7 +23,7 @@ console.log('${PROMPT}')
 
 /** [W9] Exchanges a line with a tiny program. If that works, the large download is worth making. */
 export async function probe(container: Container, output: OutputTail): Promise<ContainerFacts> {
-  await container.mount(treeOf({ [FILE]: PROGRAM }))
+  await container.mount(toFileSystemTree({ [FILE]: PROGRAM }))
   const process = await container.spawn('node', [FILE])
   let hasAsked = false
   return new Promise<ContainerFacts>((resolve, reject) => {

@@ -22,7 +22,7 @@ export function withHost(project: ProjectFiles): Record<string, string> {
 }
 
 /** Converts files by path to the tree that `mount` expects. */
-export function treeOf(files: Readonly<Record<string, string>>): FileSystemTree {
+export function toFileSystemTree(files: Readonly<Record<string, string>>): FileSystemTree {
   const root: FileSystemTree = {}
   for (const [path, contents] of Object.entries(files)) {
     const parts = path.split('/')

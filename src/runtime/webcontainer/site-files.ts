@@ -14,7 +14,7 @@ export const PAGE_PROJECT = {
  * [W8] Downloads the host's package from the site at `base`: its programs from host/, and the sandbox image that the
  * page uses too. A host reads only its own disk, so it gets the optional files up front, unless the site lacks them.
  */
-export async function hostFilesFrom(base: URL): Promise<HostFiles> {
+export async function downloadHostFiles(base: URL): Promise<HostFiles> {
   const [host, sandbox] = [new URL('host/', base).href, new URL('sandbox/', base).href]
   const programs = (await (await get(`${host}files.json`)).json()) as SiteFile[]
   const manifest = await tabManifest<ImageManifest>(sandbox, get)

@@ -17,7 +17,7 @@ const SYSTEMS = {
 }
 
 /** Returns a name such as "Firefox on Linux" for the sender of a request; '' if it is not recognised. */
-export function browserOf({ headers }: Request): string {
+export function describeBrowser({ headers }: Request): string {
   const agent = headers.get('user-agent') ?? ''
   const nameIn = (names: Record<string, RegExp>) => Object.keys(names).find((name) => names[name]!.test(agent))
   const [browser, system] = [nameIn(BROWSERS), nameIn(SYSTEMS)]

@@ -1,4 +1,4 @@
-import { accept, codeField, studentIdField } from '../classes/invitations.ts'
+import { acceptInvitation, codeField, studentIdField } from '../classes/invitations.ts'
 import type { Joiner } from '../classes/roster.ts'
 import type { Db } from '../database/tables.ts'
 import { nameField } from '../http/fields.ts'
@@ -17,5 +17,5 @@ export async function createAccount(school: School, db: Db, code: string, joiner
     .returning('id')
     .executeTakeFirst()
   if (created === undefined) throw new HttpError(409, 'You already have an account. Sign in with it.')
-  await accept(school, db, code, joiner)
+  await acceptInvitation(school, db, code, joiner)
 }

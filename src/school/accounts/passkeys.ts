@@ -8,11 +8,11 @@ import {
 } from '@simplewebauthn/server'
 import { decodeClientDataJSON } from '@simplewebauthn/server/helpers'
 import type { Insertable } from 'kysely'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import type { Tables } from '../database/tables.ts'
 import { HttpError, type Call } from '../http/route.ts'
 import { MINUTE } from '../limits.ts'
-import { browserOf } from './browser-name.ts'
+import { describeBrowser } from './browser-name.ts'
 
 type Context = Pick<Call, 'school' | 'origin' | 'request'>
 
@@ -51,7 +51,7 @@ async function redeem(
 
 const refusing = <T>(verify: () => Promise<T>): Promise<T> =>
   verify().catch((error: unknown) => {
-    throw new HttpError(400, `The passkey was not accepted: ${messageOf(error)}`)
+    throw new HttpError(400, `The passkey was not accepted: ${getErrorMessage(error)}`)
   })
 
 /** Begins to make a passkey for an account, which need not exist yet. */
@@ -72,7 +72,7 @@ export async function registrationOptions(context: Context, user: { id: string; 
 }
 
 /** Returns the new passkey, for the caller to store. */
-export async function verifiedPasskey(
+export async function verifyPasskeyRegistration(
   context: Context,
   response: RegistrationResponseJSON,
 ): Promise<Insertable<Tables['passkeys']>> {
@@ -84,7 +84,7 @@ export async function verifiedPasskey(
   const { id, publicKey, counter } = registrationInfo.credential
   if (await passkeyNamed(context, id))
     throw new HttpError(409, 'This passkey already belongs to an account. Sign in with it.')
-  const made = { created_at: new Date(context.school.now()), browser: browserOf(context.request) }
+  const made = { created_at: new Date(context.school.now()), browser: describeBrowser(context.request) }
   return { id, user_id, public_key: publicKey, counter, ...made }
 }
 
@@ -98,7 +98,7 @@ export async function authenticationOptions(context: Context): Promise<object> {
 }
 
 /** Returns the account whose passkey has signed the response. */
-export async function authenticated(context: Context, response: AuthenticationResponseJSON): Promise<string> {
+export async function authenticatePasskey(context: Context, response: AuthenticationResponseJSON): Promise<string> {
   const { challenge } = await redeem(context, response)
   const passkey = await passkeyNamed(context, response.id)
   if (passkey === undefined)

@@ -1,17 +1,22 @@
 import { randomUUID } from 'node:crypto'
 import type { AuthenticationResponseJSON, RegistrationResponseJSON } from '@simplewebauthn/server'
 import * as z from 'zod/mini'
-import type { SignedIn } from '../../contract/school.ts'
-import { refuseEarly } from '../classes/invitations.ts'
+import type { SignInResponse } from '../../contract/school.ts'
+import { assertCanJoin } from '../classes/invitations.ts'
 import { HttpError, route } from '../http/route.ts'
 import { createAccount, joiningFields } from './new-account.ts'
 import { PROVIDER_ROUTES } from './oidc/provider.ts'
 import { OIDC_ROUTES } from './oidc/routes.ts'
-import { authenticated, authenticationOptions, registrationOptions, verifiedPasskey } from './passkeys.ts'
+import {
+  authenticatePasskey,
+  authenticationOptions,
+  registrationOptions,
+  verifyPasskeyRegistration,
+} from './passkeys.ts'
 import { PASSWORD_ROUTES } from './passwords/routes.ts'
 import { newRecoveryCodes, redeemRecoveryCode } from './recovery-codes.ts'
-import { accountOf, isShortField, signIn } from './sessions.ts'
-import { WAYS_IN_ROUTES } from './ways-in.ts'
+import { loadAccount, isShortField, signIn } from './sessions.ts'
+import { SIGN_IN_METHOD_ROUTES } from './ways-in.ts'
 
 /** The WebAuthn library checks the rest. */
 const credential = z.looseObject({ id: z.string().check(z.regex(/^[\w-]+$/)), response: z.looseObject({}) })
@@ -28,7 +33,7 @@ export const ACCOUNT_ROUTES = [
     async handle(call) {
       const { code, ...person } = call.body
       const joiner = { id: randomUUID(), ...person }
-      await refuseEarly(call.school, code, joiner)
+      await assertCanJoin(call.school, code, joiner)
       return registrationOptions(call, joiner)
     },
   }),
@@ -37,9 +42,9 @@ export const ACCOUNT_ROUTES = [
     path: '/api/accounts',
     access: 'anyone',
     body: z.object({ ...joiningFields, credential: created, isShort: isShortField }),
-    async handle(call): Promise<SignedIn> {
+    async handle(call): Promise<SignInResponse> {
       const { school, body } = call
-      const passkey = await verifiedPasskey(call, body.credential)
+      const passkey = await verifyPasskeyRegistration(call, body.credential)
       const [id, now] = [passkey.user_id, school.now()]
       return school.db.transaction().execute(async (db) => {
         await createAccount(school, db, body.code, { ...body, id })
@@ -55,7 +60,7 @@ export const ACCOUNT_ROUTES = [
     access: 'anyone',
     body: z.object({ credential: signed, isShort: isShortField }),
     handle: async (call) =>
-      signIn(call.school.db, await authenticated(call, call.body.credential), call.school.now(), call.body),
+      signIn(call.school.db, await authenticatePasskey(call, call.body.credential), call.school.now(), call.body),
   }),
   route({
     method: 'POST',
@@ -78,7 +83,7 @@ export const ACCOUNT_ROUTES = [
     method: 'GET',
     path: '/api/account',
     access: 'signed-in',
-    handle: ({ school, caller }) => accountOf(school.db, caller.id),
+    handle: ({ school, caller }) => loadAccount(school.db, caller.id),
   }),
   route({
     method: 'POST',
@@ -92,7 +97,7 @@ export const ACCOUNT_ROUTES = [
     access: 'signed-in',
     body: z.object({ credential: created }),
     async handle(call) {
-      const passkey = await verifiedPasskey(call, call.body.credential)
+      const passkey = await verifyPasskeyRegistration(call, call.body.credential)
       if (passkey.user_id !== call.caller.id) throw new HttpError(400, 'This passkey was made for another account.')
       await call.school.db.insertInto('passkeys').values(passkey).execute()
     },
@@ -106,5 +111,5 @@ export const ACCOUNT_ROUTES = [
   ...PASSWORD_ROUTES,
   ...PROVIDER_ROUTES,
   ...OIDC_ROUTES,
-  ...WAYS_IN_ROUTES,
+  ...SIGN_IN_METHOD_ROUTES,
 ]

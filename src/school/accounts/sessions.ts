@@ -1,11 +1,11 @@
 import * as z from 'zod/mini'
-import type { Account, SignedIn } from '../../contract/school.ts'
+import type { Account, SignInResponse } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
 import type { Caller } from '../http/route.ts'
 import { DAY, MINUTE } from '../limits.ts'
 import type { School } from '../school.ts'
 import { hashOf, newSecret } from '../secrets.ts'
-import { browserOf } from './browser-name.ts'
+import { describeBrowser } from './browser-name.ts'
 
 /** A session's use is recorded this often, so that most requests write nothing. */
 const RECORDED_EVERY = 10 * MINUTE
@@ -16,7 +16,7 @@ const expiry = (now: number, isShort: boolean): Date => new Date(now + (isShort 
 export const isShortField = z._default(z.boolean(), false)
 
 /** `isShort`: the session ends after four idle hours instead of 30 days, for a computer that others use too. */
-export async function signIn(db: Db, user: string, now: number, { isShort = false } = {}): Promise<SignedIn> {
+export async function signIn(db: Db, user: string, now: number, { isShort = false } = {}): Promise<SignInResponse> {
   const token = newSecret()
   // [SC17] Whoever proves that a deleted account was theirs gets it back, with what its classes have kept.
   await db
@@ -30,11 +30,11 @@ export async function signIn(db: Db, user: string, now: number, { isShort = fals
     .insertInto('sessions')
     .values({ hash: hashOf(token), user_id: user, expires_at: expiry(now, isShort), is_short: isShort })
     .execute()
-  return { token, account: await accountOf(db, user) }
+  return { token, account: await loadAccount(db, user) }
 }
 
 /** Returns whose session a request's Authorization header names. A session that is in use does not expire. */
-export async function callerOf({ db, now, log }: School, request: Request): Promise<Caller | null> {
+export async function authenticateRequest({ db, now, log }: School, request: Request): Promise<Caller | null> {
   const token = /^Bearer (\S+)$/.exec(request.headers.get('authorization') ?? '')?.[1]
   if (token === undefined) return null
   const session = hashOf(token)
@@ -49,7 +49,7 @@ export async function callerOf({ db, now, log }: School, request: Request): Prom
     const renewed = expiry(now(), found.is_short)
     // A long session is renewed once a day.
     const isDue = found.is_short || renewed.getTime() - found.expires_at.getTime() > DAY
-    const use = { used_at: new Date(now()), browser: browserOf(request), ...(isDue && { expires_at: renewed }) }
+    const use = { used_at: new Date(now()), browser: describeBrowser(request), ...(isDue && { expires_at: renewed }) }
     const recorded = db.updateTable('sessions').set(use).where('hash', '=', session).execute()
     // A database that cannot write can still serve what people read.
     await recorded.catch((err: unknown) => log.warn({ err }, 'the use of a session could not be recorded'))
@@ -61,7 +61,7 @@ export async function endOtherSessions(db: Db, { id, session }: Caller): Promise
   await db.deleteFrom('sessions').where('user_id', '=', id).where('hash', '!=', session).execute()
 }
 
-export async function accountOf(db: Db, id: string): Promise<Account> {
+export async function loadAccount(db: Db, id: string): Promise<Account> {
   const { name, is_owner } = await db.selectFrom('users').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   const all = db
     .selectFrom('classes')

@@ -1,11 +1,11 @@
-import type { WaysIn } from '../../contract/school-accounts.ts'
+import type { SignInMethods } from '../../contract/school-accounts.ts'
 import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
-import { HttpError, idIn, notFound, route, type Call } from '../http/route.ts'
+import { HttpError, requireUuid, notFound, route, type Call } from '../http/route.ts'
 import { endOtherSessions } from './sessions.ts'
 
 /** Runs `remove` in a transaction, and undoes it if the caller could never sign in again. */
-export const removeWayIn = (
+export const removeSignInMethod = (
   { school, caller }: Pick<Call<'signed-in'>, 'school' | 'caller'>,
   remove: (db: Db) => Promise<unknown>,
 ): Promise<void> =>
@@ -18,7 +18,7 @@ export const removeWayIn = (
     throw new HttpError(409, 'This is your only way to sign in. First add another, or get new recovery codes.')
   })
 
-async function providerFor(db: Db, user: string): Promise<WaysIn['provider']> {
+async function providerFor(db: Db, user: string): Promise<SignInMethods['provider']> {
   const provider = await db.selectFrom('oidc_provider').select(['name', 'issuer']).executeTakeFirst()
   const identity = await db
     .selectFrom('oidc_identities')
@@ -28,7 +28,7 @@ async function providerFor(db: Db, user: string): Promise<WaysIn['provider']> {
   return provider ? { name: provider.name, isLinked: identity?.issuer === provider.issuer } : null
 }
 
-async function waysIn({ school: { db, now }, caller }: Call<'signed-in'>): Promise<WaysIn> {
+async function waysIn({ school: { db, now }, caller }: Call<'signed-in'>): Promise<SignInMethods> {
   const own = ['user_id', '=', caller.id] as const
   const sessions = await db
     .selectFrom('sessions')
@@ -75,7 +75,7 @@ async function waysIn({ school: { db, now }, caller }: Call<'signed-in'>): Promi
 }
 
 /** [SC72] Everybody sees what signs them in, and can end it. */
-export const WAYS_IN_ROUTES = [
+export const SIGN_IN_METHOD_ROUTES = [
   route({ method: 'GET', path: '/api/account/ways-in', access: 'signed-in', handle: waysIn }),
   route({
     method: 'DELETE',
@@ -88,7 +88,7 @@ export const WAYS_IN_ROUTES = [
     path: '/api/account/sessions/:session',
     access: 'signed-in',
     async handle({ school, caller, params }) {
-      const session = school.db.deleteFrom('sessions').where('id', '=', idIn(params['session'], 'session'))
+      const session = school.db.deleteFrom('sessions').where('id', '=', requireUuid(params['session'], 'session'))
       if (!(await session.where('user_id', '=', caller.id).returning('id').executeTakeFirst()))
         throw notFound('session')
     },
@@ -98,7 +98,7 @@ export const WAYS_IN_ROUTES = [
     path: '/api/account/passkeys/:passkey',
     access: 'signed-in',
     handle: (call) =>
-      removeWayIn(call, async (db) => {
+      removeSignInMethod(call, async (db) => {
         const id = /^[\w-]+$/.exec(call.params['passkey']!)?.[0] ?? ''
         const passkey = db.deleteFrom('passkeys').where('id', '=', id).where('user_id', '=', call.caller.id)
         if (!(await passkey.returning('id').executeTakeFirst())) throw notFound('passkey')

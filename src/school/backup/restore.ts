@@ -1,17 +1,17 @@
 import fs from 'node:fs'
 import { createGunzip } from 'node:zlib'
 import { sql } from 'kysely'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isKnownMigration, migrate } from '../database/migrate.ts'
 import type { Db } from '../database/tables.ts'
 import type { Jobs, Queue } from '../pg-boss.ts'
-import { tablesOf, type Header, type Part, type Table } from './schema.ts'
+import { listSchoolTables, type Header, type Part, type Table } from './schema.ts'
 
 /** [SC59] Fills an empty database from a backup, in one transaction. A server upgrades it when it starts. */
 export async function restoreBackup(database: Db, queue: Queue, file: string): Promise<void> {
   await database.transaction().execute(async (db) => {
-    if ((await tablesOf(db)).length > 0)
+    if ((await listSchoolTables(db)).length > 0)
       throw new UsageError('this database is not empty. Restore into a new folder, or a new database.')
     let tables: Table[] | undefined
     for await (const line of linesOf(file)) {
@@ -41,7 +41,7 @@ async function* linesOf(file: string): AsyncGenerator {
     }
     if (begun !== '') throw new Error('its last line is incomplete')
   } catch (error) {
-    throw notABackup(file, messageOf(error))
+    throw notABackup(file, getErrorMessage(error))
   } finally {
     packed.destroy()
   }
@@ -52,7 +52,7 @@ async function createTables(db: Db, header: Header | null, file: string): Promis
   if (header.faultlineBackup !== 1 || !isKnownMigration(header.migration))
     throw new UsageError(`a newer Faultline has written ${file}. Restore it with that version.`)
   await migrate(db, header.migration)
-  const tables = await tablesOf(db)
+  const tables = await listSchoolTables(db)
   // A migration may have added rows, which the backup has too.
   await sql`truncate ${sql.join(tables.map(({ name }) => sql.id(name)))}`.execute(db)
   return tables

@@ -10,7 +10,7 @@ export interface Table {
  * Returns the school's tables, each after those that it refers to. They are read from the database's catalogue, so a
  * backup cannot miss a new table.
  */
-export async function tablesOf(db: Db): Promise<Table[]> {
+export async function listSchoolTables(db: Db): Promise<Table[]> {
   const { rows } = await sql<Table & { parents: string[] }>`
     select relname as name,
       (select json_agg(json_build_object('name', attname, 'type', format_type(atttypid, atttypmod)) order by attnum)

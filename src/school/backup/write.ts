@@ -4,9 +4,9 @@ import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
 import { sql, type RawBuilder } from 'kysely'
 import { UsageError } from '../../contract/usage-error.ts'
-import { moveFinished } from '../../node/system/files.ts'
+import { renameWithRetry } from '../../node/system/files.ts'
 import type { Db } from '../database/tables.ts'
-import { tablesOf, type Header, type Part, type PendingJob } from './schema.ts'
+import { listSchoolTables, type Header, type Part, type PendingJob } from './schema.ts'
 
 /** A row can hold megabytes, and an edition of a lesson tens of them. */
 const ROWS_AT_A_TIME = 50
@@ -20,7 +20,7 @@ export async function writeBackup(db: Db, file: string): Promise<void> {
       .transaction()
       .setIsolationLevel('repeatable read')
       .execute((trx) => pipeline(linesOf(trx), createGzip(), fs.createWriteStream(next, { mode: 0o600, flush: true })))
-    moveFinished(next, file)
+    renameWithRetry(next, file)
   } finally {
     fs.rmSync(next, { force: true })
   }
@@ -28,7 +28,7 @@ export async function writeBackup(db: Db, file: string): Promise<void> {
 
 async function* linesOf(db: Db): AsyncGenerator<string> {
   const line = (value: Header | Part): string => `${JSON.stringify(value)}\n`
-  const tables = await tablesOf(db)
+  const tables = await listSchoolTables(db)
   if (!tables.some(({ name }) => name === 'submissions'))
     throw new UsageError('there is no school in this database. Check --data or DATABASE_URL.')
   await sql`set local datestyle = iso`.execute(db)

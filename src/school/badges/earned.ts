@@ -1,30 +1,32 @@
-import { requiredOf } from '../../contract/course-editions.ts'
-import { achievementsOf, courseTitleOf, isWithin, type Achievement } from '../../grading/certify/achievements.ts'
+import { selectRequiredLessons } from '../../contract/course-editions.ts'
+import { listAchievements, getCourseTitle, isWithin, type Achievement } from '../../grading/certify/achievements.ts'
 import type { Learner } from '../../grading/certify/awards.ts'
 import type { Terms } from '../../grading/certify/conditions.ts'
 import { shortId } from '../../grading/certify/register.ts'
 import type { Call } from '../http/route.ts'
-import { standingsOf } from '../grades/standings.ts'
-import { wholeOf } from '../lessons/class-view.ts'
-import { profileOf } from './issuer.ts'
-import type { Registered } from './register.ts'
+import { listMemberStandings } from '../grades/standings.ts'
+import { getBaseSchool } from '../lessons/class-view.ts'
+import { buildIssuerProfile } from './issuer.ts'
+import type { RegisteredBadge } from './register.ts'
 import type { Offer } from '../../contract/school-teach.ts'
-import { settingsOf } from '../classes/settings.ts'
-import { policiesOf } from '../grades/rules.ts'
+import { loadClassSettings } from '../classes/settings.ts'
+import { loadClassPolicies } from '../grades/rules.ts'
 
 /** The defaults of `faultline certify`. */
 export const TERMS: Terms = { pass: 1, conditions: undefined }
 
-export function achievementsAt({ school, origin }: Pick<Call, 'school' | 'origin'>): Achievement[] {
-  const lessons = [...wholeOf(school).course.lessons.values()].map(({ lesson }) => lesson)
-  return achievementsOf(courseTitleOf(lessons), requiredOf(lessons), profileOf(origin).url)
+export function listSchoolAchievements({ school, origin }: Pick<Call, 'school' | 'origin'>): Achievement[] {
+  const lessons = [...getBaseSchool(school).course.lessons.values()].map(({ lesson }) => lesson)
+  return listAchievements(getCourseTitle(lessons), selectRequiredLessons(lessons), buildIssuerProfile(origin).url)
 }
 
 /** [SC27] The caller's official grades in a class, as `faultline certify` reads them from a file of results. */
-export async function resultsOf({ school, inClass, caller }: Call<'member'>): Promise<Learner> {
+export async function loadCallerResults({ school, inClass, caller }: Call<'member'>): Promise<Learner> {
   // [SC103] Badges are the course's, whatever a class has added or withdrawn.
-  const { lessons } = wholeOf(school).course
-  const standings = (await standingsOf(school, inClass.id, caller.id)).filter(({ lesson }) => lessons.has(lesson))
+  const { lessons } = getBaseSchool(school).course
+  const standings = (await listMemberStandings(school, inClass.id, caller.id)).filter(({ lesson }) =>
+    lessons.has(lesson),
+  )
   const isSitting = (id: string): boolean => lessons.get(id)!.lesson.sitting !== undefined
   const bestSittings = standings.flatMap(({ lesson, best }) => (best !== null && isSitting(lesson) ? [best] : []))
   const sittings =
@@ -52,9 +54,9 @@ export async function resultsOf({ school, inClass, caller }: Call<'member'>): Pr
  * [SC27] Returns a function that says why an achievement is not awarded yet, whatever the grades. The course has to be
  * complete for the certificate that covers all of it, and no lesson counts before it opens.
  */
-export async function holdsOf({ school, inClass }: Call<'member'>, all: readonly Achievement[]) {
-  const { holdsCertificate } = await settingsOf(school.db, inClass.id)
-  const policyFor = await policiesOf(school.db, inClass.id)
+export async function loadAwardHolds({ school, inClass }: Call<'member'>, all: readonly Achievement[]) {
+  const { holdsCertificate } = await loadClassSettings(school.db, inClass.id)
+  const policyFor = await loadClassPolicies(school.db, inClass.id)
   const most = Math.max(...all.map(({ lessons }) => lessons.length))
   return ({ name, lessons, isExam, isCorePath }: Achievement): Offer['missing'] => [
     ...lessons
@@ -73,8 +75,8 @@ export async function holdsOf({ school, inClass }: Call<'member'>, all: readonly
 export function conflictingBadge(
   wanted: Achievement,
   all: readonly Achievement[],
-  held: readonly Registered[],
-): Registered | undefined {
+  held: readonly RegisteredBadge[],
+): RegisteredBadge | undefined {
   const within = all.filter((other) => isWithin(other, wanted)).map((other) => shortId(other.id))
   return (
     held.find(

@@ -1,20 +1,20 @@
-import { bakedSvg } from '../../course/certify/bake-badge.ts'
+import { bakeSvg } from '../../course/certify/bake-badge.ts'
 import { encryptBadge, parseNumber, publishedPath } from '../../course/certify/certificate-number.ts'
 import { readToken } from '../../course/certify/check-badge.ts'
-import { statusListOf } from '../../course/certify/status-list.ts'
-import { engravingOf } from '../../course/certify/wording.ts'
+import { buildStatusList } from '../../course/certify/status-list.ts'
+import { toEngraving } from '../../course/certify/wording.ts'
 import { certificatePage } from '../../grading/certify/certificate.ts'
 import { verifierPage } from '../../grading/certify/verifier-page.ts'
 import { notFound, HttpError, route, type Call } from '../http/route.ts'
 import {
   BRANDING,
   invalidBadges,
-  issuerAskedFor,
+  resolveRequestedIssuer,
   KEY_FILE,
-  keyOf,
-  profileOf,
+  getOrCreateSigningKey,
+  buildIssuerProfile,
   PUBLIC_FOLDER,
-  trustedIssuerOf,
+  buildTrustedIssuer,
 } from './issuer.ts'
 
 type Asked = Call<'anyone'>
@@ -62,27 +62,33 @@ export const PUBLIC_BADGE_ROUTES = [
     }),
   ),
   file('verify.html', HTML, async (call) =>
-    verifierPage({ settings: profileOf(call.origin), branding: BRANDING, trusted: await trustedIssuerOf(call) }),
+    verifierPage({
+      settings: buildIssuerProfile(call.origin),
+      branding: BRANDING,
+      trusted: await buildTrustedIssuer(call),
+    }),
   ),
-  file('issuer.json', forVerifiers('application/json'), async (call) => JSON.stringify(await trustedIssuerOf(call))),
+  file('issuer.json', forVerifiers('application/json'), async (call) => JSON.stringify(await buildTrustedIssuer(call))),
   file(KEY_FILE, forVerifiers('application/json'), async (call) => {
-    const issuer = await issuerAskedFor(call)
-    const { jwk, kid } = (await keyOf(issuer)).published
-    return JSON.stringify({ ...jwk, kid, alg: 'RS256', use: 'sig', iss: profileOf(issuer.origin).id })
+    const issuer = await resolveRequestedIssuer(call)
+    const { jwk, kid } = (await getOrCreateSigningKey(issuer)).published
+    return JSON.stringify({ ...jwk, kid, alg: 'RS256', use: 'sig', iss: buildIssuerProfile(issuer.origin).id })
   }),
   file('revoked.jwt', forVerifiers('application/jwt'), async (call) => {
     const indexes = (await invalidBadges(call.school)).map(({ index }) => index)
-    const issuer = await issuerAskedFor(call)
-    return (await keyOf(issuer)).sign(statusListOf(profileOf(issuer.origin), indexes, new Date(call.school.now())))
+    const issuer = await resolveRequestedIssuer(call)
+    return (await getOrCreateSigningKey(issuer)).sign(
+      buildStatusList(buildIssuerProfile(issuer.origin), indexes, new Date(call.school.now())),
+    )
   }),
   file('badges/:file', { 'content-type': 'application/octet-stream' }, async (call) =>
     encryptBadge((await publishedAt(call, `badges/${encodeURIComponent(call.params['file']!)}`)).token),
   ),
   file(':number/certificate.html', HTML, async (call) =>
-    certificatePage(await numbered(call), profileOf(call.origin), BRANDING),
+    certificatePage(await numbered(call), buildIssuerProfile(call.origin), BRANDING),
   ),
   file(':number/badge.svg', { 'content-type': 'image/svg+xml', 'content-disposition': 'attachment' }, async (call) => {
     const token = await numbered(call)
-    return bakedSvg(token, engravingOf(readToken(token)!.badge), BRANDING.colours)
+    return bakeSvg(token, toEngraving(readToken(token)!.badge), BRANDING.colours)
   }),
 ]

@@ -1,18 +1,18 @@
 import type { IssuedBadge } from '../../contract/school-teach.ts'
-import { addressOf, numberOf } from '../../course/certify/certificate-number.ts'
+import { buildVerifyUrl, computeCertificateNumber } from '../../course/certify/certificate-number.ts'
 import type { Db } from '../database/tables.ts'
-import { profileOf } from './issuer.ts'
+import { buildIssuerProfile } from './issuer.ts'
 
-export interface Registered extends IssuedBadge {
+export interface RegisteredBadge extends IssuedBadge {
   achievement: string
 }
 
 /** The badges of a learner or of a class, the latest first. */
-export async function badgesOf(
+export async function listIssuedBadges(
   db: Db,
   origin: string,
   whose: { user_id: string } | { class_id: string },
-): Promise<Registered[]> {
+): Promise<RegisteredBadge[]> {
   const rows = await db
     .selectFrom('badges')
     .innerJoin('badge_statuses', 'badge_statuses.id', 'badges.id')
@@ -32,13 +32,13 @@ export async function badgesOf(
       holder: row.name,
       issued: row.issued_at.getTime(),
       isReplaceable: row.is_replaceable,
-      links: token === null ? null : linksTo(profileOf(origin).url, await numberOf(token)),
+      links: token === null ? null : linksTo(buildIssuerProfile(origin).url, await computeCertificateNumber(token)),
     })),
   )
 }
 
 const linksTo = (url: string, number: string): IssuedBadge['links'] => ({
-  verify: addressOf(url, number),
+  verify: buildVerifyUrl(url, number),
   certificate: `${url}/${number}/certificate.html`,
   badge: `${url}/${number}/badge.svg`,
 })

@@ -1,22 +1,22 @@
 import * as z from 'zod/mini'
 import type { Offer } from '../../contract/school-teach.ts'
-import { missingFor } from '../../grading/certify/awards.ts'
+import { listMissingLessons } from '../../grading/certify/awards.ts'
 import { shortId } from '../../grading/certify/register.ts'
-import { idIn, notFound, route, type Call } from '../http/route.ts'
-import { achievementsAt, conflictingBadge, holdsOf, resultsOf, TERMS } from './earned.ts'
+import { requireUuid, notFound, route, type Call } from '../http/route.ts'
+import { listSchoolAchievements, conflictingBadge, loadAwardHolds, loadCallerResults, TERMS } from './earned.ts'
 import { issueBadge } from './issue.ts'
 import { PUBLIC_BADGE_ROUTES } from './public-routes.ts'
-import { badgesOf } from './register.ts'
+import { listIssuedBadges } from './register.ts'
 import type { Achievement } from '../../grading/certify/achievements.ts'
 
-const LONGEST_REASON = 200
+const MAX_REASON_LENGTH = 200
 
 const reasonField = z
   .string()
   .check(
     z.trim(),
     z.minLength(1, 'Give a reason.'),
-    z.maxLength(LONGEST_REASON, `A reason can have up to ${LONGEST_REASON} characters.`),
+    z.maxLength(MAX_REASON_LENGTH, `A reason can have up to ${MAX_REASON_LENGTH} characters.`),
     z.regex(/^\P{Cc}*$/u, 'A reason cannot contain control characters.'),
   )
 
@@ -25,7 +25,7 @@ async function setReplaceable(
   { school, inClass, params }: Call<'instructor'>,
   is_replaceable: boolean,
 ): Promise<string> {
-  const id = idIn(params['badge'], 'certificate')
+  const id = requireUuid(params['badge'], 'certificate')
   const own = school.db.updateTable('badges').where('id', '=', id).where('class_id', '=', inClass.id)
   if (!(await own.set({ is_replaceable }).returning('id').executeTakeFirst())) throw notFound('certificate')
   return id
@@ -39,12 +39,15 @@ export const BADGE_ROUTES = [
     path: '/api/classes/:class/offers',
     access: 'member',
     async handle(call): Promise<Offer[]> {
-      const [all, results] = [achievementsAt(call), await resultsOf(call)]
-      const held = await badgesOf(call.school.db, call.origin, { user_id: call.caller.id })
-      const holdsOn = await holdsOf(call, all)
+      const [all, results] = [listSchoolAchievements(call), await loadCallerResults(call)]
+      const held = await listIssuedBadges(call.school.db, call.origin, { user_id: call.caller.id })
+      const holdsOn = await loadAwardHolds(call, all)
       const missingIn = (achievement: Achievement): Offer['missing'] => {
         const holds = holdsOn(achievement)
-        const lessons = missingFor(results, achievement, TERMS.pass, []).map(({ title, reason }) => ({ title, reason }))
+        const lessons = listMissingLessons(results, achievement, TERMS.pass, []).map(({ title, reason }) => ({
+          title,
+          reason,
+        }))
         return [...lessons.filter(({ title }) => !holds.some((hold) => hold.title === title)), ...holds]
       }
       return all.map((achievement) => ({
@@ -67,14 +70,14 @@ export const BADGE_ROUTES = [
     method: 'GET',
     path: '/api/account/badges',
     access: 'signed-in',
-    handle: ({ school, origin, caller }) => badgesOf(school.db, origin, { user_id: caller.id }),
+    handle: ({ school, origin, caller }) => listIssuedBadges(school.db, origin, { user_id: caller.id }),
   }),
   route({
     method: 'DELETE',
     path: '/api/account/badges/:badge',
     access: 'signed-in',
     async handle({ school, caller, params }) {
-      const id = idIn(params['badge'], 'certificate')
+      const id = requireUuid(params['badge'], 'certificate')
       const own = school.db.updateTable('badges').where('id', '=', id).where('user_id', '=', caller.id)
       if (!(await own.set({ token: null, path: null }).returning('id').executeTakeFirst()))
         throw notFound('certificate')
@@ -84,7 +87,7 @@ export const BADGE_ROUTES = [
     method: 'GET',
     path: '/api/classes/:class/badges',
     access: 'staff',
-    handle: ({ school, origin, inClass }) => badgesOf(school.db, origin, { class_id: inClass.id }),
+    handle: ({ school, origin, inClass }) => listIssuedBadges(school.db, origin, { class_id: inClass.id }),
   }),
   route({
     method: 'POST',

@@ -1,13 +1,13 @@
 import { addDays } from '../../lib/time-zone.ts'
 import type { Db } from '../database/tables.ts'
-import { policiesOf } from '../grades/rules.ts'
+import { loadClassPolicies } from '../grades/rules.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
 import { copyLessons } from '../lessons/copy.ts'
 import type { School } from '../school.ts'
 import { recordPolicies } from '../teaching/policies.ts'
 
 /** `days`: by how many all dates move. `timeZone`: where they keep their time of day, unless a rule has its own. */
-export interface Copying {
+export interface ClassCopyOptions {
   from: string
   to: string
   days: number
@@ -16,10 +16,14 @@ export interface Copying {
 }
 
 /** [SC64] Gives a class the lessons and the rules of another, without any exception for a learner. `db` is a transaction. */
-export async function copyRules(school: School, db: Db, { from, to, days, timeZone, author }: Copying): Promise<void> {
+export async function copyRules(
+  school: School,
+  db: Db,
+  { from, to, days, timeZone, author }: ClassCopyOptions,
+): Promise<void> {
   await copyLessons(db, from, to)
   const { syllabus } = await schoolOfClass(school, to, db)
-  const policyFor = await policiesOf(db, from)
+  const policyFor = await loadClassPolicies(db, from)
   const changes = [...syllabus.values()].flatMap((lesson) => {
     const { isOwn, revision: _revision, ...policy } = policyFor(lesson)
     // The dates in grading.yaml belong to the old term too.

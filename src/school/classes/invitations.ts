@@ -7,7 +7,7 @@ import { DAY } from '../limits.ts'
 import type { School } from '../school.ts'
 import { hashOf, newSecret } from '../secrets.ts'
 import { learnersChanged } from '../grades/changes.ts'
-import { placeFor, takePlace, type Joiner } from './roster.ts'
+import { resolveRosterEntry, claimRosterEntry, type Joiner } from './roster.ts'
 
 /** The secret in an invitation's link, or the id of a class with open enrolment. */
 export const codeField = z.string().check(z.maxLength(100))
@@ -52,7 +52,7 @@ export async function ownerLink(school: School, origin: string, isForced = false
 const gone = (): HttpError =>
   new HttpError(410, 'This invitation has expired, was withdrawn or was used already. Ask for a new link.')
 
-export async function invitationOf(
+export async function loadInvitation(
   db: Db,
   code: string,
   now: number,
@@ -75,15 +75,15 @@ export const openClasses = (db: Db): Promise<{ id: string; name: string }[]> =>
   db.selectFrom('classes').select(['id', 'name']).where('is_open', '=', true).orderBy('name').execute()
 
 /** Throws if `accept` would refuse somebody who has no account yet. */
-export async function refuseEarly({ db, now }: School, code: string, joiner: Joiner): Promise<void> {
-  const { role, classId } = await invitationOf(db, code, now())
-  if (role === 'learner') await placeFor(db, classId!, joiner)
+export async function assertCanJoin({ db, now }: School, code: string, joiner: Joiner): Promise<void> {
+  const { role, classId } = await loadInvitation(db, code, now())
+  if (role === 'learner') await resolveRosterEntry(db, classId!, joiner)
 }
 
 /** Gives a user what an invitation offers. `db` is a transaction. */
-export async function accept(school: School, db: Db, code: string, joiner: Joiner): Promise<void> {
+export async function acceptInvitation(school: School, db: Db, code: string, joiner: Joiner): Promise<void> {
   const [user, now] = [joiner.id, school.now()]
-  const { role, classId } = await invitationOf(db, code, now)
+  const { role, classId } = await loadInvitation(db, code, now)
   if (role !== 'learner') {
     // Of two requests with one link, the second waits for this row, and then finds it used.
     const used = await db
@@ -98,7 +98,7 @@ export async function accept(school: School, db: Db, code: string, joiner: Joine
   if (role === 'owner' || classId === null)
     return void (await db.updateTable('users').set({ is_owner: true }).where('id', '=', user).execute())
   const member = db.selectFrom('members').select('role').where('class_id', '=', classId).where('user_id', '=', user)
-  if (role === 'learner' && !(await member.executeTakeFirst())) await takePlace(db, classId, joiner)
+  if (role === 'learner' && !(await member.executeTakeFirst())) await claimRosterEntry(db, classId, joiner)
   await enrol(db, classId, user, role, now)
   await learnersChanged(school, db, classId)
 }

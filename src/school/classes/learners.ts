@@ -1,7 +1,7 @@
 import type { Member, Person } from '../../contract/school-teach.ts'
 import type { Role } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
-import { allAtOnce } from '../database/all-at-once.ts'
+import { fetchRowsAsJson } from '../database/all-at-once.ts'
 
 /** A member of a class. The revisions are those of the table `members`. */
 export interface Learner extends Member {
@@ -12,10 +12,10 @@ export interface Learner extends Member {
 const { compare } = new Intl.Collator('en', { numeric: true })
 export const byName = (a: Person, b: Person): number => compare(a.name, b.name) || compare(a.id, b.id)
 
-export const personOf = ({ id, name }: Person): Person => ({ id, name })
+export const toPerson = ({ id, name }: Person): Person => ({ id, name })
 
 /** In the order of their names. */
-export async function membersOf(db: Db, classId: string): Promise<Learner[]> {
+export async function listClassMembers(db: Db, classId: string): Promise<Learner[]> {
   const members = db
     .selectFrom('members')
     .innerJoin('users', 'users.id', 'members.user_id')
@@ -25,7 +25,7 @@ export async function membersOf(db: Db, classId: string): Promise<Learner[]> {
     .select(['users.id', 'users.name', 'deleted_at', 'role', 'joined_at', 'grades_revision', 'runs_revision'])
     .select(['entry.id as entry_id', 'entry.name as entry_name', 'student_number', 'email', 'is_from_platform'])
     .where('members.class_id', '=', classId)
-  return (await allAtOnce(db, members))
+  return (await fetchRowsAsJson(db, members))
     .map(({ id, name, role, entry_id, ...row }) => ({
       id,
       name,
@@ -48,8 +48,8 @@ export async function membersOf(db: Db, classId: string): Promise<Learner[]> {
     .sort(byName)
 }
 
-export const learnersOf = async (db: Db, classId: string): Promise<Learner[]> =>
-  (await membersOf(db, classId)).filter(({ role }) => role === 'learner')
+export const listClassLearners = async (db: Db, classId: string): Promise<Learner[]> =>
+  (await listClassMembers(db, classId)).filter(({ role }) => role === 'learner')
 
 /** Their submissions and grades stay. Returns the role that they had, if any. `db` is a transaction. */
 export async function unenrol(db: Db, classId: string, user: string): Promise<Role | undefined> {

@@ -1,8 +1,8 @@
 import type { Person } from '../../contract/school-teach.ts'
 import { nameKey } from '../../grading/roster/match-names.ts'
-import { idKey, type Listed } from './read-roster.ts'
+import { idKey, type NewRosterEntry } from './read-roster.ts'
 
-type Placed = Listed & { user_id: string | null }
+type Placed = NewRosterEntry & { user_id: string | null }
 
 /** Pairs those of two lists who have a key that nobody else in their list has. An empty key pairs nobody. */
 function pairs<A, B>(left: readonly A[], right: readonly B[], keyOf: (one: A | B) => string): [A, B][] {
@@ -18,12 +18,16 @@ const byName = ({ name }: { name: string }): string => nameKey(name)
  * [SC63] Returns a new roster's entries. Whoever was on the old one keeps their account, and a learner without a place
  * gets the one that has their name.
  */
-export function matchRoster(listed: readonly Listed[], old: readonly Placed[], learners: readonly Person[]) {
+export function matchRoster(listed: readonly NewRosterEntry[], old: readonly Placed[], learners: readonly Person[]) {
   const entries: Placed[] = listed.map((one) => ({ ...one, user_id: null }))
   const [added, removed] = [new Set(entries), new Set(old)]
-  const isOther = (a: Listed, b: Listed): boolean =>
+  const isOther = (a: NewRosterEntry, b: NewRosterEntry): boolean =>
     a.studentNumber !== '' && b.studentNumber !== '' && idKey(a.studentNumber) !== idKey(b.studentNumber)
-  for (const keyOf of [(one: Listed) => idKey(one.studentNumber), (one: Listed) => idKey(one.email), byName])
+  for (const keyOf of [
+    (one: NewRosterEntry) => idKey(one.studentNumber),
+    (one: NewRosterEntry) => idKey(one.email),
+    byName,
+  ])
     for (const [entry, earlier] of pairs([...added], [...removed], keyOf)) {
       if (keyOf === byName && isOther(entry, earlier)) continue
       entry.user_id = earlier.user_id

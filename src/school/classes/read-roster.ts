@@ -1,13 +1,13 @@
 import type { RosterEntry, RosterImport } from '../../contract/school-teach.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { layoutOf } from '../../grading/roster/layout.ts'
-import { nameIn } from '../../grading/roster/roster.ts'
-import { tableIn, textIn, type Table } from '../../grading/spreadsheet.ts'
+import { detectTableLayout } from '../../grading/roster/layout.ts'
+import { readFullName } from '../../grading/roster/roster.ts'
+import { parseSpreadsheet, readCellText, type Table } from '../../grading/spreadsheet.ts'
 import { LIMITS } from '../limits.ts'
 
-export type Listed = Omit<RosterEntry, 'id'>
+export type NewRosterEntry = Omit<RosterEntry, 'id'>
 
-const MOST_ON_ROSTER = 5000
+const MAX_ROSTER_ENTRIES = 5000
 
 const EMAIL = /^[^\s@]+@[^\s@]+\.[^\s@]+$/
 /** Headings of a student number, the likeliest first. Canvas's own ID means nothing to a registrar. */
@@ -19,12 +19,12 @@ const NUMBER_HEADINGS = [
 ]
 
 function columnsOf({ head, rows }: Table, ids: readonly number[]): { number?: number; email?: number } {
-  const values = (i: number): string[] => rows.map(({ cells }) => textIn(cells[i])).filter((text) => text !== '')
+  const values = (i: number): string[] => rows.map(({ cells }) => readCellText(cells[i])).filter((text) => text !== '')
   const filled = ids.filter((i) => values(i).length > 0)
   const email = filled.find((i) => values(i).filter((text) => EMAIL.test(text)).length > values(i).length / 2)
   const others = filled.filter((i) => i !== email && !/phone|tel\b|mobile|room|group|section/i.test(head[i]!))
   const titled = NUMBER_HEADINGS.flatMap((pattern) =>
-    others.filter((i) => pattern.test(textIn(head[i]).toLowerCase().replaceAll('_', ' '))),
+    others.filter((i) => pattern.test(readCellText(head[i]).toLowerCase().replaceAll('_', ' '))),
   )
   return { ...(titled[0] !== undefined && { number: titled[0] }), ...(email !== undefined && { email }) }
 }
@@ -33,21 +33,26 @@ function columnsOf({ head, rows }: Table, ids: readonly number[]): { number?: nu
 export async function readRoster(
   file: string,
   bytes: Buffer,
-): Promise<Pick<RosterImport, 'columns' | 'notes'> & { people: Listed[] }> {
-  const table = await tableIn(file, bytes, 'a roster')
-  const layout = layoutOf(table)
-  if (layout.people.length > MOST_ON_ROSTER)
-    throw new UsageError(`${file} has ${layout.people.length} rows, and a roster can have up to ${MOST_ON_ROSTER}.`)
+): Promise<Pick<RosterImport, 'columns' | 'notes'> & { people: NewRosterEntry[] }> {
+  const table = await parseSpreadsheet(file, bytes, 'a roster')
+  const layout = detectTableLayout(table)
+  if (layout.people.length > MAX_ROSTER_ENTRIES)
+    throw new UsageError(`${file} has ${layout.people.length} rows, and a roster can have up to ${MAX_ROSTER_ENTRIES}.`)
   if (layout.names.length === 0)
     throw new UsageError(`${file} has no column of names. Call it Name, or call two of them First name and Last name.`)
-  if (table.head.some((heading) => EMAIL.test(textIn(heading)) || /^\d{4,}$/.test(textIn(heading))))
+  if (table.head.some((heading) => EMAIL.test(readCellText(heading)) || /^\d{4,}$/.test(readCellText(heading))))
     throw new UsageError(`${file} has no headings. Add a first row such as: Name, Student number, Email.`)
   const { number, email } = columnsOf(table, layout.ids)
-  const [people, notes, seen] = [[] as Listed[], [] as string[], new Map<string, { line: number; person: Listed }>()]
+  const [people, notes, seen] = [
+    [] as NewRosterEntry[],
+    [] as string[],
+    new Map<string, { line: number; person: NewRosterEntry }>(),
+  ]
   for (const row of layout.people) {
     const place = `${file}, line ${row.line}`
-    const cell = (i: number | undefined): string => (i === undefined ? '' : textIn(row.cells[i]).replace(/^-$/, ''))
-    const person = { name: nameIn(row, layout), studentNumber: cell(number), email: cell(email) }
+    const cell = (i: number | undefined): string =>
+      i === undefined ? '' : readCellText(row.cells[i]).replace(/^-$/, '')
+    const person = { name: readFullName(row, layout), studentNumber: cell(number), email: cell(email) }
     if (Object.values(person).some((text) => text.length > LIMITS.name || /\p{Cc}|\p{Cs}/u.test(text)))
       throw new UsageError(
         `${place}: a value has control characters, or more than ${LIMITS.name} characters. Correct it.`,
@@ -74,7 +79,7 @@ export async function readRoster(
   if ((number ?? email) === undefined)
     notes.push(`${file} has no column Student number or Email, so learners can be matched only by their names.`)
   const heading = (...some: (number | undefined)[]): string =>
-    some.flatMap((i) => (i === undefined ? [] : [textIn(table.head[i])])).join(', ')
+    some.flatMap((i) => (i === undefined ? [] : [readCellText(table.head[i])])).join(', ')
   return {
     people,
     notes,

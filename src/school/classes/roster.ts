@@ -5,19 +5,22 @@ import { HttpError } from '../http/route.ts'
 import { byName } from './learners.ts'
 import { idKey } from './read-roster.ts'
 
-export const allEntriesOf = (db: Db, classId: string) =>
+export const selectRosterEntries = (db: Db, classId: string) =>
   db
     .selectFrom('roster_entries')
     .select(['id', 'name', 'student_number as studentNumber', 'email'])
     .where('class_id', '=', classId)
 
 /** The roster that an instructor has imported. */
-export const entriesOf = (db: Db, classId: string) => allEntriesOf(db, classId).where('is_from_platform', '=', false)
+export const selectImportedEntries = (db: Db, classId: string) =>
+  selectRosterEntries(db, classId).where('is_from_platform', '=', false)
 
 /** [SC63] Those on a class's roster who are not in the class. */
-export async function notJoined(db: Db, classId: string): Promise<RosterEntry[]> {
+export async function listUnjoinedEntries(db: Db, classId: string): Promise<RosterEntry[]> {
   const members = db.selectFrom('members').select('user_id').where('class_id', '=', classId)
-  const absent = entriesOf(db, classId).where((is) => is('user_id', 'is', null).or('user_id', 'not in', members))
+  const absent = selectImportedEntries(db, classId).where((is) =>
+    is('user_id', 'is', null).or('user_id', 'not in', members),
+  )
   return (await absent.execute()).sort(byName)
 }
 
@@ -31,8 +34,12 @@ export interface Joiner {
 const ASK = 'If that is you, ask your instructor for a recovery code, which brings back your grades.'
 
 /** [SC63] Returns the id of a learner's place on the roster, or null if they may join without one. Otherwise it throws. */
-export async function placeFor(db: Db, classId: string, { id, name, studentId }: Joiner): Promise<string | null> {
-  const entries = await entriesOf(db, classId).select('user_id').execute()
+export async function resolveRosterEntry(
+  db: Db,
+  classId: string,
+  { id, name, studentId }: Joiner,
+): Promise<string | null> {
+  const entries = await selectImportedEntries(db, classId).select('user_id').execute()
   const [own, key] = [entries.find(({ user_id }) => user_id === id), idKey(studentId)]
   if (own) return own.id
   if (key !== '' && entries.length > 0) {
@@ -60,9 +67,9 @@ export async function placeFor(db: Db, classId: string, { id, name, studentId }:
 }
 
 /** Gives a new learner their place on the roster, or refuses them. `db` is the transaction that enrols them. */
-export async function takePlace(db: Db, classId: string, joiner: Joiner): Promise<void> {
+export async function claimRosterEntry(db: Db, classId: string, joiner: Joiner): Promise<void> {
   await lockClass(db, classId)
-  const place = await placeFor(db, classId, joiner)
+  const place = await resolveRosterEntry(db, classId, joiner)
   if (place !== null)
     await db.updateTable('roster_entries').set({ user_id: joiner.id }).where('id', '=', place).execute()
 }

@@ -1,14 +1,22 @@
 import * as z from 'zod/mini'
 import type { Invitation } from '../../contract/school.ts'
-import { accountOf } from '../accounts/sessions.ts'
+import { loadAccount } from '../accounts/sessions.ts'
 import { nameField, timeZoneField } from '../http/fields.ts'
 import { HttpError, route } from '../http/route.ts'
-import { accept, codeField, enrol, invitationOf, invite, openClasses, studentIdField } from './invitations.ts'
+import {
+  acceptInvitation,
+  codeField,
+  enrol,
+  loadInvitation,
+  invite,
+  openClasses,
+  studentIdField,
+} from './invitations.ts'
 import type { ClassSettings } from '../../contract/school-teach.ts'
 import { copyRules } from './copy.ts'
-import { membersOf } from './learners.ts'
-import { entriesOf } from './roster.ts'
-import { columnsOf, settingsOf } from './settings.ts'
+import { listClassMembers } from './learners.ts'
+import { selectImportedEntries } from './roster.ts'
+import { toSettingsColumns, loadClassSettings } from './settings.ts'
 
 /** A setting that is left out stays as it is. */
 const flag = z.optional(z.boolean())
@@ -28,10 +36,10 @@ export const CLASS_ROUTES = [
     access: 'anyone',
     body: z.object({ code: codeField }),
     async handle({ school, body }): Promise<Invitation> {
-      const { role, className, classId } = await invitationOf(school.db, body.code, school.now())
+      const { role, className, classId } = await loadInvitation(school.db, body.code, school.now())
       if (role !== 'learner' || classId === null) return { role, className, studentId: null }
-      if ((await settingsOf(school.db, classId)).isRosterOnly) return { role, className, studentId: 'required' }
-      const hasRoster = (await entriesOf(school.db, classId).limit(1).execute()).length > 0
+      if ((await loadClassSettings(school.db, classId)).isRosterOnly) return { role, className, studentId: 'required' }
+      const hasRoster = (await selectImportedEntries(school.db, classId).limit(1).execute()).length > 0
       return { role, className, studentId: hasRoster ? 'optional' : null }
     },
   }),
@@ -41,8 +49,8 @@ export const CLASS_ROUTES = [
     access: 'signed-in',
     body: z.object({ code: codeField, studentId: studentIdField }),
     async handle({ school, body: { code, studentId }, caller }) {
-      await school.db.transaction().execute((db) => accept(school, db, code, { ...caller, studentId }))
-      return accountOf(school.db, caller.id)
+      await school.db.transaction().execute((db) => acceptInvitation(school, db, code, { ...caller, studentId }))
+      return loadAccount(school.db, caller.id)
     },
   }),
   route({
@@ -69,10 +77,10 @@ export const CLASS_ROUTES = [
       holdsCertificate: flag,
     }),
     async handle({ school: { db }, inClass: { id }, body }) {
-      const settings = { ...(await settingsOf(db, id)), ...body } as ClassSettings
-      if (body.isRosterOnly && (await entriesOf(db, id).limit(1).execute()).length === 0)
+      const settings = { ...(await loadClassSettings(db, id)), ...body } as ClassSettings
+      if (body.isRosterOnly && (await selectImportedEntries(db, id).limit(1).execute()).length === 0)
         throw new HttpError(409, 'This class has no roster yet, so nobody could join. Import one first.')
-      await db.updateTable('classes').set(columnsOf(settings)).where('id', '=', id).execute()
+      await db.updateTable('classes').set(toSettingsColumns(settings)).where('id', '=', id).execute()
     },
   }),
   route({
@@ -86,10 +94,12 @@ export const CLASS_ROUTES = [
     }),
     handle: ({ school, inClass: { id: from }, caller, body: { name, days, timeZone } }) =>
       school.db.transaction().execute(async (db) => {
-        const settings = { ...(await settingsOf(db, from)), name, isOpen: false, isRosterOnly: false }
-        const added = db.insertInto('classes').values({ ...columnsOf(settings), created_at: new Date(school.now()) })
+        const settings = { ...(await loadClassSettings(db, from)), name, isOpen: false, isRosterOnly: false }
+        const added = db
+          .insertInto('classes')
+          .values({ ...toSettingsColumns(settings), created_at: new Date(school.now()) })
         const { id } = await added.returning('id').executeTakeFirstOrThrow()
-        for (const member of await membersOf(db, from))
+        for (const member of await listClassMembers(db, from))
           if (member.role === 'instructor') await enrol(db, id, member.id, 'instructor', school.now())
         await copyRules(school, db, { from, to: id, days, timeZone, author: caller.id })
         return { id }

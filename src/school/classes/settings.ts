@@ -1,7 +1,7 @@
 import type { ClassSettings } from '../../contract/school-teach.ts'
 import type { Db } from '../database/tables.ts'
 
-export const settingsOf = (db: Db, classId: string): Promise<ClassSettings> =>
+export const loadClassSettings = (db: Db, classId: string): Promise<ClassSettings> =>
   db
     .selectFrom('classes')
     .select(['name', 'is_open as isOpen', 'is_roster_only as isRosterOnly'])
@@ -9,7 +9,7 @@ export const settingsOf = (db: Db, classId: string): Promise<ClassSettings> =>
     .where('id', '=', classId)
     .executeTakeFirstOrThrow()
 
-export const columnsOf = ({ name, isOpen, isRosterOnly, handsInOnPass, holdsCertificate }: ClassSettings) => ({
+export const toSettingsColumns = ({ name, isOpen, isRosterOnly, handsInOnPass, holdsCertificate }: ClassSettings) => ({
   name,
   is_open: isOpen,
   is_roster_only: isRosterOnly,

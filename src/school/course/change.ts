@@ -2,18 +2,18 @@ import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
 import type { GradeLimits } from '../../grading/grader.ts'
 import { plural } from '../../lib/plural.ts'
-import { keepExams } from '../exams/editions.ts'
+import { storeCourseExams } from '../exams/editions.ts'
 import { recordEvents, type ClassEvent } from '../grades/events.ts'
-import { ownMaxima } from '../lessons/class-view.ts'
+import { loadClassMaxPoints } from '../lessons/class-view.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import type { School } from '../school.ts'
-import { describeChange, successorOf, UNUSED, usageOf } from './describe.ts'
-import { changesIn, changeText, type GradeChange } from './grade-changes.ts'
-import { provedEntries } from './prove.ts'
-import { correctionsIn, noteChecksOfOldResults } from './released-grades.ts'
+import { describeChange, guessRenamedLesson, UNUSED, countLessonUsage } from './describe.ts'
+import { computeGradeChanges, changeText, type GradeChange } from './grade-changes.ts'
+import { proveSyllabusEntries } from './prove.ts'
+import { findLegacyGradeCorrections, noteChecksOfOldResults } from './released-grades.ts'
 import { moveRecords, readRenamed } from './rename.ts'
 import { describeSplit, gradesFromWhole, newSecondHalves, passSecondHalf } from './split-lessons.ts'
-import { recordedSyllabus, syllabusOf } from './syllabus.ts'
+import { recordedSyllabus, createSyllabus } from './syllabus.ts'
 import type { SyllabusEntry } from './entry.ts'
 
 /** What it does to a school to serve its present course. Nothing has been written yet. */
@@ -38,8 +38,8 @@ export async function planChange(
   options: ChangeOptions,
   say: (text: string) => void = () => {},
 ): Promise<CourseChange> {
-  const [before, usage] = [await recordedSyllabus(db), await usageOf(db)]
-  const old = syllabusOf(before ?? [])
+  const [before, usage] = [await recordedSyllabus(db), await countLessonUsage(db)]
+  const old = createSyllabus(before ?? [])
   const isKnown = (id: string): boolean =>
     usage.has(id) || [...old.values()].some((one) => [one.id, ...one.formerIds].includes(id))
   // The option may stay in a service's command line after it has done its work.
@@ -48,7 +48,7 @@ export async function planChange(
       ([to, from]) => !old.get(to)?.formerIds.includes(from),
     ),
   )
-  const present = (await provedEntries(course, before ?? [], options, say)).map((entry) => {
+  const present = (await proveSyllabusEntries(course, before ?? [], options, say)).map((entry) => {
     const from = renamed.get(entry.id)
     return from ? { ...entry, formerIds: [...entry.formerIds, ...(old.get(from)?.formerIds ?? []), from] } : entry
   })
@@ -64,7 +64,7 @@ export async function planChange(
     return isDeepStrictEqual(earlier, next) ? [] : [[earlier, next] as const]
   })
   const lessons = pairs.map(([earlier, next]) => {
-    const successor = next.isRetired && !earlier.isRetired ? successorOf(earlier, added) : undefined
+    const successor = next.isRetired && !earlier.isRetired ? guessRenamedLesson(earlier, added) : undefined
     const sentences = describeChange(earlier, next, usage.get(earlier.id) ?? UNUSED)
     return { id: next.id, from: earlier.id, sentences, advice: successor ? [renameAdvice(next.id, successor.id)] : [] }
   })
@@ -80,10 +80,10 @@ export async function planChange(
     (['pointsMax', 'policy', 'named'] as const).some((key) => !isDeepStrictEqual(earlier[key], next[key]))
   const [affecting, grades] = [pairs.filter(affectsGrades), [] as GradeChange[][]]
   for (const { id } of classes)
-    if (before === null) grades.push(await correctionsIn(db, id, course, entries))
+    if (before === null) grades.push(await findLegacyGradeCorrections(db, id, course, entries))
     else if (affecting.length > 0) {
       // [SC105] A class's own edition keeps its maximum, whatever becomes of the course's.
-      const maxima = await ownMaxima(db, id)
+      const maxima = await loadClassMaxPoints(db, id)
       const inClass = affecting.map(([earlier, next]) => {
         const own = maxima.has(earlier.id) && { pointsMax: maxima.get(earlier.id)! }
         return [
@@ -91,11 +91,11 @@ export async function planChange(
           { ...next, ...own },
         ] as const
       })
-      grades.push(await changesIn(db, id, inClass))
+      grades.push(await computeGradeChanges(db, id, inClass))
     }
   for (const half of newSecondHalves(course, before ?? []).filter(({ splitFrom }) => usage.has(splitFrom))) {
     lessons.push({ id: half.id, from: half.id, sentences: describeSplit(half), advice: [] })
-    grades.push(await gradesFromWhole(db, half, syllabusOf(entries), classes))
+    grades.push(await gradesFromWhole(db, half, createSyllabus(entries), classes))
   }
   return {
     before,
@@ -114,8 +114,8 @@ const renameAdvice = (from: string, to: string): string =>
 /** [SC8] Makes the school follow its present course, and records in each class's history what that has changed. */
 export async function applyChange(school: School, change: CourseChange): Promise<void> {
   const { before, entries, lessons, grades, classes } = change
-  school.syllabus = syllabusOf(entries)
-  await keepExams(school)
+  school.syllabus = createSyllabus(entries)
+  await storeCourseExams(school)
   await school.db.transaction().execute(async (db) => {
     // Of several servers that start together, only the first records the change.
     await sql`lock table syllabus in exclusive mode`.execute(db)
@@ -135,7 +135,7 @@ export async function applyChange(school: School, change: CourseChange): Promise
 
     const ofLessons: ClassEvent[] = []
     for (const { id: class_id } of lessons.length > 0 ? classes : []) {
-      const corrected = await ownMaxima(db, class_id)
+      const corrected = await loadClassMaxPoints(db, class_id)
       for (const { id, sentences } of lessons) {
         const text = corrected.has(id) ? KEEPS_ITS_OWN : sentences.join(' ')
         ofLessons.push({ class_id, lesson: id, kind: 'course', text })

@@ -8,7 +8,7 @@ import type { SyllabusEntry } from './entry.ts'
 export type Usage = Record<'submissions' | 'decisions' | 'drafts' | 'running', number>
 
 /** In the whole school, or in one class. */
-export async function usageOf(db: Db, classId?: string): Promise<Map<string, Usage>> {
+export async function countLessonUsage(db: Db, classId?: string): Promise<Map<string, Usage>> {
   const isInClass = classId === undefined ? sql<boolean>`true` : sql<boolean>`class_id = ${classId}`
   const isOfMember =
     classId === undefined ? isInClass : sql<boolean>`user_id in (select user_id from members where ${isInClass})`
@@ -74,5 +74,5 @@ export function describeChange(old: SyllabusEntry, next: SyllabusEntry, usage: U
 }
 
 /** Returns a new lesson that is probably this one under another name. */
-export const successorOf = (old: SyllabusEntry, added: readonly SyllabusEntry[]): SyllabusEntry | undefined =>
+export const guessRenamedLesson = (old: SyllabusEntry, added: readonly SyllabusEntry[]): SyllabusEntry | undefined =>
   added.find(({ title }) => title === old.title) ?? added.find(({ checks }) => checks === old.checks)

@@ -1,7 +1,7 @@
 import type { Decision, Policy } from '../../contract/school-teach.ts'
 
 /** What grading.yaml says about one learner in one lesson. */
-export type Written = Partial<Decision> & { seed?: number }
+export type YamlDecision = Partial<Decision> & { seed?: number }
 
 /** All that grades need to know about a lesson. The database keeps it, so that it outlives the lesson's files. */
 export interface SyllabusEntry {
@@ -17,7 +17,7 @@ export interface SyllabusEntry {
   failures: string[]
   /** The rules in grading.yaml, and what it says about learners, by the name that it gives them. */
   policy: Policy
-  named: [name: string, written: Written][]
+  named: [name: string, written: YamlDecision][]
   isRetired: boolean
   formerIds: string[]
 }

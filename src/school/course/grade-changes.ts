@@ -1,7 +1,7 @@
 import type { Person } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
-import { gradesOf } from '../grades/class-grades.ts'
+import { computeClassGrades } from '../grades/class-grades.ts'
 import type { SyllabusEntry } from './entry.ts'
 
 type Figure = Pick<LessonStanding, 'points' | 'pointsMax' | 'isExcused'>
@@ -22,18 +22,18 @@ export const changeText = ({ before, after }: Pick<GradeChange, 'before' | 'afte
   `from ${figureText(before)} to ${figureText(after)}`
 
 /** [SC8] Returns the grades of a class that change if each first entry is replaced by the second. */
-export async function changesIn(
+export async function computeGradeChanges(
   db: Db,
   classId: string,
   pairs: readonly (readonly [SyllabusEntry, SyllabusEntry])[],
 ): Promise<GradeChange[]> {
-  const { rows } = await gradesOf(
+  const { rows } = await computeClassGrades(
     db,
     classId,
     pairs.map(([old]) => old),
   )
   // A renamed lesson's facts still have its former id.
-  const later = await gradesOf(
+  const later = await computeClassGrades(
     db,
     classId,
     pairs.map(([old, next]) => ({ ...next, id: old.id })),

@@ -1,14 +1,14 @@
 import { Grader, type GradeLimits } from '../../grading/grader.ts'
 import { hasWithheldChecks, proveWithheld, type Proof } from '../../grading/withheld-proof.ts'
 import type { SchoolCourse } from './school-course.ts'
-import { entryOf } from './syllabus.ts'
+import { buildSyllabusEntry } from './syllabus.ts'
 import type { SyllabusEntry } from './entry.ts'
 
 /**
  * [SC6] Returns the entries of a course's lessons. It grades the solution of each one with withheld checks, which gives
  * its maximum, unless `earlier` has that lesson as it is now. `say` is told of that wait.
  */
-export async function provedEntries(
+export async function proveSyllabusEntries(
   { lessons, withheld }: SchoolCourse,
   earlier: readonly SyllabusEntry[],
   limits: Omit<GradeLimits, 'ended'>,
@@ -25,7 +25,7 @@ export async function provedEntries(
         proof = await proveWithheld(grader, graded, { ...limits, ended: new AbortController().signal })
         proof.pointsMax ??= known?.pointsMax ?? null
       }
-      entries.push({ ...entryOf(graded, withheld.policy(id), proof), formerIds: known?.formerIds ?? [] })
+      entries.push({ ...buildSyllabusEntry(graded, withheld.policy(id), proof), formerIds: known?.formerIds ?? [] })
     }
     return entries
   } finally {

@@ -1,23 +1,23 @@
 import { sql } from 'kysely'
 import type { Policy } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
-import { rank } from '../../grading/best-attempt.ts'
+import { rankAttempts } from '../../grading/best-attempt.ts'
 import type { Db } from '../database/tables.ts'
-import { gradesOf } from '../grades/class-grades.ts'
+import { computeClassGrades } from '../grades/class-grades.ts'
 import { NO_FACTS, type Facts } from '../grades/facts.ts'
-import type { Written, SyllabusEntry } from './entry.ts'
+import type { YamlDecision, SyllabusEntry } from './entry.ts'
 import { DAY } from '../limits.ts'
 import type { SchoolCourse } from './school-course.ts'
 import type { GradeChange } from './grade-changes.ts'
 
 /** [SC61] Returns the grades of a class that release 0.1 got wrong, each with the cause. */
-export async function correctionsIn(
+export async function findLegacyGradeCorrections(
   db: Db,
   classId: string,
   course: SchoolCourse,
   entries: readonly SyllabusEntry[],
 ): Promise<GradeChange[]> {
-  const { lessons, rows, written } = await gradesOf(db, classId, entries)
+  const { lessons, rows, written } = await computeClassGrades(db, classId, entries)
   const stored = await db.selectFrom('submissions').select(['id', 'key']).where('class_id', '=', classId).execute()
   const keys = new Map(stored.map(({ id, key }) => [id, key ?? '']))
   return rows.flatMap(({ learner, facts, standings }) =>
@@ -60,7 +60,8 @@ function releasedGrade(
     const timing = { at, timeSource: 'table', late, daysLate: late ? Math.ceil(after / DAY) : 0 } as const
     return [{ ...timing, place: id, key: keys.get(id)!, grade: summary }]
   })
-  const best = attempts.length > 0 ? rank(attempts, { ...policy, attempts: policy.attempts ?? Infinity }).best : null
+  const best =
+    attempts.length > 0 ? rankAttempts(attempts, { ...policy, attempts: policy.attempts ?? Infinity }).best : null
   return {
     points: decision.excused ? null : (decision.points ?? best?.counted ?? null),
     pointsMax: best?.grade.pointsMax ?? points,
@@ -70,7 +71,7 @@ function releasedGrade(
   }
 }
 
-function causeOf({ handIns }: Facts, written: Written, before: Released, after: LessonStanding): string {
+function causeOf({ handIns }: Facts, written: YamlDecision, before: Released, after: LessonStanding): string {
   if (Object.keys(written).some((key) => key !== 'seed' && key !== 'comment'))
     return 'The extension or override in grading.yaml was ignored.'
   if (before.due !== after.due) return 'An extension had shortened the deadline.'

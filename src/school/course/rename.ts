@@ -1,14 +1,18 @@
 import { sql } from 'kysely'
 import { UsageError } from '../../contract/usage-error.ts'
-import { tablesOf } from '../backup/schema.ts'
+import { listSchoolTables } from '../backup/schema.ts'
 import type { Db } from '../database/tables.ts'
 import type { SchoolCourse } from './school-course.ts'
 
 /** The former id of each lesson that was renamed, by its present one. */
-export type Renamed = ReadonlyMap<string, string>
+export type RenamedLessons = ReadonlyMap<string, string>
 
 /** Reads the values of --renamed. `isKnown`: whether the school has served a lesson with this id. */
-export function readRenamed(given: readonly string[], course: SchoolCourse, isKnown: (id: string) => boolean): Renamed {
+export function readRenamed(
+  given: readonly string[],
+  course: SchoolCourse,
+  isKnown: (id: string) => boolean,
+): RenamedLessons {
   const renamed = new Map<string, string>()
   for (const text of given) {
     const [from = '', to = '', ...rest] = text.split('=').map((id) => id.trim())
@@ -37,7 +41,7 @@ const ONE_PER_LESSON: Record<string, string[]> = {
 
 /** [SC9] Gives everything that is recorded about a lesson its new id. `db` is a transaction. */
 export async function moveRecords(db: Db, from: string, to: string): Promise<void> {
-  for (const { name, columns } of await tablesOf(db)) {
+  for (const { name, columns } of await listSchoolTables(db)) {
     if (!columns.some((column) => column.name === 'lesson')) continue
     const table = sql.id(name)
     const keys = ONE_PER_LESSON[name] && sql.join(ONE_PER_LESSON[name].map((column) => sql.id(column)))

@@ -1,20 +1,22 @@
 import { plural } from '../../lib/plural.ts'
-import { plain } from '../../lib/terminal-text.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
 import type { CourseChange } from './change.ts'
 import { changeText } from './grade-changes.ts'
 
-const MOST_GRADES = 30
+const MAX_LISTED_GRADES = 30
 
 /** [SC8] What to tell whoever starts the school; '' if there is nothing. */
-export function reportOf({ before, entries, lessons, grades, classes }: CourseChange): string {
+export function formatCourseChange({ before, entries, lessons, grades, classes }: CourseChange): string {
   const faulty = entries.filter(({ failures }) => failures.length > 0)
   const className = (id: string): string => classes.find((one) => one.id === id)!.name
-  const listed = grades.slice(0, MOST_GRADES).map((one) => {
+  const listed = grades.slice(0, MAX_LISTED_GRADES).map((one) => {
     const { classId, learner, lesson, why } = one
     return `  ${className(classId)}, ${learner.name}, ${lesson}: ${changeText(one)}. ${why}`
   })
   const more =
-    grades.length > MOST_GRADES ? [`  and ${grades.length - MOST_GRADES} more. Each class's History has them all.`] : []
+    grades.length > MAX_LISTED_GRADES
+      ? [`  and ${grades.length - MAX_LISTED_GRADES} more. Each class's History has them all.`]
+      : []
   const verb = before === null ? 'This version of Faultline corrects' : 'This changes'
   const sections = [
     ...faulty.map(({ id, failures }) => [
@@ -34,7 +36,7 @@ export function reportOf({ before, entries, lessons, grades, classes }: CourseCh
     grades.length > 0 ? [`${verb} ${plural(grades.length, 'grade')}:`, ...listed, ...more] : [],
     grades.length === 0 && lessons.length > 0 ? ['No grade changes.'] : [],
   ]
-  return plain(
+  return escapeControlChars(
     sections
       .filter((lines) => lines.length > 0)
       .map((lines) => lines.join('\n'))

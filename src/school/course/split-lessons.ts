@@ -1,12 +1,12 @@
 import { sql } from 'kysely'
-import { isOfWhole } from '../../contract/course-editions.ts'
+import { coversUnsplitLesson } from '../../contract/course-editions.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { gradesOf } from '../grades/class-grades.ts'
+import { computeClassGrades } from '../grades/class-grades.ts'
 import { NO_FACTS } from '../grades/facts.ts'
-import { standingFrom } from '../grades/standing.ts'
+import { computeStanding } from '../grades/standing.ts'
 import type { School } from '../school.ts'
 import type { SyllabusEntry } from './entry.ts'
 import type { GradeChange } from './grade-changes.ts'
@@ -34,7 +34,7 @@ async function passesOfWhole(db: Db, half: SecondHalf) {
     ({ grade }) =>
       grade !== null &&
       grade.points === grade.pointsMax &&
-      isOfWhole(
+      coversUnsplitLesson(
         grade.checks.map(({ id }) => id),
         half,
       ),
@@ -69,12 +69,14 @@ export async function gradesFromWhole(
   const passes = await passesOfWhole(db, half)
   const changes: GradeChange[] = []
   for (const { id: classId } of classes) {
-    const { lessons, rows, written } = await gradesOf(db, classId, whole ? [entry, whole] : [entry])
+    const { lessons, rows, written } = await computeClassGrades(db, classId, whole ? [entry, whole] : [entry])
     const own = new Map(passes.filter((one) => one.class_id === classId).map((one) => [one.user_id, one]))
     for (const { learner, standings } of rows) {
       const [before, first, pass] = [standings[0]!, standings[1], own.get(learner.id)]
       const facts = pass && { ...NO_FACTS, handIns: [{ ...pass, at: pass.at.getTime() }] }
-      const after = facts ? standingFrom(entry, lessons[0]!.policy, facts, written.about(learner.id, entry.id)) : before
+      const after = facts
+        ? computeStanding(entry, lessons[0]!.policy, facts, written.about(learner.id, entry.id))
+        : before
       const left = first && leftBehind(first, after)
       const change = { classId, learner, lesson: entry.id, after }
       if (after.points !== before.points) {

@@ -2,7 +2,7 @@ import { digest, type GradedLesson } from '../../grading/grader.ts'
 import type { LessonPolicy } from '../../grading/grading-yaml.ts'
 import type { Proof } from '../../grading/withheld-proof.ts'
 import type { Db } from '../database/tables.ts'
-import type { Written, SyllabusEntry } from './entry.ts'
+import type { YamlDecision, SyllabusEntry } from './entry.ts'
 import type { SchoolCourse } from './school-course.ts'
 
 /** By id: the course's lessons in their order, and then those that have left it. */
@@ -11,18 +11,18 @@ export type Syllabus = ReadonlyMap<string, SyllabusEntry>
 const short = (value: unknown): string => digest(value).slice(0, 12)
 
 /** Unlike a lesson's own digest, this stays the same when Faultline is upgraded. */
-export const checksDigestOf = ({ lesson: { checks, guards, sitting }, seeds }: GradedLesson): string =>
+export const digestLessonChecks = ({ lesson: { checks, guards, sitting }, seeds }: GradedLesson): string =>
   short([checks, guards, seeds, sitting])
 
 /** `proof`: for a lesson with withheld checks. */
-export function entryOf(graded: GradedLesson, rules: LessonPolicy, proof?: Proof): SyllabusEntry {
+export function buildSyllabusEntry(graded: GradedLesson, rules: LessonPolicy, proof?: Proof): SyllabusEntry {
   const { id, title, points, start } = graded.lesson
   const { due, timeZone = null, late, penaltyPerDay, attempts, extensions, overrides, seeds = {} } = rules
   return {
     id,
     title,
     pointsMax: proof?.pointsMax ?? points,
-    checks: checksDigestOf(graded),
+    checks: digestLessonChecks(graded),
     starter: short(start),
     digest: proof?.isTransient ? '' : graded.digest,
     failures: proof?.failures ?? [],
@@ -36,25 +36,26 @@ export function entryOf(graded: GradedLesson, rules: LessonPolicy, proof?: Proof
       extraMinutes: 0,
     },
     named: [
-      ...Object.entries(extensions).map(([name, { at }]): [string, Written] => [name, { extension: at }]),
-      ...(Object.entries(overrides) as [string, Written][]),
-      ...Object.entries(seeds).map(([name, seed]): [string, Written] => [name, { seed }]),
+      ...Object.entries(extensions).map(([name, { at }]): [string, YamlDecision] => [name, { extension: at }]),
+      ...(Object.entries(overrides) as [string, YamlDecision][]),
+      ...Object.entries(seeds).map(([name, seed]): [string, YamlDecision] => [name, { seed }]),
     ],
     isRetired: false,
     formerIds: [],
   }
 }
 
-export const syllabusOf = (entries: readonly SyllabusEntry[]): Syllabus => new Map(entries.map((one) => [one.id, one]))
+export const createSyllabus = (entries: readonly SyllabusEntry[]): Syllabus =>
+  new Map(entries.map((one) => [one.id, one]))
 
 /** What is known of a course without running any check. */
 export const unprovedSyllabus = ({ lessons, withheld }: SchoolCourse): Syllabus =>
-  syllabusOf([...lessons].map(([id, graded]) => entryOf(graded, withheld.policy(id))))
+  createSyllabus([...lessons].map(([id, graded]) => buildSyllabusEntry(graded, withheld.policy(id))))
 
 /** The course as the school last served it; null before its first start with this version. */
 export const recordedSyllabus = async (db: Db): Promise<SyllabusEntry[] | null> =>
   (await db.selectFrom('syllabus').select('lessons').executeTakeFirst())?.lessons ?? null
 
 /** Returns the id that a lesson has now, if it was renamed. Other ids stay as they are. */
-export const currentIdOf = (syllabus: Syllabus, id: string): string =>
+export const resolveLessonId = (syllabus: Syllabus, id: string): string =>
   syllabus.has(id) ? id : ([...syllabus.values()].find(({ formerIds }) => formerIds.includes(id))?.id ?? id)

@@ -10,7 +10,7 @@ type AsJson<Row> = {
  * [SC60] Returns a query's rows, which travel as one JSON value: for a thousand rows, that is several times quicker than
  * the client's parsing of each field. Times arrive as text.
  */
-export async function allAtOnce<Row>(db: Db, query: Expression<Row>): Promise<AsJson<Row>[]> {
+export async function fetchRowsAsJson<Row>(db: Db, query: Expression<Row>): Promise<AsJson<Row>[]> {
   const { rows } = await db.selectNoFrom(jsonArrayFrom(query).as('rows')).executeTakeFirstOrThrow()
   return rows as AsJson<Row>[]
 }

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { PGlite, type Extension, type PGliteOptions } from '@electric-sql/pglite'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { shareInstance } from './shared-instance.ts'
 
 /** The part of Emscripten's module that connects PostgreSQL's files to Node's. */
@@ -39,7 +39,7 @@ export async function startInstance(
     },
   }).catch((error: unknown) => {
     closeFiles()
-    throw new Error(lastWords ?? messageOf(error))
+    throw new Error(lastWords ?? getErrorMessage(error))
   })
   failAfterCrash(pglite, (cause) => {
     closeFiles()
@@ -93,7 +93,7 @@ function failAfterCrash(pglite: PGlite, onCrash: (cause: string) => Error): void
     } catch (error) {
       const { severity, code } = error as { severity?: string; code?: string }
       if (ending === undefined && severity === 'ERROR' && code !== DISK_FULL) throw error
-      throw (crash = onCrash(messageOf(error)))
+      throw (crash = onCrash(getErrorMessage(error)))
     }
   }
 }

@@ -1,5 +1,5 @@
 import { sql } from 'kysely'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { lock } from './lock.ts'
 import { ACCOUNTS_AND_GRADES } from './migrations/001-accounts-and-grades.ts'
@@ -48,7 +48,7 @@ export async function migrate(db: Db, last?: string): Promise<void> {
     await (db.isTransaction ? runPending(db, last) : db.transaction().execute((trx) => runPending(trx, last)))
   } catch (error) {
     if (error instanceof UsageError) throw error
-    throw new UsageError(`the database could not be upgraded, and was left as it was: ${messageOf(error)}`)
+    throw new UsageError(`the database could not be upgraded, and was left as it was: ${getErrorMessage(error)}`)
   }
 }
 

@@ -1,7 +1,7 @@
 import { Kysely, PostgresDialect } from 'kysely'
 import { Pool } from 'pg'
 import type { Logger } from 'pino'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { Database } from './database.ts'
 import type { Tables } from './tables.ts'
@@ -37,7 +37,9 @@ export async function connectToServer({ url, silenceMs = 5000 }: PostgresServer,
   } catch (error) {
     await close()
     const cause: unknown = error instanceof AggregateError ? error.errors[0] : error
-    throw new UsageError(`cannot connect to the database in DATABASE_URL: ${messageOf(cause)}.\n${adviceOn(cause)}`)
+    throw new UsageError(
+      `cannot connect to the database in DATABASE_URL: ${getErrorMessage(cause)}.\n${adviceOn(cause)}`,
+    )
   }
   const db = new Kysely<Tables>({ dialect: new PostgresDialect({ pool }) })
   return { db, forQueue: { ...settings, max: 4 }, close }

@@ -1,7 +1,7 @@
 import { parse, protocol, type PGlite, type Results } from '@electric-sql/pglite'
 
 /** At most so many statements stay prepared. */
-const MOST = 200
+const MAX_PREPARED_STATEMENTS = 200
 /** A migration has changed the columns that a prepared statement returns. */
 const OUTDATED = '0A000'
 
@@ -32,7 +32,7 @@ export function withPreparedStatements(pglite: PGlite): (...queries: Query[]) =>
   }
 
   async function prepare(text: string): Promise<Statement> {
-    if (prepared.size >= MOST) await forget(prepared.keys().next().value!)
+    if (prepared.size >= MAX_PREPARED_STATEMENTS) await forget(prepared.keys().next().value!)
     const name = `statement${++count}`
     const described = await send(serialize.parse({ name, text }), serialize.describe({ type: 'S', name }))
     return { name, types: parse.parseDescribeStatementResults(described) }

@@ -1,11 +1,11 @@
 import fs from 'node:fs'
 import type { PGlite, PGliteOptions, Transaction } from '@electric-sql/pglite'
 import type { Logger } from 'pino'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { startInstance } from './embedded-instance.ts'
 
 /** What the school and its queue use of PGlite. */
-export type Embedded = Pick<PGlite, 'query' | 'exec' | 'transaction' | 'close' | 'closed' | 'ready' | 'waitReady'>
+export type EmbeddedClient = Pick<PGlite, 'query' | 'exec' | 'transaction' | 'close' | 'closed' | 'ready' | 'waitReady'>
 
 /** Recovery may need a new segment of the write-ahead log, which has 16 MiB, and as much again for the tables. */
 const ROOM_MIB = 32
@@ -22,7 +22,11 @@ function hasRoom(folder: string): boolean {
  * [SC65] Opens the database in a folder. After a crash, queries fail with its cause until the disk has room. The next
  * one then opens the database again, which recovers as it does after a kill.
  */
-export async function openReopening(folder: string, program: PGliteOptions, log: Logger): Promise<Embedded> {
+export async function openWithCrashRecovery(
+  folder: string,
+  program: PGliteOptions,
+  log: Logger,
+): Promise<EmbeddedClient> {
   let failure: Error | undefined
   let starting: Promise<void> | undefined
   let notBefore = 0
@@ -45,7 +49,7 @@ export async function openReopening(folder: string, program: PGliteOptions, log:
       log.info('the embedded database is open again')
     } catch (error) {
       notBefore = performance.now() + AFTER_FAILED_START_MS
-      fail(messageOf(error))
+      fail(getErrorMessage(error))
     }
   }
 

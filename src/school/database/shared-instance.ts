@@ -3,7 +3,7 @@ import type { PGlite } from '@electric-sql/pglite'
 import { withPreparedStatements, type Query } from './prepared-statements.ts'
 
 /** Longer statements list many values, and rarely come again. */
-const LONGEST = 2000
+const MAX_PREPARED_SQL_LENGTH = 2000
 const WRITES = /^(insert|update|delete|with) /
 const COMMIT_WITHOUT_FLUSH: Query = ["select set_config('synchronous_commit', 'off', true)", []]
 /** Flushes the write-ahead log up to here. */
@@ -38,7 +38,7 @@ export function shareInstance(pglite: PGlite): PGlite {
 
   pglite._runExclusiveTransaction = inTurn
   pglite.query = (async (text, parameters = [], options) => {
-    if (parameters.length === 0 || text.length > LONGEST) return unprepared(text, parameters, options)
+    if (parameters.length === 0 || text.length > MAX_PREPARED_SQL_LENGTH) return unprepared(text, parameters, options)
     let isGrouped = false
     const result = await inTurn(() => {
       isGrouped = waiting > 0 && WRITES.test(text)

@@ -1,19 +1,19 @@
 import { randomInt } from 'node:crypto'
-import { HEADROOM_MINUTES, type Dealt, type Receipt } from '../../contract/school-exams.ts'
-import { LARGEST_SEED, NO_REPORT } from '../../contract/sitting.ts'
+import { HEADROOM_MINUTES, type DealtSitting, type Receipt } from '../../contract/school-exams.ts'
+import { MAX_SITTING_SEED, NO_REPORT } from '../../contract/sitting.ts'
 import { withExtraTime } from '../../course/sitting/extra-time.ts'
-import { planOf, type Plan } from '../../course/sitting/plan.ts'
-import { editionOf } from '../../course/sitting/rules.ts'
+import { planSitting, type Plan } from '../../course/sitting/plan.ts'
+import { computeSittingEdition } from '../../course/sitting/rules.ts'
 import { plural } from '../../lib/plural.ts'
 import { courseVersion, faultlineVersion } from '../../node/versions.ts'
 import { worldScript } from '../../publish/site/world-script.ts'
 import { lockAccount } from '../database/lock.ts'
-import { explainedIn } from '../grades/standings.ts'
+import { loadExplainedStanding } from '../grades/standings.ts'
 import { HttpError, type Call } from '../http/route.ts'
-import { wholeOf } from '../lessons/class-view.ts'
+import { getBaseSchool } from '../lessons/class-view.ts'
 import type { SchoolCourse } from '../course/school-course.ts'
 import { newClock } from './clock.ts'
-import { drawable, examIn, keep, presentExam, type Kept } from './editions.ts'
+import { toSittingLesson, findCourseExam, storeExamEdition, loadCurrentExam, type StoredExam } from './editions.ts'
 import { grantExtraTime } from './extra-time.ts'
 import type { Sitting } from './tables.ts'
 
@@ -25,18 +25,18 @@ function versionOf(course: SchoolCourse): Promise<string> {
 }
 
 /** [SC38] The staff may try an exam before it opens. */
-export const isOpenFor = ({ inClass, arrivedAt }: Call<'member'>, opens: number | null): boolean =>
+export const isExamOpen = ({ inClass, arrivedAt }: Call<'member'>, opens: number | null): boolean =>
   inClass.role !== 'learner' || arrivedAt >= (opens ?? 0)
 
 /** [SC30] Begins a sitting for the caller, unless one is running. Returns its id. */
-export async function begin(call: Call<'member'>, lesson: string): Promise<string> {
+export async function beginExamSitting(call: Call<'member'>, lesson: string): Promise<string> {
   const { school, inClass, caller } = call
   const who = { class_id: inClass.id, user_id: caller.id, lesson }
-  const graded = examIn(school, lesson)
+  const graded = findCourseExam(school, lesson)
   if (graded === undefined) throw new HttpError(422, 'The course has no such exam. Reload the page.')
-  const { course } = wholeOf(school)
-  const exam = await presentExam(course, graded)
-  const { standing, written } = await explainedIn(school, inClass.id, caller.id, lesson)
+  const { course } = getBaseSchool(school)
+  const exam = await loadCurrentExam(course, graded)
+  const { standing, written } = await loadExplainedStanding(school, inClass.id, caller.id, lesson)
   const attempts = standing.attemptsAllowed ?? Infinity
   const versions = { faultline: await faultlineVersion(), course: await versionOf(course), edition: exam.id }
   return school.db.transaction().execute(async (db) => {
@@ -49,22 +49,22 @@ export async function begin(call: Call<'member'>, lesson: string): Promise<strin
       .execute()
     const running = earlier.find(({ ending }) => ending === null)
     if (running) return running.id
-    if (!isOpenFor(call, standing.opens))
+    if (!isExamOpen(call, standing.opens))
       throw new HttpError(409, 'This exam has not opened yet in your class. Reload the page to see when it does.')
     if (earlier.length >= attempts)
       throw new HttpError(
         409,
         `This class allows ${plural(attempts, 'attempt')}. Ask your instructor if you need more.`,
       )
-    await keep(db, exam)
-    const plan = planOf(drawable(exam), { seed: written.seed ?? randomInt(LARGEST_SEED + 1) })
+    await storeExamEdition(db, exam)
+    const plan = planSitting(toSittingLesson(exam), { seed: written.seed ?? randomInt(MAX_SITTING_SEED + 1) })
     const now = school.now()
     const added = db.insertInto('sittings').values({
       ...who,
       ...newClock(0, plan.limit, plan.rules, now),
       attempt: earlier.length + 1,
       seed: plan.seed,
-      edition: editionOf(plan),
+      edition: computeSittingEdition(plan),
       kept_edition: exam.id,
       versions: JSON.stringify(versions),
       report: JSON.stringify(NO_REPORT),
@@ -78,10 +78,15 @@ export async function begin(call: Call<'member'>, lesson: string): Promise<strin
 }
 
 /** Draws a sitting again, without its extra time. */
-export const planFor = (exam: Kept, { seed }: Sitting): Plan => planOf(drawable(exam), { seed })
+export const redrawSittingPlan = (exam: StoredExam, { seed }: Sitting): Plan =>
+  planSitting(toSittingLesson(exam), { seed })
 
 /** [SC31] A lab gets all of its files and recorded commands when it starts, so these cannot be dealt later. */
-export function paperOf(exam: Kept, plan: Plan, sitting: Sitting): Pick<Dealt, 'paper' | 'lesson' | 'world'> {
+export function buildExamPaper(
+  exam: StoredExam,
+  plan: Plan,
+  sitting: Sitting,
+): Pick<DealtSitting, 'paper' | 'lesson' | 'world'> {
   const { seed, tasks, platform, files } = plan
   const { tasks: _pool, ...rules } = plan.rules
   const { world } = exam.edition
@@ -101,7 +106,7 @@ export function paperOf(exam: Kept, plan: Plan, sitting: Sitting): Pick<Dealt, '
 }
 
 /** [SC31] A mail is dealt when its task begins, which is a little before the page shows it. */
-export const receiptOf = ({ ending, clock, reached, time_limit }: Sitting, plan: Plan | null): Receipt => ({
+export const buildSittingReceipt = ({ ending, clock, reached, time_limit }: Sitting, plan: Plan | null): Receipt => ({
   isOver: ending !== null,
   clock: Math.min(clock, time_limit),
   limit: time_limit,

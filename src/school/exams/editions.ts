@@ -1,37 +1,37 @@
 import { sql } from 'kysely'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { Task } from '../../contract/sitting.ts'
-import { isSitting, MINUTE, planOf, type SittingLesson } from '../../course/sitting/plan.ts'
-import { redraw } from '../../course/sitting/redraw.ts'
-import { editionOf } from '../../course/sitting/rules.ts'
-import { presentEdition } from '../../grading/editions/course.ts'
-import { addressOf } from '../../course/lesson/archive/contents.ts'
-import { lessonOf, type Edition } from '../../grading/editions/edition.ts'
+import { isSitting, MINUTE, planSitting, type SittingLesson } from '../../course/sitting/plan.ts'
+import { redrawSitting } from '../../course/sitting/redraw.ts'
+import { computeSittingEdition } from '../../course/sitting/rules.ts'
+import { loadCurrentEdition } from '../../grading/editions/course.ts'
+import { hashContent } from '../../course/lesson/archive/contents.ts'
+import { editionToLesson, type Edition } from '../../grading/editions/edition.ts'
 import type { GradedLesson } from '../../grading/grader.ts'
-import { checksDigestOf } from '../course/syllabus.ts'
+import { digestLessonChecks } from '../course/syllabus.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
 import type { SchoolCourse } from '../course/school-course.ts'
-import type { KeptExam, Sitting } from './tables.ts'
+import type { ExamSnapshot, Sitting } from './tables.ts'
 
 type Source = Pick<School, 'course' | 'db'>
 type GradedExam = GradedLesson & { lesson: SittingLesson }
 /** With the id of its edition. */
-export type Kept = KeptExam & { id: string }
+export type StoredExam = ExamSnapshot & { id: string }
 
 /** An exam of the course. */
-export function examIn({ course }: Pick<School, 'course'>, id: string): GradedExam | undefined {
+export function findCourseExam({ course }: Pick<School, 'course'>, id: string): GradedExam | undefined {
   const graded = course.lessons.get(id)
   return graded && isSitting(graded.lesson) && graded.lesson.sitting.badge ? (graded as GradedExam) : undefined
 }
 
 /** Neither kind changes while a course is served. `present` is by lesson, and `stored` by edition. */
-const caches = new WeakMap<SchoolCourse, { present: Map<string, Kept>; stored: Map<string, Kept> }>()
+const caches = new WeakMap<SchoolCourse, { present: Map<string, StoredExam>; stored: Map<string, StoredExam> }>()
 const cacheOf = (course: SchoolCourse) =>
   caches.get(course) ?? caches.set(course, { present: new Map(), stored: new Map() }).get(course)!
 
 /** An archived edition has no mails, so it takes today's. For a task that has gone, its title has to do. */
-function keptOf(edition: Edition, { lesson }: GradedExam, checks = ''): Kept {
+function keptOf(edition: Edition, { lesson }: GradedExam, checks = ''): StoredExam {
   const mailOf = ({ name, title }: Edition['tasks'][number]): Task['mail'] =>
     lesson.sitting.tasks.find((task) => task.name === name)?.mail ?? {
       from: 'The school',
@@ -39,32 +39,32 @@ function keptOf(edition: Edition, { lesson }: GradedExam, checks = ''): Kept {
       text: 'The email for this task is no longer in the course. The subject says what has to be true in the end.',
     }
   const shown: Lesson = { ...lesson, start: {}, solution: {}, checks: {}, sitting: { ...lesson.sitting, tasks: [] } }
-  return { id: addressOf(edition), edition, mails: edition.tasks.map(mailOf), lesson: shown, checks }
+  return { id: hashContent(edition), edition, mails: edition.tasks.map(mailOf), lesson: shown, checks }
 }
 
 /** An exam as the course has it now. */
-export async function presentExam(course: SchoolCourse, exam: GradedExam): Promise<Kept> {
+export async function loadCurrentExam(course: SchoolCourse, exam: GradedExam): Promise<StoredExam> {
   const { present } = cacheOf(course)
   const { id } = exam.lesson
   if (!present.has(id))
-    present.set(id, keptOf(await presentEdition(exam.lesson, course.folder), exam, checksDigestOf(exam)))
+    present.set(id, keptOf(await loadCurrentEdition(exam.lesson, course.folder), exam, digestLessonChecks(exam)))
   return present.get(id)!
 }
 
 /** The lesson from which the sittings of a kept exam are drawn. */
-export function drawable({ edition, mails, lesson }: Kept): SittingLesson {
-  const { sitting, ...rest } = lessonOf(edition)
+export function toSittingLesson({ edition, mails, lesson }: StoredExam): SittingLesson {
+  const { sitting, ...rest } = editionToLesson(edition)
   const tasks = sitting.tasks.map((task, i) => ({ ...task, mail: mails[i]! }))
   return { ...rest, sitting: { ...sitting, tasks, badge: true, solutions: lesson.sitting!.solutions } }
 }
 
-export async function keep(db: Db, { id, ...exam }: Kept): Promise<void> {
+export async function storeExamEdition(db: Db, { id, ...exam }: StoredExam): Promise<void> {
   if (await db.selectFrom('exam_editions').select('id').where('id', '=', id).executeTakeFirst()) return
   const added = db.insertInto('exam_editions').values({ id, exam: JSON.stringify(exam) })
   await added.onConflict((known) => known.doNothing()).execute()
 }
 
-async function stored({ course, db }: Source, id: string): Promise<Kept | undefined> {
+async function stored({ course, db }: Source, id: string): Promise<StoredExam | undefined> {
   const known = cacheOf(course).stored
   if (known.has(id)) return known.get(id)
   const row = await db.selectFrom('exam_editions').select('exam').where('id', '=', id).executeTakeFirst()
@@ -72,56 +72,58 @@ async function stored({ course, db }: Source, id: string): Promise<Kept | undefi
 }
 
 /** Today's exam with a sitting's own minutes, and without later tasks; undefined if its seed then draws other files. */
-export async function presentExamFor(
+export async function loadCompatibleCurrentExam(
   course: SchoolCourse,
   sitting: Sitting,
   minutes: number,
-): Promise<Kept | undefined> {
-  const exam = examIn({ course }, sitting.lesson)
-  const rules = exam && redraw({ ...exam.lesson, minutes }, sitting)?.sitting
+): Promise<StoredExam | undefined> {
+  const exam = findCourseExam({ course }, sitting.lesson)
+  const rules = exam && redrawSitting({ ...exam.lesson, minutes }, sitting)?.sitting
   if (!exam || !rules) return undefined
-  const edition = await presentEdition({ ...exam.lesson, minutes, sitting: rules }, course.folder)
-  return keptOf(edition, exam, checksDigestOf(exam))
+  const edition = await loadCurrentEdition({ ...exam.lesson, minutes, sitting: rules }, course.folder)
+  return keptOf(edition, exam, digestLessonChecks(exam))
 }
 
 /** Release 0.1 kept no editions. This looks for the one that a sitting names, and then for any that draws its files. */
-async function recovered(school: Source, sitting: Sitting): Promise<Kept | undefined> {
+async function recovered(school: Source, sitting: Sitting): Promise<StoredExam | undefined> {
   const named = await stored(school, sitting.versions.edition)
-  const exam = examIn(school, sitting.lesson)
+  const exam = findCourseExam(school, sitting.lesson)
   if (named || !exam) return named
   const minutes = sitting.time_limit / MINUTE - sitting.extra_minutes
   const { archived } = exam.editions!
-  const inArchive = (some: typeof archived): Kept | undefined => {
+  const inArchive = (some: typeof archived): StoredExam | undefined => {
     const editions = some.map(({ edition }) => ({ ...edition, minutes }))
-    const found = editions.findLast((one) => editionOf(planOf(lessonOf(one), sitting)) === sitting.edition)
+    const found = editions.findLast(
+      (one) => computeSittingEdition(planSitting(editionToLesson(one), sitting)) === sitting.edition,
+    )
     return found && keptOf(found, exam)
   }
   return (
     inArchive(archived.filter(({ id }) => id === sitting.versions.edition)) ??
-    (await presentExamFor(school.course, sitting, minutes)) ??
+    (await loadCompatibleCurrentExam(school.course, sitting, minutes)) ??
     inArchive(archived)
   )
 }
 
 /** [SC35] The exam as it was when a sitting began; undefined if that is lost. In a transaction, give that as `db`. */
-export async function examOf(school: Source, sitting: Sitting): Promise<Kept | undefined> {
+export async function loadSittingExam(school: Source, sitting: Sitting): Promise<StoredExam | undefined> {
   if (sitting.kept_edition !== null) return stored(school, sitting.kept_edition)
   const exam = await recovered(school, sitting)
   if (exam === undefined) return undefined
-  await keep(school.db, exam)
+  await storeExamEdition(school.db, exam)
   await school.db.updateTable('sittings').set({ kept_edition: exam.id }).where('id', '=', sitting.id).execute()
   return exam
 }
 
 /** [SC35] Stores the course's exams when the school starts, so that no sitting depends on the next course. */
-export async function keepExams(school: School): Promise<void> {
+export async function storeCourseExams(school: School): Promise<void> {
   const { course, db, log } = school
   await db.transaction().execute(async (trx) => {
     // Servers that start together take turns.
     await sql`lock table exam_editions in share row exclusive mode`.execute(trx)
     const used = trx.selectFrom('sittings').select('kept_edition').where('kept_edition', 'is not', null)
-    const exams = [...course.lessons.keys()].flatMap((id) => examIn(school, id) ?? [])
-    const present = await Promise.all(exams.map((exam) => presentExam(course, exam)))
+    const exams = [...course.lessons.keys()].flatMap((id) => findCourseExam(school, id) ?? [])
+    const present = await Promise.all(exams.map((exam) => loadCurrentExam(course, exam)))
     const unused = trx.deleteFrom('exam_editions').where('id', 'not in', used)
     await unused.where(sql<boolean>`id <> all(${present.map(({ id }) => id)}::text[])`).execute()
     for (const { id, ...exam } of present) {
@@ -138,7 +140,7 @@ export async function keepExams(school: School): Promise<void> {
   })
   const others = db.selectFrom('sittings').selectAll().where('kept_edition', 'is', null).where('ending', 'is', null)
   for (const sitting of await others.execute())
-    if ((await examOf(school, sitting)) === undefined)
+    if ((await loadSittingExam(school, sitting)) === undefined)
       log.warn(
         { sitting: sitting.id, lesson: sitting.lesson },
         'a running sitting began under Faultline 0.1, and the course no longer has its edition, so it cannot go on. ' +

@@ -5,13 +5,13 @@ import type { Db } from '../database/tables.ts'
 import { HttpError } from '../http/route.ts'
 import { MINUTE } from '../limits.ts'
 import type { School } from '../school.ts'
-import { submit } from '../submissions/enqueue.ts'
-import { actionsOf } from './actions.ts'
+import { enqueueSubmission } from '../submissions/enqueue.ts'
+import { loadSittingActions } from './actions.ts'
 import { grantExtraTime } from './extra-time.ts'
 import type { Sitting } from './tables.ts'
 
 /** [SC34] Ends a sitting that the transaction `db` has locked, and submits it. */
-export async function end(school: School, db: Db, sitting: Sitting, ending: Ending): Promise<Sitting> {
+export async function endSitting(school: School, db: Db, sitting: Sitting, ending: Ending): Promise<Sitting> {
   const isExpired = ending === 'expired'
   const change = {
     ending,
@@ -31,7 +31,7 @@ async function submitted(school: School, db: Db, sitting: Sitting): Promise<Sitt
     lesson,
     edition,
     seed,
-    commands: await actionsOf(db, sitting),
+    commands: await loadSittingActions(db, sitting),
     handedIn: sitting.reached,
     report,
     hash: '',
@@ -40,7 +40,7 @@ async function submitted(school: School, db: Db, sitting: Sitting): Promise<Sitt
   }
   const work = { id: randomUUID(), class_id, user_id, lesson, files: { [SITTING_FILE]: JSON.stringify(record) } }
   try {
-    await submit(school, db, { ...work, ...(await countingAs(db, sitting)) })
+    await enqueueSubmission(school, db, { ...work, ...(await countingAs(db, sitting)) })
   } catch (error) {
     // The candidate has too many submissions waiting. The sitting has ended all the same, and `settle` tries again.
     if (error instanceof HttpError && error.status === 429) return sitting
@@ -64,13 +64,13 @@ async function countingAs(db: Db, sitting: Sitting): Promise<{ at: number; finge
 }
 
 /** [SC34] Ends a locked sitting whose time is up, and submits one that could not be submitted when it ended. */
-export async function settle(school: School, db: Db, sitting: Sitting): Promise<Sitting> {
+export async function settleSitting(school: School, db: Db, sitting: Sitting): Promise<Sitting> {
   if (sitting.ending !== null) return sitting.submission_id === null ? submitted(school, db, sitting) : sitting
-  return sitting.ends_at.getTime() <= school.now() ? end(school, db, sitting, 'expired') : sitting
+  return sitting.ends_at.getTime() <= school.now() ? endSitting(school, db, sitting, 'expired') : sitting
 }
 
 /** Settles the sittings of everybody, or of one user. */
-export async function settleAll(school: School, user?: string): Promise<void> {
+export async function settleAllSittings(school: School, user?: string): Promise<void> {
   // A crash may have come between a decision and its effect.
   await grantExtraTime(school, user === undefined ? {} : { user_id: user })
   const due = await school.db
@@ -83,6 +83,6 @@ export async function settleAll(school: School, user?: string): Promise<void> {
   for (const { id } of due)
     await school.db.transaction().execute(async (db) => {
       const sitting = await db.selectFrom('sittings').selectAll().where('id', '=', id).forUpdate().executeTakeFirst()
-      if (sitting) await settle(school, db, sitting)
+      if (sitting) await settleSitting(school, db, sitting)
     })
 }

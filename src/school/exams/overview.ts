@@ -1,15 +1,15 @@
 import type { Exam, OfficialSitting } from '../../contract/school-exams.ts'
 import type { Grade } from '../../grading/grader.ts'
-import { explainedIn } from '../grades/standings.ts'
+import { loadExplainedStanding } from '../grades/standings.ts'
 import type { Call } from '../http/route.ts'
 import type { School } from '../school.ts'
-import { isOpenFor } from './draw-exam.ts'
-import { examIn } from './editions.ts'
-import { offerIn, reopeningsOf } from './reopen.ts'
+import { isExamOpen } from './draw-exam.ts'
+import { findCourseExam } from './editions.ts'
+import { findPendingReopening, listReopenings } from './reopen.ts'
 import type { Sitting } from './tables.ts'
 
 /** The sittings of a class, the newest first. */
-export const sittingsIn = ({ db }: School, classId: string) =>
+export const selectClassSittings = ({ db }: School, classId: string) =>
   db
     .selectFrom('sittings')
     .innerJoin('users', 'users.id', 'sittings.user_id')
@@ -19,10 +19,10 @@ export const sittingsIn = ({ db }: School, classId: string) =>
     .orderBy('begun_at', 'desc')
     .orderBy('attempt', 'desc')
 
-export const withGrades = (school: School, classId: string) =>
-  sittingsIn(school, classId).selectAll('sittings').select('submissions.grade')
+export const selectSittingsWithGrades = (school: School, classId: string) =>
+  selectClassSittings(school, classId).selectAll('sittings').select('submissions.grade')
 
-export function shown({ id, begun_at, ending, grade }: Sitting & { grade: Grade | null }): OfficialSitting {
+export function toOfficialSitting({ id, begun_at, ending, grade }: Sitting & { grade: Grade | null }): OfficialSitting {
   const sitting = { id, begun: begun_at.getTime(), ending, problem: grade?.problem ?? '' }
   if (grade?.sitting === undefined) return { ...sitting, result: null }
   const { passed, reason, points, pointsMax, skills, marks } = grade.sitting
@@ -30,24 +30,24 @@ export function shown({ id, begun_at, ending, grade }: Sitting & { grade: Grade 
 }
 
 /** The course's exams, and then those that have left it after these sittings began. */
-export const examsWith = (school: School, sittings: readonly { lesson: string }[]): string[] =>
-  [...school.syllabus.keys()].filter((id) => examIn(school, id) ?? sittings.some(({ lesson }) => lesson === id))
+export const listExamIds = (school: School, sittings: readonly { lesson: string }[]): string[] =>
+  [...school.syllabus.keys()].filter((id) => findCourseExam(school, id) ?? sittings.some(({ lesson }) => lesson === id))
 
 /** The caller's place in each exam. */
-export async function examsOf(call: Call<'member'>): Promise<Exam[]> {
+export async function listCallerExams(call: Call<'member'>): Promise<Exam[]> {
   const { school, inClass, caller } = call
-  const all = await withGrades(school, inClass.id).where('sittings.user_id', '=', caller.id).execute()
+  const all = await selectSittingsWithGrades(school, inClass.id).where('sittings.user_id', '=', caller.id).execute()
   const exams: Exam[] = []
-  for (const lesson of examsWith(school, all)) {
-    const { standing } = await explainedIn(school, inClass.id, caller.id, lesson)
+  for (const lesson of listExamIds(school, all)) {
+    const { standing } = await loadExplainedStanding(school, inClass.id, caller.id, lesson)
     const { title, attemptsAllowed, opens, due, extraMinutes } = standing
     const own = all.filter((one) => one.lesson === lesson)
-    const reopenings = own[0] ? await reopeningsOf(school.db, own[0]) : []
+    const reopenings = own[0] ? await listReopenings(school.db, own[0]) : []
     exams.push({
       ...{ lesson, title, attemptsAllowed, opens, due, extraMinutes },
-      isOpen: isOpenFor(call, opens),
-      sittings: own.map(shown),
-      reopened: offerIn(reopenings, school.now()),
+      isOpen: isExamOpen(call, opens),
+      sittings: own.map(toOfficialSitting),
+      reopened: findPendingReopening(reopenings, school.now()),
       wasContinued: reopenings.some(({ continued_at }) => continued_at !== null),
     })
   }

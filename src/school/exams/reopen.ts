@@ -8,17 +8,20 @@ import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
 import { HttpError, type Call } from '../http/route.ts'
 import type { School } from '../school.ts'
-import { actionsOf } from './actions.ts'
+import { loadSittingActions } from './actions.ts'
 import { newClock } from './clock.ts'
-import { examOf } from './editions.ts'
+import { loadSittingExam } from './editions.ts'
 import { grantExtraTime } from './extra-time.ts'
 import type { Reopening, Sitting } from './tables.ts'
 
-export const reopeningsOf = (db: Db, { id }: Pick<Sitting, 'id'>): Promise<Reopening[]> =>
+export const listReopenings = (db: Db, { id }: Pick<Sitting, 'id'>): Promise<Reopening[]> =>
   db.selectFrom('reopenings').selectAll().where('sitting_id', '=', id).orderBy('number').execute()
 
 /** The latest of a sitting's reopenings, if it still waits for the candidate. */
-export function offerIn(reopenings: readonly Reopening[], now: number): { minutes: number; until: number } | null {
+export function findPendingReopening(
+  reopenings: readonly Reopening[],
+  now: number,
+): { minutes: number; until: number } | null {
   const last = reopenings.at(-1)
   if (last === undefined || last.continued_at !== null) return null
   const until = last.at.getTime() + REOPENED_HOURS * 3_600_000
@@ -28,7 +31,7 @@ export function offerIn(reopenings: readonly Reopening[], now: number): { minute
 /** Where the candidate stopped. A sitting that has expired counts as having reached its end, but its clock has not. */
 export async function stoppedAt(db: Db, sitting: Sitting): Promise<Ns> {
   if (sitting.ending !== 'expired') return sitting.reached
-  const [last] = await actionsOf(db, sitting, sitting.received - 1)
+  const [last] = await loadSittingActions(db, sitting, sitting.received - 1)
   return Math.min(Math.max(sitting.clock, last?.t ?? 0), sitting.time_limit)
 }
 
@@ -49,11 +52,15 @@ export async function reopen(
   if (submission_id === null) throw refusal('This sitting is waiting to be submitted. Try again in a minute.')
   if (!(await isLatest(db, sitting)))
     throw refusal('The candidate has begun a later sitting. Only that can be reopened.')
-  if ((await examOf({ ...school, db }, sitting)) === undefined)
+  if ((await loadSittingExam({ ...school, db }, sitting)) === undefined)
     throw refusal(
       'The school no longer has the edition of this sitting. Start it once with the earlier course, or allow another attempt.',
     )
-  const [now, reached, number] = [school.now(), await stoppedAt(db, sitting), (await reopeningsOf(db, sitting)).length]
+  const [now, reached, number] = [
+    school.now(),
+    await stoppedAt(db, sitting),
+    (await listReopenings(db, sitting)).length,
+  ]
   const { minutes, reason } = body
   const before = { ending, ended_at: ended_at!, reached, submission_id }
   await db
@@ -70,11 +77,11 @@ export async function continueSitting(school: School, db: Db, sitting: Sitting):
   const { id, class_id, user_id, lesson, attempt } = sitting
   // This takes turns with the beginning of another attempt.
   await lockAccount(db, user_id)
-  const [now, reopenings] = [school.now(), await reopeningsOf(db, sitting)]
-  if (offerIn(reopenings, now) === null || !(await isLatest(db, sitting)))
+  const [now, reopenings] = [school.now(), await listReopenings(db, sitting)]
+  if (findPendingReopening(reopenings, now) === null || !(await isLatest(db, sitting)))
     throw new HttpError(409, 'This sitting is not open any more. Ask your instructor to reopen it.')
   const { number, minutes, reached } = reopenings.at(-1)!
-  const { edition } = (await examOf({ ...school, db }, sitting))!
+  const { edition } = (await loadSittingExam({ ...school, db }, sitting))!
   const time_limit = reached + minutes * MINUTE
   const clock = newClock(reached, time_limit, edition.rules, now)
   const own = db.updateTable('sittings').where('id', '=', id)

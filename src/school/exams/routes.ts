@@ -1,17 +1,17 @@
 import * as z from 'zod/mini'
-import { deviceSchema, newsSchema, type Dealt, type Receipt } from '../../contract/school-exams.ts'
+import { deviceSchema, sittingUpdateSchema, type DealtSitting, type Receipt } from '../../contract/school-exams.ts'
 import type { Plan } from '../../course/sitting/plan.ts'
 import type { Db } from '../database/tables.ts'
 import { textField } from '../http/fields.ts'
-import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
+import { requireUuid, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
-import { actionsOf, receive } from './actions.ts'
-import { begin, paperOf, planFor, receiptOf } from './draw-exam.ts'
-import { examOf, type Kept } from './editions.ts'
-import { end, settle, settleAll } from './end.ts'
-import { examsOf } from './overview.ts'
-import { continueSitting, reopen, reopeningsOf } from './reopen.ts'
-import { detailOf, rollsOf, supervised } from './supervision.ts'
+import { loadSittingActions, recordSittingUpdate } from './actions.ts'
+import { beginExamSitting, buildExamPaper, redrawSittingPlan, buildSittingReceipt } from './draw-exam.ts'
+import { loadSittingExam, type StoredExam } from './editions.ts'
+import { endSitting, settleSitting, settleAllSittings } from './end.ts'
+import { listCallerExams } from './overview.ts'
+import { continueSitting, reopen, listReopenings } from './reopen.ts'
+import { loadSittingDetail, listExamRolls, listSupervisedSittings } from './supervision.ts'
 import type { Sitting } from './tables.ts'
 
 /** Locks the sitting that the path names, ends it if its time is up, and acts on it. With `user`, it must be theirs. */
@@ -20,7 +20,7 @@ function withSitting<T>(
   user: string | null,
   act: (db: Db, sitting: Sitting) => Promise<T>,
 ): Promise<T> {
-  const sought = { id: idIn(params['sitting'], 'sitting'), class_id: inClass.id, ...(user && { user_id: user }) }
+  const sought = { id: requireUuid(params['sitting'], 'sitting'), class_id: inClass.id, ...(user && { user_id: user }) }
   return school.db.transaction().execute(async (db) => {
     const all = db.selectFrom('sittings').selectAll()
     const found = await all
@@ -28,7 +28,7 @@ function withSitting<T>(
       .forUpdate()
       .executeTakeFirst()
     if (found === undefined) throw notFound('sitting')
-    return act(db, await settle(school, db, found))
+    return act(db, await settleSitting(school, db, found))
   })
 }
 
@@ -38,13 +38,13 @@ function withSitting<T>(
  */
 async function whileRunning(
   call: Call<'member'>,
-  act: (db: Db, sitting: Sitting, plan: Plan, exam: Kept) => Promise<Receipt | HttpError>,
+  act: (db: Db, sitting: Sitting, plan: Plan, exam: StoredExam) => Promise<Receipt | HttpError>,
 ): Promise<Receipt> {
   const outcome = await withSitting(call, call.caller.id, async (db, sitting) => {
-    if (sitting.ending !== null) return receiptOf(sitting, null)
-    const exam = await examOf({ ...call.school, db }, sitting)
-    if (exam === undefined) return receiptOf(await end(call.school, db, sitting, 'outdated'), null)
-    return act(db, sitting, planFor(exam, sitting), exam)
+    if (sitting.ending !== null) return buildSittingReceipt(sitting, null)
+    const exam = await loadSittingExam({ ...call.school, db }, sitting)
+    if (exam === undefined) return buildSittingReceipt(await endSitting(call.school, db, sitting, 'outdated'), null)
+    return act(db, sitting, redrawSittingPlan(exam, sitting), exam)
   })
   if (outcome instanceof HttpError) throw outcome
   return outcome
@@ -65,21 +65,22 @@ export const EXAM_ROUTES = [
     path: '/api/classes/:class/exams',
     access: 'member',
     async handle(call) {
-      await settleAll(call.school, call.caller.id)
-      return examsOf(call)
+      await settleAllSittings(call.school, call.caller.id)
+      return listCallerExams(call)
     },
   }),
   route({
     method: 'GET',
     path: '/api/classes/:class/candidates',
     access: 'staff',
-    handle: ({ school, inClass }) => rollsOf(school, inClass.id),
+    handle: ({ school, inClass }) => listExamRolls(school, inClass.id),
   }),
   route({
     method: 'GET',
     path: '/api/classes/:class/sittings/:sitting',
     access: 'staff',
-    handle: ({ school, inClass, params }) => detailOf(school, inClass.id, idIn(params['sitting'], 'sitting')),
+    handle: ({ school, inClass, params }) =>
+      loadSittingDetail(school, inClass.id, requireUuid(params['sitting'], 'sitting')),
   }),
   route({
     method: 'POST',
@@ -98,7 +99,7 @@ export const EXAM_ROUTES = [
     method: 'GET',
     path: '/api/classes/:class/sittings',
     access: 'staff',
-    handle: ({ school, inClass }) => supervised(school, inClass.id),
+    handle: ({ school, inClass }) => listSupervisedSittings(school, inClass.id),
   }),
   route({
     method: 'POST',
@@ -106,8 +107,8 @@ export const EXAM_ROUTES = [
     access: 'member',
     body: z.object({ lesson: z.string() }),
     async handle(call) {
-      await settleAll(call.school, call.caller.id)
-      return { id: await begin(call, call.body.lesson) }
+      await settleAllSittings(call.school, call.caller.id)
+      return { id: await beginExamSitting(call, call.body.lesson) }
     },
   }),
   route({
@@ -116,20 +117,20 @@ export const EXAM_ROUTES = [
     access: 'member',
     body: z.object({ device: deviceSchema }),
     handle: (call) =>
-      whileRunning(call, async (db, sitting, plan, exam): Promise<Dealt> => {
+      whileRunning(call, async (db, sitting, plan, exam): Promise<DealtSitting> => {
         const { device } = call.body
         const isSameDevice = device === sitting.device
         const moves = sitting.moves + Number(!isSameDevice && sitting.device !== null)
         await change(db, sitting).set({ device, moves }).execute()
         return {
-          ...receiptOf(sitting, plan),
-          ...paperOf(exam, plan, sitting),
-          commands: await actionsOf(db, sitting),
+          ...buildSittingReceipt(sitting, plan),
+          ...buildExamPaper(exam, plan, sitting),
+          commands: await loadSittingActions(db, sitting),
           report: sitting.report,
           paused: sitting.paused,
           silent: call.school.now() - sitting.seen_at.getTime(),
           isSameDevice,
-          reopenings: (await reopeningsOf(db, sitting)).length,
+          reopenings: (await listReopenings(db, sitting)).length,
         }
       }),
   }),
@@ -138,17 +139,20 @@ export const EXAM_ROUTES = [
     path: '/api/classes/:class/sittings/:sitting/news',
     access: 'member',
     limit: LIMITS.submission,
-    body: newsSchema,
+    body: sittingUpdateSchema,
     handle: (call) =>
       whileRunning(call, async (db, sitting, plan) => {
         const { school, body } = call
         if (body.device !== sitting.device) return new HttpError(409, 'The sitting has moved to another device.')
         try {
-          const now = await receive(db, sitting, plan, body, school.now())
+          const now = await recordSittingUpdate(db, sitting, plan, body, school.now())
           // [SC37] A page hands in by itself when its time is up, but there may be more than it knows of.
           const { limit = Infinity } = body
           const hasMoreTime = body.now >= limit && limit < sitting.time_limit
-          return receiptOf(body.isHandedIn && !hasMoreTime ? await end(school, db, now, 'handed-in') : now, plan)
+          return buildSittingReceipt(
+            body.isHandedIn && !hasMoreTime ? await endSitting(school, db, now, 'handed-in') : now,
+            plan,
+          )
         } catch (error) {
           if (!(error instanceof HttpError)) throw error
           await change(db, sitting)

@@ -2,16 +2,16 @@ import type { Candidate, ExamRoll, SittingDetail, SupervisedSitting } from '../.
 import { minutesText } from '../../course/sitting/action-text.ts'
 import { plural } from '../../lib/plural.ts'
 import { byName, type Learner } from '../classes/learners.ts'
-import { gradesOf } from '../grades/class-grades.ts'
+import { computeClassGrades } from '../grades/class-grades.ts'
 import type { Summary } from '../grades/tables.ts'
 import { notFound } from '../http/route.ts'
 import type { School } from '../school.ts'
-import { planFor } from './draw-exam.ts'
-import { examIn, examOf } from './editions.ts'
-import { examsWith, shown, sittingsIn, withGrades } from './overview.ts'
-import { offerIn, reopeningsOf, stoppedAt } from './reopen.ts'
+import { redrawSittingPlan } from './draw-exam.ts'
+import { findCourseExam, loadSittingExam } from './editions.ts'
+import { listExamIds, toOfficialSitting, selectClassSittings, selectSittingsWithGrades } from './overview.ts'
+import { findPendingReopening, listReopenings, stoppedAt } from './reopen.ts'
 import type { Sitting } from './tables.ts'
-import { timelineOf } from './timeline.ts'
+import { buildSittingTimeline } from './timeline.ts'
 
 const FLAGGED = ['late_actions', 'longest_delay', 'moves', 'rollbacks', 'refusals'] as const
 
@@ -29,16 +29,16 @@ const flagsOf = ({
     refusals > 0 && `The school refused actions ${plural(refusals, 'time')}.`,
   ].filter((flag) => flag !== false)
 
-const asSupervised = (one: Parameters<typeof shown>[0] & { name: string }): SupervisedSitting => ({
-  ...shown(one),
+const asSupervised = (one: Parameters<typeof toOfficialSitting>[0] & { name: string }): SupervisedSitting => ({
+  ...toOfficialSitting(one),
   lesson: one.lesson,
   candidate: one.name,
   flags: flagsOf(one),
 })
 
 /** [SC36] All sittings of a class with their whole results, the newest first. */
-export const supervised = async (school: School, classId: string): Promise<SupervisedSitting[]> =>
-  (await withGrades(school, classId).execute()).map(asSupervised)
+export const listSupervisedSittings = async (school: School, classId: string): Promise<SupervisedSitting[]> =>
+  (await selectSittingsWithGrades(school, classId).execute()).map(asSupervised)
 
 const scoreIn = (summary: Summary | null): Candidate['sittings'][number]['score'] =>
   summary === null
@@ -55,17 +55,17 @@ function identified(people: readonly Pick<Learner, 'id' | 'name' | 'entry'>[]): 
 }
 
 /** [SC36, SC77] For each exam, the class's learners and whoever else has sat it. This reads no whole result. */
-export async function rollsOf(school: School, classId: string): Promise<ExamRoll[]> {
+export async function listExamRolls(school: School, classId: string): Promise<ExamRoll[]> {
   const { db, syllabus } = school
-  const all = await sittingsIn(school, classId)
+  const all = await selectClassSittings(school, classId)
     .select(['sittings.id', 'sittings.user_id', 'sittings.lesson', 'submissions.summary'])
     .select(['begun_at', 'ending', 'clock', 'time_limit', ...FLAGGED])
     .execute()
   const ofClass = db.selectFrom('sittings').select('id').where('class_id', '=', classId)
   const reopened = db.selectFrom('reopenings').selectAll().where('sitting_id', 'in', ofClass).orderBy('number')
   const reopenings = Map.groupBy(await reopened.execute(), ({ sitting_id }) => sitting_id)
-  const entries = examsWith(school, all).map((id) => syllabus.get(id)!)
-  const { lessons, rows } = await gradesOf(db, classId, entries)
+  const entries = listExamIds(school, all).map((id) => syllabus.get(id)!)
+  const { lessons, rows } = await computeClassGrades(db, classId, entries)
   const learners = new Map(rows.map((row) => [row.learner.id, row]))
   return lessons.map(({ entry: { id: lesson, title }, policy }) => {
     const sittings = Map.groupBy(
@@ -85,7 +85,7 @@ export async function rollsOf(school: School, classId: string): Promise<ExamRoll
         ...{ id, name, extraMinutes, extraAttempts },
         identifier: identifiers.get(id)!,
         status: row === undefined ? 'other' : row.learner.deleted === null ? 'learner' : 'deleted',
-        reopened: offerIn(reopenings.get(own[0]?.id ?? '') ?? [], school.now()),
+        reopened: findPendingReopening(reopenings.get(own[0]?.id ?? '') ?? [], school.now()),
         sittings: own.map((one) => ({
           id: one.id,
           begun: one.begun_at.getTime(),
@@ -97,19 +97,19 @@ export async function rollsOf(school: School, classId: string): Promise<ExamRoll
       }
     })
     const { extraMinutes, attempts, opens, due } = policy
-    const minutes = examIn(school, lesson)?.lesson.minutes ?? null
+    const minutes = findCourseExam(school, lesson)?.lesson.minutes ?? null
     return { lesson, title, minutes, extraMinutes, attempts, opens, due, candidates }
   })
 }
 
 /** [SC76] What a candidate has done in a sitting, so far. */
-export async function detailOf(school: School, classId: string, id: string): Promise<SittingDetail> {
+export async function loadSittingDetail(school: School, classId: string, id: string): Promise<SittingDetail> {
   const { db } = school
-  const sitting = await withGrades(school, classId).where('sittings.id', '=', id).executeTakeFirst()
+  const sitting = await selectSittingsWithGrades(school, classId).where('sittings.id', '=', id).executeTakeFirst()
   if (sitting === undefined) throw notFound('sitting')
-  const exam = await examOf(school, sitting)
-  const plan = exam ? planFor(exam, sitting) : null
-  const [reopenings, until] = [await reopeningsOf(db, sitting), await stoppedAt(db, sitting)]
+  const exam = await loadSittingExam(school, sitting)
+  const plan = exam ? redrawSittingPlan(exam, sitting) : null
+  const [reopenings, until] = [await listReopenings(db, sitting), await stoppedAt(db, sitting)]
   const earlier = reopenings.flatMap(({ submission_id, continued_at }) => (continued_at ? submission_id : []))
   const results = db.selectFrom('submissions').select('summary').where('id', 'in', earlier).orderBy('at')
   return {
@@ -117,7 +117,7 @@ export async function detailOf(school: School, classId: string, id: string): Pro
     reached: until,
     limit: sitting.time_limit,
     extraMinutes: sitting.extra_minutes,
-    timeline: await timelineOf(db, sitting, { plan, reopenings, until }),
+    timeline: await buildSittingTimeline(db, sitting, { plan, reopenings, until }),
     report: plan?.rules.report === false ? null : sitting.report,
     earlierScores: earlier.length === 0 ? [] : (await results.execute()).map(({ summary }) => scoreIn(summary)),
   }

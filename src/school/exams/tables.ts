@@ -7,7 +7,7 @@ import type { Edition } from '../../grading/editions/edition.ts'
 import type { Json } from '../database/json.ts'
 
 /** All that it takes to deal and to grade one edition of an exam. It has no solutions. */
-export interface KeptExam {
+export interface ExamSnapshot {
   edition: Edition
   /** In the order of the edition's tasks. */
   mails: Task['mail'][]
@@ -19,7 +19,7 @@ export interface KeptExam {
 
 /** Candidates can export the rows that name them, so those hold nothing of the tasks. Durations are in ns. */
 export interface ExamTables {
-  exam_editions: { id: string; exam: Json<KeptExam> }
+  exam_editions: { id: string; exam: Json<ExamSnapshot> }
   sittings: {
     id: Generated<string>
     class_id: string

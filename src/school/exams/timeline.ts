@@ -1,10 +1,10 @@
 import type { WorldCommand } from '../../contract/commands.ts'
-import { isSame, type FileContent } from '../../contract/files.ts'
+import { isSameContent, type FileContent } from '../../contract/files.ts'
 import { kubectlLine } from '../../contract/kubectl.ts'
 import type { Ending, TimelineEntry } from '../../contract/school-exams.ts'
 import { actionText } from '../../course/sitting/action-text.ts'
 import type { Plan } from '../../course/sitting/plan.ts'
-import { editsIn } from '../../course/sitting/rules.ts'
+import { getDeployedEdits } from '../../course/sitting/rules.ts'
 import { plural } from '../../lib/plural.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { Db } from '../database/tables.ts'
@@ -57,9 +57,9 @@ async function actionsIn(db: Db, sitting: Sitting, plan: Plan | null, until: Ns)
   return all
     .sort((a, b) => a.t - b.t)
     .map(({ t, command, kind }) => {
-      const changes = Object.entries(editsIn(command))
+      const changes = Object.entries(getDeployedEdits(command))
         .map(([path, after]) => ({ path, before: files.get(path) ?? null, after }))
-        .filter(({ before, after }) => !isSame(before, after))
+        .filter(({ before, after }) => !isSameContent(before, after))
       if (kind !== 'rolled-back') for (const { path, after } of changes) files.set(path, after)
       // One press of Deploy restarts each service with the same files, so only its first command changes any.
       const words = command.type === 'restart' && changes.length === 0 && { text: `Restarted ${command.process}.` }
@@ -68,7 +68,7 @@ async function actionsIn(db: Db, sitting: Sitting, plan: Plan | null, until: Ns)
 }
 
 /** [SC76] All that has happened in a sitting up to a moment, in order. `plan` is null if its edition is lost. */
-export async function timelineOf(
+export async function buildSittingTimeline(
   db: Db,
   sitting: Sitting,
   { plan, reopenings, until }: { plan: Plan | null; reopenings: readonly Reopening[]; until: Ns },

@@ -2,20 +2,20 @@ import { hash } from 'node:crypto'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Policy } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
-import { round } from '../../grading/best-attempt.ts'
-import { learnersOf, type Learner } from '../classes/learners.ts'
+import { roundPoints } from '../../grading/best-attempt.ts'
+import { listClassLearners, type Learner } from '../classes/learners.ts'
 import type { SyllabusEntry } from '../course/entry.ts'
 import type { Db } from '../database/tables.ts'
 import { NO_FACTS, readFacts, type LearnerFacts } from './facts.ts'
 import { cachePerLearner } from './learner-cache.ts'
-import { policiesOf, writtenDecisions, type WrittenDecisions } from './rules.ts'
-import { standingFrom } from './standing.ts'
+import { loadClassPolicies, matchYamlDecisions, type YamlDecisions } from './rules.ts'
+import { computeStanding } from './standing.ts'
 
 /** The grades of a whole class. Each row has a standing for each lesson, in the same order. */
 export interface ClassGrades {
   lessons: { entry: SyllabusEntry; policy: Policy; blank: LessonStanding }[]
   rows: { learner: Learner; facts: LearnerFacts; standings: LessonStanding[] }[]
-  written: WrittenDecisions
+  written: YamlDecisions
 }
 
 const cachedFacts = cachePerLearner(readFacts)
@@ -26,8 +26,12 @@ const latest = new WeakMap<LearnerFacts, { rules: readonly string[]; about: stri
 const AT_A_TIME = 1000
 
 /** [SC60] Works out only the grades whose facts or rules have changed since the last call. */
-export async function gradesOf(db: Db, classId: string, entries: Iterable<SyllabusEntry>): Promise<ClassGrades> {
-  const [learners, policyFor] = await Promise.all([learnersOf(db, classId), policiesOf(db, classId)])
+export async function computeClassGrades(
+  db: Db,
+  classId: string,
+  entries: Iterable<SyllabusEntry>,
+): Promise<ClassGrades> {
+  const [learners, policyFor] = await Promise.all([listClassLearners(db, classId), loadClassPolicies(db, classId)])
   const factsOf = await cachedFacts(
     db,
     classId,
@@ -35,13 +39,13 @@ export async function gradesOf(db: Db, classId: string, entries: Iterable<Syllab
   )
   const lessons = [...entries].map((entry) => {
     const policy = policyFor(entry)
-    return { entry, policy, blank: standingFrom(entry, policy, NO_FACTS, {}) }
+    return { entry, policy, blank: computeStanding(entry, policy, NO_FACTS, {}) }
   })
   // Digests are short, and each is compared once for every learner.
   const rules = lessons.map(({ entry, policy, blank }) =>
     hash('sha256', JSON.stringify([blank, policy.timeZone, entry.checks]), 'base64'),
   )
-  const written = writtenDecisions(
+  const written = matchYamlDecisions(
     lessons.map(({ entry }) => entry),
     learners,
   )
@@ -57,7 +61,7 @@ export async function gradesOf(db: Db, classId: string, entries: Iterable<Syllab
       const own = facts.get(entry.id)
       if (own === undefined && about[i] === '{}') return blank
       worked++
-      return standingFrom(entry, policy, own ?? NO_FACTS, said)
+      return computeStanding(entry, policy, own ?? NO_FACTS, said)
     })
     latest.set(facts, { rules, about, standings })
     rows.push({ learner, facts, standings })
@@ -72,11 +76,14 @@ export async function gradesOf(db: Db, classId: string, entries: Iterable<Syllab
 export const gradedColumns = ({ lessons, rows }: ClassGrades): number[] =>
   [...lessons.keys()].filter((i) => rows.some(({ standings: own }) => own[i]!.points !== null || own[i]!.isExcused))
 
-export function totalOf(own: readonly LessonStanding[], columns: readonly number[]): { total: number; outOf: number } {
+export function sumStandings(
+  own: readonly LessonStanding[],
+  columns: readonly number[],
+): { total: number; outOf: number } {
   let [total, outOf] = [0, 0]
   for (const { points, pointsMax, isExcused } of columns.map((i) => own[i]!)) {
     total += points ?? 0
     outOf += isExcused ? 0 : pointsMax
   }
-  return { total: round(total), outOf: round(outOf) }
+  return { total: roundPoints(total), outOf: roundPoints(outOf) }
 }

@@ -2,7 +2,7 @@ import { sql, type Selectable } from 'kysely'
 import type { Decision, FailedCheck } from '../../contract/school-teach.ts'
 import type { Db, Tables } from '../database/tables.ts'
 import type { Summary } from './tables.ts'
-import { allAtOnce } from '../database/all-at-once.ts'
+import { fetchRowsAsJson } from '../database/all-at-once.ts'
 
 export interface HandIn {
   id: string
@@ -43,7 +43,7 @@ export const NO_FACTS: Facts = {
   },
 }
 
-export const decisionOf = (row: Selectable<Tables['decisions']>): Decision => ({
+export const rowToDecision = (row: Selectable<Tables['decisions']>): Decision => ({
   extension: row.extension?.getTime() ?? null,
   points: row.points,
   late: row.late,
@@ -79,7 +79,7 @@ export async function readFacts(
     .$if(lesson !== undefined, (some) => some.where('lesson', '=', lesson!))
     .orderBy('at')
     .orderBy('id')
-  for (const row of await allAtOnce(db, submissions)) {
+  for (const row of await fetchRowsAsJson(db, submissions)) {
     const facts = factsOf(row)
     facts.handIns.push({ id: row.id, at: row.ms, fingerprint: row.fingerprint, summary: row.summary })
     if (row.failed?.length) facts.failed = row.failed
@@ -96,6 +96,6 @@ export async function readFacts(
     .orderBy('id', 'desc')
     .execute()
   for (const row of decisions)
-    factsOf(row).decision = { ...decisionOf(row), revision: row.id, pointsMax: row.points_max }
+    factsOf(row).decision = { ...rowToDecision(row), revision: row.id, pointsMax: row.points_max }
   return all
 }

@@ -3,7 +3,7 @@ import type { Db } from '../database/tables.ts'
 /** Reading so many learners' rows holds up the embedded database for a few hundredths of a second. */
 const AT_A_TIME = 20
 /** Beyond this many learners, the classes that were read longest ago are forgotten. */
-const MOST_LEARNERS = 4000
+const MAX_CACHED_LEARNERS = 4000
 
 type Read<T> = (db: Db, classId: string, users: readonly string[]) => Promise<Map<string, T>>
 /** A learner's id, and a revision that changes in the same transaction as anything that `read` returns for them. */
@@ -22,7 +22,7 @@ export function cachePerLearner<T>(
     const classes = schools.get(db) ?? schools.set(db, new Map()).get(db)!
     const known: Known<T> = classes.get(classId) ?? new Map()
     classes.delete(classId)
-    forgetOldest(classes, MOST_LEARNERS - revisions.length)
+    forgetOldest(classes, MAX_CACHED_LEARNERS - revisions.length)
     classes.set(classId, known)
     const isStale = ([user, revision]: Revisions[number]): boolean => known.get(user)?.revision !== revision
     const stale = revisions.filter(isStale)

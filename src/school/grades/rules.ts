@@ -1,11 +1,11 @@
 import type { Selectable } from 'kysely'
 import type { ClassPolicies, Policy } from '../../contract/school-teach.ts'
-import { lookUp } from '../../grading/roster/match-names.ts'
+import { createPersonLookup } from '../../grading/roster/match-names.ts'
 import type { Learner } from '../classes/learners.ts'
-import type { SyllabusEntry, Written } from '../course/entry.ts'
+import type { SyllabusEntry, YamlDecision } from '../course/entry.ts'
 import type { Db, Tables } from '../database/tables.ts'
 
-export const policyOf = (row: Selectable<Tables['policies']>): Policy => ({
+export const rowToPolicy = (row: Selectable<Tables['policies']>): Policy => ({
   opens: row.opens?.getTime() ?? null,
   due: row.due?.getTime() ?? null,
   timeZone: row.time_zone,
@@ -15,30 +15,30 @@ export const policyOf = (row: Selectable<Tables['policies']>): Policy => ({
   extraMinutes: row.extra_minutes,
 })
 
-export type PolicyFor = (lesson: SyllabusEntry) => ClassPolicies[string]
+export type PolicyLookup = (lesson: SyllabusEntry) => ClassPolicies[string]
 
 /** Returns a class's rules by lesson. Where its instructors have set none, those of grading.yaml apply. */
-export async function policiesOf(db: Db, classId: string): Promise<PolicyFor> {
+export async function loadClassPolicies(db: Db, classId: string): Promise<PolicyLookup> {
   const all = db.selectFrom('policies').distinctOn('lesson').selectAll().where('class_id', '=', classId)
   const latest = new Map((await all.orderBy('lesson').orderBy('id', 'desc').execute()).map((row) => [row.lesson, row]))
   return ({ id, policy }) => {
     const row = latest.get(id)
     const isOwn = row !== undefined && !row.is_withdrawn
-    return { ...(isOwn ? policyOf(row) : policy), isOwn, revision: row?.id ?? 0 }
+    return { ...(isOwn ? rowToPolicy(row) : policy), isOwn, revision: row?.id ?? 0 }
   }
 }
 
-export interface WrittenDecisions {
-  about(user: string, lesson: string): Written
+export interface YamlDecisions {
+  about(user: string, lesson: string): YamlDecision
   /** The lines that have no effect in this class. */
   unused: { lesson: string; name: string; why: string }[]
 }
 
-const NOTHING: Written = {}
+const NOTHING: YamlDecision = {}
 
 /** [SC4] Finds the learners whom grading.yaml names, in the way that `faultline grade` does. */
-export function writtenDecisions(lessons: readonly SyllabusEntry[], learners: readonly Learner[]): WrittenDecisions {
-  const [byCell, unused] = [new Map<string, Written>(), [] as WrittenDecisions['unused']]
+export function matchYamlDecisions(lessons: readonly SyllabusEntry[], learners: readonly Learner[]): YamlDecisions {
+  const [byCell, unused] = [new Map<string, YamlDecision>(), [] as YamlDecisions['unused']]
   const naming = lessons.filter(({ named }) => named.length > 0)
   // Learners choose the names of their accounts, so the roster's name goes first.
   const people = (naming.length === 0 ? [] : learners).map(({ id, name, entry }) => ({
@@ -46,7 +46,7 @@ export function writtenDecisions(lessons: readonly SyllabusEntry[], learners: re
     name: entry?.name ?? name,
     ids: [id, entry?.studentNumber ?? '', entry?.email ?? ''],
   }))
-  const find = lookUp(people)
+  const find = createPersonLookup(people)
   for (const { id: lesson, named } of naming)
     for (const [name, written] of named) {
       const found = find(name)

@@ -1,9 +1,9 @@
 import type { Policy } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
-import { better, rank, round } from '../../grading/best-attempt.ts'
+import { pickBetterAttempt, rankAttempts, roundPoints } from '../../grading/best-attempt.ts'
 import { daysAfter } from '../../grading/lateness/deadline.ts'
 import type { Timing } from '../../grading/lateness/timing.ts'
-import type { SyllabusEntry, Written } from '../course/entry.ts'
+import type { SyllabusEntry, YamlDecision } from '../course/entry.ts'
 import type { Facts, HandIn } from './facts.ts'
 import type { Summary } from './tables.ts'
 
@@ -16,11 +16,16 @@ const isBetter = (one: Summary, other: Summary): boolean =>
   (Number(one.sitting?.passed ?? 0) - Number(other.sitting?.passed ?? 0) || shareOf(one) - shareOf(other)) > 0
 
 /** [SC6] A lesson has one maximum. Points that were given out of another keep their share. */
-export const rescaled = (points: number, outOf: number | null, pointsMax: number): number =>
-  !outOf || outOf === pointsMax ? points : round((points * pointsMax) / outOf)
+export const rescalePoints = (points: number, outOf: number | null, pointsMax: number): number =>
+  !outOf || outOf === pointsMax ? points : roundPoints((points * pointsMax) / outOf)
 
 /** How late work is that arrives `at` that time. An instructor's `isLate` overrules the deadline. */
-export function timingOf(at: number, due: number | null, timeZone: string | null, isLate?: boolean | null): Timing {
+export function computeLateness(
+  at: number,
+  due: number | null,
+  timeZone: string | null,
+  isLate?: boolean | null,
+): Timing {
   const days = due === null ? 0 : daysAfter(due, at, timeZone)
   const late = isLate ?? days > 0
   return { at, timeSource: 'table', late, daysLate: late ? days : 0 }
@@ -30,16 +35,16 @@ export function timingOf(at: number, due: number | null, timeZone: string | null
  * [SC4, SC5] One learner's grade in one lesson. It follows from the arguments alone. `rank` is what `faultline grade`
  * uses: it applies the penalties and the limit on attempts, and picks the best.
  */
-export function standingFrom(
+export function computeStanding(
   { id: lesson, title, isRetired, pointsMax, checks }: SyllabusEntry,
   policy: Policy,
   { handIns, decision }: Facts,
-  written: Written,
+  written: YamlDecision,
 ): LessonStanding {
   const extension = decision.extension ?? written.extension ?? null
   const due = policy.due === null ? null : Math.max(policy.due, extension ?? policy.due)
   const attemptsAllowed = policy.attempts === null ? null : policy.attempts + decision.extraAttempts
-  const scaled = (points: number, outOf: number | null): number => rescaled(points, outOf, pointsMax)
+  const scaled = (points: number, outOf: number | null): number => rescalePoints(points, outOf, pointsMax)
 
   const graded = handIns.filter(isGraded)
   const attemptOf = ({ at, fingerprint, ...own }: Graded) => {
@@ -50,11 +55,11 @@ export function standingFrom(
     )
     const sitting = summary.sitting && { ...summary.sitting, needed: scaled(summary.sitting.needed, summary.pointsMax) }
     const grade = { points: scaled(summary.points, summary.pointsMax), sitting }
-    const timing = timingOf(at, due, policy.timeZone, decision.late ?? written.late)
+    const timing = computeLateness(at, due, policy.timeZone, decision.late ?? written.late)
     return { ...timing, place: id, key: fingerprint, grade, summary }
   }
   const ranked = (some: Graded[], attempts: number) =>
-    some.length === 0 ? undefined : rank(some.map(attemptOf), { ...policy, attempts })
+    some.length === 0 ? undefined : rankAttempts(some.map(attemptOf), { ...policy, attempts })
   const counting = ranked(
     graded.filter(({ summary }) => !summary.isFree),
     attemptsAllowed ?? Infinity,
@@ -63,7 +68,7 @@ export function standingFrom(
     graded.filter(({ summary }) => summary.isFree),
     Infinity,
   )
-  const best = counting && free ? better(counting.best, free.best) : (counting ?? free)?.best
+  const best = counting && free ? pickBetterAttempt(counting.best, free.best) : (counting ?? free)?.best
 
   const byHand = decision.points === null ? (written.points ?? null) : scaled(decision.points, decision.pointsMax)
   const isExcused = decision.excused || (written.excused ?? false)

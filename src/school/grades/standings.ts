@@ -1,48 +1,57 @@
 import type { LessonStanding } from '../../contract/school.ts'
-import { learnersOf } from '../classes/learners.ts'
-import type { SyllabusEntry, Written } from '../course/entry.ts'
+import { listClassLearners } from '../classes/learners.ts'
+import type { SyllabusEntry, YamlDecision } from '../course/entry.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
 import { NO_FACTS, readFacts, type Facts } from './facts.ts'
-import { policiesOf, writtenDecisions } from './rules.ts'
-import { standingFrom } from './standing.ts'
+import { loadClassPolicies, matchYamlDecisions } from './rules.ts'
+import { computeStanding } from './standing.ts'
 
 /** One member's grade in one lesson, with the facts from which it follows. */
-export interface Explained {
+export interface ExplainedStanding {
   standing: LessonStanding
   facts: Facts
-  written: Written
+  written: YamlDecision
   /** The zone in which late days are counted. */
   timeZone: string | null
 }
 
 type Source = Pick<School, 'db' | 'syllabus'>
 
-async function explain(db: Db, classId: string, user: string, lessons: readonly SyllabusEntry[]): Promise<Explained[]> {
-  const policyFor = await policiesOf(db, classId)
+async function explain(
+  db: Db,
+  classId: string,
+  user: string,
+  lessons: readonly SyllabusEntry[],
+): Promise<ExplainedStanding[]> {
+  const policyFor = await loadClassPolicies(db, classId)
   const own = (await readFacts(db, classId, [user], lessons.length === 1 ? lessons[0]!.id : undefined)).get(user)!
   const namesAnybody = lessons.some(({ named }) => named.length > 0)
-  const { about } = writtenDecisions(lessons, namesAnybody ? await learnersOf(db, classId) : [])
+  const { about } = matchYamlDecisions(lessons, namesAnybody ? await listClassLearners(db, classId) : [])
   return lessons.map((lesson) => {
     const [facts, written] = [own.get(lesson.id) ?? NO_FACTS, about(user, lesson.id)]
     const policy = policyFor(lesson)
-    return { standing: standingFrom(lesson, policy, facts, written), facts, written, timeZone: policy.timeZone }
+    return { standing: computeStanding(lesson, policy, facts, written), facts, written, timeZone: policy.timeZone }
   })
 }
 
 /** [SC4] A member's grades in every lesson of the course, and in those that have left it with a grade of theirs. */
-export async function explainedOf({ db, syllabus }: Source, classId: string, user: string): Promise<Explained[]> {
+export async function listExplainedStandings(
+  { db, syllabus }: Source,
+  classId: string,
+  user: string,
+): Promise<ExplainedStanding[]> {
   const all = await explain(db, classId, user, [...syllabus.values()])
   return all.filter(({ standing: { isRetired, points } }) => !isRetired || points !== null)
 }
 
-export const standingsOf = async (source: Source, classId: string, user: string): Promise<LessonStanding[]> =>
-  (await explainedOf(source, classId, user)).map(({ standing }) => standing)
+export const listMemberStandings = async (source: Source, classId: string, user: string): Promise<LessonStanding[]> =>
+  (await listExplainedStandings(source, classId, user)).map(({ standing }) => standing)
 
 /** The lesson must be in the syllabus. Within a transaction, give that as `db`. */
-export const explainedIn = async (
+export const loadExplainedStanding = async (
   { db, syllabus }: Source,
   classId: string,
   user: string,
   lesson: string,
-): Promise<Explained> => (await explain(db, classId, user, [syllabus.get(lesson)!]))[0]!
+): Promise<ExplainedStanding> => (await explain(db, classId, user, [syllabus.get(lesson)!]))[0]!

@@ -1,20 +1,20 @@
 import type { Files } from '../../contract/files.ts'
 import { CHECK_RUN_LIMITS, type FailedCheck } from '../../contract/school-teach.ts'
 import type { Grade } from '../../grading/grader.ts'
-import { mistakesIn } from '../../grading/results.ts'
+import { listAttemptMistakes } from '../../grading/results.ts'
 import type { Db } from '../database/tables.ts'
 import { hashOf } from '../secrets.ts'
 import type { Summary } from './tables.ts'
 
-export const fingerprintOf = (files: Files): string => hashOf(JSON.stringify(files))
+export const fingerprintFiles = (files: Files): string => hashOf(JSON.stringify(files))
 
-export function failuresIn(grade: Grade): FailedCheck[] {
+export function listFailedChecks(grade: Grade): FailedCheck[] {
   const why = grade.problem || (grade.notStarted?.message ?? '')
-  return mistakesIn({ grade }).map(({ id, title, hint, message = why }) => ({ id, title, hint, message }))
+  return listAttemptMistakes({ grade }).map(({ id, title, hint, message = why }) => ({ id, title, hint, message }))
 }
 
 /** The columns that hold a result. */
-export function columnsOf(key: string, grade: Grade, about: Pick<Summary, 'checks' | 'isFree'>) {
+export function toResultColumns(key: string, grade: Grade, about: Pick<Summary, 'checks' | 'isFree'>) {
   const { points, pointsMax, isUngraded, sitting } = grade
   const summary: Summary = {
     points,
@@ -23,7 +23,10 @@ export function columnsOf(key: string, grade: Grade, about: Pick<Summary, 'check
     ...(isUngraded && { isUngraded }),
     ...(sitting && { sitting: { passed: sitting.passed, needed: sitting.needed } }),
   }
-  const failed = failuresIn(grade).map((one) => ({ ...one, message: one.message.slice(0, CHECK_RUN_LIMITS.text) }))
+  const failed = listFailedChecks(grade).map((one) => ({
+    ...one,
+    message: one.message.slice(0, CHECK_RUN_LIMITS.text),
+  }))
   return { key, grade: JSON.stringify(grade), summary: JSON.stringify(summary), failed: JSON.stringify(failed) }
 }
 
@@ -34,7 +37,7 @@ export async function summariseOldResults(database: Db): Promise<void> {
       const old = db.selectFrom('submissions').where('key', 'is not', null).where('summary', 'is', null)
       const rows = await old.select(['id', 'key', 'grade']).orderBy('id').limit(200).forUpdate().execute()
       for (const { id, key, grade } of rows) {
-        const { summary, failed } = columnsOf(key!, grade!, { checks: '' })
+        const { summary, failed } = toResultColumns(key!, grade!, { checks: '' })
         await db.updateTable('submissions').set({ summary, failed }).where('id', '=', id).execute()
       }
       return rows.length

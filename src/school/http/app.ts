@@ -1,13 +1,13 @@
 import { Hono, type Context, type MiddlewareHandler } from 'hono'
 import { bodyLimit } from 'hono/body-limit'
 import { routePath } from 'hono/route'
-import type { Refused } from '../../contract/school.ts'
-import { callerOf } from '../accounts/sessions.ts'
+import type { ErrorResponseBody } from '../../contract/school.ts'
+import { authenticateRequest } from '../accounts/sessions.ts'
 import { schoolAtRevision } from '../lessons/class-view.ts'
 import { LIMITS } from '../limits.ts'
 import { isProbe } from '../ops/routes.ts'
 import type { School } from '../school.ts'
-import { admit } from './authorisation.ts'
+import { authoriseCaller } from './authorisation.ts'
 import { notFound, HttpError, type Call, type Route } from './route.ts'
 import { createRateLimit } from './rate-limit.ts'
 
@@ -45,9 +45,9 @@ export function createApp(school: School, origin: string, routes: readonly Route
       path,
       async (c, next) => {
         const began = school.now()
-        const caller = await callerOf(school, c.req.raw)
+        const caller = await authenticateRequest(school, c.req.raw)
         await countRequest(caller, c.env.address)
-        const inClass = await admit(school.db, access, caller, c.req.param())
+        const inClass = await authoriseCaller(school.db, access, caller, c.req.param())
         const own = inClass ? await schoolAtRevision(school, inClass.id, inClass.revision) : school
         c.set('admitted', { caller, inClass, school: own })
         c.set('delay', school.now() - began)
@@ -103,7 +103,7 @@ function tooLarge(limit: number): never {
 }
 
 const responseTo = ({ status, message, retryAfter }: HttpError): Response =>
-  Response.json({ message } satisfies Refused, {
+  Response.json({ message } satisfies ErrorResponseBody, {
     status,
     headers: retryAfter === undefined ? {} : { 'retry-after': String(retryAfter) },
   })

@@ -1,6 +1,6 @@
 import type { Role } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
-import { idIn, notFound, HttpError, type Access, type Caller } from './route.ts'
+import { requireUuid, notFound, HttpError, type Access, type Caller } from './route.ts'
 
 /** `revision`: that of the class's lessons. Every request needs it, so it shares a query with the role. */
 interface Membership {
@@ -9,7 +9,7 @@ interface Membership {
 }
 
 /** [SC2] Refuses a caller who may not use a route. For a route within a class, returns their role there. */
-export async function admit(
+export async function authoriseCaller(
   db: Db,
   access: Access,
   caller: Caller | null,
@@ -19,7 +19,7 @@ export async function admit(
   if (caller === null) throw new HttpError(401, 'Sign in first.')
   if (access === 'owner' && !caller.isOwner) throw new HttpError(403, 'Only the school’s owner can do this.')
   if (access === 'owner' || access === 'signed-in') return null
-  const id = idIn(params['class'], 'class')
+  const id = requireUuid(params['class'], 'class')
   const found = await membershipIn(db, id, caller)
   // Outsiders do not learn whether a class exists.
   if (found === undefined) throw notFound('class')

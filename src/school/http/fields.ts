@@ -25,23 +25,25 @@ export const textField = (what: string, longest: number) =>
 export const reasonField = z._default(textField('reason', 500), '')
 
 /** Returns a parameter of a request's query; '' if it is missing. */
-export const queryOf = (request: Request, name: string): string => new URL(request.url).searchParams.get(name) ?? ''
+export const getQueryParam = (request: Request, name: string): string =>
+  new URL(request.url).searchParams.get(name) ?? ''
 
 /** Returns how many rows of a list a request wants to skip. */
-export const offsetOf = (request: Request): number => Number(/^\d{1,6}$/.exec(queryOf(request, 'from'))?.[0] ?? 0)
+export const parseListOffset = (request: Request): number =>
+  Number(/^\d{1,6}$/.exec(getQueryParam(request, 'from'))?.[0] ?? 0)
 
 const YEARS = 'Choose a date between the years 2000 and 2999.'
 export const timeField = z.nullable(z.int().check(z.minimum(Date.UTC(2000, 0), YEARS), z.lt(Date.UTC(3000, 0), YEARS)))
 export const timeZoneField = z.nullable(
   z.string().check(z.refine(isTimeZone, 'The school does not know this time zone.')),
 )
-export const dateOf = (at: number | null): Date | null => (at === null ? null : new Date(at))
+export const toNullableDate = (at: number | null): Date | null => (at === null ? null : new Date(at))
 
 const MINUTES = 'Extra time is a whole number of minutes, from 0 to 600.'
 export const extraMinutesField = z.int(MINUTES).check(z.minimum(0, MINUTES), z.maximum(600, MINUTES))
 
 /** The user cannot correct a name that comes from a platform or a provider, so it is made to fit instead of being refused. */
-export const nameFrom = (text: string | null | undefined): string =>
+export const sanitiseName = (text: string | null | undefined): string =>
   (text ?? '')
     .replaceAll(/[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, ' ')
     .trim()

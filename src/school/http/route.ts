@@ -62,7 +62,7 @@ export class HttpError extends Error {
 }
 
 /** Returns an id from a path. PostgreSQL would answer anything but a UUID with an error. */
-export function idIn(text: string | undefined, what: string): string {
+export function requireUuid(text: string | undefined, what: string): string {
   if (!/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(text ?? '')) throw notFound(what)
   return text!
 }

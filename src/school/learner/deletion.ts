@@ -5,7 +5,7 @@ import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
-import { idIn, notFound, HttpError, route } from '../http/route.ts'
+import { requireUuid, notFound, HttpError, route } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { personalTables } from './personal-data.ts'
 
@@ -139,7 +139,7 @@ export const DELETION_ROUTES = [
     access: 'owner',
     handle: ({ school, caller, params }) =>
       school.db.transaction().execute(async (db) => {
-        const user = idIn(params['user'], 'deleted account')
+        const user = requireUuid(params['user'], 'deleted account')
         const deleted = db.selectFrom('users').select('id').where('id', '=', user).where('deleted_at', 'is not', null)
         if (!(await deleted.forUpdate().executeTakeFirst())) throw notFound('deleted account')
         const event = {

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import type { Grade } from '../../grading/grader.ts'
 import type { Db } from '../database/tables.ts'
-import { resultShownToLearner } from '../submissions/result-for-learner.ts'
+import { toLearnerResult } from '../submissions/result-for-learner.ts'
 
 /** Columns with one of these words in their name would let somebody sign in, or give an exam away. */
 const SECRET = /(^|_)(hash|secret|token|key|challenge|nonce|seed)s?(_|$)/
@@ -29,7 +29,7 @@ const withoutSecrets = (row: Row): Row =>
   Object.fromEntries(
     Object.entries(row)
       .filter(([column]) => !SECRET.test(column) && !(column === 'failed' && 'grade' in row))
-      .map(([column, value]) => [column, column === 'grade' && value ? resultShownToLearner(value as Grade) : value]),
+      .map(([column, value]) => [column, column === 'grade' && value ? toLearnerResult(value as Grade) : value]),
   )
 
 /** [SC16] Yields the text of a JSON object with somebody's rows, by table. */

@@ -9,8 +9,8 @@ import {
   type WorkKinds,
 } from '../../contract/school-learner.ts'
 import { notFound, route, type Call } from '../http/route.ts'
-import { isInAClassOf } from '../lessons/for-learners.ts'
-import { shownToLearner } from '../submissions/result-for-learner.ts'
+import { hasClassEdition } from '../lessons/for-learners.ts'
+import { toLearnerSubmission } from '../submissions/result-for-learner.ts'
 import { DELETION_ROUTES } from './deletion.ts'
 import { personalData } from './personal-data.ts'
 import { changesSince, saveWork } from './saved-work.ts'
@@ -20,7 +20,7 @@ const revisions = z.record(z.string(), revision)
 
 async function lessonIn({ school, params, caller }: Call<'signed-in'>): Promise<string> {
   const id = `${params['part']}/${params['lesson']}`
-  if (!school.course.lessons.has(id) && !(await isInAClassOf(school.db, caller, id))) throw notFound('lesson')
+  if (!school.course.lessons.has(id) && !(await hasClassEdition(school.db, caller, id))) throw notFound('lesson')
   return id
 }
 
@@ -59,7 +59,7 @@ export const LEARNER_ROUTES = [
         .orderBy('at', 'desc')
         .limit(WORK_LIMITS.listed)
         .execute()
-      return latest.map((one) => ({ ...shownToLearner(one), classId: one.class_id }))
+      return latest.map((one) => ({ ...toLearnerSubmission(one), classId: one.class_id }))
     },
   }),
   route({

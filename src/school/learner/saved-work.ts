@@ -3,7 +3,7 @@ import {
   WORK_LIMITS,
   type KnownRevisions,
   type Save,
-  type Saved,
+  type SaveResponse,
   type WorkChanges,
   type WorkKind,
 } from '../../contract/school-learner.ts'
@@ -18,7 +18,11 @@ interface Place {
 }
 
 /** [SC11] Compares and swaps, in one statement. The browsers do the merging. */
-export async function saveWork({ db, now }: School, place: Place, { follows, value }: Save<WorkKind>): Promise<Saved> {
+export async function saveWork(
+  { db, now }: School,
+  place: Place,
+  { follows, value }: Save<WorkKind>,
+): Promise<SaveResponse> {
   const { user_id, kind, lesson } = place
   const json = JSON.stringify(value)
   const bytes = Buffer.byteLength(json)

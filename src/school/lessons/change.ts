@@ -1,23 +1,23 @@
 import type { LessonChange, Place } from '../../contract/school-lessons.ts'
-import { personOf } from '../classes/learners.ts'
+import { toPerson } from '../classes/learners.ts'
 import { lockClass } from '../classes/roster.ts'
-import { describeChange, UNUSED, usageOf } from '../course/describe.ts'
+import { describeChange, UNUSED, countLessonUsage } from '../course/describe.ts'
 import type { SyllabusEntry } from '../course/entry.ts'
-import { changesIn, changeText } from '../course/grade-changes.ts'
+import { computeGradeChanges, changeText } from '../course/grade-changes.ts'
 import type { Db } from '../database/tables.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { gradesOf } from '../grades/class-grades.ts'
+import { computeClassGrades } from '../grades/class-grades.ts'
 import { recordEvents, type ClassEvent } from '../grades/events.ts'
 import { HttpError, type Call } from '../http/route.ts'
 import type { School } from '../school.ts'
-import { lessonsChanged, lessonsOfClass, schoolOfClass, wholeOf, type ClassLesson } from './class-view.ts'
-import { entryOfEdition, gradedEdition, lenderOf } from './graded-edition.ts'
-import type { Built } from './tables.ts'
+import { lessonsChanged, lessonsOfClass, schoolOfClass, getBaseSchool, type ClassLesson } from './class-view.ts'
+import { entryOfEdition, gradedEdition, findWorldLesson } from './graded-edition.ts'
+import type { BuiltEdition } from './tables.ts'
 
 type ByInstructor = Pick<Call<'instructor'>, 'school' | 'inClass' | 'caller'>
 
 /** Changes a class's lessons in a transaction. Its instructors take turns, and each gets the lessons as they are then. */
-export const changing = <T>(
+export const inLessonsTransaction = <T>(
   { school, inClass }: ByInstructor,
   change: (db: Db, lessons: ClassLesson[]) => Promise<T>,
 ): Promise<T> =>
@@ -45,11 +45,23 @@ export const setLesson = (db: Db, class_id: string, lesson: string, columns: Col
     .execute()
 
 /** [SC5] Adds to the class's history what an instructor has done with a lesson. */
-export const record = ({ school, inClass, caller }: ByInstructor, db: Db, lesson: string, text: string, reason = '') =>
+export const recordLessonEvent = (
+  { school, inClass, caller }: ByInstructor,
+  db: Db,
+  lesson: string,
+  text: string,
+  reason = '',
+) =>
   recordEvents(db, school.now(), [{ class_id: inClass.id, lesson, kind: 'lesson', text, author_id: caller.id, reason }])
 
 /** [SC106] Puts a lesson, which may be new, in its place. Returns where that is, in words. */
-export async function place(db: Db, classId: string, lessons: ClassLesson[], id: string, to: Place): Promise<string> {
+export async function positionLesson(
+  db: Db,
+  classId: string,
+  lessons: ClassLesson[],
+  id: string,
+  to: Place,
+): Promise<string> {
   const inPart = lessons.filter(({ part }) => part.id === to.part)
   const others = inPart.filter((one) => one.id !== id)
   const before = others.find((one) => one.id === to.after)
@@ -62,7 +74,12 @@ export async function place(db: Db, classId: string, lessons: ClassLesson[], id:
 }
 
 /** [SC104] Refuses a change whose author has not begun with the edition that the class has now. */
-export async function refuseStale(db: Db, classId: string, current: ClassLesson | undefined, basedOn: number | null) {
+export async function assertCurrentEdition(
+  db: Db,
+  classId: string,
+  current: ClassLesson | undefined,
+  basedOn: number | null,
+) {
   if (current === undefined || (current.edition?.number ?? 0) === basedOn) return
   const last = await db
     .selectFrom('class_lessons')
@@ -78,29 +95,35 @@ export async function refuseStale(db: Db, classId: string, current: ClassLesson 
 }
 
 /** What a class's syllabus would say of a lesson with this edition; with the course's own if `built` is null. */
-function entryWith(school: School, id: string, built: Built | null): SyllabusEntry {
-  const whole = wholeOf(school)
+function entryWith(school: School, id: string, built: BuiltEdition | null): SyllabusEntry {
+  const whole = getBaseSchool(school)
   if (built === null) return whole.syllabus.get(id)!
-  if (built.worldOf !== undefined && lenderOf(whole, built) === undefined)
+  if (built.worldOf !== undefined && findWorldLesson(whole, built) === undefined)
     throw new HttpError(422, `This edition needs the world.ts of ${built.worldOf}, which the course no longer has.`)
   const graded = gradedEdition(whole, built, { id, part: built.variants[0]!.lesson.part, order: 0 })
   return entryOfEdition(whole, graded, built.pointsMax)
 }
 
 /** [SC102] What it does to a class if this edition becomes the current one. In a transaction, give that as `db`. */
-export async function changeTo(school: School, db: Db, classId: string, id: string, built: Built | null) {
+export async function previewEditionChange(
+  school: School,
+  db: Db,
+  classId: string,
+  id: string,
+  built: BuiltEdition | null,
+) {
   const next = entryWith(school, id, built)
   const old = (await schoolOfClass(school, classId, db)).syllabus.get(id)
   if (old === undefined)
     return { next, title: next.title, sentences: ['The class gets a new lesson.'], grades: [], outdated: 0 }
-  const described = describeChange(old, next, (await usageOf(db, classId)).get(id) ?? UNUSED)
-  const grades = await changesIn(db, classId, [[old, next]])
-  const { rows } = await gradesOf(db, classId, [next])
+  const described = describeChange(old, next, (await countLessonUsage(db, classId)).get(id) ?? UNUSED)
+  const grades = await computeGradeChanges(db, classId, [[old, next]])
+  const { rows } = await computeClassGrades(db, classId, [next])
   return {
     next,
     title: next.title,
     sentences: described.length > 0 ? described : ['Its checks, its points and learners’ work stay as they are.'],
-    grades: grades.map((one) => ({ learner: personOf(one.learner), change: changeText(one) })),
+    grades: grades.map((one) => ({ learner: toPerson(one.learner), change: changeText(one) })),
     outdated: rows.filter(({ standings }) => standings[0]!.isOutdated).length,
   } satisfies LessonChange & { next: SyllabusEntry }
 }
@@ -110,17 +133,23 @@ export async function makeCurrent(
   call: ByInstructor,
   db: Db,
   lesson: string,
-  edition: { id: string; built: Built } | null,
+  edition: { id: string; built: BuiltEdition } | null,
   { text, reason }: { text: string; reason: string },
 ): Promise<number> {
   const { school, inClass, caller } = call
   const [class_id, author_id] = [inClass.id, caller.id]
-  const { next, sentences, grades, outdated } = await changeTo(school, db, class_id, lesson, edition?.built ?? null)
+  const { next, sentences, grades, outdated } = await previewEditionChange(
+    school,
+    db,
+    class_id,
+    lesson,
+    edition?.built ?? null,
+  )
   const at = new Date(school.now())
   await setLesson(db, class_id, lesson, { edition_id: edition?.id ?? null, author_id, at, is_withdrawn: false })
   const previews = db.deleteFrom('regrades').where((is) => is.and({ class_id, lesson }))
   await previews.where('applied_at', 'is', null).where('digest', '!=', next.digest).execute()
-  await record(call, db, lesson, [text, ...sentences].join(' '), reason)
+  await recordLessonEvent(call, db, lesson, [text, ...sentences].join(' '), reason)
   const ofGrades = grades.map(({ learner, change }): ClassEvent => {
     const why = { text: `The grade went ${change}.`, reason: 'The lesson has a new maximum.' }
     return { class_id, user_id: learner.id, lesson, kind: 'lesson', author_id, ...why }

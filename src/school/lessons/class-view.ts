@@ -1,19 +1,19 @@
 import { sql } from 'kysely'
 import type { GradedLesson } from '../../grading/grader.ts'
 import type { SyllabusEntry } from '../course/entry.ts'
-import { syllabusOf } from '../course/syllabus.ts'
+import { createSyllabus } from '../course/syllabus.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
-import { entryOfEdition, gradedEdition, lenderOf, type Position } from './graded-edition.ts'
-import { arranged } from './order.ts'
-import type { Built } from './tables.ts'
+import { entryOfEdition, gradedEdition, findWorldLesson, type Position } from './graded-edition.ts'
+import { orderClassLessons } from './order.ts'
+import type { BuiltEdition } from './tables.ts'
 
 /** A lesson as one class has it. */
 export interface ClassLesson extends Position {
   graded: GradedLesson
   entry: SyllabusEntry
   /** Null for the course's own. */
-  edition: { id: string; number: number; built: Built } | null
+  edition: { id: string; number: number; built: BuiltEdition } | null
   isWithdrawn: boolean
   /** The course no longer has the world.ts that the edition needs, so it counts as withdrawn. */
   lacksWorld: boolean
@@ -27,7 +27,7 @@ interface View extends Pick<School, 'course' | 'syllabus'> {
 }
 
 /** Beyond this many classes with lessons of their own, those that were asked for longest ago are read again. */
-const MOST_CLASSES = 50
+const MAX_CACHED_CLASSES = 50
 
 const schools = new WeakMap<Db, Map<string, View>>()
 /** A whole class asks at once after a change. */
@@ -37,7 +37,7 @@ const mapIn = <T>(maps: WeakMap<Db, Map<string, T>>, db: Db): Map<string, T> =>
   maps.get(db) ?? maps.set(db, new Map()).get(db)!
 
 /** The school with the course as its folder has it. */
-export const wholeOf = (school: School): School => school.whole ?? school
+export const getBaseSchool = (school: School): School => school.whole ?? school
 
 /** [SC100] Call this in the transaction `db` that changes a class's lessons. Every server and worker then follows. */
 export const lessonsChanged = (db: Db, classId: string): Promise<unknown> =>
@@ -62,7 +62,7 @@ export async function schoolAtRevision(
   revision: string | null,
   db = school.db,
 ): Promise<School> {
-  const whole = wholeOf(school)
+  const whole = getBaseSchool(school)
   if (revision === null) return whole
   const { course, syllabus } = await viewOf(whole, classId, revision, db)
   return { ...whole, course, syllabus, whole }
@@ -70,7 +70,7 @@ export async function schoolAtRevision(
 
 /** A class's lessons in their order, with those that are withdrawn. In a transaction, give that as `db`. */
 export async function lessonsOfClass(school: School, classId: string, db = school.db): Promise<ClassLesson[]> {
-  const [whole, revision] = [wholeOf(school), await revisionOf(db, classId)]
+  const [whole, revision] = [getBaseSchool(school), await revisionOf(db, classId)]
   return revision === null ? lessonsFrom(whole, []) : (await viewOf(whole, classId, revision, db)).lessons
 }
 
@@ -89,7 +89,7 @@ async function viewOf(whole: School, classId: string, revision: string, db: Db):
   }
   views.delete(classId)
   views.set(classId, view)
-  if (views.size > MOST_CLASSES) views.delete(views.keys().next().value!)
+  if (views.size > MAX_CACHED_CLASSES) views.delete(views.keys().next().value!)
   return view
 }
 
@@ -114,12 +114,12 @@ async function readView(whole: School, classId: string, revision: string, db: Db
     from: { course, syllabus },
     lessons,
     course: { ...course, lessons: new Map(present.map(({ id, graded }) => [id, graded])) },
-    syllabus: syllabusOf([...present.map(({ entry }) => entry), ...retired]),
+    syllabus: createSyllabus([...present.map(({ entry }) => entry), ...retired]),
   }
 }
 
 /** The maxima of the lessons of which a class has its own edition. */
-export async function ownMaxima(db: Db, classId: string): Promise<Map<string, number>> {
+export async function loadClassMaxPoints(db: Db, classId: string): Promise<Map<string, number>> {
   const maxima = new Map<string, number>()
   const listed = db.selectFrom('class_lessons').select(['lesson', 'edition_id']).where('class_id', '=', classId)
   for (const { lesson, edition_id } of await listed.execute())
@@ -144,13 +144,13 @@ function lessonsFrom(school: Pick<School, 'course' | 'syllabus'>, all: readonly 
   const { course, syllabus } = school
   const rows = all.filter(({ lesson, edition }) => edition !== null || course.lessons.has(lesson))
   const ofCourse = [...course.lessons.values()].map(({ lesson }) => lesson)
-  return arranged(ofCourse, rows).flatMap(([part, ids]) =>
+  return orderClassLessons(ofCourse, rows).flatMap(([part, ids]) =>
     ids.map((id, i): ClassLesson => {
       const { edition = null, is_withdrawn = false } = rows.find(({ lesson }) => lesson === id) ?? {}
       const position = { id, part, order: i + 1 }
       const graded = edition ? gradedEdition(school, edition.built, position) : course.lessons.get(id)!
       const entry = edition ? entryOfEdition(school, graded, edition.built.pointsMax) : syllabus.get(id)!
-      const lacksWorld = edition?.built.worldOf !== undefined && lenderOf(school, edition.built) === undefined
+      const lacksWorld = edition?.built.worldOf !== undefined && findWorldLesson(school, edition.built) === undefined
       return { ...position, graded, entry, edition, lacksWorld, isWithdrawn: is_withdrawn || lacksWorld }
     }),
   )

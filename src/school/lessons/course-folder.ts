@@ -1,6 +1,6 @@
 import fs from 'node:fs/promises'
 import path from 'node:path'
-import { contentOf, type Files } from '../../contract/files.ts'
+import { toFileContent, type Files } from '../../contract/files.ts'
 import type { LessonFolder } from '../../contract/lesson-folder.ts'
 import { readCourse } from '../../course/lesson/course.ts'
 import { readFiles } from '../../course/lesson/load.ts'
@@ -16,7 +16,7 @@ export async function folderInCourse(course: SchoolCourse, id: string): Promise<
   const files: Files = {}
   // Reading a lesson unifies its line ends, and a folder keeps its bytes.
   for (const file of Object.keys(await readFiles(place.folder, [])))
-    files[file] = contentOf(await fs.readFile(path.join(place.folder, file)))
+    files[file] = toFileContent(await fs.readFile(path.join(place.folder, file)))
   const withheld = Object.entries(course.withheld.checks(id)).map(([file, text]) => [pathInWithheldFolder(file), text])
   return { id, files, withheld: Object.fromEntries(withheld) as Files }
 }

@@ -6,13 +6,13 @@ import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
 import type { GradedLesson } from '../../grading/grader.ts'
 import { LIMITS } from '../limits.ts'
 import type { School } from '../school.ts'
-import { wholeOf } from './class-view.ts'
+import { getBaseSchool } from './class-view.ts'
 
 /**
  * [SC103] The editions on which a class's work in a lesson may have begun, the latest first: the class's own, and then
  * the course's. They have nothing that learners may not see.
  */
-export async function earlierEditionsIn(school: School, classId: string, lesson: string): Promise<EarlierEdition[]> {
+export async function listEarlierEditions(school: School, classId: string, lesson: string): Promise<EarlierEdition[]> {
   const own = await school.db
     .selectFrom('lesson_editions')
     .select('as_earlier')
@@ -21,7 +21,7 @@ export async function earlierEditionsIn(school: School, classId: string, lesson:
     .orderBy('number', 'desc')
     .limit(LIMITS.earlierEditions)
     .execute()
-  const original = wholeOf(school).course.lessons.get(lesson)
+  const original = getBaseSchool(school).course.lessons.get(lesson)
   const replaced = (original && own.length > 0 ? (original.variants ?? [original]) : []).map((graded) => {
     const checks = Object.entries(graded.lesson.checks).filter(([file]) => !file.startsWith(WITHHELD_CHECKS))
     return editionOfLesson({ ...graded.lesson, checks: Object.fromEntries(checks) })
@@ -36,6 +36,6 @@ export async function filesToGrade(
   graded: GradedLesson,
   files: Files,
 ): Promise<Files> {
-  const earlier = ofClass.whole && (await earlierEditionsIn(ofClass, classId, graded.lesson.id))
+  const earlier = ofClass.whole && (await listEarlierEditions(ofClass, classId, graded.lesson.id))
   return withCurrentStarter(earlier ? { ...graded, earlier } : graded, files)
 }

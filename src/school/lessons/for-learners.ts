@@ -1,16 +1,16 @@
 import { LESSON_ID } from '../../contract/lesson-folder.ts'
 import type { EarlierEdition } from '../../contract/lesson.ts'
 import type { ClassCard, ShownLesson } from '../../contract/school-lessons.ts'
-import { cardOf } from '../../course/lesson/page-modules.ts'
+import { toLessonCard } from '../../course/lesson/page-modules.ts'
 import type { Db } from '../database/tables.ts'
 import { HttpError, route, type Call, type Caller } from '../http/route.ts'
-import { lessonIn } from '../teaching/lookup.ts'
-import { lessonsOfClass, wholeOf } from './class-view.ts'
-import { earlierEditionsIn } from './earlier.ts'
-import { inCourse, lenderOf } from './graded-edition.ts'
+import { requireLessonParam } from '../teaching/lookup.ts'
+import { lessonsOfClass, getBaseSchool } from './class-view.ts'
+import { listEarlierEditions } from './earlier.ts'
+import { placeLessonInCourse, findWorldLesson } from './graded-edition.ts'
 
 /** Whether one of somebody's classes has its own edition of a lesson. */
-export async function isInAClassOf(db: Db, { id, isOwner }: Caller, lesson: string): Promise<boolean> {
+export async function hasClassEdition(db: Db, { id, isOwner }: Caller, lesson: string): Promise<boolean> {
   if (!LESSON_ID.test(lesson)) return false
   const theirs = db.selectFrom('members').select('class_id').where('user_id', '=', id)
   const own = db
@@ -27,10 +27,10 @@ async function cardsOf({ school, inClass }: Call<'member'>): Promise<ClassCard[]
   return present.map(({ id, order, edition, graded }) => {
     if (edition === null) return { id, order, edition: 0 }
     const card = {
-      ...cardOf(graded.lesson),
-      ...(!wholeOf(school).course.lessons.has(id) && { isOfClass: true as const }),
+      ...toLessonCard(graded.lesson),
+      ...(!getBaseSchool(school).course.lessons.has(id) && { isOfClass: true as const }),
     }
-    const worldOf = lenderOf(wholeOf(school), edition.built)?.lesson.id
+    const worldOf = findWorldLesson(getBaseSchool(school), edition.built)?.lesson.id
     return { id, order, edition: edition.number, card, ...(worldOf !== undefined && { worldOf }) }
   })
 }
@@ -43,7 +43,7 @@ async function shownIn({ school, inClass, params }: Call<'member'>): Promise<Res
   const { id, part, order, edition } = found
   const row = school.db.selectFrom('lesson_editions').select('shown').where('id', '=', edition.id)
   const { variants, ...first } = (await row.executeTakeFirstOrThrow()).shown!
-  const placed = (lesson: ShownLesson) => inCourse(wholeOf(school), lesson, { id, part, order })
+  const placed = (lesson: ShownLesson) => placeLessonInCourse(getBaseSchool(school), lesson, { id, part, order })
   return Response.json({ ...placed(first), ...(variants && { variants: variants.map(placed) }) } satisfies ShownLesson)
 }
 
@@ -56,6 +56,6 @@ export const ROUTES_FOR_LEARNERS = [
     path: '/api/classes/:class/lessons/:part/:name/earlier',
     access: 'member',
     handle: async (call): Promise<EarlierEdition[]> =>
-      earlierEditionsIn(call.school, call.inClass.id, lessonIn(call).lesson.id),
+      listEarlierEditions(call.school, call.inClass.id, requireLessonParam(call).lesson.id),
   }),
 ]

@@ -1,11 +1,11 @@
 import type { Lesson } from '../../contract/lesson.ts'
 import { digest, type GradedLesson } from '../../grading/grader.ts'
 import type { SyllabusEntry } from '../course/entry.ts'
-import { currentIdOf, entryOf } from '../course/syllabus.ts'
+import { resolveLessonId, buildSyllabusEntry } from '../course/syllabus.ts'
 import { courseDigest } from '../ops/served-course.ts'
 import type { School } from '../school.ts'
 import { withCoursePackages } from './packages.ts'
-import type { Built } from './tables.ts'
+import type { BuiltEdition } from './tables.ts'
 
 /** The whole school, and not a class's view of it. */
 type Source = Pick<School, 'course' | 'syllabus'>
@@ -16,7 +16,7 @@ export type Position = Pick<Lesson, 'id' | 'part' | 'order'>
 const OF_COURSE = ['added', 'splitFrom', 'movedCheck', 'isFurther', 'pathChanges', 'testsOut', 'isOptional'] as const
 
 /** [SC103] A correction stands in its course where the lesson stood. An added lesson counts towards no certificate. */
-export function inCourse({ course }: Source, lesson: Lesson, position: Position): Lesson {
+export function placeLessonInCourse({ course }: Source, lesson: Lesson, position: Position): Lesson {
   const original = course.lessons.get(position.id)?.lesson
   const own = { ...lesson, ...position, ...(course.title !== '' && { course: course.title }) }
   for (const key of OF_COURSE) delete own[key]
@@ -26,20 +26,27 @@ export function inCourse({ course }: Source, lesson: Lesson, position: Position)
 }
 
 /** [SC107] The lesson of the course whose world serves an edition; undefined if it needs none, or that has gone. */
-export function lenderOf({ course, syllabus }: Source, { worldOf }: Pick<Built, 'worldOf'>): GradedLesson | undefined {
-  const lender = worldOf === undefined ? undefined : course.lessons.get(currentIdOf(syllabus, worldOf))
+export function findWorldLesson(
+  { course, syllabus }: Source,
+  { worldOf }: Pick<BuiltEdition, 'worldOf'>,
+): GradedLesson | undefined {
+  const lender = worldOf === undefined ? undefined : course.lessons.get(resolveLessonId(syllabus, worldOf))
   return lender?.world ? lender : undefined
 }
 
 /** An edition as the grader takes it, with the school's withheld seeds. */
-export function gradedEdition(school: Source, built: Omit<Built, 'pointsMax'>, position: Position): GradedLesson {
+export function gradedEdition(
+  school: Source,
+  built: Omit<BuiltEdition, 'pointsMax'>,
+  position: Position,
+): GradedLesson {
   const { course } = school
-  const [world, ofCourse] = [lenderOf(school, built)?.world ?? null, courseDigest(course)]
+  const [world, ofCourse] = [findWorldLesson(school, built)?.world ?? null, courseDigest(course)]
   const variants = built.variants.map(({ lesson, mistakes }): GradedLesson => {
     const { start, solution, checks, points, guards } = lesson
     const seeds = [...new Set([...lesson.seeds, ...course.withheld.seeds])]
     return {
-      lesson: inCourse(school, lesson, position),
+      lesson: placeLessonInCourse(school, lesson, position),
       seeds,
       world,
       mistakes,
@@ -57,7 +64,7 @@ export const entryOfEdition = (
   graded: GradedLesson,
   pointsMax: number,
 ): SyllabusEntry => ({
-  ...entryOf(graded, course.withheld.policy(graded.lesson.id)),
+  ...buildSyllabusEntry(graded, course.withheld.policy(graded.lesson.id)),
   pointsMax,
   formerIds: syllabus.get(graded.lesson.id)?.formerIds ?? [],
 })

@@ -13,7 +13,10 @@ interface Row {
  * part, and follows the one that it follows in the course until it gets a position. `rows` may add others; if the part
  * of such a one has gone, it comes last.
  */
-export function arranged(course: readonly Pick<Lesson, 'id' | 'part'>[], rows: readonly Row[]): [Part, string[]][] {
+export function orderClassLessons(
+  course: readonly Pick<Lesson, 'id' | 'part'>[],
+  rows: readonly Row[],
+): [Part, string[]][] {
   const parts = [...Map.groupBy(course, ({ part }) => part.id).values()]
   const partOf = ({ lesson, part }: Row): string | undefined =>
     (course.find(({ id }) => id === lesson) ?? course.find((one) => one.part.id === part))?.part.id

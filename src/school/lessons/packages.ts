@@ -2,7 +2,7 @@ import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { readCourse } from '../../course/lesson/course.ts'
-import { problemsIn } from '../../lab/packages/package-notes.ts'
+import { listRequirementProblems } from '../../lab/packages/package-notes.ts'
 import { resolveServices, withSitePackages, type Site } from '../../lab/packages/site.ts'
 import { packagesOfCourse } from '../../node/packages/course-packages.ts'
 import { preinstalledPackages } from '../../node/packages/preinstalled.ts'
@@ -34,7 +34,7 @@ async function lackedBy(site: Site, files: Files, lab: Lab): Promise<string[]> {
   const services = await resolveServices(files, lab, site, 'lesson', async ({ name }) => (asked.add(name), REFUSAL))
   const problems = services.flatMap((service) => {
     const lacking = service?.resolution.lacking.filter(({ requirement }) => asked.has(requirement.name)) ?? []
-    return service ? problemsIn({ ...service.declared, unread: [] }, { lacking }) : []
+    return service ? listRequirementProblems({ ...service.declared, unread: [] }, { lacking }) : []
   })
   return [...new Set(problems.map(({ file, line, message }) => `${file}:${line}: ${message}`))]
 }

@@ -3,17 +3,17 @@ import { Worker } from 'node:worker_threads'
 import type { LessonHost } from '../../authoring/lesson-host.ts'
 import { proveLesson } from '../../authoring/prove-lesson.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
-import { labelOf } from '../../authoring/variants.ts'
-import { textOf } from '../../contract/files.ts'
+import { formatVariantLabel } from '../../authoring/variants.ts'
+import { getFileText } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LessonFolder } from '../../contract/lesson-folder.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 import type { ProofRow } from '../../contract/school-lessons.ts'
 import { formatProblem, UsageError } from '../../contract/usage-error.ts'
-import { asRead } from '../../course/lesson/untrusted/read-folder.ts'
-import { Grader, secondsFor, type GradedLesson, type GradeLimits } from '../../grading/grader.ts'
+import { normaliseLessonFiles } from '../../course/lesson/untrusted/read-folder.ts'
+import { Grader, computeTimeoutSeconds, type GradedLesson, type GradeLimits } from '../../grading/grader.ts'
 import { needsProof, proveWithheld } from '../../grading/withheld-proof.ts'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
 import { SandboxPool } from '../../node/sandbox/pool.ts'
 import { LIMITS } from '../limits.ts'
@@ -25,7 +25,7 @@ export interface ProofLimits extends GradeLimits {
   givesWay?: boolean
 }
 
-export type Proved = ReadUpload & { pointsMax: number }
+export type ProvedUpload = ReadUpload & { pointsMax: number }
 
 export const failure = (name: string, summary: string, problems: string[]): ProofRow => ({
   name,
@@ -38,13 +38,13 @@ export const failure = (name: string, summary: string, problems: string[]): Proo
  * [SC101] Proves a folder as `faultline check --withheld` does, and tells `onRow` of each result. Returns null if any is
  * wrong. `added`: the lessons that the class has added. Throws if `limits.ended` ends it, or the machine fails.
  */
-export async function prove(
+export async function proveLessonFolder(
   school: School,
   folder: LessonFolder,
   added: string[],
   limits: ProofLimits,
   onRow: (row: ProofRow) => void,
-): Promise<Proved | null> {
+): Promise<ProvedUpload | null> {
   let isRight = true
   const tell = (row: ProofRow): void => {
     isRight &&= row.ok
@@ -79,7 +79,7 @@ async function readInThread(
     return (await once(worker, 'message', { signal: AbortSignal.any([ended, late]) }))[0] as ReadUpload
   } catch (error) {
     ended.throwIfAborted()
-    const message = `it could not be read: ${late.aborted ? `that takes over ${LIMITS.secondsToRead} s` : messageOf(error)}`
+    const message = `it could not be read: ${late.aborted ? `that takes over ${LIMITS.secondsToRead} s` : getErrorMessage(error)}`
     const help = 'Look for a very large diagram or block of code.'
     return { problems: [{ file: 'lesson.md', line: 1, key: '', message, help }] }
   } finally {
@@ -98,24 +98,24 @@ async function check(
   const pool = new SandboxPool(1, (onMemory) => createProcessRuntime({ onMemory, givesWay }))
   const stop = (): void => pool.dispose()
   limits.ended.addEventListener('abort', stop)
-  const files = asRead(folder.files)
+  const files = normaliseLessonFiles(folder.files)
   const unchanging = () => Promise.reject(new Error('a proof changes no file'))
   const host: LessonHost = {
     id: folder.id,
     world: graded.world,
     pathOf: (file) => file,
-    read: async (file) => textOf(files, file) ?? '',
+    read: async (file) => getFileText(files, file) ?? '',
     readAll: async () => files,
     write: unchanging,
     remove: unchanging,
     load: async () => loaded,
     withPackages: graded.withPackages!,
     inSandbox: (task) =>
-      pool.run((runtime) => inTime(task(runtime), { ...limits, seconds: secondsFor(graded, limits) }, stop)),
+      pool.run((runtime) => inTime(task(runtime), { ...limits, seconds: computeTimeoutSeconds(graded, limits) }, stop)),
   }
   let suffix = ''
   const report = ({ ok, summary, problems, ...variant }: VariantReport): void =>
-    tell({ name: labelOf(variant) + (variant.kind === 'review' ? '' : suffix), ok, summary, problems })
+    tell({ name: formatVariantLabel(variant) + (variant.kind === 'review' ? '' : suffix), ok, summary, problems })
   try {
     limits.ended.throwIfAborted()
     await proveLesson(host, loaded, {}, { variant: report, drawn: (_values, i) => (suffix = `, variant ${i + 1}`) })

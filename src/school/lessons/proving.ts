@@ -3,16 +3,18 @@ import { LIMITS, MINUTE } from '../limits.ts'
 import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { lessonsOfClass } from './class-view.ts'
-import { failure, prove, type ProofLimits } from './prove.ts'
+import { failure, proveLessonFolder, type ProofLimits } from './prove.ts'
 
 /** How much of a failure is kept. */
-const [MOST_PROBLEMS, LONGEST] = [20, 2000]
+const [MAX_STORED_PROBLEMS, MAX_PROBLEM_LENGTH] = [20, 2000]
 
 const shortened = ({ problems, ...row }: ProofRow): ProofRow => ({
   ...row,
   problems: [
-    ...problems.slice(0, MOST_PROBLEMS).map((text) => (text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text)),
-    ...(problems.length > MOST_PROBLEMS ? [`and ${problems.length - MOST_PROBLEMS} more`] : []),
+    ...problems
+      .slice(0, MAX_STORED_PROBLEMS)
+      .map((text) => (text.length > MAX_PROBLEM_LENGTH ? `${text.slice(0, MAX_PROBLEM_LENGTH)}…` : text)),
+    ...(problems.length > MAX_STORED_PROBLEMS ? [`and ${problems.length - MAX_STORED_PROBLEMS} more`] : []),
   ],
 })
 
@@ -55,7 +57,9 @@ export async function proveUpload(
     .filter((id) => !school.course.lessons.has(id))
   const ended = AbortSignal.any([attempt.ended, discarded.signal, late])
   try {
-    const proved = await prove(school, row.folder, added, { ...attempt, ended }, onRow).finally(() => written)
+    const proved = await proveLessonFolder(school, row.folder, added, { ...attempt, ended }, onRow).finally(
+      () => written,
+    )
     if (proved === null) return await fail()
     const { built, pointsMax, shown, asEarlier } = proved
     await own

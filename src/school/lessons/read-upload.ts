@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { editionOfLesson } from '../../contract/earlier-editions.ts'
-import { textOf, type Files } from '../../contract/files.ts'
+import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LessonFolder } from '../../contract/lesson-folder.ts'
 import type { EarlierEdition, Lesson, LoadedLesson } from '../../contract/lesson.ts'
@@ -8,15 +8,15 @@ import type { ShownLesson } from '../../contract/school-lessons.ts'
 import { BUILT_IN } from '../../course/lesson/built-in.ts'
 import { textOfCourse } from '../../course/lesson/course-text.ts'
 import { readCourse, type Course } from '../../course/lesson/course.ts'
-import { readFront } from '../../course/lesson/frontmatter.ts'
-import { inCourseWith } from '../../course/lesson/guards.ts'
+import { readFrontmatter } from '../../course/lesson/frontmatter.ts'
+import { applyGuardSetting } from '../../course/lesson/guards.ts'
 import { withoutSolution } from '../../course/lesson/hide-solutions.ts'
-import { readFiles, readTemplates, targetsOf } from '../../course/lesson/load.ts'
+import { readFiles, readTemplates, collectLinkTargets } from '../../course/lesson/load.ts'
 import { fileProblem } from '../../course/lesson/untrusted/limits.ts'
-import { asRead, readUntrusted, type UntrustedLesson } from '../../course/lesson/untrusted/read-folder.ts'
-import { withheldChecksOf } from '../../course/lesson/untrusted/withheld.ts'
+import { normaliseLessonFiles, readUntrusted, type UntrustedLesson } from '../../course/lesson/untrusted/read-folder.ts'
+import { prepareWithheldChecks } from '../../course/lesson/untrusted/withheld.ts'
 import { LIMITS } from '../limits.ts'
-import type { Built } from './tables.ts'
+import type { BuiltEdition } from './tables.ts'
 
 export interface UploadToRead {
   folder: LessonFolder
@@ -33,7 +33,7 @@ export interface UploadToRead {
 
 export interface ReadUpload {
   loaded: LoadedLesson
-  built: Omit<Built, 'pointsMax'>
+  built: Omit<BuiltEdition, 'pointsMax'>
   shown: ShownLesson
   asEarlier: EarlierEdition[]
 }
@@ -48,9 +48,9 @@ export async function readUpload(given: UploadToRead): Promise<ReadUpload | { pr
   if (problems.length > 0) return { problems }
 
   const all = loaded.variants ?? [loaded]
-  const withheld = asRead(given.folder.withheld)
+  const withheld = normaliseLessonFiles(given.folder.withheld)
   const variants = all.map((one) => {
-    const checks = { ...one.lesson.checks, ...withheldChecksOf(one, withheld) }
+    const checks = { ...one.lesson.checks, ...prepareWithheldChecks(one, withheld) }
     return { lesson: { ...one.lesson, checks, prose: [] }, mistakes: one.mutants.map(({ overlay }) => overlay) }
   })
   const stored = {
@@ -71,11 +71,11 @@ async function parsed(
   const filesOf = async (id: string): Promise<Files | undefined> => placeOf(id) && readFiles(placeOf(id)!.folder, [])
   const original = corrects ? placeOf(folder.id) : undefined
   const isBuiltIn = original?.isBuiltIn ?? false
-  const { lessons, library } = targetsOf(course, folder.id, isBuiltIn)
+  const { lessons, library } = collectLinkTargets(course, folder.id, isBuiltIn)
   const scripts: Record<string, string> = {}
   // Of several lessons with the same world.ts, a correction takes its own.
   for (const id of worlds.toSorted((a, b) => Number(b === folder.id) - Number(a === folder.id))) {
-    const script = 'world.ts' in folder.files ? textOf((await filesOf(id)) ?? {}, 'world.ts') : undefined
+    const script = 'world.ts' in folder.files ? getFileText((await filesOf(id)) ?? {}, 'world.ts') : undefined
     if (script !== undefined) scripts[id] = script
   }
   const loaded = await readUntrusted(folder, {
@@ -88,10 +88,11 @@ async function parsed(
   })
   if (!corrects) return loaded
   // A corrected typo must change neither the scoring, nor a title that course.yaml has given.
-  const written = readFront(textOf((await filesOf(folder.id)) ?? {}, 'lesson.md') ?? '', 'lesson.md', []).data?.title
+  const written = readFrontmatter(getFileText((await filesOf(folder.id)) ?? {}, 'lesson.md') ?? '', 'lesson.md', [])
+    .data?.title
   const asInCourse = ({ lesson, ...rest }: LoadedLesson): LoadedLesson => {
     const title = (lesson.title === written && original?.title) || lesson.title
-    return inCourseWith(corrects.hasGuards, { ...rest, lesson: { ...lesson, title } })
+    return applyGuardSetting(corrects.hasGuards, { ...rest, lesson: { ...lesson, title } })
   }
   return { ...loaded, ...asInCourse(loaded), ...(loaded.variants && { variants: loaded.variants.map(asInCourse) }) }
 }

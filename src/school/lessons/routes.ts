@@ -3,11 +3,19 @@ import type { ClassLessons, Edition, EditionFolder, LessonChange, Publication } 
 import type { Db } from '../database/tables.ts'
 import { reasonField } from '../http/fields.ts'
 import { HttpError, notFound, route, type Call } from '../http/route.ts'
-import { changeTo, changing, makeCurrent, place, record, refuseStale, setLesson } from './change.ts'
-import { lessonsOfClass, wholeOf, type ClassLesson } from './class-view.ts'
+import {
+  previewEditionChange,
+  inLessonsTransaction,
+  makeCurrent,
+  positionLesson,
+  recordLessonEvent,
+  assertCurrentEdition,
+  setLesson,
+} from './change.ts'
+import { lessonsOfClass, getBaseSchool, type ClassLesson } from './class-view.ts'
 import { folderInCourse } from './course-folder.ts'
 import { ROUTES_FOR_LEARNERS } from './for-learners.ts'
-import { editionField, placeSchema, UPLOAD_ROUTES, uploadsIn } from './uploads.ts'
+import { editionField, placeSchema, UPLOAD_ROUTES, listUnpublishedUploads } from './uploads.ts'
 
 type OfStaff = Pick<Call<'staff'>, 'school' | 'inClass' | 'params'>
 
@@ -23,7 +31,7 @@ function named({ params }: OfStaff, lessons: readonly ClassLesson[]): ClassLesso
 const listedIn = async (call: OfStaff): Promise<ClassLesson> =>
   named(call, await lessonsOfClass(call.school, call.inClass.id))
 
-const isAdded = ({ school }: OfStaff, id: string): boolean => !wholeOf(school).course.lessons.has(id)
+const isAdded = ({ school }: OfStaff, id: string): boolean => !getBaseSchool(school).course.lessons.has(id)
 
 /** Returns null for edition 0, which is the course's own. */
 async function editionIn(db: Db, call: OfStaff, lesson: string, number: number) {
@@ -58,11 +66,15 @@ async function listOf(call: Call<'staff'>): Promise<ClassLessons> {
   })
   const parts = [...new Map(lessons.map(({ part }) => [part.id, part])).values()]
   // A proof quotes solutions and withheld checks.
-  return { parts, lessons, uploads: inClass.role === 'instructor' ? await uploadsIn(school.db, inClass.id) : [] }
+  return {
+    parts,
+    lessons,
+    uploads: inClass.role === 'instructor' ? await listUnpublishedUploads(school.db, inClass.id) : [],
+  }
 }
 
 const setWithdrawn = (call: Call<'instructor'>, isWithdrawn: boolean, reason = ''): Promise<void> =>
-  changing(call, async (db, lessons) => {
+  inLessonsTransaction(call, async (db, lessons) => {
     const lesson = named(call, lessons)
     if (lesson.isWithdrawn === isWithdrawn) return
     if (lesson.lacksWorld) throw new HttpError(409, LACKS_WORLD)
@@ -72,7 +84,7 @@ const setWithdrawn = (call: Call<'instructor'>, isWithdrawn: boolean, reason = '
     const previews = db.deleteFrom('regrades').where((is) => is.and({ class_id: call.inClass.id, lesson: lesson.id }))
     await previews.where('applied_at', 'is', null).execute()
     const text = isWithdrawn ? 'Withdrawn. Its grades stay, and nothing more can be handed in.' : 'Restored.'
-    await record(call, db, lesson.id, text, reason)
+    await recordLessonEvent(call, db, lesson.id, text, reason)
   })
 
 /** [SC100] A class's own list of lessons, and their editions. */
@@ -88,7 +100,7 @@ export const LESSON_ROUTES = [
       const { id, edition, graded } = await listedIn(call)
       if (graded.lesson.sitting)
         throw new HttpError(422, 'A drill or an exam can be changed only in the course’s folder, on the server.')
-      if (edition === null) return { folder: await folderInCourse(wholeOf(call.school).course, id), edition: 0 }
+      if (edition === null) return { folder: await folderInCourse(getBaseSchool(call.school).course, id), edition: 0 }
       const row = call.school.db.selectFrom('lesson_editions').select('folder').where('id', '=', edition.id)
       return { folder: { ...(await row.executeTakeFirstOrThrow()).folder, id }, edition: edition.number }
     },
@@ -117,7 +129,13 @@ export const LESSON_ROUTES = [
     async handle(call): Promise<LessonChange> {
       const [{ school, inClass, params }, { id }] = [call, await listedIn(call)]
       const edition = await editionIn(school.db, call, id, Number(/^\d{1,9}$/.exec(params['edition']!)?.[0] ?? -1))
-      const { next: _next, ...change } = await changeTo(school, school.db, inClass.id, id, edition?.built ?? null)
+      const { next: _next, ...change } = await previewEditionChange(
+        school,
+        school.db,
+        inClass.id,
+        id,
+        edition?.built ?? null,
+      )
       return change
     },
   }),
@@ -127,9 +145,9 @@ export const LESSON_ROUTES = [
     access: 'instructor',
     body: z.object({ edition: editionField, basedOn: editionField, reason: reasonField }),
     handle: (call): Promise<Publication> =>
-      changing(call, async (db, lessons) => {
+      inLessonsTransaction(call, async (db, lessons) => {
         const [lesson, { edition, basedOn, reason }] = [named(call, lessons), call.body]
-        await refuseStale(db, call.inClass.id, lesson, basedOn)
+        await assertCurrentEdition(db, call.inClass.id, lesson, basedOn)
         const text = `Went back to ${edition === 0 ? 'the course’s edition' : `edition ${edition}`}.`
         const earlier = await editionIn(db, call, lesson.id, edition)
         return { edition, outdated: await makeCurrent(call, db, lesson.id, earlier, { text, reason }) }
@@ -141,11 +159,16 @@ export const LESSON_ROUTES = [
     access: 'instructor',
     body: placeSchema,
     handle: (call): Promise<void> =>
-      changing(call, async (db, lessons) => {
+      inLessonsTransaction(call, async (db, lessons) => {
         const { id, part } = named(call, lessons)
         if (!isAdded(call, id) && part.id !== call.body.part)
           throw new HttpError(422, 'A lesson of the course stays in its part, because the part’s badge requires it.')
-        await record(call, db, id, `Moved. It now comes ${await place(db, call.inClass.id, lessons, id, call.body)}.`)
+        await recordLessonEvent(
+          call,
+          db,
+          id,
+          `Moved. It now comes ${await positionLesson(db, call.inClass.id, lessons, id, call.body)}.`,
+        )
       }),
   }),
   route({

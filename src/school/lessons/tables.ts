@@ -6,7 +6,7 @@ import type { ProofRow, ShownLesson, Upload } from '../../contract/school-lesson
 import type { Json } from '../database/json.ts'
 
 /** What grading needs of an edition, so that no server has to parse it. */
-export interface Built {
+export interface BuiltEdition {
   /** One, unless the lesson draws values. Each has its withheld checks, and no text. */
   variants: { lesson: Lesson; mistakes: Files[] }[]
   /** The lesson of the course whose world.ts it has. */
@@ -31,7 +31,7 @@ export interface LessonTables {
     state: Upload['state']
     proof: ColumnType<ProofRow[], never, string>
     folder: Json<LessonFolder>
-    built: OnceProved<Built>
+    built: OnceProved<BuiltEdition>
     /** Only these two ever reach learners. */
     shown: OnceProved<ShownLesson>
     as_earlier: OnceProved<EarlierEdition[]>

@@ -3,13 +3,19 @@ import * as z from 'zod/mini'
 import { lessonFolderSchema, type LessonFolder } from '../../contract/lesson-folder.ts'
 import type { LessonChange, Place, Publication, Upload } from '../../contract/school-lessons.ts'
 import { formatProblem } from '../../contract/usage-error.ts'
-import { beyondLimits } from '../../course/lesson/untrusted/limits.ts'
+import { findLimitViolations } from '../../course/lesson/untrusted/limits.ts'
 import { lockClass } from '../classes/roster.ts'
 import type { Db } from '../database/tables.ts'
 import { reasonField } from '../http/fields.ts'
-import { HttpError, idIn, route, type Call } from '../http/route.ts'
+import { HttpError, requireUuid, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
-import { changeTo, changing, makeCurrent, place, refuseStale } from './change.ts'
+import {
+  previewEditionChange,
+  inLessonsTransaction,
+  makeCurrent,
+  positionLesson,
+  assertCurrentEdition,
+} from './change.ts'
 import { lessonsOfClass } from './class-view.ts'
 
 export const editionField = z.int().check(z.minimum(0), z.maximum(1e9))
@@ -19,7 +25,7 @@ const unpublished = (db: Db, classId: string) =>
   db.selectFrom('lesson_editions').where('class_id', '=', classId).where('number', 'is', null)
 
 /** A class's uploads that have not been published, the latest first. */
-export async function uploadsIn(db: Db, classId: string, id?: string): Promise<Upload[]> {
+export async function listUnpublishedUploads(db: Db, classId: string, id?: string): Promise<Upload[]> {
   const rows = await unpublished(db, classId)
     .leftJoin('users', 'users.id', 'author_id')
     .select(['lesson_editions.id', 'lesson', 'based_on as basedOn', 'name as by', 'at', 'state', 'proof as rows'])
@@ -33,14 +39,14 @@ const gone = (): HttpError => new HttpError(404, 'This upload has been published
 
 async function add(call: Call<'instructor', { folder: LessonFolder; basedOn: number | null }>): Promise<Upload> {
   const { school, inClass, caller, body } = call
-  const [problem] = beyondLimits(body.folder)
+  const [problem] = findLimitViolations(body.folder)
   if (problem) throw new HttpError(422, formatProblem(problem).replace(/\s*\n\s*/, '. '))
   const own = { class_id: inClass.id, lesson: body.folder.id, author_id: caller.id }
   const folder = JSON.stringify(body.folder)
   return school.db.transaction().execute(async (db) => {
     await lockClass(db, inClass.id)
     const current = (await lessonsOfClass(school, inClass.id, db)).find(({ id }) => id === own.lesson)
-    await refuseStale(db, inClass.id, current, body.basedOn)
+    await assertCurrentEdition(db, inClass.id, current, body.basedOn)
     // An author who comes back with the same folder need not wait for another proof.
     const same = await db
       .updateTable('lesson_editions')
@@ -51,7 +57,7 @@ async function add(call: Call<'instructor', { folder: LessonFolder; basedOn: num
       .where(sql`folder::text`, '=', folder)
       .returning('id')
       .executeTakeFirst()
-    if (same) return (await uploadsIn(db, inClass.id, same.id))[0]!
+    if (same) return (await listUnpublishedUploads(db, inClass.id, same.id))[0]!
     const earlier = db.deleteFrom('lesson_editions').where((is) => is.and(own))
     await earlier.where('number', 'is', null).execute()
     const all = await db.selectFrom('lesson_editions').select('number').where('class_id', '=', inClass.id).execute()
@@ -74,12 +80,12 @@ async function add(call: Call<'instructor', { folder: LessonFolder; basedOn: num
       .returning('id')
       .executeTakeFirstOrThrow()
     await school.queue.send(db, 'prove', { upload: id })
-    return (await uploadsIn(db, inClass.id, id))[0]!
+    return (await listUnpublishedUploads(db, inClass.id, id))[0]!
   })
 }
 
 async function provedIn(db: Db, { inClass, params }: Call<'instructor'>) {
-  const one = unpublished(db, inClass.id).where('id', '=', idIn(params['upload'], 'upload'))
+  const one = unpublished(db, inClass.id).where('id', '=', requireUuid(params['upload'], 'upload'))
   const found = await one.select(['id', 'lesson', 'built']).forNoKeyUpdate().executeTakeFirst()
   if (found === undefined) throw gone()
   if (found.built === null) throw new HttpError(409, 'The school has not proved this upload.')
@@ -93,11 +99,11 @@ interface Confirmation {
 }
 
 const publish = (call: Call<'instructor', Confirmation>): Promise<Publication> =>
-  changing(call, async (db, lessons) => {
+  inLessonsTransaction(call, async (db, lessons) => {
     const { inClass, body } = call
     const { lesson, ...upload } = await provedIn(db, call)
     const current = lessons.find(({ id }) => id === lesson)
-    await refuseStale(db, inClass.id, current, body.basedOn)
+    await assertCurrentEdition(db, inClass.id, current, body.basedOn)
     const { last } = await db
       .selectFrom('lesson_editions')
       .select(({ fn }) => fn.max('number').as('last'))
@@ -109,7 +115,8 @@ const publish = (call: Call<'instructor', Confirmation>): Promise<Publication> =
     const text = `Published edition ${edition}.`
     const outdated = await makeCurrent(call, db, lesson, upload, { text, reason: body.note })
     const { id: after, part } = lessons.at(-1)!
-    if (current === undefined) await place(db, inClass.id, lessons, lesson, body.place ?? { part: part.id, after })
+    if (current === undefined)
+      await positionLesson(db, inClass.id, lessons, lesson, body.place ?? { part: part.id, after })
     return { edition, outdated }
   })
 
@@ -128,7 +135,7 @@ export const UPLOAD_ROUTES = [
     path: '/api/classes/:class/uploads/:upload',
     access: 'instructor',
     async handle({ school, inClass, params }): Promise<Upload> {
-      const [found] = await uploadsIn(school.db, inClass.id, idIn(params['upload'], 'upload'))
+      const [found] = await listUnpublishedUploads(school.db, inClass.id, requireUuid(params['upload'], 'upload'))
       if (found === undefined) throw gone()
       return found
     },
@@ -138,7 +145,7 @@ export const UPLOAD_ROUTES = [
     path: '/api/classes/:class/uploads/:upload',
     access: 'instructor',
     async handle({ school, inClass, params }) {
-      const own = { class_id: inClass.id, id: idIn(params['upload'], 'upload') }
+      const own = { class_id: inClass.id, id: requireUuid(params['upload'], 'upload') }
       const one = school.db.deleteFrom('lesson_editions').where((is) => is.and(own))
       await one.where('number', 'is', null).execute()
     },
@@ -150,7 +157,7 @@ export const UPLOAD_ROUTES = [
     async handle(call): Promise<LessonChange> {
       const { school, inClass } = call
       const { lesson, built } = await provedIn(school.db, call)
-      const { next: _next, ...change } = await changeTo(school, school.db, inClass.id, lesson, built)
+      const { next: _next, ...change } = await previewEditionChange(school, school.db, inClass.id, lesson, built)
       return change
     },
   }),

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import { currentIdOf } from '../course/syllabus.ts'
+import { resolveLessonId } from '../course/syllabus.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
@@ -7,10 +7,10 @@ import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { lock } from '../database/lock.ts'
 import type { Message } from './message.ts'
-import { platformOf } from './platforms.ts'
-import { problemOf } from './problems.ts'
+import { loadPlatform } from './platforms.ts'
+import { describeLtiError } from './problems.ts'
 import { queueScores } from './score-queue.ts'
-import { pagesOf, SCOPES } from './services.ts'
+import { fetchAllPages, SCOPES } from './services.ts'
 
 const TYPE = 'application/vnd.ims.lis.v2.lineitemcontainer+json'
 const pageSchema = z.array(z.object({ id: z.string(), resourceId: z.nullish(z.string()) }))
@@ -26,7 +26,7 @@ const columnsOf = (db: Db, classId: string) => db.selectFrom('lti_columns').sele
 const withoutHost = (url: string): string => url.replace(/^https?:\/\/[^/]*/, '')
 
 /** [SC81] Records the column of the activity that was opened, and has the course's others read. `db` is a transaction. */
-export async function learnColumns(
+export async function recordLaunchColumn(
   school: School,
   db: Db,
   link: Link,
@@ -61,13 +61,15 @@ async function setColumn(school: School, db: Db, { classId, platform }: Link, ur
 export async function readColumns(school: School, { url, scope, ...link }: Jobs['columns']): Promise<void> {
   const course = school.db.updateTable('lti_courses').where('class_id', '=', link.classId)
   try {
-    const platform = await platformOf(school.db, link.platform)
-    const items = (await pagesOf(school, platform, { url, scope, type: TYPE }, pageSchema, 'a list of columns')).flat()
+    const platform = await loadPlatform(school.db, link.platform)
+    const items = (
+      await fetchAllPages(school, platform, { url, scope, type: TYPE }, pageSchema, 'a list of columns')
+    ).flat()
     await school.db.transaction().execute((db) => matchColumns(school, db, link, items))
     await course.set({ columns_problem: '' }).execute()
   } catch (err) {
     school.log.warn({ err, ...link }, 'the columns of a platform were not read')
-    await course.set({ columns_problem: problemOf(err) }).execute()
+    await course.set({ columns_problem: describeLtiError(err) }).execute()
     throw err
   }
 }
@@ -78,7 +80,7 @@ async function matchColumns(school: School, db: Db, link: Link, items: z.infer<t
   const known = new Set(columns.map(({ url }) => withoutHost(url)))
   const { syllabus } = await schoolOfClass(school, link.classId, db)
   for (const { id, resourceId } of items) {
-    const lesson = currentIdOf(syllabus, resourceId ?? '')
+    const lesson = resolveLessonId(syllabus, resourceId ?? '')
     // A launch says which lesson an activity really opens, so a known column stays as it is.
     if (syllabus.has(lesson) && !known.has(withoutHost(id))) await setColumn(school, db, link, id, lesson)
   }

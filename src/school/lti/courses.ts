@@ -1,13 +1,13 @@
 import type { Attention } from '../../contract/school-teach.ts'
 import { plural } from '../../lib/plural.ts'
 import { copyRules } from '../classes/copy.ts'
-import { settingsOf } from '../classes/settings.ts'
+import { loadClassSettings } from '../classes/settings.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
 import { HttpError } from '../http/route.ts'
 import { DAY } from '../limits.ts'
 import type { School } from '../school.ts'
-import { nameFrom } from '../http/fields.ts'
+import { sanitiseName } from '../http/fields.ts'
 import { lock } from '../database/lock.ts'
 import type { Message } from './message.ts'
 
@@ -33,7 +33,7 @@ export function readCourseParameters({ course_history = '', course_start = '', c
 }
 
 /** [SC42] Returns the class of a platform's course, which is created if necessary. `db` is a transaction. */
-export async function classOf(school: School, db: Db, course: Course): Promise<string> {
+export async function findOrCreateClass(school: School, db: Db, course: Course): Promise<string> {
   const { realm, id: context, startsAt } = course
   await lock(db, `course ${realm} ${context}`)
   const row = db.selectFrom('lti_courses').select(['class_id', 'copy_note'])
@@ -46,7 +46,7 @@ export async function classOf(school: School, db: Db, course: Course): Promise<s
 }
 
 async function createClass({ now }: School, db: Db, { realm, id: context, title }: Course): Promise<string> {
-  const name = nameFrom(title) || nameFrom(`Course ${context}`)
+  const name = sanitiseName(title) || sanitiseName(`Course ${context}`)
   const added = db.insertInto('classes').values({ name, holds_certificate: true, created_at: new Date(now()) })
   const { id } = await added.returning('id').executeTakeFirstOrThrow()
   await db.insertInto('lti_courses').values({ class_id: id, realm, context }).execute()
@@ -76,7 +76,7 @@ async function inheritRules(school: School, db: Db, to: string, { realm, history
       return ` Some rules could not be copied, because of one in the earlier class. ${error.message}`
     },
   )
-  const { handsInOnPass } = await settingsOf(db, from.class_id)
+  const { handsInOnPass } = await loadClassSettings(db, from.class_id)
   await db.updateTable('classes').set({ hands_in_on_pass: handsInOnPass }).where('id', '=', to).execute()
   const dates =
     days === 0

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import type { Choice, Chosen } from '../../contract/school-lti.ts'
+import type { Choice, DeepLinkResponse } from '../../contract/school-lti.ts'
 import type { Db } from '../database/tables.ts'
 import { HttpError, route } from '../http/route.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
@@ -7,22 +7,22 @@ import { MINUTE } from '../limits.ts'
 import type { School } from '../school.ts'
 import { hashOf, newSecret } from '../secrets.ts'
 import { COURSE_PARAMETERS } from './courses.ts'
-import { signed } from './key.ts'
+import { signJwt } from './key.ts'
 import { CLAIM, LINKING_CLAIM, refusedLaunch, type Message } from './message.ts'
-import { platformOf, realmOf } from './platforms.ts'
-import { buildsCourse } from './roles.ts'
-import { refuseOtherSite } from './services.ts'
+import { loadPlatform, computePlatformRealm } from './platforms.ts'
+import { canBuildCourse } from './roles.ts'
+import { assertRegisteredOrigin } from './services.ts'
 import type { Platform } from './tables.ts'
 
 /** [SC43] Begins deep linking. It needs no account: the ticket is good only for one response to this request. */
 export async function offerLessons(school: School, platform: Platform, message: Message): Promise<Choice> {
   const { db, now } = school
   const settings = message.deep_linking_settings
-  if (!buildsCourse(message.roles))
+  if (!canBuildCourse(message.roles))
     throw new HttpError(403, 'Only an instructor, an assistant, a designer or an administrator can choose lessons.')
   if (!settings?.accept_types.includes('ltiResourceLink')) throw refusedLaunch('it does not accept links to a tool')
   const returnUrl = settings.deep_link_return_url
-  refuseOtherSite(platform, returnUrl, 400)
+  assertRegisteredOrigin(platform, returnUrl, 400)
   const [ticket, isMultiple] = [newSecret(), String(settings.accept_multiple) === 'true']
   const classId = await classFor(db, platform, message)
   const request = JSON.stringify({
@@ -45,7 +45,7 @@ export async function offerLessons(school: School, platform: Platform, message: 
 /** The class of the platform's course, if it has one yet. */
 async function classFor(db: Db, platform: Platform, { context }: Message): Promise<string | undefined> {
   if (context === undefined) return undefined
-  const all = db.selectFrom('lti_courses').select('class_id').where('realm', '=', realmOf(platform))
+  const all = db.selectFrom('lti_courses').select('class_id').where('realm', '=', computePlatformRealm(platform))
   return (await all.where('context', '=', context.id).executeTakeFirst())?.class_id
 }
 
@@ -62,7 +62,7 @@ export const CHOICE_ROUTE = route({
   path: '/api/lti/choices',
   access: 'anyone',
   body: z.object({ ticket: z.string(), lessons: z.array(z.string()), hasHome: z.optional(z.boolean()) }),
-  async handle({ school, origin, body }): Promise<Chosen> {
+  async handle({ school, origin, body }): Promise<DeepLinkResponse> {
     const link = { type: 'ltiResourceLink', url: `${origin}/lti/launch` }
     const home = { ...link, title: school.course.title || 'Faultline', custom: COURSE_PARAMETERS }
     const waiting = school.db.selectFrom('lti_choices').select('request').where('hash', '=', hashOf(body.ticket))
@@ -81,8 +81,8 @@ export const CHOICE_ROUTE = route({
       throw new HttpError(410, 'This page has expired. Close it, and start again in the platform.')
     const { deployment, returnUrl, isMultiple, data } = choice.request
     if (!isMultiple && items.length > 1) throw new HttpError(422, 'The platform takes one lesson here. Start again.')
-    const { client_id, issuer } = await platformOf(school.db, choice.platform_id)
-    const jwt = await signed(school, {
+    const { client_id, issuer } = await loadPlatform(school.db, choice.platform_id)
+    const jwt = await signJwt(school, {
       iss: client_id,
       // Blackboard requires this.
       sub: client_id,

@@ -25,7 +25,7 @@ export async function publicKeys(school: School): Promise<{ keys: object[] }> {
   return { keys: [{ kty, n, e, kid, alg: ALGORITHM, use: 'sig' }] }
 }
 
-export async function signed(school: School, claims: JWTPayload): Promise<string> {
+export async function signJwt(school: School, claims: JWTPayload): Promise<string> {
   const key = await privateKey(school)
   // Platforms refuse a token from the future, and their clock may be a little behind.
   const iat = Math.floor(school.now() / 1000) - 5

@@ -1,12 +1,12 @@
 import * as z from 'zod/mini'
-import type { Launched, Login } from '../../contract/school-lti.ts'
+import type { LaunchResult, Login } from '../../contract/school-lti.ts'
 import { HttpError, route, type Call } from '../http/route.ts'
 import { MINUTE } from '../limits.ts'
 import { hashOf, newSecret } from '../secrets.ts'
 import { offerLessons } from './deep-linking.ts'
-import { enter } from './sign-in.ts'
-import { refusedLaunch, verified } from './message.ts'
-import { platformOf } from './platforms.ts'
+import { signInFromLaunch } from './sign-in.ts'
+import { refusedLaunch, verifyLaunchToken } from './message.ts'
+import { loadPlatform } from './platforms.ts'
 
 const SECRET = /^[\w-]{43}$/
 
@@ -85,7 +85,7 @@ export const LAUNCH_ROUTES = [
     path: '/api/lti/launches',
     access: 'anyone',
     body: z.object({ proof: z.string(), state: z.string().check(z.regex(/^[\w-]+$/)), receipt: z.string() }),
-    async handle({ school, body }): Promise<Launched> {
+    async handle({ school, body }): Promise<LaunchResult> {
       const login = await school.db
         .deleteFrom('lti_logins')
         .where('state', '=', body.state)
@@ -97,11 +97,11 @@ export const LAUNCH_ROUTES = [
         throw new HttpError(410, 'This sign-in has expired, or began in another tab. Open the activity again.')
       const { id_token, error = 'no reason', error_description = error } = login.response
       if (id_token === undefined) throw refusedLaunch(`it does not say who you are (${error_description})`)
-      const platform = await platformOf(school.db, login.platform_id)
-      const message = await verified(platform, id_token, login.nonce, school.now())
+      const platform = await loadPlatform(school.db, login.platform_id)
+      const message = await verifyLaunchToken(platform, id_token, login.nonce, school.now())
       return message.message_type === 'LtiDeepLinkingRequest'
         ? { choice: await offerLessons(school, platform, message) }
-        : enter(school, platform, message)
+        : signInFromLaunch(school, platform, message)
     },
   }),
 ]

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { LinkedClass } from '../../contract/school-lti.ts'
-import { learnersOf, type Learner } from '../classes/learners.ts'
+import { listClassLearners, type Learner } from '../classes/learners.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
 
@@ -8,7 +8,7 @@ import type { School } from '../school.ts'
 const FEW = 5
 
 /** The scores of a class's present learners. A platform takes none for somebody who has left. */
-export const scoresOf = (db: Db, classId: string) =>
+export const selectClassScores = (db: Db, classId: string) =>
   db
     .selectFrom('lti_scores')
     .innerJoin('lti_columns', 'id', 'column_id')
@@ -23,13 +23,13 @@ export async function linkedClass({ db, syllabus }: School, classId: string): Pr
   const linked = await db.selectFrom('lti_courses').selectAll().where('class_id', '=', classId).executeTakeFirst()
   if (linked === undefined) return null
   const all = await db.selectFrom('lti_columns').selectAll().where('class_id', '=', classId).orderBy('id').execute()
-  const groups = await scoresOf(db, classId)
+  const groups = await selectClassScores(db, classId)
     .select(({ fn }) => ['id', 'state', 'problem', fn.countAll().as('count')])
     .select(sql<string[] | null>`json_agg(members.user_id) filter (where problem <> '')`.as('users'))
     .groupBy(['id', 'state', 'problem'])
     .orderBy('problem')
     .execute()
-  const learners = groups.some(({ users }) => users) ? await learnersOf(db, classId) : []
+  const learners = groups.some(({ users }) => users) ? await listClassLearners(db, classId) : []
   const order = [...syllabus.keys()]
   const titleOf = (lesson: string): string => syllabus.get(lesson)?.title ?? lesson
   const columns = all

@@ -1,6 +1,6 @@
 import type { Db } from '../database/tables.ts'
 import { lock } from '../database/lock.ts'
-import { nameFrom } from '../http/fields.ts'
+import { sanitiseName } from '../http/fields.ts'
 
 /** Somebody as a platform describes them. It may keep all but the first two to itself. */
 export interface PlatformUser {
@@ -12,7 +12,7 @@ export interface PlatformUser {
 }
 
 /** [SC42] Returns the account of a platform's user, with the name that it gives. `db` is a transaction. */
-export async function accountFor(
+export async function resolvePlatformAccount(
   db: Db,
   { realm, subject, name: given }: PlatformUser,
   now: number,
@@ -25,7 +25,7 @@ export async function accountFor(
     .where('realm', '=', realm)
     .where('subject', '=', subject)
     .executeTakeFirst()
-  const name = nameFrom(given) || (known?.name ?? nameFrom(`User ${subject}`))
+  const name = sanitiseName(given) || (known?.name ?? sanitiseName(`User ${subject}`))
   if (known !== undefined) {
     if (name !== known.name) await db.updateTable('users').set({ name }).where('id', '=', known.id).execute()
     return { id: known.id, name, isRenamed: name !== known.name }

@@ -4,8 +4,8 @@ import { lockClass } from '../classes/roster.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
 import type { School } from '../school.ts'
-import { accountFor, type PlatformUser } from './match-users.ts'
-import { dropPlace, givePlace } from './places.ts'
+import { resolvePlatformAccount, type PlatformUser } from './match-users.ts'
+import { dropRosterEntry, assignRosterEntry } from './places.ts'
 import { queueScores } from './score-queue.ts'
 
 const RANKS: readonly (Role | undefined)[] = [undefined, 'learner', 'assistant', 'instructor']
@@ -27,13 +27,13 @@ export async function admitMember(
   member: Membership,
 ): Promise<{ user: string; changed: string[] }> {
   await lockClass(db, class_id)
-  const { id: user, name, isRenamed } = await accountFor(db, member, school.now())
+  const { id: user, name, isRenamed } = await resolvePlatformAccount(db, member, school.now())
   const classes = await db.selectFrom('members').select(['class_id', 'role']).where('user_id', '=', user).execute()
   const before = classes.find((one) => one.class_id === class_id)?.role
   const role = member.mayLower || RANKS.indexOf(member.role) > RANKS.indexOf(before) ? member.role : before
   if (role === undefined && before !== undefined) await removeMember(school, db, class_id, user)
   else if (role !== undefined && role !== before) await setRole(school, db, { class_id, user_id: user, role }, before)
-  const isPlaced = role === 'learner' && (await givePlace(db, class_id, user, { ...member, name }))
+  const isPlaced = role === 'learner' && (await assignRosterEntry(db, class_id, user, { ...member, name }))
   const elsewhere = isRenamed ? classes.map((one) => one.class_id) : []
   return { user, changed: [...new Set(role !== before || isPlaced ? [class_id, ...elsewhere] : elsewhere)] }
 }
@@ -52,7 +52,7 @@ async function setRole(
     .execute()
   // Whoever returns has their grades back, and the platform may have dropped them.
   if (role === 'learner') await queueScores(school, db, { classId: class_id, user: user_id })
-  else await dropPlace(db, class_id, user_id)
+  else await dropRosterEntry(db, class_id, user_id)
   if (before === undefined) return
   const text = `The platform changed the role from ${before} to ${role}.`
   await recordEvents(db, school.now(), [{ class_id, user_id, kind: 'member', text }])
@@ -61,7 +61,7 @@ async function setRole(
 /** Their work and grades stay. `db` is a transaction, and the caller has to call `learnersChanged`. */
 export async function removeMember(school: School, db: Db, class_id: string, user_id: string): Promise<void> {
   await unenrol(db, class_id, user_id)
-  await dropPlace(db, class_id, user_id)
+  await dropRosterEntry(db, class_id, user_id)
   const text = 'Removed from the class: the platform no longer has them as a learner or as staff.'
   await recordEvents(db, school.now(), [{ class_id, user_id, kind: 'member', text }])
 }

@@ -1,6 +1,6 @@
 import { createRemoteJWKSet, jwtVerify } from 'jose'
 import * as z from 'zod/mini'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { HttpError } from '../http/route.ts'
 import { ALGORITHM } from './key.ts'
 import type { Platform } from './tables.ts'
@@ -57,7 +57,12 @@ export const refusedLaunch = (why: string): HttpError =>
   new HttpError(400, `The platform’s message was refused: ${why}. If this happens again, tell the school’s owner.`)
 
 /** [SC41] Returns the claims of an id_token that the platform has signed for this school and this login. */
-export async function verified(platform: Platform, token: string, nonce: string, now: number): Promise<Message> {
+export async function verifyLaunchToken(
+  platform: Platform,
+  token: string,
+  nonce: string,
+  now: number,
+): Promise<Message> {
   const { keys_url, issuer, client_id, deployments } = platform
   if (!keySets.has(keys_url))
     keySets.set(keys_url, createRemoteJWKSet(new URL(keys_url), { headers: { 'user-agent': 'Faultline' } }))
@@ -69,7 +74,7 @@ export async function verified(platform: Platform, token: string, nonce: string,
     currentDate: new Date(now),
     clockTolerance: 60,
   }).catch((error: unknown) => {
-    throw refusedLaunch(`it could not be verified with the keys at ${keys_url} (${messageOf(error)})`)
+    throw refusedLaunch(`it could not be verified with the keys at ${keys_url} (${getErrorMessage(error)})`)
   })
   if (payload['nonce'] !== nonce) throw refusedLaunch('it belongs to another login')
   const audiences = [payload.aud].flat()

@@ -1,12 +1,12 @@
-import { explainedIn } from '../grades/standings.ts'
+import { loadExplainedStanding } from '../grades/standings.ts'
 import { HttpError } from '../http/route.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
 import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { readColumns } from './columns.ts'
-import { platformOf } from './platforms.ts'
-import { ABOUT_SCORES, PlatformError, problemOf } from './problems.ts'
-import { bodyOf, scoreOf, type Score } from './score.ts'
+import { loadPlatform } from './platforms.ts'
+import { SCORE_ADVICE, PlatformError, describeLtiError } from './problems.ts'
+import { buildScorePayload, standingToScore, type Score } from './score.ts'
 import { callService, SCOPES } from './services.ts'
 
 const TYPE = 'application/vnd.ims.lis.v1.score+json'
@@ -54,7 +54,7 @@ export async function sendScore(school: School, { column, user }: Jobs['passback
     const own = await schoolOfClass(school, last.class_id)
     if (!own.syllabus.has(last.lesson))
       throw new HttpError(404, 'The course no longer has this lesson. Delete its activity, or choose another for it.')
-    const score = scoreOf((await explainedIn(own, last.class_id, user, last.lesson)).standing)
+    const score = standingToScore((await loadExplainedStanding(own, last.class_id, user, last.lesson)).standing)
     const { figure, comment, handedIn } = score
     const sent = figure && `${figure.scoreGiven}/${figure.scoreMaximum}`
     const isNew = handedIn !== null && (last.handed_in === null || handedIn > last.handed_in)
@@ -70,7 +70,7 @@ export async function sendScore(school: School, { column, user }: Jobs['passback
     const learner = { class_id: last.class_id, user_id: user, role: 'learner' } as const
     const member = db.selectFrom('members').select('role')
     const hasLeft = !(await member.where((is) => is.and(learner)).executeTakeFirst())
-    await unchanged.set({ state: isLast || hasLeft ? 'failed' : 'retrying', problem: problemOf(err) }).execute()
+    await unchanged.set({ state: isLast || hasLeft ? 'failed' : 'retrying', problem: describeLtiError(err) }).execute()
     if (!hasLeft) throw err
   }
 }
@@ -83,10 +83,10 @@ async function post(
 ): Promise<void> {
   // Moodle's addresses have a query.
   const url = to.url.replace(/\/?(\?|$)/, '/scores$1')
-  const body = bodyOf(score, to.subject, school.now(), isNew)
-  const request = { url, scope: SCOPES.score, type: TYPE, body, advice: ABOUT_SCORES }
+  const body = buildScorePayload(score, to.subject, school.now(), isNew)
+  const request = { url, scope: SCOPES.score, type: TYPE, body, advice: SCORE_ADVICE }
   try {
-    await (await callService(school, await platformOf(school.db, to.platform_id), request)).body?.cancel()
+    await (await callService(school, await loadPlatform(school.db, to.platform_id), request)).body?.cancel()
   } catch (error) {
     if (!isNew || !(error instanceof PlatformError) || error.platformStatus !== 422) throw error
     // [SC80] The school's rules decide how many attempts count. Once Canvas's own are used up, it still takes a correction.

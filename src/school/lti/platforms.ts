@@ -1,25 +1,27 @@
 import * as z from 'zod/mini'
 import type { Registration } from '../../contract/school-lti.ts'
 import type { Db } from '../database/tables.ts'
-import { idIn, route } from '../http/route.ts'
+import { requireUuid, route } from '../http/route.ts'
 import type { Platform } from './tables.ts'
 import { isSecure } from '../http/fields.ts'
 
-export const platformOf = (db: Db, id: string): Promise<Platform> =>
+export const loadPlatform = (db: Db, id: string): Promise<Platform> =>
   db.selectFrom('lti_platforms').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
 /**
  * [SC42] Within a realm, the same id means the same person or course. Open edX has a client id for each activity, so
  * that is left out. Every Canvas has the same issuer by default, so the place of its keys is included.
  */
-export const realmOf = ({ issuer, keys_url }: Platform): string => `${issuer} ${new URL(keys_url).origin}`
+export const computePlatformRealm = ({ issuer, keys_url }: Platform): string => `${issuer} ${new URL(keys_url).origin}`
 
-export const sitesOf = (site: string): string[] => site.split(/[\s,]+/).filter((one) => one !== '')
+export const splitSiteList = (site: string): string[] => site.split(/[\s,]+/).filter((one) => one !== '')
 
 const text = z.string().check(z.trim(), z.regex(/^[ -~]{1,2000}$/, 'Fill in every field, as the platform shows it.'))
 const HTTPS = 'Each address must begin with https://.'
 const address = text.check(z.refine(isSecure, HTTPS))
-const addresses = text.check(z.refine((all) => sitesOf(all).length > 0 && sitesOf(all).every(isSecure), HTTPS))
+const addresses = text.check(
+  z.refine((all) => splitSiteList(all).length > 0 && splitSiteList(all).every(isSecure), HTTPS),
+)
 const audienceField = z
   .string()
   .check(z.trim(), z.regex(/^[ -~]{0,2000}$/, 'Copy the audience as the platform shows it.'))
@@ -67,7 +69,10 @@ export const PLATFORM_ROUTES = [
     path: '/api/lti/platforms/:platform',
     access: 'owner',
     async handle({ school, params }) {
-      await school.db.deleteFrom('lti_platforms').where('id', '=', idIn(params['platform'], 'platform')).execute()
+      await school.db
+        .deleteFrom('lti_platforms')
+        .where('id', '=', requireUuid(params['platform'], 'platform'))
+        .execute()
     },
   }),
 ]

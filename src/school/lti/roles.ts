@@ -12,7 +12,7 @@ const hasRole = (roles: readonly string[], name: string): boolean =>
  * [SC48] The role in the class, which only roles in the course decide. Canvas calls an assistant an instructor too.
  * Open edX calls a learner who helps in the forum an assistant too, and they must not see the grades.
  */
-export function roleOf(roles: readonly string[]): Role | undefined {
+export function toClassRole(roles: readonly string[]): Role | undefined {
   const assists = roles.some((role) => ASSISTANT.test(role.replace(VOCABULARY, '')))
   if (hasRole(roles, 'Administrator')) return 'instructor'
   if (hasRole(roles, 'Instructor')) return assists ? 'assistant' : 'instructor'
@@ -21,7 +21,7 @@ export function roleOf(roles: readonly string[]): Role | undefined {
 }
 
 /** [SC48] Besides its staff, designers and the institution's administrators build a course. */
-export const buildsCourse = (roles: readonly string[]): boolean =>
-  (roleOf(roles) ?? 'learner') !== 'learner' ||
+export const canBuildCourse = (roles: readonly string[]): boolean =>
+  (toClassRole(roles) ?? 'learner') !== 'learner' ||
   hasRole(roles, 'ContentDeveloper') ||
   OF_INSTITUTION.some((role) => roles.includes(role))

@@ -5,9 +5,9 @@ import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { admitMember, removeMember, type Membership } from './members.ts'
 import { detailField, idField } from './message.ts'
-import { platformOf, realmOf } from './platforms.ts'
-import { roleOf } from './roles.ts'
-import { pagesOf, SCOPES } from './services.ts'
+import { loadPlatform, computePlatformRealm } from './platforms.ts'
+import { toClassRole } from './roles.ts'
+import { fetchAllPages, SCOPES } from './services.ts'
 import type { Platform } from './tables.ts'
 
 const TYPE = 'application/vnd.ims.lti-nrps.v2.membershipcontainer+json'
@@ -26,14 +26,14 @@ const pageSchema = z.object({
 })
 
 async function activeMembers(school: School, platform: Platform, url: string): Promise<Membership[]> {
-  const pages = await pagesOf(school, platform, { url, scope: SCOPES.roster, type: TYPE }, pageSchema, 'a roster')
+  const pages = await fetchAllPages(school, platform, { url, scope: SCOPES.roster, type: TYPE }, pageSchema, 'a roster')
   return pages
     .flatMap(({ members }) => members)
-    .filter(({ roles, status }) => roleOf(roles) !== undefined && (status ?? 'Active') === 'Active')
+    .filter(({ roles, status }) => toClassRole(roles) !== undefined && (status ?? 'Active') === 'Active')
     .map(({ user_id: subject, roles, name, email, lis_person_sourcedid: studentNumber }) => {
-      const person = { realm: realmOf(platform), subject, name, email, studentNumber }
+      const person = { realm: computePlatformRealm(platform), subject, name, email, studentNumber }
       // Moodle's non-editing teacher is an instructor in a launch, but a learner here.
-      return { ...person, role: roleOf(roles), mayLower: false }
+      return { ...person, role: toClassRole(roles), mayLower: false }
     })
 }
 
@@ -52,7 +52,7 @@ export async function syncRoster(school: School, classId: string, caller: string
     .where('class_id', '=', classId)
     .where('realm', '=', course.realm)
     .execute()
-  const members = await activeMembers(school, await platformOf(db, course.platform_id), course.roster_url)
+  const members = await activeMembers(school, await loadPlatform(db, course.platform_id), course.roster_url)
   if (members.length === 0) throw new HttpError(502, 'The platform’s roster is empty, so nothing was changed.')
   const [before, after, classes] = [new Set(rows.map(({ user_id }) => user_id)), new Set<string>(), new Set([classId])]
   for (const member of members) {

@@ -9,7 +9,7 @@ export interface Score {
 }
 
 /** [SC80] */
-export function scoreOf(standing: LessonStanding): Score {
+export function standingToScore(standing: LessonStanding): Score {
   const { points, pointsMax, handedIn } = standing
   const figure = points === null || pointsMax === 0 ? null : { scoreGiven: points, scoreMaximum: pointsMax }
   const comment = [reasonOf(standing), standing.comment].filter((text) => text !== '').join('\n\n')
@@ -26,7 +26,12 @@ function reasonOf({ isExcused, isOverridden, isLate, daysLate, points, earned, p
 }
 
 /** [SC80] Unless it is told otherwise, Canvas takes every score for a new attempt that was handed in just now. */
-export const bodyOf = ({ figure, comment, handedIn }: Score, userId: string, now: number, isNew: boolean): object => ({
+export const buildScorePayload = (
+  { figure, comment, handedIn }: Score,
+  userId: string,
+  now: number,
+  isNew: boolean,
+): object => ({
   userId,
   timestamp: new Date(now).toISOString(),
   ...figure,

@@ -1,9 +1,9 @@
 import * as z from 'zod/mini'
 import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
-import { signed } from './key.ts'
-import { sitesOf } from './platforms.ts'
-import { ABOUT_SERVICES, ABOUT_TOKENS, refusalOf, type Advice } from './problems.ts'
+import { signJwt } from './key.ts'
+import { splitSiteList } from './platforms.ts'
+import { SERVICE_ADVICE, TOKEN_ADVICE, responseToPlatformError, type Advice } from './problems.ts'
 import type { Platform } from './tables.ts'
 
 export const SCOPES = {
@@ -14,12 +14,12 @@ export const SCOPES = {
 }
 
 const TIMEOUT_MS = 20_000
-const MOST_PAGES = 200
+const MAX_PAGES = 200
 
 /** [SC44] Throws unless the owner has registered the origin of `url` as one of the platform's. */
-export function refuseOtherSite({ site }: Platform, url: string, status: 400 | 502): void {
+export function assertRegisteredOrigin({ site }: Platform, url: string, status: 400 | 502): void {
   const origin = URL.parse(url)?.origin ?? 'an invalid address'
-  if (sitesOf(site).some((one) => new URL(one).origin === origin)) return
+  if (splitSiteList(site).some((one) => new URL(one).origin === origin)) return
   throw new HttpError(
     status,
     `The platform names ${origin}, but it is registered as ${site}. If that address is the platform’s too, the school’s owner can add it to the registration.`,
@@ -37,7 +37,7 @@ async function call(url: string, init: RequestInit & { headers: object }, advice
   }).catch(() => {
     throw new HttpError(502, `${host} cannot be reached. If it is running, tell the school’s owner.`)
   })
-  if (!response.ok) throw await refusalOf(host, response, advice)
+  if (!response.ok) throw await responseToPlatformError(host, response, advice)
   return response
 }
 
@@ -56,10 +56,10 @@ async function newToken(school: School, { client_id, token_url, audience }: Plat
   const body = new URLSearchParams({
     grant_type: 'client_credentials',
     client_assertion_type: 'urn:ietf:params:oauth:client-assertion-type:jwt-bearer',
-    client_assertion: await signed(school, { iss: client_id, sub: client_id, aud: audience || token_url }),
+    client_assertion: await signJwt(school, { iss: client_id, sub: client_id, aud: audience || token_url }),
     scope,
   })
-  const response = await call(token_url, { method: 'POST', headers: {}, body }, ABOUT_TOKENS)
+  const response = await call(token_url, { method: 'POST', headers: {}, body }, TOKEN_ADVICE)
   const { access_token, expires_in = 0 } = await jsonOf(response, grantSchema, 'an access token')
   return { token: access_token, until: school.now() + (expires_in - 60) * 1000 }
 }
@@ -75,13 +75,13 @@ interface ServiceCall {
 
 export async function callService(school: School, platform: Platform, request: ServiceCall): Promise<Response> {
   const { url, scope, type, body, advice } = request
-  refuseOtherSite(platform, url, 502)
+  assertRegisteredOrigin(platform, url, 502)
   const name = JSON.stringify([platform, scope])
   if ((tokens.get(name)?.until ?? 0) <= school.now()) tokens.set(name, await newToken(school, platform, scope))
   const headers = { authorization: `Bearer ${tokens.get(name)!.token}`, [body ? 'content-type' : 'accept']: type }
   const init = { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) }
   try {
-    return await call(url, init, { ...ABOUT_SERVICES, ...advice })
+    return await call(url, init, { ...SERVICE_ADVICE, ...advice })
   } catch (error) {
     // The platform may have revoked the token.
     tokens.delete(name)
@@ -90,7 +90,7 @@ export async function callService(school: School, platform: Platform, request: S
 }
 
 /** Reads every page of a list. `what`: its name in messages. */
-export async function pagesOf<Page>(
+export async function fetchAllPages<Page>(
   school: School,
   platform: Platform,
   request: ServiceCall,
@@ -99,8 +99,8 @@ export async function pagesOf<Page>(
 ): Promise<Page[]> {
   const pages: Page[] = []
   for (let url: string | undefined = request.url; url !== undefined;) {
-    if (pages.length === MOST_PAGES)
-      throw new HttpError(502, `The platform has ${what} of more than ${MOST_PAGES} pages, which is the limit.`)
+    if (pages.length === MAX_PAGES)
+      throw new HttpError(502, `The platform has ${what} of more than ${MAX_PAGES} pages, which is the limit.`)
     const response: Response = await callService(school, platform, { ...request, url })
     pages.push(await jsonOf(response, schema, what))
     url = /<([^>]*)>\s*;\s*rel="?next\b/.exec(response.headers.get('link') ?? '')?.[1]

@@ -1,31 +1,31 @@
-import type { Launched } from '../../contract/school-lti.ts'
+import type { LaunchResult } from '../../contract/school-lti.ts'
 import { signIn } from '../accounts/sessions.ts'
-import { currentIdOf } from '../course/syllabus.ts'
+import { resolveLessonId } from '../course/syllabus.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { HttpError } from '../http/route.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
 import type { School } from '../school.ts'
-import { learnColumns } from './columns.ts'
-import { announceCopy, classOf, readCourseParameters } from './courses.ts'
+import { recordLaunchColumn } from './columns.ts'
+import { announceCopy, findOrCreateClass, readCourseParameters } from './courses.ts'
 import { admitMember } from './members.ts'
 import { refusedLaunch, type Message } from './message.ts'
-import { realmOf } from './platforms.ts'
-import { buildsCourse, roleOf } from './roles.ts'
+import { computePlatformRealm } from './platforms.ts'
+import { canBuildCourse, toClassRole } from './roles.ts'
 import type { Platform } from './tables.ts'
 
 /** [SC42] Signs in whoever has opened an activity, with their role in the class of its course. */
-export async function enter(school: School, platform: Platform, message: Message): Promise<Launched> {
+export async function signInFromLaunch(school: School, platform: Platform, message: Message): Promise<LaunchResult> {
   const { sub: subject, name, email, lis, roles, context, custom, endpoint, namesroleservice } = message
-  const role = roleOf(roles)
+  const role = toClassRole(roles)
   if (context === undefined) throw refusedLaunch('it does not come from a course')
-  if (role === undefined && !buildsCourse(roles))
+  if (role === undefined && !canBuildCourse(roles))
     throw new HttpError(403, 'Only the learners and the staff of this course can open this.')
-  const realm = realmOf(platform)
+  const realm = computePlatformRealm(platform)
   return school.db.transaction().execute(async (db) => {
     const course = { realm, id: context.id, title: context.title, ...readCourseParameters(custom) }
-    const classId = await classOf(school, db, course)
+    const classId = await findOrCreateClass(school, db, course)
     const own = await schoolOfClass(school, classId, db)
-    const lesson = custom.lesson ? own.course.lessons.get(currentIdOf(own.syllabus, custom.lesson))?.lesson : null
+    const lesson = custom.lesson ? own.course.lessons.get(resolveLessonId(own.syllabus, custom.lesson))?.lesson : null
     if (lesson === undefined)
       throw new HttpError(
         404,
@@ -38,7 +38,7 @@ export async function enter(school: School, platform: Platform, message: Message
     const member = { realm, subject, name, email, studentNumber: lis.person_sourcedid, role, mayLower: true }
     const { user, changed } = await admitMember(school, db, classId, member)
     for (const id of changed) await learnersChanged(school, db, id)
-    if (endpoint) await learnColumns(school, db, { classId, platform: platform.id }, endpoint, lesson?.id)
+    if (endpoint) await recordLaunchColumn(school, db, { classId, platform: platform.id }, endpoint, lesson?.id)
     const home = role === 'instructor' || role === 'assistant' ? `/school/teach/${classId}` : '/'
     const path = lesson ? `/${lesson.sitting ? 'sitting' : 'lesson'}/${lesson.id}` : home
     const notice = role === 'instructor' && (await announceCopy(db, classId, school.now()))

@@ -1,17 +1,17 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { DatabaseLocation } from '../database/open.ts'
 
 export const databaseUrl = (): string | undefined => process.env['DATABASE_URL'] || undefined
 
-export const embeddedIn = (data: string): string => path.join(data, 'database')
+export const getEmbeddedDatabasePath = (data: string): string => path.join(data, 'database')
 
-export function databaseOf(data: string): DatabaseLocation {
+export function resolveDatabaseLocation(data: string): DatabaseLocation {
   const url = databaseUrl()
-  return url === undefined ? { folder: embeddedIn(data) } : { url }
+  return url === undefined ? { folder: getEmbeddedDatabasePath(data) } : { url }
 }
 
 /** A process that was killed a moment ago may still be ending. */
@@ -32,9 +32,9 @@ export function lockDataFolder(data: string, wayOut: string): () => void {
   } catch (error) {
     lock?.close()
     throw new UsageError(
-      messageOf(error).includes('database is locked')
+      getErrorMessage(error).includes('database is locked')
         ? `another Faultline is using the folder ${data}. ${wayOut}`
-        : `cannot write to the folder ${data} (${messageOf(error)}). Name another with --data.`,
+        : `cannot write to the folder ${data} (${getErrorMessage(error)}). Name another with --data.`,
     )
   }
   return () => lock.close()

@@ -30,7 +30,7 @@ interface Check {
 const latest = new WeakMap<School, Check>()
 
 /** [SC55] However many ask, a server checks at most once a second. */
-export function healthOf(school: School): Promise<Health> {
+export function checkSchoolHealth(school: School): Promise<Health> {
   const known = latest.get(school)
   if (known && (known.at === undefined || Math.abs(school.now() - known.at) < FRESH_MS)) return known.health
   const next: Check = { health: check(school) }
@@ -62,7 +62,11 @@ async function check({ db, log, now }: School): Promise<Health> {
  * [SC55] Does a grader's work on one submission, and records it as progress: when it succeeds, and meanwhile for as long
  * as its checks may take. A grader that hangs, or that fails again and again, makes none.
  */
-export async function asProgress({ db, log }: School, seconds: number, grade: () => Promise<void>): Promise<void> {
+export async function withProgressHeartbeat(
+  { db, log }: School,
+  seconds: number,
+  grade: () => Promise<void>,
+): Promise<void> {
   const report = () =>
     record(db, 'graded_at')
       .execute()

@@ -1,5 +1,5 @@
 import { HttpError, route } from '../http/route.ts'
-import { healthOf, type Health } from './health.ts'
+import { checkSchoolHealth, type Health } from './health.ts'
 
 const PROBLEMS = {
   'cannot-store': 'The school cannot write to its database. Its log says why.',
@@ -12,7 +12,7 @@ const probe = (path: string, tolerated?: Health) =>
     path,
     access: 'anyone',
     async handle({ school }) {
-      const health = await healthOf(school)
+      const health = await checkSchoolHealth(school)
       if (health !== 'ok' && health !== tolerated) throw new HttpError(503, PROBLEMS[health])
       return { status: 'ok' }
     },

@@ -1,14 +1,14 @@
 import type { Regrade } from '../../contract/school-teach.ts'
-import { personOf } from '../classes/learners.ts'
-import { gradesOf } from '../grades/class-grades.ts'
-import { standingFrom } from '../grades/standing.ts'
+import { toPerson } from '../classes/learners.ts'
+import { computeClassGrades } from '../grades/class-grades.ts'
+import { computeStanding } from '../grades/standing.ts'
 import type { School } from '../school.ts'
 
 export const pendingRegrades = ({ db }: Pick<School, 'db'>, classId: string) =>
   db.selectFrom('regrades').select(['id', 'lesson']).where('class_id', '=', classId).where('applied_at', 'is', null)
 
 /** [SC7] Returns how far a lesson's regrade has got, and whose grade it would change; null if none has begun. */
-export async function previewOf(school: School, classId: string, lesson: string): Promise<Regrade | null> {
+export async function buildRegradePreview(school: School, classId: string, lesson: string): Promise<Regrade | null> {
   const { db, syllabus } = school
   const regrade = await pendingRegrades(school, classId).where('lesson', '=', lesson).executeTakeFirst()
   if (regrade === undefined) return null
@@ -26,13 +26,18 @@ export async function previewOf(school: School, classId: string, lesson: string)
   const next = new Map(
     done.flatMap(({ submission_id, summary }) => (summary!.isUngraded ? [] : [[submission_id, summary]])),
   )
-  const { lessons, rows, written } = await gradesOf(db, classId, [entry])
+  const { lessons, rows, written } = await computeClassGrades(db, classId, [entry])
   const changes = rows.flatMap(({ learner, facts, standings: [standing] }) => {
     const own = facts.get(lesson)
     if (own === undefined) return []
     const handIns = own.handIns.map((one) => ({ ...one, summary: next.get(one.id) ?? one.summary }))
-    const after = standingFrom(entry, lessons[0]!.policy, { ...own, handIns }, written.about(learner.id, lesson)).points
-    return after === standing!.points ? [] : [{ learner: personOf(learner), before: standing!.points, after }]
+    const after = computeStanding(
+      entry,
+      lessons[0]!.policy,
+      { ...own, handIns },
+      written.about(learner.id, lesson),
+    ).points
+    return after === standing!.points ? [] : [{ learner: toPerson(learner), before: standing!.points, after }]
   })
   return { ...preview, changes }
 }

@@ -1,6 +1,6 @@
 import type { Grade } from '../../grading/grader.ts'
 import type { Db } from '../database/tables.ts'
-import { columnsOf } from '../grades/summary.ts'
+import { toResultColumns } from '../grades/summary.ts'
 import type { Summary } from '../grades/tables.ts'
 
 export async function awaitsRegrade(db: Db, regrade_id: string, submission_id: string): Promise<boolean> {
@@ -21,7 +21,7 @@ export async function recordRegrade(
   const isFree = summary?.isUngraded ?? summary?.isFree
   await db
     .updateTable('regrade_results')
-    .set(columnsOf(key, grade, { checks, ...(isFree && { isFree }) }))
+    .set(toResultColumns(key, grade, { checks, ...(isFree && { isFree }) }))
     .where((is) => is.and({ regrade_id, submission_id }))
     .where('key', 'is', null)
     .execute()

@@ -8,8 +8,8 @@ import { recordEvents } from '../grades/events.ts'
 import { reasonField } from '../http/fields.ts'
 import { HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
-import { lessonIn } from '../teaching/lookup.ts'
-import { previewOf } from './preview.ts'
+import { requireLessonParam } from '../teaching/lookup.ts'
+import { buildRegradePreview } from './preview.ts'
 
 /** [SC7] Grades every submission of a lesson again. Nothing changes until an instructor applies the result. */
 async function begin(call: Call<'instructor'>): Promise<void> {
@@ -17,7 +17,7 @@ async function begin(call: Call<'instructor'>): Promise<void> {
   const {
     lesson: { id: lesson },
     digest,
-  } = lessonIn(call)
+  } = requireLessonParam(call)
   await school.db.transaction().execute(async (db) => {
     const regrade = await db
       .insertInto('regrades')
@@ -38,9 +38,9 @@ async function begin(call: Call<'instructor'>): Promise<void> {
 
 async function apply(call: Call<'instructor', { id: string; reason: string }>): Promise<void> {
   const { school, inClass, caller, body } = call
-  const [lesson, classId] = [lessonIn(call).lesson.id, inClass.id]
+  const [lesson, classId] = [requireLessonParam(call).lesson.id, inClass.id]
   const gone = () => new HttpError(409, 'This regrade has been applied or discarded. Reload the page.')
-  const preview = await previewOf(school, classId, lesson)
+  const preview = await buildRegradePreview(school, classId, lesson)
   if (preview?.id !== body.id) throw gone()
   if (preview.done < preview.total) throw new HttpError(409, 'The regrade has not finished yet.')
   const [{ id, reason }, now] = [body, school.now()]
@@ -72,7 +72,8 @@ export const REGRADE_ROUTES = [
     method: 'GET',
     path: '/api/classes/:class/regrades/:part/:name',
     access: 'staff',
-    handle: (call): Promise<Regrade | null> => previewOf(call.school, call.inClass.id, lessonIn(call).lesson.id),
+    handle: (call): Promise<Regrade | null> =>
+      buildRegradePreview(call.school, call.inClass.id, requireLessonParam(call).lesson.id),
   }),
   route({ method: 'PUT', path: '/api/classes/:class/regrades/:part/:name', access: 'instructor', handle: begin }),
   route({
@@ -87,7 +88,7 @@ export const REGRADE_ROUTES = [
     path: '/api/classes/:class/regrades/:part/:name',
     access: 'instructor',
     async handle(call) {
-      const own = { class_id: call.inClass.id, lesson: lessonIn(call).lesson.id }
+      const own = { class_id: call.inClass.id, lesson: requireLessonParam(call).lesson.id }
       const regrades = call.school.db.deleteFrom('regrades').where((is) => is.and(own))
       await regrades.where('applied_at', 'is', null).execute()
     },

@@ -5,9 +5,9 @@ import { HttpError } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import type { School } from '../school.ts'
 import { factsChanged } from '../grades/changes.ts'
-import { fingerprintOf } from '../grades/summary.ts'
+import { fingerprintFiles } from '../grades/summary.ts'
 
-export interface Work {
+export interface NewSubmission {
   /** Chosen by the sender, so that a request can be repeated after its response was lost. */
   id: string
   class_id: string
@@ -21,10 +21,10 @@ export interface Work {
 }
 
 /** [SC3] Stores a submission and its job. `db` is a transaction: once it commits, the submission will be graded. */
-export async function submit(
+export async function enqueueSubmission(
   { queue }: School,
   db: Db,
-  { files, at, fingerprint = fingerprintOf(files), ...work }: Work,
+  { files, at, fingerprint = fingerprintFiles(files), ...work }: NewSubmission,
 ): Promise<void> {
   // One learner's requests take turns here, so that none of them can slip past the limit.
   await lockAccount(db, work.user_id)

@@ -1,16 +1,16 @@
 import { GRADED_RUNS } from '../../contract/grade.ts'
-import { gradeKey, Grader, variantFor, type Grade, type GradedLesson } from '../../grading/grader.ts'
-import { gradedExamOf } from '../exams/graded-exam.ts'
+import { gradeKey, Grader, selectLessonVariant, type Grade, type GradedLesson } from '../../grading/grader.ts'
+import { resolveExamForGrading } from '../exams/graded-exam.ts'
 import { lessonsOfClass, schoolOfClass } from '../lessons/class-view.ts'
 import { filesToGrade } from '../lessons/earlier.ts'
 import { proveUpload } from '../lessons/proving.ts'
 import { GRACE_MS } from '../limits.ts'
-import { asProgress } from '../ops/health.ts'
+import { withProgressHeartbeat } from '../ops/health.ts'
 import { courseDigest, isServed } from '../ops/served-course.ts'
 import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { recordGrade, ungraded } from './record-grade.ts'
-import { checksDigestOf } from '../course/syllabus.ts'
+import { digestLessonChecks } from '../course/syllabus.ts'
 import { awaitsRegrade, recordRegrade } from '../regrades/results.ts'
 
 export interface GradingOptions {
@@ -24,9 +24,9 @@ export interface GradingOptions {
 }
 
 /** After so many failures of the machine, a submission is returned without a grade. The queue allows more attempts. */
-const MOST_RETRIES = 12
+const MAX_GRADING_RETRIES = 12
 /** The same for a proof, which takes much longer. */
-const MOST_PROOFS = 4
+const MAX_PROOF_RETRIES = 4
 
 /**
  * [SC3] Grades submissions from the queue, each in the sandbox of `faultline grade`. Beside them it proves one upload at a
@@ -42,8 +42,11 @@ export async function startGrading(school: School, options: GradingOptions): Pro
     const worker: string = await boss.work<Jobs['grade'], void, typeof work>('grade', work, async ([job]) => {
       // [SC52] The job goes back to the queue, for a worker that has the server's course.
       if (!(await isServed(school.db, digest))) throw new Error('the server has another course')
-      const attempt = { ended: AbortSignal.any([stopped.signal, job!.signal]), isLast: job!.retryCount >= MOST_RETRIES }
-      await asProgress(school, options.seconds, () =>
+      const attempt = {
+        ended: AbortSignal.any([stopped.signal, job!.signal]),
+        isLast: job!.retryCount >= MAX_GRADING_RETRIES,
+      }
+      await withProgressHeartbeat(school, options.seconds, () =>
         gradeSubmission(school, job!.data, grader, { ...options, ...attempt }),
       )
       // More may be waiting, so this worker asks again at once instead of at its next poll.
@@ -53,7 +56,10 @@ export async function startGrading(school: School, options: GradingOptions): Pro
   const proving = { pollingIntervalSeconds: 1, includeMetadata: true } as const
   await boss.work<Jobs['prove'], void, typeof proving>('prove', proving, async ([job]) => {
     if (!(await isServed(school.db, digest))) throw new Error('the server has another course')
-    const attempt = { ended: AbortSignal.any([stopped.signal, job!.signal]), isLast: job!.retryCount >= MOST_PROOFS }
+    const attempt = {
+      ended: AbortSignal.any([stopped.signal, job!.signal]),
+      isLast: job!.retryCount >= MAX_PROOF_RETRIES,
+    }
     await proveUpload(school, job!.data, { ...options, ...attempt })
   })
   // [SC57] What is not graded in time goes back to the queue.
@@ -83,13 +89,13 @@ export async function gradeSubmission(
   // It has been erased, its regrade was discarded, or an earlier attempt got further than the queue knows.
   if (submission === undefined) return
   if (regrade === undefined ? submission.key !== null : !(await awaitsRegrade(db, regrade, id))) return
-  const exam = await gradedExamOf(school, submission, regrade !== undefined)
+  const exam = await resolveExamForGrading(school, submission, regrade !== undefined)
   const ofClass = await schoolOfClass(school, submission.class_id)
   const lesson = exam?.graded ?? (await lessonOf(ofClass, submission.class_id, submission.lesson))
   const { seconds, randomRuns = GRADED_RUNS, ended } = attempt
   let [key, grade] = ['', ungraded(`the course no longer has the lesson ${submission.lesson}`)]
   if (lesson !== undefined) {
-    const graded = variantFor(lesson, submission.files)
+    const graded = selectLessonVariant(lesson, submission.files)
     const files = await filesToGrade(ofClass, submission.class_id, graded, submission.files)
     key = gradeKey(graded, files, '', randomRuns)
     try {
@@ -100,7 +106,7 @@ export async function gradeSubmission(
     }
     if (grade.isTransient && (ended.aborted || !attempt.isLast)) throw new Error(grade.problem)
   }
-  const checks = exam?.checks ?? (lesson === undefined ? '' : checksDigestOf(lesson))
+  const checks = exam?.checks ?? (lesson === undefined ? '' : digestLessonChecks(lesson))
   if (regrade === undefined) await recordGrade(school, id, key, grade, checks)
   else await recordRegrade(db, regrade, submission, { key, grade, checks })
 }

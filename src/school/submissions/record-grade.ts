@@ -1,7 +1,7 @@
 import type { Grade } from '../../grading/grader.ts'
 import type { School } from '../school.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { columnsOf } from '../grades/summary.ts'
+import { toResultColumns } from '../grades/summary.ts'
 
 export const ungraded = (problem: string): Grade => ({ points: 0, pointsMax: 0, problem, isUngraded: true, checks: [] })
 
@@ -10,7 +10,7 @@ export async function recordGrade(school: School, id: string, key: string, grade
   const recorded = await school.db.transaction().execute(async (trx) => {
     const change = await trx
       .updateTable('submissions')
-      .set(columnsOf(key, grade, { checks }))
+      .set(toResultColumns(key, grade, { checks }))
       .where('id', '=', id)
       .where('key', 'is', null)
       .returning(['class_id as classId', 'user_id as user', 'lesson'])

@@ -3,7 +3,7 @@ import type { OfficialResult, Submission } from '../../contract/school.ts'
 import type { Grade } from '../../grading/grader.ts'
 
 /** [SC3] A submission as its learner sees it. Of a hidden check, that is only the outcome and the hint. */
-export const shownToLearner = ({
+export const toLearnerSubmission = ({
   id,
   lesson,
   at,
@@ -17,10 +17,10 @@ export const shownToLearner = ({
   id,
   lesson,
   at: at.getTime(),
-  result: grade && resultShownToLearner(grade),
+  result: grade && toLearnerResult(grade),
 })
 
-export const resultShownToLearner = (grade: Grade): OfficialResult => ({
+export const toLearnerResult = (grade: Grade): OfficialResult => ({
   points: grade.points,
   pointsMax: grade.pointsMax,
   problem: grade.problem || (grade.notStarted?.message ?? ''),

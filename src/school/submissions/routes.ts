@@ -1,15 +1,15 @@
 import * as z from 'zod/mini'
 import { filesSchema, type Files } from '../../contract/files.ts'
-import { servicesIn } from '../../contract/folder.ts'
+import { selectServiceFiles } from '../../contract/folder.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
-import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
+import { requireUuid, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
-import { shownToLearner } from './result-for-learner.ts'
-import { explainedIn } from '../grades/standings.ts'
-import { submit } from './enqueue.ts'
+import { toLearnerSubmission } from './result-for-learner.ts'
+import { loadExplainedStanding } from '../grades/standings.ts'
+import { enqueueSubmission } from './enqueue.ts'
 import { ownStandings } from './own-standing.ts'
-import { sittingIn } from '../../grading/sitting.ts'
+import { findSittingRecord } from '../../grading/sitting.ts'
 
 const ownSubmissions = ({ school, inClass, caller }: Call<'member'>) =>
   school.db
@@ -21,9 +21,9 @@ const ownSubmissions = ({ school, inClass, caller }: Call<'member'>) =>
 /** [SC25] Staff may try a lesson before it opens. */
 async function refuseIfNotOpen({ school, inClass, caller, arrivedAt }: Call<'member'>, lesson: string, files: Files) {
   if (inClass.role !== 'learner') return
-  const { standing, written } = await explainedIn(school, inClass.id, caller.id, lesson)
+  const { standing, written } = await loadExplainedStanding(school, inClass.id, caller.id, lesson)
   if (arrivedAt < (standing.opens ?? 0)) throw new HttpError(409, 'This lesson has not opened yet in your class.')
-  if (written.seed !== undefined && sittingIn(files)?.seed !== written.seed)
+  if (written.seed !== undefined && findSittingRecord(files)?.seed !== written.seed)
     throw new HttpError(
       422,
       `Your instructor has given you the seed ${written.seed}. Hand in a sitting with that seed.`,
@@ -40,7 +40,7 @@ export const SUBMISSION_ROUTES = [
     body: z.object({ lesson: z.string(), files: filesSchema }),
     async handle(call) {
       const { school, inClass, caller, params, body } = call
-      const id = idIn(params['submission'], 'submission')
+      const id = requireUuid(params['submission'], 'submission')
       const graded = school.course.lessons.get(body.lesson)
       if (graded === undefined) throw new HttpError(422, 'The course has no such lesson. Reload the page.')
       const { sitting } = graded.lesson
@@ -55,10 +55,10 @@ export const SUBMISSION_ROUTES = [
         user_id: caller.id,
         lesson: body.lesson,
         at: call.arrivedAt,
-        files: sitting ? { [SITTING_FILE]: body.files[SITTING_FILE] ?? '' } : overlay(servicesIn(body.files)),
+        files: sitting ? { [SITTING_FILE]: body.files[SITTING_FILE] ?? '' } : overlay(selectServiceFiles(body.files)),
       }
-      await school.db.transaction().execute((db) => submit(school, db, work))
-      return shownToLearner(await ownSubmissions(call).where('id', '=', id).executeTakeFirstOrThrow())
+      await school.db.transaction().execute((db) => enqueueSubmission(school, db, work))
+      return toLearnerSubmission(await ownSubmissions(call).where('id', '=', id).executeTakeFirstOrThrow())
     },
   }),
   route({
@@ -66,10 +66,10 @@ export const SUBMISSION_ROUTES = [
     path: '/api/classes/:class/submissions/:submission',
     access: 'member',
     async handle(call) {
-      const id = idIn(call.params['submission'], 'submission')
+      const id = requireUuid(call.params['submission'], 'submission')
       const found = await ownSubmissions(call).where('id', '=', id).executeTakeFirst()
       if (found === undefined) throw notFound('submission')
-      return shownToLearner(found)
+      return toLearnerSubmission(found)
     },
   }),
   route({

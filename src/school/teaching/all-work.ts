@@ -1,14 +1,14 @@
 import { Readable } from 'node:stream'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { packTar } from 'modern-tar'
-import { bytesOf, type Files } from '../../contract/files.ts'
+import { toFileBytes, type Files } from '../../contract/files.ts'
 import { csvText, type Cell } from '../../grading/csv.ts'
 import { EXTRA_MINUTES } from '../../grading/lateness/times.ts'
-import { sittingIn } from '../../grading/sitting.ts'
+import { findSittingRecord } from '../../grading/sitting.ts'
 import type { Learner } from '../classes/learners.ts'
 import type { Db } from '../database/tables.ts'
-import { gradesOf, type ClassGrades } from '../grades/class-grades.ts'
-import { queryOf } from '../http/fields.ts'
+import { computeClassGrades, type ClassGrades } from '../grades/class-grades.ts'
+import { getQueryParam } from '../http/fields.ts'
 import { notFound, route } from '../http/route.ts'
 
 /** A row can hold megabytes. */
@@ -22,7 +22,7 @@ const folderOf = ({ id, name, entry }: Learner): string =>
 
 async function entriesOf(folder: string, files: Files, mtime: Date): Promise<Uint8Array> {
   const entries = Object.entries(files).map(([path, file]) => {
-    const body = bytesOf(file)
+    const body = toFileBytes(file)
     return { header: { name: folder + path, size: body.length, type: 'file' as const, mtime }, body }
   })
   return (await packTar(entries)).subarray(0, -END)
@@ -44,7 +44,7 @@ async function* archiveOf(db: Db, { rows }: ClassGrades, now: number): AsyncGene
         .select(['id', 'files', 'at'])
         .where('id', 'in', ids.splice(0, AT_A_TIME))
       for (const { id, files, at } of await some.execute()) {
-        extraMinutes.set(id, sittingIn(files)?.extraMinutes)
+        extraMinutes.set(id, findSittingRecord(files)?.extraMinutes)
         yield entriesOf(folders.get(id)!, files, at)
       }
     }
@@ -65,10 +65,12 @@ export const ALL_WORK_ROUTE = route({
   path: '/api/classes/:class/work.tar.gz',
   access: 'staff',
   async handle({ school: { db, syllabus, now }, inClass, request }) {
-    const asked = queryOf(request, 'lesson')
+    const asked = getQueryParam(request, 'lesson')
     const lessons = [...syllabus.values()].filter(({ id }) => asked === '' || id === asked)
     if (lessons.length === 0) throw notFound('lesson')
-    const archive = Readable.from(archiveOf(db, await gradesOf(db, inClass.id, lessons), now()), { objectMode: false })
+    const archive = Readable.from(archiveOf(db, await computeClassGrades(db, inClass.id, lessons), now()), {
+      objectMode: false,
+    })
     const packed = (Readable.toWeb(archive) as ReadableStream).pipeThrough(new CompressionStream('gzip'))
     return new Response(packed, { headers: { 'content-type': 'application/gzip' } })
   },

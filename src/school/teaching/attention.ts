@@ -1,16 +1,16 @@
-import { requiredOf } from '../../contract/course-editions.ts'
+import { selectRequiredLessons } from '../../contract/course-editions.ts'
 import type { Attention, LessonSummary, Person } from '../../contract/school-teach.ts'
 import { plural } from '../../lib/plural.ts'
-import { personOf } from '../classes/learners.ts'
+import { toPerson } from '../classes/learners.ts'
 import type { ClassGrades } from '../grades/class-grades.ts'
 import { DAY } from '../limits.ts'
 import { uncheckedCopy } from '../lti/courses.ts'
-import { scoresOf } from '../lti/linked-class.ts'
+import { selectClassScores } from '../lti/linked-class.ts'
 import { pendingRegrades } from '../regrades/preview.ts'
 import type { School } from '../school.ts'
 
 /** How many people a list on the class's first page names. */
-export const FEW = 20
+export const MAX_NAMES_LISTED = 20
 /** A change stays news for so long, and work is urgent from so long before its deadline. */
 const NEWS = 14 * DAY
 const SOON = 3 * DAY
@@ -27,10 +27,10 @@ const learnersAre = (count: number): string => `${plural(count, 'learner')} ${co
 
 /** An item about these learners, unless there are none. */
 const about = (people: readonly Person[], item: Attention): Attention[] =>
-  people.length === 0 ? [] : [{ ...item, learners: people.slice(0, FEW).map(personOf) }]
+  people.length === 0 ? [] : [{ ...item, learners: people.slice(0, MAX_NAMES_LISTED).map(toPerson) }]
 
 /** [SC23] What an instructor should look at, the most serious first. */
-export async function attentionFor(
+export async function listAttentionItems(
   school: School,
   classId: string,
   grades: ClassGrades,
@@ -69,7 +69,7 @@ export async function attentionFor(
             text: `Work is waiting for the grader, so ${plural(waiting, 'grade')} may still change.`,
           },
         ]),
-    ...grades.written.unused.slice(0, FEW).map(({ lesson, name, why }): Attention => ({
+    ...grades.written.unused.slice(0, MAX_NAMES_LISTED).map(({ lesson, name, why }): Attention => ({
       kind: 'grading-yaml',
       lesson,
       text: `What grading.yaml says about “${name}” in “${titleOf(lesson)}” has no effect here: ${why}.`,
@@ -119,7 +119,7 @@ async function newsOf({ db, now }: School, classId: string): Promise<Attention[]
 }
 
 async function unsentScores({ db }: School, classId: string): Promise<Attention[]> {
-  const { count } = await scoresOf(db, classId)
+  const { count } = await selectClassScores(db, classId)
     .select(({ fn }) => fn.countAll().as('count'))
     .where('state', 'in', ['retrying', 'failed'])
     .executeTakeFirstOrThrow()
@@ -145,7 +145,9 @@ async function ofPeople({ db, course, now }: School, classId: string, { rows }: 
   const strangers = Number(places) === 0 ? [] : learners.filter(({ entry }) => entry === null)
   const absent = Number(places) - learners.filter(({ entry }) => entry !== null).length
   const deleted = learners.filter((one) => (one.deleted ?? 0) > now() - NEWS)
-  const required = new Set(requiredOf([...course.lessons.values()].map(({ lesson }) => lesson)).map(({ id }) => id))
+  const required = new Set(
+    selectRequiredLessons([...course.lessons.values()].map(({ lesson }) => lesson)).map(({ id }) => id),
+  )
   const finished = (holds_certificate ? rows : []).filter(({ standings, facts }) =>
     standings.every(
       ({ lesson, points, pointsMax, best, isOverridden }) =>

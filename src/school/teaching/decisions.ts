@@ -3,12 +3,12 @@ import * as z from 'zod/mini'
 import type { Decision, LearnerInLesson } from '../../contract/school-teach.ts'
 import { grantExtraTime } from '../exams/extra-time.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { rescaled } from '../grades/standing.ts'
-import { explainedIn, type Explained } from '../grades/standings.ts'
-import { dateOf, extraMinutesField, reasonField, textField, timeField } from '../http/fields.ts'
+import { rescalePoints } from '../grades/standing.ts'
+import { loadExplainedStanding, type ExplainedStanding } from '../grades/standings.ts'
+import { toNullableDate, extraMinutesField, reasonField, textField, timeField } from '../http/fields.ts'
 import { HttpError, route } from '../http/route.ts'
-import { worksOf } from './learner-work.ts'
-import { entryIn, learnerIn } from './lookup.ts'
+import { listLearnerWork } from './learner-work.ts'
+import { requireSyllabusEntryParam, requireLearnerParam } from './lookup.ts'
 
 const ATTEMPTS = 'Give from 0 to 1000 extra attempts.'
 
@@ -26,9 +26,9 @@ const decisionSchema = z.object({
 })
 
 /** The decision in force, with its points out of the lesson's present maximum. */
-function decisionIn({ facts, standing }: Explained): Decision {
+function decisionIn({ facts, standing }: ExplainedStanding): Decision {
   const { revision: _revision, pointsMax, points, ...decision } = facts.decision
-  return { ...decision, points: points === null ? null : rescaled(points, pointsMax, standing.pointsMax) }
+  return { ...decision, points: points === null ? null : rescalePoints(points, pointsMax, standing.pointsMax) }
 }
 
 /** [SC5, SC25] The exceptions for single learners. */
@@ -38,15 +38,15 @@ export const DECISION_ROUTES = [
     path: '/api/classes/:class/members/:user/lessons/:part/:name',
     access: 'staff',
     async handle(call): Promise<LearnerInLesson> {
-      const [user, lesson] = [(await learnerIn(call)).id, entryIn(call).id]
-      const explained = await explainedIn(call.school, call.inClass.id, user, lesson)
+      const [user, lesson] = [(await requireLearnerParam(call)).id, requireSyllabusEntryParam(call).id]
+      const explained = await loadExplainedStanding(call.school, call.inClass.id, user, lesson)
       const { seed: _seed, ...written } = explained.written
       return {
         standing: explained.standing,
         decision: decisionIn(explained),
         revision: explained.facts.decision.revision,
         written,
-        works: await worksOf(call, user, lesson),
+        works: await listLearnerWork(call, user, lesson),
       }
     },
   }),
@@ -58,7 +58,7 @@ export const DECISION_ROUTES = [
     async handle(call) {
       const { school, inClass, caller } = call
       const { follows, reason, ...given } = call.body
-      const [user, { id: lesson, pointsMax }] = [(await learnerIn(call)).id, entryIn(call)]
+      const [user, { id: lesson, pointsMax }] = [(await requireLearnerParam(call)).id, requireSyllabusEntryParam(call)]
       if ((given.points ?? 0) > pointsMax) throw new HttpError(422, `This lesson has only ${pointsMax} points.`)
       await school.db.transaction().execute(async (db) => {
         const member = { class_id: inClass.id, user_id: user }
@@ -68,7 +68,7 @@ export const DECISION_ROUTES = [
           .where((is) => is.and(member))
           .forUpdate()
           .execute()
-        const explained = await explainedIn({ ...school, db }, inClass.id, user, lesson)
+        const explained = await loadExplainedStanding({ ...school, db }, inClass.id, user, lesson)
         if (follows !== undefined && follows !== explained.facts.decision.revision)
           throw new HttpError(
             409,
@@ -80,7 +80,7 @@ export const DECISION_ROUTES = [
         if (inClass.role === 'assistant' && !isDeepStrictEqual(next, { ...present, comment: next.comment }))
           throw new HttpError(403, 'An assistant can change only the comment. Ask an instructor.')
         const { extension, extraAttempts: extra_attempts, extraMinutes: extra_minutes, ...rest } = next
-        const row = { ...member, lesson, ...rest, extension: dateOf(extension), extra_attempts, extra_minutes }
+        const row = { ...member, lesson, ...rest, extension: toNullableDate(extension), extra_attempts, extra_minutes }
         await db
           .insertInto('decisions')
           .values({ ...row, points_max: pointsMax, at: new Date(school.now()), author_id: caller.id, reason })

@@ -1,7 +1,7 @@
 import type { RosterEntry } from '../../contract/school-teach.ts'
-import { csvIn, type Cell } from '../../grading/csv.ts'
-import { notJoined } from '../classes/roster.ts'
-import { gradedColumns, gradesOf, totalOf, type ClassGrades } from '../grades/class-grades.ts'
+import { formatCsvInDialect, type Cell } from '../../grading/csv.ts'
+import { listUnjoinedEntries } from '../classes/roster.ts'
+import { gradedColumns, computeClassGrades, sumStandings, type ClassGrades } from '../grades/class-grades.ts'
 import { route } from '../http/route.ts'
 
 /** [SC26] A row for each learner, and a column for each lesson in which anybody has a grade or an excuse. */
@@ -29,7 +29,7 @@ function tableOf(grades: ClassGrades, absent: readonly RosterEntry[]): Cell[][] 
     ...absent.map((entry) => ({ learner: { id: '', name: entry.name, entry }, standings: blank })),
   ]
   const body = people.map(({ learner: { id, name, entry }, standings }) => {
-    const { total, outOf } = totalOf(standings, columns)
+    const { total, outOf } = sumStandings(standings, columns)
     const waiting = standings.flatMap((one) => (one.waiting > 0 ? [one.title] : []))
     const cells = columns.map((i) => (standings[i]!.isExcused ? 'EX' : (standings[i]!.points ?? '')))
     return [name, id, ...cells, total, outOf, ...extra(entry, waiting.join('; '))]
@@ -42,8 +42,8 @@ export const GRADEBOOK_ROUTE = route({
   path: '/api/classes/:class/gradebook.csv',
   access: 'staff',
   async handle({ school: { db, syllabus }, inClass: { id } }) {
-    const table = tableOf(await gradesOf(db, id, syllabus.values()), await notJoined(db, id))
-    return new Response(csvIn({ separator: ',', marked: true, decimal: '.' }, table), {
+    const table = tableOf(await computeClassGrades(db, id, syllabus.values()), await listUnjoinedEntries(db, id))
+    return new Response(formatCsvInDialect({ separator: ',', marked: true, decimal: '.' }, table), {
       headers: { 'content-type': 'text/csv; charset=utf-8' },
     })
   },

@@ -1,10 +1,10 @@
-import { ENTRIES_IN_A_PAGE, type HistoryEntry } from '../../contract/school-teach.ts'
+import { HISTORY_PAGE_SIZE, type HistoryEntry } from '../../contract/school-teach.ts'
 import type { Db } from '../database/tables.ts'
-import { decisionOf } from '../grades/facts.ts'
-import { policyOf } from '../grades/rules.ts'
+import { rowToDecision } from '../grades/facts.ts'
+import { rowToPolicy } from '../grades/rules.ts'
 import type { Summary } from '../grades/tables.ts'
-import { offsetOf, queryOf } from '../http/fields.ts'
-import { idIn, route } from '../http/route.ts'
+import { parseListOffset, getQueryParam } from '../http/fields.ts'
+import { requireUuid, route } from '../http/route.ts'
 
 /** `user` and `lesson` are '' for all. Each source gives its latest `most` entries. */
 interface Sought {
@@ -29,7 +29,7 @@ async function policies({ db, classId, lesson, most }: Sought): Promise<Unnamed[
     ...loggedIn(row),
     user: null,
     kind: 'policy',
-    policy: row.is_withdrawn ? null : policyOf(row),
+    policy: row.is_withdrawn ? null : rowToPolicy(row),
   }))
 }
 
@@ -57,7 +57,7 @@ async function decisions({ db, classId, user, lesson, most }: Sought): Promise<U
     ...loggedIn(row),
     user: row.user_id,
     kind: 'decision',
-    decision: decisionOf(row),
+    decision: rowToDecision(row),
     ...(row.points === null && row.points_before !== null && { removesPoints: true }),
   }))
 }
@@ -120,9 +120,12 @@ export const HISTORY_ROUTE = route({
   path: '/api/classes/:class/history',
   access: 'staff',
   async handle({ school: { db }, inClass, request }): Promise<HistoryEntry[]> {
-    const [from, asked] = [offsetOf(request), queryOf(request, 'user')]
-    const [user, lesson] = [asked && idIn(asked, 'learner'), queryOf(request, 'lesson').replaceAll('\0', '')]
-    const sought = { db, classId: inClass.id, user, lesson, most: from + ENTRIES_IN_A_PAGE }
+    const [from, asked] = [parseListOffset(request), getQueryParam(request, 'user')]
+    const [user, lesson] = [
+      asked && requireUuid(asked, 'learner'),
+      getQueryParam(request, 'lesson').replaceAll('\0', ''),
+    ]
+    const sought = { db, classId: inClass.id, user, lesson, most: from + HISTORY_PAGE_SIZE }
     const all: Unnamed[][] = []
     for (const source of [events, decisions, policies, submissions]) all.push(await source(sought))
     const page = all

@@ -3,19 +3,19 @@ import {
   type Cell,
   type CommonMistake,
   type Person,
-  type Stuck,
+  type StuckLearner,
   type Work,
 } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
-import { personOf } from '../classes/learners.ts'
+import { toPerson } from '../classes/learners.ts'
 import type { Db } from '../database/tables.ts'
-import { gradesOf, type ClassGrades } from '../grades/class-grades.ts'
+import { computeClassGrades, type ClassGrades } from '../grades/class-grades.ts'
 import type { Facts } from '../grades/facts.ts'
 import { cachePerLearner } from '../grades/learner-cache.ts'
 import type { School } from '../school.ts'
-import { allAtOnce } from '../database/all-at-once.ts'
+import { fetchRowsAsJson } from '../database/all-at-once.ts'
 
-const MOST_MISTAKES = 10
+const MAX_MISTAKES = 10
 
 /** A learner's latest work in a lesson. `runs`: how many runs of Check in a row have failed. */
 type Latest = Pick<Work, 'id' | 'at' | 'failed'> & { runs: number }
@@ -32,7 +32,7 @@ const cachedRuns = cachePerLearner(async (db: Db, classId, users) => {
     .select(['user_id', 'lesson', 'at', 'failed', 'failed_runs'])
     .where('class_id', '=', classId)
     .where('user_id', 'in', users)
-  for (const { user_id, lesson, at, failed, failed_runs } of await allAtOnce(db, runs))
+  for (const { user_id, lesson, at, failed, failed_runs } of await fetchRowsAsJson(db, runs))
     all.get(user_id)!.set(lesson, { id: LATEST_RUN, at: Date.parse(at), failed, runs: failed_runs })
   return all
 })
@@ -42,8 +42,8 @@ export interface LiveClass extends ClassGrades {
   latestOf(row: ClassGrades['rows'][number], lesson: string): Latest | undefined
 }
 
-export async function liveClass({ db, syllabus }: School, classId: string): Promise<LiveClass> {
-  const grades = await gradesOf(db, classId, syllabus.values())
+export async function loadLiveClass({ db, syllabus }: School, classId: string): Promise<LiveClass> {
+  const grades = await computeClassGrades(db, classId, syllabus.values())
   const runsOf = await cachedRuns(
     db,
     classId,
@@ -62,7 +62,7 @@ function later(run: Latest | undefined, facts: Facts | undefined): Latest | unde
 }
 
 /** By lesson, and only where there is something to show. */
-export function cellsOf({ latestOf }: LiveClass, row: ClassGrades['rows'][number]): Record<string, Cell> {
+export function buildProgressCells({ latestOf }: LiveClass, row: ClassGrades['rows'][number]): Record<string, Cell> {
   const cells: Record<string, Cell> = {}
   for (const { lesson, points, pointsMax, isLate, isExcused, isOverridden, waiting } of row.standings) {
     const work = latestOf(row, lesson)
@@ -80,13 +80,13 @@ export function hasPassedOnly({ latestOf }: LiveClass, row: ClassGrades['rows'][
 }
 
 /** [SC23] The latest works that fail a check. */
-export function failingIn({ course }: School, { rows, latestOf }: LiveClass): Failing[] {
+export function listFailingWork({ course }: School, { rows, latestOf }: LiveClass): Failing[] {
   // Whoever has full points may break their code as they like, and a sitting is over once it is handed in.
   const isSettled = ({ lesson, isRetired, isExcused, points, pointsMax }: LessonStanding): boolean =>
     isRetired || isExcused || (points ?? -1) >= pointsMax || course.lessons.get(lesson)!.lesson.sitting !== undefined
   const failing: Failing[] = []
   for (const row of rows) {
-    const learner = personOf(row.learner)
+    const learner = toPerson(row.learner)
     for (const standing of row.standings) {
       const work = isSettled(standing) ? undefined : latestOf(row, standing.lesson)
       if (work?.failed.length) failing.push({ work, learner, lesson: standing.lesson })
@@ -96,7 +96,7 @@ export function failingIn({ course }: School, { rows, latestOf }: LiveClass): Fa
 }
 
 /** Those who have tried most often come first. */
-export const stuckAmong = (failing: readonly Failing[], most = Infinity): Stuck[] =>
+export const listStuckLearners = (failing: readonly Failing[], most = Infinity): StuckLearner[] =>
   failing
     .toSorted((a, b) => b.work.runs - a.work.runs || b.work.at - a.work.at)
     .slice(0, most)
@@ -110,7 +110,7 @@ export const stuckAmong = (failing: readonly Failing[], most = Infinity): Stuck[
     }))
 
 /** A check gives different hints for different mistakes, as in the report of `faultline grade`. */
-export function mistakesAmong(failing: readonly Failing[]): CommonMistake[] {
+export function groupCommonMistakes(failing: readonly Failing[]): CommonMistake[] {
   const [mistakes, byTitle] = [[] as CommonMistake[], new Map<string, CommonMistake[]>()]
   for (const { learner, lesson, work } of failing)
     for (const { title, hint } of work.failed) {
@@ -121,5 +121,5 @@ export function mistakesAmong(failing: readonly Failing[]): CommonMistake[] {
         for (const list of [alike, mistakes]) list.push(first)
       } else if (known.learners.at(-1) !== learner) known.learners.push(learner)
     }
-  return mistakes.sort((a, b) => b.learners.length - a.learners.length).slice(0, MOST_MISTAKES)
+  return mistakes.sort((a, b) => b.learners.length - a.learners.length).slice(0, MAX_MISTAKES)
 }

@@ -1,13 +1,13 @@
 import type { Selectable } from 'kysely'
-import { editsOf } from '../../contract/files.ts'
-import { digestOf } from '../../contract/link-encoding.ts'
+import { computeFileEdits } from '../../contract/files.ts'
+import { computeFilesDigest } from '../../contract/link-encoding.ts'
 import { LATEST_RUN, type Replay, type Work } from '../../contract/school-teach.ts'
-import { variantFor, type Grade } from '../../grading/grader.ts'
+import { selectLessonVariant, type Grade } from '../../grading/grader.ts'
 import type { Tables } from '../database/tables.ts'
-import { idIn, notFound, HttpError, route, type Call } from '../http/route.ts'
+import { requireUuid, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { filesToGrade } from '../lessons/earlier.ts'
-import { learnerIn, lessonIn } from './lookup.ts'
-import { failuresIn } from '../grades/summary.ts'
+import { requireLearnerParam, requireLessonParam } from './lookup.ts'
+import { listFailedChecks } from '../grades/summary.ts'
 
 /** The columns of a run without its code, which is much larger. */
 const OF_RUN = ['at', 'points', 'points_max', 'failed'] as const
@@ -28,7 +28,7 @@ function workOfSubmission(submission: { id: string; at: Date; grade: Grade | nul
     at: submission.at.getTime(),
     points: grade.points,
     pointsMax: grade.pointsMax,
-    failed: failuresIn(grade),
+    failed: listFailedChecks(grade),
   }
 }
 
@@ -48,7 +48,7 @@ function queriesFor({ school: { db }, inClass }: Call<'staff'>, user: string, le
 }
 
 /** A learner's graded submissions in a lesson and their latest run of Check, the latest first. */
-export async function worksOf(call: Call<'staff'>, user: string, lesson: string): Promise<Work[]> {
+export async function listLearnerWork(call: Call<'staff'>, user: string, lesson: string): Promise<Work[]> {
   const { run, submissions } = queriesFor(call, user, lesson)
   const works = [...(await submissions.execute()).map(workOfSubmission), ...(await run.execute()).map(workOfRun)]
   return works.sort((a, b) => b.at - a.at)
@@ -60,7 +60,7 @@ export const REPLAY_ROUTE = route({
   path: '/api/classes/:class/members/:user/lessons/:part/:name/:work',
   access: 'staff',
   async handle(call): Promise<Replay> {
-    const [{ id: user, name: learner }, graded] = [await learnerIn(call), lessonIn(call)]
+    const [{ id: user, name: learner }, graded] = [await requireLearnerParam(call), requireLessonParam(call)]
     if (graded.lesson.sitting) throw new HttpError(422, 'A drill or an exam has no checks to run again.')
     const { run, submissions } = queriesFor(call, user, graded.lesson.id)
     if (call.params['work'] === LATEST_RUN) {
@@ -70,10 +70,10 @@ export const REPLAY_ROUTE = route({
         throw new HttpError(404, 'The files of this run were too large to report. Ask the learner to hand them in.')
       return { ...workOfRun(found), learner, code: found.code }
     }
-    const id = idIn(call.params['work'], 'submission')
+    const id = requireUuid(call.params['work'], 'submission')
     const found = await submissions.select('files').where('id', '=', id).executeTakeFirst()
     if (found === undefined) throw notFound('submission')
-    const variant = variantFor(graded, found.files)
+    const variant = selectLessonVariant(graded, found.files)
     const { start, checks } = variant.lesson
     const files = await filesToGrade(call.school, call.inClass.id, variant, found.files)
     // [G36] A check may have failed only on data from a seed that the lesson does not have.
@@ -83,7 +83,7 @@ export const REPLAY_ROUTE = route({
     return {
       ...workOfSubmission(found),
       learner,
-      code: { start: digestOf(start), edits: editsOf(start, files) },
+      code: { start: computeFilesDigest(start), edits: computeFileEdits(start, files) },
       gradedWith: { checks, seeds: [...new Set([...variant.seeds, ...failedOn])] },
     }
   },

@@ -3,11 +3,11 @@ import * as z from 'zod/mini'
 import type { Roster } from '../../contract/school-teach.ts'
 import { newRecoveryCodes } from '../accounts/recovery-codes.ts'
 import type { Db } from '../database/tables.ts'
-import { idIn, notFound, HttpError, route, type Caller } from '../http/route.ts'
-import { learnerIn } from './lookup.ts'
-import { membersOf, unenrol } from '../classes/learners.ts'
-import { notJoined } from '../classes/roster.ts'
-import { settingsOf } from '../classes/settings.ts'
+import { requireUuid, notFound, HttpError, route, type Caller } from '../http/route.ts'
+import { requireLearnerParam } from './lookup.ts'
+import { listClassMembers, unenrol } from '../classes/learners.ts'
+import { listUnjoinedEntries } from '../classes/roster.ts'
+import { loadClassSettings } from '../classes/settings.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
 
@@ -18,7 +18,7 @@ export const MEMBER_ROUTES = [
     path: '/api/classes/:class/members',
     access: 'staff',
     async handle({ school: { db, now }, inClass: { id } }): Promise<Roster> {
-      const [settings, members] = [await settingsOf(db, id), await membersOf(db, id)]
+      const [settings, members] = [await loadClassSettings(db, id), await listClassMembers(db, id)]
       const links = await db
         .selectFrom('invitations')
         .select('role')
@@ -30,7 +30,7 @@ export const MEMBER_ROUTES = [
         ...settings,
         invitations: links.length,
         members: members.map(({ gradesRevision: _grades, runsRevision: _runs, ...member }) => member),
-        notJoined: await notJoined(db, id),
+        notJoined: await listUnjoinedEntries(db, id),
       }
     },
   }),
@@ -40,7 +40,7 @@ export const MEMBER_ROUTES = [
     access: 'instructor',
     handle: ({ school, inClass, caller, params }) =>
       school.db.transaction().execute(async (db) => {
-        const user = idIn(params['user'], 'member')
+        const user = requireUuid(params['user'], 'member')
         const role = await unenrol(db, inClass.id, user)
         if (role === undefined) throw notFound('member')
         if (role === 'instructor' && !caller.isOwner)
@@ -57,7 +57,7 @@ export const MEMBER_ROUTES = [
     body: z.object({ role: z.enum(['learner', 'assistant', 'instructor']) }),
     handle: ({ school, inClass, caller, params, body: { role } }) =>
       school.db.transaction().execute(async (db) => {
-        const member = { class_id: inClass.id, user_id: idIn(params['user'], 'member') }
+        const member = { class_id: inClass.id, user_id: requireUuid(params['user'], 'member') }
         const own = db
           .selectFrom('members')
           .select('role')
@@ -83,7 +83,7 @@ export const MEMBER_ROUTES = [
     access: 'instructor',
     async handle(call) {
       const { school, inClass, caller } = call
-      const { id } = await learnerIn(call)
+      const { id } = await requireLearnerParam(call)
       const [code] = await school.db.transaction().execute(async (db) => {
         await refuseWiderAccess(db, id, inClass.id, caller)
         // A lost device may be in other hands. And nobody can use the code without the learner noticing.

@@ -1,9 +1,16 @@
 import type { ClassOverview, Distribution, LessonSummary, Person } from '../../contract/school-teach.ts'
 import { daysAfter } from '../../grading/lateness/deadline.ts'
-import { gradedColumns, totalOf } from '../grades/class-grades.ts'
+import { gradedColumns, sumStandings } from '../grades/class-grades.ts'
 import { route } from '../http/route.ts'
-import { attentionFor, FEW, type Tally } from './attention.ts'
-import { failingIn, hasPassedOnly, liveClass, mistakesAmong, stuckAmong, type LiveClass } from './latest-work.ts'
+import { listAttentionItems, MAX_NAMES_LISTED, type Tally } from './attention.ts'
+import {
+  listFailingWork,
+  hasPassedOnly,
+  loadLiveClass,
+  groupCommonMistakes,
+  listStuckLearners,
+  type LiveClass,
+} from './latest-work.ts'
 import { median } from '../../lib/median.ts'
 
 const BINS = 10
@@ -46,25 +53,25 @@ export const OVERVIEW_ROUTE = route({
   path: '/api/classes/:class/overview',
   access: 'staff',
   async handle({ school, inClass }): Promise<ClassOverview> {
-    const live = await liveClass(school, inClass.id)
+    const live = await loadLiveClass(school, inClass.id)
     const tallies = live.lessons.map((_, column) => tallyOf(live, column, school.now()))
     const columns = gradedColumns(live)
-    const totals = live.rows.map(({ standings }) => totalOf(standings, columns)).filter(({ outOf }) => outOf > 0)
-    const failing = failingIn(school, live)
+    const totals = live.rows.map(({ standings }) => sumStandings(standings, columns)).filter(({ outOf }) => outOf > 0)
+    const failing = listFailingWork(school, live)
     return {
       learners: live.rows.length,
-      attention: await attentionFor(school, inClass.id, live, tallies),
+      attention: await listAttentionItems(school, inClass.id, live, tallies),
       totals: distributionOf(totals.map(({ total, outOf }) => total / outOf)),
       lessons: tallies.map(({ summary }) => {
         const part = school.whole && school.course.lessons.get(summary.lesson)?.lesson.part
         return part ? { ...summary, part: { id: part.id, title: part.title } } : summary
       }),
-      stuck: stuckAmong(failing, FEW),
+      stuck: listStuckLearners(failing, MAX_NAMES_LISTED),
       stuckCount: failing.length,
-      mistakes: mistakesAmong(failing).map((one) => ({
+      mistakes: groupCommonMistakes(failing).map((one) => ({
         ...one,
         count: one.learners.length,
-        learners: one.learners.slice(0, FEW),
+        learners: one.learners.slice(0, MAX_NAMES_LISTED),
       })),
     }
   },

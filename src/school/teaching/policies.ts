@@ -1,15 +1,15 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod/mini'
-import { nonsenseIn, type ClassPolicies, type Policy } from '../../contract/school-teach.ts'
+import { validatePolicy, type ClassPolicies, type Policy } from '../../contract/school-teach.ts'
 import type { SyllabusEntry } from '../course/entry.ts'
 import type { Db } from '../database/tables.ts'
 import { grantExtraTime } from '../exams/extra-time.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { policiesOf } from '../grades/rules.ts'
-import { dateOf, extraMinutesField, reasonField, timeField, timeZoneField } from '../http/fields.ts'
+import { loadClassPolicies } from '../grades/rules.ts'
+import { toNullableDate, extraMinutesField, reasonField, timeField, timeZoneField } from '../http/fields.ts'
 import { HttpError, route, type Call } from '../http/route.ts'
 import type { School } from '../school.ts'
-import { entryIn } from './lookup.ts'
+import { requireSyllabusEntryParam } from './lookup.ts'
 import { lockClass } from '../classes/roster.ts'
 
 const SHARES = 'A percentage is from 0 to 100.'
@@ -42,7 +42,7 @@ export async function recordPolicies(
   changes: readonly PolicyChange[],
 ): Promise<void> {
   await lockClass(db, by.class_id)
-  const policyFor = await policiesOf(db, by.class_id)
+  const policyFor = await loadClassPolicies(db, by.class_id)
   for (const { lesson, policy, follows } of changes) {
     const { isOwn, revision, ...present } = policyFor(lesson)
     if (follows !== undefined && follows !== revision)
@@ -52,7 +52,7 @@ export async function recordPolicies(
       )
     const next = policy === null ? lesson.policy : { ...present, ...policy }
     if (policy === null ? !isOwn : isOwn && isDeepStrictEqual(next, present)) continue
-    const nonsense = policy === null ? '' : nonsenseIn(next, lesson.title)
+    const nonsense = policy === null ? '' : validatePolicy(next, lesson.title)
     if (nonsense !== '') throw new HttpError(422, nonsense)
     await db
       .insertInto('policies')
@@ -60,8 +60,8 @@ export async function recordPolicies(
         ...by,
         lesson: lesson.id,
         at: new Date(school.now()),
-        opens: dateOf(next.opens),
-        due: dateOf(next.due),
+        opens: toNullableDate(next.opens),
+        due: toNullableDate(next.due),
         time_zone: next.timeZone,
         late: next.late,
         penalty_per_day: next.penaltyPerDay,
@@ -91,7 +91,7 @@ export const POLICY_ROUTES = [
     path: '/api/classes/:class/policies',
     access: 'staff',
     async handle({ school, inClass }): Promise<ClassPolicies> {
-      const policyFor = await policiesOf(school.db, inClass.id)
+      const policyFor = await loadClassPolicies(school.db, inClass.id)
       return Object.fromEntries([...school.syllabus].map(([id, lesson]) => [id, policyFor(lesson)]))
     },
   }),
@@ -122,13 +122,13 @@ export const POLICY_ROUTES = [
     body: z.extend(policySchema, { reason: reasonField }),
     handle(call) {
       const { reason, ...policy } = call.body
-      return save(call, reason, [{ lesson: entryIn(call), policy: policy as Partial<Policy> }])
+      return save(call, reason, [{ lesson: requireSyllabusEntryParam(call), policy: policy as Partial<Policy> }])
     },
   }),
   route({
     method: 'DELETE',
     path: '/api/classes/:class/policies/:part/:name',
     access: 'instructor',
-    handle: (call) => save(call, '', [{ lesson: entryIn(call), policy: null }]),
+    handle: (call) => save(call, '', [{ lesson: requireSyllabusEntryParam(call), policy: null }]),
   }),
 ]

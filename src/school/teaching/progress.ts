@@ -1,10 +1,17 @@
-import { ROWS_IN_A_PAGE, type ClassProgress, type GradePage } from '../../contract/school-teach.ts'
+import { GRADES_PAGE_SIZE, type ClassProgress, type GradePage } from '../../contract/school-teach.ts'
 import { nameKey } from '../../grading/roster/match-names.ts'
-import { personOf, type Learner } from '../classes/learners.ts'
-import { gradedColumns, totalOf } from '../grades/class-grades.ts'
-import { offsetOf, queryOf } from '../http/fields.ts'
+import { toPerson, type Learner } from '../classes/learners.ts'
+import { gradedColumns, sumStandings } from '../grades/class-grades.ts'
+import { parseListOffset, getQueryParam } from '../http/fields.ts'
 import { route } from '../http/route.ts'
-import { cellsOf, failingIn, hasPassedOnly, liveClass, mistakesAmong, stuckAmong } from './latest-work.ts'
+import {
+  buildProgressCells,
+  listFailingWork,
+  hasPassedOnly,
+  loadLiveClass,
+  groupCommonMistakes,
+  listStuckLearners,
+} from './latest-work.ts'
 
 /** Each word that is sought must be part of the learner's name, number or address. Accents do not matter. */
 function matches({ name, entry }: Learner, words: readonly string[]): boolean {
@@ -19,10 +26,10 @@ export const PROGRESS_ROUTES = [
     path: '/api/classes/:class/progress',
     access: 'staff',
     async handle({ school, inClass }): Promise<ClassProgress> {
-      const live = await liveClass(school, inClass.id)
-      const failing = failingIn(school, live)
-      const learners = live.rows.map((row) => ({ ...personOf(row.learner), cells: cellsOf(live, row) }))
-      return { learners, stuck: stuckAmong(failing), mistakes: mistakesAmong(failing) }
+      const live = await loadLiveClass(school, inClass.id)
+      const failing = listFailingWork(school, live)
+      const learners = live.rows.map((row) => ({ ...toPerson(row.learner), cells: buildProgressCells(live, row) }))
+      return { learners, stuck: listStuckLearners(failing), mistakes: groupCommonMistakes(failing) }
     },
   }),
   route({
@@ -30,17 +37,24 @@ export const PROGRESS_ROUTES = [
     path: '/api/classes/:class/grades',
     access: 'staff',
     async handle({ school, inClass, request }): Promise<GradePage> {
-      const live = await liveClass(school, inClass.id)
-      const [sought, from] = [nameKey(queryOf(request, 'find')), offsetOf(request)]
+      const live = await loadLiveClass(school, inClass.id)
+      const [sought, from] = [nameKey(getQueryParam(request, 'find')), parseListOffset(request)]
       const named = sought === '' ? live.rows : live.rows.filter(({ learner }) => matches(learner, sought.split(' ')))
-      const lesson = queryOf(request, 'passedOnly')
+      const lesson = getQueryParam(request, 'passedOnly')
       const found = named.filter(
         (row) => lesson === '' || row.standings.some((own) => own.lesson === lesson && hasPassedOnly(live, row, own)),
       )
       const columns = gradedColumns(live)
-      const rows = found.slice(from, from + ROWS_IN_A_PAGE).map((row) => {
+      const rows = found.slice(from, from + GRADES_PAGE_SIZE).map((row) => {
         const { id, name, deleted, entry } = row.learner
-        return { id, name, deleted, entry, cells: cellsOf(live, row), ...totalOf(row.standings, columns) }
+        return {
+          id,
+          name,
+          deleted,
+          entry,
+          cells: buildProgressCells(live, row),
+          ...sumStandings(row.standings, columns),
+        }
       })
       return { found: found.length, rows }
     },

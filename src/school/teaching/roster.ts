@@ -1,17 +1,17 @@
 import * as z from 'zod/mini'
 import type { RosterImport } from '../../contract/school-teach.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { learnersOf } from '../classes/learners.ts'
+import { listClassLearners } from '../classes/learners.ts'
 import { matchRoster } from '../classes/match-roster.ts'
 import { readRoster } from '../classes/read-roster.ts'
-import { allEntriesOf, lockClass } from '../classes/roster.ts'
+import { selectRosterEntries, lockClass } from '../classes/roster.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
 import { nameField } from '../http/fields.ts'
 import { HttpError, route } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
-import { dropPlace } from '../lti/places.ts'
-import { learnerIn } from './lookup.ts'
+import { dropRosterEntry } from '../lti/places.ts'
+import { requireLearnerParam } from './lookup.ts'
 
 /** [SC63] The registrar's list of a class, and who is who on it. */
 export const ROSTER_ROUTES = [
@@ -29,8 +29,8 @@ export const ROSTER_ROUTES = [
       )
       return school.db.transaction().execute(async (db) => {
         await lockClass(db, class_id)
-        const old = await allEntriesOf(db, class_id).select('user_id').execute()
-        const { entries, ...change } = matchRoster(people, old, await learnersOf(db, class_id))
+        const old = await selectRosterEntries(db, class_id).select('user_id').execute()
+        const { entries, ...change } = matchRoster(people, old, await listClassLearners(db, class_id))
         if (!body.isPreview) {
           await db.deleteFrom('roster_entries').where('class_id', '=', class_id).execute()
           const rows = entries.map(({ studentNumber, ...entry }) => ({
@@ -59,10 +59,10 @@ export const ROSTER_ROUTES = [
         caller,
         body,
       } = call
-      const learner = await learnerIn(call)
+      const learner = await requireLearnerParam(call)
       await school.db.transaction().execute(async (db) => {
         await lockClass(db, class_id)
-        const entries = await allEntriesOf(db, class_id).select('user_id').execute()
+        const entries = await selectRosterEntries(db, class_id).select('user_id').execute()
         const [present, wanted] = [
           entries.find((one) => one.user_id === learner.id),
           entries.find((one) => one.id === body.entry),
@@ -72,7 +72,7 @@ export const ROSTER_ROUTES = [
         const changes: string[] = []
         if (wanted !== present) {
           const roster = db.updateTable('roster_entries').where('class_id', '=', class_id)
-          await dropPlace(db, class_id, learner.id)
+          await dropRosterEntry(db, class_id, learner.id)
           await roster.set({ user_id: null }).where('user_id', '=', learner.id).execute()
           if (wanted) await roster.set({ user_id: learner.id }).where('id', '=', wanted.id).execute()
           changes.push(wanted ? 'Given a place on the roster.' : 'No longer has a place on the roster.')

@@ -1,10 +1,10 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { SimilarPair } from '../../contract/school-teach.ts'
-import { findSimilarInThread, givenProgramsOf, ownProgramOf } from '../../grading/compare-submissions.ts'
-import { personOf } from '../classes/learners.ts'
-import { gradesOf } from '../grades/class-grades.ts'
+import { findSimilarInThread, listLessonPrograms, extractLearnerProgram } from '../../grading/compare-submissions.ts'
+import { toPerson } from '../classes/learners.ts'
+import { computeClassGrades } from '../grades/class-grades.ts'
 import { HttpError, route } from '../http/route.ts'
-import { lessonIn } from './lookup.ts'
+import { requireLessonParam } from './lookup.ts'
 
 /** A row can hold megabytes. */
 const AT_A_TIME = 20
@@ -15,9 +15,9 @@ export const SIMILAR_ROUTE = route({
   path: '/api/classes/:class/similar/:part/:name',
   access: 'staff',
   async handle(call): Promise<SimilarPair[]> {
-    const [{ db, syllabus }, graded] = [call.school, lessonIn(call)]
+    const [{ db, syllabus }, graded] = [call.school, requireLessonParam(call)]
     if (graded.lesson.sitting) throw new HttpError(422, 'Sittings are not compared: each has its own tasks.')
-    const { rows } = await gradesOf(db, call.inClass.id, [syllabus.get(graded.lesson.id)!])
+    const { rows } = await computeClassGrades(db, call.inClass.id, [syllabus.get(graded.lesson.id)!])
     const authors = new Map(
       rows.flatMap(({ learner, standings: [own] }) => (own!.best === null ? [] : [[own!.best, learner]])),
     )
@@ -25,13 +25,15 @@ export const SIMILAR_ROUTE = route({
     while (ids.length > 0) {
       const some = db.selectFrom('submissions').select(['id', 'files']).where('id', 'in', ids.splice(0, AT_A_TIME))
       for (const { id, files } of await some.execute())
-        handedIn.push({ learner: id, program: ownProgramOf(graded, files) })
+        handedIn.push({ learner: id, program: extractLearnerProgram(graded, files) })
       await nextTurn()
     }
-    const similar = await findSimilarInThread([{ lesson: graded.lesson.id, given: givenProgramsOf(graded), handedIn }])
+    const similar = await findSimilarInThread([
+      { lesson: graded.lesson.id, given: listLessonPrograms(graded), handedIn },
+    ])
     return similar.map(({ share, learners }) => ({
       share,
-      works: learners.map((submission) => ({ learner: personOf(authors.get(submission)!), submission })),
+      works: learners.map((submission) => ({ learner: toPerson(authors.get(submission)!), submission })),
     }))
   },
 })

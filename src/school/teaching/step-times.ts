@@ -2,12 +2,12 @@ import * as z from 'zod/mini'
 import type { StepTime } from '../../contract/school-teach.ts'
 import { median } from '../../lib/median.ts'
 import { HttpError, route } from '../http/route.ts'
-import { lessonIn } from './lookup.ts'
+import { requireLessonParam } from './lookup.ts'
 
 /** In ms. Whoever has reported nothing for this long has left the lesson. */
 const ABSENCE = 3_600_000
 /** A page reports every minute, so a longer time is not one that it has measured. */
-const MOST_SECONDS = 600
+const MAX_REPORTED_SECONDS = 600
 
 /** [SC90] Adds a learner's working time to the steps that it has ended. A step keeps the time of its first report. */
 const REPORT = route({
@@ -16,7 +16,7 @@ const REPORT = route({
   access: 'member',
   body: z.object({
     lesson: z.string(),
-    seconds: z.int().check(z.minimum(0), z.maximum(MOST_SECONDS)),
+    seconds: z.int().check(z.minimum(0), z.maximum(MAX_REPORTED_SECONDS)),
     done: z.array(z.string()).check(z.maxLength(100)),
   }),
   async handle({ school, inClass, caller, body: { lesson, seconds, done } }) {
@@ -54,7 +54,7 @@ const FIGURES = route({
   path: '/api/classes/:class/step-times/:part/:name',
   access: 'staff',
   async handle(call): Promise<StepTime[]> {
-    const [{ school, inClass }, { id: lesson, steps = [] }] = [call, lessonIn(call).lesson]
+    const [{ school, inClass }, { id: lesson, steps = [] }] = [call, requireLessonParam(call).lesson]
     const rows = await school.db
       .selectFrom('step_times')
       .innerJoin('members', (join) =>

@@ -1,6 +1,6 @@
 import { msToNs } from '../../lib/time.ts'
 import { advance, bodyText, finish, httpDecoder, type Head, type HttpDecoder } from '../../protocols/http/decoder.ts'
-import { bytesOf } from '../payload.ts'
+import { encodeUtf8 } from '../payload.ts'
 import type { ServerIo } from '../server.ts'
 
 /** `timeout`: in ms, for all of it. `mostBody`: how many bytes of the response are kept, if not 1 MB. */
@@ -22,7 +22,7 @@ export type Outcome =
  * one has ended.
  */
 export type Calls<T> = Map<number, { what: T; request: OutgoingRequest; response: HttpDecoder; timer: number }>
-export interface Ended<T> {
+export interface CompletedCall<T> {
   what: T
   outcome: Outcome
 }
@@ -31,7 +31,7 @@ export interface CallTimeout {
   late: number
 }
 
-const MOST_BODY = 1024 * 1024
+const MAX_BODY_BYTES = 1024 * 1024
 
 /**
  * Sends a request over a connection of its own. The server hands on to the functions below what it hears of that
@@ -44,12 +44,17 @@ export function call<T>(io: ServerIo, calls: Calls<T>, request: OutgoingRequest,
   calls.set(fd, {
     what,
     request,
-    response: httpDecoder('response', request.mostBody ?? MOST_BODY),
+    response: httpDecoder('response', request.mostBody ?? MAX_BODY_BYTES),
     timer: io.at(io.now + msToNs(request.timeout), late),
   })
 }
 
-export function callConnected<T>(io: ServerIo, calls: Calls<T>, fd: number, isConnected: boolean): Ended<T> | null {
+export function callConnected<T>(
+  io: ServerIo,
+  calls: Calls<T>,
+  fd: number,
+  isConnected: boolean,
+): CompletedCall<T> | null {
   const one = calls.get(fd)
   if (!one) return null
   const { method, url, headers, body } = one.request
@@ -62,12 +67,12 @@ export function callConnected<T>(io: ServerIo, calls: Calls<T>, fd: number, isCo
   const lines = Object.entries({ Host: host, ...headers, 'Content-Length': body.length }).map(
     ([name, value]) => `${name}: ${value}\r\n`,
   )
-  io.send(fd, bytesOf(`${method} ${pathname}${search} HTTP/1.1\r\n${lines.join('')}\r\n`))
+  io.send(fd, encodeUtf8(`${method} ${pathname}${search} HTTP/1.1\r\n${lines.join('')}\r\n`))
   if (body.length > 0) io.send(fd, body)
   return null
 }
 
-export function callAnswered<T>(io: ServerIo, calls: Calls<T>, fd: number, bytes: Uint8Array): Ended<T> | null {
+export function callAnswered<T>(io: ServerIo, calls: Calls<T>, fd: number, bytes: Uint8Array): CompletedCall<T> | null {
   const one = calls.get(fd)
   if (!one) return null
   const {
@@ -94,7 +99,7 @@ const outcomeOf = (response: HttpDecoder): Outcome => ({
 })
 
 /** The other end has closed the connection: that may be the end of the body. */
-export function callClosed<T>(io: ServerIo, calls: Calls<T>, fd: number): Ended<T> | null {
+export function callClosed<T>(io: ServerIo, calls: Calls<T>, fd: number): CompletedCall<T> | null {
   const one = calls.get(fd)
   return one
     ? end(
@@ -106,14 +111,14 @@ export function callClosed<T>(io: ServerIo, calls: Calls<T>, fd: number): Ended<
     : null
 }
 
-export function callTimedOut<T>(io: ServerIo, calls: Calls<T>, { late }: CallTimeout): Ended<T> | null {
+export function callTimedOut<T>(io: ServerIo, calls: Calls<T>, { late }: CallTimeout): CompletedCall<T> | null {
   const one = calls.get(late)
   return one
     ? end(io, calls, late, { error: `${errorOf(one.request)}: context deadline exceeded`, isTimeout: true })
     : null
 }
 
-function end<T>(io: ServerIo, calls: Calls<T>, fd: number, outcome: Outcome): Ended<T> {
+function end<T>(io: ServerIo, calls: Calls<T>, fd: number, outcome: Outcome): CompletedCall<T> {
   const { what, timer } = calls.get(fd)!
   calls.delete(fd)
   io.cancel(timer)

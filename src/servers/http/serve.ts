@@ -1,8 +1,8 @@
-import { joined } from '../../lib/bytes.ts'
+import { concatOrReuse } from '../../lib/bytes.ts'
 import { REASON_PHRASES } from '../../contract/reason-phrases.ts'
 import { advance, bodyBytes, httpDecoder, type Head, type HttpDecoder } from '../../protocols/http/decoder.ts'
-import { headerOf } from '../../protocols/http/header.ts'
-import { bytesOf } from '../payload.ts'
+import { getHeader } from '../../protocols/http/header.ts'
+import { encodeUtf8 } from '../payload.ts'
 import type { ServerIo } from '../server.ts'
 
 /**
@@ -68,7 +68,7 @@ export function respondLater(
 ): void {
   const decoder = requests.get(fd)
   if (!decoder?.held) return
-  const held = joined(decoder.held)
+  const held = concatOrReuse(decoder.held)
   delete decoder.held
   respond(io, requests, fd, decoder.head!, response)
   if (held.length > 0) serve(io, requests, fd, held, answer)
@@ -78,7 +78,7 @@ export function respondLater(
 export function serveHeld(io: ServerIo, requests: Requests, fd: number, closes: boolean, answer: Answer): void {
   const decoder = requests.get(fd)
   if (!decoder?.held) return
-  const held = joined(decoder.held)
+  const held = concatOrReuse(decoder.held)
   delete decoder.held
   if (closes) {
     requests.delete(fd)
@@ -121,7 +121,7 @@ function respond(
   { method, headers }: Head,
   { status, type, body, headers: more = {} }: ServedResponse,
 ): void {
-  const content = typeof body === 'string' ? bytesOf(body) : body
+  const content = typeof body === 'string' ? encodeUtf8(body) : body
   // These never have a body. Source: https://www.rfc-editor.org/rfc/rfc9112#section-6.3
   const isEmpty = status === 204 || status === 304
   const lines = Object.entries({
@@ -129,9 +129,9 @@ function respond(
     ...more,
     ...(isEmpty ? {} : { 'Content-Length': content.length }),
   }).flatMap(([name, values]) => [values].flat().map((value) => `${name}: ${value}\r\n`))
-  io.send(fd, bytesOf(`HTTP/1.1 ${status} ${REASONS[status] ?? ''}\r\n${lines.join('')}\r\n`))
+  io.send(fd, encodeUtf8(`HTTP/1.1 ${status} ${REASONS[status] ?? ''}\r\n${lines.join('')}\r\n`))
   if (!isEmpty && method !== 'HEAD' && content.length > 0) io.send(fd, content)
-  if (headerOf({ headers }, 'connection')?.toLowerCase() !== 'close') return
+  if (getHeader({ headers }, 'connection')?.toLowerCase() !== 'close') return
   requests.delete(fd)
   io.close(fd)
 }
@@ -144,7 +144,7 @@ const REASONS: Readonly<Record<number, string>> = {
 }
 
 /** A page for those who open a server's address in a browser. */
-export const pageOf = (title: string, text: string): ServedResponse => ({
+export const renderInfoPage = (title: string, text: string): ServedResponse => ({
   status: 200,
   type: 'text/html; charset=utf-8',
   body: `<!doctype html>\n<html lang="en">\n<meta charset="utf-8">\n<title>${title}</title>\n<h1>${title}</h1>\n<p>${text}</p>\n`,

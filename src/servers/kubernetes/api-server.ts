@@ -1,14 +1,14 @@
 import type { Job, Kind, KubeObject, ObjectOf, Pod } from '../../contract/kubernetes.ts'
-import { processesOf } from '../../contract/lab.ts'
+import { listProcessNames } from '../../contract/lab.ts'
 import { withDefaults } from '../../lab/kubernetes/defaults.ts'
 import { invalidMessage, validate, validateUpdate } from '../../lab/kubernetes/validation.ts'
 import { SECOND } from '../../lib/time.ts'
 import { alreadyExists, ApiError, notFound } from './api-error.ts'
-import { newUid, same, sortedJson } from './identity.ts'
+import { newUid, isSameValue, sortedJson } from './identity.ts'
 import { assignAddresses, keepAddresses } from './service-addresses.ts'
-import { type Cluster, timeOf, timestamp } from './state.ts'
-import { changed, get, list } from './store.ts'
-import { hasOtherItems, threeWayMerge, written } from './three-way-merge.ts'
+import { type Cluster, toVirtualTime, timestamp } from './state.ts'
+import { markChanged, get, list } from './store.ts'
+import { hasOtherItems, threeWayMerge, pickManifestFields } from './three-way-merge.ts'
 
 /** Creating, changing and deleting objects. A refusal is an `ApiError`, and changes no object. */
 
@@ -41,7 +41,7 @@ function refuseIfInvalid(object: KubeObject, errors: ReturnType<typeof validate>
 
 /** The log knows a process only by its name, so such a pod could speak for the service. */
 export const runsBeside = ({ host }: Cluster, name: string): boolean =>
-  host.lab.services.some((service) => !service.workload && processesOf(service).includes(name))
+  host.lab.services.some((service) => !service.workload && listProcessNames(service).includes(name))
 
 function refuseNameOfService(c: Cluster, { metadata: { name } }: Pod): void {
   if (runsBeside(c, name))
@@ -56,7 +56,7 @@ export function insert<T extends KubeObject>(c: Cluster, object: T): T {
   metadata.creationTimestamp = timestamp(c)
   if (HAS_GENERATION.has(kind)) metadata.generation = 1
   tableOf(c, kind).set(metadata.name, object)
-  changed(c)
+  markChanged(c)
   return object
 }
 
@@ -98,13 +98,13 @@ export function update(c: Cluster, object: KubeObject): boolean {
 
   refuseIfInvalid(next, validateUpdate(old, next))
   if (next.kind === 'Service') assignAddresses(c, next)
-  if (same(old, next)) return false
+  if (isSameValue(old, next)) return false
 
   // A Deployment's annotations count because they are copied to its ReplicaSet.
-  const annotated = next.kind === 'Deployment' && !same(annotations, next.metadata.annotations)
-  if (next.metadata.generation && (annotated || !same(specOf(old), specOf(next)))) next.metadata.generation++
+  const annotated = next.kind === 'Deployment' && !isSameValue(annotations, next.metadata.annotations)
+  if (next.metadata.generation && (annotated || !isSameValue(specOf(old), specOf(next)))) next.metadata.generation++
   tableOf(c, next.kind).set(next.metadata.name, next)
-  changed(c)
+  markChanged(c)
   return true
 }
 
@@ -128,7 +128,9 @@ export function apply(c: Cluster, object: KubeObject, given: unknown): 'created'
   }
   const previous = JSON.parse(live.metadata.annotations?.[LAST_APPLIED] ?? '{}') as Partial<KubeObject>
   // The record always has `annotations`, which must not take those of the controllers with it.
-  const next = recorded((manifest.apiVersion === object.apiVersion ? written(object, given) : object) as KubeObject)
+  const next = recorded(
+    (manifest.apiVersion === object.apiVersion ? pickManifestFields(object, given) : object) as KubeObject,
+  )
   if (next.kind === 'Secret' && object.kind === 'Secret' && object.data) next.data = object.data
   const merged = threeWayMerge(live, previous, next) as KubeObject
   return update(c, merged) || hasOtherItems(merged, next) ? 'configured' : 'unchanged'
@@ -139,7 +141,7 @@ export function remove(c: Cluster, kind: Kind, name: string, graceSeconds?: numb
   const object: KubeObject = existing(c, kind, name)
   if (object.kind === 'Pod') return markForDeletion(c, object, graceSeconds)
   tableOf(c, kind).delete(name)
-  changed(c)
+  markChanged(c)
   for (const { kind, metadata } of [...list(c, 'ReplicaSet'), ...list(c, 'Job'), ...list(c, 'Pod')])
     if (metadata.ownerReferences?.[0]?.uid === object.metadata.uid) remove(c, kind, metadata.name)
 }
@@ -153,13 +155,13 @@ function markForDeletion(c: Cluster, { metadata, spec, status }: Pod, graceSecon
   if (deletionTimestamp && (graceSeconds === undefined || graceSeconds >= earlier)) return
   const ended = status?.phase === 'Succeeded' || status?.phase === 'Failed'
   const grace = ended ? 0 : (graceSeconds ?? spec.terminationGracePeriodSeconds)
-  const requested = deletionTimestamp ? timeOf(c, deletionTimestamp) - earlier * SECOND : c.host.now
+  const requested = deletionTimestamp ? toVirtualTime(c, deletionTimestamp) - earlier * SECOND : c.host.now
   metadata.deletionTimestamp = timestamp(c, Math.max(c.host.now, requested + grace * SECOND))
   metadata.deletionGracePeriodSeconds = grace
-  changed(c)
+  markChanged(c)
 }
 
 /** The kubelet's last step, once the pod's containers have ended. */
 export function purgePod(c: Cluster, name: string): void {
-  if (c.state.objects.Pod.delete(name)) changed(c)
+  if (c.state.objects.Pod.delete(name)) markChanged(c)
 }

@@ -6,9 +6,9 @@ import { syncIngresses } from './ingress-controller.ts'
 import { continueKubectl, runKubectl } from './kubectl/index.ts'
 import { nextSync, onExit, onOutcome, onRestart, onStart, syncPods } from './kubelet/index.ts'
 import { logPods } from './pod-events.ts'
-import { published, resolve, route, syncRules, watchEndpoints } from './proxy.ts'
+import { listPublishedPorts, resolve, route, syncRules, watchEndpoints } from './proxy.ts'
 import { newClusterState, type Cluster, type ClusterState } from './state.ts'
-import { unsettled } from './unsettled.ts'
+import { findRolloutBlocker } from './unsettled.ts'
 
 /** No real change needs as many rounds. Two controllers that fight over the same pods would never end. */
 const ROUNDS = 1000
@@ -26,8 +26,8 @@ export const controlPlane: ControlPlane = {
   onOutcome: (host, pod, token, error, response) => change(host, (c) => onOutcome(c, pod, token, error, response)),
   resolve: (host, name) => resolve(clusterOf(host), name),
   route: (host, address, port) => route(clusterOf(host), address, port),
-  published: (host) => published(clusterOf(host)),
-  unsettled: (host, workload) => unsettled(clusterOf(host), workload),
+  published: (host) => listPublishedPorts(clusterOf(host)),
+  unsettled: (host, workload) => findRolloutBlocker(clusterOf(host), workload),
 }
 
 function applyManifests(c: Cluster): void {

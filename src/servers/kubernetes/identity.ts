@@ -1,6 +1,6 @@
 import { nextUint32, seedStream } from '../../lib/random.ts'
 import { isRecord } from '../../lib/is-record.ts'
-import { type Cluster, memoryOf } from './state.ts'
+import { type Cluster, getComponentState } from './state.ts'
 
 /** Names and ids that look like those of a real cluster. None depends on the seed, so lessons can quote them. */
 
@@ -23,7 +23,7 @@ const fingerprint = (value: unknown): string =>
     isRecord(member) ? Object.fromEntries(sorted(member).filter(([, one]) => !isEmpty(one))) : member,
   )
 
-export const same = (a: unknown, b: unknown): boolean => fingerprint(a) === fingerprint(b)
+export const isSameValue = (a: unknown, b: unknown): boolean => fingerprint(a) === fingerprint(b)
 
 /** The label pod-template-hash: a 32-bit number with a character of the alphabet for each decimal digit. */
 export const templateHash = (template: unknown, collisions: number): string =>
@@ -33,8 +33,8 @@ export const templateHash = (template: unknown, collisions: number): string =>
   )
 
 /** A source of numbers that depends only on `key` and on how often it has been asked for. */
-export function draws(c: Cluster, key: string): () => number {
-  const counts = memoryOf(c, 'identity', () => new Map<string, number>())
+export function createKeyedRng(c: Cluster, key: string): () => number {
+  const counts = getComponentState(c, 'identity', () => new Map<string, number>())
   const count = counts.get(key) ?? 0
   counts.set(key, count + 1)
   const stream = seedStream(count, key)
@@ -42,13 +42,13 @@ export function draws(c: Cluster, key: string): () => number {
 }
 
 export function newUid(c: Cluster, kind: string, name: string): string {
-  const next = draws(c, `uid/${kind}/${name}`)
+  const next = createKeyedRng(c, `uid/${kind}/${name}`)
   return 'xxxxxxxx-xxxx-4xxx-axxx-xxxxxxxxxxxx'.replace(/x/g, () => (next() % 16).toString(16))
 }
 
 /** As `metadata.generateName` gives it: the owner's name and five characters. */
 export function newPodName(c: Cluster, owner: string): string {
-  const next = draws(c, `pod/${owner}`)
+  const next = createKeyedRng(c, `pod/${owner}`)
   const suffix = Array.from({ length: SUFFIX_LENGTH }, () => ALPHABET[next() % ALPHABET.length]).join('')
   const name = `${owner}-`.slice(0, MAX_NAME_LENGTH - SUFFIX_LENGTH) + suffix
   return c.state.objects.Pod.has(name) ? newPodName(c, owner) : name

@@ -1,18 +1,18 @@
 import type { Ingress, IngressBackend } from '../../contract/kubernetes.ts'
 import {
-  annotationOf,
+  readIngressAnnotation,
   INGRESS_VOLUME,
   isPattern,
   rewrites,
-  routesIn,
-  servicePortOf,
+  listIngressRoutes,
+  resolveServicePort,
   type Annotation,
   type IngressRoute,
 } from '../../lab/kubernetes/ingress.ts'
 import { INGRESS_IMAGE } from '../../lab/nginx/image.ts'
-import { bytesOf } from '../payload.ts'
+import { encodeUtf8 } from '../payload.ts'
 import { addressesBehind } from './proxy.ts'
-import { memoryOf, type Cluster } from './state.ts'
+import { getComponentState, type Cluster } from './state.ts'
 import { list } from './store.ts'
 
 /**
@@ -23,11 +23,11 @@ export function syncIngresses(c: Cluster): void {
   const ingresses = list(c, 'Ingress')
   const hasController = c.host.lab.services.some(({ image }) => image === INGRESS_IMAGE)
   if (!hasController && ingresses.length === 0) return
-  const written = memoryOf(c, 'ingress', () => ({ text: '' }))
+  const written = getComponentState(c, 'ingress', () => ({ text: '' }))
   const text = hasController ? configOf(c, ingresses) : NO_CONTROLLER
   if (text === written.text) return
   written.text = text
-  if (hasController) c.host.writeVolume(INGRESS_VOLUME, { 'default.conf': bytesOf(text) })
+  if (hasController) c.host.writeVolume(INGRESS_VOLUME, { 'default.conf': encodeUtf8(text) })
   else c.host.emit('problem', '', { code: 'manifest', message: text })
 }
 
@@ -39,7 +39,9 @@ type Route = Omit<IngressRoute, 'field'> & { ingress: Ingress }
 const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
 
 function configOf(c: Cluster, ingresses: readonly Ingress[]): string {
-  const routes = ingresses.flatMap((ingress) => routesIn(ingress).map((route): Route => ({ ...route, ingress })))
+  const routes = ingresses.flatMap((ingress) =>
+    listIngressRoutes(ingress).map((route): Route => ({ ...route, ingress })),
+  )
   const upstreams = new Map<string, string>()
   const hosts = ingresses.flatMap(({ spec }) => (spec.rules ?? []).map(({ host = '' }) => host))
   const servers = [...new Set(['', ...hosts])].map((host) => {
@@ -73,7 +75,9 @@ function serverOf(host: string, routes: readonly Route[], pass: (route: Route) =
     for (const match of arePatterns ? [`~* ${quoted(`^${route.path}`)}`] : matchesOf(route))
       if (!locations.has(match)) locations.set(match, pass(route))
   if (!locations.has('"/"')) locations.set('"/"', 'return 404;')
-  const root = routes.map(({ ingress }) => annotationOf(ingress, 'app-root')).find((one) => one !== '' && one !== '/')
+  const root = routes
+    .map(({ ingress }) => readIngressAnnotation(ingress, 'app-root'))
+    .find((one) => one !== '' && one !== '/')
   const name = host.startsWith('*') ? `~^[\\w-]+${host.slice(1).replaceAll('.', '\\.')}$` : host || '_'
   return [
     `server {`,
@@ -93,8 +97,8 @@ function matchesOf({ path, pathType }: Route): string[] {
 }
 
 function passOf(c: Cluster, { ingress, path, backend }: Route, upstreams: Map<string, string>): string {
-  const value = (name: Annotation): string => annotationOf(ingress, name)
-  const addresses = addressesOf(c, backend)
+  const value = (name: Annotation): string => readIngressAnnotation(ingress, name)
+  const addresses = listBackendAddresses(c, backend)
   if (addresses.length === 0) return 'return 503;'
   const tries = Number(value('proxy-next-upstream-tries'))
   // The controller never takes a pod out, and tries the same one again if there are few.
@@ -137,7 +141,7 @@ const AS_DIRECTIVES: readonly Annotation[] = [
   'proxy-next-upstream-tries',
 ]
 
-export function addressesOf(c: Cluster, backend: IngressBackend): string[] {
-  const port = servicePortOf(backend, list(c, 'Service'))
+export function listBackendAddresses(c: Cluster, backend: IngressBackend): string[] {
+  const port = resolveServicePort(backend, list(c, 'Service'))
   return port === undefined ? [] : addressesBehind(c, backend.service.name, port)
 }

@@ -1,9 +1,9 @@
 import { ENDPOINTS_LAG, type Route } from '../../contract/cluster.ts'
-import { matches, type Service } from '../../contract/kubernetes.ts'
+import { matchesLabelSelector, type Service } from '../../contract/kubernetes.ts'
 import type { Ns } from '../../lib/time.ts'
-import { between, portOf } from './kubelet/worker.ts'
+import { randomDuration, resolveContainerPort } from './kubelet/worker.ts'
 import { isReady } from './pod-status.ts'
-import { memoryOf, type Cluster } from './state.ts'
+import { getComponentState, type Cluster } from './state.ts'
 import { get, list } from './store.ts'
 
 /** [KU7] Services as a connection meets them: the cluster's DNS, and kube-proxy's rules, which lag behind the pods. */
@@ -20,29 +20,31 @@ interface Rules {
   coming: { at: Ns; endpoints: Endpoint[] }[]
 }
 
-const rulesOf = (c: Cluster): Map<string, Rules> => memoryOf(c, 'proxy', () => new Map())
+const rulesOf = (c: Cluster): Map<string, Rules> => getComponentState(c, 'proxy', () => new Map())
 
 /** Terminating pods serve only if no others are ready. Source: kubernetes/pkg/proxy/topology.go, CategorizeEndpoints. */
 function endpointsOf(c: Cluster, { spec: { selector = {}, ports } }: Service): Endpoint[] {
   if (Object.keys(selector).length === 0) return []
   const serving = list(c, 'Pod').filter(
-    (pod) => isReady(pod) && matches({ matchLabels: selector }, pod.metadata.labels),
+    (pod) => isReady(pod) && matchesLabelSelector({ matchLabels: selector }, pod.metadata.labels),
   )
   const staying = serving.filter(({ metadata }) => metadata.deletionTimestamp === undefined)
   return (staying.length > 0 ? staying : serving).map(({ metadata, spec, status }) => ({
     pod: metadata.name,
     address: status!.podIP!,
-    ports: Object.fromEntries(ports.map(({ port, targetPort }) => [port, portOf(spec.containers[0]!, targetPort)])),
+    ports: Object.fromEntries(
+      ports.map(({ port, targetPort }) => [port, resolveContainerPort(spec.containers[0]!, targetPort)]),
+    ),
   }))
 }
 
 /** Tells those outside the world, such as a host with real ports, where the cluster can be called. */
 function logServices(c: Cluster): void {
-  const logged = memoryOf(c, 'services', () => ({ text: '[]' }))
+  const logged = getComponentState(c, 'services', () => ({ text: '[]' }))
   const services = list(c, 'Service').map(({ metadata: { name }, spec }) => ({
     name,
     ports: spec.ports.map(({ port }) => port),
-    published: published(c).flatMap(({ service, host }) => (service === name ? [host] : [])),
+    published: listPublishedPorts(c).flatMap(({ service, host }) => (service === name ? [host] : [])),
   }))
   if (JSON.stringify(services) !== logged.text) c.host.emit('cluster.services', '', { services })
   logged.text = JSON.stringify(services)
@@ -63,7 +65,7 @@ export function watchEndpoints(c: Cluster): void {
     const [endpoints, last] = [endpointsOf(c, service), rules.coming.at(-1)]
     if (JSON.stringify(endpoints) === JSON.stringify(last?.endpoints ?? rules.current)) continue
     rules.coming.push({
-      at: Math.max(last?.at ?? 0, c.host.now + between(c, 'endpoints', ENDPOINTS_LAG.least, ENDPOINTS_LAG.most)),
+      at: Math.max(last?.at ?? 0, c.host.now + randomDuration(c, 'endpoints', ENDPOINTS_LAG.least, ENDPOINTS_LAG.most)),
       endpoints,
     })
   }
@@ -135,7 +137,7 @@ export function route(c: Cluster, address: string, port: number): Route | null {
 }
 
 /** A LoadBalancer is on localhost at its own port, as in Docker Desktop. */
-export const published = (c: Cluster): { host: number; service: string; port: number }[] =>
+export const listPublishedPorts = (c: Cluster): { host: number; service: string; port: number }[] =>
   list(c, 'Service').flatMap(({ metadata: { name: service }, spec: { type, ports } }) =>
     ports.flatMap(({ port, nodePort }) =>
       [type === 'LoadBalancer' ? port : undefined, type === 'ClusterIP' ? undefined : nodePort].flatMap((host) =>

@@ -1,6 +1,6 @@
 import type { Service } from '../../contract/kubernetes.ts'
 import { ApiError } from './api-error.ts'
-import { draws } from './identity.ts'
+import { createKeyedRng } from './identity.ts'
 import type { Cluster } from './state.ts'
 import { list } from './store.ts'
 
@@ -32,7 +32,7 @@ export function assignAddresses(c: Cluster, { metadata: { name }, spec }: Servic
     throw invalid(`spec.clusterIPs: Invalid value: ["${spec.clusterIP}"]: ${cause}`)
   }
   while (!spec.clusterIP) {
-    const next = draws(c, `address/${name}`)
+    const next = createKeyedRng(c, `address/${name}`)
     const address = `10.96.${1 + (next() % 255)}.${1 + (next() % 254)}`
     if (!addresses.has(address)) spec.clusterIP = address
   }
@@ -46,7 +46,7 @@ export function assignAddresses(c: Cluster, { metadata: { name }, spec }: Servic
   }
   for (const port of spec.ports) {
     while (!port.nodePort) {
-      const drawn = FIRST_DRAWN_PORT + (draws(c, `port/${name}`)() % (LAST_NODE_PORT + 1 - FIRST_DRAWN_PORT))
+      const drawn = FIRST_DRAWN_PORT + (createKeyedRng(c, `port/${name}`)() % (LAST_NODE_PORT + 1 - FIRST_DRAWN_PORT))
       if (!nodePorts.has(drawn)) port.nodePort = drawn
       nodePorts.add(drawn)
     }

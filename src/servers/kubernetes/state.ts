@@ -57,7 +57,7 @@ export const newClusterState = (): ClusterState => ({
 })
 
 /** A component's own plain data, which `initial` creates on first use. */
-export const memoryOf = <T>({ state }: Cluster, component: string, initial: () => T): T =>
+export const getComponentState = <T>({ state }: Cluster, component: string, initial: () => T): T =>
   (state.memory[component] ??= initial()) as T
 
 /** Has the controllers run again at this time. Each time they run, they must ask again. */
@@ -68,4 +68,4 @@ export function requeueAt({ state }: Cluster, t: Ns): void {
 /** A virtual time as the API writes it: in whole seconds. */
 export const timestamp = ({ host }: Cluster, t: Ns = host.now): string => isoSecond(host.epoch + t / MS)
 
-export const timeOf = ({ host }: Cluster, stamp: string): Ns => (Date.parse(stamp) - host.epoch) * MS
+export const toVirtualTime = ({ host }: Cluster, stamp: string): Ns => (Date.parse(stamp) - host.epoch) * MS

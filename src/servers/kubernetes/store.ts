@@ -13,7 +13,7 @@ export const get = <K extends Kind>({ state }: Cluster, kind: K, name: string): 
 export const list = <K extends Kind>({ state }: Cluster, kind: K): ObjectOf<K>[] => [...state.objects[kind].values()]
 
 /** Call it after changing a stored object in place. */
-export function changed({ state }: Cluster): void {
+export function markChanged({ state }: Cluster): void {
   state.version++
 }
 

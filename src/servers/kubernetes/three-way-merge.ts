@@ -1,5 +1,5 @@
 import { isRecord } from '../../lib/is-record.ts'
-import { same } from './identity.ts'
+import { isSameValue } from './identity.ts'
 
 /**
  * What `kubectl apply` does to a live object. It sets what the manifest says, deletes what only the previous manifest
@@ -22,12 +22,12 @@ const recordOf = (value: unknown): Record<string, unknown> => (isRecord(value) ?
 const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
 
 /** The part of an object that its manifest spells out, without the defaults. An explicit null stays. */
-export function written(object: unknown, given: unknown): unknown {
+export function pickManifestFields(object: unknown, given: unknown): unknown {
   if (given === null) return null
-  if (Array.isArray(object)) return object.map((item, index) => written(item, listOf(given)[index] ?? item))
+  if (Array.isArray(object)) return object.map((item, index) => pickManifestFields(item, listOf(given)[index] ?? item))
   if (!isRecord(object) || !isRecord(given)) return object
   const keys = Object.keys(given).filter((key) => given[key] === null || object[key] !== undefined)
-  return Object.fromEntries(keys.map((key) => [key, written(object[key], given[key])]))
+  return Object.fromEntries(keys.map((key) => [key, pickManifestFields(object[key], given[key])]))
 }
 
 export function threeWayMerge(live: unknown, previous: unknown, next: unknown, field = ''): unknown {
@@ -39,7 +39,7 @@ export function threeWayMerge(live: unknown, previous: unknown, next: unknown, f
     if (value === null) delete merged[key]
     else merged[key] = threeWayMerge(merged[key], before[key], value, key)
   }
-  if (!UNIONS.has(field) || same(merged, live)) return merged
+  if (!UNIONS.has(field) || isSameValue(merged, live)) return merged
   return Object.fromEntries(Object.entries(merged).filter(([key]) => Object.hasOwn(next, key)))
 }
 

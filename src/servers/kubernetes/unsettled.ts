@@ -1,18 +1,18 @@
 import type { Unsettled } from '../../contract/cluster.ts'
 import type { Condition, Deployment, Job, KubeObject, Pod, StatefulSet } from '../../contract/kubernetes.ts'
-import { workersOf } from './kubelet/worker.ts'
+import { getPodWorkers } from './kubelet/worker.ts'
 import { currentContainer, isFinished, isReady, podStatus } from './pod-status.ts'
 import { laggingService } from './proxy.ts'
 import type { Cluster } from './state.ts'
 import { get, list } from './store.ts'
-import { workloadOf } from './workloads.ts'
+import { resolveWorkload } from './workloads.ts'
 
 /** A program may well crash a few times while its database starts. */
 const HOPELESS_RESTARTS = 4
 const HOPELESS_STATUS = /ImagePullBackOff|CreateContainerConfigError/
 
 /** [KU10] What keeps the cluster, or one of its workloads, from being rolled out and reachable; null if nothing does. */
-export function unsettled(c: Cluster, only?: string): Unsettled | null {
+export function findRolloutBlocker(c: Cluster, only?: string): Unsettled | null {
   const found = [
     ...list(c, 'Job').map((job) => (isScheduled(c, job) ? null : ofJob(c, job))),
     ...list(c, 'Pod').map((pod) => (isScheduled(c, pod) ? null : ofPod(c, pod))),
@@ -45,7 +45,7 @@ const conditionOf = (conditions: Condition[] = [], type: string): Condition | un
 function ofJob(c: Cluster, { metadata: { name }, status }: Job): Unsettled | null {
   if (conditionOf(status?.conditions, 'Complete')) return null
   const failed = conditionOf(status?.conditions, 'Failed')
-  const pod = list(c, 'Pod').findLast((one) => workloadOf(c, one).workload === name)?.metadata.name
+  const pod = list(c, 'Pod').findLast((one) => resolveWorkload(c, one).workload === name)?.metadata.name
   const reason = failed ? `the Job has failed: ${failed.message}` : 'the Job has not completed'
   return { workload: name, ...(pod && { pod }), reason, hopeless: failed !== undefined }
 }
@@ -71,7 +71,7 @@ function ofPod(c: Cluster, pod: Pod): Unsettled | null {
     ? `its container ended with code ${ended.exitCode} (${ended.reason})`
     : (state?.waiting?.message ?? warning)
   return {
-    workload: workersOf(c).get(name)?.workload ?? workloadOf(c, pod).workload,
+    workload: getPodWorkers(c).get(name)?.workload ?? resolveWorkload(c, pod).workload,
     pod: name,
     reason: `pod ${name} is ${status === 'Running' ? 'not ready' : status}${cause ? `: ${cause}` : ''}`,
     hopeless: isFinished(pod)

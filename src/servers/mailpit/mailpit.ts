@@ -1,10 +1,17 @@
-import { inWords, SERVER_LIMITS } from '../../contract/limits.ts'
+import { formatThousands, SERVER_LIMITS } from '../../contract/limits.ts'
 import { toHex } from '../../lib/bytes.ts'
 import { explainOnce, type Explained } from '../explain-once.ts'
-import { openRequests, pageOf, serve, type Requests, type ServedRequest, type ServedResponse } from '../http/serve.ts'
+import {
+  openRequests,
+  renderInfoPage,
+  serve,
+  type Requests,
+  type ServedRequest,
+  type ServedResponse,
+} from '../http/serve.ts'
 import type { ServerIo, SimulatedServer } from '../server.ts'
-import { subjectOf, summaryOf, type Message } from './message.ts'
-import { converse, lineOf, newSession, type Rules, type Session } from './smtp.ts'
+import { readSubject, summarizeMessage, type Message } from './message.ts'
+import { handleSmtpInput, encodeLine, newSession, type Rules, type Session } from './smtp.ts'
 
 interface State extends Explained {
   rules: Rules
@@ -15,7 +22,7 @@ interface State extends Explained {
 
 const SMTP_PORT = 1025
 const API_PORT = 8025
-const TOO_LARGE = `Mailpit keeps ${inWords(SERVER_LIMITS.mailCharacters)} characters of mail in a lab, so the oldest emails are now being dropped. Send smaller attachments.`
+const TOO_LARGE = `Mailpit keeps ${formatThousands(SERVER_LIMITS.mailCharacters)} characters of mail in a lab, so the oldest emails are now being dropped. Send smaller attachments.`
 
 /** Mailpit: takes every mail that services send, delivers none, and lists them in its API. */
 export const mailpit: SimulatedServer<State> = {
@@ -32,7 +39,7 @@ export const mailpit: SimulatedServer<State> = {
   opened(io, { sessions, requests, rules }, fd, port) {
     if (port === API_PORT) return openRequests(requests, fd)
     sessions.set(fd, newSession())
-    io.send(fd, lineOf(`220 ${rules.host} Mailpit ESMTP Service ready`))
+    io.send(fd, encodeLine(`220 ${rules.host} Mailpit ESMTP Service ready`))
   },
   data(io, state, fd, bytes) {
     const session = state.sessions.get(fd)
@@ -40,16 +47,16 @@ export const mailpit: SimulatedServer<State> = {
       serve(io, state.requests, fd, bytes, (request) => answer(state, request))
       return
     }
-    for (const { text, message, ends } of converse(session, bytes, state.rules)) {
+    for (const { text, message, ends } of handleSmtpInput(session, bytes, state.rules)) {
       const id = message && toHex(io.random(11))
       if (message) {
         const kept = { ...message, id: id!, received: io.wall }
         keep(io, state, kept)
         io.log(
-          `[smtpd] received from:${message.from} to:${message.to.join(',')} subject:${JSON.stringify(subjectOf(kept))}`,
+          `[smtpd] received from:${message.from} to:${message.to.join(',')} subject:${JSON.stringify(readSubject(kept))}`,
         )
       }
-      io.send(fd, lineOf(id === undefined ? text : `${text} ${id}`))
+      io.send(fd, encodeLine(id === undefined ? text : `${text} ${id}`))
       if (ends) {
         state.sessions.delete(fd)
         io.close(fd)
@@ -72,7 +79,7 @@ function keep(io: ServerIo, state: State, message: Message): void {
   if (state.messages.length < newest.length) explainOnce(io, state, 'limit', TOO_LARGE)
 }
 
-const PAGE = pageOf(
+const PAGE = renderInfoPage(
   'Mailpit',
   'A lab has no pages of Mailpit. Its log has a line for each mail, and programs find the mails at /api/v1/messages.',
 )
@@ -87,7 +94,7 @@ function answer(state: State, { method, path, query }: ServedRequest): ServedRes
   }
   if (path === '/api/v1/messages') {
     const start = Math.max(0, Number(query.get('start')) || 0)
-    const found = state.messages.slice(start, start + (Number(query.get('limit')) || 50)).map(summaryOf)
+    const found = state.messages.slice(start, start + (Number(query.get('limit')) || 50)).map(summarizeMessage)
     const total = state.messages.length
     return json({
       total,
@@ -103,7 +110,7 @@ function answer(state: State, { method, path, query }: ServedRequest): ServedRes
   const [, id, part] = /^\/api\/v1\/message\/([^/]+)(\/raw)?$/.exec(path) ?? []
   const message = state.messages.find((one) => one.id === id || id === 'latest')
   if (id !== undefined && message === undefined) return text(404, 'Error: message not found')
-  if (message) return part === undefined ? json(summaryOf(message)) : text(200, message.data)
+  if (message) return part === undefined ? json(summarizeMessage(message)) : text(200, message.data)
   return path.startsWith('/api/')
     ? text(404, 'A lab has /api/v1/messages, /api/v1/message/ID and /api/v1/message/ID/raw only.')
     : PAGE

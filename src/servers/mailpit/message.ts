@@ -12,7 +12,7 @@ interface Address {
 }
 
 /** A message in the list of Mailpit's API. Source: https://mailpit.axllent.org/docs/api-v1/ */
-export function summaryOf({ id, received, data, from, to, user }: Message): object {
+export function summarizeMessage({ id, received, data, from, to, user }: Message): object {
   const [head = '', ...body] = data.split('\r\n\r\n')
   const header = (name: string): string =>
     decoded(new RegExp(`^${name}:[ \\t]*(.*(?:\\r\\n[ \\t].*)*)`, 'im').exec(head)?.[1] ?? '')
@@ -40,7 +40,7 @@ export function summaryOf({ id, received, data, from, to, user }: Message): obje
   }
 }
 
-export const subjectOf = (message: Message): string => (summaryOf(message) as { Subject: string }).Subject
+export const readSubject = (message: Message): string => (summarizeMessage(message) as { Subject: string }).Subject
 
 const addressesIn = (text: string): Address[] =>
   [...text.matchAll(/(?:"([^"]*)"|([^<>,"]*))\s*<([^<>\s]+)>|([^\s,<>"]+@[^\s,<>"]+)/g)].map(

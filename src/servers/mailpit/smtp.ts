@@ -1,4 +1,4 @@
-import { bytesOf, textOf } from '../payload.ts'
+import { encodeUtf8, decodeUtf8 } from '../payload.ts'
 
 /** A message as it was sent: its envelope, and its text with one character for each byte. */
 export interface Envelope {
@@ -48,7 +48,7 @@ export interface Reply {
 }
 
 /** Longer messages are none that people send. */
-const MOST_CHARACTERS = 20 * 1024 * 1024
+const MAX_MESSAGE_LENGTH = 20 * 1024 * 1024
 const PATH = /^(?:FROM|TO):\s*<([^>]*)>/i
 const SYNTAX = '501 5.5.4 Syntax error in parameters or arguments'
 
@@ -56,7 +56,7 @@ const SYNTAX = '501 5.5.4 Syntax error in parameters or arguments'
  * Replies to each line that these bytes complete, as Mailpit does. Source:
  * https://github.com/axllent/mailpit/tree/develop/internal/smtpd
  */
-export function* converse(session: Session, bytes: Uint8Array, rules: Rules): Generator<Reply> {
+export function* handleSmtpInput(session: Session, bytes: Uint8Array, rules: Rules): Generator<Reply> {
   const lines = (session.rest + latin(bytes)).split('\n')
   session.rest = lines.pop()!
   for (const line of lines) {
@@ -67,7 +67,8 @@ export function* converse(session: Session, bytes: Uint8Array, rules: Rules): Ge
     if (reply !== null) yield reply
     if (reply?.ends) return
   }
-  if (session.rest.length > MOST_CHARACTERS) yield { text: '500 5.5.2 Syntax error, command unrecognized', ends: true }
+  if (session.rest.length > MAX_MESSAGE_LENGTH)
+    yield { text: '500 5.5.2 Syntax error, command unrecognized', ends: true }
 }
 
 /** One character for each byte, so that a message of any encoding stays as it is. */
@@ -81,10 +82,10 @@ function readMessage(session: Session, line: string): Reply | null {
     const text = line.replace(/^\./, '')
     session.length += text.length + 2
     // The client hears of it at the end. Until then, nobody has to remember the rest.
-    if (session.length <= MOST_CHARACTERS) session.lines.push(text)
+    if (session.length <= MAX_MESSAGE_LENGTH) session.lines.push(text)
     return null
   }
-  const isTooLong = session.length > MOST_CHARACTERS
+  const isTooLong = session.length > MAX_MESSAGE_LENGTH
   const message = { from: session.from!, to: session.to, data: `${session.lines.join('\r\n')}\r\n`, user: session.user }
   begin(session)
   return isTooLong
@@ -163,7 +164,7 @@ function logIn(session: Session, line: string): Reply {
   session.waitsFor = null
   let given: string
   try {
-    given = textOf(Uint8Array.from(atob(line), (c) => c.charCodeAt(0)))
+    given = decodeUtf8(Uint8Array.from(atob(line), (c) => c.charCodeAt(0)))
   } catch {
     return { text: '501 5.5.2 Syntax error (unable to decode)' }
   }
@@ -176,4 +177,4 @@ function logIn(session: Session, line: string): Reply {
   return { text: '235 2.7.0 Authentication successful' }
 }
 
-export const lineOf = (text: string): Uint8Array => bytesOf(`${text}\r\n`)
+export const encodeLine = (text: string): Uint8Array => encodeUtf8(`${text}\r\n`)

@@ -1,9 +1,9 @@
 import { ModelError, type Inference, type ModelSession, type Tensor } from '../../contract/inference.ts'
-import { samplesOf, type ModelFact } from '../../contract/models.ts'
+import { sampleTensors, type ModelFact } from '../../contract/models.ts'
 import { msToNs, type Ns } from '../../lib/time.ts'
 import type { ServerIo } from '../server.ts'
 import { joinPath } from './files.ts'
-import { asTensor, rowsFrom, rowsOf, stacked } from './tensors.ts'
+import { asTensor, sliceRows, countRows, concatRows } from './tensors.ts'
 
 /**
  * A version of a model that a server has loaded. `file`: its content, as it was then, and that of the files beside it
@@ -36,13 +36,13 @@ export interface Policy {
 }
 
 /** A request that a model has to answer. `what`: what the server wants to know again then. */
-export interface Asked<T> {
+export interface QueuedInference<T> {
   fd: number
   inputs: Record<string, Tensor>
   outputs: string[]
   what: T
 }
-interface Waiting<T> extends Asked<T> {
+interface Waiting<T> extends QueuedInference<T> {
   since: Ns
   rows: number
 }
@@ -51,8 +51,8 @@ interface Waiting<T> extends Asked<T> {
  * The times are of the request: when it came, and when its run began. `batch`: the rows of the whole run. `first`: it
  * is the first request of its run.
  */
-export interface Answered<T> {
-  asked: Asked<T>
+export interface CompletedInference<T> {
+  asked: QueuedInference<T>
   model: LoadedModel
   result: Result
   rows: number
@@ -67,7 +67,7 @@ type Result = { outputs: Record<string, Tensor> } | { error: string; code: Model
 export interface Batches<T> {
   queues: Map<string, Queue<T>>
   next: number
-  running: Map<number, { key: string; fact: ModelFact; answered: Answered<T>[] }>
+  running: Map<number, { key: string; fact: ModelFact; answered: CompletedInference<T>[] }>
 }
 interface Queue<T> {
   model: LoadedModel
@@ -79,18 +79,24 @@ interface Queue<T> {
 /** What the server's `timer` is given: `batchDue` wants it. */
 export type BatchDue = { ran: number } | { batch: string }
 
-export const noBatches = <T>(): Batches<T> => ({ queues: new Map(), next: 1, running: new Map() })
+export const newBatches = <T>(): Batches<T> => ({ queues: new Map(), next: 1, running: new Map() })
 
 /** Puts a request into the queue of its model. The answer comes by `batchDue`. */
-export function ask<T>(io: ServerIo, batches: Batches<T>, key: string, model: LoadedModel, asked: Asked<T>): void {
+export function enqueueInference<T>(
+  io: ServerIo,
+  batches: Batches<T>,
+  key: string,
+  model: LoadedModel,
+  asked: QueuedInference<T>,
+): void {
   const queue = batches.queues.get(key) ?? { model, waiting: [], running: 0, wake: null }
   batches.queues.set(key, queue)
   queue.model = model
-  queue.waiting.push({ ...asked, since: io.now, rows: Math.max(1, ...Object.values(asked.inputs).map(rowsOf)) })
+  queue.waiting.push({ ...asked, since: io.now, rows: Math.max(1, ...Object.values(asked.inputs).map(countRows)) })
   start(io, batches, key)
 }
 
-export function batchDue<T>(io: ServerIo, batches: Batches<T>, due: BatchDue): Answered<T>[] {
+export function batchDue<T>(io: ServerIo, batches: Batches<T>, due: BatchDue): CompletedInference<T>[] {
   if ('batch' in due) {
     const queue = batches.queues.get(due.batch)
     if (queue) {
@@ -108,7 +114,8 @@ export function batchDue<T>(io: ServerIo, batches: Batches<T>, due: BatchDue): A
 }
 
 /** How many requests wait for a model's run to begin. */
-export const pendingIn = <T>(batches: Batches<T>, key: string): number => batches.queues.get(key)?.waiting.length ?? 0
+export const countPending = <T>(batches: Batches<T>, key: string): number =>
+  batches.queues.get(key)?.waiting.length ?? 0
 
 function start<T>(io: ServerIo, batches: Batches<T>, key: string): void {
   const queue = batches.queues.get(key)!
@@ -185,20 +192,20 @@ function resultsOf<T>(
   rows: number,
 ): { fact: ModelFact; results: Result[] } {
   const names = Object.keys(batch[0]!.inputs)
-  const inputs = Object.fromEntries(names.map((name) => [name, stacked(batch.map((one) => one.inputs[name]!))]))
-  const session = sessionOf(io, model)
+  const inputs = Object.fromEntries(names.map((name) => [name, concatRows(batch.map((one) => one.inputs[name]!))]))
+  const session = getModelSession(io, model)
   const fact = {
     model: model.name,
     version: model.version,
     hash: session.hash,
     rows,
     durationMs: model.cost.call + model.cost.row * rows,
-    inputs: samplesOf(inputs),
+    inputs: sampleTensors(inputs),
   }
   try {
     const wanted = batch[0]!.outputs.length > 0 ? batch[0]!.outputs : session.outputs.map(({ name }) => name)
     const outputs = Object.fromEntries(session.run(inputs, wanted).map((value, i) => [wanted[i]!, asTensor(value)]))
-    return { fact: { ...fact, outputs: samplesOf(outputs) }, results: split(outputs, batch) }
+    return { fact: { ...fact, outputs: sampleTensors(outputs) }, results: split(outputs, batch) }
   } catch (error) {
     if (!(error instanceof ModelError)) throw error
     return {
@@ -223,14 +230,14 @@ function split<T>(outputs: Record<string, Tensor>, batch: Waiting<T>[]): Result[
     next += rows
     return {
       outputs: Object.fromEntries(
-        Object.entries(outputs).map(([name, tensor]) => [name, rowsFrom(tensor, from, rows)]),
+        Object.entries(outputs).map(([name, tensor]) => [name, sliceRows(tensor, from, rows)]),
       ),
     }
   })
 }
 
 /** The session of a loaded model. */
-export const sessionOf = (
+export const getModelSession = (
   { inference }: Pick<ServerIo, 'inference'>,
   { file: { bytes, beside } }: Pick<LoadedModel, 'file'>,
 ): ModelSession => runtimeOf(inference).open(bytes, (name) => beside[name] ?? null)

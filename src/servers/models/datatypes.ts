@@ -20,8 +20,8 @@ const DATATYPES: Record<ElementType, string> = {
   string: 'BYTES',
 }
 
-export const datatypeOf = (element: ElementType | null): string => DATATYPES[element ?? 'float32']
-export const elementOf = (datatype: string): ElementType | undefined =>
+export const toDatatype = (element: ElementType | null): string => DATATYPES[element ?? 'float32']
+export const toElementType = (datatype: string): ElementType | undefined =>
   (Object.keys(DATATYPES) as ElementType[]).find((element) => DATATYPES[element] === datatype)
 export const DATATYPE_NAMES: readonly string[] = Object.values(DATATYPES)
 

@@ -28,7 +28,7 @@ export class JsonError extends Error {
 }
 
 /** Most levels of lists and objects in each other. */
-const DEEPEST = 500
+const MAX_DEPTH = 500
 const WORDS: readonly (readonly [string, Json])[] = [
   ['null', null],
   ['true', true],
@@ -65,7 +65,7 @@ export function parseJson(bytes: Uint8Array, { alone = false } = {}): Json {
 
   const value = (depth: number): Json => {
     space()
-    if (depth > DEEPEST) fail('Terminate parsing due to Handler error.')
+    if (depth > MAX_DEPTH) fail('Terminate parsing due to Handler error.')
     const first = text[at]
     if (first === '{') return object(depth)
     if (first === '[') return list(depth)

@@ -1,5 +1,5 @@
 /** printf's `%.*g`. */
-export function general(value: number, digits: number): string {
+export function formatPrintfG(value: number, digits: number): string {
   if (value === 0) return Object.is(value, -0) ? '-0' : '0'
   const [mantissa = '', power = ''] = value.toExponential(digits - 1).split('e')
   const exponent = Number(power)

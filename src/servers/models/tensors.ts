@@ -1,9 +1,10 @@
 import { ELEMENT_ARRAYS, type ElementType, type ModelValue, type Tensor } from '../../contract/inference.ts'
 
-export const sizeOf = (shape: readonly number[]): number => shape.reduce((size, dimension) => size * dimension, 1)
+export const countElements = (shape: readonly number[]): number =>
+  shape.reduce((size, dimension) => size * dimension, 1)
 
 /** The values must be what an array of this type takes: bigints for 64-bit integers, texts for `string`. */
-export function tensorOf(
+export function createTensor(
   type: ElementType,
   shape: readonly number[],
   values: ArrayLike<number | bigint | string | boolean>,
@@ -15,15 +16,15 @@ export function tensorOf(
 }
 
 /** The number of rows: the size of the first dimension. */
-export const rowsOf = ({ shape }: Pick<Tensor, 'shape'>): number => shape[0] ?? 1
+export const countRows = ({ shape }: Pick<Tensor, 'shape'>): number => shape[0] ?? 1
 
 /** One tensor with the rows of all, which have the same type and the same shape but for the rows. */
-export function stacked(tensors: readonly Tensor[]): Tensor {
+export function concatRows(tensors: readonly Tensor[]): Tensor {
   const [first, ...others] = tensors
   if (others.length === 0) return first!
-  const shape = [tensors.reduce((sum, one) => sum + rowsOf(one), 0), ...first!.shape.slice(1)]
+  const shape = [tensors.reduce((sum, one) => sum + countRows(one), 0), ...first!.shape.slice(1)]
   if (first!.type === 'string') return { type: 'string', shape, data: tensors.flatMap(({ data }) => data as string[]) }
-  const data = new ELEMENT_ARRAYS[first!.type](sizeOf(shape))
+  const data = new ELEMENT_ARRAYS[first!.type](countElements(shape))
   let at = 0
   for (const one of tensors) {
     data.set(one.data as never, at)
@@ -32,8 +33,8 @@ export function stacked(tensors: readonly Tensor[]): Tensor {
   return { type: first!.type, shape, data } as Tensor
 }
 
-export function rowsFrom(tensor: Tensor, from: number, rows: number): Tensor {
-  const each = sizeOf(tensor.shape.slice(1))
+export function sliceRows(tensor: Tensor, from: number, rows: number): Tensor {
+  const each = countElements(tensor.shape.slice(1))
   return {
     ...tensor,
     shape: [rows, ...tensor.shape.slice(1)],

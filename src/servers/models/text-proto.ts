@@ -99,19 +99,19 @@ function tokensOf(text: string): Token[] {
   return [...tokens, { text: '', at: `${text.split('\n').length}:1` }]
 }
 
-export const textIn = (message: Message | undefined, name: string): string | undefined => {
+export const getStringField = (message: Message | undefined, name: string): string | undefined => {
   const value = message?.get(name)?.at(-1)
   return typeof value === 'string' ? value : undefined
 }
-export const numberIn = (message: Message | undefined, name: string): number | undefined => {
-  const text = textIn(message, name)
+export const getNumberField = (message: Message | undefined, name: string): number | undefined => {
+  const text = getStringField(message, name)
   return text === undefined ? undefined : Number(text)
 }
-export const messageIn = (message: Message | undefined, name: string): Message | undefined => {
+export const getMessageField = (message: Message | undefined, name: string): Message | undefined => {
   const value = message?.get(name)?.at(-1)
   return value instanceof Map ? value : undefined
 }
-export const messagesIn = (message: Message | undefined, name: string): Message[] =>
+export const listMessageFields = (message: Message | undefined, name: string): Message[] =>
   (message?.get(name) ?? []).filter((value) => value instanceof Map)
-export const textsIn = (message: Message | undefined, name: string): string[] =>
+export const listStringFields = (message: Message | undefined, name: string): string[] =>
   (message?.get(name) ?? []).filter((value) => typeof value === 'string')

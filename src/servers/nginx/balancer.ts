@@ -4,7 +4,11 @@ import type { Group, Member } from './state.ts'
 /** Chooses among the servers of an upstream. Source: nginx/src/http/ngx_http_upstream_round_robin.c */
 
 /** A name with several addresses becomes as many servers. */
-export function groupOf(name: string, { method, peers }: Upstream, addressesOf: (peer: Peer) => string[]): Group {
+export function createUpstreamGroup(
+  name: string,
+  { method, peers }: Upstream,
+  addressesOf: (peer: Peer) => string[],
+): Group {
   const fresh = { currentWeight: 0, active: 0, fails: 0, failedAt: 0, checkedAt: 0 }
   const members = peers.flatMap((peer) =>
     addressesOf(peer).map((address) => ({ ...peer, ...fresh, address, effectiveWeight: peer.weight })),

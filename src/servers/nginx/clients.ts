@@ -1,14 +1,14 @@
 import { bytesOfByteString, concat, toHex } from '../../lib/bytes.ts'
 import { msToNs } from '../../lib/time.ts'
 import { advance, takeBody, type Head } from '../../protocols/http/decoder.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import type { ServerIo } from '../server.ts'
 import { logError } from './log.ts'
-import { defaultServer, serverFor } from './matching.ts'
-import { conclude, route } from './phases.ts'
+import { defaultServer, findVirtualServer } from './matching.ts'
+import { followOutcome, route } from './phases.ts'
 import { tunnelToUpstream } from './proxy.ts'
-import type { Client, Request, State, Timer, Turn } from './state.ts'
-import { normalised, splitQuery } from './uri.ts'
+import type { Client, Request, State, Timer, RequestContext } from './state.ts'
+import { normalizePath, splitQuery } from './uri.ts'
 
 /** Reads requests from a client's connection, one at a time, and ends each once it has been answered. */
 export function readRequests(io: ServerIo, state: State, client: Client): void {
@@ -51,15 +51,15 @@ function newRequest(io: ServerIo, state: State, client: Client, head: Head): Req
   client.idleTimer = null
   const port = io.portOf(fd)
   const protocol = head.isOld ? 'HTTP/1.0' : 'HTTP/1.1'
-  const [, authority = headerOf(head, 'host') ?? '', target = head.path] =
+  const [, authority = getHeader(head, 'host') ?? '', target = head.path] =
     /^https?:\/\/([^/]+)(\/.*)$/i.exec(head.path) ?? []
   const host = authority.toLowerCase().replace(/\.?(:\d*)?$/, '')
   const captures = { captures: [], variables: new Map<string, string>() }
-  const server = serverFor(state.config, port, host, captures)
+  const server = findVirtualServer(state.config, port, host, captures)
   const first = defaultServer(state.config, port)
   const allowed =
     server.settings.underscoresInHeaders || first.settings.underscoresInHeaders ? /^[\w-]+$/ : /^[a-z\d-]+$/i
-  const connection = headerOf(head, 'connection')?.toLowerCase() ?? ''
+  const connection = getHeader(head, 'connection')?.toLowerCase() ?? ''
   return (client.request = {
     fd,
     work: { fd, at: io.now },
@@ -73,7 +73,7 @@ function newRequest(io: ServerIo, state: State, client: Client, head: Head): Req
     target,
     headers: head.headers.filter(([name]) => allowed.test(name)),
     host,
-    uri: normalised(splitQuery(target)[0]) ?? '',
+    uri: normalizePath(splitQuery(target)[0]) ?? '',
     args: splitQuery(target)[1] ?? '',
     isInternal: false,
     hasLeftLocation: false,
@@ -99,8 +99,8 @@ function begin(io: ServerIo, state: State, client: Client, head: Head): void {
   const request = newRequest(io, state, client, head)
   const turn = { io, state, request }
   const isMalformed = request.uri === '' || (request.host === '' && !head.isOld)
-  conclude(turn, isMalformed ? { kind: 'error', status: 400 } : route(turn))
-  if (headerOf(head, 'expect')?.toLowerCase() !== '100-continue') return
+  followOutcome(turn, isMalformed ? { kind: 'error', status: 400 } : route(turn))
+  if (getHeader(head, 'expect')?.toLowerCase() !== '100-continue') return
   // A client that has its response already will not send the body.
   if (request.isAnswered) Object.assign(request, { isComplete: true, keepsAlive: false })
   else io.send(client.fd, bytesOfByteString('HTTP/1.1 100 Continue\r\n\r\n'))
@@ -111,11 +111,11 @@ function refuse(io: ServerIo, state: State, client: Client): void {
   const request = client.request ?? newRequest(io, state, client, { method: 'GET', path: '/', status: 0, headers: [] })
   if (request.headers.length === 0) request.line = '-'
   Object.assign(request, { isComplete: true, keepsAlive: false, proxying: null, errorStatus: 0 })
-  if (!request.isAnswered) conclude({ io, state, request }, { kind: 'error', status: 400 })
+  if (!request.isAnswered) followOutcome({ io, state, request }, { kind: 'error', status: 400 })
 }
 
 /** Keeps the body for the upstream, or discards it if the request has been answered. */
-function readBody(turn: Turn, { decoder }: Client, isLast: boolean): void {
+function readBody(turn: RequestContext, { decoder }: Client, isLast: boolean): void {
   const { request } = turn
   const parts = takeBody(decoder)
   request.isComplete = isLast
@@ -125,6 +125,6 @@ function readBody(turn: Turn, { decoder }: Client, isLast: boolean): void {
   if (maxBody > 0 && decoder.size > maxBody && request.errorStatus === null) {
     Object.assign(request, { proxying: null, body: [] })
     logError(turn, `client intended to send too large chunked body: ${decoder.size} bytes`)
-    conclude(turn, { kind: 'error', status: 413 })
-  } else if (isLast) conclude(turn, { kind: 'proxy' })
+    followOutcome(turn, { kind: 'error', status: 413 })
+  } else if (isLast) followOutcome(turn, { kind: 'proxy' })
 }

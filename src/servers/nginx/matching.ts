@@ -15,7 +15,7 @@ export function defaultServer(config: NginxConfig, port: number): VirtualServer 
 }
 
 /** An exact name comes first, then the longest with a leading wildcard, with a trailing one, and the first pattern. */
-export function serverFor(config: NginxConfig, port: number, host: string, captures: Captures): VirtualServer {
+export function findVirtualServer(config: NginxConfig, port: number, host: string, captures: Captures): VirtualServer {
   const named = serversAt(config, port).flatMap((server) => server.names.map((name) => ({ name, server })))
   const longest = (fits: (name: string) => boolean) =>
     named.filter(({ name }) => fits(name)).sort((a, b) => b.name.length - a.name.length)[0]
@@ -28,14 +28,14 @@ export function serverFor(config: NginxConfig, port: number, host: string, captu
 }
 
 /** `isFinal`: no regular expression of an outer level may replace it. `lacksSlash`: the client is sent to its path. */
-interface Found {
+interface LocationMatch {
   location: Location
   isFinal: boolean
   lacksSlash?: true
 }
 
 /** Source: nginx/src/http/ngx_http_core_module.c, ngx_http_core_find_location */
-export function locationFor(locations: readonly Location[], uri: string, captures: Captures): Found | null {
+export function matchLocation(locations: readonly Location[], uri: string, captures: Captures): LocationMatch | null {
   const plain = locations.filter(({ modifier }) => modifier !== '~' && modifier !== '@')
   const exact = plain.find(({ modifier, path }) => modifier === '=' && path === uri)
   if (exact) return { location: exact, isFinal: true }
@@ -44,9 +44,9 @@ export function locationFor(locations: readonly Location[], uri: string, capture
     .sort((a, b) => b.path.length - a.path.length)
   const folder = prefix?.path === uri ? undefined : plain.find(({ path, proxy }) => proxy && path === `${uri}/`)
   if (folder) return { location: folder, isFinal: true, lacksSlash: true }
-  const inner = prefix && (locationFor(prefix.locations, uri, captures) ?? { location: prefix, isFinal: false })
+  const inner = prefix && (matchLocation(prefix.locations, uri, captures) ?? { location: prefix, isFinal: false })
   if (inner?.isFinal || prefix?.modifier === '^~') return inner!
   const pattern = locations.find(({ modifier, path }) => modifier === '~' && matches(captures, path, uri))
   if (!pattern) return inner ?? null
-  return { location: locationFor(pattern.locations, uri, captures)?.location ?? pattern, isFinal: true }
+  return { location: matchLocation(pattern.locations, uri, captures)?.location ?? pattern, isFinal: true }
 }

@@ -1,16 +1,16 @@
 import type { NginxConfig, Peer } from '../../lab/nginx/config.ts'
 import { runEntryPoint } from '../../lab/nginx/entry-point.ts'
-import { imageFiles, INGRESS_IMAGE, versionOf } from '../../lab/nginx/image.ts'
+import { imageFiles, INGRESS_IMAGE, parseNginxVersion } from '../../lab/nginx/image.ts'
 import { readConfig } from '../../lab/nginx/read-config.ts'
 import { ConfigError } from '../../lab/nginx/syntax.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../server.ts'
-import { groupOf } from './balancer.ts'
+import { createUpstreamGroup } from './balancer.ts'
 import { closeClient, readRequests } from './clients.ts'
 import { errorLine } from './log.ts'
-import { conclude } from './phases.ts'
+import { followOutcome } from './phases.ts'
 import * as proxy from './proxy.ts'
 import { hangUp } from './response.ts'
-import type { Outcome, Started, State, Timer, Turn } from './state.ts'
+import type { Outcome, StartSpec, State, Timer, RequestContext } from './state.ts'
 
 /** [NG1] nginx as a reverse proxy and a server of files. src/lab/nginx reads its configuration. */
 export const nginx: SimulatedServer<State> = {
@@ -23,7 +23,7 @@ export const nginx: SimulatedServer<State> = {
       clients: new Map(),
       clientOf: new Map(),
       connections: 0,
-      host: { name: spec.hostname, address: spec.ip, version: versionOf(spec.image ?? ''), startedAt: io.wall },
+      host: { name: spec.hostname, address: spec.ip, version: parseNginxVersion(spec.image ?? ''), startedAt: io.wall },
       omitted: spec.omitted ?? [],
     }
     const { image, volumes = [], argv, env, cwd } = spec
@@ -107,7 +107,7 @@ function refusal(io: ServerIo, message: string): ServerExit {
 
 function configure(
   io: ServerIo,
-  { image = '', volumes = [], argv, env, cwd }: Started,
+  { image = '', volumes = [], argv, env, cwd }: StartSpec,
 ): Pick<State, 'config' | 'texts'> {
   const own = io.texts()
   // An empty named volume gets the files of the image, and hides nothing.
@@ -130,7 +130,7 @@ function makeGroups(state: State): void {
   for (const [name, upstream] of state.config.upstreams)
     state.groups.set(
       name,
-      groupOf(name, upstream, ({ host }) => state.addresses.get(host.toLowerCase()) ?? [host]),
+      createUpstreamGroup(name, upstream, ({ host }) => state.addresses.get(host.toLowerCase()) ?? [host]),
     )
 }
 
@@ -143,7 +143,7 @@ function listen(io: ServerIo, state: State): void {
   io.log(errorLine(io, 'notice', 'start worker processes'))
 }
 
-type Act = (turn: Turn) => Outcome | null
+type Act = (turn: RequestContext) => Outcome | null
 
 function forUpstream(io: ServerIo, state: State, fd: number, act: Act): void {
   const client = state.clientOf.get(fd)
@@ -154,6 +154,6 @@ function forUpstream(io: ServerIo, state: State, fd: number, act: Act): void {
 function forClient(io: ServerIo, state: State, fd: number, act: Act): void {
   const client = state.clients.get(fd)!
   const turn = { io, state, request: client.request! }
-  conclude(turn, act(turn))
+  followOutcome(turn, act(turn))
   readRequests(io, state, client)
 }

@@ -1,13 +1,13 @@
 import type { Settings } from '../../lab/nginx/config.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import { logError } from './log.ts'
-import { locationFor } from './matching.ts'
+import { matchLocation } from './matching.ts'
 import { startProxy } from './proxy.ts'
 import { errorPage, hangUp, respond } from './response.ts'
 import { REDIRECTS, runScript } from './rewrite.ts'
-import type { Outcome, Turn } from './state.ts'
+import type { Outcome, RequestContext } from './state.ts'
 import { serveFile, tryFiles } from './static-files.ts'
-import { escapedPath, splitQuery, withQuery } from './uri.ts'
+import { escapePath, splitQuery, withQuery } from './uri.ts'
 import { expand } from './variables.ts'
 
 /** The way of a request through nginx. Source: https://nginx.org/en/docs/dev/development_guide.html#http_phases */
@@ -16,7 +16,7 @@ import { expand } from './variables.ts'
 const CLOSING = [400, 413, 414, 500, 501]
 
 /** Follows an outcome, through internal redirects and error pages, until the request is answered or has to wait. */
-export function conclude(turn: Turn, first: Outcome | null): void {
+export function followOutcome(turn: RequestContext, first: Outcome | null): void {
   for (let outcome = first; outcome !== null;) {
     if (outcome.kind === 'content') return respond(turn, outcome)
     if (outcome.kind === 'proxy') outcome = startProxy(turn)
@@ -26,16 +26,16 @@ export function conclude(turn: Turn, first: Outcome | null): void {
   }
 }
 
-export function route(turn: Turn): Outcome {
+export function route(turn: RequestContext): Outcome {
   const { request } = turn
   Object.assign(request, { scope: request.server, location: null })
   const end = runScript(turn, request.server.script)
   return typeof end === 'boolean' ? findLocation(turn) : end
 }
 
-function findLocation(turn: Turn): Outcome {
+function findLocation(turn: RequestContext): Outcome {
   const { request } = turn
-  const found = locationFor(request.server.locations, request.uri, request)
+  const found = matchLocation(request.server.locations, request.uri, request)
   Object.assign(request, {
     location: found?.location ?? null,
     scope: found?.location ?? request.server,
@@ -43,16 +43,16 @@ function findLocation(turn: Turn): Outcome {
   })
   const { isInternal, maxBody } = request.scope.settings
   if (isInternal && !request.isInternal) return { kind: 'error', status: 404 }
-  const length = Number(headerOf(request, 'content-length') ?? 0)
+  const length = Number(getHeader(request, 'content-length') ?? 0)
   if (maxBody > 0 && length > maxBody && request.errorStatus === null) {
     logError(turn, `client intended to send too large body: ${length} bytes`)
     return { kind: 'error', status: 413 }
   }
   if (!found?.lacksSlash) return inLocation(turn)
-  return { kind: 'error', status: 301, location: withQuery(escapedPath(found.location.path), request.args) }
+  return { kind: 'error', status: 301, location: withQuery(escapePath(found.location.path), request.args) }
 }
 
-function inLocation(turn: Turn): Outcome {
+function inLocation(turn: RequestContext): Outcome {
   const { request } = turn
   const end = runScript(turn, request.location?.script ?? [])
   if (end === true) return cycle(turn, 'processing') ?? findLocation(turn)
@@ -65,13 +65,13 @@ function inLocation(turn: Turn): Outcome {
   return (choices && tryFiles(turn, choices)) ?? (proxy ? { kind: 'proxy' } : serveFile(turn))
 }
 
-function cycle(turn: Turn, doing: string, uri = turn.request.uri): Outcome | null {
+function cycle(turn: RequestContext, doing: string, uri = turn.request.uri): Outcome | null {
   if (turn.request.changesLeft-- > 0) return null
   logError(turn, `rewrite or internal redirection cycle while ${doing} "${uri}"`)
   return { kind: 'error', status: 500 }
 }
 
-function redirect(turn: Turn, target: string): Outcome {
+function redirect(turn: RequestContext, target: string): Outcome {
   const { request } = turn
   const [uri, args] = splitQuery(target)
   const isNamed = target.startsWith('@')
@@ -91,7 +91,7 @@ function redirect(turn: Turn, target: string): Outcome {
   return inLocation(turn)
 }
 
-function onError(turn: Turn, status: number, location?: string): Outcome {
+function onError(turn: RequestContext, status: number, location?: string): Outcome {
   const { request } = turn
   if (CLOSING.includes(status)) request.keepsAlive = false
   const mayRedirect = request.errorStatus === null && request.changesLeft >= 0

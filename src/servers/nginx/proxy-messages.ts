@@ -1,29 +1,29 @@
 import { splitUrl, type ProxyPass } from '../../lab/nginx/config.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import { compile, patternProblem } from '../../protocols/re2/regexp.ts'
-import { absolute, headBytes, without } from './response.ts'
-import type { Headers, Turn } from './state.ts'
-import { escapedPath, withQuery } from './uri.ts'
+import { toAbsoluteUrl, headBytes, without } from './response.ts'
+import type { Headers, RequestContext } from './state.ts'
+import { escapePath, withQuery } from './uri.ts'
 import { expand } from './variables.ts'
 
 /** What a proxy changes in requests and responses. Source: nginx/src/http/modules/ngx_http_proxy_module.c */
 
 /** The URI for the upstream. `given`: that of `proxy_pass`, with its variables replaced. */
-export function upstreamUri({ request }: Turn, { url, prefix }: ProxyPass, given: string): string {
+export function upstreamUri({ request }: RequestContext, { url, prefix }: ProxyPass, given: string): string {
   const { uri, args, target, isInternal, hasLeftLocation } = request
   if (given !== '' && url.includes('$')) return given.startsWith('?') ? `/${given}` : given
   if (given === '' && !isInternal) return target
   const path = given === '' || hasLeftLocation ? uri : uri.slice(prefix.length)
   return withQuery(
-    (hasLeftLocation ? '' : given) + (isInternal || target.includes('%') ? escapedPath(path) : path),
+    (hasLeftLocation ? '' : given) + (isInternal || target.includes('%') ? escapePath(path) : path),
     args,
   )
 }
 
-export function requestHead(turn: Turn, uri: string): Uint8Array {
+export function requestHead(turn: RequestContext, uri: string): Uint8Array {
   const { request } = turn
   const { setHeaders, httpVersion } = request.scope.settings
-  const hasLength = ['content-length', 'transfer-encoding'].some((name) => headerOf(request, name) !== undefined)
+  const hasLength = ['content-length', 'transfer-encoding'].some((name) => getHeader(request, name) !== undefined)
   const defaults: Headers = [
     ['Host', '$proxy_host'],
     ['Connection', 'close'],
@@ -45,7 +45,7 @@ const HIDDEN = [
   ...['expires', 'redirect', 'limit-rate', 'buffering', 'charset'].map((one) => `x-accel-${one}`),
 ]
 
-export function responseHeaders(turn: Turn, headers: Headers): Headers {
+export function responseHeaders(turn: RequestContext, headers: Headers): Headers {
   const { hideHeaders, passHeaders } = turn.request.scope.settings
   const hidden = [...HIDDEN, ...hideHeaders].filter((name) => !passHeaders.includes(name))
   return without(headers, [...hidden, 'connection', 'keep-alive', 'transfer-encoding']).map(([name, value]) => [
@@ -55,20 +55,21 @@ export function responseHeaders(turn: Turn, headers: Headers): Headers {
 }
 
 /** Applies `proxy_redirect`. */
-function redirected(turn: Turn, location: string): string {
+function redirected(turn: RequestContext, location: string): string {
   const { settings, proxy } = turn.request.scope
   for (const [from = '', to] of settings.redirects) {
     if (to === undefined) {
       const { url, prefix } = proxy!
       if (from === 'off' || url.includes('$')) continue
       const [old, own] = splitUrl(url)!.uri === '' ? [`${url}/`, '/'] : [url, prefix]
-      if (location.startsWith(old)) return absolute(turn, own + location.slice(old.length))
+      if (location.startsWith(old)) return toAbsoluteUrl(turn, own + location.slice(old.length))
     } else if (from.startsWith('~')) {
       const pattern = from.replace(/^~\*/, '~(?i)').slice(1)
       const found = patternProblem(pattern) === null && compile(pattern).find(location)
-      if (found) return absolute(turn, expand({ ...turn, request: { ...turn.request, captures: found.groups } }, to))
+      if (found)
+        return toAbsoluteUrl(turn, expand({ ...turn, request: { ...turn.request, captures: found.groups } }, to))
     } else if (location.startsWith(expand(turn, from)))
-      return absolute(turn, expand(turn, to) + location.slice(expand(turn, from).length))
+      return toAbsoluteUrl(turn, expand(turn, to) + location.slice(expand(turn, from).length))
   }
   return location
 }

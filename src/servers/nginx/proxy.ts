@@ -9,13 +9,13 @@ import {
   takeBody,
   type HttpDecoder,
 } from '../../protocols/http/decoder.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import { explainOnce } from '../explain-once.ts'
-import { choose, groupOf, release } from './balancer.ts'
+import { choose, createUpstreamGroup, release } from './balancer.ts'
 import { logError } from './log.ts'
 import { requestHead, responseHeaders, upstreamUri } from './proxy-messages.ts'
-import { finish, framed, hangUp, headOf, send } from './response.ts'
-import type { Outcome, Proxying, Timer, Turn } from './state.ts'
+import { finish, frameBody, hangUp, startResponse, send } from './response.ts'
+import type { Outcome, Proxying, Timer, RequestContext } from './state.ts'
 import { expand } from './variables.ts'
 
 /**
@@ -25,17 +25,17 @@ import { expand } from './variables.ts'
 
 type Failure = 'error' | 'timeout' | 'invalid_header'
 
-const MOST_CONNECTIONS = 1024
+const MAX_CONNECTIONS = 1024
 
 const error = (status: number): Outcome => ({ kind: 'error', status })
-const secondOf = ({ io }: Turn): number => Math.floor(io.wall / 1000)
+const secondOf = ({ io }: RequestContext): number => Math.floor(io.wall / 1000)
 export const streamDecoder = (role: HttpDecoder['role']): HttpDecoder => ({
   ...httpDecoder(role, Number.MAX_SAFE_INTEGER),
   charset: 'latin1',
 })
 
 /** Begins once the whole body has arrived, and is called again then. */
-export function startProxy(turn: Turn): Outcome | null {
+export function startProxy(turn: RequestContext): Outcome | null {
   const { io, state, request } = turn
   const pass = request.scope.proxy!
   const proxying: Proxying = (request.proxying = {
@@ -69,7 +69,7 @@ export function startProxy(turn: Turn): Outcome | null {
   return null
 }
 
-export function resolved(turn: Turn, addresses: string[] | null): Outcome | null {
+export function resolved(turn: RequestContext, addresses: string[] | null): Outcome | null {
   const { authority, port } = turn.request.proxyHost!
   const host = authority.split(':')[0]!
   disconnect(turn, false)
@@ -80,32 +80,32 @@ export function resolved(turn: Turn, addresses: string[] | null): Outcome | null
       502,
     )
   const peers = [{ ...plainPeer(host, port), written: host, place: '' }]
-  turn.request.proxying!.group = groupOf(host, { method: 'round-robin', peers }, () => addresses)
+  turn.request.proxying!.group = createUpstreamGroup(host, { method: 'round-robin', peers }, () => addresses)
   return attempt(turn)
 }
 
-function giveUp(turn: Turn, message: string, status: number): Outcome {
+function giveUp(turn: RequestContext, message: string, status: number): Outcome {
   logError(turn, message)
   turn.request.proxying = null
   return error(status)
 }
 
 /** A 502 for which the lab is to blame, and not the project. */
-function unavailable(turn: Turn, because: string): Outcome {
+function unavailable(turn: RequestContext, because: string): Outcome {
   explainOnce(turn.io, turn.state, 'unsupported', `nginx responds with 502, because ${because}`)
   return giveUp(turn, because, 502)
 }
 
-const leftOut = (turn: Turn, host: string): Outcome =>
+const leftOut = (turn: RequestContext, host: string): Outcome =>
   unavailable(turn, `\`${host}\` is left out of the lab. Send requests to the paths of the other services`)
 
-function attempt(turn: Turn): Outcome | null {
+function attempt(turn: RequestContext): Outcome | null {
   const { io, state, request } = turn
   const proxying = request.proxying!
   const group = proxying.group!
   // This ends the circle if nginx passes requests to itself.
-  if (state.clientOf.size >= MOST_CONNECTIONS)
-    return giveUp(turn, `${MOST_CONNECTIONS} worker_connections are not enough while connecting to upstream`, 500)
+  if (state.clientOf.size >= MAX_CONNECTIONS)
+    return giveUp(turn, `${MAX_CONNECTIONS} worker_connections are not enough while connecting to upstream`, 500)
   const member = choose(group, proxying.tried, request.remote.host, secondOf(turn))
   const address = member ? `${member.address || member.host}:${member.port}` : group.name
   request.attempts.push({ address, status: member ? 0 : 502, began: io.now, ended: null })
@@ -119,14 +119,14 @@ function attempt(turn: Turn): Outcome | null {
 }
 
 /** Starts the timeout again; null stops it. */
-function wait({ io, request }: Turn, ms: number | null): void {
+function wait({ io, request }: RequestContext, ms: number | null): void {
   const proxying = request.proxying!
   if (proxying.timer !== null) io.cancel(proxying.timer)
   proxying.timer = ms === null ? null : io.at(io.now + msToNs(ms), { late: request.fd } satisfies Timer)
 }
 
 /** Ends the present attempt. */
-export function disconnect(turn: Turn, hasFailed: boolean, doing = ''): void {
+export function disconnect(turn: RequestContext, hasFailed: boolean, doing = ''): void {
   const { io, state, request } = turn
   const proxying = request.proxying!
   const { fd, member, group } = proxying
@@ -151,7 +151,7 @@ const DOING: Partial<Record<Proxying['phase'], string>> = {
 }
 
 /** Whether `proxy_next_upstream` allows another attempt after this kind of failure. */
-function mayRetry({ io, request }: Turn, kind: string): boolean {
+function mayRetry({ io, request }: RequestContext, kind: string): boolean {
   const { nextUpstream, nextUpstreamTries, nextUpstreamTimeout } = request.scope.settings
   const { group, tried, wasSent, began } = request.proxying!
   const isRisky = wasSent && ['POST', 'PATCH', 'LOCK'].includes(request.method)
@@ -164,7 +164,7 @@ function mayRetry({ io, request }: Turn, kind: string): boolean {
   )
 }
 
-function fail(turn: Turn, kind: Failure, message: string): Outcome | null {
+function fail(turn: RequestContext, kind: Failure, message: string): Outcome | null {
   const { request } = turn
   const { phase, buffer } = request.proxying!
   logError(turn, `${message} while ${DOING[phase]}`)
@@ -183,7 +183,7 @@ function fail(turn: Turn, kind: Failure, message: string): Outcome | null {
   return error(status)
 }
 
-export const timedOut = (turn: Turn): Outcome | null =>
+export const timedOut = (turn: RequestContext): Outcome | null =>
   fail(turn, 'timeout', 'upstream timed out (110: Connection timed out)')
 
 const ERRORS: Partial<Record<Errno, string>> = {
@@ -192,7 +192,11 @@ const ERRORS: Partial<Record<Errno, string>> = {
   ECONNRESET: '104: Connection reset by peer',
 }
 
-export function upstreamConnected(turn: Turn, isConnected: boolean, errno: Errno = 'ECONNREFUSED'): Outcome | null {
+export function upstreamConnected(
+  turn: RequestContext,
+  isConnected: boolean,
+  errno: Errno = 'ECONNREFUSED',
+): Outcome | null {
   const { io, request } = turn
   const proxying = request.proxying!
   if (!isConnected) return fail(turn, 'error', `connect() failed (${ERRORS[errno] ?? '111: Connection refused'})`)
@@ -203,7 +207,7 @@ export function upstreamConnected(turn: Turn, isConnected: boolean, errno: Errno
   return null
 }
 
-export function upstreamDrained(turn: Turn): void {
+export function upstreamDrained(turn: RequestContext): void {
   const proxying = turn.request.proxying!
   if (proxying.phase === 'tunnel') turn.io.resume(turn.request.fd)
   if (proxying.phase !== 'sending') return
@@ -211,7 +215,7 @@ export function upstreamDrained(turn: Turn): void {
   wait(turn, turn.request.scope.settings.readTimeout)
 }
 
-export function upstreamData(turn: Turn, bytes: Uint8Array): Outcome | null {
+export function upstreamData(turn: RequestContext, bytes: Uint8Array): Outcome | null {
   const { io, request } = turn
   const proxying = request.proxying!
   const { decoder } = proxying
@@ -243,18 +247,18 @@ export function upstreamData(turn: Turn, bytes: Uint8Array): Outcome | null {
   }
 }
 
-function beginResponse(turn: Turn): void {
+function beginResponse(turn: RequestContext): void {
   const { request } = turn
   const proxying = request.proxying!
   const head = proxying.decoder.head!
   const status = request.errorStatus || head.status
-  const bytes = headOf(
+  const bytes = startResponse(
     turn,
     status,
     status === head.status ? head.reason : undefined,
     responseHeaders(turn, head.headers),
   )
-  const wish = headerOf(head, 'x-accel-buffering')?.toLowerCase()
+  const wish = getHeader(head, 'x-accel-buffering')?.toLowerCase()
   const buffers = head.status !== 101 && (wish === undefined ? request.scope.settings.buffering : wish !== 'no')
   Object.assign(proxying, { phase: head.status === 101 ? 'tunnel' : 'relaying', buffer: buffers ? [bytes] : null })
   if (!buffers) send(turn, [bytes])
@@ -265,19 +269,19 @@ const BUFFER = 4096
 /** What nginx would write to a temporary file for a slow client, before it stops reading. */
 const SPOOLED = 16 * 1024 * 1024
 
-function relay(turn: Turn, isLast: boolean): void {
+function relay(turn: RequestContext, isLast: boolean): void {
   const proxying = turn.request.proxying!
   const { decoder, buffer } = proxying
-  const isChunked = headerOf(decoder.head!, 'transfer-encoding') !== undefined
+  const isChunked = getHeader(decoder.head!, 'transfer-encoding') !== undefined
   if (isLast || buffer === null || decoder.kept >= (isChunked ? 1 : BUFFER))
-    send(turn, [...(buffer?.splice(0) ?? []), ...framed(turn, takeBody(decoder), isLast)])
+    send(turn, [...(buffer?.splice(0) ?? []), ...frameBody(turn, takeBody(decoder), isLast)])
   if (!isLast) return readOn(turn)
   disconnect(turn, false)
   finish(turn)
 }
 
 /** Waits for more from the upstream, unless the client is too far behind. */
-function readOn(turn: Turn): void {
+function readOn(turn: RequestContext): void {
   const { io, request } = turn
   const proxying = request.proxying!
   proxying.isPaused = io.full(request.fd) && (proxying.buffer === null || io.backlog(request.fd) > SPOOLED)
@@ -285,14 +289,14 @@ function readOn(turn: Turn): void {
   wait(turn, proxying.isPaused ? null : request.scope.settings.readTimeout)
 }
 
-export function clientDrained(turn: Turn): void {
+export function clientDrained(turn: RequestContext): void {
   const { proxying } = turn.request
   if (!proxying?.isPaused || proxying.fd === null) return
   turn.io.resume(proxying.fd)
   readOn(turn)
 }
 
-function tunnelToClient(turn: Turn, bytes: Uint8Array): null {
+function tunnelToClient(turn: RequestContext, bytes: Uint8Array): null {
   turn.request.response!.sent += bytes.length
   send(turn, [bytes])
   readOn(turn)
@@ -300,7 +304,7 @@ function tunnelToClient(turn: Turn, bytes: Uint8Array): null {
 }
 
 /** Traffic in either direction keeps an upgraded connection from its timeout. */
-export function tunnelToUpstream(turn: Turn, bytes: Uint8Array): void {
+export function tunnelToUpstream(turn: RequestContext, bytes: Uint8Array): void {
   const { io, request } = turn
   const { fd, isPaused } = request.proxying!
   io.send(fd!, bytes, request.work)
@@ -308,7 +312,7 @@ export function tunnelToUpstream(turn: Turn, bytes: Uint8Array): void {
   if (!isPaused) wait(turn, request.scope.settings.readTimeout)
 }
 
-export function upstreamClosed(turn: Turn, errno?: Errno): Outcome | null {
+export function upstreamClosed(turn: RequestContext, errno?: Errno): Outcome | null {
   const { phase, decoder } = turn.request.proxying!
   if (errno) return fail(turn, 'error', `recv() failed (${ERRORS[errno] ?? ERRORS.ECONNRESET})`)
   if (phase === 'tunnel') {
@@ -316,7 +320,7 @@ export function upstreamClosed(turn: Turn, errno?: Errno): Outcome | null {
     hangUp(turn, 101)
   } else if (phase === 'relaying' && finishDecoding(decoder) === 'end') relay(turn, true)
   else {
-    if (phase === 'relaying') turn.request.proxying!.buffer?.push(...framed(turn, takeBody(decoder)))
+    if (phase === 'relaying') turn.request.proxying!.buffer?.push(...frameBody(turn, takeBody(decoder)))
     return fail(turn, 'error', 'upstream prematurely closed connection')
   }
   return null

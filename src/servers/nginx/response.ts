@@ -1,10 +1,10 @@
 import { REASON_PHRASES } from '../../contract/reason-phrases.ts'
-import { timeIn } from '../../lab/nginx/values.ts'
+import { parseNginxTime } from '../../lab/nginx/values.ts'
 import { bytesOfByteString, concat } from '../../lib/bytes.ts'
 import { httpDate } from '../../lib/calendar.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import { logAccess } from './log.ts'
-import type { Headers, Outcome, Turn } from './state.ts'
+import type { Headers, Outcome, RequestContext } from './state.ts'
 import { expand } from './variables.ts'
 
 /** Writes responses. Source: nginx/src/http, ngx_http_header_filter_module.c and ngx_http_special_response.c */
@@ -25,7 +25,7 @@ const REASONS: Readonly<Record<number, string>> = {
 const SUCCESSES = [200, 201, 204, 206, 301, 302, 303, 304, 307, 308]
 const WITH_CHARSET = /^(text\/(html|xml|plain)|application\/(javascript|rss\+xml))$/
 
-const productOf = ({ state, request }: Turn): string =>
+const productOf = ({ state, request }: RequestContext): string =>
   request.scope.settings.serverTokens ? `nginx/${state.host.version}` : 'nginx'
 
 export const headBytes = (first: string, headers: Headers): Uint8Array =>
@@ -35,38 +35,47 @@ export const without = (headers: Headers, names: readonly string[]): Headers =>
   headers.filter(([name]) => !names.includes(name.toLowerCase()))
 
 /** nginx's own page for a status. */
-export function errorPage(turn: Turn, status: number, location?: string): Extract<Outcome, { kind: 'content' }> {
+export function errorPage(
+  turn: RequestContext,
+  status: number,
+  location?: string,
+): Extract<Outcome, { kind: 'content' }> {
   const title = `${status} ${status === 302 ? 'Found' : REASONS[status]}`
   const hasPage = Boolean(REASONS[status]) && status > 300 && status !== 304
   const page = `<html>\r\n<head><title>${title}</title></head>\r\n<body>\r\n<center><h1>${title}</h1></center>\r\n<hr><center>${productOf(turn)}</center>\r\n</body>\r\n</html>\r\n`
   const headers: Headers = hasPage ? [['Content-Type', 'text/html']] : []
-  if (location !== undefined) headers.push(['Location', absolute(turn, location)])
+  if (location !== undefined) headers.push(['Location', toAbsoluteUrl(turn, location)])
   return { kind: 'content', status, headers, body: bytesOfByteString(hasPage ? page : '') }
 }
 
 /** nginx completes a path with the port on which it listens, which need not be the published one. */
-export function absolute(turn: Turn, location: string): string {
+export function toAbsoluteUrl(turn: RequestContext, location: string): string {
   const { scope, port, isSecure, host } = turn.request
   if (!location.startsWith('/') || !scope.settings.absoluteRedirect) return location
   const hasPort = scope.settings.portInRedirect && port !== (isSecure ? 443 : 80)
   return `${expand(turn, '$scheme')}://${host || turn.state.host.address}${hasPort ? `:${port}` : ''}${location}`
 }
 
-export function respond(turn: Turn, { status, headers, body }: Extract<Outcome, { kind: 'content' }>): void {
+export function respond(turn: RequestContext, { status, headers, body }: Extract<Outcome, { kind: 'content' }>): void {
   const { request } = turn
   const final = request.errorStatus || status
   const length: Headers = final === 204 || final === 304 ? [] : [['Content-Length', String(body.length)]]
   const own = final === 204 ? without(headers, ['content-type']) : headers
-  send(turn, [headOf(turn, final, undefined, [...own, ...length]), ...framed(turn, [body])])
+  send(turn, [startResponse(turn, final, undefined, [...own, ...length]), ...frameBody(turn, [body])])
   finish(turn)
 }
 
 /** Begins the response, and returns its head. */
-export function headOf(turn: Turn, status: number, reason: string | undefined, given: Headers): Uint8Array {
+export function startResponse(
+  turn: RequestContext,
+  status: number,
+  reason: string | undefined,
+  given: Headers,
+): Uint8Array {
   const { io, request } = turn
   const { settings } = request.scope
   const hasBody = status >= 200 && status !== 204 && status !== 304 && request.method !== 'HEAD'
-  const isEndless = hasBody && headerOf({ headers: given }, 'content-length') === undefined
+  const isEndless = hasBody && getHeader({ headers: given }, 'content-length') === undefined
   const isChunked = isEndless && request.protocol === 'HTTP/1.1'
   if ((isEndless && !isChunked) || settings.keepaliveTimeout === 0) request.keepsAlive = false
   const own: Headers = [
@@ -99,7 +108,7 @@ export function headOf(turn: Turn, status: number, reason: string | undefined, g
   return headBytes(`HTTP/1.1 ${status} ${reason ?? REASONS[status] ?? ''}`, headers)
 }
 
-function expiryOf(turn: Turn): Headers {
+function expiryOf(turn: RequestContext): Headers {
   const value = expand(turn, turn.request.scope.settings.expires)
   const pair = (date: string, control: string): Headers => [
     ['Expires', date],
@@ -107,14 +116,14 @@ function expiryOf(turn: Turn): Headers {
   ]
   if (value === 'epoch') return pair(httpDate(1000), 'no-cache')
   if (value === 'max') return pair('Thu, 31 Dec 2037 23:55:55 GMT', 'max-age=315360000')
-  const ms = timeIn(value.replace(/^[+-]/, ''))
+  const ms = parseNginxTime(value.replace(/^[+-]/, ''))
   if (ms === null) return []
   if (value.startsWith('-')) return pair(httpDate(Math.max(0, turn.io.wall - ms)), 'no-cache')
   return pair(httpDate(turn.io.wall + ms), `max-age=${Math.floor(ms / 1000)}`)
 }
 
 /** Parts of the body as they go to the client. `isLast`: with the end of a chunked body. */
-export function framed({ request }: Turn, parts: readonly Uint8Array[], isLast = false): Uint8Array[] {
+export function frameBody({ request }: RequestContext, parts: readonly Uint8Array[], isLast = false): Uint8Array[] {
   const response = request.response!
   if (!response.hasBody) return []
   const size = parts.reduce((sum, { length }) => sum + length, 0)
@@ -124,18 +133,18 @@ export function framed({ request }: Turn, parts: readonly Uint8Array[], isLast =
   return all
 }
 
-export function send({ io, request }: Turn, parts: readonly Uint8Array[]): void {
+export function send({ io, request }: RequestContext, parts: readonly Uint8Array[]): void {
   if (parts.some(({ length }) => length > 0)) io.send(request.fd, concat(parts))
 }
 
 /** Ends a request. The connection goes on once its body has arrived. */
-export function finish(turn: Turn): void {
+export function finish(turn: RequestContext): void {
   turn.request.isAnswered = true
   logAccess(turn)
 }
 
 /** Ends a request and its connection without a response, or in the middle of one. */
-export function hangUp(turn: Turn, status: number): void {
+export function hangUp(turn: RequestContext, status: number): void {
   const { request } = turn
   request.response ??= { status, headers: [], isChunked: false, hasBody: false, sent: 0 }
   Object.assign(request, { keepsAlive: false, isComplete: true })

@@ -1,9 +1,9 @@
 import type { Condition, Step } from '../../lab/nginx/config.ts'
 import { isAbsoluteUrl } from '../../lab/nginx/script.ts'
 import { bytesOfByteString } from '../../lib/bytes.ts'
-import type { Outcome, Turn } from './state.ts'
-import { contentTypeOf, kindAt } from './static-files.ts'
-import { escapedArgument, splitQuery, unescaped, withQuery } from './uri.ts'
+import type { Outcome, RequestContext } from './state.ts'
+import { resolveContentType, kindAt } from './static-files.ts'
+import { escapeArgument, splitQuery, unescapeUri, withQuery } from './uri.ts'
 import { expand, matches } from './variables.ts'
 
 /** Source: nginx/src/http/modules/ngx_http_rewrite_module.c and src/http/ngx_http_script.c */
@@ -16,13 +16,13 @@ interface Progress {
 }
 
 /** Runs the directives of a server or a location. Returns what ends the request, or whether the URI has changed. */
-export function runScript(turn: Turn, steps: readonly Step[]): Outcome | boolean {
+export function runScript(turn: RequestContext, steps: readonly Step[]): Outcome | boolean {
   const progress = { hasChanged: false }
   const end = runSteps(turn, steps, progress)
   return end === 'stop' || end === null ? progress.hasChanged : end
 }
 
-function runSteps(turn: Turn, steps: readonly Step[], progress: Progress): Outcome | 'stop' | null {
+function runSteps(turn: RequestContext, steps: readonly Step[], progress: Progress): Outcome | 'stop' | null {
   for (const step of steps) {
     const end = runStep(turn, step, progress)
     if (end !== null) return end
@@ -30,7 +30,7 @@ function runSteps(turn: Turn, steps: readonly Step[], progress: Progress): Outco
   return null
 }
 
-function runStep(turn: Turn, step: Step, progress: Progress): Outcome | 'stop' | null {
+function runStep(turn: RequestContext, step: Step, progress: Progress): Outcome | 'stop' | null {
   const { request } = turn
   switch (step.kind) {
     case 'set':
@@ -55,7 +55,7 @@ function runStep(turn: Turn, step: Step, progress: Progress): Outcome | 'stop' |
   }
 }
 
-function holds(turn: Turn, { operator, left, right }: Condition): boolean {
+function holds(turn: RequestContext, { operator, left, right }: Condition): boolean {
   const value = expand(turn, left)
   if (operator === '') return value !== '' && value !== '0'
   if (operator === '=') return value === expand(turn, right)
@@ -64,15 +64,15 @@ function holds(turn: Turn, { operator, left, right }: Condition): boolean {
   return operator === '-e' ? kind !== null : kind === (operator === '-f' ? 'file' : 'folder')
 }
 
-function returned(turn: Turn, { status, text = '' }: Extract<Step, { kind: 'return' }>): Outcome {
+function returned(turn: RequestContext, { status, text = '' }: Extract<Step, { kind: 'return' }>): Outcome {
   if (REDIRECTS.includes(status)) return { kind: 'error', status, location: expand(turn, text) }
   if (text === '' && status >= 400) return { kind: 'error', status }
-  const headers: [string, string][] = [['Content-Type', contentTypeOf(turn.request)]]
+  const headers: [string, string][] = [['Content-Type', resolveContentType(turn.request)]]
   return { kind: 'content', status, headers, body: bytesOfByteString(expand(turn, text)) }
 }
 
 function rewritten(
-  turn: Turn,
+  turn: RequestContext,
   { pattern, replacement, flag }: Extract<Step, { kind: 'rewrite' }>,
   progress: Progress,
 ): Outcome | 'stop' | null {
@@ -81,13 +81,13 @@ function rewritten(
   if (!matches(request, pattern, request.uri)) return null
   const wasEncoded = /[%+]/.test(splitQuery(request.target)[0])
   const encode = (value: string, isCapture: boolean): string =>
-    isCapture && wasEncoded ? escapedArgument(value) : value
+    isCapture && wasEncoded ? escapeArgument(value) : value
   const [path, query] = splitQuery(replacement.replace(/\?$/, ''))
   const kept = replacement.endsWith('?') ? '' : request.args
   const args = [expand(turn, query ?? '', encode), kept].filter(Boolean).join('&')
   if (flag === 'redirect' || flag === 'permanent' || isAbsoluteUrl(replacement)) {
     // nginx decodes the path again, but only its printable characters after the percent sign.
-    const target = expand(turn, path, encode).replace(/%(2[6-9a-f]|[3-6][0-9a-f]|7[0-9a-e])/gi, unescaped)
+    const target = expand(turn, path, encode).replace(/%(2[6-9a-f]|[3-6][0-9a-f]|7[0-9a-e])/gi, unescapeUri)
     return { kind: 'error', status: flag === 'permanent' ? 301 : 302, location: withQuery(target, args) }
   }
   Object.assign(request, { uri: expand(turn, path), args, isInternal: true })

@@ -22,10 +22,10 @@ export interface State extends Explained {
   /** The services that the lab leaves out. */
   omitted: string[]
   /** Set for an Ingress controller, which reloads its configuration: how it was started. */
-  reloads?: Started
+  reloads?: StartSpec
 }
 
-export type Started = Pick<ProcessSpec, 'image' | 'volumes' | 'argv' | 'env' | 'cwd'>
+export type StartSpec = Pick<ProcessSpec, 'image' | 'volumes' | 'argv' | 'env' | 'cwd'>
 
 export type Headers = Head['headers']
 
@@ -118,7 +118,7 @@ export interface Proxying {
 export type Timer = { idle: number } | { late: number }
 
 /** What every part of nginx works on. */
-export interface Turn {
+export interface RequestContext {
   io: ServerIo
   state: State
   request: Request

@@ -1,40 +1,40 @@
-import { joined } from '../../lab/paths.ts'
+import { joinContainerPath } from '../../lab/paths.ts'
 import { textOfByteString } from '../../lib/bytes.ts'
 import { httpDate } from '../../lib/calendar.ts'
 import { crc32 } from '../../lib/crc32.ts'
-import { headerOf } from '../../protocols/http/header.ts'
-import { bytesOf } from '../payload.ts'
+import { getHeader } from '../../protocols/http/header.ts'
+import { encodeUtf8 } from '../payload.ts'
 import { logError } from './log.ts'
-import type { Headers, Outcome, Request, Turn } from './state.ts'
-import { escapedPath, withQuery } from './uri.ts'
+import type { Headers, Outcome, Request, RequestContext } from './state.ts'
+import { escapePath, withQuery } from './uri.ts'
 import { belowRoot, expand } from './variables.ts'
 
 /** Source: nginx/src/http/modules, ngx_http_try_files_module.c, ngx_http_index_module.c and ngx_http_static_module.c */
 
-const inContainer = (path: string): string => joined('/etc/nginx', textOfByteString(path))
+const inContainer = (path: string): string => joinContainerPath('/etc/nginx', textOfByteString(path))
 
-function contentAt({ io, state }: Turn, path: string): Uint8Array | null {
+function contentAt({ io, state }: RequestContext, path: string): Uint8Array | null {
   if (path.endsWith('/')) return null
   const text = state.texts.get(inContainer(path))
-  return io.bytesAt(inContainer(path)) ?? (text === undefined ? null : bytesOf(text))
+  return io.bytesAt(inContainer(path)) ?? (text === undefined ? null : encodeUtf8(text))
 }
 
-export function kindAt(turn: Turn, path: string): 'file' | 'folder' | null {
+export function kindAt(turn: RequestContext, path: string): 'file' | 'folder' | null {
   if (contentAt(turn, path)) return 'file'
   const folder = inContainer(path).replace(/\/?$/, '/')
   return [...turn.io.paths(), ...turn.state.texts.keys()].some((one) => one.startsWith(folder)) ? 'folder' : null
 }
 
-const pathOf = (turn: Turn, uri: string): string =>
+const pathOf = (turn: RequestContext, uri: string): string =>
   expand(turn, turn.request.scope.settings.root.path) + belowRoot(uri, turn.request.scope)
 
-export function contentTypeOf({ uri, scope: { settings } }: Request): string {
+export function resolveContentType({ uri, scope: { settings } }: Request): string {
   const extension = /[^/]\.([^./]+)$/.exec(uri)?.[1]!.toLowerCase()
   return settings.types.findLast(([one]) => one === extension)?.[1] ?? settings.defaultType
 }
 
 /** Takes the first file that exists as the request's URI, and returns null; or else the last argument. */
-export function tryFiles(turn: Turn, choices: readonly string[]): Outcome | null {
+export function tryFiles(turn: RequestContext, choices: readonly string[]): Outcome | null {
   const { request } = turn
   const { alias } = request.scope.settings.root
   for (const choice of choices.slice(0, -1)) {
@@ -51,7 +51,7 @@ export function tryFiles(turn: Turn, choices: readonly string[]): Outcome | null
   return /^=\d{3}$/.test(last) ? { kind: 'error', status: Number(last.slice(1)) } : { kind: 'redirect', uri: last }
 }
 
-export function serveFile(turn: Turn): Outcome {
+export function serveFile(turn: RequestContext): Outcome {
   const { request, state } = turn
   const { method, uri, args } = request
   if (!['GET', 'HEAD', 'POST'].includes(method)) return { kind: 'error', status: 405 }
@@ -59,7 +59,7 @@ export function serveFile(turn: Turn): Outcome {
   const path = pathOf(turn, uri)
   const body = contentAt(turn, path)
   if (!body) {
-    if (kindAt(turn, path)) return { kind: 'error', status: 301, location: withQuery(`${escapedPath(uri)}/`, args) }
+    if (kindAt(turn, path)) return { kind: 'error', status: 301, location: withQuery(`${escapePath(uri)}/`, args) }
     logError(turn, `open() "${path}" failed (2: No such file or directory)`)
     return { kind: 'error', status: 404 }
   }
@@ -70,12 +70,12 @@ export function serveFile(turn: Turn): Outcome {
     ['Last-Modified', httpDate(state.host.startedAt)],
     ['ETag', tag],
   ]
-  if (request.errorStatus === null && headerOf(request, 'if-none-match')?.includes(tag))
+  if (request.errorStatus === null && getHeader(request, 'if-none-match')?.includes(tag))
     return { kind: 'content', status: 304, headers: validators, body: new Uint8Array() }
-  return { kind: 'content', status: 200, headers: [['Content-Type', contentTypeOf(request)], ...validators], body }
+  return { kind: 'content', status: 200, headers: [['Content-Type', resolveContentType(request)], ...validators], body }
 }
 
-function serveIndex(turn: Turn): Outcome {
+function serveIndex(turn: RequestContext): Outcome {
   const { uri, args, scope } = turn.request
   const folder = pathOf(turn, uri)
   const names = scope.settings.index.map((name) => expand(turn, name))

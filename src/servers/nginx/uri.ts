@@ -1,9 +1,9 @@
 /** Source: nginx/src/http/ngx_http_parse.c and src/core/ngx_string.c */
 
 /** Decodes a path, merges its slashes and resolves its dots. null if it is malformed or leaves the root. */
-export function normalised(path: string): string | null {
+export function normalizePath(path: string): string | null {
   if (!path.startsWith('/') || /%(?![0-9a-f]{2})|%00/i.test(path)) return null
-  const parts = unescaped(path).split('/')
+  const parts = unescapeUri(path).split('/')
   const steps: string[] = []
   for (const part of parts) {
     if (part === '..') {
@@ -13,14 +13,17 @@ export function normalised(path: string): string | null {
   return `/${steps.join('/')}${steps.length > 0 && /^\.{0,2}$/.test(parts.at(-1)!) ? '/' : ''}`
 }
 
-export const unescaped = (text: string): string =>
+export const unescapeUri = (text: string): string =>
   text.replace(/%([0-9a-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
 
-export const hexOf = (character: string): string => character.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')
+export const toHexByte = (character: string): string =>
+  character.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')
 
-export const escapedPath = (text: string): string => text.replace(/[^!-~]|["#%<>?\\^`{|}]/g, (one) => `%${hexOf(one)}`)
+export const escapePath = (text: string): string =>
+  text.replace(/[^!-~]|["#%<>?\\^`{|}]/g, (one) => `%${toHexByte(one)}`)
 
-export const escapedArgument = (text: string): string => escapedPath(text).replace(/[&+;]/g, (one) => `%${hexOf(one)}`)
+export const escapeArgument = (text: string): string =>
+  escapePath(text).replace(/[&+;]/g, (one) => `%${toHexByte(one)}`)
 
 /** Splits at the first question mark. The query is null if there is none. */
 export function splitQuery(text: string): [path: string, query: string | null] {

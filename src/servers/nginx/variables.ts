@@ -1,9 +1,9 @@
 import { PREFIXED_VARIABLE, VARIABLE, type VariableMap, type VARIABLES } from '../../lab/nginx/config.ts'
 import { isoSecond, logTime } from '../../lib/calendar.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import { compile } from '../../protocols/re2/regexp.ts'
-import type { Headers, Request, Turn } from './state.ts'
+import type { Headers, Request, RequestContext } from './state.ts'
 
 /** Source: https://nginx.org/en/docs/varindex.html */
 
@@ -11,12 +11,15 @@ const seconds = (ns: Ns): string => (ns / SECOND).toFixed(3)
 const perAttempt = ({ attempts }: Request, text: (one: Request['attempts'][number]) => string): string =>
   attempts.map(text).join(', ')
 
-const VALUES: Record<(typeof VARIABLES)[number], (request: Request, turn: Turn) => string | number | undefined> = {
+const VALUES: Record<
+  (typeof VARIABLES)[number],
+  (request: Request, turn: RequestContext) => string | number | undefined
+> = {
   args: ({ args }) => args,
   body_bytes_sent: ({ response }) => response?.sent ?? 0,
   connection: ({ fd }, { state }) => state.clients.get(fd)?.number,
-  content_length: (request) => headerOf(request, 'content-length'),
-  content_type: (request) => headerOf(request, 'content-type'),
+  content_length: (request) => getHeader(request, 'content-length'),
+  content_type: (request) => getHeader(request, 'content-type'),
   document_root: ({ scope }) => scope.settings.root.path,
   document_uri: ({ uri }) => uri,
   host: ({ host, server }) => host || server.names[0],
@@ -62,7 +65,7 @@ export function belowRoot(uri: string, { settings: { root } }: Request['scope'])
 function userOf(request: Request): string | undefined {
   const [, encoded] =
     /^basic +((?:[a-z0-9+/]{4})*(?:[a-z0-9+/]{2}==|[a-z0-9+/]{3}=)?)$/i.exec(
-      headerOf(request, 'authorization') ?? '',
+      getHeader(request, 'authorization') ?? '',
     ) ?? []
   return encoded && atob(encoded).split(':')[0]
 }
@@ -76,15 +79,15 @@ const pairIn = (pairs: string[], name: string): string =>
   pairs.find((pair) => pair.toLowerCase().startsWith(`${name}=`))?.slice(name.length + 1) ?? ''
 
 /** A text can double with each `set`. nginx would run out of memory, but a lab's server must not. */
-const LONGEST = 64 * 1024
+const MAX_EXPANDED_LENGTH = 64 * 1024
 
 /** Replaces the variables in a text. `encode` is given each value, and whether it is a capture such as $1. */
 export function expand(
-  turn: Turn,
+  turn: RequestContext,
   text: string,
   encode = (value: string, _isCapture: boolean): string => value,
 ): string {
-  let room = LONGEST
+  let room = MAX_EXPANDED_LENGTH
   return text.replace(VARIABLE, (_, digit?: string, braced?: string, bare?: string) => {
     const whole = digit ? (turn.request.captures[Number(digit)] ?? '') : valueOf(turn, (braced ?? bare!).toLowerCase())
     const value = whole.slice(0, room)
@@ -93,7 +96,7 @@ export function expand(
   })
 }
 
-function valueOf(turn: Turn, name: string): string {
+function valueOf(turn: RequestContext, name: string): string {
   const { request, state } = turn
   const known = request.variables.get(name)
   if (known !== undefined) return known
@@ -112,7 +115,7 @@ function valueOf(turn: Turn, name: string): string {
   return fieldOf(prefix === 'http' ? request.headers : (request.response?.headers ?? []), rest)
 }
 
-function mapped(turn: Turn, { source, exact, patterns, otherwise }: VariableMap): string {
+function mapped(turn: RequestContext, { source, exact, patterns, otherwise }: VariableMap): string {
   const key = expand(turn, source)
   const matched = (): string | undefined =>
     key === '' ? undefined : patterns.find(([pattern]) => matches(turn.request, pattern, key))?.[1]

@@ -1,12 +1,12 @@
 import { concat, sameBytes } from '../../lib/bytes.ts'
-import { messagesIn, withPrefix } from '../../protocols/grpc/messages.ts'
+import { splitGrpcMessages, withPrefix } from '../../protocols/grpc/messages.ts'
 import { nameOfCode, RESPONSE_HEAD, statusTrailers, type StatusName } from '../../protocols/grpc/status.ts'
 import type { HttpDecoder } from '../../protocols/http/decoder.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import {
   ACK,
-  contentOf,
-  credit,
+  stripPadding,
+  windowUpdateFrame,
   DATA,
   dataFrames,
   END_STREAM,
@@ -28,12 +28,12 @@ import { decodeHeaders, headerTable, type Headers, type HeaderTable } from '../.
 import { signalOfMethod } from '../../protocols/otlp/grpc.ts'
 import { Reader } from '../../protocols/protobuf/wire.ts'
 import { respondLater, serve, type Requests, type ServedRequest, type ServedResponse } from '../http/serve.ts'
-import { textOf } from '../payload.ts'
+import { decodeUtf8 } from '../payload.ts'
 import type { ServerIo } from '../server.ts'
 import { GRPC } from './otlp-receiver.ts'
 
 /** The default limit of a gRPC server. */
-const LARGEST_MESSAGE = 4 * 1024 * 1024
+const MAX_MESSAGE_BYTES = 4 * 1024 * 1024
 const PREFIX = 5
 
 interface Export {
@@ -107,8 +107,8 @@ function take(io: ServerIo, fd: number, { table, arriving, complete }: Connectio
   }
   const call = arriving.get(stream)
   if (call && type === DATA) {
-    if (call.size <= LARGEST_MESSAGE + PREFIX) call.parts.push(contentOf(frame))
-    call.size += contentOf(frame).length
+    if (call.size <= MAX_MESSAGE_BYTES + PREFIX) call.parts.push(stripPadding(frame))
+    call.size += stripPadding(frame).length
   }
   if (call && endsStream(frame)) {
     arriving.delete(stream)
@@ -130,17 +130,17 @@ type Failure = [StatusName, string]
 
 const unknownService = (call: Export): Failure => [
   'UNIMPLEMENTED',
-  `unknown service ${headerOf(call, ':path')?.split('/')[1] ?? ''}`,
+  `unknown service ${getHeader(call, ':path')?.split('/')[1] ?? ''}`,
 ]
 
 function requestOf(call: Export): ServedRequest | Failure {
-  const signal = signalOfMethod(headerOf(call, ':path') ?? '')
+  const signal = signalOfMethod(getHeader(call, ':path') ?? '')
   if (signal === undefined) return unknownService(call)
-  const [message] = messagesIn(concat(call.parts))
+  const [message] = splitGrpcMessages(concat(call.parts))
   if (message === undefined) return ['INTERNAL', 'cardinality violation: received no request message']
-  if (message.size > LARGEST_MESSAGE)
-    return ['RESOURCE_EXHAUSTED', `grpc: received message larger than max (${message.size} vs. ${LARGEST_MESSAGE})`]
-  const encoding = headerOf(call, 'grpc-encoding') ?? 'identity'
+  if (message.size > MAX_MESSAGE_BYTES)
+    return ['RESOURCE_EXHAUSTED', `grpc: received message larger than max (${message.size} vs. ${MAX_MESSAGE_BYTES})`]
+  const encoding = getHeader(call, 'grpc-encoding') ?? 'identity'
   if (encoding !== 'identity' && encoding !== 'gzip')
     return ['UNIMPLEMENTED', `grpc: Decompressor is not installed for grpc-encoding "${encoding}"`]
   return {
@@ -156,7 +156,7 @@ function requestOf(call: Export): ServedRequest | Failure {
 
 function framesOf(call: Export, response: ServedResponse | Failure | null): Frame[] {
   const { stream, size } = call
-  const window = size > 0 ? [credit(size)] : []
+  const window = size > 0 ? [windowUpdateFrame(size)] : []
   if (Array.isArray(response))
     return [...window, headersFrame(stream, [...RESPONSE_HEAD, ...statusTrailers(...response)], END_STREAM)]
   if (response === null || typeof response.body === 'string') return framesOf(call, unknownService(call))
@@ -176,7 +176,7 @@ function statusIn(body: Uint8Array): Failure {
     const { number, wire } = reader.tag()
     const value = reader.value(wire)
     if (typeof value === 'bigint') status[0] = nameOfCode(Number(value))
-    else if (number === 2) status[1] = textOf(value)
+    else if (number === 2) status[1] = decodeUtf8(value)
   }
   return status
 }

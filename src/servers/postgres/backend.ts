@@ -1,30 +1,30 @@
-import { errorIn, rowsIn, Frames, queryMessage, firstColumn, type FramesState } from './frames.ts'
+import { findFirstError, parseDataRows, Frames, queryMessage, firstColumn, type FramesState } from './frames.ts'
 import type { Node } from './disk.ts'
-import { Libraries, type Loaded } from './libraries.ts'
-import type { MemoryImage, Own, ServerMemory, Share } from './memory.ts'
+import { Libraries, type LoadedLibraries } from './libraries.ts'
+import type { MemoryImage, PrivateMemory, ServerMemory, ProcessMemory } from './memory.ts'
 import { BACKEND, LATCH_OWNER, STATUS, VARIABLE, type Program, type ProgramExports } from './program.ts'
-import { forTable, makeInvokers } from './setjmp.ts'
+import { toWasmFunction, makeInvokers } from './setjmp.ts'
 import { promising, suspending } from './suspend.ts'
-import { Exit, SystemCalls, type Machine, type Open } from './system-calls.ts'
+import { Exit, SystemCalls, type Machine, type FileDescription } from './system-calls.ts'
 
 /** The state of a process that is not running: what a fork copies. */
 export interface Image {
-  own: Own
+  own: PrivateMemory
   stack: number
   folder: string
   /** The files that it has open, by their numbers. */
   open: { fd: number; path: string; at: number; flags: number }[]
-  libraries: Loaded
+  libraries: LoadedLibraries
 }
 
 /** The whole state of a process that waits for its client's next command. */
 export interface IdleState {
   pid: number
-  share: Share
+  share: ProcessMemory
   stack: number
   folder: string
-  open: (Open | undefined)[]
-  libraries: Loaded
+  open: (FileDescription | undefined)[]
+  libraries: LoadedLibraries
   timers: [number, number][]
   signals: number[]
   frames: FramesState
@@ -34,7 +34,7 @@ export interface IdleState {
 }
 
 /** What a process needs of the server to which it belongs. */
-export interface Surroundings {
+export interface BackendHost {
   readonly memory: ServerMemory
   machine(backend: Backend): Machine
   /** Returns false if there is no such process. */
@@ -106,12 +106,12 @@ export class Backend {
   /** Whether the connection takes more output. */
   writable = true
   onOutput: (bytes: Uint8Array) => void = () => {}
-  readonly #surroundings: Surroundings
+  readonly #surroundings: BackendHost
   #pause: { resolve(): void; reject(error: unknown): void } = { resolve() {}, reject() {} }
 
   constructor(
     program: Program,
-    surroundings: Surroundings,
+    surroundings: BackendHost,
     pid: number,
     hook: Record<string, WebAssembly.ImportValue> = {},
   ) {
@@ -145,11 +145,11 @@ export class Backend {
     const place = table.grow(2)
     table.set(
       place,
-      forTable((at, room) => this.#read(at, room)),
+      toWasmFunction((at, room) => this.#read(at, room)),
     )
     table.set(
       place + 1,
-      forTable((at, length) => this.#write(at, length)),
+      toWasmFunction((at, length) => this.#write(at, length)),
     )
     this.#callbacks = place
   }
@@ -161,10 +161,10 @@ export class Backend {
    */
   static fork(
     program: Program,
-    surroundings: Surroundings,
+    surroundings: BackendHost,
     pid: number,
     image: Image,
-    whole?: { memory: MemoryImage; share: Share },
+    whole?: { memory: MemoryImage; share: ProcessMemory },
   ): Backend {
     const { memory } = surroundings
     // New instances write the first values of their variables.
@@ -186,13 +186,13 @@ export class Backend {
   }
 
   /** A process that can `become` this state. */
-  static like(program: Program, surroundings: Surroundings, { pid, libraries }: IdleState): Backend {
+  static like(program: Program, surroundings: BackendHost, { pid, libraries }: IdleState): Backend {
     const made = new Backend(program, surroundings, pid)
     made.libraries.follow(libraries)
     return made
   }
 
-  image(own: Own): Image {
+  image(own: PrivateMemory): Image {
     return {
       own,
       stack: this.stackPointer(),
@@ -356,9 +356,9 @@ export class Backend {
     this.onOutput = (part) => output.push(part)
     this.#input.push(queryMessage(text))
     await this.#work(() => this.#commands())
-    const error = errorIn(output)
+    const error = findFirstError(output)
     if (error !== null) throw new StatementError(error)
-    return firstColumn(rowsIn(output))
+    return firstColumn(parseDataRows(output))
   }
   /** Whether it has somebody to whom it can write. */
   #isConnected = false

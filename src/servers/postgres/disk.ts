@@ -191,7 +191,7 @@ export class Disk {
   /** A copy that shares the bytes of each file until it changes. `copied` gets the copy of each node. */
   image(copied: Map<Node, Node>): DiskImage {
     return {
-      root: copyOf(this.root, copied) as Folder,
+      root: cloneDiskNode(this.root, copied) as Folder,
       nextId: this.#nextId,
       used: this.used,
       limit: this.limit,
@@ -199,7 +199,7 @@ export class Disk {
     }
   }
   restore({ root, nextId, used, limit, logged }: DiskImage, copied: Map<Node, Node>): void {
-    this.root = copyOf(root, copied) as Folder
+    this.root = cloneDiskNode(root, copied) as Folder
     this.#nextId = nextId
     Object.assign(this, { used, limit, logged })
   }
@@ -220,10 +220,10 @@ export class Disk {
   }
 }
 
-export function copyOf(node: Node, copied: Map<Node, Node>): Node {
+export function cloneDiskNode(node: Node, copied: Map<Node, Node>): Node {
   if (!isFolder(node)) node.shared = true
   const copy: Node = isFolder(node)
-    ? { ...node, children: new Map([...node.children].map(([name, child]) => [name, copyOf(child, copied)])) }
+    ? { ...node, children: new Map([...node.children].map(([name, child]) => [name, cloneDiskNode(child, copied)])) }
     : { ...node }
   copied.set(node, copy)
   return copy

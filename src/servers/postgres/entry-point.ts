@@ -57,22 +57,22 @@ host all all all ${auth}
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`
 /** Quotes an identifier. */
-export const named = (text: string): string => `"${text.replaceAll('"', '""')}"`
+export const quoteIdentifier = (text: string): string => `"${text.replaceAll('"', '""')}"`
 
 /**
  * The statements that give a new data directory its user and its database. The user replaces "postgres", as with initdb
  * --username.
  */
-export function statements({ user, password, database }: Setup): string[] {
+export function buildSetupStatements({ user, password, database }: Setup): string[] {
   return [
     ...(user === 'postgres' ? [] : [`UPDATE pg_authid SET rolname = ${quoted(user)} WHERE oid = 10`]),
-    ...(password === '' ? [] : [`ALTER ROLE ${named(user)} PASSWORD ${quoted(password)}`]),
-    ...(database === 'postgres' ? [] : [`CREATE DATABASE ${named(database)}`]),
+    ...(password === '' ? [] : [`ALTER ROLE ${quoteIdentifier(user)} PASSWORD ${quoted(password)}`]),
+    ...(database === 'postgres' ? [] : [`CREATE DATABASE ${quoteIdentifier(database)}`]),
   ]
 }
 
 /** The settings that a command such as `postgres -c max_connections=50` gives to the server. */
-export function settingsOf(argv: readonly string[]): Record<string, string> {
+export function parseCommandSettings(argv: readonly string[]): Record<string, string> {
   const settings: Record<string, string> = {}
   const short: Record<string, string> = { '-N': 'max_connections', '-B': 'shared_buffers', '-p': 'port' }
   for (let i = 0; i < argv.length; i++) {

@@ -78,7 +78,7 @@ export const queryMessage = (text: string): Uint8Array => messageOf('Q', `${text
 export const copyMessages = (rows: string): Uint8Array => concat([messageOf('d', rows), messageOf('c', '')])
 
 /** The fields of an error or a notice, by their letters: S severity, C SQLSTATE, M message. */
-export function fieldsOf(body: Uint8Array): Record<string, string> {
+export function parseErrorFields(body: Uint8Array): Record<string, string> {
   return Object.fromEntries(
     new TextDecoder()
       .decode(body)
@@ -96,8 +96,8 @@ function* messagesIn(output: Uint8Array[]): Generator<[type: string, body: Uint8
 }
 
 /** The first error in a server's output; null if there is none. */
-export function errorIn(output: Uint8Array[]): string | null {
-  for (const [type, body] of messagesIn(output)) if (type === 'E') return fieldsOf(body)['M'] ?? ''
+export function findFirstError(output: Uint8Array[]): string | null {
+  for (const [type, body] of messagesIn(output)) if (type === 'E') return parseErrorFields(body)['M'] ?? ''
   return null
 }
 
@@ -105,7 +105,7 @@ export function errorIn(output: Uint8Array[]): string | null {
 export const asksForRows = (output: Uint8Array[]): boolean => [...messagesIn(output)].at(-1)?.[0] === 'G'
 
 /** The rows in a server's output. NULL is ''. */
-export function rowsIn(output: Uint8Array[]): string[][] {
+export function parseDataRows(output: Uint8Array[]): string[][] {
   const rows: string[][] = []
   for (const [type, body] of messagesIn(output)) {
     if (type !== 'D') continue

@@ -1,9 +1,9 @@
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { EntryPointError, type Setup } from './entry-point.ts'
 import { runPsql, type PsqlInput, type Terminal } from './psql.ts'
 import type { PostgresServer } from './server.ts'
 import { runShellScript, textAt } from './shell-script.ts'
-import { absolute, Disk } from '../../shell/system/disk.ts'
+import { toAbsolutePath, Disk } from '../../shell/system/disk.ts'
 
 const SCRIPTS = '/docker-entrypoint-initdb.d/'
 
@@ -31,8 +31,8 @@ export async function runInitScripts(server: PostgresServer, setup: Setup, conta
   const { user, database } = setup
   const env = { ...container.env, POSTGRES_USER: user, POSTGRES_DB: database, POSTGRES_PASSWORD: setup.password }
   const disk = new Disk({}, 0)
-  for (const [path, bytes] of container.files) disk.place(absolute('/', path), disk.file(bytes))
-  const terminal: Terminal = { ...container, read: (path) => textAt(disk, absolute('/', path)), print() {} }
+  for (const [path, bytes] of container.files) disk.place(toAbsolutePath('/', path), disk.file(bytes))
+  const terminal: Terminal = { ...container, read: (path) => textAt(disk, toAbsolutePath('/', path)), print() {} }
   for (const path of entriesOf(container.files.keys())) {
     const bytes = container.files.get(path)
     const isScript = bytes !== undefined && /\.(sh|sql|sql\.gz)$/.test(path)
@@ -60,6 +60,6 @@ async function gunzip(path: string, bytes: Uint8Array): Promise<string> {
   try {
     return await new Response(stream).text()
   } catch (error) {
-    throw new EntryPointError(`gzip: ${path} is damaged, or not in gzip format. ${messageOf(error)}\n`)
+    throw new EntryPointError(`gzip: ${path} is damaged, or not in gzip format. ${getErrorMessage(error)}\n`)
   }
 }

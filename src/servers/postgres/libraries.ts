@@ -1,4 +1,4 @@
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { compileInvokers, makeInvokers, type SetjmpExports } from './setjmp.ts'
 import type { SystemCalls } from './system-calls.ts'
 
@@ -23,7 +23,7 @@ interface Library {
 type Step = { load: Library } | { place: string; of: Library | null }
 
 /** What a process has loaded until now. */
-export interface Loaded {
+export interface LoadedLibraries {
   steps: readonly Step[]
   handles: ReadonlyMap<number, Library>
 }
@@ -67,7 +67,7 @@ export class Libraries {
   }
 
   /** Loads what another process has loaded. The memory of both becomes the same afterwards. */
-  follow({ steps, handles }: Loaded): void {
+  follow({ steps, handles }: LoadedLibraries): void {
     for (const step of steps) {
       if ('load' in step) this.#link(step.load)
       else this.#place(step.place, step.of)
@@ -75,7 +75,7 @@ export class Libraries {
     for (const [handle, library] of handles) this.#handles.set(handle, library)
   }
 
-  get loaded(): Loaded {
+  get loaded(): LoadedLibraries {
     return { steps: [...this.#steps], handles: new Map(this.#handles) }
   }
 
@@ -108,7 +108,7 @@ export class Libraries {
         call(exports, '__wasm_call_ctors')
         return 1
       } catch (error) {
-        this.#fail(`could not load ${path}: ${messageOf(error)}`)
+        this.#fail(`could not load ${path}: ${getErrorMessage(error)}`)
         return 0
       }
     },

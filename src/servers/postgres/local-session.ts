@@ -1,5 +1,13 @@
 import type { Backend } from './backend.ts'
-import { asksForRows, copyMessages, errorIn, rowsIn, queryMessage, startupMessage, firstColumn } from './frames.ts'
+import {
+  asksForRows,
+  copyMessages,
+  findFirstError,
+  parseDataRows,
+  queryMessage,
+  startupMessage,
+  firstColumn,
+} from './frames.ts'
 import type { PostgresServer } from './server.ts'
 
 interface SessionOptions {
@@ -56,8 +64,8 @@ export class LocalSession {
     this.#backend.take(message)
     await this.#settle()
     const output = this.#output.splice(0)
-    const error = errorIn(output)
+    const error = findFirstError(output)
     if (error !== null) throw new Error(error)
-    return asksForRows(output) ? this.#say(copyMessages(rows)) : rowsIn(output)
+    return asksForRows(output) ? this.#say(copyMessages(rows)) : parseDataRows(output)
   }
 }

@@ -10,7 +10,7 @@ export interface Process {
 }
 
 /** What a process has at addresses that others use too. */
-export interface Own {
+export interface PrivateMemory {
   parts: Uint8Array[]
   stack: Uint8Array
 }
@@ -33,8 +33,8 @@ export interface MemoryImage {
   top: number
 }
 /** What a process has in the memory. */
-export interface Share {
-  own: Own
+export interface ProcessMemory {
+  own: PrivateMemory
   heap: Heap
 }
 
@@ -45,7 +45,7 @@ const BLOCK = 4096
 const STEP = 4 * PAGE,
   GROWTH = 16
 /** 2 GiB. */
-const MOST_PAGES = 32_768
+const MAX_PAGES = 32_768
 
 /**
  * The program's variables: what lies below is constant. The stack lies between them and the heap.
@@ -66,7 +66,7 @@ export class ServerMemory {
   /** Where each process has its own. */
   #own: Range[] = []
   readonly #heaps = new Map<Process, Heap>()
-  readonly #aside = new Map<Process, Own>()
+  readonly #aside = new Map<Process, PrivateMemory>()
   #running: Process | null = null
   /** Free places between the heaps, in order, and the end of the last heap. */
   #free: Range[] = []
@@ -74,7 +74,7 @@ export class ServerMemory {
   #bytes = new Uint8Array(0)
 
   constructor(pages: number) {
-    this.memory = new WebAssembly.Memory({ initial: pages, maximum: MOST_PAGES })
+    this.memory = new WebAssembly.Memory({ initial: pages, maximum: MAX_PAGES })
   }
 
   /** A view ends when the memory grows. */
@@ -129,7 +129,7 @@ export class ServerMemory {
    * Ends the first process. Its memory becomes that of each process from now on, besides the `shared` parts. Returns
    * the state from which they begin.
    */
-  finish(process: Process, shared: Range[]): Own {
+  finish(process: Process, shared: Range[]): PrivateMemory {
     const { next } = this.#heaps.get(process)!
     this.#top = Math.ceil(next / PAGE) * PAGE
     const inOrder = shared.toSorted(([a], [b]) => a - b),
@@ -144,7 +144,7 @@ export class ServerMemory {
   /** Adds a process. `heap`: if it is not a new one. */
   add(
     process: Process,
-    { own, heap = { places: [], next: 0, end: 0, knowsGaps: false } }: { own: Own; heap?: Heap },
+    { own, heap = { places: [], next: 0, end: 0, knowsGaps: false } }: { own: PrivateMemory; heap?: Heap },
   ): void {
     this.#heaps.set(process, { ...heap, places: [...heap.places] })
     this.#aside.set(process, { parts: own.parts.map((part) => part.slice()), stack: own.stack })
@@ -211,7 +211,7 @@ export class ServerMemory {
     try {
       this.memory.grow(Math.max(missing, GROWTH))
     } catch {
-      this.wasRefused ||= this.memory.buffer.byteLength / PAGE + Math.max(missing, GROWTH) <= MOST_PAGES
+      this.wasRefused ||= this.memory.buffer.byteLength / PAGE + Math.max(missing, GROWTH) <= MAX_PAGES
       return false
     }
     return true
@@ -220,7 +220,7 @@ export class ServerMemory {
   // -- copies
   // ------------------------------------------------------------------------------------------------------------
 
-  shareOf(process: Process): Share {
+  shareOf(process: Process): ProcessMemory {
     this.run(null)
     const { parts, stack } = this.#aside.get(process)!,
       heap = this.#heaps.get(process)!

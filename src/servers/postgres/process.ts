@@ -1,5 +1,5 @@
 import { HAS_PGVECTOR, STATEMENT_LENGTH, type DatabaseFact } from '../../contract/database.ts'
-import { bytesOf } from '../../contract/files.ts'
+import { toFileBytes } from '../../contract/files.ts'
 import type { DatabaseContents, TableChoice } from '../../contract/inspection.ts'
 import type {
   Address,
@@ -10,7 +10,7 @@ import type {
   ProcessOutput,
   ProcessSpec,
   StepResult,
-  Weighed,
+  MeasurableCheckpoint,
 } from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
 import { fillEntropy } from '../../process/entropy.ts'
@@ -19,14 +19,29 @@ import type { Backend } from './backend.ts'
 import { runInitScripts } from './init-scripts.ts'
 import { Conversation, type ConversationState } from './statement-events.ts'
 import { Disk } from './disk.ts'
-import { checkNew, EntryPointError, hostRules, readSetup, settingsOf, statements, type Setup } from './entry-point.ts'
+import {
+  checkNew,
+  EntryPointError,
+  hostRules,
+  readSetup,
+  parseCommandSettings,
+  buildSetupStatements,
+  type Setup,
+} from './entry-point.ts'
 import { FILES, PGVECTOR_CONTROL, PROGRAM } from './image.ts'
 import { compileProgram, type Program } from './program.ts'
 import { FULL } from './quota.ts'
 import { readTables } from './read-tables.ts'
 import { ServerCopy } from './server-copy.ts'
 import { loadServer, saveServer, type SavedServer } from './saved-server.ts'
-import { DATA, PostgresServer, ServerFailure, weigh, type ServerImage, type ServerMachine } from './server.ts'
+import {
+  DATA,
+  PostgresServer,
+  ServerFailure,
+  listImageBuffers,
+  type ServerImage,
+  type ServerMachine,
+} from './server.ts'
 import { canSuspend } from './suspend.ts'
 import { outOfMemory } from '../../contract/machine-failure.ts'
 
@@ -73,7 +88,7 @@ interface Client {
   waited: unknown
 }
 
-type Checkpoint = Weighed & OwnState & { server: ServerImage | null }
+type Checkpoint = MeasurableCheckpoint & OwnState & { server: ServerImage | null }
 type Saved = OwnState & { server: SavedServer | null }
 
 /** The state of the process outside its server, as plain data. */
@@ -257,9 +272,9 @@ class PostgresProcess implements Process {
     const server = new PostgresServer(program, disk, this.#machine)
     this.#server = server
     this.#onWork()
-    if (left) await server.start(settingsOf(argv))
+    if (left) await server.start(parseCommandSettings(argv))
     else {
-      await server.startNew(settingsOf(argv), hostRules(setup), statements(setup))
+      await server.startNew(parseCommandSettings(argv), hostRules(setup), buildSetupStatements(setup))
       this.#onWork()
       await this.#runInitScripts(server, setup)
       this.#log += '\nPostgreSQL init process complete; ready for start up.\n\n'
@@ -285,7 +300,7 @@ class PostgresProcess implements Process {
   }
 
   get #port(): number {
-    return Number(settingsOf(this.#spec.argv)['port'] ?? this.#spec.env['PGPORT']) || PORT
+    return Number(parseCommandSettings(this.#spec.argv)['port'] ?? this.#spec.env['PGPORT']) || PORT
   }
   #wallTime(): number {
     return this.#spec.epoch + this.#wall + this.#now / 1e6
@@ -299,7 +314,7 @@ class PostgresProcess implements Process {
   #runInitScripts(server: PostgresServer, setup: Setup): Promise<void> {
     return runInitScripts(server, setup, {
       files: new Map([
-        ...Object.entries(this.#spec.files).map(([path, content]) => [path, bytesOf(content)] as const),
+        ...Object.entries(this.#spec.files).map(([path, content]) => [path, toFileBytes(content)] as const),
         ...this.#files,
       ]),
       env: this.#spec.env,
@@ -385,7 +400,7 @@ class PostgresProcess implements Process {
   checkpoint(): Checkpoint | null {
     const server = this.#server?.image() ?? null
     if (this.#server && !server) return null
-    return { server, parts: () => (server ? weigh(server) : []), ...this.#ownState() }
+    return { server, parts: () => (server ? listImageBuffers(server) : []), ...this.#ownState() }
   }
 
   canSave(): boolean {

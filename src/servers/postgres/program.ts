@@ -1,11 +1,11 @@
 import type { Exit } from './system-calls.ts'
-import { compileInvokers, type Compiled, type SetjmpExports } from './setjmp.ts'
+import { compileInvokers, type CompiledInvokers, type SetjmpExports } from './setjmp.ts'
 
 /** The program: PostgreSQL compiled to WebAssembly (tools/sandbox/postgres-program.ts). */
 export interface Program {
   module: WebAssembly.Module
   needed: WebAssembly.ModuleImportDescriptor[]
-  invokers: Compiled
+  invokers: CompiledInvokers
 }
 
 export function compileProgram(module: WebAssembly.Module): Program {

@@ -1,4 +1,4 @@
-import { messageOf } from '../../lib/error-message.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { EntryPointError } from './entry-point.ts'
 import { LocalSession } from './local-session.ts'
 import type { PostgresServer } from './server.ts'
@@ -36,7 +36,7 @@ export interface Terminal {
 const WITHOUT_EFFECT = new Set(
   'a conninfo d dn dt du echo l list pset qecho restrict t timing unrestrict warn x'.split(' '),
 )
-const MOST_INCLUDES = 50
+const MAX_INCLUDES = 50
 const STATUS = { ok: 0, failed: 1, noConnection: 2, stopped: 3 }
 
 /** Ends psql before the end of its input. */
@@ -101,7 +101,9 @@ class Psql {
         )
       this.#session = await LocalSession.open(this.#server, user, database)
     } catch (error) {
-      this.#terminal.log(`psql: error: connection to server failed: ${host ? '' : 'FATAL:  '}${messageOf(error)}\n`)
+      this.#terminal.log(
+        `psql: error: connection to server failed: ${host ? '' : 'FATAL:  '}${getErrorMessage(error)}\n`,
+      )
       throw new Quit(STATUS.noConnection)
     }
     this.#variables.set('DBNAME', database).set('USER', user)
@@ -117,7 +119,7 @@ class Psql {
 
   async #include(path: string, depth: number): Promise<boolean> {
     const text = this.#terminal.read(path)
-    if (text === null || depth > MOST_INCLUDES) {
+    if (text === null || depth > MAX_INCLUDES) {
       this.#terminal.log(
         `psql: error: ${path}: ${text === null ? 'No such file or directory' : 'Too many open files'}\n`,
       )
@@ -187,7 +189,7 @@ class Psql {
       this.#terminal.print(result)
       return firstColumn(result)
     } catch (error) {
-      this.#terminal.log(`${place}ERROR:  ${messageOf(error)}\n`)
+      this.#terminal.log(`${place}ERROR:  ${getErrorMessage(error)}\n`)
       return null
     }
   }

@@ -1,14 +1,14 @@
 import {
   isSameTable,
-  ROWS_INSPECTED,
+  MAX_INSPECTED_ROWS,
   type DatabaseContents,
   type Row,
   type Table,
   type TableChoice,
 } from '../../contract/inspection.ts'
-import { VALUE_KEPT } from '../../contract/queries.ts'
-import { messageOf } from '../../lib/error-message.ts'
-import { named } from './entry-point.ts'
+import { MAX_LOGGED_VALUE_LENGTH } from '../../contract/queries.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
+import { quoteIdentifier } from './entry-point.ts'
 import type { LocalSession } from './local-session.ts'
 import type { ServerCopy } from './server-copy.ts'
 
@@ -54,7 +54,7 @@ export async function readTables(copy: ServerCopy, choice: TableChoice): Promise
         selected = await readRows(session, table)
       }
     } catch (error) {
-      databases.push({ name, tables: [], error: messageOf(error) })
+      databases.push({ name, tables: [], error: getErrorMessage(error) })
     }
     await session?.close()
   }
@@ -62,7 +62,7 @@ export async function readTables(copy: ServerCopy, choice: TableChoice): Promise
 }
 
 const isBare = ({ tables }: Database): boolean => tables.length === 0
-const nameOf = ({ schema, name }: Table): string => `${named(schema)}.${named(name)}`
+const nameOf = ({ schema, name }: Table): string => `${quoteIdentifier(schema)}.${quoteIdentifier(name)}`
 
 async function listTables(session: LocalSession): Promise<Table[]> {
   const tables = (await session.run(TABLES)).map((text) => JSON.parse(text) as Table)
@@ -75,14 +75,14 @@ async function listTables(session: LocalSession): Promise<Table[]> {
 }
 
 async function readRows(session: LocalSession, table: Table): Promise<DatabaseContents['selected']> {
-  const values = table.columns.map(({ name }) => shortened(`t.${named(name)}::text`)).join(', ')
+  const values = table.columns.map(({ name }) => shortened(`t.${quoteIdentifier(name)}::text`)).join(', ')
   const [written, order] = table.isView ? ['0', ''] : ['t.xmin::text::bigint', 'ORDER BY age(t.xmin), t.ctid DESC']
   const sql = `SELECT json_build_object('written', ${written}, 'values', ARRAY[${values}]::text[])
-    FROM ${nameOf(table)} t ${order} LIMIT ${ROWS_INSPECTED}`
+    FROM ${nameOf(table)} t ${order} LIMIT ${MAX_INSPECTED_ROWS}`
   try {
     return { table, rows: (await session.run(sql)).map((text) => JSON.parse(text) as Row) }
   } catch (error) {
-    const message = messageOf(error)
+    const message = getErrorMessage(error)
     return { table, rows: [], error: message.includes('lock timeout') ? LOCKED : message }
   }
 }
@@ -90,4 +90,4 @@ async function readRows(session: LocalSession, table: Table): Promise<DatabaseCo
 const LOCKED = 'a transaction has locked it against readers'
 
 const shortened = (text: string): string =>
-  `CASE WHEN length(${text}) > ${VALUE_KEPT} THEN left(${text}, ${VALUE_KEPT}) || '\u2026' ELSE ${text} END`
+  `CASE WHEN length(${text}) > ${MAX_LOGGED_VALUE_LENGTH} THEN left(${text}, ${MAX_LOGGED_VALUE_LENGTH}) || '\u2026' ELSE ${text} END`

@@ -18,7 +18,7 @@ const SETTINGS = {
   statement_timeout: '100',
 }
 /** How often the clock jumps ahead for one statement. The timeouts above end it long before. */
-const MOST_JUMPS = 200
+const MAX_CLOCK_JUMPS = 200
 
 /** A copy is reused, because it has a large memory. The garbage collector may take it between two uses. */
 const spares = new WeakMap<Program, WeakRef<ServerCopy>>()
@@ -62,7 +62,7 @@ export class ServerCopy {
     const server = this.#server
     await server.settle()
     for (let jumps = 0; !server.isIdle; jumps++) {
-      if (server.due === Infinity || jumps === MOST_JUMPS) throw new Error('the server does not respond')
+      if (server.due === Infinity || jumps === MAX_CLOCK_JUMPS) throw new Error('the server does not respond')
       const passed = Math.max(0, server.due - this.#time.now)
       this.#time = { now: server.due, wall: this.#time.wall + passed }
       await server.settle()

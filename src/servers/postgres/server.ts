@@ -1,6 +1,6 @@
-import { Backend, type IdleState, type Image, type Surroundings } from './backend.ts'
+import { Backend, type IdleState, type Image, type BackendHost } from './backend.ts'
 import { isFolder, type Disk, type DiskImage, type Folder, type Node } from './disk.ts'
-import { ServerMemory, type MemoryImage, type Share } from './memory.ts'
+import { ServerMemory, type MemoryImage, type ProcessMemory } from './memory.ts'
 import { hasRoom } from './quota.ts'
 import { SEGMENT, SIGNAL, type Program } from './program.ts'
 import { Exit, type Machine } from './system-calls.ts'
@@ -46,7 +46,7 @@ const SMALL = {
 }
 
 /** A PostgreSQL server: a process for each connection, and their shared memory, locks and files. */
-export class PostgresServer implements Surroundings {
+export class PostgresServer implements BackendHost {
   readonly disk: Disk
   memory = new ServerMemory(FIRST_PAGES)
   readonly #program: Program
@@ -99,7 +99,7 @@ export class PostgresServer implements Surroundings {
         .finally(() => {
           this.#machine = machine
         })
-      if (kept.size >= MOST_KEPT) kept.clear()
+      if (kept.size >= MAX_CACHED_SERVERS) kept.clear()
       const first = this.#first!,
         share = this.memory.shareOf(first)
       kept.set(key, {
@@ -200,7 +200,7 @@ export class PostgresServer implements Surroundings {
   async settle(): Promise<void> {
     for (let moved = true; moved;) {
       // PGlite's program does not ask for a checkpoint when the log has grown.
-      moved = this.#checkpoints.asked > this.#checkpoints.written || this.disk.logged > MOST_LOGGED
+      moved = this.#checkpoints.asked > this.#checkpoints.written || this.disk.logged > MAX_WAL_BYTES
       if (moved) {
         this.#checkpoints.written = this.#checkpoints.asked
         this.disk.logged = 0
@@ -366,11 +366,11 @@ interface NewServer {
   first: Image
   firstPid: number
   nextPid: number
-  whole: { memory: MemoryImage; share: Share }
+  whole: { memory: MemoryImage; share: ProcessMemory }
   files: Map<string, Uint8Array | null>
 }
 /** The parts of a state that take room. Several states share the files that did not change between them. */
-export function* weigh({ memory, backends, disk }: ServerImage): Iterable<Uint8Array> {
+export function* listImageBuffers({ memory, backends, disk }: ServerImage): Iterable<Uint8Array> {
   for (const { bytes } of memory.parts) yield bytes
   for (const { share } of backends) yield* [...share.own.parts, share.own.stack]
   yield* bytesIn(disk.root)
@@ -385,7 +385,7 @@ function* bytesIn(folder: Folder): Iterable<Uint8Array> {
 
 const started = new WeakMap<Program, Map<string, NewServer>>()
 /** Labs with other settings than these take their place. */
-const MOST_KEPT = 3
+const MAX_CACHED_SERVERS = 3
 /** The time at which new data directories were first used. */
 const FIRST_START = Date.UTC(2026, 0, 1)
 
@@ -395,7 +395,7 @@ function startedWith(program: Program): Map<string, NewServer> {
   return known
 }
 
-const MOST_LOGGED = 16 * 1024 * 1024
+const MAX_WAL_BYTES = 16 * 1024 * 1024
 
 /** The number that the processes have for their postmaster, which is none of them. */
 const POSTMASTER = 0

@@ -77,14 +77,14 @@ export interface Invokers {
   bind(program: SetjmpExports): void
 }
 
-export interface Compiled {
+export interface CompiledInvokers {
   names: string[]
   outer: WebAssembly.Module
   inner: WebAssembly.Module
 }
 
 /** `names`: such as invoke_vii, with the type of the result first. */
-export function compileInvokers(names: string[]): Compiled {
+export function compileInvokers(names: string[]): CompiledInvokers {
   const signatures = names.map((each) => [...each.slice('invoke_'.length)] as [string, ...Type[]])
   const outerType = (k: number): number[] => unsigned(1 + 2 * k),
     innerType = (k: number): number[] => unsigned(2 + 2 * k),
@@ -173,7 +173,7 @@ export function compileInvokers(names: string[]): Compiled {
 }
 
 /** `tag`: one for the program and all of its libraries. */
-export function makeInvokers({ names, outer, inner }: Compiled, tag: WebAssembly.Tag): Invokers {
+export function makeInvokers({ names, outer, inner }: CompiledInvokers, tag: WebAssembly.Tag): Invokers {
   const functions = new WebAssembly.Instance(outer, { e: { tag: tag as unknown as WebAssembly.ImportValue } }).exports
   return {
     functions,
@@ -195,7 +195,7 @@ export function makeInvokers({ names, outer, inner }: Compiled, tag: WebAssembly
 }
 
 /** Makes a function (i32, i32) -> i32 for a program's table out of one in JavaScript. */
-export function forTable(answer: (a: number, b: number) => number): WebAssembly.ExportValue {
+export function toWasmFunction(answer: (a: number, b: number) => number): WebAssembly.ExportValue {
   const door = compile(
     section(1, [type(['i', 'i'], 'i')]),
     section(2, [[...name('e'), ...name('f'), 0, 0]]),

@@ -1,5 +1,5 @@
 import { STATEMENT_LENGTH, type DatabaseFact } from '../../contract/database.ts'
-import { fieldsOf, Frames, type FramesState } from './frames.ts'
+import { parseErrorFields, Frames, type FramesState } from './frames.ts'
 
 /** A statement whose result has not arrived yet; null: the end of a batch (Sync). */
 interface Asked {
@@ -147,7 +147,7 @@ export class Conversation {
           if (!first.isSimple) this.#finish(now)
           break
         case 'E':
-          this.#failed(fieldsOf(body), now)
+          this.#failed(parseErrorFields(body), now)
           break
         case 'Z':
           if (!this.#isConnected) this.#connected()

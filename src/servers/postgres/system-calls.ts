@@ -1,4 +1,4 @@
-import { copyOf, DiskError, ERRNO, isFolder, type Disk, type File, type Node } from './disk.ts'
+import { cloneDiskNode, DiskError, ERRNO, isFolder, type Disk, type File, type Node } from './disk.ts'
 
 /** What a process of the server knows of its machine, besides its memory. */
 export interface Machine {
@@ -17,7 +17,7 @@ export interface Machine {
 }
 
 /** An open file. `dup` makes several numbers share one. */
-export interface Open {
+export interface FileDescription {
   node: Node
   path: string
   at: number
@@ -61,7 +61,7 @@ const decoder = new TextDecoder()
 export class SystemCalls {
   readonly machine: Machine
   readonly memory: WebAssembly.Memory
-  readonly open: (Open | undefined)[] = []
+  readonly open: (FileDescription | undefined)[] = []
   folder = '/'
   /** Mapped memory: [from, to). */
   readonly mapped: [number, number][] = []
@@ -92,10 +92,10 @@ export class SystemCalls {
   }
 
   /** The open files on a copy of the disk. Some are no longer in any folder. */
-  openOn(copied: Map<Node, Node>): (Open | undefined)[] {
+  openOn(copied: Map<Node, Node>): (FileDescription | undefined)[] {
     return copyOpen(this.open, copied)
   }
-  openAgain(open: readonly (Open | undefined)[], copied: Map<Node, Node>): void {
+  openAgain(open: readonly (FileDescription | undefined)[], copied: Map<Node, Node>): void {
     this.open.splice(0, this.open.length, ...copyOpen(open, copied))
   }
 
@@ -126,7 +126,7 @@ export class SystemCalls {
     if (path.startsWith('/')) return path
     return `${folder === HERE ? this.folder : this.#opened(folder).path}/${path}`
   }
-  #opened(fd: number): Open {
+  #opened(fd: number): FileDescription {
     return this.open[fd] ?? refuse('EBADF')
   }
   #file(fd: number): File {
@@ -138,7 +138,7 @@ export class SystemCalls {
     const file = this.#file(fd)
     return size <= file.size || this.machine.admits(this.#opened(fd).path, file, size) ? file : refuse('ENOSPC')
   }
-  #add(open: Open, least = 3): number {
+  #add(open: FileDescription, least = 3): number {
     let fd = least
     while (this.open[fd]) fd++
     this.open[fd] = open
@@ -515,8 +515,11 @@ export class SystemCalls {
   }
 }
 
-const copyOpen = (open: readonly (Open | undefined)[], copied: Map<Node, Node>): (Open | undefined)[] =>
-  open.map((each) => each && { ...each, node: copied.get(each.node) ?? copyOf(each.node, copied) })
+const copyOpen = (
+  open: readonly (FileDescription | undefined)[],
+  copied: Map<Node, Node>,
+): (FileDescription | undefined)[] =>
+  open.map((each) => each && { ...each, node: copied.get(each.node) ?? cloneDiskNode(each.node, copied) })
 
 /** The bytes of an IP address; null if it is a name. */
 function parseAddress(text: string): number[] | null {

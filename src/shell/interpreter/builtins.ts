@@ -1,4 +1,4 @@
-import { textIn } from '../../contract/files.ts'
+import { tryDecodeUtf8 } from '../../contract/files.ts'
 import type { Call, Utility } from '../system/call.ts'
 import { Exit, Failure, Unsupported } from '../system/errors.ts'
 import type { Run } from '../system/task.ts'
@@ -56,7 +56,7 @@ function* source(call: Call, evaluator: Evaluator): Run {
   if (args.length > 0) shell.args = args
   try {
     return yield* evaluator.evaluate(
-      textIn(call.machine.disk((disk) => disk.read(call.path(file)))) ?? '',
+      tryDecodeUtf8(call.machine.disk((disk) => disk.read(call.path(file)))) ?? '',
       call.path(file),
     )
   } catch (error) {
@@ -90,11 +90,13 @@ const lacking: Builtin = ({ name }) => {
 }
 
 /** Builtins of real shells that this one does not have. */
-export const LACKING_BUILTINS = 'alias getopts mapfile readarray pushd popd let typeset time fg bg disown'.split(' ')
+export const UNSUPPORTED_BUILTINS = 'alias getopts mapfile readarray pushd popd let typeset time fg bg disown'.split(
+  ' ',
+)
 
 export const BUILTINS = new Map<string, Builtin>(
   Object.entries<Builtin>({
-    ...Object.fromEntries(LACKING_BUILTINS.map((name) => [name, lacking])),
+    ...Object.fromEntries(UNSUPPORTED_BUILTINS.map((name) => [name, lacking])),
     ':': () => 0,
     true: () => 0,
     false: () => 1,

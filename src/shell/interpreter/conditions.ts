@@ -1,6 +1,6 @@
 import { escapeRegex, posixSource, wildcard } from '../syntax/patterns.ts'
 import { Regex } from '../syntax/regex.ts'
-import { bareOf, type Word } from '../syntax/tree.ts'
+import { getUnquotedText, type Word } from '../syntax/tree.ts'
 import type { Call } from '../system/call.ts'
 import type { Status } from '../system/disk.ts'
 import { Failure, Unsupported } from '../system/errors.ts'
@@ -119,7 +119,7 @@ export function* test(call: Call): Run {
 
 /** [[ ]], whose words are expanded only when they are needed, and never split. */
 export function* conditional(call: Call, words: readonly Word[], shell: ShellState, expander: Expander): Run {
-  const signs = words.map(bareOf)
+  const signs = words.map(getUnquotedText)
   function* compare(left: Word, sign: string, right: Word): Run<boolean> {
     const numbers = OF_NUMBERS.get(sign)
     if (numbers) return numbers(yield* expander.number(left), yield* expander.number(right))

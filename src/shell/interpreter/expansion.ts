@@ -1,10 +1,10 @@
 import { wildcard, wildcardSource } from '../syntax/patterns.ts'
 import { Regex } from '../syntax/regex.ts'
-import { literalOf, type List, type Parameter, type Word } from '../syntax/tree.ts'
+import { getLiteralText, type List, type Parameter, type Word } from '../syntax/tree.ts'
 import { checkLength } from '../system/limits.ts'
 import type { Run } from '../system/task.ts'
 import { calculate } from './arithmetic.ts'
-import { glob, patternOf, split, textOf, withoutBraces, type Piece } from './fields.ts'
+import { glob, toGlobPattern, split, joinPieces, expandBraces, type Piece } from './fields.ts'
 import { Fatal, type ShellState } from './state.ts'
 
 /** Expands words: variables, substitutions, arithmetic, fields and wildcards. */
@@ -22,7 +22,7 @@ export class Expander {
   *fields(words: readonly Word[]): Run<string[]> {
     const shell = this.#shell
     const fields: string[] = []
-    for (const word of shell.dialect === 'bash' ? words.flatMap((one) => withoutBraces(one, shell)) : words) {
+    for (const word of shell.dialect === 'bash' ? words.flatMap((one) => expandBraces(one, shell)) : words) {
       for (const field of split(yield* this.pieces(word), shell.text('IFS') ?? ' \t\n'))
         for (const path of glob(field, shell)) fields.push(path)
     }
@@ -32,11 +32,11 @@ export class Expander {
 
   /** A word as one text, as in an assignment. */
   *text(word: Word): Run<string> {
-    return textOf(yield* this.pieces(word))
+    return joinPieces(yield* this.pieces(word))
   }
 
   *pattern(word: Word, escape?: (text: string) => string): Run<string> {
-    return patternOf(yield* this.pieces(word), escape)
+    return toGlobPattern(yield* this.pieces(word), escape)
   }
 
   *number(word: Word): Run<bigint> {
@@ -54,7 +54,7 @@ export class Expander {
       else if (part.kind === 'command') next = [expanded(yield* this.#substitute(part.body), quoted)]
       else if (part.kind === 'arithmetic') next = [expanded(String(yield* this.number(part.expression)), quoted)]
       else {
-        const isHome = part === word[0] && !quoted && (part.text.startsWith('~/') || literalOf(word) === '~')
+        const isHome = part === word[0] && !quoted && (part.text.startsWith('~/') || getLiteralText(word) === '~')
         const text = isHome ? (this.#shell.text('HOME') ?? '/root') + part.text.slice(1) : part.text
         next = text === '' && !quoted ? [] : [{ text, quoted, splits: isOperand && !quoted }]
       }
@@ -71,7 +71,7 @@ export class Expander {
     const shell = this.#shell
     const { prefix, index, operator = '', operands } = parameter
     const name = prefix === '!' ? (shell.text(parameter.name) ?? '') : parameter.name
-    const selector = index ? literalOf(index) : name
+    const selector = index ? getLiteralText(index) : name
     const isList = selector === '@' || selector === '*'
     const whole = shell.value(name)
     let items = typeof whole === 'string' ? [whole] : [...(whole ?? [])]

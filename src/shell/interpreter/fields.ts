@@ -1,16 +1,16 @@
 import { escapeWildcards, hasWildcard, wildcard, withoutBackslashes } from '../syntax/patterns.ts'
 import type { Word } from '../syntax/tree.ts'
-import { absolute } from '../system/disk.ts'
+import { toAbsolutePath } from '../system/disk.ts'
 import type { ShellState } from './state.ts'
 
 /** A piece of an expanded word. `splits`: it comes from an expansion without quotes. null separates two fields. */
 export type Piece = { text: string; quoted: boolean; splits: boolean } | null
 type Field = NonNullable<Piece>[]
 
-export const textOf = (pieces: readonly Piece[]): string => pieces.map((piece) => piece?.text ?? ' ').join('')
+export const joinPieces = (pieces: readonly Piece[]): string => pieces.map((piece) => piece?.text ?? ' ').join('')
 
 /** The text in which only the pieces without quotes keep their special characters. */
-export const patternOf = (pieces: readonly Piece[], escape = escapeWildcards): string =>
+export const toGlobPattern = (pieces: readonly Piece[], escape = escapeWildcards): string =>
   pieces.map((piece) => (piece === null ? ' ' : piece.quoted ? escape(piece.text) : piece.text)).join('')
 
 /** Splits at the characters of IFS. Blanks among them only separate fields; any other also ends an empty one. */
@@ -44,8 +44,8 @@ export function split(pieces: readonly Piece[], separators: string): Field[] {
 
 /** The paths that a field matches, or else its own text. */
 export function glob(field: Field, shell: ShellState): string[] {
-  const pattern = patternOf(field)
-  if (shell.options.has('f') || pattern.length > 1000 || !hasWildcard(pattern)) return [textOf(field)]
+  const pattern = toGlobPattern(field)
+  if (shell.options.has('f') || pattern.length > 1000 || !hasWildcard(pattern)) return [joinPieces(field)]
   const found = shell.machine.disk((disk) => {
     let paths = ['']
     for (const [i, step] of pattern.split('/').entries()) {
@@ -54,23 +54,23 @@ export function glob(field: Field, shell: ShellState): string[] {
         const folder = i === 0 ? '' : `${path}/`
         if (!regex) return [folder + withoutBackslashes(step)]
         return disk
-          .names(absolute(shell.cwd, folder))
+          .names(toAbsolutePath(shell.cwd, folder))
           .filter((name) => regex.test(name) && (!name.startsWith('.') || step.startsWith('.')))
           .map((name) => folder + name)
       })
     }
     return paths.filter((path) => {
-      const status = disk.status(absolute(shell.cwd, path), path.endsWith('/'))
+      const status = disk.status(toAbsolutePath(shell.cwd, path), path.endsWith('/'))
       return status !== null && (!path.endsWith('/') || status.kind === 'folder')
     })
   })
-  return found.length > 0 || shell.options.has('nullglob') ? found : [textOf(field)]
+  return found.length > 0 || shell.options.has('nullglob') ? found : [joinPieces(field)]
 }
 
 const BRACES = /\{(?:(-?\d+)\.\.(-?\d+)|([^{},]*,[^{}]*))\}/
 
 /** Bash's {1..30} and {a,b}, where the braces hold nothing but text. */
-export function withoutBraces(word: Word, shell: ShellState): Word[] {
+export function expandBraces(word: Word, shell: ShellState): Word[] {
   for (const [i, part] of word.entries()) {
     if (part.kind !== 'text' || part.quoted) continue
     const match = BRACES.exec(part.text)
@@ -83,7 +83,7 @@ export function withoutBraces(word: Word, shell: ShellState): Word[] {
     const [before, after] = [part.text.slice(0, match.index), part.text.slice(match.index + match[0].length)]
     return (items ?? Array.from({ length }, (_, n) => String(from + n * Math.sign(to - from)).padStart(width, '0')))
       .map((item) => word.with(i, { ...part, text: before + item + after }))
-      .flatMap((one) => withoutBraces(one, shell))
+      .flatMap((one) => expandBraces(one, shell))
   }
   return [word]
 }

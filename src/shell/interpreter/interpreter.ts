@@ -2,7 +2,7 @@ import { shellQuote } from '../../lib/shell-quote.ts'
 import { parseScript } from '../syntax/parser.ts'
 import { wildcard } from '../syntax/patterns.ts'
 import {
-  bareOf,
+  getUnquotedText,
   ShellProblem,
   type Assignment,
   type Chain,
@@ -244,7 +244,7 @@ export class Interpreter implements Evaluator {
 
   /** The assignments after `export` and the like are not split into fields. */
   *#arguments({ words }: Simple): Run<string[]> {
-    if (!DECLARATIONS.includes(bareOf(words[0] ?? []) ?? '')) return yield* this.#expander.fields(words)
+    if (!DECLARATIONS.includes(getUnquotedText(words[0] ?? []) ?? '')) return yield* this.#expander.fields(words)
     const argv: string[] = []
     for (const word of words) {
       const isAssignment = word[0]?.kind === 'text' && !word[0].quoted && /^\w+=/.test(word[0].text)

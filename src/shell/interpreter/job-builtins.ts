@@ -1,4 +1,4 @@
-import { signalOf, SIGNALS, type Signal } from '../../contract/signals.ts'
+import { parseSignal, SIGNALS, type Signal } from '../../contract/signals.ts'
 import type { Call } from '../system/call.ts'
 import { Failure, Unsupported } from '../system/errors.ts'
 import { until, type Run, type Task } from '../system/task.ts'
@@ -11,7 +11,7 @@ const NEVER_SENT = /^((SIG)?(ABRT|ALRM|PIPE|WINCH|TSTP|CONT|STOP|SEGV)|6|13|14)$
 export function trap(call: Call, shell: ShellState): void {
   const [action = '-', ...names] = call.args.slice(call.args[0] === '--' ? 1 : 0)
   for (const name of names.map((one) => one.toUpperCase()).filter((one) => !NEVER_SENT.test(one))) {
-    const event = name === 'EXIT' || name === '0' ? 'EXIT' : name === 'ERR' ? name : signalOf(name)
+    const event = name === 'EXIT' || name === '0' ? 'EXIT' : name === 'ERR' ? name : parseSignal(name)
     if (event === undefined) throw new Unsupported(`a lab's shell has no trap for ${name}`, 'Leave it out.')
     if (action === '-') shell.traps.delete(event)
     else shell.traps.set(event, action)
@@ -22,7 +22,7 @@ export function trap(call: Call, shell: ShellState): void {
 }
 
 export function signalNamed(name: string): Signal {
-  const signal = signalOf(name)
+  const signal = parseSignal(name)
   if (signal === undefined) throw new Unsupported(`a lab cannot send the signal ${name}`, 'Use TERM, INT, HUP or KILL.')
   return signal
 }

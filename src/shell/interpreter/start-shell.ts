@@ -1,7 +1,7 @@
-import { textIn } from '../../contract/files.ts'
+import { tryDecodeUtf8 } from '../../contract/files.ts'
 import type { Call } from '../system/call.ts'
 import type { Run } from '../system/task.ts'
-import { findScript, noFile } from '../utilities/search-path.ts'
+import { findScript, missingFileError } from '../utilities/search-path.ts'
 import { Interpreter } from './interpreter.ts'
 import { ShellState, type Dialect } from './state.ts'
 import { applyOptions } from './variable-builtins.ts'
@@ -34,7 +34,7 @@ export function* startShell(call: Call, execute: (call: Call) => Run): Run {
     return yield* interpreter.main(() => interpreter.evaluate(first, null, replaces))
   }
   const script = findScript(call, first, true)
-  if (script === null) throw noFile(first, shell.dialect === 'bash' ? 127 : 2)
+  if (script === null) throw missingFileError(first, shell.dialect === 'bash' ? 127 : 2)
   Object.assign(shell, { name: first, args })
-  return yield* interpreter.main(() => interpreter.evaluate(textIn(script.bytes) ?? '', script.path))
+  return yield* interpreter.main(() => interpreter.evaluate(tryDecodeUtf8(script.bytes) ?? '', script.path))
 }

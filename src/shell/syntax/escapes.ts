@@ -11,7 +11,7 @@ const SIMPLE: Record<string, string> = {
 }
 
 /** Replaces backslash escapes, as `printf`, `echo -e` and $'...' do. */
-export const unescaped = (text: string): string =>
+export const expandEscapes = (text: string): string =>
   text.replace(/\\(0[0-7]{0,3}|[1-7][0-7]{0,2}|x[\da-fA-F]{1,2}|[^])/g, (all, escape: string) => {
     if (/^[0-7]/.test(escape)) return String.fromCharCode(parseInt(escape, 8))
     if (escape.length > 1) return String.fromCharCode(parseInt(escape.slice(1), 16))

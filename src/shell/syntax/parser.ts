@@ -1,6 +1,6 @@
 import {
-  bareOf,
-  literalOf,
+  getUnquotedText,
+  getLiteralText,
   type Assignment,
   type Chain,
   type Command,
@@ -12,11 +12,11 @@ import {
   type ShellProblem,
   type Word,
 } from './tree.ts'
-import { IN_PYTHON, WordParser, type Findings } from './word-parser.ts'
+import { IN_PYTHON, WordParser, type ParseState } from './word-parser.ts'
 
 /** Parses a whole script. Throws a ShellProblem. */
 export function parseScript(text: string): Script {
-  const found: Findings = { commands: [], bashisms: [], depth: 0 }
+  const found: ParseState = { commands: [], bashisms: [], depth: 0 }
   const body = new Parser(text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n'), 1, found).list([])
   return { body, commands: found.commands, bashisms: found.bashisms }
 }
@@ -215,7 +215,7 @@ class Parser extends WordParser {
     this.bashism('[[ ]]')
     const words: Word[] = []
     for (this.#lines(); this.at < this.text.length && !this.peek(/\]\](?=[\s;&|)]|$)/y); this.#lines()) {
-      const isRegex = bareOf(words.at(-1) ?? []) === '=~'
+      const isRegex = getUnquotedText(words.at(-1) ?? []) === '=~'
       const operator = isRegex ? undefined : this.take(/&&|\|\||[()<>]/y)?.[0]
       if (operator) words.push([{ kind: 'text', text: operator, quoted: false }])
       else words.push(isRegex ? this.word(' \t\n') : this.#someWord())
@@ -250,7 +250,8 @@ class Parser extends WordParser {
     }
     for (; !this.peek(COMMAND_END); next()) {
       if (this.#redirect(redirects)) continue
-      const declaresArray = DECLARATIONS.includes(bareOf(words[0] ?? []) ?? '') && this.peek(/\w+=\(/y) !== null
+      const declaresArray =
+        DECLARATIONS.includes(getUnquotedText(words[0] ?? []) ?? '') && this.peek(/\w+=\(/y) !== null
       const assignment = words.length === 0 || declaresArray ? this.#assignment() : null
       if (assignment) assignments.push(assignment)
       if (!assignment) words.push(this.#someWord())
@@ -287,9 +288,14 @@ class Parser extends WordParser {
     redirects.push(redirect)
     if (target[0]?.kind === 'text' && target[0].text.startsWith('/dev/tcp/')) this.bashism('/dev/tcp')
     if (operator === '<<') {
-      const end = literalOf(target)
+      const end = getLiteralText(target)
       if (end === null) throw this.problem('the end of a here-document has to be a plain word', 'Write <<END.')
-      this.#documents.push({ redirect, end, isLiteral: bareOf(target) === null, stripsTabs: written === '<<-' })
+      this.#documents.push({
+        redirect,
+        end,
+        isLiteral: getUnquotedText(target) === null,
+        stripsTabs: written === '<<-',
+      })
       redirect.target = []
     }
     return true

@@ -84,8 +84,9 @@ export class ShellProblem extends Error {
 }
 
 /** The text of a word without expansions; null if it has some. */
-export const literalOf = (word: Word): string | null =>
+export const getLiteralText = (word: Word): string | null =>
   word.every((part) => part.kind === 'text') ? word.map(({ text }) => text).join('') : null
 
 /** The same for a word without any quotes, as a reserved word or an operator has to be. */
-export const bareOf = (word: Word): string | null => (word.some(({ quoted }) => quoted) ? null : literalOf(word))
+export const getUnquotedText = (word: Word): string | null =>
+  word.some(({ quoted }) => quoted) ? null : getLiteralText(word)

@@ -1,23 +1,23 @@
-import { unescaped } from './escapes.ts'
+import { expandEscapes } from './escapes.ts'
 import { ShellProblem, type List, type Parameter, type Part, type Script, type Word } from './tree.ts'
 
 /** The deepest nesting, because the parser is recursive. No real script has more. */
-const DEEPEST = 100
+const MAX_DEPTH = 100
 
 export const IN_PYTHON = 'Write this step in another way, or as a Python script.'
 
 /** What the parsers of one script have found. `depth`: how many constructs are open. */
-export type Findings = Omit<Script, 'body'> & { depth: number }
+export type ParseState = Omit<Script, 'body'> & { depth: number }
 
 /** Reads words: their quotes, variables and substitutions. The commands around them are for a subclass. */
 export abstract class WordParser {
   protected readonly text: string
-  protected readonly found: Findings
+  protected readonly found: ParseState
   protected at = 0
   #line: number
   #counted = 0
 
-  constructor(text: string, line: number, found: Findings) {
+  constructor(text: string, line: number, found: ParseState) {
     this.text = text
     this.#line = line
     this.found = found
@@ -54,8 +54,8 @@ export abstract class WordParser {
   }
 
   protected nested<T>(read: () => T): T {
-    if (++this.found.depth > DEEPEST)
-      throw this.problem(`more than ${DEEPEST} commands are nested in one another`, 'Check that each is closed.')
+    if (++this.found.depth > MAX_DEPTH)
+      throw this.problem(`more than ${MAX_DEPTH} commands are nested in one another`, 'Check that each is closed.')
     const result = read()
     this.found.depth--
     return result
@@ -134,7 +134,7 @@ export abstract class WordParser {
     const escaped = quoted ? null : this.take(/'((?:[^'\\]|\\[^])*)'/y)
     if (!escaped) return null
     this.bashism("$'...'")
-    return { kind: 'text', text: unescaped(escaped[1]!.replace(/\\(['"])/g, '$1')), quoted: true }
+    return { kind: 'text', text: expandEscapes(escaped[1]!.replace(/\\(['"])/g, '$1')), quoted: true }
   }
 
   #parameter(quoted: boolean, line: number): Parameter {

@@ -1,6 +1,6 @@
-import { textIn } from '../../contract/files.ts'
+import { tryDecodeUtf8 } from '../../contract/files.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { absolute, type Status } from './disk.ts'
+import { toAbsolutePath, type Status } from './disk.ts'
 import { Exit, Failure, Unsupported } from './errors.ts'
 import { checkLength } from './limits.ts'
 import type { Machine } from './machine.ts'
@@ -93,7 +93,7 @@ export class Call {
   }
 
   path(path: string): string {
-    return absolute(this.context.cwd, path)
+    return toAbsolutePath(this.context.cwd, path)
   }
 
   status(path: string, follows = true): Status | null {
@@ -113,7 +113,7 @@ export class Call {
   reader(file: string): Stream {
     const device = file === '-' ? this.stream(0) : this.#device(this.path(file))
     if (device) return device
-    const text = textIn(this.machine.disk((disk) => disk.read(this.path(file))))
+    const text = tryDecodeUtf8(this.machine.disk((disk) => disk.read(this.path(file))))
     if (text === null) throw new Unsupported(`a lab's commands read only text, which ${file} is not`)
     this.machine.charge(0, text.length)
     return Stream.of(text)

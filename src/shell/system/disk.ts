@@ -1,4 +1,4 @@
-import { bytesOf, type Files } from '../../contract/files.ts'
+import { toFileBytes, type Files } from '../../contract/files.ts'
 import { concat } from '../../lib/bytes.ts'
 import { Failure, OverLimit } from './errors.ts'
 import { checkLength, SHELL_LIMITS } from './limits.ts'
@@ -29,13 +29,13 @@ const MISSING = 'No such file or directory'
 
 const sizeOf = (entry: Entry | null | undefined): number => (entry?.kind === 'file' ? entry.bytes.length : 0)
 
-export const nameOf = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1)!
-export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/'
+export const baseName = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1)!
+export const parentPath = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/'
 export const isWithin = (path: string, folder: string): boolean =>
   path === folder || path.startsWith(folder === '/' ? folder : `${folder}/`)
 
 /** An absolute path without . and .. */
-export function absolute(folder: string, path: string): string {
+export function toAbsolutePath(folder: string, path: string): string {
   const steps: string[] = []
   for (const step of (path.startsWith('/') ? path : `${folder}/${path}`).split('/')) {
     if (step === '..') steps.pop()
@@ -64,7 +64,7 @@ export class Disk {
     this.#readOnly = [...SHARED, ...readOnly]
     for (const folder of ['/', ...FOLDERS]) this.place(folder, this.folder())
     for (const [path, content] of Object.entries(files))
-      this.place(absolute('/', path), path.endsWith('/') ? this.folder() : this.file(bytesOf(content)))
+      this.place(toAbsolutePath('/', path), path.endsWith('/') ? this.folder() : this.file(toFileBytes(content)))
   }
 
   get entries(): ReadonlyMap<string, Entry> {
@@ -92,7 +92,7 @@ export class Disk {
     this.version++
     this.#bytes += sizeOf(entry) - sizeOf(this.entries.get(path))
     if (entry === null) return void this.#entries.delete(path)
-    if (path !== '/' && !this.entries.has(parentOf(path))) this.place(parentOf(path), this.folder())
+    if (path !== '/' && !this.entries.has(parentPath(path))) this.place(parentPath(path), this.folder())
     this.#entries.set(path, entry)
   }
 
@@ -105,13 +105,13 @@ export class Disk {
     const steps = path.split('/').filter(Boolean).reverse()
     let at = '/'
     for (let links = 0; steps.length > 0;) {
-      const next = absolute(at, steps.pop()!)
+      const next = toAbsolutePath(at, steps.pop()!)
       this.#spend(next.length + 20)
       const entry = this.entries.get(next)
       if (entry?.kind !== 'link' || (!follows && steps.length === 0)) at = next
       else if (++links > MAX_LINKS) throw new Failure(`${path}: Too many levels of symbolic links`)
       else {
-        steps.push(...absolute(at, entry.target).split('/').filter(Boolean).reverse())
+        steps.push(...toAbsolutePath(at, entry.target).split('/').filter(Boolean).reverse())
         at = '/'
       }
     }
@@ -155,7 +155,7 @@ export class Disk {
   put(path: string, entry: Entry | null): void {
     const real = this.real(path, false)
     if (this.#readOnly.some((folder) => isWithin(real, folder))) throw new Failure(`${path}: Read-only file system`)
-    const parent = this.entries.get(parentOf(real))
+    const parent = this.entries.get(parentPath(real))
     if (entry && parent?.kind !== 'folder') throw new Failure(`${path}: ${parent ? 'Not a directory' : MISSING}`)
     if (entry && (this.entries.size >= SHELL_LIMITS.files || this.#bytes + sizeOf(entry) > SHELL_LIMITS.disk))
       throw new Failure(`${path}: No space left on device`)
@@ -177,14 +177,14 @@ export class Disk {
     const status = this.status(path)
     if (status?.kind === 'file') throw new Failure(`${path}: File exists`)
     if (status) return
-    this.makeFolders(parentOf(path))
+    this.makeFolders(parentPath(path))
     this.put(path, this.folder())
   }
 
   /** Removes an entry with everything in it. */
   remove(path: string): void {
     if (this.get(path, false).kind === 'folder')
-      for (const inner of this.below(path).reverse()) this.put(absolute(path, inner), null)
+      for (const inner of this.below(path).reverse()) this.put(toAbsolutePath(path, inner), null)
     this.put(path, null)
   }
 }

@@ -1,5 +1,5 @@
 import { SIGNALS, type Signal } from '../../contract/signals.ts'
-import { nextUint32, type Words } from '../../lib/random.ts'
+import { nextUint32, type RngState } from '../../lib/random.ts'
 import { nsToMs, type Ns } from '../../lib/time.ts'
 import { Exit, Failure, OverLimit, RecursionLimit, type Limitation } from './errors.ts'
 import { SHELL_LIMITS } from './limits.ts'
@@ -29,7 +29,7 @@ export class Machine {
   now: Ns
   /** For a rehearsal: hears of each script that a shell begins to read. */
   onScript?: (script: ScriptText) => void
-  readonly #entropy: Words
+  readonly #entropy: RngState
   readonly #programs = new Map<number, Program>()
   readonly #reported = new Set<string>()
   #requests: Request[] = []

@@ -2,7 +2,7 @@ import { concat } from '../../lib/bytes.ts'
 import type { Call, Utility } from '../system/call.ts'
 import { Failure, Unsupported } from '../system/errors.ts'
 import { until, type Run } from '../system/task.ts'
-import { readOptions, secondsIn } from './options.ts'
+import { readOptions, parseSeconds } from './options.ts'
 
 /** The clients with which scripts find out whether a server is up. */
 
@@ -12,7 +12,7 @@ function* nc(call: Call): Run {
   const { has, value, operands } = readOptions(call, 'z v|verbose n 4 N w|wait= q=')
   const [host = '', port = ''] = operands
   if (operands.length !== 2 || !/^\d+$/.test(port)) throw new Failure('a host and a port are needed')
-  const patience = secondsIn(value('w') ?? '0')
+  const patience = parseSeconds(value('w') ?? '0')
   const socket = yield* call.machine.network.connect(call.context.task, host, Number(port), call.deadline(patience))
   if (typeof socket === 'string') {
     if (has('v')) call.err(`nc: connect to ${host} port ${port} (tcp) failed: ${socket}\n`)

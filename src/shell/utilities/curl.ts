@@ -5,7 +5,7 @@ import { Failure, Unsupported } from '../system/errors.ts'
 import { NO_NAME, TIMED_OUT } from '../system/network.ts'
 import type { Run } from '../system/task.ts'
 import {
-  basic,
+  basicAuthHeader,
   fetchUrl,
   headText,
   NO_RESPONSE,
@@ -45,7 +45,7 @@ export function curlRequest(
     method: value('X') ?? (has('I') ? 'HEAD' : data.length > 0 ? 'POST' : 'GET'),
     headers: [
       ...own,
-      ...values('u').map(basic),
+      ...values('u').map(basicAuthHeader),
       ...values('A').map((agent) => `User-Agent: ${agent}`),
       ...(has('json') ? JSON_HEADERS.filter((line) => !own.map(nameIn).includes(nameIn(line))) : []),
     ],

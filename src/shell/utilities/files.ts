@@ -1,5 +1,5 @@
 import type { Call, Utility } from '../system/call.ts'
-import { absolute, isWithin, nameOf, parentOf, type Disk } from '../system/disk.ts'
+import { toAbsolutePath, isWithin, baseName, parentPath, type Disk } from '../system/disk.ts'
 import { Failure, Unsupported } from '../system/errors.ts'
 import { readOptions } from './options.ts'
 
@@ -25,7 +25,7 @@ function toTarget(
   return call.forEach(operands.slice(0, -1), (source) => {
     if (!isFolder && target.endsWith('/') && call.status(source)?.kind === 'file')
       throw new Failure(`${target}: Not a directory`)
-    const to = call.path(isFolder ? `${target}/${nameOf(source)}` : target)
+    const to = call.path(isFolder ? `${target}/${baseName(source)}` : target)
     call.machine.charge(call.machine.disk((disk) => (act(disk, source, to), disk.entries.size)) / 100)
     if (call.args.some((arg) => /^(-[a-zA-Z]*v|--verbose)/.test(arg))) call.out(`'${source}' -> '${to}'\n`)
   })
@@ -35,10 +35,10 @@ function copy(disk: Disk, from: string, to: string, keeps: boolean, keepsTime: b
   if (isWithin(disk.real(to), disk.real(from))) throw new Failure(`cannot copy ${from} into itself`)
   const inside = disk.get(from, false).kind === 'folder' ? disk.below(from) : []
   for (const path of ['', ...inside]) {
-    const [entry, target] = [disk.get(absolute(from, path), false), absolute(to, path)]
+    const [entry, target] = [disk.get(toAbsolutePath(from, path), false), toAbsolutePath(to, path)]
     const there = disk.status(target)
     if (there && (there.kind === 'folder') !== (entry.kind === 'folder'))
-      throw new Failure(`cannot overwrite ${target} with ${absolute(from, path)}`)
+      throw new Failure(`cannot overwrite ${target} with ${toAbsolutePath(from, path)}`)
     if (!there || (!keeps && entry.kind !== 'folder'))
       disk.put(disk.real(target), keepsTime ? entry : { ...entry, mtime: disk.now })
   }
@@ -132,7 +132,7 @@ export const FILES: Record<string, Utility> = {
     const { has, value, operands } = readOptions(call, 'p|parents m|mode= v|verbose')
     return forPaths(call, operands, (disk, path) => {
       if (!has('p') && disk.status(path, false)) throw new Failure(`cannot create directory '${path}': File exists`)
-      if (has('p')) disk.makeFolders(parentOf(path))
+      if (has('p')) disk.makeFolders(parentPath(path))
       if (disk.status(path)) disk.makeFolders(path)
       else disk.put(path, { ...disk.folder(), mode: modeOf(value('m') ?? '755', 0o777, true) })
     })
@@ -150,7 +150,9 @@ export const FILES: Record<string, Utility> = {
     const paths = existing(call, operands)
     if (paths.length === 0) return 0
     return forPaths(call, paths, (disk, top) => {
-      for (const path of ['', ...(has('R') ? disk.below(top) : [])].map((inner) => absolute(disk.real(top), inner))) {
+      for (const path of ['', ...(has('R') ? disk.below(top) : [])].map((inner) =>
+        toAbsolutePath(disk.real(top), inner),
+      )) {
         const entry = disk.get(path, false)
         if (entry.kind !== 'link')
           disk.put(path, { ...entry, mode: modeOf(call.args[at]!, entry.mode, entry.kind === 'folder') })

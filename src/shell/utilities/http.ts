@@ -2,7 +2,7 @@ import { toBase64 } from '../../lib/base64.ts'
 import { concat } from '../../lib/bytes.ts'
 import type { Ns } from '../../lib/time.ts'
 import { advance, bodyBytes, decodeText, finish, httpDecoder, type Head } from '../../protocols/http/decoder.ts'
-import { headerOf } from '../../protocols/http/header.ts'
+import { getHeader } from '../../protocols/http/header.ts'
 import type { Call } from '../system/call.ts'
 import { Failure, Unsupported } from '../system/errors.ts'
 import { checkLength } from '../system/limits.ts'
@@ -36,9 +36,10 @@ export type Transport = (call: Call, url: URL, request: HttpRequest) => Run<Http
 export const NO_RESPONSE = 'Empty reply from server'
 const MAX_REDIRECTS = 20
 const encoder = new TextEncoder()
-export const basic = (credentials: string): string => `Authorization: Basic ${toBase64(encoder.encode(credentials))}`
+export const basicAuthHeader = (credentials: string): string =>
+  `Authorization: Basic ${toBase64(encoder.encode(credentials))}`
 
-export function urlOf({ url }: Pick<HttpRequest, 'url'>): URL {
+export function parseRequestUrl({ url }: Pick<HttpRequest, 'url'>): URL {
   const parsed = URL.parse(url.includes('://') ? url : `http://${url}`)
   if (parsed === null) throw new Failure(`${url}: malformed URL`, 3)
   return parsed
@@ -51,11 +52,11 @@ export function* fetchUrl(
   send: Transport = overSocket,
   redirects = 0,
 ): Run<HttpResponse | string> {
-  const url = urlOf(request)
+  const url = parseRequestUrl(request)
   const response = yield* send(call, url, request)
   if (typeof response === 'string') return response
   const { head } = response
-  const location = request.follows && head.status >= 300 && head.status < 400 ? headerOf(head, 'location') : undefined
+  const location = request.follows && head.status >= 300 && head.status < 400 ? getHeader(head, 'location') : undefined
   if (location === undefined || redirects >= MAX_REDIRECTS) return response
   const next = head.status >= 307 || request.method === 'HEAD' ? {} : { method: 'GET', body: undefined }
   return yield* fetchUrl(
@@ -88,7 +89,7 @@ function* overSocket(call: Call, url: URL, request: HttpRequest): Run<HttpRespon
     `Host: ${url.host}`,
     `User-Agent: ${call.name}`,
     'Accept: */*',
-    ...(url.username === '' ? [] : [basic(`${url.username}:${url.password}`)]),
+    ...(url.username === '' ? [] : [basicAuthHeader(`${url.username}:${url.password}`)]),
     ...(body === undefined
       ? []
       : [`Content-Length: ${content.length}`, 'Content-Type: application/x-www-form-urlencoded']),

@@ -24,4 +24,4 @@ const ADVICE: [names: string, advice: string][] = [
 const BY_NAME = new Map(ADVICE.flatMap(([names, advice]) => names.split(/\s+/).map((name) => [name, advice])))
 
 /** What to do without a well-known system command that a lab does not have; null for any other name. */
-export const adviceFor = (name: string): string | null => BY_NAME.get(name) ?? null
+export const getMissingCommandAdvice = (name: string): string | null => BY_NAME.get(name) ?? null

@@ -1,6 +1,6 @@
 import { wildcard } from '../syntax/patterns.ts'
 import type { Call, Utility } from '../system/call.ts'
-import { absolute, nameOf, parentOf, type Status } from '../system/disk.ts'
+import { toAbsolutePath, baseName, parentPath, type Status } from '../system/disk.ts'
 import { Failure, Unsupported } from '../system/errors.ts'
 import { readOptions } from './options.ts'
 import { formatTime } from './printing.ts'
@@ -45,7 +45,7 @@ function ageTest(call: Call, age: string, unit: number): Test {
 }
 
 function findTest(call: Call, name: string, value: string): Test {
-  if (name === '-name') return (path) => wildcard(value).test(nameOf(path))
+  if (name === '-name') return (path) => wildcard(value).test(baseName(path))
   if (name === '-path') return (path) => wildcard(value).test(path)
   if (name === '-type') return (_, { kind }) => TYPES[kind] === value
   if (name === '-mmin' || name === '-mtime') return ageTest(call, value, name === '-mmin' ? 60_000 : 86_400_000)
@@ -113,7 +113,7 @@ function realpath(call: Call): number {
     operands.map((path) => {
       const entry = disk.entries.get(disk.real(call.path(path), false))
       if (isPlain) return entry?.kind === 'link' ? entry.target : null
-      return disk.status(parentOf(absolute(call.context.cwd, path))) ? disk.real(call.path(path)) : null
+      return disk.status(parentPath(toAbsolutePath(call.context.cwd, path))) ? disk.real(call.path(path)) : null
     }),
   )
   for (const path of found) if (path !== null) call.out(`${path}\n`)

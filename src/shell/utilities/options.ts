@@ -61,7 +61,7 @@ export function readOptions(
 }
 
 /** A duration such as 5, 0.5s or 2m. */
-export function secondsIn(text: string): number {
+export function parseSeconds(text: string): number {
   if (/^inf(inity)?$/i.test(text)) return Infinity
   const [, amount, unit = ''] = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text) ?? []
   if (amount === undefined) throw new Failure(`invalid time interval '${text}'`)

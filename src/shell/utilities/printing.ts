@@ -1,7 +1,7 @@
 import { shellQuote } from '../../lib/shell-quote.ts'
-import { unescaped } from '../syntax/escapes.ts'
+import { expandEscapes } from '../syntax/escapes.ts'
 import type { Call, Utility } from '../system/call.ts'
-import { nameOf } from '../system/disk.ts'
+import { baseName } from '../system/disk.ts'
 import { Failure, Unsupported } from '../system/errors.ts'
 import { checkLength } from '../system/limits.ts'
 import { until } from '../system/task.ts'
@@ -13,14 +13,14 @@ export function echo(call: Call, isDash = false): void {
   let options = ''
   while (isDash ? options === '' && args[0] === '-n' : /^-[neE]+$/.test(args[0] ?? '')) options += args.shift()
   const text = args.join(' ')
-  call.out((isDash || /e[^E]*$/.test(options) ? unescaped(text) : text) + (options.includes('n') ? '' : '\n'))
+  call.out((isDash || /e[^E]*$/.test(options) ? expandEscapes(text) : text) + (options.includes('n') ? '' : '\n'))
 }
 
 const RADIX: Record<string, number> = { d: 10, i: 10, u: 10, x: 16, X: 16, o: 8 }
 
 function converted(conversion: string, arg: string, precision: number | undefined): string {
   if (conversion === 's') return arg.slice(0, precision)
-  if (conversion === 'b') return unescaped(arg)
+  if (conversion === 'b') return expandEscapes(arg)
   if (conversion === 'c') return arg.slice(0, 1)
   if (conversion === 'q') return shellQuote(arg)
   if (conversion !== 'f' && !(conversion in RADIX)) throw new Unsupported(`a lab's \`printf\` has no %${conversion}`)
@@ -42,7 +42,7 @@ export function printf(call: Call): void {
       format.replace(
         /%([-0]*)(\d{0,5})(?:\.(\d{0,5}))?([^])|[^%]+/g,
         (all, flags?: string, width = '', precision?: string, conversion = '') => {
-          if (flags === undefined) return unescaped(all)
+          if (flags === undefined) return expandEscapes(all)
           if (conversion === '%') return '%'
           const text = converted(conversion, args[at++] ?? '', precision === undefined ? undefined : Number(precision))
           if (flags.includes('-')) return text.padEnd(Number(width))
@@ -109,7 +109,7 @@ export const PRINTING: Record<string, Utility> = {
   },
   basename(call) {
     const [path = '', suffix = ''] = readOptions(call, '').operands
-    const name = nameOf(path) || path.slice(0, 1)
+    const name = baseName(path) || path.slice(0, 1)
     call.out(`${name !== suffix && name.endsWith(suffix) ? name.slice(0, name.length - suffix.length) : name}\n`)
   },
   dirname(call) {

@@ -1,4 +1,4 @@
-import { unescaped } from '../syntax/escapes.ts'
+import { expandEscapes } from '../syntax/escapes.ts'
 import { posixSource } from '../syntax/patterns.ts'
 import { Regex } from '../syntax/regex.ts'
 import type { Call } from '../system/call.ts'
@@ -24,7 +24,7 @@ function editOf(
   const regex = new Regex(source, /i/i.test(flags))
   const replace = (groups: string[]): string =>
     replacement.replace(/&|\\([^])/g, (all, c = '0') =>
-      /\d/.test(c) ? (groups[Number(c)] ?? '') : 'ntr'.includes(c) ? unescaped(all) : c,
+      /\d/.test(c) ? (groups[Number(c)] ?? '') : 'ntr'.includes(c) ? expandEscapes(all) : c,
     )
   return (line, at, print) => {
     if ((number !== undefined && Number(number) !== at) || selects?.test(line) === false) return line

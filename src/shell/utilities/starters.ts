@@ -5,14 +5,14 @@ import { Call, type Context } from '../system/call.ts'
 import { Failure } from '../system/errors.ts'
 import { Stream } from '../system/stream.ts'
 import { until, type Run, type Task } from '../system/task.ts'
-import { readOptions, secondsIn } from './options.ts'
+import { readOptions, parseSeconds } from './options.ts'
 import { PRINTING } from './printing.ts'
 
 /** A command that starts another. `execute` turns a process into a command. */
 export type Starter = (call: Call, execute: (call: Call) => Run) => Run
 
 /** The call with which a process goes on as another command. */
-export function becoming(call: Call, argv: readonly string[], changes: Partial<Context> = {}): Call {
+export function createExecCall(call: Call, argv: readonly string[], changes: Partial<Context> = {}): Call {
   if (argv.length === 0) throw new Failure('a command is needed')
   return new Call(argv, { ...call.context, ...changes, depth: call.context.depth + 1 })
 }
@@ -20,7 +20,7 @@ export function becoming(call: Call, argv: readonly string[], changes: Partial<C
 /** Starts a command as a child, and passes on every signal: with `toGroup`, to all other processes. */
 export function supervise(call: Call, execute: (call: Call) => Run, argv: readonly string[], toGroup = false): Task {
   const { machine, task: own } = call.context
-  const next = becoming(call, argv)
+  const next = createExecCall(call, argv)
   const child = machine.spawn(own, (task) => execute(new Call(argv, { ...next.context, task })))
   for (const signal of Object.keys(SIGNALS) as Signal[])
     own.handlers.set(signal, () => {
@@ -30,7 +30,7 @@ export function supervise(call: Call, execute: (call: Call) => Run, argv: readon
   return child
 }
 
-export function* statusOf(task: Task): Run {
+export function* waitForExit(task: Task): Run {
   yield* until(() => task.status !== null)
   return task.status!
 }
@@ -38,7 +38,7 @@ export function* statusOf(task: Task): Run {
 /** Sources: https://github.com/krallin/tini and https://github.com/Yelp/dumb-init */
 const tini: Starter = function* (call, execute) {
   const { has, values, operands } = readOptions(call, 's g v w e=', true)
-  const status = yield* statusOf(
+  const status = yield* waitForExit(
     supervise(call, execute, operands, has('g') || 'TINI_KILL_PROCESS_GROUP' in call.context.env),
   )
   return values('e').includes(String(status)) ? 0 : status
@@ -51,13 +51,13 @@ const dumbInit: Starter = function* (call, execute) {
   const forwards = new Map(handlers)
   for (const [from = '', to = ''] of values('r').map((pair) => pair.split(':')))
     handlers.set(signalNamed(from), to === '0' ? () => {} : forwards.get(signalNamed(to))!)
-  return yield* statusOf(child)
+  return yield* waitForExit(child)
 }
 
 const asUser: Starter = (call, execute) => {
   const [user = '', ...argv] = call.args
   call.context.task.user = user.split(':')[0]!.replace(/^0$/, 'root')
-  return execute(becoming(call, argv))
+  return execute(createExecCall(call, argv))
 }
 
 const env: Starter = (call, execute) => {
@@ -68,22 +68,22 @@ const env: Starter = (call, execute) => {
     variables.set(match[1]!, match[2]!)
   const changes = { env: Object.fromEntries(variables) }
   return operands.length > 0
-    ? execute(becoming(call, operands, changes))
-    : becoming(call, ['env'], changes).run(PRINTING['printenv']!)
+    ? execute(createExecCall(call, operands, changes))
+    : createExecCall(call, ['env'], changes).run(PRINTING['printenv']!)
 }
 
 const timeout: Starter = function* (call, execute) {
   const { has, value, operands } = readOptions(call, 's|signal= k|kill-after= preserve-status foreground', true)
-  const deadline = call.deadline(secondsIn(operands.shift() ?? ''))
+  const deadline = call.deadline(parseSeconds(operands.shift() ?? ''))
   const child = supervise(call, execute, operands)
   yield* until(() => child.status !== null, deadline)
   if (child.status !== null) return child.status
   const signal = signalNamed(value('s') ?? 'TERM')
   const isBelow = ({ parent }: Task): boolean => parent !== null && (parent === call.context.task || isBelow(parent))
   for (const task of [...call.machine.tasks.values()].filter(isBelow)) call.machine.signal(task, signal)
-  yield* until(() => child.status !== null, call.deadline(secondsIn(value('k') ?? '0')))
+  yield* until(() => child.status !== null, call.deadline(parseSeconds(value('k') ?? '0')))
   if (child.status === null) call.machine.signal(child, 'SIGKILL')
-  const status = yield* statusOf(child)
+  const status = yield* waitForExit(child)
   return has('preserve-status') || status === 137 ? status : 124
 }
 
@@ -104,7 +104,7 @@ const xargs: Starter = function* (call, execute) {
       ...(operands.length > 0 ? operands : ['echo']),
       ...words.splice(0, Number(value('n')) || words.length),
     ]
-    if ((yield* statusOf(supervise(becoming(call, argv, { fds }), execute, argv))) !== 0) status = 123
+    if ((yield* waitForExit(supervise(createExecCall(call, argv, { fds }), execute, argv))) !== 0) status = 123
   }
   return status
 }
@@ -121,7 +121,7 @@ export const STARTERS: Record<string, Starter> = {
   xargs,
   nohup(call, execute) {
     call.context.task.handlers.set('SIGHUP', () => {})
-    return execute(becoming(call, call.args))
+    return execute(createExecCall(call, call.args))
   },
-  nice: (call, execute) => execute(becoming(call, readOptions(call, 'n|adjustment=', true).operands)),
+  nice: (call, execute) => execute(createExecCall(call, readOptions(call, 'n|adjustment=', true).operands)),
 }

@@ -1,4 +1,4 @@
-import { unescaped } from '../syntax/escapes.ts'
+import { expandEscapes } from '../syntax/escapes.ts'
 import { escapeRegex, posixSource, withClasses } from '../syntax/patterns.ts'
 import { Regex } from '../syntax/regex.ts'
 import type { Call, Utility } from '../system/call.ts'
@@ -97,7 +97,7 @@ const ASCII = Array.from({ length: 128 }, (_, code) => String.fromCharCode(code)
 
 /** The characters of one of tr's sets, in order. */
 const charactersOf = (set: string): string[] =>
-  (unescaped(set).match(/\[:\w+:\]|[^]-[^]|[^]/g) ?? []).flatMap((part) => {
+  (expandEscapes(set).match(/\[:\w+:\]|[^]-[^]|[^]/g) ?? []).flatMap((part) => {
     if (part.length === 1) return [part]
     return ASCII.filter((c) =>
       part.length === 3 ? c >= part[0]! && c <= part[2]! : new RegExp(`[${withClasses(part)}]`).test(c),

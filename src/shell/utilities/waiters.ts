@@ -5,7 +5,7 @@ import { Failure, Unsupported } from '../system/errors.ts'
 import type { Run } from '../system/task.ts'
 import { fetchUrl } from './http.ts'
 import { readOptions } from './options.ts'
-import { becoming, statusOf, supervise, type Starter } from './starters.ts'
+import { createExecCall, waitForExit, supervise, type Starter } from './starters.ts'
 
 /** The common tools that wait for a server and then start a program. */
 
@@ -51,7 +51,7 @@ const waitForIt: Starter = function* (call, execute) {
       : `timeout occurred after waiting ${seconds} seconds for ${address}`,
   )
   if (!isUp && (has('s') || command.length === 0)) return 124
-  return command.length === 0 ? 0 : yield* execute(becoming(call, command))
+  return command.length === 0 ? 0 : yield* execute(createExecCall(call, command))
 }
 
 /** Source: https://github.com/eficode/wait-for */
@@ -59,7 +59,7 @@ const waitFor: Starter = function* (call, execute) {
   const [own, command] = aroundDashes(call)
   const { value, operands } = readOptions(call, 't|timeout= q|quiet', false, own)
   if (!(yield* comesUp(call, operands[0] ?? '', Number(value('t') ?? 15)))) throw new Failure('Operation timed out')
-  return command.length === 0 ? 0 : yield* execute(becoming(call, command))
+  return command.length === 0 ? 0 : yield* execute(createExecCall(call, command))
 }
 
 /** Stays, as the parent of the command. Source: https://github.com/jwilder/dockerize */
@@ -95,7 +95,7 @@ const dockerize: Starter = function* (call, execute) {
       throw new Failure(`Timeout waiting on dependencies to become available: ${address}`)
   }
   const command = args.slice(args[0] === '--' ? 1 : 0)
-  return command.length === 0 ? 0 : yield* statusOf(supervise(call, execute, command))
+  return command.length === 0 ? 0 : yield* waitForExit(supervise(call, execute, command))
 }
 
 /** The program /wait, which its variables configure. Source: https://github.com/ufoscout/docker-compose-wait */
@@ -121,7 +121,7 @@ const composeWait: Starter = function* (call, execute) {
     )
       throw new Failure(`Timeout! ${address} is still not reachable`)
   yield* call.sleep(number('WAIT_AFTER', 'WAIT_AFTER_HOSTS', 0))
-  return env['WAIT_COMMAND'] ? yield* execute(becoming(call, env['WAIT_COMMAND'].trim().split(/\s+/))) : 0
+  return env['WAIT_COMMAND'] ? yield* execute(createExecCall(call, env['WAIT_COMMAND'].trim().split(/\s+/))) : 0
 }
 
 export const WAITERS: Record<string, Starter> = {

@@ -1,5 +1,5 @@
 import type { Call } from '../system/call.ts'
-import { nameOf } from '../system/disk.ts'
+import { baseName } from '../system/disk.ts'
 import { NO_NAME, TIMED_OUT } from '../system/network.ts'
 import type { Run } from '../system/task.ts'
 import { fetchUrl, headText, NO_RESPONSE, oneUrl, save } from './http.ts'
@@ -39,7 +39,7 @@ export function* wget(call: Call): Run {
     if (status >= 400 && !has('q')) call.err(`wget: ${url}: ERROR ${status}: ${reason}\n`)
     if (status >= 400) return !isGnu ? 1 : status === 401 ? 6 : 8
     if (!has('spider'))
-      save(call, value('O') ?? (nameOf(url.replace(/^(\w+:\/\/)?[^/]*/, '')) || 'index.html'), result.body)
+      save(call, value('O') ?? (baseName(url.replace(/^(\w+:\/\/)?[^/]*/, '')) || 'index.html'), result.body)
     return 0
   }
 }

@@ -3,7 +3,7 @@ import { SOURCE_HEADER } from '../../contract/functions.ts'
 import type { Rate } from './price.ts'
 import { MESSAGE_PRICES } from './prices.ts'
 
-export interface Used {
+export interface BilledUsage {
   owner: string
   rate: Rate
   amount: number
@@ -14,7 +14,7 @@ const CHUNK = 64 * 1024
 const KB = 1024
 
 /** What a request to an API of AWS costs; nothing for one that is free or no such request. */
-export function awsCall({ headers, body }: EventOf<'http.request'>): Used[] {
+export function meterAwsCall({ headers, body }: EventOf<'http.request'>): BilledUsage[] {
   const chunks = Math.max(1, Math.ceil(body.size / CHUNK))
   const queue = queueOf({ headers, body })
   // The messages had to be received.
@@ -50,10 +50,10 @@ export interface Batch {
   /** Each message was received before. */
   isRedelivery: boolean
   /** If they come from SQS: how many messages, and what it costs to receive them and, later, to delete them. */
-  queue: { messages: number; receipt: Used; deletion: Used } | null
+  queue: { messages: number; receipt: BilledUsage; deletion: BilledUsage } | null
 }
 
-export function batchIn(request: EventOf<'http.request'>): Batch | null {
+export function parseEventBatch(request: EventOf<'http.request'>): Batch | null {
   if (valueOf(request.headers, SOURCE_HEADER) === undefined) return null
   const counts = [...request.body.text.matchAll(/"ApproximateReceiveCount":"(\d+)"/g)]
   const queue = queueOf(request)
@@ -65,7 +65,7 @@ export function batchIn(request: EventOf<'http.request'>): Batch | null {
         ? null
         : {
             messages: messagesIn(request.body),
-            receipt: awsCall(request)[0]!,
+            receipt: meterAwsCall(request)[0]!,
             deletion: { owner: 'SQS', rate: rateOf(queue), amount: 1 },
           },
   }
@@ -88,9 +88,9 @@ const isPublish = (headers: EventOf<'http.request'>['headers'], text: string): b
  * read counts as one of up to 4 KB, half a unit unless it asks for consistency. Each item of a batch or a transaction
  * counts by itself, and transactions cost twice as much.
  */
-function tableCall(action: string, body: Sent['body']): Used[] {
-  const writes = (amount: number): Used[] => [{ owner: 'DynamoDB', rate: MESSAGE_PRICES.dynamodbWrites, amount }]
-  const reads = (amount: number): Used[] => [{ owner: 'DynamoDB', rate: MESSAGE_PRICES.dynamodbReads, amount }]
+function tableCall(action: string, body: Sent['body']): BilledUsage[] {
+  const writes = (amount: number): BilledUsage[] => [{ owner: 'DynamoDB', rate: MESSAGE_PRICES.dynamodbWrites, amount }]
+  const reads = (amount: number): BilledUsage[] => [{ owner: 'DynamoDB', rate: MESSAGE_PRICES.dynamodbReads, amount }]
   const unitsOf = (sizes: readonly number[]): number =>
     sizes.reduce((sum, size) => sum + Math.max(1, Math.ceil(size / KB)), 0)
   const readUnit = /"ConsistentRead": ?true/.test(body.text) ? 1 : 0.5

@@ -1,9 +1,9 @@
 import { type Ns } from '../../lib/time.ts'
-import { comparison, crossing, type Comparison } from './compare.ts'
+import { createCostComparison, findBreakEven, type Comparison } from './compare.ts'
 import { MONTH_SECONDS } from './containers.ts'
 import type { Cause, Ledger } from './ledger.ts'
-import { listPrice, priceOf } from './lines.ts'
-import { monthLike, type Month } from './month.ts'
+import { listPrice, computeMonthlyPrice } from './lines.ts'
+import { extrapolateMonth, type Month } from './month.ts'
 import { totalAt } from './series.ts'
 
 export type ByCause = Record<Cause, number>
@@ -31,9 +31,10 @@ export interface Bill {
   cheaperFrom: number | null
 }
 
-export const billOf = (ledger: Ledger, from: Ns, to: Ns): Bill => billFor(ledger, monthLike(ledger, from, to))
+export const computePeriodBill = (ledger: Ledger, from: Ns, to: Ns): Bill =>
+  computeMonthlyBill(ledger, extrapolateMonth(ledger, from, to))
 
-export function billFor(ledger: Ledger, like: Month): Bill {
+export function computeMonthlyBill(ledger: Ledger, like: Month): Bill {
   const { from, to, seconds } = like
   const month = [...like.used, ...like.standing]
   const causes = nothing()
@@ -43,14 +44,14 @@ export function billFor(ledger: Ledger, like: Month): Bill {
     owners.set(line.owner, own)
     for (const sums of [causes, own]) sums[line.cause] += listPrice(line)
   }
-  const [listed, toPay] = [total(causes), priceOf(month)]
+  const [listed, toPay] = [total(causes), computeMonthlyPrice(month)]
   const requests = [...ledger.functions.values()].reduce(
     (sum, { calls }) => sum + totalAt(calls.count, to) - totalAt(calls.count, from),
     0,
   )
-  const compare = comparison(ledger, like)
+  const compare = createCostComparison(ledger, like)
   const { containers, of } = compare(1)
-  const times = of.length === 0 ? null : crossing(compare)
+  const times = of.length === 0 ? null : findBreakEven(compare)
   return {
     month: toPay,
     free: listed - toPay,

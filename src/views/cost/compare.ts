@@ -1,6 +1,6 @@
-import { busiest, containersFor, type Containers } from './containers.ts'
+import { findPeakConcurrency, findCheapestContainers, type Containers } from './containers.ts'
 import type { Ledger } from './ledger.ts'
-import { priceOf } from './lines.ts'
+import { computeMonthlyPrice } from './lines.ts'
 import type { Month } from './month.ts'
 
 /**
@@ -13,39 +13,45 @@ export interface Comparison {
 }
 
 /** Compares the two for `times` the load of a month. Queues and tables cost the same on both. */
-export function comparison(ledger: Ledger, { from, to, used, standing }: Month): (times: number) => Comparison {
+export function createCostComparison(
+  ledger: Ledger,
+  { from, to, used, standing }: Month,
+): (times: number) => Comparison {
   const functions = [...ledger.functions].flatMap(([instead, account]) => {
-    const environments = busiest(account, from, to)
+    const environments = findPeakConcurrency(account, from, to)
     return environments === null ? [] : [{ instead, account, environments }]
   })
   return (times) => {
     const load = used.map((line) => ({ ...line, amount: line.amount * times }))
     const of = functions.map(({ instead, account, environments }) => ({
       instead,
-      ...containersFor(account, environments * times),
+      ...findCheapestContainers(account, environments * times),
     }))
     return {
-      functions: priceOf([...load, ...standing]),
-      containers: priceOf([...of.flatMap(({ use }) => use), ...load.filter(({ cause }) => cause === 'messages')]),
+      functions: computeMonthlyPrice([...load, ...standing]),
+      containers: computeMonthlyPrice([
+        ...of.flatMap(({ use }) => use),
+        ...load.filter(({ cause }) => cause === 'messages'),
+      ]),
       of,
     }
   }
 }
 
 /** Loads to try: up to a hundred thousand times that of the run, and down to a thousandth of it. */
-const [LEAST, MOST, STEP] = [1e-3, 1e5, 1.06]
+const [MIN_FACTOR, MAX_FACTOR, STEP] = [1e-3, 1e5, 1.06]
 
 /**
  * From how many times the load on containers stay cheaper: 0 at any load, null at none. They come in whole numbers, so
  * the two may cross more than once.
  */
-export function crossing(compare: (times: number) => Comparison): number | null {
+export function findBreakEven(compare: (times: number) => Comparison): number | null {
   const isCheaper = (times: number): boolean => {
     const { functions, containers } = compare(times)
     return containers < functions
   }
-  if (!isCheaper(MOST)) return null
-  let times = MOST
-  while (times > LEAST && isCheaper(times / STEP)) times /= STEP
-  return times > LEAST ? times : 0
+  if (!isCheaper(MAX_FACTOR)) return null
+  let times = MAX_FACTOR
+  while (times > MIN_FACTOR && isCheaper(times / STEP)) times /= STEP
+  return times > MIN_FACTOR ? times : 0
 }

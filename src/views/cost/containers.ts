@@ -1,7 +1,7 @@
 import type { Ns } from '../../lib/time.ts'
 import type { FunctionAccount } from './ledger.ts'
 import { listPrice, type Line } from './lines.ts'
-import { vcpusOf, type Rate } from './price.ts'
+import { computeVcpus, type Rate } from './price.ts'
 import { CONTAINER_PRICES } from './prices.ts'
 
 /** An average month, as the providers' calculators count it. */
@@ -18,7 +18,7 @@ export interface Containers {
 }
 
 /** How many environments were busy at once in the busiest second of a period; null if none ran. */
-export function busiest({ busy }: Pick<FunctionAccount, 'busy'>, from: Ns, to: Ns): number | null {
+export function findPeakConcurrency({ busy }: Pick<FunctionAccount, 'busy'>, from: Ns, to: Ns): number | null {
   const bySecond = new Map<number, number>()
   for (const { t, second, seconds } of busy)
     if (t > from && t <= to) bySecond.set(second, (bySecond.get(second) ?? 0) + seconds)
@@ -26,12 +26,12 @@ export function busiest({ busy }: Pick<FunctionAccount, 'busy'>, from: Ns, to: N
 }
 
 /** The cheapest containers with the processors and memory of so many environments. At least one always runs. */
-export function containersFor(
+export function findCheapestContainers(
   { settings: { cloud, memoryMb, prices } }: Pick<FunctionAccount, 'settings'>,
   environments: number,
 ): Containers {
   const { name, sizes, processor, memory } = CONTAINER_PRICES[cloud]
-  const own = [vcpusOf(prices, memoryMb), memoryMb / 1024] as const
+  const own = [computeVcpus(prices, memoryMb), memoryMb / 1024] as const
   const large = sizes.filter(([vcpus, gb]) => vcpus >= own[0] && gb >= own[1])
   const choices = (large.length > 0 ? large : sizes.slice(-1)).map(([vcpus, gb]): Containers => {
     const count = Math.max(1, Math.ceil(environments / Math.min(vcpus / own[0], gb / own[1]) - 1e-9))

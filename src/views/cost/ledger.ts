@@ -2,11 +2,11 @@ import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { plans, type Cloud } from '../../contract/functions.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
 import { reducer, type View } from '../reducers/reducer.ts'
-import { awsCall, batchIn, type Batch } from './aws-calls.ts'
-import { roundedMs, usdPerUnit, vcpusOf, type FunctionPrices, type Rate } from './price.ts'
+import { meterAwsCall, parseEventBatch, type Batch } from './aws-calls.ts'
+import { roundedMs, usdPerUnit, computeVcpus, type FunctionPrices, type Rate } from './price.ts'
 import { FUNCTION_PRICES } from './prices.ts'
-import { add, noSeries, type Series } from './series.ts'
-import { addTo, noTally, type Tally } from './tally.ts'
+import { addToSeries, emptySeries, type Series } from './series.ts'
+import { addTo, emptyTally, type Tally } from './tally.ts'
 
 /** Why something is billed. A retry counts as such with all that it costs. */
 export const CAUSES = ['compute', 'requests', 'starts', 'retries', 'provisioned', 'messages'] as const
@@ -109,7 +109,7 @@ function take(state: Ledger, event: LabEvent): void {
       return takeRequest(state, event)
     case 'http.request':
       arrive(state, event)
-      for (const { owner, rate, amount } of awsCall(event)) charge(state, event.t, owner, 'messages', rate, amount)
+      for (const { owner, rate, amount } of meterAwsCall(event)) charge(state, event.t, owner, 'messages', rate, amount)
       return
     case 'http.response':
     case 'http.failed':
@@ -122,8 +122,8 @@ function take(state: Ledger, event: LabEvent): void {
 function charge({ accounts }: Ledger, t: Ns, owner: string, cause: Cause, rate: Rate, amount: number): void {
   const key = JSON.stringify([owner, cause, rate.source, rate.unit, rate.usd])
   let account = accounts.get(key)
-  if (!account) accounts.set(key, (account = { owner, cause, rate, used: noSeries() }))
-  add(account.used, t, amount)
+  if (!account) accounts.set(key, (account = { owner, cause, rate, used: emptySeries() }))
+  addToSeries(account.used, t, amount)
 }
 
 function takeSettings(
@@ -143,8 +143,8 @@ function takeSettings(
       arrived: [],
       taken: new Map(),
       starts: new Map(),
-      calls: noTally(),
-      messages: noTally(),
+      calls: emptyTally(),
+      messages: emptyTally(),
       busy: [],
     })
   endStanding(state, process, t)
@@ -191,7 +191,7 @@ const idle = (): Environment => ({ running: 0, since: 0, countedTo: 0, billedMs:
 
 function arrive({ functions }: Ledger, event: EventOf<'http.request'>): void {
   const account = functions.get(event.to)
-  const batch = account ? batchIn(event) : null
+  const batch = account ? parseEventBatch(event) : null
   if (batch) account!.arrived.push(batch)
 }
 
@@ -305,7 +305,7 @@ const billedMemory = (
 
 const GHZ_PER_VCPU = 2.4
 const processorIn = ({ prices }: Settings, memoryMb: number, { unit }: Rate): number =>
-  vcpusOf(prices, memoryMb) * (unit === 'GHz-second' ? GHZ_PER_VCPU : 1)
+  computeVcpus(prices, memoryMb) * (unit === 'GHz-second' ? GHZ_PER_VCPU : 1)
 
 /** Where environments are kept at a price for idle time only: they were not idle for so long. */
 function giveBack(state: Ledger, { t, process }: EventOf<'function.end'>, settings: Settings, ms: number): void {

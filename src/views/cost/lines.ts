@@ -1,6 +1,6 @@
 import { SECOND, type Ns } from '../../lib/time.ts'
 import type { Account, Cause, Ledger } from './ledger.ts'
-import { usdPerUnit, type Free, type Rate } from './price.ts'
+import { usdPerUnit, type FreeTier, type Rate } from './price.ts'
 import { totalAt } from './series.ts'
 
 /** One thing on a bill: `amount` units of `rate`. */
@@ -12,7 +12,7 @@ export interface Line {
 }
 
 /** What a period of the run used, and what was billed merely for being there: more load would not change the latter. */
-export function linesOf({ accounts, standing }: Ledger, from: Ns, to: Ns): { used: Line[]; standing: Line[] } {
+export function listBillLines({ accounts, standing }: Ledger, from: Ns, to: Ns): { used: Line[]; standing: Line[] } {
   const usedOf = ({ owner, cause, rate, used }: Account): Line => ({
     owner,
     cause,
@@ -35,8 +35,8 @@ export function linesOf({ accounts, standing }: Ledger, from: Ns, to: Ns): { use
 export const listPrice = ({ rate, amount }: Pick<Line, 'rate' | 'amount'>): number => amount * usdPerUnit(rate)
 
 /** What a month costs after the free tier. All use of one free amount gets the same share of it. */
-export function priceOf(month: readonly Pick<Line, 'rate' | 'amount'>[]): number {
-  const used = new Map<Free, number>()
+export function computeMonthlyPrice(month: readonly Pick<Line, 'rate' | 'amount'>[]): number {
+  const used = new Map<FreeTier, number>()
   for (const {
     rate: { free },
     amount,
@@ -49,7 +49,7 @@ export function priceOf(month: readonly Pick<Line, 'rate' | 'amount'>[]): number
 /** What the run has cost until `t` without a free tier, by cause. */
 export function spentAt(ledger: Ledger, t: Ns): Partial<Record<Cause, number>> {
   const spent: Partial<Record<Cause, number>> = {}
-  const { used, standing } = linesOf(ledger, 0, t)
+  const { used, standing } = listBillLines(ledger, 0, t)
   for (const line of [...used, ...standing]) spent[line.cause] = (spent[line.cause] ?? 0) + listPrice(line)
   return spent
 }

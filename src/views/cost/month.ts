@@ -2,7 +2,7 @@ import { SECOND, type Ns } from '../../lib/time.ts'
 import { firstAfter } from '../reducers/binary-search.ts'
 import { MONTH_SECONDS } from './containers.ts'
 import type { Ledger } from './ledger.ts'
-import { linesOf, type Line } from './lines.ts'
+import { listBillLines, type Line } from './lines.ts'
 
 /** What a month uses if all of it is like a period of the run. */
 export interface Month {
@@ -16,14 +16,14 @@ export interface Month {
 }
 
 /** A month like the time from `from` to `to`, idle or not. */
-export function monthLike(ledger: Ledger, from: Ns, to: Ns): Month {
+export function extrapolateMonth(ledger: Ledger, from: Ns, to: Ns): Month {
   const seconds = (to - from) / SECOND
-  const { used, standing } = linesOf(ledger, from, to)
+  const { used, standing } = listBillLines(ledger, from, to)
   return { from, to, seconds, used: projected(used, seconds), standing: projected(standing, seconds) }
 }
 
 /** Three clicks within a second stand for three requests a minute, not for three a second. */
-const LEAST_SECONDS = 60
+const MIN_PERIOD_SECONDS = 60
 
 /** A month like the traffic up to `now`. Idle time before the first call and after the last does not count. */
 export function monthOfTraffic(ledger: Ledger, now: Ns): Month {
@@ -37,8 +37,8 @@ export function monthOfTraffic(ledger: Ledger, now: Ns): Month {
   })
   // A period excludes its start.
   const [from, to] = ends.length === 0 ? [now, now] : [Math.min(...ends) - 1, Math.max(...ends)]
-  const seconds = Math.max(LEAST_SECONDS, (to - from) / SECOND)
-  const used = projected(linesOf(ledger, from, to).used, seconds)
+  const seconds = Math.max(MIN_PERIOD_SECONDS, (to - from) / SECOND)
+  const used = projected(listBillLines(ledger, from, to).used, seconds)
   return { from, to, seconds, used, standing: standingAt(ledger, now) }
 }
 

@@ -1,7 +1,7 @@
 /** How the price list (prices.ts) describes what a provider bills. */
 
 /** What a month has free of something. Rates that name the same object share it. `unconfirmed`: as in a rate. */
-export interface Free {
+export interface FreeTier {
   amount: number
   unconfirmed?: true
 }
@@ -11,7 +11,7 @@ export interface Rate {
   usd: number
   per: number
   unit: 'request' | 'GB-second' | 'vCPU-second' | 'GHz-second' | 'GB-hour' | 'vCPU-hour' | 'write unit' | 'read unit'
-  free?: Free
+  free?: FreeTier
   source: string
   /** False for a rate that nobody has read in a source of the provider's own. The page marks it. */
   confirmed: boolean
@@ -63,7 +63,7 @@ export const isConfirmed = ({ confirmed, free }: Rate): boolean => confirmed && 
 export const usdPerUnit = ({ usd, per }: Rate): number => usd / per
 
 /** The vCPUs that an environment with this much memory has. */
-export function vcpusOf({ vcpus }: Pick<FunctionPrices, 'vcpus'>, memoryMb: number): number {
+export function computeVcpus({ vcpus }: Pick<FunctionPrices, 'vcpus'>, memoryMb: number): number {
   if ('mbPerVcpu' in vcpus) return memoryMb / vcpus.mbPerVcpu
   return (vcpus.find(([mb]) => mb >= memoryMb) ?? vcpus.at(-1)!)[1]
 }

@@ -1,12 +1,12 @@
 import { GOOGLE_VCPUS, type Cloud, type Plan } from '../../contract/functions.ts'
-import type { ContainerPrices, Free, FunctionPrices, Rate } from './price.ts'
+import type { ContainerPrices, FreeTier, FunctionPrices, Rate } from './price.ts'
 
 /**
  * What functions, queues, tables and containers cost: on-demand prices in US dollars, in US East (N. Virginia), Iowa
  * and East US. To correct one, change it here with its source, and the date below. `read` is for a rate or rule that
  * was read in a source of the provider's own, `unconfirmed` for one that others quote from there.
  */
-export const PRICES_OF = '2026-12-20'
+export const PRICES_DATE = '2026-12-20'
 
 type Quoted = Omit<Rate, 'source' | 'confirmed'>
 const read = (source: string, rate: Quoted): Rate => ({ ...rate, source, confirmed: true })
@@ -18,8 +18,8 @@ const MILLION = 1_000_000
 // Lambda
 const LAMBDA = 'https://aws.amazon.com/lambda/pricing/'
 const HOW_AWS_PRICING_WORKS = 'https://docs.aws.amazon.com/whitepapers/latest/how-aws-pricing-works/lambda.html'
-const lambdaRequests: Free = { amount: MILLION }
-const lambdaCompute: Free = { amount: 400_000 }
+const lambdaRequests: FreeTier = { amount: MILLION }
+const lambdaCompute: FreeTier = { amount: 400_000 }
 
 const lambda = (name: string, rates: Record<'compute' | 'kept' | 'busy', Rate>): FunctionPrices => ({
   name,
@@ -140,7 +140,7 @@ export const FUNCTION_PRICES: Readonly<Record<Plan, FunctionPrices>> = {
 // queues, topics and tables
 const SQS = 'https://aws.amazon.com/sqs/pricing/'
 const DYNAMODB = 'https://aws.amazon.com/dynamodb/pricing/on-demand/'
-const sqsRequests: Free = { amount: MILLION }
+const sqsRequests: FreeTier = { amount: MILLION }
 
 export const MESSAGE_PRICES = {
   /** Each 64 KB of a payload count as a request. */

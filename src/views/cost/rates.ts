@@ -1,4 +1,4 @@
-import { containersFor } from './containers.ts'
+import { findCheapestContainers } from './containers.ts'
 import type { Ledger } from './ledger.ts'
 import type { Rate } from './price.ts'
 
@@ -14,7 +14,7 @@ export function billedRates({ accounts, standing, functions }: Ledger): { owner:
       rate,
     })),
     ...[...functions.values()].flatMap((account) => {
-      const { name, use } = containersFor(account, 1)
+      const { name, use } = findCheapestContainers(account, 1)
       return use.map(({ rate }) => ({ owner: name, rate }))
     }),
   ]

@@ -7,9 +7,9 @@ export interface Series {
   totals: number[]
 }
 
-export const noSeries = (): Series => ({ times: [], totals: [] })
+export const emptySeries = (): Series => ({ times: [], totals: [] })
 
-export function add({ times, totals }: Series, t: Ns, amount: number): void {
+export function addToSeries({ times, totals }: Series, t: Ns, amount: number): void {
   const total = (totals.at(-1) ?? 0) + amount
   if (times.at(-1) === t) totals[totals.length - 1] = total
   else {

@@ -1,5 +1,5 @@
 import type { Ns } from '../../lib/time.ts'
-import { add, noSeries, totalAt, type Series } from './series.ts'
+import { addToSeries, emptySeries, totalAt, type Series } from './series.ts'
 
 /** Some calls or messages: their number, how many failed, their billed time, their list price, and that of their cold starts. */
 export interface Totals {
@@ -13,16 +13,16 @@ export interface Totals {
 /** The same over time. */
 export type Tally = Record<keyof Totals, Series>
 
-export const noTally = (): Tally => ({
-  count: noSeries(),
-  failed: noSeries(),
-  ms: noSeries(),
-  usd: noSeries(),
-  startUsd: noSeries(),
+export const emptyTally = (): Tally => ({
+  count: emptySeries(),
+  failed: emptySeries(),
+  ms: emptySeries(),
+  usd: emptySeries(),
+  startUsd: emptySeries(),
 })
 
 export function addTo(tally: Tally, t: Ns, more: Totals): void {
-  for (const key of ['count', 'failed', 'ms', 'usd', 'startUsd'] as const) add(tally[key], t, more[key])
+  for (const key of ['count', 'failed', 'ms', 'usd', 'startUsd'] as const) addToSeries(tally[key], t, more[key])
 }
 
 export const totalsAt = ({ count, failed, ms, usd, startUsd }: Tally, t: Ns): Totals => ({

@@ -4,7 +4,7 @@ import type { EventOf, LabEvent } from '../../contract/events.ts'
 export type Cause = EventOf<'http.request' | 'bus.deliver' | 'function.start'>
 
 /** The request that an event concerns, or else the event itself. */
-export function beginningOf(events: readonly LabEvent[], event: LabEvent): LabEvent {
+export function findOriginatingEvent(events: readonly LabEvent[], event: LabEvent): LabEvent {
   const isOf = (request: EventOf<'http.request'>): boolean =>
     event.kind === 'command'
       ? event.command.type === 'http' && event.command.request.id === request.request
@@ -13,7 +13,7 @@ export function beginningOf(events: readonly LabEvent[], event: LabEvent): LabEv
 }
 
 /** The event with which a request or an invocation has ended. */
-export function outcomeOf(events: readonly LabEvent[], cause: LabEvent): LabEvent | undefined {
+export function findOutcomeEvent(events: readonly LabEvent[], cause: LabEvent): LabEvent | undefined {
   if (cause.kind !== 'http.request' && cause.kind !== 'function.start') return undefined
   for (let seq = cause.seq + 1; seq < events.length; seq++) {
     const event = events[seq]!

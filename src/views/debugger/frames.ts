@@ -1,7 +1,7 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Recording } from '../../contract/recording.ts'
-import { outcomeOf, type Cause } from './causes.ts'
-import { receiverOf } from './receivers.ts'
+import { findOutcomeEvent, type Cause } from './causes.ts'
+import { findReceivingStep } from './receivers.ts'
 import { Senders } from './senders.ts'
 
 /** A call as the debugger shows it. A consumer's loop has a frame of its own for each message. */
@@ -23,7 +23,7 @@ const ON_ITS_WAY = 100e6
  * [DB3] Arranges the calls of all services as trees: a handler lies below the line that sent its request, and a
  * consumer below the line that published its message. Returns the frames in the order of their first steps.
  */
-export function framesOf(recording: Recording, events: readonly LabEvent[]): Frame[] {
+export function buildFrameTree(recording: Recording, events: readonly LabEvent[]): Frame[] {
   const frames: Frame[] = recording.calls.map(({ caller }, call) => ({ call, steps: [], parent: caller }))
   for (const [step, { call }] of recording.steps.entries()) frames[call]!.steps.push(step)
   const senders = new Senders(recording, events)
@@ -47,7 +47,7 @@ export function framesOf(recording: Recording, events: readonly LabEvent[]): Fra
     const message = produced.get(`${event.process} ${event.message}`)
     const parent = message ? senders.of(message) : -1
     if (!recorded.has(event.to)) invocations.claim(event, parent)
-    const first = message && receiverOf(recording, event, message, received)
+    const first = message && findReceivingStep(recording, event, message, received)
     if (first === undefined) continue
     Object.assign(cutAt(first, recording, frames), { parent: parent < first ? parent : -1, cause: event })
   }
@@ -92,7 +92,7 @@ class Invocations {
     this.#events = events
     for (const start of events) {
       if (start.kind !== 'function.start') continue
-      const end = outcomeOf(events, start)?.seq ?? Infinity
+      const end = findOutcomeEvent(events, start)?.seq ?? Infinity
       const own = frames.filter(({ call, parent, steps: [first] }) => {
         const { process, name } = calls[call]!
         const at = steps[first!]!.events
@@ -110,7 +110,7 @@ class Invocations {
     const isFor =
       cause.kind === 'bus.deliver'
         ? cause.to === start.process
-        : start.seq < (outcomeOf(this.#events, cause)?.seq ?? Infinity) && !cause.headers.some(isForAws)
+        : start.seq < (findOutcomeEvent(this.#events, cause)?.seq ?? Infinity) && !cause.headers.some(isForAws)
     if (!isFor) return
     this.#unclaimed.splice(next, 1)
     for (const frame of frames) Object.assign(frame, { cause, parent: parent < frame.steps[0]! ? parent : -1 })

@@ -1,4 +1,4 @@
 export { causeText, type Cause } from './causes.ts'
 export { Timeline } from './timeline.ts'
-export { effectOf, readValue, variablesAt } from './variables.ts'
+export { describeStepEffect, readValue, variablesAt } from './variables.ts'
 export { windowAround } from './window.ts'

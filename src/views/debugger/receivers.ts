@@ -3,7 +3,7 @@ import type { Recording } from '../../contract/recording.ts'
 import { firstAfter } from '../reducers/index.ts'
 
 /** How many steps after a delivery its consumer is looked for. */
-const MOST_STEPS = 5000
+const MAX_SEARCH_STEPS = 5000
 /** How much of a body is looked for. A recorded text is longer than this. */
 const [CHARACTERS, WORDS] = [200, 15]
 
@@ -20,7 +20,7 @@ const rankOf = (value: string): number => (DELIVERED.test(value) ? 0 : BATCH.tes
  * read ahead in tasks of their own, so neither the time nor the task tells. `taken` collects the steps and
  * values that have their message.
  */
-export function receiverOf(
+export function findReceivingStep(
   { calls, steps }: Recording,
   { seq, to, offset, system }: EventOf<'bus.deliver'>,
   { body }: EventOf<'bus.produce'>,
@@ -38,7 +38,7 @@ export function receiverOf(
       : (signs.length > 0 || DELIVERED.test(value)) && signs.every((word) => value.includes(word))
   const found: { step: number; value: string; rank: number }[] = []
   const from = firstAfter(steps.length, (step) => steps[step]!.events, seq)
-  for (let step = from; step < Math.min(steps.length, from + MOST_STEPS) && found.at(-1)?.rank !== 0; step++) {
+  for (let step = from; step < Math.min(steps.length, from + MAX_SEARCH_STEPS) && found.at(-1)?.rank !== 0; step++) {
     const { call, changes } = steps[step]!
     if (taken.has(step) || calls[call]!.process !== to) continue
     const values = changes.flatMap(([name, value]) =>

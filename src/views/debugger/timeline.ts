@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Recording } from '../../contract/recording.ts'
-import { beginningOf, type Cause } from './causes.ts'
-import { framesOf, type Frame } from './frames.ts'
+import { findOriginatingEvent, type Cause } from './causes.ts'
+import { buildFrameTree, type Frame } from './frames.ts'
 
 /** [DB2] Moves through a recording as a debugger does. A move returns undefined where there is nowhere to go. */
 export class Timeline {
@@ -15,7 +15,7 @@ export class Timeline {
   constructor(recording: Recording, events: readonly LabEvent[]) {
     this.recording = recording
     this.#events = [...events, ...recording.later]
-    const frames = framesOf(recording, this.#events)
+    const frames = buildFrameTree(recording, this.#events)
     for (const frame of frames) for (const step of frame.steps) this.#frameOf[step] = frame
     this.#children = Map.groupBy(frames, ({ parent }) => parent)
     this.#byCause = Map.groupBy(frames, ({ cause }) => cause)
@@ -98,7 +98,7 @@ export class Timeline {
   /** [DB1] Where the debugger opens for an event; undefined if it has run none of the recorded code. */
   entryOf(seq: number): number | undefined {
     const { steps, calls } = this.recording
-    const event = beginningOf(this.#events, this.#events[seq]!)
+    const event = findOriginatingEvent(this.#events, this.#events[seq]!)
     if (event.kind === 'http.request' || event.kind === 'function.start') return this.entryOfCause(event)
     if (event.kind === 'bus.produce' || event.kind === 'bus.deliver') {
       const isDelivery = (cause: Cause): boolean =>

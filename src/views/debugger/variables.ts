@@ -52,7 +52,7 @@ export function variablesAt({ steps }: Recording, at: number): Variable[] {
  * What a step has done, in a line: the variables that differ after it, or what it returned or raised. While a line
  * waits, other requests may change a global, so that counts only if the line names it.
  */
-export function effectOf({ steps, calls, sources }: Recording, at: number): string {
+export function describeStepEffect({ steps, calls, sources }: Recording, at: number): string {
   const { call, kind, result, line } = steps[at]!
   if (result !== undefined) return `${kind === 'raise' ? 'raises' : 'returns'} ${readValue(result).text}`
   let next = at + 1

@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { RecordRequest } from '../../contract/recording.ts'
-import { beginningOf, outcomeOf } from './causes.ts'
+import { findOriginatingEvent, findOutcomeEvent } from './causes.ts'
 
 /** How far a recording reaches before and after what is debugged: in virtual ns, and in requests and deliveries. */
 const BEFORE = { time: 10e9, causes: 50 }
@@ -17,8 +17,8 @@ export function windowAround(
   seq: number,
   end: number,
 ): Pick<RecordRequest, 'since' | 'until' | 'events'> {
-  const first = beginningOf(events, events[seq]!)
-  const last = outcomeOf(events, first) ?? events[seq]!
+  const first = findOriginatingEvent(events, events[seq]!)
+  const last = findOutcomeEvent(events, first) ?? events[seq]!
   const earliest = events.slice(0, first.seq).filter(isCause).at(-BEFORE.causes)?.t ?? 0
   const latest = events.slice(last.seq + 1).filter(isCause)[AFTER.causes]?.t ?? end
   const until = Math.max(last.t, Math.min(end, latest, last.t + AFTER.time))

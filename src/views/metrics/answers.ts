@@ -1,13 +1,13 @@
 import { MS, type Ns } from '../../lib/time.ts'
-import { nearest } from '../../lib/spelling.ts'
+import { findClosestName } from '../../lib/spelling.ts'
 import { QueryLimitError } from '../../protocols/promql/budget.ts'
-import { PromqlError, remarkText, type Remark } from '../../protocols/promql/errors.ts'
+import { PromqlError, formatRemark, type Remark } from '../../protocols/promql/errors.ts'
 import { evaluateAt, evaluateRange } from '../../protocols/promql/evaluate.ts'
 import type { Value } from '../../protocols/promql/functions/function.ts'
 import { NAME, type Labels } from '../../protocols/promql/labels.ts'
 import type { Sample, Series, SeriesSource } from '../../protocols/promql/series.ts'
-import { complete } from './complete.ts'
-import { helpFor } from './explain-error.ts'
+import { completePromql } from './complete.ts'
+import { suggestQueryFix } from './explain-error.ts'
 import { RecordedSeries } from './recorded-series.ts'
 import type {
   Answer,
@@ -15,7 +15,7 @@ import type {
   Failure,
   InstantAnswer,
   LabelSet,
-  News,
+  MetricsUpdate,
   Question,
   Questions,
   RangeAnswer,
@@ -32,7 +32,7 @@ export class Metrics {
   readonly #requests: SeenRequest[] = []
   #traffic: { count: number; end: Ns; series: TrafficSeries } | null = null
 
-  take({ epoch, samples, requests }: News): void {
+  take({ epoch, samples, requests }: MetricsUpdate): void {
     this.#epoch = epoch
     for (const { process, text } of samples) {
       const known = this.#recorded.get(process) ?? new RecordedSeries()
@@ -52,7 +52,7 @@ export class Metrics {
       return {
         error: error.message,
         place: error.place,
-        help: error instanceof QueryLimitError ? error.help : helpFor(error.message, text),
+        help: error instanceof QueryLimitError ? error.help : suggestQueryFix(error.message, text),
       } satisfies Failure as Answer<Q>
     }
   }
@@ -64,7 +64,7 @@ export class Metrics {
       case 'instant':
         return this.#instant(question)
       case 'complete':
-        return complete(question.text, question.cursor, this.#sourceAt(question.source, question.at).select([]))
+        return completePromql(question.text, question.cursor, this.#sourceAt(question.source, question.at).select([]))
       case 'values': {
         const source = this.#sourceAt(question.source, question.at)
         const found = question.selector === '' ? source.select([]) : selected(question.selector, source)
@@ -157,7 +157,7 @@ export class Metrics {
 }
 
 const textsOf = (remarks: readonly Remark[], expression: string): string[] =>
-  remarks.map((remark) => remarkText(remark, expression))
+  remarks.map((remark) => formatRemark(remark, expression))
 
 function selected(selector: string, source: SeriesSource): readonly Series[] {
   const found: Series[] = []
@@ -187,6 +187,6 @@ function hintFor(expression: string, source: SeriesSource): string {
   const missing = asked.find((name) => !names.includes(name))
   if (missing === undefined)
     return 'No series has these labels, or none had a value in this time range. A rate needs two scrapes within its range.'
-  const near = nearest(missing, names)
+  const near = findClosestName(missing, names)
   return `There is no metric ${missing}.${near === null ? '' : ` Did you mean ${near}?`}`
 }

@@ -13,12 +13,12 @@ export interface Completion {
   suggestions: Suggestion[]
 }
 
-const MOST = 60
+const MAX_SUGGESTIONS = 60
 const TIMES = ['1m', '5m', '15m', '30s', '10s', '1h']
 const WORDS = ['by', 'without', 'offset', 'and', 'or', 'unless', 'on', 'ignoring', 'group_left', 'group_right']
 
 /** What may come at the cursor of an expression: metrics, functions, labels, their values, times. */
-export function complete(text: string, cursor: number, series: readonly Series[]): Completion {
+export function completePromql(text: string, cursor: number, series: readonly Series[]): Completion {
   const before = text.slice(0, cursor)
   const [, open = '', inside = ''] = /([{[])([^{}[\]]*)$/.exec(withoutTexts(before)) ?? []
   if (open === '[') return among(before, /[\w$]*$/, TIMES, 'time')
@@ -48,7 +48,10 @@ export function complete(text: string, cursor: number, series: readonly Series[]
     ),
     among(before, word, [...AGGREGATIONS, ...FUNCTIONS.keys(), ...WORDS], 'function'),
   ]
-  return { from: metrics.from, suggestions: [...metrics.suggestions, ...functions.suggestions].slice(0, MOST) }
+  return {
+    from: metrics.from,
+    suggestions: [...metrics.suggestions, ...functions.suggestions].slice(0, MAX_SUGGESTIONS),
+  }
 }
 
 /** Braces within quotes are none. */
@@ -71,7 +74,7 @@ function among(before: string, written: RegExp, names: readonly string[], kind: 
     from: before.length - word.length,
     suggestions: sorted
       .sort((a, b) => rank(a) - rank(b))
-      .slice(0, MOST)
+      .slice(0, MAX_SUGGESTIONS)
       .map((text) => ({ text, kind })),
   }
 }

@@ -2,7 +2,7 @@ import type { Ns } from '../../lib/time.ts'
 import { firstAfter } from '../reducers/index.ts'
 
 /** The smallest block that is kept sorted, and how many blocks of one size make a block of the next. */
-const SMALLEST = 64
+const MIN_BLOCK_SIZE = 64
 const FACTOR = 8
 
 /**
@@ -32,11 +32,11 @@ export class Durations {
     const blocks: Float64Array[] = []
     for (let at = from; at < to; at += blocks.at(-1)!.length) {
       const fits = (size: number): boolean => at % size === 0 && at + size <= to
-      if (fits(SMALLEST)) {
-        let size = SMALLEST
+      if (fits(MIN_BLOCK_SIZE)) {
+        let size = MIN_BLOCK_SIZE
         while (fits(size * FACTOR)) size *= FACTOR
         blocks.push(this.#block(at, size))
-      } else blocks.push(this.#sorted(at, Math.min(to, at - (at % SMALLEST) + SMALLEST)))
+      } else blocks.push(this.#sorted(at, Math.min(to, at - (at % MIN_BLOCK_SIZE) + MIN_BLOCK_SIZE)))
     }
     return blocks
   }

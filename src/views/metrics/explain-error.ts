@@ -1,11 +1,11 @@
-import { nearest } from '../../lib/spelling.ts'
+import { findClosestName } from '../../lib/spelling.ts'
 import { FUNCTIONS } from '../../protocols/promql/functions/table.ts'
 
 /** What to write instead, for mistakes that many make; '' where the message says it all. */
-export function helpFor(message: string, text: string): string {
+export function suggestQueryFix(message: string, text: string): string {
   const unknown = /^unknown function with name "(.+)"/.exec(message)?.[1]
   if (unknown !== undefined) {
-    const near = nearest(unknown, [...FUNCTIONS.keys(), ...AGGREGATIONS])
+    const near = findClosestName(unknown, [...FUNCTIONS.keys(), ...AGGREGATIONS])
     return near === null ? '' : `Did you mean ${near}?`
   }
   return HELP.find(([pattern]) => pattern.test(message))?.[1](text) ?? ''

@@ -1,10 +1,10 @@
 import type { Ns } from '../../lib/time.ts'
-import type { Place } from '../../protocols/promql/errors.ts'
+import type { SourceRange } from '../../protocols/promql/errors.ts'
 import type { Completion } from './complete.ts'
 import type { SeenRequest } from './seen-requests.ts'
 
 /** What a run's log has brought since the last time. `epoch`: ms since 1970 at its start. */
-export interface News {
+export interface MetricsUpdate {
   epoch: number
   samples: readonly { process: string; text: string }[]
   requests: readonly SeenRequest[]
@@ -33,7 +33,7 @@ export type LabelSet = Record<string, string>
 /** `help`: the way out, in words for learners. */
 export interface Failure {
   error: string
-  place: Place | null
+  place: SourceRange | null
   help: string
 }
 export interface RangeAnswer {

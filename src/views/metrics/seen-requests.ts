@@ -1,7 +1,7 @@
 import type { Ns } from '../../lib/time.ts'
 import type { Span, TracesView } from '../reducers/index.ts'
 import { isServiceCall } from './service-calls.ts'
-import { callErrorOf } from '../../contract/call-error-kinds.ts'
+import { classifyCallError } from '../../contract/call-error-kinds.ts'
 
 /** A request that has ended, as the network saw it: plain data for another thread. */
 export interface SeenRequest {
@@ -38,11 +38,11 @@ function seen(
     from: services.get(from) ?? from,
     to: services.get(to) ?? to,
     method,
-    route: routeOf(path),
+    route: toRoutePattern(path),
     status,
     error:
       error !== null
-        ? callErrorOf(error)?.cause === 'timed out'
+        ? classifyCallError(error)?.cause === 'timed out'
           ? 'timeout'
           : 'connection_error'
         : status !== null && status >= 500
@@ -56,7 +56,7 @@ function seen(
 const ID = /^(?:\d+|[\da-f]{8}-[\da-f-]{27}|(?=.*\d)[\da-f]{12,}|[A-Za-z]+[-_]\d+)$/i
 
 /** `/orders/7?full=1` as `/orders/{id}`: the log does not know a service's own routes. */
-export const routeOf = (path: string): string =>
+export const toRoutePattern = (path: string): string =>
   path
     .replace(/[?#].*$/s, '')
     .split('/')

@@ -10,7 +10,7 @@ export function fullName(labels: LabelSet): string {
 }
 
 /** What tells each of some series from the others: the labels that differ, and the whole name where that is nothing. */
-export function tellingNames(series: readonly LabelSet[]): string[] {
+export function distinctSeriesNames(series: readonly LabelSet[]): string[] {
   const labels = [...new Set(series.flatMap((one) => Object.keys(one)))]
   const telling = labels.filter((label) => series.some((one) => one[label] !== series[0]![label]))
   if (telling.length === 0) return series.map(fullName)

@@ -24,7 +24,7 @@ export interface Calls {
 /** How much of a run's traces has been read: only what has ended since is new. */
 const read = new WeakMap<TracesView, Calls & { count: number }>()
 
-export function callsOf(view: TracesView): Calls {
+export function collectServiceCalls(view: TracesView): Calls {
   const known = read.get(view) ?? { count: 0, all: [], services: [] }
   read.set(view, known)
   for (; known.count < view.ended.length; known.count++) add(known, view, view.ended[known.count]!)

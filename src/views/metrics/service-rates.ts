@@ -5,7 +5,7 @@ import type { ServiceCalls } from './service-calls.ts'
 export const PERCENTILES = [50, 95, 99] as const
 
 /** Rate, errors and duration of some calls. What cannot be known without a call is null. */
-export interface Figures {
+export interface CallStats {
   requests: number
   /** Calls a second. */
   rate: number
@@ -16,7 +16,7 @@ export interface Figures {
 }
 
 /** Of the calls that ended after `from`, up to and including `to`. */
-export function figuresIn({ ended, took, failures }: ServiceCalls, { from, to }: TimeRange): Figures {
+export function computeCallStats({ ended, took, failures }: ServiceCalls, { from, to }: TimeRange): CallStats {
   const timeOf = (i: number): Ns => ended[i]!
   const [first, last] = [firstAfter(ended.length, timeOf, from), firstAfter(ended.length, timeOf, to)]
   const requests = last - first
@@ -39,11 +39,11 @@ export interface ServiceRates {
 }
 
 /** At each multiple of `window` in a range, and at its end. */
-export function ratesOf(calls: ServiceCalls, { from, to }: TimeRange, window: Ns): ServiceRates {
+export function computeServiceRates(calls: ServiceCalls, { from, to }: TimeRange, window: Ns): ServiceRates {
   const times: Ns[] = []
   for (let t = (Math.floor(from / window) + 1) * window; t < to; t += window) times.push(t)
   times.push(to)
-  const points = times.map((t) => figuresIn(calls, { from: t - window, to: t }))
+  const points = times.map((t) => computeCallStats(calls, { from: t - window, to: t }))
   return {
     times,
     rate: points.map(({ rate }) => rate),

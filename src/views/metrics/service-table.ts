@@ -1,7 +1,7 @@
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
 import type { TimeRange, TracesView } from '../reducers/index.ts'
-import { callsOf, waitingSince } from './service-calls.ts'
-import { figuresIn } from './service-rates.ts'
+import { collectServiceCalls, waitingSince } from './service-calls.ts'
+import { computeCallStats } from './service-rates.ts'
 
 export type Column = 'requests' | 'rate' | 'errors' | 'p50' | 'p95' | 'p99'
 
@@ -25,11 +25,11 @@ const LONG_WAIT = 5 * SECOND
 
 /** A row for each service that has been called. `end`: the end of the log if it is in view, otherwise null. */
 export function serviceRows(view: TracesView, range: TimeRange, end: Ns | null): ServiceRow[] {
-  const { services } = callsOf(view)
+  const { services } = collectServiceCalls(view)
   const waiting = end === null ? new Map<string, number>() : waitingSince(view, end - LONG_WAIT)
   const rows = [...new Set([...services.map(({ service }) => service), ...waiting.keys()])].map((service) => {
     const calls = services.find((one) => one.service === service)
-    const { requests = 0, rate = 0, errors = null, took = null } = calls ? figuresIn(calls, range) : {}
+    const { requests = 0, rate = 0, errors = null, took = null } = calls ? computeCallStats(calls, range) : {}
     const [p50 = null, p95 = null, p99 = null] = took ?? []
     return { service, values: { requests, rate, errors, p50, p95, p99 }, waiting: waiting.get(service) ?? 0 }
   })

@@ -10,7 +10,7 @@ import type { SeenRequest } from './seen-requests.ts'
  */
 const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10, Infinity]
 /** Each part of an address may hold anything. Requests beyond so many kinds of them have no series of their own. */
-const MOST_KINDS = 300
+const MAX_REQUEST_KINDS = 300
 
 type Entries = readonly (readonly [name: string, value: string])[]
 
@@ -83,7 +83,7 @@ function countIn(kinds: Map<string, Histogram>, request: SeenRequest, since: num
   function add(name: string, labels: Entries, duration: Ns): void {
     const key = `${name} ${JSON.stringify(labels)}`
     let histogram = kinds.get(key)
-    if (!histogram && kinds.size >= MOST_KINDS) return
+    if (!histogram && kinds.size >= MAX_REQUEST_KINDS) return
     if (!histogram)
       kinds.set(key, (histogram = { name, labels, sum: 0, buckets: BUCKETS.map(() => 0), sums: [], counts: [], since }))
     const seconds = duration / SECOND

@@ -105,7 +105,7 @@ const UNITS: Record<string, Format> = {
 }
 
 /** How values of a unit are written. An unknown one stands after its value, as it does in Grafana. */
-export function formatOf(unit: string, decimals?: number | null): (value: number) => string {
+export function createValueFormatter(unit: string, decimals?: number | null): (value: number) => string {
   const known = Object.hasOwn(UNITS, unit) ? UNITS[unit] : undefined
   if (known) return (value) => known(value, decimals)
   const [, kind, text = ''] = /^(prefix|suffix|si|count|currency|time):(.*)$/s.exec(unit) ?? []

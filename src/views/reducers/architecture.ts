@@ -9,13 +9,13 @@ interface Edge {
 }
 
 /** More labels than this make an arrow hard to read. */
-const MOST_LABELS = 3
+const MAX_LABELS = 3
 
 /**
  * [D18] Draws who talked to whom in a run, as a Mermaid flowchart. Replicas count as their service. Every service is
  * drawn, even one that the run did not use.
  */
-export function architectureOf(events: readonly LabEvent[]): string {
+export function buildArchitectureDiagram(events: readonly LabEvent[]): string {
   const serviceOf = new Map(
     events.flatMap((event) => (event.kind === 'process.start' ? [[event.process, event.service] as const] : [])),
   )
@@ -62,8 +62,8 @@ const joins = (a: Edge, b: Edge): boolean =>
 const resourceOf = (path: string): string => /^(?:\/api)?(?:\/v\d+)?\/[^/?#]*/.exec(path)?.[0] ?? '/'
 
 function labelOf({ labels }: Edge): string {
-  const first = [...labels].slice(0, MOST_LABELS).join(', ')
-  return labels.size === 0 ? '' : `|${quoted(labels.size > MOST_LABELS ? `${first}, …` : first)}|`
+  const first = [...labels].slice(0, MAX_LABELS).join(', ')
+  return labels.size === 0 ? '' : `|${quoted(labels.size > MAX_LABELS ? `${first}, …` : first)}|`
 }
 
 /** Paths and topics are the learner's text. As entity codes, their characters cannot end the label or the code block. */

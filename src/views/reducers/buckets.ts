@@ -8,7 +8,7 @@ export interface TimeRange {
 }
 
 /** Counts the marks of a row in each of `width` columns of a range. Both ends are included. */
-export function bucketed(row: MarkRow, range: TimeRange, width: number): Uint32Array {
+export function countMarksPerColumn(row: MarkRow, range: TimeRange, width: number): Uint32Array {
   const counts = new Uint32Array(Math.max(0, width))
   const span = range.to - range.from
   if (width <= 0 || span <= 0) return counts
@@ -22,7 +22,7 @@ export function bucketed(row: MarkRow, range: TimeRange, width: number): Uint32A
 }
 
 /** The index of the row's mark that is nearest to `t`, at most `reach` away; -1 if there is none. */
-export function nearest(row: MarkRow, t: Ns, reach: Ns): number {
+export function findNearestMark(row: MarkRow, t: Ns, reach: Ns): number {
   const after = firstFrom(row.t.length, (i) => row.t[i]!, t)
   let best = -1
   let distance = reach

@@ -1,6 +1,6 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Ns } from '../../lib/time.ts'
-import { gaveUp } from './topology.ts'
+import { describeAbandonedConnect } from './topology.ts'
 
 /** A requested connection on which no request has arrived. It may never have been established. */
 export interface Attempt {
@@ -34,7 +34,7 @@ const isOfConnection = (
   event.kind === 'net.reset'
 
 /** Follows connections. Returns the attempt that an event begins. */
-export function follow(attempts: Attempts, event: Parameters<typeof isOfConnection>[0]): Attempt | null {
+export function trackAttempt(attempts: Attempts, event: Parameters<typeof isOfConnection>[0]): Attempt | null {
   if (event.kind === 'net.connect') {
     const attempt: Attempt = {
       conn: event.conn,
@@ -60,13 +60,13 @@ export function follow(attempts: Attempts, event: Parameters<typeof isOfConnecti
     attempt.established = true
     attempt.establishedSeq = event.seq
   } else if (event.kind === 'net.close')
-    fail(attempts, attempt, event, attempt.established ? null : gaveUp(event.t - attempt.t))
-  else fail(attempts, attempt, event, event.detail)
+    endAttempt(attempts, attempt, event, attempt.established ? null : describeAbandonedConnect(event.t - attempt.t))
+  else endAttempt(attempts, attempt, event, event.detail)
   return null
 }
 
 /** Ends an attempt. If the connection was established and closed without use, it is not a failure. */
-export function fail(
+export function endAttempt(
   attempts: Attempts,
   attempt: Attempt,
   { t, seq }: { t: Ns; seq: number },

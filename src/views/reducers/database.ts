@@ -50,7 +50,7 @@ export interface DatabasesView extends View {
 }
 
 /** How many different statements are counted one by one. What comes later is counted together. */
-const MOST_STATEMENTS = 500
+const MAX_STATEMENTS = 500
 const OTHERS = 'other statements'
 
 export const databases = reducer<DatabasesView>(
@@ -98,7 +98,7 @@ function takeOf({ sessions, statements }: ServerView, event: DatabaseEvent): voi
 
 function count(statements: ServerView['statements'], event: EventOf<'db.statement'>): void {
   const shape = withoutValues(event.text)
-  const text = statements.has(shape) || statements.size < MOST_STATEMENTS ? shape : OTHERS
+  const text = statements.has(shape) || statements.size < MAX_STATEMENTS ? shape : OTHERS
   let statement = statements.get(text)
   if (!statement) statements.set(text, (statement = { text, calls: 0, errors: 0, rows: 0, totalMs: 0, mostMs: 0 }))
   statement.calls++
@@ -120,11 +120,11 @@ export const withoutValues = (sql: string): string =>
     .trim()
 
 /** The sessions that wait for a lock, longest first. */
-export const waiting = ({ sessions }: ServerView): (SessionView & { waits: WaitView })[] =>
+export const listWaitingSessions = ({ sessions }: ServerView): (SessionView & { waits: WaitView })[] =>
   [...sessions.values()]
     .filter((one): one is SessionView & { waits: WaitView } => one.waits !== null)
     .sort((a, b) => a.waits.since - b.waits.since)
 
 /** The statements that took longest in all, then those that were called most. */
-export const slowest = ({ statements }: ServerView): StatementView[] =>
+export const listSlowestStatements = ({ statements }: ServerView): StatementView[] =>
   [...statements.values()].sort((a, b) => b.totalMs - a.totalMs || b.calls - a.calls || a.text.localeCompare(b.text))

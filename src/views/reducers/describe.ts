@@ -193,7 +193,7 @@ function socketText(socket: number, act: SocketAct): string {
 }
 
 /** Describes an event in one line for people. */
-export const describe = (event: LabEvent): string => withSeconds(wordsOf(event))
+export const describeEvent = (event: LabEvent): string => withSeconds(wordsOf(event))
 
 function wordsOf(event: LabEvent): string {
   switch (event.kind) {

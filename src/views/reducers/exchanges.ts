@@ -1,17 +1,17 @@
 import type { Aside, EventOf, LabEvent } from '../../contract/events.ts'
 import type { Ns } from '../../lib/time.ts'
 import { isGrpcCall } from '../../protocols/grpc/status.ts'
-import { fail, follow, type Attempt, type Attempts } from './connection-attempts.ts'
+import { endAttempt, trackAttempt, type Attempt, type Attempts } from './connection-attempts.ts'
 import {
-  carriedBy,
-  carry as note,
-  forget,
+  findWorkedOnExchange,
+  recordConnectionExchange as note,
+  closeAllInbound,
   inboundAt,
-  noInbound,
-  open,
-  close,
-  traceOf,
-  type Carried,
+  emptyInbound,
+  openInbound,
+  closeInbound,
+  parseTraceId,
+  type ExchangesByConnection,
   type Inbound,
 } from './parent-request.ts'
 import { reducer, type View } from './reducer.ts'
@@ -58,7 +58,7 @@ export interface ExchangesView extends View {
   inbound: Map<string, Inbound>
   /** Connections that have carried no request yet. */
   attempts: Attempts
-  carried: Carried
+  carried: ExchangesByConnection
 }
 
 export const exchanges = reducer<ExchangesView>(
@@ -84,7 +84,7 @@ export const exchanges = reducer<ExchangesView>(
         state.refused.set(event.request, { t: event.t, seq: event.seq, error: withSeconds(event.error) })
         return
       case 'process.exit':
-        return forget(state.inbound.get(event.process), event.t)
+        return closeAllInbound(state.inbound.get(event.process), event.t)
       case 'net.connect':
       case 'net.established':
       case 'net.refused':
@@ -102,7 +102,7 @@ export const hasFailed = (exchange: Exchange): boolean =>
   exchange.error !== null || (exchange.response !== null && exchange.response.status >= 500)
 
 function begin(state: ExchangesView, event: Request): void {
-  const trace = traceOf(event.headers)
+  const trace = parseTraceId(event.headers)
   carry(state, event.conn, event.seq)
   const parent = parentOf(state, event, event.sent, trace)
   // Calls of gRPC share a connection and may overtake each other. Each is logged when its server learns of it.
@@ -130,8 +130,8 @@ function begin(state: ExchangesView, event: Request): void {
   if (event.request !== undefined) state.byCommand.set(event.request, exchange)
   if (parent !== null) state.byId.get(parent)?.children.push(exchange.id)
   let inbound = state.inbound.get(event.to)
-  if (!inbound) state.inbound.set(event.to, (inbound = noInbound()))
-  open(inbound, { exchange: exchange.id, from: event.t, trace })
+  if (!inbound) state.inbound.set(event.to, (inbound = emptyInbound()))
+  openInbound(inbound, { exchange: exchange.id, from: event.t, trace })
 }
 
 /** The exchange on which the caller was working: the one that it reports, or else the only open one. */
@@ -140,7 +140,8 @@ const parentOf = (
   { from, aside }: { from: string; aside?: Aside | undefined },
   t: Ns,
   trace = '',
-): number | null => (aside?.work ? carriedBy(state.carried, aside.work) : inboundAt(state.inbound.get(from), t, trace))
+): number | null =>
+  aside?.work ? findWorkedOnExchange(state.carried, aside.work) : inboundAt(state.inbound.get(from), t, trace)
 
 function end(state: ExchangesView, event: Response | EventOf<'http.failed'>, error: string | null): void {
   const exchange = state.byId.get(event.exchange)
@@ -158,11 +159,11 @@ function end(state: ExchangesView, event: Response | EventOf<'http.failed'>, err
     exchange.fault = event.fault ?? null
   }
   const inbound = state.inbound.get(exchange.to)
-  if (inbound) close(inbound, exchange.id, event.t)
+  if (inbound) closeInbound(inbound, exchange.id, event.t)
 }
 
 function connect(state: ExchangesView, event: LabEvent): void {
-  const attempt = follow(state.attempts, event)
+  const attempt = trackAttempt(state.attempts, event)
   if (!attempt) return
   attempt.parent = parentOf(state, { from: attempt.from, aside: event.aside }, attempt.t)
   if (attempt.parent !== null) state.byId.get(attempt.parent)?.attempts.push(attempt)
@@ -186,7 +187,7 @@ function carry(state: ExchangesView, conn: number, seq: number): void {
  */
 function lose(state: ExchangesView, event: Response | EventOf<'http.failed'>, error: string | null): void {
   const attempt = state.attempts.get(event.conn)
-  if (attempt) return fail(state.attempts, attempt, event, error)
+  if (attempt) return endAttempt(state.attempts, attempt, event, error)
   const parent = parentOf(state, event, event.t)
   if (parent === null) return
   const { conn, from, to, seq, t } = event

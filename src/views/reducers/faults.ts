@@ -67,13 +67,16 @@ export const faults = reducer<FaultsView>(
 )
 
 /** Virtual ns until the fault clears itself, or null if it stays until it is cleared. */
-export function remaining(fault: FaultView, now: Ns): Ns | null {
+export function timeUntilCleared(fault: FaultView, now: Ns): Ns | null {
   if (fault.scope.duration === undefined) return null
   return Math.max(0, fault.armedAt + fault.scope.duration * MS - now)
 }
 
 /** Whether a process fault affects one of these names, which are those of a process and its service. */
-export function strikes({ scope, chosen }: Pick<FaultView, 'scope' | 'chosen'>, names: readonly string[]): boolean {
+export function affectsProcess(
+  { scope, chosen }: Pick<FaultView, 'scope' | 'chosen'>,
+  names: readonly string[],
+): boolean {
   if (chosen !== null) return chosen.some((name) => names.includes(name))
   return scope.to === undefined || names.includes(scope.to)
 }
@@ -81,6 +84,6 @@ export function strikes({ scope, chosen }: Pick<FaultView, 'scope' | 'chosen'>, 
 /**
  * Whether a fault applies to the link between two ends. Each end has the name of its process and that of its service.
  */
-export function touches(scope: FaultScope, from: readonly string[], to: readonly string[]): boolean {
+export function affectsLink(scope: FaultScope, from: readonly string[], to: readonly string[]): boolean {
   return (scope.from === undefined || from.includes(scope.from)) && (scope.to === undefined || to.includes(scope.to))
 }

@@ -12,13 +12,13 @@ export * from './exchanges.ts'
 export { exchangesAt, type ExchangeLookup } from './exchanges-at.ts'
 export { firstDifference, type Difference } from './first-difference.ts'
 export * from './logs.ts'
-export { fieldsIn, LEVELS, type Field, type Level } from './log-line.ts'
-export { hasTerm, readLogFilter, toggled } from './log-filter.ts'
+export { parseLogFields, LEVELS, type Field, type Level } from './log-line.ts'
+export { hasTerm, readLogFilter, toggleFilterTerm } from './log-filter.ts'
 export { growingHistogram, HISTOGRAM_LEVELS, type Histogram } from './log-histogram.ts'
-export { entriesOf, requestOf } from './log-requests.ts'
+export { createEntryMatcher, findEntryRequest } from './log-requests.ts'
 export * from './growing-filter.ts'
 export * from './problems.ts'
-export { exceptionIn, tracebackOf } from './response-traceback.ts'
+export { extractExceptionLine, findResponseTraceback } from './response-traceback.ts'
 export { exceptions, type Exception, type ExceptionsView } from './exceptions.ts'
 export * from './timeline.ts'
 export { LANES, type Load } from './request-lanes.ts'
@@ -27,32 +27,47 @@ export * from './faults.ts'
 export { alerts, alertStateAt, type AlertView } from './alerts.ts'
 export { countsAt, functions, type EnvironmentState, type FleetCounts, type FunctionsView } from './functions.ts'
 export { hasBus, hasDatabase } from './has-events.ts'
-export { databases, slowest, waiting, type QueryView, type ServerView, type SessionView } from './database.ts'
+export {
+  databases,
+  listSlowestStatements,
+  listWaitingSessions,
+  type QueryView,
+  type ServerView,
+  type SessionView,
+} from './database.ts'
 export { databaseWrites } from './database-writes.ts'
 export { bus } from './bus/bus.ts'
 export { isUnsettled } from './bus/consumers.ts'
-export { lagOf, valueAt } from './bus/lanes.ts'
+export { computeLag, valueAt } from './bus/lanes.ts'
 export type * from './bus/model.ts'
 export { metConditions } from './step-conditions.ts'
 export { traces } from './traces/traces.ts'
 export { isOver, outcomeAt, type Span, type TracesView } from './traces/model.ts'
 export {
-  causedBy,
+  listChildSpans,
   criticalPath,
   lockWait,
   ownWork,
   wholeExtent,
   workedUntil,
-  type Piece,
+  type PathSegment,
   type Stretch,
 } from './traces/time.ts'
-export { whyOf } from './traces/root-cause.ts'
-export { shapeOf } from './traces/statement-summary.ts'
-export type { Word } from './traces/word.ts'
+export { explainRootCause } from './traces/root-cause.ts'
+export { fingerprintStatement } from './traces/statement-summary.ts'
+export type { SentencePart } from './traces/word.ts'
 export { readFilter } from './traces/filter.ts'
-export { bandOf, DRIFT, DRIFT_VALUES, psiOf, type DriftBand } from './models/drift.ts'
-export { modelsIn, type ModelView, type VersionView } from './models/models.ts'
-export { cellsOf, rowsKept, type Cell } from './models/cells.ts'
+export { classifyDrift, DRIFT, DRIFT_VALUES, computePsi, type DriftBand } from './models/drift.ts'
+export { buildModelViews, type ModelView, type VersionView } from './models/models.ts'
+export { buildRowCells, rowsKept, type Cell } from './models/cells.ts'
 export { modelRuns } from './models/runs.ts'
-export { truthOf } from './models/ground-truth.ts'
-export { driftAt, figuresOf, hasClasses, outcomesOf, sharesOf, watchedIn, windowEnds } from './models/series.ts'
+export { getTruthReducer } from './models/ground-truth.ts'
+export {
+  driftAt,
+  computeVersionStats,
+  hasClasses,
+  computeModelOutcomes,
+  computeVersionShares,
+  listDriftFields,
+  windowEnds,
+} from './models/series.ts'

@@ -116,7 +116,7 @@ function numberIn(text: string): number {
 const wordsOf = (filter: string): string[] => [...filter.matchAll(WORD)].map(([word]) => word)
 
 /** Adds `key=value` to a filter, or removes it. With a minus as `sign`, the filter leaves out such entries. */
-export function toggled(filter: string, key: string, value: string, sign: '' | '-' = ''): string {
+export function toggleFilterTerm(filter: string, key: string, value: string, sign: '' | '-' = ''): string {
   const pair = pairText(key, value)
   const words = wordsOf(filter).filter((word) => word !== (sign === '' ? `-${pair}` : pair))
   const term = sign + pair

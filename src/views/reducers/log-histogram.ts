@@ -5,7 +5,7 @@ import type { LogEntry } from './logs.ts'
 /** The levels of a histogram; null stands for entries without one. */
 export const HISTOGRAM_LEVELS: readonly (Level | null)[] = [...LEVELS, null]
 const ROWS = HISTOGRAM_LEVELS.length
-const MOST_COLUMNS = 120
+const MAX_COLUMNS = 120
 const FINEST: Ns = 10 * MS
 
 /** Counts of entries by time and level. Column 0 begins at virtual time 0. */
@@ -39,18 +39,18 @@ export function growingHistogram(): (entries: readonly LogEntry[], settled: numb
 
 const empty = (): Histogram => ({
   width: FINEST,
-  counts: Array.from({ length: ROWS }, () => new Uint32Array(MOST_COLUMNS)),
+  counts: Array.from({ length: ROWS }, () => new Uint32Array(MAX_COLUMNS)),
 })
 
 function count(histogram: Histogram, { t, level }: LogEntry): void {
-  while (t >= histogram.width * MOST_COLUMNS) halve(histogram)
+  while (t >= histogram.width * MAX_COLUMNS) halve(histogram)
   histogram.counts[HISTOGRAM_LEVELS.indexOf(level)]![Math.floor(t / histogram.width)]!++
 }
 
 function halve(histogram: Histogram): void {
   histogram.width *= 2
   for (const row of histogram.counts) {
-    for (let i = 0; i < MOST_COLUMNS / 2; i++) row[i] = row[2 * i]! + row[2 * i + 1]!
-    row.fill(0, MOST_COLUMNS / 2)
+    for (let i = 0; i < MAX_COLUMNS / 2; i++) row[i] = row[2 * i]! + row[2 * i + 1]!
+    row.fill(0, MAX_COLUMNS / 2)
   }
 }

@@ -194,7 +194,7 @@ const BEFORE = String.raw`(?<=^|[\s?&(])`
 const IN_TEXT = String.raw`=("(?:[^"\\]|\\.)*"|[^\s&)"]+)`
 const FIELD = new RegExp(`${BEFORE}([A-Za-z_@][\\w.@-]*)${IN_TEXT}`, 'g')
 
-export function fieldsIn({ shown, fieldsAt }: Pick<LogLine, 'shown' | 'fieldsAt'>): Field[] {
+export function parseLogFields({ shown, fieldsAt }: Pick<LogLine, 'shown' | 'fieldsAt'>): Field[] {
   const end = shown.indexOf('\n')
   return [...shown.slice(fieldsAt, end < 0 ? undefined : end).matchAll(FIELD)].map((match) => {
     const from = fieldsAt + match.index

@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { LogEntry } from './logs.ts'
-import { traceOf } from './parent-request.ts'
+import { parseTraceId } from './parent-request.ts'
 import { firstFrom } from './binary-search.ts'
 import type { Span, TracesView } from './traces/model.ts'
 
@@ -15,11 +15,11 @@ const traceIn = ({ text }: LogEntry): string | null => TRACE_ID.exec(text)?.[1]?
  */
 function traceIdOf({ exported, sentSeq }: Span, events: readonly LabEvent[]): string {
   const event = sentSeq === null ? undefined : events[sentSeq]
-  return exported?.trace ?? (event?.kind === 'http.request' ? traceOf(event.headers) : '')
+  return exported?.trace ?? (event?.kind === 'http.request' ? parseTraceId(event.headers) : '')
 }
 
 /** The request on which a service was working when it printed an entry, or the one whose trace id the entry names. */
-export function requestOf(entry: LogEntry, { spans }: TracesView, events: readonly LabEvent[]): Span | null {
+export function findEntryRequest(entry: LogEntry, { spans }: TracesView, events: readonly LabEvent[]): Span | null {
   const worked = spans.findLast(
     ({ seq, lines }) =>
       seq <= entry.seq && lines[firstFrom(lines.length, (i) => lines[i]!.seq, entry.seq)]?.seq === entry.seq,
@@ -34,7 +34,10 @@ export function requestOf(entry: LogEntry, { spans }: TracesView, events: readon
 }
 
 /** Returns a test for the entries of a request and of all that it caused. `size` grows with them. */
-export function entriesOf(span: Span, events: readonly LabEvent[]): { test(entry: LogEntry): boolean; size: number } {
+export function createEntryMatcher(
+  span: Span,
+  events: readonly LabEvent[],
+): { test(entry: LogEntry): boolean; size: number } {
   const seqs = new Set<number>()
   const traces = new Set<string>()
   const add = (one: Span): void => {

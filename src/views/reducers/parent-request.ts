@@ -26,13 +26,13 @@ interface EndedWork extends Work {
 
 const KEPT = 64
 
-export const noInbound = (): Inbound => ({ open: new Map(), ended: [], knownFrom: -1 })
+export const emptyInbound = (): Inbound => ({ open: new Map(), ended: [], knownFrom: -1 })
 
-export function open(inbound: Inbound, work: Work): void {
+export function openInbound(inbound: Inbound, work: Work): void {
   inbound.open.set(work.exchange, work)
 }
 
-export function close(inbound: Inbound, exchange: number, until: Ns): void {
+export function closeInbound(inbound: Inbound, exchange: number, until: Ns): void {
   const work = inbound.open.get(exchange)
   if (!work) return
   inbound.open.delete(exchange)
@@ -46,8 +46,8 @@ export function close(inbound: Inbound, exchange: number, until: Ns): void {
 }
 
 /** Ends all exchanges of a process that has ended. */
-export function forget(inbound: Inbound | undefined, at: Ns): void {
-  if (inbound) for (const id of [...inbound.open.keys()]) close(inbound, id, at)
+export function closeAllInbound(inbound: Inbound | undefined, at: Ns): void {
+  if (inbound) for (const id of [...inbound.open.keys()]) closeInbound(inbound, id, at)
 }
 
 /** The only exchange that was open at `t`, or null if there were none or several. */
@@ -69,7 +69,7 @@ export function inboundAt(inbound: Inbound | undefined, t: Ns, trace: string): n
 const TRACEPARENT = 'traceparent'
 
 /** The trace id of a W3C traceparent header, or '' if there is none. */
-export function traceOf(headers: [string, string][]): string {
+export function parseTraceId(headers: [string, string][]): string {
   for (const [name, value] of headers)
     if (name.length === TRACEPARENT.length && name.toLowerCase() === TRACEPARENT) return value.split('-')[1] ?? ''
   return ''
@@ -79,14 +79,19 @@ export function traceOf(headers: [string, string][]): string {
  * The exchanges on each connection, and when the first byte of each left. A process reports on which of them it was
  * working (the `aside` of an event), so the log shows what caused what, even with many open exchanges.
  */
-export type Carried = Map<number, { exchange: number; sent: Ns }[]>
+export type ExchangesByConnection = Map<number, { exchange: number; sent: Ns }[]>
 
-export function carry(carried: Carried, conn: number, exchange: number, sent: Ns): void {
+export function recordConnectionExchange(
+  carried: ExchangesByConnection,
+  conn: number,
+  exchange: number,
+  sent: Ns,
+): void {
   const before = carried.get(conn)
   if (before) before.push({ exchange, sent })
   else carried.set(conn, [{ exchange, sent }])
 }
 
 /** The exchange on which a process was working; null if the log does not contain it, such as a health probe. */
-export const carriedBy = (carried: Carried, [conn, by]: WorkedOn): number | null =>
+export const findWorkedOnExchange = (carried: ExchangesByConnection, [conn, by]: WorkedOn): number | null =>
   carried.get(conn)?.findLast(({ sent }) => sent <= by)?.exchange ?? null

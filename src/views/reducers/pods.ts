@@ -1,6 +1,6 @@
 import type { EventOf } from '../../contract/events.ts'
 import type { Ns } from '../../lib/time.ts'
-import { noTraffic, type Traffic } from './traffic.ts'
+import { emptyTraffic, type Traffic } from './traffic.ts'
 
 /** What a pod does, from its status in `kubectl get pods` and its readiness. */
 type PodPhase = 'starting' | 'ready' | 'unready' | 'failing' | 'terminating' | 'completed'
@@ -26,7 +26,7 @@ export interface ClusterView {
   rollouts: Map<string, EventOf<'cluster.rollout'>>
 }
 
-export const noCluster = (): ClusterView => ({ pods: new Map(), endpoints: new Map(), rollouts: new Map() })
+export const emptyCluster = (): ClusterView => ({ pods: new Map(), endpoints: new Map(), rollouts: new Map() })
 
 const STARTING = /^(Pending|ContainerCreating|PodInitializing|Init:\d+\/\d+)$/
 
@@ -38,15 +38,15 @@ function phaseOf({ status, ready }: EventOf<'cluster.pod'>, before: PodPhase = '
   return STARTING.test(status) ? 'starting' : before === 'terminating' ? before : 'failing'
 }
 
-export function takePod({ pods }: ClusterView, event: EventOf<'cluster.pod'>): void {
+export function applyPodEvent({ pods }: ClusterView, event: EventOf<'cluster.pod'>): void {
   const { process: name, workload, revision, image, status, restarts } = event
   if (status === 'Deleted') return void pods.delete(name)
-  const { phase, created = event.t, traffic = noTraffic() } = pods.get(name) ?? {}
+  const { phase, created = event.t, traffic = emptyTraffic() } = pods.get(name) ?? {}
   pods.set(name, { name, workload, revision, image, status, restarts, phase: phaseOf(event, phase), created, traffic })
 }
 
 /** Saves the view. A pod's traffic only grows, so its length is enough. */
-export function keepCluster({ pods, endpoints, rollouts }: ClusterView): () => ClusterView {
+export function snapshotCluster({ pods, endpoints, rollouts }: ClusterView): () => ClusterView {
   const kept = [...pods.values()].map((pod) => [pod, pod.traffic.times.length] as const)
   const [routes, latest] = [[...endpoints], [...rollouts]]
   return () => ({

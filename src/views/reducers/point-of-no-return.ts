@@ -1,5 +1,5 @@
 import type { Happening, PointOfNoReturn } from '../../contract/point-of-no-return.ts'
-import { describe } from './describe.ts'
+import { describeEvent } from './describe.ts'
 import { durationText, whoText } from './units.ts'
 
 /** Describes a point of no return: what happened there, and what would have helped before. */
@@ -21,7 +21,7 @@ const atText = ({ t }: Happening): string => `${Math.floor(t / 1e6) / 1000} s`
 
 function happeningText({ event, message }: Happening): string {
   if (message !== null) return `${whoText(message.to)} received ${message.line} from ${whoText(message.from)}`
-  const words = describe(event)
+  const words = describeEvent(event)
   if (event.kind.startsWith('bus.')) return `${event.process} noted: ${words}`
   return event.process === '' ? words : `${whoText(event.process)} ${words}`
 }
@@ -31,7 +31,7 @@ function remedyText({ remedy, other }: PointOfNoReturn, { t }: Happening): strin
     case 'message':
       return other === null
         ? 'Until then, delaying it would have been enough.'
-        : `It came too early: ${durationText(other.t - t)} later, after ${other.message ? `${other.message.line} from ${whoText(other.message.from)}` : describe(other.event)}, it would have done no harm.`
+        : `It came too early: ${durationText(other.t - t)} later, after ${other.message ? `${other.message.line} from ${whoText(other.message.from)}` : describeEvent(other.event)}, it would have done no harm.`
     case 'requests':
       return 'Until then, sending requests one at a time would have been enough.'
     case 'order':

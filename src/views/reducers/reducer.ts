@@ -50,17 +50,17 @@ export interface Fold<S extends View> {
 }
 
 /** Saved states of a log, one after every `every` events. Folds of the same log can share them. */
-export interface Kept<S extends View> {
+export interface FoldSnapshots<S extends View> {
   every: number
   states: (() => S)[]
 }
 
-export const keptStates = <S extends View>(every = 1000): Kept<S> => ({ every, states: [] })
+export const createFoldSnapshots = <S extends View>(every = 1000): FoldSnapshots<S> => ({ every, states: [] })
 
 export function fold<S extends View>(
   of: Reducer<S>,
   events: readonly LabEvent[],
-  { every, states }: Kept<S> = keptStates(),
+  { every, states }: FoldSnapshots<S> = createFoldSnapshots(),
 ): Fold<S> {
   let state = of.create()
   let taken = 0

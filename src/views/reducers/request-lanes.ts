@@ -27,7 +27,7 @@ export interface Load {
 /** The number of lanes. Further requests share the last one. */
 export const LANES = 64
 
-export const noLoad = (): Load => ({
+export const emptyLoad = (): Load => ({
   from: [],
   to: [],
   lane: [],
@@ -38,7 +38,7 @@ export const noLoad = (): Load => ({
   busy: new Map(),
 })
 
-export function takeLoad(load: Load, event: LabEvent): void {
+export function applyLoadEvent(load: Load, event: LabEvent): void {
   switch (event.kind) {
     case 'command':
       if (event.command.type === 'http') begin(load, event.command.request.id, event.t)

@@ -1,5 +1,5 @@
 import { MS, type Ns } from '../../lib/time.ts'
-import { announcesNext, continueTraceback, opensTraceback, type Traceback } from '../../contract/traceback.ts'
+import { isExceptionChainLine, continueTraceback, opensTraceback, type Traceback } from '../../contract/traceback.ts'
 import type { Exchange } from './exchanges.ts'
 import type { LogEntry, LogsView } from './logs.ts'
 import { firstFrom } from './binary-search.ts'
@@ -11,7 +11,7 @@ const AFTERWARDS: Ns = 100 * MS
  * The traceback that belongs to an error response. Of those that the service printed while it worked on the request or
  * just after, this is the nearest to the response.
  */
-export function tracebackOf(
+export function findResponseTraceback(
   { to, request, response, fault }: Exchange,
   { entries }: Pick<LogsView, 'entries'>,
 ): LogEntry | null {
@@ -36,7 +36,7 @@ function endOfChain(entries: readonly LogEntry[], start: number): LogEntry {
   for (let i = start + 1; entries[i]?.t === last.t; i++) {
     const entry = entries[i]!
     if (entry.process !== last.process) continue
-    if (!entry.traceback) isAnnounced ||= announcesNext(entry.text)
+    if (!entry.traceback) isAnnounced ||= isExceptionChainLine(entry.text)
     else if (isAnnounced) [last, isAnnounced] = [entry, false]
     else break
   }
@@ -44,7 +44,7 @@ function endOfChain(entries: readonly LogEntry[], start: number): LogEntry {
 }
 
 /** The last line of a traceback: "KeyError: 'total'". In a chain, this is the last exception. */
-export function exceptionIn(traceback: string): string {
+export function extractExceptionLine(traceback: string): string {
   const [, ...lines] = traceback.split('\n')
   let state: Traceback = 'frames'
   let exception = ''

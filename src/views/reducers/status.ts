@@ -1,5 +1,5 @@
 import { REASON_PHRASES } from '../../contract/reason-phrases.ts'
-import { grpcStatusOf } from '../../protocols/grpc/status.ts'
+import { readGrpcStatus } from '../../protocols/grpc/status.ts'
 
 /** The status with its name (RFC 9110): 503 Service Unavailable. */
 export const statusText = (status: number): string =>
@@ -11,7 +11,7 @@ interface Response {
 }
 
 /** A response's status in a word: 503, or UNAVAILABLE for a gRPC call. */
-export const statusWord = (response: Response): string => grpcStatusOf(response) ?? String(response.status)
+export const statusWord = (response: Response): string => readGrpcStatus(response) ?? String(response.status)
 
 /** The same in full: 503 Service Unavailable. */
-export const responseText = (response: Response): string => grpcStatusOf(response) ?? statusText(response.status)
+export const responseText = (response: Response): string => readGrpcStatus(response) ?? statusText(response.status)

@@ -1,6 +1,6 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Ns } from '../../lib/time.ts'
-import { noLoad, takeLoad, type Load } from './request-lanes.ts'
+import { emptyLoad, applyLoadEvent, type Load } from './request-lanes.ts'
 import { reducer, type View } from './reducer.ts'
 import { firstFrom } from './binary-search.ts'
 
@@ -90,7 +90,15 @@ const emptyRows = () =>
   Object.fromEntries(MARK_KINDS.map((k) => [k, { t: [], seq: [] }])) as unknown as Record<MarkKind, MarkRow>
 
 export const timeline = reducer<TimelineView>(
-  () => ({ version: 0, rows: emptyRows(), lives: new Map(), blocked: new Map(), rollouts: [], load: noLoad(), end: 0 }),
+  () => ({
+    version: 0,
+    rows: emptyRows(),
+    lives: new Map(),
+    blocked: new Map(),
+    rollouts: [],
+    load: emptyLoad(),
+    end: 0,
+  }),
   (state, event) => {
     state.end = event.t
     const kind = markOf(event)
@@ -98,7 +106,7 @@ export const timeline = reducer<TimelineView>(
       state.rows[kind].t.push(event.t)
       state.rows[kind].seq.push(event.seq)
     }
-    takeLoad(state.load, event)
+    applyLoadEvent(state.load, event)
     if (event.kind === 'process.blocked') block(state, event)
     if (event.kind === 'process.start') begin(state, event.process, event.t, true)
     if (event.kind === 'process.exit') begin(state, event.process, event.t, false)

@@ -1,10 +1,10 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { statusWord } from './status.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { keepCluster, noCluster, takePod, type ClusterView } from './pods.ts'
+import { snapshotCluster, emptyCluster, applyPodEvent, type ClusterView } from './pods.ts'
 import { reducer, type View } from './reducer.ts'
 import { durationText, withSeconds } from './units.ts'
-import { noTraffic, record, type Traffic } from './traffic.ts'
+import { emptyTraffic, recordTraffic, type Traffic } from './traffic.ts'
 import { CALL_ERRORS } from '../../contract/call-errors.ts'
 
 type ProcessState = 'starting' | 'ready' | 'healthy' | 'unhealthy' | 'stopped' | 'crashed'
@@ -86,7 +86,7 @@ export const topology = reducer<TopologyView>(
     functions: new Set(),
     workloads: new Set(),
     owners: new Map(),
-    cluster: noCluster(),
+    cluster: emptyCluster(),
   }),
   (state, logged) => {
     if (state.workloads.size > 0) countForPod(state, logged)
@@ -175,7 +175,7 @@ function takeCluster(
   } else {
     workloads.add(event.workload)
     owners.set(event.process, event.workload)
-    takePod(cluster, event)
+    applyPodEvent(cluster, event)
     if (event.status === 'Deleted') processes.delete(event.process)
   }
 }
@@ -183,7 +183,7 @@ function takeCluster(
 function countForPod({ cluster: { pods } }: TopologyView, event: LabEvent): void {
   if (event.kind !== 'http.response' && event.kind !== 'http.failed' && event.kind !== 'net.refused') return
   const pod = event.from === event.to ? undefined : pods.get(event.to)
-  if (pod) record(pod.traffic, event.t, event.kind !== 'http.response' || event.status >= 500)
+  if (pod) recordTraffic(pod.traffic, event.t, event.kind !== 'http.response' || event.status >= 500)
 }
 
 function keep({
@@ -198,7 +198,12 @@ function keep({
   cluster,
 }: TopologyView): () => TopologyView {
   const copied = [...processes].map(([name, process]) => [name, { ...process, history: [...process.history] }] as const)
-  const [known, deployed, inside, clusterAgain] = [[...functions], [...workloads], [...owners], keepCluster(cluster)]
+  const [known, deployed, inside, clusterAgain] = [
+    [...functions],
+    [...workloads],
+    [...owners],
+    snapshotCluster(cluster),
+  ]
   const [others, made, open] = [
     [...outsiders],
     [...links.values()].map(keepLink),
@@ -293,7 +298,7 @@ function takeConnection(state: TopologyView, event: LabEvent): void {
       leave(state, event.conn)
       // The caller closed the connection before it was established. This is a connect timeout, which the network itself
       // does not report.
-      if (link && opening && !opening.established) fail(link, event.t, gaveUp(event.t - opening.t))
+      if (link && opening && !opening.established) fail(link, event.t, describeAbandonedConnect(event.t - opening.t))
       return
     }
     case 'net.refused':
@@ -321,11 +326,12 @@ function takeConnection(state: TopologyView, event: LabEvent): void {
 }
 
 /** Describes a caller that closed a connection before it was established. */
-export const gaveUp = (waited: Ns): string => `${CALL_ERRORS.gaveUpConnecting} ${durationText(waited)}`
+export const describeAbandonedConnect = (waited: Ns): string =>
+  `${CALL_ERRORS.gaveUpConnecting} ${durationText(waited)}`
 
 function fail(link: LinkView, t: Ns, text: string): void {
   link.lastError = { t, text: withSeconds(text) }
-  record(link.traffic, t, true)
+  recordTraffic(link.traffic, t, true)
 }
 
 function leave(state: TopologyView, conn: number): void {
@@ -334,7 +340,7 @@ function leave(state: TopologyView, conn: number): void {
 }
 
 /** The number of open calls on a link: exchanges without an answer, and connections that will carry their first one. */
-export function underWay(link: LinkView, now: Ns): number {
+export function countOpenCalls(link: LinkView, now: Ns): number {
   let opening = 0
   for (const { t, established } of link.opening.values()) if (!established || now - t < UNASKED) opening++
   return link.inFlight.size + opening
@@ -372,7 +378,7 @@ function takeExchange(state: TopologyView, event: LabEvent): void {
         failed,
         label: statusWord(event),
       })
-      record(link.traffic, event.t, failed)
+      recordTraffic(link.traffic, event.t, failed)
       if (failed) link.lastError = { t: event.t, text: `responded with ${statusWord(event)}` }
       return
     }
@@ -396,7 +402,7 @@ function takeMessage(state: TopologyView, event: EventOf<'bus.produce'> | EventO
   if (!link) return
   for (const conn of [...link.opening.keys()]) link.opening.delete(conn)
   link.requests++
-  record(link.traffic, event.t, false)
+  recordTraffic(link.traffic, event.t, false)
   link.legs.push({
     exchange: -event.seq,
     way: produced ? 'request' : 'response',
@@ -414,7 +420,7 @@ function takeStatement(state: TopologyView, event: EventOf<'db.connect'> | Event
   for (const [conn, { established }] of link.opening) if (established) link.opening.delete(conn)
   if (event.kind === 'db.connect') return
   link.requests++
-  if (event.error === undefined) record(link.traffic, event.t, false)
+  if (event.error === undefined) recordTraffic(link.traffic, event.t, false)
   else fail(link, event.t, event.error)
 }
 
@@ -436,7 +442,7 @@ function linkOf(state: TopologyView, from: string, to: string): LinkView {
       inFlight: new Set(),
       opening: new Map(),
       legs: [],
-      traffic: noTraffic(),
+      traffic: emptyTraffic(),
       lastError: null,
     }
     state.links.set(id, link)

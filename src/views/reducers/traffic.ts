@@ -10,9 +10,9 @@ export interface Traffic {
   errorsUpTo: number[]
 }
 
-export const noTraffic = (): Traffic => ({ times: [], errorsUpTo: [] })
+export const emptyTraffic = (): Traffic => ({ times: [], errorsUpTo: [] })
 
-export function record(traffic: Traffic, t: Ns, failed: boolean): void {
+export function recordTraffic(traffic: Traffic, t: Ns, failed: boolean): void {
   const before = traffic.errorsUpTo.at(-1) ?? 0
   traffic.times.push(t)
   traffic.errorsUpTo.push(before + (failed ? 1 : 0))
@@ -31,7 +31,7 @@ export interface TrafficWindow {
  * The finished requests in the `span` ns before `now`. Early in a run the period is shorter: the time so far, but at
  * least a second.
  */
-export function windowOf(traffic: Traffic, now: Ns, span: Ns): TrafficWindow {
+export function computeTrafficWindow(traffic: Traffic, now: Ns, span: Ns): TrafficWindow {
   const first = firstFrom(traffic.times.length, (i) => traffic.times[i]!, now - span)
   const finished = traffic.times.length - first
   const failed = (traffic.errorsUpTo.at(-1) ?? 0) - (first > 0 ? traffic.errorsUpTo[first - 1]! : 0)

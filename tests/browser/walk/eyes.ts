@@ -91,7 +91,7 @@ export function whyUnseen({ selector, text }: Target): string {
 
 /** Returns what is wrong with the map, if it is shown: boxes that stick out of it, and labels that are too small. */
 export function mapFaults(): string[] {
-  const SMALLEST_LABEL = 11
+  const MIN_LABEL_PX = 11
   const map = document.querySelector('section[aria-label="Service map"]')
   if (!map?.checkVisibility({ visibilityProperty: true }) || map.getBoundingClientRect().height === 0) return []
   const nodes = [...map.querySelectorAll<HTMLElement>('[data-testid="map-node"]')]
@@ -111,7 +111,7 @@ export function mapFaults(): string[] {
       if (!label.checkVisibility() || label.closest('.visually-hidden')) continue
       const size = (Number.parseFloat(getComputedStyle(label).fontSize) * box.width) / node.offsetWidth
       // offsetWidth is rounded.
-      if (size < SMALLEST_LABEL - 0.1) small.push(size)
+      if (size < MIN_LABEL_PX - 0.1) small.push(size)
     }
   }
   return [

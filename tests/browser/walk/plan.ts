@@ -1,5 +1,5 @@
 import { diffArrays } from 'diff'
-import { onlyLooks as isReading } from '../../../src/contract/kubectl.ts'
+import { isReadOnlyCommand as isReading } from '../../../src/contract/kubectl.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { slug } from '../../../src/course/lesson/slug.ts'
 import { parseLine, type WalkLine } from '../../lessons/walk-line.ts'

@@ -8,7 +8,7 @@ const SCREENSHOTS = process.env['LESSON_SCREENSHOTS']
 const MOMENTS = ['request', 'failing request', 'panel', 'promise'] as const
 /** How long (ms) the page may take to draw something, once the lesson has failed anyway. */
 const AFTER_A_FAILURE = 1500
-const MOST_PICTURES = 4
+const MAX_SCREENSHOTS = 4
 
 /** Looks at the page, and collects what is wrong, so that one run reports all of a lesson's failures. */
 export class Witness {
@@ -28,7 +28,8 @@ export class Witness {
 
   async reports(cause: string): Promise<void> {
     const number = this.failures.push(`${this.#lesson}, ${this.place}: ${cause}`)
-    if (number <= MOST_PICTURES) await this.#page.screenshot({ path: test.info().outputPath(`failure-${number}.png`) })
+    if (number <= MAX_SCREENSHOTS)
+      await this.#page.screenshot({ path: test.info().outputPath(`failure-${number}.png`) })
   }
 
   async sees(what: string, selector: string, text?: RegExp): Promise<void> {

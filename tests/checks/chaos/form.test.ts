@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readForm } from '../../../src/checks/chaos/form/read.ts'
-import { changeFile, NEW_EXPERIMENT } from '../../../src/checks/chaos/form/write.ts'
+import { applyExperimentChange, NEW_EXPERIMENT } from '../../../src/checks/chaos/form/write.ts'
 import { readExperiment } from '../../../src/checks/chaos/read.ts'
 import type { ExperimentChange, ExperimentForm, ExperimentStep } from '../../../src/contract/experiment.ts'
 import { parseYaml, plainValue } from '../../../src/lab/yaml/parse.ts'
@@ -35,7 +35,7 @@ rollbacks: []
 
 const form = (text: string): ExperimentForm => readForm(plainValue(parseYaml(text)))
 const edit = (text: string, ...changes: ExperimentChange[]): string =>
-  changes.reduce((now, change) => changeFile(now, 'experiments/slow.yaml', change), text)
+  changes.reduce((now, change) => applyExperimentChange(now, 'experiments/slow.yaml', change), text)
 /** Returns the lines that a change has removed and added. */
 function difference(before: string, after: string): string[] {
   const [old, now] = [before.split('\n'), after.split('\n')]
@@ -185,7 +185,7 @@ describe('[X5] the form of an experiment', () => {
       ['e.yaml', NEW_EXPERIMENT],
       ['e.json', asJson],
     ] as const) {
-      const text = changes.reduce((now, change) => changeFile(now, file, change), begin)
+      const text = changes.reduce((now, change) => applyExperimentChange(now, file, change), begin)
       expect(readExperiment(text, file, ['orders']).problems).toEqual([])
       expect(form(text)).toMatchObject({ method: steps, probes, alwaysRollsBack: true })
       if (file === 'e.json') expect(JSON.stringify(JSON.parse(text), null, 4)).toBe(text.trimEnd())

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { readExperiment } from '../../../src/checks/chaos/read.ts'
-import { isSound, runExperiment } from '../../../src/checks/chaos/run.ts'
+import { hasExperimentPassed, runExperiment } from '../../../src/checks/chaos/run.ts'
 import type { Journal } from '../../../src/checks/chaos/journal.ts'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { DEFAULT_EPOCH } from '../../../src/contract/run.ts'
@@ -157,7 +157,7 @@ describe('an experiment', () => {
       },
     })
     expect(journal.rollbacks).toHaveLength(1)
-    expect(isSound(journal)).toBe(false)
+    expect(hasExperimentPassed(journal)).toBe(false)
   })
 
   it('[X2] does not begin where it does not hold before', async () => {
@@ -177,7 +177,7 @@ describe('an experiment', () => {
       steady_states: { before: { steady_state_met: false }, after: null },
     })
     expect(journal.steady_states.before!.probes).toHaveLength(1)
-    expect([isSound(journal), fake.done]).toEqual([false, []])
+    expect([hasExperimentPassed(journal), fake.done]).toEqual([false, []])
   })
 
   it('[X2] fails, without rollbacks, where a probe of the hypothesis gets no answer', async () => {
@@ -202,7 +202,7 @@ describe('an experiment', () => {
       ],
     })
     expect(journal.run.map((one) => one.status)).toEqual(['failed', 'failed', 'succeeded'])
-    expect([journal.status, isSound(journal)]).toEqual(['completed', true])
+    expect([journal.status, hasExperimentPassed(journal)]).toEqual(['completed', true])
   })
 
   it('[X2] sends what requests would', async () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { parsePath, valuesAt, isWithin, wrongTolerance } from '../../../src/checks/chaos/tolerance.ts'
+import { parsePath, valuesAt, isWithinTolerance, validateTolerance } from '../../../src/checks/chaos/tolerance.ts'
 
 const answer = (status: number, body: unknown) => ({ status, headers: {}, body })
 const within = (tolerance: unknown, value: unknown) =>
-  isWithin(tolerance, value, async (_probe, told) => Number(told) > 5)
+  isWithinTolerance(tolerance, value, async (_probe, told) => Number(told) > 5)
 
 describe('a tolerance', () => {
   it.each([
@@ -38,7 +38,7 @@ describe('a tolerance', () => {
     [{ type: 'probe', provider: {} }, 7, true],
     [{ type: 'probe', provider: {} }, 3, false],
   ])('[X1] %j of %j is %s', async (tolerance, value, expected) => {
-    expect(wrongTolerance(tolerance)).toBeNull()
+    expect(validateTolerance(tolerance)).toBeNull()
     expect(await within(tolerance, value)).toBe(expected)
   })
 
@@ -51,7 +51,7 @@ describe('a tolerance', () => {
     [{ type: 'range', range: [1] }],
     [{ type: 'probe' }],
   ])('[X1] %j is none', (tolerance) => {
-    expect(wrongTolerance(tolerance)).not.toBeNull()
+    expect(validateTolerance(tolerance)).not.toBeNull()
   })
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import type { Lab } from '../../../src/contract/lab.ts'
-import { anomaliesIn } from '../../../src/checks/explore/anomalies.ts'
+import { findAnomalies } from '../../../src/checks/explore/anomalies.ts'
 import { ANOMALIES } from '../../../src/contract/swarm.ts'
 
 const LAB = { name: 'x', services: [{ name: 'kafka', broker: 'kafka' }] } as unknown as Lab
@@ -69,7 +69,7 @@ const answered = (exchange: number, status: number) => ({
 })
 
 const found = (...events: object[]): string[] =>
-  anomaliesIn(
+  findAnomalies(
     events.map((event, seq) => ({ seq, t: seq, ...event }) as unknown as LabEvent),
     LAB,
     ANOMALIES,
@@ -125,6 +125,6 @@ describe('[E8] anomalies of a log', () => {
     const events = [wrote(0), wrote(1), read(1), committed(2)].map(
       (event, seq) => ({ seq, t: seq, ...event }) as unknown as LabEvent,
     )
-    expect(anomaliesIn(events, LAB, ['skip'])).toEqual([])
+    expect(findAnomalies(events, LAB, ['skip'])).toEqual([])
   })
 })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Injected } from '../../../src/checks/explore/schedule.ts'
-import { bodyOf, sentIn, statusOf } from '../../../src/checks/explore/sent-requests.ts'
-import { markOf } from '../../../src/checks/explore/workload.ts'
+import { getResponseBody, extractSentRequests, getResponseStatus } from '../../../src/checks/explore/sent-requests.ts'
+import { getWriteMarker } from '../../../src/checks/explore/workload.ts'
 import { MS } from '../../../src/lib/time.ts'
 import { collection, describing, discover, taking, type Handler } from './fake-api.ts'
 
@@ -18,9 +18,9 @@ describe('[E20] a workload', () => {
     expect([broken, sources]).toEqual([[], ['openapi']])
     const writes = baseline.during.filter(({ request }) => request.method === 'POST')
     expect(baseline.during).toHaveLength(20)
-    expect(new Set(writes.map(markOf)).size).toBe(7)
+    expect(new Set(writes.map(getWriteMarker)).size).toBe(7)
     expect(baseline.readBacks).toHaveLength(14)
-    for (const { write, read } of baseline.readBacks!) expect(bodyOf(read)).toContain(markOf(write))
+    for (const { write, read } of baseline.readBacks!) expect(getResponseBody(read)).toContain(getWriteMarker(write))
   })
 
   it('for aimed runs, deletes last, and only what it has created', async () => {
@@ -61,7 +61,7 @@ describe('[E20] a workload', () => {
     const crash: Injected = { at: 900 * MS, kind: 'crash', id: 'a', process: 'casts', restartAfter: 500 * MS }
     await swarm.attempt(1, [crash], scenario.requests)
     const { events } = swarm.last()!
-    const ids = sentIn(events).map(({ id }) => id)
+    const ids = extractSentRequests(events).map(({ id }) => id)
     expect(ids.filter((id) => /^request-[1-5]$/.test(id))).toEqual(['request-1', 'request-2', 'request-3', 'request-5'])
     await swarm.attempt(1, [crash], scenario.requests)
     expect(swarm.last()!.events).toEqual(events)
@@ -187,7 +187,7 @@ describe('[E22] a workload signs in', () => {
 
   it('with a given header instead', async () => {
     const { baseline } = await discover({ api: bearer }, { scenario: { headers: [['Authorization', 'Bearer a.b']] } })
-    expect(baseline.during.filter((sent) => statusOf(sent) >= 400)).toEqual([])
+    expect(baseline.during.filter((sent) => getResponseStatus(sent) >= 400)).toEqual([])
     expect(baseline.during.filter(({ request }) => request.url.endsWith('/items'))).not.toEqual([])
   })
 })

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { ProcessFactory } from '../../../src/contract/process.ts'
 import { firstDifference } from '../../../src/checks/explore/compare-logs.ts'
-import { findingOf, type Explored } from '../../../src/checks/explore/explore.ts'
+import { getFailureSignature, type ExploreResult } from '../../../src/checks/explore/explore.ts'
 import { Histories } from '../../../src/checks/explore/process-hashes.ts'
 import { factoryOf, makeWorld } from '../../kernel/fake-process.ts'
 import { exploreLab, LAB, scripts } from './lost-event.ts'
 
-const stepsOf = ({ failing }: Explored): string[] =>
+const stepsOf = ({ failing }: ExploreResult): string[] =>
   failing.map(({ deviations }) => deviations.map((one) => one.words).join(' / '))
 describe('explore', () => {
   it('[E5] finds an event that one crash and one reordering lose, and how', async () => {
@@ -32,7 +32,7 @@ describe('explore', () => {
   it('[E6] gives schedules that a plain run plays again, event for event', async () => {
     const { failing } = await exploreLab()
     const [{ schedule, broken }] = failing.filter(({ deviations }) => deviations.length === 2).slice(0, 1) as [
-      Explored['failing'][number],
+      ExploreResult['failing'][number],
     ]
     const world = makeWorld({
       scripts: {},
@@ -95,9 +95,9 @@ describe('explore', () => {
     const [found, all] = [await exploreLab(), await exploreLab({ histories: new Forgetful() })]
     expect(all.coverage.pruned.seen).toBe(0)
     expect(all.coverage.run).toBeGreaterThan(found.coverage.run)
-    expect(new Set(all.failing.map(findingOf))).toEqual(new Set(found.failing.map(findingOf)))
+    expect(new Set(all.failing.map(getFailureSignature))).toEqual(new Set(found.failing.map(getFailureSignature)))
     // A finding that is pruned in one branch is found in another: the same crash and the same delay in the other order.
-    const kinds = (explored: Explored): Set<string> =>
+    const kinds = (explored: ExploreResult): Set<string> =>
       new Set(
         explored.failing.map(({ deviations }) =>
           deviations

@@ -1,6 +1,6 @@
 import type { ProcessFactory } from '../../../src/contract/process.ts'
 import type { Lab } from '../../../src/contract/lab.ts'
-import { spread, type PlainRequest, type Scenario } from '../../../src/checks/explore/scenario.ts'
+import { spreadRequests, type PlainRequest, type Scenario } from '../../../src/checks/explore/scenario.ts'
 import { Swarm } from '../../../src/checks/explore/swarm.ts'
 import { factoryOf, lab, makeWorld, service, str, text, type Script } from '../../kernel/fake-process.ts'
 import { echoServer, http } from '../../kernel/scripts.ts'
@@ -94,7 +94,7 @@ export const GET: PlainRequest = {
   timeout: 20_000,
 }
 export const SCENARIO: Scenario = {
-  requests: spread([GET], 10e9),
+  requests: spreadRequests([GET], 10e9),
   invariants: [],
   length: 10e9,
   recovery: 10e9,

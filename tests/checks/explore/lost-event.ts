@@ -1,6 +1,6 @@
 import type { Lab } from '../../../src/contract/lab.ts'
 import type { ProcessFactory, ProcessOutput } from '../../../src/contract/process.ts'
-import { explore, type ExploreBounds, type Explored } from '../../../src/checks/explore/explore.ts'
+import { explore, type ExploreBounds, type ExploreResult } from '../../../src/checks/explore/explore.ts'
 import { Histories } from '../../../src/checks/explore/process-hashes.ts'
 import type { PlainRequest, Probe, Scenario } from '../../../src/checks/explore/scenario.ts'
 import { factoryOf, lab, makeWorld, service, str, text, type Script, type Turn } from '../../kernel/fake-process.ts'
@@ -180,7 +180,7 @@ export function exploreLab({
   wrap = (factory) => factory,
   setup = [],
   histories = new Histories(),
-}: Options = {}): Promise<Explored> {
+}: Options = {}): Promise<ExploreResult> {
   return explore(
     {
       lab: LAB,

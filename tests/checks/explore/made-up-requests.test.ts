@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { buildRequest } from '../../../src/checks/explore/discover/build-request.ts'
-import { operationsOf } from '../../../src/checks/explore/discover/operations.ts'
-import { textFor } from '../../../src/checks/explore/discover/pattern.ts'
-import { routesIn } from '../../../src/checks/explore/discover/source-routes.ts'
+import { parseOperations } from '../../../src/checks/explore/discover/operations.ts'
+import { generateMatchingText } from '../../../src/checks/explore/discover/pattern.ts'
+import { guessRoutes } from '../../../src/checks/explore/discover/source-routes.ts'
 import { inRound } from '../../../src/checks/explore/workload.ts'
 
 const ORIGIN = 'http://api:8000'
@@ -12,7 +12,7 @@ const withBody = (schema: unknown, schemas = {}, type = 'application/json') => (
   components: { schemas },
 })
 const requestsOf = (description: unknown) =>
-  operationsOf(description, ORIGIN).map((operation) => buildRequest(operation, 'rich', 7, () => undefined).request)
+  parseOperations(description, ORIGIN).map((operation) => buildRequest(operation, 'rich', 7, () => undefined).request)
 const bodyOf = (description: unknown): unknown => JSON.parse(inRound(requestsOf(description)[0]!.body, 1))
 
 describe('[E20] requests from an OpenAPI description', () => {
@@ -104,7 +104,7 @@ describe('[E20] requests from an OpenAPI description', () => {
     const part = fc.tuple(atom, fc.constantFrom('', '+', '*', '?', '{3}', '{2,5}')).map((pair) => pair.join(''))
     const property = fc.property(fc.array(part, { maxLength: 6 }), (parts) => {
       const pattern = `^${parts.join('')}$`
-      expect(textFor(pattern)).toMatch(new RegExp(pattern))
+      expect(generateMatchingText(pattern)).toMatch(new RegExp(pattern))
     })
     fc.assert(property, { seed: 1, numRuns: 200 })
   })
@@ -112,7 +112,7 @@ describe('[E20] requests from an OpenAPI description', () => {
 
 describe('[E20] routes in the code', () => {
   const routes = (files: Record<string, string>) =>
-    routesIn(
+    guessRoutes(
       Object.entries(files).map(([path, text]) => ({ path, text })),
       ORIGIN,
     ).map(({ method, path, body }) => `${method} ${path} ${String(body?.schema['required'] ?? '')}`.trim())
@@ -155,7 +155,7 @@ describe('[E20] routes in the code', () => {
       fc.constantFrom('\n@app.get("', '")\n', 'def f():', 'path("', '", f)', '<a>', '@'),
     )
     const property = fc.property(fc.array(piece), (pieces) => {
-      for (const { path } of routesIn([{ path: 'urls.py', text: pieces.join('') }], ORIGIN))
+      for (const { path } of guessRoutes([{ path: 'urls.py', text: pieces.join('') }], ORIGIN))
         expect(path).toMatch(/^\/\S*$/)
     })
     fc.assert(property, { seed: 1, numRuns: 200 })

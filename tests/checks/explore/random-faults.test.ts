@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { faultScopeSchema, faultSpecSchema } from '../../../src/contract/faults.ts'
-import { drawSchedule, shorter, type Targets } from '../../../src/checks/explore/random-faults.ts'
-import { describe as inWords, type Injected } from '../../../src/checks/explore/schedule.ts'
-import { removeParts, makeSmaller } from '../../../src/checks/explore/shrink.ts'
+import { drawSchedule, shortenInjection, type Targets } from '../../../src/checks/explore/random-faults.ts'
+import { describeInjection as inWords, type Injected } from '../../../src/checks/explore/schedule.ts'
+import { removeParts, shrinkEach } from '../../../src/checks/explore/shrink.ts'
 
 const TARGETS: Targets = {
   links: [
@@ -130,7 +130,7 @@ describe('the search for the shortest schedule', () => {
       command: { type: 'arm', id: 'f', spec: { type: 'down' }, scope: { to: 'b', duration: 1000 } },
     }
     const lengthOf = (part: Injected): number => (part.kind === 'fault' ? part.command.scope.duration! : 0)
-    const [short] = await makeSmaller([one], shorter, async ([part]) => lengthOf(part!) >= 200, plenty())
+    const [short] = await shrinkEach([one], shortenInjection, async ([part]) => lengthOf(part!) >= 200, plenty())
     expect(lengthOf(short!)).toBe(250)
   })
 })

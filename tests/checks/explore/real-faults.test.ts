@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { realCommandsOf } from '../../../src/checks/explore/real-faults.ts'
+import { toRealisticCommands } from '../../../src/checks/explore/real-faults.ts'
 import type { Injected } from '../../../src/checks/explore/schedule.ts'
 import type { LabService } from '../../../src/contract/lab.ts'
 import type { World } from '../../../src/kernel/index.ts'
@@ -9,7 +9,7 @@ import { client, link } from '../../kernel/faulty.ts'
 import { echoServer } from '../../kernel/scripts.ts'
 
 async function inject(world: World, injected: Injected): Promise<void> {
-  for (const { at, command } of realCommandsOf([injected], 10 * SECOND)) {
+  for (const { at, command } of toRealisticCommands([injected], 10 * SECOND)) {
     await world.runUntil(at)
     world.apply(command)
   }

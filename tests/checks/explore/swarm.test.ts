@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { firstDifference } from '../../../src/checks/explore/compare-logs.ts'
-import { describe as inWords } from '../../../src/checks/explore/schedule.ts'
+import { describeInjection as inWords } from '../../../src/checks/explore/schedule.ts'
 import type { SeedRun } from '../../../src/checks/explore/swarm.ts'
 import { makeWorld } from '../../kernel/fake-process.ts'
 import { fakeSwarm, front, GET, PAIR, pair, SCENARIO } from './fakes.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { decisionsIn, type Bounds } from '../../../src/checks/explore/decisions.ts'
+import { listDecisionPoints, type Bounds } from '../../../src/checks/explore/decisions.ts'
 import { dependents, type Entry } from '../../../src/checks/explore/causal-trace.ts'
 
 /**
@@ -60,7 +60,7 @@ describe('what could be tried', () => {
     entry('arrival', 0, { conn: 1 })
     entry('arrival', 0, { conn: 3, t: 7000 })
     entry('arrival', 0, { conn: 4, t: 7000 })
-    const { delays } = decisionsIn(entries, BOUNDS)
+    const { delays } = listDecisionPoints(entries, BOUNDS)
     expect(delays.map((one) => [one.position, one.kind === 'delay' ? [one.conn, one.to, one.ns] : null])).toEqual([
       [0, [1, 1, 7001]],
       [4, [2, 0, 1001]],
@@ -78,7 +78,7 @@ describe('what could be tried', () => {
     entry('step', 0, { stepped: { process: 'p0', visible: false, did: '', torn: null } })
     entry('step', 1)
     entry('step', 0, { stepped: { process: 'p0', visible: false, did: '', torn: null } })
-    const { crashes, delays, commuting, silent } = decisionsIn(entries, BOUNDS)
+    const { crashes, delays, commuting, silent } = listDecisionPoints(entries, BOUNDS)
     expect([delays, commuting, silent]).toEqual([[], 1, 1])
     expect(crashes.map((one) => [one.position, one.words])).toEqual([
       [3, 'crash p0'],
@@ -90,7 +90,7 @@ describe('what could be tried', () => {
   it('[E5] brings what has crashed back when its supervisor looks next', () => {
     fresh()
     for (let i = 0; i < 6; i++) entry('step', 0)
-    const backAt = decisionsIn(entries, BOUNDS).crashes.map(
+    const backAt = listDecisionPoints(entries, BOUNDS).crashes.map(
       (one) => one.t + (one.kind === 'crash' ? one.restartAfter : 0),
     )
     expect(backAt).toEqual([2500, 2500, 2500, 5000, 5000, 7500])
@@ -100,7 +100,7 @@ describe('what could be tried', () => {
     fresh()
     for (let i = 0; i < 6; i++) entry('step', i % 2)
     const crashes = (bounds: Partial<Bounds>): number[] =>
-      decisionsIn(entries, { ...BOUNDS, ...bounds }).crashes.map((one) => one.position)
+      listDecisionPoints(entries, { ...BOUNDS, ...bounds }).crashes.map((one) => one.position)
     expect(crashes({ until: 2000 })).toEqual([1, 2, 3])
     expect(crashes({ from: 4 })).toEqual([5, 6])
     expect(crashes({ mayCrash: (name) => name === 'p1' })).toEqual([2, 4, 6])

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { CheckResult } from '../../../src/contract/grade.ts'
 import { plannedWithGuards, withGuards } from '../../../src/contract/guards.ts'
-import { verdictOf } from '../../../src/checks/grade/verdict.ts'
+import { computeVerdict } from '../../../src/checks/grade/verdict.ts'
 import { withGuardsListed } from '../../../src/course/lesson/guards.ts'
 import { checkResult } from '../../page/ui/fake-runtime.ts'
 
@@ -11,7 +11,7 @@ const result = (name: string, points: number, passes: boolean, seed = 1): CheckR
   ...checkResult(`checks/test_it.py::${name}`, passes ? 'passed' : 'failed', seed),
   points,
 })
-const score = (results: CheckResult[], guards: string[]) => withGuards(verdictOf(results, ''), guards)
+const score = (results: CheckResult[], guards: string[]) => withGuards(computeVerdict(results, ''), guards)
 
 describe('[G23] the score with guards', () => {
   const checks = (...passes: boolean[]) => [
@@ -45,7 +45,7 @@ describe('[G23] the score with guards', () => {
           const guards = all.flatMap(({ isGuard }, i) => (isGuard ? [`t${i}`] : []))
           const results = all.map((one, i) => result(`t${i}`, one.points, one.passes))
           const given = score(results, guards)
-          expect(given.pointsMax).toBeCloseTo(verdictOf(results, '').pointsMax, 6)
+          expect(given.pointsMax).toBeCloseTo(computeVerdict(results, '').pointsMax, 6)
           expect(given.points).toBeGreaterThanOrEqual(0)
           expect(given.points === given.pointsMax).toBe(all.every(({ passes }) => passes))
           expect(

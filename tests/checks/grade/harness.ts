@@ -9,7 +9,7 @@ import { controlPlane } from '../../../src/servers/kubernetes/control-plane.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { withPostgres } from '../../../src/servers/postgres/process.ts'
 import { createProcessFactory } from '../../../src/process/factory.ts'
-import { luaOf } from '../../../src/process/lua.ts'
+import { loadLuaModule } from '../../../src/process/lua.ts'
 import { installPlatform } from '../../../src/process/virtual-clocks.ts'
 import { MachinePool } from '../../../src/process/pool.ts'
 import { readImage } from '../../../src/process/read-image.ts'
@@ -110,7 +110,7 @@ function depsOf(onFreshWorld: (fresh: FreshWorld) => void, checkpoints: boolean,
         onEvents,
         controlPlane,
         ...(outside && { outside }),
-        lua: () => luaOf(pool.optional),
+        lua: () => loadLuaModule(pool.optional),
       })
       return checkpoints ? world : Object.assign(world, { checkpoint: () => null })
     },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../../src/contract/grade.ts'
-import { verdictOf } from '../../../src/checks/grade/verdict.ts'
+import { computeVerdict } from '../../../src/checks/grade/verdict.ts'
 
 const result = (id: string, seed: number, outcome: CheckResult['outcome'], points: number): CheckResult => ({
   id,
@@ -31,10 +31,10 @@ describe('a verdict', () => {
       result('d', 1, 'skipped', 5),
       result('d', 2, 'skipped', 5),
     ]
-    expect(verdictOf(results, '')).toEqual({ results, points: 3, pointsMax: 10, error: '' })
+    expect(computeVerdict(results, '')).toEqual({ results, points: 3, pointsMax: 10, error: '' })
   })
 
   it('counts nothing where nothing ran', () => {
-    expect(verdictOf([], 'no checks')).toEqual({ results: [], points: 0, pointsMax: 0, error: 'no checks' })
+    expect(computeVerdict([], 'no checks')).toEqual({ results: [], points: 0, pointsMax: 0, error: 'no checks' })
   })
 })

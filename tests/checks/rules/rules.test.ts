@@ -1,8 +1,8 @@
 import path from 'node:path'
 import { afterAll, describe, expect, it, vi } from 'vitest'
-import { DEFAULT_SCENARIO, spread } from '../../../src/checks/explore/scenario.ts'
+import { DEFAULT_SCENARIO, spreadRequests } from '../../../src/checks/explore/scenario.ts'
 import { parseRequest } from '../../../src/checks/scenario/written-request.ts'
-import { textOf, type Files } from '../../../src/contract/files.ts'
+import { getFileText, type Files } from '../../../src/contract/files.ts'
 import type { Finding, SwarmNews } from '../../../src/contract/swarm.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { withPackages } from '../../../src/node/packages/provide.ts'
@@ -37,7 +37,7 @@ async function search(twins: Twins, isCured: boolean): Promise<Finding[]> {
   const requests = twins.requests.map((text) => parseRequest(text, text).request)
   const scenario = {
     ...DEFAULT_SCENARIO,
-    requests: spread(requests, 2e9),
+    requests: spreadRequests(requests, 2e9),
     length: 2e9,
     general: true,
     unhandled: false,
@@ -141,7 +141,7 @@ it('[PG20] a finding is not fixed by an edit that breaks its request', async () 
     return heard.at(-1)
   }
   const { file, text } = finding.code!
-  const mistyped = textOf(buggy.files, file)!.replace(text, text.replace(')', ', timout=2)'))
+  const mistyped = getFileText(buggy.files, file)!.replace(text, text.replace(')', ', timout=2)'))
   expect(await retry({ ...buggy.files, [file]: mistyped })).toMatchObject({
     kind: 'failed-again',
     finding: { rule: 'exception', exception: expect.stringContaining('timout') },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { aimCrash } from '../../../src/checks/search/aim-crash.ts'
 import { storyOf } from '../../../src/checks/search/finding-text.ts'
-import type { Played } from '../../../src/checks/explore/play-scenario.ts'
+import type { ScenarioResult } from '../../../src/checks/explore/play-scenario.ts'
 import type { Injected } from '../../../src/contract/swarm.ts'
 import { MS } from '../../../src/lib/time.ts'
 
@@ -30,7 +30,10 @@ it('[PG19] a crash is aimed at the handling of a request that writes', () => {
     at: at * MS,
     outcome: { kind: 'http.response', t: (at + 3) * MS },
   })
-  const baseline = { from: 1000 * MS, during: [sent('POST', 1000), sent('POST', 1500), sent('GET', 2000)] } as Played
+  const baseline = {
+    from: 1000 * MS,
+    during: [sent('POST', 1000), sent('POST', 1500), sent('GET', 2000)],
+  } as ScenarioResult
   const crash: Injected = { at: 1200 * MS, kind: 'crash', id: 'a', process: 'api', restartAfter: MS }
   const times = [1, 2, 3, 4].map((seed) => aimCrash(seed, [crash], baseline)![0]!.at / MS)
   expect(times.filter((at) => at >= 500 && at <= 503)).toHaveLength(4)

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { placeOf } from '../../../src/contract/doctor.ts'
-import { examine } from '../../../src/lab/doctor/examine.ts'
+import { formatFindingLocation } from '../../../src/contract/doctor.ts'
+import { examineProject } from '../../../src/lab/doctor/examine.ts'
 import { resolveServices } from '../../../src/lab/packages/site.ts'
 import { preinstalledPackages } from '../../../src/node/packages/preinstalled.ts'
 import { faultline, folder } from '../faultline.ts'
@@ -24,11 +24,11 @@ const sandbox = await preinstalledPackages()
 const site = { here: [...sandbox.values()], packages: [], get: () => Promise.reject(new Error('nothing is fetched')) }
 
 async function findingsIn(files: Record<string, string>): Promise<string[]> {
-  const { findings } = await examine(files, (lab) => resolveServices(files, lab, site, 'project'), {
+  const { findings } = await examineProject(files, (lab) => resolveServices(files, lab, site, 'project'), {
     sandbox,
     exists: (path) => Object.keys(files).some((name) => `${name}/`.startsWith(`${path}/`)),
   })
-  return findings.map((one) => `${one.kind} ${placeOf(one)}: ${one.message} ${one.wayOut}`)
+  return findings.map((one) => `${one.kind} ${formatFindingLocation(one)}: ${one.message} ${one.wayOut}`)
 }
 
 async function check(shared: Project['files'], { files: own, findings, command, code = 0, prints = [] }: Project) {

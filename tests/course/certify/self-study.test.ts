@@ -1,9 +1,13 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { coloursOf } from '../../../src/grading/certify/issuer-settings.ts'
+import { deriveBrandColours } from '../../../src/grading/certify/issuer-settings.ts'
 import { EvidenceError, withFingerprint, type Evidence } from '../../../src/course/certify/self-study/evidence.ts'
 import { COLOURS } from '../../../src/course/certify/self-study/face.ts'
-import { LARGEST_FILE, readCertificate, writeCertificate } from '../../../src/course/certify/self-study/file.ts'
+import {
+  MAX_CERTIFICATE_BYTES,
+  readCertificate,
+  writeCertificate,
+} from '../../../src/course/certify/self-study/file.ts'
 import { readEvidenceLink, writeEvidenceLink } from '../../../src/course/certify/self-study/link.ts'
 import { SAMPLE } from './sample.ts'
 
@@ -22,7 +26,7 @@ function answerTo(open: () => Evidence): string {
   }
 }
 
-it('[A13] has the colours of a signed certificate', () => expect(COLOURS).toEqual(coloursOf()))
+it('[A13] has the colours of a signed certificate', () => expect(COLOURS).toEqual(deriveBrandColours()))
 
 it('[A14] the file and the link give back any name and any work', () => {
   const unit = fc.constantFrom(...'aZ <>&"\\/\n\u00a0\u2028\u202eé漢😀')
@@ -73,7 +77,9 @@ it('[A15] says what other files are, without judging them', () => {
   expect(answerTo(() => read('%PDF-1.7'))).toMatch(/^unrelated: A PDF/)
   expect(answerTo(() => read('<a href="https://school.example/verify.html#1">'))).toMatch(/^unrelated: .*signed/)
   expect(answerTo(() => read(''))).toMatch(/^unrelated: This file is not a certificate/)
-  expect(answerTo(() => readCertificate(new Uint8Array(LARGEST_FILE + 1)))).toMatch(/^unrelated: .*larger than 20 MB/)
+  expect(answerTo(() => readCertificate(new Uint8Array(MAX_CERTIFICATE_BYTES + 1)))).toMatch(
+    /^unrelated: .*larger than 20 MB/,
+  )
 })
 
 it('[A15] a file or a link with a piece missing is explained, or else says the same', () => {

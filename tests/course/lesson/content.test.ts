@@ -6,7 +6,7 @@ import { readLab } from '../../../src/lab/read-lab.ts'
 import { missingBeforeMerge } from '../../../src/course/lesson/publish-requirements.ts'
 import { loadLessons } from '../../../src/course/lesson/load.ts'
 import { overlay } from '../../../src/course/lesson/overlay.ts'
-import { pointsOf as pointsOfSitting } from '../../../src/course/sitting/score.ts'
+import { computeMaxPoints as pointsOfSitting } from '../../../src/course/sitting/score.ts'
 
 // @reads lessons/
 

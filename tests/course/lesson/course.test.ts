@@ -3,12 +3,12 @@ import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { parseDocument, stringify } from 'yaml'
 import { placeSecondHalves } from '../../../src/cli/new/second-halves.ts'
-import { coreIn, editionsOf } from '../../../src/contract/course-editions.ts'
+import { selectCoreLessons, listCourseEditions } from '../../../src/contract/course-editions.ts'
 import { readCourse } from '../../../src/course/lesson/course.ts'
 import { textOfCourse } from '../../../src/course/lesson/course-text.ts'
-import { drawIn } from '../../../src/course/lesson/draw-variants.ts'
+import { readDraw } from '../../../src/course/lesson/draw-variants.ts'
 import { loadLesson, loadLessons } from '../../../src/course/lesson/load.ts'
-import { outlineOf } from '../../../src/course/lesson/outline.ts'
+import { resolveOutline } from '../../../src/course/lesson/outline.ts'
 import { lesson, splitCourse } from '../../cli/course.ts'
 import { folder } from '../../cli/faultline.ts'
 import { NumberedEditions } from '../../../src/course/lesson/archive/numbered-editions.ts'
@@ -144,7 +144,7 @@ describe('[D8] the parts of a course.yaml', () => {
     const names = fc.array(name('x', 'y', 'z', 'w', '1-a/1-x'), { minLength: 1, maxLength: 3 })
     const entry = fc.record({ part: name('a', 'b', 'c'), lessons: names, without: names }, { requiredKeys: ['part'] })
     const property = fc.property(fc.array(entry, { minLength: 1, maxLength: 3 }), (entries) => {
-      const { parts, problems, omissions } = outlineOf({ parts: entries }, available, () => 1)
+      const { parts, problems, omissions } = resolveOutline({ parts: entries }, available, () => 1)
       const placed = parts.flatMap((part) => part.lessons)
       expect(new Set(placed.map(({ id }) => id)).size, stringify(entries)).toBe(placed.length)
       if (problems.length > 0 || entries.some(({ without }) => without)) return
@@ -274,8 +274,8 @@ it('[D25] [D26] a lesson knows when it joined or left the core path, and whether
   const files = { ...MINE, ...own('01-mine/02-more'), ...own('01-mine/03-last') }
   const yaml = 'further: [more]\nfurtherBefore: {2027-01-01: [hello], 2027-02-01: [hello, more]}\ntestOut: [last]\n'
   const lessons = (await loadLessons(courseOf(yaml, files))).map((one) => one.lesson)
-  const names = (edition: string) => coreIn(lessons, edition).map(({ order }) => order)
-  expect(editionsOf(lessons).map((edition) => [edition, ...names(edition)])).toEqual([
+  const names = (edition: string) => selectCoreLessons(lessons, edition).map(({ order }) => order)
+  expect(listCourseEditions(lessons).map((edition) => [edition, ...names(edition)])).toEqual([
     ['2027-02-01', 1, 3],
     ['2027-01-01', 3],
     ['', 2, 3],
@@ -336,5 +336,5 @@ it('[D20] finds a template and drawn values however the frontmatter is written',
   const text = '--- \ntemplate: "fastapi-pair"\n"draw": {item: [cup, pot]}\n---\n'
   const archive = new NumberedEditions(courseOf('', { 'lessons/01-mine/01-hello/lesson.md': text }))
   expect(archive.foldersOf(1, '01-mine/01-hello')).toContain('sandbox-templates/fastapi-pair')
-  expect(drawIn({ 'lesson.md': text })).toEqual({ item: ['cup', 'pot'] })
+  expect(readDraw({ 'lesson.md': text })).toEqual({ item: ['cup', 'pot'] })
 })

@@ -1,4 +1,4 @@
-import { extrasFor } from '../../../src/course/lesson/extras.ts'
+import { loadMarkdownExtras } from '../../../src/course/lesson/extras.ts'
 import { parseLesson, type ParseOptions } from '../../../src/course/lesson/parse.ts'
 
 export const FRONT = `title: A lesson
@@ -48,7 +48,7 @@ export const OPTIONS: ParseOptions = {
   part: { id: '04-part', title: 'A part', order: 4 },
   templates: { base: BASE },
   lessons: ['04-part/01-lesson', '04-part/02-lesson'],
-  extras: await extrasFor('[^ ![ \n```mermaid'),
+  extras: await loadMarkdownExtras('[^ ![ \n```mermaid'),
 }
 export const parse = (files: Record<string, string>) => parseLesson(files, OPTIONS)
 export const withFront = (front: string) => parse(lessonFiles({}, { front }))

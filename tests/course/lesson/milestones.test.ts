@@ -3,9 +3,9 @@ import os from 'node:os'
 import path from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { courseCopy } from '../../../src/publish/autograder/course-copy.ts'
-import { place } from '../../../src/grading/intake/match-files-to-lesson.ts'
+import { matchFilesToLesson } from '../../../src/grading/intake/match-files-to-lesson.ts'
 import type { Files } from '../../../src/contract/files.ts'
-import { starterOf } from '../../../src/contract/milestones.ts'
+import { buildStarterFiles } from '../../../src/contract/milestones.ts'
 import { withoutSolution } from '../../../src/course/lesson/hide-solutions.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
 import { missingBeforeMerge } from '../../../src/course/lesson/publish-requirements.ts'
@@ -52,7 +52,10 @@ describe('[D16] a milestone', () => {
     const { lesson } = loaded
     expect(loaded.problems).toEqual([])
     expect(lesson.start).toMatchObject({ 'contract.md': 'two\n', 'app/compose.yaml': 'services: {}\n' })
-    expect(starterOf(lesson)).toMatchObject({ 'app/compose.yaml': compose('shop'), 'app/shop/pay.py': 'model = 2\n' })
+    expect(buildStarterFiles(lesson)).toMatchObject({
+      'app/compose.yaml': compose('shop'),
+      'app/shop/pay.py': 'model = 2\n',
+    })
     expect(lesson.solution).toMatchObject({ 'app/compose.yaml': compose('shop'), 'app/shop/pay.py': 'model = 3\n' })
     expect(Object.keys(lesson.checks)).toEqual(['checks/test_1.py', 'checks/test_2.py', 'checks/test_3.py'])
     expect(lesson.milestone!.earlier).toEqual(['part/2', 'part/1'])
@@ -89,7 +92,9 @@ describe('[D16] a milestone', () => {
     const { lesson } = await third()
     const own = { ...lesson.start, 'app/compose.yaml': compose('gigs'), 'app/gigs/pay.py': '', 'app/gigs/main.py': '' }
     const submitted = Object.fromEntries(Object.entries(own).map(([name, file]) => [`mine/${name}`, file]))
-    expect(place(submitted, lesson)).toEqual(new Map(Object.keys(own).map((name) => [name, `mine/${name}`])))
+    expect(matchFilesToLesson(submitted, lesson)).toEqual(
+      new Map(Object.keys(own).map((name) => [name, `mine/${name}`])),
+    )
   })
 
   it.each<[Files, string, number, string]>([

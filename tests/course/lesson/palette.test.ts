@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { contrast, parseHex, toHex, type Oklch } from '../../../src/course/lesson/colour.ts'
-import { accentIn, correctionsOf, paletteOf } from '../../../src/course/lesson/palette.ts'
+import { fitAccentToTheme, listShadeCorrections, buildPaletteCss } from '../../../src/course/lesson/palette.ts'
 
 const tokens = fs.readFileSync(path.resolve(import.meta.dirname, '../../../src/page/ui/design/tokens.css'), 'utf8')
 const [light = '', dark = ''] = tokens.split(":root[data-theme='dark']")
@@ -44,11 +44,11 @@ describe("a course's colour", () => {
     ]) {
       const colour = parseHex(hex)!
       for (const ground of groundsOf(light))
-        expect(contrast(accentIn('light', colour), ground), `${hex} on light`).toBeGreaterThanOrEqual(4.5)
+        expect(contrast(fitAccentToTheme('light', colour), ground), `${hex} on light`).toBeGreaterThanOrEqual(4.5)
       for (const ground of groundsOf(dark))
-        expect(contrast(accentIn('dark', colour), ground), `${hex} on dark`).toBeGreaterThanOrEqual(4.5)
+        expect(contrast(fitAccentToTheme('dark', colour), ground), `${hex} on dark`).toBeGreaterThanOrEqual(4.5)
       // Checks the text on a button, also while the pointer is over it.
-      for (const rule of paletteOf(hex)
+      for (const rule of buildPaletteCss(hex)
         .split('}')
         .filter((text) => text !== '')) {
         const [accent, hover, soft, on] = [...rule.matchAll(/oklch\(([\d.]+) ([\d.]+) ([\d.]+)\)/g)].map(
@@ -62,8 +62,8 @@ describe("a course's colour", () => {
   })
 
   it('[K7] stays as it is where people can read it; elsewhere the author is told', () => {
-    expect(toHex(accentIn('light', parseHex('#8b1a1a')!))).toBe('#8b1a1a')
-    expect(correctionsOf('#8b1a1a')).toEqual([
+    expect(toHex(fitAccentToTheme('light', parseHex('#8b1a1a')!))).toBe('#8b1a1a')
+    expect(listShadeCorrections('#8b1a1a')).toEqual([
       expect.stringMatching(
         /^In the dark theme, links and buttons are #[0-9a-f]{6}: #8b1a1a has a contrast of 1\.\d there, and text needs 4\.5\.$/,
       ),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { renderReadme, requestsIn } from '../../../src/course/lesson/readme.ts'
+import { renderReadme, extractReadmeRequests } from '../../../src/course/lesson/readme.ts'
 
 const html = (text: string) =>
   renderReadme(text)
@@ -30,7 +30,7 @@ describe('the README of a folder', () => {
 
   it('[PG7] offers the requests of its links, each once', () => {
     const create = '[Create](<request:POST http://api:8001/items {"name": "tea pot"}>)'
-    expect(requestsIn(`${create}, [docs](https://example.com), and again: ${create}`)).toEqual([
+    expect(extractReadmeRequests(`${create}, [docs](https://example.com), and again: ${create}`)).toEqual([
       {
         name: 'Create',
         method: 'POST',

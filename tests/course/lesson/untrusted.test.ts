@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { newLessonFiles } from '../../../src/authoring/skeleton.ts'
-import { textOf, type Files } from '../../../src/contract/files.ts'
+import { getFileText, type Files } from '../../../src/contract/files.ts'
 import { loadLessons, readFiles, readTemplates } from '../../../src/course/lesson/load.ts'
-import { unsafeMarkupIn } from '../../../src/course/lesson/untrusted/markup.ts'
-import { readUntrusted, type Surroundings } from '../../../src/course/lesson/untrusted/read-folder.ts'
+import { findUnsafeMarkup } from '../../../src/course/lesson/untrusted/markup.ts'
+import { readUntrusted, type UntrustedLessonContext } from '../../../src/course/lesson/untrusted/read-folder.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 
 // @reads lessons/
 
 const WORLD = 'export const handlers = []\n'
-const around: Surroundings = {
+const around: UntrustedLessonContext = {
   templates: await readTemplates([ROOT]),
   part: { id: '01-own', title: 'Own', order: 1 },
   lessons: [],
@@ -87,7 +87,7 @@ describe('[AU2] the text', () => {
     '<p title="a',
     '<p title="a > b">',
   ])('finds %s', (tag) => {
-    expect(unsafeMarkupIn(`<p title="&lt;b&gt;">a</p>${tag}`)).toBe(tag)
+    expect(findUnsafeMarkup(`<p title="&lt;b&gt;">a</p>${tag}`)).toBe(tag)
   })
 })
 
@@ -113,7 +113,9 @@ it('[AU2] reads each of our lessons as it is read from disk', { timeout: 240_000
   const sources = new Map(
     await Promise.all(all.map(async ({ lesson, folder }) => [lesson.id, await readFiles(folder, [])] as const)),
   )
-  const worlds = [...sources].flatMap(([id, files]) => (files['world.ts'] ? [[id, textOf(files, 'world.ts')]] : []))
+  const worlds = [...sources].flatMap(([id, files]) =>
+    files['world.ts'] ? [[id, getFileText(files, 'world.ts')]] : [],
+  )
   const course = { lessons: [...sources.keys()], worlds: Object.fromEntries(worlds) }
   for (const { lesson, mutants } of all) {
     const folder = { id: lesson.id, files: sources.get(lesson.id)!, withheld: {} }

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { parseVariants } from '../../../src/course/lesson/parse-variants.ts'
-import { variantsOf } from '../../../src/course/lesson/draw-variants.ts'
-import { variantOf } from '../../../src/contract/drawn-values.ts'
+import { listVariantValues } from '../../../src/course/lesson/draw-variants.ts'
+import { detectVariant } from '../../../src/contract/drawn-values.ts'
 import { chosenVariant, linkedVariant } from '../../../src/page/app/chosen-variant.ts'
-import { digestOf } from '../../../src/contract/link-encoding.ts'
+import { computeFilesDigest } from '../../../src/contract/link-encoding.ts'
 import { FRONT, lessonFiles, OPTIONS } from './helpers.ts'
 
 const DRAW = 'draw:\n  item: [teapot, kettle, lamp]\n  slow: [1000, 2000]\n  broken: [price, stock]\n'
@@ -74,11 +74,11 @@ it.each([
 
 it('[G20] every combination comes once while there are fewer than ten', () => {
   expect(
-    variantsOf({ a: [1, 2], b: ['x', 'y', 'z'] })
+    listVariantValues({ a: [1, 2], b: ['x', 'y', 'z'] })
       .map((one) => Object.values(one).join(''))
       .sort(),
   ).toEqual(['1x', '1y', '1z', '2x', '2y', '2z'])
-  const all = variantsOf({ a: [1, 2, 3, 4, 5, 6], b: ['x', 'y', 'z'] })
+  const all = listVariantValues({ a: [1, 2, 3, 4, 5, 6], b: ['x', 'y', 'z'] })
   expect(all[0]).toEqual({ a: '1', b: 'x' })
   for (const name of ['x', 'y', 'z']) expect(all.some(({ b }) => b === name)).toBe(true)
 })
@@ -89,14 +89,14 @@ it('[G20] work belongs to the variant that it was done on', () => {
   for (const [i, { start, checks }] of variants.entries()) {
     // A learner has rewritten the file that names the values, and handed in the project with its checks.
     expect(
-      variantOf(variants, {
+      detectVariant(variants, {
         ...start,
         ...checks,
         'orders/main.py': `${String(start['orders/main.py']).split('\n')[0]}\nprint(1)\n`,
       }),
     ).toBe(i)
     expect(chosenVariant(variants, { ...memory, kept: 1, draft: { edits: {}, start } })).toBe(i)
-    expect(linkedVariant(variants, digestOf(start), digestOf)).toBe(i)
+    expect(linkedVariant(variants, computeFilesDigest(start), computeFilesDigest)).toBe(i)
   }
   expect(
     chosenVariant(variants, { ...memory, draft: { edits: { 'orders/main.py': 'mine = 1\n', 'old.py': null } } }),
@@ -114,6 +114,6 @@ it('[G20] services that a learner has copied do not change the variant, and neit
     checks: { 'checks/test_a.py': `assert "${who}"\n` },
   })
   const [moon, sun] = [variant('moon', { 'only.py': '\n\n\n\nc = 1\n' }), variant('sun')]
-  expect(variantOf([moon, sun], { ...moon.start, ...sun.checks })).toBe(1)
-  expect(variantOf([moon, sun], sun.start)).toBe(1)
+  expect(detectVariant([moon, sun], { ...moon.start, ...sun.checks })).toBe(1)
+  expect(detectVariant([moon, sun], sun.start)).toBe(1)
 })

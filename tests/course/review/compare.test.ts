@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { compare } from '../../../src/course/review/compare.ts'
-import { observe } from '../../../src/course/review/observe.ts'
+import { compareOutcomes } from '../../../src/course/review/compare.ts'
+import { summariseEffects } from '../../../src/course/review/observe.ts'
 
 const event = (fields: object): LabEvent => ({ seq: 0, t: 0, process: '', ...fields }) as LabEvent
 
@@ -15,7 +15,9 @@ function exchange({ id = 'r1', status = 200, text = '{}', ms = 10, more = [] as 
 }
 const call = (from: string) => event({ kind: 'http.request', from, to: 'payments', method: 'GET', path: '/p' })
 const differences = (main: LabEvent[], branch: LabEvent[]): string[] =>
-  compare([observe(main)], [observe(branch)])[0]!.flatMap(({ what, differs }) => (differs ? [what] : []))
+  compareOutcomes([summariseEffects(main)], [summariseEffects(branch)])[0]!.flatMap(({ what, differs }) =>
+    differs ? [what] : [],
+  )
 
 it.each<[string, LabEvent[]]>([
   ['Response', exchange({ status: 500 })],

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest'
-import { starterOf } from '../../../src/contract/milestones.ts'
+import { buildStarterFiles } from '../../../src/contract/milestones.ts'
 import { loadLessons } from '../../../src/course/lesson/load.ts'
 import { changedFiles, isChange } from '../../../src/course/review/changed-files.ts'
 import { offeredFaults } from '../../../src/course/review/offers.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
-import { actionOf, newSteps, stepOf } from '../../../src/page/ui/review/steps.ts'
+import { stepToAction, newSteps, actionToStep } from '../../../src/page/ui/review/steps.ts'
 
 // @reads lessons/
 
 const lessons = await loadLessons(ROOT)
 const all = lessons.flatMap(({ lesson, reviews = [] }) =>
   reviews.map((review) => {
-    const main = { ...starterOf(lesson), ...lesson.solution }
+    const main = { ...buildStarterFiles(lesson), ...lesson.solution }
     const changes = changedFiles(main, review).flatMap(({ lines }) => lines.filter(isChange))
     return { ...review, lesson, main, changes }
   }),
@@ -45,7 +45,7 @@ it("[RV7] the page's form can express the proof of every bug", () => {
         name,
       ).toContain(action.do)
       const expected = action.do === 'send' ? { ...action, request: { times: 1, ...action.request } } : action
-      expect(actionOf(stepOf(action), offers), name).toEqual(expected)
+      expect(stepToAction(actionToStep(action), offers), name).toEqual(expected)
     }
   }
 })

@@ -1,18 +1,18 @@
 import { expect, it } from 'vitest'
-import { currentEdition, lessonOf } from '../../../src/grading/editions/edition.ts'
+import { currentEdition, editionToLesson } from '../../../src/grading/editions/edition.ts'
 import type { FileEdits } from '../../../src/contract/files.ts'
 import { actionText } from '../../../src/course/sitting/action-text.ts'
 import { rolloutRestart } from '../../../src/course/sitting/cluster.ts'
-import { deployment, planOf, planWith, type Plan } from '../../../src/course/sitting/plan.ts'
-import { endOf } from '../../../src/course/sitting/ending.ts'
-import { editionOf, refusalOf } from '../../../src/course/sitting/rules.ts'
+import { buildDeployCommands, planSitting, planWithTasks, type Plan } from '../../../src/course/sitting/plan.ts'
+import { computeSittingEnd } from '../../../src/course/sitting/ending.ts'
+import { computeSittingEdition, explainForbiddenCommand } from '../../../src/course/sitting/rules.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import { CLUSTER_QUIZ, quiz, read } from './quiz.ts'
 
 const lesson = await quiz(CLUSTER_QUIZ)
 const planFor = (task: string): Plan =>
-  planWith(
+  planWithTasks(
     lesson,
     1,
     lesson.sitting.tasks.filter(({ name }) => name === task),
@@ -40,7 +40,10 @@ it.each([
   ['k8s/../outside/new.yaml', false],
 ])('[Z2] [Z17] kubectl may bring %s: %s', (path, isAllowed) => {
   const command = { type: 'kubectl' as const, id: 'a', args: ['get', 'pods'], files: { [path]: '' } }
-  expect([refusalOf(command, plan) === '', refusalOf(command, plain) === '']).toEqual([isAllowed, false])
+  expect([explainForbiddenCommand(command, plan) === '', explainForbiddenCommand(command, plain) === '']).toEqual([
+    isAllowed,
+    false,
+  ])
 })
 
 it.each<[FileEdits, string[]]>([
@@ -52,12 +55,12 @@ it.each<[FileEdits, string[]]>([
     ['restart', 'apply -f k8s/news.yaml', 'rollout restart deployment/news'],
   ],
 ])('[Z17] deploying %j runs %j', (edits, lines) => {
-  const commands = deployment(edits, plan.rules.services, 0).map(({ command }) => command)
+  const commands = buildDeployCommands(edits, plan.rules.services, 0).map(({ command }) => command)
   expect(commands.map((one) => (one.type === 'kubectl' ? one.args.join(' ') : one.type))).toEqual(lines)
 })
 
 it('[Z17] the result tells a deployment from a command in the terminal', () => {
-  const [deployed] = deployment({ 'news/Dockerfile': '' }, plan.rules.services, 0)
+  const [deployed] = buildDeployCommands({ 'news/Dockerfile': '' }, plan.rules.services, 0)
   expect([deployed!.command, rolloutRestart('news', 'a')].map(actionText)).toEqual([
     'You deployed news/Dockerfile.',
     'You ran kubectl rollout restart deployment/news.',
@@ -69,13 +72,13 @@ it('[Z18] releases go on from the beginning of the task to the end of the sittin
     .filter(({ command }) => command.type === 'kubectl' && command.args[0] === 'rollout')
     .map(({ t }) => t / SECOND)
   expect(times.slice(0, 3)).toEqual([22, 62, 102])
-  expect(endOf(plan.limit) / SECOND - times.at(-1)!).toBeLessThanOrEqual(40)
+  expect(computeSittingEnd(plan.limit) / SECOND - times.at(-1)!).toBeLessThanOrEqual(40)
 })
 
 it('[Z10] an archived edition has the same cluster and releases', async () => {
-  const archived = lessonOf(await currentEdition(lesson, import.meta.dirname))
-  const [now, later] = [planOf(lesson, { seed: 1 }), planOf(archived, { seed: 1 })]
-  expect([editionOf(later), later.rules.services]).toEqual([editionOf(now), now.rules.services])
+  const archived = editionToLesson(await currentEdition(lesson, import.meta.dirname))
+  const [now, later] = [planSitting(lesson, { seed: 1 }), planSitting(archived, { seed: 1 })]
+  expect([computeSittingEdition(later), later.rules.services]).toEqual([computeSittingEdition(now), now.rules.services])
 })
 
 it.each([

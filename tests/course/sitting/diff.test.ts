@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { SourceProblem } from '../../../src/contract/lab.ts'
 import { readDiff } from '../../../src/course/diff/parse-diff.ts'
-import { hunkText, patched, reversed } from '../../../src/course/diff/apply-diff.ts'
+import { hunkText, applyHunks, reverseHunks } from '../../../src/course/diff/apply-diff.ts'
 
 function read(text: string) {
   const problems: SourceProblem[] = []
@@ -37,8 +37,8 @@ it('makes the new file of the old one and back, however the diff was saved', () 
       )
       expect(problems).toEqual([])
       expect(read(`--- a/a.py\n+++ b/a.py\n@@\n${hunkText(hunks[0]!)}`).hunks).toEqual(hunks)
-      expect(patched({ 'a.py': without('+') }, hunks)).toEqual({ 'a.py': without('-') })
-      expect(patched({ 'a.py': without('-') }, reversed(hunks))).toEqual({ 'a.py': without('+') })
+      expect(applyHunks({ 'a.py': without('+') }, hunks)).toEqual({ 'a.py': without('-') })
+      expect(applyHunks({ 'a.py': without('-') }, reverseHunks(hunks))).toEqual({ 'a.py': without('+') })
     }),
     OPTIONS,
   )
@@ -71,8 +71,8 @@ it('reads any text as changes, or names one of its lines', () => {
 
 it('adds and deletes files', () => {
   const { hunks } = read('--- /dev/null\n+++ b/new.py\n@@\n+new\n--- a/old.py\n+++ /dev/null\n@@\n-old\n')
-  expect(patched({ 'old.py': 'old\n' }, hunks)).toEqual({ 'new.py': 'new\n' })
-  expect(patched({ 'new.py': 'new\n' }, reversed(hunks))).toEqual({ 'old.py': 'old\n' })
+  expect(applyHunks({ 'old.py': 'old\n' }, hunks)).toEqual({ 'new.py': 'new\n' })
+  expect(applyHunks({ 'new.py': 'new\n' }, reverseHunks(hunks))).toEqual({ 'old.py': 'old\n' })
 })
 
 it('names a line without a sign', () => {
@@ -83,6 +83,6 @@ it('names a line without a sign', () => {
 
 it('never guesses where a change belongs', () => {
   const { hunks } = read('--- a/a.py\n+++ b/a.py\n@@\n-a\n+b\n')
-  expect(() => patched({ 'a.py': 'a\na\n' }, hunks)).toThrow('more than once')
-  expect(() => patched({ 'a.py': 'banana\n' }, hunks)).toThrow('does not have the lines')
+  expect(() => applyHunks({ 'a.py': 'a\na\n' }, hunks)).toThrow('more than once')
+  expect(() => applyHunks({ 'a.py': 'banana\n' }, hunks)).toThrow('does not have the lines')
 })

@@ -2,15 +2,15 @@ import fs from 'node:fs'
 import path from 'node:path'
 import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import { archiveOf, readArchive, writeArchive } from '../../../src/grading/editions/archive.ts'
-import { archiveEditions, editionsOf, siteVersions } from '../../../src/grading/editions/course.ts'
-import { findEdition, worldOf } from '../../../src/grading/editions/find.ts'
+import { getCourseArchivePath, readArchive, writeArchive } from '../../../src/grading/editions/archive.ts'
+import { archiveEditions, loadSittingEditions, siteVersions } from '../../../src/grading/editions/course.ts'
+import { findEdition, importEditionWorld } from '../../../src/grading/editions/find.ts'
 import { siteCourse } from '../../../src/publish/site/course.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { NO_REPORT, type SittingRecord } from '../../../src/contract/sitting.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
-import { MINUTE, planOf, type SittingLesson } from '../../../src/course/sitting/plan.ts'
-import { resultOf } from '../../../src/course/sitting/score.ts'
+import { MINUTE, planSitting, type SittingLesson } from '../../../src/course/sitting/plan.ts'
+import { scoreSitting } from '../../../src/course/sitting/score.ts'
 import { folder } from '../../cli/faultline.ts'
 import { QUIZ_COURSE, QUIZ_FOLDER, recordOf } from './quiz.ts'
 
@@ -27,7 +27,7 @@ function author(more: Record<string, string> = {}) {
   const load = async () => (await loadLesson(dir)).lesson as Lesson & SittingLesson
   return {
     root,
-    file: archiveOf(root),
+    file: getCourseArchivePath(root),
     publish: async () => archiveEditions(root, [await load()]),
     edit(name: string, from: string, to: string) {
       fs.writeFileSync(path.join(dir, name), fs.readFileSync(path.join(dir, name), 'utf8').replace(from, to))
@@ -36,11 +36,11 @@ function author(more: Record<string, string> = {}) {
     async sit(): Promise<SittingRecord> {
       const lesson = await load()
       const { editions, ...versions } = await siteVersions(root, [lesson])
-      return recordOf(planOf(lesson, { seed: 1 }), { versions: { ...versions, edition: editions[lesson.id]! } })
+      return recordOf(planSitting(lesson, { seed: 1 }), { versions: { ...versions, edition: editions[lesson.id]! } })
     },
     async find(record: SittingRecord) {
       const lesson = await load()
-      return findEdition(record, lesson, await editionsOf(lesson, dir))
+      return findEdition(record, lesson, await loadSittingEditions(lesson, dir))
     },
   }
 }
@@ -76,7 +76,7 @@ describe('[Z10] finding the edition of a sitting', () => {
     fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace('"repaired":4', '"repaired":9'))
     edit('lesson.md', 'budget: 3', 'budget: 4')
     const { plan } = await find(record)
-    expect(resultOf(plan, { seen: [], actions: [] }, { handedIn: 0, report: NO_REPORT }).pointsMax).toBe(24)
+    expect(scoreSitting(plan, { seen: [], actions: [] }, { handedIn: 0, report: NO_REPORT }).pointsMax).toBe(24)
   })
 
   it('keeps the outside world of the edition', async () => {
@@ -86,7 +86,7 @@ describe('[Z10] finding the edition of a sitting', () => {
     await publish()
     const record = await sit()
     edit('world.ts', 'old', 'new')
-    const outside = (await worldOf((await find(record)).earlier!))!
+    const outside = (await importEditionWorld((await find(record)).earlier!))!
     const request = { id: 1, method: 'GET', url: 'http://bank.example/', headers: [], body: new Uint8Array() }
     const response = await outside(request)
     expect(new TextDecoder().decode(response!.body)).toBe('old')

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
 import { withExtraTime } from '../../../src/course/sitting/extra-time.ts'
-import { MINUTE, planOf } from '../../../src/course/sitting/plan.ts'
+import { MINUTE, planSitting } from '../../../src/course/sitting/plan.ts'
 import { withScript } from '../../../src/course/sitting/rules.ts'
 import { CLUSTER_QUIZ, quiz } from './quiz.ts'
 
 const lesson = await quiz(CLUSTER_QUIZ)
-const plan = Array.from({ length: 10 }, (_, seed) => planOf(lesson, { seed })).find(({ tasks }) =>
+const plan = Array.from({ length: 10 }, (_, seed) => planSitting(lesson, { seed })).find(({ tasks }) =>
   tasks.some(({ releases }) => releases),
 )!
 
 it('[SC37] [Z18] the lab runs as in a longer exam, with releases to the very end', () => {
-  const [extended, longer] = [withExtraTime(plan, 7), planOf({ ...lesson, minutes: lesson.minutes + 7 }, plan)]
+  const [extended, longer] = [withExtraTime(plan, 7), planSitting({ ...lesson, minutes: lesson.minutes + 7 }, plan)]
   expect(extended.script.length).toBeGreaterThan(plan.script.length)
   expect([extended.limit, extended.files, withScript([], extended)]).toEqual([
     longer.limit,

@@ -3,12 +3,12 @@ import fc from 'fast-check'
 import { afterAll, expect, it } from 'vitest'
 import { logNote, readSitting } from '../../../src/grading/sitting.ts'
 import { NO_REPORT } from '../../../src/contract/sitting.ts'
-import { planOf } from '../../../src/course/sitting/plan.ts'
+import { planSitting } from '../../../src/course/sitting/plan.ts'
 import { faultline, folder } from '../../cli/faultline.ts'
 import { quiz, QUIZ_COURSE, QUIZ_FOLDER, recordOf } from './quiz.ts'
 
 const SEEDED = { seed: 1, numRuns: 200 }
-const record = recordOf(planOf(await quiz(), { seed: 1 }), { report: { ...NO_REPORT, felt: 'Zoë waited 😕' } })
+const record = recordOf(planSitting(await quiz(), { seed: 1 }), { report: { ...NO_REPORT, felt: 'Zoë waited 😕' } })
 const text = JSON.stringify(record)
 const utf16 = (some: string): Buffer => Buffer.from(some, 'utf16le')
 

@@ -1,15 +1,15 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { currentEdition, lessonOf } from '../../../src/grading/editions/edition.ts'
+import { currentEdition, editionToLesson } from '../../../src/grading/editions/edition.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import type { Files } from '../../../src/contract/files.ts'
 import { readCourse } from '../../../src/course/lesson/course.ts'
 import { shortName } from '../../../src/course/lesson/lesson-names.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
-import { drawTasks, inUse } from '../../../src/course/sitting/draw-tasks.ts'
-import { MINUTE, planOf, planWith, type SittingLesson } from '../../../src/course/sitting/plan.ts'
-import { editionOf, refusalOf } from '../../../src/course/sitting/rules.ts'
+import { drawTasks, filterActiveTasks } from '../../../src/course/sitting/draw-tasks.ts'
+import { MINUTE, planSitting, planWithTasks, type SittingLesson } from '../../../src/course/sitting/plan.ts'
+import { computeSittingEdition, explainForbiddenCommand } from '../../../src/course/sitting/rules.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { quiz, QUIZ, read } from './quiz.ts'
 
@@ -64,14 +64,14 @@ describe('[Z14] the exam', () => {
   it('draws only tasks that the core path has taught', () => {
     const course = readCourse(ROOT)
     const core = course.lessons.filter(({ id }) => !course.further.has(id)).map(({ id }) => shortName(id))
-    const drawn = inUse(exam.sitting.tasks).map(({ name }) => name)
+    const drawn = filterActiveTasks(exam.sitting.tasks).map(({ name }) => name)
     expect(new Set(Object.values(TAUGHT_BY).flat())).toEqual(new Set(drawn))
     expect(Object.entries(TAUGHT_BY).filter(([lesson]) => !core.includes(lesson))).toEqual([])
   })
 
   it('[Z17] runs at most eight pods, whatever the candidate asks for', () => {
     const bringing = exam.sitting.tasks.filter(({ services }) => services?.some((one) => one.inCluster))
-    const limits = bringing.map((task) => readLab(planWith(exam, 1, [task]).files).lab!.cluster!.maxPods)
+    const limits = bringing.map((task) => readLab(planWithTasks(exam, 1, [task]).files).lab!.cluster!.maxPods)
     expect(limits).toEqual([8, 8, 8])
   })
 
@@ -87,7 +87,7 @@ describe('[Z14] the exam', () => {
   })
 
   it('leaves time for every task', () => {
-    const { tasks, limit } = planOf(exam, { seed: 1 })
+    const { tasks, limit } = planSitting(exam, { seed: 1 })
     for (const { mailed, minutes } of tasks) expect(mailed + minutes * MINUTE).toBeLessThan(limit)
   })
 
@@ -100,14 +100,17 @@ describe('[Z14] the exam', () => {
       sittings.slice(0, i).map((other) => one.filter((task) => other.includes(task)).length),
     )
     expect(shared.reduce((sum, count) => sum + count) / shared.length).toBeLessThanOrEqual(3)
-    expect(inUse(exam.sitting.tasks).length).toBeGreaterThanOrEqual(30)
+    expect(filterActiveTasks(exam.sitting.tasks).length).toBeGreaterThanOrEqual(30)
   })
 
   it('[Z10] [Z15] draws the same tasks and services from its archived form', async () => {
-    const archived = lessonOf(await currentEdition(exam, CAPSTONE))
+    const archived = editionToLesson(await currentEdition(exam, CAPSTONE))
     for (const seed of [1, 2, 3]) {
-      const [now, later] = [planOf(exam, { seed }), planOf(archived, { seed })]
-      expect([editionOf(later), later.rules.services]).toEqual([editionOf(now), now.rules.services])
+      const [now, later] = [planSitting(exam, { seed }), planSitting(archived, { seed })]
+      expect([computeSittingEdition(later), later.rules.services]).toEqual([
+        computeSittingEdition(now),
+        now.rules.services,
+      ])
     }
   })
 
@@ -135,7 +138,7 @@ describe('[Z14] kinds', () => {
 
   it('the second draw never changes', async () => {
     const lesson = await quizWith({ ...always('long'), ...ofKind('hello', 'long'), ...ofKind('hi', 'long') })
-    const names = (seed: number) => planOf(lesson, { seed }).tasks.map(({ name }) => name)
+    const names = (seed: number) => planSitting(lesson, { seed }).tasks.map(({ name }) => name)
     expect([0, 1, 2, 3, 4, 5, 6, 7].map((seed) => names(seed).join()).join(' ')).toMatchInlineSnapshot(
       `"hi,bye hello,bye hello,bye hello,bye hello,bye hi,bye hi,bye hello,bye"`,
     )
@@ -166,13 +169,13 @@ describe('[Z15] a task that brings a service', () => {
   it('makes it the candidate’s own, in the sittings that have the task', async () => {
     const lesson = await quizWith({ 'tasks/hi/start.diff': start() })
     const planFor = (task: string) =>
-      planWith(
+      planWithTasks(
         lesson,
         1,
         lesson.sitting.tasks.filter(({ name }) => name === task),
       )
     const mayDeploy = (task: string, file: string) =>
-      refusalOf({ type: 'restart', process: 'news', files: { [file]: '' } }, planFor(task)) === ''
+      explainForbiddenCommand({ type: 'restart', process: 'news', files: { [file]: '' } }, planFor(task)) === ''
     const running = (task: string) => readLab(planFor(task).files).lab!.services.map(({ name }) => name)
     expect([running('hi').includes('news'), running('bye').includes('news')]).toEqual([true, false])
     expect([mayDeploy('hi', 'news/main.py'), mayDeploy('bye', 'news/main.py')]).toEqual([true, false])

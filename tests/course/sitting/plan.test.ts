@@ -2,15 +2,15 @@ import { expect, it } from 'vitest'
 import type { WorldCommand } from '../../../src/contract/commands.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import { lessonModule } from '../../../src/course/lesson/page-modules.ts'
-import { MINUTE, planOf, seedOfDay, timed } from '../../../src/course/sitting/plan.ts'
-import { flawOf, refusalOf } from '../../../src/course/sitting/rules.ts'
+import { MINUTE, planSitting, seedOfDay, toTimedCommand } from '../../../src/course/sitting/plan.ts'
+import { findSittingFlaw, explainForbiddenCommand } from '../../../src/course/sitting/rules.ts'
 import { quiz, QUIZ, read, recordOf } from './quiz.ts'
 
 const lesson = await quiz()
-const plan = planOf(lesson, { seed: 1 })
+const plan = planSitting(lesson, { seed: 1 })
 
 it('[Z1] a seed draws tasks, their order and their values, and every skill has its turn', () => {
-  const plans = Array.from({ length: 60 }, (_, seed) => planOf(lesson, { seed }))
+  const plans = Array.from({ length: 60 }, (_, seed) => planSitting(lesson, { seed }))
   expect(plans[1]).toEqual(plan)
   for (const { tasks } of plans) expect(tasks.map(({ skill }) => skill).sort()).toEqual(['Greeting', 'Parting'])
   expect(new Set(plans.map(({ tasks }) => tasks.map(({ name }) => name).join()))).toEqual(
@@ -35,7 +35,7 @@ it('[Z1] only the witness gets the probes, and a deployment is a command', () =>
 
 it('[Z8] each day has one incident of ten minutes, and never that of the day before', () => {
   const days = Array.from({ length: 90 }, (_, i) => new Date(Date.UTC(2027, 0, 1 + i)).toISOString().slice(0, 10))
-  const plans = days.map((day) => planOf({ ...lesson, minutes: 30 }, { seed: seedOfDay(day), day }))
+  const plans = days.map((day) => planSitting({ ...lesson, minutes: 30 }, { seed: seedOfDay(day), day }))
   const names = plans.map(({ tasks }) => tasks.map(({ name }) => name).join())
   expect(new Set(names)).toEqual(new Set(['hello', 'hi', 'bye']))
   expect(names.filter((name, i) => name === names[i - 1])).toEqual([])
@@ -64,16 +64,17 @@ it.each<[WorldCommand, boolean]>([
   [latency({}), false],
   [latency({ from: 'outside', to: 'shop' }), false],
 ])('[Z2] may a candidate send %j? %s', (command, isAllowed) => {
-  expect(refusalOf(command, plan) === '').toBe(isAllowed)
+  expect(explainForbiddenCommand(command, plan) === '').toBe(isAllowed)
 })
 
 it('[Z5] a sitting that breaks the rules is not played', () => {
-  const flaw = (more: Parameters<typeof recordOf>[1]) => flawOf(recordOf(plan, { handedIn: MINUTE, ...more }), plan)
+  const flaw = (more: Parameters<typeof recordOf>[1]) =>
+    findSittingFlaw(recordOf(plan, { handedIn: MINUTE, ...more }), plan)
   const fine = deploys('shop/a.py')
-  expect(flaw({ commands: [timed(SECOND, fine)] })).toBe('')
-  expect(flaw({ commands: [timed(SECOND, deploys('outside/main.py'))] })).toContain('command 1 is not allowed')
-  expect(flaw({ commands: [timed(MINUTE + 6 * SECOND, fine)] })).toContain('after the sitting was handed in')
-  expect(flaw({ commands: [timed(2, fine), timed(1, fine)] })).toContain('out of order')
+  expect(flaw({ commands: [toTimedCommand(SECOND, fine)] })).toBe('')
+  expect(flaw({ commands: [toTimedCommand(SECOND, deploys('outside/main.py'))] })).toContain('command 1 is not allowed')
+  expect(flaw({ commands: [toTimedCommand(MINUTE + 6 * SECOND, fine)] })).toContain('after the sitting was handed in')
+  expect(flaw({ commands: [toTimedCommand(2, fine), toTimedCommand(1, fine)] })).toContain('out of order')
   expect(flaw({ handedIn: 11 * MINUTE })).toContain('time was up')
   expect(flaw({ handedIn: null })).toContain('not handed in')
   expect(flaw({ edition: 'other' })).toContain('another edition')

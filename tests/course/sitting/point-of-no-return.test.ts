@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { SECOND } from '../../../src/lib/time.ts'
-import { planWith } from '../../../src/course/sitting/plan.ts'
+import { planWithTasks } from '../../../src/course/sitting/plan.ts'
 import { eventAt, pointOfNoReturn } from '../../../src/course/sitting/point-of-no-return.ts'
 import { fakeRuntime } from '../../page/ui/fake-runtime.ts'
 import { quiz, read } from './quiz.ts'
 
 const lesson = await quiz()
-const plan = planWith(
+const plan = planWithTasks(
   lesson,
   1,
   lesson.sitting.tasks.filter(({ name }) => name === 'hi'),

@@ -1,10 +1,10 @@
 import type { Files } from '../../../src/contract/files.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { NO_REPORT, type SittingRecord } from '../../../src/contract/sitting.ts'
-import { extrasFor } from '../../../src/course/lesson/extras.ts'
+import { loadMarkdownExtras } from '../../../src/course/lesson/extras.ts'
 import { parseLesson } from '../../../src/course/lesson/parse.ts'
 import type { Plan, SittingLesson } from '../../../src/course/sitting/plan.ts'
-import { editionOf } from '../../../src/course/sitting/rules.ts'
+import { computeSittingEdition } from '../../../src/course/sitting/rules.ts'
 
 const task = (word: string, skill: string): Files => ({
   [`tasks/${word}/task.yaml`]: `title: It says ${word}\nskill: ${skill}\nfrom: Support\nsubject: No ${word}\nmail: It should say drawn_sign.\nminutes: 1\ndraw: {sign: [aa, bb, cc]}\n`,
@@ -113,7 +113,7 @@ export const read = async (files: Files = QUIZ) =>
     templates: {},
     order: 1,
     lessons: [],
-    extras: await extrasFor(''),
+    extras: await loadMarkdownExtras(''),
   })
 
 export const quiz = async (files?: Files): Promise<Lesson & SittingLesson> =>
@@ -123,7 +123,7 @@ export const recordOf = (plan: Plan, more: Partial<SittingRecord>, lesson = '01-
   format: 'faultline-sitting',
   version: 1,
   lesson,
-  edition: editionOf(plan),
+  edition: computeSittingEdition(plan),
   seed: plan.seed,
   commands: [],
   handedIn: 0,

@@ -1,18 +1,18 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { editionsOf } from '../../../src/grading/editions/course.ts'
-import { lessonOf } from '../../../src/grading/editions/edition.ts'
+import { loadSittingEditions } from '../../../src/grading/editions/course.ts'
+import { editionToLesson } from '../../../src/grading/editions/edition.ts'
 import { findEdition } from '../../../src/grading/editions/find.ts'
-import { sittingIn } from '../../../src/grading/sitting.ts'
+import { findSittingRecord } from '../../../src/grading/sitting.ts'
 import { SITTING_FILE } from '../../../src/contract/sitting.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
-import { MINUTE, planOf, type SittingLesson } from '../../../src/course/sitting/plan.ts'
-import { redraw } from '../../../src/course/sitting/redraw.ts'
-import { pointsOf, pointsToPass } from '../../../src/course/sitting/score.ts'
-import { editionOf, flawOf } from '../../../src/course/sitting/rules.ts'
+import { MINUTE, planSitting, type SittingLesson } from '../../../src/course/sitting/plan.ts'
+import { redrawSitting } from '../../../src/course/sitting/redraw.ts'
+import { computeMaxPoints, pointsToPass } from '../../../src/course/sitting/score.ts'
+import { computeSittingEdition, findSittingFlaw } from '../../../src/course/sitting/rules.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import { recordOf } from './quiz.ts'
 
@@ -30,10 +30,10 @@ describe.each([
   { name: '03-practice-exam', minutes: 60, points: 24, needed: 17 },
   { name: '04-exam', minutes: 120, points: 44, needed: 31 },
 ])('[Z10] $name', async ({ name, ...terms }) => {
-  const record = sittingIn({ [SITTING_FILE]: released(`${name}.json`) })!
+  const record = findSittingRecord({ [SITTING_FILE]: released(`${name}.json`) })!
   const dir = path.join(ROOT, 'lessons', record.lesson)
   const lesson = (await loadLesson(dir)).lesson as SittingLesson
-  const editions = await editionsOf(lesson, dir)
+  const editions = await loadSittingEditions(lesson, dir)
 
   it.each([
     ['as it is', lesson, editions.current],
@@ -41,17 +41,19 @@ describe.each([
     ['with other files', { ...lesson, start: { ...lesson.start, 'shop/new.py': '' } }, 'another'],
   ])('a released sitting can be graded under its own rules, with the lesson %s', (_, today, current) => {
     const { plan } = findEdition(record, today, { ...editions, current })
-    expect(flawOf(record, plan)).toBe('')
+    expect(findSittingFlaw(record, plan)).toBe('')
     expect(readLab(plan.files).problems).toEqual([])
-    expect({ minutes: plan.limit / MINUTE, points: pointsOf(plan.rules), needed: pointsToPass(plan.rules) }).toEqual(
-      terms,
-    )
+    expect({
+      minutes: plan.limit / MINUTE,
+      points: computeMaxPoints(plan.rules),
+      needed: pointsToPass(plan.rules),
+    }).toEqual(terms)
   })
 
   it('the released edition still draws what it drew', () => {
     const drawn = (JSON.parse(released('draws.json')) as Record<string, string[]>)[record.lesson]!
-    const first = lessonOf(editions.archived[0]!.edition)
-    expect(drawn.map((_, seed) => editionOf(planOf(first, { seed })))).toEqual(drawn)
+    const first = editionToLesson(editions.archived[0]!.edition)
+    expect(drawn.map((_, seed) => computeSittingEdition(planSitting(first, { seed })))).toEqual(drawn)
   })
 
   it('so does every edition from before the tasks on deploying, and the grader finds its sittings', () => {
@@ -82,20 +84,22 @@ describe.each([
 ])('[Z16] %s, as it was in edition %s', async (id, edition) => {
   const dir = path.join(ROOT, 'lessons', id)
   const lesson = (await loadLesson(dir)).lesson as Lesson & SittingLesson
-  const editions = await editionsOf(lesson, dir)
+  const editions = await loadSittingEditions(lesson, dir)
   const { course, faultline, ...archived } = editions.archived.find((one) => one.id === edition)!
-  const then = lessonOf(archived.edition)
-  const plans = Array.from({ length: 20 }, (_, seed) => planOf(then, { seed }))
+  const then = editionToLesson(archived.edition)
+  const plans = Array.from({ length: 20 }, (_, seed) => planSitting(then, { seed }))
   const records = plans.map((plan) => recordOf(plan, { versions: { course, faultline, edition } }, id))
 
   it('drew other tasks from some seeds than it does today', () => {
-    expect(records.filter((record) => editionOf(planOf(lesson, record)) !== record.edition)).not.toEqual([])
+    expect(
+      records.filter((record) => computeSittingEdition(planSitting(lesson, record)) !== record.edition),
+    ).not.toEqual([])
   })
 
   it('has sittings that the page and the grader draw again alike', () => {
     for (const [i, record] of records.entries()) {
       const { files, script, limit } = plans[i]!
-      expect(redraw(lesson, record)?.plan).toMatchObject({ files, script, limit })
+      expect(redrawSitting(lesson, record)?.plan).toMatchObject({ files, script, limit })
       expect(findEdition(record, lesson, editions)).toMatchObject({ id: edition, plan: { files, script, limit } })
     }
   })

@@ -3,13 +3,13 @@ import type { LabEvent } from '../../../src/contract/events.ts'
 import { NO_REPORT } from '../../../src/contract/sitting.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import { Observations } from '../../../src/course/sitting/observations.ts'
-import { planOf, type Plan } from '../../../src/course/sitting/plan.ts'
-import { resultOf } from '../../../src/course/sitting/score.ts'
+import { planSitting, type Plan } from '../../../src/course/sitting/plan.ts'
+import { scoreSitting } from '../../../src/course/sitting/score.ts'
 import { shareLine } from '../../../src/course/sitting/share-line.ts'
 import { quiz } from './quiz.ts'
 
 const lesson = await quiz()
-const plan = planOf(lesson, { seed: 1 })
+const plan = planSitting(lesson, { seed: 1 })
 const [first, second] = plan.tasks.map(({ name }) => name) as [string, string]
 
 /** For the promises and for each task: whether all is well in a second. */
@@ -47,7 +47,7 @@ function logOf(story: Story, own: Plan = plan): Observations {
 }
 
 const result = (story: Story, handedIn = 300) =>
-  resultOf(plan, logOf(story), { handedIn: handedIn * SECOND, report: NO_REPORT })
+  scoreSitting(plan, logOf(story), { handedIn: handedIn * SECOND, report: NO_REPORT })
 const points = (story: Story, handedIn?: number) =>
   Object.fromEntries(result(story, handedIn).marks.map(({ id, points: own }) => [id, own]))
 
@@ -118,7 +118,7 @@ it('[Z3] a report has to name the service, and to have sentences', () => {
   }
   const own = { ...plan, rules: { ...plan.rules, report: true }, tasks: [{ ...plan.tasks[0]!, report: model }] }
   const marks = (report: typeof model) =>
-    resultOf(own, logOf([always, always]), { handedIn: 0, report })
+    scoreSitting(own, logOf([always, always]), { handedIn: 0, report })
       .marks.slice(-2)
       .map(({ points: got, message }) => [got, message])
   expect(marks(model)).toEqual([
@@ -132,7 +132,7 @@ it('[Z3] a report has to name the service, and to have sentences', () => {
 })
 
 it('[Z8] the line to share has a square for each minute, and nothing of the incident', () => {
-  const day = planOf(lesson, { seed: 20270101, day: '2027-01-01' })
+  const day = planSitting(lesson, { seed: 20270101, day: '2027-01-01' })
   const line = (story: Story, passed: boolean) =>
     shareLine('2027-01-01', day, logOf(story, day).seen, { handedIn: 140 * SECOND, passed })
   expect(line([(at) => at > 50, from(80)], true)).toBe(
@@ -143,7 +143,8 @@ it('[Z8] the line to share has a square for each minute, and nothing of the inci
 
 it('[G23] with guards, doing nothing earns nothing, and a repair earns what it did', () => {
   const guarded: Plan = { ...plan, rules: { ...plan.rules, guards: true } }
-  const withGuards = (story: Story) => resultOf(guarded, logOf(story), { handedIn: 300 * SECOND, report: NO_REPORT })
+  const withGuards = (story: Story) =>
+    scoreSitting(guarded, logOf(story), { handedIn: 300 * SECOND, report: NO_REPORT })
   const idle = [always, from(Infinity), from(Infinity)]
   expect(result(idle).points).toBe(4)
   expect(withGuards(idle)).toMatchObject({

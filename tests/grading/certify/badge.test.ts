@@ -1,19 +1,19 @@
 import fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import {
-  addressOf,
+  buildVerifyUrl,
   decryptBadge,
   encryptBadge,
-  numberOf,
+  computeCertificateNumber,
   parseNumber,
 } from '../../../src/course/certify/certificate-number.ts'
 import { checkBadge, identityHash, type TrustedIssuer } from '../../../src/course/certify/check-badge.ts'
-import { credentialOf, type Award } from '../../../src/course/certify/credential.ts'
+import { buildCredential, type Award } from '../../../src/course/certify/credential.ts'
 import { emblemShapes } from '../../../src/course/certify/emblem.ts'
-import { makeKey, unlock, type NewKey, type Sign } from '../../../src/course/certify/signing.ts'
-import { bakedPng, bakedSvg } from '../../../src/course/certify/bake-badge.ts'
-import { tokenIn } from '../../../src/course/certify/extract-token.ts'
-import { coloursOf } from '../../../src/grading/certify/issuer-settings.ts'
+import { makeKey, unlockSigningKey, type NewKey, type Sign } from '../../../src/course/certify/signing.ts'
+import { bakePng, bakeSvg } from '../../../src/course/certify/bake-badge.ts'
+import { extractBadgeToken } from '../../../src/course/certify/extract-token.ts'
+import { deriveBrandColours } from '../../../src/grading/certify/issuer-settings.ts'
 
 const AT = 'https://school.example/badges'
 const NOW = new Date('2026-12-20T12:00:00Z')
@@ -45,7 +45,7 @@ let [key, other]: NewKey[] = []
 let sign: Sign
 beforeAll(async () => {
   ;[key, other] = await Promise.all([makeKey('open sesame'), makeKey('another')])
-  sign = await unlock(key!.locked, 'open sesame', 'k1')
+  sign = await unlockSigningKey(key!.locked, 'open sesame', 'k1')
 })
 const issuer = (
   change: Partial<TrustedIssuer['keys'][number]> = {},
@@ -66,7 +66,11 @@ const base64url = (value: unknown): string => Buffer.from(JSON.stringify(value))
 
 describe('a signed badge', () => {
   it('[A1] says whose it is, for what, and how old the list of revoked badges is', async () => {
-    const { problems: none, notes, badge } = await checkBadge(await sign(credentialOf(award, profile)), issuer(), NOW)
+    const {
+      problems: none,
+      notes,
+      badge,
+    } = await checkBadge(await sign(buildCredential(award, profile)), issuer(), NOW)
     expect(none).toEqual([])
     expect(notes).toEqual(['The list of revoked badges is 3 days old.'])
     expect(badge).toMatchObject({
@@ -81,7 +85,7 @@ describe('a signed badge', () => {
   })
 
   it('[A2] does not count once anything in it is changed, or by another algorithm', async () => {
-    const token = await sign(credentialOf(award, profile))
+    const token = await sign(buildCredential(award, profile))
     const [header, payload, signature] = token.split('.') as [string, string, string]
     const content = JSON.parse(Buffer.from(payload, 'base64url').toString()) as Record<string, never>
     for (const change of [
@@ -90,7 +94,7 @@ describe('a signed badge', () => {
     ]) {
       expect(
         await problems(
-          `${header}.${base64url({ ...content, ...credentialOf({ ...award, ...change }, profile) })}.${signature}`,
+          `${header}.${base64url({ ...content, ...buildCredential({ ...award, ...change }, profile) })}.${signature}`,
         ),
       ).toContain('signature is wrong')
     }
@@ -99,13 +103,13 @@ describe('a signed badge', () => {
       'algorithm HS256',
     )
     expect(
-      await problems(await sign({ ...credentialOf(award, profile), id: award.id, type: ['VerifiableCredential'] })),
+      await problems(await sign({ ...buildCredential(award, profile), id: award.id, type: ['VerifiableCredential'] })),
     ).toContain('not an Open Badge')
     expect(await problems('not a badge')).toContain('damaged')
   })
 
   it('[A2] does not count by a wrong, expired or revoked key, nor once it is revoked', async () => {
-    const token = await sign(credentialOf(award, profile))
+    const token = await sign(buildCredential(award, profile))
     expect(await problems(token, issuer({ jwk: other!.jwk }))).toContain('signature is wrong')
     expect(await problems(token, issuer({ kid: 'k2' }))).toContain('a key that its issuer does not have')
     expect(await problems(token, issuer({ until: '2026-06-01T00:00:00Z' }))).toContain('key had expired')
@@ -118,20 +122,20 @@ describe('a signed badge', () => {
   })
 
   it('[A3] travels in its picture', async () => {
-    const token = await sign(credentialOf(award, profile))
-    const svg = bakedSvg(token, { title: 'Resilience <b>', year: '2026' }, coloursOf())
+    const token = await sign(buildCredential(award, profile))
+    const svg = bakeSvg(token, { title: 'Resilience <b>', year: '2026' }, deriveBrandColours())
     expect(svg).toContain('&#60;b&#62;')
-    expect(tokenIn(new TextEncoder().encode(svg))).toBe(token)
-    expect(tokenIn(bakedPng(token, { title: 'Resilience', year: '2026' }, coloursOf()))).toBe(token)
-    expect(tokenIn(new Uint8Array([0x89, 0x50]))).toBeNull()
+    expect(extractBadgeToken(new TextEncoder().encode(svg))).toBe(token)
+    expect(extractBadgeToken(bakePng(token, { title: 'Resilience', year: '2026' }, deriveBrandColours()))).toBe(token)
+    expect(extractBadgeToken(new Uint8Array([0x89, 0x50]))).toBeNull()
   })
 
   it('[A3] is read after mail has wrapped it, and is called damaged wherever it is cut', async () => {
-    const token = await sign(credentialOf(award, profile))
-    expect(tokenIn(Buffer.from(`\uFEFF${token.replace(/.{76}/g, '$&\r\n')}`, 'utf16le'))).toBe(token)
+    const token = await sign(buildCredential(award, profile))
+    expect(extractBadgeToken(Buffer.from(`\uFEFF${token.replace(/.{76}/g, '$&\r\n')}`, 'utf16le'))).toBe(token)
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 3, max: token.length - 1 }), async (length) => {
-        expect(await problems(tokenIn(Buffer.from(token.slice(0, length)))!)).toContain('damaged')
+        expect(await problems(extractBadgeToken(Buffer.from(token.slice(0, length)))!)).toContain('damaged')
       }),
       { seed: 1 },
     )
@@ -141,7 +145,7 @@ describe('a signed badge', () => {
     const titles = fc.oneof(fc.string(), fc.string({ unit: 'grapheme' }), fc.lorem({ maxCount: 30 }))
     fc.assert(
       fc.property(titles, (title) => {
-        const points = emblemShapes({ title, year: '2026' }, coloursOf()).flatMap(({ lines }) => lines.flat())
+        const points = emblemShapes({ title, year: '2026' }, deriveBrandColours()).flatMap(({ lines }) => lines.flat())
         expect(points.filter(([x, y]) => !(Math.hypot(x - 200, y - 200) < 190))).toEqual([])
       }),
       { seed: 1, numRuns: 60 },
@@ -157,24 +161,24 @@ describe('a signed badge', () => {
   it('[A7] has a number that is read however it is typed, and that alone opens its published file', async () => {
     await fc.assert(
       fc.asyncProperty(fc.string({ minLength: 1 }), async (token) => {
-        const number = await numberOf(token)
+        const number = await computeCertificateNumber(token)
         const misread = number.replaceAll('0', 'O').replaceAll('1', 'l').replaceAll('-', ' ').toLowerCase()
-        for (const typed of [number, misread, number.replaceAll('-', '\u2011'), addressOf(AT, number)]) {
+        for (const typed of [number, misread, number.replaceAll('-', '\u2011'), buildVerifyUrl(AT, number)]) {
           expect(parseNumber(typed)).toBe(number)
         }
         expect(parseNumber(number.slice(1))).toBeNull()
         const file = new Uint8Array(await encryptBadge(token))
-        expect([await decryptBadge(file, number), await decryptBadge(file, await numberOf(`${token}.`))]).toEqual([
-          token,
-          null,
-        ])
+        expect([
+          await decryptBadge(file, number),
+          await decryptBadge(file, await computeCertificateNumber(`${token}.`)),
+        ]).toEqual([token, null])
       }),
       { seed: 1, numRuns: 30 },
     )
   })
 
   it('[A4] is signed only by whoever knows the passphrase', async () => {
-    await expect(unlock(key!.locked, 'wrong', 'k1')).rejects.toThrow()
+    await expect(unlockSigningKey(key!.locked, 'wrong', 'k1')).rejects.toThrow()
     expect(key!.locked).not.toContain(key!.jwk.n)
   })
 })

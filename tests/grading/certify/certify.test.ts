@@ -3,9 +3,9 @@ import path from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { readToken, type Badge } from '../../../src/course/certify/check-badge.ts'
-import { achievementsOf, courseTitleOf, isWithin } from '../../../src/grading/certify/achievements.ts'
-import { earnedBy, missingFor } from '../../../src/grading/certify/awards.ts'
-import { offeredIn } from '../../../src/grading/certify/editions.ts'
+import { listAchievements, getCourseTitle, isWithin } from '../../../src/grading/certify/achievements.ts'
+import { buildAwardDetails, listMissingLessons } from '../../../src/grading/certify/awards.ts'
+import { listOfferedAchievements } from '../../../src/grading/certify/editions.ts'
 import { holderName, nameKey } from '../../../src/grading/certify/names.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { course, lesson } from '../../cli/course.ts'
@@ -83,9 +83,9 @@ describe('what a badge says', () => {
       part: { id: '01-part' },
       sitting,
     }
-    const achievement = achievementsOf('A course', [exam as unknown as Lesson], AT).at(-1)!
+    const achievement = listAchievements('A course', [exam as unknown as Lesson], AT).at(-1)!
     const earned = (more: Parameters<typeof row>[1]) =>
-      earnedBy({ learner: 'L', rows: [row('L', more)] }, achievement, { pass: 1, conditions: undefined })
+      buildAwardDetails({ learner: 'L', rows: [row('L', more)] }, achievement, { pass: 1, conditions: undefined })
     const sat = {
       passed: false,
       needed: 2,
@@ -102,7 +102,7 @@ describe('what a badge says', () => {
       'The instructor set the points for “Exam” by hand. The work was not supervised.',
     )
     const missing = (more: Parameters<typeof row>[1]) =>
-      missingFor({ learner: 'L', rows: [row('L', more)] }, achievement, 1, [])
+      listMissingLessons({ learner: 'L', rows: [row('L', more)] }, achievement, 1, [])
     expect(missing({ best })).toMatchObject([{ reason: '3 of 3 points, but the sitting was not passed' }])
     expect(missing({ best, override: {} })).toEqual([])
   })
@@ -112,7 +112,7 @@ describe('what a badge says', () => {
     const ids = readdirSync(root)
       .filter((part) => !part.includes('.'))
       .flatMap((part) => readdirSync(path.join(root, part)).map((name) => ({ id: `${part}/${name}` })))
-    expect(courseTitleOf(ids as Lesson[])).toBe('Python Microservices')
+    expect(getCourseTitle(ids as Lesson[])).toBe('Python Microservices')
     rmSync('lessons/course.yaml')
     expect((await certify('--dry-run')).said).toContain('The course has no title')
   })
@@ -252,9 +252,9 @@ describe("the issuer's folder", () => {
 it('[A19] a core path has a badge, with the lessons that it had when the class was graded', () => {
   const lessonOf = (id: string, more = {}) => ({ id, part: { id: 'p' }, objectives: [], ...more }) as unknown as Lesson
   const lessons = [lessonOf('a'), lessonOf('b', { pathChanges: ['2027-01-01'] }), lessonOf('c', { isFurther: true })]
-  const [part, core] = achievementsOf('A course', lessons, AT)
+  const [part, core] = listAchievements('A course', lessons, AT)
   expect(core).toMatchObject({ name: 'The core path', lessons: [{ id: 'a' }, { id: 'b' }] })
-  expect(offeredIn('', 'A course', lessons, AT).achievements[1]!.lessons).toMatchObject([{ id: 'a' }])
+  expect(listOfferedAchievements('', 'A course', lessons, AT).achievements[1]!.lessons).toMatchObject([{ id: 'a' }])
   expect(isWithin(part!, core!)).toBe(true)
-  expect(achievementsOf('A course', lessons.slice(0, 2), AT)).toHaveLength(1)
+  expect(listAchievements('A course', lessons.slice(0, 2), AT)).toHaveLength(1)
 })

@@ -2,7 +2,7 @@ import { cpSync, existsSync, rmSync, writeFileSync } from 'node:fs'
 import { createLocalJWKSet, jwtVerify } from 'jose'
 import { describe, expect, it, vi } from 'vitest'
 import { readToken } from '../../../src/course/certify/check-badge.ts'
-import { revokedIn } from '../../../src/course/certify/status-list.ts'
+import { readRevokedIndexes } from '../../../src/course/certify/status-list.ts'
 import { lesson } from '../../cli/course.ts'
 import { certify, revoke, run, useSchool, verify } from './run.ts'
 import { row } from './school.ts'
@@ -13,7 +13,7 @@ const school = useSchool()
 const REGISTER = 'school/private/register.json'
 const OLD_BADGE = 'badges/learner-one-d6762a/01-part'
 const issued = (): number => (JSON.parse(school.read(REGISTER)) as unknown[]).length
-const bits = (): number[] => revokedIn(school.read('school/public/revoked.jwt'))
+const bits = (): number[] => readRevokedIndexes(school.read('school/public/revoked.jwt'))
 const person = (name: string, id: string, email?: string) => ({ person: { name, id, email } })
 
 describe('files of the first release', () => {

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, vi } from 'vitest'
-import { problemText } from '../../../src/node/errors.ts'
+import { formatFolderProblem } from '../../../src/node/errors.ts'
 import { UsageError } from '../../../src/contract/usage-error.ts'
 import { makeProgram } from '../../../src/cli/program/index.ts'
-import { messageOf } from '../../../src/lib/error-message.ts'
+import { getErrorMessage } from '../../../src/lib/error-message.ts'
 import { PASSPHRASE, school, type School } from './school.ts'
 
 /** Gives each test a school of its own as the working directory. */
@@ -35,7 +35,10 @@ export async function run(...args: string[]): Promise<{ code: number; said: stri
     return ended
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
-    return { code: 2, said: [messageOf(error), ...error.problems.map((problem) => problemText(problem))].join('\n') }
+    return {
+      code: 2,
+      said: [getErrorMessage(error), ...error.problems.map((problem) => formatFolderProblem(problem))].join('\n'),
+    }
   } finally {
     for (const spy of spies) spy.mockRestore()
   }

@@ -1,6 +1,6 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import type { Graded } from '../../../src/grading/certify/results-file.ts'
+import type { ResultRow } from '../../../src/grading/certify/results-file.ts'
 import { course, lesson } from '../../cli/course.ts'
 import { folder } from '../../cli/faultline.ts'
 
@@ -12,7 +12,7 @@ export const LOGO =
   '<path fill="#fff" d="M8 12q7-1 11 3v16q-4-4-11-3zm24 0q-7-1-11 3v16q4-4 11-3z"/></svg>'
 
 /** A row of results.json: full points in the first lesson, unless `more` says otherwise. */
-export const row = (learner: string, more: Partial<Graded> = {}): Graded => ({
+export const row = (learner: string, more: Partial<ResultRow> = {}): ResultRow => ({
   learner,
   lesson: '01-part/01-hello',
   points: 3,
@@ -28,7 +28,7 @@ export interface School {
   at(name: string): string
   read(name: string): string
   /** Writes results/results.json. */
-  graded(results: Graded[], more?: object): void
+  graded(results: ResultRow[], more?: object): void
   /** The path of the badge file in the learner's folder whose name begins with `learner`. */
   badge(learner: string, file?: string): string
   remove(): void

@@ -6,7 +6,7 @@ import { archiveCommand, type ArchiveCommand } from '../../../src/cli/commands/a
 import type { SittingRecord } from '../../../src/contract/sitting.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
 import type { SittingLesson } from '../../../src/course/sitting/plan.ts'
-import { editionsOf } from '../../../src/grading/editions/course.ts'
+import { loadSittingEditions } from '../../../src/grading/editions/course.ts'
 import { findEdition } from '../../../src/grading/editions/find.ts'
 import { listFiles } from '../../../src/node/system/files.ts'
 import { QUIZ_FOLDER } from '../../course/sitting/quiz.ts'
@@ -50,7 +50,7 @@ export function author(files: Record<string, string>) {
     },
     async planOf(record: SittingRecord) {
       const lesson = (await loadLesson(at(QUIZ_FOLDER))).lesson as SittingLesson
-      return findEdition(record, lesson, await editionsOf(lesson, root)).plan
+      return findEdition(record, lesson, await loadSittingEditions(lesson, root)).plan
     },
   }
 }

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { newEdition } from '../../../src/cli/commands/new.ts'
-import { textOf } from '../../../src/contract/files.ts'
+import { getFileText } from '../../../src/contract/files.ts'
 import type { SittingRecord } from '../../../src/contract/sitting.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
 import type { SittingLesson } from '../../../src/course/sitting/plan.ts'
@@ -33,7 +33,7 @@ describe('[D42] `faultline archive` in a course of one’s own', () => {
     expect(await earlier()).toEqual(['# Second.', ORIGINAL])
     expect((await siteCourse(root)).files.has(`${HELLO}/earlier-editions.json.gz`)).toBe(true)
     const { files } = await courseCopy(at(HELLO), await loadLesson(at(HELLO)), true)
-    expect(textOf(files, `${HELLO}/earlier-editions.json`)).toContain('# Second.')
+    expect(getFileText(files, `${HELLO}/earlier-editions.json`)).toContain('# Second.')
   })
 
   it('writes nothing the second time, nor for a text or a solution, nor into other lessons', async () => {

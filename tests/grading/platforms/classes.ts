@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import writeWorkbook from 'write-excel-file/node'
-import { zipOf } from '../../../src/node/archive/zip.ts'
+import { createZip } from '../../../src/node/archive/zip.ts'
 import { COURSE, LESSONS, mainOf, POINTS, WORK, type LessonName } from './course.ts'
 import { REPOSITORIES, under, UPLOADS, type Form, type Uploads } from './forms.ts'
 
@@ -109,7 +109,7 @@ export async function canvasClass(dir: string, count: number): Promise<MadeClass
         uploads[`${prefix}_${member.number}${i}${n}_${name}`] = file
       })
     }
-    write(dir, { [`downloads/GR 101-${LESSONS[lesson]} submissions.zip`]: zipOf(uploads) })
+    write(dir, { [`downloads/GR 101-${LESSONS[lesson]} submissions.zip`]: createZip(uploads) })
     policies[lesson] = policyOf(members, { late: '50 %' })
     for (const member of members) {
       const is = expectedOf(member, () => 0.5)
@@ -175,7 +175,7 @@ export async function moodleClass(dir: string, count: number): Promise<MadeClass
   ]
   write(dir, {
     ...COURSE,
-    'GR101-Say hello-77.zip': zipOf(uploads),
+    'GR101-Say hello-77.zip': createZip(uploads),
     'export.xlsx': await writeWorkbook(gradebook, { sheet: 'Grades' }).toBuffer(),
     'worksheet.csv': `\ufeffIdentifier,"Full name","Email address",Status,Grade,"Maximum Grade","Grade can be changed","Last modified (submission)","Last modified (grade)","Feedback comments"\n${sheet.join('\n')}\n`,
     'withheld/grading.yaml': JSON.stringify(

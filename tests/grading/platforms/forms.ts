@@ -1,6 +1,6 @@
 import { gzipSync, zstdCompressSync } from 'node:zlib'
 import { packTar } from 'modern-tar'
-import { zipOf } from '../../../src/node/archive/zip.ts'
+import { createZip } from '../../../src/node/archive/zip.ts'
 import { projectOf, type LessonName } from './course.ts'
 
 export type Uploads = Record<string, string | Uint8Array>
@@ -35,14 +35,14 @@ const PDF = '%PDF-1.7\n'
 export const UPLOADS: Form[] = [
   {
     name: "the page's zip",
-    files: (main, lesson) => ({ [`${lesson}.zip`]: zipOf(under(`${lesson}/`, projectOf(main))) }),
+    files: (main, lesson) => ({ [`${lesson}.zip`]: createZip(under(`${lesson}/`, projectOf(main))) }),
   },
   { name: 'one source file', files: (main) => ({ 'main.py': main }) },
   {
     name: 'a tar.gz',
     files: async (main) => ({ 'homework.tar.gz': gzipSync(await tarOf(under('./', projectOf(main)))) }),
   },
-  { name: 'a zip of the changed folder', files: (main) => ({ 'greeter.zip': zipOf({ 'greeter/main.py': main }) }) },
+  { name: 'a zip of the changed folder', files: (main) => ({ 'greeter.zip': createZip({ 'greeter/main.py': main }) }) },
   {
     name: 'a 7z',
     files: () => ({ 'homework.7z': Buffer.from('377abcaf271c0004', 'hex') }),
@@ -50,19 +50,19 @@ export const UPLOADS: Form[] = [
   },
   {
     name: 'a zip in a zip',
-    files: (main) => ({ 'all.zip': zipOf({ 'notes.txt': 'Enjoy', 'inner.zip': zipOf(projectOf(main)) }) }),
+    files: (main) => ({ 'all.zip': createZip({ 'notes.txt': 'Enjoy', 'inner.zip': createZip(projectOf(main)) }) }),
   },
   {
     name: 'a zip with backslashes',
     files: (main) => ({
-      'Work.ZIP': zipOf(
+      'Work.ZIP': createZip(
         Object.fromEntries(
           Object.entries(under('work/', projectOf(main))).map(([name, file]) => [name.replaceAll('/', '\\'), file]),
         ),
       ),
     }),
   },
-  { name: 'a zip of one file', files: (main) => ({ 'main.zip': zipOf({ 'main.py': main }) }) },
+  { name: 'a zip of one file', files: (main) => ({ 'main.zip': createZip({ 'main.py': main }) }) },
   { name: 'only a report', files: () => ({ 'report.pdf': PDF }), problem: 'expected greeter/main.py, but found only' },
   {
     name: 'a plain tar',
@@ -70,12 +70,12 @@ export const UPLOADS: Form[] = [
   },
   {
     name: 'a tar.zst in a zip',
-    files: async (main) => ({ 'a.zip': zipOf({ 'a/b.tar.zst': zstdCompressSync(await tarOf(projectOf(main))) }) }),
+    files: async (main) => ({ 'a.zip': createZip({ 'a/b.tar.zst': zstdCompressSync(await tarOf(projectOf(main))) }) }),
   },
   {
     name: 'a zip from macOS',
     files: (main) => ({
-      'Archive.zip': zipOf({
+      'Archive.zip': createZip({
         ...under('hw/', projectOf(main)),
         '__MACOSX/hw/greeter/._main.py': '\0',
         'hw/.DS_Store': '\0',
@@ -87,7 +87,7 @@ export const UPLOADS: Form[] = [
   { name: 'a renamed file', files: (main) => ({ 'my_solution.py': main }) },
   {
     name: 'a cut zip',
-    files: (main) => ({ 'work.zip': zipOf(projectOf(main)).subarray(0, 300) }),
+    files: (main) => ({ 'work.zip': createZip(projectOf(main)).subarray(0, 300) }),
     problem: 'it is incomplete',
   },
   {
@@ -99,11 +99,11 @@ export const UPLOADS: Form[] = [
       'report.pdf': PDF,
     }),
   },
-  { name: 'a zip and a report', files: (main) => ({ 'work.zip': zipOf(projectOf(main)), 'report.pdf': PDF }) },
+  { name: 'a zip and a report', files: (main) => ({ 'work.zip': createZip(projectOf(main)), 'report.pdf': PDF }) },
   {
     name: 'a zip with a repository',
     files: (main) => ({
-      'repo.zip': zipOf(
+      'repo.zip': createZip(
         under('repo-main/', {
           ...projectOf(main),
           '.git/HEAD': 'ref: x',
@@ -114,13 +114,13 @@ export const UPLOADS: Form[] = [
   },
   {
     name: 'the wrong service',
-    files: (main) => ({ 'clock.zip': zipOf({ 'main.py': projectOf(main)['clock/main.py']! }) }),
+    files: (main) => ({ 'clock.zip': createZip({ 'main.py': projectOf(main)['clock/main.py']! }) }),
     problem: 'expected greeter/main.py, but found only main.py',
   },
   {
     name: 'a record',
     files: (main, lesson) => ({
-      'faultline-01-part.zip': zipOf({
+      'faultline-01-part.zip': createZip({
         ...under(`${lesson}/`, projectOf(main)),
         'README.txt': 'x',
         'record.json': JSON.stringify({
@@ -132,12 +132,12 @@ export const UPLOADS: Form[] = [
   },
   {
     name: 'two copies',
-    files: (main) => ({ 'work.zip': zipOf({ 'old/greeter/main.py': 'x = 1\n', 'new/greeter/main.py': main }) }),
+    files: (main) => ({ 'work.zip': createZip({ 'old/greeter/main.py': 'x = 1\n', 'new/greeter/main.py': main }) }),
     problem: 'it holds 2 copies of the project',
   },
   {
     name: 'a zip with a password',
-    files: (main) => ({ 'work.zip': encrypted(zipOf(projectOf(main))) }),
+    files: (main) => ({ 'work.zip': encrypted(createZip(projectOf(main))) }),
     problem: 'it is protected by a password',
   },
 ]
@@ -163,6 +163,6 @@ export const REPOSITORIES: Form[] = [
   },
   {
     name: 'a committed zip',
-    files: (main) => ({ 'README.md': 'See the zip', '.gitignore': '*.pyc', 'work.zip': zipOf(projectOf(main)) }),
+    files: (main) => ({ 'README.md': 'See the zip', '.gitignore': '*.pyc', 'work.zip': createZip(projectOf(main)) }),
   },
 ]

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
-import { examine } from '../../../src/lab/doctor/examine.ts'
-import { codeOf } from '../../../src/lab/python-source.ts'
+import { examineProject } from '../../../src/lab/doctor/examine.ts'
+import { stripStringsAndComments } from '../../../src/lab/python-source.ts'
 import { resolveServices, type Site } from '../../../src/lab/packages/site.ts'
 
 const SITE: Site = { here: [], packages: [], get: () => Promise.reject(new Error('nothing is fetched')) }
-const examined = (files: Files) => examine(files, (lab) => resolveServices(files, lab, SITE, 'project'))
+const examined = (files: Files) => examineProject(files, (lab) => resolveServices(files, lab, SITE, 'project'))
 
 const WEB = 'services:\n  web:\n    build: ./web\n    command: python main.py\n'
 
@@ -72,7 +72,7 @@ describe('examining a project', () => {
   it('keeps the number of every line of any source', () => {
     const source = fc.string({ unit: fc.constantFrom('"', "'", '"""', "'''", '#', '\\', '\n', '\r\n', 'x', ' ') })
     fc.assert(
-      fc.property(source, (text) => codeOf(text).split('\n').length === text.split('\n').length),
+      fc.property(source, (text) => stripStringsAndComments(text).split('\n').length === text.split('\n').length),
       { seed: 1, numRuns: 500 },
     )
   })

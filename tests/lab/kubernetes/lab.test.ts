@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { readKit } from '../../../src/node/python-sources.ts'
-import { textsOf, type Files } from '../../../src/contract/files.ts'
-import { definesLab, labFileIn, servicesAndImages } from '../../../src/contract/lab.ts'
+import { selectTextFiles, type Files } from '../../../src/contract/files.ts'
+import { definesLab, findLabFile, servicesAndImages } from '../../../src/contract/lab.ts'
 import { gradedFiles, gradedLab } from '../../../src/contract/learner-files.ts'
 import { exportProject } from '../../../src/lab/export/project.ts'
 import { withoutExport } from '../../../src/lab/export/strip-export.ts'
 import { containerService } from '../../../src/lab/kubernetes/images.ts'
-import { addPackages, type Provided } from '../../../src/lab/packages/lab.ts'
+import { addPackages, type ProvidedPackages } from '../../../src/lab/packages/lab.ts'
 import { chooseCluster, readLab } from '../../../src/lab/read-lab.ts'
 import { only } from '../helpers.ts'
 import { deployment, DOCKERFILE, PROJECT, read, service } from './project.ts'
@@ -35,7 +35,7 @@ describe('a project as a cluster', () => {
       cluster: { manifests: ['k8s/orders.yaml'] },
       services: [{ name: 'orders', workload: 'Deployment', replicas: 0, command: ['uvicorn', 'main:app'] }],
     })
-    expect([labFileIn(files), definesLab('k8s/orders.yaml', files)]).toEqual(['k8s/orders.yaml', true])
+    expect([findLabFile(files), definesLab('k8s/orders.yaml', files)]).toEqual(['k8s/orders.yaml', true])
   })
 
   it('[KU1] changes nothing for a project that runs in another way, until the cluster is chosen', () => {
@@ -122,7 +122,7 @@ describe('images', () => {
     containerService(files, images, 'orders', { name: 'main', image: 'orders:v1', ...container }, {})
 
   it("[KU2] come from the folder of their name and tag, with that folder's packages", () => {
-    const six = { packages: { six: new Uint8Array() }, own: [], older: [], notes: [] } as unknown as Provided
+    const six = { packages: { six: new Uint8Array() }, own: [], older: [], notes: [] } as unknown as ProvidedPackages
     const provided = servicesAndImages(labOf(files)).map(({ context }) => (context === 'orders-v2' ? six : null))
     const lab = addPackages(labOf(files), provided)
     const of = (image: string) => started({ image }, lab.cluster!.images)
@@ -196,7 +196,7 @@ describe('an exported cluster', () => {
   it('[KU1] says how to build and apply it, and brings the services beside it along', async () => {
     const files = { ...BESIDE, 'k8s/service.yaml': service() }
     const given = { title: 'Shop', files, lab: labOf(files), checks: {}, faults: [], hasWorld: false }
-    const project = textsOf(exportProject(given, await readKit()))
+    const project = selectTextFiles(exportProject(given, await readKit()))
     expect(project['README.md']).toContain(
       [
         'docker build --tag orders:v1 orders',
@@ -218,7 +218,7 @@ describe('an exported cluster', () => {
       'orders-v2/Dockerfile': DOCKERFILE,
     }
     const given = { title: 'Shop', files, lab: labOf(files), checks: {}, faults: [], hasWorld: false }
-    expect(textsOf(exportProject(given, await readKit()))['README.md']).toContain(
+    expect(selectTextFiles(exportProject(given, await readKit()))['README.md']).toContain(
       'docker build --tag web:v1 web\ndocker build --tag orders:v2 orders-v2',
     )
   })

@@ -4,8 +4,8 @@ import { afterEach, describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
 import { IndexClient, type Network } from '../../../src/lab/packages/install/index-client.ts'
 import { install } from '../../../src/lab/packages/install/install.ts'
-import { reportOn } from '../../../src/lab/packages/report.ts'
-import { withSitePackages, type Downloaded, type Site } from '../../../src/lab/packages/site.ts'
+import { buildPackageReport } from '../../../src/lab/packages/report.ts'
+import { withSitePackages, type DownloadedPackage, type Site } from '../../../src/lab/packages/site.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { wheel } from '../../cli/wheels.ts'
 import { sha256, startIndex, type MockIndex, type Upload } from './mock-index.ts'
@@ -23,7 +23,7 @@ afterEach(() => index.close())
 /** A browser profile with its own downloads, on a site whose sandbox has fastapi and httpx. */
 function browser() {
   const archives = new Map<string, Uint8Array>()
-  const downloaded: Downloaded[] = []
+  const downloaded: DownloadedPackage[] = []
   const waits: number[] = []
   const state = { isOnline: true }
   const site = (): Site => ({
@@ -41,7 +41,7 @@ function browser() {
     now: () => NOW,
     isOnline: () => state.isOnline,
   }
-  const keep = async (about: Downloaded, archive: Uint8Array) => {
+  const keep = async (about: DownloadedPackage, archive: Uint8Array) => {
     downloaded.push(about)
     return Boolean(archives.set(about.key, archive))
   }
@@ -51,7 +51,8 @@ function browser() {
     downloaded,
     lab: (files: Files, use: 'project' | 'lesson' = 'project') =>
       withSitePackages(files, readLab(files).lab!, site(), use),
-    report: (files: Files, host: string | null = index.host) => reportOn(files, readLab(files).lab!, site(), host),
+    report: (files: Files, host: string | null = index.host) =>
+      buildPackageReport(files, readLab(files).lab!, site(), host),
     async install(files: Files) {
       const client = new IndexClient(index.url, network, () => {})
       const done = await install(files, readLab(files).lab!, { site: site(), index: client, keep, onProgress() {} })

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { unzipSync } from 'fflate'
-import { normalised } from '../../../src/lab/packages/requirement.ts'
+import { normalisePackageName } from '../../../src/lab/packages/requirement.ts'
 import { escapeHtml } from '../../../src/lib/escape-html.ts'
 
 /** A file on the index, as `wheel` of tests/cli/wheels.ts returns it, and what the index says about it. */
@@ -80,7 +80,7 @@ function respond(index: MockIndex, { method, url = '', headers }: IncomingMessag
   if (error) return send(error.status, 'text/plain', '', error.retryAfter ? { 'retry-after': error.retryAfter } : {})
 
   const project = /^\/simple\/([^/]+)\/$/.exec(url)?.[1]
-  const files = index.uploads.filter(([filename]) => normalised(filename.replace(/-\d.*/, '')) === project)
+  const files = index.uploads.filter(([filename]) => normalisePackageName(filename.replace(/-\d.*/, '')) === project)
   if (files.length > 0) {
     const listed = files.map((upload) => listingOf(upload, index))
     if (index.format === 'json' && headers.accept?.includes(JSON_TYPE))

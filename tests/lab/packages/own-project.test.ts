@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
-import { ownProjectIn } from '../../../src/lab/packages/own-project.ts'
+import { readOwnProject } from '../../../src/lab/packages/own-project.ts'
 import { readSetupCfg, readSetupPy } from '../../../src/lab/packages/setup-files.ts'
 import { withSitePackages } from '../../../src/lab/packages/site.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
@@ -57,7 +57,7 @@ describe("[P34] a project's own package", () => {
       'setup.cfg': '[metadata]\nname = shop\nversion = attr: shop.about.VERSION',
       'src/shop/about.py': 'VERSION = "2.1"',
     }
-    expect(ownProjectIn(files, '')).toMatchObject({ version: '2.1', root: 'src', modules: ['shop'] })
+    expect(readOwnProject(files, '')).toMatchObject({ version: '2.1', root: 'src', modules: ['shop'] })
   })
 
   it('is read alike from setup.py and setup.cfg', () => {

@@ -3,7 +3,7 @@ import type { Lab } from '../../../src/contract/lab.ts'
 import type { PackUse } from '../../../src/contract/packs.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { withSitePackages, type SitePackage } from '../../../src/lab/packages/site.ts'
-import { metadataIn } from '../../../src/lab/packages/wheel.ts'
+import { readArchiveMetadata } from '../../../src/lab/packages/wheel.ts'
 
 const OFFERED: SitePackage[] = [
   { name: 'vectors', version: '1.9', requires: ['numpy>=2'], key: 'vectors' },
@@ -36,7 +36,7 @@ describe.each(['lesson', 'project'] as const)('[P13] the packs of a %s', (use) =
 
   it('run in their own version, and a note says so', async () => {
     const { packages, notes } = await labOf('numpy==1.26.4', use)
-    expect(metadataIn(packages![NUMPY]!)).toMatchObject({ name: 'numpy', version: '2.6.0rc1' })
+    expect(readArchiveMetadata(packages![NUMPY]!)).toMatchObject({ name: 'numpy', version: '2.6.0rc1' })
     expect(notes).toEqual([expect.stringMatching(/^api\/requirements\.txt.*numpy.*2\.6\.0rc1/)])
   })
 })

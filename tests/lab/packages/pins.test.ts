@@ -2,11 +2,11 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
 import { Lock } from '../../../src/lab/packages/lock.ts'
-import { olderIn } from '../../../src/lab/packages/older-versions.ts'
-import { substitutionsIn, tell } from '../../../src/lab/packages/package-notes.ts'
-import { resolve, type Distribution, type Refusal, type Wanted } from '../../../src/lab/packages/resolve.ts'
-import { declaredIn } from '../../../src/lab/packages/service-requirements.ts'
-import { fits, highestOf, repaired } from '../../../src/lab/packages/versions.ts'
+import { listOlderVersions } from '../../../src/lab/packages/older-versions.ts'
+import { listSubstitutedPackages, buildPackageNotes } from '../../../src/lab/packages/package-notes.ts'
+import { resolve, type Distribution, type Refusal, type PackageQuery } from '../../../src/lab/packages/resolve.ts'
+import { readFolderRequirements } from '../../../src/lab/packages/service-requirements.ts'
+import { satisfiesSpecifier, computeHighestAllowed, repairSpecifier } from '../../../src/lab/packages/versions.ts'
 
 /** Reads "name version requirement..." from each line. */
 const releases = (text: string): Distribution[] =>
@@ -50,15 +50,22 @@ const INDEX = releases(`
 `)
 
 async function resolved(list: string | Files, lock = new Lock(''), python?: string, failure?: Refusal) {
-  const declared = declaredIn(typeof list === 'string' ? { 'requirements.txt': list } : list, '', [], python)
+  const declared = readFolderRequirements(
+    typeof list === 'string' ? { 'requirements.txt': list } : list,
+    '',
+    [],
+    python,
+  )
   const asked: string[] = []
-  const find = async (wanted: readonly Wanted[]) => {
+  const find = async (wanted: readonly PackageQuery[]) => {
     asked.push(...wanted.map(({ name, specifier }) => name + specifier))
     return new Map(
       wanted.map(({ name, specifier }) => [
         name,
         (name === 'starlette' ? failure : undefined) ??
-          INDEX.find((one) => one.name === name && fits(one.version, specifier)) ?? { reason: 'has no such version' },
+          INDEX.find((one) => one.name === name && satisfiesSpecifier(one.version, specifier)) ?? {
+            reason: 'has no such version',
+          },
       ]),
     )
   }
@@ -67,7 +74,7 @@ async function resolved(list: string | Files, lock = new Lock(''), python?: stri
     resolution,
     asked,
     versions: resolution.packages.map(({ name, version }) => `${name} ${version}`).sort(),
-    notes: tell(declared, resolution),
+    notes: buildPackageNotes(declared, resolution),
   }
 }
 
@@ -76,7 +83,7 @@ describe('[P14] the versions that a project pins', () => {
     const { versions, resolution, notes } = await resolved('fastapi==0.95.0\nrequests\n')
     expect(versions).toEqual(['fastapi 0.95.0', 'pydantic 1.10.7', 'starlette 0.26.1'])
     expect(resolution.replacing).toHaveLength(3)
-    expect(olderIn(resolution)).toEqual([])
+    expect(listOlderVersions(resolution)).toEqual([])
     expect(notes).toEqual([
       "requirements.txt: these run in the sandbox's version, which serves as well: typing-extensions 4.16.0 (fastapi: <4.5).",
     ])
@@ -127,7 +134,7 @@ describe('[P14] the versions that a project pins', () => {
     const { resolution, versions, asked } = await resolved('fastapi==0.118.0\npydantic==2.5.0\nsqlalchemy==2.0.12\n')
     expect(versions).toEqual(['fastapi 0.118.0', 'sqlalchemy 2.0.50', 'starlette 0.26.1'])
     expect(asked.join()).not.toContain('pydantic')
-    expect(substitutionsIn(resolution)).toMatchObject([
+    expect(listSubstitutedPackages(resolution)).toMatchObject([
       { name: 'pydantic', line: 2, version: '2.14.0', message: expect.stringContaining('pydantic-core') as string },
       { name: 'sqlalchemy', line: 3, version: '2.0.50', isHarmless: false },
     ])
@@ -142,7 +149,7 @@ describe('[P14] the versions that a project pins', () => {
       'fastapi==0.95.0\nstarlette==0.26.1\npydantic==1.10.7  # faultline: use-sandbox Pydantic\nidna==3.4\n',
     )
     expect(versions).toEqual(['idna 3.4'])
-    expect(olderIn(resolution)).toEqual(['fastapi', 'pydantic', 'starlette'])
+    expect(listOlderVersions(resolution)).toEqual(['fastapi', 'pydantic', 'starlette'])
     expect(notes.map((note) => note.replace(/.* because /, ''))).toEqual([
       'fastapi 0.95.0 needs pydantic<2, but 2.14.0 runs here.',
       'fastapi 0.168.0 needs starlette>=1.',
@@ -166,7 +173,10 @@ describe('[P14] the versions that a project pins', () => {
       const running = needed.flatMap((name) => [...packages, ...SANDBOX].find((one) => one.name === name) ?? [])
       for (const text of running.flatMap(({ requires }) => requires)) {
         const [, name, specifier] = /^([a-z-]+)(.*)$/.exec(text)!
-        expect(fits(replacing.find((one) => one.name === name)?.version ?? '', repaired(specifier!)), text).toBe(true)
+        expect(
+          satisfiesSpecifier(replacing.find((one) => one.name === name)?.version ?? '', repairSpecifier(specifier!)),
+          text,
+        ).toBe(true)
       }
     })
     await fc.assert(property, { seed: 37, numRuns: 150 })
@@ -181,8 +191,8 @@ it('[P14] no version that a specifier allows lies above its highest', () => {
   )
   const property = fc.property(fc.array(clause, { maxLength: 2 }), version, (clauses, one) => {
     const specifier = clauses.join(',')
-    return !fits(one, specifier) || fits(one, `<=${highestOf(specifier)}`)
+    return !satisfiesSpecifier(one, specifier) || satisfiesSpecifier(one, `<=${computeHighestAllowed(specifier)}`)
   })
   fc.assert(property, { seed: 1, numRuns: 500 })
-  expect(['<2.0.0', '~=1.4.2', '==2.0.3,<3'].map(highestOf)).toEqual(['1.99999', '1.4.99999', '2.0.3'])
+  expect(['<2.0.0', '~=1.4.2', '==2.0.3,<3'].map(computeHighestAllowed)).toEqual(['1.99999', '1.4.99999', '2.0.3'])
 })

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
-import { contentOf } from '../../../src/contract/files.ts'
+import { toFileContent } from '../../../src/contract/files.ts'
 import type { Install } from '../../../src/contract/lab.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { nothing, type Declared } from '../../../src/lab/packages/declared.ts'
+import { createEmptyDeclared, type DeclaredPackages } from '../../../src/lab/packages/declared.ts'
 import { evaluateMarker } from '../../../src/lab/packages/markers.ts'
-import { declaredBy, declaredIn } from '../../../src/lab/packages/service-requirements.ts'
-import { specifierOf } from '../../../src/lab/packages/project-file.ts'
+import { readServiceRequirements, readFolderRequirements } from '../../../src/lab/packages/service-requirements.ts'
+import { convertPoetrySpecifier } from '../../../src/lab/packages/project-file.ts'
 import { readRequirement } from '../../../src/lab/packages/requirement.ts'
 import { withSitePackages } from '../../../src/lab/packages/site.ts'
 import { readRequirements } from '../../../src/lab/packages/requirements-file.ts'
 
 /** Formats the requested packages: "name[extra]>=1 @file:line". */
-const short = ({ asked }: Declared): string[] =>
+const short = ({ asked }: DeclaredPackages): string[] =>
   asked.map(
     ({ name, extras, specifier, place }) =>
       `${name}${extras.length > 0 ? `[${extras.join()}]` : ''}${specifier} @${place.file}:${place.line}`,
   )
 
-function read(files: Files): Declared {
-  const declared = nothing()
+function read(files: Files): DeclaredPackages {
+  const declared = createEmptyDeclared()
   readRequirements(files, 'requirements.txt', declared)
   return declared
 }
@@ -98,7 +98,7 @@ describe('[P10] requirements.txt', () => {
     ['UTF-16 without its mark', Buffer.from('pika==1.3.2\r\nrq\r\n', 'utf16le')],
     ['a Windows code page', Buffer.from('pika==1.3.2 # für Nachrichten\nrq\n', 'latin1')],
   ])('may be %s', (_what, bytes) => {
-    expect(short(read({ 'requirements.txt': contentOf(new Uint8Array(bytes)) }))).toEqual([
+    expect(short(read({ 'requirements.txt': toFileContent(new Uint8Array(bytes)) }))).toEqual([
       'pika==1.3.2 @requirements.txt:1',
       'rq @requirements.txt:2',
     ])
@@ -151,7 +151,7 @@ describe('[P10] a project file', () => {
     ],
   ]
   it.each(cases)('%s', (_what, files, asked) => {
-    expect(short(declaredIn(files, ''))).toEqual(asked)
+    expect(short(readFolderRequirements(files, ''))).toEqual(asked)
   })
 
   it('has groups for tests, and a lock', () => {
@@ -160,7 +160,7 @@ describe('[P10] a project file', () => {
       'uv.lock':
         '[[package]]\nname = "pika"\nversion = "1.3.1"\n[[package]]\nname = "two"\nversion = "1"\n[[package]]\nname = "two"\nversion = "2"\n',
     }
-    const declared = declaredIn(files, '', ['dev'])
+    const declared = readFolderRequirements(files, '', ['dev'])
     expect(short(declared)).toEqual(['pika @pyproject.toml:2', 'pytest-mock @pyproject.toml:4'])
     expect([...declared.constraints]).toEqual([['pika', '==1.3.1']])
   })
@@ -168,15 +168,18 @@ describe('[P10] a project file', () => {
   it('of Pipenv has a lock of its own', () => {
     const lock = { default: { pika: { version: '==1.3.1' }, 'rq-x': { ref: 'main' } } }
     expect([
-      ...declaredIn({ Pipfile: '[packages]\npika = "*"\n', 'Pipfile.lock': JSON.stringify(lock) }, '').constraints,
+      ...readFolderRequirements({ Pipfile: '[packages]\npika = "*"\n', 'Pipfile.lock': JSON.stringify(lock) }, '')
+        .constraints,
     ]).toEqual([['pika', '==1.3.1']])
-    expect(declaredIn({ Pipfile: '', 'Pipfile.lock': '{' }, '').unread).toMatchObject([
+    expect(readFolderRequirements({ Pipfile: '', 'Pipfile.lock': '{' }, '').unread).toMatchObject([
       { place: { file: 'Pipfile.lock' } },
     ])
   })
 
   it('says where it is broken', () => {
-    expect(declaredIn({ 'pyproject.toml': '[project]\ndependencies = [\n  "pika"\n' }, '').unread).toMatchObject([
+    expect(
+      readFolderRequirements({ 'pyproject.toml': '[project]\ndependencies = [\n  "pika"\n' }, '').unread,
+    ).toMatchObject([
       { place: { file: 'pyproject.toml' }, message: expect.stringContaining('not valid TOML') as string },
     ])
   })
@@ -193,7 +196,7 @@ describe('[P10] a project file', () => {
     ['*', ''],
     ['^1 || ^2', ''],
   ])('a version %s of Poetry', (version, specifier) => {
-    expect(specifierOf(version)).toBe(specifier)
+    expect(convertPoetrySpecifier(version)).toBe(specifier)
   })
 })
 
@@ -208,7 +211,9 @@ describe('[P10] what a Dockerfile installs', () => {
       ...more,
     })
     expect(problems).toEqual([])
-    return short(declaredBy(lab!.services[0]!, { 'api/reqs.txt': 'pika\n', 'api/requirements.txt': 'rq\n', ...more }))
+    return short(
+      readServiceRequirements(lab!.services[0]!, { 'api/reqs.txt': 'pika\n', 'api/requirements.txt': 'rq\n', ...more }),
+    )
   }
   it.each([
     ['RUN pip install --no-cache-dir --upgrade -r /code/reqs.txt', ['pika @api/reqs.txt:1']],
@@ -261,7 +266,7 @@ describe('[P10] what a Dockerfile installs', () => {
       Dockerfile:
         'FROM python AS builder\nWORKDIR /build\nCOPY app/requirements.txt ./\nRUN pip install -r requirements.txt\nFROM python\nCOPY --from=builder /usr/local /usr/local\nRUN --mount=type=bind,source=more.txt,target=more.txt pip install -r more.txt\nWORKDIR /srv\nCOPY app/main.py .\nCMD python main.py\n',
     }
-    expect(short(declaredBy(readLab(files).lab!.services[0]!, files))).toEqual([
+    expect(short(readServiceRequirements(readLab(files).lab!.services[0]!, files))).toEqual([
       'pika @app/requirements.txt:1',
       'rq @more.txt:1',
     ])
@@ -330,7 +335,7 @@ dev = ["faker"]
       'pyproject.toml': project,
       'main.py': '',
     }
-    const { asked } = declaredBy(readLab(files).lab!.services[0]!, files)
+    const { asked } = readServiceRequirements(readLab(files).lab!.services[0]!, files)
     expect(asked.map(({ name }) => name).join(' ')).toBe(names)
   })
 })
@@ -342,5 +347,5 @@ it('[P10] finds the list of an image that installs it by a script, after copying
     'requirements.txt': 'flask\n',
     'main.py': '',
   }
-  expect(short(declaredBy(readLab(files).lab!.services[0]!, files))).toEqual(['flask @requirements.txt:1'])
+  expect(short(readServiceRequirements(readLab(files).lab!.services[0]!, files))).toEqual(['flask @requirements.txt:1'])
 })

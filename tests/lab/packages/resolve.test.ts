@@ -1,8 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { readMetadata } from '../../../src/lab/packages/metadata.ts'
-import { olderIn } from '../../../src/lab/packages/older-versions.ts'
-import { declaredIn } from '../../../src/lab/packages/service-requirements.ts'
-import { fits, resolve, type Distribution, type Source, type Wanted } from '../../../src/lab/packages/resolve.ts'
+import { listOlderVersions } from '../../../src/lab/packages/older-versions.ts'
+import { readFolderRequirements } from '../../../src/lab/packages/service-requirements.ts'
+import {
+  satisfiesSpecifier,
+  resolve,
+  type Distribution,
+  type Source,
+  type PackageQuery,
+} from '../../../src/lab/packages/resolve.ts'
 
 const HERE: Distribution[] = [
   { name: 'fastapi', version: '0.168.0', requires: ['starlette>=0.40', 'orjson; extra == "all"'] },
@@ -15,12 +21,14 @@ function indexOf(...packages: Distribution[]): Source<Distribution> & { asked: s
   const asked: string[] = []
   return {
     asked,
-    async find(wanted: readonly Wanted[]) {
+    async find(wanted: readonly PackageQuery[]) {
       asked.push(wanted.map(({ name, specifier }) => name + specifier).join(' '))
       return new Map(
         wanted.map(({ name, specifier }) => [
           name,
-          packages.find((one) => one.name === name && fits(one.version, specifier)) ?? { reason: 'there is none' },
+          packages.find((one) => one.name === name && satisfiesSpecifier(one.version, specifier)) ?? {
+            reason: 'there is none',
+          },
         ]),
       )
     },
@@ -28,7 +36,11 @@ function indexOf(...packages: Distribution[]): Source<Distribution> & { asked: s
 }
 
 const resolved = (text: string, index: Source<Distribution>) =>
-  resolve(declaredIn({ 'requirements.txt': text }, ''), (name) => HERE.find((one) => one.name === name), index)
+  resolve(
+    readFolderRequirements({ 'requirements.txt': text }, ''),
+    (name) => HERE.find((one) => one.name === name),
+    index,
+  )
 
 describe('[P10] what a list of packages brings', () => {
   it('asks for nothing that the sandbox has', async () => {
@@ -49,7 +61,7 @@ describe('[P10] what a list of packages brings', () => {
   })
 
   it('knows which libraries have changed since', async () => {
-    const older = async (text: string) => olderIn(await resolved(text, indexOf()))
+    const older = async (text: string) => listOlderVersions(await resolved(text, indexOf()))
     expect(await older('fastapi==0.95\nredis==4\n')).toEqual(['fastapi', 'pydantic'])
     expect(await older('fastapi<0.129\n')).toEqual(['fastapi'])
     expect(await older('fastapi==0.150.*\n')).toEqual([])

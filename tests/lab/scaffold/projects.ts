@@ -1,11 +1,11 @@
-import { textsOf } from '../../../src/contract/files.ts'
+import { selectTextFiles } from '../../../src/contract/files.ts'
 import type { AddChoice, AddKind, AddPlan, TemplateId } from '../../../src/contract/scaffold.ts'
 import { scaffold } from '../../../src/lab/scaffold/index.ts'
 
 export type Project = Record<string, string>
 export type Addition = AddKind | (Partial<AddChoice> & { kind: AddKind })
 
-export const templateOf = (id: TemplateId): Project => textsOf(scaffold.template(id))
+export const templateOf = (id: TemplateId): Project => selectTextFiles(scaffold.template(id))
 
 /** Plans an addition with the dialog's defaults, except for the answers given. Throws if it is refused. */
 export function planOf(files: Project, addition: Addition): AddPlan {

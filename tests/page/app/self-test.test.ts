@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { containerSteps } from '../../../src/page/app/self-test/container-steps.ts'
-import { reportOf } from '../../../src/page/app/self-test/report.ts'
+import { formatSelfTestReport } from '../../../src/page/app/self-test/report.ts'
 import { isolationStep, siteSteps } from '../../../src/page/app/self-test/site-steps.ts'
-import { resultOf, type Step } from '../../../src/page/app/self-test/step.ts'
+import { runSelfTestStep, type Step } from '../../../src/page/app/self-test/step.ts'
 import type { StepState } from '../../../src/page/stores/self-test.ts'
 import { createWebContainerRuntime } from '../../../src/runtime/webcontainer/index.ts'
 import { createDouble } from '../../runtime/webcontainer/double.ts'
@@ -18,7 +18,7 @@ afterEach(() => {
 it('[W11] a step that hangs fails at its limit', async () => {
   vi.useFakeTimers()
   const step: Step = { id: 'a', title: 'A', limit: 30, help: 'Reload.', run: () => new Promise(() => {}) }
-  const result = resultOf(step, [])
+  const result = runSelfTestStep(step, [])
   await vi.advanceTimersByTimeAsync(30_000)
   expect(await result).toEqual({ outcome: 'failed', detail: 'No result after 30 s.', help: 'Reload.' })
 })
@@ -28,7 +28,7 @@ it('[W11] a failed start is blamed on its own step, and the later ones are skipp
   const runtime = createWebContainerRuntime({ api, environment: isolated, project: {}, hostFiles: async () => ({}) })
   const states: StepState[] = []
   for (const step of containerSteps(async () => runtime))
-    states.push({ id: step.id, title: step.title, group: 'container', ...(await resultOf(step, states)) })
+    states.push({ id: step.id, title: step.title, group: 'container', ...(await runSelfTestStep(step, states)) })
   expect(states.map(({ outcome }) => outcome)).toEqual(['passed', 'failed', ...Array(5).fill('skipped')])
   expect(states[1]).toMatchObject({ title: 'Boot a container', help: expect.stringContaining('Close other tabs') })
 })
@@ -39,12 +39,12 @@ it.each([
   ['public, max-age=31536000, immutable', 'failed'],
 ])('[W11] a site that sends Cache-Control: %s has %s', async (policy, outcome) => {
   vi.stubGlobal('fetch', async () => new Response(null, { headers: { 'cache-control': policy } }))
-  expect(await resultOf(siteSteps(BASE)[1]!, [])).toMatchObject({ outcome })
+  expect(await runSelfTestStep(siteSteps(BASE)[1]!, [])).toMatchObject({ outcome })
 })
 
 it('[W11] isolation is skipped in a package for a learning platform', async () => {
   vi.stubGlobal('fetch', async () => new Response(null, { status: 404 }))
-  expect(await resultOf(isolationStep(BASE, vi.fn()), [])).toMatchObject({ outcome: 'skipped' })
+  expect(await runSelfTestStep(isolationStep(BASE, vi.fn()), [])).toMatchObject({ outcome: 'skipped' })
 })
 
 it('[W11] an isolated page without shared memory, as in WebKitGTK, offers no container', async () => {
@@ -59,7 +59,7 @@ it('[W11] an isolated page without shared memory, as in WebKitGTK, offers no con
   }
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value)
   const found = vi.fn()
-  expect((await resultOf(isolationStep(BASE, found), [])).detail).toContain('no shared memory')
+  expect((await runSelfTestStep(isolationStep(BASE, found), [])).detail).toContain('no shared memory')
   expect(found).not.toHaveBeenCalled()
 })
 
@@ -73,7 +73,7 @@ it('[W12] the report has no keys, tokens, paths or names of containers', () => {
     { id: 'a', group: 'browser', title: 'Files', outcome: 'failed', ms: 1250, detail, help: 'Upload it again.' },
     { id: 'b', group: 'container', title: 'Boot', outcome: 'waiting', detail: '' },
   ]
-  expect(reportOf({ Site: BASE.origin }, steps, BASE)).toBe(`Faultline self-test
+  expect(formatSelfTestReport({ Site: BASE.origin }, steps, BASE)).toBe(`Faultline self-test
 Site: https://school.example
 
 This browser and this site

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { exampleDraft } from '../../../src/authoring/editing/new-drafts.ts'
-import { textOf } from '../../../src/contract/files.ts'
+import { getFileText } from '../../../src/contract/files.ts'
 import { createAuthoring } from '../../../src/page/authoring/stores/authoring.ts'
 import type { Library } from '../../../src/page/authoring/stores/library.ts'
 import { keepMutation } from '../../../src/page/authoring/stores/mutants.ts'
@@ -13,7 +13,7 @@ import { fakeBrowser, lesson, settle } from '../stores/fakes.ts'
 const MAIN = 'orders/main.py'
 const SOLUTION = `solution/${MAIN}`
 const EXAMPLE = exampleDraft('Hello')
-const SOLVED = textOf(EXAMPLE, SOLUTION)!
+const SOLVED = getFileText(EXAMPLE, SOLUTION)!
 
 const library: Library = {
   templates: around.templates,

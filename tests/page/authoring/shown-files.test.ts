@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
 import { exampleDraft } from '../../../src/authoring/editing/new-drafts.ts'
 import type { Focus } from '../../../src/authoring/editing/view.ts'
-import { applyEdits, textOf } from '../../../src/contract/files.ts'
-import { versionedIn } from '../../../src/page/authoring/stores/history.ts'
+import { applyEdits, getFileText } from '../../../src/contract/files.ts'
+import { pickVersionedFiles } from '../../../src/page/authoring/stores/history.ts'
 import { showFiles } from '../../../src/page/authoring/stores/shown-files.ts'
-import { lessonOf } from '../../../src/page/stores/folder/lesson.ts'
+import { folderToLesson } from '../../../src/page/stores/folder/lesson.ts'
 import { createWorkspace } from '../../../src/page/stores/workspace.ts'
 
 const MAIN = 'orders/main.py'
 const EXAMPLE = exampleDraft('Hello')
 
 function open(focus: Focus) {
-  const lesson = lessonOf('Hello', EXAMPLE)
+  const lesson = folderToLesson('Hello', EXAMPLE)
   const [folder, told] = [createWorkspace(lesson, null), [] as string[]]
   const show = (wanted: Focus): void => {
     focus = wanted
@@ -38,7 +38,7 @@ it('[AU5] undoes a deletion in the version in which it was made', () => {
 
 it('[AU5] does not let an edit replace a diff that no longer fits', () => {
   const { shown, draft, show, told } = open({ kind: 'solution' })
-  const solved = textOf(shown().files, MAIN)!.replace('"world"', '"moon"')
+  const solved = getFileText(shown().files, MAIN)!.replace('"world"', '"moon"')
   shown().edit(MAIN, solved)
   const before = draft()
   show({ kind: 'mutant', name: 'greets-nobody' })
@@ -50,5 +50,5 @@ it('[AU5] does not let an edit replace a diff that no longer fits', () => {
 })
 
 it('[AU4] keeps no picture in a version, not even one that is text', () => {
-  expect(versionedIn({ 'lesson.md': 'a', 'images/a.svg': '<svg/>' })).toEqual({ 'lesson.md': 'a' })
+  expect(pickVersionedFiles({ 'lesson.md': 'a', 'images/a.svg': '<svg/>' })).toEqual({ 'lesson.md': 'a' })
 })

@@ -4,7 +4,7 @@ import { fromBase64 } from '../../../src/lib/base64.ts'
 import type { SocketAct, SocketNews } from '../../../src/contract/sockets.ts'
 import { CookieJar } from '../../../src/page/stores/browse/cookies.ts'
 import { openSockets, type Dial } from '../../../src/page/stores/browse/sockets.ts'
-import { fetchWhole, type LabRequest } from '../../../src/page/stores/browse/http.ts'
+import { fetchBuffered, type LabRequest } from '../../../src/page/stores/browse/http.ts'
 import { ResponseReader } from '../../../src/page/stores/browse/response-reader.ts'
 import { openWebSocket } from '../../../src/page/stores/browse/websocket.ts'
 
@@ -130,7 +130,7 @@ describe('an answer', () => {
 describe('a request of the page', () => {
   it('crosses a connection of its own, which is closed behind it', async () => {
     const { dial, acts } = labThat(says('HTTP/1.1 201 Created\r\nContent-Length: 2\r\n\r\nok'))
-    const answer = await fetchWhole(
+    const answer = await fetchBuffered(
       dial,
       {
         method: 'POST',
@@ -162,12 +162,12 @@ describe('a request of the page', () => {
           : 'HTTP/1.1 303 See Other\r\nLocation: /new\r\nContent-Length: 0\r\n\r\n',
       )(sent, hear),
     )
-    expect(await fetchWhole(dial, { ...get('http://orders:8001/old'), method: 'POST' }, () => {})).toMatchObject({
+    expect(await fetchBuffered(dial, { ...get('http://orders:8001/old'), method: 'POST' }, () => {})).toMatchObject({
       status: 200,
       url: 'http://orders:8001/new',
     })
     const loop = labThat(says('HTTP/1.1 307 Temporary Redirect\r\nLocation: /\r\nContent-Length: 0\r\n\r\n'))
-    await expect(fetchWhole(loop.dial, get('http://orders:8001/'), () => {})).rejects.toThrow(
+    await expect(fetchBuffered(loop.dial, get('http://orders:8001/'), () => {})).rejects.toThrow(
       'redirects more than 10 times',
     )
   })
@@ -184,18 +184,18 @@ describe('a request of the page', () => {
         )
       return true
     })
-    await expect(fetchWhole(refused.dial, get('http://orders:9/'), () => {})).rejects.toThrow(
+    await expect(fetchBuffered(refused.dial, get('http://orders:9/'), () => {})).rejects.toThrow(
       'nothing listens on orders:9',
     )
     await expect(
-      fetchWhole(
+      fetchBuffered(
         () => null,
         get('http://orders:8001/'),
         () => {},
       ),
     ).rejects.toThrow('The lab is not running.')
     const sockets = openSockets(() => true)
-    const waiting = fetchWhole(sockets.dial, get('http://orders:8001/'), () => {})
+    const waiting = fetchBuffered(sockets.dial, get('http://orders:8001/'), () => {})
     sockets.forget()
     await expect(waiting).rejects.toThrow('the run has ended')
   })
@@ -267,7 +267,7 @@ describe('[V3] a cookie', () => {
           : 'HTTP/1.1 303 See Other\r\nLocation: /in\r\nSet-Cookie: i=1; Path=/\r\nContent-Length: 0\r\n\r\n',
       )(sent, hear),
     )
-    const { body } = await fetchWhole(dial, { ...get('http://orders:8001/login'), method: 'POST' }, () => {}, jar())
+    const { body } = await fetchBuffered(dial, { ...get('http://orders:8001/login'), method: 'POST' }, () => {}, jar())
     expect(text(body)).toBe('i=1')
   })
 })

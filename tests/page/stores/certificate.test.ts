@@ -4,16 +4,21 @@ import type { Lesson } from '../../../src/contract/lesson.ts'
 import type { SandboxRuntime } from '../../../src/contract/runtime.ts'
 import type { SittingRecord } from '../../../src/contract/sitting.ts'
 import type { Covers, Evidence, Work } from '../../../src/course/certify/self-study/evidence.ts'
-import { cardOf } from '../../../src/course/lesson/page-modules.ts'
-import { MINUTE, planOf, timed } from '../../../src/course/sitting/plan.ts'
-import { keyOf } from '../../../src/page/app/lms/resume-data.ts'
-import { resultsIn } from '../../../src/page/app/lms/results.ts'
-import { dueTo, isEarned, missingFor, printedName } from '../../../src/page/stores/certificate/awards.ts'
-import { exhibitOf } from '../../../src/page/stores/certificate/exhibit.ts'
-import { outcomeOf, secondsLeft } from '../../../src/page/stores/certificate/verification.ts'
-import { workOf } from '../../../src/page/stores/completed-work.ts'
+import { toLessonCard } from '../../../src/course/lesson/page-modules.ts'
+import { MINUTE, planSitting, toTimedCommand } from '../../../src/course/sitting/plan.ts'
+import { hashLessonId } from '../../../src/page/app/lms/resume-data.ts'
+import { readStoredResults } from '../../../src/page/app/lms/results.ts'
+import {
+  chooseAwardEdition,
+  isEarned,
+  findUnmetRequirements,
+  printedName,
+} from '../../../src/page/stores/certificate/awards.ts'
+import { loadExhibit } from '../../../src/page/stores/certificate/exhibit.ts'
+import { computeOverallOutcome, secondsLeft } from '../../../src/page/stores/certificate/verification.ts'
+import { capturePassedWork } from '../../../src/page/stores/completed-work.ts'
 import { createStores, isComplete } from '../../../src/page/stores/index.ts'
-import { secondHalvesOf } from '../../../src/page/stores/second-halves.ts'
+import { deriveSplitPasses } from '../../../src/page/stores/second-halves.ts'
 import { listChanges } from '../../../src/course/diff/line-diff.ts'
 import { GROWN_QUIZ, quiz, recordOf } from '../../course/sitting/quiz.ts'
 import { fakeBrowser, lesson as sample } from './fakes.ts'
@@ -50,7 +55,11 @@ async function site(lessons = LESSONS, earlier: Lesson[] = []) {
   const dispose = vi.fn<() => void>()
   const { ports } = browser.tab()
   const stores = createStores(
-    { title: 'Words', cards: Object.values(lessons).map(([one]) => cardOf(one!)), loadLesson: async () => sample },
+    {
+      title: 'Words',
+      cards: Object.values(lessons).map(([one]) => toLessonCard(one!)),
+      loadLesson: async () => sample,
+    },
     {
       ...ports,
       versions: VERSIONS,
@@ -64,7 +73,9 @@ async function site(lessons = LESSONS, earlier: Lesson[] = []) {
   )
   const certificates = await stores.certificates()
   const pass = (lesson: Lesson, files = lesson.solution) =>
-    stores.progress.getState().record(lesson.id, verdictFor(true), () => workOf(lesson, files, verdictFor(true), ports))
+    stores.progress
+      .getState()
+      .record(lesson.id, verdictFor(true), () => capturePassedWork(lesson, files, verdictFor(true), ports))
   const evidence = (award = 0): Evidence =>
     certificates.evidenceOf(certificates.awards[award]!, stores.progress.getState().byLesson, {
       name: 'Learner One',
@@ -84,7 +95,7 @@ async function verdictOn(evidence: Evidence, lessons = LESSONS, earlier: Lesson[
   const verification = await (await site(lessons, earlier)).certificates.verify(evidence)
   await verification.getState().grade()
   const { objection, rows } = verification.getState()
-  return `${outcomeOf(verification.getState())}: ${(objection ?? rows[0]!.result)?.reason}`
+  return `${computeOverallOutcome(verification.getState())}: ${(objection ?? rows[0]!.result)?.reason}`
 }
 
 const withWork = (evidence: Evidence, change: Partial<Work>): Evidence => ({
@@ -97,7 +108,10 @@ it('[A13] takes every lesson, with the work that passed', async () => {
   const award = certificates.awards[0]!
   const byLesson = () => stores.progress.getState().byLesson
   await stores.progress.getState().record('p/a', verdictFor(true))
-  expect(missingFor(award, byLesson())).toMatchObject({ unfinished: [{ id: 'p/b' }], withoutWork: [{ id: 'p/a' }] })
+  expect(findUnmetRequirements(award, byLesson())).toMatchObject({
+    unfinished: [{ id: 'p/b' }],
+    withoutWork: [{ id: 'p/a' }],
+  })
   await pass(LESSONS['p/b']![0]!)
   expect(isEarned(award, byLesson())).toBe(false)
   await pass(variant('p/a', 'a word of an earlier edition'))
@@ -111,7 +125,7 @@ it.each(['with its work', 'without its work'])(
   async (stored) => {
     const { browser, stores, pass, evidence } = await site()
     const earlier = variant('p/a', 'a word of an earlier edition')
-    const work = await workOf(earlier, earlier.solution, verdictFor(true), browser.tab().ports)
+    const work = await capturePassedWork(earlier, earlier.solution, verdictFor(true), browser.tab().ports)
     const result = { lessonId: 'p/a', passed: ['test_word'], total: 1, points: 5, pointsMax: 5 }
     const restore = () => stores.progress.getState().merge([stored === 'with its work' ? { ...result, work } : result])
     await restore()
@@ -130,7 +144,7 @@ it('[A18] whoever finished the course before it grew keeps the certificate, even
   for (const [lesson] of Object.values(LESSONS)) await before.pass(lesson!)
   await after.stores.progress.getState().merge(Object.values(before.stores.progress.getState().byLesson))
   await after.pass(LESSONS['p/b']![0]!)
-  const due = () => dueTo(after.certificates.awards[0]!, after.stores.progress.getState().byLesson)
+  const due = () => chooseAwardEdition(after.certificates.awards[0]!, after.stores.progress.getState().byLesson)
   expect(due().cards.map(({ id }) => id)).toEqual(['p/a', 'p/b'])
   expect(await verdictOn(before.evidence(), GROWN)).toMatch(/^confirmed/)
   await after.pass(GROWN['p/c'][0]!)
@@ -141,7 +155,9 @@ it('[A18] whoever finishes it afterwards needs the new lesson', async () => {
   const { stores, certificates, pass } = await site(GROWN)
   for (const [lesson] of Object.values(LESSONS)) await pass(lesson!)
   const { byLesson } = stores.progress.getState()
-  expect(missingFor(dueTo(certificates.awards[0]!, byLesson), byLesson).unfinished).toMatchObject([{ id: 'p/c' }])
+  expect(
+    findUnmetRequirements(chooseAwardEdition(certificates.awards[0]!, byLesson), byLesson).unfinished,
+  ).toMatchObject([{ id: 'p/c' }])
 })
 
 describe('[D24] a lesson that was split', () => {
@@ -153,7 +169,7 @@ describe('[D24] a lesson that was split', () => {
   /** A browser that had stored a pass of the whole lesson before the site was updated. */
   async function updated() {
     const after = await site(SPLIT, [whole])
-    const work = await workOf(whole, whole.solution, verdictFor(true), after.browser.tab().ports)
+    const work = await capturePassedWork(whole, whole.solution, verdictFor(true), after.browser.tab().ports)
     const pass = {
       lessonId: 'p/b',
       passed: ['checks/test_more.py::test_more'],
@@ -190,10 +206,10 @@ describe('[D24] a lesson that was split', () => {
   })
 
   it('is passed in both halves by a learning platform’s result, which names no checks', () => {
-    const cards = Object.values(SPLIT).map(([one]) => cardOf(one!))
+    const cards = Object.values(SPLIT).map(([one]) => toLessonCard(one!))
     const halvesFor = (points: number) => {
-      const results = new Map([[keyOf('p/b'), { passed: 2, total: 2, points, pointsMax: points }]])
-      return secondHalvesOf(resultsIn({ results } as never, cards)[0]!, cards).length
+      const results = new Map([[hashLessonId('p/b'), { passed: 2, total: 2, points, pointsMax: points }]])
+      return deriveSplitPasses(readStoredResults({ results } as never, cards)[0]!, cards).length
     }
     expect([halvesFor(5), halvesFor(2)]).toEqual([1, 0])
   })
@@ -207,7 +223,7 @@ describe('[D24] a lesson that was split', () => {
     expect(await verdictOn(saved, SPLIT, [whole])).toMatch(/^confirmed/)
     // An edition of the first half alone says nothing about the second.
     const half = variant('p/b', 'cream')
-    const { version, edits } = await workOf(half, half.solution, verdictFor(true), fakeBrowser().tab().ports)
+    const { version, edits } = await capturePassedWork(half, half.solution, verdictFor(true), fakeBrowser().tab().ports)
     const forged = { ...saved, lessons: saved.lessons.with(2, { ...saved.lessons[2]!, version, edits }) }
     expect(await verdictOn(forged, SPLIT, [half, whole])).not.toMatch(/^confirmed/)
   })
@@ -224,7 +240,7 @@ describe('[A19] [D26] a course with a core path, and a part to test out of', () 
     for (const id of ids) await pass(PATH[id][0]!)
     const { byLesson } = stores.progress.getState()
     return certificates.awards
-      .map((award) => dueTo(award, byLesson))
+      .map((award) => chooseAwardEdition(award, byLesson))
       .map((due) =>
         isEarned(due, byLesson)
           ? certificates.evidenceOf(due, byLesson, { name: 'One', site: 'https://a.example/' })
@@ -268,9 +284,9 @@ it('[A16] confirms work on its own variant, whatever its logs, and stores nothin
   const { browser, certificates, dispose } = await site()
   const verification = await certificates.verify(await earned())
   await verification.getState().grade(1)
-  expect(outcomeOf(verification.getState())).toBeNull()
+  expect(computeOverallOutcome(verification.getState())).toBeNull()
   await verification.getState().grade()
-  expect(outcomeOf(verification.getState())).toBe('confirmed')
+  expect(computeOverallOutcome(verification.getState())).toBe('confirmed')
   expect([browser.progress.size, browser.drafts.stored.size, browser.sittings.size]).toEqual([0, 0, 0])
   expect(dispose).toHaveBeenCalledTimes(2)
 })
@@ -331,12 +347,12 @@ it('[A16] can be stopped and continued, and a broken sandbox refuses nothing', a
   check.mockRejectedValueOnce(new Error('out of memory'))
   await verification.getState().grade()
   expect(check).toHaveBeenCalledTimes(3)
-  expect(outcomeOf(verification.getState())).toBe('unrepeated')
+  expect(computeOverallOutcome(verification.getState())).toBe('unrepeated')
 })
 
 it.each<[Partial<SittingRecord>, RegExp]>([
   [{ handedIn: 11 * MINUTE }, /^refused: .*after its time was up/],
-  [{ commands: [timed(1, { type: 'stop', process: 'outside' })] }, /^refused: .*not allowed/],
+  [{ commands: [toTimedCommand(1, { type: 'stop', process: 'outside' })] }, /^refused: .*not allowed/],
   [{ day: '2026-12-24' }, /^refused: .*a different lesson/],
   [{ edition: 'other' }, /^refused: .*tasks that its seed draws/],
   [{ edition: 'other', versions: undefined }, /^unrepeated: .*another edition/],
@@ -345,7 +361,7 @@ it.each<[Partial<SittingRecord>, RegExp]>([
   const lessons = { [exam.id]: [exam] }
   const { pass, evidence } = await site(lessons)
   const versions = { faultline: VERSIONS.faultline, course: 'cccc', edition: 'eeee' }
-  const record = recordOf(planOf(exam, { seed: 7 }), { handedIn: MINUTE, versions, ...change })
+  const record = recordOf(planSitting(exam, { seed: 7 }), { handedIn: MINUTE, versions, ...change })
   await pass(exam, { ...exam.start, 'sitting.json': JSON.stringify(record) })
   expect(evidence(1)).toMatchObject({ kind: 'exam', title: 'Words: Quiz' })
   expect(await verdictOn(evidence(1), lessons)).toMatch(expected)
@@ -358,10 +374,10 @@ it.each([
   const [exam, grown] = await Promise.all([quiz(), quiz(GROWN_QUIZ)])
   const { browser, pass, evidence } = await site({ [exam.id]: [exam] })
   const versions = { faultline: VERSIONS.faultline, course: 'bbbb', edition }
-  const record = recordOf(planOf(exam, { seed: 1 }), { handedIn: MINUTE, versions })
+  const record = recordOf(planSitting(exam, { seed: 1 }), { handedIn: MINUTE, versions })
   await pass(exam, { ...exam.start, 'sitting.json': JSON.stringify(record) })
   const ports = { ...browser.tab().ports, versions: VERSIONS, verifier: { loadLesson: async () => grown } }
-  expect(await exhibitOf(evidence(1).lessons[0]!, ports)).toMatchObject(expected)
+  expect(await loadExhibit(evidence(1).lessons[0]!, ports)).toMatchObject(expected)
 })
 
 it('[A17] a course is for a class if it says so, or else if it has a title', () => {

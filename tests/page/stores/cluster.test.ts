@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { COMMANDS } from '../../../src/servers/kubernetes/kubectl/dispatch.ts'
 import { KUBECTL_VERBS } from '../../../src/contract/kubectl.ts'
 import { readCondition } from '../../../src/course/lesson/step-conditions.ts'
-import { addressesOf } from '../../../src/page/stores/addresses.ts'
+import { listLabAddresses } from '../../../src/page/stores/addresses.ts'
 import { ClusterFiles } from '../../../src/page/stores/cluster/unapplied.ts'
 import { withPods } from '../../../src/page/stores/cluster/with-pods.ts'
 import { createProblemReader, serviceFailures } from '../../../src/page/stores/problems.ts'
-import { portless, suggestions } from '../../../src/page/ui/panels/preview/address.ts'
+import { explainMissingPort, suggestUrls } from '../../../src/page/ui/panels/preview/address.ts'
 import { fold, metConditions, timeline, topology } from '../../../src/views/reducers/index.ts'
 import { deployment, manifest, service, TestCluster, variables } from '../../servers/kubernetes/harness.ts'
 
@@ -63,12 +63,12 @@ describe('[KU11] the page, with the log of a real cluster', () => {
   ])('suggests the address of a Service with %j, and not that of its Deployment', async (spec, url) => {
     const shop = { ...service(spec), metadata: { name: 'shop' } }
     const cluster = await new TestCluster([deployment({ ports: [{ containerPort: 8000 }] }), shop]).run(5)
-    expect(suggestions(addressesOf(cluster.request.lab))).toEqual([`${url}docs`, url])
+    expect(suggestUrls(listLabAddresses(cluster.request.lab))).toEqual([`${url}docs`, url])
   })
 
   it('lets the preview open a Service on port 80, whichever port its pods have', async () => {
     const { lab } = (await started({ ports: [{ containerPort: 8000 }] })).request
-    expect(portless('http://orders/', addressesOf(lab))).toBe('')
+    expect(explainMissingPort('http://orders/', listLabAddresses(lab))).toBe('')
   })
 
   it('shows a rollout as one span, and its pods as one end of a link, at any moment', async () => {

@@ -1,5 +1,5 @@
 import type { Draft, Project, ProjectStorage } from '../../../src/page/stores/index.ts'
-import { draftIdOf } from '../../../src/page/stores/playground/ids.ts'
+import { toDraftId } from '../../../src/page/stores/playground/ids.ts'
 
 /** The playground's database, in memory. */
 export function fakeProjects(): ProjectStorage {
@@ -10,7 +10,7 @@ export function fakeProjects(): ProjectStorage {
     read: async (id) => structuredClone(projects.get(id) ?? null),
     async put(project) {
       projects.set(project.id, structuredClone(project))
-      drafts.delete(draftIdOf(project.id))
+      drafts.delete(toDraftId(project.id))
     },
     async rename(id, name) {
       const project = projects.get(id)
@@ -18,7 +18,7 @@ export function fakeProjects(): ProjectStorage {
     },
     async remove(id) {
       projects.delete(id)
-      drafts.delete(draftIdOf(id))
+      drafts.delete(toDraftId(id))
     },
     drafts: {
       load: async (id) => structuredClone(drafts.get(id) ?? null),

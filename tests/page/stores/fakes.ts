@@ -5,13 +5,13 @@ import type {
   DraftStorage,
   FolderJournal,
   Journal,
-  Journalled,
+  JournalContent,
   LessonProgress,
   StorePorts,
   TabChannel,
   TabMessage,
   Timers,
-  Unwritten,
+  UnwrittenEdits,
 } from '../../../src/page/stores/index.ts'
 import type { Version, VersionStorage } from '../../../src/page/stores/versions/types.ts'
 import * as runLinks from '../../../src/page/app/run-links.ts'
@@ -22,8 +22,8 @@ import { fakeProjects } from './fake-projects.ts'
 /** A browser as the stores see it: the state that its tabs share. */
 export interface FakeBrowser {
   drafts: DraftStorage & { stored: Map<string, Draft>; failWith: Error | null; saves: number }
-  journal: Journal & { kept: Map<string, Journalled> }
-  folderJournal: FolderJournal & { kept: Map<string, Unwritten> }
+  journal: Journal & { kept: Map<string, JournalContent> }
+  folderJournal: FolderJournal & { kept: Map<string, UnwrittenEdits> }
   settings: { value: unknown }
   sittings: Map<string, string>
   progress: Map<string, LessonProgress>
@@ -42,7 +42,7 @@ export interface FakeTab {
 
 export function fakeBrowser(): FakeBrowser {
   const stored = new Map<string, Draft>()
-  const kept = new Map<string, Journalled>()
+  const kept = new Map<string, JournalContent>()
   const listeners = new Set<(message: TabMessage) => void>()
   const projects = fakeProjects()
   let ids = 0
@@ -66,7 +66,7 @@ export function fakeBrowser(): FakeBrowser {
     },
     journal: {
       kept,
-      write: (lessonId, steps) => void kept.set(lessonId, JSON.parse(JSON.stringify(steps)) as Journalled),
+      write: (lessonId, steps) => void kept.set(lessonId, JSON.parse(JSON.stringify(steps)) as JournalContent),
       read: (id) => kept.get(id) ?? null,
       clear: (id) => void kept.delete(id),
     },

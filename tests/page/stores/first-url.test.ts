@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { firstUrlOf } from '../../../src/page/stores/addresses.ts'
+import { getDefaultUrl } from '../../../src/page/stores/addresses.ts'
 
 it('a new request goes to neither a database nor a broker', () => {
   const compose = `services:
@@ -8,5 +8,5 @@ it('a new request goes to neither a database nor a broker', () => {
   cache: {image: redis}
   api: {build: ., command: python main.py, expose: [8000]}
 `
-  expect(firstUrlOf(readLab({ 'compose.yaml': compose, 'main.py': '' }).lab)).toBe('http://api:8000/')
+  expect(getDefaultUrl(readLab({ 'compose.yaml': compose, 'main.py': '' }).lab)).toBe('http://api:8000/')
 })

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { isSame, type FileContent, type Files } from '../../../src/contract/files.ts'
+import { isSameContent, type FileContent, type Files } from '../../../src/contract/files.ts'
 import type { Folder } from '../../../src/contract/folder.ts'
 import { readLink } from '../../../src/page/app/run-links.ts'
 import { createStores, findNestedProjects } from '../../../src/page/stores/index.ts'
-import { merge } from '../../../src/page/stores/folder/merge.ts'
+import { mergeFolderChanges } from '../../../src/page/stores/folder/merge.ts'
 import { fakeBrowser, settle, type FakeBrowser, type FakeTab } from './fakes.ts'
 
 const WRITE = 300
@@ -27,7 +27,7 @@ function fakeFolder(files: Files) {
     async write(path: string, text: FileContent | null, before: FileContent | null) {
       if (this.failWith !== null) throw this.failWith
       this.meanwhile?.()
-      if (!isSame(this.files[path] ?? null, before)) return false
+      if (!isSameContent(this.files[path] ?? null, before)) return false
       this.writes.push(path)
       if (text === null) delete this.files[path]
       else this.files[path] = text
@@ -319,12 +319,12 @@ describe('[O1] merging file by file', () => {
       { files: { ...known, d: '1' }, unwritten: [], conflicts: ['d'] },
     ],
   ])('%s', (_, page, folder, expected) => {
-    expect(merge(known, page, folder)).toEqual(expected)
+    expect(mergeFolderChanges(known, page, folder)).toEqual(expected)
   })
 
   it('keeps the identity of files that nothing was taken into', () => {
     const page = { ...known, a: '2' }
-    expect(merge(known, page, known).files).toBe(page)
+    expect(mergeFolderChanges(known, page, known).files).toBe(page)
   })
 })
 

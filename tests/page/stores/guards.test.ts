@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../../src/contract/grade.ts'
-import { verdictOf } from '../../../src/checks/grade/verdict.ts'
-import { cardOf } from '../../../src/course/lesson/page-modules.ts'
+import { computeVerdict } from '../../../src/checks/grade/verdict.ts'
+import { toLessonCard } from '../../../src/course/lesson/page-modules.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
 import { readProgress } from '../../../src/page/stores/progress-file.ts'
@@ -26,8 +26,11 @@ const course = await Promise.all(
 )
 
 async function open(results: CheckResult[] = [], browser = fakeBrowser()) {
-  const runtime = fakeRuntime({ check: async () => verdictOf(results, '') })
-  const app = createStores({ cards: course.map(cardOf), loadLesson: async () => lesson }, browser.tab(runtime).ports)
+  const runtime = fakeRuntime({ check: async () => computeVerdict(results, '') })
+  const app = createStores(
+    { cards: course.map(toLessonCard), loadLesson: async () => lesson },
+    browser.tab(runtime).ports,
+  )
   await app.progress.getState().load()
   const byLesson = () => app.progress.getState().byLesson
   return { app, browser, byLesson, points: () => stored.map(({ lessonId }) => byLesson()[lessonId]!.points) }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { correctionsOf, createStores } from '../../../src/page/stores/index.ts'
+import { listLessonCorrections, createStores } from '../../../src/page/stores/index.ts'
 import { mergeText } from '../../../src/page/stores/merge-text.ts'
 import { fakeBrowser, lesson, settle, type FakeBrowser } from './fakes.ts'
 
@@ -11,8 +11,8 @@ const open = async (browser: FakeBrowser, edition = lesson) => {
 }
 const MAIN = 'orders/main.py'
 const corrected = (files: Record<string, string>) => ({ ...lesson, start: { ...lesson.start, ...files } })
-const kindsOf = (state: Parameters<typeof correctionsOf>[0]) =>
-  Object.fromEntries(correctionsOf(state).map(({ path, kind }) => [path, kind]))
+const kindsOf = (state: Parameters<typeof listLessonCorrections>[0]) =>
+  Object.fromEntries(listLessonCorrections(state).map(({ path, kind }) => [path, kind]))
 
 describe('[U10] a corrected lesson', () => {
   it('keeps the work, says what changed since it began, and says it until that was seen', async () => {
@@ -30,7 +30,7 @@ describe('[U10] a corrected lesson', () => {
     await second.dispose()
 
     const third = await open(browser, edition)
-    const [main] = correctionsOf(third.state())
+    const [main] = listLessonCorrections(third.state())
     third.state().correct(MAIN, main!.merged)
     expect(third.state().files[MAIN]).toBe(`"""Corrected."""\n${text}# mine\n`)
     expect(kindsOf(third.state())).toEqual({ [MAIN]: 'there', 'payments/main.py': 'there' })
@@ -38,7 +38,7 @@ describe('[U10] a corrected lesson', () => {
     expect(third.state().files[MAIN]).toBe(`${text}# mine\n`)
     third.state().knowStart()
     await third.dispose()
-    expect(correctionsOf((await open(browser, edition)).state())).toEqual([])
+    expect(listLessonCorrections((await open(browser, edition)).state())).toEqual([])
   })
 
   it('has nothing to tell of a draft of before, which opens whole', async () => {
@@ -52,7 +52,7 @@ describe('[U10] a corrected lesson', () => {
     })
     const { state } = await open(browser, corrected({ 'payments/main.py': 'corrected = 1\n' }))
     expect(state().files[MAIN]).toBe('mine')
-    expect(correctionsOf(state())).toEqual([])
+    expect(listLessonCorrections(state())).toEqual([])
   })
 
   it('does not forget what it began with when a tab ends before anything is stored', async () => {

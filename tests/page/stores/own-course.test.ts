@@ -3,10 +3,10 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import type { Evidence } from '../../../src/course/certify/self-study/evidence.ts'
 import { loadLessons } from '../../../src/course/lesson/load.ts'
-import { cardOf } from '../../../src/course/lesson/page-modules.ts'
+import { toLessonCard } from '../../../src/course/lesson/page-modules.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
-import { awardsOf, dueTo, evidenceOf, isEarned } from '../../../src/page/stores/certificate/awards.ts'
-import { objectionTo } from '../../../src/page/stores/certificate/claims.ts'
+import { listAwards, chooseAwardEdition, buildEvidence, isEarned } from '../../../src/page/stores/certificate/awards.ts'
+import { findClaimMismatch } from '../../../src/page/stores/certificate/claims.ts'
 import type { LessonProgress } from '../../../src/page/stores/index.ts'
 
 // @reads lessons/
@@ -16,8 +16,8 @@ const RELEASED = JSON.parse(fs.readFileSync(path.join(ROOT, 'tests/surface/relea
 } & Record<'skills' | 'core' | 'further', string[]>
 
 const lessons = (await loadLessons(ROOT)).map(({ lesson }) => lesson)
-const cards = lessons.map(cardOf)
-const awards = awardsOf('', cards, {})
+const cards = lessons.map(toLessonCard)
+const awards = listAwards('', cards, {})
 const [whole, core] = [awards[0]!, awards[1]!]
 
 function passes(ids: string[], edition: string): Record<string, LessonProgress> {
@@ -26,13 +26,13 @@ function passes(ids: string[], edition: string): Record<string, LessonProgress> 
   return Object.fromEntries(ids.map((lessonId) => [lessonId, { ...pass, lessonId }]))
 }
 const evidenceFor = (award: typeof whole, byLesson: Record<string, LessonProgress>): Evidence =>
-  evidenceOf(dueTo(award, byLesson), byLesson, { name: 'Learner One', site: '' }, { now: () => 0 })
+  buildEvidence(chooseAwardEdition(award, byLesson), byLesson, { name: 'Learner One', site: '' }, { now: () => 0 })
 
 it('[A18] a certificate of the released course still has the lessons and skills that the verifier expects', () => {
   const byLesson = passes([...RELEASED.core, ...RELEASED.further], RELEASED.edition)
   const { covers: _covers, ...saved } = evidenceFor(whole, byLesson)
   expect(saved.lessons.map(({ id }) => id).sort()).toEqual(Object.keys(byLesson).sort())
-  expect(objectionTo({ ...saved, version: 1, skills: RELEASED.skills }, awards, 'today')).toBeNull()
+  expect(findClaimMismatch({ ...saved, version: 1, skills: RELEASED.skills }, awards, 'today')).toBeNull()
 })
 
 it('[D25] whoever had finished the released core path has its certificate, and nobody who passes those lessons now', () => {
@@ -41,9 +41,9 @@ it('[D25] whoever had finished the released core path has its certificate, and n
   expect(evidence.lessons.map(({ id }) => id).sort()).toEqual(RELEASED.core)
   expect(evidence).toMatchObject({ covers: { path: 'core', testedOut: [] } })
   expect(evidence.skills).not.toContain('Serverless')
-  expect(objectionTo(evidence, awards, 'today')).toBeNull()
+  expect(findClaimMismatch(evidence, awards, 'today')).toBeNull()
   const later = passes(RELEASED.core, core.edition!)
-  expect(isEarned(dueTo(core, later), later)).toBe(false)
+  expect(isEarned(chooseAwardEdition(core, later), later)).toBe(false)
 })
 
 it('[D15] [D26] the core path has functions and models, and each part has a test', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { readLink } from '../../../src/contract/link-encoding.ts'
 import { createStores, type NewProject } from '../../../src/page/stores/index.ts'
-import { copyOf } from '../../../src/page/stores/playground/copy.ts'
+import { copyAsProject } from '../../../src/page/stores/playground/copy.ts'
 import type { Unnumbered } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson, settle, type FakeTab } from './fakes.ts'
 
@@ -59,7 +59,7 @@ describe('[PG2] a copy of a lesson', () => {
   it('has the learner’s files, the checks, the saved requests and the outside world', async () => {
     const original = await appIn(fakeBrowser().tab()).openLesson({ ...lesson, checks: CHECK })
     original.workspace.getState().edit('orders/main.py', 'mine')
-    const { stores, worlds } = await opened(copyOf(original))
+    const { stores, worlds } = await opened(copyAsProject(original))
     expect(stores.workspace.getState().files).toMatchObject({ ...CHECK, 'orders/main.py': 'mine' })
     expect(stores.lesson.requests).toEqual(lesson.requests)
     expect(worlds).toEqual([lesson.id])
@@ -81,7 +81,11 @@ describe('[PG3] a link to a project', () => {
     stores.workspace.getState().edit('compose.yaml', 'services: {later: {}}\n')
     const other = await received(await stores.share())
     expect(other.stores.run.getState().began?.files).toEqual(FILES)
-    expect(copyOf(other.stores)).toEqual({ name: 'Shop', lesson: lesson.id, files: stores.workspace.getState().files })
+    expect(copyAsProject(other.stores)).toEqual({
+      name: 'Shop',
+      lesson: lesson.id,
+      files: stores.workspace.getState().files,
+    })
   })
 
   it('is refused if no page could open it', async () => {

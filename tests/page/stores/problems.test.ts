@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { lab } from './fakes.ts'
-import { createProblemReader, serviceFailures, markersOf } from '../../../src/page/stores/problems.ts'
+import { createProblemReader, serviceFailures, buildProblemMarkers } from '../../../src/page/stores/problems.ts'
 
 const start = (seq: number): LabEvent => ({
   seq,
@@ -28,7 +28,9 @@ const files = { 'orders/main.py': '', 'main.py': '' }
 it('finds the workspace’s file behind the path that the process saw', () => {
   const placed = (file: string) => {
     const found = createProblemReader().read([start(0), problem(1, file, 4)])
-    return markersOf(found, [], { ...files, 'payments/main.py': '' }, lab).map(({ path, line }) => `${path}:${line}`)
+    return buildProblemMarkers(found, [], { ...files, 'payments/main.py': '' }, lab).map(
+      ({ path, line }) => `${path}:${line}`,
+    )
   }
   expect(placed('/app/orders/main.py')).toEqual(['orders/main.py:4'])
   expect(placed('/app/main.py')).toEqual(['orders/main.py:4'])
@@ -48,7 +50,7 @@ it('forgets a process’s problems when it starts again, and reads on where it w
 
 it('marks compose.yaml with the way out', () => {
   const compose = [{ file: 'compose.yaml', line: 3, key: 'services', message: 'is broken', help: 'Mend it.' }]
-  expect(markersOf([], compose, files, null)).toEqual([
+  expect(buildProblemMarkers([], compose, files, null)).toEqual([
     { path: 'compose.yaml', line: 3, message: 'is broken. Mend it.' },
   ])
 })
@@ -135,6 +137,6 @@ it('knows problems that took a service away, with their line or without, until i
     [3, undefined, undefined],
     [4, 'orders/main.py', 9],
   ])
-  expect(markersOf(reader.read(events), [], files, lab)).toHaveLength(3)
+  expect(buildProblemMarkers(reader.read(events), [], files, lab)).toHaveLength(3)
   expect(serviceFailures(reader.read([...events, start(5)]), files, lab)).toEqual([])
 })

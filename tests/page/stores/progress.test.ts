@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { bytesOf, textOf } from '../../../src/contract/files.ts'
+import { toFileBytes, getFileText } from '../../../src/contract/files.ts'
 import { createStores, type LessonProgress } from '../../../src/page/stores/index.ts'
 import { readProgress, writeProgress } from '../../../src/page/stores/progress-file.ts'
-import { recordOf } from '../../../src/page/stores/record-files.ts'
+import { buildRecordFiles } from '../../../src/page/stores/record-files.ts'
 import { checkResult, fakeRuntime } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
 
@@ -176,14 +176,19 @@ it('[K4] a record holds each lesson’s files as they passed, and how to grade t
     sandbox: 's',
     checks: [{ id: 'a', title: 'A', seed: 1, points: 5, hash: 'h' }],
   }
-  const files = await recordOf('Ada', [lesson], { [lesson.id]: passed(5, { finished: 0, work }) }, async () => lesson)
+  const files = await buildRecordFiles(
+    'Ada',
+    [lesson],
+    { [lesson.id]: passed(5, { finished: 0, work }) },
+    async () => lesson,
+  )
   expect(files['01-timeouts/orders/main.py']).toBe('mine')
   expect(files['01-timeouts/compose.yaml']).toBe(lesson.start['compose.yaml'])
   expect(files['01-timeouts/payments/main.py']).toBeUndefined()
-  expect(textOf(files, 'README.txt')).toContain(
+  expect(getFileText(files, 'README.txt')).toContain(
     'npx faultline test 01-timeouts --lesson lessons/04-resilience/01-timeouts',
   )
-  expect(JSON.parse(new TextDecoder().decode(bytesOf(files['record.json']!)))).toMatchObject({
+  expect(JSON.parse(new TextDecoder().decode(toFileBytes(files['record.json']!)))).toMatchObject({
     name: 'Ada',
     lessons: [{ lesson: lesson.id, finished: '1970-01-01T00:00:00.000Z', checks: [{ hash: 'h' }] }],
   })

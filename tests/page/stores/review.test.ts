@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { CourseReviews, Review } from '../../../src/contract/review.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
 import { createDailyReview } from '../../../src/page/stores/review/daily-review.ts'
-import { gradeOf } from '../../../src/page/stores/review/grade.ts'
+import { gradeJudgement } from '../../../src/page/stores/review/grade.ts'
 import type { Grade, Item } from '../../../src/page/stores/review/history.ts'
 import { fakeBrowser, lesson } from './fakes.ts'
 
@@ -95,5 +95,5 @@ it.each<[boolean, string, Grade]>([
 ])('[RV4] with a bug: %s; "%s" is rated %s', (hasBug, facts, grade) => {
   const is = (fact: string): boolean => facts.includes(fact)
   const judgement = { isApproved: is('isApproved'), hasWavered: is('hasWavered'), hasLine: is('hasLine') }
-  expect(gradeOf(hasBug, { ...judgement, hasProof: is('hasProof') })).toBe(grade)
+  expect(gradeJudgement(hasBug, { ...judgement, hasProof: is('hasProof') })).toBe(grade)
 })

@@ -4,7 +4,7 @@ import type { TimedCommand } from '../../../src/contract/commands.ts'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import type { RunLink } from '../../../src/contract/link.ts'
 import { createStores, type LessonStores } from '../../../src/page/stores/index.ts'
-import { arrivalText } from '../../../src/page/ui/share/replay-text.ts'
+import { replayStatusText } from '../../../src/page/ui/share/replay-text.ts'
 import { filesAtMoment } from '../../../src/page/stores/open-shared-link.ts'
 import { fakeRuntime, type Unnumbered } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson, settle, type FakeBrowser } from './fakes.ts'
@@ -57,7 +57,7 @@ describe('[L3] a link to a moment of a run', () => {
       until: 4e9,
       moment: { seq: 3, t: 3e9, kind: 'stdout' },
     })
-    expect(link.start).toBe(links.digestOf(lesson.start))
+    expect(link.start).toBe(links.computeFilesDigest(lesson.start))
   })
 
   it('names the event that is selected, or the last one up to the cursor', async () => {
@@ -157,7 +157,7 @@ describe('[L3] a link that is opened', () => {
       stores.runtime.last().emit(out(3.2e9, 'e'))
       expect(arrivalOf(stores)).toMatchObject({ kind: 'similar', found: { seq: 4 } })
       expect(stores.ui.getState()).toMatchObject({ selectedSeq: 4, cursor: 3e9 + 1 })
-      expect(arrivalText(stores.shared!.store.getState(), String)).toContain('libraries have changed')
+      expect(replayStatusText(stores.shared!.store.getState(), String)).toContain('libraries have changed')
     }
   })
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { CheckResult } from '../../../src/contract/grade.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { summariseChecks } from '../../../src/page/stores/check-summary.ts'
-import { frontierOf, hasNamedPassed } from '../../../src/page/stores/step-results.ts'
+import { findStepFrontier, hasNamedPassed } from '../../../src/page/stores/step-results.ts'
 
 const lesson = {
   start: {},
@@ -20,13 +20,14 @@ const summaries = (passing: string[], all = ['a', 'b', 'c', 'unnamed', 'guard'])
   )
 
 it('[U71] leaves the failures of later steps for later, but not those of the next step or of a guard', () => {
-  const { done, of, next, later } = frontierOf(lesson, summaries(['a']))!
+  const { done, of, next, later } = findStepFrontier(lesson, summaries(['a']))!
   expect([done, of, next.id]).toEqual([1, 3, 'b'])
   expect(later.map(({ id }) => id.split('::')[1])).toEqual(['test_c', 'test_unnamed'])
 })
 
 it('[U71] folds nothing before the first step, after the last, or once a later step passes', () => {
-  for (const passing of [[], ['a', 'b', 'c'], ['a', 'c']]) expect(frontierOf(lesson, summaries(passing))).toBeNull()
+  for (const passing of [[], ['a', 'b', 'c'], ['a', 'c']])
+    expect(findStepFrontier(lesson, summaries(passing))).toBeNull()
 })
 
 it('[U70] a check with cases passes only with all of them', () => {

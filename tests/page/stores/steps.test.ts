@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { afterSteps, stepBetween } from '../../../src/page/stores/persist/steps.ts'
+import { applyJournalSteps, diffDrafts } from '../../../src/page/stores/persist/steps.ts'
 import type { Draft, Step } from '../../../src/page/stores/index.ts'
 
 const path = fc.constantFrom('a.py', 'b.py', 'c/d.txt', '__proto__')
@@ -22,10 +22,10 @@ it('[U6] steps lead from any draft to any other, and on from it', () => {
   fc.assert(
     fc.property(edits, edits, edits, fc.constantFrom(undefined, 'other'), (one, two, three, by) => {
       const [first, second, third] = [draft(3, by, one), draft(4, 'me', two), draft(4, 'me', three)]
-      const steps = JSON.parse(JSON.stringify([stepBetween(first, second), stepBetween(second, third)])) as Step[]
-      expect(afterSteps(first, steps)).toEqual({ ...third, version: 5 })
-      expect(afterSteps(second, steps)).toEqual({ ...third, version: 5 })
-      expect(afterSteps(draft(4, 'other', one), steps)).toEqual(draft(4, 'other', one))
+      const steps = JSON.parse(JSON.stringify([diffDrafts(first, second), diffDrafts(second, third)])) as Step[]
+      expect(applyJournalSteps(first, steps)).toEqual({ ...third, version: 5 })
+      expect(applyJournalSteps(second, steps)).toEqual({ ...third, version: 5 })
+      expect(applyJournalSteps(draft(4, 'other', one), steps)).toEqual(draft(4, 'other', one))
     }),
     { numRuns: 300, seed: 7 },
   )

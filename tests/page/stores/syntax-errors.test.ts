@@ -1,12 +1,12 @@
 import { afterAll, expect, it } from 'vitest'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
-import { findUnfinished } from '../../../src/page/stores/run/syntax-errors.ts'
+import { findSyntaxErrors } from '../../../src/page/stores/run/syntax-errors.ts'
 
 const runtime = createNodeRuntime()
 afterAll(() => runtime.dispose())
 
 it('[U8] Python itself says which edited files do not parse, and since when', { timeout: 60_000 }, async () => {
-  const found = await findUnfinished(
+  const found = await findSyntaxErrors(
     runtime,
     { 'a/old.py': 'print "2"', 'a/main.py': 'app = 1' },
     {

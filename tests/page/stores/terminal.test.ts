@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { buildImage } from '../../../src/lab/dockerfile/layers.ts'
-import { failuresIn } from '../../../src/lab/prometheus/unit-tests.ts'
+import { listRuleTestFailures } from '../../../src/lab/prometheus/unit-tests.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
 import { requestOf } from './curl-request.ts'
 import { fakeRuntime, type FakeOptions } from '../ui/fake-runtime.ts'
@@ -12,7 +12,7 @@ const open = async (options: FakeOptions = {}, browser = fakeBrowser()) => {
     { cards: [], loadLesson: async () => lesson },
     {
       ...browser.tab(runtime).ports,
-      testRules: async (files, path) => failuresIn(files, path),
+      testRules: async (files, path) => listRuleTestFailures(files, path),
       buildImage: async (files, folder) => buildImage(files, folder),
     },
   ).openLesson(lesson)

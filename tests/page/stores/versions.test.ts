@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { CheckResult } from '../../../src/contract/grade.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
-import { MOST_VERSIONS } from '../../../src/page/stores/versions/merge.ts'
+import { MAX_VERSIONS } from '../../../src/page/stores/versions/merge.ts'
 import { fakeRuntime } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson } from './fakes.ts'
 
@@ -66,10 +66,10 @@ describe('[U58] the versions of a lesson', () => {
     const { check, browser } = await open()
     await check('good 1')
     await check('good 2')
-    for (let i = 1; i <= MOST_VERSIONS + 3; i++) await check(`bad ${i}`)
+    for (let i = 1; i <= MAX_VERSIONS + 3; i++) await check(`bad ${i}`)
     const stored = browser.versions.stored.get(lesson.id)!.map(({ edits }) => edits[MAIN])
-    expect(stored).toHaveLength(MOST_VERSIONS)
-    expect([stored[0], ...stored.slice(-2)]).toEqual([`bad ${MOST_VERSIONS + 3}`, 'bad 5', 'good 2'])
+    expect(stored).toHaveLength(MAX_VERSIONS)
+    expect([stored[0], ...stored.slice(-2)]).toEqual([`bad ${MAX_VERSIONS + 3}`, 'bad 5', 'good 2'])
   })
 
   it('restore added and deleted files too, and that can be undone, even after a reload', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createWorkspace } from '../../../src/page/stores/workspace.ts'
-import { applyEdits, editsOf, pathProblem } from '../../../src/page/stores/files.ts'
+import { applyEdits, computeFileEdits, pathProblem } from '../../../src/page/stores/files.ts'
 import { lesson } from './fakes.ts'
 
 const open = () => createWorkspace(lesson, null)
@@ -159,7 +159,7 @@ describe('edits as an overlay', () => {
   it('are what differs, and give the files back', () => {
     const start = { a: '1', b: '2', c: '3' }
     const files = { a: '1', b: 'two', d: '4' }
-    expect(editsOf(start, files)).toEqual({ b: 'two', c: null, d: '4' })
-    expect(applyEdits(start, editsOf(start, files))).toEqual(files)
+    expect(computeFileEdits(start, files)).toEqual({ b: 'two', c: null, d: '4' })
+    expect(applyEdits(start, computeFileEdits(start, files))).toEqual(files)
   })
 })

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { createWorkspace } from '../../../src/page/stores/workspace.ts'
-import type { Tell } from '../../../src/page/ui/workbench/commands/undo.ts'
+import type { ShowToast } from '../../../src/page/ui/workbench/commands/undo.ts'
 import { addFiles } from '../../../src/page/ui/workbench/files/add-files.ts'
 import { lesson } from '../stores/fakes.ts'
 
@@ -10,7 +10,7 @@ const model = new File([new Uint8Array([255, 0, 1])], 'mine.onnx')
 
 it('[U57] files from the computer go beside the open file, byte for byte, and can be undone', async () => {
   const workspace = open()
-  const tell = vi.fn<Tell>()
+  const tell = vi.fn<ShowToast>()
   await addFiles(workspace, [model, new File(['new'], 'main.py')], tell)
   expect(workspace.getState().files).toEqual({ 'orders/main.py': 'new', 'orders/mine.onnx': { base64: '/wAB' } })
   const [words, undo] = tell.mock.calls[0]!
@@ -25,7 +25,7 @@ it.each([
   [Object.assign(new File([''], 'gone.onnx'), { arrayBuffer: () => Promise.reject(new Error()) }), 'could not be read'],
 ])('[U57] no file is added if one of them cannot be: %#', async (bad, why) => {
   const workspace = open()
-  const tell = vi.fn<Tell>()
+  const tell = vi.fn<ShowToast>()
   await addFiles(workspace, [model, bad], tell)
   expect(workspace.getState().files).toEqual(START)
   expect(tell).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(why))

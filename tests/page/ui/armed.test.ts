@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { armedIdOf, armedIn } from '../../../src/page/ui/workbench/active-faults.ts'
+import { findArmedFaultId, listArmedFaults } from '../../../src/page/ui/workbench/active-faults.ts'
 import { lesson } from '../stores/fakes.ts'
 
 const saved = lesson.faults[0]!
@@ -16,7 +16,9 @@ const arm = (id: string): LabEvent => ({
 const clear = (id: string): LabEvent => ({ seq: 1, t: 1, process: '', kind: 'fault.clear', id, reason: 'command' })
 
 it('finds a saved fault among the armed ones by what it does, whatever its id and the order of its keys', () => {
-  expect(armedIdOf(saved, armedIn({ events: [arm('fault-1')] }))).toBe('fault-1')
-  expect(armedIdOf(saved, armedIn({ events: [arm('fault-1'), clear('fault-1')] }))).toBeUndefined()
-  expect(armedIdOf({ ...saved, scope: { to: 'payments' } }, armedIn({ events: [arm('fault-1')] }))).toBeUndefined()
+  expect(findArmedFaultId(saved, listArmedFaults({ events: [arm('fault-1')] }))).toBe('fault-1')
+  expect(findArmedFaultId(saved, listArmedFaults({ events: [arm('fault-1'), clear('fault-1')] }))).toBeUndefined()
+  expect(
+    findArmedFaultId({ ...saved, scope: { to: 'payments' } }, listArmedFaults({ events: [arm('fault-1')] })),
+  ).toBeUndefined()
 })

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { escapeBidi } from '../../../src/lib/escape-bidi.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
-import { commandsOf, type PageActions } from '../../../src/page/ui/lab-page/commands/commands.ts'
-import { bindingOf, typesCode } from '../../../src/page/ui/lab-page/commands/use-key-listener.ts'
-import { apply } from '../../../src/page/ui/workbench/commands/run-commands.ts'
+import { listLessonCommands, type PageActions } from '../../../src/page/ui/lab-page/commands/commands.ts'
+import { toKeyBinding, typesCode } from '../../../src/page/ui/lab-page/commands/use-key-listener.ts'
+import { applyEditsNow } from '../../../src/page/ui/workbench/commands/run-commands.ts'
 import { rankCommands } from '../../../src/page/ui/course/search/rank-commands.ts'
 import { checkResult } from './fake-runtime.ts'
 import { fakeBrowser, lesson } from '../stores/fakes.ts'
@@ -32,8 +32,8 @@ const open = async (host?: string) => {
   const stores = await app.openLesson(lesson)
   return {
     stores,
-    commands: () => commandsOf(app, stores, page),
-    named: (id: string) => commandsOf(app, stores, page).find((one) => one.id === id),
+    commands: () => listLessonCommands(app, stores, page),
+    named: (id: string) => listLessonCommands(app, stores, page).find((one) => one.id === id),
   }
 }
 
@@ -66,7 +66,7 @@ describe('commands', () => {
     run.setState({ applyEdits: async () => ['late'], reload: 'pending', status: 'paused' })
     const said: string[] = []
     const { promise: hasSaid, resolve } = Promise.withResolvers<void>()
-    const applied = apply(run, (words) => {
+    const applied = applyEditsNow(run, (words) => {
       said.push(words)
       resolve()
       return (later) => void said.push(later)
@@ -154,11 +154,11 @@ describe('commands', () => {
 })
 
 it('keys are taken by their place on the keyboard where Alt changes what they type', () => {
-  expect(bindingOf('Ctrl+Enter')).toBe('$mod+Enter')
-  expect(bindingOf('Alt+Shift+1')).toBe('Alt+Shift+Digit1')
-  expect(bindingOf('Ctrl+S')).toBe('$mod+KeyS')
-  expect(bindingOf('Alt+]')).toBe('Alt+BracketRight')
-  expect(bindingOf('F8')).toBe('F8')
+  expect(toKeyBinding('Ctrl+Enter')).toBe('$mod+Enter')
+  expect(toKeyBinding('Alt+Shift+1')).toBe('Alt+Shift+Digit1')
+  expect(toKeyBinding('Ctrl+S')).toBe('$mod+KeyS')
+  expect(toKeyBinding('Alt+]')).toBe('Alt+BracketRight')
+  expect(toKeyBinding('F8')).toBe('F8')
 })
 
 it('[U5] what turns the direction of text is written out', () => {

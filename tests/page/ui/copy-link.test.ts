@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { addressOf } from '../../../src/page/ui/share/copy-link.ts'
+import { buildShareUrl } from '../../../src/page/ui/share/copy-link.ts'
 
 it.each([
   ['http://localhost:4173/#/lesson/x', 'http://localhost:4173/#/run/1.a'],
@@ -13,5 +13,5 @@ it.each([
     'https://lms.example/1/index.html?lesson=01-a%2F01-b#/run/1.a',
   ],
 ])('a link from %s is %s', (own, link) => {
-  expect(addressOf('/run/1.a', own)).toBe(link)
+  expect(buildShareUrl('/run/1.a', own)).toBe(link)
 })

@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
 import {
   nextLesson,
-  onwardFrom,
-  pathThrough,
-  standingIn,
+  findFollowingLesson,
+  getLearnerPath,
+  summariseProgress,
   standingText,
-  wayOn,
+  findNextDestination,
 } from '../../../src/page/ui/course/next-lesson.ts'
-import { groupByPart, placeOf, placeText } from '../../../src/page/ui/course/lesson-position.ts'
+import { groupByPart, findLessonPosition, placeText } from '../../../src/page/ui/course/lesson-position.ts'
 import { finishedWith } from '../../../src/page/stores/progress.ts'
 import { playBack, type Recording } from '../../../src/page/stores/playback.ts'
 import { faults } from '../../../src/views/reducers/index.ts'
 import recording from '../../../src/page/ui/course/recorded-run.json'
 import { chapters, end } from '../../../src/page/ui/course/recorded-story.ts'
 import { resultText } from '../../../src/page/ui/course/result-text.ts'
-import { destinations } from '../../../src/page/ui/course/search/course-commands.ts'
+import { navigationCommands } from '../../../src/page/ui/course/search/course-commands.ts'
 import { readIncidents, recordIncident } from '../../../src/page/stores/sitting/incident-history.ts'
 import { sampleLesson } from './sample-lesson.ts'
 
@@ -53,7 +53,7 @@ describe('Continue leads', () => {
 it('[U45] the core path passes over further study, and ends at the certificate', () => {
   const marked = cards.map((one) => (one.id === 'b' ? { ...one, isFurther: true as const } : one))
   const next = (byLesson: ReturnType<typeof done>, corePath: boolean) =>
-    nextLesson(pathThrough(marked, byLesson, corePath), 'a', byLesson)?.id
+    nextLesson(getLearnerPath(marked, byLesson, corePath), 'a', byLesson)?.id
   expect([next(done('a'), false), next(done('a'), true)]).toEqual(['b', 'c'])
   expect([placeText(marked, 'a'), ...['a', 'b', 'gone'].map((id) => placeText(marked, id, true))]).toEqual([
     'Lesson 1 of 2',
@@ -61,16 +61,16 @@ it('[U45] the core path passes over further study, and ends at the certificate',
     'Further study',
     '',
   ])
-  const path = pathThrough(marked, done('a', 'c'), true, 'c')
-  expect(wayOn(path, 'c', done('a', 'c')).path).toBe('/certificate')
-  expect(standingIn(path, done('a', 'c'))).toMatchObject({ lessons: 2, finished: 2, minutesLeft: 0 })
+  const path = getLearnerPath(marked, done('a', 'c'), true, 'c')
+  expect(findNextDestination(path, 'c', done('a', 'c')).path).toBe('/certificate')
+  expect(summariseProgress(path, done('a', 'c'))).toMatchObject({ lessons: 2, finished: 2, minutesLeft: 0 })
 })
 
 it('[D26] the test of a part takes its other core lessons off the path, but no further study', () => {
   const tested = cards.map((one) => (one.id === 'b' ? { ...one, testsOut: true as const } : one))
   const all = [...tested, { ...card('more', 1, 3), isFurther: true as const }]
   const idsFor = (byLesson: ReturnType<typeof done>) =>
-    pathThrough(all, byLesson, false)
+    getLearnerPath(all, byLesson, false)
       .map(({ id }) => id)
       .sort()
   expect(idsFor({})).toEqual(['a', 'b', 'c', 'more'])
@@ -83,27 +83,27 @@ it('[D19] an optional lesson is passed over, and nothing requires it', () => {
   const begun = { primer: { ...done('primer')['primer']!, passed: [] } }
   expect([nextLesson(primed, '', {})?.id, nextLesson(primed, 'primer', begun)?.id]).toEqual(['a', 'primer'])
   expect(['primer', 'a'].map((id) => placeText(primed, id))).toEqual(['Optional', 'Lesson 1 of 2'])
-  expect(wayOn(primed, 'primer', {}).path).toBe('/lesson/a')
+  expect(findNextDestination(primed, 'primer', {}).path).toBe('/lesson/a')
   const all = done('a', 'b', 'c')
-  expect(wayOn(primed, 'c', all).path).toBe('/certificate')
+  expect(findNextDestination(primed, 'c', all).path).toBe('/certificate')
   expect(finishedWith(primed, all)).toEqual(cards)
-  expect(standingIn(primed, all)).toMatchObject({ lessons: 3, finished: 3, minutesLeft: 0 })
+  expect(summariseProgress(primed, all)).toMatchObject({ lessons: 3, finished: 3, minutesLeft: 0 })
 })
 
 describe('[U7] a lesson', () => {
   it('has its place in its part, and neighbours across parts', () => {
-    expect(placeOf(cards, 'b')).toMatchObject({
+    expect(findLessonPosition(cards, 'b')).toMatchObject({
       part: { id: 'm1' },
       number: 2,
       previous: { id: 'a' },
       next: { id: 'c' },
     })
-    expect(placeOf(cards, 'c')).toMatchObject({ number: 1, previous: { id: 'b' }, next: undefined })
-    expect(placeOf(cards, 'folder')).toBeNull()
+    expect(findLessonPosition(cards, 'c')).toMatchObject({ number: 1, previous: { id: 'b' }, next: undefined })
+    expect(findLessonPosition(cards, 'folder')).toBeNull()
   })
   it('[U45] has core lessons as neighbours on the core path', () => {
     const marked = cards.map((one) => (one.id === 'b' ? { ...one, isFurther: true as const } : one))
-    const onCorePath = (id: string) => placeOf(marked, id, pathThrough(marked, {}, true, id))
+    const onCorePath = (id: string) => findLessonPosition(marked, id, getLearnerPath(marked, {}, true, id))
     expect(onCorePath('a')?.next?.id).toBe('c')
     expect(onCorePath('c')?.previous?.id).toBe('a')
     expect(onCorePath('b')).toMatchObject({ previous: { id: 'a' }, next: { id: 'c' } })
@@ -111,26 +111,26 @@ describe('[U7] a lesson', () => {
   it('[D26] has no neighbour that the test of its part has taken off the path', () => {
     const tested = cards.map((one) => (one.id === 'b' ? { ...one, testsOut: true as const } : one))
     const before = (byLesson: ReturnType<typeof done>) =>
-      placeOf(tested, 'b', pathThrough(tested, byLesson, false, 'b'))?.previous?.id
+      findLessonPosition(tested, 'b', getLearnerPath(tested, byLesson, false, 'b'))?.previous?.id
     expect([before({}), before(done('b'))]).toEqual(['a', undefined])
   })
   it('leads on to the next one, from the last to one that was left out, and then nowhere', () => {
-    expect(onwardFrom(cards, 'a', {})?.id).toBe('b')
-    expect(onwardFrom(cards, 'c', done('a'))?.id).toBe('b')
-    expect(onwardFrom(cards, 'c', done('a', 'b'))).toBeUndefined()
+    expect(findFollowingLesson(cards, 'a', {})?.id).toBe('b')
+    expect(findFollowingLesson(cards, 'c', done('a'))?.id).toBe('b')
+    expect(findFollowingLesson(cards, 'c', done('a', 'b'))).toBeUndefined()
   })
 })
 
 it('[U23] the last lesson of a part leads to its review, unless it is the only one', () => {
-  expect(wayOn(cards, 'a', {})).toMatchObject({ path: '/lesson/b' })
-  expect(wayOn(cards, 'b', {})).toMatchObject({ path: '/part/m1/review', title: 'Review of part 1' })
-  expect(wayOn(cards, 'c', done('a'))).toMatchObject({ path: '/lesson/b' })
-  expect(wayOn(cards, 'c', done('a', 'b'))).toMatchObject({ path: '/certificate' })
+  expect(findNextDestination(cards, 'a', {})).toMatchObject({ path: '/lesson/b' })
+  expect(findNextDestination(cards, 'b', {})).toMatchObject({ path: '/part/m1/review', title: 'Review of part 1' })
+  expect(findNextDestination(cards, 'c', done('a'))).toMatchObject({ path: '/lesson/b' })
+  expect(findNextDestination(cards, 'c', done('a', 'b'))).toMatchObject({ path: '/certificate' })
 })
 
 it('a part says what it holds, and once there is a point how far the learner is', () => {
-  expect(standingText(standingIn(cards, {}))).toBe('3 lessons, 30 points')
-  expect(standingText(standingIn(cards, done('a')))).toBe('1 of 3 lessons, 1 of 30 points')
+  expect(standingText(summariseProgress(cards, {}))).toBe('3 lessons, 30 points')
+  expect(standingText(summariseProgress(cards, done('a')))).toBe('1 of 3 lessons, 1 of 30 points')
 })
 
 it('[K1] the recorded run tells what its chapters say: requests fail only while the link is cut and the service not yet fixed', () => {
@@ -160,7 +160,7 @@ it('[K1] the recorded run tells what its chapters say: requests fail only while 
 })
 
 it('[U41] the incident of the day is a command only in a course that has one', () => {
-  const titles = (its: LessonCard[]) => destinations({ cards: its }, () => {}).map(({ title }) => title)
+  const titles = (its: LessonCard[]) => navigationCommands({ cards: its }, () => {}).map(({ title }) => title)
   expect(titles(cards)).not.toContain('Incident of the day')
   expect(titles([{ ...cards[0]!, daily: true }])).toContain('Incident of the day')
 })

@@ -1,9 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { deploymentsOf } from '../../../src/page/stores/sitting/deployments.ts'
+import { listDeployments } from '../../../src/page/stores/sitting/deployments.ts'
 import { fileRows } from '../../../src/page/ui/workbench/files/file-rows.ts'
-import { findInFiles, MOST_LINES, type Found, type Query } from '../../../src/page/ui/workbench/files/find-in-files.ts'
+import {
+  findInFiles,
+  MAX_MATCHED_LINES,
+  type FileMatches,
+  type Query,
+} from '../../../src/page/ui/workbench/files/find-in-files.ts'
 
 it('[U38] the tree lists folders first, in natural order, and only what expanded folders contain', () => {
   const paths = ['compose.yaml', 'shop/v10.py', 'shop/v2.py', 'shop/db/a.sql', 'shop-old/main.py', 'Dockerfile']
@@ -20,8 +25,9 @@ it('[U38] the tree lists folders first, in natural order, and only what expanded
 
 describe('[U38] search in all files', () => {
   const search = (texts: Record<string, string>, query: Partial<Query>) =>
-    findInFiles(texts, { text: '', matchesCase: false, isPattern: false, ...query }) as Found
-  const places = ({ files }: Found) => files.flatMap(({ path, lines }) => lines.map(({ line }) => `${path}:${line}`))
+    findInFiles(texts, { text: '', matchesCase: false, isPattern: false, ...query }) as FileMatches
+  const places = ({ files }: FileMatches) =>
+    files.flatMap(({ path, lines }) => lines.map(({ line }) => `${path}:${line}`))
   const texts = { 'b.py': 'Price = 1\n\n    price(a.b) + price\n', 'a.py': '\uFEFFprice\r\naxb\r\n' }
 
   it('takes text literally and in any case, unless told otherwise', () => {
@@ -47,8 +53,8 @@ describe('[U38] search in all files', () => {
       error: 'This is not a valid regular expression: unterminated group.',
     })
     const cut = (lines: number) => search({ a: 'x\n'.repeat(lines) }, { text: 'x' })
-    expect([cut(MOST_LINES).isCut, cut(MOST_LINES + 1).isCut]).toEqual([false, true])
-    expect(places(cut(MOST_LINES + 1))).toHaveLength(MOST_LINES)
+    expect([cut(MAX_MATCHED_LINES).isCut, cut(MAX_MATCHED_LINES + 1).isCut]).toEqual([false, true])
+    expect(places(cut(MAX_MATCHED_LINES + 1))).toHaveLength(MAX_MATCHED_LINES)
   })
 
   it('finds any literal text where indexOf does', () => {
@@ -74,7 +80,7 @@ it('[U39] one press of Deploy is one deployment, however many services it restar
         command: { type: 'restart', process, files },
       }) satisfies LabEvent,
   )
-  expect(deploymentsOf({ 'shop/a.py': 'old', 'stock/b.py': 'gone' }, { actions, deployments: [] })).toEqual([
+  expect(listDeployments({ 'shop/a.py': 'old', 'stock/b.py': 'gone' }, { actions, deployments: [] })).toEqual([
     {
       seq: 0,
       t: 5,

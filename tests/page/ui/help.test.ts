@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckSummary } from '../../../src/page/stores/index.ts'
 import { assistantText } from '../../../src/page/ui/help/assistant-text.ts'
-import { reportText, sendingOf, type Report } from '../../../src/page/ui/help/report.ts'
+import { reportText, resolveReportTarget, type Report } from '../../../src/page/ui/help/report.ts'
 import { script } from '../../views/reducers/events.ts'
 import { checkResult } from './fake-runtime.ts'
 import { sampleLesson as lesson } from './sample-lesson.ts'
@@ -77,28 +77,29 @@ describe('[D7] a report', () => {
     expect(reportText({ ...report, lesson: { ...lesson, course: 'Distributed systems' } })).toMatch(
       /^Course: Distributed systems\nLesson: /,
     )
-    expect(read(sendingOf('mailto:a@example.com', report).address)).toEqual({
+    expect(read(resolveReportTarget('mailto:a@example.com', report).address)).toEqual({
       subject: `${lesson.title}: See it wait`,
       body: text,
     })
-    expect(read(sendingOf('https://example.com/new?labels=course', report).address)).toEqual({
+    expect(read(resolveReportTarget('https://example.com/new?labels=course', report).address)).toEqual({
       labels: 'course',
       title: `${lesson.title}: See it wait`,
       body: text,
     })
-    expect(read(sendingOf('https://example.com/?a={title}&b={text}', report).address)).toEqual({
+    expect(read(resolveReportTarget('https://example.com/?a={title}&b={text}', report).address)).toEqual({
       a: `${lesson.title}: See it wait`,
       b: text,
     })
     expect(
       read(
-        sendingOf('https://example.com/-/issues/new?issue[title]={title}&issue[description]={text}', report).address,
+        resolveReportTarget('https://example.com/-/issues/new?issue[title]={title}&issue[description]={text}', report)
+          .address,
       ),
     ).toEqual({ 'issue[title]': `${lesson.title}: See it wait`, 'issue[description]': text })
-    expect(sendingOf(undefined, report)).toEqual({ address: null, isAttached: false })
+    expect(resolveReportTarget(undefined, report)).toEqual({ address: null, isAttached: false })
   })
   it('is attached as a file where its run does not fit into an address', () => {
-    const { address, isAttached } = sendingOf('mailto:a@example.com', {
+    const { address, isAttached } = resolveReportTarget('mailto:a@example.com', {
       ...report,
       run: `https://example.com/#/run/${'x'.repeat(3000)}`,
     })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
 import { createUi } from '../../../src/page/stores/ui.ts'
-import { fixedTabs } from '../../../src/page/ui/design/fitting-tabs.ts'
+import { countFixedTabs } from '../../../src/page/ui/design/fitting-tabs.ts'
 import { isIntroduced } from '../../../src/page/ui/workbench/introduced.ts'
 import { chosenShare, textShare } from '../../../src/page/ui/workbench/layout.ts'
 
@@ -33,7 +33,7 @@ it('[U26] an enlarged panel stays for another panel, and gives way to a file', (
 
 it('[U27] a row has all tabs if they fit, and otherwise leaves room for the widest of the rest', () => {
   const titles = ['Requests', 'Logs', 'Checks', 'Experiment', 'Bus']
-  expect([600, 270, 230, 100, 0].map((width) => fixedTabs(titles, width))).toEqual([5, 2, 1, 1, 5])
+  expect([600, 270, 230, 100, 0].map((width) => countFixedTabs(titles, width))).toEqual([5, 2, 1, 1, 5])
 })
 
 it('[U28] a control is hidden only before the lesson that introduces it', () => {

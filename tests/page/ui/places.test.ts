@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hostAddressIn, hostCommandFor } from '../../../src/page/ui/places/address.ts'
+import { parseHostAddress, buildHostCommand } from '../../../src/page/ui/places/address.ts'
 
 it.each([
   [
@@ -19,12 +19,12 @@ it.each([
   ['no token', 'ws://localhost:4180/', null],
   ['something else', 'http://localhost:4173/', null],
 ])("[W6] a host's address is found in what is pasted: %s", (_, pasted, address) => {
-  expect(hostAddressIn(pasted)).toBe(address)
+  expect(parseHostAddress(pasted)).toBe(address)
 })
 
 it('[W6] a host is told to let a page in that is not of its own computer', () => {
-  expect(hostCommandFor(new URL('http://localhost:4173/#/x'))).toBe('npx faultline host . --wait')
-  expect(hostCommandFor(new URL('https://course.example/a/'))).toBe(
+  expect(buildHostCommand(new URL('http://localhost:4173/#/x'))).toBe('npx faultline host . --wait')
+  expect(buildHostCommand(new URL('https://course.example/a/'))).toBe(
     'npx faultline host . --wait --origin https://course.example',
   )
 })

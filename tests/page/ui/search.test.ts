@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { findClosest, findInTexts, respelt } from '../../../src/page/ui/course/search/search-lesson-text.ts'
+import { findClosest, findInTexts, correctSpelling } from '../../../src/page/ui/course/search/search-lesson-text.ts'
 
 const texts = [
   {
@@ -31,9 +31,9 @@ describe('[K3] search finds a section', () => {
 })
 
 it('[K3] a misspelt search stands for the most similar words of the texts', () => {
-  expect(respelt(texts, 'partiton ordre')).toBe('partition order')
-  expect(respelt(texts, 'bookmrak gro')).toBe('bookmark gro')
-  expect(['kubernetes', 'bookmark kubernetes', 'krt', ''].map((typed) => respelt(texts, typed))).toEqual([
+  expect(correctSpelling(texts, 'partiton ordre')).toBe('partition order')
+  expect(correctSpelling(texts, 'bookmrak gro')).toBe('bookmark gro')
+  expect(['kubernetes', 'bookmark kubernetes', 'krt', ''].map((typed) => correctSpelling(texts, typed))).toEqual([
     '',
     '',
     '',

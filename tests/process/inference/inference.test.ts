@@ -6,7 +6,7 @@ import {
   type Tensor,
   type ValueInfo,
 } from '../../../src/contract/inference.ts'
-import { contentOf } from '../../../src/contract/files.ts'
+import { toFileContent } from '../../../src/contract/files.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { inference, known, modelFile } from './models.ts'
 
@@ -92,13 +92,13 @@ describe('the runtime of models', () => {
 
   it('[I11] gives a model with its weights in another file the hash of its card', () => {
     const files = Object.fromEntries(
-      ['apart.onnx', 'apart.bin', 'scores.onnx'].map((name) => [`models/${name}`, contentOf(modelFile(name))]),
+      ['apart.onnx', 'apart.bin', 'scores.onnx'].map((name) => [`models/${name}`, toFileContent(modelFile(name))]),
     )
     const { lab } = readLab({
       ...files,
       'models/apart.model.yaml': 'predicts: scores',
       'models/scores.model.yaml': 'predicts: scores',
-      'models/logo.png': contentOf(new Uint8Array([0xff, 0])),
+      'models/logo.png': toFileContent(new Uint8Array([0xff, 0])),
       'compose.yaml': 'services: {eta: {build: ., command: uvicorn main:app --host 0.0.0.0 --port 8000}}',
       'main.py': '',
     })

@@ -1,5 +1,5 @@
 import type { RunRequest } from '../../../src/contract/run.ts'
-import { contentOf } from '../../../src/contract/files.ts'
+import { toFileContent } from '../../../src/contract/files.ts'
 import { at, get, runRequest } from '../../runtime/labs.ts'
 import { modelFile } from './models.ts'
 
@@ -30,7 +30,7 @@ export const modelLab = (): RunRequest =>
     {
       'compose.yaml': 'services:\n  web:\n    build: .\n    command: uvicorn main:app --host 0.0.0.0 --port 8000\n',
       'main.py': MAIN,
-      ...Object.fromEntries(MODELS.map((name) => [`${name}.onnx`, contentOf(modelFile(`${name}.onnx`))])),
+      ...Object.fromEntries(MODELS.map((name) => [`${name}.onnx`, toFileContent(modelFile(`${name}.onnx`))])),
     },
     {
       commands: Array.from({ length: 20 }, (_, i) => at(1 + i / 10, get(`r${i}`, `http://web:8000/${i}`))),

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { contentOf, type Files } from '../../../src/contract/files.ts'
+import { toFileContent, type Files } from '../../../src/contract/files.ts'
 import type { Packages } from '../../../src/contract/lab.ts'
 import { WHEEL_PACKS } from '../../../src/contract/packs.ts'
 import type { Process, ProcessSpec } from '../../../src/contract/process.ts'
 import { metadataOfPacks } from '../../../src/lab/packages/packs.ts'
-import { zipOf } from '../../../src/lab/packages/wheel.ts'
+import { zipInstalledFiles } from '../../../src/lab/packages/wheel.ts'
 import { createProcessFactory } from '../../../src/process/factory.ts'
 import { MachinePool } from '../../../src/process/pool.ts'
 import { StepCache } from '../../../src/process/step-cache.ts'
@@ -147,7 +147,7 @@ print(len([importlib.import_module(name) for name in names]) > 0)
 
   it('shows a pack to a library only if the service asks for it', async () => {
     const source = 'try:\n    import msgspec\nexcept ImportError:\n    print("without")\nelse:\n    print("with")\n'
-    const library = { 'trying-1.0': zipOf([['trying.py', new TextEncoder().encode(source)]]) }
+    const library = { 'trying-1.0': zipInstalledFiles([['trying.py', new TextEncoder().encode(source)]]) }
     expect(await python('import trying', { packages: library })).toBe('without\n')
     expect(await python('import trying', { packages: { ...library, ...metadataOfPacks(['numpy', 'msgspec']) } })).toBe(
       'with\n',
@@ -169,7 +169,9 @@ print(len([importlib.import_module(name) for name in names]) > 0)
   })
 
   it('[I24] gives real arrays to onnxruntime, and gets real ones back', async () => {
-    const files = Object.fromEntries(['scores.onnx', 'texts.onnx'].map((name) => [name, contentOf(modelFile(name))]))
+    const files = Object.fromEntries(
+      ['scores.onnx', 'texts.onnx'].map((name) => [name, toFileContent(modelFile(name))]),
+    )
     const { rows, results } = known['scores']!
     expect(
       await python(
@@ -195,7 +197,7 @@ except Exception as error:
     const code = `
 import numpy as np, onnxruntime
 print(onnxruntime.InferenceSession('large.onnx').run(None, {'x': [2.0], 'size': np.array([3])})[0])`
-    expect(await python(code, { files: { 'large.onnx': contentOf(modelFile('large.onnx')) } })).toMatch(
+    expect(await python(code, { files: { 'large.onnx': toFileContent(modelFile('large.onnx')) } })).toMatch(
       /^\S+:3: RuntimeWarning: the model's input 'size' is int64, .* Write dtype=np\.int64.*\n6\.0\n$/s,
     )
   })

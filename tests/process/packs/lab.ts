@@ -1,4 +1,4 @@
-import { contentOf } from '../../../src/contract/files.ts'
+import { toFileContent } from '../../../src/contract/files.ts'
 import type { RunRequest } from '../../../src/contract/run.ts'
 import { modelFile } from '../inference/models.ts'
 import { at, get, runRequest } from '../../runtime/labs.ts'
@@ -66,7 +66,7 @@ export function numpyLab(seed: number): RunRequest {
     {
       'compose.yaml': `services:\n${service('real')}${service('late')}`,
       'real/main.py': REAL,
-      'real/scores.onnx': contentOf(modelFile('scores.onnx')),
+      'real/scores.onnx': toFileContent(modelFile('scores.onnx')),
       'late/main.py': LATE,
     },
     {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { evaluateAt, evaluateRange } from '../../../src/protocols/promql/evaluate.ts'
 import { isSelected } from '../../../src/protocols/promql/matchers.ts'
-import { notedSeries } from '../../../src/protocols/promql/notation.ts'
+import { parseSeriesNotation } from '../../../src/protocols/promql/notation.ts'
 import type { Sample, Series, SeriesSource } from '../../../src/protocols/promql/series.ts'
 
 const MINUTE = 60_000
 
 /** A source of series with one value per minute. */
 function source(...lines: string[]): SeriesSource & { asked: number } {
-  const all = lines.map(notedSeries).map(({ labels, values }): Series => ({
+  const all = lines.map(parseSeriesNotation).map(({ labels, values }): Series => ({
     labels,
     points: values.map((value, i) => ({ time: i * MINUTE, value: value as number })),
   }))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { decimal, textIn } from '../../../src/protocols/promql/literals.ts'
-import { patternOf } from '../../../src/protocols/promql/patterns.ts'
+import { formatDecimal, parseStringLiteral } from '../../../src/protocols/promql/literals.ts'
+import { compileLabelPattern } from '../../../src/protocols/promql/patterns.ts'
 
 describe("[M1] a regular expression in RE2's syntax", () => {
   it.each([
@@ -25,20 +25,22 @@ describe("[M1] a regular expression in RE2's syntax", () => {
     [String.raw`(\w+)+x`, `x${'a'.repeat(64)}`, false],
     ['(?P<code>5..)', '503', true],
   ])('%s on %j: %s', (pattern, text, matches) => {
-    expect(patternOf(pattern).matches(text)).toBe(matches)
+    expect(compileLabelPattern(pattern).matches(text)).toBe(matches)
   })
 })
 
 describe('[M1] literals', () => {
   it("read Go's escapes, by bytes", () => {
     expect(
-      [String.raw`"a\tb\"\x41\101\u00e9"`, String.raw`"\xc3\xa9"`, String.raw`"\xff"`, '`a\\n`'].map(textIn),
+      [String.raw`"a\tb\"\x41\101\u00e9"`, String.raw`"\xc3\xa9"`, String.raw`"\xff"`, '`a\\n`'].map(
+        parseStringLiteral,
+      ),
     ).toEqual(['a\tb"AA\u00e9', '\u00e9', '\uFFFD', 'a\\n'])
-    expect(() => textIn(String.raw`"\q"`)).toThrow(String.raw`unknown escape sequence \q`)
+    expect(() => parseStringLiteral(String.raw`"\q"`)).toThrow(String.raw`unknown escape sequence \q`)
   })
 
   it('are written without an exponent', () => {
-    expect([6, 0.1, 1.5e21, -2.5e-7, Infinity, NaN].map(decimal)).toEqual([
+    expect([6, 0.1, 1.5e21, -2.5e-7, Infinity, NaN].map(formatDecimal)).toEqual([
       '6',
       '0.1',
       '1500000000000000000000',

@@ -4,11 +4,11 @@ import path from 'node:path'
 import { unzipSync } from 'fflate'
 import { afterEach, describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { contentsOf } from '../../../src/publish/autograder/contents.ts'
+import { collectAutograderContents } from '../../../src/publish/autograder/contents.ts'
 import { courseCopy } from '../../../src/publish/autograder/course-copy.ts'
 import { writeFiles } from '../../../src/publish/autograder/folders.ts'
-import { refuseOther, writeAutograder } from '../../../src/publish/autograder/layout.ts'
-import { checkOptions, downloadUrl, lessonFor } from '../../../src/publish/autograder/options.ts'
+import { assertReplaceableOutput, writeAutograder } from '../../../src/publish/autograder/layout.ts'
+import { checkOptions, downloadUrl, resolveLessonOption } from '../../../src/publish/autograder/options.ts'
 import { TRAITS, type Platform } from '../../../src/publish/autograder/platforms.ts'
 import { NODE, script } from '../../../src/publish/autograder/scripts.ts'
 import { timeLimit } from '../../../src/publish/autograder/time-limit.ts'
@@ -36,7 +36,7 @@ const grader = { name: 'faultline-0123.tgz', sha256: '0123', bytes: new Uint8Arr
 
 /** Writes an autograder with a stand-in for the package. */
 async function write(dir: string, platform: Platform, more: Files = {}): Promise<string> {
-  const { manifest, files, loaded } = await contentsOf({ folder: path.join(dir, HELLO) }, platform)
+  const { manifest, files, loaded } = await collectAutograderContents({ folder: path.join(dir, HELLO) }, platform)
   const out = path.join(dir, platform)
   writeAutograder({ manifest, files: { ...files, ...more }, starter: loaded.lesson.start, grader, url: '' }, out)
   return out
@@ -86,12 +86,12 @@ describe('the files of an autograder', () => {
   it('replace an older autograder, and nothing else', async () => {
     const dir = at({ ...course(lesson()), 'notes.zip': 'mine' })
     for (const platform of ['gradescope', 'github', 'classroom50'] as const) {
-      refuseOther(platform, await write(dir, platform))
+      assertReplaceableOutput(platform, await write(dir, platform))
     }
-    expect(() => refuseOther('gradescope', path.join(dir, 'notes.zip'))).toThrow(/not replaced/)
-    expect(() => refuseOther('github', path.join(dir, 'lessons'))).toThrow(/not replaced/)
+    expect(() => assertReplaceableOutput('gradescope', path.join(dir, 'notes.zip'))).toThrow(/not replaced/)
+    expect(() => assertReplaceableOutput('github', path.join(dir, 'lessons'))).toThrow(/not replaced/)
     mkdirSync(path.join(dir, 'github/template/.git'))
-    expect(() => refuseOther('github', path.join(dir, 'github'))).toThrow(/not replaced/)
+    expect(() => assertReplaceableOutput('github', path.join(dir, 'github'))).toThrow(/not replaced/)
   })
 })
 
@@ -142,9 +142,9 @@ describe('what learners must not read', () => {
     expect(() => checkOptions({ autograder, withheld: 'grading' })).toThrow(
       /learners could read the checks and seeds, because/,
     )
-    await expect(contentsOf({ folder: ours('08-capstone/01-incident-drill') }, autograder)).rejects.toThrow(
-      /learners could read them/,
-    )
+    await expect(
+      collectAutograderContents({ folder: ours('08-capstone/01-incident-drill') }, autograder),
+    ).rejects.toThrow(/learners could read them/)
   })
 
   it('[AG3] goes to Gradescope for this lesson only, without deadlines', async () => {
@@ -155,7 +155,7 @@ describe('what learners must not read', () => {
       'grading/01-hello/checks/test_more.py': '# one',
       'grading/02-hello/checks/test_more.py': '# two',
     })
-    const { manifest, files } = await contentsOf(
+    const { manifest, files } = await collectAutograderContents(
       { folder: path.join(dir, HELLO) },
       'gradescope',
       path.join(dir, 'grading'),
@@ -183,10 +183,10 @@ describe('the options', () => {
   it('find a lesson by its path, its id or its name', () => {
     const dir = at(course(lesson(), lesson()))
     for (const given of [path.join(dir, HELLO), '01-part/01-hello', '01-hello', '01-hello/', HELLO]) {
-      expect(lessonFor(dir, given).folder, given).toBe(path.join(dir, HELLO))
+      expect(resolveLessonOption(dir, given).folder, given).toBe(path.join(dir, HELLO))
     }
-    expect(() => lessonFor(dir, undefined)).toThrow(/one lesson. Say which/)
-    expect(() => lessonFor(dir, '01-helo')).toThrow(/Did you mean 01-hello/)
+    expect(() => resolveLessonOption(dir, undefined)).toThrow(/one lesson. Say which/)
+    expect(() => resolveLessonOption(dir, '01-helo')).toThrow(/Did you mean 01-hello/)
   })
 
   it('take only a public folder to download from', () => {

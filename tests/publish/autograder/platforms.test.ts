@@ -7,7 +7,7 @@ import path from 'node:path'
 import { unzipSync } from 'fflate'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { writeFiles } from '../../../src/publish/autograder/folders.ts'
-import { contentOf, type Files } from '../../../src/contract/files.ts'
+import { toFileContent, type Files } from '../../../src/contract/files.ts'
 import { course, lesson, SOLUTION, START } from '../../cli/course.ts'
 import { faultline, folder, type Ended } from '../../cli/faultline.ts'
 
@@ -59,7 +59,7 @@ describe.runIf(process.platform === 'linux')('an autograder', { timeout: 240_000
     const entries = Object.entries(unzipSync(fs.readFileSync(at('01-hello-gradescope.zip'))))
     for (const [name, bytes] of entries) {
       if (name.endsWith('.tgz')) fs.writeFileSync(at('root/source', name), bytes)
-      else writeFiles(at('root/source'), { [name]: contentOf(bytes) })
+      else writeFiles(at('root/source'), { [name]: toFileContent(bytes) })
     }
     fs.copyFileSync(at('root/source/run_autograder'), at('root/run_autograder'))
     fs.chmodSync(at('root/run_autograder'), 0o755)

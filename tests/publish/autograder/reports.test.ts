@@ -4,13 +4,13 @@ import fc from 'fast-check'
 import MarkdownIt from 'markdown-it'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { annotation, annotations } from '../../../src/publish/autograder/annotations.ts'
-import { classroom50Result, scaleFor } from '../../../src/publish/autograder/classroom50.ts'
-import { feedbackOf } from '../../../src/publish/autograder/feedback.ts'
+import { classroom50Result, computePointScale } from '../../../src/publish/autograder/classroom50.ts'
+import { buildFeedback } from '../../../src/publish/autograder/feedback.ts'
 import { reportToGitHub } from '../../../src/publish/autograder/github.ts'
 import { gradescopeResults, reportToGradescope, seedOfSubmitter } from '../../../src/publish/autograder/gradescope.ts'
 import type { Manifest } from '../../../src/publish/autograder/manifest.ts'
 import { markdownReport } from '../../../src/publish/autograder/markdown.ts'
-import { outcomeOf, type Check, type Grade } from '../../../src/publish/autograder/outcome.ts'
+import { parseGradeOutcome, type Check, type Grade } from '../../../src/publish/autograder/outcome.ts'
 import { folder } from '../../cli/faultline.ts'
 
 const check = (name: string, more: Partial<Check> = {}): Check => ({
@@ -68,7 +68,7 @@ afterEach(() => {
 
 /** Everything that any platform shows for a grade. */
 function everything(given: Grade, withheldSeeds: number[] = []): string {
-  const feedback = feedbackOf(given, withheldSeeds)
+  const feedback = buildFeedback(given, withheldSeeds)
   return JSON.stringify([
     gradescopeResults(feedback),
     markdownReport('Hello', feedback),
@@ -90,7 +90,7 @@ describe('feedback', () => {
       ],
       { points: 1 },
     )
-    const feedback = feedbackOf(given, [])
+    const feedback = buildFeedback(given, [])
     expect(gradescopeResults(feedback)).toEqual({
       score: 1,
       output: '1 of 4 points.',
@@ -122,21 +122,21 @@ describe('feedback', () => {
 
   it('[AG4] gives a task of an exam the part of its points that it earned', () => {
     const sitting = { passed: false, reason: 'Too few points.', marks: [{ id: 'task', points: 4 }], notes: [] }
-    expect(feedbackOf(grade([failed('a', { id: 'task', points: 5 })], { sitting }), [])).toMatchObject({
+    expect(buildFeedback(grade([failed('a', { id: 'task', points: 5 })], { sitting }), [])).toMatchObject({
       notes: ['Not passed. Too few points.'],
       rows: [{ points: 4, pointsMax: 5 }],
     })
   })
 
   it('[AG4] gives Classroom 50 whole numbers', () => {
-    expect([[1, 2], [0.5, 1.1], [0.25], [1 / 3]].map(scaleFor)).toEqual([1, 10, 100, 100])
-    const feedback = feedbackOf(grade([check('a', { points: 0.1 + 0.2 })], { points: 0.1 + 0.2, pointsMax: 1 }), [])
+    expect([[1, 2], [0.5, 1.1], [0.25], [1 / 3]].map(computePointScale)).toEqual([1, 10, 100, 100])
+    const feedback = buildFeedback(grade([check('a', { points: 0.1 + 0.2 })], { points: 0.1 + 0.2, pointsMax: 1 }), [])
     expect(classroom50Result(feedback, 10, {}, NOW)).toMatchObject({ score: 3, 'max-score': 10, tests: [{ score: 3 }] })
   })
 
   it('[AG4] shows a service that did not start once, at its line in the repository', () => {
     const blocked = ['a', 'b'].map((name) => failed(name, { message: NOT_STARTED.message }))
-    const feedback = feedbackOf(grade(blocked, { points: 0, notStarted: NOT_STARTED }), [])
+    const feedback = buildFeedback(grade(blocked, { points: 0, notStarted: NOT_STARTED }), [])
     expect(gradescopeResults(feedback).tests).toEqual([
       { name: 'orders did not start', status: 'failed', output: 'SyntaxError\n\nTraceback', visibility: 'visible' },
     ])
@@ -153,20 +153,20 @@ describe('feedback', () => {
 
   it('[AG4] still lists the checks that did not need that service', () => {
     const given = grade([check('a'), failed('b', { message: NOT_STARTED.message })], { notStarted: NOT_STARTED })
-    expect(classroom50Result(feedbackOf(given, []), 1, {}, NOW).tests).toEqual([
+    expect(classroom50Result(buildFeedback(given, []), 1, {}, NOW).tests).toEqual([
       { 'test-name': 'orders did not start', passed: false, score: 0, 'max-score': 2 },
       { 'test-name': 'a', passed: true, score: 2, 'max-score': 2 },
     ])
   })
 
   it('[AG4] fails code that never finishes, although it has no failed check', () => {
-    const feedback = feedbackOf(grade([], { points: 0, problem: 'the checks were stopped after 300 s' }), [])
+    const feedback = buildFeedback(grade([], { points: 0, problem: 'the checks were stopped after 300 s' }), [])
     expect(classroom50Result(feedback, 1, {}, NOW).tests).toMatchObject([{ passed: false, 'max-score': 4 }])
   })
 
   it('[AG4] annotates the line of a failed check, if it is in the repository', () => {
     const repository = at({ 'lesson/checks/test_a.py': 'import pytest\n\ndef test_b(lab): ...\n' })
-    const feedback = feedbackOf(grade([failed('b', { id: 'checks/test_a.py::test_b[x::y]' })]), [])
+    const feedback = buildFeedback(grade([failed('b', { id: 'checks/test_a.py::test_b[x::y]' })]), [])
     const lesson = path.join(repository, 'lesson')
     expect(annotations(feedback, repository, lesson)).toEqual([
       '::error file=lesson/checks/test_a.py,line=3,title=b::b was wrong',
@@ -188,7 +188,7 @@ describe('feedback', () => {
 
   it('[AG3] keeps withheld checks and the total back until grades are published', () => {
     const withheld = failed('b', { id: 'checks/withheld/test_b_withheld.py::test_b' })
-    const { output, tests, score } = gradescopeResults(feedbackOf(grade([check('a'), withheld]), []))
+    const { output, tests, score } = gradescopeResults(buildFeedback(grade([check('a'), withheld]), []))
     expect(tests.map(({ visibility }) => visibility)).toEqual(['visible', 'after_published'])
     expect([score, output]).toEqual([2, expect.not.stringMatching(/\d/)])
   })
@@ -218,7 +218,7 @@ describe('text from learners', () => {
     const markdown = new MarkdownIt({ html: true })
     const tags = (words: string): unknown =>
       markdown
-        .render(markdownReport(words, feedbackOf(grade([failed(words)], { problem: words }), [])))
+        .render(markdownReport(words, buildFeedback(grade([failed(words)], { problem: words }), [])))
         .match(/<[^>]*>/g)
     fc.assert(
       fc.property(text, (words) => {
@@ -242,7 +242,7 @@ describe('text from learners', () => {
 
   it('[AG7] cannot outgrow the limits of a release or of annotations', () => {
     const checks = Array.from({ length: 200 }, (_, i) => failed(`c${i}`, { message: 'x'.repeat(1e5) }))
-    const feedback = feedbackOf(grade(checks), [])
+    const feedback = buildFeedback(grade(checks), [])
     expect(markdownReport('Hello', feedback).length).toBeLessThan(125_000)
     expect(annotations(feedback, at({}), '')).toHaveLength(10)
   })
@@ -267,15 +267,15 @@ describe('no grade', () => {
   const results = (one: Grade): unknown => ({ results: [{ best: { grade: one } }] })
 
   it("[AG5] tells the learner's problems from the autograder's", () => {
-    expect(outcomeOf({ results: [], ungraded: [{ problem: 'no main.py' }] })).toEqual({
+    expect(parseGradeOutcome({ results: [], ungraded: [{ problem: 'no main.py' }] })).toEqual({
       kind: 'unusable',
       problem: 'no main.py',
     })
     const killed = "the sandbox's process ended with SIGKILL"
-    expect(outcomeOf({ results: [], ungraded: [{ problem: killed }] }).kind).toBe('broken')
-    expect(outcomeOf(results(grade([check('a')], { problem: killed }))).kind).toBe('broken')
+    expect(parseGradeOutcome({ results: [], ungraded: [{ problem: killed }] }).kind).toBe('broken')
+    expect(parseGradeOutcome(results(grade([check('a')], { problem: killed }))).kind).toBe('broken')
     const kinds = [{}, { isUngraded: true }, { isUngraded: true, isTransient: true }].map(
-      (why) => outcomeOf(results(grade([], { problem: 'it went wrong', ...why }))).kind,
+      (why) => parseGradeOutcome(results(grade([], { problem: 'it went wrong', ...why }))).kind,
     )
     expect(kinds).toEqual(['graded', 'unusable', 'broken'])
   })

@@ -7,7 +7,7 @@ import { unneededParts } from '../../../src/publish/site/optional-parts.ts'
 import { packImage } from '../../../src/publish/site/pack-image.ts'
 import type { Packing } from '../../../src/publish/site/packing.ts'
 import { encodeXz } from '../../../src/publish/site/xz.ts'
-import { addressesIn } from '../../../src/page/app/offline/addresses.ts'
+import { listManifestAddresses } from '../../../src/page/app/offline/addresses.ts'
 import type { ImageManifest } from '../../../src/process/image.ts'
 import { packSnapshot, PAGE, readSnapshot, type MemoryImage } from '../../../src/process/memory-image.ts'
 import { download } from '../../../src/runtime/local/assets.ts'
@@ -142,7 +142,7 @@ describe('[K13] a site has each file of the sandbox once', () => {
     const folder = await site(target)
     expect(listFiles(folder)).toEqual([...names, 'manifest.json', 'worker.js'].sort())
     expect(
-      addressesIn(manifestOf(folder))
+      listManifestAddresses(manifestOf(folder))
         .map((address) => address.split('?')[0])
         .sort(),
     ).toEqual([...names].sort())
@@ -197,7 +197,7 @@ describe('[K13] a site has each file of the sandbox once', () => {
   it('[K14] a file that is left out says what it belongs to, and the way out', async () => {
     const folder = await site('host', { leftOut: unneededParts([], { isPackage: false }) })
     expect(listFiles(folder).filter((name) => name.startsWith('optional/'))).toEqual([])
-    expect(addressesIn(manifestOf(folder)).join()).not.toContain('postgres')
+    expect(listManifestAddresses(manifestOf(folder)).join()).not.toContain('postgres')
     await expect(download(BASE, manifestOf(folder).optional[0]!)).rejects.toThrow(/without PostgreSQL.*--everything/)
   })
 })

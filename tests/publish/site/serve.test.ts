@@ -3,8 +3,8 @@ import path from 'node:path'
 import zlib from 'node:zlib'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { announcement } from '../../../tools/announce.ts'
-import { fileFor, serve, type ServeOptions } from '../../../src/publish/site/serve.ts'
-import { variantOf } from '../../../src/publish/site/static-file.ts'
+import { resolveStaticFile, serve, type ServeOptions } from '../../../src/publish/site/serve.ts'
+import { pickEncodedVariant } from '../../../src/publish/site/static-file.ts'
 import { tempFolder } from '../../tools/temp.ts'
 
 const PAGE = '<!doctype html><title>page</title>'
@@ -126,9 +126,9 @@ describe('the static server', () => {
 
   it('never names a file outside its root, even one that exists', () => {
     const outer = tempFolder({ 'secret.txt': 's', 'dist/index.html': PAGE })
-    expect(fileFor(path.join(outer, 'dist'), '../secret.txt')).toBeNull()
-    expect(fileFor(path.join(outer, 'dist'), '%2e%2e/secret.txt')).toBeNull()
-    expect(fileFor(path.join(outer, 'dist'), 'index.html')).toBe(path.join(outer, 'dist', 'index.html'))
+    expect(resolveStaticFile(path.join(outer, 'dist'), '../secret.txt')).toBeNull()
+    expect(resolveStaticFile(path.join(outer, 'dist'), '%2e%2e/secret.txt')).toBeNull()
+    expect(resolveStaticFile(path.join(outer, 'dist'), 'index.html')).toBe(path.join(outer, 'dist', 'index.html'))
   })
 
   it('serves under a path of its own, and only there', async () => {
@@ -159,6 +159,9 @@ describe('the static server', () => {
 
   it('falls back to the file itself where a variant is missing', () => {
     const root = tempFolder({ 'a.js': 'x' })
-    expect(variantOf(path.join(root, 'a.js'), 'br, gzip')).toEqual({ file: path.join(root, 'a.js'), encoding: null })
+    expect(pickEncodedVariant(path.join(root, 'a.js'), 'br, gzip')).toEqual({
+      file: path.join(root, 'a.js'),
+      encoding: null,
+    })
   })
 })

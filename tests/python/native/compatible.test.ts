@@ -6,7 +6,7 @@ import { expect, it } from 'vitest'
 import { findPython } from '../../../src/node/bootstrap/python.mjs'
 import { readKit } from '../../../src/node/python-sources.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
-import { OLDEST_PYTHON } from '../../../src/lab/export/readme.ts'
+import { MIN_PYTHON_VERSION } from '../../../src/lab/export/readme.ts'
 import { folder } from '../../cli/faultline.ts'
 
 // @reads lessons/
@@ -18,7 +18,7 @@ const folders = fs.globSync(path.join(ROOT, '{lessons/*,sandbox-templates}/*/che
 
 it('the fixture and all checks are written for the oldest Python that an export names', () => {
   // F821 finds a class that annotations name before it exists, which only Python 3.14 allows.
-  const settings = { 'target-version': `py${OLDEST_PYTHON.replace('.', '')}`, lint: { select: ['F821'] } }
+  const settings = { 'target-version': `py${MIN_PYTHON_VERSION.replace('.', '')}`, lint: { select: ['F821'] } }
   const ruff = new Workspace(settings, PositionEncoding.Utf16)
   const checks = fs
     .globSync(folders.map((one) => `${one}/*.py`))
@@ -50,9 +50,9 @@ for checks in sys.argv[1:]:
 
 it('the fixture and the checks of all lessons load on CPython', (context) => {
   const [python = '', ...args] = findPython()
-  const probe = `import pytest, sys; assert sys.version_info >= (${OLDEST_PYTHON.replace('.', ', ')})`
+  const probe = `import pytest, sys; assert sys.version_info >= (${MIN_PYTHON_VERSION.replace('.', ', ')})`
   if (spawnSync(python, [...args, '-c', probe]).status !== 0)
-    context.skip(`needs Python ${OLDEST_PYTHON} or later with pytest: pip install pytest`)
+    context.skip(`needs Python ${MIN_PYTHON_VERSION} or later with pytest: pip install pytest`)
   const project = folder(fixture)
   context.onTestFinished(project.remove)
   const { status, stderr } = spawnSync(python, [...args, '-B', '-c', IMPORT_ALL, ...folders], {

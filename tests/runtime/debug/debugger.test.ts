@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { RECORDING_LIMITS } from '../../../src/contract/recording.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
-import { effectOf, readValue, variablesAt, windowAround } from '../../../src/views/debugger/index.ts'
+import { describeStepEffect, readValue, variablesAt, windowAround } from '../../../src/views/debugger/index.ts'
 import { at, play, post, record, requestFor, runOf } from './recorded.ts'
 import { SHOP } from './shop.ts'
 
@@ -113,14 +113,14 @@ describe('an order through three services and a broker', () => {
       timeline.back(path[12]!),
     ]).toEqual([path[10], path[4], path[10], path[11]])
     expect(timeline.stack(path[7]!)).toEqual([path[7], path[4]])
-    expect(effectOf(recording, path[7]!)).toBe("STOCK = {'tea': 8}")
-    expect(effectOf(recording, path[4]!)).toBe('reply = Response(status_code=200, content=b\'{"left":8}\')')
+    expect(describeStepEffect(recording, path[7]!)).toBe("STOCK = {'tea': 8}")
+    expect(describeStepEffect(recording, path[4]!)).toBe('reply = Response(status_code=200, content=b\'{"left":8}\')')
   })
 
   it('[DB1] opens a failed request where the exception was raised, with its variables', () => {
     const step = entry('at-11')
     expect(shop.where(step)).toBe('orders: (raise) return prices[item]')
-    expect(effectOf(shop.recording, step)).toBe("raises KeyError('cake')")
+    expect(describeStepEffect(shop.recording, step)).toBe("raises KeyError('cake')")
     expect(variablesAt(shop.recording, step).map(({ name, value }) => [name, value])).toEqual([
       ['item', { text: "'cake'" }],
       ['prices', { text: "{'tea': 4}", items: [["'tea'", { text: '4' }]] }],
@@ -133,7 +133,12 @@ describe('an order through three services and a broker', () => {
     expect(a!.filter((step) => b!.includes(step))).toEqual([])
     expect(a!.map(where)).toEqual(b!.map(where))
     const lines = [...a!, ...b!].sort((x, y) => x - y).filter((step) => /^stock: (left =|STOCK)/.test(where(step)))
-    expect(lines.map((step) => effectOf(recording, step))).toEqual(['left = 8', 'left = 8', "STOCK = {'tea': 7}", ''])
+    expect(lines.map((step) => describeStepEffect(recording, step))).toEqual([
+      'left = 8',
+      'left = 8',
+      "STOCK = {'tea': 7}",
+      '',
+    ])
   })
 
   it('[DB5] evaluates at a step and at every run of a line, without changing the recording', async () => {
@@ -202,7 +207,7 @@ def root():
   const { recording } = await record(runtime, played)
   const last = recording.steps.length - 1
   expect(recording.gaps).toEqual([])
-  expect(effectOf(recording, last)).toBe('returns [[], 1]')
+  expect(describeStepEffect(recording, last)).toBe('returns [[], 1]')
   expect(variablesAt(recording, last).map(({ value }) => value.text)).toEqual([
     'Loud(items=<list_iterator>)',
     '[[[[[…]]]]]',
@@ -255,7 +260,7 @@ def root():
 `)
   const { recording } = await record(runtime, await play(runtime, runOf(files), [post(1, 'http://web:8000/')], 2))
   const last = recording.steps.findLastIndex(({ call }) => recording.calls[call]!.name === 'root')
-  expect(effectOf(recording, last)).toBe('returns []')
+  expect(describeStepEffect(recording, last)).toBe('returns []')
   expect(Object.fromEntries(variablesAt(recording, last).map(({ name, value }) => [name, value.text]))).toMatchObject({
     day: 'datetime.datetime(2026, 1, 2, 0, 0, tzinfo=<Zone>)',
     noon: 'datetime.time(12, 0, tzinfo=<Zone>)',

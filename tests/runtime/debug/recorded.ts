@@ -6,7 +6,7 @@ import type { SandboxRuntime } from '../../../src/contract/runtime.ts'
 import type { OutsideWorld } from '../../../src/contract/world.ts'
 import { Log } from '../../../src/kernel/log.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { commandsOf } from '../../../src/page/stores/run/past-run.ts'
+import { extractCommands } from '../../../src/page/stores/run/past-run.ts'
 import { runRequest } from '../../../src/runtime/run-request.ts'
 import { Timeline } from '../../../src/views/debugger/index.ts'
 
@@ -43,7 +43,7 @@ export function requestFor(
   const log = new Log()
   for (const event of events.slice(0, more.events)) log.append(event)
   return {
-    run: { ...run, commands: commandsOf(events) },
+    run: { ...run, commands: extractCommands(events) },
     events: log.length,
     hash: log.hash(),
     since: 0,

@@ -1,8 +1,8 @@
-import type { OpenLine } from '../../../src/runtime/remote/index.ts'
+import type { OpenHostConnection } from '../../../src/runtime/remote/index.ts'
 
 /** A client of `faultline-host --bridge`. It connects through a frame of the host's origin, which relays messages. */
 export const bridgeLine =
-  (url: string, token: string): OpenLine =>
+  (url: string, token: string): OpenHostConnection =>
   (handlers) =>
     new Promise((resolve, reject) => {
       const { origin } = new URL(url)

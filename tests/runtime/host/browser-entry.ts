@@ -1,4 +1,4 @@
-import { createHostRuntime, socketLine } from '../../../src/runtime/remote/index.ts'
+import { createHostRuntime, createWebSocketOpener } from '../../../src/runtime/remote/index.ts'
 import { conformance } from '../conformance.ts'
 import { hashesOfRuns } from '../hashes-of.ts'
 import { faultyPair } from '../labs.ts'
@@ -6,7 +6,7 @@ import { bridgeLine } from './bridge-line.ts'
 
 /** Uses a host as a page does: through its own WebSocket, and through a frame of the host's origin. */
 const runtimes = {
-  socket: (address: string) => createHostRuntime(socketLine(address)),
+  socket: (address: string) => createHostRuntime(createWebSocketOpener(address)),
   frame: (address: string) => {
     const { host, searchParams } = new URL(address)
     return createHostRuntime(bridgeLine(`http://${host}`, searchParams.get('token')!))

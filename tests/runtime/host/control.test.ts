@@ -5,7 +5,7 @@ import { WebSocket } from 'ws'
 import { openControl, type Control } from '../../../src/runtime/host/control.ts'
 import { Session } from '../../../src/runtime/host/session.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
-import { createHostRuntime, socketLine, type HostRuntime } from '../../../src/runtime/remote/index.ts'
+import { createHostRuntime, createWebSocketOpener, type HostRuntime } from '../../../src/runtime/remote/index.ts'
 import { conformance } from '../conformance.ts'
 import { hostile } from '../hostile.ts'
 import { faultyPair, get, runRequest, SINGLE } from '../labs.ts'
@@ -19,7 +19,7 @@ let control: Control
 let runtime: HostRuntime
 beforeAll(async () => {
   control = await openControl(session, { port: 0, origins: ['https://course.example'] })
-  runtime = createHostRuntime(socketLine(control.address))
+  runtime = createHostRuntime(createWebSocketOpener(control.address))
 })
 afterAll(() => {
   runtime.dispose()
@@ -78,7 +78,7 @@ describe('[H4] joining a run', () => {
     expect(await runtime.attach(new Watched().listener())).toBeNull()
     const other = new Session(createNodeRuntime(), { anyPort: true })
     const brief = await openControl(other, { port: 0 })
-    const page = createHostRuntime(socketLine(brief.address))
+    const page = createHostRuntime(createWebSocketOpener(brief.address))
     const watched = await Watched.start(page, runRequest(SINGLE, { runId: fresh() }))
     brief.close()
     await watched.until(() => watched.summary !== null)

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { openControl, type Control } from '../../../src/runtime/host/control.ts'
 import { servicePages } from '../../../src/runtime/host/pages.ts'
-import type { Joinable } from '../../../src/runtime/remote/serve.ts'
+import type { JoinableRuntime } from '../../../src/runtime/remote/serve.ts'
 
 const CDN = 'https://cdn.jsdelivr.net/npm/swagger-ui-dist@5/swagger-ui-bundle.js'
 const DOCS = `<script src="${CDN}"></script><link href="https://cdn.jsdelivr.net/npm/swagger-ui-dist@5/swagger-ui.css"><script src="https://cdn.jsdelivr.net/npm/redoc@2/bundles/redoc.standalone.js"></script> \u00fc`
@@ -45,7 +45,7 @@ beforeAll(async () => {
     { service: 'orders', published: 8001, port },
     { service: 'payments', published: 8002, port: gone },
   ]
-  control = await openControl({} as Joinable, { port: 0, pages: servicePages(() => addresses, kept) })
+  control = await openControl({} as JoinableRuntime, { port: 0, pages: servicePages(() => addresses, kept) })
 })
 afterAll(() => {
   control.close()

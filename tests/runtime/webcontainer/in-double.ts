@@ -8,7 +8,7 @@ import {
   type WebContainerRuntime,
 } from '../../../src/runtime/webcontainer/index.ts'
 import type { HostFiles } from '../../../src/runtime/webcontainer/project.ts'
-import { hostFilesFrom } from '../../../src/runtime/webcontainer/site-files.ts'
+import { downloadHostFiles } from '../../../src/runtime/webcontainer/site-files.ts'
 import { serve } from '../../../src/publish/site/serve.ts'
 import { addHost } from '../../../tools/host/package.ts'
 import { IMAGE } from '../../../src/node/system/paths.ts'
@@ -45,7 +45,7 @@ export async function packHost(): Promise<PackedHost> {
   const download = async (): Promise<HostFiles> => {
     // A page keeps the first manifest that it gets from an address, so each download has an address of its own.
     const server = await serve({ root: [site, path.dirname(IMAGE)], port: 0, base: `site-${++downloads}` })
-    return hostFilesFrom(new URL(server.url)).finally(() => server.close())
+    return downloadHostFiles(new URL(server.url)).finally(() => server.close())
   }
   let files: Promise<HostFiles> | undefined
   return {

@@ -7,7 +7,7 @@ import { readLab } from '../../../src/lab/read-lab.ts'
 import { loadLesson, loadWorld } from '../../../src/course/lesson/load.ts'
 import type { WebContainerRuntime } from '../../../src/runtime/webcontainer/index.ts'
 import { PAGE_PROJECT } from '../../../src/runtime/webcontainer/site-files.ts'
-import { createStores, processesOf, type LessonStores } from '../../../src/page/stores/index.ts'
+import { createStores, listProcessNames, type LessonStores } from '../../../src/page/stores/index.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import { fakeBrowser } from '../../page/stores/fakes.ts'
 import { fakeRuntime } from '../../page/ui/fake-runtime.ts'
@@ -79,7 +79,7 @@ it.each([...FIRST_OF_EACH_PART, DATABASE])(
 
     await run.getState().start()
     expect(run.getState()).toMatchObject({ status: 'running', failure: null, fallback: null })
-    const services = run.getState().lab!.services.flatMap(processesOf)
+    const services = run.getState().lab!.services.flatMap(listProcessNames)
     // A job that runs once listens on no port, so it is never ready.
     const finished = () => run.getState().events.filter((event) => event.kind === 'process.exit' && event.code === 0)
     await vi.waitFor(

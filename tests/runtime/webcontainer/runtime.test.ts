@@ -6,12 +6,12 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { RuntimeUnavailable } from '../../../src/contract/runtime-unavailable.ts'
 import type { ImageManifest } from '../../../src/process/image.ts'
 import { frameEncoder } from '../../../src/runtime/remote/framing.ts'
-import { socketLine } from '../../../src/runtime/remote/index.ts'
+import { createWebSocketOpener } from '../../../src/runtime/remote/index.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
 import { openAccount } from '../../../src/runtime/webcontainer/account.ts'
 import type { Environment } from '../../../src/runtime/webcontainer/environment.ts'
 import type { WebContainerOptions, WebContainerRuntime } from '../../../src/runtime/webcontainer/index.ts'
-import { HOST_FOLDER, treeOf } from '../../../src/runtime/webcontainer/project.ts'
+import { HOST_FOLDER, toFileSystemTree } from '../../../src/runtime/webcontainer/project.ts'
 import { listFiles } from '../../../src/node/system/files.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import { conformance } from '../conformance.ts'
@@ -227,7 +227,7 @@ describe('[W3] each template installs, starts and answers through npm', { timeou
 
   it('[W10] by npm install and npm start, without a page; its control port wants only the token', async () => {
     const container = await createDouble().api.WebContainer.boot()
-    await container.mount(treeOf(template('fastapi-redis')), { mountPoint: 'project' })
+    await container.mount(toFileSystemTree(template('fastapi-redis')), { mountPoint: 'project' })
     for (const [name, content] of Object.entries(await host.files())) {
       await container.fs.mkdir(path.posix.join(HOST_FOLDER, path.posix.dirname(name)), { recursive: true })
       await container.fs.writeFile(path.posix.join(HOST_FOLDER, name), content)
@@ -252,7 +252,7 @@ describe('[W3] each template installs, starts and answers through npm', { timeou
     )
     const control = open.get(4180)!
     const connect = (token: string) =>
-      socketLine(`${control.replace('http', 'ws')}/?token=${token}`)({ text() {}, gone() {} })
+      createWebSocketOpener(`${control.replace('http', 'ws')}/?token=${token}`)({ text() {}, gone() {} })
     ;(await connect('right')).close()
     await expect(connect('wrong')).rejects.toThrow('does not recognise')
     expect((await fetch(`${control}/bridge`)).status).toBe(200)

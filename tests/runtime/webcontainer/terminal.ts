@@ -3,7 +3,7 @@ import type { WebContainerProcess } from '@webcontainer/api'
 
 type Terminal = Pick<WebContainerProcess, 'input' | 'output'>
 
-const LONGEST_LINE = 1023
+const MAX_LINE_LENGTH = 1023
 const CHUNK_BYTES = [1, 7, 4096, 2, 300, 16_384, 41]
 
 /**
@@ -30,7 +30,7 @@ export function cookedTerminal(child: ChildProcessWithoutNullStreams): Terminal 
   })
   const typed = lineBuffer((lines) => {
     show(lines)
-    child.stdin.write(lines.replace(/[^\n]+/g, (line) => line.slice(0, LONGEST_LINE)))
+    child.stdin.write(lines.replace(/[^\n]+/g, (line) => line.slice(0, MAX_LINE_LENGTH)))
   })
   return { output, input: new WritableStream({ write: (text) => typed.write(text.replaceAll('\r', '\n')) }) }
 }

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { textOf, type Files } from '../../../src/contract/files.ts'
+import { getFileText, type Files } from '../../../src/contract/files.ts'
 import { SITTING_FILE, type SittingRecord } from '../../../src/contract/sitting.ts'
 import type { Grade, GradedLesson } from '../../../src/grading/grader.ts'
 import { SECOND } from '../../../src/lib/time.ts'
@@ -78,8 +78,8 @@ export function writeCourse(root: string, lessons: readonly Lesson[]): void {
  */
 export function gradeByQuality({ lesson }: GradedLesson, files: Files): Grade {
   const [, extra = 0, version = 0] = /extra (\d+), version (\d+)/.exec(Object.values(lesson.checks).join('')) ?? []
-  const sitting = lesson.sitting && (JSON.parse(textOf(files, SITTING_FILE)!) as SittingRecord)
-  const quality = sitting ? sitting.handedIn! / SECOND : Number.parseInt(textOf(files, QUALITY) ?? '3')
+  const sitting = lesson.sitting && (JSON.parse(getFileText(files, SITTING_FILE)!) as SittingRecord)
+  const quality = sitting ? sitting.handedIn! / SECOND : Number.parseInt(getFileText(files, QUALITY) ?? '3')
   const result = resultOf({ key: sitting ? 'exam' : '', extra: Number(extra), version: Number(version) }, quality)
   if (result === 'no grade')
     return { points: 0, pointsMax: 10, problem: 'a check is broken', isUngraded: true, checks: [] }

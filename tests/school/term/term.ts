@@ -2,7 +2,7 @@ import path from 'node:path'
 import { SignJWT } from 'jose'
 import { pino } from 'pino'
 import type { Login } from '../../../src/contract/school-lti.ts'
-import type { SignedIn } from '../../../src/contract/school.ts'
+import type { SignInResponse } from '../../../src/contract/school.ts'
 import { Grader } from '../../../src/grading/grader.ts'
 import { applyChange, planChange, type CourseChange } from '../../../src/school/course/change.ts'
 import { createApp } from '../../../src/school/http/app.ts'
@@ -127,7 +127,7 @@ export class Term extends TestSchool {
     const id_token = await new SignJWT(claims).setProtectedHeader({ alg: 'RS256' }).sign(privateKey)
     const form = new Request(`${ORIGIN}/lti/launch`, { method: 'POST', body: new URLSearchParams({ state, id_token }) })
     const receipt = (await this.app.fetch(form, { address: '192.0.2.1' })).headers.get('location')!.split('/').at(-1)
-    const { session } = await this.json<{ session: SignedIn }>(null, 'POST', '/api/lti/launches', {
+    const { session } = await this.json<{ session: SignInResponse }>(null, 'POST', '/api/lti/launches', {
       state,
       proof,
       receipt,

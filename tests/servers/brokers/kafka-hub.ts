@@ -8,7 +8,7 @@ import { kafka } from '../../../src/servers/brokers/kafka/kafka.ts'
 import type { Kafka } from '../../../src/servers/brokers/kafka/state.ts'
 import type { Api } from '../../../src/servers/brokers/kafka/wire/api.ts'
 import { Reader } from '../../../src/servers/brokers/kafka/wire/reader.ts'
-import { skipTags, type Given } from '../../../src/servers/brokers/kafka/wire/fields.ts'
+import { skipTags, type FieldInput } from '../../../src/servers/brokers/kafka/wire/fields.ts'
 import { Writer } from '../../../src/servers/brokers/kafka/wire/writer.ts'
 
 /** The latency in one direction. */
@@ -129,12 +129,12 @@ export class Hub {
   }
 
   /** Sends a request. Returns its response; null if none arrives within this many ms. */
-  ask<Q, R>(fd: number, api: Api<Q, R>, version: number, request: Given<Q>, within = 100): R | null {
+  ask<Q, R>(fd: number, api: Api<Q, R>, version: number, request: FieldInput<Q>, within = 100): R | null {
     this.post(fd, api, version, request)
     return this.read(fd, api, version, within)
   }
 
-  post<Q, R>(fd: number, api: Api<Q, R>, version: number, request: Given<Q>): void {
+  post<Q, R>(fd: number, api: Api<Q, R>, version: number, request: FieldInput<Q>): void {
     this.#step(this.#brokerOf(fd), { kind: 'data', fd, bytes: requestFrame(api, version, request) })
   }
 
@@ -274,7 +274,7 @@ export class Hub {
   }
 }
 
-export function requestFrame<Q, R>(api: Api<Q, R>, version: number, request: Given<Q>): Uint8Array {
+export function requestFrame<Q, R>(api: Api<Q, R>, version: number, request: FieldInput<Q>): Uint8Array {
   const writer = new Writer()
   writer.int32(0)
   writer.int16(api.key)

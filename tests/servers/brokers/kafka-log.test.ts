@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   isWhole,
-  placed,
+  withBaseOffset,
   readHeader,
   readRecords,
   writeBatch,
@@ -45,7 +45,7 @@ describe('what Kafka counts and checks by', () => {
     fc.assert(
       fc.property(fc.array(record, { minLength: 1, maxLength: 6 }), fc.nat(), (some, where) => {
         const records = some.map((one, delta): Record => ({ ...one, delta }))
-        const batch = placed(writeBatch({ records }), 2 ** 33 + 5, 3)
+        const batch = withBaseOffset(writeBatch({ records }), 2 ** 33 + 5, 3)
         expect(readRecords(batch, readHeader(batch))).toEqual(records)
         expect(isWhole(batch)).toBe(true)
         batch[21 + (where % (batch.length - 21))]! ^= 1

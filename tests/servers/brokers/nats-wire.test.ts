@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { collide, isValidSubject, matches } from '../../../src/servers/brokers/nats/subjects.ts'
-import { transformed } from '../../../src/servers/brokers/nats/stream/transform.ts'
+import { patternsOverlap, isValidSubject, matches } from '../../../src/servers/brokers/nats/subjects.ts'
+import { transformSubject } from '../../../src/servers/brokers/nats/stream/transform.ts'
 import { rfc3339 } from '../../../src/servers/brokers/nats/time.ts'
 import { Bench } from './nats-bench.ts'
 
@@ -116,7 +116,7 @@ describe('subjects', () => {
         ['a.>', 'a.b.c'],
         ['>', 'x'],
         ['a.*', 'a.b'],
-      ].every(([one, two]) => collide(one!, two!)),
+      ].every(([one, two]) => patternsOverlap(one!, two!)),
     ).toBe(true)
     expect(
       [
@@ -124,16 +124,16 @@ describe('subjects', () => {
         ['a.b', 'a.c'],
         ['a.*.c', 'a.b.d'],
         ['a', 'a.>'],
-      ].some(([one, two]) => collide(one!, two!)),
+      ].some(([one, two]) => patternsOverlap(one!, two!)),
     ).toBe(false)
     expect(['a', 'a.b', 'a.*.>'].every(isValidSubject)).toBe(true)
     expect(['', 'a..b', 'a.', '>.a', 'a b'].some(isValidSubject)).toBe(false)
   })
 
   it('are transformed', () => {
-    expect(transformed({ src: 'orders.*.*', dest: 'by.{{wildcard(2)}}.$1' }, 'orders.eu.new')).toBe('by.new.eu')
-    expect(transformed({ src: 'a.>', dest: 'b.>' }, 'a.x.y')).toBe('b.x.y')
-    expect(transformed({ src: 'a.*', dest: 'b' }, 'c.x')).toBeNull()
+    expect(transformSubject({ src: 'orders.*.*', dest: 'by.{{wildcard(2)}}.$1' }, 'orders.eu.new')).toBe('by.new.eu')
+    expect(transformSubject({ src: 'a.>', dest: 'b.>' }, 'a.x.y')).toBe('b.x.y')
+    expect(transformSubject({ src: 'a.*', dest: 'b' }, 'c.x')).toBeNull()
   })
 })
 

@@ -12,8 +12,8 @@ import {
   METHOD,
   methodFrame,
   nextFrame,
-  nothingYet,
-  take,
+  newIncoming,
+  appendChunk,
 } from '../../../src/servers/brokers/rabbitmq/wire/frames.ts'
 import type { Args, Incoming, MethodName } from '../../../src/servers/brokers/rabbitmq/wire/methods.ts'
 import {
@@ -120,7 +120,7 @@ const QUEUE = {
 export class Client {
   readonly heard: Heard[] = []
   ended: 'abort' | 'close' | null = null
-  #incoming = nothingYet()
+  #incoming = newIncoming()
   #bench: Bench
   readonly fd: number
 
@@ -201,7 +201,7 @@ export class Client {
   }
 
   hear(bytes: Uint8Array): void {
-    take(this.#incoming, bytes)
+    appendChunk(this.#incoming, bytes)
     for (let frame = nextFrame(this.#incoming, 0); frame !== null; frame = nextFrame(this.#incoming, 0)) {
       if (frame.type === METHOD) this.heard.push({ ...readMethod(frame.payload)!, channel: frame.channel })
       const last = this.heard.at(-1)

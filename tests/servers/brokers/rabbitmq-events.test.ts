@@ -2,10 +2,10 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import type { ProcessOutput } from '../../../src/contract/process.ts'
-import { readyIn } from '../../../src/servers/brokers/rabbitmq/queue/message-deque.ts'
+import { countReady } from '../../../src/servers/brokers/rabbitmq/queue/message-deque.ts'
 import type { Rabbit } from '../../../src/servers/brokers/rabbitmq/state.ts'
 import { text, type Table } from '../../../src/servers/brokers/rabbitmq/wire/table.ts'
-import { bus, lagOf } from '../../../src/views/reducers/index.ts'
+import { bus, computeLag } from '../../../src/views/reducers/index.ts'
 import { Bench } from './rabbit-bench.ts'
 
 const number = (value: number) => ({ type: 'signedint', value }) as const
@@ -156,11 +156,11 @@ describe('what a RabbitMQ tells', () => {
           const reader = lane.readers.get(one.name)
           expect([one.name, lane.inside.size, reader?.unacked.size ?? 0]).toEqual([
             one.name,
-            readyIn(one) + one.unacked.size,
+            countReady(one) + one.unacked.size,
             one.unacked.size,
           ])
-          if (reader) expect(lagOf(lane, reader)).toBe(lane.inside.size)
-          expect(one.bytes).toBe(readyIn(one))
+          if (reader) expect(computeLag(lane, reader)).toBe(lane.inside.size)
+          expect(one.bytes).toBe(countReady(one))
         }
         expect(play.outputs.filter((output) => output.kind === 'exit')).toEqual([])
       }),

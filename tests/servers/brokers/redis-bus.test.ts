@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { bus, lagOf, type BrokerView } from '../../../src/views/reducers/index.ts'
+import { bus, computeLag, type BrokerView } from '../../../src/views/reducers/index.ts'
 import { Ours } from './redis-ours.ts'
 
 /** Returns the panel's view of the broker's events. */
@@ -27,7 +27,7 @@ describe('[B3] what the simulated Redis tells', () => {
     const broker = view(ours)
     const lane = broker.lanes.get('orders')!
     const reader = lane.readers.get('bills')!
-    expect([lane.inside.size, lagOf(lane, reader), reader.unacked.size, reader.owner]).toEqual([3, 2, 1, 'worker'])
+    expect([lane.inside.size, computeLag(lane, reader), reader.unacked.size, reader.owner]).toEqual([3, 2, 1, 'worker'])
     expect(broker.groups.get('bills')).toMatchObject({
       state: 'Stable',
       members: [{ id: 'ann', process: 'worker', owns: ['orders'] }],
@@ -84,7 +84,7 @@ describe('[B3] what the simulated Redis tells', () => {
     worker.ask('blpop', 'jobs', 0)
     shop.ask('ltrim', 'jobs', 1, -1)
     const lane = view(ours).lanes.get('jobs')!
-    expect([lane.inside.size, lagOf(lane, lane.readers.get('jobs')!)]).toEqual([1, 1])
+    expect([lane.inside.size, computeLag(lane, lane.readers.get('jobs')!)]).toEqual([1, 1])
     expect([1, 2, 3].map((id) => view(ours).messages.get(id)!.state)).toEqual(['done', 'lost', 'waiting'])
   })
 
@@ -99,7 +99,7 @@ describe('[B3] what the simulated Redis tells', () => {
     client.ask('xtrim', 'orders', 'maxlen', 0)
     expect([1, 2].map((id) => view(ours).messages.get(id)!.state)).toEqual(['done', 'lost'])
     const lane = view(ours).lanes.get('orders')!
-    expect([lane.inside.size, lagOf(lane, lane.readers.get('bills')!)]).toEqual([0, 0])
+    expect([lane.inside.size, computeLag(lane, lane.readers.get('bills')!)]).toEqual([0, 0])
   })
 
   it('[B4] by hand: to a stream, a list, a channel that somebody has named, or a new stream; and read again from an entry', () => {

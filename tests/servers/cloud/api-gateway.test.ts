@@ -3,8 +3,8 @@ import type { HttpRequest } from '../../../src/contract/commands.ts'
 import type { GatewayApi, GatewayRoute } from '../../../src/contract/gateway.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import type { World } from '../../../src/kernel/index.ts'
-import { eventOfUrl } from '../../../src/servers/cloud/api-gateway/event.ts'
-import { replyOf } from '../../../src/servers/cloud/api-gateway/reply.ts'
+import { buildFunctionUrlEvent } from '../../../src/servers/cloud/api-gateway/event.ts'
+import { parseFunctionReply } from '../../../src/servers/cloud/api-gateway/reply.ts'
 import { booted, events, get, lab, service, str, text, type Script } from '../../kernel/fake-process.ts'
 
 /** A function's platform that answers each event with this response after `delay`. */
@@ -467,7 +467,7 @@ describe('[Q5] the URL of a function', () => {
       ] as [string, string][],
       body: new Uint8Array(),
     }
-    expect(eventOfUrl('hello', received, { id: 'x', wall: 0, trace: 't' })).toMatchObject({
+    expect(buildFunctionUrlEvent('hello', received, { id: 'x', wall: 0, trace: 't' })).toMatchObject({
       version: '2.0',
       routeKey: '$default',
       rawPath: '/a%20b',
@@ -475,8 +475,8 @@ describe('[Q5] the URL of a function', () => {
       headers: { cookie: 'a=1' },
       requestContext: { accountId: 'anonymous', stage: '$default', http: { path: '/a b' } },
     })
-    expect(replyOf('"hi"', 'url', '2.0')).toMatchObject({ status: 200, body: '"hi"' })
-    expect(replyOf('{"statusCode": 200}', 'url', '2.0')).toMatchObject({
+    expect(parseFunctionReply('"hi"', 'url', '2.0')).toMatchObject({ status: 200, body: '"hi"' })
+    expect(parseFunctionReply('{"statusCode": 200}', 'url', '2.0')).toMatchObject({
       headers: [['Content-Type', 'application/json']],
     })
   })

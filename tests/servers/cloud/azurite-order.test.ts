@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { visibleIn, type Message } from '../../../src/servers/cloud/azurite/queue.ts'
+import { listVisibleMessages, type Message } from '../../../src/servers/cloud/azurite/queue.ts'
 
 it('[Q6] a queue of Azurite hands out the messages that have been visible longest, and forgets expired ones', () => {
   const now = 5
@@ -17,7 +17,7 @@ it('[Q6] a queue of Azurite hands out the messages that have been visible longes
       }))
       const current = queue.filter(({ expires }) => expires > now)
       const expected = current.filter(({ visible }) => visible <= now).sort((a, b) => a.visible - b.visible)
-      expect(visibleIn(queue, now, most)).toEqual(expected.slice(0, most))
+      expect(listVisibleMessages(queue, now, most)).toEqual(expected.slice(0, most))
       expect(queue).toEqual(current)
     }),
     { seed: 1 },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../src/lib/time.ts'
-import { nextTry, type Tries } from '../../../src/servers/cloud/lambda-platform/retries.ts'
+import { nextTry, type RetryState } from '../../../src/servers/cloud/lambda-platform/retries.ts'
 import type { World } from '../../../src/kernel/index.ts'
 import { withFunction } from '../../kernel/environment.ts'
 import { events, get } from '../../kernel/fake-process.ts'
@@ -29,7 +29,7 @@ describe('[Q2] events that nobody waits for', () => {
   })
 
   it('wait 1 s to 5 minutes for an environment, and are given up after 6 hours', () => {
-    const event: Tries = { queued: 0, failures: 0, throttles: 1 }
+    const event: RetryState = { queued: 0, failures: 0, throttles: 1 }
     const waits: number[] = []
     let now = 0
     for (let next = nextTry(event, undefined, now); !('drop' in next); next = nextTry(event, undefined, now)) {

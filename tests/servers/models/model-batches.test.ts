@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest'
 import type { Inference, Tensor } from '../../../src/contract/inference.ts'
-import { ask, batchDue, noBatches, type BatchDue, type LoadedModel } from '../../../src/servers/models/batches.ts'
+import {
+  enqueueInference,
+  batchDue,
+  newBatches,
+  type BatchDue,
+  type LoadedModel,
+} from '../../../src/servers/models/batches.ts'
 import type { ServerIo } from '../../../src/servers/server.ts'
 
 const floats = (...data: number[]): Tensor => ({ type: 'float32', shape: [data.length], data: new Float32Array(data) })
@@ -25,8 +31,9 @@ function shared(output: Tensor) {
     cost: { call: 1, row: 1 },
     policy: { instances: 1, most: 2, unit: 'rows', preferred: [], delay: 1 },
   }
-  const batches = noBatches<null>()
-  for (const fd of [1, 2]) ask(io, batches, 'm', model, { fd, inputs: { x: floats(fd) }, outputs: [], what: null })
+  const batches = newBatches<null>()
+  for (const fd of [1, 2])
+    enqueueInference(io, batches, 'm', model, { fd, inputs: { x: floats(fd) }, outputs: [], what: null })
   return batchDue(io, batches, due.at(-1)!).map(({ result }) => result)
 }
 

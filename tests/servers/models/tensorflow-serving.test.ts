@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { bytesOf, contentOf, type FileContent } from '../../../src/contract/files.ts'
+import { toFileBytes, toFileContent, type FileContent } from '../../../src/contract/files.ts'
 import type { ProcessOutput, ProcessSpec } from '../../../src/contract/process.ts'
 import { MS, SECOND, type Ns } from '../../../src/lib/time.ts'
 import { modelFile } from '../../process/inference/models.ts'
@@ -38,7 +38,7 @@ async function served(more: Partial<ProcessSpec> = {}) {
       const step = async (now: Ns, inputs: Parameters<typeof server.process.step>[1]) => {
         server.outputs.push(...(await server.process.step(now, inputs)).outputs)
       }
-      await step(at, [{ kind: 'file', path, bytes: content === null ? null : bytesOf(content) }])
+      await step(at, [{ kind: 'file', path, bytes: content === null ? null : toFileBytes(content) }])
       await step(until, [])
     },
   }
@@ -388,7 +388,7 @@ describe('[I1] the time of a model', () => {
 it('[I3] says which file of weights is missing beside a model', async () => {
   const { outputs } = await serverAlone(
     'tensorflow-serving',
-    { env: { MODEL_NAME: 'apart' }, files: { '/models/apart/1/model.onnx': contentOf(modelFile('apart.onnx')) } },
+    { env: { MODEL_NAME: 'apart' }, files: { '/models/apart/1/model.onnx': toFileContent(modelFile('apart.onnx')) } },
     inference,
   )
   expect(problemsIn(outputs)).toEqual([

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { joined } from '../../../src/lib/bytes.ts'
-import { bytesOf } from '../../../src/contract/files.ts'
+import { concatOrReuse } from '../../../src/lib/bytes.ts'
+import { toFileBytes } from '../../../src/contract/files.ts'
 import type { ProcessOutput, ProcessSpec } from '../../../src/contract/process.ts'
 import type { Recorded } from '../../../tools/conformance/models/record.ts'
 import { MS, SECOND } from '../../../src/lib/time.ts'
@@ -76,7 +76,7 @@ describe('[I5] Triton', () => {
     const { head: headers, body } = await ask(8000, '/v2/models/line/infer', {
       method: 'POST',
       headers: [['Inference-Header-Content-Length', String(head.length)]],
-      body: joined([head, new Uint8Array(Float32Array.of(0, 1).buffer)]),
+      body: concatOrReuse([head, new Uint8Array(Float32Array.of(0, 1).buffer)]),
     })
     expect(headers).toContain('Content-Type: application/octet-stream')
     expect(body).toBe(
@@ -107,7 +107,7 @@ describe('[I5] Triton', () => {
       (JSON.parse((await ask(8000, '/v2/models/pair')).body) as { versions: string[] }).versions
     expect(await versions()).toEqual(['1'])
     await process.step(3 * SECOND, [
-      { kind: 'file', path: '/models/pair/2/model.onnx', bytes: bytesOf(FILES['/models/pair/2/model.onnx']!) },
+      { kind: 'file', path: '/models/pair/2/model.onnx', bytes: toFileBytes(FILES['/models/pair/2/model.onnx']!) },
     ])
     expect(await versions()).toEqual(['1'])
     await process.step(5 * SECOND, [])

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { MS, SECOND } from '../../../src/lib/time.ts'
-import { arrivalAt, usersOver } from '../../../src/servers/observability/k6/schedule.ts'
+import { arrivalAt, buildVuSchedule } from '../../../src/servers/observability/k6/schedule.ts'
 import type { World } from '../../../src/kernel/index.ts'
 import { events, makeWorld, printed, str, text, type Script } from '../../kernel/fake-process.ts'
 import { http } from '../../kernel/scripts.ts'
@@ -227,7 +227,7 @@ describe('[M7] the schedule of a load test', () => {
 
   it('adds and takes away users one by one, or at once', () => {
     expect(
-      usersOver({
+      buildVuSchedule({
         kind: 'vus',
         start: 1,
         stages: [

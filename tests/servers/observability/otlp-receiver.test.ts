@@ -2,7 +2,7 @@ import { gzipSync } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import { decode } from '../../../src/protocols/otlp/codec.ts'
 import { readExport, writeExport, type Item } from '../../../src/protocols/otlp/telemetry.ts'
-import { receive, type Taken } from '../../../src/servers/observability/otlp-receiver.ts'
+import { receive, type ExportResult } from '../../../src/servers/observability/otlp-receiver.ts'
 
 const SPAN = {
   traceId: 'AB'.repeat(16),
@@ -63,7 +63,7 @@ function send(
     type = 'application/json',
     encoding = '',
     size = body.length,
-    taken = {} as Taken,
+    taken = {} as ExportResult,
   } = {},
 ) {
   const got: Item[] = []

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  exposedLabels,
+  parseExposedLabels,
   readExposition,
-  type Exposed,
+  type ExposedSample,
 } from '../../../src/servers/observability/prometheus/exposition.ts'
 
 describe('[M2] what a target exposes', () => {
@@ -15,7 +15,7 @@ describe('[M2] what a target exposes', () => {
       { series: 'b', value: -Infinity, time: null },
       { series: 'c{}', value: NaN, time: 1_767_225_600_000 },
     ])
-    expect(exposedLabels('a_total{path="/{id} 1",word="say \\"hi\\"\\n\\\\"}')).toEqual([
+    expect(parseExposedLabels('a_total{path="/{id} 1",word="say \\"hi\\"\\n\\\\"}')).toEqual([
       ['__name__', 'a_total'],
       ['path', '/{id} 1'],
       ['word', 'say "hi"\n\\'],
@@ -31,9 +31,9 @@ describe('[M2] what a target exposes', () => {
         fc.option(fc.string()),
         (label, value, seconds, exemplar) => {
           const line = `a{b=${JSON.stringify(label)}} ${value + 0}${seconds === null ? '' : ` ${seconds}`}${exemplar === null ? '' : ` # {id=${JSON.stringify(exemplar)}} 1.0 17.5`}`
-          const [read] = readExposition(`${line}\n# EOF\n`, 'openmetrics') as Exposed[]
+          const [read] = readExposition(`${line}\n# EOF\n`, 'openmetrics') as ExposedSample[]
           expect(read).toMatchObject({ value: value + 0, time: seconds === null ? null : seconds * 1000 })
-          expect(exposedLabels(read!.series)[1]).toEqual(['b', label])
+          expect(parseExposedLabels(read!.series)[1]).toEqual(['b', label])
         },
       ),
       { seed: 1 },

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { unpack } from '../../../src/servers/postgres/archive.ts'
 import type { Backend } from '../../../src/servers/postgres/backend.ts'
 import { Disk } from '../../../src/servers/postgres/disk.ts'
-import { fieldsOf, queryMessage } from '../../../src/servers/postgres/frames.ts'
+import { parseErrorFields, queryMessage } from '../../../src/servers/postgres/frames.ts'
 import { FILES, PROGRAM } from '../../../src/servers/postgres/image.ts'
 import { compileProgram } from '../../../src/servers/postgres/program.ts'
 import { DATA, PostgresServer } from '../../../src/servers/postgres/server.ts'
@@ -115,7 +115,7 @@ function describe(type: string, body: Buffer): string | null {
   if (type === 'C') return body.toString('utf8', 0, body.length - 1)
   if (type === 'A') return `notified: ${body.toString('utf8', 4).replaceAll('\0', ' ').trim()}`
   if (type === 'E') {
-    const fields = fieldsOf(body)
+    const fields = parseErrorFields(body)
     return `${fields['C']} ${fields['M']}`
   }
   if (type !== 'D') return null

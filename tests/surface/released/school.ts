@@ -2,9 +2,9 @@ import path from 'node:path'
 import { pino } from 'pino'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { applyChange, planChange, type CourseChange } from '../../../src/school/course/change.ts'
-import { settleAll } from '../../../src/school/exams/end.ts'
+import { settleAllSittings } from '../../../src/school/exams/end.ts'
 import { createApp } from '../../../src/school/http/app.ts'
-import { embeddedIn } from '../../../src/school/ops/data-folder.ts'
+import { getEmbeddedDatabasePath } from '../../../src/school/ops/data-folder.ts'
 import { claimCourse, courseDigest } from '../../../src/school/ops/served-course.ts'
 import { ROUTES } from '../../../src/school/routes.ts'
 import { openSchool, readSchoolCourse } from '../../../src/school/school.ts'
@@ -44,12 +44,12 @@ export function useReleasedSchool(
     const course = await readSchoolCourse(made.dir)
     test.time = stoppedAt + 60_000
     const log = pino({ level: 'error' })
-    test.school = await openSchool({ folder: embeddedIn(data) }, { course, log, now: () => test.time })
+    test.school = await openSchool({ folder: getEmbeddedDatabasePath(data) }, { course, log, now: () => test.time })
     test.app = createApp(test.school, origin, ROUTES)
     test.change = await planChange(test.school, { seconds: 300 })
     await claimCourse(test.school.db, courseDigest(course), true)
     await applyChange(test.school, test.change)
-    await settleAll(test.school)
+    await settleAllSittings(test.school)
   })
   afterAll(async () => {
     await test.school?.close()

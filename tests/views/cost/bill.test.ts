@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { billOf, ledger, moneyText } from '../../../src/views/cost/index.ts'
+import { computePeriodBill, ledger, moneyText } from '../../../src/views/cost/index.ts'
 import { functionsRun } from '../../page/ui/panels/harness/functions-lab.ts'
 import { billAfter, functionLog } from './log.ts'
 
@@ -73,7 +73,9 @@ describe('[Q7] the bill', () => {
 
   it('agrees with the billed duration that the platform reports, and is the same for the same seed', async () => {
     const runs = await Promise.all([functionsRun(20), functionsRun(20)])
-    const [bill, again] = runs.map(({ events }) => billOf(ledger.apply(ledger.create(), events), 0, events.at(-1)!.t))
+    const [bill, again] = runs.map(({ events }) =>
+      computePeriodBill(ledger.apply(ledger.create(), events), 0, events.at(-1)!.t),
+    )
     const ends = runs[0]!.events.flatMap((event) => (event.kind === 'function.end' ? [event] : []))
     const gbSeconds = ends.reduce((sum, { billedMs, memoryMb }) => sum + (billedMs / 1000) * (memoryMb / 1024), 0)
     expect(ends.length).toBeGreaterThan(600)

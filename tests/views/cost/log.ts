@@ -1,5 +1,5 @@
 import type { EventOf, LabEvent } from '../../../src/contract/events.ts'
-import { billOf, ledger, type Bill } from '../../../src/views/cost/index.ts'
+import { computePeriodBill, ledger, type Bill } from '../../../src/views/cost/index.ts'
 import { MS } from '../../../src/lib/time.ts'
 import { script } from '../reducers/events.ts'
 
@@ -46,4 +46,4 @@ export function functionLog(settings: Settings, name = 'hello', log = script()) 
 export const ordered = (events: readonly LabEvent[]): LabEvent[] => events.toSorted((a, b) => a.t - b.t)
 
 export const billAfter = (events: readonly LabEvent[], ms: number, from = 0): Bill =>
-  billOf(ledger.apply(ledger.create(), ordered(events)), from * MS, ms * MS)
+  computePeriodBill(ledger.apply(ledger.create(), ordered(events)), from * MS, ms * MS)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { SECOND } from '../../../src/lib/time.ts'
-import { billFor, functionPrices, ledger, monthOfTraffic } from '../../../src/views/cost/index.ts'
+import { computeMonthlyBill, functionPrices, ledger, monthOfTraffic } from '../../../src/views/cost/index.ts'
 import { functionLog, ordered } from './log.ts'
 
 /** AWS's list prices, in US dollars per million. */
@@ -10,7 +10,10 @@ const near = (usd: number) => expect.closeTo(usd, 4) as number
 
 function shownAt(events: readonly LabEvent[], seconds: number) {
   const all = ledger.apply(ledger.create(), ordered(events))
-  return { price: functionPrices(all, seconds * SECOND)[0]!, bill: billFor(all, monthOfTraffic(all, seconds * SECOND)) }
+  return {
+    price: functionPrices(all, seconds * SECOND)[0]!,
+    bill: computeMonthlyBill(all, monthOfTraffic(all, seconds * SECOND)),
+  }
 }
 
 it('[U35] a million calls cost what the calls so far did, and nothing changes while the lab is idle', () => {

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../src/lib/time.ts'
 import { Metrics } from '../../../src/views/metrics/answers.ts'
 import { hasFailed, type Answer, type Question } from '../../../src/views/metrics/questions.ts'
-import { samplesIn } from '../../../src/views/metrics/samples-in.ts'
-import { routeOf, seenRequests } from '../../../src/views/metrics/seen-requests.ts'
+import { extractPrometheusSamples } from '../../../src/views/metrics/samples-in.ts'
+import { toRoutePattern, seenRequests } from '../../../src/views/metrics/seen-requests.ts'
 import { traces } from '../../../src/views/reducers/index.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { events, get, makeWorld, str, text, type Script } from '../../kernel/fake-process.ts'
@@ -61,7 +61,7 @@ describe('[U20] metrics out of a log', () => {
     await world.runUntil(61 * SECOND)
     const start = events(world, 'run.start')[0]!.epoch / 1000
     const metrics = new Metrics()
-    metrics.take({ epoch: start * 1000, samples: samplesIn(world.log.events), requests: [] })
+    metrics.take({ epoch: start * 1000, samples: extractPrometheusSamples(world.log.events), requests: [] })
     const expressions = [
       'up',
       'requests_total',
@@ -110,7 +110,7 @@ describe('[U20] metrics out of a log', () => {
     await world.boot()
     await world.runUntil(20 * SECOND)
     const hash = world.log.hash()
-    expect(samplesIn(world.log.events).length).toBeGreaterThan(2)
+    expect(extractPrometheusSamples(world.log.events).length).toBeGreaterThan(2)
     for (const event of world.log.events) delete event.aside
     const again = makeWorld({ scripts: { orders: shop }, lab: lab!, files: FILES })
     for (const event of world.log.events) again.log.append(event)
@@ -165,7 +165,7 @@ describe('[U20] requests as metrics, without a Prometheus', () => {
     ['/orders/o-17', '/orders/{id}'],
     ['/', '/'],
   ])('writes %s as %s', (path, route) => {
-    expect(routeOf(path)).toBe(route)
+    expect(toRoutePattern(path)).toBe(route)
   })
 })
 

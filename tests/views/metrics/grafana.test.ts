@@ -2,26 +2,26 @@ import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../src/lib/time.ts'
 import { Metrics } from '../../../src/views/metrics/answers.ts'
 import { hasFailed } from '../../../src/views/metrics/questions.ts'
-import { legendText, readDashboard, sourceOf } from '../../../src/views/metrics/grafana/dashboard.ts'
-import { readField, shown, withOverrides } from '../../../src/views/metrics/grafana/field.ts'
-import { heatOf } from '../../../src/views/metrics/grafana/heat.ts'
-import { interpolate, type Chosen } from '../../../src/views/metrics/grafana/interpolate.ts'
-import { reduced } from '../../../src/views/metrics/grafana/reduce.ts'
+import { legendText, readDashboard, resolveDataSource } from '../../../src/views/metrics/grafana/dashboard.ts'
+import { readField, displayFieldValue, withOverrides } from '../../../src/views/metrics/grafana/field.ts'
+import { buildHeatmap } from '../../../src/views/metrics/grafana/heat.ts'
+import { interpolate, type VariableSelection } from '../../../src/views/metrics/grafana/interpolate.ts'
+import { reduceValues } from '../../../src/views/metrics/grafana/reduce.ts'
 import {
-  choose,
-  filtered,
+  resolveSelection,
+  filterByRegex,
   fixedOptions,
   readQuery,
   readVariables,
 } from '../../../src/views/metrics/grafana/variables.ts'
-import { samplesIn } from '../../../src/views/metrics/samples-in.ts'
-import { formatOf } from '../../../src/views/metrics/units.ts'
+import { extractPrometheusSamples } from '../../../src/views/metrics/samples-in.ts'
+import { createValueFormatter } from '../../../src/views/metrics/units.ts'
 import { metricsWorld } from '../../page/ui/panels/harness/metrics-lab.ts'
 import shop from '../../page/ui/panels/harness/shop-dashboard.json'
 import { events, get } from '../../kernel/fake-process.ts'
 
 const TIMES = { interval: 5 * SECOND, scrape: 5 * SECOND, from: 0, to: 180 * SECOND, epoch: 1_767_225_600_000 }
-const CHOSEN = new Map<string, Chosen>([
+const CHOSEN = new Map<string, VariableSelection>([
   ['app', { values: ['shop'], isPattern: false }],
   ['path', { values: ['/orders', '/a.b'], isPattern: true }],
   ['window', { values: ['1m'], isPattern: false }],
@@ -32,7 +32,7 @@ it("[M6] each query of a dashboard gives the series that the lab's Prometheus an
   const [given] = lab.services.find(({ grafana }) => grafana)!.grafana!.dashboards
   const { epoch } = events(world, 'run.start')[0]!
   const metrics = new Metrics()
-  metrics.take({ epoch, samples: samplesIn(world.log.events), requests: [] })
+  metrics.take({ epoch, samples: extractPrometheusSamples(world.log.events), requests: [] })
   const targets = readDashboard(given!)
     .panels.filter(({ title }) => title !== 'Logs')
     .flatMap((panel) => panel.targets)
@@ -111,9 +111,9 @@ describe('[M6] variables', () => {
       { value: '5..', title: 'bad' },
     ])
     expect(readQuery(query!.query)).toEqual({ selector: 'up{env="test"}', label: 'job', pattern: '' })
-    expect(filtered(['shop-1', 'shop-2', 'other'], '/shop-(\\d)/')).toEqual(['1', '2'])
-    expect(choose(query!, [{ value: 'a', title: 'a' }], undefined)).toEqual(['$__all'])
-    expect(choose(query!, [{ value: 'a', title: 'a' }], ['a'])).toEqual(['a'])
+    expect(filterByRegex(['shop-1', 'shop-2', 'other'], '/shop-(\\d)/')).toEqual(['1', '2'])
+    expect(resolveSelection(query!, [{ value: 'a', title: 'a' }], undefined)).toEqual(['$__all'])
+    expect(resolveSelection(query!, [{ value: 'a', title: 'a' }], ['a'])).toEqual(['a'])
   })
 })
 
@@ -163,8 +163,8 @@ it('[M6] names on a panel what is not drawn, and reads panels of earlier version
     'a panel for each job: there is one for all',
   ])
   const field = readField(panels[2]!.defaults)
-  expect(shown(field, 1.5)).toEqual({ text: '1.5 s', colour: 'orange' })
-  expect(reduced(panels[2]!.calc, [1, null, 2])).toBe(1.5)
+  expect(displayFieldValue(field, 1.5)).toEqual({ text: '1.5 s', colour: 'orange' })
+  expect(reduceValues(panels[2]!.calc, [1, null, 2])).toBe(1.5)
 })
 
 it('[M6] lays overrides over the series that they match', () => {
@@ -195,14 +195,14 @@ it('[M6] finds the data source of a panel', () => {
     { uid: 'p1', type: 'prometheus' },
     { uid: '${DS_PROMETHEUS}', type: 'prometheus' },
   ])
-    expect(sourceOf(wanted, sources, same)).toBe(sources[0])
-  expect(sourceOf({ uid: 'loki', type: 'loki' }, sources, same)).toBeNull()
+    expect(resolveDataSource(wanted, sources, same)).toBe(sources[0])
+  expect(resolveDataSource({ uid: 'loki', type: 'loki' }, sources, same)).toBeNull()
   expect(legendText('{{method}} {{ path }}', { method: 'GET', path: '/a' })).toBe('GET /a')
 })
 
 it('[M6] counts what fell into each bucket of a histogram', () => {
   expect(
-    heatOf([
+    buildHeatmap([
       { name: '+Inf', labels: { le: '+Inf' }, values: [5, 9] },
       { name: '0.1', labels: { le: '0.1' }, values: [3, 4] },
     ]),
@@ -228,5 +228,5 @@ it.each([
   ['suffix:orders', 4, '4 orders'],
   ['unheard', 4, '4 unheard'],
 ])('[M6] writes a value in %s', (unit, value, written) => {
-  expect(formatOf(unit)(value)).toBe(written)
+  expect(createValueFormatter(unit)(value)).toBe(written)
 })

@@ -4,13 +4,13 @@ import { MS, SECOND } from '../../../src/lib/time.ts'
 import { Durations } from '../../../src/views/metrics/durations.ts'
 import { latestTraffic } from '../../../src/views/metrics/latest-traffic.ts'
 import { whyNoValues } from '../../../src/views/metrics/no-values.ts'
-import { callsOf } from '../../../src/views/metrics/service-calls.ts'
-import { figuresIn, ratesOf } from '../../../src/views/metrics/service-rates.ts'
+import { collectServiceCalls } from '../../../src/views/metrics/service-calls.ts'
+import { computeCallStats, computeServiceRates } from '../../../src/views/metrics/service-rates.ts'
 import { serviceRows, sortRows } from '../../../src/views/metrics/service-table.ts'
 import { traces, type TracesView } from '../../../src/views/reducers/index.ts'
 import { script } from '../reducers/events.ts'
 
-const callsByService = (view: TracesView) => callsOf(view).services
+const callsByService = (view: TracesView) => collectServiceCalls(view).services
 
 /** Ten requests in the first two seconds: every fourth one fails, the last takes half a second. */
 function run() {
@@ -31,7 +31,7 @@ it('[U20] counts the requests of a service in each stretch of time, their errors
   const { events } = run()
   const [orders, ...others] = callsByService(traces.apply(traces.create(), events))
   expect(others).toEqual([])
-  expect(ratesOf(orders!, { from: 0, to: 3 * SECOND }, SECOND)).toEqual({
+  expect(computeServiceRates(orders!, { from: 0, to: 3 * SECOND }, SECOND)).toEqual({
     times: [SECOND, 2 * SECOND, 3 * SECOND],
     rate: [5, 4, 1],
     errors: [0.2, 0.25, 0],
@@ -42,11 +42,11 @@ it('[U20] counts the requests of a service in each stretch of time, their errors
     ],
   })
   // Where the log ends within a stretch, the last value is that of the time before its end.
-  expect(ratesOf(orders!, { from: 0, to: 2.4 * SECOND }, SECOND)).toMatchObject({
+  expect(computeServiceRates(orders!, { from: 0, to: 2.4 * SECOND }, SECOND)).toMatchObject({
     times: [SECOND, 2 * SECOND, 2.4 * SECOND],
     rate: [5, 4, 3],
   })
-  expect(ratesOf(orders!, { from: 3 * SECOND, to: 6 * SECOND }, SECOND)).toMatchObject({
+  expect(computeServiceRates(orders!, { from: 3 * SECOND, to: 6 * SECOND }, SECOND)).toMatchObject({
     rate: [0, 0, 0],
     errors: [null, null, null],
   })
@@ -67,7 +67,7 @@ it('[U20] counts a call that reached nobody to the service that was called, and 
     ['orders', 10],
     ['payments', 1],
   ])
-  expect(figuresIn(services[1]!, { from: 0, to: 3 * SECOND }).errors).toBe(1)
+  expect(computeCallStats(services[1]!, { from: 0, to: 3 * SECOND }).errors).toBe(1)
 })
 
 it('reads only what has ended since, and gives the same', () => {
@@ -131,7 +131,7 @@ const every = (to: string, gap: number, count: number, took: (i: number) => numb
   Array.from({ length: count }, (_, i) => [to, from + i * gap, took(i)] as const)
 
 it('[U34] the latest traffic is the last burst, however long ago, and at most its last minute', () => {
-  const calls = callsOf(
+  const calls = collectServiceCalls(
     viewOf([...every('shop', 100, 50, () => 100), ['shop', 30_000, 2], ...every('shop', 500, 400, () => 500, 50_000)]),
   )
   const at = (s: number) => Object.values(latestTraffic(calls, s * SECOND) ?? {}).map((t) => Math.round(t / MS))

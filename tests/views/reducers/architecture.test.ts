@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { architectureOf } from '../../../src/views/reducers/architecture.ts'
+import { buildArchitectureDiagram } from '../../../src/views/reducers/architecture.ts'
 
 const drawn = (...events: object[]): string[] =>
-  architectureOf(events as LabEvent[])
+  buildArchitectureDiagram(events as LabEvent[])
     .split('\n  ')
     .slice(1)
 const start = (process: string, service = process) => ({ kind: 'process.start', process, service })

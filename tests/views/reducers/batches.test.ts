@@ -4,12 +4,12 @@ import { labEventSchema, type LabEvent } from '../../../src/contract/events.ts'
 import {
   bus,
   countAt,
-  describe as describeEvent,
+  describeEvent,
   exchanges,
   exchangesAt,
   faults,
   fold,
-  keptStates,
+  createFoldSnapshots,
   logs,
   problems,
   timeline,
@@ -20,7 +20,7 @@ import {
   type View,
 } from '../../../src/views/reducers/index.ts'
 import { callLines } from '../../../src/page/ui/panels/http/Calls.tsx'
-import { outcomeOf } from '../../../src/page/ui/panels/http/history.ts'
+import { getRequestOutcome } from '../../../src/page/ui/panels/http/history.ts'
 import busLog from '../../page/ui/panels/harness/bus-log.json'
 import natsLog from '../../page/ui/panels/harness/nats-log.json'
 import { generateLog } from './generate.ts'
@@ -51,7 +51,7 @@ describe.each(reducers)('%s', (_name, reducer) => {
   })
 
   it('is the same at a moment, whether reached by going on or by going back', () => {
-    const kept = keptStates(47)
+    const kept = createFoldSnapshots(47)
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: log.length }), { minLength: 1, maxLength: 8 }), (moves) => {
         const wandering = fold(reducer, log, kept)
@@ -75,7 +75,7 @@ describe('going back', () => {
           return (reducer as Reducer<View>).apply(state, events, from, to)
         },
       }
-      const kept = keptStates<View>(50)
+      const kept = createFoldSnapshots<View>(50)
       fold(counted, log, kept).at(log.length)
       taken.length = 0
       const past = fold(counted, log, kept)
@@ -165,7 +165,7 @@ describe('the bus', () => {
         fc.integer({ min: 1, max: 60 }),
         fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1, maxLength: 8 }),
         (events, every, moves) => {
-          const kept = keptStates<ReturnType<typeof bus.create>>(every)
+          const kept = createFoldSnapshots<ReturnType<typeof bus.create>>(every)
           const [now, past] = [fold(bus, events, kept), fold(bus, events, kept)]
           now.at(events.length)
           for (const move of moves) {
@@ -193,7 +193,7 @@ describe('exchanges at a moment', () => {
             return [
               exchange && callLines(exchange, lookup),
               exchange?.response,
-              command === null ? null : outcomeOf({ id: command, t: 0 } as never, lookup).kind,
+              command === null ? null : getRequestOutcome({ id: command, t: 0 } as never, lookup).kind,
               lookup.refused.get(command ?? ''),
             ]
           })

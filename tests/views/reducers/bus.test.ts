@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import { bus, describe as inWords, lagOf, valueAt, type BrokerView } from '../../../src/views/reducers/index.ts'
+import {
+  bus,
+  describeEvent as inWords,
+  computeLag,
+  valueAt,
+  type BrokerView,
+} from '../../../src/views/reducers/index.ts'
 
 /** Returns the events of a broker, one virtual second apart. */
 function told(process: string, ...facts: Record<string, unknown>[]): LabEvent[] {
@@ -53,7 +59,7 @@ describe('the bus fold', () => {
     const lane = broker.lanes.get('orders/1')!
     const reader = lane.readers.get('billing')!
     expect(reader).toMatchObject({ owner: 'worker', done: 1, delivered: 1 })
-    expect(lagOf(lane, reader)).toBe(1)
+    expect(computeLag(lane, reader)).toBe(1)
     expect([valueAt(reader.lag, 4e9), valueAt(reader.lag, 5e9)]).toEqual([2, 1])
     expect(broker.messages.get(1)).toMatchObject({
       state: 'done',
@@ -80,7 +86,7 @@ describe('the bus fold', () => {
     const [a, b] = [broker.lanes.get('a')!, broker.lanes.get('b')!]
     expect([...a.inside]).toEqual([2])
     expect([...b.inside]).toEqual([1])
-    expect(lagOf(a, a.readers.get('a')!)).toBe(1)
+    expect(computeLag(a, a.readers.get('a')!)).toBe(1)
     expect(a.readers.get('a')).toMatchObject({ again: 1, unacked: new Set() })
     expect(broker.messages.get(1)).toMatchObject({ state: 'dead', attempts: 2 })
     expect(broker.lanes.get('dead')!.inside.size).toBe(1)
@@ -147,7 +153,7 @@ describe('the bus fold', () => {
     )
     expect(broker.lanes.get('ping')).toMatchObject({ transient: true, total: 1, inside: new Set() })
     const stream = broker.lanes.get('ORDERS')!
-    expect([...stream.readers.values()].map((reader) => lagOf(stream, reader))).toEqual([0, 1])
+    expect([...stream.readers.values()].map((reader) => computeLag(stream, reader))).toEqual([0, 1])
     expect(stream.readers.get('mail')!.unacked.size).toBe(1)
   })
 
@@ -180,7 +186,7 @@ describe('the bus fold', () => {
     )
     const lags = (count: number) => {
       const lane = of(events.slice(0, count), 'nats').lanes.get('ORDERS')!
-      return Object.fromEntries([...lane.readers.values()].map((reader) => [reader.queue, lagOf(lane, reader)]))
+      return Object.fromEntries([...lane.readers.values()].map((reader) => [reader.queue, computeLag(lane, reader)]))
     }
     expect(lags(5)).toEqual({ all: 2, eu: 1, new: 0 })
     expect(lags(7)).toEqual({ all: 4, eu: 2, new: 2 })

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { databases, slowest, waiting, type ServerView } from '../../../src/views/reducers/index.ts'
+import {
+  databases,
+  listSlowestStatements,
+  listWaitingSessions,
+  type ServerView,
+} from '../../../src/views/reducers/index.ts'
 import { withoutValues } from '../../../src/views/reducers/database.ts'
-import { pointedAt } from '../../../src/page/ui/panels/database/Answer.tsx'
+import { markErrorPosition } from '../../../src/page/ui/panels/database/Answer.tsx'
 import { databaseWrites } from '../../../src/views/reducers/database-writes.ts'
 import { script } from './events.ts'
 
@@ -22,13 +27,13 @@ describe('[J42] a database in the log', () => {
     const s = script()
     s.add(1, 'db', 'db.statement', statement(1, 'update t'))
     s.add(2, 'db', 'db.wait', { session: 2, client: 'stock', text: 'delete from t', lock: 'a row', blockedBy: [1] })
-    expect(waiting(seen(s.events)).map(({ client, waits }) => [client, waits.since, waits.blockedBy])).toEqual([
-      ['stock', 2e6, [1]],
-    ])
+    expect(
+      listWaitingSessions(seen(s.events)).map(({ client, waits }) => [client, waits.since, waits.blockedBy]),
+    ).toEqual([['stock', 2e6, [1]]])
     expect(seen(s.events).sessions.get(1)!.said).toBe('update t')
     const done = [...s.events]
     s.add(9, 'db', 'db.statement', statement(2, 'delete from t', { durationMs: 7 }))
-    expect(waiting(seen(s.events))).toEqual([])
+    expect(listWaitingSessions(seen(s.events))).toEqual([])
     const crashed = script()
     crashed.events.push(...done)
     crashed.add(5, 'db', 'process.exit', { code: 137, cause: 'crash', detail: '' })
@@ -49,7 +54,7 @@ describe('[J42] a database in the log', () => {
         ),
       )
     s.add(4, 'db', 'db.statement', statement(1, 'select pg_sleep(1)', { durationMs: 1000 }))
-    expect(slowest(seen(s.events))).toEqual([
+    expect(listSlowestStatements(seen(s.events))).toEqual([
       { text: 'select pg_sleep(?)', calls: 1, errors: 0, rows: 1, totalMs: 1000, mostMs: 1000 },
       { text: 'select * from t where n = ? and a = ?', calls: 3, errors: 1, rows: 2, totalMs: 0, mostMs: 0 },
     ])
@@ -87,6 +92,6 @@ describe('[J42] a database in the log', () => {
   })
 
   it('points at the place of an error', () => {
-    expect(pointedAt('select 1,\n  \u{1F600}x from t', 14)).toBe('  \u{1F600}x from t\n   ^')
+    expect(markErrorPosition('select 1,\n  \u{1F600}x from t', 14)).toBe('  \u{1F600}x from t\n   ^')
   })
 })

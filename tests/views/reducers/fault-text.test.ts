@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { faultSpecSchema, type FaultScope, type FaultSpec } from '../../../src/contract/faults.ts'
-import { describe as tell, faultText, scopeNote, scopeText } from '../../../src/views/reducers/index.ts'
+import { describeEvent as tell, faultText, scopeNote, scopeText } from '../../../src/views/reducers/index.ts'
 
 const TEXTS: [FaultSpec, string][] = [
   [{ type: 'latency', latency: 3000, jitter: 20, direction: 'upstream' }, '3 s latency \u00b1 20 ms upstream'],

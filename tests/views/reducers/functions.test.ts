@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { MS, SECOND } from '../../../src/lib/time.ts'
-import { countsAt, fold, functions, keptStates, linkId, topology } from '../../../src/views/reducers/index.ts'
+import { countsAt, fold, functions, createFoldSnapshots, linkId, topology } from '../../../src/views/reducers/index.ts'
 import { script } from './events.ts'
 
 /** A function with three environments: one busy, one warm, one in its cold start; and a request that is turned away. */
@@ -49,7 +49,7 @@ describe('[Q7] the environments of a function', () => {
 
   it('are the same after going back to a state that was kept', () => {
     const { events } = fleet()
-    const view = fold(functions, events, keptStates(3))
+    const view = fold(functions, events, createFoldSnapshots(3))
     const states = events.map((_event, i) =>
       countsAt(view.at(i + 1).all.get('hello') ?? { environments: new Map(), throttled: [] }, SECOND),
     )

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import {
-  entriesOf,
-  fieldsIn,
+  createEntryMatcher,
+  parseLogFields,
   growingHistogram,
   HISTOGRAM_LEVELS,
   logs,
   readLogFilter,
-  requestOf,
-  toggled,
+  findEntryRequest,
+  toggleFilterTerm,
   traces,
 } from '../../../src/views/reducers/index.ts'
 import { script } from './events.ts'
@@ -82,13 +82,13 @@ describe('[U21] an entry is read as fields', () => {
 
   it('also where the text itself has them', () => {
     const [entry] = entriesFrom('INFO: charged (order=7) GET /orders?item=cup&size="a b"')
-    expect(fieldsIn(entry!).map(({ name, value }) => `${name}: ${value}`)).toEqual([
+    expect(parseLogFields(entry!).map(({ name, value }) => `${name}: ${value}`)).toEqual([
       'order: 7',
       'item: cup',
       'size: a b',
     ])
     const [json] = entriesFrom('{"message": "level=info order=1", "order": 2}')
-    expect(fieldsIn(json!)).toMatchObject([{ name: 'order', value: '2' }])
+    expect(parseLogFields(json!)).toMatchObject([{ name: 'order', value: '2' }])
   })
 })
 
@@ -139,13 +139,13 @@ describe('[U21] the filter', () => {
   ])('%s', (filter, expected) => expect(found(filter)).toEqual(expected))
 
   it('takes a value with a click, and gives it back with another', () => {
-    expect(toggled('failed', 'request_id', '7f')).toBe('failed request_id=7f')
-    expect(toggled('failed request_id=7f', 'request_id', '7f')).toBe('failed')
-    expect(toggled('item=cup', 'item', 'cup', '-')).toBe('-item=cup')
+    expect(toggleFilterTerm('failed', 'request_id', '7f')).toBe('failed request_id=7f')
+    expect(toggleFilterTerm('failed request_id=7f', 'request_id', '7f')).toBe('failed')
+    expect(toggleFilterTerm('item=cup', 'item', 'cup', '-')).toBe('-item=cup')
     const [entry] = entriesFrom(JSON.stringify({ message: 'm', q: 'a "b" \\ c=d' }))
-    const [{ name, value } = { name: '', value: '' }] = fieldsIn(entry!)
-    expect(readLogFilter(toggled('', name, value))!(entry!)).toBe(true)
-    expect(readLogFilter(toggled('', name, 'a "b"'))!(entry!)).toBe(false)
+    const [{ name, value } = { name: '', value: '' }] = parseLogFields(entry!)
+    expect(readLogFilter(toggleFilterTerm('', name, value))!(entry!)).toBe(true)
+    expect(readLogFilter(toggleFilterTerm('', name, 'a "b"'))!(entry!)).toBe(false)
   })
 })
 
@@ -195,18 +195,17 @@ describe('[U22] a line leads to its request, and a request to its lines', () => 
   it('by what the service was working on, or by its trace id', () => {
     expect(
       entries.map((entry) => {
-        const request = requestOf(entry, view, s.events)
+        const request = findEntryRequest(entry, view, s.events)
         return `${entry.shown.split(' ')[0]}: ${request?.to ?? 'none'}`
       }),
     ).toEqual(['charging: orders', 'the: orders', 'charged: payments', 'sent: orders', 'idle: none'])
   })
 
   it('with those of the requests that it caused', () => {
-    const { test } = entriesOf(root!, s.events)
+    const { test } = createEntryMatcher(root!, s.events)
     expect(entries.filter(test).map(({ shown }) => shown.split(' ')[0])).toEqual(['charging', 'the', 'charged', 'sent'])
-    expect(entries.filter(entriesOf(root!.children[0]!, s.events).test).map(({ process }) => process)).toEqual([
-      'payments',
-      'orders',
-    ])
+    expect(entries.filter(createEntryMatcher(root!.children[0]!, s.events).test).map(({ process }) => process)).toEqual(
+      ['payments', 'orders'],
+    )
   })
 })

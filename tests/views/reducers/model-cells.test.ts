@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { cellsOf, rowsKept } from '../../../src/views/reducers/index.ts'
+import { buildRowCells, rowsKept } from '../../../src/views/reducers/index.ts'
 
 const fields = (...names: string[]) => names.map((name) => ({ name, unit: '', about: '', range: null, training: null }))
 const tensor = (name: string, shape: number[], values: number[]) => ({ name, type: 'float32', shape, values })
-const textOf = (...given: Parameters<typeof cellsOf>) =>
-  cellsOf(...given).map(({ name, values }) => `${name}=${values}`)
+const textOf = (...given: Parameters<typeof buildRowCells>) =>
+  buildRowCells(...given).map(({ name, values }) => `${name}=${values}`)
 
 describe('[U37] the values of a prediction', () => {
   const features = tensor('features', [2, 2], [1, 2, 3, 4])

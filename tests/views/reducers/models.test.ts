@@ -1,20 +1,20 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
-import type { ModelCard, Truth } from '../../../src/contract/model-card.ts'
+import type { ModelCard, GroundTruth } from '../../../src/contract/model-card.ts'
 import type { ModelFact } from '../../../src/contract/models.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import {
-  bandOf,
+  classifyDrift,
   driftAt,
-  figuresOf,
+  computeVersionStats,
   modelRuns,
-  modelsIn,
-  outcomesOf,
-  psiOf,
-  sharesOf,
+  buildModelViews,
+  computeModelOutcomes,
+  computePsi,
+  computeVersionShares,
   traces,
-  truthOf,
-  watchedIn,
+  getTruthReducer,
+  listDriftFields,
   windowEnds,
   type ModelView,
 } from '../../../src/views/reducers/index.ts'
@@ -22,12 +22,12 @@ import { modelsRun } from '../../page/ui/panels/harness/models-lab.ts'
 import { script } from './events.ts'
 
 const view = (events: readonly LabEvent[], cards: readonly ModelCard[]): ModelView[] =>
-  modelsIn({
+  buildModelViews({
     runs: modelRuns.apply(modelRuns.create(), events),
     traces: traces.apply(traces.create(), events),
     events,
     cards,
-    truthOf: ({ truth }) => truth && truthOf(truth).apply(truthOf(truth).create(), events),
+    truthOf: ({ truth }) => truth && getTruthReducer(truth).apply(getTruthReducer(truth).create(), events),
   })
 
 /** Version 2 is a shadow for a minute, then answers a quarter of the requests. After two minutes the orders change. */
@@ -52,11 +52,11 @@ describe('[I12] two versions in one run', () => {
     expect(first!.shadows.size).toBe(0)
     expect([...second!.shadows].every(({ t }) => t < 61 * SECOND)).toBe(true)
     expect(second!.shadows.size).toBe(second!.runs.filter(({ t }) => t < 60 * SECOND).length)
-    expect(figuresOf(model, second!, { from: 0, to: 50 * SECOND }).share).toBe(0)
+    expect(computeVersionStats(model, second!, { from: 0, to: 50 * SECOND }).share).toBe(0)
   })
 
   it('have the share of the answers that they gave', () => {
-    const [first, second] = sharesOf(model, times, 20 * SECOND)
+    const [first, second] = computeVersionShares(model, times, 20 * SECOND)
     expect(first!.slice(0, 3)).toEqual([1, 1, 1])
     for (const share of second!.slice(3)) expect(share).toBeGreaterThan(0.1)
     expect(first!.map((share, i) => share! + second![i]!)).toEqual(times.map(() => expect.closeTo(1, 9) as number))
@@ -89,22 +89,22 @@ describe('[I12] two versions in one run', () => {
       errors: [first, second],
       actual,
       predicted,
-    } = outcomesOf(model, times, 20 * SECOND)
+    } = computeModelOutcomes(model, times, 20 * SECOND)
     expect(second![1]!).toBeLessThan(first![1]!)
     expect(second![6]!).toBeGreaterThan(2 * first![6]!)
     expect(Math.abs(predicted[0]![1]! - actual[1]!)).toBeLessThan(2)
     // Of the last orders only the quick ones have arrived.
     expect(actual.at(-1)).toBeNull()
-    expect(figuresOf(model, model.versions[0]!, { from: 0, to: 5 * SECOND }).error).toBeNull()
+    expect(computeVersionStats(model, model.versions[0]!, { from: 0, to: 5 * SECOND }).error).toBeNull()
   })
 
   it('drift once the orders are not like those of the training', () => {
-    const [distance, waiting] = watchedIn(model.versions[0]!)
+    const [distance, waiting] = listDriftFields(model.versions[0]!)
     expect([distance!.field.name, waiting!.field.name]).toEqual(['distance_km', 'waiting'])
     expect(driftAt(distance!, 10 * SECOND)).toBeNull()
-    expect(bandOf(driftAt(distance!, 110 * SECOND)!)).toBe('little')
-    expect(bandOf(driftAt(distance!, 170 * SECOND)!)).toBe('much')
-    expect(bandOf(driftAt(waiting!, 170 * SECOND)!)).toBe('little')
+    expect(classifyDrift(driftAt(distance!, 110 * SECOND)!)).toBe('little')
+    expect(classifyDrift(driftAt(distance!, 170 * SECOND)!)).toBe('much')
+    expect(classifyDrift(driftAt(waiting!, 170 * SECOND)!)).toBe('little')
   })
 
   it('need no cards: the first output is the prediction then', () => {
@@ -118,10 +118,10 @@ describe('[I12] two versions in one run', () => {
 })
 
 describe('[I12] where the truth is', () => {
-  const found = (truth: Truth, build: (s: ReturnType<typeof script>) => void) => {
+  const found = (truth: GroundTruth, build: (s: ReturnType<typeof script>) => void) => {
     const s = script()
     build(s)
-    const { predictions, actual } = truthOf(truth).apply(truthOf(truth).create(), s.events)
+    const { predictions, actual } = getTruthReducer(truth).apply(getTruthReducer(truth).create(), s.events)
     return {
       predictions: predictions.map(({ id, value }) => [id, value]),
       actual: [...actual.values()].map(({ id, value }) => [id, value]),
@@ -140,7 +140,7 @@ describe('[I12] where the truth is', () => {
       body: { text: typeof answered === 'string' ? answered : JSON.stringify(answered), size: 0 },
     })
   }
-  const truth: Truth = {
+  const truth: GroundTruth = {
     id: 'order_id',
     prediction: { request: { method: 'POST', path: '/predict' }, value: 'minutes' },
     actual: { request: { method: 'POST', path: '/orders/{order_id}/delivered' }, value: 'took' },
@@ -218,7 +218,7 @@ describe('[I12] where the truth is', () => {
       truth,
     }
     const [model] = view(s.events, [card])
-    expect(figuresOf(model!, model!.versions[0]!, { from: 0, to: SECOND }).error).toBe(0.5)
+    expect(computeVersionStats(model!, model!.versions[0]!, { from: 0, to: SECOND }).error).toBe(0.5)
   })
 })
 
@@ -226,16 +226,16 @@ describe('[I13] the Population Stability Index', () => {
   const even = Array.from({ length: 100 }, (_, i) => i)
   it('is near zero for the same distribution, and grows as values move', () => {
     const training = { quantiles: [0, 25, 50, 75, 100] }
-    expect(psiOf(training, even)).toBeCloseTo(0, 2)
+    expect(computePsi(training, even)).toBeCloseTo(0, 2)
     // Nothing in the lowest fifth, twice as much in the highest: 0.2 ln 200 and 0.2 ln 2, but for the rest of the
     // first.
     expect(
-      psiOf(
+      computePsi(
         training,
         even.map((value) => (value <= 20 ? value + 80 : value)),
       ),
     ).toBeCloseTo(0.199 * Math.log(200) + 0.2 * Math.log(2), 1)
-    expect(psiOf(training, even.slice(1))).toBeNull()
+    expect(computePsi(training, even.slice(1))).toBeNull()
   })
 
   it('compares the shares of values, and counts new ones', () => {
@@ -246,13 +246,13 @@ describe('[I13] the Population Stability Index', () => {
       ] as [string, number][],
     }
     expect(
-      psiOf(
+      computePsi(
         training,
         even.map((i) => (i % 2 ? 'bike' : 'car')),
       ),
     ).toBeCloseTo(0)
     expect(
-      psiOf(
+      computePsi(
         training,
         even.map((i) => (i % 2 ? 'bike' : 'drone')),
       )!,
@@ -265,13 +265,13 @@ describe('[I13] the Population Stability Index', () => {
       ['false', 0.5],
     ]
     expect(
-      psiOf(
+      computePsi(
         { shares },
         Array.from({ length: 100 }, (_, i) => i % 2),
       ),
     ).toBeCloseTo(0)
     expect(
-      psiOf(
+      computePsi(
         { shares },
         Array.from({ length: 100 }, (_, i) => String(i % 2 === 0)),
       ),
@@ -282,17 +282,17 @@ describe('[I13] the Population Stability Index', () => {
     const hours = Array.from({ length: 24 }, (_, i): [string, number] => [String(i), 1 / 24])
     const found = Array.from({ length: 120 }, (_, i) => (i * i * 7) % 24)
     expect(
-      psiOf(
+      computePsi(
         { shares: hours },
         even.map((i) => i % 24),
       ),
     ).toBeLessThan(0.02)
-    expect(psiOf({ shares: hours }, found)).toBeGreaterThan(0.25)
+    expect(computePsi({ shares: hours }, found)).toBeGreaterThan(0.25)
   })
 
   it('takes inputs with a few values as they are: half of them may be zero', () => {
     expect(
-      psiOf(
+      computePsi(
         { quantiles: [0, 0, 0, 1, 2] },
         even.map((i) => (i < 50 ? 0 : (i - 50) / 25)),
       ),

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { MS } from '../../../src/lib/time.ts'
 import {
   blockedAt,
-  bucketed,
+  countMarksPerColumn,
   faults,
-  nearest,
+  findNearestMark,
   problems,
-  remaining,
+  timeUntilCleared,
   timeline,
-  touches,
+  affectsLink,
 } from '../../../src/views/reducers/index.ts'
 import { script } from './events.ts'
 
@@ -65,19 +65,19 @@ describe('bucketed', () => {
   const row = { t: [0, 10, 10, 50, 99, 100], seq: [0, 1, 2, 3, 4, 5] }
 
   it('counts every mark of the range once', () => {
-    expect([...bucketed(row, { from: 0, to: 100 }, 10)]).toEqual([1, 2, 0, 0, 0, 1, 0, 0, 0, 2])
-    expect([...bucketed(row, { from: 10, to: 50 }, 4)]).toEqual([2, 0, 0, 1])
+    expect([...countMarksPerColumn(row, { from: 0, to: 100 }, 10)]).toEqual([1, 2, 0, 0, 0, 1, 0, 0, 0, 2])
+    expect([...countMarksPerColumn(row, { from: 10, to: 50 }, 4)]).toEqual([2, 0, 0, 1])
   })
 
   it('bears an empty range or no width', () => {
-    expect([...bucketed(row, { from: 5, to: 5 }, 3)]).toEqual([0, 0, 0])
-    expect(bucketed(row, { from: 0, to: 9 }, 0)).toHaveLength(0)
+    expect([...countMarksPerColumn(row, { from: 5, to: 5 }, 3)]).toEqual([0, 0, 0])
+    expect(countMarksPerColumn(row, { from: 0, to: 9 }, 0)).toHaveLength(0)
   })
 
   it('finds the nearest mark within reach', () => {
-    expect(nearest(row, 48, 5)).toBe(3)
-    expect(nearest(row, 30, 5)).toBe(-1)
-    expect(nearest(row, 200, 150)).toBe(5)
+    expect(findNearestMark(row, 48, 5)).toBe(3)
+    expect(findNearestMark(row, 30, 5)).toBe(-1)
+    expect(findNearestMark(row, 200, 150)).toBe(5)
   })
 })
 
@@ -90,7 +90,7 @@ describe('faults', () => {
     const state = faults.apply(faults.create(), s.events)
     const fault = state.armed.get('f')!
     expect(fault).toMatchObject({ hits: 1, lastHit: 20 * MS, clearedAt: null })
-    expect(remaining(fault, 30 * MS)).toBe(80 * MS)
+    expect(timeUntilCleared(fault, 30 * MS)).toBe(80 * MS)
     s.add(110, '', 'fault.clear', { id: 'f', reason: 'duration' })
     const after = faults.apply(faults.create(), s.events)
     expect(after.armed.size).toBe(0)
@@ -98,9 +98,9 @@ describe('faults', () => {
   })
 
   it('touch the links that their scope names', () => {
-    expect(touches({ from: 'orders', to: 'payments' }, ['orders-1', 'orders'], ['payments'])).toBe(true)
-    expect(touches({ from: 'orders', to: 'payments' }, ['client'], ['payments'])).toBe(false)
-    expect(touches({}, ['a'], ['b'])).toBe(true)
+    expect(affectsLink({ from: 'orders', to: 'payments' }, ['orders-1', 'orders'], ['payments'])).toBe(true)
+    expect(affectsLink({ from: 'orders', to: 'payments' }, ['client'], ['payments'])).toBe(false)
+    expect(affectsLink({}, ['a'], ['b'])).toBe(true)
   })
 })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { MS, SECOND } from '../../../src/lib/time.ts'
-import { linkId, topology, underWay, windowOf } from '../../../src/views/reducers/index.ts'
+import { linkId, topology, countOpenCalls, computeTrafficWindow } from '../../../src/views/reducers/index.ts'
 import { script } from './events.ts'
 
 const run = (s: ReturnType<typeof script>) => topology.apply(topology.create(), s.events)
@@ -51,7 +51,12 @@ describe('links', () => {
     const link = run(s).links.get(linkId('client', 'orders'))!
     expect([...link.inFlight]).toEqual([c])
     expect(link.requests).toBe(3)
-    expect(windowOf(link.traffic, SECOND, 10 * SECOND)).toEqual({ finished: 2, failed: 1, rate: 2, errorShare: 0.5 })
+    expect(computeTrafficWindow(link.traffic, SECOND, 10 * SECOND)).toEqual({
+      finished: 2,
+      failed: 1,
+      rate: 2,
+      errorShare: 0.5,
+    })
     expect(link.lastError).toEqual({ t: 17 * MS, text: 'responded with 503' })
     expect(link.legs.map((l) => l.way)).toEqual(['request', 'request', 'request', 'response', 'response'])
   })
@@ -81,15 +86,15 @@ describe('links', () => {
       code: '22012',
     })
     const link = run(s).links.get(linkId('orders', 'db'))!
-    expect(windowOf(link.traffic, 5 * MS, SECOND)).toMatchObject({ finished: 2, failed: 1 })
-    expect([underWay(link, 5 * MS), link.lastError?.text]).toEqual([0, 'division by zero'])
+    expect(computeTrafficWindow(link.traffic, 5 * MS, SECOND)).toMatchObject({ finished: 2, failed: 1 })
+    expect([countOpenCalls(link, 5 * MS), link.lastError?.text]).toEqual([0, 'division by zero'])
   })
 
   it('count a refused connection as a failure', () => {
     const s = script()
     s.add(1, 'orders', 'net.connect', { conn: 1, from: 'orders', to: 'payments', port: 8002 })
     const link = () => run(s).links.get(linkId('orders', 'payments'))!
-    expect(underWay(link(), SECOND)).toBe(1)
+    expect(countOpenCalls(link(), SECOND)).toBe(1)
     s.add(2, 'orders', 'net.refused', {
       conn: 1,
       from: 'orders',
@@ -97,8 +102,8 @@ describe('links', () => {
       port: 8002,
       detail: 'nothing listens',
     })
-    expect(underWay(link(), SECOND)).toBe(0)
-    expect(windowOf(link().traffic, SECOND, SECOND).failed).toBe(1)
+    expect(countOpenCalls(link(), SECOND)).toBe(0)
+    expect(computeTrafficWindow(link().traffic, SECOND, SECOND).failed).toBe(1)
   })
 
   it('count a connect timeout as a failure, and not a connection that is closed unused', () => {
@@ -108,17 +113,17 @@ describe('links', () => {
     s.add(0, 'orders', 'net.connect', { ...ends, port: 8002 })
     s.add(800, 'orders', 'net.close', ends)
     expect(link().lastError).toEqual({ t: 800 * MS, text: 'gave up connecting after 800 ms' })
-    expect(windowOf(link().traffic, SECOND, SECOND).failed).toBe(1)
+    expect(computeTrafficWindow(link().traffic, SECOND, SECOND).failed).toBe(1)
     s.add(900, 'orders', 'net.connect', { ...ends, conn: 2, port: 8002 })
     s.add(901, 'orders', 'net.established', { ...ends, conn: 2, port: 8002 })
     s.add(950, 'orders', 'net.close', { ...ends, conn: 2 })
-    expect(windowOf(link().traffic, SECOND, SECOND).failed).toBe(1)
+    expect(computeTrafficWindow(link().traffic, SECOND, SECOND).failed).toBe(1)
   })
 
   it('count a connection as under way until its first request has arrived', () => {
     const s = script()
     const ends = { conn: 1, from: 'orders', to: 'payments' }
-    const waiting = (ms: number) => underWay(run(s).links.get(linkId('orders', 'payments'))!, ms * MS)
+    const waiting = (ms: number) => countOpenCalls(run(s).links.get(linkId('orders', 'payments'))!, ms * MS)
     s.add(0, 'orders', 'net.connect', { ...ends, port: 8002 })
     s.add(6000, 'orders', 'net.established', { ...ends, port: 8002 })
     expect(waiting(8000)).toBe(1)
@@ -135,7 +140,7 @@ describe('links', () => {
     s.add(0, 'orders', 'net.connect', { ...ends, port: 8002 })
     const a = s.request(1, 2, 'orders', 'payments', { conn: 1 })
     s.response(3, 4, a, 'orders', 'payments')
-    const waiting = (ms: number) => underWay(run(s).links.get(linkId('orders', 'payments'))!, ms * MS)
+    const waiting = (ms: number) => countOpenCalls(run(s).links.get(linkId('orders', 'payments'))!, ms * MS)
     expect(waiting(10)).toBe(0)
     s.add(20, 'orders', 'fault.hit', { id: 'f', conn: 1, effect: 'delayed' })
     expect(waiting(30)).toBe(1)
@@ -152,7 +157,7 @@ describe('links', () => {
     const state = run(s)
     expect([...state.links.keys()]).toEqual([linkId('orders', 'payments')])
     expect(state.links.get(linkId('orders', 'payments'))!.lastError?.text).toBe('RST')
-    expect(underWay(state.links.get(linkId('orders', 'payments'))!, SECOND)).toBe(0)
+    expect(countOpenCalls(state.links.get(linkId('orders', 'payments'))!, SECOND)).toBe(0)
   })
 
   it('name callers that are no process', () => {
@@ -163,7 +168,7 @@ describe('links', () => {
   })
 })
 
-describe('windowOf', () => {
+describe('computeTrafficWindow', () => {
   it('forgets what is older than the span', () => {
     const s = script()
     for (const ms of [1000, 2000, 11_500]) {
@@ -171,6 +176,6 @@ describe('windowOf', () => {
       s.response(ms - 1, ms, a, 'client', 'orders', ms === 1000 ? 500 : 200)
     }
     const traffic = run(s).links.get(linkId('client', 'orders'))!.traffic
-    expect(windowOf(traffic, 12 * SECOND, 10 * SECOND)).toMatchObject({ finished: 2, failed: 0, rate: 0.2 })
+    expect(computeTrafficWindow(traffic, 12 * SECOND, 10 * SECOND)).toMatchObject({ finished: 2, failed: 0, rate: 0.2 })
   })
 })

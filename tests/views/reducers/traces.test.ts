@@ -7,7 +7,7 @@ import {
   ownWork,
   timeline,
   traces,
-  whyOf,
+  explainRootCause,
   workedUntil,
   type Span,
 } from '../../../src/views/reducers/index.ts'
@@ -31,7 +31,7 @@ const told = (spans: readonly Span[]): string[] =>
   )
 const ms = ({ from, to }: { from: number; to: number }) => [from / MS, to / MS]
 const why = (s: Script, span: Span, now = s.events.at(-1)!.t) =>
-  whyOf(span, {
+  explainRootCause(span, {
     traces: run(s),
     faults: faults.apply(faults.create(), s.events),
     timeline: timeline.apply(timeline.create(), s.events),

@@ -1,10 +1,10 @@
 import { PromqlError } from '../../../src/protocols/promql/errors.ts'
 import { evaluateRange } from '../../../src/protocols/promql/evaluate.ts'
 import { Labels } from '../../../src/protocols/promql/labels.ts'
-import { decimal, numberIn } from '../../../src/protocols/promql/literals.ts'
+import { formatDecimal, parseNumberLiteral } from '../../../src/protocols/promql/literals.ts'
 import { Store } from '../../../src/protocols/promql/store.ts'
 import { readRuleFile } from '../../../src/lab/prometheus/rules.ts'
-import { problemsIn } from '../../../src/lab/problems.ts'
+import { createProblems } from '../../../src/lab/problems.ts'
 import type { Field } from '../../../src/lab/yaml/fields.ts'
 import { evaluateGroup } from '../../../src/protocols/rules/evaluate.ts'
 import { newGroupState } from '../../../src/protocols/rules/state.ts'
@@ -20,7 +20,7 @@ export function askOurs({ series, rules, queries, templates }: Question): Answer
   for (const { labels, times, values } of series) {
     const name = Labels.of(Object.entries(labels))
     for (const [i, time] of times.entries())
-      store.append(name, time, values[i] === 'stale' ? null : numberIn(values[i]!))
+      store.append(name, time, values[i] === 'stale' ? null : parseNumberLiteral(values[i]!))
   }
   const answer: Answer = { results: [], alerts: [], sent: [], templates: [] }
   evaluate(store, rules, answer)
@@ -30,7 +30,7 @@ export function askOurs({ series, rules, queries, templates }: Question): Answer
         series: evaluateRange(expr, range, store).value.map(({ labels, points }) => ({
           labels: Object.fromEntries(labels.entries),
           times: points.map(({ time }) => time),
-          values: points.map(({ value }) => decimal(value)),
+          values: points.map(({ value }) => formatDecimal(value)),
         })),
       }
     } catch (error) {
@@ -72,7 +72,7 @@ function evaluate(
   { files, start, end, interval, externalLabels }: Question['rules'],
   answer: Answer,
 ): void {
-  const problems = problemsIn('')
+  const problems = createProblems('')
   const from: Field = {
     key: '',
     line: 1,
@@ -96,7 +96,7 @@ function evaluate(
         externalLabels,
         externalUrl: URL_OF_LAB,
         changed: (_rule, { labels, annotations, value }, now) =>
-          changes.push({ time, state: now, labels, annotations, value: decimal(value) }),
+          changes.push({ time, state: now, labels, annotations, value: formatDecimal(value) }),
         notify: (alerts) =>
           answer.sent.push(
             ...alerts.map(({ labels, firedAt, resolvedAt, validUntil }) => ({

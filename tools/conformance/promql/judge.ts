@@ -1,9 +1,9 @@
-import { PromqlError, remarkText } from '../../../src/protocols/promql/errors.ts'
+import { PromqlError, formatRemark } from '../../../src/protocols/promql/errors.ts'
 import { evaluateAt, evaluateRange } from '../../../src/protocols/promql/evaluate.ts'
 import type { Value } from '../../../src/protocols/promql/functions/function.ts'
 import type { Labels } from '../../../src/protocols/promql/labels.ts'
-import { textIn } from '../../../src/protocols/promql/literals.ts'
-import { notedSeries, notedValues, type Noted } from '../../../src/protocols/promql/notation.ts'
+import { parseStringLiteral } from '../../../src/protocols/promql/literals.ts'
+import { parseSeriesNotation, parseValueNotation, type NotationValue } from '../../../src/protocols/promql/notation.ts'
 import type { Sample, Series } from '../../../src/protocols/promql/series.ts'
 import { NativeHistograms, type Loaded } from './loaded.ts'
 import type { EvalCommand, Expectation } from './test-file.ts'
@@ -16,7 +16,7 @@ export interface Verdict {
 
 interface Row {
   labels: Labels
-  values: readonly Noted[]
+  values: readonly NotationValue[]
 }
 
 const OPTIONS = { experimental: true }
@@ -34,7 +34,7 @@ export function judge(command: EvalCommand, source: Loaded): Verdict {
         : evaluateRange(expression, { start, end, step }, source, OPTIONS)
     if (failure) return failed('it should fail')
     const texts = (level: string): string[] =>
-      remarks.filter((remark) => remark.level === level).map((remark) => remarkText(remark, expression))
+      remarks.filter((remark) => remark.level === level).map((remark) => formatRemark(remark, expression))
     const wrong =
       expectations
         .map((one) => complaint(one, { warning: texts('warning'), info: texts('info') }))
@@ -68,13 +68,14 @@ function complaint(expectation: Expectation, said: { warning: string[]; info: st
 
 function difference({ expectations, results, start, end, step }: EvalCommand, value: Value | Series[]): string | null {
   const string = expectations.find(({ what }) => what === 'string')
-  if (string) return value === textIn(string.text!) ? null : `expected ${string.text}, got ${JSON.stringify(value)}`
+  if (string)
+    return value === parseStringLiteral(string.text!) ? null : `expected ${string.text}, got ${JSON.stringify(value)}`
   if (typeof value === 'number')
-    return results.length === 1 && isClose(notedValues(results[0]!)[0]!, value)
+    return results.length === 1 && isClose(parseValueNotation(results[0]!)[0]!, value)
       ? null
       : `expected ${results.join()}, got ${value}`
   const steps = step === null ? 1 : Math.floor((end - start) / step) + 1
-  const wanted = results.map(notedSeries).map(({ labels, values }): Row => ({
+  const wanted = results.map(parseSeriesNotation).map(({ labels, values }): Row => ({
     labels,
     values: Array.from({ length: steps }, (_, i) => values[i] ?? 'none'),
   }))
@@ -106,7 +107,7 @@ const described = (rows: readonly Row[]): string =>
     .join('; ') || 'nothing'
 
 /** Compares to a millionth, like Prometheus' own tests. */
-function isClose(wanted: Noted, got: Noted): boolean {
+function isClose(wanted: NotationValue, got: NotationValue): boolean {
   if (typeof wanted !== 'number' || typeof got !== 'number') return wanted === got
   if (wanted === got || (Number.isNaN(wanted) && Number.isNaN(got))) return true
   return (

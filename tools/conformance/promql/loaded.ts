@@ -1,6 +1,6 @@
 import { NAME, type Labels } from '../../../src/protocols/promql/labels.ts'
 import { isSelected, type Matcher } from '../../../src/protocols/promql/matchers.ts'
-import { notedSeries } from '../../../src/protocols/promql/notation.ts'
+import { parseSeriesNotation } from '../../../src/protocols/promql/notation.ts'
 import type { Point, Series, SeriesSource } from '../../../src/protocols/promql/series.ts'
 import type { LoadCommand } from './test-file.ts'
 
@@ -13,7 +13,7 @@ export class Loaded implements SeriesSource {
 
   load({ step, series, withHistograms }: LoadCommand): void {
     for (const line of series) {
-      const { labels, values } = notedSeries(line)
+      const { labels, values } = parseSeriesNotation(line)
       const points = values.flatMap((value, i): Point[] =>
         value === 'stale'
           ? [{ time: i * step, value: NaN, stale: true }]

@@ -1,4 +1,4 @@
-import { durationIn } from '../../../src/protocols/promql/literals.ts'
+import { parsePromDuration } from '../../../src/protocols/promql/literals.ts'
 
 /** A further condition of a case, in addition to its result. `text`: the whole message; `pattern`: a part of it. */
 export interface Expectation {
@@ -87,4 +87,4 @@ function take(command: LoadCommand | EvalCommand, text: string): void {
   } else command.results.push(text)
 }
 
-const timeIn = (text: string): number => durationIn(text) ?? Number(text) * 1000
+const timeIn = (text: string): number => parsePromDuration(text) ?? Number(text) * 1000

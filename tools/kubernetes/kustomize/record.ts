@@ -5,7 +5,7 @@ import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { parseAllDocuments } from 'yaml'
 import { kustomize } from '../../../src/lab/kubernetes/kustomize/build.ts'
-import { problemsIn } from '../../../src/lab/problems.ts'
+import { createProblems } from '../../../src/lab/problems.ts'
 import { program } from '../control-plane.ts'
 import { CASES } from './cases.ts'
 
@@ -17,7 +17,7 @@ const RECORD = new URL('../../../tests/lab/kubernetes/real-kustomize.json', impo
 export const recordedOutcomes = (): Record<string, Outcome> => JSON.parse(fs.readFileSync(RECORD, 'utf8'))
 
 export function labOutcome(files: Record<string, string>): Outcome {
-  const problems = problemsIn('')
+  const problems = createProblems('')
   const { documents } = kustomize(files, 'dev/kustomization.yaml', problems)
   return problems.list.length > 0 ? null : documents.map(({ value }) => value)
 }

@@ -1,4 +1,4 @@
-import { isScript, reachable } from '../../../src/node/system/imports.ts'
+import { isScript, findReachable } from '../../../src/node/system/imports.ts'
 import { siteOf } from '../../../tests/browser/sites.ts'
 import type { Job } from '../jobs.ts'
 import { Lessons, serverOf } from './lessons.ts'
@@ -113,7 +113,7 @@ export class Graph {
       this.#loadedBy(file, job).filter(
         (one) => isTestSide(one) && this.#isFollowed(one) && !isBuilder(one) && ![SITES, SITE_SERVERS].includes(one),
       )
-    return [...reachable([job.file], next)]
+    return [...findReachable([job.file], next)]
   }
 
   #loadedBy(file: string, { benchmark }: Job): string[] {

@@ -1,4 +1,4 @@
-import { reachable } from '../../../src/node/system/imports.ts'
+import { findReachable } from '../../../src/node/system/imports.ts'
 import type { Place, ProjectFiles } from './project-files.ts'
 
 /**
@@ -69,7 +69,7 @@ export class Lessons {
         ([, key, name]) => `${key === 'template' ? 'sandbox-templates' : 'lessons'}/${name}/`,
       )
     }
-    if (!this.#folders.has(id)) this.#folders.set(id, [...reachable([`lessons/${id}/`], basesOf)])
+    if (!this.#folders.has(id)) this.#folders.set(id, [...findReachable([`lessons/${id}/`], basesOf)])
     return this.#folders.get(id)!
   }
 }

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { importsIn } from '../../../src/node/system/imports.ts'
+import { listImports } from '../../../src/node/system/imports.ts'
 import { runnerOf } from '../places.ts'
 import type { Place, ProjectFiles } from './project-files.ts'
 
@@ -57,7 +57,7 @@ export function referencesOf(file: string, project: ProjectFiles): References {
   const pages = file.startsWith('tests/') ? project.in(folderOf(file)).filter((one) => isPageBeside(file, one)) : []
   return {
     code,
-    scripts: [...importsIn(file, code), ...programs, ...pages],
+    scripts: [...listImports(file, code), ...programs, ...pages],
     lazy: new Set([...programs, ...[...code.matchAll(LAZY)].map(([, name]) => path.posix.join(file, '..', name!))]),
     opensFiles: /'node:|\?raw'|import\.meta\.glob/.test(code),
     data: isTestSide(file) ? [...pathsIn(code, file, project), ...fixturesOf(code, file, project)] : [],

@@ -35,7 +35,7 @@ runtime:
  * Applies a change in the form to the file. Only the changed part is written: comments, and everything that the form
  * does not show, stay.
  */
-export function changeFile(text: string, file: string, change: ExperimentChange): string {
+export function applyExperimentChange(text: string, file: string, change: ExperimentChange): string {
   const { doc } = parseYaml(text)
   if ('set' in change) {
     for (const [key, path] of Object.entries(KEYS)) {

@@ -1,10 +1,10 @@
 import type { Step } from '../../../contract/workload.ts'
 import { withHeaders, type Header } from '../scenario.ts'
-import { statusOf, succeeded, type Sent } from '../sent-requests.ts'
+import { getResponseStatus, succeeded, type SentRequest } from '../sent-requests.ts'
 import { buildRequest, type Slot } from './build-request.ts'
-import { isReference, KnownValues, placeholderOf, type Known } from './known-values.ts'
-import { endpointOf, type Operation } from './operations.ts'
-import { repaired } from './repair.ts'
+import { isReference, KnownValues, buildPlaceholder, type KnownValue } from './known-values.ts'
+import { formatEndpoint, type Operation } from './operations.ts'
+import { repairOperation } from './repair.ts'
 import type { Style } from './samples.ts'
 import type { Trials } from './trials.ts'
 
@@ -16,7 +16,7 @@ const MAX_DOUBTS = 3
 export interface Attempt {
   operation: Operation
   step: Step
-  sent: Sent
+  sent: SentRequest
   /** The values that it has chosen itself. */
   chosen: Map<string, string>
 }
@@ -37,7 +37,7 @@ export class Attempts {
   }
 
   /** What an operation refers to, each with the value that is known for it. */
-  referencesOf(operation: Operation): { slot: Slot; known: Known | undefined }[] {
+  referencesOf(operation: Operation): { slot: Slot; known: KnownValue | undefined }[] {
     const slots: Slot[] = []
     buildRequest(operation, 'plain', 0, (slot) => void slots.push(slot))
     return slots
@@ -57,14 +57,15 @@ export class Attempts {
       tried.add(shape)
       const attempt = await this.#signedIn(operation, style, given)
       if (attempt === null || succeeded(attempt.sent)) return attempt
-      const status = statusOf(attempt.sent)
-      const better = (status === 400 || status === 422) && repairs++ < MAX_REPAIRS && repaired(operation, attempt.sent)
+      const status = getResponseStatus(attempt.sent)
+      const better =
+        (status === 400 || status === 422) && repairs++ < MAX_REPAIRS && repairOperation(operation, attempt.sent)
       if (better) {
         operation = better
         styles.unshift(style)
       }
       // A request that has passed validation tells more than one that has not.
-      if (first === null || [400, 422].includes(statusOf(first.sent))) first = attempt
+      if (first === null || [400, 422].includes(getResponseStatus(first.sent))) first = attempt
       if ([0, 401, 403, 405].includes(status)) break
     }
     return first
@@ -96,7 +97,7 @@ export class Attempts {
     // A header that the description requires gets a made-up value only if there is no real one.
     const own = request.headers.filter(([name]) => !fixed.some(([other]) => other.toLowerCase() === name))
     const step: Step = {
-      endpoint: endpointOf(operation),
+      endpoint: formatEndpoint(operation),
       role,
       request: withHeaders(withHeaders({ ...request, headers: own }, this.#trials.headers), session),
       yields: [],
@@ -106,7 +107,7 @@ export class Attempts {
     }
     const sent = await this.#trials.step(step, 0)
     if (sent === null) return null
-    step.status = statusOf(sent)
+    step.status = getResponseStatus(sent)
     const chosen = new Map([...fields].filter(([, text]) => !/\{\{(?!round\}\})/.test(text)))
     return { operation, step, sent, chosen }
   }
@@ -122,9 +123,9 @@ export class Attempts {
       const known = isOwnKey ? own?.known : this.known.find(operation, slot)
       if (known === undefined) return undefined
       if (!known.step.yields.includes(known.yielded)) known.step.yields.push(known.yielded)
-      return placeholderOf(known, slot)
+      return buildPlaceholder(known, slot)
     })
   }
 }
 
-const isRefused = (sent: Sent): boolean => statusOf(sent) === 401 || statusOf(sent) === 403
+const isRefused = (sent: SentRequest): boolean => getResponseStatus(sent) === 401 || getResponseStatus(sent) === 403

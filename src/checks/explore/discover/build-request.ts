@@ -1,7 +1,7 @@
 import { isRecord } from '../../../lib/is-record.ts'
 import type { PlainRequest } from '../scenario.ts'
-import { FORM, MULTIPART, nodeOf, textOf, type Node, type Operation } from './operations.ts'
-import { Bare, Samples, type Style } from './samples.ts'
+import { FORM, MULTIPART, toSchemaNode, stringifyValue, type Node, type Operation } from './operations.ts'
+import { UnquotedNumber, Samples, type Style } from './samples.ts'
 
 const BOUNDARY = 'faultline-boundary'
 
@@ -12,7 +12,7 @@ export interface Slot {
   after?: string
 }
 
-export interface Built {
+export interface BuiltRequest {
   request: PlainRequest
   mark: string | undefined
   /** The values that it has chosen for its body, its query and its path, with placeholders. */
@@ -20,20 +20,20 @@ export interface Built {
 }
 
 const plain = (value: unknown): string =>
-  value instanceof Bare
+  value instanceof UnquotedNumber
     ? value.text
     : Array.isArray(value)
       ? plain(value[0])
       : isRecord(value)
         ? jsonOf(value)
-        : textOf(value)
+        : stringifyValue(value)
 
 /** Leaves placeholders as they are. */
 const encoded = (value: unknown): string =>
   encodeURIComponent(plain(value).toWellFormed()).replaceAll(/%7B%7B([\w.-]+)%7D%7D/g, '{{$1}}')
 
 function jsonOf(value: unknown): string {
-  if (value instanceof Bare) return value.text
+  if (value instanceof UnquotedNumber) return value.text
   if (Array.isArray(value)) return `[${value.map(jsonOf).join(',')}]`
   if (!isRecord(value)) return JSON.stringify(value ?? null)
   return `{${Object.entries(value)
@@ -47,7 +47,7 @@ export function buildRequest(
   style: Style,
   serial: number,
   known: (slot: Slot) => unknown,
-): Built {
+): BuiltRequest {
   const samples = new Samples(operation.description, style, serial)
   const fields = new Map<string, string>()
   const lookup = (name: string, schema: Node): unknown => known({ name, schema })
@@ -57,10 +57,11 @@ export function buildRequest(
   if (operation.body !== null) {
     const { type, schema } = operation.body
     const value = samples.of('', schema, lookup)
-    const entries = Object.entries(nodeOf(value))
-    for (const [name, one] of entries) if (one instanceof Bare || typeof one === 'string') fields.set(name, plain(one))
+    const entries = Object.entries(toSchemaNode(value))
+    for (const [name, one] of entries)
+      if (one instanceof UnquotedNumber || typeof one === 'string') fields.set(name, plain(one))
     headers.push(['content-type', type === MULTIPART ? `${type}; boundary=${BOUNDARY}` : type])
-    const properties = nodeOf(samples.flat(schema)['properties'])
+    const properties = toSchemaNode(samples.flat(schema)['properties'])
     if (type === MULTIPART)
       body = `${entries.map(([name, one]) => partOf(name, one, isFile(samples, properties[name]))).join('')}--${BOUNDARY}--\r\n`
     else if (type === FORM) body = entries.map(([name, one]) => `${encoded(name)}=${encoded(one)}`).join('&')

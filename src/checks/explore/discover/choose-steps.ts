@@ -1,7 +1,7 @@
 import type { Step, Workload } from '../../../contract/workload.ts'
 import { MAX_GATHERED } from '../scenario.ts'
-import { statusOf, succeeded, type Sent } from '../sent-requests.ts'
-import { markOf } from '../workload.ts'
+import { getResponseStatus, succeeded, type SentRequest } from '../sent-requests.ts'
+import { getWriteMarker } from '../workload.ts'
 import type { Attempt } from './attempts.ts'
 import { takesPassword } from './sign-in.ts'
 import type { Trials } from './trials.ts'
@@ -11,7 +11,7 @@ const MAX_READERS = 2
 /** These tell little about faults, so they come last. */
 const ABOUT_ITSELF = /\/(health\w*|health-check|ping|ready\w*|live\w*|metrics|version|status)?\/?$/i
 
-export interface Chosen {
+export interface ChosenWorkload {
   workload: Workload
   /** Why a request that has succeeded is not part of the rounds, by its endpoint. */
   once: Map<string, string>
@@ -25,7 +25,7 @@ export async function chooseSteps(
   trials: Trials,
   good: Attempt[],
   isInternal: (attempt: Attempt) => boolean,
-): Promise<Chosen> {
+): Promise<ChosenWorkload> {
   const once = new Map<string, string>()
   const writing = ({ step }: Attempt): boolean => step.role !== 'read'
   /** Leaves out the unwanted ones, if a write remains. */
@@ -43,14 +43,17 @@ export async function chooseSteps(
 
   const { workload } = trials
   workload.steps = writes
-  const written = new Map<Step, Sent[]>()
+  const written = new Map<Step, SentRequest[]>()
   for (const round of [1, 2]) {
     for (const step of workload.steps) {
       const sent = await trials.step(step, round)
       if (sent && succeeded(sent)) written.set(step, [...(written.get(step) ?? []), sent])
       else {
         workload.steps = workload.steps.filter((one) => one !== step)
-        once.set(step.endpoint, `sent again, it ${sent ? `got ${statusOf(sent) || 'no response'}` : 'lacked a value'}`)
+        once.set(
+          step.endpoint,
+          `sent again, it ${sent ? `got ${getResponseStatus(sent) || 'no response'}` : 'lacked a value'}`,
+        )
       }
     }
   }
@@ -61,7 +64,7 @@ export async function chooseSteps(
     const read = { ...step, yields: [] }
     const sent = await trials.step(read, 2)
     if (!sent || !succeeded(sent)) {
-      once.set(step.endpoint, `sent again, it got ${(sent && statusOf(sent)) || 'no response'}`)
+      once.set(step.endpoint, `sent again, it got ${(sent && getResponseStatus(sent)) || 'no response'}`)
       continue
     }
     reads.push(read)
@@ -79,18 +82,18 @@ export async function chooseSteps(
 }
 
 /** A list counts only if it shows the writes of both rounds. One that shows the latest alone would seem to lose them. */
-function noteReader(write: Step, rounds: Sent[], read: Sent, body: string): void {
+function noteReader(write: Step, rounds: SentRequest[], read: SentRequest, body: string): void {
   const last = rounds.at(-1)!
   const byId =
     read.of!.uses.includes(last) ||
     (write.role === 'update' && read.request.url === last.request.url && last.request.url !== rounds[0]!.request.url)
-  const shows = (sent: Sent): boolean => write.mark !== undefined && body.includes(markOf(sent)!)
+  const shows = (sent: SentRequest): boolean => write.mark !== undefined && body.includes(getWriteMarker(sent)!)
   const showsMark = byId ? shows(last) : rounds.every(shows)
   if (byId || showsMark) write.readBy.push({ endpoint: read.of!.step.endpoint, byId, showsMark })
 }
 
 /** Leaves out of the set-up the reads that yield nothing, and out of each step the values that no request takes. */
-export function pruned({ setup, steps, aimed = [] }: Workload): Workload {
+export function pruneWorkload({ setup, steps, aimed = [] }: Workload): Workload {
   const requests = JSON.stringify([...setup, ...steps, ...aimed].map(({ request }) => request))
   const prune = (step: Step): Step => ({
     ...step,

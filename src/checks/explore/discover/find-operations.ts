@@ -1,10 +1,10 @@
 import type { Files } from '../../../contract/files.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { parseJson } from '../../../lib/parse-json.ts'
-import { bodyOf, statusOf } from '../sent-requests.ts'
-import { nodeOf, operationsOf, prefixOf, resolve, type Operation } from './operations.ts'
+import { getResponseBody, getResponseStatus } from '../sent-requests.ts'
+import { toSchemaNode, parseOperations, readBasePath, resolve, type Operation } from './operations.ts'
 import type { Origin } from './origins.ts'
-import { routesIn, sourcesOf, type Source } from './source-routes.ts'
+import { guessRoutes, listPythonSources, type Source } from './source-routes.ts'
 import type { Trials } from './trials.ts'
 
 /** FastAPI's and flask-smorest's, then the usual ones of other tools for Flask and Django. */
@@ -26,18 +26,18 @@ const USUAL = [
 const PAGES = ['/docs', '/redoc', '/api/docs']
 const MAX_HINTS = 12
 
-export interface Found {
+export interface ServiceOperations {
   origin: Origin
   operations: Operation[]
   source: 'openapi' | 'source' | 'root'
 }
 
 /** The operations of a service: from its description, or else from its code, or else only its root. */
-export async function findOperations(trials: Trials, given: Origin, files: Files): Promise<Found | null> {
+export async function findOperations(trials: Trials, given: Origin, files: Files): Promise<ServiceOperations | null> {
   const origin = await accepted(trials, given)
   if (origin === null) return null
-  const sources = sourcesOf(files, origin.service)
-  const routes = routesIn(sources, origin.origin)
+  const sources = listPythonSources(files, origin.service)
+  const routes = guessRoutes(sources, origin.origin)
   const mounts = hints(sources, /\.mount\(\s*(?:path=)?["'](\/[\w/-]+)["']/g)
   const described = await describedAt(trials, origin, addressesOf(sources, origin))
   // Each application that is mounted in another has a description of its own.
@@ -45,12 +45,12 @@ export async function findOperations(trials: Trials, given: Origin, files: Files
   if (described.length > 0)
     return { origin, operations: described.map((one) => withFields(one, routes)), source: 'openapi' }
   if (routes.length > 0) return { origin, operations: routes, source: 'source' }
-  return { origin, operations: operationsOf({ paths: { '/': { get: {} } } }, origin.origin), source: 'root' }
+  return { origin, operations: parseOperations({ paths: { '/': { get: {} } } }, origin.origin), source: 'root' }
 }
 
 /** Null if the service does not speak HTTP. Django and Starlette may refuse every host but localhost with 400. */
 async function accepted(trials: Trials, given: Origin): Promise<Origin | null> {
-  const status = statusOf(await trials.get(`${given.origin}/openapi.json`))
+  const status = getResponseStatus(await trials.get(`${given.origin}/openapi.json`))
   const local = given.hosts.find((host) => host.startsWith('localhost:'))
   if (status === 400 && local !== undefined) return { ...given, origin: `http://${local}` }
   return status === 0 ? null : given
@@ -88,10 +88,12 @@ async function describedAt(
   const queue = [...new Set([...addresses, ...pages])]
   for (const address of queue) {
     const sent = await trials.get(origin + address)
-    const text = statusOf(sent) === 200 ? trials.wholeBodyOf(sent) : ''
+    const text = getResponseStatus(sent) === 200 ? trials.wholeBodyOf(sent) : ''
     const description = parseJson(text)
-    if (isRecord(nodeOf(description)['paths'])) return below(trials, description, origin, address)
-    const named = pages.includes(address) ? /url["']?[:=]\s*["'](\/[\w/.?=-]+)["']/.exec(bodyOf(sent))?.[1] : undefined
+    if (isRecord(toSchemaNode(description)['paths'])) return below(trials, description, origin, address)
+    const named = pages.includes(address)
+      ? /url["']?[:=]\s*["'](\/[\w/.?=-]+)["']/.exec(getResponseBody(sent))?.[1]
+      : undefined
     if (named !== undefined && !queue.includes(named)) queue.push(named)
   }
   return []
@@ -99,13 +101,13 @@ async function describedAt(
 
 /** The prefix that a description names may be one that a proxy takes off (`root_path`). Then the service has no such. */
 async function below(trials: Trials, description: unknown, origin: string, address: string): Promise<Operation[]> {
-  const prefix = prefixOf(description)
-  const operations = operationsOf(description, origin, prefix)
+  const prefix = readBasePath(description)
+  const operations = parseOperations(description, origin, prefix)
   if (prefix === '' || address.startsWith(`${prefix}/`)) return operations
   // A wrong method gets 405 where there is a route.
   const fixed = operations.find(({ path }) => !path.includes('{'))
-  const isThere = statusOf(await trials.get(origin + (fixed?.path ?? prefix + address))) !== 404
-  return isThere ? operations : operationsOf(description, origin)
+  const isThere = getResponseStatus(await trials.get(origin + (fixed?.path ?? prefix + address))) !== 404
+  return isThere ? operations : parseOperations(description, origin)
 }
 
 /** A handler that takes any JSON has no schema for it, but its code shows which fields it reads. */
@@ -114,6 +116,6 @@ function withFields(operation: Operation, routes: Operation[]): Operation {
   const schema = resolve(description, body?.schema)
   const isOpen = Object.keys(schema).every((key) => /^(title|type|additionalProperties)$/.test(key))
   const route = routes.find((one) => one.method === method && path.endsWith(one.path) && one.path !== '/')
-  const hasFields = Object.keys(nodeOf(route?.body?.schema['properties'])).length > 0
+  const hasFields = Object.keys(toSchemaNode(route?.body?.schema['properties'])).length > 0
   return isOpen && hasFields ? { ...operation, body: route!.body } : operation
 }

@@ -3,27 +3,34 @@ import type { Lab } from '../../../contract/lab.ts'
 import type { Scenario, SwarmPlan } from '../../../contract/swarm.ts'
 import type { Reach, Step } from '../../../contract/workload.ts'
 import type { World } from '../../../kernel/index.ts'
-import { eventsOf, reachOf, type CauseIn } from '../reach.ts'
-import { distinct, MAX_GATHERED, spread, withHeaders, wordsOf, type PlainRequest } from '../scenario.ts'
-import { errorOf, statusOf, succeeded } from '../sent-requests.ts'
-import { setUpRequestsOf } from '../set-up-requests.ts'
+import { sliceRequestEvents, computeReach, type CauseFinder } from '../reach.ts'
+import {
+  dedupeRequests,
+  MAX_GATHERED,
+  spreadRequests,
+  withHeaders,
+  formatRequestLine,
+  type PlainRequest,
+} from '../scenario.ts'
+import { describeMissingResponse, getResponseStatus, succeeded } from '../sent-requests.ts'
+import { listSetUpRequests } from '../set-up-requests.ts'
 import { Attempts, type Attempt } from './attempts.ts'
-import { chooseSteps, pruned } from './choose-steps.ts'
-import { findOperations, type Found } from './find-operations.ts'
-import { endpointOf, MULTIPART, type Operation } from './operations.ts'
-import { originsOf } from './origins.ts'
+import { chooseSteps, pruneWorkload } from './choose-steps.ts'
+import { findOperations, type ServiceOperations } from './find-operations.ts'
+import { formatEndpoint, MULTIPART, type Operation } from './operations.ts'
+import { listServiceOrigins } from './origins.ts'
 import { MADE_UP } from './samples.ts'
 import { Trials } from './trials.ts'
-import { tryDeletes, tryOperations, type Tried } from './try-operations.ts'
+import { tryDeletes, tryOperations, type TriedOperations } from './try-operations.ts'
 
 /** What a search sends. `reach` has the endpoints that are not part of it. */
 export type Traffic = Pick<SwarmPlan, 'scenario' | 'sources' | 'notes' | 'reach'>
 export interface Project {
   files: Files
   lab: Lab
-  causeIn?: CauseIn
+  causeIn?: CauseFinder
 }
-export type Given = Record<'sent' | 'checks', PlainRequest[]>
+export type SuppliedRequests = Record<'sent' | 'checks', PlainRequest[]>
 
 /** How many of the made-up requests that fail without faults are part of a round all the same. */
 const MAX_FAILING = 3
@@ -36,12 +43,12 @@ export async function gatherTraffic(
   world: World,
   { files, lab, causeIn }: Project,
   scenario: Scenario,
-  given: Given,
+  given: SuppliedRequests,
 ): Promise<Traffic> {
   const trials = new Trials(world, scenario.headers ?? [])
-  const { requests, sources, notes } = await usable(trials, given, setUpRequestsOf(scenario))
-  const origins = originsOf(world, lab)
-  const found: Found[] = []
+  const { requests, sources, notes } = await usable(trials, given, listSetUpRequests(scenario))
+  const origins = listServiceOrigins(world, lab)
+  const found: ServiceOperations[] = []
   for (const origin of origins) {
     const one = await findOperations(trials, origin, files)
     if (one) found.push(one)
@@ -53,7 +60,8 @@ export async function gatherTraffic(
   const used = found.filter(({ source, origin }) =>
     source === 'root' ? !hasMore : source === 'openapi' || !described.includes(origin.service.context),
   )
-  const foundFor = (operation: Operation): Found => used.find(({ origin }) => origin.origin === operation.origin)!
+  const foundFor = (operation: Operation): ServiceOperations =>
+    used.find(({ origin }) => origin.origin === operation.origin)!
   const operations = used.flatMap((one) => one.operations)
   // Sent again, a request such as GET /createdb would undo the search's own writes.
   const isOfSetUp = (operation: Operation): boolean =>
@@ -88,7 +96,7 @@ export async function gatherTraffic(
   const aimed = [...(scenario.general ? telling.slice(MAX_FAILING) : []), ...deletes].filter(
     (one) => succeeded(one.sent) || isOwnError(one, world),
   )
-  const chosen = pruned({
+  const chosen = pruneWorkload({
     ...workload,
     steps: [...workload.steps, ...telling.slice(0, MAX_FAILING).map(({ step }) => step)],
     aimed: aimed.map(({ step }) => step),
@@ -104,11 +112,11 @@ export async function gatherTraffic(
     if (source === 'source')
       notes.push(`${origin.service.name} has no OpenAPI description, so its routes are guessed from its code.`)
   if (tried.account) notes.push(`The requests are signed in as ${tried.account.words}.`)
-  const left = operations.filter((one) => !chosen.steps.some(({ endpoint }) => endpoint === endpointOf(one)))
+  const left = operations.filter((one) => !chosen.steps.some(({ endpoint }) => endpoint === formatEndpoint(one)))
   return {
     scenario: {
       ...scenario,
-      requests: spread(requests, scenario.length, steps),
+      requests: spreadRequests(requests, scenario.length, steps),
       ...(steps.length > 0 && { workload: { ...chosen, steps } }),
     },
     sources: [...sources],
@@ -121,7 +129,7 @@ export async function gatherTraffic(
  * The given requests that reach a service. A saved check has those of an earlier search, which are left out: its set-up
  * must run only once, and its values would collide with those of the workload.
  */
-async function usable(trials: Trials, given: Given, setup: PlainRequest[]) {
+async function usable(trials: Trials, given: SuppliedRequests, setup: PlainRequest[]) {
   const requests: PlainRequest[] = []
   const sources = new Set<Traffic['sources'][number]>()
   const notes: string[] = []
@@ -130,11 +138,13 @@ async function usable(trials: Trials, given: Given, setup: PlainRequest[]) {
     for (const request of given[source].map((one) => withHeaders(one, trials.headers))) {
       const isSetUp = setup.some((one) => gistOf(one) === gistOf(request))
       if (isSetUp || (source === 'checks' && MADE_UP.test(gistOf(request)))) continue
-      if (distinct([...requests, request]).length === requests.length) continue
+      if (dedupeRequests([...requests, request]).length === requests.length) continue
       const sent = requests.length < MAX_GATHERED ? await trials.send(request) : null
       if (sent === null) surplus++
       else if (sent.outcome?.kind === 'client.failed')
-        notes.push(`${wordsOf(request)} was left out: it reaches no service (${errorOf(sent)}).`)
+        notes.push(
+          `${formatRequestLine(request)} was left out: it reaches no service (${describeMissingResponse(sent)}).`,
+        )
       else {
         requests.push(request)
         sources.add(source)
@@ -146,11 +156,11 @@ async function usable(trials: Trials, given: Given, setup: PlainRequest[]) {
 }
 
 /** A check writes the same JSON with other spaces. */
-const gistOf = (request: PlainRequest): string => `${wordsOf(request)} ${request.body.replaceAll(/\s/g, '')}`
+const gistOf = (request: PlainRequest): string => `${formatRequestLine(request)} ${request.body.replaceAll(/\s/g, '')}`
 
 /** Whether a 500 is the project's own doing: not that of a guessed body, or of a host that the lab lacks. */
 function isOwnError({ operation, step, sent }: Attempt, world: World): boolean {
-  const isOfLab = eventsOf(sent, world.log.events).some(
+  const isOfLab = sliceRequestEvents(sent, world.log.events).some(
     (event) => event.kind === 'problem' || event.kind === 'net.refused' || (event.kind === 'dns' && !event.ok),
   )
   return step.status === 500 && !isGuess(operation) && !isOfLab
@@ -162,21 +172,21 @@ const isGuess = ({ description, body }: Operation): boolean =>
 
 function leftOut(
   operation: Operation,
-  tried: Tried,
+  tried: TriedOperations,
   once: Map<string, string>,
   world: World,
-  causeIn?: CauseIn,
+  causeIn?: CauseFinder,
 ): Reach {
-  const endpoint = endpointOf(operation)
+  const endpoint = formatEndpoint(operation)
   const attempt = tried.attempts.get(operation)
   const skipped = tried.skipped.get(operation)
   if (skipped !== undefined || attempt === undefined)
     return { endpoint, result: 'skipped', status: 0, detail: skipped ?? 'no response had a value that it needs' }
-  const reach = reachOf([attempt.sent], world, causeIn)[0]!
+  const reach = computeReach([attempt.sent], world, causeIn)[0]!
   const why = once.get(endpoint) ?? (tried.account?.attempts.includes(attempt) ? 'it signs the search in' : undefined)
   if (reach.result === 'reached' && attempt.step.role === 'delete') return reach
   if (reach.result === 'reached') return { ...reach, result: 'once', detail: why ?? 'it opened no session' }
-  const status = statusOf(attempt.sent)
+  const status = getResponseStatus(attempt.sent)
   const advice =
     status === 401 || status === 403
       ? 'Give a header that signs it in.'

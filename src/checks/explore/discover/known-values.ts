@@ -1,13 +1,13 @@
 import type { Step, Yield } from '../../../contract/workload.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { parseJson } from '../../../lib/parse-json.ts'
-import { bodyOf, headersOf, type Sent } from '../sent-requests.ts'
+import { getResponseBody, getHeaderValues, type SentRequest } from '../sent-requests.ts'
 import type { Slot } from './build-request.ts'
-import { nodeOf, type Operation } from './operations.ts'
-import { Bare, isNumeric } from './samples.ts'
+import { toSchemaNode, type Operation } from './operations.ts'
+import { UnquotedNumber, isNumeric } from './samples.ts'
 
 /** A value that a response has had, or that a successful request has chosen. */
-export interface Known {
+export interface KnownValue {
   yielded: Yield
   step: Step
   operation: Operation
@@ -38,8 +38,8 @@ function thingOf(path: string): string {
 }
 
 /** The texts and numbers of a JSON value, with their paths, outermost first. Of a list, only the first entry counts. */
-export function leavesOf(json: unknown): { path: string[]; value: string | number }[] {
-  const leaves: ReturnType<typeof leavesOf> = []
+export function listJsonLeaves(json: unknown): { path: string[]; value: string | number }[] {
+  const leaves: ReturnType<typeof listJsonLeaves> = []
   const open = [{ path: [] as string[], value: json }]
   for (const { path, value } of open) {
     if (typeof value === 'string' || typeof value === 'number') leaves.push({ path, value })
@@ -52,23 +52,23 @@ export function leavesOf(json: unknown): { path: string[]; value: string | numbe
 
 /** Finds the producer for each consumer by their names, as RESTler does. */
 export class KnownValues {
-  readonly #all: Known[] = []
+  readonly #all: KnownValue[] = []
 
   /** `chosen`: the values of the request that no other step has yielded. */
-  learn(operation: Operation, sent: Sent, chosen: Map<string, string>, own = thingOf(operation.path)): void {
+  learn(operation: Operation, sent: SentRequest, chosen: Map<string, string>, own = thingOf(operation.path)): void {
     const { step } = sent.of!
     const add = (source: Yield, field: string, isNumber: boolean, thing = own): void => {
       const yielded = { ...source, name: `${thing}.${simple(field)}.${this.#all.length + 1}` }
       this.#all.push({ yielded, step, operation, thing, field: simple(field), isNumber })
     }
-    for (const { path, value } of leavesOf(parseJson(bodyOf(sent)))) {
+    for (const { path, value } of listJsonLeaves(parseJson(getResponseBody(sent)))) {
       const [field = 'id', holder] = path.filter((key) => key !== '0').toReversed()
       // A bare text may as well be "OK".
       if (path.length === 0 && !/^[\w-]*\d[\w-]*$/.test(String(value))) continue
       const thing = holder === undefined || WRAPPER.test(holder) ? own : singular(simple(holder))
       add({ name: '', from: 'json', path }, field, typeof value === 'number', thing)
     }
-    const [location] = headersOf(sent, 'location')
+    const [location] = getHeaderValues(sent, 'location')
     if (location !== undefined && /\d[^/]*\/?$/.test(location))
       add({ name: '', from: 'location' }, 'id', /\/\d+\/?$/.test(location))
     for (const [field, text] of chosen)
@@ -76,8 +76,8 @@ export class KnownValues {
   }
 
   /** The best value for a slot of an operation. What has been created beats what was there, and so does its own service. */
-  find(operation: Operation, slot: Slot): Known | undefined {
-    let best: { known: Known; score: number } | undefined
+  find(operation: Operation, slot: Slot): KnownValue | undefined {
+    let best: { known: KnownValue; score: number } | undefined
     const wanted = simple(slot.name)
     for (const known of this.#all) {
       // A user's `name` is the `username` only if the user has no field of that name.
@@ -97,13 +97,13 @@ export class KnownValues {
 }
 
 /** The placeholder for a value, of the type that the slot wants. */
-export function placeholderOf({ yielded, isNumber }: Known, { schema }: Slot): unknown {
+export function buildPlaceholder({ yielded, isNumber }: KnownValue, { schema }: Slot): unknown {
   const text = `{{${yielded.name}}}`
-  return isNumber && nodeOf(schema)['type'] !== 'string' ? new Bare(text) : text
+  return isNumber && toSchemaNode(schema)['type'] !== 'string' ? new UnquotedNumber(text) : text
 }
 
 /** How well a value suits a slot; 0 if it does not. */
-function fitOf({ thing, field, operation: source }: Known, operation: Operation, { name, after }: Slot): number {
+function fitOf({ thing, field, operation: source }: KnownValue, operation: Operation, { name, after }: Slot): number {
   const wanted = simple(name)
   const isId = /^(uuid|id|pk)$/.test(field) || field === `${thing}id`
   const stem = isReference(name) ? singular(wanted.replace(ID, '')) : ''

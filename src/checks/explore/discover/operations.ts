@@ -6,9 +6,10 @@ import { isRecord } from '../../../lib/is-record.ts'
  */
 export type Node = Record<string, unknown>
 
-export const nodeOf = (value: unknown): Node => (isRecord(value) ? value : {})
-export const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
-export const textOf = (value: unknown): string => (typeof value === 'string' ? value : (JSON.stringify(value) ?? ''))
+export const toSchemaNode = (value: unknown): Node => (isRecord(value) ? value : {})
+export const toArrayOrEmpty = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
+export const stringifyValue = (value: unknown): string =>
+  typeof value === 'string' ? value : (JSON.stringify(value) ?? '')
 
 const METHODS = ['post', 'put', 'patch', 'get', 'delete']
 export const JSON_TYPE = 'application/json'
@@ -28,38 +29,42 @@ export interface Operation {
   description: unknown
 }
 
-export const endpointOf = ({ method, origin, path }: Operation): string => `${method} ${origin}${path}`
+export const formatEndpoint = ({ method, origin, path }: Operation): string => `${method} ${origin}${path}`
 
 /** Follows a reference within the description. */
 export function resolve(description: unknown, value: unknown): Node {
-  const { $ref: reference, ...own } = nodeOf(value)
+  const { $ref: reference, ...own } = toSchemaNode(value)
   if (typeof reference !== 'string') return own
   const steps = reference.split('/').slice(1)
   const keys = steps.map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~'))
-  return { ...nodeOf(keys.reduce((at, key) => nodeOf(at)[key], description)), ...own }
+  return { ...toSchemaNode(keys.reduce((at, key) => toSchemaNode(at)[key], description)), ...own }
 }
 
 /** The path below which the description says that its operations are. Its host is never used. */
-export function prefixOf(description: unknown): string {
-  const { servers, basePath } = nodeOf(description)
-  const url = nodeOf(listOf(servers)[0])['url'] ?? basePath
+export function readBasePath(description: unknown): string {
+  const { servers, basePath } = toSchemaNode(description)
+  const url = toSchemaNode(toArrayOrEmpty(servers)[0])['url'] ?? basePath
   const path = typeof url === 'string' ? url.replace(/^(\w+:)?\/\/[^/]*/, '').replace(/\/$/, '') : ''
   return /^\/[\w/.~-]+$/.test(path) ? path : ''
 }
 
-export function operationsOf(description: unknown, origin: string, prefix = ''): Operation[] {
-  const paths = Object.entries(nodeOf(nodeOf(description)['paths'])).filter(([path]) => /^\/\S*$/.test(path))
+export function parseOperations(description: unknown, origin: string, prefix = ''): Operation[] {
+  const paths = Object.entries(toSchemaNode(toSchemaNode(description)['paths'])).filter(([path]) =>
+    /^\/\S*$/.test(path),
+  )
   return paths.flatMap(([path, item]) =>
-    METHODS.filter((method) => isRecord(nodeOf(item)[method])).map((method): Operation => {
-      const operation = nodeOf(nodeOf(item)[method])
-      const given = [...listOf(nodeOf(item)['parameters']), ...listOf(operation['parameters'])].map((parameter) =>
-        resolve(description, parameter),
-      )
+    METHODS.filter((method) => isRecord(toSchemaNode(item)[method])).map((method): Operation => {
+      const operation = toSchemaNode(toSchemaNode(item)[method])
+      const given = [
+        ...toArrayOrEmpty(toSchemaNode(item)['parameters']),
+        ...toArrayOrEmpty(operation['parameters']),
+      ].map((parameter) => resolve(description, parameter))
       const parameters = given
         .filter(
-          (one) => one['in'] === 'path' || (one['required'] === true && /^(query|header)$/.test(textOf(one['in']))),
+          (one) =>
+            one['in'] === 'path' || (one['required'] === true && /^(query|header)$/.test(stringifyValue(one['in']))),
         )
-        .map((one) => ({ name: textOf(one['name']), place: textOf(one['in']), schema: schemaOf(one) }))
+        .map((one) => ({ name: stringifyValue(one['name']), place: stringifyValue(one['in']), schema: schemaOf(one) }))
       const body = bodyOf(resolve(description, operation['requestBody'])) ?? swaggerBodyOf(given)
       return { method: method.toUpperCase(), origin, path: prefix + path, parameters, body, description }
     }),
@@ -68,16 +73,16 @@ export function operationsOf(description: unknown, origin: string, prefix = ''):
 
 /** The schema of a parameter or a body, with the example that stands beside it. Swagger 2 has no separate schema. */
 function schemaOf(holder: Node): Node {
-  const example = holder['example'] ?? nodeOf(Object.values(nodeOf(holder['examples']))[0])['value']
+  const example = holder['example'] ?? toSchemaNode(Object.values(toSchemaNode(holder['examples']))[0])['value']
   const { required: _, ...own } = holder
-  return { ...nodeOf(holder['schema'] ?? own), ...(example === undefined ? {} : { example }) }
+  return { ...toSchemaNode(holder['schema'] ?? own), ...(example === undefined ? {} : { example }) }
 }
 
 function bodyOf(requestBody: Node): Operation['body'] {
-  const content = nodeOf(requestBody['content'])
+  const content = toSchemaNode(requestBody['content'])
   const types = Object.keys(content)
   const type = [JSON_TYPE, FORM, MULTIPART].find((one) => types.includes(one)) ?? types[0]
-  return type === undefined ? null : { type, schema: schemaOf(nodeOf(content[type])) }
+  return type === undefined ? null : { type, schema: schemaOf(toSchemaNode(content[type])) }
 }
 
 function swaggerBodyOf(parameters: Node[]): Operation['body'] {
@@ -85,7 +90,7 @@ function swaggerBodyOf(parameters: Node[]): Operation['body'] {
   if (body) return { type: JSON_TYPE, schema: schemaOf(body) }
   const fields = parameters.filter((one) => one['in'] === 'formData')
   if (fields.length === 0) return null
-  const properties = Object.fromEntries(fields.map((one) => [textOf(one['name']), schemaOf(one)]))
+  const properties = Object.fromEntries(fields.map((one) => [stringifyValue(one['name']), schemaOf(one)]))
   const required = fields.filter((one) => one['required'] === true).map((one) => one['name'])
   return { type: fields.some((one) => one['type'] === 'file') ? MULTIPART : FORM, schema: { properties, required } }
 }

@@ -10,7 +10,7 @@ export interface Origin {
 }
 
 /** The published services come first. */
-export function originsOf(world: World, lab: Lab): Origin[] {
+export function listServiceOrigins(world: World, lab: Lab): Origin[] {
   const all = [...composeOrigins(world, lab), ...clusterOrigins(world, lab)]
   return all.toSorted((a, b) => Number(b.isPublished) - Number(a.isPublished))
 }

@@ -1,8 +1,8 @@
 import type { Scenario } from '../scenario.ts'
-import { sendSetUp, setUpRequestsOf } from '../set-up-requests.ts'
+import { sendSetUp, listSetUpRequests } from '../set-up-requests.ts'
 import type { SwarmDeps } from '../swarm.ts'
-import { failureAmong, warmUp } from '../warm-up.ts'
-import { gatherTraffic, type Given, type Project, type Traffic } from './gather-traffic.ts'
+import { describeFirstFailure, warmUp } from '../warm-up.ts'
+import { gatherTraffic, type SuppliedRequests, type Project, type Traffic } from './gather-traffic.ts'
 
 type Booted = Awaited<ReturnType<SwarmDeps['boot']>>
 
@@ -18,14 +18,14 @@ export class Planner {
   }
 
   /** If the lab does not start or its set-up fails, the scenario stays as it is, and the search reports that. */
-  async plan(seed: number, scenario: Scenario, given: Given): Promise<Traffic & { problem: string | null }> {
+  async plan(seed: number, scenario: Scenario, given: SuppliedRequests): Promise<Traffic & { problem: string | null }> {
     const { world, problem } = (this.#spare = { ...(await this.boot(seed)), seed })
     const nothing = { scenario, sources: [], notes: [], reach: [] }
     if (problem !== null) return { ...nothing, problem }
     const ready = world.checkpoint()
-    const refusal = (await warmUp(world, this.#project.lab)) ?? (await sendSetUp(world, setUpRequestsOf(scenario)))
+    const refusal = (await warmUp(world, this.#project.lab)) ?? (await sendSetUp(world, listSetUpRequests(scenario)))
     const traffic = refusal !== null ? nothing : await gatherTraffic(world, this.#project, scenario, given)
-    const crashLoop = traffic.scenario.requests.length === 0 ? failureAmong(world, world.processes()) : null
+    const crashLoop = traffic.scenario.requests.length === 0 ? describeFirstFailure(world, world.processes()) : null
     if (ready === null) this.dispose()
     else await world.restore(ready)
     return { ...traffic, problem: refusal ?? crashLoop }

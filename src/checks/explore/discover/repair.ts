@@ -1,6 +1,14 @@
 import { parseJson } from '../../../lib/parse-json.ts'
-import { bodyOf, type Sent } from '../sent-requests.ts'
-import { JSON_TYPE, listOf, nodeOf, resolve, textOf, type Node, type Operation } from './operations.ts'
+import { getResponseBody, type SentRequest } from '../sent-requests.ts'
+import {
+  JSON_TYPE,
+  toArrayOrEmpty,
+  toSchemaNode,
+  resolve,
+  stringifyValue,
+  type Node,
+  type Operation,
+} from './operations.ts'
 
 /** What a complaint says about the type that is wanted. */
 const TYPES: [RegExp, Node][] = [
@@ -17,26 +25,26 @@ const TYPES: [RegExp, Node][] = [
  * Pydantic's `{"detail": [{"loc", "msg"}]}`, the `{"field": ["message"]}` of Django REST framework and marshmallow, or
  * the sentence of jsonschema, which Connexion and Flask-RESTX pass on.
  */
-function complaintsIn(sent: Sent): [string, string][] {
-  const json = nodeOf(parseJson(bodyOf(sent)))
-  const located = listOf(json['detail']).flatMap((one): [string, string][] => {
-    const [place, name, deeper] = listOf(nodeOf(one)['loc'])
+function complaintsIn(sent: SentRequest): [string, string][] {
+  const json = toSchemaNode(parseJson(getResponseBody(sent)))
+  const located = toArrayOrEmpty(json['detail']).flatMap((one): [string, string][] => {
+    const [place, name, deeper] = toArrayOrEmpty(toSchemaNode(one)['loc'])
     return place === 'body' && typeof name === 'string' && deeper === undefined
-      ? [[name, textOf(nodeOf(one)['msg'])]]
+      ? [[name, stringifyValue(toSchemaNode(one)['msg'])]]
       : []
   })
-  const named = Object.entries(nodeOf(json['errors'] ?? json)).flatMap(([name, messages]): [string, string][] => {
-    const [message] = listOf(messages)
+  const named = Object.entries(toSchemaNode(json['errors'] ?? json)).flatMap(([name, messages]): [string, string][] => {
+    const [message] = toArrayOrEmpty(messages)
     return typeof message === 'string' ? [[name, message]] : []
   })
-  const quoted = [...bodyOf(sent).matchAll(/'(\w{1,60})' is a required property/g)].map(
+  const quoted = [...getResponseBody(sent).matchAll(/'(\w{1,60})' is a required property/g)].map(
     ([message, name]): [string, string] => [name!, message.replace(name!, '')],
   )
   return [...located, ...named, ...quoted]
 }
 
 /** The operation with the fields that a refusal asks for, or null if it asks for none. */
-export function repaired(operation: Operation, sent: Sent): Operation | null {
+export function repairOperation(operation: Operation, sent: SentRequest): Operation | null {
   const fields = complaintsIn(sent).flatMap(([name, message]) => {
     const schema = TYPES.find(([pattern]) => pattern.test(message))?.[1]
     return schema ? [[name, schema] as const] : []
@@ -44,8 +52,8 @@ export function repaired(operation: Operation, sent: Sent): Operation | null {
   if (fields.length === 0 || operation.method === 'GET') return null
   const { type = JSON_TYPE, schema: given = {} } = operation.body ?? {}
   const schema = resolve(operation.description, given)
-  const properties = { ...nodeOf(schema['properties']) }
+  const properties = { ...toSchemaNode(schema['properties']) }
   for (const [name, field] of fields) if ('type' in field || !(name in properties)) properties[name] = field
-  const required = [...listOf(schema['required']), ...fields.map(([name]) => name)]
+  const required = [...toArrayOrEmpty(schema['required']), ...fields.map(([name]) => name)]
   return { ...operation, body: { type, schema: { ...schema, properties, required } } }
 }

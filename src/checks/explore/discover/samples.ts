@@ -1,7 +1,7 @@
 import { isRecord } from '../../../lib/is-record.ts'
 import { inRound } from '../workload.ts'
-import { listOf, nodeOf, resolve, textOf, type Node } from './operations.ts'
-import { fits, textFor } from './pattern.ts'
+import { toArrayOrEmpty, toSchemaNode, resolve, stringifyValue, type Node } from './operations.ts'
+import { matchesSchemaPattern, generateMatchingText } from './pattern.ts'
 
 /** Limits for a schema that refers to itself or asks for huge values. */
 const MAX_DEPTH = 8
@@ -26,7 +26,7 @@ const FREE_TEXT = /name$|title|descr|text|content|body|message|comment|note|summ
 const FILLS_STOCK = /stock|available|balance|capacity|inventory|seats|credit/i
 
 /** A number with placeholders, which JSON does not put in quotes. */
-export class Bare {
+export class UnquotedNumber {
   readonly text: string
   constructor(text: string) {
     this.text = text
@@ -66,15 +66,19 @@ export class Samples {
   flat(given: unknown, depth = 0): Node {
     if (this.#left-- <= 0 || depth > MAX_DEPTH) return {}
     const { allOf, anyOf, oneOf, ...own } = resolve(this.#description, given)
-    const choice = [...listOf(anyOf), ...listOf(oneOf)].find((one) => nodeOf(one)['type'] !== 'null')
-    const parts = [...listOf(allOf), ...(choice === undefined ? [] : [choice])].map((part) =>
+    const choice = [...toArrayOrEmpty(anyOf), ...toArrayOrEmpty(oneOf)].find(
+      (one) => toSchemaNode(one)['type'] !== 'null',
+    )
+    const parts = [...toArrayOrEmpty(allOf), ...(choice === undefined ? [] : [choice])].map((part) =>
       this.flat(part, depth + 1),
     )
     return [...parts, own].reduce((all, part) => ({
       ...all,
       ...part,
-      ...('properties' in part && { properties: { ...nodeOf(all['properties']), ...nodeOf(part['properties']) } }),
-      required: [...listOf(all['required']), ...listOf(part['required'])],
+      ...('properties' in part && {
+        properties: { ...toSchemaNode(all['properties']), ...toSchemaNode(part['properties']) },
+      }),
+      required: [...toArrayOrEmpty(all['required']), ...toArrayOrEmpty(part['required'])],
     }))
   }
 
@@ -82,32 +86,35 @@ export class Samples {
     if (this.#left-- <= 0 || depth > MAX_DEPTH) return null
     const schema = this.flat(given)
     const type = typeOf(schema)
-    const example = listOf(schema['examples'])[0] ?? schema['example']
+    const example = toArrayOrEmpty(schema['examples'])[0] ?? schema['example']
     if (type === 'object' || 'properties' in schema) return this.#object(schema, example, lookup, depth)
     const isExact = this.#style !== 'rich' && example !== undefined
     if (type === 'array' && !isExact) {
       const items: unknown[] = []
-      const item = { ...nodeOf(schema['items']), ...(listOf(example).length > 0 && { example: listOf(example)[0] }) }
+      const item = {
+        ...toSchemaNode(schema['items']),
+        ...(toArrayOrEmpty(example).length > 0 && { example: toArrayOrEmpty(example)[0] }),
+      }
       while (items.length < lengthIn(schema, 'Items', 1) && this.#left > 0)
         items.push(this.of(name.replace(/s$/, ''), item, lookup, depth + 1))
       return items
     }
-    const fixed = schema['const'] ?? ('enum' in schema ? (example ?? listOf(schema['enum'])[0]) : undefined)
+    const fixed = schema['const'] ?? ('enum' in schema ? (example ?? toArrayOrEmpty(schema['enum'])[0]) : undefined)
     const found = fixed ?? lookup(name, schema) ?? (isExact ? example : undefined)
     if (found !== undefined) return found
     const isId = /^(id|pk)$/i.test(name) && depth === 1
     if (type === 'boolean') return example ?? true
-    if (isNumeric(schema) && isId && !('maximum' in schema)) return new Bare(`${this.#serial}{{round}}`)
+    if (isNumeric(schema) && isId && !('maximum' in schema)) return new UnquotedNumber(`${this.#serial}{{round}}`)
     if (isNumeric(schema)) return example ?? numberIn(schema, FILLS_STOCK.test(name) ? 100 : 1)
     if (type === undefined && this.#style === 'numeric') return 1
     return example !== undefined && !FREE_TEXT.test(name) && !isId ? example : this.#text(name, schema, example)
   }
 
   #object(schema: Node, example: unknown, lookup: Lookup, depth: number): unknown {
-    const examples = nodeOf(example)
-    const properties = nodeOf(schema['properties'])
+    const examples = toSchemaNode(example)
+    const properties = toSchemaNode(schema['properties'])
     if (isRecord(example) && Object.keys(properties).length === 0) return example
-    const required = listOf(schema['required']).map(textOf)
+    const required = toArrayOrEmpty(schema['required']).map(stringifyValue)
     const entries: [string, unknown][] = []
     for (const name of new Set([...required, ...Object.keys(properties)])) {
       const field: Node = {
@@ -124,7 +131,7 @@ export class Samples {
   }
 
   #text(name: string, schema: Node, example: unknown): unknown {
-    const format = textOf(schema['format'])
+    const format = stringifyValue(schema['format'])
     if (FORMATS.has(format)) return FORMATS.get(format)
     if (/passw/i.test(name)) return PASSWORD
     const isUuid = format.startsWith('uuid')
@@ -139,12 +146,15 @@ export class Samples {
           : unique
     const text = dressed + 'x'.repeat(Math.max(0, lengthIn(schema, 'Length', 0) - shown(dressed).length))
     const pattern = typeof schema['pattern'] === 'string' ? schema['pattern'] : ''
-    if (shown(text).length <= (numberOf(schema['maxLength']) ?? Infinity) && fits(pattern, shown(text))) {
+    if (
+      shown(text).length <= (numberOf(schema['maxLength']) ?? Infinity) &&
+      matchesSchemaPattern(pattern, shown(text))
+    ) {
       if (!isUuid) this.mark ??= unique
       return text
     }
     if (example !== undefined) return example
-    const short = pattern === '' ? '' : textFor(pattern)
+    const short = pattern === '' ? '' : generateMatchingText(pattern)
     return short.padEnd(lengthIn(schema, 'Length', pattern === '' ? 4 : 0), short.at(-1) ?? 'test')
   }
 }

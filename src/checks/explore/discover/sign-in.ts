@@ -3,11 +3,11 @@ import type { Step, Yield } from '../../../contract/workload.ts'
 import { toBase64 } from '../../../lib/base64.ts'
 import { parseJson } from '../../../lib/parse-json.ts'
 import type { Header } from '../scenario.ts'
-import { bodyOf, headersOf, type Sent } from '../sent-requests.ts'
+import { getResponseBody, getHeaderValues, type SentRequest } from '../sent-requests.ts'
 import { inRound } from '../workload.ts'
 import { buildRequest, type Slot } from './build-request.ts'
-import { leavesOf } from './known-values.ts'
-import { nodeOf, textOf, type Operation } from './operations.ts'
+import { listJsonLeaves } from './known-values.ts'
+import { toSchemaNode, stringifyValue, type Operation } from './operations.ts'
 
 const LOGIN = /log[_-]?[io]n|sign[_-]?in|token|session|authenticate|jwt|\/auth\/?$/i
 const SIGN_UP = /regist|sign[_-]?up|(users?|accounts?|customers?|auth)(\/(open|create|new))?\/?$|create[_-]?user/i
@@ -38,7 +38,7 @@ export const isLogin = (operation: Operation): boolean =>
 export const isSignUp = (operation: Operation): boolean => isFor(operation, SIGN_UP) && takesPassword(operation)
 
 /** Fills in the fields of a login. */
-export const credentialsOf =
+export const createCredentialFiller =
   ({ user, password }: Account) =>
   ({ name }: Slot): string | undefined =>
     /passw/i.test(name)
@@ -50,7 +50,7 @@ export const credentialsOf =
           : undefined
 
 /** The first users that the services' variables define, such as FIRST_SUPERUSER and FIRST_SUPERUSER_PASSWORD. */
-export function firstUsersOf(services: LabService[]): Account[] {
+export function findInitialAccounts(services: LabService[]): Account[] {
   const accounts = services.flatMap(({ environment }) =>
     Object.entries(environment).flatMap(([name, password]) => {
       const stem =
@@ -69,13 +69,16 @@ export function firstUsersOf(services: LabService[]): Account[] {
 
 const schemesOf = ({ description }: Operation) =>
   Object.values(
-    nodeOf(nodeOf(nodeOf(description)['components'])['securitySchemes'] ?? nodeOf(description)['securityDefinitions']),
-  ).map(nodeOf)
+    toSchemaNode(
+      toSchemaNode(toSchemaNode(description)['components'])['securitySchemes'] ??
+        toSchemaNode(description)['securityDefinitions'],
+    ),
+  ).map(toSchemaNode)
 
 /** The header in which a description wants a key, if it is not Authorization. */
 function keyHeaderOf(operation: Operation): string | undefined {
   const names = schemesOf(operation).flatMap((one) =>
-    one['in'] === 'header' ? [textOf(one['name']).toLowerCase()] : [],
+    one['in'] === 'header' ? [stringifyValue(one['name']).toLowerCase()] : [],
   )
   return names.find((name) => name !== 'authorization')
 }
@@ -84,9 +87,9 @@ function keyHeaderOf(operation: Operation): string | undefined {
  * The ways in which later requests may show that they belong to the session that `sent` has opened, most likely first.
  * Adds what they need to the step's yields.
  */
-export function sessionOf(operation: Operation, step: Step, sent: Sent): Header[][] {
-  const cookies = [...new Set(headersOf(sent, 'set-cookie').flatMap((line) => /^[\w.-]+(?==)/.exec(line) ?? []))]
-  const token = leavesOf(parseJson(bodyOf(sent))).find(({ path }) => TOKEN.test(path.at(-1) ?? ''))
+export function extractSessionHeaders(operation: Operation, step: Step, sent: SentRequest): Header[][] {
+  const cookies = [...new Set(getHeaderValues(sent, 'set-cookie').flatMap((line) => /^[\w.-]+(?==)/.exec(line) ?? []))]
+  const token = listJsonLeaves(parseJson(getResponseBody(sent))).find(({ path }) => TOKEN.test(path.at(-1) ?? ''))
   step.yields.push(...cookies.map((cookie): Yield => ({ name: `cookie.${cookie}`, from: 'cookie', cookie })))
   const csrf = cookies.find((cookie) => /[cx]srf/i.test(cookie))
   const shared: Header[] = []
@@ -100,7 +103,11 @@ export function sessionOf(operation: Operation, step: Step, sent: Sent): Header[
 }
 
 /** What needs no login: HTTP Basic for an account, and a key that a service has in its variables. */
-export function standingOf(operations: Operation[], account: Account | undefined, services: LabService[]): Header[][] {
+export function listStaticAuthHeaders(
+  operations: Operation[],
+  account: Account | undefined,
+  services: LabService[],
+): Header[][] {
   const ways: Header[][] = []
   if (account && operations.flatMap(schemesOf).some((one) => one['scheme'] === 'basic' || one['type'] === 'basic')) {
     const pair = `${inRound(account.user, 0)}:${account.password}`

@@ -1,5 +1,5 @@
-import { containerPath, copiesOf } from '../../../contract/container.ts'
-import { textOf, type Files } from '../../../contract/files.ts'
+import { containerPath, getCopyRules } from '../../../contract/container.ts'
+import { getFileText, type Files } from '../../../contract/files.ts'
 import type { LabService } from '../../../contract/lab.ts'
 import { FORM, JSON_TYPE, type Node, type Operation } from './operations.ts'
 
@@ -15,12 +15,12 @@ export interface Source {
 const MAX_FILE = 200_000
 const NOT_SERVED = /(^|\/)(tests?|checks|migrations|alembic|\.?venv|site-packages)\//
 
-export const sourcesOf = (files: Files, service: LabService): Source[] =>
+export const listPythonSources = (files: Files, service: LabService): Source[] =>
   Object.keys(files)
     .filter((path) => path.endsWith('.py') && !NOT_SERVED.test(path))
-    .filter((path) => copiesOf(service).some((copied) => containerPath(copied, path) !== null))
+    .filter((path) => getCopyRules(service).some((copied) => containerPath(copied, path) !== null))
     .sort()
-    .map((path) => ({ path, text: (textOf(files, path) ?? '').slice(0, MAX_FILE).replaceAll(/^[ \t]*#.*/gm, '') }))
+    .map((path) => ({ path, text: (getFileText(files, path) ?? '').slice(0, MAX_FILE).replaceAll(/^[ \t]*#.*/gm, '') }))
 
 const all = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match[1]!)
 
@@ -35,7 +35,7 @@ const FIELD = /\b(?:data|payload|body|json|form|POST|get_json\(\))(?:\[|\.get\()
 const ARGUMENT = /\b(?:args|GET|query_params)\[["'](\w+)["']/g
 const NUMBER = /(^|_)(id|count|quantity|qty|amount|price|number|age|year|total|seconds)$/
 
-export function routesIn(sources: Source[], origin: string): Operation[] {
+export function guessRoutes(sources: Source[], origin: string): Operation[] {
   const whole = sources.map(({ text }) => text).join('\n')
   const routes = sources.flatMap((source) => [
     ...decorated(source, whole),

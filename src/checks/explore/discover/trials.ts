@@ -1,8 +1,8 @@
 import type { Step, Workload } from '../../../contract/workload.ts'
 import { SECOND } from '../../../lib/time.ts'
 import type { World } from '../../../kernel/index.ts'
-import { EVERY, withHeaders, type Header, type PlainRequest } from '../scenario.ts'
-import { bodyOf, SentRequests, type Sent } from '../sent-requests.ts'
+import { DEFAULT_REQUEST_INTERVAL, withHeaders, type Header, type PlainRequest } from '../scenario.ts'
+import { getResponseBody, SentRequests, type SentRequest } from '../sent-requests.ts'
 import { Flow } from '../workload.ts'
 
 /** Tries requests one after the other, in a world that is thrown away afterwards. */
@@ -27,21 +27,22 @@ export class Trials {
     })
   }
 
-  async send(request: PlainRequest): Promise<Sent> {
+  async send(request: PlainRequest): Promise<SentRequest> {
     const sent = this.#client.send(`trial-${++this.#count}`, withHeaders(request, this.headers))
     await this.#client.settle()
     return sent
   }
 
-  get(url: string): Promise<Sent> {
+  get(url: string): Promise<SentRequest> {
     return this.send({ method: 'GET', url, headers: [], body: '' })
   }
 
   /** Null if a value is missing. After a write, as much time passes as between two requests of a search. */
-  async step(step: Step, round: number): Promise<Sent | null> {
+  async step(step: Step, round: number): Promise<SentRequest | null> {
     const sent = this.#flow.send(this.#client, `trial-${++this.#count}`, step, round)
     await this.#client.settle()
-    if (sent && step.role !== 'read') await this.#world.runUntil(Math.max(this.#world.now, sent.at + EVERY))
+    if (sent && step.role !== 'read')
+      await this.#world.runUntil(Math.max(this.#world.now, sent.at + DEFAULT_REQUEST_INTERVAL))
     return sent
   }
 
@@ -50,7 +51,7 @@ export class Trials {
     await this.#world.runUntil(this.#world.now + 3 * SECOND)
   }
 
-  wholeBodyOf(sent: Sent): string {
-    return this.#whole.get(sent.id) ?? bodyOf(sent)
+  wholeBodyOf(sent: SentRequest): string {
+    return this.#whole.get(sent.id) ?? getResponseBody(sent)
   }
 }

@@ -1,11 +1,19 @@
 import type { LabService } from '../../../contract/lab.ts'
 import { parseJson } from '../../../lib/parse-json.ts'
-import { bodyOf, succeeded } from '../sent-requests.ts'
+import { getResponseBody, succeeded } from '../sent-requests.ts'
 import type { Attempt, Attempts } from './attempts.ts'
-import { leavesOf } from './known-values.ts'
+import { listJsonLeaves } from './known-values.ts'
 import type { Operation } from './operations.ts'
 import { PASSWORD } from './samples.ts'
-import { credentialsOf, firstUsersOf, isLogin, isSignUp, sessionOf, standingOf, type Account } from './sign-in.ts'
+import {
+  createCredentialFiller,
+  findInitialAccounts,
+  isLogin,
+  isSignUp,
+  extractSessionHeaders,
+  listStaticAuthHeaders,
+  type Account,
+} from './sign-in.ts'
 import type { Trials } from './trials.ts'
 
 /** Trying more would take longer than a search. */
@@ -15,7 +23,7 @@ const ENDS_SESSION = /log[_-]?out|sign[_-]?out|revoke|refresh|password|deactivat
 const OWN_ACCOUNT = /\/(me|user|account)\/?$/i
 const CHANGES_ACCOUNT = 'it could end the session, or change the account that the search uses'
 
-export interface Tried {
+export interface TriedOperations {
   /** In the order in which they first succeeded, or were first tried. */
   attempts: Map<Operation, Attempt>
   /** Those that must not be sent, and why. */
@@ -30,8 +38,8 @@ export async function tryOperations(
   attempts: Attempts,
   operations: Operation[],
   services: LabService[],
-): Promise<Tried> {
-  const tried: Tried = { attempts: new Map(), skipped: new Map(), account: null }
+): Promise<TriedOperations> {
+  const tried: TriedOperations = { attempts: new Map(), skipped: new Map(), account: null }
   const isGiven = trials.headers.some(([name]) => /^(authorization|cookie)$/i.test(name))
   if (!isGiven) await signIn(attempts, operations, services, tried)
   for (const operation of operations) {
@@ -99,7 +107,7 @@ export async function tryOperations(
  * [E20] Tries each DELETE whose address names something that the search has created, parts before their whole. This
  * comes last, because it removes what the other requests look for.
  */
-export async function tryDeletes(attempts: Attempts, tried: Tried): Promise<Attempt[]> {
+export async function tryDeletes(attempts: Attempts, tried: TriedOperations): Promise<Attempt[]> {
   const targets = [...tried.skipped.keys()]
     .filter(({ method }) => method === 'DELETE')
     .map((operation) => {
@@ -134,7 +142,7 @@ function objectionTo(operation: Operation, hasHeader: boolean): string | null {
 
 /** Whether an update responds with another value for the field that is in its address, as a new title gives a new slug. */
 function moves({ sent }: Attempt, field: string): boolean {
-  const leaf = leavesOf(parseJson(bodyOf(sent))).find(({ path }) => path.at(-1) === field)
+  const leaf = listJsonLeaves(parseJson(getResponseBody(sent))).find(({ path }) => path.at(-1) === field)
   return (
     leaf !== undefined &&
     !/id$/.test(field) &&
@@ -147,16 +155,16 @@ async function signIn(
   attempts: Attempts,
   operations: Operation[],
   services: LabService[],
-  tried: Tried,
+  tried: TriedOperations,
 ): Promise<void> {
   const logins = operations.filter(isLogin).slice(0, 3)
   async function logIn(accounts: Account[], before: Attempt[]): Promise<boolean> {
     for (const operation of logins) {
       for (const account of accounts) {
-        const attempt = await attempts.attempt(operation, credentialsOf(account))
+        const attempt = await attempts.attempt(operation, createCredentialFiller(account))
         if (attempt === null) continue
         tried.attempts.set(operation, attempt)
-        attempts.sessions = succeeded(attempt.sent) ? sessionOf(operation, attempt.step, attempt.sent) : []
+        attempts.sessions = succeeded(attempt.sent) ? extractSessionHeaders(operation, attempt.step, attempt.sent) : []
         if (attempts.sessions.length === 0) continue
         attempt.step.role = 'sign-in'
         delete attempt.step.mark
@@ -176,14 +184,14 @@ async function signIn(
       const names = [...attempt.chosen].filter(([name]) => /^(user_?name|login|user|name)$|mail/i.test(name))
       const accounts = names.map(([, user]) => ({ user, password: PASSWORD, words: 'a new user' }))
       if (await logIn(accounts, [attempt])) return accounts[0]
-      attempts.sessions = sessionOf(operation, attempt.step, attempt.sent)
+      attempts.sessions = extractSessionHeaders(operation, attempt.step, attempt.sent)
       if (attempts.sessions.length > 0) tried.account = { attempts: [attempt], words: 'a new user' }
       return accounts[0]
     }
     return undefined
   }
-  const firstUsers = firstUsersOf(services)
+  const firstUsers = findInitialAccounts(services)
   const account = (await logIn(firstUsers, [])) ? firstUsers[0] : ((await signUp()) ?? firstUsers[0])
-  const standing = standingOf(operations, account, services)
+  const standing = listStaticAuthHeaders(operations, account, services)
   attempts.sessions = attempts.sessions.length > 0 ? [...attempts.sessions, ...standing] : [[], ...standing]
 }

@@ -1,14 +1,23 @@
 import type { Lab } from '../../../contract/lab.ts'
-import { nearest } from '../../../lib/spelling.ts'
+import { findClosestName } from '../../../lib/spelling.ts'
 import { ofKind } from './observations.ts'
-import { rejectionOf } from './rejections.ts'
-import { found, isFor, originOf, requestText, statusOf, type Call, type Found, type Scene } from './scene.ts'
+import { diagnoseRejection } from './rejections.ts'
+import {
+  createFinding,
+  belongsToCall,
+  getEventOrigin,
+  requestText,
+  getCallStatus,
+  type Call,
+  type CauseFinding,
+  type FailureContext,
+} from './scene.ts'
 import { placeText, type Line } from './sources.ts'
 
 const QUOTED = 120
 
 /** [G44] A service has connected to a port on which nothing ever listens. */
-export function wrongPort(scene: Scene, lab: Lab): Found | undefined {
+export function diagnoseWrongPort(scene: FailureContext, lab: Lab): CauseFinding | undefined {
   const { sources } = scene
   const listening = scene.events('net.listen')
   const portsOf = (name: string): number[] => [
@@ -37,7 +46,7 @@ export function wrongPort(scene: Scene, lab: Lab): Found | undefined {
 }
 
 /** [G44] A service has looked up a name that no service has. */
-export function wrongHost(scene: Scene, lab: Lab): Found | undefined {
+export function diagnoseWrongHost(scene: FailureContext, lab: Lab): CauseFinding | undefined {
   const { sources } = scene
   const names = lab.services.map(({ name }) => name)
   const lookUps = scene.events('dns')
@@ -57,7 +66,7 @@ export function wrongHost(scene: Scene, lab: Lab): Found | undefined {
     )
     // A fault may have made the name fail.
     if (written.length === 0 && (scene.isDisturbed || !scene.isMeanwhile(lookUp))) continue
-    const meant = nearest(lookUp.name, names)
+    const meant = findClosestName(lookUp.name, names)
     const why = `${from} looked up the host \`${lookUp.name}\`, which does not exist. ${meant ? `Did you mean \`${meant}\`?` : `The services are ${names.join(', ')}.`}`
     return address(scene, why, lookUp, addresses.length > 0 ? addresses : written, `host ${from} ${lookUp.name}`)
   }
@@ -65,12 +74,12 @@ export function wrongHost(scene: Scene, lab: Lab): Found | undefined {
 }
 
 function address(
-  scene: Scene,
+  scene: FailureContext,
   why: string,
   event: { process: string; seq: number },
   written: Line[],
   mistake: string,
-): Found {
+): CauseFinding {
   const raised = ofKind(scene.observations, 'raise').find((one) => one.process === event.process && one.seq > event.seq)
   const call = raised && /Connect|OSError|gaierror|Operational/.test(raised.type) ? scene.sources.at(raised) : undefined
   const where = written[0]
@@ -79,35 +88,36 @@ function address(
       ? ` The call is at ${placeText(call)}.`
       : ''
   const isWritten = written.length > 0 || (call !== undefined && scene.sources.isNew(call))
-  return { ...found(why + where, [...written.slice(0, 2), call]), ...(isWritten && { mistake }) }
+  return { ...createFinding(why + where, [...written.slice(0, 2), call]), ...(isWritten && { mistake }) }
 }
 
 /** [G44] A call of one service to another that got an error response, or none. */
-export function failedCall(scene: Scene): Found | undefined {
+export function diagnoseFailedCall(scene: FailureContext): CauseFinding | undefined {
   const { sources } = scene
   const failed = scene.calls.flatMap((call) => {
     const { request, outcome } = call
-    const isFailed = outcome !== undefined && (statusOf(call) === 0 || statusOf(call) >= 400)
+    const isFailed = outcome !== undefined && (getCallStatus(call) === 0 || getCallStatus(call) >= 400)
     const isInjected = outcome?.kind === 'http.response' && outcome.fault !== undefined
     const line = isFailed && !isInjected && request.request === undefined ? callerOf(scene, call) : undefined
     if (!line) return []
-    const rejection = rejectionOf(scene, call)
-    return rejection || scene.concerns(originOf(request)) ? [{ call, line, rejection }] : []
+    const rejection = diagnoseRejection(scene, call)
+    return rejection || scene.concerns(getEventOrigin(request)) ? [{ call, line, rejection }] : []
   })
   // Unless the check's own request has failed, an error response may well be what it has asked for.
   const one =
-    failed.find(({ rejection }) => rejection) ?? (scene.call && statusOf(scene.call) >= 400 ? failed.at(-1) : undefined)
+    failed.find(({ rejection }) => rejection) ??
+    (scene.call && getCallStatus(scene.call) >= 400 ? failed.at(-1) : undefined)
   if (!one) return undefined
   const { call, line, rejection } = one
   const { from, to } = call.request
   const sent = `At ${placeText(line)}, ${sources.serviceOf(from)} sent ${requestText(call)} to ${sources.serviceOf(to)}`
   const text = `${sent}, and got ${outcomeText(call, rejection !== undefined)}.${rejection ? ` ${rejection.text}` : ''}`
   // A caller that passes on invalid input gets a 422 by design.
-  const parent = scene.calls.find((one) => isFor(one, originOf(call.request)))?.request
+  const parent = scene.calls.find((one) => belongsToCall(one, getEventOrigin(call.request)))?.request
   // So does a proxy get a 404 or a 405.
   const isPassedOn = parent?.method === call.request.method && parent.path.endsWith(call.request.path)
-  const isWrong = rejection && !isPassedOn && (statusOf(call) !== 422 || !scene.isStatusWanted || !parent)
-  const finding = found(text, [line, ...(rejection?.code.slice(0, 2) ?? [])])
+  const isWrong = rejection && !isPassedOn && (getCallStatus(call) !== 422 || !scene.isStatusWanted || !parent)
+  const finding = createFinding(text, [line, ...(rejection?.code.slice(0, 2) ?? [])])
   return {
     ...finding,
     ...(isWrong && finding.code.some((code) => sources.isNew(code)) && { mistake: `call ${placeText(line)}` }),
@@ -121,7 +131,7 @@ function outcomeText({ outcome }: Call, isExplained: boolean): string {
   return `${outcome.status} \`${body.length > QUOTED ? `${body.slice(0, QUOTED - 1)}\u2026` : body}\``
 }
 
-function callerOf({ observations, sources }: Scene, { request }: Call): Line | undefined {
+function callerOf({ observations, sources }: FailureContext, { request }: Call): Line | undefined {
   const call = ofKind(observations, 'call').findLast(
     (one) =>
       one.process === request.from && one.seq <= request.seq && one.request === `${request.method} ${request.path}`,

@@ -2,18 +2,18 @@ import type { LabEvent } from '../../../contract/events.ts'
 import type { Cause, CheckRequest, CheckResult } from '../../../contract/grade.ts'
 import type { Lab } from '../../../contract/lab.ts'
 import type { FreshWorlds } from '../fresh-worlds.ts'
-import { failedCall, wrongHost, wrongPort } from './calls.ts'
-import { missingCommit } from './commits.ts'
-import { blockedLoop, endlessLoop, forgottenAwait } from './event-loop.ts'
-import { exception } from './exceptions.ts'
-import { libraryException, loggingError, platformError } from './library-exceptions.ts'
-import { earlierLines, response } from './lines-run.ts'
-import { lostMessages } from './messages.ts'
-import { rejectionOf } from './rejections.ts'
-import { replay, replayStart, type Replayed } from './replay.ts'
-import { Scene, type Found } from './scene.ts'
+import { diagnoseFailedCall, diagnoseWrongHost, diagnoseWrongPort } from './calls.ts'
+import { diagnoseMissingCommit } from './commits.ts'
+import { diagnoseBlockedLoop, diagnoseEndlessLoop, diagnoseMissingAwait } from './event-loop.ts'
+import { diagnoseException } from './exceptions.ts'
+import { diagnoseLibraryException, diagnoseLoggingError, diagnosePlatformError } from './library-exceptions.ts'
+import { diagnoseEarlierLines, diagnoseResponse } from './lines-run.ts'
+import { diagnoseLostMessages } from './messages.ts'
+import { diagnoseRejection } from './rejections.ts'
+import { replay, replayStart, type ObservedReplay } from './replay.ts'
+import { FailureContext, type CauseFinding } from './scene.ts'
 import { Sources } from './sources.ts'
-import { silentProcess, waitingStart } from './start-up.ts'
+import { findNonListeningProcess, diagnoseStuckStart } from './start-up.ts'
 
 const FINDINGS = 3
 
@@ -23,7 +23,7 @@ export class Causes {
   readonly #worlds: FreshWorlds
   readonly #sources: Sources | undefined
   /** A lab that does not start fails every check in the same way. By seed. */
-  readonly #starts = new Map<number, Replayed | null>()
+  readonly #starts = new Map<number, ObservedReplay | null>()
 
   constructor({ run, explain }: CheckRequest, worlds: FreshWorlds) {
     this.#lab = run.lab
@@ -35,12 +35,12 @@ export class Causes {
   async of(result: CheckResult, log: readonly LabEvent[]): Promise<Cause | undefined> {
     const sources = this.#sources
     if (!sources || result.outcome !== 'failed') return undefined
-    let scene = new Scene(sources, { log, observations: [] }, result)
-    const isReplayable = !result.notStarted && !endlessLoop(scene)
+    let scene = new FailureContext(sources, { log, observations: [] }, result)
+    const isReplayable = !result.notStarted && !diagnoseEndlessLoop(scene)
     // The starter's failures are what the lesson's hints are written for.
     if (isReplayable && sources.isEdited) {
       const replayed = await replay(this.#worlds, result, log)
-      if (replayed) scene = new Scene(sources, replayed, result)
+      if (replayed) scene = new FailureContext(sources, replayed, result)
     }
     const all = result.notStarted ? await this.#atStart(scene, result) : this.#findings(scene)
     const mistake = sources.isEdited ? all[0]?.mistake : undefined
@@ -48,35 +48,37 @@ export class Causes {
     return findings.length > 0 || mistake ? { findings, ...(mistake && { mistake }) } : undefined
   }
 
-  #findings(scene: Scene): Found[] {
-    const rejection = scene.call && rejectionOf(scene, scene.call)
-    const [call, raised] = [failedCall(scene), exception(scene)]
+  #findings(scene: FailureContext): CauseFinding[] {
+    const rejection = scene.call && diagnoseRejection(scene, scene.call)
+    const [call, raised] = [diagnoseFailedCall(scene), diagnoseException(scene)]
     const thrown = raised?.isIntended ? undefined : raised?.finding
     // A cause comes before what follows from it: a wrong address raises an exception, too.
     const known = [
-      endlessLoop(scene),
-      forgottenAwait(scene),
-      wrongPort(scene, this.#lab),
-      wrongHost(scene, this.#lab),
+      diagnoseEndlessLoop(scene),
+      diagnoseMissingAwait(scene),
+      diagnoseWrongPort(scene, this.#lab),
+      diagnoseWrongHost(scene, this.#lab),
       rejection,
-      libraryException(scene),
+      diagnoseLibraryException(scene),
       ...this.#errors(thrown, call),
-      loggingError(scene),
-      platformError(scene),
-      missingCommit(scene),
-      lostMessages(scene),
-      blockedLoop(scene),
+      diagnoseLoggingError(scene),
+      diagnosePlatformError(scene),
+      diagnoseMissingCommit(scene),
+      diagnoseLostMessages(scene),
+      diagnoseBlockedLoop(scene),
     ].filter((one) => one !== undefined)
     const mistake = known.find((one) => one.mistake)
     if (mistake) return [mistake]
     // A call's error response says less than the exception for which the other service sent it.
     if (raised?.isIntended) known.splice(call && known.at(-1) === call ? -1 : known.length, 0, raised.finding)
     const isExplained = rejection && !scene.isStatusWanted
-    const lines = isExplained ? [] : [response(scene), earlierLines(scene)].filter((one) => one !== undefined)
+    const lines = isExplained
+      ? []
+      : [diagnoseResponse(scene), diagnoseEarlierLines(scene)].filter((one) => one !== undefined)
     return [...known, ...lines].slice(0, FINDINGS)
   }
 
-  #errors(raised: Found | undefined, call: Found | undefined): (Found | undefined)[] {
+  #errors(raised: CauseFinding | undefined, call: CauseFinding | undefined): (CauseFinding | undefined)[] {
     if (call?.mistake) return [call]
     // An exception often follows from an error response that nobody has looked at.
     if (call && raised?.mistake) return [{ ...raised, text: `${raised.text.replace(/\.?$/, '.')} ${call.text}` }]
@@ -84,18 +86,19 @@ export class Causes {
   }
 
   /** The message names the error. It lacks the line's text, and the place of an error that the server has caught. */
-  async #atStart(scene: Scene, result: CheckResult): Promise<Found[]> {
-    const known = endlessLoop(scene) ?? wrongPort(scene, this.#lab) ?? wrongHost(scene, this.#lab)
-    const raised = result.notStarted?.file === undefined ? exception(scene)?.finding : undefined
+  async #atStart(scene: FailureContext, result: CheckResult): Promise<CauseFinding[]> {
+    const known =
+      diagnoseEndlessLoop(scene) ?? diagnoseWrongPort(scene, this.#lab) ?? diagnoseWrongHost(scene, this.#lab)
+    const raised = result.notStarted?.file === undefined ? diagnoseException(scene)?.finding : undefined
     const one = known ?? raised ?? (await this.#waiting(scene, result))
     return one ? [one] : []
   }
 
-  async #waiting(scene: Scene, result: CheckResult): Promise<Found | undefined> {
+  async #waiting(scene: FailureContext, result: CheckResult): Promise<CauseFinding | undefined> {
     const { seed, notStarted } = result
-    if (!notStarted || !scene.sources.isEdited || !silentProcess(scene, notStarted.service)) return undefined
+    if (!notStarted || !scene.sources.isEdited || !findNonListeningProcess(scene, notStarted.service)) return undefined
     if (!this.#starts.has(seed)) this.#starts.set(seed, await replayStart(this.#worlds, seed))
     const start = this.#starts.get(seed)
-    return start ? waitingStart(new Scene(scene.sources, start, result), notStarted.service) : undefined
+    return start ? diagnoseStuckStart(new FailureContext(scene.sources, start, result), notStarted.service) : undefined
   }
 }

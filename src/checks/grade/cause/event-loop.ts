@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../../contract/events.ts'
 import { MS, SECOND } from '../../../lib/time.ts'
 import { ofKind } from './observations.ts'
-import { found, type Found, type Scene } from './scene.ts'
+import { createFinding, type CauseFinding, type FailureContext } from './scene.ts'
 import { placeText, type Line } from './sources.ts'
 
 const LOOP = /^\s*(while|(async )?for) /
@@ -10,7 +10,7 @@ const NEVER_AWAITED = /^(\S+):(\d+): RuntimeWarning: coroutine '(?:[\w.<>]*\.)?(
 const NOTICEABLE = 50 * MS
 
 /** [G42] A service that was ended because it never let time pass. */
-export function endlessLoop(scene: Scene): Found | undefined {
+export function diagnoseEndlessLoop(scene: FailureContext): CauseFinding | undefined {
   const { sources } = scene
   const problem = scene.events('problem').find(({ code }) => code === 'stuck' || code === 'livelock')
   if (!problem) return undefined
@@ -20,11 +20,11 @@ export function endlessLoop(scene: Scene): Found | undefined {
   const service = sources.serviceOf(problem.process)
   const where = loop ? ` in the loop at ${placeText(loop)}` : line ? ` at ${placeText(line)}` : ''
   const text = `${service} never finished, and was ended${where}. Does this loop ever end?`
-  return { ...found(text, [loop, line]), mistake: `loop ${service} ${where}` }
+  return { ...createFinding(text, [loop, line]), mistake: `loop ${service} ${where}` }
 }
 
 /** [G42] A coroutine that was made and never run. One that is still held counts only if an error mentions coroutines. */
-export function forgottenAwait(scene: Scene): Found | undefined {
+export function diagnoseMissingAwait(scene: FailureContext): CauseFinding | undefined {
   const { sources, observations } = scene
   const isNamed =
     ofKind(observations, 'raise').some(({ message }) => message.includes('coroutine')) ||
@@ -41,7 +41,7 @@ export function forgottenAwait(scene: Scene): Found | undefined {
     if (!line || /\b(create_task|ensure_future|gather|wait_for)\(/.test(line.text)) continue
     if (!isNamed && !(coroutine.isDropped && !/\bfor\b|\.append\(/.test(line.text))) continue
     const text = `${placeText(line)} calls \`${coroutine.name}()\` without \`await\`. That only makes a coroutine, which never ran.`
-    return { ...found(text, [line]), ...(sources.isNew(line) && { mistake: `await ${placeText(line)}` }) }
+    return { ...createFinding(text, [line]), ...(sources.isNew(line) && { mistake: `await ${placeText(line)}` }) }
   }
   return undefined
 }
@@ -50,7 +50,7 @@ export function forgottenAwait(scene: Scene): Found | undefined {
 function heldInVariables({
   sources,
   observations,
-}: Scene): { line: Line | undefined; name: string; isDropped: false }[] {
+}: FailureContext): { line: Line | undefined; name: string; isDropped: false }[] {
   return ofKind(observations, 'raise').flatMap((raised) =>
     raised.variables.flatMap(([variable, value]) => {
       const [, name] = /^<coroutine (?:.*\.)?(\w+)>$/.exec(value) ?? []
@@ -65,7 +65,7 @@ function heldInVariables({
 }
 
 /** [G42] The longest call that kept a service from doing anything else. */
-export function blockedLoop(scene: Scene): Found | undefined {
+export function diagnoseBlockedLoop(scene: FailureContext): CauseFinding | undefined {
   const changes = scene.log.filter(({ kind }) => kind === 'net.listen' || kind === 'process.exit')
   // A service that has yet to listen keeps nobody waiting.
   const isStarting = ({ process, seq }: LabEvent): boolean =>
@@ -77,7 +77,7 @@ export function blockedLoop(scene: Scene): Found | undefined {
   if (!longest) return undefined
   const line = scene.sources.at(longest)!
   const service = scene.sources.serviceOf(longest.process)
-  const finding = found(
+  const finding = createFinding(
     `${placeText(line)} blocked the event loop for ${((longest.t - longest.since) / SECOND).toFixed(2)} s (${longest.what}). Meanwhile ${service} could do nothing else.`,
     [line],
   )

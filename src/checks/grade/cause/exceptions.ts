@@ -1,8 +1,16 @@
 import type { Finding } from '../../../contract/grade.ts'
-import { OF_NETWORK, ownLines, quoted, typeIn } from './library-exceptions.ts'
+import { NETWORK_EXCEPTIONS, findLearnerLines, quoteAsCode, extractExceptionType } from './library-exceptions.ts'
 import { ofKind, type ObservationOf } from './observations.ts'
-import { tracebacksIn } from './printed-tracebacks.ts'
-import { found, isFor, originOf, statusOf, type Found, type Origin, type Scene } from './scene.ts'
+import { extractTracebacks } from './printed-tracebacks.ts'
+import {
+  createFinding,
+  belongsToCall,
+  getEventOrigin,
+  getCallStatus,
+  type CauseFinding,
+  type Origin,
+  type FailureContext,
+} from './scene.ts'
 import { placeText, type Line } from './sources.ts'
 import { groupBy } from '../../../lib/group-by.ts'
 
@@ -38,7 +46,7 @@ const isSlip = ({ type }: Raised): boolean => TYPOS.test(type) || SLIPS.test(typ
  * [G41] The exception that explains a failure best. Of several, that is the earliest: the others follow from it.
  * `isIntended`: the program has caught it on purpose.
  */
-export function exception(scene: Scene): { finding: Found; isIntended: boolean } | undefined {
+export function diagnoseException(scene: FailureContext): { finding: CauseFinding; isIntended: boolean } | undefined {
   const printed = printedIn(scene)
   const observed = observedIn(scene, printed)
   const keyOf = ({ type, lines }: Raised): string => `${type} ${placeText(lines[0]!)}`
@@ -58,14 +66,14 @@ export function exception(scene: Scene): { finding: Found; isIntended: boolean }
   const service = scene.sources.serviceOf(best.process)
   const when = scene.concerns(best) || scene.isMeanwhile(best) ? '' : 'Apart from this request, '
   const then = isHandled(best) ? ', and caught it' : fate === 'task' ? ', which ended its task' : ''
-  const finding = found(
-    `${when}${service} raised an exception at ${place}${then}: ${quoted(message)}${chained ? `. ${chained.text}.` : ''}`,
+  const finding = createFinding(
+    `${when}${service} raised an exception at ${place}${then}: ${quoteAsCode(message)}${chained ? `. ${chained.text}.` : ''}`,
     [lines[0], lines.find((line) => scene.sources.isNew(line)), ...handler, chained?.line],
   )
-  const { variables: named } = found('', lines.slice(0, 1), variables)
+  const { variables: named } = createFinding('', lines.slice(0, 1), variables)
   const origins = scene.sources.isNew(lines[0]!) || isSlip(best) ? assignments(scene, best, named) : []
   const whole = {
-    ...found(finding.text, [...finding.code, ...origins]),
+    ...createFinding(finding.text, [...finding.code, ...origins]),
     variables: named,
     ...(isMistake(scene, best) && { mistake: `${type} ${place}` }),
   }
@@ -73,13 +81,13 @@ export function exception(scene: Scene): { finding: Found; isIntended: boolean }
 }
 
 /** [G45] The lesson's own lines may raise because a feature is missing, and any line because of a fault. */
-function isMistake(scene: Scene, one: Raised): boolean {
+function isMistake(scene: FailureContext, one: Raised): boolean {
   const { sources } = scene
   if (one.fate === 'caught') return false
   if (TYPOS.test(one.type)) return true
-  if (OF_NETWORK.test(one.type)) return false
+  if (NETWORK_EXCEPTIONS.test(one.type)) return false
   if (/^\s*(raise|assert)\b|raise_for_status/.test(one.lines[0]!.text)) return false
-  const isHarmful = scene.call && statusOf(scene.call) >= 500 && scene.concerns(one) && !scene.isStatusWanted
+  const isHarmful = scene.call && getCallStatus(scene.call) >= 500 && scene.concerns(one) && !scene.isStatusWanted
   if (one.fate === 'swallowed' && (!isHarmful || scene.isDisturbed || !isSlip(one))) return false
   if (isSlip(one)) return one.lines.some((line) => sources.isNew(line))
   const blamed = isHarmful ? one.lines : one.lines.slice(0, 1)
@@ -87,7 +95,7 @@ function isMistake(scene: Scene, one: Raised): boolean {
 }
 
 /** The lines that last gave a value to the variables that are `None`, because that is where it went wrong. */
-function assignments({ sources, observations }: Scene, one: Raised, variables: Finding['variables']): Line[] {
+function assignments({ sources, observations }: FailureContext, one: Raised, variables: Finding['variables']): Line[] {
   const names = variables.filter(([, value]) => value === 'None').map(([name]) => name)
   if (names.length === 0) return []
   const before = ofKind(observations, 'line')
@@ -96,13 +104,13 @@ function assignments({ sources, observations }: Scene, one: Raised, variables: F
   return names.flatMap((name) => before.findLast(({ text }) => text.trimStart().startsWith(`${name} = `)) ?? [])
 }
 
-function printedIn(scene: Scene): Raised[] {
-  return tracebacksIn(scene.log).map(({ event, exception: text, frames }) => ({
-    ...originOf(event),
+function printedIn(scene: FailureContext): Raised[] {
+  return extractTracebacks(scene.log).map(({ event, exception: text, frames }) => ({
+    ...getEventOrigin(event),
     process: event.process,
-    type: typeIn(text),
+    type: extractExceptionType(text),
     message: text,
-    lines: ownLines(scene, event.process, frames).toReversed(),
+    lines: findLearnerLines(scene, event.process, frames).toReversed(),
     variables: [],
     fate: 'raised',
   }))
@@ -112,7 +120,7 @@ function printedIn(scene: Scene): Raised[] {
 type Life = Omit<Raised, 'fate'> & { fate: Raised['fate'] | null; context: number }
 
 /** Leaves out the exceptions that a program raises or catches on purpose, unless a server error follows. */
-function observedIn(scene: Scene, printed: Raised[]): Raised[] {
+function observedIn(scene: FailureContext, printed: Raised[]): Raised[] {
   const groups = groupBy(ofKind(scene.observations, 'raise', 'escape'), (one) => `${one.process} ${one.number}`)
   const lives = new Map<string, Life>()
   for (const [key, group] of groups) {
@@ -127,22 +135,26 @@ function observedIn(scene: Scene, printed: Raised[]): Raised[] {
 }
 
 /** [G41] An exception in `finally` or `except` takes the place of the first, unless that was caught by its name. */
-function chain({ sources }: Scene, first: Life, later: Life): void {
+function chain({ sources }: FailureContext, first: Life, later: Life): void {
   const clause = later.lines
     .flatMap((line) => [line, ...sources.blocksAround(line)])
     .find(({ text }) => /^\s*(except|finally)\b/.test(text))
   const [from, to] = [first.lines[0]!, later.lines[0]!]
-  later.chained = { text: `Before it, ${placeText(from)} had raised ${quoted(first.message)}`, line: from }
+  later.chained = { text: `Before it, ${placeText(from)} had raised ${quoteAsCode(first.message)}`, line: from }
   if (clause && /^\s*except/.test(clause.text) && !CATCHES_ALL.test(clause.text)) return
   first.fate = later.fate
   first.handler = []
   first.chained = { text: `Then ${placeText(to)} raised \`${later.type}\`, which hid it`, line: to }
 }
 
-function lifeOf(scene: Scene, group: ObservationOf<'raise' | 'escape'>[], printed: Raised[]): Life | undefined {
+function lifeOf(
+  scene: FailureContext,
+  group: ObservationOf<'raise' | 'escape'>[],
+  printed: Raised[],
+): Life | undefined {
   const raises = ofKind(group, 'raise')
   const [first, last] = [raises[0], group.at(-1)!]
-  const lines = ownLines(scene, last.process, raises)
+  const lines = findLearnerLines(scene, last.process, raises)
   if (!first || lines.length === 0 || first.type === 'HTTPException') return undefined
   const { process, seq, conn, type, variables, context } = first
   const place = placeText(lines[0]!)
@@ -168,7 +180,7 @@ function lifeOf(scene: Scene, group: ObservationOf<'raise' | 'escape'>[], printe
 }
 
 /** The `except` clause that has caught an exception, and the line that ran next. */
-function handlerOf({ observations, sources }: Scene, last: ObservationOf<'raise'>): Line[] {
+function handlerOf({ observations, sources }: FailureContext, last: ObservationOf<'raise'>): Line[] {
   const from = observations.indexOf(last) + 1
   const next = ofKind(observations.slice(from, from + 12), 'line')
     .flatMap((one) => sources.at(one) ?? [])
@@ -178,13 +190,13 @@ function handlerOf({ observations, sources }: Scene, last: ObservationOf<'raise'
   return at < 0 ? [] : next.slice(at, at + 2)
 }
 
-function fateOf(scene: Scene, last: ObservationOf<'raise' | 'escape'>, [clause]: Line[]): Life['fate'] {
+function fateOf(scene: FailureContext, last: ObservationOf<'raise' | 'escape'>, [clause]: Line[]): Life['fate'] {
   if (last.kind === 'escape') {
     if (last.endsTask) return 'task'
-    const call = scene.calls.find((one) => isFor(one, last))
-    return call && statusOf(call) === 500 ? 'raised' : null
+    const call = scene.calls.find((one) => belongsToCall(one, last))
+    return call && getCallStatus(call) === 500 ? 'raised' : null
   }
   if (CATCHES_ALL.test(clause?.text ?? '')) return 'swallowed'
   const { call, isDisturbed } = scene
-  return call && statusOf(call) >= 500 && scene.concerns(last) && !isDisturbed ? 'caught' : null
+  return call && getCallStatus(call) >= 500 && scene.concerns(last) && !isDisturbed ? 'caught' : null
 }

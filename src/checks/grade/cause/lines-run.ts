@@ -1,7 +1,15 @@
 import type { Finding } from '../../../contract/grade.ts'
 import { ofKind, type Observation, type ObservationOf } from './observations.ts'
 import { isHandler } from './rejections.ts'
-import { found, isFor, requestText, statusOf, type Call, type Found, type Scene } from './scene.ts'
+import {
+  createFinding,
+  belongsToCall,
+  requestText,
+  getCallStatus,
+  type Call,
+  type CauseFinding,
+  type FailureContext,
+} from './scene.ts'
 import { placeText, type Line } from './sources.ts'
 
 /** The most lines of a listing: with the check's title and message, they fill the first screen. */
@@ -11,7 +19,7 @@ const CONSTANT = /^([A-Z][A-Z\d_]*)(?:: \w+)? = (-?[\d._]+|"[^"]*"|'[^']*'|True|
 const ROUTINE = /^\s*((async )?with |else:|finally:|print\(|if [\w.]+ is None:)/
 
 /** [G43] The line that made the response, with the learner's lines that led to it. */
-export function response(scene: Scene): Found | undefined {
+export function diagnoseResponse(scene: FailureContext): CauseFinding | undefined {
   const { call, sources } = scene
   if (!call) return undefined
   const observed = scene.observedFor(call).filter(({ seq }) => seq <= (call.outcome?.seq ?? Infinity))
@@ -19,7 +27,7 @@ export function response(scene: Scene): Found | undefined {
   const exits = ofKind(observed, 'return', 'escape').filter(({ name }) => name !== '<module>')
   const exit =
     exits.findLast((one) => isHandler(scene, one)) ?? exits.find(({ kind }) => kind === 'escape') ?? exits.at(-1)
-  if (statusOf(call) === 0) {
+  if (getCallStatus(call) === 0) {
     const last = ofKind(observed, 'line').at(-1)
     const line = last && sources.at(last)
     if (!line || (exit && isHandler(scene, exit))) return undefined
@@ -62,14 +70,14 @@ export function response(scene: Scene): Found | undefined {
 }
 
 /** [G44] The last lines that the learner has written of those that ran for a request. */
-export function lastLinesFor(scene: Scene, call: Call, count: number): Line[] {
+export function findLastLinesRun(scene: FailureContext, call: Call, count: number): Line[] {
   const observed = scene.observedFor(call)
   const exit = observed.findLastIndex((one) => one.kind === 'return' && isHandler(scene, one))
   return writtenAmong(scene, exit < 0 ? observed : observed.slice(0, exit)).slice(-count)
 }
 
 /** [G43] What the learner's code did before, or apart from, the request: for the last write, or in the background. */
-export function earlierLines(scene: Scene): Found | undefined {
+export function diagnoseEarlierLines(scene: FailureContext): CauseFinding | undefined {
   const { call, observations, calls } = scene
   const shown = new Set(
     call
@@ -88,7 +96,7 @@ export function earlierLines(scene: Scene): Found | undefined {
   const isOf = (some: Call, one: Observation): boolean =>
     scene.sources.isPlatform(some.request.to) && scene.sources.isPlatform(one.process)
       ? one.seq > some.request.seq && one.seq <= (some.outcome?.seq ?? Infinity)
-      : isFor(some, one)
+      : belongsToCall(some, one)
   const callOf = (one: Observation): Call | undefined => calls.findLast((some) => isOf(some, one))
   const lastCall = (test: (one: Call) => boolean) =>
     calls.filter(test).findLast((some) => ran.some((one) => isOf(some, one)))
@@ -104,12 +112,12 @@ export function earlierLines(scene: Scene): Found | undefined {
 
 /** `decisive` lines come before those that `ran`, of which the closest to the outcome is first. `spare` ones fill up. */
 function listing(
-  scene: Scene,
+  scene: FailureContext,
   text: string,
   decisive: Line[],
   ran: Line[],
   { spare = [], variables = [] }: { spare?: Line[]; variables?: Finding['variables'] } = {},
-): Found {
+): CauseFinding {
   const { quotedNames, sources } = scene
   const rank = (line: Line): number =>
     line.text.split(/\W+/).some((word) => quotedNames.includes(word)) ? 0 : ROUTINE.test(line.text) ? 2 : 1
@@ -123,11 +131,11 @@ function listing(
     const [, name, value] = CONSTANT.exec(line.text) ?? []
     return name ? [[name, value!]] : []
   })
-  return found(text + note, shown, [...constants, ...variables])
+  return createFinding(text + note, shown, [...constants, ...variables])
 }
 
 /** A line that the learner has written, unless it only defines something or says nothing. */
-function writtenAt({ sources }: Scene, one: ObservationOf<'line'>): Line | undefined {
+function writtenAt({ sources }: FailureContext, one: ObservationOf<'line'>): Line | undefined {
   const line = sources.at(one)
   if (!line || one.isImport || one.name === '<lambda>' || !sources.isNew(line)) return undefined
   if (/^\s*(try:|yield( \w+)?|[)\]}],?)$|^\s*(@|(async )?def |class )/.test(line.text)) return undefined
@@ -138,7 +146,7 @@ function writtenAt({ sources }: Scene, one: ObservationOf<'line'>): Line | undef
 }
 
 /** The learner's own lines among those that ran, each once, in the order in which they last did. */
-function writtenAmong(scene: Scene, observations: readonly Observation[]): Line[] {
+function writtenAmong(scene: FailureContext, observations: readonly Observation[]): Line[] {
   const lines = new Map<string, Line>()
   for (const one of ofKind(observations, 'line')) {
     const line = writtenAt(scene, one)

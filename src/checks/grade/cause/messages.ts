@@ -1,14 +1,14 @@
-import { nearest } from '../../../lib/spelling.ts'
-import { found, type Found, type Scene } from './scene.ts'
+import { findClosestName } from '../../../lib/spelling.ts'
+import { createFinding, type CauseFinding, type FailureContext } from './scene.ts'
 import { placeText, type Line } from './sources.ts'
 import { groupBy } from '../../../lib/group-by.ts'
 
 /** [G44] A broker has refused something, or a name that the learner has written connects to nothing. */
-export function lostMessages(scene: Scene): Found | undefined {
+export function diagnoseLostMessages(scene: FailureContext): CauseFinding | undefined {
   return misspeltName(scene) ?? refusal(scene)
 }
 
-const linesWith = ({ sources }: Scene, name: string): Line[] =>
+const linesWith = ({ sources }: FailureContext, name: string): Line[] =>
   // The keys of dictionaries are no names of topics.
   sources.written((text) =>
     text
@@ -17,26 +17,26 @@ const linesWith = ({ sources }: Scene, name: string): Line[] =>
       .includes(`"${name}"`),
   )
 
-function misspeltName(scene: Scene): Found | undefined {
+function misspeltName(scene: FailureContext): CauseFinding | undefined {
   const delivered = new Set(scene.events('bus.deliver').map(({ process, message }) => `${process} ${message}`))
   const produced = groupBy(scene.events('bus.produce'), (one) => one.routing || one.channel)
   const read = namesRead(scene)
   for (const [name, messages] of produced) {
     if (read.includes(name) || messages.some(({ process, message }) => delivered.has(`${process} ${message}`))) continue
     const idle = read.filter((other) => !produced.has(other))
-    const meant = nearest(name, idle)
+    const meant = findClosestName(name, idle)
     const lines = [name, ...(meant ? [meant] : [])].flatMap((one) => linesWith(scene, one))
     const [line] = lines.length > 0 ? lines : idle.flatMap((one) => linesWith(scene, one))
     if (!line || idle.length === 0) continue
     const waiting = (meant ? [meant] : idle.slice(0, 4)).map((one) => `\`${one}\``).join(', ')
     const text = `Nobody received what was published to \`${name}\`, and nothing was published to ${waiting}. Compare the name at ${placeText(line)}.`
-    return { ...found(text, [line, ...lines.slice(0, 3)]), ...(meant && { mistake: `name ${name} ${meant}` }) }
+    return { ...createFinding(text, [line, ...lines.slice(0, 3)]), ...(meant && { mistake: `name ${name} ${meant}` }) }
   }
   return undefined
 }
 
 /** The topics, queues, keys and subjects on which consumers wait. */
-function namesRead(scene: Scene): string[] {
+function namesRead(scene: FailureContext): string[] {
   const topics = scene
     .events('bus.group')
     .flatMap(({ members }) => members.flatMap(({ owns }) => owns.map((owned) => owned.replace(/\/\d+$/, ''))))
@@ -47,12 +47,12 @@ function namesRead(scene: Scene): string[] {
   return [...new Set([...topics, ...others])].filter((name) => name !== '')
 }
 
-function refusal(scene: Scene): Found | undefined {
+function refusal(scene: FailureContext): CauseFinding | undefined {
   for (const { process, to, code, detail, channel } of scene.events('bus.error')) {
     const names = [...(channel ? [channel] : []), ...[...detail.matchAll(/'([^']+)'/g)].map((match) => match[1]!)]
     const [line] = names.flatMap((name) => linesWith(scene, name))
     if (line && !scene.isDisturbed)
-      return found(
+      return createFinding(
         `${process} sent ${scene.sources.serviceOf(to)} the error ${code}: ${detail}. The name is at ${placeText(line)}.`,
         [line],
       )

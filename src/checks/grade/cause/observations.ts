@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import type { Observed } from '../../../contract/process.ts'
+import type { ObservedOutput } from '../../../contract/process.ts'
 
 const text = z.string().check(z.maxLength(1000))
 const list = <T extends z.ZodMiniType>(item: T) => z.array(item).check(z.maxLength(100))
@@ -50,11 +50,11 @@ const observationSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('unfit'), errors }),
 ])
 
-export type Observation = z.infer<typeof observationSchema> & Omit<Observed, 'text'>
+export type Observation = z.infer<typeof observationSchema> & Omit<ObservedOutput, 'text'>
 export type ObservationOf<K extends Observation['kind']> = Extract<Observation, { kind: K }>
 
 /** Returns null for anything that is not an observation. */
-export function readObservation({ text: json, ...origin }: Observed): Observation | null {
+export function readObservation({ text: json, ...origin }: ObservedOutput): Observation | null {
   try {
     return { ...observationSchema.parse(JSON.parse(json)), ...origin }
   } catch {

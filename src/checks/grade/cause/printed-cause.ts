@@ -1,16 +1,16 @@
 import type { LabEvent } from '../../../contract/events.ts'
 import type { RunRequest } from '../../../contract/run.ts'
-import { tracebacksIn } from './printed-tracebacks.ts'
+import { extractTracebacks } from './printed-tracebacks.ts'
 import { placeText, Sources } from './sources.ts'
 
 /** Finds the first exception that is printed among some events of a log, and its innermost line in the project. */
-export const printedCauseIn =
+export const createCauseFinder =
   (project: Pick<RunRequest, 'files' | 'lab'>) =>
   (
     log: readonly LabEvent[],
     events: readonly LabEvent[],
   ): { exception: string; place: string | undefined } | undefined => {
-    const [printed] = tracebacksIn(events)
+    const [printed] = extractTracebacks(events)
     if (printed === undefined) return undefined
     const sources = new Sources(project, {})
     sources.meet(log)

@@ -33,7 +33,7 @@ function framesOf(line: string): Printed['frames'] {
   return file ? [{ file, line: Number(number) }] : []
 }
 
-export function tracebacksIn(log: readonly LabEvent[]): Printed[] {
+export function extractTracebacks(log: readonly LabEvent[]): Printed[] {
   const all: Printed[] = []
   const streams = new Map<string, Stream>()
   for (const event of log) {

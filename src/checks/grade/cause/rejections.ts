@@ -1,18 +1,25 @@
-import { nearest } from '../../../lib/spelling.ts'
+import { findClosestName } from '../../../lib/spelling.ts'
 import { ofKind, type ObservationOf } from './observations.ts'
-import { found, requestText, statusOf, type Call, type Found, type Scene } from './scene.ts'
+import {
+  createFinding,
+  requestText,
+  getCallStatus,
+  type Call,
+  type CauseFinding,
+  type FailureContext,
+} from './scene.ts'
 import { placeText, type Line, type Sources } from './sources.ts'
 
 const ROUTES = 8
 const DECORATOR = /^\s*(@?)([\w.]+)\.(get|post|put|patch|delete)\(["']([^"']*)["']/
 
 /** [G43] Why the framework rejected a request, or a handler's result; undefined if it did not. */
-export function rejectionOf(scene: Scene, call: Call): Found | undefined {
+export function diagnoseRejection(scene: FailureContext, call: Call): CauseFinding | undefined {
   const observed = scene.observedFor(call)
   const rejection = ofKind(observed, 'unrouted', 'invalid', 'unfit').at(-1)
-  if (!rejection || statusOf(call) < 400) return undefined
+  if (!rejection || getCallStatus(call) < 400) return undefined
   // A rejected request gets a 500 only if the project's handler of that error has failed, which is the cause then.
-  if (rejection.kind !== 'unfit' && statusOf(call) >= 500) return undefined
+  if (rejection.kind !== 'unfit' && getCallStatus(call) >= 500) return undefined
   if (rejection.kind === 'unrouted') return unrouted(scene, call, rejection)
   const { sources } = scene
   const fields = rejection.errors.flatMap((error) => declarations(scene, error.field))
@@ -22,7 +29,10 @@ export function rejectionOf(scene: Scene, call: Call): Found | undefined {
     const head = handler ? [handler, sources.line(handler.file, handler.line + 1)] : []
     const isWrong = call === scene.call && !scene.isStatusWanted && fields.length > 0
     return {
-      ...found(`${requestText(call)} failed validation${where}. ${errorsText(rejection)}`, [...fields, ...head]),
+      ...createFinding(`${requestText(call)} failed validation${where}. ${errorsText(rejection)}`, [
+        ...fields,
+        ...head,
+      ]),
       ...(isWrong && { mistake: `field ${placeText(fields[0]!)}` }),
     }
   }
@@ -35,7 +45,7 @@ export function rejectionOf(scene: Scene, call: Call): Found | undefined {
       ? `What ${placeText(line)} returned`
       : `The result of ${requestText(call)}`
   return {
-    ...found(`${what} does not fit the response model. ${errorsText(rejection)}`, [line, first, ...fields]),
+    ...createFinding(`${what} does not fit the response model. ${errorsText(rejection)}`, [line, first, ...fields]),
     // The starter's own handler may be a stub.
     ...(!(line && /^\s*(pass|\.\.\.|return None)\s*(#|$)/.test(line.text)) && {
       mistake: `response ${line ? placeText(line) : call.request.to}`,
@@ -44,7 +54,7 @@ export function rejectionOf(scene: Scene, call: Call): Found | undefined {
 }
 
 /** Whether a function has the decorator of a route. */
-export const isHandler = ({ sources }: Scene, one: ObservationOf<'return' | 'escape'>): boolean =>
+export const isHandler = ({ sources }: FailureContext, one: ObservationOf<'return' | 'escape'>): boolean =>
   /^\s*@[\w.]+\.(get|post|put|patch|delete|head|route|api_route)\(/.test(
     sources.at({ ...one, line: one.first })?.text ?? '',
   )
@@ -53,7 +63,7 @@ const errorsText = ({ errors }: ObservationOf<'invalid' | 'unfit'>): string =>
   errors.map(({ field, message, input }) => `\`${field.join('.')}\`: ${message} (got \`${input}\`).`).join(' ')
 
 /** Where the learner has declared a field or a parameter, if there is only one such line. */
-function declarations({ sources }: Scene, field: string[]): Line[] {
+function declarations({ sources }: FailureContext, field: string[]): Line[] {
   const name = field.length > 1 ? field.at(-1)! : ''
   if (!/^[a-z_]\w*$/i.test(name)) return []
   const declares = new RegExp(`(^\\s*|[(,]\\s*)${name}: `)
@@ -61,7 +71,11 @@ function declarations({ sources }: Scene, field: string[]): Line[] {
   return lines.length === 1 ? lines : []
 }
 
-function unrouted({ sources, isStatusWanted }: Scene, call: Call, rejection: ObservationOf<'unrouted'>): Found {
+function unrouted(
+  { sources, isStatusWanted }: FailureContext,
+  call: Call,
+  rejection: ObservationOf<'unrouted'>,
+): CauseFinding {
   const { process, routes } = rejection
   const path = call.request.path.split('?')[0]!
   const steps = path.split('/')
@@ -73,7 +87,7 @@ function unrouted({ sources, isStatusWanted }: Scene, call: Call, rejection: Obs
       .join('/')
   const paths = routes.map((route) => filled(route.path))
   const misspelt = routes.filter(({ methods }) => methods.includes(call.request.method)).map((one) => filled(one.path))
-  const near = [paths.includes(path) ? path : null, nearest(path, misspelt)]
+  const near = [paths.includes(path) ? path : null, findClosestName(path, misspelt)]
   const closest = routes.filter((_, i) => near.includes(paths[i]!))
   const names = [...new Set([...closest, ...routes])].map((one) => `\`${one.methods.join(', ')} ${one.path}\``)
   const more = names.length > ROUTES ? ` and ${names.length - ROUTES} more` : ''
@@ -91,13 +105,13 @@ function unrouted({ sources, isStatusWanted }: Scene, call: Call, rejection: Obs
   const declared = wrong ? undefined : declaration(sources, call, rejection, (pattern) => filled(pattern) === path)
   if (declared)
     return {
-      ...found(`${missing}, although ${placeText(declared.line)} declares it. ${declared.question} ${has}`, [
+      ...createFinding(`${missing}, although ${placeText(declared.line)} declares it. ${declared.question} ${has}`, [
         declared.line,
       ]),
       ...(!isStatusWanted && { mistake: `route ${placeText(declared.line)}` }),
     }
   return {
-    ...found(`${missing}. ${has}`, lines.slice(0, 3)),
+    ...createFinding(`${missing}. ${has}`, lines.slice(0, 3)),
     ...(wrong && !isStatusWanted && { mistake: `route ${wrong.file}:${wrong.line}` }),
   }
 }

@@ -1,15 +1,15 @@
 import type { LabEvent } from '../../../contract/events.ts'
 import type { CheckResult } from '../../../contract/grade.ts'
-import type { Observed } from '../../../contract/process.ts'
+import type { ObservedOutput } from '../../../contract/process.ts'
 import type { FreshWorlds } from '../fresh-worlds.ts'
 import { isOutcome } from '../request-sender.ts'
 import { readObservation, type Observation } from './observations.ts'
 
 /** A longer run is explained from its log alone, so that nobody waits twice for it. */
-const MOST_EVENTS = 8000
-const MOST_OBSERVATIONS = 100_000
+const MAX_REPLAY_EVENTS = 8000
+const MAX_OBSERVATIONS = 100_000
 
-export interface Replayed {
+export interface ObservedReplay {
   log: readonly LabEvent[]
   observations: readonly Observation[]
 }
@@ -20,10 +20,10 @@ class Collector {
   #count = 0
 
   get isFull(): boolean {
-    return this.#count > MOST_OBSERVATIONS
+    return this.#count > MAX_OBSERVATIONS
   }
 
-  readonly add = (observed: Observed): void => {
+  readonly add = (observed: ObservedOutput): void => {
     this.#count++
     const one = this.isFull ? null : readObservation(observed)
     if (one) this.observations.push(one)
@@ -39,12 +39,12 @@ export async function replay(
   worlds: FreshWorlds,
   { seed, at }: Pick<CheckResult, 'seed' | 'at'>,
   original: readonly LabEvent[],
-): Promise<Replayed | null> {
-  if (original.length > MOST_EVENTS) return null
+): Promise<ObservedReplay | null> {
+  if (original.length > MAX_REPLAY_EVENTS) return null
   const { world } = await worlds.fresh(seed)
   if (!world.observe) return null
   const collector = new Collector()
-  const isTooLong = (): boolean => collector.isFull || world.log.events.length > 2 * MOST_EVENTS
+  const isTooLong = (): boolean => collector.isFull || world.log.events.length > 2 * MAX_REPLAY_EVENTS
   world.observe(collector.add)
   try {
     for (const event of original.slice(world.log.events.length)) {
@@ -63,7 +63,7 @@ export async function replay(
 }
 
 /** [G40] Starts the lab once more, observed from its first line on. */
-export async function replayStart(worlds: FreshWorlds, seed: number): Promise<Replayed | null> {
+export async function replayStart(worlds: FreshWorlds, seed: number): Promise<ObservedReplay | null> {
   const collector = new Collector()
   const log = await worlds.observeStart(seed, collector.add)
   return collector.isFull ? null : { log, observations: collector.observations }

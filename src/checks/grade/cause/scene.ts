@@ -1,12 +1,12 @@
 import type { EventKind, EventOf, LabEvent } from '../../../contract/events.ts'
 import type { CheckResult, Finding } from '../../../contract/grade.ts'
 import type { Observation } from './observations.ts'
-import type { Replayed } from './replay.ts'
+import type { ObservedReplay } from './replay.ts'
 import { placeText, type Line, type Sources } from './sources.ts'
 import { groupBy } from '../../../lib/group-by.ts'
 
 /** A finding. `mistake`: it is wrong whatever the lesson is about, and this identifies it. */
-export interface Found extends Finding {
+export interface CauseFinding extends Finding {
   mistake?: string
 }
 
@@ -22,15 +22,19 @@ export type Origin = Pick<Observation, 'seq' | 'conn'>
 
 const VARIABLES = 6
 
-export const originOf = ({ seq, aside }: LabEvent): Origin => ({ seq, conn: aside?.work?.[0] })
-export const statusOf = ({ outcome }: Call): number => (outcome?.kind === 'http.response' ? outcome.status : 0)
+export const getEventOrigin = ({ seq, aside }: LabEvent): Origin => ({ seq, conn: aside?.work?.[0] })
+export const getCallStatus = ({ outcome }: Call): number => (outcome?.kind === 'http.response' ? outcome.status : 0)
 export const requestText = ({ request }: Call): string => `\`${request.method} ${request.path.slice(0, 120)}\``
 
-export const isFor = ({ request, until }: Call, { seq, conn }: Origin): boolean =>
+export const belongsToCall = ({ request, until }: Call, { seq, conn }: Origin): boolean =>
   conn === request.conn && seq > request.seq && seq <= until
 
 /** Makes a finding about some lines, in the order of their files, with the variables that they name. */
-export function found(text: string, lines: (Line | undefined)[], variables: Finding['variables'] = []): Found {
+export function createFinding(
+  text: string,
+  lines: (Line | undefined)[],
+  variables: Finding['variables'] = [],
+): CauseFinding {
   const unique = new Map(lines.flatMap((line) => (line ? [[placeText(line), line]] : [])))
   const files = groupBy(unique.values(), ({ file }) => file)
   const code = [...files.values()].flatMap((same) => same.toSorted((a, b) => a.line - b.line))
@@ -43,7 +47,7 @@ export function found(text: string, lines: (Line | undefined)[], variables: Find
 }
 
 /** Everything that is known about one failed check. */
-export class Scene {
+export class FailureContext {
   readonly sources: Sources
   readonly log: readonly LabEvent[]
   readonly observations: readonly Observation[]
@@ -60,7 +64,7 @@ export class Scene {
 
   constructor(
     sources: Sources,
-    { log, observations }: Replayed,
+    { log, observations }: ObservedReplay,
     { request, message }: Pick<CheckResult, 'request' | 'message'>,
   ) {
     this.#message = message
@@ -87,14 +91,15 @@ export class Scene {
 
   treeOf(root: Call): Call[] {
     const tree = [root]
-    for (const call of this.calls) if (tree.some((parent) => isFor(parent, originOf(call.request)))) tree.push(call)
+    for (const call of this.calls)
+      if (tree.some((parent) => belongsToCall(parent, getEventOrigin(call.request)))) tree.push(call)
     return tree
   }
 
   /** Whether something was done for the request that the failure is about. Without such a request, everything counts. */
   concerns(origin: Origin): boolean {
     if (this.#isRelayed) return this.isMeanwhile(origin)
-    return this.call === undefined || this.tree.some((call) => isFor(call, origin))
+    return this.call === undefined || this.tree.some((call) => belongsToCall(call, origin))
   }
 
   /** Whether something happened while that request was under way, whoever it was for. */
@@ -104,7 +109,7 @@ export class Scene {
 
   /** Whether the check may have wanted the status that its request got. It has not, if it says that it expected another. */
   get isStatusWanted(): boolean {
-    const status = String(this.call ? statusOf(this.call) : 0)
+    const status = String(this.call ? getCallStatus(this.call) : 0)
     const [observed = '', ...expected] = this.#message.split(/\bexpected\b/)
     const wanted = expected.join(' ')
     return !observed.includes(status) || wanted === '' || wanted.includes(status) || wanted.includes(`${status[0]}xx`)
@@ -122,7 +127,7 @@ export class Scene {
 
   observedFor(call: Call): Observation[] {
     const isRelayed = this.#isRelayed && call === this.call
-    return this.observations.filter((one) => (isRelayed ? this.isMeanwhile(one) : isFor(call, one)))
+    return this.observations.filter((one) => (isRelayed ? this.isMeanwhile(one) : belongsToCall(call, one)))
   }
 }
 

@@ -1,15 +1,15 @@
-import { copiesOf, mountedIn, workspacePath } from '../../../contract/container.ts'
+import { getCopyRules, listMountRules, workspacePath } from '../../../contract/container.ts'
 import type { LabEvent } from '../../../contract/events.ts'
-import { textOf } from '../../../contract/files.ts'
+import { getFileText } from '../../../contract/files.ts'
 import type { Finding } from '../../../contract/grade.ts'
 import type { LabService } from '../../../contract/lab.ts'
 import type { RunRequest } from '../../../contract/run.ts'
-import { contextOf } from '../../../lab/kubernetes/image-folders.ts'
+import { findBuildContext } from '../../../lab/kubernetes/image-folders.ts'
 
 /** A line of the workspace. */
 export type Line = Finding['code'][number]
 
-const LONGEST = 160
+const MAX_LINE_LENGTH = 160
 /** The most lines of a function's decorators and signature. */
 const HEAD = 12
 /** The most lines to show of one statement. */
@@ -64,11 +64,11 @@ export class Sources {
     const key = `${name} ${image} ${place.file}`
     if (!this.#paths.has(key)) {
       const service = this.#containerOf(name, image)
-      const mounted = mountedIn(service?.volumes)
+      const mounted = listMountRules(service?.volumes)
       const path =
         service &&
         place.file &&
-        workspacePath([...copiesOf(service), ...mounted], place.file, Object.keys(this.#run.files))
+        workspacePath([...getCopyRules(service), ...mounted], place.file, Object.keys(this.#run.files))
       this.#paths.set(key, path || null)
     }
     const file = this.#paths.get(key)
@@ -78,7 +78,7 @@ export class Sources {
   line(file: string, line: number): Line | undefined {
     const text = this.#linesOf(file)[line - 1]?.trimEnd()
     if (text === undefined) return undefined
-    return { file, line, text: text.length > LONGEST ? `${text.slice(0, LONGEST - 1)}\u2026` : text }
+    return { file, line, text: text.length > MAX_LINE_LENGTH ? `${text.slice(0, MAX_LINE_LENGTH - 1)}\u2026` : text }
   }
 
   /** Whether the starter's file has no such line. */
@@ -158,13 +158,13 @@ export class Sources {
     const { files, lab } = this.#run
     const declared = lab.services.find((one) => one.name === name)
     const images = lab.cluster?.images ?? []
-    const context = image === undefined ? undefined : contextOf(files, images, image)
+    const context = image === undefined ? undefined : findBuildContext(files, images, image)
     if (context === undefined || context === declared?.context) return declared
     return images.find((one) => one.context === context)
   }
 
   #linesOf(file: string): string[] {
-    if (!this.#lines.has(file)) this.#lines.set(file, (textOf(this.#run.files, file) ?? '').split('\n'))
+    if (!this.#lines.has(file)) this.#lines.set(file, (getFileText(this.#run.files, file) ?? '').split('\n'))
     return this.#lines.get(file)!
   }
 }

@@ -4,7 +4,7 @@ import type { Lab } from '../../../contract/lab.ts'
 import { LabApi } from '../lab-api.ts'
 import { CheckMistake, WorldEnded } from '../judge-protocol.ts'
 import type { LabWorld } from '../advance-time.ts'
-import { Turns } from './turns.ts'
+import { TaskScheduler } from './turns.ts'
 
 type Asked = Parameters<LabApi['serve']>[0]
 
@@ -12,7 +12,7 @@ type Asked = Parameters<LabApi['serve']>[0]
  * A lab for an experiment. It uses the same LabApi as the checks' `lab`, which has to receive each event of the world.
  */
 export function chaosLab(world: LabWorld, lab: Lab, prefix = ''): { lab: ChaosLab; api: LabApi } {
-  const turns = new Turns(world)
+  const turns = new TaskScheduler(world)
   const api = new LabApi(turns.world, lab, prefix)
   /** Maps the experiment's names for faults to those of LabApi. */
   const names = new Map<string, string>()

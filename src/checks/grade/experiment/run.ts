@@ -1,7 +1,7 @@
 import { readExperiment } from '../../chaos/read.ts'
 import { runExperiment } from '../../chaos/run.ts'
-import { verdictOf } from '../../chaos/verdict.ts'
-import { textOf } from '../../../contract/files.ts'
+import { summarizeJournal } from '../../chaos/verdict.ts'
+import { getFileText } from '../../../contract/files.ts'
 import type { LabEvent } from '../../../contract/events.ts'
 import type { RunRequest } from '../../../contract/run.ts'
 import type { LabApi } from '../lab-api.ts'
@@ -23,7 +23,7 @@ export async function runExperimentFile(
   { files, lab, epoch }: RunRequest,
   fresh: () => Promise<Fresh>,
 ): Promise<{ api: LabApi | null } & Answer> {
-  const text = textOf(files, file)
+  const text = getFileText(files, file)
   if (text === undefined) return { api: null, problem: `there is no ${file}` }
   const { experiment, problems } = readExperiment(
     text,
@@ -39,5 +39,5 @@ export async function runExperimentFile(
   const chaos = chaosLab(world, lab)
   hear((event) => chaos.api.onEvent(event))
   const journal = await runExperiment(experiment, { lab: chaos.lab, epoch, node: lab.name })
-  return { api: chaos.api, now: world.now, problem: '', journal, ...verdictOf(journal, epoch) }
+  return { api: chaos.api, now: world.now, problem: '', journal, ...summarizeJournal(journal, epoch) }
 }

@@ -13,7 +13,7 @@ type Ended = Awaited<ReturnType<LabWorld['runUntil']>>
  * Coordinates several tasks that let time pass in one world, as threads do. Time passes once all of them wait, up to
  * the first moment for which one waits, and only one continues at a time. So their order is the same in every run.
  */
-export class Turns {
+export class TaskScheduler {
   readonly world: LabWorld
   readonly #real: LabWorld
   /** The number of tasks that are doing something at this instant, instead of waiting for time to pass. */

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { UsageError } from '../../../contract/usage-error.ts'
 import { megabytes, sha256 } from '../../../node/system/files.ts'
 import { CONTENTS, INCOMPLETE, isUnpacked, type Contents, type Part } from './contents.ts'
@@ -40,7 +40,7 @@ export async function unpackedFolder(root: string, part: Part, cache: string, te
       return inUse(folder)
     } catch (error) {
       if (error instanceof UsageError) throw error
-      reasons.push(`\n  ${folder}: ${messageOf(error).replace(/, \w+( '.*)?$/, '')}`)
+      reasons.push(`\n  ${folder}: ${getErrorMessage(error).replace(/, \w+( '.*)?$/, '')}`)
     }
   }
   throw new UsageError(

@@ -3,11 +3,11 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { zstdDecompressSync } from 'node:zlib'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { swapNearPointers } from '../../../process/near-pointers.ts'
 import { UsageError } from '../../../contract/usage-error.ts'
 import { joinSources } from '../../../publish/site/split-sources.ts'
-import { moveFinished, sha256 } from '../../../node/system/files.ts'
+import { renameWithRetry, sha256 } from '../../../node/system/files.ts'
 import { INCOMPLETE, isUnpacked, type PackedFile } from './contents.ts'
 
 /**
@@ -48,7 +48,7 @@ async function decompress(archive: string): Promise<Uint8Array> {
     const { XzReadableStream } = (await import('xz-decompress')).default
     return await buffer(new XzReadableStream(new Blob([bytes]).stream()))
   } catch (error) {
-    throw damaged(archive, messageOf(error))
+    throw damaged(archive, getErrorMessage(error))
   }
 }
 
@@ -68,7 +68,7 @@ function write(file: PackedFile, bytes: Uint8Array, folder: string): boolean {
   try {
     fs.writeFileSync(temp, bytes)
     if (isUnpacked(file, folder)) return false
-    moveFinished(temp, target)
+    renameWithRetry(temp, target)
     return true
   } finally {
     fs.rmSync(temp, { force: true })

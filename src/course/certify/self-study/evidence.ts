@@ -2,12 +2,12 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import * as z from 'zod/mini'
 import { fileEditsSchema } from '../../../contract/files.ts'
 import { isRecord } from '../../../lib/is-record.ts'
-import { numberFrom } from '../certificate-number.ts'
+import { formatCertificateNumber } from '../certificate-number.ts'
 
 export const FORMAT = 'faultline-certificate'
 /** The second version adds `covers`. Evidence without it is still written in the first, which older sites read. */
 const VERSION = 2
-export const LONGEST_NAME = 100
+export const MAX_HOLDER_NAME_LENGTH = 100
 
 const text = (longest: number) => z.string().check(z.maxLength(longest))
 const points = z.number().check(z.minimum(0), z.maximum(1_000_000))
@@ -32,7 +32,7 @@ export type Work = z.infer<typeof workSchema>
 const evidenceSchema = z.strictObject({
   format: z.literal(FORMAT),
   version: z.literal([1, VERSION]),
-  name: text(LONGEST_NAME).check(z.minLength(1)),
+  name: text(MAX_HOLDER_NAME_LENGTH).check(z.minLength(1)),
   /** The day on which the last of the lessons was finished. */
   date: z.iso.date(),
   kind: z.enum(['course', 'exam']),
@@ -60,14 +60,14 @@ const evidenceSchema = z.strictObject({
 export type Evidence = z.infer<typeof evidenceSchema>
 export type Covers = NonNullable<Evidence['covers']>
 
-export const versionFor = (covers: Covers | undefined): Evidence['version'] => (covers ? VERSION : 1)
+export const chooseEvidenceVersion = (covers: Covers | undefined): Evidence['version'] => (covers ? VERSION : 1)
 
 /** The first 100 bits of the SHA-256 of all other fields, as JSON with sorted keys. It is a checksum, not a signature. */
 function fingerprintOf(evidence: Omit<Evidence, 'fingerprint'>): string {
   const json = JSON.stringify({ ...evidence, fingerprint: undefined }, (_key, value: unknown) =>
     isRecord(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value,
   )
-  return numberFrom(sha256(new TextEncoder().encode(json)))
+  return formatCertificateNumber(sha256(new TextEncoder().encode(json)))
 }
 
 export const withFingerprint = (evidence: Omit<Evidence, 'fingerprint'>): Evidence => ({
@@ -86,7 +86,7 @@ export class EvidenceError extends Error {
   }
 }
 
-export const damaged = (why: string): EvidenceError =>
+export const damagedEvidenceError = (why: string): EvidenceError =>
   new EvidenceError('refused', `The evidence is damaged: ${why}. Ask its holder to send it again.`)
 
 /** Parses evidence, and checks its fingerprint. Throws an EvidenceError. */
@@ -100,7 +100,9 @@ export function parseEvidence(json: string): Evidence {
   const { data: evidence, error } = evidenceSchema.safeParse(value)
   if (error) {
     const place = error.issues[0]!.path.join('.').slice(0, 100)
-    throw damaged(place === '' ? 'it has fields that no certificate has' : `“${place}” is missing or invalid`)
+    throw damagedEvidenceError(
+      place === '' ? 'it has fields that no certificate has' : `“${place}” is missing or invalid`,
+    )
   }
   if (fingerprintOf(evidence) === evidence.fingerprint) return evidence
   throw new EvidenceError('refused', 'The evidence does not match its fingerprint: it was changed after it was saved.')
@@ -110,6 +112,6 @@ function jsonIn(json: string): unknown {
   try {
     return JSON.parse(json)
   } catch {
-    throw damaged('it is cut short, or is not valid JSON')
+    throw damagedEvidenceError('it is cut short, or is not valid JSON')
   }
 }

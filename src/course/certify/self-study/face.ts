@@ -1,5 +1,5 @@
 import { plural } from '../../../lib/plural.ts'
-import { emblemOf } from '../emblem.ts'
+import { renderEmblemSvg } from '../emblem.ts'
 import type { Colours } from '../html-page.ts'
 import type { Sheet } from '../sheet.ts'
 import { longDate, withoutBidi } from '../wording.ts'
@@ -9,7 +9,7 @@ import type { Covers, Evidence, Work } from './evidence.ts'
 export const COLOURS: Colours = { main: '#24427a', deep: '#13274c', light: '#a5c5fd' }
 
 /** What a certificate shows of its evidence. A preview has no fingerprint. */
-export type Face = Pick<Evidence, 'name' | 'date' | 'kind' | 'title' | 'skills' | 'covers' | 'site'> & {
+export type CertificateFields = Pick<Evidence, 'name' | 'date' | 'kind' | 'title' | 'skills' | 'covers' | 'site'> & {
   lessons: Pick<Work, 'points' | 'pointsMax'>[]
   fingerprint: string | null
 }
@@ -18,7 +18,7 @@ export const VERIFY_PATH = '/verify'
 /** The address in the QR code. The verifier asks for the file, and compares its fingerprint with this one. */
 export const verifierAddress = (site: string, fingerprint: string): string => `${site}#${VERIFY_PATH}/${fingerprint}`
 
-export function pointsText(lessons: Face['lessons']): string {
+export function pointsText(lessons: CertificateFields['lessons']): string {
   const sum = (key: 'points' | 'pointsMax'): number => +lessons.reduce((all, one) => all + one[key], 0).toFixed(2)
   return `${sum('points')} of ${plural(sum('pointsMax'), 'point')}`
 }
@@ -59,7 +59,17 @@ function wordsFor({ path, testedOut }: Covers): Pick<Sheet, 'verb' | 'conditions
  * [A13] A verifier compares the text of a saved certificate with the text of this sheet. So the wording is part of the
  * format: changing it needs a new version of the evidence.
  */
-export function sheetOf({ name, date, kind, title, skills, covers, site, lessons, fingerprint }: Face): Sheet {
+export function buildSelfStudySheet({
+  name,
+  date,
+  kind,
+  title,
+  skills,
+  covers,
+  site,
+  lessons,
+  fingerprint,
+}: CertificateFields): Sheet {
   return {
     issuer: { name: 'Faultline', mark: 'Self-study, not supervised' },
     heading: 'Certificate of self-study',
@@ -82,7 +92,7 @@ export function sheetOf({ name, date, kind, title, skills, covers, site, lessons
       { value: 'Automated checks', label: 'Graded by' },
       { value: longDate(date), label: 'Date of completion' },
     ],
-    emblem: emblemOf({ title: withoutBidi(title), year: date.slice(0, 4) }, COLOURS),
+    emblem: renderEmblemSvg({ title: withoutBidi(title), year: date.slice(0, 4) }, COLOURS),
     colours: COLOURS,
     verify:
       fingerprint === null

@@ -1,20 +1,20 @@
-import { safe, singleFilePage } from '../html-page.ts'
+import { escapeUntrusted, singleFilePage } from '../html-page.ts'
 import { SHEET_SCRIPT, sheetHtml } from '../sheet.ts'
-import { damaged, EvidenceError, FORMAT, parseEvidence, type Evidence } from './evidence.ts'
-import { COLOURS, sheetOf, verifierAddress } from './face.ts'
+import { damagedEvidenceError, EvidenceError, FORMAT, parseEvidence, type Evidence } from './evidence.ts'
+import { COLOURS, buildSelfStudySheet, verifierAddress } from './face.ts'
 
 /** In bytes. The solutions of a course of fifty lessons take less than one megabyte. */
-export const LARGEST_FILE = 20_000_000
+export const MAX_CERTIFICATE_BYTES = 20_000_000
 
 /** [A14] Returns one HTML file that shows the certificate and carries its evidence. `css` is certificate.css. */
 export function writeCertificate(evidence: Evidence, css: string): string {
-  const address = safe(verifierAddress(evidence.site, evidence.fingerprint))
+  const address = escapeUntrusted(verifierAddress(evidence.site, evidence.fingerprint))
   // `</script>` would end the element, so the data must not contain any <.
   const json = JSON.stringify(evidence, null, 1).replaceAll('<', '\\u003c')
   const body = `
 <nav aria-label="Actions"><button>Print or save as PDF</button>
 <a href="${address}">Verify this certificate</a></nav>
-<main>${sheetHtml(sheetOf(evidence))}</main>
+<main>${sheetHtml(buildSelfStudySheet(evidence))}</main>
 <footer><p><b>This file contains the work behind the certificate.</b> To verify it, open the course’s site with “Verify
 this certificate”, and choose this file there. You can read the work, and your own browser grades it again.</p>
 <p>A printout or a PDF does not contain the work. Keep this file, and send it along.</p></footer>
@@ -27,17 +27,19 @@ const OPENING = new RegExp(`<script\\s[^<>]{0,100}id="${FORMAT}"[^<>]{0,100}>`)
 
 /** [A15] Reads a saved certificate. It is only searched as text, never run or shown. Throws an EvidenceError. */
 export function readCertificate(bytes: Uint8Array): Evidence {
-  if (bytes.length > LARGEST_FILE)
-    throw unrelated(`This file is larger than ${LARGEST_FILE / 1e6} MB, which is more than a certificate can be.`)
+  if (bytes.length > MAX_CERTIFICATE_BYTES)
+    throw unrelated(
+      `This file is larger than ${MAX_CERTIFICATE_BYTES / 1e6} MB, which is more than a certificate can be.`,
+    )
   const html = new TextDecoder(encodingOf(bytes)).decode(bytes)
   const opening = OPENING.exec(html)
   if (opening === null) throw withoutEvidence(html)
   const from = opening.index + opening[0].length
   const to = html.indexOf('</script', from)
-  if (to < 0) throw damaged('the file is cut short')
+  if (to < 0) throw damagedEvidenceError('the file is cut short')
   const evidence = parseEvidence(html.slice(from, to))
   const shown = html.slice(html.indexOf('<main'), html.lastIndexOf('</main'))
-  if (textIn(shown) === textIn(sheetHtml(sheetOf(evidence)))) return evidence
+  if (textIn(shown) === textIn(sheetHtml(buildSelfStudySheet(evidence)))) return evidence
   throw new EvidenceError(
     'refused',
     'The certificate in this file does not say what its evidence says: its name, score or other text was changed.',
@@ -49,7 +51,7 @@ const unrelated = (why: string): EvidenceError =>
 
 function withoutEvidence(text: string): EvidenceError {
   if (text.startsWith('%PDF')) return unrelated('A PDF shows the certificate, but does not contain the work.')
-  if (text.includes('Certificate of self-study')) return damaged('the file has lost it')
+  if (text.includes('Certificate of self-study')) return damagedEvidenceError('the file has lost it')
   if (text.includes('verify.html#'))
     return new EvidenceError('unrelated', 'This is a signed certificate. Verify it at the address that it shows.')
   return unrelated('This file is not a certificate of self-study.')

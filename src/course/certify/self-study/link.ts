@@ -1,6 +1,6 @@
 import { deflateSync, strToU8 } from 'fflate'
-import { LARGEST, MAX_LINK_LENGTH, toBase64Url, unpack } from '../../../contract/link-encoding.ts'
-import { damaged, parseEvidence, type Evidence } from './evidence.ts'
+import { MAX_UNPACKED_BYTES, MAX_LINK_LENGTH, toBase64Url, unpack } from '../../../contract/link-encoding.ts'
+import { damagedEvidenceError, parseEvidence, type Evidence } from './evidence.ts'
 import { VERIFY_PATH } from './face.ts'
 
 /** Tells a link with evidence from one with a fingerprint. The evidence has a version of its own. */
@@ -9,7 +9,7 @@ const PREFIX = 'evidence.'
 /** [A14] Returns an address that contains the evidence; null if it would be too long to pass on. */
 export function writeEvidenceLink(evidence: Evidence): string | null {
   const data = strToU8(JSON.stringify(evidence))
-  if (data.length > LARGEST) return null
+  if (data.length > MAX_UNPACKED_BYTES) return null
   const link = `${evidence.site}#${VERIFY_PATH}/${PREFIX}${toBase64Url(deflateSync(data, { level: 9 }))}`
   return link.length <= MAX_LINK_LENGTH ? link : null
 }
@@ -23,10 +23,10 @@ export function readEvidenceLink(text: string): Evidence {
 }
 
 function unpacked(packed: string): string {
-  if (packed.length > MAX_LINK_LENGTH) throw damaged('the link is too long')
+  if (packed.length > MAX_LINK_LENGTH) throw damagedEvidenceError('the link is too long')
   try {
     return unpack(packed)
   } catch {
-    throw damaged('part of the link is missing or wrong')
+    throw damagedEvidenceError('part of the link is missing or wrong')
   }
 }

@@ -5,7 +5,7 @@ import { UsageError } from '../../../contract/usage-error.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { isFile } from '../lesson-folders.ts'
 import { Contents, parseJson } from './contents.ts'
-import { ENTRY_TYPES, entrySchema, referencesOf, type Entry, type EntryOf } from './entries.ts'
+import { ENTRY_TYPES, entrySchema, listEntryReferences, type Entry, type EntryOfType } from './entries.ts'
 
 const CONTENT = /^\["([0-9a-f]{16})",/
 /** Both sides of a conflict are wanted, so Git's markers can be passed over. */
@@ -17,7 +17,7 @@ const PASSED_OVER = /^(\s*$|<{7}|={7}|>{7}|\|{7})/
  */
 export class Archive {
   readonly file: string
-  readonly contents = new Contents((why) => damagedArchive(this.file, why))
+  readonly contents = new Contents((why) => damagedArchiveError(this.file, why))
   entries: Entry[] = []
   readonly #bytes: Buffer | null
 
@@ -55,11 +55,11 @@ export class Archive {
     const json = parseJson(line)
     if (entrySchema.safeParse(json).success) return json as Entry
     const isNewer = isRecord(json) && typeof json['type'] === 'string' && !ENTRY_TYPES.includes(json['type'])
-    throw isNewer ? newerArchive(this.file) : damagedArchive(this.file, `line ${number} cannot be read`)
+    throw isNewer ? newerArchiveError(this.file) : damagedArchiveError(this.file, `line ${number} cannot be read`)
   }
 
-  all<Type extends Entry['type']>(type: Type): EntryOf<Type>[] {
-    return this.entries.filter((entry): entry is EntryOf<Type> => entry.type === type)
+  all<Type extends Entry['type']>(type: Type): EntryOfType<Type>[] {
+    return this.entries.filter((entry): entry is EntryOfType<Type> => entry.type === type)
   }
 
   has(entry: Entry): boolean {
@@ -80,7 +80,7 @@ export class Archive {
   /** The archive as it is now, without the contents that no entry needs. Throws rather than write a damaged one. */
   text(): string {
     const needed = this.entries
-      .map(referencesOf)
+      .map(listEntryReferences)
       .flatMap(({ listings, others }) => [
         ...others,
         ...listings.flatMap((listing) => [listing, ...Object.values(this.contents.listing(listing))]),
@@ -107,10 +107,10 @@ function identityOf(entry: Entry): string {
   return JSON.stringify(entry.type === 'lesson' ? { ...entry, draft: undefined, edition: undefined } : entry)
 }
 
-export const damagedArchive = (file: string, why: string): UsageError =>
+export const damagedArchiveError = (file: string, why: string): UsageError =>
   new UsageError(
     `${file} is damaged: ${why}. Restore it from version control: earlier work cannot be graded without it.`,
   )
 
-export const newerArchive = (file: string): UsageError =>
+export const newerArchiveError = (file: string): UsageError =>
   new UsageError(`${file} is from a newer version of Faultline. Update Faultline.`)

@@ -3,7 +3,7 @@ import * as z from 'zod/mini'
 import type { Files } from '../../../contract/files.ts'
 
 /** Names a value by its content. */
-export const addressOf = (value: unknown): string =>
+export const hashContent = (value: unknown): string =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 16)
 
 const listingSchema = z.record(z.string(), z.string())
@@ -20,12 +20,12 @@ export class Contents {
 
   get(address: string): unknown {
     const value = parseJson(this.texts.get(address)?.toString() ?? '')
-    if (value !== undefined && addressOf(value) === address) return value
+    if (value !== undefined && hashContent(value) === address) return value
     throw this.#damaged(`the content ${address} is missing or edited`)
   }
 
   put(value: unknown): string {
-    const address = addressOf(value)
+    const address = hashContent(value)
     this.texts.set(address, JSON.stringify(value))
     return address
   }

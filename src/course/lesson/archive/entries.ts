@@ -39,7 +39,7 @@ export const entrySchema = z.discriminatedUnion('type', [
 ])
 
 export type Entry = z.infer<typeof entrySchema>
-export type EntryOf<Type extends Entry['type']> = Extract<Entry, { type: Type }>
+export type EntryOfType<Type extends Entry['type']> = Extract<Entry, { type: Type }>
 
 export const ENTRY_TYPES: readonly unknown[] = [
   'lesson',
@@ -50,7 +50,7 @@ export const ENTRY_TYPES: readonly unknown[] = [
 ] satisfies Entry['type'][]
 
 /** The contents that an entry refers to. */
-export function referencesOf(entry: Entry): { listings: string[]; others: string[] } {
+export function listEntryReferences(entry: Entry): { listings: string[]; others: string[] } {
   if (entry.type === 'lesson') return { listings: [entry.start, entry.checks], others: [] }
   if (entry.type === 'sitting') return { listings: [entry.start], others: entry.tasks }
   return { listings: entry.type === 'release' ? [entry.files] : [], others: [] }

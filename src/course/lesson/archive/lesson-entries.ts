@@ -4,14 +4,14 @@ import type { SourceProblem } from '../../../contract/lab.ts'
 import type { EarlierEdition, LoadedLesson } from '../../../contract/lesson.ts'
 import { UsageError } from '../../../contract/usage-error.ts'
 import { DAMAGED_ARCHIVE } from '../earlier-editions.ts'
-import { Archive, damagedArchive } from './archive.ts'
-import type { EntryOf } from './entries.ts'
+import { Archive, damagedArchiveError } from './archive.ts'
+import type { EntryOfType } from './entries.ts'
 
 /** Stores an edition's files in the archive, and returns the entry that refers to them. */
 export const lessonEntry = (
   { contents }: Archive,
   { start, checks, asked, seeds, points, guards }: EarlierEdition,
-): EntryOf<'lesson'> => ({
+): EntryOfType<'lesson'> => ({
   type: 'lesson',
   start: contents.putFiles(start),
   checks: contents.putFiles(checks),
@@ -22,7 +22,7 @@ export const lessonEntry = (
 })
 
 /** The lesson as it is now: an edition for each variant. */
-export const currentEditionsOf = (loaded: LoadedLesson): EarlierEdition[] =>
+export const listCurrentEditions = (loaded: LoadedLesson): EarlierEdition[] =>
   (loaded.variants ?? [loaded]).map(({ lesson }) => editionOfLesson(lesson))
 
 /**
@@ -40,7 +40,7 @@ export function archivedEditions(folder: string, problems: SourceProblem[], upTo
       .map((entry) => {
         const files = { start: contents.getFiles(entry.start), checks: contents.getFiles(entry.checks) }
         const edition = earlierEditionSchema.safeParse({ ...entry, ...files }).data
-        if (edition === undefined) throw damagedArchive(file, 'an edition is incomplete')
+        if (edition === undefined) throw damagedArchiveError(file, 'an edition is incomplete')
         return edition
       })
   } catch (error) {
@@ -51,8 +51,8 @@ export function archivedEditions(folder: string, problems: SourceProblem[], upTo
 }
 
 /** The lesson's earlier editions: those of its earlier-editions.json, and the archived ones that are not current. */
-export function earlierEditionsOf(loaded: LoadedLesson, archived: readonly EarlierEdition[]): EarlierEdition[] {
+export function collectEarlierEditions(loaded: LoadedLesson, archived: readonly EarlierEdition[]): EarlierEdition[] {
   const { earlier = [] } = loaded
-  const known = [...earlier, ...currentEditionsOf(loaded)]
+  const known = [...earlier, ...listCurrentEditions(loaded)]
   return [...earlier, ...archived.filter((edition) => !known.some((other) => isDeepStrictEqual(edition, other)))]
 }

@@ -3,17 +3,17 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { ARCHIVE } from '../../../contract/earlier-editions.ts'
 import type { Files } from '../../../contract/files.ts'
-import { foldersIn, isFile, isFolder } from '../lesson-folders.ts'
-import { Archive, damagedArchive } from './archive.ts'
+import { listSubfolders, isFile, isFolder } from '../lesson-folders.ts'
+import { Archive, damagedArchiveError } from './archive.ts'
 import { parseJson } from './contents.ts'
-import type { EntryOf } from './entries.ts'
-import { digestOfFiles, isTemplate, readSources, sourceFoldersOf } from './source-folders.ts'
+import type { EntryOfType } from './entries.ts'
+import { digestOfFiles, isTemplate, readSources, listSourceFolders } from './source-folders.ts'
 
 /** In lessons/: the digest of each published edition. Only a course whose lessons others choose has this file. */
-export const PUBLISHED = 'published-editions.json'
+export const PUBLISHED_EDITIONS_FILE = 'published-editions.json'
 const publishedSchema = z.object({ digests: z.array(z.string()) })
 
-export const isNumbered = (course: { folder: string }): boolean => isFile(join(course.folder, PUBLISHED))
+export const isNumbered = (course: { folder: string }): boolean => isFile(join(course.folder, PUBLISHED_EDITIONS_FILE))
 
 /** [D20] The built-in lessons and templates in all their editions. Paths are relative to `root`. */
 export class NumberedEditions {
@@ -25,22 +25,22 @@ export class NumberedEditions {
 
   constructor(root: string) {
     this.root = root
-    const file = join(root, 'lessons', PUBLISHED)
+    const file = join(root, 'lessons', PUBLISHED_EDITIONS_FILE)
     if (!isFile(file)) return
     const published = publishedSchema.safeParse(parseJson(readFileSync(file, 'utf8'))).data
-    if (published === undefined) throw damagedArchive(file, 'it is not a list of digests')
+    if (published === undefined) throw damagedArchiveError(file, 'it is not a list of digests')
     this.digests = published.digests
   }
 
   /** The folders of all lessons and templates, including templates that only an earlier edition has. */
   get folders(): string[] {
     const [lessons, templates] = [join(this.root, 'lessons'), join(this.root, 'sandbox-templates')]
-    const ids = (isFolder(lessons) ? foldersIn(lessons) : [])
-      .flatMap((part) => foldersIn(join(lessons, part)).map((name) => `${part}/${name}`))
+    const ids = (isFolder(lessons) ? listSubfolders(lessons) : [])
+      .flatMap((part) => listSubfolders(join(lessons, part)).map((name) => `${part}/${name}`))
       .filter((id) => isFile(join(lessons, id, 'lesson.md')))
     const archived = (isFolder(templates) ? readdirSync(templates) : []).filter((name) => name.endsWith(`.${ARCHIVE}`))
     const names = [
-      ...(isFolder(templates) ? foldersIn(templates) : []),
+      ...(isFolder(templates) ? listSubfolders(templates) : []),
       ...archived.map((name) => name.slice(0, -ARCHIVE.length - 1)),
     ]
     return [...ids.map((id) => `lessons/${id}`), ...[...new Set(names)].map((name) => `sandbox-templates/${name}`)]
@@ -68,7 +68,7 @@ export class NumberedEditions {
   }
 
   /** The folder as a published edition has it; undefined if it came later. */
-  releaseOf(edition: number, folder: string): EntryOf<'release'> | undefined {
+  releaseOf(edition: number, folder: string): EntryOfType<'release'> | undefined {
     return this.archiveOf(folder)
       .all('release')
       .findLast((release) => release.edition <= edition)
@@ -100,7 +100,7 @@ export class NumberedEditions {
 
   /** The folders from which a lesson is made in an edition. */
   foldersOf(edition: number, id: string): string[] {
-    return sourceFoldersOf(id, (one) => {
+    return listSourceFolders(id, (one) => {
       const folder = `lessons/${one}`
       const release = this.isPublished(edition) ? this.releaseOf(edition, folder) : undefined
       if (release === undefined) return readFileSync(join(this.root, folder, 'lesson.md'), 'utf8')

@@ -1,6 +1,6 @@
 import { currentRun } from '../world.ts'
 import { rateLimited } from './errors.ts'
-import type { Queued, Reply } from './script.ts'
+import type { QueuedReply, Reply } from './script.ts'
 
 /** A call that the provider has taken. Times are milliseconds since the run began. */
 export interface Call {
@@ -20,10 +20,10 @@ export interface Call {
 const MINUTE = 60_000
 
 /** The account in the present run. */
-export const account = () => currentRun({ calls: [] as Call[], queued: [] as Queued[] })
+export const account = () => currentRun({ calls: [] as Call[], queued: [] as QueuedReply[] })
 
 /** How long after the request so many tokens have been generated. */
-export function timeOf({ wait, each, trouble }: Call, tokens: number): number {
+export function computeGenerationTime({ wait, each, trouble }: Call, tokens: number): number {
   const pause = trouble?.kind === 'pause' && tokens > trouble.after ? (trouble.ms ?? 600_000) : 0
   return wait + tokens * each + pause
 }
@@ -39,7 +39,7 @@ export function nextQueued(model: string): Reply {
 }
 
 /** Records a call, unless it would take the model's last minute over the limit. */
-export function admit(call: Call, limit = Infinity): void {
+export function admitCall(call: Call, limit = Infinity): void {
   const { now, state } = account()
   const recent = state.calls.filter(({ model, at }) => model === call.model && at > now - MINUTE)
   const used = recent.reduce((sum, { input, output }) => sum + input + output, 0)
@@ -52,14 +52,15 @@ export function admit(call: Call, limit = Infinity): void {
 }
 
 /** A stream stops, and costs no more, once its reader has left. Any other call costs all that it generates. */
-export function bill(): object {
+export function computeUsageBill(): object {
   const { now, state, leftAt } = account()
   const calls = state.calls.map((call) => {
     const left = leftAt(call.request)
     let output = call.output
-    if (call.isStream) while (output > 0 && call.at + timeOf(call, output) > (left ?? now)) output--
+    if (call.isStream) while (output > 0 && call.at + computeGenerationTime(call, output) > (left ?? now)) output--
     const ending = call.trouble && call.trouble.kind !== 'pause' ? 'broken' : 'finished'
-    const outcome = left === undefined ? (call.at + timeOf(call, call.output) > now ? 'running' : ending) : 'abandoned'
+    const outcome =
+      left === undefined ? (call.at + computeGenerationTime(call, call.output) > now ? 'running' : ending) : 'abandoned'
     return { model: call.model, input_tokens: call.input, output_tokens: output, outcome }
   })
   return { total_tokens: calls.reduce((sum, one) => sum + one.input_tokens + one.output_tokens, 0), calls }

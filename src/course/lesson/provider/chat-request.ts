@@ -1,4 +1,4 @@
-import { ApiError, refuseOthers } from './errors.ts'
+import { ApiError, rejectUnknownParams } from './errors.ts'
 import { isRecord, type Chat } from './script.ts'
 
 const READ = ['model', 'messages', 'stream', 'stream_options', 'max_completion_tokens', 'max_tokens']
@@ -11,7 +11,7 @@ const invalid = (param: string, message: string): ApiError => new ApiError(400, 
 
 /** Reads the body of POST /chat/completions. `most`: its limit on the output, in tokens. */
 export function readChat(request: Record<string, unknown>): Chat & { most: number } {
-  refuseOthers(request, [...READ, ...FOR_THE_SCRIPT])
+  rejectUnknownParams(request, [...READ, ...FOR_THE_SCRIPT])
   const { model, messages } = request
   if (!Array.isArray(messages) || messages.length === 0 || !messages.every(isRecord))
     throw invalid('messages', 'messages must be a list of at least one object.')

@@ -1,9 +1,9 @@
 import { HttpResponse } from 'msw'
 import { delay } from '../world.ts'
-import { account, admit, nextQueued, timeOf, type Call } from './account.ts'
+import { account, admitCall, nextQueued, computeGenerationTime, type Call } from './account.ts'
 import { readChat } from './chat-request.ts'
-import { errorWith, unknownModel } from './errors.ts'
-import { isRecord, tokensOf, type Reply, type Script } from './script.ts'
+import { errorForStatus, unknownModel } from './errors.ts'
+import { isRecord, splitIntoTokens, type Reply, type Script } from './script.ts'
 
 /** A token of the output. `tool`: the index of the tool call whose arguments it belongs to. */
 interface Token {
@@ -30,7 +30,7 @@ export async function chat(body: Record<string, unknown>, { models = {}, reply: 
   const reply = isWhole ? queued : { ...scripted?.(asked), ...queued }
   if (reply.status !== undefined) {
     await delay(reply.wait ?? 0)
-    throw errorWith(reply.status)
+    throw errorForStatus(reply.status)
   }
   const { request, now, date } = account()
   const all = tokensIn(reply, request)
@@ -40,14 +40,14 @@ export async function chat(body: Record<string, unknown>, { models = {}, reply: 
     request,
     model: asked.model,
     at: now,
-    input: asked.messages.reduce((sum, { text }) => sum + tokensOf(text).length, 0),
+    input: asked.messages.reduce((sum, { text }) => sum + splitIntoTokens(text).length, 0),
     output: tokens.length,
     isStream: body['stream'] === true,
     wait: reply.wait ?? model.firstToken,
     each: 1000 / model.tokensPerSecond,
     trouble,
   }
-  admit(call, model.tokensPerMinute)
+  admitCall(call, model.tokensPerMinute)
   const completion: Completion = {
     call,
     tokens,
@@ -65,12 +65,12 @@ const reasonOf = ({ filtered, toolCalls = [] }: Reply): Completion['reason'] =>
 
 function tokensIn({ text = '', refusal = '', toolCalls = [] }: Reply, request: number): Token[] {
   return [
-    ...tokensOf(text).map((piece): Token => ({ field: 'content', text: piece })),
-    ...tokensOf(refusal).map((piece): Token => ({ field: 'refusal', text: piece })),
+    ...splitIntoTokens(text).map((piece): Token => ({ field: 'content', text: piece })),
+    ...splitIntoTokens(refusal).map((piece): Token => ({ field: 'refusal', text: piece })),
     ...toolCalls.flatMap(({ name, arguments: given }, index) => {
       // As with a real provider, a repeated request gets calls with new ids.
       const tool = { index, id: `call_${request}_${index}`, name }
-      const pieces = tokensOf(typeof given === 'string' ? given : JSON.stringify(given))
+      const pieces = splitIntoTokens(typeof given === 'string' ? given : JSON.stringify(given))
       return (pieces.length > 0 ? pieces : ['']).map((piece): Token => ({ field: 'arguments', text: piece, tool }))
     }),
   ]
@@ -83,8 +83,8 @@ const usageOf = ({ input, output }: Call): object => ({
 })
 
 async function whole({ call, tokens, reason, head }: Completion, hasUsage: boolean): Promise<Response> {
-  await delay(timeOf(call, call.output))
-  if (call.trouble && call.trouble.kind !== 'pause') throw errorWith(500)
+  await delay(computeGenerationTime(call, call.output))
+  if (call.trouble && call.trouble.kind !== 'pause') throw errorForStatus(500)
   const textOf = (field: Token['field'], tool?: Token['tool']): string =>
     tokens.flatMap((one) => (one.field === field && one.tool === tool ? [one.text] : [])).join('')
   const calls = [...new Set(tokens.flatMap(({ tool }) => tool ?? []))].map((tool) => ({
@@ -125,12 +125,12 @@ async function* eventsOf({ call, tokens, reason, head }: Completion, hasUsage: b
     chunk([{ index: 0, delta: change, logprobs: null, finish_reason: finish }])
   yield delta({ role: 'assistant', content: '', refusal: null })
   for (const [i, token] of tokens.entries()) {
-    await delay(timeOf(call, i + 1) - timeOf(call, i))
+    await delay(computeGenerationTime(call, i + 1) - computeGenerationTime(call, i))
     yield delta(deltaOf(token, token.tool !== tokens[i - 1]?.tool))
   }
   const kind = call.trouble?.kind
   if (kind === 'disconnect') throw new Error('the script breaks the connection')
-  if (kind === 'error') yield JSON.stringify(errorWith(500).body)
+  if (kind === 'error') yield JSON.stringify(errorForStatus(500).body)
   if (kind === 'error' || kind === 'end') return
   yield delta({}, reason)
   if (hasUsage) yield chunk([], usageOf(call))

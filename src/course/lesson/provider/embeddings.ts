@@ -1,14 +1,14 @@
 import { HttpResponse } from 'msw'
 import { delay } from '../world.ts'
-import { account, admit, nextQueued } from './account.ts'
-import { ApiError, errorWith, refuseOthers, unknownModel } from './errors.ts'
-import { tokensOf, type Script } from './script.ts'
+import { account, admitCall, nextQueued } from './account.ts'
+import { ApiError, errorForStatus, rejectUnknownParams, unknownModel } from './errors.ts'
+import { splitIntoTokens, type Script } from './script.ts'
 
 const WAIT = 80
 
 /** Responds to POST /embeddings from the stored vectors. It never makes one up. */
 export async function embed(body: Record<string, unknown>, { embeddings = {} }: Script): Promise<Response> {
-  refuseOthers(body, ['model', 'input', 'encoding_format', 'user'])
+  rejectUnknownParams(body, ['model', 'input', 'encoding_format', 'user'])
   const model = String(body['model'])
   if (!Object.hasOwn(embeddings, model)) throw unknownModel(body['model'], embeddings)
   const texts = [body['input']].flat()
@@ -18,10 +18,10 @@ export async function embed(body: Record<string, unknown>, { embeddings = {} }: 
   const vectors = texts.map((text) => unitVector(stored.get(spaced(text)) ?? notStored(text, model)))
   const { status, wait = WAIT } = nextQueued(model)
   await delay(wait)
-  if (status !== undefined) throw errorWith(status)
+  if (status !== undefined) throw errorForStatus(status)
   const { request, now } = account()
-  const input = texts.reduce((sum, text) => sum + tokensOf(text).length, 0)
-  admit({ request, model, at: now, input, output: 0, isStream: false, wait, each: 0, trouble: undefined })
+  const input = texts.reduce((sum, text) => sum + splitIntoTokens(text).length, 0)
+  admitCall({ request, model, at: now, input, output: 0, isStream: false, wait, each: 0, trouble: undefined })
   const data = vectors.map((vector, index) => ({
     object: 'embedding',
     index,

@@ -28,7 +28,7 @@ export const rateLimited = (message: string, retryAfter: number): ApiError =>
   new ApiError(429, message, { code: 'rate_limit_exceeded', retryAfter })
 
 /** The error of a reply that has only a status. */
-export function errorWith(status: number): ApiError {
+export function errorForStatus(status: number): ApiError {
   if (status === 429) return rateLimited('The account has reached its rate limit.', 20)
   return new ApiError(status, status >= 500 ? 'The model is overloaded in region eu-7.' : 'The request was rejected.')
 }
@@ -39,7 +39,7 @@ export function unknownModel(model: unknown, known: object): ApiError {
 }
 
 /** Refuses a parameter that the script would otherwise ignore. */
-export function refuseOthers(body: object, known: readonly string[]): void {
+export function rejectUnknownParams(body: object, known: readonly string[]): void {
   const param = Object.keys(body).find((name) => !known.includes(name))
   if (param === undefined) return
   const message = `The scripted provider does not support ${param}. It takes: ${known.join(', ')}.`

@@ -1,5 +1,5 @@
 import { http, HttpResponse, type HttpResponseResolver, type RequestHandler } from 'msw'
-import { account, bill } from './account.ts'
+import { account, computeUsageBill } from './account.ts'
 import { chat } from './chat.ts'
 import { embed } from './embeddings.ts'
 import { ApiError } from './errors.ts'
@@ -26,7 +26,7 @@ export function scriptedProvider(script: Script): RequestHandler[] {
     http.post(`${base}/embeddings`, api(embed)),
     // A saved request cannot use https.
     ...[origin, `http://${host}`].flatMap((at) => [
-      http.get(`${at}/lab/bill`, () => HttpResponse.json(bill())),
+      http.get(`${at}/lab/bill`, () => HttpResponse.json(computeUsageBill())),
       http.put(
         `${at}/lab/replies`,
         withJson((body) => HttpResponse.json((account().state.queued = readQueued(body)))),

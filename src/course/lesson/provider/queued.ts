@@ -1,12 +1,12 @@
-import { ApiError, refuseOthers } from './errors.ts'
-import { isRecord, type Queued } from './script.ts'
+import { ApiError, rejectUnknownParams } from './errors.ts'
+import { isRecord, type QueuedReply } from './script.ts'
 
 const isText = (value: unknown): boolean => typeof value === 'string'
 const isAtLeast = (least: number, value: unknown): boolean => typeof value === 'number' && value >= least
 const isToolCall = (value: unknown): boolean =>
   isRecord(value) && isText(value['name']) && (isText(value['arguments']) || isRecord(value['arguments']))
 
-const FIELDS: Record<keyof Queued, [expected: string, holds: (value: unknown) => boolean]> = {
+const FIELDS: Record<keyof QueuedReply, [expected: string, holds: (value: unknown) => boolean]> = {
   text: ['a string', isText],
   refusal: ['a string', isText],
   model: ['a string', isText],
@@ -27,11 +27,11 @@ const FIELDS: Record<keyof Queued, [expected: string, holds: (value: unknown) =>
 }
 
 /** Reads the body of PUT /lab/replies. */
-export function readQueued(body: unknown): Queued[] {
+export function readQueued(body: unknown): QueuedReply[] {
   if (!Array.isArray(body) || !body.every(isRecord))
     throw new ApiError(400, 'The body must be a list of replies, such as [{"text": "Hello"}].')
   for (const reply of body) {
-    refuseOthers(reply, Object.keys(FIELDS))
+    rejectUnknownParams(reply, Object.keys(FIELDS))
     for (const [param, [expected, holds]] of Object.entries(FIELDS))
       if (param in reply && !holds(reply[param])) throw new ApiError(400, `${param} must be ${expected}.`, { param })
   }

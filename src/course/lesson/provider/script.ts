@@ -41,14 +41,14 @@ export interface Reply {
 }
 
 /** A reply that a check or a saved request has queued. What it leaves out comes from the script. */
-export interface Queued extends Reply {
+export interface QueuedReply extends Reply {
   /** Only for calls of this model. */
   model?: string
   times?: number
 }
 
 /** A token is four characters, which is about the average of real tokenisers for English. */
-export const tokensOf = (text: string): string[] => text.match(/.{1,4}/gsu) ?? []
+export const splitIntoTokens = (text: string): string[] => text.match(/.{1,4}/gsu) ?? []
 
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

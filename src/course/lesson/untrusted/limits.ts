@@ -1,9 +1,10 @@
-import { bytesOf, sizeOf, type FileContent } from '../../../contract/files.ts'
+import { toFileBytes, computeBinarySize, type FileContent } from '../../../contract/files.ts'
 import type { SourceProblem } from '../../../contract/lab.ts'
 import { LESSON_LIMITS, type LessonFolder } from '../../../contract/lesson-folder.ts'
-import { imagesIn } from '../images.ts'
+import { pickImages } from '../images.ts'
 
-const bytesIn = (file: FileContent): number => (typeof file === 'string' ? bytesOf(file).length : sizeOf(file))
+const bytesIn = (file: FileContent): number =>
+  typeof file === 'string' ? toFileBytes(file).length : computeBinarySize(file)
 
 const inUnits = (bytes: number): string =>
   bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${Math.ceil(bytes / 1e5) / 10} MB`
@@ -21,13 +22,13 @@ export const fileProblem = (file: string, message: string, help: string): Source
 })
 
 /** [AU1] Where a folder exceeds the limits. This is quick for a folder of any size. */
-export function beyondLimits({ files, withheld }: LessonFolder): SourceProblem[] {
+export function findLimitViolations({ files, withheld }: LessonFolder): SourceProblem[] {
   const all = [...Object.entries(files), ...Object.entries(withheld)]
   if (all.length > LESSON_LIMITS.files) {
     const message = `the lesson has ${all.length} files, and may have ${LESSON_LIMITS.files}`
     return [fileProblem('lesson.md', message, 'Leave out what it does not need, such as .venv/ or node_modules/.')]
   }
-  const pictures = imagesIn(files)
+  const pictures = pickImages(files)
   const sizes = all.map(([path, file]) => ({ path, bytes: bytesIn(file) }))
   const found = sizes.flatMap(({ path, bytes }) => {
     if (!path.split('/').every((name) => NAME.test(name)))

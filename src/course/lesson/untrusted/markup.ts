@@ -35,7 +35,7 @@ function isSafe(name: string, value: string): boolean {
 }
 
 /** Returns the beginning of the first tag that a lesson's text must not have; null if there is none. */
-export function unsafeMarkupIn(html: string): string | null {
+export function findUnsafeMarkup(html: string): string | null {
   for (let at = html.indexOf('<'); at >= 0; at = html.indexOf('<', at + 1)) {
     const [tag, element = '', attributes = ''] = TAG.exec(html.slice(at)) ?? []
     const isAllowed =

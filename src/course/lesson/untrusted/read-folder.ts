@@ -1,20 +1,20 @@
-import { isSame, textOf, type Files } from '../../../contract/files.ts'
+import { isSameContent, getFileText, type Files } from '../../../contract/files.ts'
 import type { SourceProblem } from '../../../contract/lab.ts'
 import type { LessonFolder } from '../../../contract/lesson-folder.ts'
 import type { Lesson, LoadedLesson } from '../../../contract/lesson.ts'
-import { extrasFor } from '../extras.ts'
+import { loadMarkdownExtras } from '../extras.ts'
 import { followMilestones } from '../follow-milestones.ts'
-import { readFront } from '../frontmatter.ts'
-import { inCourseWith } from '../guards.ts'
+import { readFrontmatter } from '../frontmatter.ts'
+import { applyGuardSetting } from '../guards.ts'
 import type { LessonTargets } from '../links.ts'
 import { parseVariants } from '../parse-variants.ts'
-import { readInto } from '../read-file.ts'
-import { beyondLimits } from './limits.ts'
-import { unsafeMarkupIn } from './markup.ts'
+import { addLessonFile } from '../read-file.ts'
+import { findLimitViolations } from './limits.ts'
+import { findUnsafeMarkup } from './markup.ts'
 import { misplacedWithheld } from './withheld.ts'
 
 /** What a lesson that is not on disk can refer to. */
-export interface Surroundings extends LessonTargets {
+export interface UntrustedLessonContext extends LessonTargets {
   templates: Record<string, Files>
   part: Lesson['part']
   /** The world.ts of each lesson of the course that has one, by the lesson's id. These are trusted. */
@@ -34,9 +34,9 @@ export interface UntrustedLesson extends LoadedLesson {
 const WORLD = 'world.ts'
 
 /** Returns the files as a lesson reads them. */
-export function asRead(files: Files, problems: SourceProblem[] = []): Files {
+export function normaliseLessonFiles(files: Files, problems: SourceProblem[] = []): Files {
   const read: Files = {}
-  for (const path of Object.keys(files).sort()) readInto(read, path, files[path]!, problems)
+  for (const path of Object.keys(files).sort()) addLessonFile(read, path, files[path]!, problems)
   return read
 }
 
@@ -45,27 +45,29 @@ export function asRead(files: Files, problems: SourceProblem[] = []): Files {
  * of its code. Its pictures are part of its text, and its starter earns no points. A lesson with `problems` must not be
  * shown to a learner, but its `prose` is always safe to show.
  */
-export async function readUntrusted(folder: LessonFolder, around: Surroundings): Promise<UntrustedLesson> {
+export async function readUntrusted(folder: LessonFolder, around: UntrustedLessonContext): Promise<UntrustedLesson> {
   const { filesOf, worlds, ...options } = around
-  const tooLarge = beyondLimits(folder)
+  const tooLarge = findLimitViolations(folder)
   const refused = [...tooLarge]
-  const files = tooLarge.length > 0 ? {} : asRead(folder.files, refused)
-  if (tooLarge.length === 0) refused.push(...misplacedWithheld(files, asRead(folder.withheld, refused)))
+  const files = tooLarge.length > 0 ? {} : normaliseLessonFiles(folder.files, refused)
+  if (tooLarge.length === 0) refused.push(...misplacedWithheld(files, normaliseLessonFiles(folder.withheld, refused)))
   const find = async (place: string) => {
     const theirs = await filesOf?.(place)
-    return theirs && { place, files: asRead(theirs) }
+    return theirs && { place, files: normaliseLessonFiles(theirs) }
   }
   if (!filesOf) refused.push(...notAlone(files))
   const continued = filesOf ? await followMilestones({ id: folder.id, place: folder.id, files }, find, refused) : []
-  const extras = await extrasFor(textOf(files, 'lesson.md') ?? '')
+  const extras = await loadMarkdownExtras(getFileText(files, 'lesson.md') ?? '')
   const parsed = parseVariants(files, { ...options, id: folder.id, order: 0, continued, extras, embedsImages: true })
-  const worldOf = Object.keys(worlds).find((id) => isSame(worlds[id], files[WORLD]))
+  const worldOf = Object.keys(worlds).find((id) => isSameContent(worlds[id], files[WORLD]))
   if (Object.hasOwn(files, WORLD) && worldOf === undefined) refused.push(OWN_WORLD)
 
-  const unsafe = (parsed.variants ?? [parsed]).flatMap(({ lesson }) => unsafeIn(lesson, textOf(files, 'lesson.md')))
+  const unsafe = (parsed.variants ?? [parsed]).flatMap(({ lesson }) =>
+    unsafeIn(lesson, getFileText(files, 'lesson.md')),
+  )
   refused.push(...unsafe.slice(0, 1))
   const whole = (one: LoadedLesson): LoadedLesson =>
-    inCourseWith(true, {
+    applyGuardSetting(true, {
       ...one,
       lesson: unsafe.length > 0 ? { ...one.lesson, prose: [] } : one.lesson,
       problems: tooLarge.length > 0 ? tooLarge : [...refused, ...one.problems],
@@ -87,7 +89,7 @@ const OWN_WORLD: SourceProblem = {
 }
 
 function notAlone(files: Files): SourceProblem[] {
-  const { data, lineOf } = readFront(textOf(files, 'lesson.md') ?? '', 'lesson.md', [])
+  const { data, lineOf } = readFrontmatter(getFileText(files, 'lesson.md') ?? '', 'lesson.md', [])
   const reasons = {
     sitting: 'a drill or an exam',
     project: 'a milestone of a project',
@@ -107,7 +109,7 @@ function notAlone(files: Files): SourceProblem[] {
 
 function unsafeIn({ prose }: Lesson, source = ''): SourceProblem[] {
   return prose.flatMap(({ title, html }) => {
-    const tag = unsafeMarkupIn(html)
+    const tag = findUnsafeMarkup(html)
     if (tag === null) return []
     return {
       file: 'lesson.md',

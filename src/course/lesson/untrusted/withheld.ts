@@ -1,8 +1,8 @@
-import { textsOf, type Files } from '../../../contract/files.ts'
+import { selectTextFiles, type Files } from '../../../contract/files.ts'
 import type { SourceProblem } from '../../../contract/lab.ts'
 import type { LoadedLesson } from '../../../contract/lesson.ts'
-import { WITHHELD, WITHHELD_CHECKS, withheldPathOf } from '../../../contract/withheld.ts'
-import { filesWith } from '../draw-variants.ts'
+import { WITHHELD, WITHHELD_CHECKS, toWithheldPath } from '../../../contract/withheld.ts'
+import { substituteDrawnValues } from '../draw-variants.ts'
 import { fileProblem } from './limits.ts'
 
 /** Finds files that would reach learners although they look withheld, and withheld ones that grading would not use. */
@@ -25,7 +25,7 @@ export function misplacedWithheld(files: Files, withheld: Files): SourceProblem[
 }
 
 /** Returns the withheld checks as grading runs them beside those of this variant of the lesson. */
-export function withheldChecksOf({ drawn }: LoadedLesson, withheld: Files): Record<string, string> {
-  const texts = Object.entries(textsOf(drawn ? filesWith(withheld, drawn) : withheld))
-  return Object.fromEntries(texts.map(([file, text]) => [withheldPathOf(file), text]))
+export function prepareWithheldChecks({ drawn }: LoadedLesson, withheld: Files): Record<string, string> {
+  const texts = Object.entries(selectTextFiles(drawn ? substituteDrawnValues(withheld, drawn) : withheld))
+  return Object.fromEntries(texts.map(([file, text]) => [toWithheldPath(file), text]))
 }

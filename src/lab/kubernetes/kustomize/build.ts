@@ -1,20 +1,27 @@
 import { isRecord } from '../../../lib/is-record.ts'
 import type { LabFiles } from '../../compose/compose-files.ts'
-import { folderOf, resolvePath } from '../../paths.ts'
+import { getParentFolder, resolvePath } from '../../paths.ts'
 import type { Problems } from '../../problems.ts'
 import { readText } from '../../read-text.ts'
-import { itemsOf, readDocuments, type ManifestDocument } from '../documents.ts'
-import { appendHash, generate } from './generators.ts'
-import { kustomizationIn, readKustomization, type Kustomization } from './kustomization.ts'
-import { inOrder } from './order.ts'
+import { expandListDocument, readDocuments, type ManifestDocument } from '../documents.ts'
+import { appendHash, runGenerators } from './generators.ts'
+import { findKustomizationFile, readKustomization, type Kustomization } from './kustomization.ts'
+import { sortResources } from './order.ts'
 import { applyPatches } from './patches.ts'
 import { updateReferences } from './references.ts'
-import { kindOf, nameOf, namespaceOf, newResource, placeIn, type Resource } from './resource.ts'
+import {
+  getResourceKind,
+  getResourceName,
+  getResourceNamespace,
+  newResource,
+  locateResourceField,
+  type Resource,
+} from './resource.ts'
 import { setImages, setLabels, setNames, setReplicas } from './transformers.ts'
 
 /** [KU12] What `kubectl kustomize` makes of a folder. Source: kubernetes-sigs/kustomize, api/internal/target */
 
-export interface Built {
+export interface KustomizeOutput {
   documents: (ManifestDocument & { file: string })[]
   /** Every file that went into it. */
   sources: Set<string>
@@ -24,7 +31,7 @@ export interface Built {
   isPlain: boolean
 }
 
-interface Build extends Omit<Built, 'documents'> {
+interface Build extends Omit<KustomizeOutput, 'documents'> {
   files: LabFiles
   problems: Problems
   /** The way out of what a lab's Kustomize lacks. */
@@ -33,19 +40,19 @@ interface Build extends Omit<Built, 'documents'> {
 }
 
 /** Bases that each include the next one twice would double the work with every level. */
-const MOST_VISITS = 200
+const MAX_VISITS = 200
 const LISTING = ['apiVersion', 'kind', 'metadata', 'resources', 'bases']
 
 /** Never throws. The documents are incomplete if it has added problems. */
-export function kustomize(files: LabFiles, file: string, problems: Problems): Built {
-  const beyond = `Use \`patches\` instead. Or run the real \`kubectl kustomize ${folderOf(file) || '.'} > all.yaml\`, and write the line \`all.yaml\` in a file faultline.cluster.`
+export function kustomize(files: LabFiles, file: string, problems: Problems): KustomizeOutput {
+  const beyond = `Use \`patches\` instead. Or run the real \`kubectl kustomize ${getParentFolder(file) || '.'} > all.yaml\`, and write the line \`all.yaml\` in a file faultline.cluster.`
   const build: Build = { files, problems, beyond, sources: new Set(), layers: new Set(), isPlain: true, visits: 0 }
   const resources = accumulate(build, [file], null)
   resources.forEach(appendHash)
   updateReferences(resources)
-  const documents = inOrder(resources).map((resource) => {
+  const documents = sortResources(resources).map((resource) => {
     const origin = resource.origin('')
-    const placeOf = (field: string) => placeIn(resource, field)
+    const placeOf = (field: string) => locateResourceField(resource, field)
     const lineOf = (field: string): number => {
       const place = placeOf(field)
       return (place.file === origin.file ? place : resource.origin(field)).line
@@ -66,9 +73,11 @@ function accumulate(build: Build, open: string[], parent: Resource[] | null): Re
   for (const key of ['resources', 'bases'] as const)
     for (const [i, name] of (settings[key] ?? []).entries())
       for (const resource of resourcesAt(build, k, `${key}[${i}]`, name, open)) {
-        const [kind, own] = [kindOf(resource), nameOf(resource)]
+        const [kind, own] = [getResourceKind(resource), getResourceName(resource)]
         const isTwin = (one: Resource): boolean =>
-          kindOf(one) === kind && nameOf(one) === own && namespaceOf(one) === namespaceOf(resource)
+          getResourceKind(one) === kind &&
+          getResourceName(one) === own &&
+          getResourceNamespace(one) === getResourceNamespace(resource)
         if (own === '' || !resources.some(isTwin)) resources.push(resource)
         else
           k.refuse(
@@ -77,7 +86,7 @@ function accumulate(build: Build, open: string[], parent: Resource[] | null): Re
             'To change it, list the file under `patches`.',
           )
       }
-  generate(k, resources)
+  runGenerators(k, resources)
   for (const [i, name] of (settings.components ?? []).entries()) {
     const inner = innerAt(build, k, `components[${i}]`, name, open)
     if (inner !== null) resources = accumulate(build, [...open, inner], resources)
@@ -93,7 +102,7 @@ function accumulate(build: Build, open: string[], parent: Resource[] | null): Re
 }
 
 function resourcesAt(build: Build, k: Kustomization, field: string, name: string, open: string[]): Resource[] {
-  const file = resolvePath(folderOf(k.file), name)
+  const file = resolvePath(getParentFolder(k.file), name)
   if (file === null || !Object.hasOwn(build.files, file)) {
     const inner = innerAt(build, k, field, name, open)
     return inner === null ? [] : accumulate(build, [...open, inner], null)
@@ -102,7 +111,7 @@ function resourcesAt(build: Build, k: Kustomization, field: string, name: string
   build.sources.add(file)
   const problems = build.problems.within(file)
   return readDocuments(readText(build.files, file, problems) ?? '', problems)
-    .flatMap(itemsOf)
+    .flatMap(expandListDocument)
     .flatMap(({ value, lineOf }) => {
       if (isRecord(value)) return newResource(value, (at) => ({ file, line: lineOf(at) }))
       problems.add({ line: lineOf('') }, '', 'this is no object', 'A manifest begins with `apiVersion` and `kind`.')
@@ -114,15 +123,15 @@ const REMOTE = /^([a-z+]+:\/\/|git@|[\w-]+(\.[\w-]+)+\/)/
 
 /** The kustomization of a folder that a field names; null if it cannot be followed. */
 function innerAt(build: Build, k: Kustomization, field: string, name: string, open: string[]): string | null {
-  const folder = resolvePath(folderOf(k.file), name)
-  const inner = folder === null ? undefined : kustomizationIn(build.files, folder)
+  const folder = resolvePath(getParentFolder(k.file), name)
+  const inner = folder === null ? undefined : findKustomizationFile(build.files, folder)
   if (inner === undefined && REMOTE.test(name))
     k.refuse(field, `a lab does not download ${name}`, 'Copy its manifests into the project, or remove this line.')
   else if (inner === undefined)
     k.refuse(field, `there are no manifests at ${name}`, 'Name a file, or a folder that has a kustomization.yaml.')
   else if (open.includes(inner)) k.refuse(field, `${inner} includes itself`, 'Remove this line.')
-  else if (++build.visits > MOST_VISITS)
-    k.refuse(field, `more than ${MOST_VISITS} kustomizations are included`, 'Include each base only once.')
+  else if (++build.visits > MAX_VISITS)
+    k.refuse(field, `more than ${MAX_VISITS} kustomizations are included`, 'Include each base only once.')
   else return inner
   return null
 }

@@ -1,17 +1,25 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { bytesOf, type FileContent } from '../../../contract/files.ts'
+import { toFileBytes, type FileContent } from '../../../contract/files.ts'
 import { toBase64 } from '../../../lib/base64.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import { lastPart } from '../image-folders.ts'
 import type { Generator, Kustomization } from './kustomization.ts'
-import { change, fieldsOf, kindOf, metadataOf, nameOf, namesOf, newResource } from './resource.ts'
+import {
+  editResource,
+  recordOrEmpty,
+  getResourceKind,
+  getResourceMetadata,
+  getResourceName,
+  listResourceNames,
+  newResource,
+} from './resource.ts'
 import type { Fields, Resource } from './resource.ts'
 
 /** `configMapGenerator` and `secretGenerator`. Source: kubernetes-sigs/kustomize, api/kv, api/hasher and api/resmap */
 
 const KINDS = { configMapGenerator: 'ConfigMap', secretGenerator: 'Secret' } as const
 
-export function generate(k: Kustomization, resources: Resource[]): void {
+export function runGenerators(k: Kustomization, resources: Resource[]): void {
   for (const key of ['configMapGenerator', 'secretGenerator'] as const)
     for (const [i, generator] of (k.settings[key] ?? []).entries()) {
       const [field, kind] = [`${key}[${i}]`, KINDS[key]]
@@ -19,9 +27,9 @@ export function generate(k: Kustomization, resources: Resource[]): void {
       const made = generated(k, field, kind, generator)
       const old = resources.find(
         (one) =>
-          kindOf(one) === kind &&
-          namesOf(one).includes(name) &&
-          (!namespace || namespace === (metadataOf(one)['namespace'] ?? 'default')),
+          getResourceKind(one) === kind &&
+          listResourceNames(one).includes(name) &&
+          (!namespace || namespace === (getResourceMetadata(one)['namespace'] ?? 'default')),
       )
       if (name === '') k.refuse(field, 'a generator needs a name', 'Add `name`.')
       else if (!['create', 'merge', 'replace'].includes(behavior))
@@ -44,7 +52,7 @@ function generated(k: Kustomization, field: string, kind: string, generator: Gen
   const isText = ([, content]: [string, FileContent]): boolean => kind === 'ConfigMap' && typeof content === 'string'
   const texts = Object.fromEntries(pairs.filter(isText))
   const encoded = Object.fromEntries(
-    pairs.filter((pair) => !isText(pair)).map(([key, content]) => [key, wrapped(toBase64(bytesOf(content)))]),
+    pairs.filter((pair) => !isText(pair)).map(([key, content]) => [key, wrapped(toBase64(toFileBytes(content)))]),
   )
   const tags = unlessEmpty({
     labels: { ...shared.labels, ...options.labels },
@@ -98,10 +106,12 @@ function pairsOf(k: Kustomization, field: string, generator: Generator): Map<str
 /** The result keeps the name of the old object, and has a hash only if both would. */
 function absorb(old: Resource, made: Resource, merges: boolean): void {
   const joined = (before: Fields, after: Fields, keys: string[]): Fields =>
-    unlessEmpty(Object.fromEntries(keys.map((key) => [key, { ...fieldsOf(before[key]), ...fieldsOf(after[key]) }])))
-  const { name, namespace } = metadataOf(old)
-  const tags = joined(metadataOf(old), metadataOf(made), ['labels', 'annotations'])
-  change(old, made.origin, (before) => ({
+    unlessEmpty(
+      Object.fromEntries(keys.map((key) => [key, { ...recordOrEmpty(before[key]), ...recordOrEmpty(after[key]) }])),
+    )
+  const { name, namespace } = getResourceMetadata(old)
+  const tags = joined(getResourceMetadata(old), getResourceMetadata(made), ['labels', 'annotations'])
+  editResource(old, made.origin, (before) => ({
     ...made.value,
     metadata: { name, ...(namespace !== undefined && { namespace }), ...tags },
     ...(merges && joined(before, made.value, ['data', 'binaryData'])),
@@ -128,10 +138,10 @@ export function appendHash(resource: Resource): void {
   const extra = kind === 'Secret' ? { type, stringData } : { binaryData }
   // Kustomize has a field for the name, but leaves it empty.
   const hashed = JSON.parse(JSON.stringify({ kind, name: '', data, ...extra })) as Fields
-  const text = sorted(hashed, (one) => (typeof one === 'object' ? sorted(fieldsOf(one), quoted) : quoted(one)))
-  const hash = toHex(sha256(bytesOf(text)))
+  const text = sorted(hashed, (one) => (typeof one === 'object' ? sorted(recordOrEmpty(one), quoted) : quoted(one)))
+  const hash = toHex(sha256(toFileBytes(text)))
     .slice(0, 10)
     .replace(/[013ae]/g, (one) => DISGUISES[one]!)
-  const name = `${nameOf(resource)}-${hash}`
-  change(resource, resource.origin, (value) => void (fieldsOf(value['metadata'])['name'] = name))
+  const name = `${getResourceName(resource)}-${hash}`
+  editResource(resource, resource.origin, (value) => void (recordOrEmpty(value['metadata'])['name'] = name))
 }

@@ -1,5 +1,5 @@
 import type { LabFiles } from '../../compose/compose-files.ts'
-import { folderOf, resolvePath } from '../../paths.ts'
+import { getParentFolder, resolvePath } from '../../paths.ts'
 import type { Problems } from '../../problems.ts'
 import { readText } from '../../read-text.ts'
 import { decode } from '../decode.ts'
@@ -76,7 +76,7 @@ const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 
 export const isKustomization = (path: string): boolean => NAMES.includes(path.slice(path.lastIndexOf('/') + 1))
 
-export const kustomizationIn = (files: LabFiles, folder: string): string | undefined =>
+export const findKustomizationFile = (files: LabFiles, folder: string): string | undefined =>
   NAMES.map((name) => resolvePath(folder, name)!).find((path) => Object.hasOwn(files, path))
 
 const OPTIONS = struct('GeneratorOptions', {
@@ -124,7 +124,7 @@ export function readKustomization(
   beyond: string,
 ): Kustomization | null {
   const own = problems.within(file)
-  const folder = folderOf(file)
+  const folder = getParentFolder(file)
   const known = problems.list.length
   sources.add(file)
   const [document] = readDocuments(readText(files, file, own) ?? '', own)

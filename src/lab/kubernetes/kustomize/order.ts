@@ -1,4 +1,11 @@
-import { groupAndVersion, kindOf, metadataOf, nameOf, textIn, type Resource } from './resource.ts'
+import {
+  groupAndVersion,
+  getResourceKind,
+  getResourceMetadata,
+  getResourceName,
+  stringOrEmpty,
+  type Resource,
+} from './resource.ts'
 
 /** Kustomize prints what others depend on first. Source: its SortOrderTransformer, in the order `legacy`. */
 const FIRST = `Namespace ResourceQuota StorageClass CustomResourceDefinition ServiceAccount PodSecurityPolicy Role
@@ -12,9 +19,11 @@ const rankOf = (kind: string): number =>
 /** What is missing sorts last. */
 function keyOf(resource: Resource): string {
   const [group, version] = groupAndVersion(resource)
-  const namespace = textIn(metadataOf(resource)['namespace'])
-  return `${group || '~'}_${version}_${kindOf(resource)}|${namespace || '~'}|${nameOf(resource)}`
+  const namespace = stringOrEmpty(getResourceMetadata(resource)['namespace'])
+  return `${group || '~'}_${version}_${getResourceKind(resource)}|${namespace || '~'}|${getResourceName(resource)}`
 }
 
-export const inOrder = (resources: readonly Resource[]): Resource[] =>
-  resources.toSorted((a, b) => rankOf(kindOf(a)) - rankOf(kindOf(b)) || (keyOf(a) < keyOf(b) ? -1 : 1))
+export const sortResources = (resources: readonly Resource[]): Resource[] =>
+  resources.toSorted(
+    (a, b) => rankOf(getResourceKind(a)) - rankOf(getResourceKind(b)) || (keyOf(a) < keyOf(b) ? -1 : 1),
+  )

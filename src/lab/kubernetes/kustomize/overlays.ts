@@ -1,8 +1,8 @@
 import { CLUSTER_FILE } from '../../../contract/cluster-files.ts'
 import type { LabFiles } from '../../compose/compose-files.ts'
-import { folderOf } from '../../paths.ts'
-import { listed, problemsIn, type Problems } from '../../problems.ts'
-import { kustomize, type Built } from './build.ts'
+import { getParentFolder } from '../../paths.ts'
+import { formatCodeList, createProblems, type Problems } from '../../problems.ts'
+import { kustomize, type KustomizeOutput } from './build.ts'
 import { isKustomization } from './kustomization.ts'
 
 /** [KU12] Which kustomizations a cluster starts with, if the project does not say. */
@@ -10,7 +10,7 @@ import { isKustomization } from './kustomization.ts'
 const DEVELOPMENT = /(^|[/_-])(dev|develop|development|local|minikube|kind)([/_-]|$)/
 const DEPLOYED = /(^|[/_-])(prod|production|staging|stage|qa|test|uat)([/_-]|$)/
 
-type Candidate = Built & { file: string }
+type Candidate = KustomizeOutput & { file: string }
 
 const overlap = (a: Candidate, b: Candidate): boolean => [...a.layers].some((file) => b.layers.has(file))
 
@@ -22,7 +22,7 @@ export function withOverlays(files: LabFiles, manifests: string[], problems: Pro
   const all = Object.keys(files)
     .filter(isKustomization)
     .sort()
-    .map((file): Candidate => ({ file, ...kustomize(files, file, problemsIn(file)) }))
+    .map((file): Candidate => ({ file, ...kustomize(files, file, createProblems(file)) }))
   const relevant = all.filter(({ sources }) => manifests.some((path) => sources.has(path)))
   const candidates = relevant
     .filter(({ file, layers }) => layers.has(file) || layers.size === 0)
@@ -40,8 +40,9 @@ export function withOverlays(files: LabFiles, manifests: string[], problems: Pro
   for (const one of chosen) {
     const others = tops.filter((other) => other !== one && overlap(one, other))
     if (others.length === 0 && one.layers.size < 2) continue
-    const folders = others.map(({ file }) => folderOf(file) || '.')
-    const instead = others.length > 0 ? `${listed(folders).replace(/ and (?=`[^`]*`$)/, ' or ')} instead` : 'another'
+    const folders = others.map(({ file }) => getParentFolder(file) || '.')
+    const instead =
+      others.length > 0 ? `${formatCodeList(folders).replace(/ and (?=`[^`]*`$)/, ' or ')} instead` : 'another'
     problems.notes.add(
       `${one.file}: the cluster starts with this ${one.layers.size > 1 ? 'overlay' : 'base, without an overlay'}. To choose ${instead}, write its folder on a line of a file ${CLUSTER_FILE}`,
     )

@@ -1,14 +1,23 @@
-import { matches, type Labels } from '../../../contract/kubernetes.ts'
+import { matchesLabelSelector, type Labels } from '../../../contract/kubernetes.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { compile, patternProblem } from '../../../protocols/re2/regexp.ts'
-import { problemsIn } from '../../problems.ts'
+import { createProblems } from '../../problems.ts'
 import { readText } from '../../read-text.ts'
 import { readDocuments, type Place } from '../documents.ts'
 import { jsonPatch, PatchError } from '../json-patch.ts'
 import { readSelector } from '../selector.ts'
 import type { Kustomization, Patch, Target } from './kustomization.ts'
-import { change, counterpart, fieldsOf, groupAndVersion, kindOf, metadataOf, nameOf, namesOf } from './resource.ts'
-import { namespaceOf, type Fields, type Resource } from './resource.ts'
+import {
+  editResource,
+  findMatchingField,
+  recordOrEmpty,
+  groupAndVersion,
+  getResourceKind,
+  getResourceMetadata,
+  getResourceName,
+  listResourceNames,
+} from './resource.ts'
+import { getResourceNamespace, type Fields, type Resource } from './resource.ts'
 import { strategicMerge } from './strategic-merge.ts'
 
 /** The three fields that hold patches. Source: kubernetes-sigs/kustomize, api/internal/builtins/PatchTransformer.go */
@@ -56,7 +65,7 @@ function documentsOf(k: Kustomization, field: string, { path, patch }: Patch): P
   const file = source.path
   // The text of an inline patch begins on the line after its key, unless it is all on that line.
   const before = patch ? k.placeOf(`${field}.patch`).line - Number(!patch.includes('\n') && !/^[-\w]/.test(patch)) : 0
-  const own = problemsIn(file)
+  const own = createProblems(file)
   const documents = readDocuments(readText({ [file]: source.content }, file, own) ?? '', own)
   for (const { line, message, help } of own.list) complain(k, { file, line: before + line }, message, help)
   return documents.map(({ value, lineOf }) => ({ value, placeOf: (at) => ({ file, line: before + lineOf(at) }) }))
@@ -64,11 +73,14 @@ function documentsOf(k: Kustomization, field: string, { path, patch }: Patch): P
 
 /** The resource that a patch without a target names by itself. */
 function named(k: Kustomization, { value, placeOf }: PatchDocument, resources: Resource[]): Resource[] {
-  const patch = { value: fieldsOf(value) }
-  const alike = resources.filter((one) => kindOf(one) === kindOf(patch) && namesOf(one).includes(nameOf(patch)))
-  const found = alike.length > 1 ? alike.filter((one) => namespaceOf(one) === namespaceOf(patch)) : alike
+  const patch = { value: recordOrEmpty(value) }
+  const alike = resources.filter(
+    (one) => getResourceKind(one) === getResourceKind(patch) && listResourceNames(one).includes(getResourceName(patch)),
+  )
+  const found =
+    alike.length > 1 ? alike.filter((one) => getResourceNamespace(one) === getResourceNamespace(patch)) : alike
   if (found.length === 1) return found
-  const message = `this patch is for the ${kindOf(patch)} \`${nameOf(patch)}\`, and there ${alike.length > 1 ? 'are several' : 'is none'}`
+  const message = `this patch is for the ${getResourceKind(patch)} \`${getResourceName(patch)}\`, and there ${alike.length > 1 ? 'are several' : 'is none'}`
   complain(k, placeOf('metadata.name'), message, 'Give it the `kind` and `metadata.name` of one object, or a `target`.')
   return []
 }
@@ -87,14 +99,18 @@ function selected(k: Kustomization, field: string, target: Target, resources: Re
     if (typeof selector === 'string')
       k.refuse(`${field}.${key}`, `\`${target[key]}\` is no selector`, 'Write, for example, `app=api`.')
     return (resource) =>
-      typeof selector !== 'string' && matches(selector, fieldsOf(metadataOf(resource)[tags]) as Labels)
+      typeof selector !== 'string' &&
+      matchesLabelSelector(selector, recordOrEmpty(getResourceMetadata(resource)[tags]) as Labels)
   }
   const tests = [
     fits('group', (one) => [groupAndVersion(one)[0]]),
     fits('version', (one) => [groupAndVersion(one)[1]]),
-    fits('kind', (one) => [kindOf(one)]),
-    fits('name', (one) => [namesOf(one)[0]!, nameOf(one)]),
-    fits('namespace', (one) => [namespaceOf({ value: one.changes[0]?.before ?? one.value }), namespaceOf(one)]),
+    fits('kind', (one) => [getResourceKind(one)]),
+    fits('name', (one) => [listResourceNames(one)[0]!, getResourceName(one)]),
+    fits('namespace', (one) => [
+      getResourceNamespace({ value: one.changes[0]?.before ?? one.value }),
+      getResourceNamespace(one),
+    ]),
     has('labelSelector', 'labels'),
     has('annotationSelector', 'annotations'),
   ]
@@ -110,15 +126,15 @@ const BUILT_IN = /^(|apps|batch|autoscaling|policy|.*\.k8s\.io)$/
 function merge(resource: Resource, patch: Fields, { placeOf }: PatchDocument, { options = {} }: Patch): boolean {
   if (patch['$patch'] === 'delete') return false
   const { apiVersion, kind } = resource.value
-  const { name, namespace } = metadataOf(resource)
-  const merged = fieldsOf(strategicMerge(resource.value, patch, BUILT_IN.test(groupAndVersion(resource)[0])))
-  const metadata = { ...fieldsOf(merged['metadata']), namespace, ...(!options.allowNameChange && { name }) }
+  const { name, namespace } = getResourceMetadata(resource)
+  const merged = recordOrEmpty(strategicMerge(resource.value, patch, BUILT_IN.test(groupAndVersion(resource)[0])))
+  const metadata = { ...recordOrEmpty(merged['metadata']), namespace, ...(!options.allowNameChange && { name }) }
   const next = JSON.parse(
     JSON.stringify({ ...merged, apiVersion, ...(!options.allowKindChange && { kind }), metadata }),
   )
-  change(
+  editResource(
     resource,
-    (field) => placeOf(counterpart(field, next, patch, false) ?? ''),
+    (field) => placeOf(findMatchingField(field, next, patch, false) ?? ''),
     () => next,
   )
   return true
@@ -128,14 +144,19 @@ function operate(k: Kustomization, resource: Resource, { value, placeOf }: Patch
   for (const [i, operation] of [value].flat().entries()) {
     const place = placeOf(`[${i}]`)
     try {
-      change(
+      editResource(
         resource,
         () => place,
         (copy) => jsonPatch(copy, [operation]),
       )
     } catch (error) {
       if (!(error instanceof PatchError)) throw error
-      return complain(k, place, error.message, `Compare it with the ${kindOf(resource)} \`${nameOf(resource)}\`.`)
+      return complain(
+        k,
+        place,
+        error.message,
+        `Compare it with the ${getResourceKind(resource)} \`${getResourceName(resource)}\`.`,
+      )
     }
   }
 }

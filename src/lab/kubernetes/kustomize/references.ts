@@ -1,4 +1,12 @@
-import { kindOf, mapsAt, metadataOf, nameOf, namesOf, namespaceOf, textIn } from './resource.ts'
+import {
+  getResourceKind,
+  mapsAt,
+  getResourceMetadata,
+  getResourceName,
+  listResourceNames,
+  getResourceNamespace,
+  stringOrEmpty,
+} from './resource.ts'
 import type { Fields, Resource } from './resource.ts'
 
 /** Makes references follow the objects that have been renamed. Source: Kustomize's builtinpluginconsts/namereference.go */
@@ -61,31 +69,31 @@ const REFERENCES = new Map<string, Reference[]>(
 
 export function updateReferences(resources: Resource[]): void {
   for (const referrer of resources)
-    for (const [kind, path] of REFERENCES.get(kindOf(referrer)) ?? []) {
+    for (const [kind, path] of REFERENCES.get(getResourceKind(referrer)) ?? []) {
       const [, parent = '', key = ''] = /^(.*)\.(\w+)$/.exec(path)!
       // A new name is no reason to blame another line, so the versions before it get it too.
       const versions = [referrer.value, ...referrer.changes.map(({ before }) => before)]
       for (const holder of mapsAt(versions, parent)) {
-        const found = referent(referrer, kind === '*' ? textIn(holder['kind']) : kind, holder[key], resources)
+        const found = referent(referrer, kind === '*' ? stringOrEmpty(holder['kind']) : kind, holder[key], resources)
         if (found) follow(holder, key, found)
       }
     }
 }
 
 function follow(holder: Fields, key: string, found: Resource): void {
-  holder[key] = nameOf(found)
-  const { namespace } = metadataOf(found)
+  holder[key] = getResourceName(found)
+  const { namespace } = getResourceMetadata(found)
   if (holder['kind'] === 'ServiceAccount' && namespace !== undefined) holder['namespace'] = namespace
 }
 
 /** If a base is included twice, its objects have a namesake. Each then refers to the one that was renamed with it. */
 function referent(referrer: Resource, kind: string, name: unknown, resources: Resource[]): Resource | undefined {
-  const isGlobal = (one: Resource): boolean => /^(Cluster|PersistentVolume$|\w+Class$)/.test(kindOf(one))
+  const isGlobal = (one: Resource): boolean => /^(Cluster|PersistentVolume$|\w+Class$)/.test(getResourceKind(one))
   const found = resources.filter(
     (one) =>
-      kindOf(one) === kind &&
-      namesOf(one).includes(textIn(name)) &&
-      (isGlobal(one) || isGlobal(referrer) || namespaceOf(one) === namespaceOf(referrer)),
+      getResourceKind(one) === kind &&
+      listResourceNames(one).includes(stringOrEmpty(name)) &&
+      (isGlobal(one) || isGlobal(referrer) || getResourceNamespace(one) === getResourceNamespace(referrer)),
   )
   return found.length > 1 ? found.find(({ affixes }) => affixes.join() === referrer.affixes.join()) : found[0]
 }

@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/is-record.ts'
-import { fieldIn, type Place } from '../documents.ts'
+import { joinFieldPath, type Place } from '../documents.ts'
 
 /** An object on its way through Kustomize. Nothing has validated it yet, so any field may hold anything. */
 export interface Resource {
@@ -17,19 +17,20 @@ export interface Resource {
 
 export type Fields = Record<string, unknown>
 
-export const fieldsOf = (value: unknown): Fields => (isRecord(value) ? value : {})
-export const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
-export const textIn = (value: unknown): string => (typeof value === 'string' ? value : '')
+export const recordOrEmpty = (value: unknown): Fields => (isRecord(value) ? value : {})
+export const arrayOrEmpty = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
+export const stringOrEmpty = (value: unknown): string => (typeof value === 'string' ? value : '')
 
-export const metadataOf = ({ value }: Pick<Resource, 'value'>): Fields => fieldsOf(value['metadata'])
-export const kindOf = ({ value }: Pick<Resource, 'value'>): string => textIn(value['kind'])
-export const nameOf = (resource: Pick<Resource, 'value'>): string => textIn(metadataOf(resource)['name'])
-export const namesOf = (resource: Resource): string[] => [...resource.aliases, nameOf(resource)]
-export const namespaceOf = (resource: Pick<Resource, 'value'>): string =>
-  textIn(metadataOf(resource)['namespace']) || 'default'
+export const getResourceMetadata = ({ value }: Pick<Resource, 'value'>): Fields => recordOrEmpty(value['metadata'])
+export const getResourceKind = ({ value }: Pick<Resource, 'value'>): string => stringOrEmpty(value['kind'])
+export const getResourceName = (resource: Pick<Resource, 'value'>): string =>
+  stringOrEmpty(getResourceMetadata(resource)['name'])
+export const listResourceNames = (resource: Resource): string[] => [...resource.aliases, getResourceName(resource)]
+export const getResourceNamespace = (resource: Pick<Resource, 'value'>): string =>
+  stringOrEmpty(getResourceMetadata(resource)['namespace']) || 'default'
 
 export function groupAndVersion({ value }: Pick<Resource, 'value'>): [string, string] {
-  const [first = '', second] = textIn(value['apiVersion']).split('/')
+  const [first = '', second] = stringOrEmpty(value['apiVersion']).split('/')
   return second === undefined ? ['', first] : [first, second]
 }
 
@@ -43,13 +44,13 @@ export const newResource = (value: Fields, origin: Resource['origin']): Resource
 })
 
 /** `edit` changes a copy of the object, or returns another. */
-export function change(resource: Resource, placeOf: Resource['origin'], edit: (copy: Fields) => unknown): void {
-  const [before, name] = [resource.value, nameOf(resource)]
+export function editResource(resource: Resource, placeOf: Resource['origin'], edit: (copy: Fields) => unknown): void {
+  const [before, name] = [resource.value, getResourceName(resource)]
   // Unlike structuredClone, this separates a value that a patch has put in two places.
   const copy = JSON.parse(JSON.stringify(before)) as Fields
-  resource.value = fieldsOf(edit(copy) ?? copy)
+  resource.value = recordOrEmpty(edit(copy) ?? copy)
   resource.changes.push({ before, placeOf })
-  if (nameOf(resource) !== name) resource.aliases.push(name)
+  if (getResourceName(resource) !== name) resource.aliases.push(name)
 }
 
 /** The maps at a path such as spec.containers.env, through any lists. `creates`: missing maps are added. */
@@ -63,10 +64,10 @@ export function mapsAt(value: unknown, path: string, creates = false): Fields[] 
 }
 
 /** Where the line is that has given a field its value: in the last patch that touched it, or else in its manifest. */
-export function placeIn({ value, changes, origin }: Resource, field: string): Place {
+export function locateResourceField({ value, changes, origin }: Resource, field: string): Place {
   let [after, at] = [value, field]
   for (const { before, placeOf } of changes.toReversed()) {
-    const earlier = counterpart(at, after, before)
+    const earlier = findMatchingField(at, after, before)
     if (earlier === null) return placeOf(at)
     ;[after, at] = [before, earlier]
   }
@@ -74,15 +75,19 @@ export function placeIn({ value, changes, origin }: Resource, field: string): Pl
 }
 
 /** The same field in another version of an object, whose lists may have another order. Null if it differs there. */
-export function counterpart(field: string, own: unknown, other: unknown, valuesCount = true): string | null {
+export function findMatchingField(field: string, own: unknown, other: unknown, valuesCount = true): string | null {
   let found = ''
   for (const [, index, key = ''] of field.matchAll(/\[(\d+)\]|([^.[\]]+)/g)) {
-    if (index === undefined) [own, other, found] = [fieldsOf(own)[key], fieldsOf(other)[key], fieldIn(found, key)]
+    if (index === undefined)
+      [own, other, found] = [recordOrEmpty(own)[key], recordOrEmpty(other)[key], joinFieldPath(found, key)]
     else {
-      own = listOf(own)[Number(index)]
-      const { name } = fieldsOf(own)
-      const at = name === undefined ? Number(index) : listOf(other).findIndex((item) => fieldsOf(item)['name'] === name)
-      ;[other, found] = [listOf(other)[at], `${found}[${at}]`]
+      own = arrayOrEmpty(own)[Number(index)]
+      const { name } = recordOrEmpty(own)
+      const at =
+        name === undefined
+          ? Number(index)
+          : arrayOrEmpty(other).findIndex((item) => recordOrEmpty(item)['name'] === name)
+      ;[other, found] = [arrayOrEmpty(other)[at], `${found}[${at}]`]
     }
     if (own === undefined) return found
     if (other === undefined) return null

@@ -1,6 +1,16 @@
 import { isRecord } from '../../../lib/is-record.ts'
 import type { Kustomization } from './kustomization.ts'
-import { change, fieldsOf, kindOf, mapsAt, nameOf, namesOf, textIn, type Fields, type Resource } from './resource.ts'
+import {
+  editResource,
+  recordOrEmpty,
+  getResourceKind,
+  mapsAt,
+  getResourceName,
+  listResourceNames,
+  stringOrEmpty,
+  type Fields,
+  type Resource,
+} from './resource.ts'
 
 /** The fields that change all resources alike. Source: kubernetes-sigs/kustomize, api/internal/konfig/builtinpluginconsts */
 
@@ -13,17 +23,17 @@ const KEEP_THEIR_NAME = ['Namespace', 'CustomResourceDefinition', 'APIService']
 export function setNames(k: Kustomization, resources: Resource[]): void {
   const { namespace, namePrefix = '', nameSuffix = '' } = k.settings
   for (const resource of resources) {
-    const kind = kindOf(resource)
+    const kind = getResourceKind(resource)
     const set = (field: string, fields: Fields): void =>
-      change(
+      editResource(
         resource,
         () => k.placeOf(field),
-        (value) => void Object.assign(fieldsOf(value['metadata']), fields),
+        (value) => void Object.assign(recordOrEmpty(value['metadata']), fields),
       )
     if (namespace && kind === 'Namespace') set('namespace', { name: namespace })
     if (namespace && !WITHOUT_NAMESPACE.includes(kind)) set('namespace', { namespace })
     if (namePrefix + nameSuffix === '' || KEEP_THEIR_NAME.includes(kind)) continue
-    set(namePrefix ? 'namePrefix' : 'nameSuffix', { name: namePrefix + nameOf(resource) + nameSuffix })
+    set(namePrefix ? 'namePrefix' : 'nameSuffix', { name: namePrefix + getResourceName(resource) + nameSuffix })
     resource.affixes.push(`${namePrefix}/${nameSuffix}`)
   }
 }
@@ -51,7 +61,7 @@ const OF_SCHEDULING = [
 ].map((path) => `spec.template.spec.${path}.labelSelector`)
 
 function selectorsIn(value: Fields): Fields[] {
-  const kind = kindOf({ value })
+  const kind = getResourceKind({ value })
   if (kind === 'Service') return mapsAt(value, 'spec.selector', true)
   const others = kind === 'Deployment' || kind === 'StatefulSet' ? OF_SCHEDULING : []
   if (Object.hasOwn(OTHER_SELECTORS, kind))
@@ -68,7 +78,7 @@ export function setLabels(k: Kustomization, resources: Resource[]): void {
   const set = (field: string, pairs: Fields | undefined, maps: (value: Fields) => Fields[]): void => {
     if (!pairs || Object.keys(pairs).length === 0) return
     for (const resource of resources)
-      change(
+      editResource(
         resource,
         () => k.placeOf(field),
         (value) => maps(value).forEach((map) => Object.assign(map, pairs)),
@@ -77,7 +87,7 @@ export function setLabels(k: Kustomization, resources: Resource[]): void {
   const tagsIn = (value: Fields, tags: string, inTemplates: boolean): Fields[] =>
     [
       value,
-      ...(inTemplates ? templatesOf(kindOf({ value })) : []).flatMap((path) => mapsAt(value, path, true)),
+      ...(inTemplates ? templatesOf(getResourceKind({ value })) : []).flatMap((path) => mapsAt(value, path, true)),
       ...(inTemplates && tags === 'labels' ? mapsAt(value, 'spec.volumeClaimTemplates') : []),
     ].flatMap((owner) => mapsAt(owner, `metadata.${tags}`, true))
   const all = [...labels, { pairs: commonLabels, includeSelectors: true, includeTemplates: true }]
@@ -93,12 +103,15 @@ export function setReplicas(k: Kustomization, resources: Resource[]): void {
   for (const [i, { name = '', count = 0 }] of (k.settings.replicas ?? []).entries()) {
     const field = `replicas[${i}]`
     const found = resources.filter(
-      (one) => REPLICATED.includes(kindOf(one)) && kindOf(one) !== 'DaemonSet' && namesOf(one).includes(name),
+      (one) =>
+        REPLICATED.includes(getResourceKind(one)) &&
+        getResourceKind(one) !== 'DaemonSet' &&
+        listResourceNames(one).includes(name),
     )
     if (found.length === 0)
       k.refuse(field, `nothing with replicas is called \`${name}\``, 'Name a Deployment or a StatefulSet.')
     for (const resource of found)
-      change(
+      editResource(
         resource,
         () => k.placeOf(field),
         (value) => mapsAt(value, 'spec', true).forEach((spec) => (spec['replicas'] = count)),
@@ -117,7 +130,7 @@ const containersIn = (value: unknown): Fields[] =>
 export function setImages(k: Kustomization, resources: Resource[]): void {
   for (const [i, { name, newName, newTag, digest }] of (k.settings.images ?? []).entries()) {
     const field = `images[${i}]`
-    const nameIn = ({ image }: Fields): string => textIn(image).replace(/(:[^/:@]*)?(@.*)?$/, '')
+    const nameIn = ({ image }: Fields): string => stringOrEmpty(image).replace(/(:[^/:@]*)?(@.*)?$/, '')
     const using = (value: Fields): Fields[] =>
       containersIn(value).filter((one) => nameIn(one) === name || one['image'] === name)
     const version = `${newTag ? `:${newTag}` : ''}${digest ? `@${digest}` : ''}`
@@ -127,12 +140,12 @@ export function setImages(k: Kustomization, resources: Resource[]): void {
         `${k.file}:${k.placeOf(field).line}: no container has the image ${name}, so this has no effect`,
       )
     for (const resource of found)
-      change(
+      editResource(
         resource,
         () => k.placeOf(field),
         (value) => {
           for (const one of using(value))
-            one['image'] = (newName || nameIn(one)) + (version || textIn(one['image']).slice(nameIn(one).length))
+            one['image'] = (newName || nameIn(one)) + (version || stringOrEmpty(one['image']).slice(nameIn(one).length))
         },
       )
   }

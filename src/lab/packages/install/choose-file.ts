@@ -1,9 +1,9 @@
 import { compare, explain, valid, validRange } from '@renovatebot/pep440'
-import { DO_WITHOUT } from '../alternatives.ts'
+import { WORKS_WITHOUT_EXTENSIONS } from '../alternatives.ts'
 import { PYTHON_VERSION } from '../../../contract/container.ts'
-import { normalised } from '../requirement.ts'
-import { fits, type Refusal } from '../resolve.ts'
-import type { Needed } from '../site.ts'
+import { normalisePackageName } from '../requirement.ts'
+import { satisfiesSpecifier, type Refusal } from '../resolve.ts'
+import type { NeededPackage } from '../site.ts'
 import type { IndexFile } from './simple-api.ts'
 
 /** A file of a release. `linux`: a compiled wheel for the platform whose Python files the command line uses, too. */
@@ -18,13 +18,14 @@ const PYTHON = `Python 3.${MINOR}`
 export const USE_ANOTHER = 'Use a package written in pure Python, or download the project and run it with Docker'
 
 /** pip ignores a Requires-Python that it cannot parse. */
-export const allowsPython = (specifier: string): boolean => !validRange(specifier) || fits(PYTHON_VERSION, specifier)
+export const allowsPython = (specifier: string): boolean =>
+  !validRange(specifier) || satisfiesSpecifier(PYTHON_VERSION, specifier)
 
 /**
  * Chooses the file to install: one of the newest release that fits. If that release is compiled, an older one is only
  * suggested, because it may be years out of date.
  */
-export function chooseFile(needed: Needed, files: readonly IndexFile[]): Candidate | Refusal {
+export function chooseFile(needed: NeededPackage, files: readonly IndexFile[]): Candidate | Refusal {
   const { name, specifier, hashes, pin } = needed
   const all = files.flatMap((file) => candidateOf(name, file) ?? []).sort((a, b) => compare(b.version, a.version))
   if (pin !== undefined) {
@@ -37,7 +38,7 @@ export function chooseFile(needed: Needed, files: readonly IndexFile[]): Candida
     )
   }
   if (all.length === 0) return { reason: 'has no releases on the package index. Check the spelling' }
-  const fitting = all.filter(({ version }) => fits(version, specifier))
+  const fitting = all.filter(({ version }) => satisfiesSpecifier(version, specifier))
   if (fitting.length === 0) {
     const newest = all.find((file) => !file.isYanked && !isPrerelease(file.version)) ?? all[0]!
     return { reason: `has no version ${specifier}. The newest is ${newest.version}` }
@@ -65,7 +66,11 @@ export function chooseFile(needed: Needed, files: readonly IndexFile[]): Candida
 function bestOf(name: string, files: readonly Candidate[]): Candidate | Refusal {
   const release = files.filter(({ version }) => compare(version, files[0]!.version) === 0)
   const isCompiled = release.some(({ kind }) => kind === 'linux' || kind === 'compiled')
-  const kinds = DO_WITHOUT.has(name) ? ['pure', 'linux', 'source'] : isCompiled ? ['pure'] : ['pure', 'source']
+  const kinds = WORKS_WITHOUT_EXTENSIONS.has(name)
+    ? ['pure', 'linux', 'source']
+    : isCompiled
+      ? ['pure']
+      : ['pure', 'source']
   const usable = kinds.flatMap((kind) => release.filter((file) => file.kind === kind))
   if (usable.length === 0) {
     const older = files.find(({ kind }) => kind === 'pure')
@@ -91,7 +96,7 @@ function candidateOf(name: string, file: IndexFile): Candidate | null {
   const wheel = /^([^-]+)-([^-]+)(?:-\d[^-]*)?-([^-]+)-([^-]+)-([^-]+)\.whl$/.exec(file.filename)
   const [, project = '', version = '', python = '', abi = '', platform = ''] =
     wheel ?? /^(.+)-([^-]+)\.(?:tar\.gz|zip)$/.exec(file.filename) ?? []
-  if (normalised(project) !== name || !/^[\w.!+]+$/.test(version) || valid(version) === null) return null
+  if (normalisePackageName(project) !== name || !/^[\w.!+]+$/.test(version) || valid(version) === null) return null
   if (wheel === null) return { ...file, version, kind: 'source' }
   const tags = python.split('.')
   if (platform === 'any') return abi === 'none' && tags.some(isOurPython) ? { ...file, version, kind: 'pure' } : null

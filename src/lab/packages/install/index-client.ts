@@ -17,11 +17,11 @@ export class IndexError extends Error {}
 /** No connection could be made. */
 export class Unreachable extends IndexError {}
 
-const LARGEST_PAGE = 50e6
+const MAX_PAGE_BYTES = 50e6
 /** The seconds before each retry, unless the response says how long to wait. */
 const BACKOFF = [1, 2, 4]
 /** If the index asks for a longer wait (s), the learner is told to come back later. */
-const LONGEST_WAIT = 20
+const MAX_WAIT_SECONDS = 20
 
 /** A client of a package index that sends no cookies, credentials or referrer. */
 export class IndexClient {
@@ -41,7 +41,7 @@ export class IndexClient {
     const url = `${this.#url}${name}/`
     const response = await this.#get(url, { accept: ACCEPT })
     if (response === null) return null
-    const bytes = await this.#bodyOf(response, url, LARGEST_PAGE)
+    const bytes = await this.#bodyOf(response, url, MAX_PAGE_BYTES)
     const type = response.headers.get('content-type') ?? ''
     const files = bytes && readProjectPage(new TextDecoder().decode(bytes), type, response.url || url)
     if (files !== null) return files
@@ -74,7 +74,7 @@ export class IndexClient {
       const asked = this.#retryAfter(response)
       const seconds = asked ?? BACKOFF[attempt] ?? 0
       const trouble = status === 429 ? `${host} is limiting requests (429)` : `${host} is having trouble (${status})`
-      if (attempt === BACKOFF.length || seconds > LONGEST_WAIT)
+      if (attempt === BACKOFF.length || seconds > MAX_WAIT_SECONDS)
         throw new IndexError(`${trouble}. Try again in ${plural(Math.max(1, Math.ceil((asked ?? 0) / 60)), 'minute')}.`)
       this.#onWait(`${trouble}. Retrying in ${seconds} s…`)
       await this.#network.wait(seconds * 1000)

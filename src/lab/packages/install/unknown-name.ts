@@ -1,4 +1,4 @@
-import { nearest } from '../../../lib/spelling.ts'
+import { findClosestName } from '../../../lib/spelling.ts'
 
 /** Modules whose package has another name. */
 const PACKAGE_OF: ReadonlyMap<string, string> = new Map([
@@ -22,8 +22,8 @@ const POPULAR = `apscheduler arrow babel backoff beautifulsoup4 cachetools celer
   marshmallow more-itertools pika python-slugify pytz shortuuid slowapi tabulate tqdm`.split(/\s+/)
 
 /** Says what to do about a name that the index does not know. `known`: the names of the packages in the page. */
-export function whyUnknown(name: string, known: readonly string[]): string {
+export function explainUnknownPackage(name: string, known: readonly string[]): string {
   if (STANDARD.has(name)) return 'is part of Python, not a package. Remove it from the list'
-  const meant = PACKAGE_OF.get(name) ?? nearest(name, [...known, ...POPULAR])
+  const meant = PACKAGE_OF.get(name) ?? findClosestName(name, [...known, ...POPULAR])
   return `is not on the package index. Check the spelling${meant === null ? '' : `: you may mean ${meant}`}`
 }

@@ -1,20 +1,22 @@
 import { Gunzip, unzipSync } from 'fflate'
 import type { Refusal } from '../resolve.ts'
 import { filesOfSource } from '../source-archive.ts'
-import { filesOf } from '../wheel.ts'
+import { extractWheelFiles } from '../wheel.ts'
 import { USE_ANOTHER, type Candidate } from './choose-file.ts'
 
 /** The most bytes that the files of one package may have. */
-const LARGEST = 100e6
+const MAX_UNPACKED_BYTES = 100e6
 /** gzip expands its input at most a thousandfold, so a slice of this size is safe to unpack. */
 const SLICE = 16_384
 
 /** Returns the files that a download installs. None of its code is run. */
 export async function unpack(bytes: Uint8Array, file: Candidate): Promise<Map<string, Uint8Array> | Refusal> {
   try {
-    if (unpackedSize(bytes) > LARGEST)
-      return { reason: `is too large for the page: it unpacks to more than ${LARGEST / 1e6} MB. ${USE_DOCKER}` }
-    if (file.kind !== 'source') return filesOf(bytes)
+    if (unpackedSize(bytes) > MAX_UNPACKED_BYTES)
+      return {
+        reason: `is too large for the page: it unpacks to more than ${MAX_UNPACKED_BYTES / 1e6} MB. ${USE_DOCKER}`,
+      }
+    if (file.kind !== 'source') return extractWheelFiles(bytes)
     const files = await filesOfSource(bytes)
     return files instanceof Map ? files : { reason: `${files.reason}. ${USE_ANOTHER}` }
   } catch {
@@ -37,7 +39,7 @@ function unpackedSize(bytes: Uint8Array): number {
     return size
   }
   const gunzip = new Gunzip((part) => void (size += part.length))
-  for (let at = 0; at < bytes.length && size <= LARGEST; at += SLICE)
+  for (let at = 0; at < bytes.length && size <= MAX_UNPACKED_BYTES; at += SLICE)
     gunzip.push(bytes.subarray(at, at + SLICE), at + SLICE >= bytes.length)
   return size
 }

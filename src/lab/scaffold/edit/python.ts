@@ -13,11 +13,11 @@ export interface Statement {
 const COMMENT_OR_STRING = /#[^\r\n]*|("""|''')(?:\\[^]|[^\\])*?\1|"(?:\\[^]|[^"\\\n])*"|'(?:\\[^]|[^'\\\n])*'/g
 
 /** Blanks comments and strings, so that a search finds code only. Offsets stay the same. */
-export const codeOf = (text: string): string =>
+export const maskStringsAndComments = (text: string): string =>
   text.replace(COMMENT_OR_STRING, (found) => (found.startsWith('#') ? ' ' : '"').repeat(found.length))
 
-export function statementsOf(text: string): Statement[] {
-  const masked = codeOf(text)
+export function splitStatements(text: string): Statement[] {
+  const masked = maskStringsAndComments(text)
   const statements: Statement[] = []
   let [start, depth] = [text.startsWith('\uFEFF') ? 1 : 0, 0]
   for (const { 0: token, index } of masked.matchAll(/\\\r?\n|[()[\]{}\n]|$/g)) {
@@ -34,7 +34,7 @@ export function statementsOf(text: string): Statement[] {
 }
 
 /** The statements in the block that `statements[at]` opens. */
-export function bodyOf(statements: readonly Statement[], at: number): Statement[] {
+export function getBlockStatements(statements: readonly Statement[], at: number): Statement[] {
   const rest = statements.slice(at + 1)
   const end = rest.findIndex(({ indent }) => indent.length <= statements[at]!.indent.length)
   return end < 0 ? rest : rest.slice(0, end)
@@ -42,7 +42,7 @@ export function bodyOf(statements: readonly Statement[], at: number): Statement[
 
 /** Adds an import after those at the top. `isOwn` tells the project's modules, which form a group of their own. */
 export function addImport(text: string, line: string, isOwn: (module: string) => boolean): string {
-  const top = statementsOf(text).filter(({ indent }) => indent === '')
+  const top = splitStatements(text).filter(({ indent }) => indent === '')
   const first = top.findIndex(({ code }) => /^(@|(async\s+)?def\s|class\s)|\bFastAPI\s*\(/.test(code))
   const head = first < 0 ? top : top.slice(0, first)
   const last = head.findLast(({ code }) => /^(import|from)\s/.test(code)) ?? head.find(({ code }) => /^"+$/.test(code))
@@ -56,7 +56,7 @@ export function addImport(text: string, line: string, isOwn: (module: string) =>
  * Returns null unless there is exactly one such statement, or one for the variable `served`.
  */
 export function addBelowApp(text: string, served: string, lineFor: (app: string) => string): string | null {
-  const statements = statementsOf(text)
+  const statements = splitStatements(text)
   const apps = statements.flatMap(({ code }, at) => {
     const name = /^(\w+)\s*(?::[^=]+)?=\s*(?:fastapi\.)?FastAPI\s*\(/.exec(code)?.[1]
     return name === undefined ? [] : [{ name, at }]

@@ -1,4 +1,11 @@
-import { addCheck, awaitingItem, connectClient, creatingItem, identifier, type Recipe } from '../connect.ts'
+import {
+  addCheck,
+  renderAwaitItemLines,
+  connectClient,
+  renderCreateItemLines,
+  identifier,
+  type Recipe,
+} from '../connect.ts'
 import { postItem } from '../items.ts'
 import type { Broker } from './brokers.ts'
 import { addConsumer } from './consumer.ts'
@@ -33,7 +40,7 @@ export const addBroker =
       }
     }
 
-    const creating = creatingItem(handler.source)
+    const creating = renderCreateItemLines(handler.source)
     if (consumer === null) {
       const body = `"""${service} publishes each item to ${name}"""
 ${creating}
@@ -46,7 +53,7 @@ assert published, "${name} has received no message"`
         draft,
         name,
         `${consumer}_handles_each_item`,
-        `${claim}\n${creating}\n${awaitingItem(`${url}/items`, consumer)}`,
+        `${claim}\n${creating}\n${renderAwaitItemLines(`${url}/items`, consumer)}`,
       )
     }
     const handling = consumer === null ? '' : `, and \`${consumer}\` handles it`

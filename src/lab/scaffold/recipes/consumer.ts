@@ -6,7 +6,7 @@ import { IN_MEMORY, KEEP, listRoute, SOURCE_VARIABLE, type Handler } from '../it
 import { PACKAGES } from '../packages.ts'
 import { addPythonService, HEALTH_ROUTE } from '../python-service.ts'
 import type { Broker } from './brokers.ts'
-import { observe } from './observe.ts'
+import { connectObservability } from './observe.ts'
 
 const STANDARD = ['import asyncio', 'import json', 'import logging', 'import os']
 
@@ -110,7 +110,7 @@ depends_on:
     condition: service_healthy`,
     peers: [server],
   })
-  observe(draft, name)
+  connectObservability(draft, name)
   if (producer?.handler.source) addInvariant(draft, name, url, producer.name, producer.handler.source)
   return url
 }

@@ -1,4 +1,4 @@
-import { addCheck, connectClient, creatingItem, identifier, type Client, type Recipe } from '../connect.ts'
+import { addCheck, connectClient, renderCreateItemLines, identifier, type Client, type Recipe } from '../connect.ts'
 import { postItem } from '../items.ts'
 import { PACKAGES } from '../packages.ts'
 
@@ -61,7 +61,7 @@ assert response.json()["label"] == "Teapot"`
     return { show, next: { text: 'Invoke it twice: only the first call is a cold start.', request, view: 'logs' } }
   }
   const body = `"""${caller} invokes ${name} for each item"""
-${creatingItem(source)}
+${renderCreateItemLines(source)}
 invoked = lab.wait(lambda: "Teapot" in lab.logs("${caller}"))
 assert invoked, "${caller} has not logged the result of ${name}"`
   addCheck(draft, name, `${name}_is_invoked`, body)

@@ -1,9 +1,9 @@
-import { serverOf, type LabService } from '../../../contract/lab.ts'
+import { getServerSystem, type LabService } from '../../../contract/lab.ts'
 import { addCheck, noteLines, type Recipe } from '../connect.ts'
 import { Refused, type Draft } from '../draft.ts'
 import { addDependency, addVariable } from '../edit/compose.ts'
 import { PACKAGES, requirePackages } from '../packages.ts'
-import { addModule, moduleWith, programOf, servicesOf, setUpInEntry, usesModule } from '../program.ts'
+import { addModule, moduleWith, locateProgram, listServicesSharingEntry, setUpInEntry, usesModule } from '../program.ts'
 import { trafficTo } from './traffic.ts'
 
 const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT'
@@ -37,16 +37,16 @@ ${instrumentors.map((name) => `    ${name}().instrument()`).join('\n')}
 `
 }
 
-export const jaegerIn = (draft: Draft): LabService | undefined =>
-  draft.services.find((service) => serverOf(service) === 'jaeger')
+export const findJaegerService = (draft: Draft): LabService | undefined =>
+  draft.services.find((service) => getServerSystem(service) === 'jaeger')
 
 const isTraced = (draft: Draft, name: string): boolean =>
   Object.keys(draft.service(name).environment).some((variable) => variable.startsWith('OTEL_EXPORTER_OTLP'))
 
 /** Makes a service send its spans to a Jaeger. Returns false if the learner has lines to add. */
-export function trace(draft: Draft, name: string, jaeger: string): boolean {
-  const program = programOf(draft, name)
-  for (const service of servicesOf(draft, program)) {
+export function addTracing(draft: Draft, name: string, jaeger: string): boolean {
+  const program = locateProgram(draft, name)
+  for (const service of listServicesSharingEntry(draft, program)) {
     draft.editService(service, (text) => {
       const isNamed = Object.hasOwn(draft.service(service).environment, 'OTEL_SERVICE_NAME')
       const named = isNamed ? text : addVariable(text, service, 'OTEL_SERVICE_NAME', service)
@@ -72,7 +72,7 @@ export function trace(draft: Draft, name: string, jaeger: string): boolean {
 
 /** A project needs only one Jaeger, so a second addition connects further services to the first. */
 export const addJaeger: Recipe = (draft, { name: wanted, connect }) => {
-  const present = jaegerIn(draft)
+  const present = findJaegerService(draft)
   const name = present?.name ?? wanted
   const already = connect.filter((service) => isTraced(draft, service))
   if (present !== undefined && already.length === connect.length)
@@ -84,7 +84,7 @@ export const addJaeger: Recipe = (draft, { name: wanted, connect }) => {
     draft.addService(name, yaml, connect, 'Stores the spans of all services.')
   }
   for (const service of already) draft.note(`\`${service}\` already exports its spans, so it stays as it is.`)
-  const [first] = connect.filter((service) => !isTraced(draft, service) && trace(draft, service, name))
+  const [first] = connect.filter((service) => !isTraced(draft, service) && addTracing(draft, service, name))
   const show = draft.composePath
   if (first === undefined) return { show, next: { text: `\`${name}\` accepts spans on port 4318.`, view: 'traces' } }
 

@@ -1,11 +1,18 @@
-import { listed } from '../../problems.ts'
-import { addCheck, awaitingItem, creatingItem, link, noteCall, type Recipe } from '../connect.ts'
+import { formatCodeList } from '../../problems.ts'
+import {
+  addCheck,
+  renderAwaitItemLines,
+  renderCreateItemLines,
+  linkService,
+  noteCall,
+  type Recipe,
+} from '../connect.ts'
 import { freeName, type Draft } from '../draft.ts'
 import { addVolume } from '../edit/compose.ts'
 import { keysAt } from '../edit/yaml.ts'
 import { addStep, ensureHandler, isInMemory, moveToDatabase, ownFields, postItem } from '../items.ts'
 import { PACKAGES, requirePackages } from '../packages.ts'
-import { addModule, programOf, setUpInEntry } from '../program.ts'
+import { addModule, locateProgram, setUpInEntry } from '../program.ts'
 import { healthcheck } from '../python-service.ts'
 
 const TABLES = `-- PostgreSQL runs this file once, when the database is new.
@@ -104,8 +111,8 @@ export const addPostgres: Recipe = (draft, { name, connect }) => {
   const [service] = connect
   if (service === undefined) return alone
 
-  const program = programOf(draft, service)
-  const variable = link(draft, program, { name, address: `postgresql://app:secret@${name}:5432/app` })
+  const program = locateProgram(draft, service)
+  const variable = linkService(draft, program, { name, address: `postgresql://app:secret@${name}:5432/app` })
   if (!program.isFastApi) {
     requirePackages(draft, program, [PACKAGES.psycopg])
     noteCall(draft, program, addModule(draft, program, 'database', blockingModule(variable)), 'save')
@@ -119,18 +126,20 @@ export const addPostgres: Recipe = (draft, { name, connect }) => {
   else addStep(draft, program, handler, `${module}.save`, true)
   const fields = ownFields(draft, handler)
   if (fields.length > 0)
-    draft.note(`The table has no column for ${listed(fields)} yet. Extend ${tables} and the SQL in ${module}.py.`)
+    draft.note(
+      `The table has no column for ${formatCodeList(fields)} yet. Extend ${tables} and the SQL in ${module}.py.`,
+    )
   const isSetUp = setUpInEntry(draft, program, module, (app) => `${app}.include_router(${module}.router)`)
   if (!isSetUp || handler.source === null) return alone
 
   const list = route === '' ? handler.list : program.url + route
   const pause = handler.source === handler.list ? '' : `lab.sleep(5)  # until ${service} has handled it\n`
   const body = `"""An item in ${name} survives a crash of ${service}"""
-${creatingItem(handler.source)}
+${renderCreateItemLines(handler.source)}
 ${pause}lab.crash("${service}")
 lab.restart("${service}")
 lab.wait_ready("${service}")
-${awaitingItem(list, service)}`
+${renderAwaitItemLines(list, service)}`
   addCheck(draft, name, `${name}_keeps_items`, body)
   const text = `Create an item: \`${service}\` stores it as a row in \`${name}\`.`
   return { show: handler.file, next: { text, request: postItem(handler.source), view: 'database' } }

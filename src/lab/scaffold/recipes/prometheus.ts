@@ -1,10 +1,10 @@
-import { serverOf } from '../../../contract/lab.ts'
+import { getServerSystem } from '../../../contract/lab.ts'
 import { addCheck, noteLines, type Recipe } from '../connect.ts'
 import type { Draft } from '../draft.ts'
 import { addDependency } from '../edit/compose.ts'
 import { addItem, fragment, keysAt } from '../edit/yaml.ts'
 import { PACKAGES, requirePackages } from '../packages.ts'
-import { addModule, moduleWith, programOf, setUpInEntry, usesModule, type Program } from '../program.ts'
+import { addModule, moduleWith, locateProgram, setUpInEntry, usesModule, type Program } from '../program.ts'
 import { addGrafana } from './grafana.ts'
 import { trafficTo } from './traffic.ts'
 
@@ -75,9 +75,9 @@ def set_up() -> None:
 `
 
 /** The project's files that configure a Prometheus which can reach the service. */
-export const scrapeConfigsIn = (draft: Draft, service: string): string[] =>
+export const findScrapeConfigs = (draft: Draft, service: string): string[] =>
   draft.services
-    .filter((one) => serverOf(one) === 'prometheus')
+    .filter((one) => getServerSystem(one) === 'prometheus')
     .filter(({ networks }) => networks.some((network) => draft.service(service).networks.includes(network)))
     .flatMap(({ volumes = [] }) => volumes.filter(({ target }) => target === CONFIG).map(({ name }) => name.slice(2)))
     .filter((path) => keysAt(draft.text(path), []).length > 0)
@@ -103,10 +103,11 @@ function instrument(draft: Draft, program: Program): boolean {
 }
 
 /** Instruments a service, and adds a job for it to each configuration. Returns the same as `instrument`. */
-export function measure(draft: Draft, service: string, configs: readonly string[]): boolean {
-  const program = programOf(draft, service)
+export function addMetrics(draft: Draft, service: string, configs: readonly string[]): boolean {
+  const program = locateProgram(draft, service)
   const isMeasured = instrument(draft, program)
-  const hasOwnPort = !program.isFastApi && programOf(draft, service).sources.includes(`start_http_server(${OWN_PORT})`)
+  const hasOwnPort =
+    !program.isFastApi && locateProgram(draft, service).sources.includes(`start_http_server(${OWN_PORT})`)
   const port = hasOwnPort ? OWN_PORT : program.url.split(':').at(-1)
   // A service's name leads to its replicas in turn, but each has its own counters.
   const targets =
@@ -130,7 +131,7 @@ volumes:
   // Otherwise its first scrapes would fail.
   for (const service of connect.filter((one) => draft.service(one).healthcheck !== null))
     draft.editService(name, (text) => addDependency(text, name, service, 'service_healthy'))
-  const [first] = connect.filter((service) => measure(draft, service, [show]))
+  const [first] = connect.filter((service) => addMetrics(draft, service, [show]))
   draft.reread()
   addGrafana(draft, name)
   if (first === undefined)

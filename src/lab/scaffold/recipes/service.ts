@@ -1,8 +1,8 @@
 import {
   addCheck,
-  awaitingItem,
+  renderAwaitItemLines,
   connectClient,
-  creatingItem,
+  renderCreateItemLines,
   identifier,
   type Client,
   type Recipe,
@@ -10,7 +10,7 @@ import {
 import { createRoute, IN_MEMORY, ITEM_MODEL, listRoute, postItem } from '../items.ts'
 import { PACKAGES } from '../packages.ts'
 import { addPythonService, HEALTH_ROUTE } from '../python-service.ts'
-import { observe } from './observe.ts'
+import { connectObservability } from './observe.ts'
 
 const main = (name: string): string => `"""The ${name} service creates and lists items."""
 
@@ -54,7 +54,7 @@ export const addApi: Recipe = (draft, { name, connect }) => {
   const address = addPythonService(draft, name, { code: { 'main.py': main(name) }, peers: connect })
   const [caller] = connect
   const handler = caller === undefined ? null : connectClient(draft, caller, { name, address }, clientOf(name))
-  observe(draft, name)
+  connectObservability(draft, name)
   const own = `${address}/items`
   const source = handler?.source ?? own
   const claim = source === own ? `${name} lists an item after creating it` : `${caller} passes each item on to ${name}`
@@ -62,7 +62,7 @@ export const addApi: Recipe = (draft, { name, connect }) => {
     draft,
     name,
     `${name}_lists_a_new_item`,
-    `"""${claim}"""\n${creatingItem(source)}\n${awaitingItem(own, name)}`,
+    `"""${claim}"""\n${renderCreateItemLines(source)}\n${renderAwaitItemLines(own, name)}`,
   )
   const text = source === own ? `\`${name}\` keeps it in memory.` : `\`${caller}\` passes it on to \`${name}\`.`
   return {

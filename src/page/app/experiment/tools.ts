@@ -1,13 +1,13 @@
 import { readSource } from '../../../checks/chaos/parse-source.ts'
 import { readForm } from '../../../checks/chaos/form/read.ts'
-import { changeFile, NEW_EXPERIMENT } from '../../../checks/chaos/form/write.ts'
+import { applyExperimentChange, NEW_EXPERIMENT } from '../../../checks/chaos/form/write.ts'
 import { readExperiment } from '../../../checks/chaos/read.ts'
 import { runExperiment } from '../../../checks/chaos/run.ts'
-import { verdictOf } from '../../../checks/chaos/verdict.ts'
+import { summarizeJournal } from '../../../checks/chaos/verdict.ts'
 import type { LabEvent } from '../../../contract/events.ts'
 import { SECOND } from '../../../lib/time.ts'
 import { chaosLab } from '../../../checks/grade/experiment/lab.ts'
-import { processIsUp, serviceOf } from '../../../checks/grade/wait-until-ready.ts'
+import { processIsUp, getProcessService } from '../../../checks/grade/wait-until-ready.ts'
 import { runWorld } from '../../../checks/grade/advance-time.ts'
 import type { ExperimentTools } from '../../stores/index.ts'
 import { WatchedLab } from './watched-lab.ts'
@@ -39,7 +39,7 @@ export const experimentTools: ExperimentTools = {
       problems: readExperiment(text, file, services).problems,
     }
   },
-  change: changeFile,
+  change: applyExperimentChange,
   async run(text, file, run, tell) {
     const { lab, began } = run.getState()
     if (lab === null || began === null) throw new Error('The lab is not running.')
@@ -58,12 +58,12 @@ export const experimentTools: ExperimentTools = {
         watched.processes().length > 0 &&
         watched.processes().every((name) => {
           const process = watched.process(name)!
-          return !process.running || processIsUp(process, serviceOf(lab, watched, name))
+          return !process.running || processIsUp(process, getProcessService(lab, watched, name))
         })
       await runWorld(watched, watched.now + START_LIMIT, isUp)
       const journal = await runExperiment(experiment, { lab: acted, epoch: began.epoch, node: lab.name, tell })
       if (!watched.ended)
-        return { verdict: verdictOf(journal, began.epoch), journal: `${JSON.stringify(journal, null, 2)}\n` }
+        return { verdict: summarizeJournal(journal, began.epoch), journal: `${JSON.stringify(journal, null, 2)}\n` }
     } catch (error) {
       if (!watched.ended) throw error
     } finally {

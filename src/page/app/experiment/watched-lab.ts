@@ -11,8 +11,8 @@ type RunState = ReturnType<WatchedRun['getState']>
  * While waiting for a condition, time advances in steps, because the page sees events only between two steps. The steps
  * double from the shortest to the longest.
  */
-const SHORTEST = 10 * MS
-const LONGEST = 250 * MS
+const MIN_STEP_NS = 10 * MS
+const MAX_STEP_NS = 250 * MS
 
 /**
  * Makes the run that the learner watches a world for an experiment. Time advances as fast as it can, and stops between
@@ -25,7 +25,7 @@ export class WatchedLab implements LabWorld {
   readonly #wasPaused: boolean
   /** Commands that are not in the log yet. */
   #sent: { command: string; from: number }[] = []
-  #piece = SHORTEST
+  #piece = MIN_STEP_NS
 
   private constructor(run: WatchedRun) {
     const { runId, status, events } = run.getState()
@@ -86,14 +86,14 @@ export class WatchedLab implements LabWorld {
       if (stop?.()) return 'budget'
       if (this.now >= t) return 'time'
       await this.#pass(stop === null ? t : Math.min(t, this.now + this.#piece))
-      this.#piece = Math.min(LONGEST, this.#piece * 2)
+      this.#piece = Math.min(MAX_STEP_NS, this.#piece * 2)
     }
     return 'ended'
   }
 
   apply(command: WorldCommand): void {
     this.#sent.push({ command: nameOf(command), from: this.log.events.length })
-    this.#piece = SHORTEST
+    this.#piece = MIN_STEP_NS
     this.#run.getState().send(command)
   }
 

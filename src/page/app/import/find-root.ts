@@ -1,11 +1,11 @@
 import { hasWorkload } from '../../../contract/cluster-files.ts'
-import { textIn } from '../../../contract/files.ts'
+import { tryDecodeUtf8 } from '../../../contract/files.ts'
 import { describesFunctions } from '../../../contract/lab.ts'
 import { COMPOSE_FILES } from '../../../lab/compose/compose-files.ts'
-import { folderOf, resolvePath } from '../../../lab/paths.ts'
+import { getParentFolder, resolvePath } from '../../../lab/paths.ts'
 import { TEMPLATES } from '../../../lab/sam/names.ts'
 import type { ImportWatcher } from '../../stores/playground/import.ts'
-import { isBelow, nameOf, relativeTo, type Entry } from './listing.ts'
+import { isBelow, getBaseName, relativeTo, type Entry } from './listing.ts'
 import { foldersAbove } from './skip-files.ts'
 
 export interface Root {
@@ -23,15 +23,15 @@ export interface Root {
 const PROGRAM = /(^|\/)([Dd]ockerfile|(app\/)?(main|app|api)\.py)$/
 const MANIFEST_PLACE = /^([^/]+|(k8s|kubernetes|manifests|deploy\w*)\/.+)\.ya?ml$/
 /** Only so many files named like a SAM template or a manifest are read, and only small ones, to see whether they are one. */
-const MOST_TEMPLATES = 20
-const LARGEST_YAML = 1024 * 1024
+const MAX_TEMPLATES = 20
+const MAX_YAML_BYTES = 1024 * 1024
 
 /** [PG11] Finds the folder that holds the lab, at or below `start`. If there is more than one, the learner chooses. */
 export async function findRoot(all: readonly Entry[], start: string, watcher: ImportWatcher): Promise<Root> {
   const entries = all.filter(({ path }) => isBelow(start, path))
   const top = innermost(entries, start)
   const read = async (entry: Entry): Promise<string> =>
-    entry.size > LARGEST_YAML ? '' : (textIn(await entry.read(watcher.signal)) ?? '')
+    entry.size > MAX_YAML_BYTES ? '' : (tryDecodeUtf8(await entry.read(watcher.signal)) ?? '')
   const composeIn = (folder: string): Entry | undefined =>
     COMPOSE_FILES.flatMap((name) => entries.find(({ path }) => path === resolvePath(folder, name)) ?? [])[0]
   const rootOf = async (folder: string): Promise<Root> => {
@@ -45,17 +45,17 @@ export async function findRoot(all: readonly Entry[], start: string, watcher: Im
 
   // A Compose file in .devcontainer or .github describes tools, not the project.
   const visible = entries.filter(({ path }) => !/(^|\/)\./.test(relativeTo(top, path)))
-  const named = (names: readonly string[]): Entry[] => visible.filter(({ path }) => names.includes(nameOf(path)))
+  const named = (names: readonly string[]): Entry[] => visible.filter(({ path }) => names.includes(getBaseName(path)))
   const files = named(COMPOSE_FILES)
-  for (const template of named(TEMPLATES).slice(0, MOST_TEMPLATES))
+  for (const template of named(TEMPLATES).slice(0, MAX_TEMPLATES))
     if (describesFunctions(await read(template))) files.push(template)
-  const labs = [...new Set(files.map(({ path }) => folderOf(path)))].sort()
+  const labs = [...new Set(files.map(({ path }) => getParentFolder(path)))].sort()
   if (labs.includes(top)) return { folder: top, top }
 
   // Manifests name images by their folders, so the project is the folder that holds both.
   const hasManifests = async (): Promise<boolean> => {
     const isPlace = (path: string): boolean => MANIFEST_PLACE.test(relativeTo(top, path))
-    for (const entry of visible.filter(({ path }) => isPlace(path)).slice(0, MOST_TEMPLATES))
+    for (const entry of visible.filter(({ path }) => isPlace(path)).slice(0, MAX_TEMPLATES))
       if (hasWorkload(entry.path, await read(entry))) return true
     return false
   }
@@ -79,7 +79,7 @@ function innermost(entries: readonly Entry[], folder: string): string {
   const [name, ...below] = relativeTo(folder, entries[0]?.path ?? '').split('/')
   if (below.length === 0) return folder
   const inner = resolvePath(folder, name!)!
-  const isLab = entries.some(({ path }) => folderOf(path) === inner && COMPOSE_FILES.includes(nameOf(path)))
+  const isLab = entries.some(({ path }) => getParentFolder(path) === inner && COMPOSE_FILES.includes(getBaseName(path)))
   const isPackage = !isLab && entries.some(({ path }) => path === `${inner}/__init__.py`)
   return !isPackage && entries.every(({ path }) => isBelow(inner, path)) ? innermost(entries, inner) : folder
 }

@@ -1,5 +1,5 @@
 import { isIgnoredName, type LeftOut } from '../../../contract/folder.ts'
-import { inWords } from '../../../contract/limits.ts'
+import { formatThousands } from '../../../contract/limits.ts'
 import { Unreadable, type Entry, type Listing } from './listing.ts'
 import { VENV_MARK } from './skip-files.ts'
 import { LOCAL_LIMITS } from './zip.ts'
@@ -29,7 +29,7 @@ export const listFolder = (files: readonly File[]): Listing =>
     [],
   )
 
-export const fileOf = (item: FileSystemEntry | File): Promise<File> =>
+export const entryToFile = (item: FileSystemEntry | File): Promise<File> =>
   item instanceof File
     ? Promise.resolve(item)
     : new Promise((resolve, reject) => (item as FileSystemFileEntry).file(resolve, reject))
@@ -45,10 +45,10 @@ export async function listDropped(items: readonly (FileSystemEntry | File)[], si
     signal.throwIfAborted()
     // Somebody who drops their home folder should not have to wait for all of it.
     if (entries.length > 2 * LOCAL_LIMITS.files)
-      throw new Error(`The folder has more than ${inWords(LOCAL_LIMITS.files)} files. ${LOCAL_LIMITS.advice}`)
+      throw new Error(`The folder has more than ${formatThousands(LOCAL_LIMITS.files)} files. ${LOCAL_LIMITS.advice}`)
     const unreadable = (): undefined => void left.push({ path, why: UNREADABLE })
     if (!isFolder(item)) {
-      const file = await fileOf(item).catch(unreadable)
+      const file = await entryToFile(item).catch(unreadable)
       if (file) entries.push(entryOf(path, file))
     } else if (isIgnoredName(item.name)) left.push({ path: `${path}/`, why: 'not read' })
     else {

@@ -6,8 +6,8 @@
  * https://docs.github.com/en/rest/using-the-rest-api/rate-limits-for-the-rest-api
  * https://github.com/octokit/rest.js/issues/3
  */
-export const API = 'https://api.github.com'
-export const RAW = 'https://raw.githubusercontent.com'
+export const GITHUB_API_URL = 'https://api.github.com'
+export const GITHUB_RAW_URL = 'https://raw.githubusercontent.com'
 
 export const ZIP_INSTEAD = 'choose Code, then Download ZIP, on the repository’s page, and import that file'
 
@@ -25,7 +25,7 @@ interface Asking {
 }
 
 /** [PG12] Gets a whole response. Rejects with a message for the learner. */
-export async function get(
+export async function fetchFromGitHub(
   network: Network,
   url: string,
   { signal, accept = '*/*', expected = [] }: Asking,

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini'
 import { LIMITS } from '../../../contract/limits.ts'
-import { folderOf } from '../../../lab/paths.ts'
+import { getParentFolder } from '../../../lab/paths.ts'
 import type { GitHubAddress } from '../../../lib/github-address.ts'
-import { API, get, RAW, ZIP_INSTEAD, type Network } from './github-client.ts'
+import { GITHUB_API_URL, fetchFromGitHub, GITHUB_RAW_URL, ZIP_INSTEAD, type Network } from './github-client.ts'
 import { SUBMODULE, SYMLINK, type Entry, type Listing } from './listing.ts'
 
 /** Each file takes a request. */
@@ -12,7 +12,7 @@ const GITHUB_LIMITS: Listing['limits'] = {
   advice: `Use the address of a smaller folder in it, or ${ZIP_INSTEAD}.`,
 }
 /** The most segments in the name of a branch. Each one costs a request to the API. */
-const LONGEST_REF = 6
+const MAX_REF_SEGMENTS = 6
 
 /** Source: https://docs.github.com/en/rest/git/trees#get-a-tree */
 const treeSchema = z.object({
@@ -38,7 +38,7 @@ export async function listGitHub(address: GitHubAddress, network: Network, signa
   const repository = { name: `${address.owner}/${address.repo}`, network, signal }
   const segments = address.refAndPath.length > 0 ? address.refAndPath : ['HEAD']
   let missing = `${repository.name} has no branch, tag or commit that matches ${segments.join('/')}.`
-  for (let length = 1; length <= Math.min(segments.length, LONGEST_REF); length++) {
+  for (let length = 1; length <= Math.min(segments.length, MAX_REF_SEGMENTS); length++) {
     const [ref, path] = [segments.slice(0, length).join('/'), segments.slice(length).join('/')]
     const commit = await commitOf(repository, ref)
     if (commit === null) continue
@@ -52,11 +52,15 @@ export async function listGitHub(address: GitHubAddress, network: Network, signa
 
 /** Source: https://docs.github.com/en/rest/commits/commits#get-a-commit */
 async function commitOf({ name, network, signal }: Repository, ref: string): Promise<string | null> {
-  const { status, body } = await get(network, `${API}/repos/${name}/commits/${encodeURIComponent(ref)}`, {
-    signal,
-    accept: 'application/vnd.github.sha',
-    expected: [404, 409, 422],
-  })
+  const { status, body } = await fetchFromGitHub(
+    network,
+    `${GITHUB_API_URL}/repos/${name}/commits/${encodeURIComponent(ref)}`,
+    {
+      signal,
+      accept: 'application/vnd.github.sha',
+      expected: [404, 409, 422],
+    },
+  )
   if (status === 404)
     throw new Error(
       `GitHub has no public repository ${name}. Check the spelling. If the repository is private, ${ZIP_INSTEAD}.`,
@@ -69,8 +73,8 @@ async function commitOf({ name, network, signal }: Repository, ref: string): Pro
 }
 
 async function treeOf({ name, network, signal }: Repository, sha: string, query = ''): Promise<Tree> {
-  const url = `${API}/repos/${name}/git/trees/${encodeURIComponent(sha)}${query}`
-  const { body } = await get(network, url, { signal, accept: 'application/vnd.github+json' })
+  const url = `${GITHUB_API_URL}/repos/${name}/git/trees/${encodeURIComponent(sha)}${query}`
+  const { body } = await fetchFromGitHub(network, url, { signal, accept: 'application/vnd.github+json' })
   try {
     return treeSchema.parse(JSON.parse(new TextDecoder().decode(body)))
   } catch {
@@ -112,12 +116,12 @@ async function listCommit(repository: Repository, commit: string, path: string):
     origin: `${name} at ${commit.slice(0, 7)}`,
     entries: items
       .filter((item) => reasonFor(item) === undefined)
-      .map(({ path, size = 0 }) => entryOf(repository.network, `${RAW}/${name}/${commit}`, path, size)),
+      .map(({ path, size = 0 }) => entryOf(repository.network, `${GITHUB_RAW_URL}/${name}/${commit}`, path, size)),
     left: items.flatMap((item) => {
       const why = reasonFor(item)
       return why === undefined ? [] : [{ path: item.path, why }]
     }),
-    start: isFile ? folderOf(path) : path,
+    start: isFile ? getParentFolder(path) : path,
     ...(isFile ? { named: path } : {}),
     notes: isMoved ? [`${repository.name} has moved to ${name}.`] : [],
     limits: GITHUB_LIMITS,
@@ -128,7 +132,9 @@ const entryOf = (network: Network, base: string, path: string, size: number): En
   path,
   size,
   async read(signal) {
-    const { body } = await get(network, `${base}/${path.split('/').map(encodeURIComponent).join('/')}`, { signal })
+    const { body } = await fetchFromGitHub(network, `${base}/${path.split('/').map(encodeURIComponent).join('/')}`, {
+      signal,
+    })
     if (body.length !== size) throw new Error(`${path} arrived incomplete. Try again, or ${ZIP_INSTEAD}.`)
     return body
   },

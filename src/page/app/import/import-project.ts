@@ -1,17 +1,17 @@
-import { textOf, type Files } from '../../../contract/files.ts'
+import { getFileText, type Files } from '../../../contract/files.ts'
 import type { LeftOut } from '../../../contract/folder.ts'
 import { withoutExport } from '../../../lab/export/strip-export.ts'
 import type { Site } from '../../../lab/packages/site.ts'
 import { isCluster } from '../../../lab/read-lab.ts'
-import type { Imported, ImportSource, ImportWatcher } from '../../stores/playground/import.ts'
-import { fileOf, isFolder, listDropped, listFolder } from './folder.ts'
+import type { ImportedProject, ImportSource, ImportWatcher } from '../../stores/playground/import.ts'
+import { entryToFile, isFolder, listDropped, listFolder } from './folder.ts'
 import type { Network } from './github-client.ts'
 import { listGitHub } from './github.ts'
-import { findingsIn, labNotes, withComposeFile } from './lab-notes.ts'
-import { isBelow, nameOf, relativeTo, SUBMODULE, type Listing } from './listing.ts'
+import { findCompatibilityIssues, labNotes, withComposeFile } from './lab-notes.ts'
+import { isBelow, getBaseName, relativeTo, SUBMODULE, type Listing } from './listing.ts'
 import { readFiles } from './read-files.ts'
 import { findRoot, type Root } from './find-root.ts'
-import { foldersAbove, sift } from './skip-files.ts'
+import { foldersAbove, filterProjectFiles } from './skip-files.ts'
 import { listZip } from './zip.ts'
 
 export interface Browser extends Network {
@@ -24,9 +24,13 @@ const ARCHIVE = /\.(zip|7z|rar|tar|tgz|gz|bz2|xz)$/i
 const COMPOSE_LIKE = /(^|\/)(docker-)?compose(?![^/]*override)[^/]*\.ya?ml$/
 
 /** Reads a project from a zip, a folder or GitHub. Everything that it does not take is named in the result. */
-export async function importProject(source: ImportSource, watcher: ImportWatcher, browser: Browser): Promise<Imported> {
+export async function importProject(
+  source: ImportSource,
+  watcher: ImportWatcher,
+  browser: Browser,
+): Promise<ImportedProject> {
   const listing = await list(source, watcher.signal, browser)
-  const { entries, skipped, left, refused } = sift(listing)
+  const { entries, skipped, left, refused } = filterProjectFiles(listing)
   const root = await findRoot(entries, listing.start, watcher)
   const inside = <T extends { path: string }>(all: readonly T[]): T[] =>
     all
@@ -56,7 +60,7 @@ export async function importProject(source: ImportSource, watcher: ImportWatcher
     ].sort(byPath),
     left: [...missing, ...submodulesOf(files, missing), ...outside([...entries, ...left], root)].sort(byPath),
     notes: [...listing.notes, ...own.notes, ...notes, ...labNotes(files)],
-    findings: await findingsIn(files, browser.site),
+    findings: await findCompatibilityIssues(files, browser.site),
     platform: isCluster(files) ? 'Kubernetes' : 'Docker',
   }
 }
@@ -74,7 +78,7 @@ async function list(source: ImportSource, signal: AbortSignal, browser: Browser)
     case 'drop': {
       const [only, ...others] = source.items
       return only && others.length === 0 && !isFolder(only) && ARCHIVE.test(only.name)
-        ? listZip(await fileOf(only), browser.language)
+        ? listZip(await entryToFile(only), browser.language)
         : listDropped(source.items, signal)
     }
   }
@@ -84,7 +88,7 @@ function nameFor({ name, start }: Listing, { folder, top, chosen }: Root, { kind
   const asked = chosen ?? (kind === 'github' ? start : top.split('/')[0]!)
   const named = folder.length < asked.length ? folder : asked
   // GitHub's zips end in the name of the branch.
-  return nameOf(named).replace(/-(main|master)$/, '') || name
+  return getBaseName(named).replace(/-(main|master)$/, '') || name
 }
 
 /** What lies beside the lab's folder, unless the learner chose that folder. Whole folders are named once. */
@@ -102,7 +106,7 @@ function outside(all: readonly { path: string }[], { folder, top, chosen }: Root
 /** A zip from GitHub has an empty folder for each submodule. */
 function submodulesOf(files: Files, known: readonly LeftOut[]): LeftOut[] {
   const paths = [...Object.keys(files), ...known.map(({ path }) => `${path}/`)]
-  return [...(textOf(files, '.gitmodules') ?? '').matchAll(/^[ \t]*path[ \t]*=(.+)/gm)]
+  return [...(getFileText(files, '.gitmodules') ?? '').matchAll(/^[ \t]*path[ \t]*=(.+)/gm)]
     .map(([, path]) => ({ path: path!.trim(), why: SUBMODULE }))
     .filter(({ path }) => !paths.some((other) => isBelow(path, other)))
 }

@@ -1,5 +1,5 @@
 import type { ImportProject } from '../../stores/playground/import.ts'
-import { siteFor } from '../packages.ts'
+import { loadSitePackages } from '../packages.ts'
 import { importProject } from './import-project.ts'
 
 export const importInPage: ImportProject = (source, watcher) =>
@@ -7,5 +7,5 @@ export const importInPage: ImportProject = (source, watcher) =>
     fetch: (url, init) => fetch(url, init),
     now: () => Date.now(),
     language: navigator.language,
-    site: () => siteFor('project'),
+    site: () => loadSitePackages('project'),
   })

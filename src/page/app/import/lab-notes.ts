@@ -1,23 +1,23 @@
 import type { Finding } from '../../../contract/doctor.ts'
-import { textOf, type Files } from '../../../contract/files.ts'
-import { servicesIn } from '../../../contract/folder.ts'
-import { composeFileIn, overrideIn } from '../../../lab/compose/compose-files.ts'
-import { examine } from '../../../lab/doctor/examine.ts'
-import { withLines } from '../../../lab/export/compose-files.ts'
+import { getFileText, type Files } from '../../../contract/files.ts'
+import { selectServiceFiles } from '../../../contract/folder.ts'
+import { findComposeFile, findComposeOverride } from '../../../lab/compose/compose-files.ts'
+import { examineProject } from '../../../lab/doctor/examine.ts'
+import { appendLines } from '../../../lab/export/compose-files.ts'
 import { resolveServices, type Site } from '../../../lab/packages/site.ts'
-import { folderOf } from '../../../lab/paths.ts'
+import { getParentFolder } from '../../../lab/paths.ts'
 import { hasLab, unusedManifest } from '../../../lab/read-lab.ts'
 
 /** [PG11] Names a Compose file in .env if the lab would not find it otherwise. Docker reads that setting too. */
 export function withComposeFile(files: Files, compose: string | undefined): { files: Files; notes: string[] } {
   if (compose === undefined || !Object.hasOwn(files, compose)) return { files, notes: [] }
-  const found = composeFileIn(files)
+  const found = findComposeFile(files)
   if (found === compose) return { files, notes: [] }
-  const setting = `COMPOSE_FILE=${[compose, overrideIn(files, folderOf(compose)) ?? []].flat().join(':')}`
+  const setting = `COMPOSE_FILE=${[compose, findComposeOverride(files, getParentFolder(compose)) ?? []].flat().join(':')}`
   if ((found !== null && !found.includes('/')) || typeof files['.env'] === 'object')
     return { files, notes: [`To run \`${compose}\`, add \`${setting}\` to \`.env\`.`] }
   return {
-    files: { ...files, '.env': withLines(textOf(files, '.env') ?? '', `${setting}\n`) },
+    files: { ...files, '.env': appendLines(getFileText(files, '.env') ?? '', `${setting}\n`) },
     notes: [`\`${setting}\` was added to \`.env\`, so that the lab runs this Compose file.`],
   }
 }
@@ -37,12 +37,12 @@ export function labNotes(files: Files): string[] {
 }
 
 /** [PG11] What will not run or will differ, as far as the files and the page's own packages show it. */
-export async function findingsIn(all: Files, site: () => Promise<Site>): Promise<Finding[]> {
-  const files = servicesIn(all)
+export async function findCompatibilityIssues(all: Files, site: () => Promise<Site>): Promise<Finding[]> {
+  const files = selectServiceFiles(all)
   if (!hasLab(files)) return []
   // A page that cannot load its list of packages can still import. The project's page reports that failure.
   const packages = await site().catch(() => null)
-  const { findings } = await examine(files, async (lab) =>
+  const { findings } = await examineProject(files, async (lab) =>
     packages ? resolveServices(files, lab, packages, 'project') : [],
   )
   // `labNotes` reports an unused manifest, with the page's own way out.

@@ -33,7 +33,7 @@ export class Unreadable extends Error {}
 export const SYMLINK = 'a symbolic link; copy the files that it points to instead'
 export const SUBMODULE = 'a Git submodule, whose files are in another repository'
 
-export const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+export const getBaseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 /** Whether a path is below a folder. '' is the top folder. */
 export const isBelow = (folder: string, path: string): boolean => folder === '' || path.startsWith(`${folder}/`)

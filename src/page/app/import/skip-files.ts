@@ -1,12 +1,12 @@
-import { isFolderPath, isIgnoredName, isLitter, type LeftOut } from '../../../contract/folder.ts'
+import { isFolderPath, isIgnoredName, isJunkFile, type LeftOut } from '../../../contract/folder.ts'
 import { PACKAGE_LOCK } from '../../../contract/packages.ts'
-import { folderOf } from '../../../lab/paths.ts'
-import { nameOf, type Entry, type Listing } from './listing.ts'
+import { getParentFolder } from '../../../lab/paths.ts'
+import { getBaseName, type Entry, type Listing } from './listing.ts'
 
 /** A virtual environment can have any name, but always has this file (PEP 405). */
 export const VENV_MARK = 'pyvenv.cfg'
 
-export interface Sifted {
+export interface FilteredListing {
   entries: Entry[]
   skipped: LeftOut[]
   left: LeftOut[]
@@ -17,9 +17,9 @@ export interface Sifted {
 const leadsOut = (path: string): boolean => /^(\/|[a-z]:\/)/i.test(path) || path.split('/').includes('..')
 
 /** [PG10] Separates a project's files from what tools have put beside them, and from paths that are not safe. */
-export function sift(listing: Pick<Listing, 'entries' | 'left'>): Sifted {
+export function filterProjectFiles(listing: Pick<Listing, 'entries' | 'left'>): FilteredListing {
   const environments = new Set(
-    listing.entries.filter(({ path }) => nameOf(path) === VENV_MARK).map(({ path }) => folderOf(path)),
+    listing.entries.filter(({ path }) => getBaseName(path) === VENV_MARK).map(({ path }) => getParentFolder(path)),
   )
   const skipped = new Map<string, string>()
   const refused: LeftOut[] = []
@@ -31,7 +31,7 @@ export function sift(listing: Pick<Listing, 'entries' | 'left'>): Sifted {
     const parts = path.split('/')
     const at = parts.findIndex(
       (part, i) =>
-        isLitter(part) ||
+        isJunkFile(part) ||
         (isIgnoredName(part) && part !== PACKAGE_LOCK) ||
         part === 'site-packages' ||
         (environments.size > 0 && environments.has(parts.slice(0, i + 1).join('/'))),
@@ -39,7 +39,7 @@ export function sift(listing: Pick<Listing, 'entries' | 'left'>): Sifted {
     if (at < 0) return true
     skipped.set(
       parts.slice(0, at + 1).join('/') + (at < parts.length - 1 ? '/' : ''),
-      isLitter(parts[at]!) ? 'added by the operating system' : 'created by a tool, and not needed here',
+      isJunkFile(parts[at]!) ? 'added by the operating system' : 'created by a tool, and not needed here',
     )
     return false
   }
@@ -49,7 +49,8 @@ export function sift(listing: Pick<Listing, 'entries' | 'left'>): Sifted {
   for (const entry of listing.entries.filter(isWanted)) {
     const { path } = entry
     if (entries.has(path)) left.push({ path, why: 'an earlier file of the same name; the last one was imported' })
-    if (isFolderPath(nameOf(path) === PACKAGE_LOCK ? folderOf(path) || path : path)) entries.set(path, entry)
+    if (isFolderPath(getBaseName(path) === PACKAGE_LOCK ? getParentFolder(path) || path : path))
+      entries.set(path, entry)
     else left.push({ path, why: 'its name is not valid on every system' })
   }
   const folders = new Set([...entries.keys()].flatMap(foldersAbove))
@@ -59,4 +60,4 @@ export function sift(listing: Pick<Listing, 'entries' | 'left'>): Sifted {
 
 /** The folders that contain a path, from the nearest up to ''. */
 export const foldersAbove = (path: string): string[] =>
-  path === '' ? [] : [folderOf(path), ...foldersAbove(folderOf(path))]
+  path === '' ? [] : [getParentFolder(path), ...foldersAbove(getParentFolder(path))]

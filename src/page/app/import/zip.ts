@@ -1,5 +1,5 @@
-import { textIn } from '../../../contract/files.ts'
-import { inWords, LIMITS } from '../../../contract/limits.ts'
+import { tryDecodeUtf8 } from '../../../contract/files.ts'
+import { formatThousands, LIMITS } from '../../../contract/limits.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import { SYMLINK, type Entry, type Listing } from './listing.ts'
 import { findDirectory, readDirectory, unpack, type ZipRecord } from '../../../lib/zip.ts'
@@ -12,7 +12,7 @@ export const LOCAL_LIMITS: Listing['limits'] = {
 }
 
 /** Bytes of a zip's list of files: several hundred thousand entries. */
-const LARGEST_DIRECTORY = 64 * 1024 * 1024
+const MAX_DIRECTORY_BYTES = 64 * 1024 * 1024
 const INSTEAD = 'Unpack it on your computer, and import the folder.'
 const AGAIN = 'Download it or create it again.'
 
@@ -33,7 +33,7 @@ export async function listZip(file: File, language: string): Promise<Listing> {
   }
   const guessed: string[] = []
   for (const record of records) {
-    const utf8 = textIn(record.name)
+    const utf8 = tryDecodeUtf8(record.name)
     // Windows PowerShell 5 writes backslashes, and macOS writes accents as characters of their own.
     const path = (utf8 ?? inCodePage(record.name, language))
       .normalize()
@@ -72,9 +72,9 @@ async function recordsIn(file: File): Promise<ZipRecord[]> {
     throw new Error(`${file.name} is incomplete or damaged. ${AGAIN}`, { cause })
   }
   const directory = await findDirectory(file).catch(damaged)
-  if (directory.size > LARGEST_DIRECTORY && directory.size < file.size)
+  if (directory.size > MAX_DIRECTORY_BYTES && directory.size < file.size)
     throw new Error(
-      `${file.name} has ${inWords(directory.count)} files, and the limit is ${inWords(LIMITS.folderFiles)}. ${LOCAL_LIMITS.advice}`,
+      `${file.name} has ${formatThousands(directory.count)} files, and the limit is ${formatThousands(LIMITS.folderFiles)}. ${LOCAL_LIMITS.advice}`,
     )
   return readDirectory(file, directory).catch(damaged)
 }

@@ -1,10 +1,17 @@
 import type { Launch } from './cmi5-launch.ts'
 import { isSecureAddress } from '../../../contract/lms-launcher.ts'
 import { isJudged, neededScore, readLaunchData, type LaunchData } from './launch-data.ts'
-import { MOST_RESUME_DATA, OPEN_AGAIN, PlatformError, type Beginning, type Session, type Standing } from './session.ts'
-import { statementOf, VERBS, type Verb } from './statement.ts'
+import {
+  MAX_RESUME_DATA_LENGTH,
+  OPEN_AGAIN,
+  PlatformError,
+  type SessionStart,
+  type Session,
+  type Standing,
+} from './session.ts'
+import { buildXapiStatement, VERBS, type Verb } from './statement.ts'
 import type { Visit, VisitStorage } from './visit.ts'
-import { fetchToken, xapi, type Ask } from './xapi.ts'
+import { fetchToken, createXapiClient, type XapiClient } from './xapi.ts'
 
 export interface Cmi5Ports {
   fetch: typeof globalThis.fetch
@@ -18,7 +25,7 @@ export interface Cmi5Ports {
 const STATE_ID = 'faultline.resume'
 
 interface Opened {
-  ask: Ask
+  ask: XapiClient
   data: LaunchData
 }
 
@@ -40,7 +47,7 @@ export class Cmi5Session implements Session {
     this.#visit = ports.visit.read() ?? { token: '', began: ports.now(), said: [] }
   }
 
-  async begin(): Promise<Beginning> {
+  async begin(): Promise<SessionStart> {
     const { data } = await this.#open()
     const { returnURL } = data
     return {
@@ -74,7 +81,7 @@ export class Cmi5Session implements Session {
   }
 
   room(): number {
-    return MOST_RESUME_DATA
+    return MAX_RESUME_DATA_LENGTH
   }
 
   async save(resumeData: string): Promise<void> {
@@ -115,7 +122,7 @@ export class Cmi5Session implements Session {
       this.#visit.token = await fetchToken(this.#launch, this.#ports.fetch)
       this.#remember()
     }
-    const ask = xapi(this.#launch, this.#visit.token, this.#ports.fetch)
+    const ask = createXapiClient(this.#launch, this.#visit.token, this.#ports.fetch)
     const opened = { ask, data: await readLaunchData(ask, this.#launch) }
     await this.#say(opened, 'initialized')
     this.#opened = opened
@@ -149,7 +156,7 @@ export class Cmi5Session implements Session {
 
   #statement({ data: { contextTemplate, masteryScore } }: Opened, verb: Verb, score?: number): object {
     const at = this.#ports.now()
-    return statementOf(verb, {
+    return buildXapiStatement(verb, {
       launch: this.#launch,
       contextTemplate,
       masteryScore,

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini'
 import type { Launch } from './cmi5-launch.ts'
 import { OPEN_AGAIN, PlatformError } from './session.ts'
-import type { Ask } from './xapi.ts'
+import type { XapiClient } from './xapi.ts'
 
 /** The data that a cmi5 platform has about a visit. Source: github.com/AICC/CMI-5_Spec_Current, section 10 */
 const schema = z.object({
@@ -16,7 +16,7 @@ const schema = z.object({
 export type LaunchData = z.infer<typeof schema>
 
 export async function readLaunchData(
-  ask: Ask,
+  ask: XapiClient,
   { activityId, actor: agent, registration }: Launch,
 ): Promise<LaunchData> {
   const data = schema.safeParse(

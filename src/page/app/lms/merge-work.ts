@@ -1,8 +1,8 @@
 import {
   applyEdits,
-  editsOf,
-  isSame,
-  textOf,
+  computeFileEdits,
+  isSameContent,
+  getFileText,
   type FileContent,
   type FileEdits,
   type Files,
@@ -11,7 +11,7 @@ import { mergeText } from '../../stores/merge-text.ts'
 
 const COPY = '.other-browser'
 /** Returns the path of the file that a conflict copy belongs to. Any other path is returned as it is. */
-export const originalOf = (path: string): string => path.replace(/(\.other-browser\d*)+$/, '')
+export const stripConflictSuffix = (path: string): string => path.replace(/(\.other-browser\d*)+$/, '')
 
 /**
  * Merges edits that two browsers have made independently. Where both have changed the same lines, this browser's file
@@ -27,12 +27,12 @@ export function mergeWork(
   const copies: string[] = []
   for (const [path, other] of Object.entries(theirs)) {
     const own = edits.get(path)
-    if (isSame(own, other)) continue
-    const merged = start === null ? undefined : mergeFile(textOf(start, path), own, other)
+    if (isSameContent(own, other)) continue
+    const merged = start === null ? undefined : mergeFile(getFileText(start, path), own, other)
     if (merged !== undefined) edits.set(path, merged)
     else if (other !== null) {
       let copy = path + COPY
-      for (let n = 2; edits.has(copy) && !isSame(edits.get(copy), other); n++) copy = path + COPY + n
+      for (let n = 2; edits.has(copy) && !isSameContent(edits.get(copy), other); n++) copy = path + COPY + n
       edits.set(copy, other)
       copies.push(copy)
     }
@@ -43,9 +43,9 @@ export function mergeWork(
 /** The same for two browsers that have both had the edits `common`. Only what they changed since then can conflict. */
 export function mergeWorkSince(start: Files, common: FileEdits, mine: FileEdits, theirs: FileEdits) {
   const base = applyEdits(start, common)
-  const since = (edits: FileEdits): FileEdits => editsOf(base, applyEdits(start, edits))
+  const since = (edits: FileEdits): FileEdits => computeFileEdits(base, applyEdits(start, edits))
   const { edits, copies } = mergeWork(base, since(mine), since(theirs))
-  return { edits: editsOf(start, applyEdits(base, edits)), copies }
+  return { edits: computeFileEdits(start, applyEdits(base, edits)), copies }
 }
 
 type Edit = FileContent | null

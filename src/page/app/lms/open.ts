@@ -1,13 +1,13 @@
 import { createStore } from 'zustand/vanilla'
 import type { LessonCard } from '../../../contract/lesson.ts'
 import { openDatabase, type Database } from '../../stores/persist/database.ts'
-import { attempt, readJson } from '../../stores/persist/storage.ts'
+import { tryWebStorage, readJson } from '../../stores/persist/storage.ts'
 import { initialPlatformState, type PlatformStore } from '../../stores/learning-platform.ts'
 import type { ProgressStore } from '../../stores/progress.ts'
-import { follow, problemOf, type Follower, type FollowPorts } from './report-progress.ts'
+import { syncProgressToPlatform, toPlatformProblem, type Follower, type FollowPorts } from './report-progress.ts'
 import { memoryDatabase } from './hosted/memory-database.ts'
 import { remoteSession } from './hosted/remote-session.ts'
-import { ownSession } from './own-session.ts'
+import { startDirectSession } from './own-session.ts'
 import type { Session } from './session.ts'
 
 /** `tabs` must be a channel of its own: a channel does not hear its own messages, such as that a draft was saved. */
@@ -38,7 +38,7 @@ const WAIT_MS = 4000
  */
 export async function connect({ content, dataset }: HTMLMetaElement): Promise<Platform> {
   const { course = '', origins = '' } = dataset
-  if (content !== 'hosted') return openPlatform(() => ownSession(content), course)
+  if (content !== 'hosted') return openPlatform(() => startDirectSession(content), course)
   let session: Session
   try {
     session = await remoteSession(window, origins.split(' '))
@@ -67,7 +67,7 @@ export function openPlatform(open: () => Session, course: string, { hasStorage =
   try {
     session = open()
   } catch (error) {
-    const problem = problemOf(error, 'connection', () => {})
+    const problem = toPlatformProblem(error, 'connection', () => {})
     // Without a learner, the work is stored under no name, and a later visit does not find it.
     const reason = `${problem.reason} To keep what you do here, download a backup.`
     store.setState({ problem: { ...problem, reason, retry: null } })
@@ -97,7 +97,7 @@ export function openPlatform(open: () => Session, course: string, { hasStorage =
           () => {},
         )
       }
-      const { restored, send } = (follower = follow(session, reported, progress, {
+      const { restored, send } = (follower = syncProgressToPlatform(session, reported, progress, {
         ...ports,
         platform: store,
         goTo: session.leave ?? ((address) => location.assign(address)),
@@ -123,7 +123,7 @@ function storedVersions(learner: string): FollowPorts['versions'] {
   const key = `faultline:draft-versions:${learner}`
   return {
     read: () => readJson(key),
-    write: (value) => attempt((storage) => storage.setItem(key, JSON.stringify(value))),
+    write: (value) => tryWebStorage((storage) => storage.setItem(key, JSON.stringify(value))),
   }
 }
 

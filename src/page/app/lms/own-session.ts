@@ -4,10 +4,10 @@ import { readLaunch } from './cmi5-launch.ts'
 import { scormSession } from './scorm.ts'
 import { findApi } from './scorm-api.ts'
 import { OPEN_AGAIN, PlatformError, type Session } from './session.ts'
-import { keptVisit } from './visit.ts'
+import { createVisitStorage } from './visit.ts'
 
 /** Starts the session with the platform that has opened this window. Throws a PlatformError if there is none. */
-export const ownSession = (kind: string): Session => (kind === 'cmi5' ? ofCmi5() : ofScorm())
+export const startDirectSession = (kind: string): Session => (kind === 'cmi5' ? ofCmi5() : ofScorm())
 
 function ofScorm(): Session {
   const api = findApi(window)
@@ -38,7 +38,7 @@ function ofCmi5(): Session {
   const launch = readLaunch(location.search)
   return new Cmi5Session(launch, {
     fetch: (...asked) => fetch(...asked),
-    visit: keptVisit(launch.fetch, () => sessionStorage),
+    visit: createVisitStorage(launch.fetch, () => sessionStorage),
     now: () => Date.now(),
     newUuid,
   })

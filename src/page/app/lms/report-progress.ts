@@ -1,10 +1,10 @@
 import type { LessonCard } from '../../../contract/lesson.ts'
-import { messageOf } from '../../../lib/error-message.ts'
-import { rescored } from '../../stores/earlier-scores.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
+import { rescoreProgress } from '../../stores/earlier-scores.ts'
 import type { PlatformProblem } from '../../stores/learning-platform.ts'
 import type { LessonProgress, StorePorts } from '../../stores/ports.ts'
 import type { ProgressStore } from '../../stores/progress.ts'
-import { isBetter, standingIn } from './results.ts'
+import { isBetter, computePlatformStanding } from './results.ts'
 import { Resume, type ResumePorts } from './resume.ts'
 import { PlatformError, type Session } from './session.ts'
 
@@ -23,12 +23,12 @@ export interface Follower {
 /** How long (ms) an edit waits to be sent. A SCORM commit blocks the page, so it must not follow every key. */
 const SEND_EDITS_AFTER_MS = 10_000
 const FIRST_RETRY_MS = 5000
-const LONGEST_RETRY_MS = 60_000
+const MAX_RETRY_MS = 60_000
 
 const summaryOf = (best: LessonProgress | undefined): string => [best?.points, best?.passed.length, best?.total].join()
 
 /** Begins the visit, and keeps the platform up to date with the learner's results and files in these lessons. */
-export function follow(
+export function syncProgressToPlatform(
   session: Session,
   cards: readonly LessonCard[],
   progress: ProgressStore,
@@ -46,14 +46,14 @@ export function follow(
   const sendIn = (ms: number): void => {
     cancelTimer ??= timers.after(ms, () => void send())
   }
-  const standing = () => standingIn(cards, progress.getState().byLesson)
+  const standing = () => computePlatformStanding(cards, progress.getState().byLesson)
 
   async function exchange(): Promise<void> {
     const { returnAddress, isRecorded } = await session.begin()
     const leave = returnAddress === null ? null : () => void send().then(() => ports.goTo(returnAddress))
     platform.setState({ leave, isRecorded })
     // Another tab may have better results, and must not be overwritten with this one's.
-    const stored = (await ports.progress.load().catch(() => [])).map((one) => rescored(one, cards))
+    const stored = (await ports.progress.load().catch(() => [])).map((one) => rescoreProgress(one, cards))
     await progress.getState().merge(stored.filter((one) => isBetter(one, progress.getState().byLesson)))
     try {
       await resume.restore()
@@ -91,9 +91,9 @@ export function follow(
         failures = 0
       } catch (error) {
         const missing = standing().score > reported ? 'result' : resume.isLoaded ? 'work' : 'connection'
-        const problem = problemOf(error, missing, () => void send())
+        const problem = toPlatformProblem(error, missing, () => void send())
         platform.setState({ problem, hasRecovered: false })
-        if (problem.retry !== null) sendIn(Math.min(LONGEST_RETRY_MS, FIRST_RETRY_MS * 2 ** failures))
+        if (problem.retry !== null) sendIn(Math.min(MAX_RETRY_MS, FIRST_RETRY_MS * 2 ** failures))
         failures++
       }
       restored.resolve()
@@ -120,11 +120,15 @@ export function follow(
   return { restored: restored.promise, send, end: () => session.end(resume.unsaved) }
 }
 
-export function problemOf(error: unknown, missing: PlatformProblem['missing'], retry: () => void): PlatformProblem {
+export function toPlatformProblem(
+  error: unknown,
+  missing: PlatformProblem['missing'],
+  retry: () => void,
+): PlatformProblem {
   if (error instanceof PlatformError) return { missing, reason: error.message, retry: error.canRetry ? retry : null }
   return {
     missing,
-    reason: `The request failed with “${messageOf(error)}”.`,
+    reason: `The request failed with “${getErrorMessage(error)}”.`,
     retry,
   }
 }

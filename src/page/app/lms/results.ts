@@ -1,8 +1,8 @@
-import { requiredOf } from '../../../contract/course-editions.ts'
+import { selectRequiredLessons } from '../../../contract/course-editions.ts'
 import type { LessonCard } from '../../../contract/lesson.ts'
 import type { LessonProgress } from '../../stores/ports.ts'
 import { isComplete, type ProgressState } from '../../stores/progress.ts'
-import { keyOf, type ResumeData, type StoredResult } from './resume-data.ts'
+import { hashLessonId, type ResumeData, type StoredResult } from './resume-data.ts'
 import type { Standing } from './session.ts'
 
 type Results = ProgressState['byLesson']
@@ -14,8 +14,8 @@ const shareOf = (best: LessonProgress | undefined): number =>
   isComplete(best) ? 1 : Math.min(1, (best?.points ?? 0) / (best?.pointsMax || 1))
 
 /** Returns the share of all points in the required lessons. Lessons that the learner has not opened count as 0. */
-export function standingIn(all: readonly LessonCard[], results: Results): Standing {
-  const cards = requiredOf(all)
+export function computePlatformStanding(all: readonly LessonCard[], results: Results): Standing {
+  const cards = selectRequiredLessons(all)
   if (cards.length > 0 && cards.every(({ id }) => isComplete(results[id]))) return { score: 1, isComplete: true }
   const earned = cards.reduce((sum, { id, points }) => sum + points * shareOf(results[id]), 0)
   const possible = cards.reduce((sum, { points }) => sum + points, 0)
@@ -30,15 +30,15 @@ export function resultsToStore(
 ): ResumeData['results'] {
   const own = cards.flatMap(({ id }): [string, StoredResult][] => {
     const best = results[id]
-    return best === undefined || best.total === 0 ? [] : [[keyOf(id), { ...best, passed: best.passed.length }]]
+    return best === undefined || best.total === 0 ? [] : [[hashLessonId(id), { ...best, passed: best.passed.length }]]
   })
   return new Map([...stored.results, ...own])
 }
 
 /** Returns the platform's results in these lessons. */
-export function resultsIn(stored: ResumeData, cards: readonly LessonCard[]): LessonProgress[] {
+export function readStoredResults(stored: ResumeData, cards: readonly LessonCard[]): LessonProgress[] {
   return cards.flatMap(({ id, points }) => {
-    const result = stored.results.get(keyOf(id))
+    const result = stored.results.get(hashLessonId(id))
     if (result === undefined) return []
     // The names of the checks would take too much room, and the page shows only their number.
     // [D24] But a result from before a split, which is known by its points, has to name what has moved.

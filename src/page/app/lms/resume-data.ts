@@ -8,7 +8,7 @@
  */
 import type { LessonProgress } from '../../stores/ports.ts'
 import { shortHash } from './short-hash.ts'
-import { lastEditOf, type VersionVector } from './version-vector.ts'
+import { getLastEditTime, type VersionVector } from './version-vector.ts'
 
 /** A lesson's best result. `passed` and `total` count checks; `finished` is in ms since 1970. */
 export interface StoredResult extends Pick<LessonProgress, 'total' | 'points' | 'pointsMax' | 'scoring' | 'finished'> {
@@ -25,7 +25,7 @@ export interface ResumeData {
   work: Map<string, StoredWork>
 }
 
-export const keyOf = (lessonId: string): string => shortHash(lessonId)
+export const hashLessonId = (lessonId: string): string => shortHash(lessonId)
 
 const START = 'faultline1;'
 const END = 'end'
@@ -42,7 +42,7 @@ export const BROWSER_NAME_LENGTH = 4
  * of the lessons whose work or result is missing.
  */
 export function writeResumeData({ results, work }: ResumeData, room: number): { text: string; leftOut: string[] } {
-  const latestFirst = [...work].sort(([, a], [, b]) => lastEditOf(b.version) - lastEditOf(a.version))
+  const latestFirst = [...work].sort(([, a], [, b]) => getLastEditTime(b.version) - getLastEditTime(a.version))
   const records = [
     ...[...results].map(([key, result]) => [key, resultRecord(key, result)] as const),
     ...latestFirst.map(([key, one]) => [key, workRecord(key, one)] as const),

@@ -1,8 +1,8 @@
 import type { LessonCard } from '../../../contract/lesson.ts'
 import type { PlatformStore } from '../../stores/learning-platform.ts'
 import type { ProgressStore } from '../../stores/progress.ts'
-import { isBetter, resultsIn, resultsToStore } from './results.ts'
-import { keyOf, readResumeData, writeResumeData, type ResumeData } from './resume-data.ts'
+import { isBetter, readStoredResults, resultsToStore } from './results.ts'
+import { hashLessonId, readResumeData, writeResumeData, type ResumeData } from './resume-data.ts'
 import type { Session } from './session.ts'
 import { WorkSync, type WorkPorts } from './work-sync.ts'
 
@@ -64,17 +64,21 @@ export class Resume {
     const data = readResumeData(text)
     if (data.isDamaged) this.#tell(DAMAGED)
     const progress = this.#progress.getState()
-    await progress.merge(resultsIn(data, this.#cards).filter((one) => isBetter(one, progress.byLesson)))
+    await progress.merge(readStoredResults(data, this.#cards).filter((one) => isBetter(one, progress.byLesson)))
     this.#saved = text
     return data
   }
 
   async #restoreLesson({ id, title }: LessonCard, data: ResumeData): Promise<void> {
-    const stored = data.work.get(keyOf(id))
+    const stored = data.work.get(hashLessonId(id))
     if (stored !== undefined) {
       const notes = await this.#work.restore(id, stored)
       if (notes.length > 0) this.#tell(`“${title}”: ${notes.join(' ')}`)
-    } else if (!(await this.#work.hasWork(id)) && data.results.get(keyOf(id))?.points && (await this.#hasDraft(id))) {
+    } else if (
+      !(await this.#work.hasWork(id)) &&
+      data.results.get(hashLessonId(id))?.points &&
+      (await this.#hasDraft(id))
+    ) {
       this.#ports.platform.setState(({ elsewhere }) => ({ elsewhere: [...elsewhere, id] }))
     }
     this.#unrestored.delete(id)
@@ -103,12 +107,12 @@ export class Resume {
     // Files that have not been restored must not be overwritten.
     for (const id of [...this.#changed].filter((one) => !this.#unrestored.has(one))) {
       this.#changed.delete(id)
-      const work = await this.#work.toStore(id, data.work.get(keyOf(id))).catch((error: unknown) => {
+      const work = await this.#work.toStore(id, data.work.get(hashLessonId(id))).catch((error: unknown) => {
         this.#changed.add(id)
         throw error
       })
-      if (work) data.work.set(keyOf(id), work)
-      else data.work.delete(keyOf(id))
+      if (work) data.work.set(hashLessonId(id), work)
+      else data.work.delete(hashLessonId(id))
       if (work === null) this.#oversized.add(id)
       else this.#oversized.delete(id)
     }
@@ -117,8 +121,8 @@ export class Resume {
     if (data.results.size + data.work.size > 0 || this.#saved !== '') this.#prepared = text
     const tooLarge = this.#cards
       .map(({ id }) => id)
-      .filter((id) => this.#oversized.has(id) || leftOut.includes(keyOf(id)))
-    const hasFiles = (id: string): boolean => data.work.has(keyOf(id)) || this.#oversized.has(id)
+      .filter((id) => this.#oversized.has(id) || leftOut.includes(hashLessonId(id)))
+    const hasFiles = (id: string): boolean => data.work.has(hashLessonId(id)) || this.#oversized.has(id)
     this.#ports.platform.setState(({ elsewhere }) => ({ tooLarge, elsewhere: elsewhere.filter((id) => !hasFiles(id)) }))
   }
 

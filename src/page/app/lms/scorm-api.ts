@@ -13,7 +13,7 @@ export interface ScormApi {
 }
 
 /** The maximum number of parent windows to search. */
-const MOST_WINDOWS = 10
+const MAX_PARENT_WINDOWS = 10
 
 /** Searches the windows around this one, then those around the window that opened it. */
 export const findApi = (own: Window): ScormApi | null =>
@@ -21,7 +21,7 @@ export const findApi = (own: Window): ScormApi | null =>
 
 function apiAround(first: Window | null | undefined): ScormApi | null {
   let at = first ?? null
-  for (let i = 0; at !== null && i <= MOST_WINDOWS; i++) {
+  for (let i = 0; at !== null && i <= MAX_PARENT_WINDOWS; i++) {
     const api = apiOf(at)
     if (api !== null) return api
     at = at.parent === at ? null : at.parent

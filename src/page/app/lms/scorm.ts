@@ -1,5 +1,5 @@
 import type { ScormApi } from './scorm-api.ts'
-import { MOST_RESUME_DATA, OPEN_AGAIN, PlatformError, unreachable, type Session } from './session.ts'
+import { MAX_RESUME_DATA_LENGTH, OPEN_AGAIN, PlatformError, platformUnreachableError, type Session } from './session.ts'
 
 export interface ScormPorts {
   /** A clock in ms. */
@@ -53,7 +53,7 @@ export function scormSession(api: ScormApi, ports: ScormPorts): Session {
       trySet(SUSPEND_DATA, present.padEnd(length, '.')) && get(SUSPEND_DATA).length === length
     const isExtended = accepts(EXTENDED_ROOM) && !trySet(SUSPEND_DATA, present.padEnd(EXTENDED_ROOM + 1, '.'))
     trySet(SUSPEND_DATA, present)
-    return isExtended ? MOST_RESUME_DATA : STANDARD_ROOM
+    return isExtended ? MAX_RESUME_DATA_LENGTH : STANDARD_ROOM
   }
 
   return {
@@ -115,7 +115,7 @@ function writerOf(api: ScormApi, { isOpen, isReachable }: ScormPorts): (values: 
       }
     }
     commit()
-    if (!(await isReachable())) throw unreachable()
+    if (!(await isReachable())) throw platformUnreachableError()
     for (const [name] of entries) unconfirmed.delete(name)
   }
 }

@@ -6,7 +6,7 @@ export interface Standing {
   isComplete: boolean
 }
 
-export interface Beginning {
+export interface SessionStart {
   /** The address to which the learner returns; null if the platform has its own way back. */
   returnAddress: string | null
   /** False if the learner only browses or reviews. Nothing may be reported or saved then. */
@@ -18,7 +18,7 @@ export interface Session {
   /** Tells learners who share this browser apart. */
   learner: string
   /** Must be called first. Does nothing if it has already succeeded. */
-  begin(): Promise<Beginning>
+  begin(): Promise<SessionStart>
   /** Reports the result, unless the platform already has one that is as good. Resolves to the score that it has. */
   report(standing: Standing): Promise<number>
   /** Returns what an earlier visit has saved (resume-data.ts); '' if there is nothing. */
@@ -37,7 +37,7 @@ export interface Session {
 }
 
 /** The most characters to save. A closing page may send 64 KiB, and its last result needs some of them. */
-export const MOST_RESUME_DATA = 60_000
+export const MAX_RESUME_DATA_LENGTH = 60_000
 
 /**
  * A problem that the learner can solve: `message` says what happened and what to do. A session's promises reject with
@@ -52,5 +52,5 @@ export class PlatformError extends Error {
 }
 
 export const OPEN_AGAIN = 'Open this page again from your course there.'
-export const unreachable = (): PlatformError =>
+export const platformUnreachableError = (): PlatformError =>
   new PlatformError('It cannot be reached. Check your connection.', { canRetry: true })

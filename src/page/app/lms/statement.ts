@@ -20,7 +20,7 @@ const CMI5 = 'https://w3id.org/xapi/cmi5'
  * Makes an xAPI statement as cmi5 requires it: the platform's context and the fields that the verb needs. Source:
  * github.com/AICC/CMI-5_Spec_Current, section 9
  */
-export function statementOf(
+export function buildXapiStatement(
   verb: Verb,
   { launch, contextTemplate, masteryScore, score = 0, id, at, duration }: Said,
 ): object {

@@ -5,19 +5,19 @@
 export type VersionVector = Readonly<Record<string, number>>
 
 /** Forgetting a browser is safe: it can only make two versions look concurrent, and those are merged. */
-const MOST_BROWSERS = 4
+const MAX_BROWSERS = 4
 
 /** Whether `later` contains every edit of `earlier`. */
-export const includes = (later: VersionVector, earlier: VersionVector): boolean =>
+export const dominates = (later: VersionVector, earlier: VersionVector): boolean =>
   Object.entries(earlier).every(([browser, time]) => (later[browser] ?? -1) >= time)
 
-export const lastEditOf = (version: VersionVector): number => Math.max(0, ...Object.values(version))
+export const getLastEditTime = (version: VersionVector): number => Math.max(0, ...Object.values(version))
 
-export const joined = (a: VersionVector, b: VersionVector): VersionVector =>
+export const mergeVectors = (a: VersionVector, b: VersionVector): VersionVector =>
   Object.fromEntries(Object.keys({ ...a, ...b }).map((name) => [name, Math.max(a[name] ?? 0, b[name] ?? 0)]))
 
 /** Returns the version after an edit in `browser`. `now` is in ms. */
-export function edited(version: VersionVector, browser: string, now: number, most = MOST_BROWSERS): VersionVector {
+export function bumpVersion(version: VersionVector, browser: string, now: number, most = MAX_BROWSERS): VersionVector {
   const others = Object.entries(version)
     .filter(([name]) => name !== browser)
     .sort(([, a], [, b]) => b - a)

@@ -22,7 +22,7 @@ const KEY = 'faultline:cmi5-visit'
  * Stores the visit for this tab. `name` is the visit's own address for its token. If storage is blocked, even accessing
  * it throws; a reloaded page then reports that it got no token.
  */
-export const keptVisit = (name: string, storage: () => Storage): VisitStorage => ({
+export const createVisitStorage = (name: string, storage: () => Storage): VisitStorage => ({
   read() {
     try {
       const kept = JSON.parse(storage().getItem(KEY) ?? 'null') as { name: string; visit: Visit } | null

@@ -3,8 +3,8 @@ import { diffArrays } from 'diff'
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 import * as z from 'zod/mini'
 import { fromBase64, toBase64 } from '../../../lib/base64.ts'
-import { fileEditsSchema, fileOrNoneSchema, textOf, type FileEdits, type Files } from '../../../contract/files.ts'
-import { originalOf } from './merge-work.ts'
+import { fileEditsSchema, fileOrNoneSchema, getFileText, type FileEdits, type Files } from '../../../contract/files.ts'
+import { stripConflictSuffix } from './merge-work.ts'
 import { shortHash } from './short-hash.ts'
 
 /** Replaces `drop` lines at line `at` with a text. The anchor is a hash of those lines and their context. */
@@ -18,9 +18,9 @@ const diffSchema = z.tuple([
 
 const CONTEXT_LINES = 2
 /** Comparing takes quadratic time. A file with more changed lines is stored whole. */
-const MOST_CHANGED_LINES = 1000
+const MAX_CHANGED_LINES = 1000
 /** A diff of this size fits on no platform, so none that is read may unpack to more. */
-const MOST_BYTES = 1_000_000
+const MAX_DIFF_BYTES = 1_000_000
 
 export interface Work {
   /** Which of the lesson's variants the edits apply to; 0 if it has none. */
@@ -37,11 +37,11 @@ const anchorOf = (lines: readonly string[], at: number, drop: number): string =>
 /** `starters` has the starter of each variant. Returns null if the work is too large for any platform. */
 export function writeDiff({ variant, edits }: Work, starters: readonly Files[]): string | null {
   const changes = Object.entries(edits).map(([path, file]) => {
-    const before = textOf(starters[variant]!, originalOf(path))
+    const before = getFileText(starters[variant]!, stripConflictSuffix(path))
     return [path, (typeof file === 'string' && before !== undefined ? hunksOf(before, file) : null) ?? file]
   })
   const bytes = strToU8(JSON.stringify([variant, changes]))
-  if (bytes.length > MOST_BYTES) return null
+  if (bytes.length > MAX_DIFF_BYTES) return null
   return toBase64(deflateSync(bytes, { level: 9 }))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
@@ -50,7 +50,7 @@ export function writeDiff({ variant, edits }: Work, starters: readonly Files[]):
 
 function hunksOf(before: string, after: string): Hunk[] | null {
   const lines = linesOf(before)
-  const changes = diffArrays(lines, linesOf(after), { maxEditLength: MOST_CHANGED_LINES })
+  const changes = diffArrays(lines, linesOf(after), { maxEditLength: MAX_CHANGED_LINES })
   if (changes === undefined) return null
   const hunks: { at: number; drop: number; text: string }[] = []
   let at = 0
@@ -77,7 +77,7 @@ export function readDiff(diff: string, starters: readonly Files[]): ReadWork | n
   const rejected: string[] = []
   const entries = parsed.data[1].flatMap(([path, change]): [string, unknown][] => {
     if (!Array.isArray(change)) return [[path, change]]
-    const before = textOf(starters[variant]!, originalOf(path))
+    const before = getFileText(starters[variant]!, stripConflictSuffix(path))
     const { text, rejects } = patched(before ?? '', change)
     if (rejects.length === 0) return [[path, text]]
     const file: [string, string][] = before === undefined ? [] : [[path, text]]
@@ -96,7 +96,7 @@ function unpack(diff: string): unknown {
       .replaceAll('-', '+')
       .replaceAll('_', '/')
       .padEnd(Math.ceil(diff.length / 4) * 4, '=')
-    return JSON.parse(strFromU8(inflateSync(fromBase64(base64), { out: new Uint8Array(MOST_BYTES) })))
+    return JSON.parse(strFromU8(inflateSync(fromBase64(base64), { out: new Uint8Array(MAX_DIFF_BYTES) })))
   } catch {
     return null
   }

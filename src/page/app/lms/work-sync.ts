@@ -1,7 +1,7 @@
 import * as z from 'zod/mini'
-import { applyEdits, editsOf, type FileEdits, type Files } from '../../../contract/files.ts'
+import { applyEdits, computeFileEdits, type FileEdits, type Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { variantOf } from '../../../contract/drawn-values.ts'
+import { detectVariant } from '../../../contract/drawn-values.ts'
 import { loadDraft } from '../../stores/persist/autosave.ts'
 import { replaceDraft } from '../../stores/persist/replace-draft.ts'
 import type { Draft } from '../../stores/persist/types.ts'
@@ -10,7 +10,7 @@ import { mergeWork, mergeWorkSince } from './merge-work.ts'
 import { BROWSER_NAME_LENGTH, type StoredWork } from './resume-data.ts'
 import { PlatformError } from './session.ts'
 import { shortHash } from './short-hash.ts'
-import { edited, includes, joined, type VersionVector } from './version-vector.ts'
+import { bumpVersion, dominates, mergeVectors, type VersionVector } from './version-vector.ts'
 import { readDiff, writeDiff, type ReadWork } from './work-diff.ts'
 
 export interface WorkPorts extends Pick<StorePorts, 'drafts' | 'journal' | 'tabs' | 'newId' | 'now'> {
@@ -42,7 +42,7 @@ const isEmpty = (record: object): boolean => Object.keys(record).length === 0
 const digestOf = (edits: FileEdits): string =>
   shortHash(JSON.stringify(Object.entries(edits).sort(([a], [b]) => (a < b ? -1 : 1))))
 const variantIn = (variants: readonly Lesson[], { draft, edits }: LocalWork): number =>
-  variantOf(variants, draft?.start ?? applyEdits({}, edits))
+  detectVariant(variants, draft?.start ?? applyEdits({}, edits))
 
 /** Exchanges a lesson's files between this browser's drafts and a platform. */
 export class WorkSync {
@@ -58,7 +58,7 @@ export class WorkSync {
   /** Returns what the platform should store in place of `stored`: undefined for nothing, null if it is too large. */
   async toStore(lessonId: string, stored: StoredWork | undefined): Promise<StoredWork | null | undefined> {
     const local = await this.#local(lessonId)
-    if (includes(stored?.version ?? {}, local.version)) return stored
+    if (dominates(stored?.version ?? {}, local.version)) return stored
     const variants = await this.#variantsOf(lessonId)
     const diff = writeDiff(
       { variant: variantIn(variants, local), edits: local.edits },
@@ -72,31 +72,31 @@ export class WorkSync {
    * `earlier`: a version that both may have started from.
    */
   async restore(lessonId: string, stored: StoredWork, earlier?: StoredWork): Promise<string[]> {
-    if (includes((await this.#local(lessonId)).version, stored.version)) return []
+    if (dominates((await this.#local(lessonId)).version, stored.version)) return []
     const variants = await this.#variantsOf(lessonId)
     const theirs = await this.#workIn(stored.diff, variants)
     if (theirs === null)
       return [
         `The ${this.#keeper}’s copy of your files cannot be read. The browser in which you wrote them still has them.`,
       ]
-    const common = earlier && includes(stored.version, earlier.version) && (await this.#workIn(earlier.diff, variants))
+    const common = earlier && dominates(stored.version, earlier.version) && (await this.#workIn(earlier.diff, variants))
 
     // Read again: the learner may have typed while the lesson was loading.
     const local = await this.#local(lessonId)
-    const isNewer = isEmpty(local.edits) || includes(stored.version, local.version)
+    const isNewer = isEmpty(local.edits) || dominates(stored.version, local.version)
     const variant = isNewer ? theirs.variant : variantIn(variants, local)
     const { start, open } = variants[variant]!
     const isCommon =
       common &&
       common.rejected.length === 0 &&
       [common, theirs].every((one) => one.variant === variant) &&
-      includes(local.version, earlier.version)
+      dominates(local.version, earlier.version)
     const merged = isNewer
       ? { edits: theirs.edits, copies: [] }
       : isCommon
         ? mergeWorkSince(start, common.edits, local.edits, theirs.edits)
         : mergeWork(variant === theirs.variant ? start : null, local.edits, theirs.edits)
-    const edits = editsOf(start, applyEdits(start, merged.edits))
+    const edits = computeFileEdits(start, applyEdits(start, merged.edits))
     const tabs = [...new Set([...(local.draft?.open ?? open), ...merged.copies, ...theirs.rejected])]
     const known = isNewer ? (theirs.start ?? start) : (local.draft?.start ?? start)
     const draft = {
@@ -110,7 +110,7 @@ export class WorkSync {
     const problem = await replaceDraft(draft, this.#ports)
     if (problem !== '') throw new PlatformError(problem, { canRetry: true })
 
-    const version = joined(local.version, stored.version)
+    const version = mergeVectors(local.version, stored.version)
     const isMerged = digestOf(merged.edits) !== digestOf(theirs.edits)
     this.#remember(lessonId, edits, isMerged ? this.#edited(version) : version)
     return notesOn(isMerged && digestOf(edits) !== digestOf(local.edits), merged.copies, theirs.rejected)
@@ -163,7 +163,7 @@ export class WorkSync {
   }
 
   #edited(version: VersionVector): VersionVector {
-    return edited(version, this.#read().browser, this.#ports.now(), this.#ports.mostBrowsers)
+    return bumpVersion(version, this.#read().browser, this.#ports.now(), this.#ports.mostBrowsers)
   }
 
   /** Reads the storage each time, because other tabs write to it too. */

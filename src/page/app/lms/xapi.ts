@@ -1,5 +1,5 @@
 import type { Launch } from './cmi5-launch.ts'
-import { OPEN_AGAIN, PlatformError, unreachable } from './session.ts'
+import { OPEN_AGAIN, PlatformError, platformUnreachableError } from './session.ts'
 
 /** A request with a `statement` posts it, one with a `document` puts it, and any other reads. */
 interface XapiRequest {
@@ -12,7 +12,7 @@ interface XapiRequest {
   isLast?: boolean
 }
 
-export type Ask = (path: string, request: XapiRequest) => Promise<unknown>
+export type XapiClient = (path: string, request: XapiRequest) => Promise<unknown>
 
 /** A request that hangs would hold up every later result. */
 const TIMEOUT_MS = 20_000
@@ -29,8 +29,8 @@ export async function fetchToken({ fetch: address }: Launch, fetch: typeof globa
   throw new PlatformError(`It denied this page access${reason}. ${OPEN_AGAIN}`)
 }
 
-export const xapi =
-  ({ endpoint }: Launch, token: string, fetch: typeof globalThis.fetch): Ask =>
+export const createXapiClient =
+  ({ endpoint }: Launch, token: string, fetch: typeof globalThis.fetch): XapiClient =>
   (path, request) => {
     const { query, statement, document, mayBeMissing = false, isLast = false } = request
     const body = statement ?? document
@@ -55,7 +55,7 @@ export const xapi =
 
 async function bodyOf(pending: Promise<Response>, mayBeMissing = false): Promise<unknown> {
   const response = await pending.catch(() => {
-    throw unreachable()
+    throw platformUnreachableError()
   })
   if (response.status === 404 && mayBeMissing) return null
   if (response.status === 401) throw new PlatformError(`Your session there has ended. ${OPEN_AGAIN}`)
@@ -64,7 +64,7 @@ async function bodyOf(pending: Promise<Response>, mayBeMissing = false): Promise
     throw new PlatformError(`It responded with status ${response.status}. ${advice}`, { canRetry: true })
   }
   const text = await response.text().catch(() => {
-    throw unreachable()
+    throw platformUnreachableError()
   })
   try {
     return JSON.parse(text) as unknown

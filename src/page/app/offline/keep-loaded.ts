@@ -1,12 +1,12 @@
-import { OF_DOWNLOAD } from '../../stores/offline/cache-format.ts'
+import { DOWNLOAD_MARKER } from '../../stores/offline/cache-format.ts'
 
 /** A lab may have started to load before the service worker was ready, so this asks it to keep those files too. */
-export function keepLoaded(worker: ServiceWorker | null, isReturning: boolean): void {
+export function cacheLoadedFiles(worker: ServiceWorker | null, isReturning: boolean): void {
   new PerformanceObserver((list) => {
     const keep = list
       .getEntries()
       .map(({ name }) => name)
-      .filter((url) => /\/(sandbox|packages)\//.test(url) && !url.endsWith(OF_DOWNLOAD))
+      .filter((url) => /\/(sandbox|packages)\//.test(url) && !url.endsWith(DOWNLOAD_MARKER))
     if (keep.length > 0) worker?.postMessage({ keep })
     // This archive is the last file that every lab loads. A first visit fetches only what it uses.
     if (isReturning && keep.some((url) => url.includes('/site.zip')))

@@ -4,7 +4,7 @@ import { whenIdle } from '../../ui/common/idle.ts'
  * Installs the service worker that keeps the page working offline. Pages that use a host on this machine need that host
  * anyway, so they get no worker.
  */
-export function workOffline(): void {
+export function registerServiceWorker(): void {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator) || location.search !== '') return
   const begin = () =>
     whenIdle(
@@ -23,6 +23,6 @@ async function install(): Promise<void> {
   const isReturning = serviceWorker.controller !== null
   await serviceWorker.register('./service-worker.js')
   const { active } = await serviceWorker.ready
-  const { keepLoaded } = await import('./keep-loaded.ts')
-  keepLoaded(active, isReturning)
+  const { cacheLoadedFiles } = await import('./keep-loaded.ts')
+  cacheLoadedFiles(active, isReturning)
 }

@@ -1,6 +1,6 @@
 import { neededFiles } from '../../stores/offline/needed-files.ts'
 import { readChoice } from '../../stores/offline/offline-copy.ts'
-import { readSite, urlOf } from '../../stores/offline/site.ts'
+import { readSite, resolveSiteUrl } from '../../stores/offline/site.ts'
 
 /**
  * Asks the service worker to store what labs and the editor fetch only on first use, such as PostgreSQL, so that the
@@ -12,5 +12,5 @@ export async function storeRest(): Promise<void> {
   const [site, choice] = await Promise.all([readSite(), readChoice()])
   const files = neededFiles(site, choice ?? Object.keys(site.needs.unneeded))
   const addresses = ['editor/manifest.json', ...files.map(({ address }) => address)]
-  navigator.serviceWorker.controller?.postMessage({ keep: addresses.map(urlOf) })
+  navigator.serviceWorker.controller?.postMessage({ keep: addresses.map(resolveSiteUrl) })
 }

@@ -10,13 +10,13 @@ import type { ImageManifest } from '../../../process/image.ts'
 import {
   isOfVersion,
   LAB_FOLDERS,
-  LABS,
+  LAB_CACHE_NAME,
   STORED_PAGE,
   withVersion,
   type StoredPage,
 } from '../../stores/offline/cache-format.ts'
 import { whyNotFile } from '../../stores/offline/file-response.ts'
-import { addressesIn } from './addresses.ts'
+import { listManifestAddresses } from './addresses.ts'
 
 const worker = self as unknown as ServiceWorkerGlobalScope & { page: Omit<StoredPage, 'cache'> }
 const { version, entry, files, later } = worker.page
@@ -78,7 +78,7 @@ async function storePage(): Promise<void> {
 /** [K25] Tells the page which version it would get offline. */
 async function describePage(): Promise<void> {
   const page: StoredPage = { ...worker.page, cache: OWN }
-  await (await caches.open(LABS)).put(addressOf(STORED_PAGE), Response.json(page))
+  await (await caches.open(LAB_CACHE_NAME)).put(addressOf(STORED_PAGE), Response.json(page))
 }
 
 /** Stores the page again after some of its files were deleted, and tells `port` when that has ended. */
@@ -106,7 +106,7 @@ async function dropOldPages(): Promise<void> {
   const others: string[] = []
   for (const name of await caches.keys()) if (name !== OWN && (await isOfThisSite(name))) others.push(name)
   await Promise.all(others.slice(0, others.length - KEPT_PAGES + 1).map((name) => caches.delete(name)))
-  const labs = await caches.open(LABS)
+  const labs = await caches.open(LAB_CACHE_NAME)
   const current = new Set(later.map((file) => addressOf(file).href))
   for (const { url } of await labs.keys()) if (isIn(url, 'assets') && !current.has(url)) await labs.delete(url)
 }
@@ -150,7 +150,7 @@ async function fetched(request: Request, event: ExtendableEvent): Promise<Respon
 
 async function store(url: string, response: Response): Promise<void> {
   if (whyNotFile(url, response) !== null) return
-  const cache = await caches.open(LABS)
+  const cache = await caches.open(LAB_CACHE_NAME)
   if (/\/(editor|sandbox)\/manifest\.json$/.test(url)) await dropOldParts(cache, url, response.clone())
   // If the cache is full, labs need the network as before.
   await cache.put(url, isNamed(new URL(url)) ? response : withVersion(response, version)).catch(() => {})
@@ -164,7 +164,7 @@ async function dropOldParts(cache: Cache, address: string, response: Response): 
   const manifest = (await response.json().catch(() => null)) as ImageManifest | null
   if (manifest === null || (await hasSeveralTabs())) return
   const folder = new URL('.', address).href
-  const current = new Set(addressesIn(manifest).map((name) => folder + name))
+  const current = new Set(listManifestAddresses(manifest).map((name) => folder + name))
   for (const { url } of await cache.keys())
     if (url.startsWith(folder) && /\?v=|\.(zip|wasm)$/.test(url) && !current.has(url)) await cache.delete(url)
 }

@@ -1,12 +1,12 @@
-import { attempt } from '../../stores/persist/storage.ts'
+import { tryWebStorage } from '../../stores/persist/storage.ts'
 import { readProgress } from '../../stores/progress-file.ts'
 import type { SchoolWork } from '../../stores/school/work.ts'
 import type { AppStores } from '../../stores/stores.ts'
 
-const keysOf = (id: string): string[] => (attempt(Object.keys) ?? []).filter((key) => key.includes(id))
+const keysOf = (id: string): string[] => (tryWebStorage(Object.keys) ?? []).filter((key) => key.includes(id))
 
 /** [SC74] Sends what the school can keep, and then names what erasing this browser's storage would lose. */
-export async function workOnlyHere(stores: AppStores, work: Pick<SchoolWork, 'store' | 'sync'>): Promise<string[]> {
+export async function listUnsyncedWork(stores: AppStores, work: Pick<SchoolWork, 'store' | 'sync'>): Promise<string[]> {
   const unreadable: string[] = []
   const backup = await stores.saveProgress((problem) => unreadable.push(problem))
   await work.sync()
@@ -29,7 +29,7 @@ export async function workOnlyHere(stores: AppStores, work: Pick<SchoolWork, 'st
 export async function eraseAccount(id: string): Promise<void> {
   const databases = await indexedDB.databases().catch(() => [])
   await Promise.all(databases.flatMap(({ name }) => (name?.includes(id) ? [deleteDatabase(name)] : [])))
-  for (const key of keysOf(id)) attempt((storage) => storage.removeItem(key))
+  for (const key of keysOf(id)) tryWebStorage((storage) => storage.removeItem(key))
 }
 
 /** A deletion that an open connection blocks goes ahead once that page closes or restarts. */

@@ -4,7 +4,7 @@ import {
   savedDraftSchema,
   WORK_LIMITS,
   type KnownRevisions,
-  type Saved,
+  type SaveResponse,
   type WorkChange,
   type WorkChanges,
   type WorkKind,
@@ -29,7 +29,7 @@ const copiesSchema = z.object({
 type Copies = z.infer<typeof copiesSchema>
 
 /** A longer diff is not remembered, because localStorage is small. A merge then goes back to the starter. */
-const LONGEST_ANCESTOR = 16_000
+const MAX_ANCESTOR_DIFF_LENGTH = 16_000
 const TIMEOUT_MS = 30_000
 
 /** Equal for results that a merge cannot tell apart, so that two devices do not send each other one for ever. */
@@ -110,9 +110,14 @@ export class Exchange {
     this.#remember('progress', lesson, { revision, digest: digestOf(value) })
   }
 
-  async #save<Kind extends WorkKind>(kind: Kind, lesson: string, copy: Saved | undefined, value: WorkKinds[Kind]) {
+  async #save<Kind extends WorkKind>(
+    kind: Kind,
+    lesson: string,
+    copy: SaveResponse | undefined,
+    value: WorkKinds[Kind],
+  ) {
     const body = { follows: copy?.revision ?? 0, value }
-    return (await this.#request<Saved>('PUT', `/api/${kind}/${lesson}`, body)).revision
+    return (await this.#request<SaveResponse>('PUT', `/api/${kind}/${lesson}`, body)).revision
   }
 
   /** A request that never ends would hold up all later ones. */
@@ -130,7 +135,7 @@ export class Exchange {
   }
 
   #rememberDraft(lesson: string, revision: number, { version, diff }: WorkKinds['drafts']): void {
-    this.#remember('drafts', lesson, { revision, version, diff: diff.length > LONGEST_ANCESTOR ? '' : diff })
+    this.#remember('drafts', lesson, { revision, version, diff: diff.length > MAX_ANCESTOR_DIFF_LENGTH ? '' : diff })
   }
 
   #remember<Kind extends WorkKind>(kind: Kind, lesson: string, copy: Copies[Kind][string]): void {

@@ -1,6 +1,6 @@
 import { openBackupStorage } from '../../stores/persist/backup-storage.ts'
 import { openDatabase } from '../../stores/persist/database.ts'
-import { answersOf, journalOf, sittingsOf } from '../../stores/persist/local.ts'
+import { createAnswerStorage, createLocalJournal, createSittingStorage } from '../../stores/persist/local.ts'
 import { openProjectDatabase } from '../../stores/persist/project-database.ts'
 import type { StorePorts } from '../../stores/ports.ts'
 import { readProgress } from '../../stores/progress-file.ts'
@@ -18,12 +18,12 @@ export interface GuestWork {
 }
 
 /** Returns ports that lead to the storage of `owner`. */
-export const portsOf = (owner: string, place: string, ports: StorePorts): StorePorts => ({
+export const createOwnerPorts = (owner: string, place: string, ports: StorePorts): StorePorts => ({
   ...ports,
   ...openDatabase(owner, place),
-  journal: journalOf(owner, place),
-  sittings: sittingsOf(owner),
-  answers: answersOf(owner),
+  journal: createLocalJournal(owner, place),
+  sittings: createSittingStorage(owner),
+  answers: createAnswerStorage(owner),
   projects: async () => openProjectDatabase(owner, ports.now),
   backups: async () => openBackupStorage(owner),
 })

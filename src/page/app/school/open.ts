@@ -2,22 +2,22 @@ import { cards } from 'virtual:lessons'
 import type { ClassCard } from '../../../contract/school-lessons.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { pageTimers } from '../../stores/index.ts'
-import { attempt, readJson } from '../../stores/persist/storage.ts'
+import { tryWebStorage, readJson } from '../../stores/persist/storage.ts'
 import { openClassCourse } from '../../stores/school/class-course.ts'
 import { createSchoolClient, type SchoolClient, type Session } from '../../stores/school/client.ts'
-import { endEarlyText, isEarlyTextOf } from '../../ui/early/early-text.ts'
+import { endEarlyText, isEarlyTextShown } from '../../ui/early/early-text.ts'
 
 const KEY = 'faultline:school-session'
 
 function storedSession(): Session | null {
-  const ofTab: unknown = attempt(() => JSON.parse(sessionStorage.getItem(KEY) ?? 'null'))
+  const ofTab: unknown = tryWebStorage(() => JSON.parse(sessionStorage.getItem(KEY) ?? 'null'))
   const stored = (ofTab ?? readJson(KEY)) as Partial<Session> | null | undefined
   return typeof stored?.token === 'string' && Array.isArray(stored.account?.classes) ? (stored as Session) : null
 }
 
 /** [SC73] A session on a shared computer ends with its tab, and leaves that of other tabs alone. */
 function storeSession(session: Session | null): void {
-  attempt((ofBrowser) => {
+  tryWebStorage((ofBrowser) => {
     if (session === null) return (sessionStorage.getItem(KEY) === null ? ofBrowser : sessionStorage).removeItem(KEY)
     if (session.isShared) return sessionStorage.setItem(KEY, JSON.stringify(session))
     sessionStorage.removeItem(KEY)
@@ -29,8 +29,8 @@ const CLASS_KEY = 'faultline:school-class'
 
 /** [SC18] A new tab begins with the browser's latest choice, and keeps it whatever other tabs choose later. */
 function classOfTab(): string | null {
-  const id = attempt((storage) => sessionStorage.getItem(CLASS_KEY) ?? storage.getItem(CLASS_KEY)) ?? null
-  if (id !== null) attempt(() => sessionStorage.setItem(CLASS_KEY, id))
+  const id = tryWebStorage((storage) => sessionStorage.getItem(CLASS_KEY) ?? storage.getItem(CLASS_KEY)) ?? null
+  if (id !== null) tryWebStorage(() => sessionStorage.setItem(CLASS_KEY, id))
   return id
 }
 
@@ -43,7 +43,7 @@ function listsOf(account: string) {
       return (isRecord(stored) ? stored : {}) as Record<string, ClassCard[] | null>
     },
     write: (lists: unknown): boolean =>
-      attempt((storage) => (storage.setItem(key, JSON.stringify(lists)), true)) ?? false,
+      tryWebStorage((storage) => (storage.setItem(key, JSON.stringify(lists)), true)) ?? false,
   }
 }
 
@@ -54,7 +54,7 @@ export async function openSchool(): Promise<SchoolClient> {
     session: { read: storedSession, write: storeSession },
     tabClass: {
       read: classOfTab,
-      write: (id) => attempt((storage) => [sessionStorage, storage].forEach((one) => one.setItem(CLASS_KEY, id))),
+      write: (id) => tryWebStorage((storage) => [sessionStorage, storage].forEach((one) => one.setItem(CLASS_KEY, id))),
     },
     restartAt(path) {
       history.replaceState(null, '', `#${path}`)
@@ -69,6 +69,6 @@ export async function openSchool(): Promise<SchoolClient> {
   const course = await openClassCourse(school, cards, location.hash.slice(1), { timers: pageTimers, lists })
   // The text that appears first is the site's.
   const isReplaced = (id: string): boolean => course.isOwn(id) || !course.cards.some((card) => card.id === id)
-  if (cards.some(({ id }) => isEarlyTextOf(id) && isReplaced(id))) endEarlyText()
+  if (cards.some(({ id }) => isEarlyTextShown(id) && isReplaced(id))) endEarlyText()
   return Object.assign(school, { course })
 }

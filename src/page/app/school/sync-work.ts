@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla'
 import type { LessonCard } from '../../../contract/lesson.ts'
 import type { WorkChange, WorkKind } from '../../../contract/school-learner.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { StorePorts } from '../../stores/ports.ts'
 import type { ProgressStore } from '../../stores/progress.ts'
 import { SchoolError } from '../../stores/school/client.ts'
@@ -123,7 +123,7 @@ export class Follower {
 
   #fail(error: unknown): void {
     this.#askedAt = null
-    this.store.setState({ problem: messageOf(error) })
+    this.store.setState({ problem: getErrorMessage(error) })
     // Only signing in again helps, and that restarts the page.
     if (statusOf(error) !== 401) this.#saveSoon(INTERVAL)
   }
@@ -211,7 +211,7 @@ export class Follower {
       if (![404, 413, 422].includes(statusOf(error) ?? 0)) throw error
       const what = `Your ${kind === 'drafts' ? 'files' : 'results'} for “${this.#titles.get(lesson)}”`
       const way = statusOf(error) === 413 ? 'Remove large files, or download a backup.' : 'Reload the page.'
-      const text = `${what} are only in this browser. ${messageOf(error)} ${way}`
+      const text = `${what} are only in this browser. ${getErrorMessage(error)} ${way}`
       this.store.setState(({ refused }) => ({ refused: { ...refused, [key]: text } }))
     }
   }

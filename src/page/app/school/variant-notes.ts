@@ -1,4 +1,4 @@
-import { variantOf } from '../../../contract/drawn-values.ts'
+import { detectVariant } from '../../../contract/drawn-values.ts'
 import type { VariantStorage } from '../../stores/persist/types.ts'
 import type { WorkPorts, WorkSync } from '../lms/work-sync.ts'
 
@@ -15,7 +15,7 @@ export const withVariantNotes = (
     const notes = await work.restore(id, stored, earlier)
     const before = drawn.read(id)
     const start = typeof before === 'number' ? (await drafts.load(id))?.start : undefined
-    const variant = start && variantOf(await variantsOf(id), start)
+    const variant = start && detectVariant(await variantsOf(id), start)
     if (variant === undefined || variant === before) return notes
     drawn.write(id, variant)
     return [...notes, 'Your files belong to another variant of this lesson. If it is open, reload the page.']

@@ -1,15 +1,15 @@
 import { WORK_LIMITS } from '../../../contract/school-learner.ts'
-import { chosenVariantsOf } from '../../stores/persist/local.ts'
-import { attempt, readJson } from '../../stores/persist/storage.ts'
+import { createVariantStorage } from '../../stores/persist/local.ts'
+import { tryWebStorage, readJson } from '../../stores/persist/storage.ts'
 import { openTabChannel } from '../../stores/persist/tabs.ts'
 import type { SettingsStorage, StorePorts } from '../../stores/ports.ts'
 import type { SchoolWork } from '../../stores/school/work.ts'
 import type { AppStores } from '../../stores/stores.ts'
 import { WorkSync, type WorkPorts } from '../lms/work-sync.ts'
-import { eraseAccount, workOnlyHere } from './erase.ts'
+import { eraseAccount, listUnsyncedWork } from './erase.ts'
 import { Exchange } from './exchange.ts'
 import { Follower } from './sync-work.ts'
-import { findGuestWork, portsOf } from './guest-work.ts'
+import { findGuestWork, createOwnerPorts } from './guest-work.ts'
 import { withVariantNotes } from './variant-notes.ts'
 
 /** Whose storage the page uses now, and whose it uses when nobody is signed in. `place` as for the database. */
@@ -28,11 +28,11 @@ export function openSchoolWork(
   const school = stores.school!
   const kept = (name: string): SettingsStorage => ({
     read: () => readJson(`faultline:${name}:${owner}`),
-    write: (value) => attempt((storage) => storage.setItem(`faultline:${name}:${owner}`, JSON.stringify(value))),
+    write: (value) => tryWebStorage((storage) => storage.setItem(`faultline:${name}:${owner}`, JSON.stringify(value))),
   })
   const ports = { ...page, tabs: openTabChannel(owner), keeper: 'school', mostBrowsers: WORK_LIMITS.browsers }
   const sync = new WorkSync({ ...ports, versions: kept('draft-versions') })
-  const work = withVariantNotes(sync, chosenVariantsOf(owner), ports)
+  const work = withVariantNotes(sync, createVariantStorage(owner), ports)
   const exchange = new Exchange(work, stores.progress, { ...ports, school, copies: kept('school-copies') })
   const follower = new Follower(exchange, stores.cards, stores.progress, ports)
   const { store } = follower
@@ -42,7 +42,7 @@ export function openSchoolWork(
   // Phones kill hidden pages without a word.
   document.addEventListener('visibilitychange', () => void (document.hidden ? follower.save() : follower.sync()))
 
-  const guestPorts = portsOf(guest, place, page)
+  const guestPorts = createOwnerPorts(guest, place, page)
   const [brought, declined] = [kept('guest-work-brought'), kept('guest-work-declined')]
   let offered = ''
   void findGuestWork(stores, guestPorts).then((found) => {
@@ -76,7 +76,7 @@ export function openSchoolWork(
       declined.write(offered)
       store.setState({ guestWork: 'declined' })
     },
-    onlyHere: () => workOnlyHere(stores, follower),
+    onlyHere: () => listUnsyncedWork(stores, follower),
     async erase() {
       await follower.stop()
       await eraseAccount(school.store.getState().account!.id)

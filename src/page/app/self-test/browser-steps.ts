@@ -1,5 +1,5 @@
 import { deleteDB, openDB } from 'idb'
-import { lackingIn } from '../../../runtime/local/browser-support.ts'
+import { checkBrowserSupport } from '../../../runtime/local/browser-support.ts'
 import { describeStorage } from '../../stores/persist/durability.ts'
 import type { StepResult } from '../../stores/self-test.ts'
 import { failureIfMissing, filesOfPage, isKeptOffline } from './missing-files.ts'
@@ -23,7 +23,7 @@ export const browserSteps = (base: URL): Step[] => [
     limit: 30,
     help: '',
     run() {
-      const lacking = lackingIn(globalThis)
+      const lacking = checkBrowserSupport(globalThis)
       return lacking
         ? failed(`This browser cannot run labs in the page. ${lacking.message}`, lacking.help)
         : passed('This browser has every feature that the built-in sandbox needs.')

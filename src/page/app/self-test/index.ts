@@ -9,9 +9,9 @@ import { hasApiKey } from '../web-container-account.ts'
 import { browserSteps } from './browser-steps.ts'
 import { containerSteps } from './container-steps.ts'
 import { labSteps, type LabPorts } from './lab-steps.ts'
-import { reportOf } from './report.ts'
+import { formatSelfTestReport } from './report.ts'
 import { isolationStep, siteSteps } from './site-steps.ts'
-import { passed, resultOf, type Step } from './step.ts'
+import { passed, runSelfTestStep, type Step } from './step.ts'
 
 async function firstLesson(): Promise<Lesson | null> {
   const card = cards.find(({ isSitting }) => !isSitting)
@@ -67,7 +67,7 @@ export function createSelfTest(page: StorePorts, local: SandboxRuntime): SelfTes
       if (isStopped) break
       show({ ...states[i]!, outcome: 'running' })
       const began = performance.now()
-      const result = await resultOf(step, store.getState().steps)
+      const result = await runSelfTestStep(step, store.getState().steps)
       show({ ...states[i]!, ...result, ms: performance.now() - began })
     }
     store.setState({ running: null, containerPage })
@@ -86,6 +86,6 @@ export function createSelfTest(page: StorePorts, local: SandboxRuntime): SelfTes
     stop() {
       isStopped = true
     },
-    report: () => reportOf(about, store.getState().steps, base),
+    report: () => formatSelfTestReport(about, store.getState().steps, base),
   }
 }

@@ -3,9 +3,9 @@ import type { Verdict } from '../../../contract/grade.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import type { RunRequest } from '../../../contract/run.ts'
 import type { Run, RunSummary, SandboxRuntime } from '../../../contract/runtime.ts'
-import { digestOf } from '../../../contract/link-encoding.ts'
+import { computeFilesDigest } from '../../../contract/link-encoding.ts'
 import type { StorePorts } from '../../stores/index.ts'
-import { requestOf } from '../../stores/run/request.ts'
+import { buildRunRequest } from '../../stores/run/request.ts'
 import type { StepResult } from '../../stores/self-test.ts'
 import { CHECKS, DATABASE, SAMPLE_URL, SERVICE } from './sample-labs.ts'
 import { siteManifest } from './site-steps.ts'
@@ -48,7 +48,7 @@ export function labSteps(after: string, runtime: SandboxRuntime, ports: LabPorts
   const requestFor = async (files: Files, seed = 1): Promise<RunRequest> => {
     const { lab, problems } = await ports.readLab(files)
     if (!lab) throw new Error(problems.map(({ file, line, message }) => `${file}:${line}: ${message}`).join(' '))
-    return requestOf(ports.newId(), files, lab, seed)
+    return buildRunRequest(ports.newId(), files, lab, seed)
   }
   const check = async (files: Files, checks: Files, seed = 1, lessonId = ''): Promise<Verdict> =>
     runtime.check(
@@ -85,7 +85,7 @@ function hashOf({ error, results }: Verdict, mayFail = false): string {
   if (error !== '' || results.length === 0) throw new Error(error || 'pytest found no checks.')
   const bad = results.find(({ outcome }) => outcome === 'error' || (outcome === 'failed' && !mayFail))
   if (bad) throw new Error(`${bad.title}: ${bad.message}`)
-  return digestOf(Object.fromEntries(results.map(({ id, seed, hash }) => [`${id} ${seed}`, hash])))
+  return computeFilesDigest(Object.fromEntries(results.map(({ id, seed, hash }) => [`${id} ${seed}`, hash])))
 }
 
 /** Sends the sample service a request, and returns the log's hash. The run is paced, so the engine's timers must work. */

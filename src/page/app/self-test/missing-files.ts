@@ -3,7 +3,7 @@ import { whyNotFile } from '../../stores/offline/file-response.ts'
 import { failed } from './step.ts'
 
 const WORKER = 'service-worker.js'
-const MOST_NAMED = 8
+const MAX_NAMED_FILES = 8
 const AT_ONCE = 32
 
 export const head = (name: string, base: URL): Promise<Response> =>
@@ -32,9 +32,9 @@ export async function failureIfMissing(names: readonly string[], base: URL): Pro
   }
   await Promise.all(Array.from({ length: AT_ONCE }, testRest))
   if (missing.length === 0) return null
-  const more = missing.length > MOST_NAMED ? ` and ${missing.length - MOST_NAMED} more` : ''
+  const more = missing.length > MAX_NAMED_FILES ? ` and ${missing.length - MAX_NAMED_FILES} more` : ''
   return failed(
-    `Missing: ${missing.sort().slice(0, MOST_NAMED).join(', ')}${more}.`,
+    `Missing: ${missing.sort().slice(0, MAX_NAMED_FILES).join(', ')}${more}.`,
     missing.every((name) => name.includes('/_'))
       ? 'GitHub Pages drops names that begin with an underscore. The site’s owner should put the build’s `.nojekyll` at the top of the published folder.'
       : 'The site’s owner should upload the whole build again.',

@@ -3,7 +3,7 @@ import type { StepState } from '../../stores/self-test.ts'
 const GROUPS = { browser: 'This browser and this site', container: 'WebContainer' }
 
 /** [W12] Returns the results as plain text. `about`: what was tested. `base`: the site's address. */
-export function reportOf(about: Record<string, string>, steps: readonly StepState[], base: URL): string {
+export function formatSelfTestReport(about: Record<string, string>, steps: readonly StepState[], base: URL): string {
   const groups = Object.entries(GROUPS).flatMap(([group, title]) => {
     const own = steps.filter((step) => step.group === group)
     return ['', title, ...(own.every(({ outcome }) => outcome === 'waiting') ? ['not run'] : own.flatMap(linesOf))]

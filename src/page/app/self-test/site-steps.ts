@@ -1,15 +1,15 @@
 import { tabManifest } from '../../../lib/site-download.ts'
 import type { ImageManifest } from '../../../process/image.ts'
 import { get } from '../../../runtime/local/assets.ts'
-import { obstacle, pageEnvironment } from '../../../runtime/webcontainer/environment.ts'
+import { checkPrerequisites, pageEnvironment } from '../../../runtime/webcontainer/environment.ts'
 import type { StepResult } from '../../stores/self-test.ts'
-import { addressesIn } from '../offline/addresses.ts'
+import { listManifestAddresses } from '../offline/addresses.ts'
 import { failureIfMissing, filesOfPage, head, isKeptOffline } from './missing-files.ts'
 import { failed, passed, skipped, type Step } from './step.ts'
 
 const DEPLOY = 'docs/teaching/DEPLOY.md'
 /** A file that may be cached for longer than this many seconds hides an update of the site. */
-const LONGEST_CACHING = 3600
+const MAX_CACHE_SECONDS = 3600
 
 export const siteManifest = (base: URL): Promise<ImageManifest> => tabManifest(new URL('sandbox/', base).href, get)
 
@@ -33,7 +33,10 @@ export const siteSteps = (base: URL): Step[] => [
 
 async function testFiles(base: URL): Promise<StepResult> {
   const manifest = await siteManifest(base)
-  const names = ['editor/manifest.json', ...['worker.js', ...addressesIn(manifest)].map((name) => `sandbox/${name}`)]
+  const names = [
+    'editor/manifest.json',
+    ...['worker.js', ...listManifestAddresses(manifest)].map((name) => `sandbox/${name}`),
+  ]
   if (isKeptOffline()) names.push(...(await filesOfPage(base)))
   const failure = await failureIfMissing(names, base)
   if (failure) return failure
@@ -47,7 +50,7 @@ async function testCaching(base: URL): Promise<StepResult> {
   for (const name of ['index.html', 'sandbox/manifest.json', 'sandbox/worker.js']) {
     const policy = (await head(name, base)).headers.get('cache-control') ?? ''
     const seconds = Number(/\bmax-age=(\d+)/i.exec(policy)?.[1] ?? 0)
-    if (seconds > LONGEST_CACHING && !/no-cache|no-store/i.test(policy)) stale.push(`${name} (${policy})`)
+    if (seconds > MAX_CACHE_SECONDS && !/no-cache|no-store/i.test(policy)) stale.push(`${name} (${policy})`)
   }
   return stale.length === 0
     ? passed('No header keeps an old version of the site in the cache for long.')
@@ -90,7 +93,7 @@ export const isolationStep = (base: URL, found: (page: 'here' | 'isolated') => v
         `The page has the headers (${policies}), but this browser has not isolated it.`,
         `${ONLY} Open the page in a tab of its own. Safari and other WebKit browsers need \`require-corp\` (${DEPLOY}).`,
       )
-    const lacking = obstacle(pageEnvironment())
+    const lacking = checkPrerequisites(pageEnvironment())
     if (lacking) return failed(lacking.message, `${ONLY} ${lacking.help}`)
     found('here')
     return passed(`This page is isolated (${policies}).`, advice)

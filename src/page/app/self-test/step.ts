@@ -1,5 +1,5 @@
 import { RuntimeUnavailable } from '../../../contract/runtime-unavailable.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { StepResult, StepState } from '../../stores/self-test.ts'
 
 export interface Step {
@@ -19,7 +19,7 @@ export const failed = (detail: string, help: string): StepResult => ({ outcome: 
 export const skipped = (detail: string, help = ''): StepResult => ({ outcome: 'skipped', detail, help })
 
 /** Runs a step, unless one that it needs has not passed. Never rejects. */
-export async function resultOf(step: Step, earlier: readonly StepState[]): Promise<StepResult> {
+export async function runSelfTestStep(step: Step, earlier: readonly StepState[]): Promise<StepResult> {
   const needed = earlier.find(({ id }) => id === step.needs)
   if (needed && needed.outcome !== 'passed') return skipped(`Needs “${needed.title}”.`)
   let timer: ReturnType<typeof setTimeout> | undefined
@@ -29,7 +29,7 @@ export async function resultOf(step: Step, earlier: readonly StepState[]): Promi
   try {
     return await Promise.race([step.run(), late])
   } catch (error) {
-    return failed(messageOf(error), error instanceof RuntimeUnavailable ? error.help : step.help)
+    return failed(getErrorMessage(error), error instanceof RuntimeUnavailable ? error.help : step.help)
   } finally {
     clearTimeout(timer)
   }

@@ -1,9 +1,9 @@
 import { projectDraft } from '../../../authoring/editing/new-drafts.ts'
 import type { Files } from '../../../contract/files.ts'
-import { servicesIn } from '../../../contract/folder.ts'
-import { firstOpen } from '../../stores/folder/lesson.ts'
+import { selectServiceFiles } from '../../../contract/folder.ts'
+import { chooseInitialFiles } from '../../stores/folder/lesson.ts'
 import type { NewProject } from '../../stores/index.ts'
-import { originOf } from '../../stores/playground/origin.ts'
+import { loadProjectOrigin } from '../../stores/playground/origin.ts'
 import { contextFolder } from '../../stores/run/affected-services.ts'
 import type { Authoring } from './authoring.ts'
 
@@ -11,11 +11,11 @@ import type { Authoring } from './authoring.ts'
 export async function draftFromProject(project: NewProject, { app, ports, library }: Authoring): Promise<Files> {
   const { name: title, files, lesson = '' } = project
   const [{ kept }, { lab }, { worlds }] = await Promise.all([
-    originOf(project, app.loadLesson, ports),
-    ports.readLab(servicesIn(files)),
+    loadProjectOrigin(project, app.loadLesson, ports),
+    ports.readLab(selectServiceFiles(files)),
     library(),
   ])
-  const [program] = kept.open ?? firstOpen(files, lab?.services.map(contextFolder))
+  const [program] = kept.open ?? chooseInitialFiles(files, lab?.services.map(contextFolder))
   if (program === undefined) throw new Error(`${title} has no files yet.`)
   const { requests = [], faults = [] } = kept
   return {

@@ -1,6 +1,6 @@
-import { NOTE } from '../../../authoring/editing/draft.ts'
-import { editsOf, textsOf, type FileEdits, type Files } from '../../../contract/files.ts'
-import { imagesIn } from '../../../course/lesson/images.ts'
+import { DRAFT_NOTE_FILE } from '../../../authoring/editing/draft.ts'
+import { computeFileEdits, selectTextFiles, type FileEdits, type Files } from '../../../contract/files.ts'
+import { pickImages } from '../../../course/lesson/images.ts'
 import type { StorePorts } from '../../stores/index.ts'
 import { mergeVersions } from '../../stores/versions/merge.ts'
 import type { Version } from '../../stores/versions/types.ts'
@@ -9,10 +9,12 @@ import { isProved, type ProofState } from './proof.ts'
 export const VERSION_MINUTES = 5
 
 /** Pictures and models would make each version large, and nobody edits them here. */
-export function versionedIn(draft: Files): Files {
-  const pictures = imagesIn(draft)
+export function pickVersionedFiles(draft: Files): Files {
+  const pictures = pickImages(draft)
   return Object.fromEntries(
-    Object.entries(textsOf(draft)).filter(([path]) => path !== NOTE && !Object.hasOwn(pictures, path)),
+    Object.entries(selectTextFiles(draft)).filter(
+      ([path]) => path !== DRAFT_NOTE_FILE && !Object.hasOwn(pictures, path),
+    ),
   )
 }
 
@@ -34,7 +36,7 @@ export interface History {
 export function createHistory(draftId: string, ports: Pick<StorePorts, 'versionStorage' | 'now'>): History {
   let last = -Infinity
   async function keep(draft: Files, result: Pick<Version, 'outcome' | 'passed' | 'total'>): Promise<void> {
-    const version = { at: (last = ports.now()), edits: versionedIn(draft), ...result }
+    const version = { at: (last = ports.now()), edits: pickVersionedFiles(draft), ...result }
     await (await ports.versionStorage()).update(draftId, (stored) => mergeVersions([version], stored))
   }
   const beforeReplacing = (draft: Files) => keep(draft, { outcome: 'replaced', passed: 0, total: 0 })
@@ -51,7 +53,7 @@ export function createHistory(draftId: string, ports: Pick<StorePorts, 'versionS
     load: async () => (await ports.versionStorage()).load(draftId),
     async leaveFor(version, draft) {
       await beforeReplacing(draft)
-      return editsOf(versionedIn(draft), version.edits as Files)
+      return computeFileEdits(pickVersionedFiles(draft), version.edits as Files)
     },
   }
 }

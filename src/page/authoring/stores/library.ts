@@ -1,7 +1,7 @@
-import { LIBRARY_FILE, sourceFileOf, type AuthoringLibrary } from '../../../contract/authoring-library.ts'
+import { LIBRARY_FILE, getLessonSourcePath, type AuthoringLibrary } from '../../../contract/authoring-library.ts'
 import type { Files } from '../../../contract/files.ts'
 import type { LessonCard } from '../../../contract/lesson.ts'
-import type { Surroundings } from '../../../course/lesson/untrusted/read-folder.ts'
+import type { UntrustedLessonContext } from '../../../course/lesson/untrusted/read-folder.ts'
 import { gunzipBody } from '../../../lib/decompress.ts'
 
 /** What this site offers to a lesson that is read in the page. */
@@ -9,7 +9,7 @@ export interface Library extends AuthoringLibrary {
   /** Returns the folder of one of `sources`; undefined for any other lesson. */
   filesOf(id: string): Promise<Files | undefined>
   /** For a lesson that has to stand alone. `part` is shown before its title. */
-  around(part: string): Surroundings
+  around(part: string): UntrustedLessonContext
 }
 
 async function fetchData<T>(file: string): Promise<T> {
@@ -25,7 +25,7 @@ async function fetchData<T>(file: string): Promise<T> {
 }
 
 /** Keeps each folder that has been fetched, because a draft is read again after each edit. */
-export function once(fetchFolder: Library['filesOf']): Library['filesOf'] {
+export function memoizeFolderFetch(fetchFolder: Library['filesOf']): Library['filesOf'] {
   const fetched = new Map<string, Files | undefined>()
   return async (id) => fetched.get(id) ?? fetched.set(id, await fetchFolder(id)).get(id)
 }
@@ -36,7 +36,9 @@ export async function loadLibrary(cards: readonly LessonCard[]): Promise<Library
   const lessons = cards.map(({ id }) => id)
   return {
     ...library,
-    filesOf: once(async (id) => (sources.includes(id) ? fetchData<Files>(sourceFileOf(id)) : undefined)),
+    filesOf: memoizeFolderFetch(async (id) =>
+      sources.includes(id) ? fetchData<Files>(getLessonSourcePath(id)) : undefined,
+    ),
     around: (title) => ({
       templates,
       worlds,

@@ -1,5 +1,5 @@
-import { followingYaml, freeMutantName, MUTANT_YAML, mutantEdits } from '../../../authoring/editing/mutant-files.ts'
-import { firstCheckOf } from '../../../authoring/editing/view.ts'
+import { pendingMutantYaml, freeMutantName, MUTANT_YAML, mutantEdits } from '../../../authoring/editing/mutant-files.ts'
+import { getFirstCheckName } from '../../../authoring/editing/view.ts'
 import type { Survivor } from './mutations.ts'
 import { focusOn } from './navigate.ts'
 import type { OpenDraft } from './open-draft.ts'
@@ -12,7 +12,7 @@ export const beginMutant = (draft: OpenDraft, mistake: string): void =>
 export async function keepMutation(draft: OpenDraft, { file, source, what, line, solved }: Survivor): Promise<void> {
   const { draft: files } = await draft.read()
   const name = freeMutantName(files, what)
-  draft.write(mutantEdits(files, name, solved, { ...solved, [file]: source }, firstCheckOf(files)))
+  draft.write(mutantEdits(files, name, solved, { ...solved, [file]: source }, getFirstCheckName(files)))
   draft.state.setState({ focus: { kind: 'mutant', name } })
   draft.ui.getState().revealCode(file, line)
 }
@@ -27,4 +27,6 @@ export function deleteMutant(draft: OpenDraft, name: string): () => void {
 
 /** Lets a wrong solution's mutant.yaml follow what the checks do with it. */
 export const followResults = (draft: OpenDraft, name: string): void =>
-  void draft.write({ [`mutants/${name}/${MUTANT_YAML}`]: followingYaml(firstCheckOf(draft.files.getState().files)) })
+  void draft.write({
+    [`mutants/${name}/${MUTANT_YAML}`]: pendingMutantYaml(getFirstCheckName(draft.files.getState().files)),
+  })

@@ -3,13 +3,13 @@ import errorPaths from '../../../../python/authoring/error_paths.py?raw'
 import mutants from '../../../../python/authoring/mutants.py?raw'
 import program from '../../../../python/authoring/program.py?raw'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
-import { lineOf, testMutations, type Mutation } from '../../../authoring/mutate.ts'
+import { readMutatedLine, testMutations, type Mutation } from '../../../authoring/mutate.ts'
 import type { Files } from '../../../contract/files.ts'
-import { starterOf } from '../../../contract/milestones.ts'
+import { buildStarterFiles } from '../../../contract/milestones.ts'
 import { overlay } from '../../../course/lesson/overlay.ts'
-import { reasonsOf } from './proof.ts'
+import { listErrorMessages } from './proof.ts'
 import type { Prover } from './prover.ts'
-import type { Reading } from './reading.ts'
+import type { ParsedDraft } from './reading.ts'
 
 const MUTATOR = {
   '.mutator/error_paths.py': errorPaths,
@@ -17,7 +17,7 @@ const MUTATOR = {
   '.mutator/program.py': program,
 }
 /** Fewer than `faultline mutate` tries, because the page has one sandbox for them. */
-const MOST_MUTATIONS = 50
+const MAX_MUTATIONS = 50
 
 /** A wrong solution that passes, with its line before and after the mistake, and the solution from which it was made. */
 export type Survivor = Mutation & { right: string; wrong: string; solved: Files }
@@ -27,7 +27,7 @@ export interface MutationsState {
   tried: number
   survivors: readonly Survivor[]
   problem: string
-  search(reading: Reading): Promise<void>
+  search(reading: ParsedDraft): Promise<void>
   stop(): void
 }
 
@@ -54,17 +54,17 @@ export function createMutations(prover: Prover): StoreApi<MutationsState> {
         // The first task derives the wrong solutions.
         let done = -1
         const inSandbox: LessonHost['inSandbox'] = (task) => host.inSandbox(task).finally(() => tell({ tried: ++done }))
-        const options = { mutator: MUTATOR, most: MOST_MUTATIONS, errorPathOnly: false }
+        const options = { mutator: MUTATOR, most: MAX_MUTATIONS, errorPathOnly: false }
         const { tried, survivors } = await testMutations({ ...host, inSandbox }, lesson, options)
         const shown = survivors.map((one) => ({
           ...one,
-          solved: overlay(starterOf(lesson), lesson.solution),
-          right: lineOf(lesson.solution, one).trim(),
-          wrong: lineOf({ [one.file]: one.source }, one).trim(),
+          solved: overlay(buildStarterFiles(lesson), lesson.solution),
+          right: readMutatedLine(lesson.solution, one).trim(),
+          wrong: readMutatedLine({ [one.file]: one.source }, one).trim(),
         }))
         tell({ status: 'done', tried, survivors: shown })
       } catch (error) {
-        tell({ status: 'idle', problem: reasonsOf(error).join(' ') })
+        tell({ status: 'idle', problem: listErrorMessages(error).join(' ') })
       }
     },
   }))

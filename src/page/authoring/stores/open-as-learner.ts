@@ -1,16 +1,16 @@
-import { lockIn } from '../../../authoring/editing/view.ts'
+import { pickPackageLock } from '../../../authoring/editing/view.ts'
 import type { Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../../contract/packages.ts'
 import { formatProblem } from '../../../contract/usage-error.ts'
 import type { UntrustedLesson } from '../../../course/lesson/untrusted/read-folder.ts'
-import { groundOfLink } from '../../stores/folder/lesson.ts'
+import { toLinkBaseLesson } from '../../stores/folder/lesson.ts'
 import type { AppStores, LessonStores, StorePorts } from '../../stores/index.ts'
 import { openOwnRun } from '../../stores/own-run.ts'
 import { openPackages } from '../../stores/packages.ts'
 import { autosaveWorkspace, loadDraft, NO_AUTOSAVE } from '../../stores/persist/autosave.ts'
 import { createProgress } from '../../stores/progress.ts'
-import { runLinkOf } from '../../stores/share-link.ts'
+import { buildRunLink } from '../../stores/share-link.ts'
 import { lazyTerminal } from '../../stores/terminal/lazy-terminal.ts'
 import { createWorkspace } from '../../stores/workspace.ts'
 import type { Authoring } from './authoring.ts'
@@ -19,7 +19,7 @@ import type { Authoring } from './authoring.ts'
  * [AU11] The page's stores as a lesson from outside the course sees them. Its results last as long as it is open, and
  * reach neither the learner's progress nor a school or a platform.
  */
-export function apartFromCourse({ app, ports }: Authoring): AppStores {
+export function createIsolatedStores({ app, ports }: Authoring): AppStores {
   const progress = createProgress({ load: async () => [], save: async () => {} }, ports.now)
   progress.setState({ loaded: true })
   const { schoolWork: _schoolWork, ...rest } = app
@@ -45,8 +45,8 @@ export async function openAsLearner(
   const links = await authoring.ports.links()
   const { sitting: _sitting, runtime: _runtime, ...given } = loaded.lesson
   // No lesson of a course has this id. A corrected copy keeps the work, unless its starter has changed.
-  const lesson: Lesson = { ...given, id: `shared/${given.id.split('/')[1]}~${links.digestOf(given.start)}` }
-  let lock = lockIn(visit.files)
+  const lesson: Lesson = { ...given, id: `shared/${given.id.split('/')[1]}~${links.computeFilesDigest(given.start)}` }
+  let lock = pickPackageLock(visit.files)
   const ports: StorePorts = {
     ...authoring.ports,
     readLab: (files) => authoring.ports.readLab({ ...files, ...lock }),
@@ -83,7 +83,8 @@ export async function openAsLearner(
     ...packages.stores,
     terminal: lazyTerminal(run, workspace, settings, ports, lesson),
     project: () => ports.projectOf(lesson, { ...files() }),
-    share: async () => links.writeLink(await runLinkOf(groundOfLink(lesson), run.getState(), own.ui.getState(), ports)),
+    share: async () =>
+      links.writeLink(await buildRunLink(toLinkBaseLesson(lesson), run.getState(), own.ui.getState(), ports)),
     async dispose() {
       packages.dispose()
       own.dispose()

@@ -1,32 +1,32 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { under } from '../../../authoring/editing/draft.ts'
-import { firstDrawOf, isSameFocus, placeInView, runFilesOf, type Focus } from '../../../authoring/editing/view.ts'
-import { applyEdits, editsOf, textsOf, type FileEdits, type Files } from '../../../contract/files.ts'
-import { checksIn } from '../../../contract/folder.ts'
+import { prefixPaths } from '../../../authoring/editing/draft.ts'
+import { applyFirstDraw, isSameFocus, placeInView, buildRunFiles, type Focus } from '../../../authoring/editing/view.ts'
+import { applyEdits, computeFileEdits, selectTextFiles, type FileEdits, type Files } from '../../../contract/files.ts'
+import { selectPytestFiles } from '../../../contract/folder.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import type { SandboxRuntime } from '../../../contract/runtime.ts'
 import { filesUnder } from '../../../course/lesson/overlay.ts'
-import { groundOfLink, lessonOf } from '../../stores/folder/lesson.ts'
+import { toLinkBaseLesson, folderToLesson } from '../../stores/folder/lesson.ts'
 import type { LessonStores, StorePorts } from '../../stores/index.ts'
 import { openOwnRun } from '../../stores/own-run.ts'
 import { openPackages } from '../../stores/packages.ts'
 import { autosaveWorkspace, loadDraft } from '../../stores/persist/autosave.ts'
-import { draftIdOf } from '../../stores/playground/ids.ts'
-import { runLinkOf } from '../../stores/share-link.ts'
+import { toDraftId } from '../../stores/playground/ids.ts'
+import { buildRunLink } from '../../stores/share-link.ts'
 import { lazyTerminal } from '../../stores/terminal/lazy-terminal.ts'
 import { canEdit, createWorkspace, type WorkspaceStore } from '../../stores/workspace.ts'
-import { NOT_HERE, type Authoring } from './authoring.ts'
+import { DRAFT_NOT_FOUND, type Authoring } from './authoring.ts'
 import { createHistory, type History } from './history.ts'
 import type { Library } from './library.ts'
 import { createMutations } from './mutations.ts'
 import { createProof, type Proof } from './proof.ts'
 import { Prover } from './prover.ts'
-import { readDraft, type Reading } from './reading.ts'
+import { readDraft, type ParsedDraft } from './reading.ts'
 import { showFiles } from './shown-files.ts'
 
 export interface DraftState {
   focus: Focus
-  reading: Reading
+  reading: ParsedDraft
   /** Where the author has put the cursor in lesson.md, counted from the end of the frontmatter, which others edit too. */
   cursor: number | undefined
 }
@@ -44,7 +44,7 @@ export interface OpenDraft extends LessonStores {
   /** Changes the draft. Returns false if that changes nothing, or if another tab is editing it. */
   write(edits: FileEdits): boolean
   /** Resolves to the reading of the draft as it is now. */
-  read(): Promise<Reading>
+  read(): Promise<ParsedDraft>
 }
 
 /** How long (ms) typing has to pause before the draft is read again. */
@@ -65,14 +65,14 @@ function withoutPreparing(ports: StorePorts): StorePorts {
 export async function openDraft(id: string, authoring: Authoring, tell: (text: string) => void): Promise<OpenDraft> {
   const [storage, projects] = await Promise.all([authoring.ports.projects(), authoring.app.projects()])
   const project = await storage.read(id)
-  if (project?.kind !== 'lesson') throw new Error(NOT_HERE)
+  if (project?.kind !== 'lesson') throw new Error(DRAFT_NOT_FOUND)
   const ports: StorePorts = {
     ...withoutPreparing(authoring.ports),
     drafts: storage.drafts,
     loadWorld: () => authoring.ports.loadWorld(state.getState().reading.loaded.worldOf ?? ''),
   }
   const { files: first, ...card } = project
-  const stored: Lesson = { ...lessonOf(project.name, first), id: draftIdOf(id), open: [] }
+  const stored: Lesson = { ...folderToLesson(project.name, first), id: toDraftId(id), open: [] }
   const loaded = await loadDraft(stored.id, ports)
   if (loaded.problem !== '') throw new Error(loaded.problem)
   const files = createWorkspace(stored, loaded.draft)
@@ -87,7 +87,7 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
   function write(edits: FileEdits): boolean {
     const { hold, revision } = files.getState()
     const next = applyEdits(draft(), edits)
-    if (!canEdit(hold) || Object.keys(editsOf(draft(), next)).length === 0) return false
+    if (!canEdit(hold) || Object.keys(computeFileEdits(draft(), next)).length === 0) return false
     history.beforeEdit(draft(), proof.store.getState())
     files.setState({ files: next, revision: revision + 1 })
     return true
@@ -116,16 +116,16 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
   })
   let running: Files = {}
   const runFiles = (): Files => {
-    const next = runFilesOf(draft(), view().focus, view().ground)
-    return Object.keys(editsOf(running, next)).length === 0 ? running : (running = next)
+    const next = buildRunFiles(draft(), view().focus, view().ground)
+    return Object.keys(computeFileEdits(running, next)).length === 0 ? running : (running = next)
   }
-  const checks = (): Files => checksIn(under('checks', filesUnder(firstDrawOf(draft()), 'checks')))
+  const checks = (): Files => selectPytestFiles(prefixPaths('checks', filesUnder(applyFirstDraw(draft()), 'checks')))
   const own = openOwnRun(workspace, { lesson, files: runFiles, checks, onVerdict() {} }, authoring.app.settings, ports)
   const packages = openPackages({ workspace, run: own.run.store, files: runFiles, starts: false }, ports)
 
   let cancelReading = (): void => {}
   let isClosed = false
-  async function read(): Promise<Reading> {
+  async function read(): Promise<ParsedDraft> {
     cancelReading()
     const last = state.getState().reading
     if (last.draft === draft()) return last
@@ -182,10 +182,10 @@ export async function openDraft(id: string, authoring: Authoring, tell: (text: s
     ...(own.experiments && { experiments: own.experiments }),
     ...packages.stores,
     terminal: lazyTerminal(own.run.store, workspace, authoring.app.settings, ports, lesson),
-    project: () => ports.projectOf({ ...lesson, checks: textsOf(checks()) }, runFiles()),
+    project: () => ports.projectOf({ ...lesson, checks: selectTextFiles(checks()) }, runFiles()),
     share: async () =>
       (await ports.links()).writeLink(
-        await runLinkOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports),
+        await buildRunLink(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports),
       ),
     async dispose() {
       isClosed = true

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { checkLesson, type CheckOptions } from '../../../authoring/check-lesson.ts'
-import { afterReport, withoutGoneChecks } from '../../../authoring/editing/bookkeeping.ts'
-import { folderOf } from '../../../authoring/editing/draft.ts'
+import { editsAfterReport, withoutRemovedChecks } from '../../../authoring/editing/bookkeeping.ts'
+import { draftToFolder } from '../../../authoring/editing/draft.ts'
 import { followsResults } from '../../../authoring/editing/mutant-files.ts'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
 import { proveLesson } from '../../../authoring/prove-lesson.ts'
@@ -10,12 +10,12 @@ import type { FileEdits } from '../../../contract/files.ts'
 import type { LoadedLesson } from '../../../contract/lesson.ts'
 import { formatProblem, UsageError } from '../../../contract/usage-error.ts'
 import { ONLY_WITHHELD } from '../../../contract/withheld.ts'
-import { asRead } from '../../../course/lesson/untrusted/read-folder.ts'
-import { withheldChecksOf } from '../../../course/lesson/untrusted/withheld.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { normaliseLessonFiles } from '../../../course/lesson/untrusted/read-folder.ts'
+import { prepareWithheldChecks } from '../../../course/lesson/untrusted/withheld.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { Timers } from '../../stores/ports.ts'
 import type { Prover } from './prover.ts'
-import type { Reading } from './reading.ts'
+import type { ParsedDraft } from './reading.ts'
 
 /** A line of the table of `faultline check`. A lesson with several draws has one for each. */
 export type Row = Omit<VariantReport, 'kind'> & { kind: VariantReport['kind'] | 'withheld' }
@@ -35,7 +35,7 @@ export interface Proof {
   store: StoreApi<ProofState>
   /** The draft has changed, and is not read yet. */
   outdate(): void
-  begin(reading: Reading): void
+  begin(reading: ParsedDraft): void
   dispose(): void
 }
 
@@ -79,7 +79,7 @@ export function createProof(
   isPaused: boolean,
 ): Proof {
   let running = new AbortController()
-  let latest: Reading | undefined
+  let latest: ParsedDraft | undefined
   const store = createStore<ProofState>()((set) => ({
     status: isPaused ? 'paused' : 'running',
     rows: [],
@@ -104,10 +104,10 @@ export function createProof(
     })
   }
 
-  function begin(reading: Reading): void {
+  function begin(reading: ParsedDraft): void {
     latest = reading
     outdate()
-    if (store.getState().status === 'paused' || write(withoutGoneChecks(reading.draft, reading.loaded))) return
+    if (store.getState().status === 'paused' || write(withoutRemovedChecks(reading.draft, reading.loaded))) return
     if (reading.loaded.fatal.length > 0) return store.setState({ status: 'blocked', earlier: [] })
     const { signal } = (running = new AbortController())
     const end = (state: Partial<ProofState>): void => {
@@ -115,12 +115,12 @@ export function createProof(
     }
     const cancel = timers.after(
       QUIET_MS,
-      () => void prove(reading, signal).then(end, (error: unknown) => end({ broken: reasonsOf(error) })),
+      () => void prove(reading, signal).then(end, (error: unknown) => end({ broken: listErrorMessages(error) })),
     )
     signal.addEventListener('abort', cancel)
   }
 
-  async function prove(reading: Reading, signal: AbortSignal): Promise<Partial<ProofState>> {
+  async function prove(reading: ParsedDraft, signal: AbortSignal): Promise<Partial<ProofState>> {
     const { draft } = reading
     const [host, loaded] = [await prover.hostFor(reading, signal), runnable(reading.loaded)]
     const add = (row: Row): void => {
@@ -134,14 +134,14 @@ export function createProof(
       { run, fix: !loaded.lesson.sitting, mayFix: (name) => followsResults(draft, name) },
       {
         variant: (report) =>
-          signal.aborted || (isFirstDraw && write(afterReport(draft, loaded, report))) || add(report),
+          signal.aborted || (isFirstDraw && write(editsAfterReport(draft, loaded, report))) || add(report),
         drawn: () => (isFirstDraw = false),
       },
     )
-    const withheld = asRead(folderOf(draft).withheld)
+    const withheld = normaliseLessonFiles(draftToFolder(draft).withheld)
     if (Object.keys(withheld).length > 0 && !loaded.lesson.sitting)
       for (const one of loaded.variants ?? [loaded]) {
-        const report = await onSolution(host, one, withheldChecksOf(one, withheld), { run, only: ONLY_WITHHELD })
+        const report = await onSolution(host, one, prepareWithheldChecks(one, withheld), { run, only: ONLY_WITHHELD })
         add({ ...report, kind: 'withheld', name: '' })
       }
     return { broken }
@@ -150,7 +150,7 @@ export function createProof(
   return { store, outdate, begin, dispose: () => running.abort() }
 }
 
-export const reasonsOf = (error: unknown): string[] => [
-  messageOf(error),
+export const listErrorMessages = (error: unknown): string[] => [
+  getErrorMessage(error),
   ...(error instanceof UsageError ? error.problems.map(formatProblem) : []),
 ]

@@ -1,10 +1,10 @@
-import { lockIn } from '../../../authoring/editing/view.ts'
+import { pickPackageLock } from '../../../authoring/editing/view.ts'
 import { CheckMemory } from '../../../authoring/incremental-checks.ts'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
-import { textOf, type FileEdits } from '../../../contract/files.ts'
+import { getFileText, type FileEdits } from '../../../contract/files.ts'
 import type { SandboxRuntime } from '../../../contract/runtime.ts'
 import type { StorePorts } from '../../stores/index.ts'
-import type { Reading } from './reading.ts'
+import type { ParsedDraft } from './reading.ts'
 
 /** A sandbox that has had nothing to do for this long (ms) gives its memory back. */
 const IDLE_MS = 120_000
@@ -24,7 +24,7 @@ export class Prover {
   }
 
   /** Once `signal` is aborted, the host writes nothing more, and work that has not begun never settles. */
-  async hostFor({ draft, loaded }: Reading, signal: AbortSignal): Promise<LessonHost> {
+  async hostFor({ draft, loaded }: ParsedDraft, signal: AbortSignal): Promise<LessonHost> {
     const { worldOf = '' } = loaded
     const write = async (path: string, text: string | null): Promise<void> => {
       if (!signal.aborted) this.#write({ [path]: text })
@@ -34,12 +34,13 @@ export class Prover {
       id: 'draft',
       world: (await this.#ports.loadWorld(worldOf)) ?? null,
       pathOf: (file) => file,
-      read: async (path) => textOf(draft, path) ?? '',
+      read: async (path) => getFileText(draft, path) ?? '',
       readAll: async () => draft,
       load: async () => loaded,
       write,
       remove: (path) => write(path, null),
-      withPackages: async (files, lab) => (await this.#ports.readLab({ ...files, ...lockIn(draft) })).lab ?? lab,
+      withPackages: async (files, lab) =>
+        (await this.#ports.readLab({ ...files, ...pickPackageLock(draft) })).lab ?? lab,
       inSandbox: (task) =>
         new Promise((resolve, reject) => {
           this.#queue = this.#queue.then(() => (signal.aborted ? undefined : this.#run(task).then(resolve, reject)))

@@ -1,5 +1,5 @@
-import { isOfLesson, lessonAt } from '../../../authoring/sharing/on-disk.ts'
-import { contentOf, type Files } from '../../../contract/files.ts'
+import { isOfLesson, extractLessonFolder } from '../../../authoring/sharing/on-disk.ts'
+import { toFileContent, type Files } from '../../../contract/files.ts'
 import { LESSON_LIMITS, type LessonFolder } from '../../../contract/lesson-folder.ts'
 import { plural } from '../../../lib/plural.ts'
 import type { Upload } from './authoring.ts'
@@ -16,11 +16,11 @@ export async function readUpload({ name, origin, entries, left }: Upload, place:
         `The limits are ${LESSON_LIMITS.files} files and ${LESSON_LIMITS.bytes / 1e6} MB: remove what it does not need.`,
     )
   const files: Files = {}
-  for (const { path, read } of own) files[path] = contentOf(await read(new AbortController().signal))
-  return lessonAt(place, files, name)
+  for (const { path, read } of own) files[path] = toFileContent(await read(new AbortController().signal))
+  return extractLessonFolder(place, files, name)
 }
 
-export const noLessonIn = ({ origin }: Upload): Error =>
+export const missingLessonError = ({ origin }: Upload): Error =>
   new Error(
     `${origin} has no lesson.md, so it is not a lesson. To make one from a project, import it into the playground first.`,
   )

@@ -1,27 +1,27 @@
 import { uncollectedChecks } from '../../../authoring/editing/bookkeeping.ts'
-import { folderOf } from '../../../authoring/editing/draft.ts'
-import { firstDrawOf, type Ground } from '../../../authoring/editing/view.ts'
-import { textOf, type Files } from '../../../contract/files.ts'
-import { readFront } from '../../../course/lesson/frontmatter.ts'
+import { draftToFolder } from '../../../authoring/editing/draft.ts'
+import { applyFirstDraw, type BaseLayers } from '../../../authoring/editing/view.ts'
+import { getFileText, type Files } from '../../../contract/files.ts'
+import { readFrontmatter } from '../../../course/lesson/frontmatter.ts'
 import { filesUnder } from '../../../course/lesson/overlay.ts'
 import { readUntrusted, type UntrustedLesson } from '../../../course/lesson/untrusted/read-folder.ts'
 import type { Library } from './library.ts'
 
 /** A draft, and what the parser has made of it. */
-export interface Reading {
+export interface ParsedDraft {
   draft: Files
   loaded: UntrustedLesson
   /** From the last reading whose frontmatter had no mistake, so that a typo does not take the services away. */
-  ground: Ground
+  ground: BaseLayers
   settled: Pick<UntrustedLesson['lesson'], 'title' | 'requests' | 'faults' | 'seeds'>
   isSettled: boolean
 }
 
-export async function readDraft(draft: Files, library: Library, last?: Reading): Promise<Reading> {
-  const read = await readUntrusted(folderOf(draft), { ...library.around('Draft'), filesOf: library.filesOf })
+export async function readDraft(draft: Files, library: Library, last?: ParsedDraft): Promise<ParsedDraft> {
+  const read = await readUntrusted(draftToFolder(draft), { ...library.around('Draft'), filesOf: library.filesOf })
   const loaded = { ...read, problems: [...read.problems, ...uncollectedChecks(draft)] }
-  const files = firstDrawOf(draft)
-  const front = readFront(textOf(files, 'lesson.md') ?? '', 'lesson.md', []).data
+  const files = applyFirstDraw(draft)
+  const front = readFrontmatter(getFileText(files, 'lesson.md') ?? '', 'lesson.md', []).data
   const { template = '' } = front ?? {}
   const isSettled = front !== null && (template === '' || Object.hasOwn(library.templates, template))
   if (!isSettled && last) return { ...last, draft, loaded, isSettled }

@@ -1,11 +1,11 @@
-import type { Inserted } from '../../../authoring/editing/edit-text.ts'
+import type { InsertResult } from '../../../authoring/editing/edit-text.ts'
 import { WITHHELD } from '../../../contract/withheld.ts'
-import { checkNamesOf } from '../../../authoring/editing/view.ts'
-import { actsIn, type Act } from '../../../authoring/recording/acts.ts'
+import { listDraftChecks } from '../../../authoring/editing/view.ts'
+import { extractActs, type Act } from '../../../authoring/recording/acts.ts'
 import { fitCheck, type FittedCheck } from '../../../authoring/recording/fit-check.ts'
-import { exercise, withExercise, withLinks, type Text } from '../../../authoring/recording/into-text.ts'
-import { markersOf } from '../../../authoring/recording/write-check.ts'
-import { textOf, type Files } from '../../../contract/files.ts'
+import { formatExercise, withExercise, withLinks, type LessonMarkdown } from '../../../authoring/recording/into-text.ts'
+import { formatCheckMarkers } from '../../../authoring/recording/write-check.ts'
+import { getFileText, type Files } from '../../../contract/files.ts'
 import type { Finding } from '../../../contract/swarm.ts'
 import { slug } from '../../../course/lesson/slug.ts'
 import { faultText, scopeText } from '../../../views/reducers/describe.ts'
@@ -18,18 +18,18 @@ import { onSolution } from './proof.ts'
 /** More than a lesson has by default, because official grading draws data that nobody has seen. */
 const TRIAL_SEEDS = [1, 2, 3, 4]
 
-async function textIn(draft: OpenDraft): Promise<Text> {
+async function textIn(draft: OpenDraft): Promise<LessonMarkdown> {
   const { draft: files, settled, isSettled } = await draft.read()
   if (!isSettled) throw new Error('Correct the frontmatter of lesson.md first: requests and faults are saved there.')
   return {
     ...settled,
-    source: textOf(files, 'lesson.md')!,
+    source: getFileText(files, 'lesson.md')!,
     cursor: draft.state.getState().cursor,
     faultName: ({ spec, scope }) => `${scopeText(scope, spec.type)}: ${faultText(spec)}`,
   }
 }
 
-function insert(draft: OpenDraft, { source, line }: Inserted, others: Files = {}): void {
+function insert(draft: OpenDraft, { source, line }: InsertResult, others: Files = {}): void {
   draft.write({ ...others, 'lesson.md': source })
   reveal(draft, 'lesson.md', line)
 }
@@ -48,7 +48,7 @@ export const addExercise = async (draft: OpenDraft, acts: readonly Act[], title:
 function freeCheckName(files: Files, wanted: string): string {
   const base = slug(wanted).split('-').slice(0, 14).join('_') || 'recorded'
   const isTaken = (name: string): boolean =>
-    checkNamesOf(files).includes(`test_${name}`) ||
+    listDraftChecks(files).includes(`test_${name}`) ||
     ['checks', WITHHELD].some((folder) => `${folder}/test_${name}.py` in files)
   let name = base
   for (let number = 2; isTaken(name); number++) name = `${base}_${number}`
@@ -80,7 +80,7 @@ export async function addCheck(
   const reading = await draft.read()
   const host = await draft.prover.hostFor(reading, signal)
   const name = freeCheckName(reading.draft, about.title)
-  const earlier = actsIn(draft.run.getState().events).filter(
+  const earlier = extractActs(draft.run.getState().events).filter(
     (act) => act.seq < acts.at(-1)!.seq && !acts.some(({ seq }) => seq === act.seq) && !isWaiting(act),
   )
   const fitted = await fitCheck(acts, earlier, { ...about, name }, async (text) => {
@@ -99,7 +99,7 @@ export async function addCheck(
 export async function addFinding(draft: OpenDraft, finding: Finding): Promise<void> {
   await (await draft.breaks!()).getState().open(finding.cause)
   // The search also sends requests to see whether all is well again.
-  const acts = actsIn(draft.run.getState().events).filter(
+  const acts = extractActs(draft.run.getState().events).filter(
     (act) => act.type !== 'http' || act.request.id === finding.request || /^request-/.test(act.request.id),
   )
   const text = await textIn(draft)
@@ -109,8 +109,8 @@ export async function addFinding(draft: OpenDraft, finding: Finding): Promise<vo
   const hint = finding.advice ?? finding.story
   const check = finding.check.text
     .replace('from faultline.lab', () => 'import pytest\nfrom faultline.lab')
-    .replace(/^def test_\w+/m, () => `${markersOf(hint)}def test_${name}`)
-  const repair = exercise(
+    .replace(/^def test_\w+/m, () => `${formatCheckMarkers(hint)}def test_${name}`)
+  const repair = formatExercise(
     `Repair it: ${title}`,
     [`check test_${name} passes`],
     'Change the code so that this no longer happens.',

@@ -1,18 +1,18 @@
 import {
   isSameFocus,
-  refusalOf,
-  viewOf,
-  writtenBack,
+  explainRejectedEdits,
+  buildEditorFiles,
+  toDraftEdits,
   type Focus,
-  type Ground,
+  type BaseLayers,
 } from '../../../authoring/editing/view.ts'
-import { editsOf, type FileEdits, type Files } from '../../../contract/files.ts'
+import { computeFileEdits, type FileEdits, type Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import { createWorkspace, type Loss, type WorkspaceStore } from '../../stores/workspace.ts'
 
 interface Source {
   folder: WorkspaceStore
-  view(): { focus: Focus; ground: Ground }
+  view(): { focus: Focus; ground: BaseLayers }
   write(edits: FileEdits): void
   show(focus: Focus): void
   tell(text: string): void
@@ -28,7 +28,7 @@ export function showFiles(
   lesson: Lesson,
   { folder, view, write, show, tell }: Source,
 ): { workspace: WorkspaceStore; refresh(): void } {
-  const present = (): Files => viewOf(folder.getState().files, view().focus, view().ground)
+  const present = (): Files => buildEditorFiles(folder.getState().files, view().focus, view().ground)
   let shown = present()
   const workspace = createWorkspace({ ...lesson, start: shown }, null)
   // There is nothing to reset a draft to; it has a history instead.
@@ -37,7 +37,7 @@ export function showFiles(
   function refresh(): void {
     const { files, open: tabs, active, revision } = workspace.getState()
     const next = present()
-    shown = Object.keys(editsOf(files, next)).length === 0 ? files : next
+    shown = Object.keys(computeFileEdits(files, next)).length === 0 ? files : next
     const open = tabs.filter((path) => Object.hasOwn(shown, path))
     const { hold, save } = folder.getState()
     workspace.setState({
@@ -65,10 +65,10 @@ export function showFiles(
     const [{ focus, ground }, draft] = [view(), folder.getState().files]
     for (const loss of lost) if (!lostIn.has(loss)) lostIn.set(loss, focus)
     if (files === shown) return
-    const edits = editsOf(shown, files)
+    const edits = computeFileEdits(shown, files)
     shown = files
-    const refusal = refusalOf(draft, focus, ground, edits)
-    if (refusal === '') write(writtenBack(draft, focus, ground, edits))
+    const refusal = explainRejectedEdits(draft, focus, ground, edits)
+    if (refusal === '') write(toDraftEdits(draft, focus, ground, edits))
     refresh()
     const back = Object.keys(edits).filter((path) => edits[path] === null && Object.hasOwn(shown, path))
     if (refusal !== '') tell(refusal)

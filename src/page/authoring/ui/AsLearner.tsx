@@ -7,7 +7,7 @@ import { SchoolSlotsContext } from '../../ui/common/school-slots.ts'
 import { LessonHeader } from '../../ui/lab-page/LessonHeader.tsx'
 import LessonPage from '../../ui/pages/LessonPage.tsx'
 import { Opened } from '../../ui/pages/Opened.tsx'
-import { apartFromCourse, openAsLearner } from '../stores/open-as-learner.ts'
+import { createIsolatedStores, openAsLearner } from '../stores/open-as-learner.ts'
 import { useAuthoring } from './context.ts'
 import styles from '../../ui/share/Share.module.css'
 
@@ -43,7 +43,7 @@ const page = async () => ({ default: Page })
 /** Shows a lesson from outside the course in the learners' own page, under a banner that stays. */
 export function AsLearner({ folder, draftId, about, actions, failed }: AsLearnerProps) {
   const authoring = useAuthoring()
-  const app = useMemo(() => apartFromCourse(authoring), [authoring])
+  const app = useMemo(() => createIsolatedStores(authoring), [authoring])
   const open = useCallback(async () => {
     const isOwn = draftId !== undefined
     const [given, library] = await Promise.all([

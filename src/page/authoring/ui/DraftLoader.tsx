@@ -1,6 +1,6 @@
 import { useCallback } from 'react'
-import { Button, tell, toast } from '../../ui/design/index.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { Button, plainToast, toast } from '../../ui/design/index.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { Opened } from '../../ui/pages/Opened.tsx'
 import { openDraft } from '../stores/open-draft.ts'
 import { addFinding } from '../stores/record.ts'
@@ -15,10 +15,11 @@ const page = async () => ({ default: EditorPage })
 export default function DraftLoader({ id }: { id: string }) {
   const authoring = useAuthoring()
   const open = useCallback(async () => {
-    const draft = await openDraft(id, authoring, tell)
+    const draft = await openDraft(id, authoring, plainToast)
     draft.download = () => downloadDraft(draft)
     ;(await draft.breaks!()).setState({
-      toExercise: (finding) => addFinding(draft, finding).catch((error: unknown) => toast(messageOf(error), 'failed')),
+      toExercise: (finding) =>
+        addFinding(draft, finding).catch((error: unknown) => toast(getErrorMessage(error), 'failed')),
     })
     return draft
   }, [id, authoring])

@@ -28,7 +28,7 @@ export function EditorPage() {
   useDraftState(({ reading }) => JSON.stringify(reading.settled))
   useEffect(() => {
     const helping = import('./help-editor.ts').then(
-      ({ helpEditor }) => helpEditor(draft, cards, toast),
+      ({ attachEditorHelp }) => attachEditorHelp(draft, cards, toast),
       // The editor itself says that it did not load.
       () => () => {},
     )

@@ -1,10 +1,10 @@
 import { ChevronDown, Plus, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { useStore } from 'zustand/react'
-import { ownPathOf, type Focus } from '../../../authoring/editing/view.ts'
+import { toLessonPath, type Focus } from '../../../authoring/editing/view.ts'
 import { foldersUnder } from '../../../course/lesson/overlay.ts'
 import { canEdit, useWorkspace } from '../../stores/index.ts'
-import { Button, IconButton, Menu, tell, type MenuEntry } from '../../ui/design/index.ts'
+import { Button, IconButton, Menu, plainToast, type MenuEntry } from '../../ui/design/index.ts'
 import { deleteMutant } from '../stores/mutants.ts'
 import { focusOn } from '../stores/navigate.ts'
 import { useDraft, useDraftState } from './context.ts'
@@ -29,7 +29,7 @@ export function FocusBar() {
     { id: 'new', title: 'New wrong solution…', icon: <Plus />, disabled: !isEditable, onSelect: () => setNaming(true) },
   ]
   const remove = (name: string) =>
-    tell(`Deleted the wrong solution ${name}.`, { title: 'Undo', run: deleteMutant(draft, name) })
+    plainToast(`Deleted the wrong solution ${name}.`, { title: 'Undo', run: deleteMutant(draft, name) })
   return (
     <div className={styles.focus} role="group" aria-label="Version of the services">
       <div className={switches.choices}>
@@ -73,7 +73,7 @@ function Reach({ focus }: { focus: Focus }) {
   const file = useWorkspace((workspace) => workspace.files[workspace.active])
   const isSolved = useStore(files, (state) => `solution/${path}` in state.files)
   if (file === undefined) return null
-  if (ownPathOf(path, focus))
+  if (toLessonPath(path, focus))
     return <p>{path.startsWith('mutant.') ? '' : 'This file is the same in every version.'}</p>
   if (focus.kind === 'mutant') return <p>Make one mistake in the solution.</p>
   if (focus.kind === 'solution')

@@ -1,21 +1,21 @@
 import { useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand/react'
 import { canEdit } from '../../stores/index.ts'
-import { MOST_VERSIONS } from '../../stores/versions/merge.ts'
+import { MAX_VERSIONS } from '../../stores/versions/merge.ts'
 import type { Version } from '../../stores/versions/types.ts'
-import { tell, toast } from '../../ui/design/index.ts'
+import { plainToast, toast } from '../../ui/design/index.ts'
 import { VersionBrowser } from '../../ui/versions/VersionBrowser.tsx'
-import { VERSION_MINUTES, versionedIn } from '../stores/history.ts'
+import { VERSION_MINUTES, pickVersionedFiles } from '../stores/history.ts'
 import { useDraft } from './context.ts'
 
-const NOTE = `A version is kept before your first edit of a visit or after switching versions, and every ${VERSION_MINUTES} minutes, up to ${MOST_VERSIONS}. Pictures stay as they are.`
+const NOTE = `A version is kept before your first edit of a visit or after switching versions, and every ${VERSION_MINUTES} minutes, up to ${MAX_VERSIONS}. Pictures stay as they are.`
 const NO_STORAGE = 'The browser’s storage for this site is full or blocked.'
 const NOTHING = {}
 
 export function HistoryDialog({ onClose }: { onClose(): void }) {
   const { files: folder, history, write } = useDraft()
   const { files: draft, hold } = useStore(folder)
-  const files = useMemo(() => versionedIn(draft), [draft])
+  const files = useMemo(() => pickVersionedFiles(draft), [draft])
   const [versions, setVersions] = useState<Version[] | null>(null)
   useEffect(
     () => void history.load().then(setVersions, () => toast(`The history could not be read. ${NO_STORAGE}`, 'failed')),
@@ -23,7 +23,7 @@ export function HistoryDialog({ onClose }: { onClose(): void }) {
   )
   const restore = (version: Version, name: string) =>
     void history.leaveFor(version, draft).then(
-      (edits) => write(edits) && tell(`Restored ${name}. What you had is in the history.`),
+      (edits) => write(edits) && plainToast(`Restored ${name}. What you had is in the history.`),
       () => toast(`Nothing was restored, because your present files could not be kept. ${NO_STORAGE}`, 'failed'),
     )
   return (

@@ -1,11 +1,11 @@
 import { FileArchive, FolderOpen } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import { draftOf } from '../../../authoring/editing/draft.ts'
+import { folderToDraft } from '../../../authoring/editing/draft.ts'
 import { copyDraft, exampleDraft } from '../../../authoring/editing/new-drafts.ts'
-import { lessonsAmong } from '../../../authoring/sharing/on-disk.ts'
+import { findLessonFolders } from '../../../authoring/sharing/on-disk.ts'
 import type { Files } from '../../../contract/files.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { BackupLine } from '../../ui/backup/BackupLine.tsx'
 import { useTitle } from '../../ui/common/use-title.ts'
 import { CourseHeader } from '../../ui/course/CourseHeader.tsx'
@@ -14,7 +14,7 @@ import { ProjectList } from '../../ui/playground/ProjectList.tsx'
 import { Templates } from '../../ui/playground/Templates.tsx'
 import type { Upload } from '../stores/authoring.ts'
 import { draftFromProject } from '../stores/from-project.ts'
-import { noLessonIn, readUpload } from '../stores/read-upload.ts'
+import { missingLessonError, readUpload } from '../stores/read-upload.ts'
 import { Choice, type Option } from './Choice.tsx'
 import { useAuthoring } from './context.ts'
 import { FilePicker } from './FilePicker.tsx'
@@ -38,7 +38,7 @@ export default function Home() {
       const draft = await make()
       if (draft) navigate(`/write/${await authoring.create(draft)}`)
     } catch (error) {
-      closeFailure.current = closableToast(messageOf(error), 'failed')
+      closeFailure.current = closableToast(getErrorMessage(error), 'failed')
     }
   }
   return (
@@ -83,7 +83,7 @@ function Copies({ start }: { start: Start }) {
   const [lessons, setLessons] = useState<Option[]>([])
   const [projects, setProjects] = useState<Option[]>([])
   useEffect(() => {
-    const say = (error: unknown) => toast(messageOf(error), 'failed')
+    const say = (error: unknown) => toast(getErrorMessage(error), 'failed')
     library().then(({ sources }) => {
       const cards = app.cards.filter(({ id }) => sources.includes(id))
       setLessons(cards.map(({ id, title, part }) => ({ id, title, group: part.title })))
@@ -121,13 +121,13 @@ function OpenFolder({ start }: { start: Start }) {
   const [several, setSeveral] = useState<{ upload: Upload; places: string[] } | null>(null)
   const read = async (upload: Upload, place: string) => {
     const folder = await readUpload(upload, place)
-    return draftOf(folder, { id: folder.id })
+    return folderToDraft(folder, { id: folder.id })
   }
   const open = (picked: File[]) =>
     void start(async () => {
       const upload = await listUpload(picked)
-      const places = lessonsAmong(upload.entries.map(({ path }) => path))
-      if (places.length === 0) throw noLessonIn(upload)
+      const places = findLessonFolders(upload.entries.map(({ path }) => path))
+      if (places.length === 0) throw missingLessonError(upload)
       setSeveral(places.length > 1 ? { upload, places } : null)
       return places.length > 1 ? undefined : read(upload, places[0]!)
     })

@@ -1,8 +1,8 @@
 import { useEffect, useRef, type MouseEventHandler } from 'react'
-import { bodyStartOf } from '../../../authoring/editing/edit-text.ts'
-import { textOf } from '../../../contract/files.ts'
+import { findBodyStart } from '../../../authoring/editing/edit-text.ts'
+import { getFileText } from '../../../contract/files.ts'
 import { LessonText } from '../../ui/lesson/LessonText.tsx'
-import { PANE } from '../../ui/workbench/panes.ts'
+import { PANE_ATTRIBUTE } from '../../ui/workbench/panes.ts'
 import { useDraft, useDraftState } from './context.ts'
 
 /** The text as learners will see it. It follows the cursor in lesson.md. */
@@ -13,14 +13,14 @@ export function Preview({ onClick }: { onClick: MouseEventHandler<HTMLElement> }
   const text = useRef<HTMLElement>(null)
   useEffect(() => {
     if (cursor !== undefined && text.current)
-      follow(text.current, textOf(files.getState().files, 'lesson.md') ?? '', cursor)
+      follow(text.current, getFileText(files.getState().files, 'lesson.md') ?? '', cursor)
   }, [files, cursor, lesson])
-  return <LessonText lesson={lesson} ref={text} onClick={onClick} {...{ [PANE]: 'prose' }} />
+  return <LessonText lesson={lesson} ref={text} onClick={onClick} {...{ [PANE_ATTRIBUTE]: 'prose' }} />
 }
 
 /** Scrolls to the section that has the cursor, and as far into it as the cursor is. */
 function follow(text: HTMLElement, source: string, inBody: number): void {
-  const [begin, panel] = [bodyStartOf(source), text.closest('[role=tabpanel]')]
+  const [begin, panel] = [findBodyStart(source), text.closest('[role=tabpanel]')]
   const cursor = begin + inBody
   if (cursor <= begin) return panel?.scrollTo(0, 0)
   const starts = [...source.matchAll(/^## /gm)].map(({ index }) => index).filter((index) => index > begin)

@@ -2,8 +2,8 @@ import { LoaderCircle, Pause, Play } from 'lucide-react'
 import { useStore } from 'zustand/react'
 import { WITHHELD } from '../../../contract/withheld.ts'
 import { followsResults } from '../../../authoring/editing/mutant-files.ts'
-import { checkNamesOf } from '../../../authoring/editing/view.ts'
-import { isSame, type Files } from '../../../contract/files.ts'
+import { listDraftChecks } from '../../../authoring/editing/view.ts'
+import { isSameContent, type Files } from '../../../contract/files.ts'
 import type { LoadedLesson } from '../../../contract/lesson.ts'
 import { untestedChecks } from '../../../course/lesson/publish-requirements.ts'
 import { foldersUnder } from '../../../course/lesson/overlay.ts'
@@ -64,7 +64,7 @@ export function ProofTable({ onMutate }: { onMutate(): void }) {
   const { problems, lesson } = reading.loaded
   const { status, rows, earlier, broken, setPaused } = proof
   const { text, meaning } = verdictOf(proof, problems.length)
-  const hasChecks = checkNamesOf(reading.draft).length > 0 || lesson.sitting !== undefined
+  const hasChecks = listDraftChecks(reading.draft).length > 0 || lesson.sitting !== undefined
   const mutate = () => {
     onMutate()
     void draft.mutations.getState().search(reading)
@@ -212,7 +212,7 @@ function problemsOf({ kind, broken, results, problems }: Row, { start, solution 
   if (broken || results.some(({ outcome }) => outcome !== 'passed')) return problems
   if (kind === 'mutant') return ['Add a check that it fails. If it is correct after all, delete it.']
   if (kind !== 'starter') return problems
-  if (Object.entries(solution).some(([path, file]) => !isSame(file, start[path])))
+  if (Object.entries(solution).some(([path, file]) => !isSameContent(file, start[path])))
     return ['No check tells the starter from the solution. Add one that only the solution passes.']
   return [
     'Learners have nothing to do yet. Write their part in the solution, or take it out of the starter. Then add a check for it.',

@@ -1,8 +1,8 @@
 import { Download, Link2 } from 'lucide-react'
 import { lazy, Suspense, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand/react'
-import { continuing, folderOf, noteOf, withNote } from '../../../authoring/editing/draft.ts'
-import { forLearners } from '../../../authoring/sharing/for-learners.ts'
+import { continueEdition, draftToFolder, readDraftNote, withNote } from '../../../authoring/editing/draft.ts'
+import { stripForLearners } from '../../../authoring/sharing/for-learners.ts'
 import { writeLessonLink } from '../../../authoring/sharing/link.ts'
 import type { SourceProblem } from '../../../contract/lab.ts'
 import { LESSON_ID, type LessonFolder } from '../../../contract/lesson-folder.ts'
@@ -11,9 +11,9 @@ import { shortName } from '../../../course/lesson/lesson-names.ts'
 import { readUntrusted } from '../../../course/lesson/untrusted/read-folder.ts'
 import { useAppStores } from '../../stores/index.ts'
 import { Dialog } from '../../ui/design/Dialog.tsx'
-import { Button, InlineCode, tell } from '../../ui/design/index.ts'
+import { Button, InlineCode, plainToast } from '../../ui/design/index.ts'
 import { TextField } from '../../ui/panels/parts/fields.tsx'
-import { addressOf } from '../../ui/share/copy-link.ts'
+import { buildShareUrl } from '../../ui/share/copy-link.ts'
 import { isProved } from '../stores/proof.ts'
 import { useDraft, useDraftState } from './context.ts'
 import { downloadDraft, saveZip } from './download.ts'
@@ -26,10 +26,10 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
   const draft = useDraft()
   const { school } = useAppStores()
   const files = useStore(draft.files, (state) => state.files)
-  const folder = useMemo(() => folderOf(files), [files])
+  const folder = useMemo(() => draftToFolder(files), [files])
   const isSound = useDraftState(({ reading }) => reading.loaded.problems.length === 0)
   const status = useStore(draft.proof, (proof) => (isSound && isProved(proof) ? 'proved' : proof.status))
-  const { published = [], upload } = noteOf(files)
+  const { published = [], upload } = readDraftNote(files)
   const present = () => draft.files.getState().files
   return (
     <Dialog title="Publish" isOpen onClose={onClose} size="md">
@@ -54,7 +54,7 @@ export default function PublishDialog({ onClose }: { onClose(): void }) {
                 published={published}
                 ownUpload={upload}
                 onUploaded={(id) => void draft.write(withNote(present(), { upload: id }))}
-                onPublished={(edition) => void draft.write(continuing(present(), edition))}
+                onPublished={(edition) => void draft.write(continueEdition(present(), edition))}
               />
             </Suspense>
           </section>
@@ -101,7 +101,7 @@ function FolderName({ id }: { id: string }) {
 function Share({ whole }: { whole: LessonFolder }) {
   const { library } = useDraft()
   const [hasSolution, setSolution] = useState(false)
-  const folder = useMemo(() => forLearners(whole, { hasSolution }), [whole, hasSolution])
+  const folder = useMemo(() => stripForLearners(whole, { hasSolution }), [whole, hasSolution])
   const path = useMemo(() => writeLessonLink(folder), [folder])
   /** Whatever would keep a learner from opening it; null until it has been read as they will read it. */
   const [problems, setProblems] = useState<SourceProblem[] | null>(null)
@@ -113,8 +113,8 @@ function Share({ whole }: { whole: LessonFolder }) {
   const name = shortName(folder.id)
   const copy = (link: string) =>
     void navigator.clipboard?.writeText(link).then(
-      () => tell('Link copied.'),
-      () => tell('Select the link, and copy it.'),
+      () => plainToast('Link copied.'),
+      () => plainToast('Select the link, and copy it.'),
     )
   return (
     <section className={styles.section} aria-labelledby="to-anybody">
@@ -139,7 +139,7 @@ function Share({ whole }: { whole: LessonFolder }) {
           ) : (
             <TextField
               label="Link"
-              value={addressOf(path)}
+              value={buildShareUrl(path)}
               onChange={() => {}}
               readOnly
               mono
@@ -148,7 +148,7 @@ function Share({ whole }: { whole: LessonFolder }) {
           )}
           <div className={styles.buttons}>
             {path !== null && navigator.clipboard && (
-              <Button size="sm" icon={<Link2 />} onPress={() => copy(addressOf(path))}>
+              <Button size="sm" icon={<Link2 />} onPress={() => copy(buildShareUrl(path))}>
                 Copy the link
               </Button>
             )}
@@ -160,7 +160,7 @@ function Share({ whole }: { whole: LessonFolder }) {
               Download a file for learners
             </Button>
           </div>
-          <p>Learners open the file at {addressOf('/shared')}</p>
+          <p>Learners open the file at {buildShareUrl('/shared')}</p>
         </>
       )}
     </section>

@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
-import { actsIn, type Act } from '../../../authoring/recording/acts.ts'
+import { extractActs, type Act } from '../../../authoring/recording/acts.ts'
 import type { FittedCheck } from '../../../authoring/recording/fit-check.ts'
 import { isHeldUp } from '../../../authoring/recording/write-check.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { commandText } from '../../../views/reducers/describe.ts'
 import { useRun } from '../../stores/index.ts'
 import { Dialog } from '../../ui/design/Dialog.tsx'
@@ -45,7 +45,7 @@ function proposed(acts: readonly Act[], seq: number): Act[] {
 export function RecordDialog({ onClose }: { onClose(): void }) {
   const draft = useDraft()
   const { events, version, runId } = useRun((run) => run)
-  const acts = useMemo(() => (version < 0 ? [] : actsIn(events)), [events, version])
+  const acts = useMemo(() => (version < 0 ? [] : extractActs(events)), [events, version])
   const isOfSolution = useDraftState(({ focus }) => focus.kind === 'solution')
   const [chosen, setChosen] = useState(() => {
     const last = used.get(draft)
@@ -105,7 +105,7 @@ export function RecordDialog({ onClose }: { onClose(): void }) {
           setBusy(true)
           setProblem('')
           add()
-            .catch((error: unknown) => setProblem(messageOf(error)))
+            .catch((error: unknown) => setProblem(getErrorMessage(error)))
             .finally(() => setBusy(false))
         }}
       >

@@ -1,6 +1,6 @@
 import { useCallback } from 'react'
 import { useLocation } from 'wouter'
-import { folderOf } from '../../../authoring/editing/draft.ts'
+import { draftToFolder } from '../../../authoring/editing/draft.ts'
 import { Button } from '../../ui/design/index.ts'
 import { AsLearner } from './AsLearner.tsx'
 import { useAuthoring } from './context.ts'
@@ -10,7 +10,7 @@ import { NotOpened } from './NotOpened.tsx'
 export default function Rehearsal({ id }: { id: string }) {
   const { read } = useAuthoring()
   const [, navigate] = useLocation()
-  const folder = useCallback(async () => folderOf(await read(id)), [id, read])
+  const folder = useCallback(async () => draftToFolder(await read(id)), [id, read])
   const back = (
     <Button size="sm" variant="primary" onPress={() => navigate(`/write/${id}`)}>
       Back to the editor

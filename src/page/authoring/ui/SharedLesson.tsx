@@ -1,16 +1,16 @@
 import { FileUp } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import { draftOf } from '../../../authoring/editing/draft.ts'
+import { folderToDraft } from '../../../authoring/editing/draft.ts'
 import { withSolutionToWrite } from '../../../authoring/sharing/for-learners.ts'
 import { readLessonLink } from '../../../authoring/sharing/link.ts'
-import { lessonsAmong } from '../../../authoring/sharing/on-disk.ts'
+import { findLessonFolders } from '../../../authoring/sharing/on-disk.ts'
 import type { LessonFolder } from '../../../contract/lesson-folder.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { Button, toast } from '../../ui/design/index.ts'
 import { Message } from '../../ui/pages/Message.tsx'
 import type { Authoring } from '../stores/authoring.ts'
-import { noLessonIn, readUpload } from '../stores/read-upload.ts'
+import { missingLessonError, readUpload } from '../stores/read-upload.ts'
 import { AsLearner } from './AsLearner.tsx'
 import { useAuthoring } from './context.ts'
 import { FilePicker } from './FilePicker.tsx'
@@ -18,8 +18,8 @@ import { NotOpened } from './NotOpened.tsx'
 
 async function lessonIn(picked: File[], { listUpload }: Authoring): Promise<LessonFolder> {
   const upload = await listUpload(picked)
-  const [place, ...others] = lessonsAmong(upload.entries.map(({ path }) => path))
-  if (place === undefined) throw noLessonIn(upload)
+  const [place, ...others] = findLessonFolders(upload.entries.map(({ path }) => path))
+  if (place === undefined) throw missingLessonError(upload)
   if (others.length > 0) throw new Error(`${upload.origin} has several lessons. Ask for a file with only one.`)
   return readUpload(upload, place)
 }
@@ -50,7 +50,8 @@ export default function SharedLesson({ link }: { link: string | undefined }) {
         </p>
       </Message>
     )
-  const copy = async () => navigate(`/write/${await authoring.create(draftOf(withSolutionToWrite(await folder())))}`)
+  const copy = async () =>
+    navigate(`/write/${await authoring.create(folderToDraft(withSolutionToWrite(await folder())))}`)
   return (
     <AsLearner
       key={picked?.count}
@@ -65,7 +66,7 @@ export default function SharedLesson({ link }: { link: string | undefined }) {
         <Button
           size="sm"
           variant="quiet"
-          onPress={() => void copy().catch((error: unknown) => toast(messageOf(error), 'failed'))}
+          onPress={() => void copy().catch((error: unknown) => toast(getErrorMessage(error), 'failed'))}
         >
           Edit a copy
         </Button>

@@ -1,8 +1,8 @@
-import { bodyStartOf } from '../../../authoring/editing/edit-text.ts'
-import { suggestionsAfter, type Names } from '../../../authoring/editing/suggestions.ts'
-import { isSameFocus, ownPathOf, placeInView } from '../../../authoring/editing/view.ts'
+import { findBodyStart } from '../../../authoring/editing/edit-text.ts'
+import { suggestionsAfter, type LinkableNames } from '../../../authoring/editing/suggestions.ts'
+import { isSameFocus, toLessonPath, placeInView } from '../../../authoring/editing/view.ts'
 import type { LessonCard } from '../../../contract/lesson.ts'
-import { imagesIn } from '../../../course/lesson/images.ts'
+import { pickImages } from '../../../course/lesson/images.ts'
 import { monaco } from '../../ui/editor/monaco.ts'
 import type { OpenDraft } from '../stores/open-draft.ts'
 import { addPicture, PICTURE_TYPES } from '../stores/pictures.ts'
@@ -14,7 +14,11 @@ const pathOf = (model: monaco.editor.ITextModel | null): string =>
   model?.uri.scheme === 'lab' ? model.uri.path.slice(1) : ''
 
 /** [AU7] Teaches the code editor about a draft: completion, problems, pictures. Returns a function that ends this. */
-export function helpEditor(draft: OpenDraft, cards: readonly LessonCard[], tell: (text: string) => void): () => void {
+export function attachEditorHelp(
+  draft: OpenDraft,
+  cards: readonly LessonCard[],
+  tell: (text: string) => void,
+): () => void {
   const { state } = draft
   const disposables = [
     complete(draft, cards),
@@ -31,7 +35,7 @@ export function helpEditor(draft: OpenDraft, cards: readonly LessonCard[], tell:
       editor.onDidChangeCursorPosition(({ position }) => {
         const model = editor.getModel()!
         if (isText() && editor.hasTextFocus())
-          state.setState({ cursor: model.getOffsetAt(position) - bodyStartOf(model.getValue()) })
+          state.setState({ cursor: model.getOffsetAt(position) - findBodyStart(model.getValue()) })
       }),
     )
   }
@@ -61,7 +65,7 @@ export function helpEditor(draft: OpenDraft, cards: readonly LessonCard[], tell:
   }
 }
 
-function namesOf({ state, files, library }: OpenDraft, lessons: readonly LessonCard[]): Names {
+function namesOf({ state, files, library }: OpenDraft, lessons: readonly LessonCard[]): LinkableNames {
   const { loaded, settled, ground } = state.getState().reading
   return {
     ...settled,
@@ -69,7 +73,7 @@ function namesOf({ state, files, library }: OpenDraft, lessons: readonly LessonC
     checks: loaded.lesson.checks,
     files: Object.keys({ ...ground.start, ...loaded.lesson.start }),
     services: loaded.lab?.services.map(({ name }) => name) ?? [],
-    pictures: Object.keys(imagesIn(files.getState().files)),
+    pictures: Object.keys(pickImages(files.getState().files)),
     templates: Object.keys(library.templates),
   }
 }
@@ -117,7 +121,7 @@ function markProblems({ state }: OpenDraft): void {
 function forgetEdits({ state }: OpenDraft): void {
   for (const model of monaco.editor.getModels()) {
     const path = pathOf(model)
-    const isShared = path !== '' && !(ownPathOf(path, state.getState().focus) && !path.startsWith('mutant.'))
+    const isShared = path !== '' && !(toLessonPath(path, state.getState().focus) && !path.startsWith('mutant.'))
     if (!isShared) continue
     const views = monaco.editor
       .getEditors()

@@ -1,4 +1,4 @@
-import { isSame } from '../files.ts'
+import { isSameContent } from '../files.ts'
 import { loadDraft } from '../persist/autosave.ts'
 import { replaceDraft } from '../persist/replace-draft.ts'
 import type { Draft } from '../persist/types.ts'
@@ -6,7 +6,7 @@ import type { LessonProgress, StorePorts } from '../ports.ts'
 
 export type DraftPorts = Pick<StorePorts, 'drafts' | 'journal' | 'tabs' | 'newId'>
 
-export const FULL = 'The browser’s storage for this site is full or blocked.'
+export const STORAGE_FULL_MESSAGE = 'The browser’s storage for this site is full or blocked.'
 
 /** Returns a draft, including the edits that only its journal has. */
 export async function readDraft(id: string, ports: DraftPorts, warn: (problem: string) => void): Promise<Draft | null> {
@@ -30,7 +30,7 @@ export async function restoreDraft(draft: Draft, ports: DraftPorts): Promise<'re
 }
 
 /** Older progress files contain the learner's files only for lessons that have passed. */
-export function passedOnly(lessons: readonly LessonProgress[], drafts: readonly Draft[]): Draft[] {
+export function draftsFromPassedWork(lessons: readonly LessonProgress[], drafts: readonly Draft[]): Draft[] {
   return lessons.flatMap(({ lessonId, work }) => {
     if (work === undefined || drafts.some((draft) => draft.lessonId === lessonId)) return []
     const open = Object.keys(work.edits).filter((path) => work.edits[path] !== null)
@@ -39,4 +39,4 @@ export function passedOnly(lessons: readonly LessonProgress[], drafts: readonly 
 }
 
 export const hasSameEdits = (a: Draft['edits'], b: Draft['edits']): boolean =>
-  Object.keys({ ...a, ...b }).every((path) => isSame(a[path], b[path]))
+  Object.keys({ ...a, ...b }).every((path) => isSameContent(a[path], b[path]))

@@ -1,8 +1,8 @@
-import { editsOf } from '../files.ts'
+import { computeFileEdits } from '../files.ts'
 import type { Project, Projects } from '../playground/types.ts'
 import { tidyName } from '../playground/projects.ts'
 import type { RunLinks } from '../ports.ts'
-import type { Restored } from './types.ts'
+import type { RestoreResult } from './types.ts'
 
 /** Returns all projects with their current files. */
 export async function backUpProjects(projects: Projects): Promise<Project[]> {
@@ -20,14 +20,14 @@ const originOf = (id: string): string => id.split('-')[0]!
 export async function restoreProject(
   project: Project,
   projects: Projects,
-  { digestOf }: Pick<RunLinks, 'digestOf'>,
-  restored: Restored,
+  { computeFilesDigest }: Pick<RunLinks, 'computeFilesDigest'>,
+  restored: RestoreResult,
 ): Promise<void> {
   const cards = await projects.list()
-  const copyId = `${originOf(project.id)}-${digestOf(project.files)}`
+  const copyId = `${originOf(project.id)}-${computeFilesDigest(project.files)}`
   for (const { id } of cards.filter((card) => originOf(card.id) === originOf(project.id))) {
     const own = await projects.read(id)
-    if (id === copyId || (own !== null && Object.keys(editsOf(own.files, project.files)).length === 0)) return
+    if (id === copyId || (own !== null && Object.keys(computeFileEdits(own.files, project.files)).length === 0)) return
   }
   const isCopy = cards.some(({ id }) => id === project.id)
   const wanted = tidyName(project.name)

@@ -1,8 +1,8 @@
 import { REPORT_LINES, type SittingRecord } from '../../../contract/sitting.ts'
 import type { BackedUpSitting } from '../progress-file.ts'
 import type { StorePorts } from '../ports.ts'
-import { draftOf, KeptSitting } from '../sitting/saved-sitting.ts'
-import { FULL, readDraft, restoreDraft, type DraftPorts } from './drafts.ts'
+import { getSittingDraftId, KeptSitting } from '../sitting/saved-sitting.ts'
+import { STORAGE_FULL_MESSAGE, readDraft, restoreDraft, type DraftPorts } from './drafts.ts'
 import type { SittingOutcome } from './types.ts'
 
 type Ports = DraftPorts & Pick<StorePorts, 'sittings'>
@@ -10,14 +10,14 @@ type Ports = DraftPorts & Pick<StorePorts, 'sittings'>
 /** The name under which the incident of the day is stored. Other sittings have their lesson's id. */
 export const TODAY = 'today'
 
-export const nameOf = ({ day, lesson }: SittingRecord): string => (day === undefined ? lesson : TODAY)
+export const getSittingName = ({ day, lesson }: SittingRecord): string => (day === undefined ? lesson : TODAY)
 
 /** Returns a sitting with its clock and the files in its editor; null if there is none. */
 export async function backUpSitting(name: string, ports: Ports, warn: (problem: string) => void) {
   const storage = new KeptSitting(ports.sittings, name)
   const kept = storage.read()
   if (kept === null) return null
-  const draft = await readDraft(draftOf(kept), ports, warn)
+  const draft = await readDraft(getSittingDraftId(kept), ports, warn)
   return { ...kept, isSaved: storage.finished()?.isSaved ?? false, ...(draft && { draft }) } satisfies BackedUpSitting
 }
 
@@ -28,7 +28,7 @@ export async function backUpSitting(name: string, ports: Ports, warn: (problem: 
  */
 export async function restoreSitting(theirs: BackedUpSitting, ports: Ports): Promise<SittingOutcome | null> {
   const { record, draft } = theirs
-  const storage = new KeptSitting(ports.sittings, nameOf(record))
+  const storage = new KeptSitting(ports.sittings, getSittingName(record))
   const own = storage.read()
   const isSame = own?.clock.draft === theirs.clock.draft
   if (own === null) {
@@ -42,12 +42,12 @@ export async function restoreSitting(theirs: BackedUpSitting, ports: Ports): Pro
     return theirs.clock.now === own.clock.now && continues(own.record, record) ? null : 'kept'
   } else if (!continues(record, own.record)) return 'kept'
 
-  const files = draft && (await restoreDraft({ ...draft, lessonId: draftOf(theirs) }, ports))
+  const files = draft && (await restoreDraft({ ...draft, lessonId: getSittingDraftId(theirs) }, ports))
   const clock = { ...theirs.clock }
   if (isSame) clock.paused = Math.max(clock.paused, own.clock.paused)
   // The deployments of colleagues that this browser's files lack are still to be delivered to them.
   if (isSame && files === 'kept') clock.delivered = own.clock.delivered
-  if (!storage.writeRecord(record) || !storage.writeClock(clock)) throw new Error(FULL)
+  if (!storage.writeRecord(record) || !storage.writeClock(clock)) throw new Error(STORAGE_FULL_MESSAGE)
   if (theirs.isSaved) storage.save(record, clock.draft)
   return record.handedIn !== null ? 'finished' : files === 'kept' ? 'own-files' : 'running'
 }

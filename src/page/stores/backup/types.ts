@@ -13,7 +13,7 @@ export interface BackupStorage {
 }
 
 /** What restoring a backup has done. Lessons and sittings are listed by id, projects by name. */
-export interface Restored {
+export interface RestoreResult {
   /** The number of lessons whose results in the backup differ from this browser's. */
   results: number
   /** Lessons whose files were restored. */

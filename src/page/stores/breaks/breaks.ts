@@ -1,21 +1,21 @@
 import { createStore } from 'zustand/vanilla'
-import { LONGEST_FAILURE } from '../../../contract/link.ts'
+import { MAX_FAILURE_LENGTH } from '../../../contract/link.ts'
 import type { Finding, Scenario, SwarmNews, SwarmTask } from '../../../contract/swarm.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { ChecksInputs } from '../checks.ts'
-import { textOf, type RunRequest, type SourceProblem } from '../contract.ts'
-import { commandsOf } from '../run/past-run.ts'
+import { getFileText, type RunRequest, type SourceProblem } from '../contract.ts'
+import { extractCommands } from '../run/past-run.ts'
 import type { StorePorts } from '../ports.ts'
-import { outOfReach, type Failure } from '../run/failures.ts'
-import { labOf, requestOf } from '../run/request.ts'
+import { toUnreachableFailure, type Failure } from '../run/failures.ts'
+import { readValidLab, buildRunRequest } from '../run/request.ts'
 import type { RunControl } from '../run/index.ts'
 import type { UiStore } from '../ui.ts'
 import type { WorkspaceStore } from '../workspace.ts'
-import { withSent, type SentRequest } from './sent-requests.ts'
+import { mergeSentRequests, type SentRequest } from './sent-requests.ts'
 import { SWARM_FILE } from './set-up.ts'
 import { showRecording } from './show-recording.ts'
 import { newCheckPath, starterCheck } from './starter-check.ts'
-import { isEditedSince, type BreaksState, type BreaksStore, type Found } from './state.ts'
+import { isEditedSince, type BreaksState, type BreaksStore, type ProjectFailure } from './state.ts'
 
 /** One press searches for this many runs, or for a minute if that comes first. */
 const BUDGET = { runs: 50, ms: 60_000 }
@@ -55,36 +55,36 @@ export function createBreaks(
   /** Cancels the search or the retry that is under way. */
   let working = new AbortController()
   let nextSeed = 1
-  let sent = withSent([], run.store.getState().replaced?.commands ?? [])
+  let sent = mergeSentRequests([], run.store.getState().replaced?.commands ?? [])
 
   /** The learner's requests, including those of runs that have been replaced since the project was opened. */
   const sentSoFar = (): SentRequest[] => {
     const { events } = run.store.getState()
-    return withSent(sent, commandsOf(events), events)
+    return mergeSentRequests(sent, extractCommands(events), events)
   }
   run.store.subscribe(({ events }, { events: before }) => {
-    if (events !== before) sent = withSent(sent, commandsOf(before), before)
+    if (events !== before) sent = mergeSentRequests(sent, extractCommands(before), before)
   })
 
   /** The present files with their lab, and what their swarm.yaml says. `text` replaces that file. */
   async function present(text?: string): Promise<{ on: RunRequest; scenario: Scenario | null }> {
     const files = project.files()
-    const { lab, problems } = await labOf(files, ports)
+    const { lab, problems } = await readValidLab(files, ports)
     if (lab === null) throw new Blocked(problems)
-    const written = text ?? textOf(files, SWARM_FILE)
+    const written = text ?? getFileText(files, SWARM_FILE)
     const read = written === undefined ? undefined : (await ports.swarmFile?.())?.readSwarmFile(written, { files, lab })
     if (read?.scenario === null) throw new Blocked(read.problems)
-    return { on: requestOf(ports.newId(), files, read?.lab ?? lab, 1), scenario: read?.scenario ?? null }
+    return { on: buildRunRequest(ports.newId(), files, read?.lab ?? lab, 1), scenario: read?.scenario ?? null }
   }
-  const swarmText = (): string => textOf(workspace.getState().files, SWARM_FILE) ?? ''
+  const swarmText = (): string => getFileText(workspace.getState().files, SWARM_FILE) ?? ''
 
   return createStore<BreaksState>()((set, get) => {
     const foundBy = (cause: string) => get().found.find(({ finding }) => finding.cause === cause)
-    const change = (cause: string, part: Partial<Found>) =>
+    const change = (cause: string, part: Partial<ProjectFailure>) =>
       set({ found: get().found.map((one) => (one.finding.cause === cause ? { ...one, ...part } : one)) })
     const record = (finding: Finding, on: RunRequest, isShortest: boolean) => {
       if (foundBy(finding.cause)) return change(finding.cause, { finding, run: on, isShortest, retried: null })
-      const added: Found = { finding, run: on, isShortest, count: 1, retried: null }
+      const added: ProjectFailure = { finding, run: on, isShortest, count: 1, retried: null }
       set({ found: [...get().found, added].sort((a, b) => rankOf(a.finding) - rankOf(b.finding)) })
     }
 
@@ -236,10 +236,10 @@ export function createBreaks(
         )
       },
 
-      setUp: async () => (await ports.swarmFile!()).setUpIn(swarmText()),
+      setUp: async () => (await ports.swarmFile!()).parseSwarmSetUp(swarmText()),
 
       async saveSetUp(setUp) {
-        const text = (await ports.swarmFile!()).withSetUpIn(swarmText(), setUp)
+        const text = (await ports.swarmFile!()).writeSwarmSetUp(swarmText(), setUp)
         if (text !== null) await present(text)
         workspace.getState().applyEdits({ [SWARM_FILE]: text })
       },
@@ -259,14 +259,14 @@ const rankOf = ({ drawn, rule, trial }: Finding): number =>
   drawn.length === 0 ? 0 : rule === 'unhandled' && trial.rest !== undefined ? 2 : 1
 
 const shortened = (text: string): string =>
-  text.length > LONGEST_FAILURE ? `${text.slice(0, LONGEST_FAILURE - 1)}…` : text
+  text.length > MAX_FAILURE_LENGTH ? `${text.slice(0, MAX_FAILURE_LENGTH - 1)}…` : text
 
 function failureOf(error: unknown): Failure {
   if (error instanceof Blocked) return error.failure
   return (
-    outOfReach(error) ?? {
+    toUnreachableFailure(error) ?? {
       title: 'The search could not continue',
-      detail: `Reason: ${messageOf(error).replace(/\.$/, '')}.`,
+      detail: `Reason: ${getErrorMessage(error).replace(/\.$/, '')}.`,
       help: 'Press Run to see whether your services start, then search again.',
     }
   )

@@ -10,7 +10,7 @@ export interface SentRequest extends PlainRequest {
 const OF_SWARM = /^(first|request|read|after|last|invariant)-\d+$/
 
 /** Adds the requests among a run's commands to those that are known. Each is listed once, where it was first sent. */
-export function withSent(
+export function mergeSentRequests(
   known: readonly SentRequest[],
   commands: readonly TimedCommand[],
   events: readonly LabEvent[] = [],

@@ -1,4 +1,4 @@
-import { textOf, type Lab } from '../contract.ts'
+import { getFileText, type Lab } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 import type { LabReading, StorePorts } from '../ports.ts'
 
@@ -10,7 +10,7 @@ type Ports = Pick<StorePorts, 'swarmFile'>
 export const setUpForChecks =
   (ports: Ports) =>
   async (lab: Lab, files: ProjectFiles): Promise<Lab> => {
-    const text = textOf(files, SWARM_FILE) ?? ''
+    const text = getFileText(files, SWARM_FILE) ?? ''
     // A mistake in a file without such commands is no reason to refuse the checks.
     if (!/\bbefore["']?\s*:/.test(text)) return lab
     const read = (await ports.swarmFile!()).readSwarmFile(text, { files, lab })
@@ -20,7 +20,7 @@ export const setUpForChecks =
   }
 
 /** Adds the set-up commands of a shared run to its lab. */
-export async function withBefore(
+export async function withSetUpCommands(
   reading: LabReading,
   before: string[],
   files: ProjectFiles,

@@ -1,6 +1,6 @@
 import { hasProgram } from '../../../contract/lab.ts'
-import { callOf, quoted } from '../../../lib/python-text.ts'
-import { textOf, type Files, type Lab, type LabService } from '../contract.ts'
+import { formatLabCall, quotePython } from '../../../lib/python-text.ts'
+import { getFileText, type Files, type Lab, type LabService } from '../contract.ts'
 import type { SentRequest } from './sent-requests.ts'
 
 const MAX_REQUESTS = 8
@@ -34,7 +34,7 @@ export function starterCheck(lab: Lab | null, files: Readonly<Files>, sent: read
   const requests = sent.length > 0 ? sent.slice(0, MAX_REQUESTS) : programs.flatMap((one) => requestTo(one, files))
   const [first] = requests
   if (first === undefined) {
-    const running = programs.map(({ name }) => `assert lab.running(${quoted(name)})`)
+    const running = programs.map(({ name }) => `assert lab.running(${quotePython(name)})`)
     return [HEADER, test('keeps_running', 'The services keep running', ['lab.sleep(10)', ...running])].join('\n\n')
   }
   const title = sent.length > 0 ? 'The requests that I have sent get the right responses' : 'Each service responds'
@@ -49,7 +49,7 @@ export function starterCheck(lab: Lab | null, files: Readonly<Files>, sent: read
   const victim =
     callee?.dependsOn.find(({ condition }) => condition !== 'service_completed_successfully')?.service ?? callee?.name
   if (victim !== undefined) {
-    const crash = ['crash', 'restart', 'wait_ready'].map((method) => `lab.${method}(${quoted(victim)})`)
+    const crash = ['crash', 'restart', 'wait_ready'].map((method) => `lab.${method}(${quotePython(victim)})`)
     const body = [...crash, 'lab.sleep(5)', '', ...exchange({ ...first, status: undefined })]
     tests.push(test('recovers_from_a_crash', `The system recovers after ${victim} has crashed`, body))
   }
@@ -63,7 +63,8 @@ const test = (name: string, title: string, lines: string[]): string =>
 function requestTo({ name, context, ports: [port], healthcheck }: LabService, files: Readonly<Files>): SentRequest[] {
   if (port === undefined) return []
   const hasHealth = Object.keys(files).some(
-    (path) => path.startsWith(context) && path.endsWith('.py') && /["']\/health["']/.test(textOf(files, path) ?? ''),
+    (path) =>
+      path.startsWith(context) && path.endsWith('.py') && /["']\/health["']/.test(getFileText(files, path) ?? ''),
   )
   const path = healthcheck?.probe.kind === 'http' ? healthcheck.probe.path : hasHealth ? '/health' : '/'
   return [
@@ -81,5 +82,5 @@ function requestTo({ name, context, ports: [port], healthcheck }: LabService, fi
 function exchange(request: SentRequest): string[] {
   const { status } = request
   const expected = status !== undefined && status < 500 ? `response.status == ${status}` : '0 < response.status < 500'
-  return [`response = ${callOf(request)}`, `assert ${expected}, response.error or response.text`]
+  return [`response = ${formatLabCall(request)}`, `assert ${expected}, response.error or response.text`]
 }

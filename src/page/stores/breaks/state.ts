@@ -1,10 +1,10 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Finding, Scenario, SwarmNews, SwarmPlan } from '../../../contract/swarm.ts'
-import { editsOf, type Files, type RunRequest, type SourceProblem } from '../contract.ts'
+import { computeFileEdits, type Files, type RunRequest, type SourceProblem } from '../contract.ts'
 import type { Failure } from '../run/failures.ts'
 
 /** One way in which the project has failed. */
-export interface Found {
+export interface ProjectFailure {
   finding: Finding
   /** The files and the lab of the finding's recording: those on which it was found, or last tried again. */
   run: RunRequest
@@ -29,9 +29,9 @@ export interface SwarmFile {
     text: string,
     project: Pick<RunRequest, 'files' | 'lab'>,
   ): { scenario: Scenario | null; lab: RunRequest['lab']; problems: SourceProblem[] }
-  setUpIn(text: string): SetUp
+  parseSwarmSetUp(text: string): SetUp
   /** Returns null if the file would be empty. */
-  withSetUpIn(text: string, setUp: SetUp): string | null
+  writeSwarmSetUp(text: string, setUp: SetUp): string | null
 }
 
 /** "Find what breaks": a swarm on the learner's project. */
@@ -49,7 +49,7 @@ export interface BreaksState {
   /** The type of each fault that was injected. */
   faults: readonly string[]
   /** Failures that need no fault come first. */
-  found: readonly Found[]
+  found: readonly ProjectFailure[]
 
   /** Searches the present files from the first seed. Opens the first failure as soon as it has been shortened. */
   search(): Promise<void>
@@ -79,4 +79,4 @@ export type BreaksStore = StoreApi<BreaksState>
 
 /** Whether the files differ from those of a run. */
 export const isEditedSince = (run: RunRequest, files: Readonly<Files>): boolean =>
-  Object.keys(editsOf(run.files, files)).length > 0
+  Object.keys(computeFileEdits(run.files, files)).length > 0

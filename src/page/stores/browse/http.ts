@@ -16,7 +16,7 @@ const encoder = new TextEncoder()
  * Sends a request into the lab on a new connection, with the cookies of a jar, and passes the answer to the receiver.
  * Returns a function that cancels the request.
  */
-export function send(
+export function sendLabRequest(
   dial: Dial,
   { method, url, headers, body }: LabRequest,
   receiver: Receiver,
@@ -70,7 +70,7 @@ export function send(
   return () => socket?.close()
 }
 
-export interface WholeAnswer extends ResponseHead {
+export interface BufferedResponse extends ResponseHead {
   body: Uint8Array
   url: string
 }
@@ -81,18 +81,18 @@ const MAX_REDIRECTS = 10
  * Returns the whole response, and follows redirects as a browser does. `giveUp` receives a function that cancels the
  * request. Rejects with the reason if it fails.
  */
-export function fetchWhole(
+export function fetchBuffered(
   dial: Dial,
   request: LabRequest,
   giveUp: (cancel: () => void) => void,
   jar: CookieJar | null = null,
   redirects = 0,
-): Promise<WholeAnswer> {
-  return new Promise<WholeAnswer>((resolve, reject) => {
+): Promise<BufferedResponse> {
+  return new Promise<BufferedResponse>((resolve, reject) => {
     let head: ResponseHead | null = null
     const chunks: Uint8Array[] = []
     giveUp(
-      send(
+      sendLabRequest(
         dial,
         request,
         {
@@ -107,7 +107,7 @@ export function fetchWhole(
             const next = redirectOf(request, head!)
             if (next === null) resolve({ ...head!, url: request.url, body: concat(chunks) })
             else if (redirects === MAX_REDIRECTS) reject(new Error(`it redirects more than ${MAX_REDIRECTS} times`))
-            else fetchWhole(dial, next, giveUp, jar, redirects + 1).then(resolve, reject)
+            else fetchBuffered(dial, next, giveUp, jar, redirects + 1).then(resolve, reject)
           },
         },
         jar,
@@ -136,5 +136,5 @@ function redirectOf(request: LabRequest, { status, headers }: ResponseHead): Lab
     : { ...request, url }
 }
 
-export const headerOf = (headers: [string, string][], name: string): string =>
+export const getHeaderValue = (headers: [string, string][], name: string): string =>
   headers.find(([header]) => header.toLowerCase() === name)?.[1] ?? ''

@@ -1,14 +1,20 @@
-import { coreIn, editionsOf, inEdition } from '../../../contract/course-editions.ts'
+import { selectCoreLessons, listCourseEditions, selectEditionLessons } from '../../../contract/course-editions.ts'
 import {
   FORMAT,
-  LONGEST_NAME,
-  versionFor,
+  MAX_HOLDER_NAME_LENGTH,
+  chooseEvidenceVersion,
   withFingerprint,
   type Covers,
   type Evidence,
   type Work,
 } from '../../../course/certify/self-study/evidence.ts'
-import { builtInTitleOf, examTitle, skillsOf, skillsOfCourse, WHOLE_COURSE } from '../../../course/certify/subjects.ts'
+import {
+  findBuiltInTitle,
+  examTitle,
+  pickSkills,
+  skillsOfCourse,
+  WHOLE_COURSE,
+} from '../../../course/certify/subjects.ts'
 import type { LessonCard } from '../contract.ts'
 import type { LessonProgress, StorePorts } from '../ports.ts'
 import { isComplete, isPassedBefore } from '../progress.ts'
@@ -29,17 +35,17 @@ type ByLesson = Readonly<Record<string, LessonProgress>>
 const minutesOf = (cards: readonly LessonCard[]): number => cards.reduce((sum, { minutes }) => sum + minutes, 0)
 
 /** [A13] The whole course, its core path if it has one, and each exam. `title` is '' for a course without one. */
-export function awardsOf(title: string, cards: readonly LessonCard[], objectives: Record<string, string[]>): Award[] {
+export function listAwards(title: string, cards: readonly LessonCard[], objectives: Record<string, string[]>): Award[] {
   if (cards.length === 0) return []
-  const course = title || builtInTitleOf(cards)
+  const course = title || findBuiltInTitle(cards)
   const ordered = cards.toSorted((a, b) => a.part.order - b.part.order || a.order - b.order)
   const described = (card: LessonCard) => ({ ...card, objectives: objectives[card.id] ?? [] })
   const hasCore = cards.some(({ isFurther }) => isFurther)
   const hasChoices = hasCore || cards.some(({ testsOut }) => testsOut)
   const awardFor = (path: Covers['path']): Award[] => {
-    const [latest, ...earlier] = editionsOf(cards).flatMap((edition): Award[] => {
-      const core = coreIn(ordered, edition)
-      const its = path === 'core' ? core : inEdition(ordered, edition)
+    const [latest, ...earlier] = listCourseEditions(cards).flatMap((edition): Award[] => {
+      const core = selectCoreLessons(ordered, edition)
+      const its = path === 'core' ? core : selectEditionLessons(ordered, edition)
       const tested = core.filter(({ testsOut }) => testsOut).map(({ part }) => part.id)
       const award: Award = {
         kind: 'course',
@@ -64,7 +70,7 @@ export function awardsOf(title: string, cards: readonly LessonCard[], objectives
         kind: 'exam',
         course,
         title: examTitle(course, exam.title),
-        skills: skillsOf([described(exam)]),
+        skills: pickSkills([described(exam)]),
         cards: [exam],
       })),
   ]
@@ -81,7 +87,7 @@ export function afterTestingOut(award: Award, isPassed: (card: LessonCard) => bo
 }
 
 /** [A18] The learner's own certificate. It is of an earlier edition if they finished the course before it grew. */
-export function dueTo(award: Award, byLesson: ByLesson): Award {
+export function chooseAwardEdition(award: Award, byLesson: ByLesson): Award {
   const editions = [award, ...(award.earlier ?? [])].map((one) =>
     afterTestingOut(one, ({ id }) => isComplete(byLesson[id])),
   )
@@ -95,7 +101,7 @@ export function dueTo(award: Award, byLesson: ByLesson): Award {
 }
 
 /** What stands between a learner and a certificate. `withoutWork`: passed, but only the result is stored. */
-export const missingFor = (
+export const findUnmetRequirements = (
   { cards }: Award,
   byLesson: ByLesson,
 ): Record<'unfinished' | 'withoutWork', LessonCard[]> => ({
@@ -104,23 +110,23 @@ export const missingFor = (
 })
 
 export const isEarned = (award: Award, byLesson: ByLesson): boolean =>
-  Object.values(missingFor(award, byLesson)).every((cards) => cards.length === 0)
+  Object.values(findUnmetRequirements(award, byLesson)).every((cards) => cards.length === 0)
 
 /** A name as a certificate has it: on one line, and without characters that change the direction of other text. */
 export const printedName = (typed: string): string =>
   typed
     .replace(/[\u202a-\u202e\u2066-\u2069]/g, '')
     .replace(/[\s\p{Cc}]+/gu, ' ')
-    .slice(0, LONGEST_NAME)
+    .slice(0, MAX_HOLDER_NAME_LENGTH)
     .replace(/\p{Cs}/gu, '')
     .trim()
 
 /** The learner's own calendar day, such as 2026-12-24. */
-export const dayOf = (ms: number): string =>
+export const formatLocalDay = (ms: number): string =>
   new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
 
 /** Puts together the evidence for an award that is earned. */
-export function evidenceOf(
+export function buildEvidence(
   { kind, course, title, skills, covers, cards }: Award,
   byLesson: ByLesson,
   { name, site }: Pick<Evidence, 'name' | 'site'>,
@@ -128,9 +134,9 @@ export function evidenceOf(
 ): Evidence {
   return withFingerprint({
     format: FORMAT,
-    version: versionFor(covers),
+    version: chooseEvidenceVersion(covers),
     name,
-    date: dayOf(Math.max(...cards.map(({ id }) => byLesson[id]!.finished ?? 0)) || now()),
+    date: formatLocalDay(Math.max(...cards.map(({ id }) => byLesson[id]!.finished ?? 0)) || now()),
     kind,
     course,
     title,
@@ -138,11 +144,11 @@ export function evidenceOf(
     ...(covers && { covers }),
     site,
     versions: { faultline: versions?.faultline ?? '', course: versions?.course ?? '' },
-    lessons: cards.map((card) => workIn(card, byLesson[card.id]!)),
+    lessons: cards.map((card) => toWorkEvidence(card, byLesson[card.id]!)),
   })
 }
 
-export function workIn(card: LessonCard, progress: LessonProgress): Work {
+export function toWorkEvidence(card: LessonCard, progress: LessonProgress): Work {
   const [{ id, title, isSitting }, { work }] = [card, progress]
   const { points, pointsMax } = isInherited(card, progress) ? { points: 0, pointsMax: 0 } : progress
   const { version, sandbox, edits, checks } = work!

@@ -15,7 +15,11 @@ export interface Finding {
  * Compares what a certificate says it is for with what this course offers. Returns null if they agree. `version` is
  * this course's. A forger can name another version, but that never gets a certificate confirmed.
  */
-export function objectionTo(evidence: Evidence, awards: readonly Award[], version: string | undefined): Finding | null {
+export function findClaimMismatch(
+  evidence: Evidence,
+  awards: readonly Award[],
+  version: string | undefined,
+): Finding | null {
   const isSameVersion = evidence.versions.course === version
   if (!isSameVersion && isOfAnotherCourse(evidence, awards))
     return { outcome: 'unrepeated', reason: 'The certificate is from another course. Verify it on that course’s site.' }

@@ -1,15 +1,15 @@
-import { textOf } from '../../../contract/files.ts'
+import { getFileText } from '../../../contract/files.ts'
 import { gradedFiles } from '../../../contract/learner-files.ts'
 import { SITTING_FILE, sittingRecordSchema, type SittingRecord } from '../../../contract/sitting.ts'
-import { variantOf } from '../../../contract/drawn-values.ts'
+import { detectVariant } from '../../../contract/drawn-values.ts'
 import type { Work } from '../../../course/certify/self-study/evidence.ts'
-import { deployedBy } from '../../../course/sitting/action-text.ts'
+import { getDeployTarget } from '../../../course/sitting/action-text.ts'
 import { isSitting, type Plan } from '../../../course/sitting/plan.ts'
-import { redraw } from '../../../course/sitting/redraw.ts'
-import { editsIn, flawOf, withScript } from '../../../course/sitting/rules.ts'
+import { redrawSitting } from '../../../course/sitting/redraw.ts'
+import { getDeployedEdits, findSittingFlaw, withScript } from '../../../course/sitting/rules.ts'
 import { applyEdits, type Files, type Lesson, type TimedCommand } from '../contract.ts'
 import type { StorePorts, VerifierPorts } from '../ports.ts'
-import { deploymentsOf } from '../sitting/deployments.ts'
+import { listDeployments } from '../sitting/deployments.ts'
 import type { Deployment } from '../sitting/state.ts'
 import type { Finding } from './claims.ts'
 
@@ -37,14 +37,14 @@ export type ExhibitPorts = Pick<StorePorts, 'links' | 'versions'> & {
 }
 
 /** Files in all deployments of a sitting. Two hours of work have about a hundred. */
-const MOST_DEPLOYED = 5000
+const MAX_DEPLOYED_FILES = 5000
 
 /** Loads the lesson that the work names, in the variant and edition that it was done on. */
-export async function exhibitOf(work: Work, ports: ExhibitPorts): Promise<Exhibit> {
-  const { digestOf } = await ports.links()
-  const isIt = ({ start, checks }: Lesson): boolean => digestOf({ ...start, ...checks }) === work.version
+export async function loadExhibit(work: Work, ports: ExhibitPorts): Promise<Exhibit> {
+  const { computeFilesDigest } = await ports.links()
+  const isIt = ({ start, checks }: Lesson): boolean => computeFilesDigest({ ...start, ...checks }) === work.version
   const current = await ports.verifier.loadLesson(work.id, async (variants) =>
-    variants.some(isIt) ? variants.findIndex(isIt) : variantOf(variants, applyEdits({}, work.edits)),
+    variants.some(isIt) ? variants.findIndex(isIt) : detectVariant(variants, applyEdits({}, work.edits)),
   )
   if (isSitting(current)) return sittingIn(work, current, ports.versions?.editions[current.id])
   const own = isIt(current) ? undefined : (await ports.verifier.earlierEditions?.(current))?.find(isIt)
@@ -104,7 +104,7 @@ function sittingIn(
       false,
       'This school keeps the exam’s tasks on its server. Verify the certificate on the site that made it.',
     )
-  const drawn = redraw(lesson, record)
+  const drawn = redrawSitting(lesson, record)
   // Sittings of Faultline 0.1.0 name no edition, and are recognised by their files.
   const isSameEdition = record.versions ? record.versions.edition === edition : drawn?.isEarlier === false
   if (drawn === null || (drawn.isEarlier && isSameEdition))
@@ -115,17 +115,18 @@ function sittingIn(
         : 'The sitting was taken under another edition of this lesson, with different tasks or a different platform.',
     )
   const { plan } = drawn
-  const flaw = flawOf(record, plan)
+  const flaw = findSittingFlaw(record, plan)
   if (flaw !== '')
     return flawed(isSameEdition, `The sitting breaks the rules: ${flaw.slice(0, 300)}`.replace(/\.?$/, '.'))
-  const deployed = record.commands.flatMap(({ command }) => Object.keys(editsIn(command)))
-  if (deployed.length > MOST_DEPLOYED) return flawed(false, 'The sitting deploys more files than this page can show.')
+  const deployed = record.commands.flatMap(({ command }) => Object.keys(getDeployedEdits(command)))
+  if (deployed.length > MAX_DEPLOYED_FILES)
+    return flawed(false, 'The sitting deploys more files than this page can show.')
   return { kind: 'sitting', work, lesson, isSameEdition, record, plan, ...actionsIn(record, plan) }
 }
 
 function recordIn({ edits }: Work): SittingRecord | undefined {
   try {
-    return sittingRecordSchema.safeParse(JSON.parse(textOf(applyEdits({}, edits), SITTING_FILE) ?? '')).data
+    return sittingRecordSchema.safeParse(JSON.parse(getFileText(applyEdits({}, edits), SITTING_FILE) ?? '')).data
   } catch {
     return undefined
   }
@@ -134,12 +135,12 @@ function recordIn({ edits }: Work): SittingRecord | undefined {
 /** The candidate's deployments, oldest first, and what else they did. */
 function actionsIn({ commands }: SittingRecord, plan: Plan): { deployments: Deployment[]; others: TimedCommand[] } {
   const all = withScript(commands, plan).map((one, seq) => ({ ...one, seq, isOwn: !plan.script.includes(one) }))
-  const found = deploymentsOf(plan.platform, {
+  const found = listDeployments(plan.platform, {
     actions: all.filter(({ isOwn }) => isOwn),
     deployments: all.filter(({ isOwn }) => !isOwn),
   })
   return {
     deployments: found.filter(({ isOwn }) => isOwn).reverse(),
-    others: commands.filter(({ command }) => deployedBy(command) === null),
+    others: commands.filter(({ command }) => getDeployTarget(command) === null),
   }
 }

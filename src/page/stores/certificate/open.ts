@@ -1,8 +1,8 @@
 import type { Evidence } from '../../../course/certify/self-study/evidence.ts'
 import type { Glossary, LessonCard } from '../contract.ts'
 import type { LessonProgress, StorePorts } from '../ports.ts'
-import { awardsOf, evidenceOf, workIn, type Award } from './awards.ts'
-import { exhibitOf } from './exhibit.ts'
+import { listAwards, buildEvidence, toWorkEvidence, type Award } from './awards.ts'
+import { loadExhibit } from './exhibit.ts'
 import { openVerification, type Verification } from './verification.ts'
 
 /** Makes and verifies this course's certificates of self-study. */
@@ -29,12 +29,14 @@ export async function openCertificates(course: Course, { verifier, ...others }: 
   if (verifier === undefined) throw new Error('This page has no certificates.')
   const ports = { ...others, verifier }
   const cards = ports.school?.course?.ofSite ?? course.cards
-  const awards = awardsOf(course.title ?? '', cards, (await course.loadGlossary?.())?.objectives ?? {})
+  const awards = listAwards(course.title ?? '', cards, (await course.loadGlossary?.())?.objectives ?? {})
   return {
     awards,
-    evidenceOf: (award, byLesson, holder) => evidenceOf(award, byLesson, holder, ports),
+    evidenceOf: (award, byLesson, holder) => buildEvidence(award, byLesson, holder, ports),
     async changedSince(award, byLesson) {
-      const exhibits = await Promise.all(award.cards.map((card) => exhibitOf(workIn(card, byLesson[card.id]!), ports)))
+      const exhibits = await Promise.all(
+        award.cards.map((card) => loadExhibit(toWorkEvidence(card, byLesson[card.id]!), ports)),
+      )
       return award.cards.filter((_card, i) => !exhibits[i]!.isSameEdition && !exhibits[i]!.isArchived)
     },
     verify: (evidence) => openVerification(evidence, awards, ports),

@@ -1,23 +1,23 @@
 import type { SittingResult } from '../../../contract/sitting.ts'
 import { MINUTE } from '../../../course/sitting/plan.ts'
-import { play } from '../../../course/sitting/play.ts'
-import { resultOf } from '../../../course/sitting/score.ts'
-import { endOf } from '../../../course/sitting/ending.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { playSitting } from '../../../course/sitting/play.ts'
+import { scoreSitting } from '../../../course/sitting/score.ts'
+import { computeSittingEnd } from '../../../course/sitting/ending.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
 import { summariseChecks } from '../check-summary.ts'
 import { createChecks, type ChecksPorts } from '../checks.ts'
-import { labOf } from '../run/request.ts'
+import { readValidLab } from '../run/request.ts'
 import type { Finding } from './claims.ts'
 import type { Exhibit } from './exhibit.ts'
 
 /** What this browser found for one lesson. `lines`: its checks, or the skills of a sitting. */
-export interface Regraded extends Finding {
+export interface RegradeResult extends Finding {
   lines: { title: string; passed: boolean; note: string }[]
 }
 
 interface Graded extends Pick<SittingResult, 'passed' | 'points' | 'pointsMax' | 'reason'> {
-  lines: Regraded['lines']
+  lines: RegradeResult['lines']
 }
 
 /** Reports how much of the work is done, from 0 to 1. */
@@ -26,10 +26,10 @@ type OnProgress = (share: number) => void
 /** Typical seconds for a lesson, for starting a sitting, and for each of its minutes. */
 const SECONDS = { lesson: 15, sitting: 15, minute: 2 }
 
-export function secondsFor(exhibit: Exhibit): number {
+export function estimateRegradeSeconds(exhibit: Exhibit): number {
   if (exhibit.kind === 'flawed') return 0
   if (exhibit.kind === 'lesson') return SECONDS.lesson
-  return SECONDS.sitting + (SECONDS.minute * endOf(exhibit.record.handedIn!)) / MINUTE
+  return SECONDS.sitting + (SECONDS.minute * computeSittingEnd(exhibit.record.handedIn!)) / MINUTE
 }
 
 /**
@@ -42,13 +42,17 @@ export async function regrade(
   isSameSandbox: boolean,
   ports: ChecksPorts,
   onProgress: OnProgress,
-): Promise<Regraded> {
+): Promise<RegradeResult> {
   if (exhibit.kind === 'flawed') return { ...exhibit.finding, lines: [] }
   let graded: Graded
   try {
     graded = await (exhibit.kind === 'lesson' ? check(exhibit, ports, onProgress) : replay(exhibit, ports, onProgress))
   } catch (error) {
-    return { outcome: 'unrepeated', reason: `It could not be run here: ${messageOf(error).slice(0, 500)}`, lines: [] }
+    return {
+      outcome: 'unrepeated',
+      reason: `It could not be run here: ${getErrorMessage(error).slice(0, 500)}`,
+      lines: [],
+    }
   }
   const { work, isSameEdition, isArchived, isInherited } = exhibit
   const { passed, reason, lines } = graded
@@ -102,12 +106,12 @@ async function replay(
   onProgress: OnProgress,
 ): Promise<Graded> {
   const handedIn = record.handedIn!
-  const { lab, problems } = await labOf(plan.files, ports)
+  const { lab, problems } = await readValidLab(plan.files, ports)
   if (lab === null) throw new Error(problems[0]?.message)
   const stage = { runtime: ports.runtime, lab, world: await ports.loadWorld(lesson.id), newId: ports.newId }
-  const end = endOf(handedIn)
-  const log = await play(plan, record.commands, end, stage, ({ t }) => onProgress(t / end))
-  const result = resultOf(plan, log, { handedIn, report: record.report })
+  const end = computeSittingEnd(handedIn)
+  const log = await playSitting(plan, record.commands, end, stage, ({ t }) => onProgress(t / end))
+  const result = scoreSitting(plan, log, { handedIn, report: record.report })
   const lines = result.skills.map(({ name, points, pointsMax }) => ({
     title: name,
     passed: points === pointsMax,

@@ -3,15 +3,15 @@ import type { Evidence, Work } from '../../../course/certify/self-study/evidence
 import type { ChecksPorts } from '../checks.ts'
 import type { VerifierPorts } from '../ports.ts'
 import type { Award } from './awards.ts'
-import { objectionTo, type Finding, type Outcome } from './claims.ts'
-import { exhibitOf, type Exhibit, type ExhibitPorts } from './exhibit.ts'
-import { regrade, secondsFor, type Regraded } from './regrade.ts'
+import { findClaimMismatch, type Finding, type Outcome } from './claims.ts'
+import { loadExhibit, type Exhibit, type ExhibitPorts } from './exhibit.ts'
+import { regrade, estimateRegradeSeconds, type RegradeResult } from './regrade.ts'
 
 /** One lesson of a certificate. `exhibit` is null if this site has no such lesson, and `result` until it is graded. */
 export interface Row {
   work: Work
   exhibit: Exhibit | null
-  result: Regraded | null
+  result: RegradeResult | null
 }
 
 export interface VerificationState {
@@ -33,7 +33,7 @@ export type Verification = StoreApi<VerificationState>
 /** There is no storage among these, so verifying cannot touch the visitor's own progress. */
 export type VerificationPorts = Omit<ChecksPorts, 'runtime'> & ExhibitPorts & { verifier: VerifierPorts; now(): number }
 
-const NO_SUCH_LESSON: Regraded = { outcome: 'unrepeated', reason: 'This site has no such lesson.', lines: [] }
+const NO_SUCH_LESSON: RegradeResult = { outcome: 'unrepeated', reason: 'This site has no such lesson.', lines: [] }
 
 /** [A16] Loads this site's copies of the lessons. No code of the certificate runs until `grade` is called. */
 export async function openVerification(
@@ -49,7 +49,7 @@ export async function openVerification(
   const rows = await Promise.all(
     evidence.lessons.map(async (work): Promise<Row> => {
       if (!awards[0]?.cards.some(({ id }) => id === work.id)) return { work, exhibit: null, result: NO_SUCH_LESSON }
-      const exhibit = await exhibitOf(work, ports)
+      const exhibit = await loadExhibit(work, ports)
       return { work, exhibit, result: exhibit.kind === 'flawed' ? { ...exhibit.finding, lines: [] } : null }
     }),
   )
@@ -59,7 +59,7 @@ export async function openVerification(
 
   return createStore<VerificationState>()((set, get) => ({
     evidence,
-    objection: objectionTo(evidence, awards, ports.versions?.course),
+    objection: findClaimMismatch(evidence, awards, ports.versions?.course),
     rows,
     running: null,
     slowness: 1,
@@ -87,7 +87,7 @@ export async function openVerification(
         const grading = regrade(exhibit, isSameSandbox(exhibit), { ...ports, runtime }, onProgress)
         const found = await Promise.race([grading, stopped.promise])
         if (isStopped) return
-        seconds.expected += secondsFor(exhibit)
+        seconds.expected += estimateRegradeSeconds(exhibit)
         seconds.taken += (ports.now() - began) / 1000
         set({
           rows: get().rows.map((one, i) => (i === row ? { ...one, result: found } : one)),
@@ -100,7 +100,10 @@ export async function openVerification(
 }
 
 /** The outcome for the whole certificate; null while it depends on work that has not been graded. */
-export function outcomeOf({ objection, rows }: Pick<VerificationState, 'objection' | 'rows'>): Outcome | null {
+export function computeOverallOutcome({
+  objection,
+  rows,
+}: Pick<VerificationState, 'objection' | 'rows'>): Outcome | null {
   const outcomes = [objection?.outcome ?? 'confirmed', ...rows.map(({ result }) => result?.outcome ?? null)]
   if (outcomes.includes('refused')) return 'refused'
   if (objection !== null) return objection.outcome
@@ -115,7 +118,9 @@ export function secondsLeft({
   slowness,
 }: Pick<VerificationState, 'rows' | 'running' | 'slowness'>): number {
   const left = rows.map(({ exhibit, result }, row) =>
-    exhibit === null || result !== null ? 0 : secondsFor(exhibit) * (row === running?.row ? 1 - running.share : 1),
+    exhibit === null || result !== null
+      ? 0
+      : estimateRegradeSeconds(exhibit) * (row === running?.row ? 1 - running.share : 1),
   )
   return slowness * left.reduce((sum, one) => sum + one, 0)
 }

@@ -1,12 +1,12 @@
 import { isManifest } from '../../../contract/cluster-files.ts'
-import { kustomizationOf, manifestArguments, onlyLooks, verbOf } from '../../../contract/kubectl.ts'
+import { findKustomization, manifestArguments, isReadOnlyCommand, getKubectlVerb } from '../../../contract/kubectl.ts'
 import { contextFolder, editsForCluster } from '../run/affected-services.ts'
-import { applyEdits, editsOf, servicesIn, type LabEvent, type RunRequest } from '../contract.ts'
+import { applyEdits, computeFileEdits, selectServiceFiles, type LabEvent, type RunRequest } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 import { withPods } from './with-pods.ts'
 
 /** [KU11] The edits that have not reached a running cluster. */
-export interface Unapplied {
+export interface UnappliedEdits {
   /** Manifests that differ from what was last applied, or from what they were at the start. */
   manifests: string[]
   /** Deployments whose newest pod was started before the latest edit of its image's folder. */
@@ -32,7 +32,7 @@ export class ClusterFiles {
     this.#known = this.#applied = began.files
   }
 
-  unapplied(files: ProjectFiles): Unapplied {
+  unapplied(files: ProjectFiles): UnappliedEdits {
     while (this.#read < this.#events.length) this.#take(this.#events[this.#read++]!)
     const { lab } = this.#began
     const { services } = withPods(lab, this.#events)!
@@ -42,13 +42,13 @@ export class ClusterFiles {
       if (service === undefined || service.broker !== undefined) return false
       const folder = contextFolder(service)
       // A project's tests are in its workspace, but never reach its lab.
-      return Object.keys(editsForCluster(lab, servicesIn(own), servicesIn(files))).some(
+      return Object.keys(editsForCluster(lab, selectServiceFiles(own), selectServiceFiles(files))).some(
         (path) => (folder === '' || path.startsWith(`${folder}/`)) && !isManifest(path, files[path] ?? own[path]),
       )
     }
     return {
-      manifests: Object.keys(editsOf(this.#applied, files)).filter(
-        (path) => isManifest(path, files[path]) || kustomizationOf(path, lab.cluster),
+      manifests: Object.keys(computeFileEdits(this.#applied, files)).filter(
+        (path) => isManifest(path, files[path]) || findKustomization(path, lab.cluster),
       ),
       deployments: [...newest.values()]
         .filter((pod) => isOutdated(pod.name, pod.files ?? this.#known))
@@ -60,7 +60,7 @@ export class ClusterFiles {
     if (event.kind === 'command') {
       const { command } = event
       if ('files' in command && command.files) this.#known = applyEdits(this.#known, command.files)
-      if (command.type === 'kubectl' && verbOf(command.args) === 'apply' && !onlyLooks(command.args))
+      if (command.type === 'kubectl' && getKubectlVerb(command.args) === 'apply' && !isReadOnlyCommand(command.args))
         this.#applying.set(command.id, named(command.args, this.#known, this.#began.lab))
     } else if (event.kind === 'kubectl' && event.code !== undefined) {
       if (event.code === 0) this.#applied = { ...this.#applied, ...this.#applying.get(event.id) }

@@ -1,9 +1,16 @@
-import { checksIn, labFileIn, textsOf, type Lesson, type ProseSection, type RunLink } from '../contract.ts'
+import {
+  selectPytestFiles,
+  findLabFile,
+  selectTextFiles,
+  type Lesson,
+  type ProseSection,
+  type RunLink,
+} from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
-import { FOLDER_LINK } from '../reserved-lesson-ids.ts'
+import { FOLDER_LINK_ID } from '../reserved-lesson-ids.ts'
 
 /** Wraps a folder as a lesson without text. All its files are the learner's own from the start. */
-export function lessonOf(name: string, files: ProjectFiles, contexts: readonly string[] = []): Lesson {
+export function folderToLesson(name: string, files: ProjectFiles, contexts: readonly string[] = []): Lesson {
   return {
     id: `folder/${name}`,
     part: { id: 'folder', title: 'Your folder', order: 0 },
@@ -12,12 +19,12 @@ export function lessonOf(name: string, files: ProjectFiles, contexts: readonly s
     summary: '',
     objectives: [],
     minutes: 0,
-    open: firstOpen(files, contexts),
+    open: chooseInitialFiles(files, contexts),
     seeds: [1],
     points: 0,
     start: { ...files },
     solution: {},
-    checks: textsOf(checksIn(files)),
+    checks: selectTextFiles(selectPytestFiles(files)),
     requests: [],
     faults: [],
     prose: [],
@@ -26,12 +33,12 @@ export function lessonOf(name: string, files: ProjectFiles, contexts: readonly s
 }
 
 /** A link to a folder's run contains all files of the services, so it needs no lesson's files below them. */
-export const groundOfLink = (lesson: Lesson): Lesson => ({ ...lesson, id: FOLDER_LINK, start: {} })
+export const toLinkBaseLesson = (lesson: Lesson): Lesson => ({ ...lesson, id: FOLDER_LINK_ID, start: {} })
 
 /** Wraps somebody's shared folder or project as a lesson for viewing. */
 export function lessonOfLink({ project, moment }: RunLink, files: ProjectFiles, prose: ProseSection[]): Lesson {
-  const lesson = lessonOf(project?.name ?? 'Shared run', files)
-  return groundOfLink({
+  const lesson = folderToLesson(project?.name ?? 'Shared run', files)
+  return toLinkBaseLesson({
     ...lesson,
     part: { ...lesson.part, title: project === undefined ? 'Shared folder' : 'Shared project' },
     summary:
@@ -47,13 +54,13 @@ export function lessonOfLink({ project, moment }: RunLink, files: ProjectFiles, 
  * Returns the files to open first: the program of the first service, then the file that says what runs. `contexts`: the
  * services' folders, in their order.
  */
-export function firstOpen(files: ProjectFiles, contexts: readonly string[] = []): string[] {
+export function chooseInitialFiles(files: ProjectFiles, contexts: readonly string[] = []): string[] {
   const paths = Object.keys(files)
   const programs = paths.filter((path) => /(^|\/)(main|app)\.py$/.test(path) && !path.startsWith('checks/'))
   const ofFirst = contexts
     .map((context) => programs.find((path) => path.startsWith(context === '' ? '' : `${context}/`)))
     .find((path) => path !== undefined)
   const program = ofFirst ?? programs[0] ?? paths.find((path) => path.endsWith('.py'))
-  const open = [program, labFileIn(files)].filter((path) => path !== undefined)
+  const open = [program, findLabFile(files)].filter((path) => path !== undefined)
   return open.length > 0 ? open : paths.slice(0, 1)
 }

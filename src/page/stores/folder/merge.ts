@@ -1,7 +1,7 @@
 import type { Files } from '../contract.ts'
-import { isSame, type ProjectFiles } from '../files.ts'
+import { isSameContent, type ProjectFiles } from '../files.ts'
 
-export interface Merged {
+export interface FolderMergeResult {
   /** The page's files, plus the changes that only the folder has. */
   files: ProjectFiles
   /** Files that only the page has changed. They still have to be written to the folder. */
@@ -11,20 +11,20 @@ export interface Merged {
 }
 
 /** Merges page and folder file by file. `known`: the last common version. */
-export function merge(known: ProjectFiles, page: ProjectFiles, folder: ProjectFiles): Merged {
+export function mergeFolderChanges(known: ProjectFiles, page: ProjectFiles, folder: ProjectFiles): FolderMergeResult {
   const files: Files = { ...page }
   const unwritten: string[] = []
   const conflicts: string[] = []
   for (const path of new Set([...Object.keys(known), ...Object.keys(page), ...Object.keys(folder)])) {
     const [before, here, there] = [known[path], page[path], folder[path]]
-    if (isSame(here, there)) continue
-    if (isSame(there, before)) unwritten.push(path)
-    else if (!isSame(here, before)) conflicts.push(path)
+    if (isSameContent(here, there)) continue
+    if (isSameContent(there, before)) unwritten.push(path)
+    else if (!isSameContent(here, before)) conflicts.push(path)
     else if (there === undefined) delete files[path]
     else files[path] = there
   }
   const isTaken =
     Object.keys(files).length !== Object.keys(page).length ||
-    Object.keys(files).some((path) => !isSame(files[path], page[path]))
+    Object.keys(files).some((path) => !isSameContent(files[path], page[path]))
   return { files: isTaken ? files : page, unwritten, conflicts }
 }

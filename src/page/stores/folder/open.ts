@@ -1,37 +1,37 @@
 import { createStore } from 'zustand/vanilla'
 import { setUpForChecks } from '../breaks/set-up.ts'
-import { checksIn, servicesIn, textsOf, type Folder } from '../contract.ts'
-import { editsOf } from '../files.ts'
+import { selectPytestFiles, selectServiceFiles, selectTextFiles, type Folder } from '../contract.ts'
+import { computeFileEdits } from '../files.ts'
 import type { FolderState, LessonStores } from '../lesson-stores.ts'
 import { openOwnRun } from '../own-run.ts'
 import { openPackages } from '../packages.ts'
 import type { StorePorts } from '../ports.ts'
 import { contextFolder } from '../run/affected-services.ts'
 import type { SettingsStore } from '../settings.ts'
-import { shareOf } from '../share-link.ts'
+import { buildSharePath } from '../share-link.ts'
 import { lazyTerminal } from '../terminal/lazy-terminal.ts'
 import { createWorkspace } from '../workspace.ts'
 import { syncFolder, withUnwritten } from './sync.ts'
-import { firstOpen, groundOfLink, lessonOf } from './lesson.ts'
+import { chooseInitialFiles, toLinkBaseLesson, folderToLesson } from './lesson.ts'
 
 /** Opens a folder of the learner's machine and keeps it in step with the page. */
 export async function openFolder(folder: Folder, settings: SettingsStore, ports: StorePorts): Promise<LessonStores> {
   const { files: found, left } = await folder.read()
-  const { lab } = await ports.readLab(servicesIn(found))
-  const lesson = lessonOf(folder.name, found, lab?.services.map(contextFolder))
+  const { lab } = await ports.readLab(selectServiceFiles(found))
+  const lesson = folderToLesson(folder.name, found, lab?.services.map(contextFolder))
   const { files: begun, known } = withUnwritten(found, ports.folderJournal.read(folder.id))
   const workspace = createWorkspace(lesson, {
     lessonId: lesson.id,
     version: 0,
-    edits: editsOf(found, begun),
+    edits: computeFileEdits(found, begun),
     open: lesson.open,
     active: lesson.open[0] ?? '',
   })
   const store = createStore<FolderState>()(() => ({ conflicts: [], left }))
   const autosave = syncFolder(folder, workspace, known, (conflicts) => store.setState({ conflicts }), ports)
   const all = () => workspace.getState().files
-  const files = () => servicesIn(all())
-  const checks = () => checksIn(all())
+  const files = () => selectServiceFiles(all())
+  const checks = () => selectPytestFiles(all())
   const setUp = setUpForChecks(ports)
   const own = openOwnRun(workspace, { lesson, files, checks, setUp, onVerdict: () => {} }, settings, ports)
   const packages = openPackages({ workspace, run: own.run.store, files, starts: false }, ports)
@@ -53,14 +53,14 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
         const first = await ports.folders.firstFiles()
         for (const [path, text] of Object.entries(first))
           if (all()[path] === undefined) workspace.getState().add(path, text)
-        const open = firstOpen(first)
+        const open = chooseInitialFiles(first)
         workspace.setState({ open, active: open[0] ?? '' })
       },
     },
     ...packages.stores,
     terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
-    project: () => ports.projectOf({ ...lesson, checks: textsOf(checks()) }, files()),
-    share: () => shareOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports),
+    project: () => ports.projectOf({ ...lesson, checks: selectTextFiles(checks()) }, files()),
+    share: () => buildSharePath(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports),
     async dispose() {
       packages.dispose()
       own.dispose()

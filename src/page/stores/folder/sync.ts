@@ -1,12 +1,12 @@
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { FileContent, Files, Folder } from '../contract.ts'
-import { applyEdits, isSame, type ProjectFiles } from '../files.ts'
+import { applyEdits, isSameContent, type ProjectFiles } from '../files.ts'
 import type { FolderConflict } from '../lesson-stores.ts'
 import type { Autosave } from '../persist/autosave.ts'
-import type { FolderJournal, Unwritten } from '../persist/types.ts'
+import type { FolderJournal, UnwrittenEdits } from '../persist/types.ts'
 import type { Timers } from '../ports.ts'
-import { lossOf, type Hold, type WorkspaceStore } from '../workspace.ts'
-import { merge, type Merged } from './merge.ts'
+import { computeLoss, type EditLock, type WorkspaceStore } from '../workspace.ts'
+import { mergeFolderChanges, type FolderMergeResult } from './merge.ts'
 
 /** How long (ms) an edit waits for the next one before it is written, and a change in the folder before it is read. */
 const WRITE_AFTER_MS = 250
@@ -69,26 +69,26 @@ export function syncFolder(
     try {
       for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
         const { files: theirs } = await folder.read()
-        if (await writeAll(take(merge(agreed, filesNow(), theirs), theirs))) return settle()
+        if (await writeAll(take(mergeFolderChanges(agreed, filesNow(), theirs), theirs))) return settle()
         // Another program wrote first, so read the folder again.
       }
       throw new Error('Another program keeps writing to the folder.')
     } catch (error) {
       if (differences().length > 0) journal()
-      workspace.setState({ save: { kind: 'memory', reason: messageOf(error) } })
+      workspace.setState({ save: { kind: 'memory', reason: getErrorMessage(error) } })
       if (cancel === null) soon(RETRY_MS)
     }
   }
 
   /** Shows the changes that only the folder has. Returns the paths that only the page has changed. */
-  function take({ files, unwritten, conflicts: both }: Merged, theirs: ProjectFiles): string[] {
+  function take({ files, unwritten, conflicts: both }: FolderMergeResult, theirs: ProjectFiles): string[] {
     const open = new Set([...unwritten, ...both])
     for (const path of new Set([...Object.keys(agreed), ...Object.keys(theirs)]))
       if (!open.has(path)) agreeOn(path, theirs[path] ?? null)
     conflicts = both
     tell(both.map((path) => ({ path, theirs: theirs[path] ?? null })))
     const state = workspace.getState()
-    const hold: Hold = both.length > 0 ? 'conflict' : 'editing'
+    const hold: EditLock = both.length > 0 ? 'conflict' : 'editing'
     if (files === state.files) {
       if (state.hold !== hold) workspace.setState({ hold })
       return unwritten
@@ -106,7 +106,7 @@ export function syncFolder(
 
   async function write(path: string): Promise<boolean> {
     const file = filesNow()[path] ?? null
-    if (isSame(file, agreed[path] ?? null)) return true
+    if (isSameContent(file, agreed[path] ?? null)) return true
     if (!(await folder.write(path, file, agreed[path] ?? null))) return false
     agreeOn(path, file)
     return true
@@ -122,13 +122,13 @@ export function syncFolder(
   const differences = (): string[] => {
     const files = filesNow()
     return [...new Set([...Object.keys(agreed), ...Object.keys(files)])].filter(
-      (path) => !isSame(files[path], agreed[path]),
+      (path) => !isSameContent(files[path], agreed[path]),
     )
   }
 
   function journal(): void {
     const files = filesNow()
-    const entries = differences().map((path): [string, Unwritten[string]] => [
+    const entries = differences().map((path): [string, UnwrittenEdits[string]] => [
       path,
       { before: agreed[path] ?? null, text: files[path] ?? null },
     ])
@@ -160,7 +160,11 @@ export function syncFolder(
       const edits = Object.fromEntries(conflicts.map((path) => [path, agreed[path] ?? null]))
       const own = workspace.getState()
       const files = applyEdits(own.files, edits)
-      workspace.setState({ files, revision: own.revision + 1, lost: [...own.lost, lossOf('replacing', own, files)] })
+      workspace.setState({
+        files,
+        revision: own.revision + 1,
+        lost: [...own.lost, computeLoss('replacing', own, files)],
+      })
       await sync()
     },
     async dispose() {
@@ -180,7 +184,7 @@ export function syncFolder(
  */
 export function withUnwritten(
   files: ProjectFiles,
-  left: Unwritten | null,
+  left: UnwrittenEdits | null,
 ): { files: ProjectFiles; known: ProjectFiles } {
   const entries = Object.entries(left ?? {})
   return {

@@ -1,7 +1,7 @@
 /** What the page and its service worker (src/page/app/offline/worker.ts) both know about the cache. */
 
 /** Holds the sandbox and other files that are too large to store before they are requested. */
-export const LABS = 'faultline-labs'
+export const LAB_CACHE_NAME = 'faultline-labs'
 /** The folders of a site whose files are in that cache, besides the largest of assets/. */
 export const LAB_FOLDERS = ['authoring', 'editor', 'packages', 'sandbox']
 
@@ -35,4 +35,4 @@ export const isOfVersion = (response: Response | undefined, version: string): bo
   response?.headers.get(VERSION_HEADER) === version
 
 /** Ends the addresses that a download requests. It verifies and stores those files itself, so the worker must not. */
-export const OF_DOWNLOAD = 'download'
+export const DOWNLOAD_MARKER = 'download'

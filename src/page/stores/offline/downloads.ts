@@ -3,9 +3,9 @@ import { isManifestOutdated } from '../../../lib/site-download.ts'
 import { reportUpdate, SiteUpdated } from '../../../lib/site-update.ts'
 import { requestPersistence } from '../persist/durability.ts'
 import { fetchFile, WrongFile } from './fetch-file.ts'
-import { neededFiles, sizeOf } from './needed-files.ts'
-import { addToChoice, contentsOf, readChoice, removeLabs, storeFile, storeManifests } from './offline-copy.ts'
-import { readSite, urlOf } from './site.ts'
+import { neededFiles, sumFileSizes } from './needed-files.ts'
+import { addToChoice, readCacheContents, readChoice, removeLabs, storeFile, storeManifests } from './offline-copy.ts'
+import { readSite, resolveSiteUrl } from './site.ts'
 import { PageNotStored, storePage } from './store-page.ts'
 
 interface Availability {
@@ -55,14 +55,14 @@ export async function refresh(): Promise<void> {
 
 async function readOverview(): Promise<Overview> {
   const site = await readSite()
-  const [{ isCurrent, has, toFetch }, choice] = await Promise.all([contentsOf(site), readChoice()])
+  const [{ isCurrent, has, toFetch }, choice] = await Promise.all([readCacheContents(site), readChoice()])
   return {
     of: (parts) => ({
       isAvailable: isCurrent && toFetch(parts).length === 0,
-      size: sizeOf(toFetch(parts)),
+      size: sumFileSizes(toFetch(parts)),
       wasDownloaded: parts.every((part) => choice?.includes(part)),
     }),
-    stored: sizeOf(neededFiles(site, Object.keys(site.needs.unneeded)).filter(has)),
+    stored: sumFileSizes(neededFiles(site, Object.keys(site.needs.unneeded)).filter(has)),
   }
 }
 
@@ -96,8 +96,8 @@ async function fetchParts(parts: readonly string[], signal: AbortSignal): Promis
   // From now on, only what the learner has chosen is stored in the background.
   await addToChoice([])
   const [site, page] = await Promise.all([readSite(), storePage()])
-  const files = (await contentsOf(site)).toFetch(parts)
-  const total = sizeOf(files)
+  const files = (await readCacheContents(site)).toFetch(parts)
+  const total = sumFileSizes(files)
   let done = 0
   let shown = -Infinity
   try {
@@ -108,7 +108,7 @@ async function fetchParts(parts: readonly string[], signal: AbortSignal): Promis
         shown = loaded
         downloads.setState({ progress: { loaded, total } })
       }
-      await storeFile(file, await fetchFile(urlOf(file.address), file, signal, report), page)
+      await storeFile(file, await fetchFile(resolveSiteUrl(file.address), file, signal, report), page)
       done += file.size
     }
   } catch (error) {
@@ -123,7 +123,9 @@ async function fetchParts(parts: readonly string[], signal: AbortSignal): Promis
 
 /** [K20] Rejects if the site no longer has this tab's version. */
 async function confirmVersion(): Promise<void> {
-  const outdated = await Promise.all(['sandbox/', 'editor/'].map((folder) => isManifestOutdated(urlOf(folder))))
+  const outdated = await Promise.all(
+    ['sandbox/', 'editor/'].map((folder) => isManifestOutdated(resolveSiteUrl(folder))),
+  )
   if (outdated.includes(true)) throw reportUpdate()
 }
 

@@ -1,6 +1,6 @@
-import { contentOf } from '../../../lib/decompress.ts'
-import { verified } from '../../../lib/site-download.ts'
-import { OF_DOWNLOAD } from './cache-format.ts'
+import { decompressSiteFile } from '../../../lib/decompress.ts'
+import { verifyHash } from '../../../lib/site-download.ts'
+import { DOWNLOAD_MARKER } from './cache-format.ts'
 import { whyNotFile } from './file-response.ts'
 import type { NeededFile } from './needed-files.ts'
 
@@ -26,7 +26,10 @@ export async function fetchFile(
   let timer = wait()
   try {
     const signal = AbortSignal.any([cancelled, stalled.signal])
-    const response = await fetch(`${url}${url.includes('?') ? '&' : '?'}${OF_DOWNLOAD}`, { cache: 'no-store', signal })
+    const response = await fetch(`${url}${url.includes('?') ? '&' : '?'}${DOWNLOAD_MARKER}`, {
+      cache: 'no-store',
+      signal,
+    })
     const reason = whyNotFile(name, response)
     if (reason !== null) throw new WrongFile(`${name} is missing on the site (${reason})`)
     const chunks: Uint8Array<ArrayBuffer>[] = []
@@ -47,7 +50,7 @@ export async function fetchFile(
 
 async function isIntact(file: NonNullable<NeededFile['listed']>, body: Blob): Promise<boolean> {
   try {
-    await verified(file, await contentOf(file, body.stream()))
+    await verifyHash(file, await decompressSiteFile(file, body.stream()))
     return true
   } catch {
     return false

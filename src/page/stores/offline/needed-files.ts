@@ -1,5 +1,5 @@
 import type { OfflineNeeds } from '../../../contract/offline.ts'
-import { addressOf, nameInSite, type SiteFile } from '../../../lib/site-file.ts'
+import { buildVersionedUrl, nameInSite, type SiteFile } from '../../../lib/site-file.ts'
 
 /** The manifest of sandbox/ or editor/, as far as it lists files. */
 export interface Manifest {
@@ -30,7 +30,7 @@ export interface NeededFile {
 const SCRIPTS = { 'sandbox/worker.js': 700_000, 'editor/ruff.js': 10_000 }
 
 /** Returns all files that a site has of a manifest. */
-export function filesIn({ files, libs = [], optional = [], snapshot, first }: Manifest): Listed[] {
+export function listManifestFiles({ files, libs = [], optional = [], snapshot, first }: Manifest): Listed[] {
   const single = [...files, ...libs, ...optional, ...(snapshot ? [snapshot] : [])].filter(
     (file) => file.leftOut === undefined && !first?.parts.includes(file.name ?? file.path),
   )
@@ -43,10 +43,10 @@ export function neededFiles({ manifests, needs }: Site, parts: readonly string[]
   const isNeeded = ({ path }: SiteFile): boolean =>
     parts.some((part) => !needs.unneeded[part]?.some((start) => path.startsWith(start)))
   const listed = Object.entries(manifests).flatMap(([folder, manifest]) =>
-    filesIn(manifest)
+    listManifestFiles(manifest)
       .filter(isNeeded)
       .map((file) => ({
-        address: `${folder}/${addressOf(file)}`,
+        address: `${folder}/${buildVersionedUrl(file)}`,
         size: file.xz ?? file.gz ?? file.size,
         listed: file,
       })),
@@ -58,4 +58,4 @@ export function neededFiles({ manifests, needs }: Site, parts: readonly string[]
   return [...listed, ...packages, ...scripts]
 }
 
-export const sizeOf = (files: readonly NeededFile[]): number => files.reduce((sum, { size }) => sum + size, 0)
+export const sumFileSizes = (files: readonly NeededFile[]): number => files.reduce((sum, { size }) => sum + size, 0)

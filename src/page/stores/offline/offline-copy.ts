@@ -1,7 +1,15 @@
 /** [K25] This site's files in the browser's cache. Nothing else records what is available, so nothing can disagree. */
-import { isHashed, isOfVersion, LAB_FOLDERS, LABS, STORED_PAGE, withVersion, type StoredPage } from './cache-format.ts'
+import {
+  isHashed,
+  isOfVersion,
+  LAB_FOLDERS,
+  LAB_CACHE_NAME,
+  STORED_PAGE,
+  withVersion,
+  type StoredPage,
+} from './cache-format.ts'
 import { neededFiles, type NeededFile, type Site } from './needed-files.ts'
-import { urlOf } from './site.ts'
+import { resolveSiteUrl } from './site.ts'
 
 /** An entry of the cache: the parts that the learner has downloaded. */
 const CHOICE = 'offline-choice.json'
@@ -9,10 +17,10 @@ const CHOICE = 'offline-choice.json'
 const LARGE = 4_000_000
 
 const stored = (address: string): Promise<Response | undefined> =>
-  caches.match(urlOf(address), { cacheName: LABS, ignoreVary: true })
+  caches.match(resolveSiteUrl(address), { cacheName: LAB_CACHE_NAME, ignoreVary: true })
 const storedJson = async (address: string): Promise<unknown> => (await stored(address))?.json().catch(() => undefined)
 const put = async (address: string, response: Response): Promise<void> =>
-  (await caches.open(LABS)).put(urlOf(address), response)
+  (await caches.open(LAB_CACHE_NAME)).put(resolveSiteUrl(address), response)
 const urlsIn = async (cache: string): Promise<Set<string>> =>
   new Set((await (await caches.open(cache)).keys()).map(({ url }) => url))
 
@@ -21,7 +29,7 @@ export async function storedPage(): Promise<StoredPage | null> {
   const page = (await storedJson(STORED_PAGE)) as StoredPage | undefined
   if (page === undefined || !(await navigator.serviceWorker.getRegistration())?.active) return null
   const urls = await urlsIn(page.cache)
-  return page.files.every((file) => urls.has(urlOf(file))) ? page : null
+  return page.files.every((file) => urls.has(resolveSiteUrl(file))) ? page : null
 }
 
 export const isPageOfTab = ({ entry }: StoredPage): boolean => document.documentElement.outerHTML.includes(entry)
@@ -34,15 +42,16 @@ interface Contents {
   toFetch(parts: readonly string[]): NeededFile[]
 }
 
-export async function contentsOf(site: Site): Promise<Contents> {
+export async function readCacheContents(site: Site): Promise<Contents> {
   const page = await storedPage()
-  const urls = await urlsIn(LABS)
+  const urls = await urlsIn(LAB_CACHE_NAME)
   for (const { address } of neededFiles(site, Object.keys(site.needs.unneeded)))
-    if (!isHashed(address) && !(page && isOfVersion(await stored(address), page.version))) urls.delete(urlOf(address))
+    if (!isHashed(address) && !(page && isOfVersion(await stored(address), page.version)))
+      urls.delete(resolveSiteUrl(address))
   let isCurrent = page !== null && isPageOfTab(page)
   for (const [folder, manifest] of Object.entries(site.manifests))
     isCurrent &&= JSON.stringify(await storedJson(`${folder}/manifest.json`)) === JSON.stringify(manifest)
-  const has = ({ address }: NeededFile): boolean => urls.has(urlOf(address))
+  const has = ({ address }: NeededFile): boolean => urls.has(resolveSiteUrl(address))
   const ofPage: NeededFile[] = (page?.later ?? []).map((address) => ({ address, size: LARGE }))
   return {
     isCurrent,
@@ -72,8 +81,8 @@ export const addToChoice = async (parts: readonly string[]): Promise<void> =>
 
 /** Other sites of this origin keep their files. So does the page, which is small. */
 export async function removeLabs(): Promise<void> {
-  const cache = await caches.open(LABS)
+  const cache = await caches.open(LAB_CACHE_NAME)
   for (const request of await cache.keys())
-    if (LAB_FOLDERS.some((folder) => request.url.startsWith(urlOf(`${folder}/`)))) await cache.delete(request)
+    if (LAB_FOLDERS.some((folder) => request.url.startsWith(resolveSiteUrl(`${folder}/`)))) await cache.delete(request)
   await put(CHOICE, Response.json([]))
 }

@@ -1,4 +1,4 @@
-import { currentText, reportUpdate } from '../../../lib/site-update.ts'
+import { fetchUncachedText, reportUpdate } from '../../../lib/site-update.ts'
 import type { StoredPage } from './cache-format.ts'
 import { isPageOfTab, storedPage } from './offline-copy.ts'
 
@@ -13,7 +13,7 @@ export async function storePage(): Promise<StoredPage> {
     page = await storedPage()
   }
   if (page !== null && isPageOfTab(page)) return page
-  if (page !== null && (await currentText(location.pathname))?.includes(page.entry)) throw reportUpdate()
+  if (page !== null && (await fetchUncachedText(location.pathname))?.includes(page.entry)) throw reportUpdate()
   throw new PageNotStored()
 }
 

@@ -1,9 +1,9 @@
-import { editsOf } from '../files.ts'
+import { computeFileEdits } from '../files.ts'
 import type { Lesson } from '../contract.ts'
 import type { StorePorts } from '../ports.ts'
-import { contentOf, lossOf, type WorkspaceState, type WorkspaceStore } from '../workspace.ts'
-import { afterSteps, stepBetween } from './steps.ts'
-import type { Draft, Journalled, TabMessage } from './types.ts'
+import { getInitialContent, computeLoss, type WorkspaceState, type WorkspaceStore } from '../workspace.ts'
+import { applyJournalSteps, diffDrafts } from './steps.ts'
+import type { Draft, JournalContent, TabMessage } from './types.ts'
 
 /** How long (ms) an edit waits for the next one before it is saved, and how long at most during steady typing. */
 const SAVE_AFTER_MS = 250
@@ -52,16 +52,16 @@ export async function loadDraft(
   try {
     stored = await ports.drafts.load(lessonId)
   } catch (error) {
-    problem = reasonOf(error)
+    problem = describeStorageError(error)
   }
   return { draft: journalled === null ? stored : withJournal(stored, lessonId, journalled), stored, problem }
 }
 
 const nothing = (lessonId: string): Draft => ({ lessonId, version: 0, edits: {}, open: [], active: '' })
 
-function withJournal(stored: Draft | null, lessonId: string, journalled: Journalled): Draft | null {
+function withJournal(stored: Draft | null, lessonId: string, journalled: JournalContent): Draft | null {
   const from = stored ?? nothing(lessonId)
-  const latest = 'edits' in journalled ? journalled : afterSteps(from, journalled)
+  const latest = 'edits' in journalled ? journalled : applyJournalSteps(from, journalled)
   return latest.version > from.version ? { ...latest, version: from.version } : stored
 }
 
@@ -93,7 +93,7 @@ export function autosaveWorkspace(
       lessonId,
       version: stored.version + 1,
       tab,
-      edits: editsOf(start, files),
+      edits: computeFileEdits(start, files),
       open: [...open],
       active,
       start: { ...known },
@@ -110,7 +110,7 @@ export function autosaveWorkspace(
     // either version.
     journal.write(
       lessonId,
-      underWay === null ? [stepBetween(stored, draft)] : [stepBetween(stored, underWay), stepBetween(underWay, draft)],
+      underWay === null ? [diffDrafts(stored, draft)] : [diffDrafts(stored, underWay), diffDrafts(underWay, draft)],
     )
     if (workspace.getState().save.kind === 'saved') workspace.setState({ save: { kind: 'saving' } })
     saveSoon()
@@ -149,7 +149,7 @@ export function autosaveWorkspace(
       }
     } catch (error) {
       unsaved = true
-      workspace.setState({ save: { kind: 'memory', reason: reasonOf(error) } })
+      workspace.setState({ save: { kind: 'memory', reason: describeStorageError(error) } })
       return
     } finally {
       underWay = null
@@ -169,7 +169,7 @@ export function autosaveWorkspace(
     unsaved = false
     quietly(() =>
       workspace.setState({
-        ...contentOf(lesson, draft),
+        ...getInitialContent(lesson, draft),
         known: draft.start ?? lesson.start,
         revision: workspace.getState().revision + 1,
         save: { kind: 'saved' },
@@ -236,7 +236,7 @@ export function autosaveWorkspace(
       const own = workspace.getState()
       await readStored()
       const { files, lost } = workspace.getState()
-      if (files !== own.files) workspace.setState({ lost: [...lost, lossOf('replacing', own, files)] })
+      if (files !== own.files) workspace.setState({ lost: [...lost, computeLoss('replacing', own, files)] })
       journal.clear(lessonId)
       workspace.setState({ hold: 'reading' })
     },
@@ -252,7 +252,7 @@ export function autosaveWorkspace(
 const differs = (now: WorkspaceState, before: WorkspaceState) =>
   now.files !== before.files || now.open !== before.open || now.active !== before.active || now.known !== before.known
 
-export function reasonOf(error: unknown): string {
+export function describeStorageError(error: unknown): string {
   const name = error instanceof Error ? error.name : ''
   if (name === 'QuotaExceededError') return 'The browser’s storage for this site is full.'
   if (name === 'NotFoundError') return 'This work was deleted from the browser’s storage.'

@@ -1,7 +1,7 @@
 import type { BackupStorage } from '../backup/types.ts'
 import { describeStorage, requestPersistence } from './durability.ts'
-import { chosenVariantsOf } from './local.ts'
-import { attempt, readJson } from './storage.ts'
+import { createVariantStorage } from './local.ts'
+import { tryWebStorage, readJson } from './storage.ts'
 
 /** The kinds of keys in localStorage that end in a lesson's id. */
 const BY_LESSON = ['journal', 'answers', 'variant', 'sitting']
@@ -12,14 +12,14 @@ export function openBackupStorage(owner: string): BackupStorage {
   const prefixes = BY_LESSON.map((kind) => `faultline:${kind}:${owner === '' ? '' : `${owner}:`}`)
   return {
     names: () =>
-      (attempt(Object.keys) ?? [])
+      (tryWebStorage(Object.keys) ?? [])
         .flatMap((key) => prefixes.filter((prefix) => key.startsWith(prefix)).map(({ length }) => key.slice(length)))
         // Keys with a further colon belong to another owner, or are parts of a sitting.
         .filter((name) => !name.includes(':')),
-    variants: chosenVariantsOf(owner),
+    variants: createVariantStorage(owner),
     log: {
       read: () => readJson(logKey),
-      write: (value) => void attempt((storage) => storage.setItem(logKey, JSON.stringify(value))),
+      write: (value) => void tryWebStorage((storage) => storage.setItem(logKey, JSON.stringify(value))),
     },
     describe: describeStorage,
     persist: requestPersistence,

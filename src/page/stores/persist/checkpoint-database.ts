@@ -14,7 +14,7 @@ interface Tables extends DBSchema {
 }
 
 /** How many sittings have a checkpoint. Older ones have probably been abandoned. */
-const MOST_SITTINGS = 3
+const MAX_SITTINGS = 3
 
 const partsOf = (sitting: string): IDBKeyRange => IDBKeyRange.bound([sitting], [sitting, []])
 
@@ -50,7 +50,7 @@ export function openCheckpoints(owner: string): CheckpointStorage {
             .map((other, i) => ({ ...other, sitting: sittings[i]! }))
             .filter((other) => other.sitting !== sitting)
             .sort((a, b) => b.stored - a.stored)
-          const dropped = others.splice(MOST_SITTINGS - 1)
+          const dropped = others.splice(MAX_SITTINGS - 1)
           const needed = new Map([{ sitting, names }, ...others].map((one) => [one.sitting, new Set(one.names)]))
           await Promise.all([
             heads.put({ head, names, stored: Date.now() }, sitting),

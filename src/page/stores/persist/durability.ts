@@ -1,5 +1,5 @@
 import { isInForeignFrame, isWebKit } from './environment.ts'
-import { attempt } from './storage.ts'
+import { tryWebStorage } from './storage.ts'
 
 /**
  * [K16] What may make the browser delete this site's data.
@@ -59,7 +59,7 @@ function canWrite(storage: Storage): boolean {
 
 /** `navigator.storage` is missing on a page that is served over plain HTTP. */
 async function riskNow(): Promise<StorageRisk> {
-  if (attempt(canWrite) !== true) return 'blocked'
+  if (tryWebStorage(canWrite) !== true) return 'blocked'
   if (await navigator.storage?.persisted?.().catch(() => false)) return 'persistent'
   return isInForeignFrame() ? 'frame' : isWebKit() ? 'inactivity' : 'best-effort'
 }

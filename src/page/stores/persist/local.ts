@@ -1,8 +1,8 @@
 import * as z from 'zod/mini'
 import { fileEditsSchema, fileOrNoneSchema } from '../../../contract/files.ts'
 import type { AnswerStorage, SettingsStorage, SittingStorage } from '../ports.ts'
-import { attempt, readJson, SETTINGS_KEY } from './storage.ts'
-import type { Draft, FolderJournal, Journal, Journalled, Step, Unwritten, VariantStorage } from './types.ts'
+import { tryWebStorage, readJson, SETTINGS_KEY } from './storage.ts'
+import type { Draft, FolderJournal, Journal, JournalContent, Step, UnwrittenEdits, VariantStorage } from './types.ts'
 
 const tabs = { open: z.array(z.string()), active: z.string() }
 const draftSchema: z.ZodMiniType<Draft> = z.object({
@@ -21,13 +21,14 @@ const stepSchema: z.ZodMiniType<Step> = z.object({
   back: z.array(z.string()),
   ...tabs,
 })
-const journalledSchema: z.ZodMiniType<Journalled> = z.union([z.array(stepSchema), draftSchema])
+const journalledSchema: z.ZodMiniType<JournalContent> = z.union([z.array(stepSchema), draftSchema])
 
 /** `owner` and `place` as for the database. */
-export function journalOf(owner = '', place = ''): Journal {
+export function createLocalJournal(owner = '', place = ''): Journal {
   const keyOf = (lessonId: string): string => `faultline:journal:${owner === '' ? '' : `${owner}:`}${lessonId}`
   return {
-    write: (lessonId, steps) => void attempt((storage) => storage.setItem(keyOf(lessonId), JSON.stringify(steps))),
+    write: (lessonId, steps) =>
+      void tryWebStorage((storage) => storage.setItem(keyOf(lessonId), JSON.stringify(steps))),
     read(lessonId) {
       // The last edits from before the course had a journal of its own. Steps that do not follow the stored draft are
       // ignored.
@@ -36,28 +37,30 @@ export function journalOf(owner = '', place = ''): Journal {
       )
       return parsed.success ? parsed.data : null
     },
-    clear: (lessonId) => void attempt((storage) => storage.removeItem(keyOf(lessonId))),
+    clear: (lessonId) => void tryWebStorage((storage) => storage.removeItem(keyOf(lessonId))),
   }
 }
 
-export function sittingsOf(owner = ''): SittingStorage {
+export function createSittingStorage(owner = ''): SittingStorage {
   const keyOf = (name: string): string => `faultline:sitting:${owner === '' ? '' : `${owner}:`}${name}`
   return {
     read: (name) => readJson(keyOf(name)),
-    write: (name, value) => attempt((storage) => storage.setItem(keyOf(name), JSON.stringify(value)) ?? true) ?? false,
+    write: (name, value) =>
+      tryWebStorage((storage) => storage.setItem(keyOf(name), JSON.stringify(value)) ?? true) ?? false,
   }
 }
 
 const answersSchema = z.array(z.string())
 
-export function answersOf(owner = ''): AnswerStorage {
+export function createAnswerStorage(owner = ''): AnswerStorage {
   const keyOf = (lessonId: string): string => `faultline:answers:${owner === '' ? '' : `${owner}:`}${lessonId}`
   /** Answers that the browser has refused to store. They last as long as the tab, and a backup includes them. */
   const refused = new Map<string, string[]>()
   return {
     read: (lessonId) => refused.get(lessonId) ?? answersSchema.safeParse(readJson(keyOf(lessonId))).data ?? [],
     write(lessonId, answers) {
-      const isStored = attempt((storage) => storage.setItem(keyOf(lessonId), JSON.stringify(answers)) ?? true) ?? false
+      const isStored =
+        tryWebStorage((storage) => storage.setItem(keyOf(lessonId), JSON.stringify(answers)) ?? true) ?? false
       if (isStored) refused.delete(lessonId)
       else refused.set(lessonId, [...answers])
       return isStored
@@ -65,32 +68,32 @@ export function answersOf(owner = ''): AnswerStorage {
   }
 }
 
-export function chosenVariantsOf(owner = ''): VariantStorage {
+export function createVariantStorage(owner = ''): VariantStorage {
   const keyOf = (lessonId: string): string => `faultline:variant:${owner === '' ? '' : `${owner}:`}${lessonId}`
   return {
     read: (lessonId) => readJson(keyOf(lessonId)),
-    write: (lessonId, variant) => void attempt((storage) => storage.setItem(keyOf(lessonId), String(variant))),
+    write: (lessonId, variant) => void tryWebStorage((storage) => storage.setItem(keyOf(lessonId), String(variant))),
   }
 }
 
 const folderKey = (folderId: string) => `faultline:folder:${folderId}`
-const unwrittenSchema: z.ZodMiniType<Unwritten> = z.record(
+const unwrittenSchema: z.ZodMiniType<UnwrittenEdits> = z.record(
   z.string(),
   z.object({ before: fileOrNoneSchema, text: fileOrNoneSchema }),
 )
 
 export const localFolderJournal: FolderJournal = {
   write: (folderId, unwritten) =>
-    void attempt((storage) => storage.setItem(folderKey(folderId), JSON.stringify(unwritten))),
+    void tryWebStorage((storage) => storage.setItem(folderKey(folderId), JSON.stringify(unwritten))),
   read(folderId) {
     const parsed = unwrittenSchema.safeParse(readJson(folderKey(folderId)))
     return parsed.success ? parsed.data : null
   },
-  clear: (folderId) => void attempt((storage) => storage.removeItem(folderKey(folderId))),
+  clear: (folderId) => void tryWebStorage((storage) => storage.removeItem(folderKey(folderId))),
 }
 
 /** index.html reads the theme from here before the first paint. */
 export const localSettings: SettingsStorage = {
   read: () => readJson(SETTINGS_KEY),
-  write: (value) => void attempt((storage) => storage.setItem(SETTINGS_KEY, JSON.stringify(value))),
+  write: (value) => void tryWebStorage((storage) => storage.setItem(SETTINGS_KEY, JSON.stringify(value))),
 }

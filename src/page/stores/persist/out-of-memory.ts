@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { MemoryLoss } from '../../../contract/machine-failure.ts'
-import { attempt } from './storage.ts'
+import { tryWebStorage } from './storage.ts'
 
 const KEY = 'faultline:out-of-memory'
 /** Marks a tab that runs a sandbox (src/page/app/killed-tab.ts). */
@@ -10,9 +10,11 @@ export const TAB_KEY = 'faultline:running-tab'
 type Shortage = MemoryLoss | 'told' | null
 
 /** [K26] Unless this is null, labs run with the frugal settings. */
-export const shortage = createStore<Shortage>(() => (attempt((storage) => storage.getItem(KEY)) ?? null) as Shortage)
+export const memoryShortage = createStore<Shortage>(
+  () => (tryWebStorage((storage) => storage.getItem(KEY)) ?? null) as Shortage,
+)
 
-export function setShortage(next: Shortage): void {
-  attempt((storage) => (next === null ? storage.removeItem(KEY) : storage.setItem(KEY, next)))
-  shortage.setState(next, true)
+export function setMemoryShortage(next: Shortage): void {
+  tryWebStorage((storage) => (next === null ? storage.removeItem(KEY) : storage.setItem(KEY, next)))
+  memoryShortage.setState(next, true)
 }

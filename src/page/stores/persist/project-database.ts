@@ -1,6 +1,6 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
-import { editsOf, type Files } from '../contract.ts'
-import { draftIdOf, projectIdOf } from '../playground/ids.ts'
+import { computeFileEdits, type Files } from '../contract.ts'
+import { toDraftId, toProjectId } from '../playground/ids.ts'
 import type { ProjectCard, ProjectStorage } from '../playground/types.ts'
 import type { Draft } from './types.ts'
 
@@ -53,7 +53,7 @@ export function openProjectDatabase(owner: string, now: () => number): ProjectSt
       await Promise.all([
         transaction.objectStore('cards').put(card),
         transaction.objectStore('starts').put(files, card.id),
-        transaction.objectStore('drafts').delete(draftIdOf(card.id)),
+        transaction.objectStore('drafts').delete(toDraftId(card.id)),
         transaction.done,
       ])
     },
@@ -69,7 +69,7 @@ export function openProjectDatabase(owner: string, now: () => number): ProjectSt
       await Promise.all([
         transaction.objectStore('cards').delete(id),
         transaction.objectStore('starts').delete(id),
-        transaction.objectStore('drafts').delete(draftIdOf(id)),
+        transaction.objectStore('drafts').delete(toDraftId(id)),
         transaction.done,
       ])
     },
@@ -80,7 +80,7 @@ export function openProjectDatabase(owner: string, now: () => number): ProjectSt
       async save({ start: _start, ...draft }, follows) {
         const transaction = (await open()).transaction(['cards', 'drafts'], 'readwrite')
         const [cards, drafts] = [transaction.objectStore('cards'), transaction.objectStore('drafts')]
-        const [card, stored] = await Promise.all([cards.get(projectIdOf(draft.lessonId)), drafts.get(draft.lessonId)])
+        const [card, stored] = await Promise.all([cards.get(toProjectId(draft.lessonId)), drafts.get(draft.lessonId)])
         if (card === undefined) throw new DOMException('The project was deleted.', 'NotFoundError')
         if ((stored?.version ?? 0) !== follows) return 'conflict'
         // Opening another tab of the editor is saved too, but is no change of the project.
@@ -97,5 +97,5 @@ export function openProjectDatabase(owner: string, now: () => number): ProjectSt
 function isSameWork(one: Draft['edits'], other: Draft['edits']): boolean {
   const asFiles = (edits: Draft['edits']): Files =>
     Object.fromEntries(Object.entries(edits).map(([path, file]) => [path, file ?? '']))
-  return Object.keys(editsOf(asFiles(one), asFiles(other))).length === 0
+  return Object.keys(computeFileEdits(asFiles(one), asFiles(other))).length === 0
 }

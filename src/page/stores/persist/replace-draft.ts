@@ -1,5 +1,5 @@
 import type { StorePorts } from '../ports.ts'
-import { loadDraft, reasonOf } from './autosave.ts'
+import { loadDraft, describeStorageError } from './autosave.ts'
 import type { Draft } from './types.ts'
 
 /**
@@ -19,7 +19,7 @@ export async function replaceDraft(
     if ((await ports.drafts.save({ ...draft, version, tab }, version - 1)) === 'conflict')
       return 'Another tab has just saved this lesson. Try again.'
   } catch (error) {
-    return reasonOf(error)
+    return describeStorageError(error)
   }
   ports.journal.clear(lessonId)
   ports.tabs.post({ type: 'saved', lessonId, tab, version })

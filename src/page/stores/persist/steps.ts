@@ -1,4 +1,4 @@
-import { isSame } from '../files.ts'
+import { isSameContent } from '../files.ts'
 import type { FileContent } from '../contract.ts'
 import type { Draft, Splice, Step } from './types.ts'
 
@@ -6,11 +6,11 @@ import type { Draft, Splice, Step } from './types.ts'
  * Returns the difference between two drafts. It is only as long as the change, because the journal is written on every
  * keystroke.
  */
-export function stepBetween(before: Draft, after: Draft): Step {
+export function diffDrafts(before: Draft, after: Draft): Step {
   const known = (path: string): FileContent | null | undefined =>
     Object.hasOwn(before.edits, path) ? before.edits[path] : undefined
   const changed = Object.entries(after.edits).filter(
-    ([path, file]) => known(path) === undefined || !isSame(known(path), file),
+    ([path, file]) => known(path) === undefined || !isSameContent(known(path), file),
   )
   const splices: Splice[] = []
   const whole = changed.filter(([path, file]) => {
@@ -32,7 +32,7 @@ export function stepBetween(before: Draft, after: Draft): Step {
 }
 
 /** Applies the steps that follow a draft, one after another. Returns the same draft if there are none. */
-export function afterSteps(draft: Draft, steps: readonly Step[]): Draft {
+export function applyJournalSteps(draft: Draft, steps: readonly Step[]): Draft {
   return steps.reduce(
     (now, step) => (step.follows === now.version && step.by === now.tab ? after(now, step) : now),
     draft,

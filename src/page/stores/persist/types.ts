@@ -62,12 +62,12 @@ export interface Splice {
 }
 
 /** The journal's content: the steps since the stored draft. Older versions of the page wrote the whole draft. */
-export type Journalled = Draft | readonly Step[]
+export type JournalContent = Draft | readonly Step[]
 
 /** Synchronous storage, because asynchronous work may not finish while a tab closes. */
 export interface Journal {
   write(lessonId: string, steps: readonly Step[]): void
-  read(lessonId: string): Journalled | null
+  read(lessonId: string): JournalContent | null
   clear(lessonId: string): void
 }
 
@@ -89,12 +89,12 @@ export interface TabChannel {
 }
 
 /** Edits that are not yet in the folder, by path: the last common text and the new one; null means no file. */
-export type Unwritten = Record<string, { before: FileContent | null; text: FileContent | null }>
+export type UnwrittenEdits = Record<string, { before: FileContent | null; text: FileContent | null }>
 
 /** The journal for folders. They need no stored draft, because the folder itself holds the files. */
 export interface FolderJournal {
-  write(folderId: string, unwritten: Unwritten): void
-  read(folderId: string): Unwritten | null
+  write(folderId: string, unwritten: UnwrittenEdits): void
+  read(folderId: string): UnwrittenEdits | null
   clear(folderId: string): void
 }
 

@@ -1,7 +1,7 @@
 import type { Recording } from '../../../contract/swarm.ts'
 import type { RunRequest } from '../contract.ts'
 import type { LessonStores } from '../lesson-stores.ts'
-import { pastOf } from '../run/past-run.ts'
+import { capturePastRun } from '../run/past-run.ts'
 
 interface ForkedRun {
   recording: Recording
@@ -12,15 +12,15 @@ interface ForkedRun {
 const waiting = new Map<string, ForkedRun>()
 
 /** [PG4] Hands a shared project's replayed run to its fork, so that the failure in view can be fixed there. */
-export function handRunTo(projectId: string, { shared, run }: LessonStores): void {
+export function stashForkedRun(projectId: string, { shared, run }: LessonStores): void {
   const { link, arrival } = shared?.store.getState() ?? {}
-  const past = pastOf(run.getState())
+  const past = capturePastRun(run.getState())
   if (link?.moment === undefined || arrival?.kind !== 'same' || past === null) return
   const { request, commands, until } = past
   waiting.set(projectId, { request, recording: { seed: request.seed, commands, until, moment: link.moment } })
 }
 
-export function takeRunOf(projectId: string): ForkedRun | undefined {
+export function takeForkedRun(projectId: string): ForkedRun | undefined {
   const forked = waiting.get(projectId)
   waiting.delete(projectId)
   return forked

@@ -19,7 +19,7 @@ export interface ImportWatcher {
   choose(folders: readonly string[]): Promise<string | null>
 }
 
-export interface Imported {
+export interface ImportedProject {
   name: string
   files: Files
   /** Where the files came from, such as "shop.zip" or "owner/shop at 1a2b3c4". */
@@ -36,4 +36,4 @@ export interface Imported {
 }
 
 /** Rejects with a message for the learner. Nothing is stored. */
-export type ImportProject = (source: ImportSource, watcher: ImportWatcher) => Promise<Imported>
+export type ImportProject = (source: ImportSource, watcher: ImportWatcher) => Promise<ImportedProject>

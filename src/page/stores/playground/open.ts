@@ -2,21 +2,28 @@ import { createStore } from 'zustand/vanilla'
 import { contextFolder } from '../run/affected-services.ts'
 import { setUpForChecks } from '../breaks/set-up.ts'
 import { showRecording } from '../breaks/show-recording.ts'
-import { checksIn, labFileIn, servicesIn, textsOf, type Lesson, type RunLink } from '../contract.ts'
+import {
+  selectPytestFiles,
+  findLabFile,
+  selectServiceFiles,
+  selectTextFiles,
+  type Lesson,
+  type RunLink,
+} from '../contract.ts'
 import { applyEdits } from '../files.ts'
-import { groundOfLink, lessonOf } from '../folder/lesson.ts'
+import { toLinkBaseLesson, folderToLesson } from '../folder/lesson.ts'
 import type { LessonStores } from '../lesson-stores.ts'
 import { openOwnRun } from '../own-run.ts'
 import { openPackages } from '../packages.ts'
 import { autosaveWorkspace, loadDraft } from '../persist/autosave.ts'
 import type { StorePorts } from '../ports.ts'
 import type { SettingsStore } from '../settings.ts'
-import { runLinkOf } from '../share-link.ts'
+import { buildRunLink } from '../share-link.ts'
 import { lazyTerminal } from '../terminal/lazy-terminal.ts'
 import { createWorkspace } from '../workspace.ts'
-import { takeRunOf } from './forked-run.ts'
-import { draftIdOf } from './ids.ts'
-import { originOf, type LoadLesson } from './origin.ts'
+import { takeForkedRun } from './forked-run.ts'
+import { toDraftId } from './ids.ts'
+import { loadProjectOrigin, type LoadLesson } from './origin.ts'
 import { projectLink } from './project-link.ts'
 import { tidyName } from './projects.ts'
 import type { ProjectCard, Projects } from './types.ts'
@@ -41,23 +48,23 @@ export async function openProject(id: string, playground: Playground): Promise<L
   const project = await storage.read(id)
   if (project === null) throw new Error(NOT_HERE)
   const { files: start, ...about } = project
-  const { draft, stored, problem } = await loadDraft(draftIdOf(id), { ...playground.ports, drafts: storage.drafts })
+  const { draft, stored, problem } = await loadDraft(toDraftId(id), { ...playground.ports, drafts: storage.drafts })
   const current = { ...about, files: applyEdits(start, draft?.edits ?? {}) }
-  const origin = await originOf(current, playground.loadLesson, playground.ports)
+  const origin = await loadProjectOrigin(current, playground.loadLesson, playground.ports)
   const ports = { ...origin.ports, drafts: storage.drafts }
-  const { lab } = await ports.readLab(servicesIn(start))
+  const { lab } = await ports.readLab(selectServiceFiles(start))
   const lesson: Lesson = {
-    ...lessonOf(project.name, start, lab?.services.map(contextFolder)),
+    ...folderToLesson(project.name, start, lab?.services.map(contextFolder)),
     ...origin.kept,
-    id: draftIdOf(project.id),
+    id: toDraftId(project.id),
     part: { id: 'playground', title: 'Playground', order: 0 },
   }
   const workspace = createWorkspace(lesson, draft)
   if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
   const from = { stored, restored: draft !== stored, tab: ports.newId() }
   const autosave = autosaveWorkspace(lesson, workspace, from, ports)
-  const files = () => servicesIn(workspace.getState().files)
-  const checks = () => checksIn(workspace.getState().files)
+  const files = () => selectServiceFiles(workspace.getState().files)
+  const checks = () => selectPytestFiles(workspace.getState().files)
   const setUp = setUpForChecks(ports)
   const own = openOwnRun(workspace, { lesson, files, checks, setUp, onVerdict: () => {} }, settings, ports)
   const card = createStore<ProjectCard>()(() => about)
@@ -66,8 +73,8 @@ export async function openProject(id: string, playground: Playground): Promise<L
     const now = { ...card.getState(), files: workspace.getState().files }
     return links.writeLink(projectLink(now, run, own.ui.getState(), links))
   }
-  const forked = takeRunOf(id)
-  const starts = forked === undefined && labFileIn(files()) !== undefined
+  const forked = takeForkedRun(id)
+  const starts = forked === undefined && findLabFile(files()) !== undefined
   if (forked !== undefined) void showRecording(forked.recording, forked.request, own.run, own.ui)
   const packages = openPackages({ workspace, run: own.run.store, files, starts }, ports)
 
@@ -92,8 +99,10 @@ export async function openProject(id: string, playground: Playground): Promise<L
     ...(own.experiments ? { experiments: own.experiments } : {}),
     ...packages.stores,
     terminal: lazyTerminal(own.run.store, workspace, settings, ports, lesson),
-    project: () => ports.projectOf({ ...lesson, title: card.getState().name, checks: textsOf(checks()) }, files()),
-    share: async () => share(await runLinkOf(groundOfLink(lesson), own.run.store.getState(), own.ui.getState(), ports)),
+    project: () =>
+      ports.projectOf({ ...lesson, title: card.getState().name, checks: selectTextFiles(checks()) }, files()),
+    share: async () =>
+      share(await buildRunLink(toLinkBaseLesson(lesson), own.run.store.getState(), own.ui.getState(), ports)),
     async dispose() {
       packages.dispose()
       own.dispose()

@@ -1,4 +1,4 @@
-import { textOf, type Lesson } from '../contract.ts'
+import { getFileText, type Lesson } from '../contract.ts'
 import type { StorePorts } from '../ports.ts'
 import type { NewProject } from './types.ts'
 
@@ -14,7 +14,7 @@ interface Origin {
  * [PG2] Returns what a project keeps of the lesson that it was copied from: the outside world that its services call,
  * the saved requests and faults, and the seeds of its checks. Any other project's saved requests are those of its README.
  */
-export async function originOf(
+export async function loadProjectOrigin(
   { lesson: lessonId, files }: Pick<NewProject, 'lesson' | 'files'>,
   load: LoadLesson,
   ports: StorePorts,
@@ -22,7 +22,7 @@ export async function originOf(
   // The course may have dropped the lesson since. The project still opens, as any other does.
   const lesson = lessonId === undefined ? null : await load(lessonId).catch(() => null)
   if (lesson === null) {
-    const requests = await ports.requestsInReadme?.(textOf(files, 'README.md') ?? '')
+    const requests = await ports.requestsInReadme?.(getFileText(files, 'README.md') ?? '')
     return { kept: { requests: requests ?? [] }, ports }
   }
   const { requests, faults, seeds, open } = lesson

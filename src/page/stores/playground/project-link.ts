@@ -1,8 +1,8 @@
-import { servicesIn, type Files, type RunLink } from '../contract.ts'
-import { applyEdits, editsOf } from '../files.ts'
+import { selectServiceFiles, type Files, type RunLink } from '../contract.ts'
+import { applyEdits, computeFileEdits } from '../files.ts'
 import { filesAfter } from '../run/past-run.ts'
 import type { RunLinks } from '../ports.ts'
-import { FOLDER_LINK } from '../reserved-lesson-ids.ts'
+import { FOLDER_LINK_ID } from '../reserved-lesson-ids.ts'
 import type { UiState } from '../ui.ts'
 import type { NewProject } from './types.ts'
 
@@ -14,15 +14,15 @@ export function projectLink(
   { name, lesson, files }: NewProject,
   run: RunLink | { seed: number },
   { panel, cursor }: Pick<UiState, 'panel' | 'cursor'>,
-  links: Pick<RunLinks, 'digestOf' | 'sandbox'>,
+  links: Pick<RunLinks, 'computeFilesDigest' | 'sandbox'>,
 ): RunLink {
   const link: RunLink =
     'commands' in run
       ? run
       : {
-          lesson: FOLDER_LINK,
-          start: links.digestOf({}),
-          edits: servicesIn(files),
+          lesson: FOLDER_LINK_ID,
+          start: links.computeFilesDigest({}),
+          edits: selectServiceFiles(files),
           seed: run.seed,
           sandbox: links.sandbox,
           commands: [],
@@ -30,7 +30,10 @@ export function projectLink(
         }
   const known: Files = filesAfter(applyEdits({}, link.edits), link.commands)
   const view = { panel, isPast: cursor !== null || link.failure !== undefined }
-  return { ...link, project: { name, ...(lesson === undefined ? {} : { lesson }), edits: editsOf(known, files), view } }
+  return {
+    ...link,
+    project: { name, ...(lesson === undefined ? {} : { lesson }), edits: computeFileEdits(known, files), view },
+  }
 }
 
 /** Whether a link holds a run to replay, and not only a project. */

@@ -1,8 +1,8 @@
-import { LONGEST_PROJECT_NAME } from '../../../contract/link.ts'
+import { MAX_PROJECT_NAME_LENGTH } from '../../../contract/link.ts'
 import { applyEdits } from '../files.ts'
-import { loadDraft, reasonOf } from '../persist/autosave.ts'
+import { loadDraft, describeStorageError } from '../persist/autosave.ts'
 import type { StorePorts } from '../ports.ts'
-import { draftIdOf } from './ids.ts'
+import { toDraftId } from './ids.ts'
 import type { Projects, ProjectStorage } from './types.ts'
 
 /** Returns a name as it is stored: on one line, and not empty. */
@@ -10,7 +10,7 @@ export const tidyName = (name: string): string =>
   name
     .replaceAll(/[\s\p{Cc}]+/gu, ' ')
     .trim()
-    .slice(0, LONGEST_PROJECT_NAME)
+    .slice(0, MAX_PROJECT_NAME_LENGTH)
     .toWellFormed() || 'Untitled'
 
 function freeName(name: string, taken: ReadonlySet<string>): string {
@@ -26,14 +26,14 @@ export function createProjects(
 ): Projects {
   const explained = <T>(work: Promise<T>): Promise<T> =>
     work.catch((error: unknown) => {
-      throw new Error(reasonOf(error), { cause: error })
+      throw new Error(describeStorageError(error), { cause: error })
     })
   return {
     list: async () => (await explained(storage.list())).toSorted((a, b) => b.changed - a.changed),
     async read(id) {
       const project = await explained(storage.read(id))
       if (project === null) return null
-      const { draft, problem } = await loadDraft(draftIdOf(id), { drafts: storage.drafts, journal })
+      const { draft, problem } = await loadDraft(toDraftId(id), { drafts: storage.drafts, journal })
       if (problem !== '') throw new Error(problem)
       return { ...project, files: applyEdits(project.files, draft?.edits ?? {}) }
     },
@@ -48,12 +48,12 @@ export function createProjects(
     },
     async restore(project) {
       await explained(storage.put(project))
-      journal.clear(draftIdOf(project.id))
+      journal.clear(toDraftId(project.id))
     },
     rename: (id, name) => explained(storage.rename(id, tidyName(name))),
     async remove(id) {
       await explained(storage.remove(id))
-      journal.clear(draftIdOf(id))
+      journal.clear(toDraftId(id))
     },
   }
 }

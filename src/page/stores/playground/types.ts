@@ -30,7 +30,7 @@ export interface ProjectStorage {
   put(project: Project): Promise<void>
   rename(id: string, name: string): Promise<void>
   remove(id: string): Promise<void>
-  /** The edits since each project was created, under `draftIdOf`. */
+  /** The edits since each project was created, under `toDraftId`. */
   drafts: DraftStorage
 }
 

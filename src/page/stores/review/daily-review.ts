@@ -1,15 +1,15 @@
-import { starterOf } from '../../../contract/milestones.ts'
+import { buildStarterFiles } from '../../../contract/milestones.ts'
 import type { Action, CourseReviews, Review } from '../../../contract/review.ts'
-import { patched } from '../../../course/diff/apply-diff.ts'
-import { compare, type Compared } from '../../../course/review/compare.ts'
+import { applyHunks } from '../../../course/diff/apply-diff.ts'
+import { compareOutcomes, type EffectComparison } from '../../../course/review/compare.ts'
 import { offeredFaults } from '../../../course/review/offers.ts'
 import { runTrials } from '../../../course/review/trial.ts'
 import type { Files, Lab, Lesson, LessonCard, SavedFault, SavedRequest } from '../contract.ts'
 import type { StorePorts } from '../ports.ts'
 import type { ProgressStore } from '../progress.ts'
-import { labOf, requestOf } from '../run/request.ts'
+import { readValidLab, buildRunRequest } from '../run/request.ts'
 import { recordAttempt, type Grade, type Item } from './history.ts'
-import { planOf, reachedItems, type Plan } from './schedule.ts'
+import { planDailyReview, reachedItems, type Plan } from './schedule.ts'
 
 export interface DailyReview {
   /** False in a site without solutions, and in a course whose lessons have no reviews. */
@@ -27,13 +27,13 @@ export interface OpenPull {
   /** The project without the change. */
   main: Files
   /** Also prepares the sandbox. */
-  offers(): Promise<Offers>
+  offers(): Promise<ReviewerOptions>
   /** Runs the actions without the change and with it. Rejects with a message for the learner. */
-  tryOut(actions: readonly Action[]): Promise<Compared[][]>
+  tryOut(actions: readonly Action[]): Promise<EffectComparison[][]>
 }
 
 /** What a reviewer can do to the lab. */
-export interface Offers {
+export interface ReviewerOptions {
   requests: SavedRequest[]
   faults: SavedFault[]
   services: string[]
@@ -58,7 +58,7 @@ export function createDailyReview(course: Course, progress: ProgressStore, ports
       const results = cards.flatMap(({ id }) => byLesson[id] ?? [])
       const items = reachedItems(reviews, results)
       const exist = await Promise.all(items.map(async (item) => item.kind === 'pull' || isAsked(item)))
-      return planOf(
+      return planDailyReview(
         items.filter((_, i) => exist[i]),
         ports.now(),
       )
@@ -73,15 +73,15 @@ export function createDailyReview(course: Course, progress: ProgressStore, ports
 }
 
 function openPull(review: Review, lesson: Lesson, ports: Ports): OpenPull {
-  const main = { ...starterOf(lesson), ...lesson.solution }
+  const main = { ...buildStarterFiles(lesson), ...lesson.solution }
   const labIn = async (files: Files): Promise<Lab> => {
-    const { lab, problems } = await labOf(files, ports)
+    const { lab, problems } = await readValidLab(files, ports)
     if (lab === null)
       throw new Error(problems.map(({ file, line, message }) => `${file}:${line}: ${message}`).join(' '))
     return lab
   }
   const outcomeOf = async (files: Files, actions: readonly Action[]) => {
-    const run = requestOf(ports.newId(), files, await labIn(files), lesson.seeds[0] ?? 1)
+    const run = buildRunRequest(ports.newId(), files, await labIn(files), lesson.seeds[0] ?? 1)
     return (await runTrials(ports.runtime, run, [actions], await ports.loadWorld(lesson.id)))[0]!
   }
   return {
@@ -99,6 +99,6 @@ function openPull(review: Review, lesson: Lesson, ports: Ports): OpenPull {
       }
     },
     tryOut: async (actions) =>
-      compare(await outcomeOf(main, actions), await outcomeOf(patched(main, review.hunks), actions)),
+      compareOutcomes(await outcomeOf(main, actions), await outcomeOf(applyHunks(main, review.hunks), actions)),
   }
 }

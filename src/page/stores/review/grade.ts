@@ -11,7 +11,7 @@ export interface Judgement {
 }
 
 /** [RV4] Requesting changes without the line or a proof is a guess. */
-export function gradeOf(hasBug: boolean, { isApproved, hasWavered, hasLine, hasProof }: Judgement): Grade {
+export function gradeJudgement(hasBug: boolean, { isApproved, hasWavered, hasLine, hasProof }: Judgement): Grade {
   if (isApproved === hasBug) return 'again'
   if (isApproved) return hasWavered ? 'good' : 'easy'
   if (hasProof) return hasLine ? 'easy' : 'good'

@@ -30,7 +30,7 @@ export const recordAttempt = (progress: ProgressStore, { lessonId, kind, name }:
 const ENTRY = new RegExp(`^(\\d{1,15}) (${GRADES.join('|')}) (pull|question) (.+)$`)
 
 /** Returns the lesson's items that have attempts, each with its attempts in order. */
-export function historyOf({ lessonId, reviewed = [] }: LessonProgress): (Item & { attempts: Attempt[] })[] {
+export function groupReviewAttempts({ lessonId, reviewed = [] }: LessonProgress): (Item & { attempts: Attempt[] })[] {
   const items = new Map<string, Item & { attempts: Attempt[] }>()
   // A later version of the page may store other kinds. They stay stored.
   for (const [, at, grade, kind, name] of reviewed.flatMap((entry) =>

@@ -3,7 +3,7 @@ import type { CourseReviews } from '../../../contract/review.ts'
 import { crc32 } from '../../../lib/crc32.ts'
 import type { LessonProgress } from '../ports.ts'
 import { isComplete } from '../progress.ts'
-import { historyOf, type Attempt, type Item } from './history.ts'
+import { groupReviewAttempts, type Attempt, type Item } from './history.ts'
 
 export const DAILY_MINUTES = 10
 /** Estimates. */
@@ -37,7 +37,7 @@ export interface Plan {
 export function reachedItems(reviews: CourseReviews, results: readonly LessonProgress[]): Scheduled[] {
   return results.flatMap((result) => {
     const { lessonId } = result
-    const history = historyOf(result)
+    const history = groupReviewAttempts(result)
     const pulls = (isComplete(result) && Object.hasOwn(reviews, lessonId) ? reviews[lessonId]! : []).map(
       ({ name }): Scheduled =>
         history.find((one) => one.kind === 'pull' && one.name === name) ?? {
@@ -58,7 +58,7 @@ function dueOf(attempts: readonly Attempt[]): number {
 }
 
 /** [RV5] What is due comes first, but each day begins with a new pull request, so that repeats cannot crowd them out. */
-export function planOf(items: readonly Scheduled[], now: number): Plan {
+export function planDailyReview(items: readonly Scheduled[], now: number): Plan {
   const dayOf = (time: number): number => new Date(time).setHours(0, 0, 0, 0)
   const isToday = ({ at, grade }: Attempt): boolean => grade !== 'missed' && dayOf(at) === dayOf(now)
   const done = items.filter(({ attempts }) => attempts.some(isToday))

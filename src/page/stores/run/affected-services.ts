@@ -1,11 +1,11 @@
 import { isManifest } from '../../../contract/cluster-files.ts'
 import {
   copiesFile,
-  editsOf,
+  computeFileEdits,
   definesLab,
   mountsFile,
-  processesOf,
-  serverOf,
+  listProcessNames,
+  getServerSystem,
   type FileEdits,
   type Files,
   type Lab,
@@ -29,7 +29,7 @@ export function servicesTouchedBy(
   const code = paths.filter((path) => !NOT_CODE.test(path) && !definesLab(path, ...versions))
   return lab.services
     .filter((service) => !service.workload && code.some((path) => holds(service, path)))
-    .flatMap(processesOf)
+    .flatMap(listProcessNames)
 }
 
 /** Returns the edits that concern a cluster. Those of a Compose service beside it arrive with that service's restart. */
@@ -40,12 +40,12 @@ export function editsForCluster(lab: Lab, known: Readonly<Files>, files: Readonl
       Object.values(lab.cluster?.kustomized ?? {}).some((sources) => sources.includes(path)) ||
       ((!definesLab(path, known, files) || IN_IMAGE.test(path)) &&
         !lab.services.some((service) => !service.workload && holds(service, path))))
-  return Object.fromEntries(Object.entries(editsOf(known, files)).filter(([path]) => isWanted(path)))
+  return Object.fromEntries(Object.entries(computeFileEdits(known, files)).filter(([path]) => isWanted(path)))
 }
 
 function holds(service: LabService, path: string): boolean {
   if (service.function) return mountsFile(service, path) || copiesFile(service, path)
-  if (serverOf(service) !== undefined) return mountsFile(service, path)
+  if (getServerSystem(service) !== undefined) return mountsFile(service, path)
   const context = contextFolder(service)
   return context === '' || path.startsWith(`${context}/`)
 }

@@ -1,5 +1,5 @@
 import { RuntimeUnavailable } from '../../../contract/runtime-unavailable.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { SiteUpdated, UPDATED } from '../../../lib/site-update.ts'
 
 /** A failure of the sandbox itself, not of the learner's code, with the way out. */
@@ -21,7 +21,7 @@ export const NOTHING_RUNS: Failure = {
  * Returns a failure if the place where labs run cannot be reached. In that case, the page's own files are not the
  * cause.
  */
-export function outOfReach(error: unknown): Failure | null {
+export function toUnreachableFailure(error: unknown): Failure | null {
   if (error instanceof SiteUpdated)
     return { title: UPDATED, detail: 'Your code is not the cause.', help: 'Reload the page to continue.' }
   if (!(error instanceof RuntimeUnavailable)) return null
@@ -32,15 +32,15 @@ export function outOfReach(error: unknown): Failure | null {
 }
 
 export const loadFailure = (error: unknown): Failure =>
-  outOfReach(error) ?? {
+  toUnreachableFailure(error) ?? {
     title: 'The sandbox did not load',
-    detail: messageOf(error),
+    detail: getErrorMessage(error),
     help: 'Check that the page’s own files can be reached, then press Run to try again. Your edits are kept.',
   }
 
 export const startFailure = (error: unknown): Failure =>
-  outOfReach(error) ?? {
+  toUnreachableFailure(error) ?? {
     title: 'The lab did not start',
-    detail: messageOf(error),
+    detail: getErrorMessage(error),
     help: 'Press Run to try again. If that does not help, reload the page. Your edits are kept.',
   }

@@ -1,8 +1,8 @@
-import { editsOf } from '../files.ts'
+import { computeFileEdits } from '../files.ts'
 import type { RunContext } from './context.ts'
 import { filesAfter } from './past-run.ts'
 import { isLive, isSpeed } from './state.ts'
-import { travelTargetOf, type PastMoment } from './time-travel.ts'
+import { toTravelTarget, type PastMoment } from './time-travel.ts'
 
 /** The earlier moment that the learner is looking at, if the services can go back to it. */
 export const momentInView = ({ inputs, get }: RunContext): PastMoment | null =>
@@ -14,11 +14,11 @@ export function goBack(context: RunContext, to = momentInView(context)): void {
   const { began, pace, canGoBack } = get()
   const { run } = current
   if (to === null || current.phase !== 'live' || !run?.goTo || !canGoBack || began === null || !isLive(get())) return
-  const target = travelTargetOf(to)
+  const target = toTravelTarget(to)
   current.returnTo(to)
   sockets.cut()
   run.goTo(target)
   if (!isSpeed(pace)) set({ pace: { mode: 'paused' }, status: 'paused' })
   current.deployed = filesAfter(began.files, target.commands)
-  set({ earlier: Object.keys(editsOf(current.deployed, inputs.files())), held: [] })
+  set({ earlier: Object.keys(computeFileEdits(current.deployed, inputs.files())), held: [] })
 }

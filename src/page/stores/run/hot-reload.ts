@@ -1,13 +1,13 @@
 import type { KubectlCommand } from '../../../contract/cluster.ts'
-import { definesLab, isSame } from '../contract.ts'
-import { applyEdits, editsOf, type ProjectFiles } from '../files.ts'
+import { definesLab, isSameContent } from '../contract.ts'
+import { applyEdits, computeFileEdits, type ProjectFiles } from '../files.ts'
 import { editsForCluster, servicesTouchedBy } from './affected-services.ts'
 import type { RunContext } from './context.ts'
 import { goBack, momentInView } from './go-back.ts'
 import { filesAfter } from './past-run.ts'
-import { isDownIn, prepareReload, reloadOf } from './reload-plan.ts'
-import { labOf } from './request.ts'
-import { countOf, travelTargetOf } from './time-travel.ts'
+import { isProcessDown, prepareReload, createReload } from './reload-plan.ts'
+import { readValidLab } from './request.ts'
+import { countPastEvents, toTravelTarget } from './time-travel.ts'
 
 /** How long (ms) after the last edit the affected services restart. */
 const RELOAD_AFTER_MS = 400
@@ -48,7 +48,7 @@ export class HotReload {
   async readLab(): Promise<void> {
     const { inputs, ports, set } = this.#context
     const files = inputs.files()
-    const { lab, problems } = await labOf(files, ports)
+    const { lab, problems } = await readValidLab(files, ports)
     if (!defineSameLab(files, inputs.files())) return
     set({ problems, ...(lab && { edited: lab }), ...(this.#context.current.run === null && { lab }) })
   }
@@ -65,7 +65,7 @@ export class HotReload {
       if (this.#phase === planning) {
         this.#phase = { name: 'idle' }
         const { reload, events, clock } = get()
-        if (reload === 'pending') set({ reload: reloadOf(restarted, events, clock.now) })
+        if (reload === 'pending') set({ reload: createReload(restarted, events, clock.now) })
       }
     }
   }
@@ -76,15 +76,18 @@ export class HotReload {
     // A replay contains the edits that were made then.
     if (current.run === null || lab === null || pace.mode === 'until') return []
     const files = inputs.files()
-    const edited = Object.keys(editsOf(current.deployed, files))
+    const edited = Object.keys(computeFileEdits(current.deployed, files))
     if (held.length === 0 && edited.length === 0) return []
     // If a service uses the edited file and the learner is looking at the past, the edit applies at that moment.
     const isUsed = current.phase === 'live' && servicesTouchedBy(edited, lab, current.deployed, files).length > 0
     const past = isUsed ? momentInView(this.#context) : null
-    const running = past && began ? filesAfter(began.files, travelTargetOf(past).commands) : current.deployed
+    const running = past && began ? filesAfter(began.files, toTravelTarget(past).commands) : current.deployed
     const then = past ?? current.goal
-    const events = then === null ? get().events : then.log.slice(0, countOf(then))
-    const plan = await prepareReload({ lab, running, files, isDown: (name) => isDownIn(events, name) }, ports.runtime)
+    const events = then === null ? get().events : then.log.slice(0, countPastEvents(then))
+    const plan = await prepareReload(
+      { lab, running, files, isDown: (name) => isProcessDown(events, name) },
+      ports.runtime,
+    )
     if (!isWanted() || current.run === null) return []
     if (past !== null && plan.restart.length === 0) {
       set({ held: plan.held })
@@ -108,4 +111,6 @@ export class HotReload {
 }
 
 const defineSameLab = (one: ProjectFiles, other: ProjectFiles): boolean =>
-  Object.keys({ ...one, ...other }).every((path) => !definesLab(path, one, other) || isSame(one[path], other[path]))
+  Object.keys({ ...one, ...other }).every(
+    (path) => !definesLab(path, one, other) || isSameContent(one[path], other[path]),
+  )

@@ -2,7 +2,7 @@ import type { ClockState, RunListener } from '../contract.ts'
 import type { JoinRun } from '../ports.ts'
 import { beginRun, type RunContext } from './context.ts'
 import { NOTHING_RUNS, startFailure, type Failure } from './failures.ts'
-import { listenTo } from './listener.ts'
+import { createRunListener } from './listener.ts'
 import { isSpeed, statusAt, STOPPED_CLOCK } from './state.ts'
 
 /** How soon (ms) and how often the page looks for the next lab after the host has ended one. */
@@ -52,7 +52,7 @@ export class RunJoiner {
       if (listener) return listener
       shown = beginRun(context, runId).next
       context.set({ runId, status: 'starting', clock: STOPPED_CLOCK, failure: null, summary: null })
-      return (listener = listenTo(context, shown, {
+      return (listener = createRunListener(context, shown, {
         clock: (clock) => this.#followClock(clock),
         stoppedElsewhere: () => this.#followNext(FOLLOW_ATTEMPTS),
       }))

@@ -10,7 +10,11 @@ interface Handlers {
 }
 
 /** Gives the store an empty log, and returns the listener that fills it until the run is replaced. */
-export function listenTo({ get, set, sockets }: RunContext, lifecycle: Lifecycle, handlers: Handlers): RunListener {
+export function createRunListener(
+  { get, set, sockets }: RunContext,
+  lifecycle: Lifecycle,
+  handlers: Handlers,
+): RunListener {
   let log: LabEvent[] = []
   set({ events: log, version: get().version + 1 })
   return {

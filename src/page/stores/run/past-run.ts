@@ -1,6 +1,6 @@
 import type { LabEvent, Ns, RunRequest, TimedCommand } from '../contract.ts'
 import { applyEdits, type ProjectFiles } from '../files.ts'
-import type { LeftRun } from './left-run.ts'
+import type { AbandonedRun } from './left-run.ts'
 
 /** A run and everything that was done to it. Playing it again gives the same log. */
 export interface PastRun {
@@ -8,17 +8,17 @@ export interface PastRun {
   commands: TimedCommand[]
   until: Ns
   /** Runs that the learner left by going back to an earlier moment. */
-  left: readonly LeftRun[]
+  left: readonly AbandonedRun[]
 }
 
 /** Every command is an event of the log, with the step and time at which it was applied (SPEC L1). */
-export const commandsOf = (events: readonly LabEvent[]): TimedCommand[] =>
+export const extractCommands = (events: readonly LabEvent[]): TimedCommand[] =>
   events.flatMap((event) =>
     event.kind === 'command' ? [{ t: event.t, step: event.step, command: event.command }] : [],
   )
 
 /** Returns null if nothing was done to the run, because a new run would be the same. */
-export function pastOf({
+export function capturePastRun({
   began,
   events,
   clock,
@@ -27,9 +27,9 @@ export function pastOf({
   began: RunRequest | null
   events: readonly LabEvent[]
   clock: { now: Ns }
-  left: readonly LeftRun[]
+  left: readonly AbandonedRun[]
 }): PastRun | null {
-  const commands = commandsOf(events)
+  const commands = extractCommands(events)
   return began === null || (commands.length === 0 && left.length === 0)
     ? null
     : { request: began, commands, until: Math.max(clock.now, events.at(-1)?.t ?? 0), left }

@@ -1,11 +1,11 @@
 import { SECOND, type Ns } from '../../../lib/time.ts'
 import { servicesTouchedBy } from './affected-services.ts'
 import { definesLab, type FileEdits, type Lab, type LabEvent, type SandboxRuntime } from '../contract.ts'
-import { applyEdits, editsOf, type ProjectFiles } from '../files.ts'
-import { findUnfinished, type Unfinished } from './syntax-errors.ts'
+import { applyEdits, computeFileEdits, type ProjectFiles } from '../files.ts'
+import { findSyntaxErrors, type PythonSyntaxError } from './syntax-errors.ts'
 
 /** A process that keeps running its last working version, because this file does not parse yet. */
-export interface HeldBack extends Unfinished {
+export interface BlockedReload extends PythonSyntaxError {
   process: string
 }
 
@@ -13,10 +13,10 @@ export interface HeldBack extends Unfinished {
 export type Reload = 'pending' | { servers: readonly string[]; seq: number; t: Ns }
 
 /** A server whose new code never listens must not hold up requests for ever. */
-const LONGEST_RESTART: Ns = 20 * SECOND
+const MAX_RESTART_NS: Ns = 20 * SECOND
 
 /** Describes a restart of these processes that begins now. Only those that have been ready will say so again. */
-export const reloadOf = (processes: readonly string[], events: readonly LabEvent[], t: Ns): Reload => ({
+export const createReload = (processes: readonly string[], events: readonly LabEvent[], t: Ns): Reload => ({
   servers: processes.filter((name) => events.some(({ kind, process }) => kind === 'process.ready' && process === name)),
   seq: events.length,
   t,
@@ -25,7 +25,7 @@ export const reloadOf = (processes: readonly string[], events: readonly LabEvent
 /** Whether a request would now reach old code, or a server that is restarting with the new code. */
 export function isReloading(reload: Reload | null, events: readonly LabEvent[], now: Ns): boolean {
   if (reload === null || reload === 'pending') return reload === 'pending'
-  if (now > reload.t + LONGEST_RESTART) return false
+  if (now > reload.t + MAX_RESTART_NS) return false
   const since = events.slice(reload.seq)
   return reload.servers.some((name) => {
     const own = since.filter(({ process }) => process === name).map(({ kind }) => kind)
@@ -38,7 +38,7 @@ interface ReloadPlan {
   /** The edits to apply to the lab now. */
   files: FileEdits
   restart: string[]
-  held: HeldBack[]
+  held: BlockedReload[]
 }
 
 /**
@@ -48,7 +48,7 @@ interface ReloadPlan {
 function planReload(
   edits: FileEdits,
   { lab, running, files: now, isDown }: Reloading,
-  unfinished: readonly Unfinished[],
+  unfinished: readonly PythonSyntaxError[],
 ): ReloadPlan {
   const touchedBy = (paths: readonly string[]): string[] => servicesTouchedBy(paths, lab, running, now)
   const held = unfinished.flatMap((one) =>
@@ -69,7 +69,7 @@ function planReload(
 }
 
 /** Whether a process has ended and has not started again. */
-export function isDownIn(events: readonly LabEvent[], process: string): boolean {
+export function isProcessDown(events: readonly LabEvent[], process: string): boolean {
   for (let i = events.length - 1; i >= 0; i--) {
     const event = events[i]!
     if (event.process === process && (event.kind === 'process.exit' || event.kind === 'process.start'))
@@ -95,8 +95,8 @@ export async function prepareReload(
   runtime: Pick<SandboxRuntime, 'exec'>,
 ): Promise<ReloadPlan & { running: ProjectFiles }> {
   const { running, files } = reloading
-  const edits = editsOf(running, files)
-  const plan = planReload(edits, reloading, await findUnfinished(runtime, running, edits))
+  const edits = computeFileEdits(running, files)
+  const plan = planReload(edits, reloading, await findSyntaxErrors(runtime, running, edits))
   // Files that define the lab take effect only with the next run.
   const taken = Object.fromEntries(Object.entries(plan.files).filter(([path]) => !definesLab(path, running, files)))
   return { ...plan, running: applyEdits(running, taken) }

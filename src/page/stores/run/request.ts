@@ -11,7 +11,13 @@ export interface Replay {
   forwardOnly?: boolean
 }
 
-export function requestOf(runId: string, files: ProjectFiles, lab: Lab, seed: number, replay?: Replay): RunRequest {
+export function buildRunRequest(
+  runId: string,
+  files: ProjectFiles,
+  lab: Lab,
+  seed: number,
+  replay?: Replay,
+): RunRequest {
   const { epoch, commands } = replay ?? { epoch: DEFAULT_EPOCH, commands: [] }
   return {
     runId,
@@ -26,7 +32,7 @@ export function requestOf(runId: string, files: ProjectFiles, lab: Lab, seed: nu
 }
 
 /** Returns no lab if there is any problem: the errors of half a lab would explain less than the problem does. */
-export async function labOf(
+export async function readValidLab(
   files: ProjectFiles,
   ports: Pick<StorePorts, 'readLab'>,
 ): Promise<Pick<RunState, 'lab' | 'problems'>> {

@@ -3,9 +3,9 @@ import { beginRun, type RunContext } from './context.ts'
 import { startFailure } from './failures.ts'
 import type { HotReload } from './hot-reload.ts'
 import type { Lifecycle } from './lifecycle.ts'
-import { listenTo } from './listener.ts'
-import { filesAfter, pastOf, type PastRun } from './past-run.ts'
-import { labOf, requestOf } from './request.ts'
+import { createRunListener } from './listener.ts'
+import { filesAfter, capturePastRun, type PastRun } from './past-run.ts'
+import { readValidLab, buildRunRequest } from './request.ts'
 import { isLive, statusAt, STOPPED_CLOCK } from './state.ts'
 
 /** Starts a run in this page with the workspace's files, or replays a past one. */
@@ -18,7 +18,7 @@ export async function startRun(
   const { inputs, ports, get, set } = context
   if (isLive(get()) && past === null) {
     // If compose.yaml cannot be read, show its problems and let the running lab continue.
-    const { lab, problems } = await labOf(inputs.files(), ports)
+    const { lab, problems } = await readValidLab(inputs.files(), ports)
     if (lab === null) return set({ problems })
   }
   if (context.current.pausesAtEnd) set({ pace: get().speed })
@@ -33,11 +33,11 @@ export async function startRun(
     reload: null,
     failure: null,
     summary: null,
-    replaced: inputs.replay === undefined ? (pastOf(get()) ?? get().replaced) : null,
+    replaced: inputs.replay === undefined ? (capturePastRun(get()) ?? get().replaced) : null,
     left: past?.left ?? [],
     earlier: [],
   })
-  const listener = listenTo(context, next, { clock: (clock) => followClock(context, reload, clock) })
+  const listener = createRunListener(context, next, { clock: (clock) => followClock(context, reload, clock) })
   try {
     await previous?.stop()
     const request = past
@@ -65,9 +65,9 @@ export async function startRun(
 /** Returns null if compose.yaml has problems, after showing them. */
 async function newRequest({ inputs, ports, get, set }: RunContext, lifecycle: Lifecycle): Promise<RunRequest | null> {
   const files = inputs.replay?.files ?? inputs.files()
-  const { lab, problems } = await labOf(files, ports)
+  const { lab, problems } = await readValidLab(files, ports)
   if (!lifecycle.isReplaced) set({ lab, problems })
-  const request = lab && requestOf(lifecycle.id, files, lab, get().seed, inputs.replay)
+  const request = lab && buildRunRequest(lifecycle.id, files, lab, get().seed, inputs.replay)
   const places = inputs.breakpoints?.()
   if (places) request?.commands.push({ t: 0, step: 0, command: { type: 'breakpoints', places } })
   return request

@@ -16,10 +16,10 @@ import type {
 } from '../contract.ts'
 import type { Dial } from '../browse/sockets.ts'
 import type { PastMoment } from './time-travel.ts'
-import type { LeftRun } from './left-run.ts'
+import type { AbandonedRun } from './left-run.ts'
 import type { PastRun } from './past-run.ts'
 import type { Fallback, StorePorts } from '../ports.ts'
-import type { HeldBack, Reload } from './reload-plan.ts'
+import type { BlockedReload, Reload } from './reload-plan.ts'
 import type { Failure } from './failures.ts'
 
 export type Speed = Extract<Pace, { mode: 'paced' | 'max' }>
@@ -47,7 +47,7 @@ export interface RunState {
    */
   stale: boolean
   /** Services that still run their last working version, because their new code does not parse. */
-  held: readonly HeldBack[]
+  held: readonly BlockedReload[]
   /** The latest edit's way into the running lab; null if there is none. */
   reload: Reload | null
   /** '' before the first run. */
@@ -62,7 +62,7 @@ export interface RunState {
    */
   canGoBack: boolean
   /** The runs that the learner left by going back, since the last press of Run; the newest is last. */
-  left: readonly LeftRun[]
+  left: readonly AbandonedRun[]
   /** Files whose version in the services is that of the moment to which they went back, not the editor's. */
   earlier: readonly string[]
   /** The event at which this run and the next ones pause by themselves; null if none is set. */

@@ -4,7 +4,7 @@ import type { FileEdits } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 
 /** A Python file that does not parse, for example because a line is only half typed. */
-export interface Unfinished {
+export interface PythonSyntaxError {
   path: string
   line: number
   message: string
@@ -33,11 +33,11 @@ const [NOW, BEFORE] = ['now/', 'before/']
  * Returns the edited files that no longer parse because of the edit, according to the lab's own interpreter. Leaves out
  * files whose running version does not parse either. Returns none if the sandbox cannot check.
  */
-export async function findUnfinished(
+export async function findSyntaxErrors(
   runtime: Pick<SandboxRuntime, 'exec'>,
   running: ProjectFiles,
   edits: FileEdits,
-): Promise<Unfinished[]> {
+): Promise<PythonSyntaxError[]> {
   const edited = Object.entries(edits).filter(
     (entry): entry is [string, FileContent] => entry[1] !== null && entry[0].endsWith('.py'),
   )

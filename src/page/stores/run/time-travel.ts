@@ -1,7 +1,7 @@
 import { countAt } from '../../../views/reducers/binary-search.ts'
 import type { LabEvent, Ns, TravelTarget } from '../contract.ts'
-import type { LeftRun } from './left-run.ts'
-import { commandsOf } from './past-run.ts'
+import type { AbandonedRun } from './left-run.ts'
+import { extractCommands } from './past-run.ts'
 import type { UiState } from '../ui.ts'
 
 /** An earlier moment in a log. */
@@ -28,24 +28,24 @@ export function pastMoment(
     t: cursor,
     ...(selectedSeq !== null && log[selectedSeq]?.t === cursor ? { seq: selectedSeq } : {}),
   }
-  return source.kind === 'left' || cursor < now || countOf(moment) < log.length ? moment : null
+  return source.kind === 'left' || cursor < now || countPastEvents(moment) < log.length ? moment : null
 }
 
-export const countOf = ({ log, t, seq }: PastMoment): number => (seq === undefined ? countAt(log, t) : seq + 1)
+export const countPastEvents = ({ log, t, seq }: PastMoment): number => (seq === undefined ? countAt(log, t) : seq + 1)
 
 /** Converts the moment for the engine. */
-export function travelTargetOf(moment: PastMoment): TravelTarget {
+export function toTravelTarget(moment: PastMoment): TravelTarget {
   const { log, t, seq } = moment
   return {
     t,
     ...(seq === undefined ? {} : { seq }),
-    commands: commandsOf(log.slice(0, countOf(moment))),
+    commands: extractCommands(log.slice(0, countPastEvents(moment))),
     known: log.length,
   }
 }
 
 /** Returns the runs that branched off from this log: those with events that it lacks. */
-export const divergedFrom = (runs: readonly LeftRun[], log: readonly LabEvent[]): LeftRun[] =>
+export const divergedFrom = (runs: readonly AbandonedRun[], log: readonly LabEvent[]): AbandonedRun[] =>
   runs.filter(({ events }) => events.length > log.length || events.at(-1) !== log[events.length - 1])
 
 /** Returns the index of the first event that two logs do not share. */

@@ -1,8 +1,8 @@
 import type { EarlierEdition, Lesson, LessonCard } from '../../../contract/lesson.ts'
-import { inEdition } from '../../../contract/earlier-editions.ts'
+import { applyEarlierEdition } from '../../../contract/earlier-editions.ts'
 import type { ClassCard, ShownLesson } from '../../../contract/school-lessons.ts'
 import type { Timers } from '../ports.ts'
-import { presentClass, type ClassCourse, type SchoolClient } from './client.ts'
+import { getCurrentClass, type ClassCourse, type SchoolClient } from './client.ts'
 
 /** Null where a class has simply the course's lessons. */
 type List = ClassCard[] | null
@@ -22,7 +22,7 @@ const REPLAY = /^\/school\/teach\/([^/]+)\/replay\//
 function classAt({ store }: SchoolClient, address: string): string | undefined {
   const state = store.getState()
   const named = REPLAY.exec(address)?.[1]
-  return state.account?.classes.find(({ id }) => id === named)?.id ?? presentClass(state)?.id
+  return state.account?.classes.find(({ id }) => id === named)?.id ?? getCurrentClass(state)?.id
 }
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
@@ -60,7 +60,7 @@ export async function openClassCourse(
     earlierEditionsOf: (lesson: Lesson) =>
       entryOf(lesson.id) &&
       school.request<EarlierEdition[]>('GET', `${pathOf(lesson.id)}/earlier`).then(
-        (editions) => editions.map((edition) => inEdition(lesson, edition)),
+        (editions) => editions.map((edition) => applyEarlierEdition(lesson, edition)),
         () => [],
       ),
     async changes(at, lesson) {

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Lesson, LessonCard } from '../../../contract/lesson.ts'
 import type { ShownLesson } from '../../../contract/school-lessons.ts'
-import type { Account, Refused, SignedIn } from '../../../contract/school.ts'
+import type { Account, ErrorResponseBody, SignInResponse } from '../../../contract/school.ts'
 import type { OutsideWorld } from '../../../contract/world.ts'
 
 /** A request that failed, in words for the user. `status` is 0 if the school could not be reached. */
@@ -18,19 +18,19 @@ interface SchoolState {
   account: Account | null
   /** The school no longer accepts the session. The account's work stays in this browser. */
   isExpired: boolean
-  /** The class that a launch or the user has chosen. It may be another account's, so read it with `presentClass`. */
+  /** The class that a launch or the user has chosen. It may be another account's, so read it with `getCurrentClass`. */
   chosenClass: string | null
 }
 
 /** [SC18] The class in which this tab works. Among several, it never guesses: until one is chosen, there is none. */
-export function presentClass({ account, chosenClass }: SchoolState): Account['classes'][number] | undefined {
+export function getCurrentClass({ account, chosenClass }: SchoolState): Account['classes'][number] | undefined {
   const all = account?.classes ?? []
   const attended = all.filter(({ role }) => role === 'learner')
   return all.find(({ id }) => id === chosenClass) ?? [attended, all].find((some) => some.length === 1)?.[0]
 }
 
 /** `isShared`: others use this computer too, so only this tab keeps the session. */
-export type Session = Pick<SignedIn, 'token' | 'account'> & { isShared?: boolean }
+export type Session = Pick<SignInResponse, 'token' | 'account'> & { isShared?: boolean }
 
 export interface SchoolPorts {
   fetch(path: string, init: RequestInit): Promise<Response>
@@ -106,7 +106,7 @@ export function createSchoolClient({ fetch, session, tabClass, restartAt }: Scho
     })
     if (response.ok) return response
     if (response.status === 401 && own !== null) store.setState({ isExpired: true })
-    const refused = (await response.json().catch(() => null)) as Refused | null
+    const refused = (await response.json().catch(() => null)) as ErrorResponseBody | null
     throw new SchoolError(refused?.message ?? `The school responded with ${response.status}.`, response.status)
   }
 

@@ -1,5 +1,10 @@
 import type { TimedCommand } from '../../../contract/commands.ts'
-import { HEADROOM_MINUTES, type Dealt, type News, type Receipt } from '../../../contract/school-exams.ts'
+import {
+  HEADROOM_MINUTES,
+  type DealtSitting,
+  type SittingUpdate,
+  type Receipt,
+} from '../../../contract/school-exams.ts'
 import { MINUTE, type Plan } from '../../../course/sitting/plan.ts'
 import { plural } from '../../../lib/plural.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'
@@ -22,8 +27,8 @@ const OFFLINE =
 
 interface ExamLink {
   device: string
-  dealt: Dealt
-  send(news: News): Promise<Receipt>
+  dealt: DealtSitting
+  send(news: SittingUpdate): Promise<Receipt>
   /** The sitting is over, or the school has refused it for this reason. Nothing more is sent. */
   onEnd(refusal: SchoolError | null): void
   /** The lab now runs to a later limit. */
@@ -36,7 +41,7 @@ export const extraTimeNotice = (more: Ns): string =>
   `Your instructor has given you ${plural(Math.round(more / MINUTE), 'more minute')}.`
 
 /** Puts the mails that the school has dealt into a plan. */
-export function deliver({ tasks }: Plan, { mails }: Receipt): void {
+export function addMailsToPlan({ tasks }: Plan, { mails }: Receipt): void {
   for (const [i, mail] of mails.entries()) tasks[i]!.mail = mail
 }
 
@@ -60,7 +65,7 @@ export function linkToSchool(
   let isStopped = false
   let cancel = (): void => {}
 
-  function news(): News {
+  function news(): SittingUpdate {
     const { record, goal } = store.getState()
     const { handedIn, commands: all, report } = record
     const lab = session.run.store.getState().clock.now
@@ -76,13 +81,13 @@ export function linkToSchool(
     return { device, from, commands, ...times, report, isHandedIn }
   }
 
-  function isDue({ from, commands, now, isHandedIn }: News): boolean {
+  function isDue({ from, commands, now, isHandedIn }: SittingUpdate): boolean {
     if (quiet * TICK >= HEARTBEAT) return true
     const hasMail = now >= (plan.tasks[mails]?.begins ?? Infinity)
     return !isOffline && (commands.length > 0 || from < acknowledged.length || isHandedIn || hasMail)
   }
 
-  async function exchange(told: News): Promise<void> {
+  async function exchange(told: SittingUpdate): Promise<void> {
     const sent = store.getState().record.commands.slice(0, told.from + told.commands.length)
     const outcome = await new Promise<Receipt | SchoolError>((resolve) => {
       cancel = timers.after(PATIENCE, () => resolve(new SchoolError(OFFLINE, 0)))
@@ -101,7 +106,7 @@ export function linkToSchool(
     if (store.getState().notice === OFFLINE) store.setState({ notice: '' })
     acknowledged = sent
     mails = outcome.mails.length
-    deliver(plan, outcome)
+    addMailsToPlan(plan, outcome)
     if (outcome.limit > plan.limit) lengthen(outcome.limit)
     if (!isStopped && outcome.clock - Math.max(told.now, told.goal) > BEHIND) session.catchUp(outcome.clock)
   }

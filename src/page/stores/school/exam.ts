@@ -1,16 +1,16 @@
 import * as z from 'zod/mini'
-import type { Dealt, Paper, Receipt } from '../../../contract/school-exams.ts'
+import type { DealtSitting, Paper, Receipt } from '../../../contract/school-exams.ts'
 import type { SittingRecord, SittingResult } from '../../../contract/sitting.ts'
 import type { Plan, PlannedTask } from '../../../course/sitting/plan.ts'
 import { withScript } from '../../../course/sitting/rules.ts'
-import { editsOf, type Files } from '../contract.ts'
+import { computeFileEdits, type Files } from '../contract.ts'
 import type { LessonStores } from '../lesson-stores.ts'
 import { filesAfter } from '../run/past-run.ts'
-import { openSitting, verdictOf, type Around } from '../sitting/open.ts'
-import { draftOf, KeptSitting, type Kept } from '../sitting/saved-sitting.ts'
+import { openSitting, toSittingVerdict, type SittingContext } from '../sitting/open.ts'
+import { getSittingDraftId, KeptSitting, type SittingSnapshot } from '../sitting/saved-sitting.ts'
 import { lazyStorage } from '../sitting/stored-checkpoint.ts'
 import type { SchoolError } from './client.ts'
-import { deliver, extraTimeNotice, linkToSchool } from './exam-link.ts'
+import { addMailsToPlan, extraTimeNotice, linkToSchool } from './exam-link.ts'
 
 /** One of these is called when a sitting cannot go on as it was opened. */
 interface Hooks {
@@ -33,7 +33,7 @@ export interface ExamSeat {
 const termsSchema = z.object({ id: z.string(), limit: z.number(), reopenings: z.int() })
 type Terms = z.infer<typeof termsSchema>
 
-export function examSeat(lesson: string, classId: string, around: Around): ExamSeat {
+export function examSeat(lesson: string, classId: string, around: SittingContext): ExamSeat {
   const { ports, progress } = around
   const school = ports.school!
   const storage = new KeptSitting(ports.sittings, `${lesson}@${classId}`)
@@ -50,7 +50,7 @@ export function examSeat(lesson: string, classId: string, around: Around): ExamS
   }
 
   /** What this browser has may be ahead of the school. Otherwise, the sitting goes on from what the school has. */
-  function resume(dealt: Dealt, known: Terms | undefined): Kept {
+  function resume(dealt: DealtSitting, known: Terms | undefined): SittingSnapshot {
     const own = storage.read()
     // Release 0.1 stored no terms, and reopened nothing.
     const isSame = own?.record.seed === dealt.paper.seed && dealt.isSameDevice
@@ -67,9 +67,9 @@ export function examSeat(lesson: string, classId: string, around: Around): ExamS
     // The candidate's edits outlast a refusal.
     if (isSame) kept.clock = { ...kept.clock, draft: own.clock.draft, delivered: own.clock.delivered }
     else if (own !== null) {
-      ports.journal.clear(draftOf(own))
+      ports.journal.clear(getSittingDraftId(own))
       // If it cannot be removed, it only takes room.
-      ports.drafts.remove(draftOf(own)).catch(() => {})
+      ports.drafts.remove(getSittingDraftId(own)).catch(() => {})
     }
     storage.writeRecord(kept.record)
     storage.writeClock(kept.clock)
@@ -81,13 +81,13 @@ export function examSeat(lesson: string, classId: string, around: Around): ExamS
     async open(id, { onOver, onRefusal, onRestart }) {
       const address = `/api/classes/${classId}/sittings/${id}`
       const here = { device: device() }
-      const dealt = await school.request<Dealt | Receipt>('PUT', `${address}/device`, here)
+      const dealt = await school.request<DealtSitting | Receipt>('PUT', `${address}/device`, here)
       if (!('paper' in dealt)) {
         onOver()
         throw new Error('The sitting is over.')
       }
       const plan = planOf(dealt.paper)
-      deliver(plan, dealt)
+      addMailsToPlan(plan, dealt)
       const stored = termsSchema.safeParse(ports.sittings.read(termsKey)).data
       const known = stored?.id === id ? stored : undefined
       const kept = resume(dealt, known)
@@ -101,7 +101,7 @@ export function examSeat(lesson: string, classId: string, around: Around): ExamS
         if (known?.reopenings === dealt.reopenings && known.limit < plan.limit)
           session.store.setState({ notice: extraTimeNotice(plan.limit - known.limit) })
         if (!hasDraft)
-          for (const [path, file] of Object.entries(editsOf(plan.platform, deployedIn(plan, kept))))
+          for (const [path, file] of Object.entries(computeFileEdits(plan.platform, deployedIn(plan, kept))))
             workspace.getState().correct(path, file)
         const finish = (refusal: SchoolError | null): void => {
           if (refusal !== null) {
@@ -117,11 +117,11 @@ export function examSeat(lesson: string, classId: string, around: Around): ExamS
         return linkToSchool(session, { ...here, dealt, send, onEnd: finish, onLonger: keepTerms, onRestart }, ports)
       })
     },
-    note: (result) => progress.getState().record(lesson, verdictOf(result, { seed: 0, hash: '' })),
+    note: (result) => progress.getState().record(lesson, toSittingVerdict(result, { seed: 0, hash: '' })),
   }
 }
 
-function keptOf(lesson: string, dealt: Dealt, wall: number, draft: string): Kept {
+function keptOf(lesson: string, dealt: DealtSitting, wall: number, draft: string): SittingSnapshot {
   const { paper, commands, report, clock, paused, silent } = dealt
   const record: SittingRecord = {
     format: 'faultline-sitting',
@@ -139,7 +139,7 @@ function keptOf(lesson: string, dealt: Dealt, wall: number, draft: string): Kept
 }
 
 /** The files with which the editor begins on a device that has none. */
-function deployedIn(plan: Plan, { record, clock }: Kept): Files {
+function deployedIn(plan: Plan, { record, clock }: SittingSnapshot): Files {
   const script = withScript([], plan).slice(0, clock.delivered)
   return filesAfter(plan.platform, withScript(record.commands, { ...plan, script }))
 }

@@ -1,8 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import { servicesIn } from '../../../contract/folder.ts'
+import { selectServiceFiles } from '../../../contract/folder.ts'
 import type { OwnStanding } from '../../../contract/school-learner.ts'
 import { toHex } from '../../../lib/bytes.ts'
-import { editsOf, type Files } from '../contract.ts'
+import { computeFileEdits, type Files } from '../contract.ts'
 import type { Timers } from '../ports.ts'
 import { SchoolError, type SchoolClient } from './client.ts'
 
@@ -15,8 +15,8 @@ const isUnknown = (error: unknown): boolean =>
   !(error instanceof SchoolError) || error.status === 0 || error.status >= 500
 
 /** The school's fingerprint of these files: it leaves out the tests, and sorts the others by their paths. */
-export function fingerprintOf(files: Files): string {
-  const sorted = Object.entries(servicesIn(files)).sort(([a], [b]) => (a < b ? -1 : 1))
+export function fingerprintSubmission(files: Files): string {
+  const sorted = Object.entries(selectServiceFiles(files)).sort(([a], [b]) => (a < b ? -1 : 1))
   return toHex(sha256(new TextEncoder().encode(JSON.stringify(Object.fromEntries(sorted)))))
 }
 
@@ -34,7 +34,7 @@ export function createHandIn(
 ): (classId: string, files: Files) => Promise<void> {
   let unconfirmed: { id: string; classId: string; files: Files } | null = null
   return async (classId, files) => {
-    if (unconfirmed?.classId !== classId || Object.keys(editsOf(unconfirmed.files, files)).length > 0)
+    if (unconfirmed?.classId !== classId || Object.keys(computeFileEdits(unconfirmed.files, files)).length > 0)
       unconfirmed = { id: newUuid(), classId, files }
     const path = `/api/classes/${classId}/submissions/${unconfirmed.id}`
     for (const pause of [...PAUSES, null]) {

@@ -1,4 +1,4 @@
-import type { LessonFolder, Published } from '../../../contract/lesson-folder.ts'
+import type { LessonFolder, PublishedEdition } from '../../../contract/lesson-folder.ts'
 import type { EditionFolder } from '../../../contract/school-lessons.ts'
 import type { SchoolClient } from './client.ts'
 
@@ -7,7 +7,7 @@ export async function editionToCorrect(
   school: SchoolClient,
   classId: string,
   lesson: string,
-): Promise<{ folder: LessonFolder; published: Published }> {
+): Promise<{ folder: LessonFolder; published: PublishedEdition }> {
   const path = [classId, 'lessons', ...lesson.split('/'), 'folder'].map(encodeURIComponent).join('/')
   const { folder, edition } = await school.request<EditionFolder>('GET', `/api/classes/${path}`)
   return { folder, published: { classId, lesson, edition } }

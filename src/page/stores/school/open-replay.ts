@@ -10,7 +10,7 @@ import type { AppStores } from '../stores.ts'
  * No link can hold the world of a check, so the checks run again. They are deterministic, and fail at the same moment.
  */
 export async function openReplay(app: AppStores, id: string, replay: Replay): Promise<LessonStores> {
-  const link = linkTo(id, replay)
+  const link = toReplayLink(id, replay)
   const lesson = { ...(await app.loadLesson(id, link)), ...replay.gradedWith }
   const stores = await app.openLesson(lesson, { ...link, seed: lesson.seeds[0] ?? 1 })
   stores.ui.getState().showPanel('checks')
@@ -19,14 +19,14 @@ export async function openReplay(app: AppStores, id: string, replay: Replay): Pr
 }
 
 /** A learner's code as a link to a run, by which the page finds the starter that they had. */
-export function linkTo(lesson: string, { code }: Replay): RunLink {
+export function toReplayLink(lesson: string, { code }: Replay): RunLink {
   const { data: link } = runLinkSchema.safeParse({ lesson, ...code, seed: 1, commands: [], until: 0 })
   if (link === undefined) throw new Error('One of its files has a name that no project can have. Ask the learner.')
   return link
 }
 
 /** The result that fails here as it did for the learner, or else the first that fails. */
-export function failureAmong(results: readonly CheckResult[], { failed }: Replay): CheckResult | undefined {
+export function findMatchingFailure(results: readonly CheckResult[], { failed }: Replay): CheckResult | undefined {
   const failures = results.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
   return failures.find(({ id }) => id === failed[0]?.id) ?? failures[0]
 }
@@ -34,7 +34,7 @@ export function failureAmong(results: readonly CheckResult[], { failed }: Replay
 async function showFailure({ checks, ui }: LessonStores, replay: Replay): Promise<void> {
   await checks.getState().run()
   const { results, logs } = checks.getState()
-  const failure = failureAmong(results, replay)
+  const failure = findMatchingFailure(results, replay)
   const log = failure && logs.get(logKey(failure.id, failure.seed))
   if (failure === undefined || log === undefined) return
   const { id, seed, title, events, at, request } = failure

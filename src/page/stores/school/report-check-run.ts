@@ -1,9 +1,9 @@
 import { CHECK_RUN_LIMITS, type CheckRun, type FailedCheck } from '../../../contract/school-teach.ts'
 import { summariseChecks } from '../check-summary.ts'
 import type { CheckResult, Lesson, Verdict } from '../contract.ts'
-import { editsOf, type ProjectFiles } from '../files.ts'
+import { computeFileEdits, type ProjectFiles } from '../files.ts'
 import type { StorePorts } from '../ports.ts'
-import { presentClass, SchoolError, type SchoolClient } from './client.ts'
+import { getCurrentClass, SchoolError, type SchoolClient } from './client.ts'
 
 /** [SC22] Tells the staff of the learner's present class about a run of Check. Rejects if they could not be told. */
 export async function reportCheckRun(
@@ -11,14 +11,17 @@ export async function reportCheckRun(
   { lesson, verdict, files }: { lesson: Lesson; verdict: Verdict; files: ProjectFiles },
   ports: Pick<StorePorts, 'links'>,
 ): Promise<void> {
-  const inClass = presentClass(school.store.getState())
+  const inClass = getCurrentClass(school.store.getState())
   if (inClass?.role !== 'learner') return
   const run: CheckRun = {
     lesson: lesson.id,
     points: verdict.points,
     pointsMax: verdict.pointsMax,
     failed: failedIn(verdict),
-    code: { start: (await ports.links()).digestOf(lesson.start), edits: editsOf(lesson.start, files) },
+    code: {
+      start: (await ports.links()).computeFilesDigest(lesson.start),
+      edits: computeFileEdits(lesson.start, files),
+    },
   }
   const path = `/api/classes/${inClass.id}/check-runs`
   await school.request('POST', path, run).catch((error: unknown) => {

@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { OwnStanding } from '../../../contract/school-learner.ts'
 import type { LessonStanding } from '../../../contract/school.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { LessonProgress, Timers } from '../ports.ts'
 import { isComplete } from '../progress.ts'
 import type { SchoolClient } from './client.ts'
@@ -53,7 +53,7 @@ export function createStandings(
       const own = round
       const news = await school.request<OwnStanding[]>('GET', `/api/classes/${classId}/standings`).then(
         (standings) => ({ standings, problem: '' }),
-        (error: unknown) => ({ problem: messageOf(error) }),
+        (error: unknown) => ({ problem: getErrorMessage(error) }),
       )
       if (own !== round) return
       set(news)

@@ -1,9 +1,9 @@
 import type { StepReport } from '../../../contract/school-teach.ts'
 import type { StorePorts } from '../ports.ts'
-import { presentClass, type SchoolClient } from './client.ts'
+import { getCurrentClass, type SchoolClient } from './client.ts'
 
 /** In ms. A longer pause between two signs of life counts as this long: the learner was reading, and then away. */
-const LONGEST_PAUSE = 180_000
+const MAX_PAUSE_MS = 180_000
 const REPORT_AFTER = 60_000
 
 export interface StepClock {
@@ -22,12 +22,12 @@ export function startStepClock(school: SchoolClient, lesson: string, { now }: Pi
   const count = (): void => {
     const before = last
     last = now()
-    worked += Math.max(0, Math.min(last - before, LONGEST_PAUSE))
+    worked += Math.max(0, Math.min(last - before, MAX_PAUSE_MS))
   }
   const report = (): void => {
     const body: StepReport = { lesson, seconds: Math.round(worked / 1000), done }
     ;[worked, done] = [0, []]
-    const inClass = presentClass(school.store.getState())
+    const inClass = getCurrentClass(school.store.getState())
     if (inClass?.role !== 'learner' || (body.seconds === 0 && body.done.length === 0)) return
     sending = sending
       .then(() => school.request('POST', `/api/classes/${inClass.id}/step-times`, body))

@@ -2,10 +2,10 @@ import type { Refusal } from '../../../contract/saved-run.ts'
 import { SECOND } from '../../../lib/time.ts'
 import type { LabEvent, Ns, RunListener, SandboxRuntime } from '../contract.ts'
 import type { CheckpointStorage } from '../persist/types.ts'
-import { CheckpointWriter, NO_LOG, readCheckpoint, StorageRefused, type Found } from './stored-checkpoint.ts'
+import { CheckpointWriter, NO_LOG, readCheckpoint, StorageRefused, type LoadedCheckpoint } from './stored-checkpoint.ts'
 
 /** The virtual time between two checkpoints, which is the most that reopening replays. */
-export const EVERY: Ns = 60 * SECOND
+export const CHECKPOINT_INTERVAL: Ns = 60 * SECOND
 /** The first one comes earlier, once the services have started. */
 const FIRST: Ns = 15 * SECOND
 /** While the lab skips ahead, at least this many milliseconds lie between two checkpoints. */
@@ -58,7 +58,7 @@ export class Checkpoints {
     this.restored = 0
     // The sandbox loads meanwhile. If it cannot, `start` reports that.
     runtime.warm().catch(() => {})
-    let found: Found | WhyReplayed = await this.#find()
+    let found: LoadedCheckpoint | WhyReplayed = await this.#find()
     let log = NO_LOG
     const from = typeof found === 'string' ? undefined : found.run
     if (typeof found === 'string') onStart(found)
@@ -70,7 +70,7 @@ export class Checkpoints {
       if (refusal !== null) return onStart(refusal)
       log = taken.log
       this.restored = log.events
-      this.#due.t = taken.run.saved.now + EVERY
+      this.#due.t = taken.run.saved.now + CHECKPOINT_INTERVAL
       onStart(taken.run.saved.now)
       listener.events(taken.events)
     }
@@ -79,7 +79,7 @@ export class Checkpoints {
     return run
   }
 
-  async #find(): Promise<Found | WhyReplayed> {
+  async #find(): Promise<LoadedCheckpoint | WhyReplayed> {
     const { storage, sitting, goal } = this.#inputs
     const isTrusted = this.#isTrusted
     this.#isTrusted = true
@@ -107,7 +107,7 @@ export class Checkpoints {
     this.#isWriting = false
     this.#failures = failure === null ? 0 : this.#failures + 1
     // After a failure everything is written again, so attempts become rarer.
-    this.#due = { t: t + EVERY * 2 ** this.#failures, wall: this.#inputs.now() + WHILE_SKIPPING }
+    this.#due = { t: t + CHECKPOINT_INTERVAL * 2 ** this.#failures, wall: this.#inputs.now() + WHILE_SKIPPING }
     if (failure === null) return
     // The candidate's edits need the room more.
     if (failure.isRefused) this.#remove()

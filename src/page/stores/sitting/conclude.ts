@@ -1,10 +1,10 @@
 import type { SittingRecord, SittingResult } from '../../../contract/sitting.ts'
 import type { Observations } from '../../../course/sitting/observations.ts'
 import { eventAt, pointOfNoReturn } from '../../../course/sitting/point-of-no-return.ts'
-import { resultOf } from '../../../course/sitting/score.ts'
-import { endOf } from '../../../course/sitting/ending.ts'
+import { scoreSitting } from '../../../course/sitting/score.ts'
+import { computeSittingEnd } from '../../../course/sitting/ending.ts'
 import { shareLine } from '../../../course/sitting/share-line.ts'
-import { describe } from '../../../views/reducers/describe.ts'
+import { describeEvent } from '../../../views/reducers/describe.ts'
 import type { StorePorts } from '../ports.ts'
 import type { Session } from './session.ts'
 
@@ -21,7 +21,7 @@ const UPDATED =
  * Works out the result of a sitting whose lab has stopped. For a single incident, it then looks for the point of no
  * return.
  */
-export async function conclude(
+export async function concludeSitting(
   session: Session,
   observations: Observations,
   { onResult, isClosed }: Hooks,
@@ -33,7 +33,7 @@ export async function conclude(
     record: { handedIn, report, day, lesson },
   } = store.getState()
   const { events, lab } = session.run.store.getState()
-  const count = events.findLastIndex(({ t, kind }) => t <= endOf(handedIn!) && kind !== 'run.end') + 1
+  const count = events.findLastIndex(({ t, kind }) => t <= computeSittingEnd(handedIn!) && kind !== 'run.end') + 1
   const hash = await (await ports.links()).hashLog(events, count)
   if (isClosed()) return
   const { hash: first, versions } = store.getState().record
@@ -43,7 +43,7 @@ export async function conclude(
     session.keep({ hash, ...(versions && site ? { versions: { ...versions, faultline: site.faultline } } : {}) })
   const hasOtherRules = versions !== undefined && versions.edition !== site?.editions[lesson]
   if (day === undefined && (hasOtherRules || (first !== '' && first !== hash))) store.setState({ notice: UPDATED })
-  const result = resultOf(plan, observations, { handedIn: handedIn!, report })
+  const result = scoreSitting(plan, observations, { handedIn: handedIn!, report })
   const trouble = plan.rules.solutions && plan.tasks.length === 1 ? observations.seen.find(({ ok }) => !ok) : undefined
   store.setState({
     result,
@@ -59,6 +59,6 @@ export async function conclude(
   if (t === 'failed') return store.setState({ pointOfNoReturn: t })
   const event = t === null ? undefined : eventAt(events, t, plan)
   store.setState({
-    pointOfNoReturn: event ? { seq: event.seq, t: event.t, words: `${event.process} ${describe(event)}` } : 'none',
+    pointOfNoReturn: event ? { seq: event.seq, t: event.t, words: `${event.process} ${describeEvent(event)}` } : 'none',
   })
 }

@@ -1,11 +1,11 @@
-import { deployedBy } from '../../../course/sitting/action-text.ts'
+import { getDeployTarget } from '../../../course/sitting/action-text.ts'
 import { clusterDeployment, isClusterFile } from '../../../course/sitting/cluster.ts'
 import type { Observations } from '../../../course/sitting/observations.ts'
 import type { Plan } from '../../../course/sitting/plan.ts'
 import { isDeployable } from '../../../course/sitting/rules.ts'
-import { applyEdits, editsOf, type Files } from '../contract.ts'
+import { applyEdits, computeFileEdits, type Files } from '../contract.ts'
 import { filesAfter } from '../run/past-run.ts'
-import { isDownIn, prepareReload } from '../run/reload-plan.ts'
+import { isProcessDown, prepareReload } from '../run/reload-plan.ts'
 import type { StorePorts } from '../ports.ts'
 import type { RunStore } from '../run/state.ts'
 
@@ -28,12 +28,12 @@ export async function deploy(
   { runtime, newId }: Pick<StorePorts, 'runtime' | 'newId'>,
 ): Promise<{ deployed: string[]; kubectl: string[]; refused: string[] }> {
   const { services } = plan.rules
-  const edits = Object.entries(editsOf(running, edited))
+  const edits = Object.entries(computeFileEdits(running, edited))
   const allowed = edits.filter(([path]) => isDeployable(path, plan))
   const files = applyEdits(running, Object.fromEntries(allowed.filter(([path]) => !isClusterFile(path, services))))
   const { lab, events } = run.getState()
   const reload = await prepareReload(
-    { lab: lab!, running, files, isDown: (process) => isDownIn(events, process) },
+    { lab: lab!, running, files, isDown: (process) => isProcessDown(events, process) },
     runtime,
   )
   run.setState({ held: reload.held })
@@ -41,7 +41,7 @@ export async function deploy(
   const restarted = reload.restart.filter((process) => send({ type: 'restart', process, files: reload.files }))
   const commands = clusterDeployment(Object.fromEntries(allowed), services, newId).filter((command) => send(command))
   return {
-    deployed: [...restarted, ...commands.flatMap((command) => deployedBy(command) ?? [])],
+    deployed: [...restarted, ...commands.flatMap((command) => getDeployTarget(command) ?? [])],
     kubectl: commands.map(({ id }) => id),
     refused: edits.map(([path]) => path).filter((path) => !isDeployable(path, plan)),
   }

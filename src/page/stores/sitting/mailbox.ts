@@ -1,7 +1,7 @@
-import { deployedBy } from '../../../course/sitting/action-text.ts'
-import { repairIn, type Observations } from '../../../course/sitting/observations.ts'
+import { getDeployTarget } from '../../../course/sitting/action-text.ts'
+import { findRepair, type Observations } from '../../../course/sitting/observations.ts'
 import { MINUTE, type Plan } from '../../../course/sitting/plan.ts'
-import { editsIn } from '../../../course/sitting/rules.ts'
+import { getDeployedEdits } from '../../../course/sitting/rules.ts'
 import type { Ns } from '../contract.ts'
 import type { Mail } from './state.ts'
 
@@ -9,7 +9,7 @@ import type { Mail } from './state.ts'
  * The mails up to a moment, the newest first: tasks, thanks for those that are done, and news of colleagues'
  * deployments.
  */
-export function mailsOf(
+export function listMails(
   { tasks }: Plan,
   { seen, deployments }: Pick<Observations, 'seen' | 'deployments'>,
   now: Ns,
@@ -18,7 +18,7 @@ export function mailsOf(
     // A mail that a school has not dealt yet is blank.
     .filter(({ mailed, mail }) => mailed <= now && mail.subject !== '')
     .flatMap(({ number, mailed, mail }): Mail[] => {
-      const repair = repairIn(
+      const repair = findRepair(
         seen.filter(({ task }) => task === number),
         false,
       )
@@ -32,9 +32,9 @@ export function mailsOf(
       return [{ id: `task-${number}`, t: mailed, ...mail, task: number }, ...(thanks ? [thanks] : [])]
     })
   const deployed = deployments.flatMap(({ seq, t, command }): Mail[] => {
-    const service = deployedBy(command)
+    const service = getDeployTarget(command)
     if (service === null) return []
-    const paths = Object.keys(editsIn(command)).map((path) => `\`${path}\``)
+    const paths = Object.keys(getDeployedEdits(command)).map((path) => `\`${path}\``)
     return [
       {
         id: `deployment-${seq}`,

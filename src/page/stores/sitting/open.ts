@@ -1,7 +1,14 @@
 import { NO_REPORT, SITTING_FILE, type SittingRecord, type SittingResult } from '../../../contract/sitting.ts'
-import { isSitting, MINUTE, planOf, seedOfDay, type Plan, type SittingLesson } from '../../../course/sitting/plan.ts'
-import { redraw } from '../../../course/sitting/redraw.ts'
-import { editionOf } from '../../../course/sitting/rules.ts'
+import {
+  isSitting,
+  MINUTE,
+  planSitting,
+  seedOfDay,
+  type Plan,
+  type SittingLesson,
+} from '../../../course/sitting/plan.ts'
+import { redrawSitting } from '../../../course/sitting/redraw.ts'
+import { computeSittingEdition } from '../../../course/sitting/rules.ts'
 import { createChecks } from '../checks.ts'
 import type { Lesson, Verdict } from '../contract.ts'
 import { followRuns } from '../follow-runs.ts'
@@ -9,15 +16,15 @@ import type { LessonStores } from '../lesson-stores.ts'
 import { autosaveWorkspace, loadDraft } from '../persist/autosave.ts'
 import type { StorePorts } from '../ports.ts'
 import type { ProgressStore } from '../progress.ts'
-import { workOf } from '../completed-work.ts'
+import { capturePassedWork } from '../completed-work.ts'
 import type { SettingsStore } from '../settings.ts'
-import { shareOf } from '../share-link.ts'
+import { buildSharePath } from '../share-link.ts'
 import { lazyTerminal } from '../terminal/lazy-terminal.ts'
 import { createUi } from '../ui.ts'
 import { createWorkspace, type WorkspaceStore } from '../workspace.ts'
-import { conclude } from './conclude.ts'
+import { concludeSitting } from './conclude.ts'
 import { recordIncident } from './incident-history.ts'
-import { draftOf, KeptSitting, type Finished, type Kept } from './saved-sitting.ts'
+import { getSittingDraftId, KeptSitting, type FinishedSitting, type SittingSnapshot } from './saved-sitting.ts'
 import { Session } from './session.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
 
@@ -28,7 +35,7 @@ export interface Seat {
   /** `outdated`: the lesson has changed since it was drawn. */
   status(): 'none' | 'outdated' | 'begun' | 'over'
   /** Null until it is handed in, and for the incident of the day, which counts for nothing. */
-  finished(): Finished | null
+  finished(): FinishedSitting | null
   /** [Z12] Ends an outdated sitting at the moment that it had reached, so that it can be saved and graded. */
   handInAsItStands(): void
   /** Replaces it by a new one. The incident of the day has its own seed. */
@@ -36,7 +43,7 @@ export interface Seat {
   open(): Promise<LessonStores>
 }
 
-export interface Around {
+export interface SittingContext {
   settings: SettingsStore
   progress: ProgressStore
   ports: StorePorts
@@ -45,11 +52,11 @@ export interface Around {
 /** An incident of yesterday can be finished for so many milliseconds after the page has last seen it. */
 const OVER_MIDNIGHT = 3_600_000
 
-export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around: Around): Seat {
+export function createSeat(lesson: Lesson & SittingLesson, isDaily: boolean, around: SittingContext): Seat {
   const { ports } = around
   const day = isDaily ? new Date(ports.now()).toISOString().slice(0, 10) : undefined
   const storage = new KeptSitting(ports.sittings, isDaily ? 'today' : lesson.id)
-  const current = (): Kept | null => {
+  const current = (): SittingSnapshot | null => {
     const kept = storage.read()
     const isOld =
       kept !== null &&
@@ -67,7 +74,7 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
     status() {
       const record = current()?.record
       if (record === undefined) return 'none'
-      if (redraw(lesson, record) === null) return 'outdated'
+      if (redrawSitting(lesson, record) === null) return 'outdated'
       return record.handedIn === null ? 'begun' : 'over'
     },
     finished: () => (isDaily ? null : storage.finished()),
@@ -85,7 +92,7 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
         format: 'faultline-sitting',
         version: 1,
         lesson: lesson.id,
-        edition: editionOf(planOf(lesson, { seed, day })),
+        edition: computeSittingEdition(planSitting(lesson, { seed, day })),
         seed,
         ...(day === undefined ? {} : { day }),
         commands: [],
@@ -103,12 +110,12 @@ export function seatAt(lesson: Lesson & SittingLesson, isDaily: boolean, around:
       )
         return
       // Nothing leads to the draft of the replaced sitting any more. If it cannot be removed, it only takes room.
-      ports.journal.clear(draftOf(replaced))
-      ports.drafts.remove(draftOf(replaced)).catch(() => {})
+      ports.journal.clear(getSittingDraftId(replaced))
+      ports.drafts.remove(getSittingDraftId(replaced)).catch(() => {})
     },
     open() {
       const kept = current()!
-      const plan = redraw(lesson, kept.record)?.plan ?? planOf(lesson, kept.record)
+      const plan = redrawSitting(lesson, kept.record)?.plan ?? planSitting(lesson, kept.record)
       return openSitting(lesson, plan, storage, kept, around)
     },
   }
@@ -126,24 +133,24 @@ export async function openSitting(
   lesson: Lesson,
   plan: Plan,
   storage: KeptSitting,
-  kept: Kept,
-  { settings, progress, ports }: Around,
+  kept: SittingSnapshot,
+  { settings, progress, ports }: SittingContext,
   connect?: Connect,
 ): Promise<LessonStores> {
-  const own: Lesson = { ...lesson, id: draftOf(kept), start: plan.platform }
+  const own: Lesson = { ...lesson, id: getSittingDraftId(kept), start: plan.platform }
   const { draft, stored, problem } = await loadDraft(own.id, ports)
   const workspace = createWorkspace(own, draft)
   if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
   const autosave = autosaveWorkspace(own, workspace, { stored, restored: draft !== stored, tab: ports.newId() }, ports)
-  const isEarlier = isSitting(lesson) && redraw(lesson, kept.record)?.isEarlier
+  const isEarlier = isSitting(lesson) && redrawSitting(lesson, kept.record)?.isEarlier
   let isClosed = false
   const onResult = async (result: SittingResult, record: SittingRecord): Promise<void> => {
     if (record.day !== undefined) return recordIncident(ports.sittings, { day: record.day, passed: result.passed })
-    const verdict = verdictOf(result, record)
+    const verdict = toSittingVerdict(result, record)
     await progress
       .getState()
       .record(lesson.id, verdict, () =>
-        workOf(lesson, { ...lesson.start, [SITTING_FILE]: JSON.stringify(record) }, verdict, ports),
+        capturePassedWork(lesson, { ...lesson.start, [SITTING_FILE]: JSON.stringify(record) }, verdict, ports),
       )
   }
   const session: Session = new Session(
@@ -155,7 +162,7 @@ export async function openSitting(
       // The current edition does not draw an earlier sitting, so the grader must not be sent there.
       versions: isEarlier ? kept.record.versions : versionsOf(lesson, ports),
       onEnd: async (observations) => {
-        if (!connect) await conclude(session, observations, { onResult, isClosed: () => isClosed }, ports)
+        if (!connect) await concludeSitting(session, observations, { onResult, isClosed: () => isClosed }, ports)
       },
     },
     ports,
@@ -180,7 +187,7 @@ export async function openSitting(
     folder: null,
     terminal: lazyTerminal(run, workspace, settings, ports, null),
     project: () => ports.projectOf(lesson, { ...workspace.getState().files }),
-    share: () => shareOf(lesson, run.getState(), ui.getState(), ports),
+    share: () => buildSharePath(lesson, run.getState(), ui.getState(), ports),
     async dispose() {
       isClosed = true
       disconnect?.()
@@ -193,7 +200,7 @@ export async function openSitting(
 }
 
 /** For the learner's progress, a sitting is one check: it is passed or not. */
-export const verdictOf = (
+export const toSittingVerdict = (
   { passed, reason, points, pointsMax }: SittingResult,
   { seed, hash }: Pick<SittingRecord, 'seed' | 'hash'>,
 ): Verdict => ({

@@ -1,9 +1,9 @@
 import { minutesText } from '../../../course/sitting/action-text.ts'
 import type { Ns } from '../contract.ts'
-import { EVERY, type WhyReplayed } from './checkpoints.ts'
+import { CHECKPOINT_INTERVAL, type WhyReplayed } from './checkpoints.ts'
 
 /** A replay of up to this much virtual time takes seconds, and needs no explanation. */
-const SHORT: Ns = 2 * EVERY
+const SHORT: Ns = 2 * CHECKPOINT_INTERVAL
 
 const REASONS: Record<WhyReplayed | 'over' | 'ended', string> = {
   none: 'This browser has no checkpoint',

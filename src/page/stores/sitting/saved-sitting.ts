@@ -16,16 +16,16 @@ export const clockSchema = z.object({
 })
 export type Clock = z.infer<typeof clockSchema>
 
-export interface Kept {
+export interface SittingSnapshot {
   record: SittingRecord
   clock: Clock
 }
 
 /** The id under which the files in a sitting's editor are stored. */
-export const draftOf = ({ record, clock }: Kept): string => `${record.lesson}@${clock.draft}`
+export const getSittingDraftId = ({ record, clock }: SittingSnapshot): string => `${record.lesson}@${clock.draft}`
 
 /** [Z12] A sitting that was handed in. `save` returns the text of its file, and notes that the candidate has it. */
-export interface Finished {
+export interface FinishedSitting {
   isSaved: boolean
   save(): string
 }
@@ -45,13 +45,13 @@ export class KeptSitting {
     this.name = name
   }
 
-  read(): Kept | null {
+  read(): SittingSnapshot | null {
     const [record, clock] = [this.#record(), this.#clock()]
     return record && clock ? { record, clock } : null
   }
 
   /** Null if there is no sitting, or if it has not been handed in. */
-  finished(): Finished | null {
+  finished(): FinishedSitting | null {
     const record = this.#record()
     if (record === undefined || record.handedIn === null) return null
     const draft = this.#clock()?.draft ?? ''

@@ -1,13 +1,21 @@
 import { createStore } from 'zustand/vanilla'
-import { LONGEST_REPORT_LINE, type SittingRecord } from '../../../contract/sitting.ts'
+import { MAX_REPORT_LINE_LENGTH, type SittingRecord } from '../../../contract/sitting.ts'
 import { UPDATED } from '../../../lib/site-update.ts'
 import { MS, SECOND } from '../../../lib/time.ts'
 import { withManifests } from '../../../course/sitting/cluster.ts'
 import { Observations } from '../../../course/sitting/observations.ts'
 import type { Plan } from '../../../course/sitting/plan.ts'
-import { endOf } from '../../../course/sitting/ending.ts'
-import { changesCode, editsIn, refusalOf, withScript } from '../../../course/sitting/rules.ts'
-import { DEFAULT_EPOCH, editsOf, isSame, type FileEdits, type LabEvent, type Ns, type Pace } from '../contract.ts'
+import { computeSittingEnd } from '../../../course/sitting/ending.ts'
+import { changesCode, getDeployedEdits, explainForbiddenCommand, withScript } from '../../../course/sitting/rules.ts'
+import {
+  DEFAULT_EPOCH,
+  computeFileEdits,
+  isSameContent,
+  type FileEdits,
+  type LabEvent,
+  type Ns,
+  type Pace,
+} from '../contract.ts'
 import { onChange } from '../follow-runs.ts'
 import type { StorePorts } from '../ports.ts'
 import type { Replay } from '../run/request.ts'
@@ -16,9 +24,9 @@ import { createRun, type RunControl } from '../run/index.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import { Checkpoints, type WhyReplayed } from './checkpoints.ts'
 import { deploy, deployedFiles } from './deploy.ts'
-import { deploymentsOf } from './deployments.ts'
-import type { Clock, Kept, KeptSitting } from './saved-sitting.ts'
-import { mailsOf } from './mailbox.ts'
+import { listDeployments } from './deployments.ts'
+import type { Clock, SittingSnapshot, KeptSitting } from './saved-sitting.ts'
+import { listMails } from './mailbox.ts'
 import { failureNotice, replayNotice } from './replay-notice.ts'
 import type { Phase, SittingState, SittingStore } from './state.ts'
 import { lazyStorage } from './stored-checkpoint.ts'
@@ -35,7 +43,7 @@ const ONLY_WHILE_RUNNING = 'You can act on the platform only while the clock run
 interface Inputs {
   plan: Plan
   storage: KeptSitting
-  kept: Kept
+  kept: SittingSnapshot
   workspace: WorkspaceStore
   /** Those of this site. */
   versions: SittingRecord['versions']
@@ -135,7 +143,7 @@ export class Session {
       save: () => inputs.storage.save(get().record, this.#clock.draft),
       write: (line, text) => {
         if (get().record.handedIn === null)
-          this.keep({ report: { ...get().record.report, [line]: text.slice(0, LONGEST_REPORT_LINE) } })
+          this.keep({ report: { ...get().record.report, [line]: text.slice(0, MAX_REPORT_LINE_LENGTH) } })
       },
       dismiss: () => set({ notice: '' }),
     }))
@@ -187,7 +195,10 @@ export class Session {
   }
   /** What the editor has, and the platform does not. */
   get #edits(): FileEdits {
-    return editsOf(deployedFiles(this.#inputs.plan, this.#observations), this.#inputs.workspace.getState().files)
+    return computeFileEdits(
+      deployedFiles(this.#inputs.plan, this.#observations),
+      this.#inputs.workspace.getState().files,
+    )
   }
   get #isActive(): boolean {
     return !['elsewhere', 'stuck', 'over'].includes(this.#state.phase)
@@ -210,7 +221,8 @@ export class Session {
       },
       send: (given) => {
         const command = given.type === 'kubectl' ? withManifests(given, this.#edits) : given
-        const refusal = this.#state.phase === 'running' ? refusalOf(command, this.#inputs.plan) : ONLY_WHILE_RUNNING
+        const refusal =
+          this.#state.phase === 'running' ? explainForbiddenCommand(command, this.#inputs.plan) : ONLY_WHILE_RUNNING
         if (refusal !== '' && command.type !== 'socket') this.store.setState({ notice: refusal })
         return refusal === '' && this.#free.send(command)
       },
@@ -260,7 +272,9 @@ export class Session {
 
   #hurry(goal: Ns): void {
     const { handedIn } = this.#state.record
-    this.store.setState({ goal: handedIn === null ? Math.min(goal, this.#inputs.plan.limit) : endOf(handedIn) })
+    this.store.setState({
+      goal: handedIn === null ? Math.min(goal, this.#inputs.plan.limit) : computeSittingEnd(handedIn),
+    })
     this.#enter(handedIn === null ? 'catching-up' : 'hands-off')
   }
 
@@ -312,12 +326,12 @@ export class Session {
     if (actions.length > this.#state.record.commands.length)
       this.keep({ commands: actions.map(({ t, step, command }) => ({ t, step, command })) })
     if (actions.length + deployments.length > commands) {
-      this.store.setState({ deployments: deploymentsOf(plan.platform, this.#observations) })
+      this.store.setState({ deployments: listDeployments(plan.platform, this.#observations) })
       this.#deliver()
     }
     const now = Math.floor(this.#now / SECOND) * SECOND
     if (now === this.#state.now && seen.length === observed) return
-    const mails = mailsOf(plan, this.#observations, Math.min(this.#now, this.#state.record.handedIn ?? Infinity))
+    const mails = listMails(plan, this.#observations, Math.min(this.#now, this.#state.record.handedIn ?? Infinity))
     this.store.setState({ now, ...(mails.length === this.#state.mails.length ? {} : { mails }) })
   }
 
@@ -326,8 +340,9 @@ export class Session {
     const { workspace, storage } = this.#inputs
     const news = this.#observations.deployments.slice(this.#clock.delivered)
     for (const { command } of news) {
-      for (const [path, file] of Object.entries(editsIn(command))) {
-        if (!isSame(workspace.getState().files[path], file ?? undefined)) workspace.getState().correct(path, file)
+      for (const [path, file] of Object.entries(getDeployedEdits(command))) {
+        if (!isSameContent(workspace.getState().files[path], file ?? undefined))
+          workspace.getState().correct(path, file)
       }
     }
     if (news.length > 0)

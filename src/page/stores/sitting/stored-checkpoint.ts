@@ -5,7 +5,7 @@ import type { LabEvent, Run } from '../contract.ts'
 import type { CheckpointStorage } from '../persist/types.ts'
 
 /** The most bytes that the checkpoint of a sitting takes in the browser's storage. */
-const MOST_BYTES = 400e6
+const MAX_CHECKPOINT_BYTES = 400e6
 /** The events in one piece of the log. Compressing them takes a few milliseconds. */
 const PIECE = 500
 
@@ -24,7 +24,7 @@ export interface StoredLog {
 }
 export const NO_LOG: StoredLog = { names: [], events: 0 }
 
-export interface Found {
+export interface LoadedCheckpoint {
   run: StoredRun
   /** All events up to the checkpoint. */
   events: LabEvent[]
@@ -48,7 +48,13 @@ export function lazyStorage(load?: () => Promise<CheckpointStorage>): Checkpoint
 const partName = (runId: string, id: number): string => `${runId}-${id}`
 
 /** Reads the checkpoint of a sitting. The lab's parts stay packed: only the sandbox reads them. Rejects if damaged. */
-export async function readCheckpoint({ head, parts }: { head: unknown; parts: Map<string, Blob> }): Promise<Found> {
+export async function readCheckpoint({
+  head,
+  parts,
+}: {
+  head: unknown
+  parts: Map<string, Blob>
+}): Promise<LoadedCheckpoint> {
   const { saved, runId, log } = headSchema.parse(head)
   const partOf = (name: string): Blob => {
     const part = parts.get(name)
@@ -88,7 +94,8 @@ export class CheckpointWriter {
     this.#log = NO_LOG
     const saved = await this.#run.save!((id, part) => {
       sizes.set(id, part.size)
-      if ([...sizes.values()].reduce((sum, size) => sum + size) > MOST_BYTES) throw new StorageRefused('too large')
+      if ([...sizes.values()].reduce((sum, size) => sum + size) > MAX_CHECKPOINT_BYTES)
+        throw new StorageRefused('too large')
       return this.#put(partName(runId, id), part)
     }, sizes.size === 0)
     if (saved.events > events().length) throw new Error('the checkpoint is ahead of the log')

@@ -1,13 +1,13 @@
-import { serverOf, speaksHttp } from '../contract.ts'
+import { getServerSystem, speaksHttp } from '../contract.ts'
 import { clockText } from '../../../views/reducers/index.ts'
-import { columns } from './columns.ts'
+import { formatColumns } from './columns.ts'
 import { CURL_HELP, CURL_USAGE } from './curl.ts'
 import { docker, DOCKER_USAGE } from './docker.ts'
-import { contentOf, namesIn } from './files.ts'
-import { kubectl, kubectlWords } from './kubectl.ts'
+import { buildReadFileScript, buildListDirScript } from './files.ts'
+import { kubectl, completeKubectl } from './kubectl.ts'
 import { Failure } from '../../../shell/system/errors.ts'
 import { readOptions } from '../../../shell/utilities/options.ts'
-import { listed, written } from './project.ts'
+import { listProjectFolder, readProjectFile } from './project.ts'
 import { NOT_RUNNING, type LabAccess } from './lab-access.ts'
 import { PYTEST_HELP } from './pytest.ts'
 import { evaluate } from './python.ts'
@@ -130,7 +130,7 @@ export const COMMANDS: readonly TerminalCommand[] = [
     name: 'kubectl',
     usage: 'kubectl COMMAND',
     help: 'works with the Kubernetes cluster; kubectl help lists its commands',
-    words: kubectlWords,
+    words: completeKubectl,
     run: kubectl,
   },
   {
@@ -209,7 +209,8 @@ function ps(lab: LabAccess): void {
   if (rows.length === 0 && lab.hasCluster()) lab.say('note', 'The cluster has no pods.')
   else if (rows.length === 0)
     lab.say('note', 'There is no lab: compose.yaml (or template.yaml) cannot be read, or has no services.')
-  else lab.say(lab.hasCluster() ? 'table' : 'out', columns([['NAME', 'STATE', 'PORT', 'STARTS', 'SINCE'], ...rows]))
+  else
+    lab.say(lab.hasCluster() ? 'table' : 'out', formatColumns([['NAME', 'STATE', 'PORT', 'STARTS', 'SINCE'], ...rows]))
   if ((rows.length > 0 || lab.hasCluster()) && !lab.isLive()) lab.say('note', NOT_RUNNING)
 }
 
@@ -292,8 +293,8 @@ async function ls(lab: LabAccess, args: readonly string[]): Promise<void> {
   const [name, folder = '.'] = args
   if (args.length > 2) throw new Failure(`ls [PROCESS] [FOLDER]. Processes: ${lab.names().join(', ')}`)
   if (name === undefined || (args.length === 1 && /^\.|\//.test(name)))
-    return lab.say('out', listed(lab.project(), name ?? '').join('\n'))
-  await evaluate(lab, running(lab, name), namesIn(folder))
+    return lab.say('out', listProjectFolder(lab.project(), name ?? '').join('\n'))
+  await evaluate(lab, running(lab, name), buildListDirScript(folder))
 }
 
 async function cat(lab: LabAccess, args: readonly string[]): Promise<void> {
@@ -303,8 +304,8 @@ async function cat(lab: LabAccess, args: readonly string[]): Promise<void> {
       `cat [PROCESS] FILE; ls lists your files, and ls PROCESS those that a process sees. Processes: ${lab.names().join(', ')}`,
     )
   }
-  if (file === undefined) return lab.say('out', written(lab.project(), name).replace(/\n$/, ''))
-  await evaluate(lab, running(lab, name), contentOf(file))
+  if (file === undefined) return lab.say('out', readProjectFile(lab.project(), name).replace(/\n$/, ''))
+  await evaluate(lab, running(lab, name), buildReadFileScript(file))
 }
 
 function kill(lab: LabAccess, args: readonly string[]): void {
@@ -368,6 +369,6 @@ function urls(lab: LabAccess): string[] {
   return lab
     .addresses()
     .flatMap((service) =>
-      !speaksHttp(serverOf(service)) ? [] : service.ports.map((port) => `http://${service.name}:${port}/`),
+      !speaksHttp(getServerSystem(service)) ? [] : service.ports.map((port) => `http://${service.name}:${port}/`),
     )
 }

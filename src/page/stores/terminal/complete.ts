@@ -9,7 +9,7 @@ export interface Completion {
 }
 
 /** Completes the last word of a line: a command's name, or an argument of the command. */
-export function complete(line: string, lab: LabAccess): Completion {
+export function completeCommandLine(line: string, lab: LabAccess): Completion {
   const start = line.lastIndexOf(' ') + 1
   const typed = line.slice(start)
   const [first, ...before] = line.slice(0, start).trim().split(/\s+/)

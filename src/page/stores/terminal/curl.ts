@@ -2,7 +2,7 @@ import { nsToMs } from '../../../lib/time.ts'
 import type { HostCommand } from '../../../shell/hosted.ts'
 import { Failure } from '../../../shell/system/errors.ts'
 import { curl } from '../../../shell/utilities/curl.ts'
-import { urlOf, type HttpRequest, type HttpResponse } from '../../../shell/utilities/http.ts'
+import { parseRequestUrl, type HttpRequest, type HttpResponse } from '../../../shell/utilities/http.ts'
 import { bytesText, statusText } from '../../../views/reducers/index.ts'
 import type { HttpRequest as LabRequest } from '../contract.ts'
 import type { LabAccess } from './lab-access.ts'
@@ -19,19 +19,19 @@ export const curlInLab =
     curl(
       call,
       (_call, _url, request) =>
-        wait(() => send(lab, labRequestOf(request, nsToMs(request.deadline - call.machine.now)))),
+        wait(() => send(lab, toLabRequest(request, nsToMs(request.deadline - call.machine.now)))),
       // Even with -s, a learner has to see why there was no response.
       ['--show-error', ...call.args],
     )
 
 /** `timeout` is in milliseconds. */
-export function labRequestOf(request: Omit<HttpRequest, 'deadline'>, timeout = Infinity): Omit<LabRequest, 'id'> {
+export function toLabRequest(request: Omit<HttpRequest, 'deadline'>, timeout = Infinity): Omit<LabRequest, 'id'> {
   const { method = 'GET', body } = request
   const headers = (request.headers ?? []).map(headerOf)
   if (body !== undefined && !headers.some(([name]) => name.toLowerCase() === 'content-type'))
     headers.push(['Content-Type', 'application/x-www-form-urlencoded'])
   const url = /^https?:\/\//.test(request.url) ? request.url : `http://${request.url}`
-  urlOf({ url })
+  parseRequestUrl({ url })
   return { method: method.toUpperCase(), url, headers, body: body ?? '', ...(timeout < Infinity && { timeout }) }
 }
 

@@ -5,7 +5,7 @@
 
 const at = (path: string): string => `__import__("pathlib").Path(${JSON.stringify(path)})`
 
-export const namesIn = (folder: string): string =>
+export const buildListDirScript = (folder: string): string =>
   `print(*sorted(one.name + "/" * one.is_dir() for one in ${at(folder)}.iterdir()), sep="\\n")`
 
-export const contentOf = (file: string): string => `print(${at(file)}.read_text(errors="replace"), end="")`
+export const buildReadFileScript = (file: string): string => `print(${at(file)}.read_text(errors="replace"), end="")`

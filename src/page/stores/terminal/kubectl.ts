@@ -1,4 +1,4 @@
-import { KUBECTL_VERBS, verbOf } from '../../../contract/kubectl.ts'
+import { KUBECTL_VERBS, getKubectlVerb } from '../../../contract/kubectl.ts'
 import { Failure } from '../../../shell/system/errors.ts'
 import type { LabAccess } from './lab-access.ts'
 
@@ -53,11 +53,11 @@ export async function kubectl(lab: LabAccess, args: readonly string[]): Promise<
 
 /** Events and labels wrap instead, because their long last column is what the learner has asked for. */
 const isTable = (args: readonly string[]): boolean =>
-  (['get', 'top'].includes(verbOf(args)) || args.includes('history')) &&
+  (['get', 'top'].includes(getKubectlVerb(args)) || args.includes('history')) &&
   !args.some((arg) => /^(--show-labels|ev|events?)$/.test(arg))
 
 /** The words that can follow those that have been typed. */
-export function kubectlWords(lab: LabAccess, before: readonly string[]): string[] {
+export function completeKubectl(lab: LabAccess, before: readonly string[]): string[] {
   const [verb, next] = before
   if (verb === undefined) return [...KUBECTL_VERBS]
   if (before.at(-1) === '-f' && verb !== 'logs')

@@ -8,8 +8,8 @@ import {
   type LogEntry,
   type ProcessView,
 } from '../../../views/reducers/index.ts'
-import { addressesOf, type Address } from '../addresses.ts'
-import { processesOf, type BuiltImage, type LabEvent, type LabService, type WorldCommand } from '../contract.ts'
+import { listLabAddresses, type Address } from '../addresses.ts'
+import { listProcessNames, type BuiltImage, type LabEvent, type LabService, type WorldCommand } from '../contract.ts'
 import { presentServices, withPods } from '../cluster/with-pods.ts'
 import type { ProjectFiles } from '../files.ts'
 import type { StorePorts } from '../ports.ts'
@@ -97,10 +97,12 @@ export function openLabAccess(
     say,
     project: () => workspace.getState().files,
     services: () => run.getState().lab?.services ?? [],
-    addresses: () => addressesOf(run.getState().lab),
+    addresses: () => listLabAddresses(run.getState().lab),
     hasCluster: () => run.getState().lab?.cluster !== undefined,
     names: () =>
-      presentServices(withPods(run.getState().lab, run.getState().events)).flatMap((service) => processesOf(service)),
+      presentServices(withPods(run.getState().lab, run.getState().events)).flatMap((service) =>
+        listProcessNames(service),
+      ),
     processes: () => view((all) => all.topology).processes,
     isLive: live,
     runs: (name) =>

@@ -1,4 +1,4 @@
-import { textOf } from '../contract.ts'
+import { getFileText } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 import { Failure } from '../../../shell/system/errors.ts'
 
@@ -12,7 +12,7 @@ const cleaned = (path: string): string =>
     .join('/')
 
 /** Lists a folder of the project; folders end with a slash. */
-export function listed(files: ProjectFiles, folder: string): string[] {
+export function listProjectFolder(files: ProjectFiles, folder: string): string[] {
   const inside = cleaned(folder)
   const prefix = inside === '' ? '' : `${inside}/`
   const paths = Object.keys(files)
@@ -22,9 +22,9 @@ export function listed(files: ProjectFiles, folder: string): string[] {
   return [...new Set(paths.map((path) => path.replace(/\/.*/s, '/')))].sort()
 }
 
-export function written(files: ProjectFiles, name: string): string {
+export function readProjectFile(files: ProjectFiles, name: string): string {
   const path = cleaned(name)
-  const text = textOf(files, path)
+  const text = getFileText(files, path)
   if (text !== undefined) return text
   if (Object.hasOwn(files, path)) throw new Failure(`${path} is not a text file`)
   const others = Object.keys(files).filter((other) => other.endsWith(`/${path}`))

@@ -1,10 +1,10 @@
 import type { PytestRequest } from '../../../contract/pytest.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { Failure } from '../../../shell/system/errors.ts'
 import type { Lesson } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 import type { StorePorts } from '../ports.ts'
-import { labOf, requestOf } from '../run/request.ts'
+import { readValidLab, buildRunRequest } from '../run/request.ts'
 
 export type PytestPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'newId'>
 
@@ -41,10 +41,10 @@ export async function pytest(
     if (end >= 0 && !signal.aborted) print(stream, all.slice(0, end))
   }
   try {
-    const { lab, problems } = await labOf(files, ports)
+    const { lab, problems } = await readValidLab(files, ports)
     const broken = problems.map(({ file, line, message }) => `${file}:${line}: ${message}`)
     const noLab = lesson === null ? IN_SITTING : lab === null ? ['There is no lab.', ...broken].join('\n') : undefined
-    const run = requestOf(ports.newId(), files, lab ?? { name: 'tests', services: [] }, lesson?.seeds[0] ?? 1)
+    const run = buildRunRequest(ports.newId(), files, lab ?? { name: 'tests', services: [] }, lesson?.seeds[0] ?? 1)
     const { code, detail } = await ports.runtime.pytest(
       { run, args, env, ...(noLab !== undefined && { noLab }) },
       { output, signal },
@@ -55,6 +55,6 @@ export async function pytest(
     if (code >= 124) output('stderr', `pytest was stopped: ${detail}\n`)
     return code
   } catch (error) {
-    throw new Failure(`pytest could not run: ${messageOf(error)}`)
+    throw new Failure(`pytest could not run: ${getErrorMessage(error)}`)
   }
 }

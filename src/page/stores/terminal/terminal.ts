@@ -3,7 +3,7 @@ import type { RunStore } from '../run/state.ts'
 import type { SettingsStore } from '../settings.ts'
 import type { WorkspaceStore } from '../workspace.ts'
 import type { Session } from './commands.ts'
-import { complete, type Completion } from './complete.ts'
+import { completeCommandLine, type Completion } from './complete.ts'
 import { Failure } from '../../../shell/system/errors.ts'
 import type { TestedLesson } from './pytest.ts'
 import { evaluate } from './python.ts'
@@ -155,7 +155,7 @@ export function createTerminal(
         }
       },
       leave,
-      complete: (line) => (console === null ? complete(line, lab) : { line, choices: [] }),
+      complete: (line) => (console === null ? completeCommandLine(line, lab) : { line, choices: [] }),
     }
   })
 }

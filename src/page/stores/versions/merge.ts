@@ -2,7 +2,7 @@ import { hasSameEdits } from '../backup/drafts.ts'
 import type { Version } from './types.ts'
 
 /** How many versions a lesson keeps. */
-export const MOST_VERSIONS = 30
+export const MAX_VERSIONS = 30
 
 /**
  * [U58] Joins two lists of versions, latest first. The same files with the same result appear once. Beyond the limit
@@ -13,7 +13,7 @@ export function mergeVersions(added: readonly Version[], stored: readonly Versio
     .sort((a, b) => b.at - a.at)
     .filter((one, i, sorted) => sorted.findIndex((other) => isRepeat(one, other)) === i)
   const passing = all.findIndex(({ outcome }) => outcome === 'passed')
-  return passing < MOST_VERSIONS ? all.slice(0, MOST_VERSIONS) : [...all.slice(0, MOST_VERSIONS - 1), all[passing]!]
+  return passing < MAX_VERSIONS ? all.slice(0, MAX_VERSIONS) : [...all.slice(0, MAX_VERSIONS - 1), all[passing]!]
 }
 
 const isRepeat = (a: Version, b: Version): boolean =>

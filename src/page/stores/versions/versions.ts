@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import { hasSameEdits } from '../backup/drafts.ts'
 import { summariseChecks } from '../check-summary.ts'
 import type { Verdict } from '../contract.ts'
-import { applyEdits, editsOf, type ProjectFiles } from '../files.ts'
+import { applyEdits, computeFileEdits, type ProjectFiles } from '../files.ts'
 import type { LessonProgress, StorePorts } from '../ports.ts'
 import type { ProgressStore } from '../progress.ts'
 import { canEdit, type WorkspaceStore } from '../workspace.ts'
@@ -71,16 +71,16 @@ export function createVersions(
         const checks = summariseChecks(verdict?.results ?? [])
         const passed = checks.filter(({ outcome }) => outcome === 'passed').length
         const outcome = checks.length === 0 ? 'unchecked' : passed === checks.length ? 'passed' : 'failed'
-        return add({ edits: editsOf(start, files), outcome, passed, total: checks.length })
+        return add({ edits: computeFileEdits(start, files), outcome, passed, total: checks.length })
       },
       restore(version) {
         const { files, hold, active, applyEdits: change } = workspace.getState()
         const restored = applyEdits(start, version.edits)
-        const changes = editsOf(files, restored)
+        const changes = computeFileEdits(files, restored)
         const paths = Object.keys(changes)
         if (paths.length === 0) return 'same'
         if (!canEdit(hold)) return 'held'
-        const edits = editsOf(start, files)
+        const edits = computeFileEdits(start, files)
         // Undo lasts only while the page is open.
         if (Object.keys(edits).length > 0 && !get().versions.some((kept) => hasSameEdits(kept.edits, edits)))
           void add({ edits, outcome: 'replaced', passed: 0, total: 0 })

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useAppStores } from '../../stores/index.ts'
 import { Button } from '../design/Button.tsx'
 import { backupText } from './backup-text.ts'
@@ -23,7 +23,7 @@ export function BackupSection() {
     try {
       say(restoredText(await loadProgress(await backupText(file)), cards))
     } catch (error) {
-      say([`${file.name}: ${messageOf(error)}`])
+      say([`${file.name}: ${getErrorMessage(error)}`])
     }
     if (input.current !== null) input.current.value = ''
   }

@@ -1,11 +1,11 @@
 /** A browser cannot hold a much longer text, and a phone runs out of memory sooner. */
-export const LARGEST_BACKUP_MB = 250
+export const MAX_BACKUP_MB = 250
 
 /** Reads a file that the learner has chosen as a backup. Windows may have saved it as UTF-16. */
 export async function backupText(file: Blob): Promise<string> {
-  if (file.size > LARGEST_BACKUP_MB * 1e6)
+  if (file.size > MAX_BACKUP_MB * 1e6)
     throw new Error(
-      `This file is ${Math.ceil(file.size / 1e6)} MB, but a backup can be at most ${LARGEST_BACKUP_MB} MB. ` +
+      `This file is ${Math.ceil(file.size / 1e6)} MB, but a backup can be at most ${MAX_BACKUP_MB} MB. ` +
         'Choose a file created with “Download a backup”.',
     )
   const bytes = new Uint8Array(await file.arrayBuffer())

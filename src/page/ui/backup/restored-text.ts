@@ -1,13 +1,13 @@
 import { plural } from '../../../lib/plural.ts'
 import type { SittingOutcome } from '../../stores/backup/types.ts'
 import type { LessonCard } from '../../stores/contract.ts'
-import type { Restored } from '../../stores/index.ts'
+import type { RestoreResult } from '../../stores/index.ts'
 
-const MOST_NAMED = 5
+const MAX_NAMED_ITEMS = 5
 
 function listed(items: readonly string[], separator = ', '): string {
-  const more = items.length - MOST_NAMED
-  return `${items.slice(0, MOST_NAMED).join(separator)}${more > 0 ? ` and ${more} more` : ''}`
+  const more = items.length - MAX_NAMED_ITEMS
+  return `${items.slice(0, MAX_NAMED_ITEMS).join(separator)}${more > 0 ? ` and ${more} more` : ''}`
 }
 
 /** Quoted, because some titles contain commas. */
@@ -24,7 +24,7 @@ const SITTINGS: Record<SittingOutcome, (title: string) => string> = {
 }
 
 /** [K19] Says what a restore has done and what it has skipped, in a sentence or two each. */
-export function restoredText(restored: Restored, cards: readonly LessonCard[]): string[] {
+export function restoredText(restored: RestoreResult, cards: readonly LessonCard[]): string[] {
   const { results, files, kept, unknown, projects, copies, incidents, answers, keptAnswers, damaged, problem } =
     restored
   const titleOf = (id: string) =>

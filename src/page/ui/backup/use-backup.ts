@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
 import type { ReminderState } from '../../stores/backup/reminder.ts'
 import { useAppStores } from '../../stores/index.ts'
 import { saveAs } from '../design/save-as.ts'
-import { LARGEST_BACKUP_MB } from './backup-text.ts'
+import { MAX_BACKUP_MB } from './backup-text.ts'
 
 /** Returns the state of the browser's storage and of the backups; null until it is known. */
 export function useReminder(): ReminderState | null {
@@ -42,15 +42,15 @@ export function useDownloadBackup(): () => Promise<string> {
       const now = new Date()
       // Swedish dates are written as in ISO 8601, and unlike toISOString use the learner's time zone.
       saveAs(`faultline-backup-${now.toLocaleDateString('sv')}.json`, file, 'application/json')
-      if (file.size > LARGEST_BACKUP_MB * 1e6)
+      if (file.size > MAX_BACKUP_MB * 1e6)
         return (
-          `The backup is over ${LARGEST_BACKUP_MB} MB, too large to restore. ` +
+          `The backup is over ${MAX_BACKUP_MB} MB, too large to restore. ` +
           'Download your largest projects and delete them, then make another.'
         )
       if (problem === '') (await reminder())?.getState().noteBackup(now.getTime())
       return problem
     } catch (error) {
-      return `The backup could not be made: ${messageOf(error)}`
+      return `The backup could not be made: ${getErrorMessage(error)}`
     }
   }
 }

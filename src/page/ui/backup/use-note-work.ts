@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { HOSTED, useAppStores, useLessonStores } from '../../stores/index.ts'
+import { HOSTED_LESSON_ID, useAppStores, useLessonStores } from '../../stores/index.ts'
 
 /** A project that is younger than this (ms) was created for this visit. */
 const NEW_FOR = 60_000
@@ -11,7 +11,7 @@ export function useNoteWork(): void {
   useEffect(() => {
     // A learning platform or a school stores the work on lessons, and its own bar says what it lacks.
     const isOnPlatform = (platform ?? schoolWork) !== undefined && playground === undefined && sitting === undefined
-    if (isOnPlatform || shared !== null || folder !== null || lesson.id === HOSTED) return
+    if (isOnPlatform || shared !== null || folder !== null || lesson.id === HOSTED_LESSON_ID) return
     const note = () =>
       void reminder().then(
         (store) => store?.getState().noteWork(),

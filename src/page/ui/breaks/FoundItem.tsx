@@ -2,7 +2,7 @@ import { Bug, Crosshair, FilePlus2, RotateCw } from 'lucide-react'
 import { Link } from 'wouter'
 import type { Finding } from '../../../contract/swarm.ts'
 import { countText, withSeconds } from '../../../views/reducers/units.ts'
-import type { BreaksStore, Found } from '../../stores/breaks/state.ts'
+import type { BreaksStore, ProjectFailure } from '../../stores/breaks/state.ts'
 import { canEdit, useWorkspace } from '../../stores/index.ts'
 import { Button, Mark } from '../design/index.ts'
 import { PlaceLink, TextWithLinks } from '../panels/parts/TextWithLinks.tsx'
@@ -16,7 +16,7 @@ const ADVICE: Partial<Record<Finding['rule'], string>> = {
   unanswered: 'Look for a call without a timeout.',
   recovery: 'Look for a broken connection that is never replaced.',
 }
-const RETRIED: Record<NonNullable<Found['retried']>, string> = {
+const RETRIED: Record<NonNullable<ProjectFailure['retried']>, string> = {
   trying: 'Trying it on your current code…',
   gone: 'Fixed: the same faults no longer break it.',
   changed: 'This failure is gone, but the same run now fails in another way.',
@@ -24,7 +24,15 @@ const RETRIED: Record<NonNullable<Found['retried']>, string> = {
 }
 
 /** One failure. `isStale`: the files have changed since it was found. */
-export function FoundItem({ found, isStale, breaks }: { found: Found; isStale: boolean; breaks: BreaksStore }) {
+export function FoundItem({
+  found,
+  isStale,
+  breaks,
+}: {
+  found: ProjectFailure
+  isStale: boolean
+  breaks: BreaksStore
+}) {
   const { finding, count, isShortest } = found
   // The result of a retry says nothing about later edits.
   const retried = isStale && found.retried !== 'trying' ? null : found.retried

@@ -1,7 +1,7 @@
 import { Bug, FilePlus2 } from 'lucide-react'
 import { use, useEffect, useRef } from 'react'
 import { useStore } from 'zustand/react'
-import { checksIn } from '../../../contract/folder.ts'
+import { selectPytestFiles } from '../../../contract/folder.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import type { BreaksStore } from '../../stores/breaks/state.ts'
 import { canEdit, useCheckCount, useLessonStores, useRun, useWorkspace } from '../../stores/index.ts'
@@ -61,7 +61,7 @@ function Section({ breaks }: { breaks: BreaksStore }) {
 function CheckFiles() {
   const count = useCheckCount()
   const files = useWorkspace((workspace) => workspace.files)
-  const paths = Object.keys(checksIn(files)).filter((path) => /\/(test_[^/]*|[^/]*_test)\.py$/.test(path))
+  const paths = Object.keys(selectPytestFiles(files)).filter((path) => /\/(test_[^/]*|[^/]*_test)\.py$/.test(path))
   if (paths.length === 0) return <p className={styles.soft}>A check is a pytest function that tests your services.</p>
   return (
     <p className={styles.soft}>

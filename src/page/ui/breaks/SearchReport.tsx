@@ -1,5 +1,5 @@
 import { useStore } from 'zustand/react'
-import { servicesIn } from '../../../contract/folder.ts'
+import { selectServiceFiles } from '../../../contract/folder.ts'
 import { GENERAL_RULES } from '../../../contract/general-rules.ts'
 import type { SwarmPlan } from '../../../contract/swarm.ts'
 import { countText } from '../../../views/reducers/units.ts'
@@ -33,7 +33,7 @@ export function SearchReport({ breaks }: { breaks: BreaksStore }) {
   const state = useStore(breaks)
   const { status, phase, failure, plan, searched, runs, budget, faults, found } = state
   const shown = useWorkspace((workspace) => workspace.files)
-  const files = useLessonStores().labFiles?.() ?? servicesIn(shown)
+  const files = useLessonStores().labFiles?.() ?? selectServiceFiles(shown)
   const isOver = status === 'done' || status === 'stopped'
   const isStale = searched !== null && isEditedSince(searched, files)
   const isFixed = found.length > 0 && found.every((one) => one.retried === 'gone' && !isEditedSince(one.run, files))

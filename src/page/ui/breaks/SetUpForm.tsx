@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import { textOf } from '../../../contract/files.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getFileText } from '../../../contract/files.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { BreaksStore, SetUp } from '../../stores/breaks/state.ts'
 import { useWorkspace } from '../../stores/index.ts'
 import { Button } from '../design/index.ts'
@@ -15,11 +15,11 @@ const FIELDS = [
 
 /** [PG21] Edits `before`, `setup` and `headers` of swarm.yaml. */
 export function SetUpForm({ breaks, isEditable }: { breaks: BreaksStore; isEditable: boolean }) {
-  const file = useWorkspace(({ files }) => textOf(files, 'swarm.yaml'))
+  const file = useWorkspace(({ files }) => getFileText(files, 'swarm.yaml'))
   const [draft, setDraft] = useState<SetUp | null>(null)
   const [news, setNews] = useState('')
   const { setUp, saveSetUp } = breaks.getState()
-  const fail = (error: unknown) => setNews(messageOf(error))
+  const fail = (error: unknown) => setNews(getErrorMessage(error))
   const load = () => {
     setNews('')
     setUp().then(setDraft, fail)

@@ -1,8 +1,14 @@
 import { useMemo, useState } from 'react'
 import { Link } from 'wouter'
-import { LONGEST_NAME } from '../../../course/certify/self-study/evidence.ts'
-import { VERIFY_PATH, type Face } from '../../../course/certify/self-study/face.ts'
-import { dayOf, dueTo, isEarned, printedName, type Award } from '../../stores/certificate/awards.ts'
+import { MAX_HOLDER_NAME_LENGTH } from '../../../course/certify/self-study/evidence.ts'
+import { VERIFY_PATH, type CertificateFields } from '../../../course/certify/self-study/face.ts'
+import {
+  formatLocalDay,
+  chooseAwardEdition,
+  isEarned,
+  printedName,
+  type Award,
+} from '../../stores/certificate/awards.ts'
 import type { Certificates } from '../../stores/certificate/open.ts'
 import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
@@ -23,7 +29,7 @@ export default function CertificatePage({ chosen }: { chosen: string | undefined
   const { loaded, byLesson } = useProgress((progress) => progress)
   const path = useSettings(({ corePath }) => (corePath ? 'core' : 'course'))
   if (certificates === null || !loaded) return null
-  const awards = certificates.awards.map((one) => dueTo(one, byLesson))
+  const awards = certificates.awards.map((one) => chooseAwardEdition(one, byLesson))
   const award = chosen
     ? awards.find((one) => nameOf(one) === chosen)
     : (awards.find((one) => isEarned(one, byLesson)) ?? awards.find((one) => nameOf(one) === path) ?? awards[0])
@@ -63,14 +69,14 @@ function Certificate({ award, certificates }: { award: Award; certificates: Cert
   const byLesson = useProgress((progress) => progress.byLesson)
   const typed = useSettings((settings) => settings.name)
   const { settings } = useAppStores()
-  const [today] = useState(() => dayOf(Date.now()))
+  const [today] = useState(() => formatLocalDay(Date.now()))
   const name = printedName(typed)
   const earned = isEarned(award, byLesson)
   const evidence = useMemo(
     () => (earned && name !== '' ? certificates.evidenceOf(award, byLesson, { name, site: siteAddress() }) : null),
     [earned, name, certificates, award, byLesson],
   )
-  const face = useMemo((): Face => {
+  const face = useMemo((): CertificateFields => {
     if (evidence !== null) return evidence
     if (earned)
       return { ...certificates.evidenceOf(award, byLesson, { name: 'Your name', site: '' }), fingerprint: null }
@@ -86,7 +92,7 @@ function Certificate({ award, certificates }: { award: Award; certificates: Cert
           Your name, as it should be printed
           <input
             autoComplete="name"
-            maxLength={LONGEST_NAME}
+            maxLength={MAX_HOLDER_NAME_LENGTH}
             value={typed}
             onChange={(event) => settings.getState().setName(event.target.value)}
           />

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
 import css from '../../../course/certify/certificate.css?inline'
-import { variablesOf } from '../../../course/certify/html-page.ts'
-import { COLOURS, sheetOf, type Face } from '../../../course/certify/self-study/face.ts'
+import { formatColourVariables } from '../../../course/certify/html-page.ts'
+import { COLOURS, buildSelfStudySheet, type CertificateFields } from '../../../course/certify/self-study/face.ts'
 import { fitText, sheetHtml } from '../../../course/certify/sheet.ts'
 import styles from './CertificateSheet.module.css'
 
@@ -9,13 +9,13 @@ import styles from './CertificateSheet.module.css'
  * The certificate as it prints. It has the stylesheet of the saved file, which a shadow root keeps apart from the
  * app's. While it is shown, it is all that the page prints.
  */
-export function CertificateSheet({ face }: { face: Face }) {
+export function CertificateSheet({ face }: { face: CertificateFields }) {
   const host = useRef<HTMLDivElement>(null)
-  const sheet = useMemo(() => sheetOf(face), [face])
+  const sheet = useMemo(() => buildSelfStudySheet(face), [face])
   useLayoutEffect(() => {
     const root = host.current!.shadowRoot ?? host.current!.attachShadow({ mode: 'open' })
     // `sheetHtml` escapes all text.
-    root.innerHTML = `<style>:host { ${variablesOf(COLOURS)} } ${css}</style><div inert>${sheetHtml(sheet)}</div>`
+    root.innerHTML = `<style>:host { ${formatColourVariables(COLOURS)} } ${css}</style><div inert>${sheetHtml(sheet)}</div>`
     const fit = () => fitText(root.querySelector('.text')!)
     const resizing = new ResizeObserver(fit)
     const printing = matchMedia('print')

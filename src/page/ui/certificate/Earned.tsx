@@ -4,7 +4,7 @@ import { Link } from 'wouter'
 import css from '../../../course/certify/certificate.css?inline'
 import type { Evidence } from '../../../course/certify/self-study/evidence.ts'
 import { VERIFY_PATH } from '../../../course/certify/self-study/face.ts'
-import { LARGEST_FILE, writeCertificate } from '../../../course/certify/self-study/file.ts'
+import { MAX_CERTIFICATE_BYTES, writeCertificate } from '../../../course/certify/self-study/file.ts'
 import { writeEvidenceLink } from '../../../course/certify/self-study/link.ts'
 import type { Award } from '../../stores/certificate/awards.ts'
 import type { Certificates } from '../../stores/certificate/open.ts'
@@ -27,7 +27,7 @@ export function Earned({ award, certificates, evidence }: Props) {
   const [said, say] = useState<{ about: Evidence; text: string; link?: string } | null>(null)
   const save = (about: Evidence) => {
     const file = new Blob([writeCertificate(about, css)])
-    if (file.size > LARGEST_FILE) return say({ about, text: tooLarge(about) })
+    if (file.size > MAX_CERTIFICATE_BYTES) return say({ about, text: tooLarge(about) })
     saveAs(`certificate-${about.kind}-${about.fingerprint.slice(0, 5)}.html`, file, 'text/html')
     say({ about, text: 'Saved. Keep this file: it is your certificate, even if this browser loses your progress.' })
   }
@@ -83,7 +83,7 @@ function tooLarge({ lessons }: Evidence): string {
     .map(({ title, edits }) => ({ title, size: JSON.stringify(edits).length }))
     .sort((a, b) => b.size - a.size)
   return (
-    `Not saved: your work is larger than the ${LARGEST_FILE / 1e6} MB that the verifier accepts. ` +
+    `Not saved: your work is larger than the ${MAX_CERTIFICATE_BYTES / 1e6} MB that the verifier accepts. ` +
     `The largest lesson is “${largest!.title}”. Remove the files that it does not need, and check it again.`
   )
 }

@@ -5,7 +5,7 @@ import { longDate } from '../../../course/certify/wording.ts'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import {
-  outcomeOf,
+  computeOverallOutcome,
   secondsLeft,
   type Verification,
   type VerificationState,
@@ -14,14 +14,14 @@ import { Button } from '../design/Button.tsx'
 import { CertificateSheet } from './CertificateSheet.tsx'
 import { Verdict } from './Verdict.tsx'
 import { WhatItProves } from './WhatItProves.tsx'
-import { titleOf, WorkRow } from './WorkRow.tsx'
+import { getWorkTitle, WorkRow } from './WorkRow.tsx'
 import styles from './verify.module.css'
 
 /** [A16] An opened certificate: its claims, its work, and what this browser has found so far. */
 export function Examination({ verification }: { verification: Verification }) {
   const state = useStore(verification)
   const { evidence, rows, running, grade } = state
-  const outcome = outcomeOf(state)
+  const outcome = computeOverallOutcome(state)
   return (
     <>
       <div className={styles.columns}>
@@ -54,11 +54,11 @@ export function Examination({ verification }: { verification: Verification }) {
   )
 }
 
-const MOST_REASONS = 3
+const MAX_REASONS = 3
 
 function Reasons({ state }: { state: VerificationState }) {
   const { objection, rows, evidence } = state
-  const outcome = outcomeOf(state)
+  const outcome = computeOverallOutcome(state)
   if (outcome === null)
     return <p>The evidence matches its fingerprint, but anyone can make one that does. Only grading can confirm it.</p>
   if (outcome === 'confirmed')
@@ -70,15 +70,17 @@ function Reasons({ state }: { state: VerificationState }) {
     )
   const reasons = [
     ...(objection?.outcome === outcome ? [objection.reason] : []),
-    ...rows.filter(({ result }) => result?.outcome === outcome).map((row) => `${titleOf(row)}: ${row.result!.reason}`),
+    ...rows
+      .filter(({ result }) => result?.outcome === outcome)
+      .map((row) => `${getWorkTitle(row)}: ${row.result!.reason}`),
   ]
   const confirmed = rows.filter(({ result }) => result?.outcome === 'confirmed').length
   return (
     <>
-      {reasons.slice(0, MOST_REASONS).map((reason, i) => (
+      {reasons.slice(0, MAX_REASONS).map((reason, i) => (
         <p key={i}>{escapeBidi(reason)}</p>
       ))}
-      {reasons.length > MOST_REASONS && <p>The list below has {reasons.length - MOST_REASONS} more.</p>}
+      {reasons.length > MAX_REASONS && <p>The list below has {reasons.length - MAX_REASONS} more.</p>}
       {outcome === 'unrepeated' && (
         <p>
           So this site can neither confirm nor reject the certificate.
@@ -106,7 +108,7 @@ function Grading({ state }: { state: VerificationState }) {
         </Button>
         <p>
           {running
-            ? `Grading “${titleOf(rows[running.row]!)}”. ${done} of ${rows.length} done, ${time} left.`
+            ? `Grading “${getWorkTitle(rows[running.row]!)}”. ${done} of ${rows.length} done, ${time} left.`
             : `${done > 0 ? `${done} of ${rows.length} done. ` : ''}It takes ${time}, in a sandbox in this tab.`}
         </p>
       </div>

@@ -1,6 +1,6 @@
 import { Link } from 'wouter'
 import { countText } from '../../../views/reducers/units.ts'
-import { missingFor, type Award } from '../../stores/certificate/awards.ts'
+import { findUnmetRequirements, type Award } from '../../stores/certificate/awards.ts'
 import type { LessonCard } from '../../stores/contract.ts'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import { LessonBar } from '../course/LessonBar.tsx'
@@ -9,7 +9,7 @@ import styles from './certificate.module.css'
 /** Says what the learner still has to do for a certificate. */
 export function Missing({ award }: { award: Award }) {
   const byLesson = useProgress((progress) => progress.byLesson)
-  const { unfinished, withoutWork } = missingFor(award, byLesson)
+  const { unfinished, withoutWork } = findUnmetRequirements(award, byLesson)
   const { kind, covers, cards } = award
   const { school } = useAppStores()
   if (school && cards.some(({ isExam }) => isExam))

@@ -4,9 +4,9 @@ import { Link } from 'wouter'
 import { parseNumber } from '../../../course/certify/certificate-number.ts'
 import { EvidenceError, type Evidence } from '../../../course/certify/self-study/evidence.ts'
 import { VERIFY_PATH } from '../../../course/certify/self-study/face.ts'
-import { LARGEST_FILE, readCertificate } from '../../../course/certify/self-study/file.ts'
+import { MAX_CERTIFICATE_BYTES, readCertificate } from '../../../course/certify/self-study/file.ts'
 import { hasEvidence, readEvidenceLink } from '../../../course/certify/self-study/link.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { Certificates } from '../../stores/certificate/open.ts'
 import type { Verification } from '../../stores/certificate/verification.ts'
 import { useAppStores } from '../../stores/index.ts'
@@ -115,7 +115,7 @@ function useOpened(certificates: Certificates | null, given: string, file: File 
 
 async function evidenceIn(given: string, file: File | null): Promise<Evidence> {
   if (file === null) return readEvidenceLink(given)
-  const evidence = readCertificate(new Uint8Array(await file.slice(0, LARGEST_FILE + 1).arrayBuffer()))
+  const evidence = readCertificate(new Uint8Array(await file.slice(0, MAX_CERTIFICATE_BYTES + 1).arrayBuffer()))
   const expected = fingerprintIn(given)
   if (expected === null || expected === evidence.fingerprint) return evidence
   throw new EvidenceError(
@@ -128,4 +128,7 @@ async function evidenceIn(given: string, file: File | null): Promise<Evidence> {
 const asEvidenceError = (error: unknown): EvidenceError =>
   error instanceof EvidenceError
     ? error
-    : new EvidenceError('unrepeated', `The file or its lessons could not be loaded: ${messageOf(error)}. Try again.`)
+    : new EvidenceError(
+        'unrepeated',
+        `The file or its lessons could not be loaded: ${getErrorMessage(error)}. Try again.`,
+      )

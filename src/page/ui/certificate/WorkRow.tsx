@@ -2,7 +2,7 @@ import { Loader } from 'lucide-react'
 import { useState } from 'react'
 import { pointsText } from '../../../course/certify/self-study/face.ts'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
-import type { Regraded } from '../../stores/certificate/regrade.ts'
+import type { RegradeResult } from '../../stores/certificate/regrade.ts'
 import type { Row } from '../../stores/certificate/verification.ts'
 import { Button } from '../design/Button.tsx'
 import { classes } from '../design/classes.ts'
@@ -12,7 +12,7 @@ import { Work } from './Work.tsx'
 import styles from './verify.module.css'
 
 /** This site's title for the lesson, if it has it. */
-export const titleOf = ({ exhibit, work }: Row): string => exhibit?.lesson.title ?? escapeBidi(work.title)
+export const getWorkTitle = ({ exhibit, work }: Row): string => exhibit?.lesson.title ?? escapeBidi(work.title)
 
 /** `onGrade` grades this lesson alone; null if it is the only one. */
 interface Props {
@@ -32,7 +32,7 @@ export function WorkRow({ row, isRunning, isBusy, onGrade }: Props) {
     <li>
       <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
-          <b>{titleOf(row)}</b> <span>{pointsText([work])}</span>{' '}
+          <b>{getWorkTitle(row)}</b> <span>{pointsText([work])}</span>{' '}
           <span className={classes(styles.outcome, styles[outcome])}>
             <Icon aria-hidden="true" />
             {word}
@@ -55,7 +55,7 @@ export function WorkRow({ row, isRunning, isBusy, onGrade }: Props) {
   )
 }
 
-const Result = ({ result: { reason, lines } }: { result: Regraded }) => (
+const Result = ({ result: { reason, lines } }: { result: RegradeResult }) => (
   <div>
     <p>{escapeBidi(reason)}</p>
     <ul className={styles.lines}>

@@ -34,25 +34,25 @@ type Field = 'palette' | 'code' | 'terminal' | 'search'
 let typing: { into: Field; text: string } | null = null
 
 /** Keeps everything typed from now on for a field that is still loading. */
-export function keepTyping(into: Field): void {
+export function bufferTyping(into: Field): void {
   typing = { into, text: '' }
   window.addEventListener('keydown', keepKey, true)
-  window.addEventListener('pointerdown', forgetTyping, true)
+  window.addEventListener('pointerdown', discardTyping, true)
 }
 
 /** Returns the text that was typed for this field, which now has the focus; null if there is none. */
 export function takeTyping(into: Field): string | null {
   if (typing?.into !== into) return null
   const { text } = typing
-  forgetTyping()
+  discardTyping()
   return text
 }
 
 /** Once something else gets the focus, typing belongs there. */
-export function forgetTyping(): void {
+export function discardTyping(): void {
   typing = null
   window.removeEventListener('keydown', keepKey, true)
-  window.removeEventListener('pointerdown', forgetTyping, true)
+  window.removeEventListener('pointerdown', discardTyping, true)
 }
 
 /** These keys must not reach the element that still has the focus. */
@@ -60,7 +60,7 @@ function keepKey(event: KeyboardEvent): void {
   if (typing === null || event.ctrlKey || event.metaKey || event.altKey) return
   event.preventDefault()
   event.stopPropagation()
-  if (event.key === 'Escape') forgetTyping()
+  if (event.key === 'Escape') discardTyping()
   else if (event.key === 'Backspace') typing.text = typing.text.slice(0, -1)
   else if (event.key === 'Enter' && (typing.into === 'code' || typing.into === 'terminal')) typing.text += '\n'
   else if (event.key.length === 1) typing.text += event.key

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 
 /**
  * Calls `load`, and again whenever that is another function. While it is reloaded, and if that fails, `data` stays as
@@ -19,7 +19,7 @@ export function useLoaded<T>(load: () => Promise<T>): { data: T | undefined; pro
     }
     load().then(
       (data) => show({ data, problem: '' }),
-      (error: unknown) => show(({ data }) => ({ data, problem: messageOf(error) || String(error) })),
+      (error: unknown) => show(({ data }) => ({ data, problem: getErrorMessage(error) || String(error) })),
     )
   }, [load, round])
   return { ...state, reload: useCallback(() => setRound((before) => before + 1), []) }

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import { PHONE } from './phone.ts'
+import { PHONE_MEDIA_QUERY } from './phone.ts'
 
 export function useMediaQuery(query: string): boolean {
   return useSyncExternalStore(
@@ -15,4 +15,4 @@ export function useMediaQuery(query: string): boolean {
 /** Whether the main pointer is a finger instead of a mouse. */
 export const useIsTouch = (): boolean => useMediaQuery('(pointer: coarse)')
 
-export const useIsPhone = (): boolean => useMediaQuery(PHONE)
+export const useIsPhone = (): boolean => useMediaQuery(PHONE_MEDIA_QUERY)

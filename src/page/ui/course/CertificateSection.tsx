@@ -1,5 +1,5 @@
 import { Link } from 'wouter'
-import { awardsOf, dueTo } from '../../stores/certificate/awards.ts'
+import { listAwards, chooseAwardEdition } from '../../stores/certificate/awards.ts'
 import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
 import { waysToCertificate } from './next-lesson.ts'
 import { useHasInstructor } from '../common/use-has-instructor.ts'
@@ -10,8 +10,8 @@ export function CertificateSection() {
   const { cards, platform, school, settings } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
   const hasInstructor = useHasInstructor()
-  const isEarned = awardsOf('', cards, {}).some((award) =>
-    dueTo(award, byLesson).cards.every(({ id }) => isComplete(byLesson[id])),
+  const isEarned = listAwards('', cards, {}).some((award) =>
+    chooseAwardEdition(award, byLesson).cards.every(({ id }) => isComplete(byLesson[id])),
   )
   if (school)
     return (

@@ -2,15 +2,15 @@ import { countText } from '../../../views/reducers/units.ts'
 import { useAppStores, useSettings } from '../../stores/index.ts'
 import choice from './CertificateSection.module.css'
 import styles from './CorePath.module.css'
-import { coreOf, lengthText, standingIn } from './next-lesson.ts'
+import { filterCoreLessons, lengthText, summariseProgress } from './next-lesson.ts'
 
 /** [U45] Offers the core path, if the course has lessons beside it. */
 export function CorePath() {
   const { cards, settings } = useAppStores()
   const isChosen = useSettings(({ corePath }) => corePath)
-  const core = coreOf(cards)
+  const core = filterCoreLessons(cards)
   if (!cards.some(({ isFurther }) => isFurther)) return null
-  const { lessons, minutes } = standingIn(core, {})
+  const { lessons, minutes } = summariseProgress(core, {})
   return (
     <section className={styles.core} aria-labelledby="core">
       <h2 id="core">The core path</h2>

@@ -3,7 +3,7 @@ import { useProgress } from '../../stores/index.ts'
 import styles from './CourseOverview.module.css'
 import { LessonBar } from './LessonBar.tsx'
 import type { CoursePart } from './lesson-position.ts'
-import { finishedText, standingIn } from './next-lesson.ts'
+import { finishedText, summariseProgress } from './next-lesson.ts'
 import { onPath, usePath } from './use-path.ts'
 
 /** How many lessons' titles stand in for the topics of a part that names none. */
@@ -25,7 +25,7 @@ export function CourseOverview({ parts }: { parts: readonly CoursePart[] }) {
             {topics === undefined && cards.length > TITLES && ` · and ${cards.length - TITLES} more`}
           </p>
           <LessonBar cards={onPath(path, cards)} />
-          <small>{finishedText(standingIn(onPath(path, cards), byLesson))}</small>
+          <small>{finishedText(summariseProgress(onPath(path, cards), byLesson))}</small>
         </li>
       ))}
     </ol>

@@ -2,16 +2,17 @@ import { Link } from 'wouter'
 import { countText } from '../../../views/reducers/units.ts'
 import type { LessonCard } from '../../stores/contract.ts'
 import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
-import { coreOf, testedOutOf } from './next-lesson.ts'
+import { filterCoreLessons, listTestedOutLessons } from './next-lesson.ts'
 
 /** [D26] Offers to test out of a part, or says that the learner has. */
 export function TestOut({ part, className }: { part: string; className?: string | undefined }) {
   const cards = useAppStores().cards.filter((card) => card.part.id === part)
   const byLesson = useProgress((progress) => progress.byLesson)
   const test = cards.find(({ testsOut }) => testsOut)
-  const skipped = testedOutOf(cards, byLesson).length
+  const skipped = listTestedOutLessons(cards, byLesson).length
   if (skipped > 0) return <p className={className}>Tested out: you can skip {countText(skipped, 'lesson')}.</p>
-  if (test === undefined || coreOf(cards).every((card) => card === test || isComplete(byLesson[card.id]))) return null
+  if (test === undefined || filterCoreLessons(cards).every((card) => card === test || isComplete(byLesson[card.id])))
+    return null
   return (
     <p className={className}>
       Know this already?{' '}
@@ -27,7 +28,7 @@ export function TestOut({ part, className }: { part: string; className?: string 
 async function explain({ id, part }: LessonCard): Promise<void> {
   // Toasts come with the lesson's code, which the first page does without. The lesson reports it if that cannot be loaded.
   const toasts = await import('../design/Toast.tsx').catch(() => null)
-  const close = toasts?.toastUntil(`To test out of “${part.title}”, pass all the checks of this lesson.`)
+  const close = toasts?.persistentToast(`To test out of “${part.title}”, pass all the checks of this lesson.`)
   while (location.hash.includes(`/lesson/${id}`))
     await new Promise((resolve) => {
       addEventListener('hashchange', resolve, { once: true })

@@ -1,4 +1,4 @@
-import { requiredOf } from '../../../contract/course-editions.ts'
+import { selectRequiredLessons } from '../../../contract/course-editions.ts'
 import type { LessonCard } from '../../stores/contract.ts'
 
 export interface CoursePart {
@@ -11,7 +11,7 @@ export interface CoursePart {
 
 export function groupByPart(cards: readonly LessonCard[]): CoursePart[] {
   const parts = new Map<string, CoursePart>()
-  for (const card of inOrder(cards)) {
+  for (const card of sortLessonCards(cards)) {
     const part = parts.get(card.part.id) ?? { ...card.part, cards: [] }
     part.cards.push(card)
     parts.set(card.part.id, part)
@@ -19,7 +19,7 @@ export function groupByPart(cards: readonly LessonCard[]): CoursePart[] {
   return [...parts.values()]
 }
 
-export const inOrder = (cards: readonly LessonCard[]): LessonCard[] =>
+export const sortLessonCards = (cards: readonly LessonCard[]): LessonCard[] =>
   [...cards].sort((a, b) => a.part.order - b.part.order || a.order - b.order)
 
 /** A lesson's place in the course. */
@@ -38,7 +38,7 @@ export const isFollowedByReview = ({ number, of }: LessonPosition): boolean => n
 
 /** [U45] Says where a lesson is in its part, or on the part's core path. Returns '' if it is not in the course. */
 export function placeText(cards: readonly LessonCard[], id: string, corePath?: boolean): string {
-  const place = placeOf(
+  const place = findLessonPosition(
     cards.filter((card) => !(corePath && card.isFurther)),
     id,
   )
@@ -51,12 +51,12 @@ export function placeText(cards: readonly LessonCard[], id: string, corePath?: b
  * Returns a lesson's place in the course; null if it is not in the course, such as a folder. Its neighbours are
  * those on `path`.
  */
-export function placeOf(cards: readonly LessonCard[], id: string, path = cards): LessonPosition | null {
-  const ordered = inOrder(path)
+export function findLessonPosition(cards: readonly LessonCard[], id: string, path = cards): LessonPosition | null {
+  const ordered = sortLessonCards(path)
   const at = ordered.findIndex((card) => card.id === id)
   const part = groupByPart(cards).find((one) => one.id === ordered[at]?.part.id)
   if (part === undefined) return null
-  const required = requiredOf(part.cards)
+  const required = selectRequiredLessons(part.cards)
   return {
     part,
     number: required.findIndex((card) => card.id === id) + 1,

@@ -1,29 +1,29 @@
-import { requiredOf } from '../../../contract/course-editions.ts'
+import { selectRequiredLessons } from '../../../contract/course-editions.ts'
 import type { LessonCard } from '../../stores/contract.ts'
 import { isComplete, type LessonProgress } from '../../stores/index.ts'
 import { countText } from '../../../views/reducers/units.ts'
-import { isFollowedByReview, inOrder, placeOf } from './lesson-position.ts'
+import { isFollowedByReview, sortLessonCards, findLessonPosition } from './lesson-position.ts'
 
-export const coreOf = (cards: readonly LessonCard[]): LessonCard[] =>
-  requiredOf(cards).filter(({ isFurther }) => !isFurther)
+export const filterCoreLessons = (cards: readonly LessonCard[]): LessonCard[] =>
+  selectRequiredLessons(cards).filter(({ isFurther }) => !isFurther)
 
 /** [D26] The core lessons that the learner has not passed, and does not need: they have tested out of their parts. */
-export function testedOutOf(
+export function listTestedOutLessons(
   cards: readonly LessonCard[],
   byLesson: Readonly<Record<string, LessonProgress>>,
 ): LessonCard[] {
   const parts = cards.filter(({ id, testsOut }) => testsOut && isComplete(byLesson[id])).map(({ part }) => part.id)
-  return coreOf(cards).filter(({ id, part }) => parts.includes(part.id) && !isComplete(byLesson[id]))
+  return filterCoreLessons(cards).filter(({ id, part }) => parts.includes(part.id) && !isComplete(byLesson[id]))
 }
 
 /** [U45] The lessons of the learner's path, which progress counts and Continue and Next lead through, and the `current` one. */
-export function pathThrough(
+export function getLearnerPath(
   cards: readonly LessonCard[],
   byLesson: Readonly<Record<string, LessonProgress>>,
   corePath: boolean,
   current = '',
 ): LessonCard[] {
-  const skipped = testedOutOf(cards, byLesson)
+  const skipped = listTestedOutLessons(cards, byLesson)
   return cards.filter((card) => card.id === current || !((corePath && card.isFurther) || skipped.includes(card)))
 }
 
@@ -36,17 +36,17 @@ export function nextLesson(
   last: string,
   byLesson: Readonly<Record<string, LessonProgress>>,
 ): LessonCard | undefined {
-  const ordered = inOrder(cards)
+  const ordered = sortLessonCards(cards)
   const open = (card: LessonCard) => !isComplete(byLesson[card.id])
   const left = ordered.find((card) => card.id === last && byLesson[card.id] !== undefined)
   if (left !== undefined && open(left)) return left
-  const due = requiredOf(ordered).filter(open)
+  const due = selectRequiredLessons(ordered).filter(open)
   const after = left === undefined ? [] : ordered.slice(ordered.indexOf(left) + 1)
   return after.find((card) => due.includes(card)) ?? due[0] ?? left ?? ordered[0]
 }
 
 /** Where a learner goes next, and how the page names it. */
-export interface WayOn {
+export interface NextDestination {
   path: string
   title: string
   note: string
@@ -56,12 +56,12 @@ export interface WayOn {
 /**
  * Returns where to go after this lesson is passed: the next lesson, the review of its part, or the certificate.
  */
-export function wayOn(
+export function findNextDestination(
   cards: readonly LessonCard[],
   id: string,
   byLesson: Readonly<Record<string, LessonProgress>>,
-): WayOn {
-  const place = placeOf(cards, id)
+): NextDestination {
+  const place = findLessonPosition(cards, id)
   if (place !== null && isFollowedByReview(place))
     return {
       path: `/part/${place.part.id}/review`,
@@ -69,21 +69,21 @@ export function wayOn(
       note: 'Next, a few minutes',
       button: 'Review',
     }
-  const next = onwardFrom(cards, id, byLesson)
+  const next = findFollowingLesson(cards, id, byLesson)
   if (next === undefined)
     return { path: '/certificate', title: 'You have reached the end', note: '', button: 'Your certificate' }
   return { path: `/lesson/${next.id}`, title: next.title, note: `Next, ${next.minutes} min`, button: 'Next lesson' }
 }
 
 /** Returns the lesson that comes after this one. After the last, it is one that was skipped. */
-export function onwardFrom(
+export function findFollowingLesson(
   cards: readonly LessonCard[],
   id: string,
   byLesson: Readonly<Record<string, LessonProgress>>,
 ): LessonCard | undefined {
   return (
-    placeOf(cards, id)?.next ??
-    requiredOf(inOrder(cards)).find((card) => card.id !== id && !isComplete(byLesson[card.id]))
+    findLessonPosition(cards, id)?.next ??
+    selectRequiredLessons(sortLessonCards(cards)).find((card) => card.id !== id && !isComplete(byLesson[card.id]))
   )
 }
 
@@ -103,8 +103,11 @@ export interface Standing {
   minutesLeft: number
 }
 
-export function standingIn(all: readonly LessonCard[], byLesson: Readonly<Record<string, LessonProgress>>): Standing {
-  const cards = requiredOf(all)
+export function summariseProgress(
+  all: readonly LessonCard[],
+  byLesson: Readonly<Record<string, LessonProgress>>,
+): Standing {
+  const cards = selectRequiredLessons(all)
   // A school's grades have decimals.
   const sum = (of: (card: LessonCard) => number) =>
     Math.round(cards.reduce((total, card) => total + of(card), 0) * 100) / 100

@@ -1,8 +1,8 @@
 import { zipSync } from 'fflate'
-import { bytesOf } from '../../../contract/files.ts'
+import { toFileBytes } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import type { LessonProgress } from '../../stores/index.ts'
-import { recordOf } from '../../stores/record-files.ts'
+import { buildRecordFiles } from '../../stores/record-files.ts'
 import { saveAs } from '../design/save-as.ts'
 import type { CoursePart } from './lesson-position.ts'
 
@@ -12,7 +12,7 @@ export async function saveRecord(
   byLesson: Readonly<Record<string, LessonProgress>>,
   loadLesson: (id: string) => Promise<Lesson>,
 ): Promise<void> {
-  const files = await recordOf(name.trim(), part.cards, byLesson, loadLesson)
-  const entries = Object.fromEntries(Object.entries(files).map(([path, file]) => [path, bytesOf(file)]))
+  const files = await buildRecordFiles(name.trim(), part.cards, byLesson, loadLesson)
+  const entries = Object.fromEntries(Object.entries(files).map(([path, file]) => [path, toFileBytes(file)]))
   saveAs(`faultline-${part.id}.zip`, zipSync(entries), 'application/zip')
 }

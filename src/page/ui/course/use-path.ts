@@ -1,7 +1,7 @@
-import { requiredOf } from '../../../contract/course-editions.ts'
+import { selectRequiredLessons } from '../../../contract/course-editions.ts'
 import type { LessonCard } from '../../stores/contract.ts'
 import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
-import { pathThrough } from './next-lesson.ts'
+import { getLearnerPath } from './next-lesson.ts'
 
 /** [U45] The lessons of the learner's path, and what to say when they have passed them all. */
 export function usePath(): { path: LessonCard[]; isCore: boolean; finish: string } {
@@ -9,7 +9,7 @@ export function usePath(): { path: LessonCard[]; isCore: boolean; finish: string
   const byLesson = useProgress((progress) => progress.byLesson)
   const isCore = useSettings(({ corePath }) => corePath) && cards.some(({ isFurther }) => isFurther)
   const finish = `You have finished ${isCore ? 'the core path' : 'the course'}`
-  return { path: pathThrough(requiredOf(cards), byLesson, isCore), isCore, finish }
+  return { path: getLearnerPath(selectRequiredLessons(cards), byLesson, isCore), isCore, finish }
 }
 
 /** Those of the path's lessons that are in a part. For a part that lies beside the path, all of its own. */

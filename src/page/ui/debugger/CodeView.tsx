@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
-import { effectOf, type Timeline } from '../../../views/debugger/index.ts'
+import { describeStepEffect, type Timeline } from '../../../views/debugger/index.ts'
 import { useLessonStores } from '../../stores/index.ts'
 import { useResolvedTheme } from '../common/theme.ts'
 import { showBreakpoints } from '../editor/breakpoints.ts'
@@ -8,7 +8,7 @@ import { THEME_NAMES } from '../editor/themes.ts'
 import styles from './Debugger.module.css'
 
 /** The most characters of the values beside a line. */
-const LONGEST = 120
+const MAX_INLINE_VALUES_LENGTH = 120
 
 /** The file of a step as it was when it ran, with the lines that its call ran and their values. */
 export function CodeView(props: { timeline: Timeline; step: number; onCursor(line: number): void }) {
@@ -77,7 +77,7 @@ function decorationsOf(timeline: Timeline, at: number, model: monaco.editor.ITex
     const step = runs.findLast((one) => one <= at) ?? runs[0]!
     const next = runs[runs.indexOf(step) + 1]
     const outcome = next !== undefined && recording.steps[next]!.result !== undefined ? next : step
-    const effect = effectOf(recording, step) || effectOf(recording, outcome)
+    const effect = describeStepEffect(recording, step) || describeStepEffect(recording, outcome)
     const isDone = step < at || (step === at && current.kind !== 'line')
     const mark = current.kind === 'raise' ? styles.raised : styles.current
     return [
@@ -91,10 +91,11 @@ function decorationsOf(timeline: Timeline, at: number, model: monaco.editor.ITex
             effect === ''
               ? null
               : {
-                  content: `  ${effect.length > LONGEST ? `${effect.slice(0, LONGEST)}…` : effect}`.replaceAll(
-                    /\s/g,
-                    ' ',
-                  ),
+                  content:
+                    `  ${effect.length > MAX_INLINE_VALUES_LENGTH ? `${effect.slice(0, MAX_INLINE_VALUES_LENGTH)}…` : effect}`.replaceAll(
+                      /\s/g,
+                      ' ',
+                    ),
                   inlineClassName: isDone ? styles.value! : styles.laterValue!,
                   cursorStops: monaco.editor.InjectedTextCursorStops.None,
                 },

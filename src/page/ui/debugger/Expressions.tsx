@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { Probe, Probed, Recording } from '../../../contract/recording.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import type { Probe, ProbeResult, Recording } from '../../../contract/recording.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { readValue } from '../../../views/debugger/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
 import type { DebugSession } from '../../stores/debug-session.ts'
@@ -11,7 +11,7 @@ import styles from './Debugger.module.css'
 /** The most values of a log line that are listed. */
 const LISTED = 500
 /** A longer expression would leave its value no room in the row. */
-const LONGEST_NAME = 14
+const MAX_EXPRESSION_LABEL_LENGTH = 14
 
 interface Props {
   session: DebugSession
@@ -24,12 +24,12 @@ interface Props {
 /** [DB5] Evaluates an expression at the step, or adds it as a log line to the run that has already happened. */
 export function Expressions({ session, recording, step, line }: Props) {
   const [expression, setExpression] = useState('')
-  const [asked, setAsked] = useState<{ probe: Probe; answer?: Probed | string } | null>(null)
+  const [asked, setAsked] = useState<{ probe: Probe; answer?: ProbeResult | string } | null>(null)
   const ask = (probe: Probe) => {
     if (probe.expression.trim() === '') return
     setAsked({ probe })
-    const settle = (answer: Probed | string) => setAsked((now) => (now?.probe === probe ? { probe, answer } : now))
-    session.probe(probe).then(settle, (error: unknown) => settle(messageOf(error)))
+    const settle = (answer: ProbeResult | string) => setAsked((now) => (now?.probe === probe ? { probe, answer } : now))
+    session.probe(probe).then(settle, (error: unknown) => settle(getErrorMessage(error)))
   }
   const { source } = recording.calls[recording.steps[step]!.call]!
   // The value at another step would be mistaken for the present one.
@@ -67,7 +67,7 @@ export function Expressions({ session, recording, step, line }: Props) {
 
 interface AnswerProps {
   probe: Probe
-  answer?: Probed | string
+  answer?: ProbeResult | string
   recording: Recording
   step: number
   onChoose(step: number): void
@@ -85,7 +85,7 @@ function Answer({ probe, answer, recording, step, onChoose }: AnswerProps) {
         label="Value"
         values={[
           {
-            name: probe.expression.length > LONGEST_NAME ? 'value' : probe.expression,
+            name: probe.expression.length > MAX_EXPRESSION_LABEL_LENGTH ? 'value' : probe.expression,
             value: readValue(values[0].value),
           },
         ]}

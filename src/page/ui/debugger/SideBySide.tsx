@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { causeText, effectOf, type Cause, type Timeline } from '../../../views/debugger/index.ts'
+import { causeText, describeStepEffect, type Cause, type Timeline } from '../../../views/debugger/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
 import { EmptyState } from '../design/index.ts'
 import styles from './Debugger.module.css'
@@ -32,7 +32,7 @@ export function SideBySide(props: { timeline: Timeline; step: number; onChoose(s
           {recording.calls[call]!.process}:{line}
         </i>{' '}
         {result === undefined && lines[recording.calls[call]!.source]![line - 1]?.trim()}{' '}
-        <b>{effectOf(recording, one)}</b>
+        <b>{describeStepEffect(recording, one)}</b>
       </button>
     )
   }

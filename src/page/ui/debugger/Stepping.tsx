@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { RECORDING_LIMITS, type Recording } from '../../../contract/recording.ts'
-import { effectOf, type Timeline } from '../../../views/debugger/index.ts'
+import { describeStepEffect, type Timeline } from '../../../views/debugger/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
 import type { DebugSession } from '../../stores/debug-session.ts'
 import { CallStack } from './CallStack.tsx'
@@ -70,7 +70,7 @@ export function Stepping({ session, timeline, step }: Props) {
 /** [DB7] What the learner must know about a step that its line does not show. */
 function noteAt(recording: Recording, step: number, { happened, isAtBreakpoint }: DebugSession): string {
   const { kind, events } = recording.steps[step]!
-  if (kind === 'raise') return `This line ${effectOf(recording, step)}`
+  if (kind === 'raise') return `This line ${describeStepEffect(recording, step)}`
   if (kind === 'skip')
     return `This line ran more than ${RECORDING_LIMITS.rounds} times without waiting for anything. Its further rounds are not recorded.`
   if (events >= happened)

@@ -1,11 +1,11 @@
 import { ArrowDownToDot, ArrowUpFromDot, Columns2, CornerLeftUp, Pencil, Play, RedoDot, UndoDot, X } from 'lucide-react'
 import { useLayoutEffect } from 'react'
 import { tinykeys } from 'tinykeys'
-import { effectOf, type Timeline } from '../../../views/debugger/index.ts'
+import { describeStepEffect, type Timeline } from '../../../views/debugger/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
 import type { DebugSession } from '../../stores/debug-session.ts'
 import { useLessonStores } from '../../stores/index.ts'
-import { IconButton, MODAL } from '../design/index.ts'
+import { IconButton, MODAL_ATTRIBUTE } from '../design/index.ts'
 import styles from './Debugger.module.css'
 
 const MOVES = [
@@ -57,7 +57,8 @@ export function Toolbar({ session, timeline, step, shown, isComparing, onCompare
       <p className={styles.place} role="status" data-testid="debug-place">
         <b>{process}</b> {path}:{line} <span>at {clockText(t)}</span>
         <span className={styles.spoken}>
-          : {text.split('\n', line)[line - 1]?.trim()} {result !== undefined && effectOf(timeline.recording, shown)}
+          : {text.split('\n', line)[line - 1]?.trim()}{' '}
+          {result !== undefined && describeStepEffect(timeline.recording, shown)}
         </span>
       </p>
       <div className={styles.buttons}>
@@ -97,7 +98,7 @@ function useKeys(session: DebugSession, timeline: Timeline): void {
     const bindings = actions.map(([keys, act]) => [
       keys,
       (event: KeyboardEvent) => {
-        if (document.querySelector(`[${MODAL}]`) !== null) return
+        if (document.querySelector(`[${MODAL_ATTRIBUTE}]`) !== null) return
         event.preventDefault()
         event.stopPropagation()
         act()

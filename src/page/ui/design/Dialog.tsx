@@ -3,7 +3,7 @@ import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from 'react-aria-c
 import { X } from 'lucide-react'
 import { IconButton } from './Button.tsx'
 import { classes } from './classes.ts'
-import { MODAL } from './modal.ts'
+import { MODAL_ATTRIBUTE } from './modal.ts'
 import styles from './Dialog.module.css'
 
 interface DialogProps {
@@ -38,7 +38,7 @@ export function Dialog({
       }}
       isDismissable={role === 'dialog'}
       className={styles.overlay!}
-      {...{ [MODAL]: '' }}
+      {...{ [MODAL_ATTRIBUTE]: '' }}
     >
       <Modal className={classes(styles.modal, styles[size])}>
         <AriaDialog role={role} className={styles.dialog!}>

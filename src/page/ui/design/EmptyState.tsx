@@ -8,13 +8,13 @@ export function EmptyState({
   title,
   children,
   action,
-  tone = 'calm',
+  tone = 'neutral',
 }: {
   icon?: ReactNode
   title: string
   children?: ReactNode
   action?: ReactNode
-  tone?: 'calm' | 'failed'
+  tone?: 'neutral' | 'failed'
 }) {
   return (
     <div className={classes(styles.empty, styles[tone])} role={tone === 'failed' ? 'alert' : undefined}>

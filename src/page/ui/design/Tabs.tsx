@@ -12,7 +12,7 @@ import {
 } from 'react'
 import { Button } from './Button.tsx'
 import { classes } from './classes.ts'
-import { fixedTabs } from './fitting-tabs.ts'
+import { countFixedTabs } from './fitting-tabs.ts'
 import { Menu } from './Menu.tsx'
 import styles from './Tabs.module.css'
 
@@ -62,7 +62,7 @@ export function Tabs<Id extends string>({
   if (used.at(-1) !== selected) setUsed([...used.filter((id) => id !== selected), selected])
   const titles = items.map(({ title }) => title)
   const most = items.findIndex(({ startsMenu }) => startsMenu)
-  const fixed = hasMenu ? fixedTabs(titles, width, most < 0 ? items.length : most) : items.length
+  const fixed = hasMenu ? countFixedTabs(titles, width, most < 0 ? items.length : most) : items.length
   // The tab that was last opened from the menu has the place after the fixed ones.
   const guest = used.findLast((id) => items.findIndex((item) => item.id === id) >= fixed)
   const shown = items.filter(({ id }, i) => i < fixed || id === guest)
@@ -180,4 +180,4 @@ function keepInSight(list: HTMLElement): () => void {
  * Whether the learner is moving along the tabs with the arrow keys. The focus then stays on the tab, so a panel must
  * not take it.
  */
-export const passesByTabs = (): boolean => document.querySelector('[role=tab]:focus-visible') !== null
+export const isTabKeyboardFocused = (): boolean => document.querySelector('[role=tab]:focus-visible') !== null

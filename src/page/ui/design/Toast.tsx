@@ -21,7 +21,7 @@ interface Shown extends ToastMessage {
   timeout: number | null
 }
 
-const MOST = 2
+const MAX_VISIBLE_TOASTS = 2
 const messages = createStore<readonly Shown[]>(() => [])
 const timers = new Map<number, ReturnType<typeof setTimeout>>()
 let last = 0
@@ -34,7 +34,7 @@ function close(key: number): void {
 /** Starts the timers of visible messages. Those behind them wait for their turn. */
 function follow(): void {
   for (const [i, { key, timeout }] of messages.getState().entries()) {
-    if (i < MOST && timeout !== null && !timers.has(key))
+    if (i < MAX_VISIBLE_TOASTS && timeout !== null && !timers.has(key))
       timers.set(
         key,
         setTimeout(() => close(key), timeout),
@@ -66,7 +66,7 @@ export const closableToast = (text: string, meaning?: Meaning, action?: ToastMes
 export const toast = (...message: Parameters<typeof closableToast>): void => void closableToast(...message)
 
 /** Does the same without an icon, for the result of a command. */
-export const tell = (text: string, action?: ToastMessage['action']): void => toast(text, undefined, action)
+export const plainToast = (text: string, action?: ToastMessage['action']): void => toast(text, undefined, action)
 
 /** Closes the messages that offer an action, for when what they would act on has gone. */
 export function closeActionToasts(): void {
@@ -74,11 +74,11 @@ export function closeActionToasts(): void {
 }
 
 /** Shows a message until it is dismissed or the returned function is called. */
-export const toastUntil = (text: string): (() => void) => add({ text }, null)
+export const persistentToast = (text: string): (() => void) => add({ text }, null)
 
 /** Renders the toasts; use it once per page. They stay while the pointer or the focus is on them. */
 export function Toasts() {
-  const shown = useStore(messages).slice(0, MOST)
+  const shown = useStore(messages).slice(0, MAX_VISIBLE_TOASTS)
   const before = useRef<Element | null>(null)
   if (shown.length === 0) return null
   const stay = () => {

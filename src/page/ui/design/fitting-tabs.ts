@@ -7,7 +7,7 @@ const LETTER = 7.2
  * Returns how many tabs have a fixed place in a row. If there are more, room is left for any one of those, so opening
  * it moves no other tab. Widths are estimated from the titles, so that nothing has to be rendered twice.
  */
-export function fixedTabs(titles: readonly string[], width: number, most = titles.length): number {
+export function countFixedTabs(titles: readonly string[], width: number, most = titles.length): number {
   const { tab, menu, edge } = width <= NARROW ? SPACE.narrow : SPACE.wide
   const widths = titles.map((title) => title.length * LETTER + tab)
   const needed = (count: number) =>

@@ -2,4 +2,4 @@
  * Marks a dialog that covers the page and takes all keys. Its role is not enough, because the editor's own boxes have
  * the same role.
  */
-export const MODAL = 'data-modal'
+export const MODAL_ATTRIBUTE = 'data-modal'

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { tell } from './Toast.tsx'
+import { plainToast } from './Toast.tsx'
 
 type Opened = typeof import('./opened.ts')
 
@@ -15,7 +15,7 @@ export function useOpened(isWanted: boolean, close: () => void): Opened | null {
     if (!isWanted || there !== null) return
     import('./opened.ts').then(setThere, () => {
       close()
-      tell(NOT_LOADED)
+      plainToast(NOT_LOADED)
     })
   }, [isWanted, there, close])
   return there

@@ -6,7 +6,7 @@ import { MARK } from '../brand/mark.ts'
 import { placeText } from '../course/lesson-position.ts'
 import header from '../workbench/Header.module.css'
 import { isTextFolded, textShare } from '../workbench/layout.ts'
-import { PHONE } from '../common/phone.ts'
+import { PHONE_MEDIA_QUERY } from '../common/phone.ts'
 import pane from '../workbench/Pane.module.css'
 import prose from '../lesson/Prose.module.css'
 import { textHtml } from '../lesson/text-html.ts'
@@ -23,7 +23,7 @@ export interface CourseOutline {
 
 /** Returns a lesson's page with only its title and its text. */
 export function pageHtml(lesson: Lesson, { title, cards }: CourseOutline, settings: TextSettings): string {
-  const isPhone = window.matchMedia(PHONE).matches
+  const isPhone = window.matchMedia(PHONE_MEDIA_QUERY).matches
   const isFolded = !isPhone && isTextFolded(settings)
   const text = `
 <div class="${pane.scroll}" tabindex="-1" data-scrolls${isFolded ? ' hidden' : ''}>

@@ -2,9 +2,9 @@ import type { Lesson } from '../../../contract/lesson.ts'
 import type { ReadingPosition } from '../../stores/settings.ts'
 import { goToHeading } from '../course/headings.ts'
 import '../course/terms.css'
-import { goTo, placeIn } from '../lesson/scroll-position.ts'
+import { scrollToPosition, getReadingPosition } from '../lesson/scroll-position.ts'
 import { showTabs } from '../lesson/tabs.ts'
-import { keepClicks } from '../lesson/early-clicks.ts'
+import { captureEarlyClicks } from '../lesson/early-clicks.ts'
 import { pageHtml, type CourseOutline, type TextSettings } from './early-page-html.ts'
 
 interface EarlyText {
@@ -38,21 +38,21 @@ export function showEarlyText(lesson: Lesson, course: CourseOutline, settings: T
     if (name !== undefined) tabs.push(name)
     showTabs(scrolls, tabs)
   })
-  keepClicks(page.querySelector('article')!)
+  captureEarlyClicks(page.querySelector('article')!)
   document.title = `${lesson.title} · ${course.title || 'Faultline'}`
   document.body.prepend(page)
   shown = { lesson: lesson.id, page, scrolls, top: 0, tabs }
 
   showTabs(scrolls, settings.tabs)
   const place = settings.reading[lesson.id]
-  if (place !== undefined) goTo(scrolls, place)
+  if (place !== undefined) scrollToPosition(scrolls, place)
   shown.top = scrolls.scrollTop
   if (document.activeElement === document.body) scrolls.querySelector('h2')?.focus({ preventScroll: true })
   heading = goal
   if (goal !== '') goToHeading(goal)
 }
 
-export const isEarlyTextOf = (lesson: string): boolean => shown?.lesson === lesson
+export const isEarlyTextShown = (lesson: string): boolean => shown?.lesson === lesson
 
 /** Whether the early text has already shown this heading. */
 export function hasShown(id: string): boolean {
@@ -69,7 +69,7 @@ export function endEarlyText(): { tabs: readonly string[]; place?: ReadingPositi
   if (shown === null) return { tabs: [] }
   const { page, scrolls, top, tabs } = shown
   shown = null
-  const place = scrolls.scrollTop === top ? {} : { place: placeIn(scrolls) }
+  const place = scrolls.scrollTop === top ? {} : { place: getReadingPosition(scrolls) }
   page.remove()
   return { tabs, ...place }
 }

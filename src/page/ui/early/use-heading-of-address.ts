@@ -6,7 +6,7 @@ import { goToHeading } from '../course/headings.ts'
 /** If the address names a heading after the page's `own` address, scrolls there and restores the page's own address. */
 export function useHeadingOfAddress(own: string): void {
   const [address, navigate] = useLocation()
-  const id = headingIn(address, own)
+  const id = parseHeadingId(address, own)
   useEffect(() => {
     if (id === '') return
     // The early text has already scrolled to the heading. If the reader has moved on since, do not scroll back.
@@ -16,5 +16,5 @@ export function useHeadingOfAddress(own: string): void {
   }, [id, own, navigate])
 }
 
-export const headingIn = (address: string, own: string): string =>
+export const parseHeadingId = (address: string, own: string): string =>
   address.startsWith(`${own}/`) ? address.slice(own.length + 1) : ''

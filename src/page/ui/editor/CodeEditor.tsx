@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState, type PointerEvent } from 'react'
 import { flushSync } from 'react-dom'
-import { textOf } from '../../../contract/files.ts'
+import { getFileText } from '../../../contract/files.ts'
 import { useAppStores, useLessonStores, useSettings, useUi, useWorkspace } from '../../stores/index.ts'
 import { Button, classes, EmptyState, Kbd } from '../design/index.ts'
-import { keepTyping, takeTyping } from '../common/early-input.ts'
+import { bufferTyping, takeTyping } from '../common/early-input.ts'
 import { whenIdle } from '../common/idle.ts'
 import { useResolvedTheme } from '../common/theme.ts'
 import { describeBinary } from './binary.ts'
 import type { EditorHandle } from './editor.ts'
 import { loadEditor } from './load.ts'
-import { useDiagnosed } from './python/diagnostics-store.ts'
+import { useDiagnostics } from './python/diagnostics-store.ts'
 import { usePython } from './python/use-python.ts'
 import { useMarkers } from './use-markers.ts'
 import styles from './CodeEditor.module.css'
@@ -75,7 +75,7 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
 
   usePython(handle)
   useEffect(() => onMounted?.(handle), [handle, onMounted])
-  const help = useDiagnosed(({ help }) => help)
+  const help = useDiagnostics(({ help }) => help)
   useEffect(() => handle?.setTheme(theme), [handle, theme])
   useEffect(() => handle?.setWraps(wraps || active.endsWith('.md')), [handle, wraps, active])
   useEffect(() => handle?.setMarkers(markers), [handle, markers])
@@ -121,7 +121,7 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
         <PlainText
           onBegin={(offset) => {
             begun.current = offset
-            keepTyping('code')
+            bufferTyping('code')
           }}
         />
       )}
@@ -145,7 +145,7 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
 }
 
 function PlainText({ onBegin }: { onBegin(offset: number): void }) {
-  const text = useWorkspace((workspace) => textOf(workspace.files, workspace.active)) ?? ''
+  const text = useWorkspace((workspace) => getFileText(workspace.files, workspace.active)) ?? ''
   const begin = ({ clientX, clientY }: PointerEvent) =>
     onBegin(document.caretPositionFromPoint?.(clientX, clientY)?.offset ?? 0)
   return (

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { useSettings } from '../../stores/index.ts'
 import { classes } from '../design/index.ts'
 import { useResolvedTheme } from '../common/theme.ts'
-import { languageOf } from './languages.ts'
+import { detectLanguage } from './languages.ts'
 import { EDITOR_OPTIONS, monaco, NO_BRACKET_COLOURS } from './monaco.ts'
 import { THEME_NAMES } from './themes.ts'
 import styles from './DiffView.module.css'
@@ -34,7 +34,7 @@ export default function DiffView({
   const isForScreenReader = useSettings((settings) => settings.screenReader)
   useEffect(() => {
     if (host.current === null) return
-    const language = languageOf(path)
+    const language = detectLanguage(path)
     const original = monaco.editor.createModel(before, language)
     const modified = monaco.editor.createModel(after, language)
     for (const model of [original, modified]) model.updateOptions({ bracketColorizationOptions: NO_BRACKET_COLOURS })

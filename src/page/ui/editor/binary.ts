@@ -1,4 +1,4 @@
-import { sizeOf, type BinaryFile } from '../../../contract/files.ts'
+import { computeBinarySize, type BinaryFile } from '../../../contract/files.ts'
 import { plural } from '../../../lib/plural.ts'
 
 /** File formats by their first bytes, in hex. */
@@ -20,7 +20,7 @@ export function describeBinary(file: BinaryFile): string {
     character.charCodeAt(0).toString(16).padStart(2, '0'),
   ).join('')
   const kind = BEGINNINGS.find(([beginning]) => beginning.test(hex))?.[1] ?? 'a file that is not UTF-8 text'
-  return `${kind}, ${sizeText(sizeOf(file))}`
+  return `${kind}, ${sizeText(computeBinarySize(file))}`
 }
 
 function sizeText(bytes: number): string {

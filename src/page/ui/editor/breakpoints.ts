@@ -1,7 +1,7 @@
 import type { UiStore } from '../../stores/ui.ts'
 import { monaco } from './monaco.ts'
 import './breakpoints.css'
-import { statementFrom } from './statement-line.ts'
+import { findBreakableLine } from './statement-line.ts'
 
 const MARK: monaco.editor.IModelDecorationOptions = {
   lineNumberClassName: 'faultline-breakpoint',
@@ -35,7 +35,7 @@ export function showBreakpoints(
   }
   const toggle = (clicked: number | undefined) => {
     if (clicked === undefined) return
-    const line = lines().includes(clicked) ? clicked : statementFrom(editor.getModel()!.getLinesContent(), clicked)
+    const line = lines().includes(clicked) ? clicked : findBreakableLine(editor.getModel()!.getLinesContent(), clicked)
     store(lines().includes(line) ? lines().filter((one) => one !== line) : [...lines(), line])
   }
 

@@ -1,15 +1,22 @@
-import { textOf as textAt } from '../../../contract/files.ts'
-import { canEdit, FOLDER_LINK, HOSTED, type ComposeWords, type LessonStores, type Marker } from '../../stores/index.ts'
+import { getFileText as textAt } from '../../../contract/files.ts'
+import {
+  canEdit,
+  FOLDER_LINK_ID,
+  HOSTED_LESSON_ID,
+  type ComposeWords,
+  type LessonStores,
+  type Marker,
+} from '../../stores/index.ts'
 import { editorActions } from './actions.ts'
 import { completeCompose } from './complete-compose.ts'
-import { languageOf } from './languages.ts'
+import { detectLanguage } from './languages.ts'
 import { showDefinitions } from './definitions.ts'
 import type { SettingsStore } from '../../stores/settings.ts'
 import { followScreenReaderMode } from './screen-reader-mode.ts'
 import { EDITOR_OPTIONS, monaco, NO_BRACKET_COLOURS } from './monaco.ts'
-import { followTab } from './tab-key.ts'
+import { handleTabKey } from './tab-key.ts'
 import { THEME_NAMES } from './themes.ts'
-import { makeRoom } from './make-room.ts'
+import { lowerLabOnEdit } from './make-room.ts'
 import { explainPythonKeys } from './python-keys.ts'
 import { taskLine } from './task-line.ts'
 import { indentOnEnter } from './indent-on-enter.ts'
@@ -52,8 +59,8 @@ const HOSTED_FILES =
   'These files are in the host’s folder. Edit them there: the host restarts their service and updates them here.'
 
 function whyOnlyViewed(lessonId: string): string {
-  if (lessonId === HOSTED) return HOSTED_FILES
-  return lessonId === FOLDER_LINK ? SHARED_PROJECT : VIEWING
+  if (lessonId === HOSTED_LESSON_ID) return HOSTED_FILES
+  return lessonId === FOLDER_LINK_ID ? SHARED_PROJECT : VIEWING
 }
 
 /** Python files have this scheme, so that two lessons never share a model. */
@@ -85,13 +92,13 @@ export function mountEditor(
   /** Creates the main editor, and the one beside it. */
   const createEditor = (parent: HTMLElement) => {
     const created = monaco.editor.create(parent, { ...EDITOR_OPTIONS, model: null })
-    followTab(created)
+    handleTabKey(created)
     showBreakpoints(created, ui, () => {
       const uri = created.getModel()?.uri
       return uri?.scheme === 'lab' ? uri.path.slice(1) : undefined
     })
     indentOnEnter(created)
-    makeRoom(created, ui)
+    lowerLabOnEdit(created, ui)
     explainPythonKeys(created)
     followScreenReaderMode(created, settings)
     return created
@@ -137,7 +144,7 @@ export function mountEditor(
     if (known !== undefined) return known
     const uri = uriOf(path)
     monaco.editor.getModel(uri)?.dispose()
-    const model = monaco.editor.createModel(text, languageOf(path), uri)
+    const model = monaco.editor.createModel(text, detectLanguage(path), uri)
     // Keep the file's line endings, because otherwise an edit of one line would change all of them. New files get LF,
     // as on the lab's machine.
     if (!text.includes('\r\n')) model.setEOL(monaco.editor.EndOfLineSequence.LF)

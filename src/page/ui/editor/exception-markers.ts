@@ -1,6 +1,6 @@
 import type { Lab } from '../../../contract/lab.ts'
-import { textOf, type Files } from '../../../contract/files.ts'
-import { placeOf, type Marker } from '../../stores/index.ts'
+import { getFileText, type Files } from '../../../contract/files.ts'
+import { resolveWorkspacePath, type Marker } from '../../stores/index.ts'
 import type { Exception, ExceptionsView } from '../../../views/reducers/index.ts'
 
 /**
@@ -18,9 +18,9 @@ export function exceptionMarkers(
     .flatMap((exception) => {
       const { process, frames, message } = exception
       for (const { file, line } of frames.toReversed()) {
-        const path = placeOf(process, file, files, lab)
+        const path = resolveWorkspacePath(process, file, files, lab)
         if (path === undefined) continue
-        const text = textOf(files, path)?.split(/\r\n?|\n/)[line - 1] ?? ''
+        const text = getFileText(files, path)?.split(/\r\n?|\n/)[line - 1] ?? ''
         if (!seen.has(exception)) seen.set(exception, text)
         return seen.get(exception) === text ? [{ path, line, message }] : []
       }

@@ -14,7 +14,7 @@ const LANGUAGES: Record<string, string> = {
   ini: 'toml',
 }
 
-export function languageOf(path: string): string {
+export function detectLanguage(path: string): string {
   const name = path.split('/').at(-1) ?? ''
   if (/^Dockerfile(\.|$)/.test(name)) return 'dockerfile'
   return LANGUAGES[name.split('.').at(-1) ?? ''] ?? 'plaintext'

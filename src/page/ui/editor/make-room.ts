@@ -4,7 +4,7 @@ import { monaco } from './monaco.ts'
 const { CONTENT_TEXT, CONTENT_EMPTY } = monaco.editor.MouseTargetType
 
 /** [U50] Lowers the lab when the learner clicks or types in the code. Reading, scrolling and the gutter leave it. */
-export function makeRoom(editor: monaco.editor.ICodeEditor, ui: LessonStores['ui']): void {
+export function lowerLabOnEdit(editor: monaco.editor.ICodeEditor, ui: LessonStores['ui']): void {
   const lower = () => {
     if (ui.getState().isLabRaised && editor.hasTextFocus()) ui.getState().raiseLab(false)
   }

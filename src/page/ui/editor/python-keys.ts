@@ -1,6 +1,6 @@
-import { tell } from '../design/index.ts'
+import { plainToast } from '../design/index.ts'
 import { monaco } from './monaco.ts'
-import { diagnosed } from './python/diagnostics-store.ts'
+import { diagnosticsStore } from './python/diagnostics-store.ts'
 
 const { KeyCode, KeyMod } = monaco
 const KEYS = [
@@ -13,10 +13,10 @@ const KEYS = [
 export function explainPythonKeys(editor: monaco.editor.ICodeEditor): void {
   editor.onKeyDown((event) => {
     const [, subject] = KEYS.find(([keys]) => event.equals(keys)) ?? []
-    const { help } = diagnosed.getState()
+    const { help } = diagnosticsStore.getState()
     if (subject === undefined) return
-    if (editor.getModel()?.getLanguageId() !== 'python') tell(`${subject} only in Python files.`)
-    else if (help === 'failed') tell(`${subject} only with the help for Python, which did not load.`)
-    else if (help !== 'ready') tell(`${subject} once the help for Python has loaded.`)
+    if (editor.getModel()?.getLanguageId() !== 'python') plainToast(`${subject} only in Python files.`)
+    else if (help === 'failed') plainToast(`${subject} only with the help for Python, which did not load.`)
+    else if (help !== 'ready') plainToast(`${subject} once the help for Python has loaded.`)
   })
 }

@@ -4,7 +4,7 @@ import type { monaco } from './monaco.ts'
 const OPEN = '.monaco-editor .suggest-widget.visible, .monaco-editor .find-widget.visible'
 
 /** Tab indents. It leaves the editor after Escape, or if the reader came by Tab and has done nothing else there. */
-export function followTab(editor: monaco.editor.ICodeEditor): void {
+export function handleTabKey(editor: monaco.editor.ICodeEditor): void {
   let cameByTab = false
   const note = (event: Event) => {
     cameByTab = event instanceof KeyboardEvent && event.key === 'Tab'

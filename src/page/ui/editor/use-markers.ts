@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import {
   createProblemReader,
   serviceFailures,
-  markersOf,
+  buildProblemMarkers,
   useDisplayedLog,
   useRun,
   useWorkspace,
@@ -12,7 +12,7 @@ import {
 } from '../../stores/index.ts'
 import { exceptions, fold, type Exception } from '../../../views/reducers/index.ts'
 import { exceptionMarkers } from './exception-markers.ts'
-import { useDiagnosed } from './python/diagnostics-store.ts'
+import { useDiagnostics } from './python/diagnostics-store.ts'
 import { useKeyedMemo } from '../common/use-keyed-memo.ts'
 
 /**
@@ -24,12 +24,12 @@ export function useMarkers(): readonly Marker[] {
   const lab = useRun(({ lab, events }) => withPods(lab, events))
   const files = useWorkspace((workspace) => workspace.files)
   const held = useRun((run) => run.held)
-  const errors = useDiagnosed(({ errors }) => errors)
+  const errors = useDiagnostics(({ errors }) => errors)
   const found = useFound()
   const raised = useRaised()
   return useMemo(
     () =>
-      onceALine([...markersOf(found, compose, files, lab), ...held, ...raised]).filter(
+      onceALine([...buildProblemMarkers(found, compose, files, lab), ...held, ...raised]).filter(
         (marker) => !errors.some((error) => isAtSameLine(error, marker)),
       ),
     [found, compose, files, lab, held, raised, errors],
@@ -39,7 +39,7 @@ export function useMarkers(): readonly Marker[] {
 /** Returns the same problems, and Pyright's errors in the open files. */
 export function useProblems(): readonly Marker[] {
   const markers = useMarkers()
-  const errors = useDiagnosed(({ errors }) => errors)
+  const errors = useDiagnostics(({ errors }) => errors)
   return useMemo(() => [...markers, ...errors], [markers, errors])
 }
 

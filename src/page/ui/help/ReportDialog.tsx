@@ -3,8 +3,8 @@ import { canShare, useLesson, useLessonStores } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, saveAs } from '../design/index.ts'
 import { sectionInView } from '../course/headings.ts'
-import { addressOf } from '../share/copy-link.ts'
-import { reportText, sendingOf, type Report } from './report.ts'
+import { buildShareUrl } from '../share/copy-link.ts'
+import { reportText, resolveReportTarget, type Report } from './report.ts'
 import styles from './ReportDialog.module.css'
 
 /** Prepares a report about the lesson's text. The learner sees all of it before sending it. */
@@ -23,7 +23,7 @@ export default function ReportDialog({ onClose }: { onClose(): void }) {
     browser: navigator.userAgent,
   }
   const text = reportText(report)
-  const { address, isAttached } = sendingOf(lesson.reports, report)
+  const { address, isAttached } = resolveReportTarget(lesson.reports, report)
   const save = () => saveAs('report.txt', text)
   const send = () => {
     if (address === null || isAttached) save()
@@ -103,7 +103,7 @@ function useRunLink(): string | null {
   useEffect(() => {
     if (canShare(run.getState(), ui.getState()))
       share().then(
-        (path) => setLink(addressOf(path)),
+        (path) => setLink(buildShareUrl(path)),
         () => {},
       )
   }, [run, ui, share])

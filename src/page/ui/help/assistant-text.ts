@@ -1,9 +1,9 @@
 import { failureText } from '../../../contract/failure-text.ts'
 import type { LabEvent, Lesson } from '../../stores/contract.ts'
-import { isSame, textOf, type Files } from '../../../contract/files.ts'
+import { isSameContent, getFileText, type Files } from '../../../contract/files.ts'
 import type { CheckSummary } from '../../stores/index.ts'
-import { clockText, describe } from '../../../views/reducers/index.ts'
-import { beginning, fenced } from './excerpt.ts'
+import { clockText, describeEvent } from '../../../views/reducers/index.ts'
+import { truncateAtLine, toCodeFence } from './excerpt.ts'
 
 /** The maximum number of characters, chosen so that every assistant accepts the whole text. */
 const TASK = 5000
@@ -36,13 +36,13 @@ export function assistantText({ lesson, task, files, check, log }: Question): st
   const events = hidden ? [] : eventsOf(shown.events, log)
   const parts = [
     REQUEST,
-    `# The lesson: ${lesson.title}\n\n${lesson.summary}\n\n${beginning(task, TASK)}`,
+    `# The lesson: ${lesson.title}\n\n${lesson.summary}\n\n${truncateAtLine(task, TASK)}`,
     hidden
       ? `# The check that fails\n\nIt is hidden. Its hint: ${shown.hint}`
-      : `# The check that fails: ${title}\n\n${failureText(shown).message}\n\n${fenced(beginning(shown.explanation, EXPLANATION))}`,
+      : `# The check that fails: ${title}\n\n${failureText(shown).message}\n\n${toCodeFence(truncateAtLine(shown.explanation, EXPLANATION))}`,
     events.length === 0
       ? ''
-      : `# What happened\n\nTimes are minutes and seconds of the simulated clock.\n\n${fenced(events.join('\n'))}`,
+      : `# What happened\n\nTimes are minutes and seconds of the simulated clock.\n\n${toCodeFence(events.join('\n'))}`,
     `# My code\n\n${codeOf(lesson, files)}`,
   ]
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`
@@ -55,7 +55,7 @@ function eventsOf(telling: readonly number[], log: readonly LabEvent[] | null): 
     .slice(0, EVENTS)
     .flatMap((seq) => {
       const event = log[seq]
-      return event === undefined ? [] : [`${clockText(event.t)} ${event.process || 'lab'}: ${describe(event)}`]
+      return event === undefined ? [] : [`${clockText(event.t)} ${event.process || 'lab'}: ${describeEvent(event)}`]
     })
 }
 
@@ -64,17 +64,17 @@ function codeOf({ start, solution }: Question['lesson'], files: Readonly<Files>)
   const asked = Object.keys(solution)
   const paths = [
     ...asked,
-    ...Object.keys(files).filter((path) => !asked.includes(path) && !isSame(files[path], start[path])),
+    ...Object.keys(files).filter((path) => !asked.includes(path) && !isSameContent(files[path], start[path])),
   ]
   let room = FILES
   return paths
     .flatMap((path) => {
-      const text = textOf(files, path)
+      const text = getFileText(files, path)
       if (text === undefined) return []
       if (room <= 0) return [`${path} is left out.`]
-      const shown = beginning(text, Math.min(room, FILE))
+      const shown = truncateAtLine(text, Math.min(room, FILE))
       room -= shown.length
-      return [`${path}:\n\n${fenced(shown, path.endsWith('.py') ? 'python' : '')}`]
+      return [`${path}:\n\n${toCodeFence(shown, path.endsWith('.py') ? 'python' : '')}`]
     })
     .join('\n\n')
 }

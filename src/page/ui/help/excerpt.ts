@@ -1,5 +1,5 @@
 /** Returns the beginning of a text, cut after a whole line, and says how much is left out. */
-export function beginning(text: string, most: number): string {
+export function truncateAtLine(text: string, most: number): string {
   if (text.length <= most) return text
   const end = text.lastIndexOf('\n', most)
   const kept = text.slice(0, end > most / 2 ? end : most)
@@ -7,7 +7,7 @@ export function beginning(text: string, most: number): string {
 }
 
 /** Returns a Markdown code block that is valid for any content. */
-export function fenced(text: string, language = ''): string {
+export function toCodeFence(text: string, language = ''): string {
   const longest = Math.max(2, ...[...text.matchAll(/`{3,}/g)].map(([run]) => run.length))
   const fence = '`'.repeat(longest + 1)
   return `${fence}${language}\n${text.replace(/\n$/, '')}\n${fence}`

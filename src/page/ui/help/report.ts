@@ -1,4 +1,4 @@
-import { beginning } from './excerpt.ts'
+import { truncateAtLine } from './excerpt.ts'
 
 export interface Report {
   lesson: { id: string; title: string; course?: string }
@@ -23,7 +23,7 @@ export const reportText = ({ lesson, section, words, run, browser }: Report): st
   ].join('\n')
 
 /** The maximum length of addresses: for mail programs on Windows, and for most web servers. */
-const LONGEST = { mail: 2000, web: 7000 }
+const MAX_URL_LENGTH = { mail: 2000, web: 7000 }
 
 interface Sending {
   /** Opens the mail program or an issue tracker's form, with the report filled in; null if the course names none. */
@@ -36,7 +36,7 @@ interface Sending {
  * Returns where to send a report, from `reports` in lessons/course.yaml. A web address can contain {title} and {text}
  * as placeholders. Without them, the parameters are `title` and `body`, as on GitHub.
  */
-export function sendingOf(reports: string | undefined, report: Report): Sending {
+export function resolveReportTarget(reports: string | undefined, report: Report): Sending {
   if (reports === undefined) return { address: null, isAttached: false }
   const isMail = reports.startsWith('mailto:')
   const withText = (text: string): string => {
@@ -46,10 +46,10 @@ export function sendingOf(reports: string | undefined, report: Report): Sending 
     return `${reports}${reports.includes('?') ? '&' : '?'}${isMail ? 'subject' : 'title'}=${title}&body=${body}`
   }
   const whole = withText(reportText(report))
-  if (whole.length <= (isMail ? LONGEST.mail : LONGEST.web)) return { address: whole, isAttached: false }
+  if (whole.length <= (isMail ? MAX_URL_LENGTH.mail : MAX_URL_LENGTH.web)) return { address: whole, isAttached: false }
   return {
     address: withText(
-      `${beginning(report.words.trim(), 500)}\n\nThe run is in report.txt, which this page has saved: please attach it.`,
+      `${truncateAtLine(report.words.trim(), 500)}\n\nThe run is in report.txt, which this page has saved: please attach it.`,
     ),
     isAttached: true,
   }

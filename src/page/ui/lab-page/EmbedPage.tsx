@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 import { useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
 import { clockText } from '../../../views/reducers/index.ts'
-import { pageTimers, useLesson, useLessonStores, useRun, useUi, type Shared } from '../../stores/index.ts'
+import { pageTimers, useLesson, useLessonStores, useRun, useUi, type SharedRunView } from '../../stores/index.ts'
 import { hasRun } from '../../stores/playground/project-link.ts'
 import { watchAttention } from '../common/attention.ts'
 import { LessonCommands } from './commands/LessonCommands.tsx'
@@ -13,8 +13,8 @@ import { PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
 import { Notices } from './notices/Notices.tsx'
 import { RunControls } from '../workbench/RunControls.tsx'
 import { useTitle } from '../common/use-title.ts'
-import { addressOf } from '../share/copy-link.ts'
-import { arrivalText } from '../share/replay-text.ts'
+import { buildShareUrl } from '../share/copy-link.ts'
+import { replayStatusText } from '../share/replay-text.ts'
 import choice from '../workbench/LayoutSwitch.module.css'
 import styles from './EmbedPage.module.css'
 import { PartsContext } from '../workbench/parts.ts'
@@ -44,7 +44,7 @@ export default function EmbedPage() {
             </button>
           </div>
           {hasStarted && <RunControls />}
-          <a href={addressOf(path.replace('/embed/', '/run/'))} target="_blank" rel="noopener">
+          <a href={buildShareUrl(path.replace('/embed/', '/run/'))} target="_blank" rel="noopener">
             Open in Faultline <ExternalLink aria-hidden="true" />
           </a>
         </header>
@@ -81,7 +81,7 @@ export default function EmbedPage() {
   )
 }
 
-function Start({ shared }: { shared: Shared }) {
+function Start({ shared }: { shared: SharedRunView }) {
   const { run } = useLessonStores()
   return (
     <div className={styles.start}>
@@ -94,12 +94,12 @@ function Start({ shared }: { shared: Shared }) {
 }
 
 /** The post may describe a run that this replay no longer matches. */
-function Difference({ shared }: { shared: Shared }) {
+function Difference({ shared }: { shared: SharedRunView }) {
   const state = useStore(shared.store)
   const { kind } = state.arrival
   return (
     <p role="status" className={styles.difference}>
-      {(kind === 'differs' || kind === 'missing') && arrivalText(state, clockText)}
+      {(kind === 'differs' || kind === 'missing') && replayStatusText(state, clockText)}
     </p>
   )
 }

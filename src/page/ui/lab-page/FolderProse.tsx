@@ -1,7 +1,7 @@
 import { useMemo, useState, type MouseEvent } from 'react'
 import { useStore } from 'zustand/react'
-import { labFileIn } from '../../../contract/lab.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { findLabFile } from '../../../contract/lab.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
 import { findNestedProjects, useLessonStores, useRun, useWorkspace, type OpenFolder } from '../../stores/index.ts'
 import { ProjectChecks } from '../breaks/ProjectChecks.tsx'
@@ -11,7 +11,7 @@ import { ClusterSection } from '../playground/ClusterSection.tsx'
 import { PackagesSection } from '../packages/PackagesSection.tsx'
 import { Sections } from '../lesson/LessonText.tsx'
 import { OpeningHeading } from '../lesson/OpeningHeading.tsx'
-import { PANE } from '../workbench/panes.ts'
+import { PANE_ATTRIBUTE } from '../workbench/panes.ts'
 import { followProseLink } from '../lesson/prose-links.ts'
 import { useReadme } from '../lesson/use-readme.ts'
 import styles from '../lesson/Prose.module.css'
@@ -20,7 +20,7 @@ import styles from '../lesson/Prose.module.css'
 export function FolderProse({ folder }: { folder: OpenFolder }) {
   const stores = useLessonStores()
   const sections = useReadme()
-  const hasLab = useWorkspace((workspace) => labFileIn(workspace.files) !== undefined)
+  const hasLab = useWorkspace((workspace) => findLabFile(workspace.files) !== undefined)
   const onClick = (event: MouseEvent<HTMLElement>) => {
     const link = event.target instanceof Element ? event.target.closest('a') : null
     if (link !== null && followProseLink(link, stores)) event.preventDefault()
@@ -31,7 +31,7 @@ export function FolderProse({ folder }: { folder: OpenFolder }) {
       onClick={onClick}
       tabIndex={-1}
       aria-label={`About ${folder.name}`}
-      {...{ [PANE]: 'prose' }}
+      {...{ [PANE_ATTRIBUTE]: 'prose' }}
     >
       <OpeningHeading title={folder.name} />
       <Facts folder={folder} />
@@ -60,7 +60,7 @@ export function FolderProse({ folder }: { folder: OpenFolder }) {
 function Facts({ folder }: { folder: OpenFolder }) {
   const left = useStore(folder.store, (state) => state.left)
   const count = useWorkspace((workspace) => Object.keys(workspace.files).length)
-  const hasLab = useWorkspace((workspace) => labFileIn(workspace.files) !== undefined)
+  const hasLab = useWorkspace((workspace) => findLabFile(workspace.files) !== undefined)
   return (
     <header className={styles.facts}>
       <p className={styles.summary}>
@@ -82,7 +82,7 @@ function NoLab({ folder }: { folder: OpenFolder }) {
   const files = useWorkspace((workspace) => workspace.files)
   const { lessons, labs } = useMemo(() => findNestedProjects(files), [files])
   const [problem, setProblem] = useState('')
-  const addFirst = () => void folder.addFirstFiles().catch((error: unknown) => setProblem(messageOf(error)))
+  const addFirst = () => void folder.addFirstFiles().catch((error: unknown) => setProblem(getErrorMessage(error)))
   if (lessons.length > 0) {
     return (
       <div className={styles.first}>
@@ -120,7 +120,7 @@ function NoLab({ folder }: { folder: OpenFolder }) {
 }
 
 function WaysOn() {
-  const file = useWorkspace((workspace) => labFileIn(workspace.files) ?? 'compose.yaml')
+  const file = useWorkspace((workspace) => findLabFile(workspace.files) ?? 'compose.yaml')
   const isCluster = useRun(({ lab }) => lab?.cluster !== undefined)
   return (
     <ul>

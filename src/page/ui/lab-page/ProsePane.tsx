@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { FOLDER_LINK, useLessonStores } from '../../stores/index.ts'
+import { FOLDER_LINK_ID, useLessonStores } from '../../stores/index.ts'
 import { LazyPackageNotices } from '../packages/LazyPackageNotices.tsx'
 import { SittingPane } from '../sitting/lazy-sitting.ts'
 import { useSchoolSlots } from '../common/school-slots.ts'
@@ -49,7 +49,7 @@ function TextPane() {
               </Suspense>
             )}
             <Prose />
-            {lesson.id !== FOLDER_LINK && <ReportLink />}
+            {lesson.id !== FOLDER_LINK_ID && <ReportLink />}
             <LessonEnd />
           </>
         ) : (

@@ -2,7 +2,7 @@ import { lazy, Suspense } from 'react'
 import {
   isOwnProject,
   summariseChecks,
-  HOSTED,
+  HOSTED_LESSON_ID,
   useCheckCount,
   useChecks,
   useLesson,
@@ -49,7 +49,7 @@ export function CheckBar() {
         <div className={styles.outcome} role="status" aria-live="off">
           {hasChecks ? (
             <Outcome />
-          ) : id === HOSTED ? (
+          ) : id === HOSTED_LESSON_ID ? (
             'Run its checks on your computer: npx faultline test FOLDER.'
           ) : (
             'No checks yet: write def test_…(lab) in checks/test_NAME.py.'

@@ -1,25 +1,25 @@
 import { useState } from 'react'
 import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
-import { areSame, beginWith, type Beginning, type Beginnings } from '../../stores/milestones.ts'
+import { areFilesEqual, beginWith, type StartingPoint, type StartingPoints } from '../../stores/milestones.ts'
 import { offerUndo } from '../workbench/commands/undo.ts'
 import { Dialog } from '../design/Dialog.tsx'
-import { Button, tell } from '../design/index.ts'
+import { Button, plainToast } from '../design/index.ts'
 import styles from './MilestoneFiles.module.css'
 
-const titleOf = ({ from }: Beginning): string => (from === null ? 'the previous milestone' : `“${from.title}”`)
+const titleOf = ({ from }: StartingPoint): string => (from === null ? 'the previous milestone' : `“${from.title}”`)
 
 /** [D17] Says where the files of a milestone come from, and offers the other ways to begin. */
-export default function MilestoneFiles({ beginnings: { own, model } }: { beginnings: Beginnings }) {
+export default function MilestoneFiles({ beginnings: { own, model } }: { beginnings: StartingPoints }) {
   const { workspace } = useLessonStores()
-  const isOwn = useWorkspace(({ files }) => own !== null && areSame(files, own.files))
-  const isModel = useWorkspace(({ files }) => model !== null && areSame(files, model.files))
+  const isOwn = useWorkspace(({ files }) => own !== null && areFilesEqual(files, own.files))
+  const isModel = useWorkspace(({ files }) => model !== null && areFilesEqual(files, model.files))
   const isDisabled = useWorkspace(({ hold }) => !canEdit(hold))
-  const [chosen, choose] = useState<Beginning | null>(null)
-  const nameOf = (one: Beginning): string =>
+  const [chosen, choose] = useState<StartingPoint | null>(null)
+  const nameOf = (one: StartingPoint): string =>
     `${one === own ? 'your files from' : 'the model solution of'} ${titleOf(one)}`
-  const begin = (one: Beginning) => {
+  const begin = (one: StartingPoint) => {
     beginWith(workspace, one)
-    offerUndo(workspace, `You now have ${nameOf(one)}.`, tell)
+    offerUndo(workspace, `You now have ${nameOf(one)}.`, plainToast)
     choose(null)
   }
   // Only edits that exist nowhere else need a confirmation.

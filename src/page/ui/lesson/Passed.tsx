@@ -10,7 +10,7 @@ import {
   useUi,
 } from '../../stores/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
-import { pathThrough, wayOn } from '../course/next-lesson.ts'
+import { getLearnerPath, findNextDestination } from '../course/next-lesson.ts'
 import { RecordLink } from '../course/RecordLink.tsx'
 import { useLessonPosition } from '../course/use-lesson-position.ts'
 import { Button, IconButton, Kbd } from '../design/index.ts'
@@ -74,7 +74,7 @@ function Onward({ id }: { id: string }) {
   const byLesson = useProgress((progress) => progress.byLesson)
   const corePath = useSettings((settings) => settings.corePath)
   const lastStep = useUi((ui) => ui.lastStep)
-  const next = lastStep ?? wayOn(pathThrough(cards, byLesson, corePath, id), id, byLesson)
+  const next = lastStep ?? findNextDestination(getLearnerPath(cards, byLesson, corePath, id), id, byLesson)
   const { part } = useLessonPosition(id)!
   return (
     <>

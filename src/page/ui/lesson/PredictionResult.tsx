@@ -2,7 +2,7 @@ import { Crosshair } from 'lucide-react'
 import type { Prediction } from '../../../contract/steps.ts'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
 import { logKey, useLessonStores } from '../../stores/index.ts'
-import type { Tried } from '../../stores/trial-run.ts'
+import type { TrialLog } from '../../stores/trial-run.ts'
 import { clockText, durationText, statusText, withSeconds } from '../../../views/reducers/index.ts'
 import type { LabEvent } from '../../stores/contract.ts'
 import { Button, InlineCode, Mark } from '../design/index.ts'
@@ -10,7 +10,7 @@ import { Button, InlineCode, Mark } from '../design/index.ts'
 export type Result =
   | { state: 'running'; choice: number }
   /** `happened`: the choice that the run has confirmed; null if none fits. */
-  | { state: 'done'; choice: number; happened: number | null; tried: Tried }
+  | { state: 'done'; choice: number; happened: number | null; tried: TrialLog }
   | { state: 'failed'; choice: number; why: string }
 
 export function PredictionResult({ prediction, result }: { prediction: Prediction; result: Result }) {
@@ -60,7 +60,7 @@ function ShowMoment({
   end,
 }: {
   title: string
-  tried: Tried
+  tried: TrialLog
   end: LabEvent | null
 }) {
   const { ui, checks } = useLessonStores()
@@ -76,7 +76,7 @@ function ShowMoment({
   )
 }
 
-const LONGEST_BODY = 160
+const MAX_BODY_LENGTH = 160
 
 /** Describes how the last request ended. */
 function endOf(events: readonly LabEvent[]): { event: LabEvent; says: string; body: string } | null {
@@ -99,6 +99,6 @@ function endOf(events: readonly LabEvent[]): { event: LabEvent; says: string; bo
   return {
     event,
     says: `${event.to} returned ${status}${after}.`,
-    body: text.length > LONGEST_BODY ? `${text.slice(0, LONGEST_BODY)}…` : text,
+    body: text.length > MAX_BODY_LENGTH ? `${text.slice(0, MAX_BODY_LENGTH)}…` : text,
   }
 }

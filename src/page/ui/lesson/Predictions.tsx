@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type RefObject } from 'react'
 import { createPortal } from 'react-dom'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useLesson, useLessonStores, type LessonStores } from '../../stores/index.ts'
 import type { Prediction } from '../../../contract/steps.ts'
 import { metConditions } from '../../../views/reducers/index.ts'
@@ -33,7 +33,7 @@ export default function Predictions({ text, guess }: { text: RefObject<HTMLEleme
     }
     show({ state: 'running', choice })
     tryIt(prediction, choice, stores)
-      .then(show, (error: unknown) => show({ state: 'failed', choice, why: messageOf(error) }))
+      .then(show, (error: unknown) => show({ state: 'failed', choice, why: getErrorMessage(error) }))
       .finally(() => running.current.delete(number))
   }, [guess, predictions, stores, text])
 

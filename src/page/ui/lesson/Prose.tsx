@@ -1,12 +1,12 @@
 import { lazy, Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
 import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
-import { clickAgain } from './early-clicks.ts'
+import { replayEarlyClick } from './early-clicks.ts'
 import { closableToast } from '../design/Toast.tsx'
-import { armedIdOf, useArmedFaults } from '../workbench/active-faults.ts'
+import { findArmedFaultId, useArmedFaults } from '../workbench/active-faults.ts'
 import { rememberAnswers } from './answers.ts'
 import { copyCode } from '../common/copy-code.ts'
 import { LessonText } from './LessonText.tsx'
-import { PANE } from '../workbench/panes.ts'
+import { PANE_ATTRIBUTE } from '../workbench/panes.ts'
 import type { Guess } from './Predictions.tsx'
 import { followProseLink } from './prose-links.ts'
 import { followStep } from '../workbench/write-or-watch.ts'
@@ -41,7 +41,7 @@ export function Prose() {
     })
   }, [answers, lesson])
   useEffect(() => {
-    if (text.current !== null) clickAgain(text.current)
+    if (text.current !== null) replayEarlyClick(text.current)
   }, [])
   const onClick = (event: MouseEvent<HTMLElement>) => {
     if (!(event.target instanceof Element)) return
@@ -49,7 +49,8 @@ export function Prose() {
     if (copy !== null) return void copyCode(copy)
     // Only the first answer to a question counts. The click has not opened it yet.
     const wrong = event.target.closest('.callout:not(:has(> .choice[open])) > .choice:not([data-right]) > summary')
-    if (wrong !== null) void import('./questions.ts').then(({ noteMiss }) => noteMiss(app, lesson.id, wrong))
+    if (wrong !== null)
+      void import('./questions.ts').then(({ recordMissedQuestion }) => recordMissedQuestion(app, lesson.id, wrong))
     const link = event.target.closest('a')
     const { predict, choice } = link?.dataset ?? {}
     if (link?.matches('[data-request], [data-fault], [data-panel], [data-kubectl]')) followStep(link, app, stores)
@@ -57,7 +58,7 @@ export function Prose() {
     if (predict !== undefined || (link !== null && followProseLink(link, stores))) event.preventDefault()
   }
   return (
-    <LessonText lesson={lesson} ref={text} onClick={onClick} {...{ [PANE]: 'prose' }}>
+    <LessonText lesson={lesson} ref={text} onClick={onClick} {...{ [PANE_ATTRIBUTE]: 'prose' }}>
       <ArmedLinks text={text} />
       <Suspense fallback={null}>
         <ShowCodeButtons text={text} />
@@ -86,7 +87,7 @@ function ArmedLinks({ text }: { text: RefObject<HTMLElement | null> }) {
   useEffect(() => {
     for (const link of text.current?.querySelectorAll<HTMLElement>('a[data-fault]') ?? []) {
       const fault = faults.find((fault) => fault.name === link.dataset['fault'])
-      const isArmed = fault !== undefined && armedIdOf(fault, armed) !== undefined
+      const isArmed = fault !== undefined && findArmedFaultId(fault, armed) !== undefined
       link.toggleAttribute('data-armed', isArmed)
       link.title = isArmed ? 'Active. Click to clear this fault.' : 'Click to inject this fault.'
     }

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { isSame } from '../../../contract/files.ts'
+import { isSameContent } from '../../../contract/files.ts'
 import { useLesson, useWorkspace } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, Tabs } from '../design/index.ts'
@@ -40,7 +40,7 @@ function Comparison({ onClose }: { onClose(): void }) {
     <Dialog title="Your files and the solution" isOpen onClose={onClose} size="lg">
       {paths.length === 0 ? (
         'This lesson has no solution.'
-      ) : paths.every((path) => isSame(files[path], solution[path])) ? (
+      ) : paths.every((path) => isSameContent(files[path], solution[path])) ? (
         'Your files are the same as the solution.'
       ) : (
         <Tabs

@@ -1,9 +1,9 @@
 import { useState } from 'react'
 import type { CodingStep } from '../../../course/diff/coding-steps.ts'
-import { editsOf } from '../../stores/files.ts'
+import { computeFileEdits } from '../../stores/files.ts'
 import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
-import { Button, Tabs, tell } from '../design/index.ts'
+import { Button, Tabs, plainToast } from '../design/index.ts'
 import { offerUndo } from '../workbench/commands/undo.ts'
 import { FileComparison } from '../workbench/FileComparison.tsx'
 import styles from './StepButtons.module.css'
@@ -13,14 +13,15 @@ export default function StepSolutionDialog({ step, onClose }: { step: CodingStep
   const { lesson, workspace, versions } = useLessonStores()
   const { title, before, after } = step
   const isEditable = useWorkspace(({ hold }) => canEdit(hold))
-  const paths = Object.keys(editsOf(before, after)).sort()
+  const paths = Object.keys(computeFileEdits(before, after)).sort()
   const [path, setPath] = useState(paths[0] ?? '')
   const use = async () => {
     const store = await versions!()
     await store.getState().load()
-    const result = store.getState().restore({ edits: editsOf(lesson.start, after) })
-    if (result === 'restored') offerUndo(workspace, `Your files now have the solution of “${title}”.`, tell)
-    else tell(result === 'same' ? 'Your files already have this solution.' : 'Another tab is editing these files.')
+    const result = store.getState().restore({ edits: computeFileEdits(lesson.start, after) })
+    if (result === 'restored') offerUndo(workspace, `Your files now have the solution of “${title}”.`, plainToast)
+    else
+      plainToast(result === 'same' ? 'Your files already have this solution.' : 'Another tab is editing these files.')
     onClose()
   }
   return (

@@ -4,7 +4,7 @@ let clicked = -1
  * Remembers a click on a link in a lesson's text before the links work. Following its address then would lead to the
  * course page.
  */
-export function keepClicks(text: HTMLElement): void {
+export function captureEarlyClicks(text: HTMLElement): void {
   const keep = (event: Event) => {
     const link = linkOf(event)
     if (link === null) return
@@ -23,7 +23,7 @@ export function keepClicks(text: HTMLElement): void {
 }
 
 /** Clicks the same link in the final text. */
-export function clickAgain(text: HTMLElement): void {
+export function replayEarlyClick(text: HTMLElement): void {
   const link = linksOf(text)[clicked]
   clicked = -1
   link?.click()

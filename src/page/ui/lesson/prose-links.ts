@@ -1,8 +1,8 @@
 import { readmeRequest } from '../../../contract/readme-request.ts'
-import { countOf, PANELS, pastMoment, isLive, type LessonStores, type PanelId } from '../../stores/index.ts'
+import { countPastEvents, PANELS, pastMoment, isLive, type LessonStores, type PanelId } from '../../stores/index.ts'
 import { goToHeading } from '../course/headings.ts'
-import { tell, toast } from '../design/index.ts'
-import { armedIdOf, armedIn } from '../workbench/active-faults.ts'
+import { plainToast, toast } from '../design/index.ts'
+import { findArmedFaultId, listArmedFaults } from '../workbench/active-faults.ts'
 import { enterInTerminal, sendWhenUp, whenRunning } from '../workbench/ensure-lab.ts'
 
 /**
@@ -47,14 +47,14 @@ function toReach({ ui, run }: LessonStores): void {
   )
     return
   backToNow()
-  if (source.kind === 'check') tell('That check’s lab has ended. The link acts on your own lab.')
-  else if (isLive(run.getState())) tell('This lab cannot go back in time. The link acts on it as it is now.')
+  if (source.kind === 'check') plainToast('That check’s lab has ended. The link acts on your own lab.')
+  else if (isLive(run.getState())) plainToast('This lab cannot go back in time. The link acts on it as it is now.')
 }
 
 /** Returns the log up to the moment in view. */
-function eventsSoFar({ ui, run }: LessonStores): Parameters<typeof armedIn>[0] {
+function eventsSoFar({ ui, run }: LessonStores): Parameters<typeof listArmedFaults>[0] {
   const past = pastMoment(ui.getState(), run.getState())
-  return past === null ? run.getState() : { events: past.log.slice(0, countOf(past)) }
+  return past === null ? run.getState() : { events: past.log.slice(0, countPastEvents(past)) }
 }
 
 function showPanel(panel: string, { ui }: LessonStores): void {
@@ -88,7 +88,7 @@ function toggleFault(name: string, stores: LessonStores): void {
   const saved = lesson.faults.find((fault) => fault.name === name)
   if (saved === undefined) return toast(`This lesson has no saved fault “${name}”.`, 'failed')
   whenRunning({ run }, () => {
-    const id = armedIdOf(saved, armedIn(eventsSoFar(stores)))
+    const id = findArmedFaultId(saved, listArmedFaults(eventsSoFar(stores)))
     run
       .getState()
       .send(id === undefined ? { type: 'arm', id: name, spec: saved.spec, scope: saved.scope } : { type: 'clear', id })

@@ -12,13 +12,13 @@ function nameOf(question: Element): string {
 }
 
 /** [RV5] Puts the question of this answer into the daily review. */
-export function noteMiss({ progress }: AppStores, lessonId: string, answer: Element): Promise<void> {
+export function recordMissedQuestion({ progress }: AppStores, lessonId: string, answer: Element): Promise<void> {
   const name = nameOf(answer.closest(QUESTION)!)
   return recordAttempt(progress, { lessonId, kind: 'question', name }, { at: Date.now(), grade: 'missed' })
 }
 
 /** Returns a question as safe HTML, without the links and terms that work only in its lesson; null if it has gone. */
-export function questionIn({ prose }: Lesson, name: string): string | null {
+export function extractQuestionHtml({ prose }: Lesson, name: string): string | null {
   const text = document.createElement('template')
   text.innerHTML = prose.map(({ html }) => html).join('')
   const question = [...text.content.querySelectorAll(QUESTION)].find((one) => nameOf(one) === name)

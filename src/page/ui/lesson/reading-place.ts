@@ -1,6 +1,6 @@
 import { useCallback, useLayoutEffect, useRef, type FormEvent } from 'react'
 import { useAppStores } from '../../stores/index.ts'
-import { goTo, placeIn } from './scroll-position.ts'
+import { scrollToPosition, getReadingPosition } from './scroll-position.ts'
 import { showTabs } from './tabs.ts'
 
 /**
@@ -25,14 +25,14 @@ export function useReadingPlace(lessonId: string) {
       return
     }
     const { reading, setReading } = settings.getState()
-    const place = placeIn(element.current)
+    const place = getReadingPosition(element.current)
     if (String(place) !== String(reading[lessonId] ?? null)) setReading(lessonId, place)
   }, [settings, lessonId])
 
   useLayoutEffect(() => {
     showTabs(element.current!, settings.getState().tabs)
     const place = settings.getState().reading[lessonId]
-    if (place !== undefined) goTo(element.current!, place)
+    if (place !== undefined) scrollToPosition(element.current!, place)
     given.current = { top: place === undefined ? -1 : element.current!.scrollTop, width: element.current!.clientWidth }
     window.addEventListener('pagehide', keep)
     return () => {

@@ -7,7 +7,7 @@ const blocksOf = (scrolls: HTMLElement): HTMLElement[] => [...scrolls.querySelec
 const topOf = (element: HTMLElement): number => element.getBoundingClientRect().top
 
 /** Returns the topmost visible block, and how far it is scrolled out; null at the very beginning. */
-export function placeIn(scrolls: HTMLElement): ReadingPosition | null {
+export function getReadingPosition(scrolls: HTMLElement): ReadingPosition | null {
   if (scrolls.scrollTop === 0) return null
   const top = topOf(scrolls)
   const blocks = blocksOf(scrolls)
@@ -15,7 +15,7 @@ export function placeIn(scrolls: HTMLElement): ReadingPosition | null {
   return at < 0 ? null : [at, Math.round(top - topOf(blocks[at]!))]
 }
 
-export function goTo(scrolls: HTMLElement, [at, out]: ReadingPosition): void {
+export function scrollToPosition(scrolls: HTMLElement, [at, out]: ReadingPosition): void {
   const block = blocksOf(scrolls)[at]
   if (block !== undefined) scrolls.scrollTop += topOf(block) - topOf(scrolls) + Math.min(out, block.offsetHeight)
 }

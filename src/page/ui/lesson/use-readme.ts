@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react'
-import { textOf } from '../../../contract/files.ts'
+import { getFileText } from '../../../contract/files.ts'
 import type { ProseSection } from '../../../contract/lesson.ts'
 import { useAppStores, useWorkspace } from '../../stores/index.ts'
 
 /** Returns the workspace's README.md as safe HTML, and follows its edits. */
 export function useReadme(): readonly ProseSection[] {
   const { renderReadme } = useAppStores()
-  const text = useWorkspace((workspace) => textOf(workspace.files, 'README.md') ?? '')
+  const text = useWorkspace((workspace) => getFileText(workspace.files, 'README.md') ?? '')
   const [sections, setSections] = useState<readonly ProseSection[]>([])
   useEffect(() => {
     let left = false

@@ -1,12 +1,12 @@
 import { useDeferredValue, useEffect, useMemo } from 'react'
 import manual from 'virtual:manual'
 import { plural } from '../../../lib/plural.ts'
-import { findClosest, findInTexts, isLongEnough, respelt } from '../course/search/search-lesson-text.ts'
+import { findClosest, findInTexts, isLongEnough, correctSpelling } from '../course/search/search-lesson-text.ts'
 import { useTitle } from '../common/use-title.ts'
 import { atHeading } from '../../../lib/manual.ts'
 import styles from './Manual.module.css'
 
-const MOST = 40
+const MAX_RESULTS = 40
 
 function textOf(html: string): string {
   const template = document.createElement('template')
@@ -23,10 +23,10 @@ const searchTexts = () =>
 
 function search(texts: ReturnType<typeof searchTexts>, query: string) {
   if (!isLongEnough(query)) return { hits: [], summary: 'Type at least three letters.' }
-  for (const spell of [() => query, () => respelt(texts, query)]) {
+  for (const spell of [() => query, () => correctSpelling(texts, query)]) {
     const words = spell()
-    const hits = findInTexts(texts, words, MOST)
-    const count = `${hits.length === MOST ? 'The first ' : ''}${plural(hits.length, 'result')}`
+    const hits = findInTexts(texts, words, MAX_RESULTS)
+    const count = `${hits.length === MAX_RESULTS ? 'The first ' : ''}${plural(hits.length, 'result')}`
     if (hits.length > 0) return { hits, summary: `${count} for “${words}”` }
   }
   const hits = findClosest(texts, query)

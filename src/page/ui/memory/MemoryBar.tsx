@@ -1,5 +1,5 @@
 import type { MemoryLoss } from '../../../contract/machine-failure.ts'
-import { setShortage } from '../../stores/persist/out-of-memory.ts'
+import { setMemoryShortage } from '../../stores/persist/out-of-memory.ts'
 import { TopBar } from '../common/TopBar.tsx'
 import { Button } from '../design/Button.tsx'
 import { NormalSettingsButton } from './NormalSettingsButton.tsx'
@@ -15,7 +15,7 @@ const TITLES: Record<MemoryLoss, string> = {
 export default function MemoryBar({ loss }: { loss: MemoryLoss }) {
   return (
     <TopBar label="Memory" title={TITLES[loss]} text="Your work is kept. Labs now use less memory, and may be slower.">
-      <Button size="sm" onPress={() => setShortage('told')}>
+      <Button size="sm" onPress={() => setMemoryShortage('told')}>
         OK
       </Button>
       <NormalSettingsButton size="sm" variant="quiet" />

@@ -1,11 +1,11 @@
 import { useState } from 'react'
 import { useStore } from 'zustand/react'
-import { shortage } from '../../stores/persist/out-of-memory.ts'
+import { memoryShortage } from '../../stores/persist/out-of-memory.ts'
 import { NormalSettingsButton } from './NormalSettingsButton.tsx'
 
 /** [K26] The way back from the frugal settings, for a learner who has closed the notice. */
 export function MemorySection() {
-  const isFrugal = useStore(shortage) !== null
+  const isFrugal = useStore(memoryShortage) !== null
   const [wasFrugal] = useState(isFrugal)
   if (!isFrugal && !wasFrugal) return null
   return (

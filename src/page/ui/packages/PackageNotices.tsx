@@ -3,7 +3,7 @@ import { useStore } from 'zustand/react'
 import { NOT_IN_COURSE, type Installation, type PackageProblem } from '../../../contract/packages.ts'
 import { useLessonStores, useRun, useUi, isLive } from '../../stores/index.ts'
 import type { PackagePrompt, PackagesStore } from '../../stores/packages.ts'
-import { Button, InlineCode, tell } from '../design/index.ts'
+import { Button, InlineCode, plainToast } from '../design/index.ts'
 import { Notice } from '../workbench/Notice.tsx'
 import notices from '../workbench/Notices.module.css'
 import styles from './Packages.module.css'
@@ -132,7 +132,7 @@ function announce({ installed, isStored }: Installation): void {
   const names = installed.map(({ name, version }) => `${name} ${version}`)
   const named = names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names
   const warning = isStored ? '' : ' The browser did not store the download, so it lasts only until this tab closes.'
-  tell(`Installed ${listOf(named)}.${warning}`)
+  plainToast(`Installed ${listOf(named)}.${warning}`)
 }
 
 function Problems({ problems, onDismiss }: { problems: readonly PackageProblem[]; onDismiss(): void }) {

@@ -1,7 +1,7 @@
 import { Fragment, lazy, Suspense, useId, useState, type FormEvent } from 'react'
 import { useStore } from 'zustand/react'
 import type { ListedPackage } from '../../../contract/packages.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
 import type { PackagesStore } from '../../stores/packages.ts'
 import { Button, InlineCode } from '../design/index.ts'
@@ -80,7 +80,7 @@ function AddPackage({ packages, services }: { packages: PackagesStore; services:
       .add(service, text)
       .then(
         () => setText(''),
-        (error: unknown) => setProblem(messageOf(error)),
+        (error: unknown) => setProblem(getErrorMessage(error)),
       )
   }
   if (!isEditable) return null

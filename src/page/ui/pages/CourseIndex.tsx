@@ -7,15 +7,15 @@ import { CourseHeader } from '../course/CourseHeader.tsx'
 import { CourseOverview } from '../course/CourseOverview.tsx'
 import { Debugging } from '../course/Debugging.tsx'
 import {
-  coreOf,
+  filterCoreLessons,
   lengthText,
   nextLesson,
-  pathThrough,
-  standingIn,
+  getLearnerPath,
+  summariseProgress,
   standingText,
   waysToCertificate,
 } from '../course/next-lesson.ts'
-import { groupByPart, inOrder, type CoursePart } from '../course/lesson-position.ts'
+import { groupByPart, sortLessonCards, type CoursePart } from '../course/lesson-position.ts'
 import { LessonRow } from '../course/LessonRow.tsx'
 import rows from '../course/LessonRow.module.css'
 import cta from '../course/MainLink.module.css'
@@ -32,7 +32,7 @@ export function CourseIndex() {
   const { cards, platform } = useAppStores()
   useTitle('')
   const parts = groupByPart(cards)
-  const listed = useSettings((settings) => settings.corePath) ? groupByPart(coreOf(cards)) : parts
+  const listed = useSettings((settings) => settings.corePath) ? groupByPart(filterCoreLessons(cards)) : parts
   return (
     <div className={styles.page}>
       <CourseHeader />
@@ -72,7 +72,7 @@ export function CourseIndex() {
 }
 
 function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
-  const standing = standingIn(
+  const standing = summariseProgress(
     onPath(usePath().path, cards),
     useProgress((progress) => progress.byLesson),
   )
@@ -130,8 +130,8 @@ function Hero() {
   const last = useSettings((settings) => settings.lastLesson)
   const byLesson = useProgress((progress) => progress.byLesson)
   const { path, isCore, finish } = usePath()
-  const next = nextLesson(pathThrough(cards, byLesson, isCore, last), last, byLesson)
-  const standing = standingIn(path, byLesson)
+  const next = nextLesson(getLearnerPath(cards, byLesson, isCore, last), last, byLesson)
+  const standing = summariseProgress(path, byLesson)
   const { lessons, finished, minutes } = standing
   const isDone = finished === lessons
   const { agenda, nextStep } = useSchoolSlots()
@@ -168,7 +168,7 @@ function Hero() {
                 {/* Always rendered, so that nothing moves once the stored progress has been read. */}
                 <small>
                   {standing.points === 0 && path.includes(next)
-                    ? `Lesson ${inOrder(path).indexOf(next) + 1} of ${lessons}`
+                    ? `Lesson ${sortLessonCards(path).indexOf(next) + 1} of ${lessons}`
                     : standingText(standing)}
                 </small>
               </span>

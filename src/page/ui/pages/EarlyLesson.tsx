@@ -2,8 +2,8 @@ import { useLayoutEffect } from 'react'
 import { useLocation } from 'wouter'
 import type { Lesson } from '../../../contract/lesson.ts'
 import { useAppStores } from '../../stores/index.ts'
-import { headingIn } from '../early/use-heading-of-address.ts'
-import { endEarlyText, isEarlyTextOf, showEarlyText } from '../early/early-text.ts'
+import { parseHeadingId } from '../early/use-heading-of-address.ts'
+import { endEarlyText, isEarlyTextShown, showEarlyText } from '../early/early-text.ts'
 import { useTitle } from '../common/use-title.ts'
 import { LessonSkeleton } from './LessonSkeleton.tsx'
 
@@ -14,7 +14,7 @@ export function EarlyLesson({ id, title, lesson }: { id: string; title: string; 
   const [address] = useLocation()
   useTitle(title)
   useLayoutEffect(() => {
-    if (lesson !== null) showEarlyText(lesson, course, settings.getState(), headingIn(address, `/lesson/${id}`))
+    if (lesson !== null) showEarlyText(lesson, course, settings.getState(), parseHeadingId(address, `/lesson/${id}`))
   }, [lesson, course, settings, address, id])
   useLayoutEffect(
     () => () => {
@@ -25,5 +25,5 @@ export function EarlyLesson({ id, title, lesson }: { id: string; title: string; 
     },
     [id, settings],
   )
-  return lesson !== null || isEarlyTextOf(id) ? null : <LessonSkeleton title={title} />
+  return lesson !== null || isEarlyTextShown(id) ? null : <LessonSkeleton title={title} />
 }

@@ -2,7 +2,7 @@ import { FolderOpen, FolderX } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
 import { useLocation } from 'wouter'
 import type { Folder } from '../../../contract/folder.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useAppStores, type LastFolder } from '../../stores/index.ts'
 import { Button } from '../design/Button.tsx'
 import { LessonSkeleton } from './LessonSkeleton.tsx'
@@ -104,7 +104,7 @@ function ChosenFolder({ anew }: { anew: boolean }) {
       if (anew) navigate('/folder')
       else setNow({ state: 'open', name: folder.name, folder: always(folder) })
     } catch (error) {
-      setProblem(`The browser could not open the folder: ${messageOf(error)}`)
+      setProblem(`The browser could not open the folder: ${getErrorMessage(error)}`)
     }
   }
 

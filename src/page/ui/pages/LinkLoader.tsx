@@ -1,8 +1,8 @@
 import { Unlink } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
 import type { RunLink } from '../../../contract/link.ts'
-import { messageOf } from '../../../lib/error-message.ts'
-import { FOLDER_LINK, useAppStores } from '../../stores/index.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
+import { FOLDER_LINK_ID, useAppStores } from '../../stores/index.ts'
 import { Button } from '../design/Button.tsx'
 import { LessonLoader } from './LessonLoader.tsx'
 import { LessonSkeleton } from './LessonSkeleton.tsx'
@@ -39,7 +39,7 @@ export function LinkLoader({ text, isEmbedded = false }: { text: string; isEmbed
 
   if (reading.state === 'reading') return <LessonSkeleton title="Shared run" />
   if (reading.state === 'read')
-    return reading.link.lesson === FOLDER_LINK ? (
+    return reading.link.lesson === FOLDER_LINK_ID ? (
       <FolderRun link={reading.link} isEmbedded={isEmbedded} />
     ) : (
       <LessonLoader id={reading.link.lesson} link={reading.link} />
@@ -82,5 +82,5 @@ function wordsOf(error: unknown): { reason: string; help: string } {
     error instanceof Error && 'help' in error
       ? String(error.help)
       : 'Check the connection to the server that this page came from, and reload.'
-  return { reason: messageOf(error), help }
+  return { reason: getErrorMessage(error), help }
 }

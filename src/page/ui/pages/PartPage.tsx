@@ -1,10 +1,10 @@
 import { ArrowRight } from 'lucide-react'
 import { Link } from 'wouter'
-import { requiredOf } from '../../../contract/course-editions.ts'
+import { selectRequiredLessons } from '../../../contract/course-editions.ts'
 import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { LessonRow } from '../course/LessonRow.tsx'
-import { standingIn, standingText } from '../course/next-lesson.ts'
+import { summariseProgress, standingText } from '../course/next-lesson.ts'
 import { groupByPart } from '../course/lesson-position.ts'
 import { TestOut } from '../course/TestOut.tsx'
 import { onPath, usePath } from '../course/use-path.ts'
@@ -26,8 +26,8 @@ export function PartPage({ part: id }: { part: string }) {
   useTitle(part?.title ?? '')
   if (part === undefined) return <NotFound what="This part" />
   const own = onPath(path, part.cards)
-  const next = requiredOf(own).find((card) => !isComplete(byLesson[card.id])) ?? part.cards[0]!
-  const standing = standingIn(own, byLesson)
+  const next = selectRequiredLessons(own).find((card) => !isComplete(byLesson[card.id])) ?? part.cards[0]!
+  const standing = summariseProgress(own, byLesson)
   return (
     <>
       <CourseHeader />

@@ -6,9 +6,16 @@ import { CertificateSection } from '../course/CertificateSection.tsx'
 import { BackupSection } from '../backup/BackupSection.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { LessonBar } from '../course/LessonBar.tsx'
-import { groupByPart, inOrder, placeText, type CoursePart } from '../course/lesson-position.ts'
+import { groupByPart, sortLessonCards, placeText, type CoursePart } from '../course/lesson-position.ts'
 import cta from '../course/MainLink.module.css'
-import { finishedText, lengthText, nextLesson, pathThrough, standingIn, testedOutOf } from '../course/next-lesson.ts'
+import {
+  finishedText,
+  lengthText,
+  nextLesson,
+  getLearnerPath,
+  summariseProgress,
+  listTestedOutLessons,
+} from '../course/next-lesson.ts'
 import { Incidents, Results } from '../course/Results.tsx'
 import { hasBegun } from '../course/result-text.ts'
 import { onPath, usePath } from '../course/use-path.ts'
@@ -22,7 +29,7 @@ export function ProgressPage() {
   useTitle('Your progress')
   const { cards } = useAppStores()
   const isLoaded = useProgress((progress) => progress.loaded)
-  const sittings = inOrder(cards).filter(({ isSitting }) => isSitting)
+  const sittings = sortLessonCards(cards).filter(({ isSitting }) => isSitting)
   return (
     <>
       <CourseHeader />
@@ -61,7 +68,7 @@ function Summary() {
   const { path, isCore } = usePath()
   const lesson = isCore ? 'core lesson' : 'lesson'
   const byLesson = useProgress((progress) => progress.byLesson)
-  const { lessons, finished, points, pointsMax, minutesLeft } = standingIn(path, byLesson)
+  const { lessons, finished, points, pointsMax, minutesLeft } = summariseProgress(path, byLesson)
   return (
     <div className={styles.summary}>
       <p className={styles.figure}>
@@ -69,7 +76,7 @@ function Summary() {
           ? `${countText(lessons, lesson)} ahead of you`
           : `${finished} of ${countText(lessons, lesson)} finished`}
       </p>
-      <LessonBar cards={inOrder(path)} />
+      <LessonBar cards={sortLessonCards(path)} />
       <p>
         {points > 0 && `${points} of ${countText(pointsMax, 'point')}. `}
         {minutesLeft > 0 && `About ${lengthText(minutesLeft)} to go. `}A lesson is finished when all of its checks have
@@ -84,8 +91,8 @@ function NextStep() {
   const byLesson = useProgress((progress) => progress.byLesson)
   const last = useSettings((settings) => settings.lastLesson)
   const { path, isCore, finish } = usePath()
-  const next = nextLesson(pathThrough(cards, byLesson, isCore, last), last, byLesson)
-  const { finished, lessons } = standingIn(path, byLesson)
+  const next = nextLesson(getLearnerPath(cards, byLesson, isCore, last), last, byLesson)
+  const { finished, lessons } = summariseProgress(path, byLesson)
   if (next === undefined || finished === lessons)
     return (
       <section className={styles.next} aria-labelledby="next">
@@ -110,7 +117,7 @@ function NextStep() {
 function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
   const byLesson = useProgress((progress) => progress.byLesson)
   const own = onPath(usePath().path, cards)
-  const standing = standingIn(own, byLesson)
+  const standing = summariseProgress(own, byLesson)
   const begun = cards.filter((card) => hasBegun(byLesson[card.id]))
   return (
     <li className={styles.part}>
@@ -121,7 +128,7 @@ function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
       <p>
         {finishedWith(cards, byLesson) !== null ? (
           <Link href={`/record/${id}`}>Your record</Link>
-        ) : standing.finished === standing.lessons && testedOutOf(cards, byLesson).length > 0 ? (
+        ) : standing.finished === standing.lessons && listTestedOutLessons(cards, byLesson).length > 0 ? (
           'Tested out'
         ) : (
           finishedText(standing)

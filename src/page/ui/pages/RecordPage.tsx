@@ -1,8 +1,8 @@
 import { Hourglass } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
-import { requiredOf } from '../../../contract/course-editions.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { selectRequiredLessons } from '../../../contract/course-editions.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { finishedWith, useAppStores, useProgress, useSettings } from '../../stores/index.ts'
 import { isInherited } from '../../stores/second-halves.ts'
 import { countText } from '../../../views/reducers/units.ts'
@@ -25,7 +25,7 @@ export function RecordPage({ part: id }: { part: string }) {
   if (part === undefined) return <NotFound what="This part" />
   if (!isLoaded) return null
   const passed = finishedWith(part.cards, byLesson)
-  const required = requiredOf(part.cards).length
+  const required = selectRequiredLessons(part.cards).length
   if (passed !== null) return <Record part={{ ...part, cards: passed }} added={required - passed.length} />
   return (
     <Message
@@ -123,7 +123,7 @@ function Actions({ part }: { part: CoursePart }) {
       await saveRecord(part, settings.getState().name, progress.getState().byLesson, loadLesson)
       setProblem('')
     } catch (error) {
-      setProblem(`The files could not be collected: ${messageOf(error)}`)
+      setProblem(`The files could not be collected: ${getErrorMessage(error)}`)
     }
   }
   return (

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useEffect, useState, type ComponentType } from 'react'
-import { isBroker, serverOf } from '../../../contract/lab.ts'
+import { isBroker, getServerSystem } from '../../../contract/lab.ts'
 import {
   PANELS,
   PANEL_TITLES,
@@ -12,8 +12,8 @@ import {
   type PanelId,
 } from '../../stores/index.ts'
 import { faults, functions, hasBus, hasDatabase, modelRuns } from '../../../views/reducers/index.ts'
-import { keepTyping } from '../common/early-input.ts'
-import { Mark, passesByTabs, Tabs, type Meaning, type TabItem } from '../design/index.ts'
+import { bufferTyping } from '../common/early-input.ts'
+import { Mark, isTabKeyboardFocused, Tabs, type Meaning, type TabItem } from '../design/index.ts'
 import { sentRequests } from './http/history.ts'
 import { whenIdle } from '../common/idle.ts'
 import { EnlargeButton } from '../workbench/EnlargeButton.tsx'
@@ -23,28 +23,31 @@ import { HttpPanel } from './http/HttpPanel.tsx'
 import { InTurn } from '../workbench/time/InTurn.tsx'
 import { useMoment, useView, useWholeView, wholeView } from '../workbench/time/moment.ts'
 import { Guarded } from './parts/Guarded.tsx'
-import { later } from './parts/lazy-panel.tsx'
+import { lazyPanel } from './parts/lazy-panel.tsx'
 import { Count, countUpTo } from './parts/TabCount.tsx'
 import styles from './PanelDeck.module.css'
 
 /** Panels that are not visible at first. They load once the page is complete. */
 const LATER = {
-  traces: later('The traces', async () => (await import('./traces/TracesPanel.tsx')).TracesPanel),
-  metrics: later('The metrics', async () => (await import('./metrics/MetricsPanel.tsx')).MetricsPanel),
-  logs: later('The logs', async () => (await import('./logs/LogsPanel.tsx')).LogsPanel),
-  events: later('The events', async () => (await import('./events/EventsPanel.tsx')).EventsPanel),
-  faults: later('The faults', async () => (await import('./faults/FaultPanel.tsx')).FaultPanel),
-  bus: later('The bus', async () => (await import('./bus/BusPanel.tsx')).BusPanel),
-  database: later('The database', async () => (await import('./database/DatabasePanel.tsx')).DatabasePanel),
-  cost: later('The cost', async () => (await import('./cost/CostPanel.tsx')).CostPanel),
-  models: later('The models', async () => (await import('./models/ModelsPanel.tsx')).ModelsPanel),
-  checks: later('The checks', async () => (await import('./checks/ChecksPanel.tsx')).ChecksPanel),
-  terminal: later('The terminal', async () => (await import('./terminal/TerminalPanel.tsx')).TerminalPanel),
-  preview: later('The preview', async () => (await import('./preview/PreviewPanel.tsx')).PreviewPanel),
-  experiment: later('The experiment', async () => (await import('./experiment/ExperimentPanel.tsx')).ExperimentPanel),
+  traces: lazyPanel('The traces', async () => (await import('./traces/TracesPanel.tsx')).TracesPanel),
+  metrics: lazyPanel('The metrics', async () => (await import('./metrics/MetricsPanel.tsx')).MetricsPanel),
+  logs: lazyPanel('The logs', async () => (await import('./logs/LogsPanel.tsx')).LogsPanel),
+  events: lazyPanel('The events', async () => (await import('./events/EventsPanel.tsx')).EventsPanel),
+  faults: lazyPanel('The faults', async () => (await import('./faults/FaultPanel.tsx')).FaultPanel),
+  bus: lazyPanel('The bus', async () => (await import('./bus/BusPanel.tsx')).BusPanel),
+  database: lazyPanel('The database', async () => (await import('./database/DatabasePanel.tsx')).DatabasePanel),
+  cost: lazyPanel('The cost', async () => (await import('./cost/CostPanel.tsx')).CostPanel),
+  models: lazyPanel('The models', async () => (await import('./models/ModelsPanel.tsx')).ModelsPanel),
+  checks: lazyPanel('The checks', async () => (await import('./checks/ChecksPanel.tsx')).ChecksPanel),
+  terminal: lazyPanel('The terminal', async () => (await import('./terminal/TerminalPanel.tsx')).TerminalPanel),
+  preview: lazyPanel('The preview', async () => (await import('./preview/PreviewPanel.tsx')).PreviewPanel),
+  experiment: lazyPanel(
+    'The experiment',
+    async () => (await import('./experiment/ExperimentPanel.tsx')).ExperimentPanel,
+  ),
 }
 
-const BANNER = later('The failed check', async () => (await import('./checks/CheckBanner.tsx')).CheckBanner)
+const BANNER = lazyPanel('The failed check', async () => (await import('./checks/CheckBanner.tsx')).CheckBanner)
 const FoldAhead = lazy(() => import('./traces/FoldAhead.tsx'))
 /** The tabs can do without these counts if they fail to load. */
 const EntryCount = lazy(() => import('./logs/EntryCount.tsx').catch(() => ({ default: () => <></> })))
@@ -111,7 +114,7 @@ export function PanelDeck() {
     }
   })
   const select = (id: PanelId) => {
-    if (id === 'terminal' && panel !== id && !isTouch && !passesByTabs()) keepTyping('terminal')
+    if (id === 'terminal' && panel !== id && !isTouch && !isTabKeyboardFocused()) bufferTyping('terminal')
     ui.getState().showPanel(id)
   }
   return (
@@ -165,7 +168,7 @@ function useHasBus(): boolean {
 
 /** The same for databases. */
 function useHasDatabase(): boolean {
-  const inLab = useRun((run) => run.lab?.services.some((service) => serverOf(service) === 'postgres') ?? false)
+  const inLab = useRun((run) => run.lab?.services.some((service) => getServerSystem(service) === 'postgres') ?? false)
   return useViewedLogHas((events) => wholeView(hasDatabase, events).found) || inLab
 }
 

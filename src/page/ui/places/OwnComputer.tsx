@@ -2,7 +2,7 @@ import { useRef } from 'react'
 import { useAppStores } from '../../stores/index.ts'
 import { Button } from '../design/index.ts'
 import { copyCode } from '../common/copy-code.ts'
-import { hostCommandFor } from './address.ts'
+import { buildHostCommand } from './address.ts'
 import styles from './PlacesDialog.module.css'
 
 /** Explains how to run labs on the learner's computer: with a host, or as a project without this page. */
@@ -29,7 +29,7 @@ export function OwnComputer({
     <div className={styles.own}>
       <p>1. In the Faultline folder, type:</p>
       <div className={styles.command}>
-        <pre tabIndex={0}>{hostCommandFor(location)}</pre>
+        <pre tabIndex={0}>{buildHostCommand(location)}</pre>
         <Button ref={copy} size="sm" onPress={() => void copyCode(copy.current!)}>
           Copy
         </Button>

@@ -1,9 +1,9 @@
 import { useId, useState, type ReactNode } from 'react'
 import { useAppStores, useLessonStores, useRun, type RuntimeChoice } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
-import { Button, InlineCode, tell } from '../design/index.ts'
+import { Button, InlineCode, plainToast } from '../design/index.ts'
 import { SelfTestLink } from '../self-test/SelfTestLink.tsx'
-import { hostAddressIn } from './address.ts'
+import { parseHostAddress } from './address.ts'
 import { leaveHost } from './leave-host.ts'
 import { OwnComputer } from './OwnComputer.tsx'
 import styles from './PlacesDialog.module.css'
@@ -20,7 +20,7 @@ export default function PlacesDialog({ onClose, onDownload }: { onClose(): void;
   const now = kindOf(usePlace())
   const [kind, setKind] = useState<Kind>(now)
   const [typed, setTyped] = useState(() => settings.getState().hosts.at(-1) ?? '')
-  const address = hostAddressIn(typed)
+  const address = parseHostAddress(typed)
 
   const choose = () => {
     const { allowHost, setRuntime } = settings.getState()
@@ -31,7 +31,7 @@ export default function PlacesDialog({ onClose, onDownload }: { onClose(): void;
     setRuntime(kind)
     if (hostAddress !== null) return leaveHost()
     run.setState({ fallback: null })
-    tell(`Labs run ${placeText(kind === 'host' ? address! : kind)} from the next run.`)
+    plainToast(`Labs run ${placeText(kind === 'host' ? address! : kind)} from the next run.`)
     // Reports at once if the place is unavailable.
     void run.getState().warm()
   }

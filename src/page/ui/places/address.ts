@@ -2,7 +2,7 @@
  * Finds a host's address in the pasted text, which may be the whole line that the host prints for a page, or a part of
  * it. Accepts only hosts on this computer.
  */
-export function hostAddressIn(text: string): `ws://${string}` | null {
+export function parseHostAddress(text: string): `ws://${string}` | null {
   const found = /ws:\/\/(?:localhost|127\.0\.0\.1|\[::1\]):\d+\/?\?token=[\w-]+/i.exec(
     text.replace(/%(?:2F|3A|3D|3F)/gi, decodeURIComponent),
   )
@@ -13,7 +13,7 @@ export function hostAddressIn(text: string): `ws://${string}` | null {
  * Returns the command that starts a host for this page. A host accepts pages from the same computer; other origins must
  * be given.
  */
-export function hostCommandFor({ hostname, origin }: Pick<Location, 'hostname' | 'origin'>): string {
+export function buildHostCommand({ hostname, origin }: Pick<Location, 'hostname' | 'origin'>): string {
   const isNear = /^(localhost|127\.0\.0\.1|\[::1\])$/.test(hostname)
   return `npx faultline host . --wait${isNear ? '' : ` --origin ${origin}`}`
 }

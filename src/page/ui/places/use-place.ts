@@ -1,10 +1,10 @@
-import { chosenPlace, useAppStores, useLesson, useSettings, type RuntimeChoice } from '../../stores/index.ts'
+import { resolveRuntimeChoice, useAppStores, useLesson, useSettings, type RuntimeChoice } from '../../stores/index.ts'
 
 /** Returns where the next lab will run. A page whose address names a host always uses it. */
 export function usePlace(): RuntimeChoice {
   const { hostAddress } = useAppStores()
   const lesson = useLesson()
-  const chosen = useSettings((settings) => chosenPlace(settings, lesson))
+  const chosen = useSettings((settings) => resolveRuntimeChoice(settings, lesson))
   return hostAddress === null ? chosen : (hostAddress as RuntimeChoice)
 }
 

@@ -1,7 +1,7 @@
 import { Copy, Trash2 } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
 import { Link } from 'wouter'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useAppStores, type Project, type ProjectCard, type Projects } from '../../stores/index.ts'
 import { Button, IconButton } from '../design/index.ts'
 import styles from './ProjectList.module.css'
@@ -29,7 +29,7 @@ export function ProjectList({ kind }: Pick<ProjectCard, 'kind'>) {
         setCards((await all.list()).filter((card) => card.kind === kind))
         setProblem('')
       } catch (error) {
-        setProblem(messageOf(error))
+        setProblem(getErrorMessage(error))
       }
     },
     [projects, kind],

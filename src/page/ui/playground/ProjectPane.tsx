@@ -4,7 +4,7 @@ import { useLessonStores, type OpenProject } from '../../stores/index.ts'
 import { ProjectChecks } from '../breaks/ProjectChecks.tsx'
 import { Sections } from '../lesson/LessonText.tsx'
 import { OpeningHeading } from '../lesson/OpeningHeading.tsx'
-import { PANE } from '../workbench/panes.ts'
+import { PANE_ATTRIBUTE } from '../workbench/panes.ts'
 import { followProseLink } from '../lesson/prose-links.ts'
 import { useReadme } from '../lesson/use-readme.ts'
 import { AddSection } from './add/AddSection.tsx'
@@ -27,7 +27,7 @@ export default function ProjectPane({ project }: { project: OpenProject }) {
       onClick={onClick}
       tabIndex={-1}
       aria-label={`About ${name}`}
-      {...{ [PANE]: 'prose' }}
+      {...{ [PANE_ATTRIBUTE]: 'prose' }}
     >
       <OpeningHeading title={name} />
       <ClusterSection />

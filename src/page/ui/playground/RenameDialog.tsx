@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { FieldError, Form, Input, Label, TextField } from 'react-aria-components'
-import { LONGEST_PROJECT_NAME } from '../../../contract/link.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { MAX_PROJECT_NAME_LENGTH } from '../../../contract/link.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { OpenProject } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
@@ -16,13 +16,13 @@ export default function RenameDialog({ project, onClose }: { project: OpenProjec
         className={styles.form!}
         onSubmit={(event) => {
           event.preventDefault()
-          project.rename(name).then(onClose, (error: unknown) => setProblem(messageOf(error)))
+          project.rename(name).then(onClose, (error: unknown) => setProblem(getErrorMessage(error)))
         }}
       >
         <TextField
           value={name}
           onChange={setName}
-          maxLength={LONGEST_PROJECT_NAME}
+          maxLength={MAX_PROJECT_NAME_LENGTH}
           isInvalid={problem !== ''}
           validationBehavior="aria"
           autoFocus

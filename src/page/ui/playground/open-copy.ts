@@ -1,16 +1,16 @@
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { AppStores, LessonStores } from '../../stores/index.ts'
-import { copyOf } from '../../stores/playground/copy.ts'
-import { handRunTo } from '../../stores/playground/forked-run.ts'
+import { copyAsProject } from '../../stores/playground/copy.ts'
+import { stashForkedRun } from '../../stores/playground/forked-run.ts'
 import { toast } from '../design/index.ts'
 
 /** Copies the files in view into a new project of the playground, and opens it. */
 export async function openCopy(app: AppStores, stores: LessonStores, goTo: (path: string) => void): Promise<void> {
   try {
-    const id = await (await app.projects()).create(copyOf(stores))
-    handRunTo(id, stores)
+    const id = await (await app.projects()).create(copyAsProject(stores))
+    stashForkedRun(id, stores)
     goTo(`/playground/${id}`)
   } catch (error) {
-    toast(`The copy could not be saved. ${messageOf(error)}`, 'failed')
+    toast(`The copy could not be saved. ${getErrorMessage(error)}`, 'failed')
   }
 }

@@ -1,5 +1,5 @@
 import { useLocation } from 'wouter'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useAppStores, type NewProject } from '../../stores/index.ts'
 import { toast } from '../design/index.ts'
 
@@ -14,7 +14,7 @@ export function useCreateProject(): (make: () => Promise<NewProject>, how?: { re
     try {
       navigate(`/playground/${await (await projects()).create(await make())}`, how)
     } catch (error) {
-      toast(`The project could not be created. ${messageOf(error)}`, 'failed')
+      toast(`The project could not be created. ${getErrorMessage(error)}`, 'failed')
     }
   }
 }

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { textsOf, type Files } from '../../../contract/files.ts'
+import { selectTextFiles, type Files } from '../../../contract/files.ts'
 import { foldLines, type DiffLine } from '../../../course/diff/line-diff.ts'
 import { isChange, type ChangedFile } from '../../../course/review/changed-files.ts'
 import { Button } from '../design/Button.tsx'
@@ -76,7 +76,7 @@ function Line({ line, chosen, onChoose, isGuilty }: Choice & { line: DiffLine })
 
 /** The rest of the project, which a reviewer may need in order to judge the change. */
 export function OtherFiles({ files, changed }: { files: Files; changed: ChangedFile[] }) {
-  const others = Object.entries(textsOf(files)).filter(([path]) => !changed.some((file) => file.path === path))
+  const others = Object.entries(selectTextFiles(files)).filter(([path]) => !changed.some((file) => file.path === path))
   return (
     <details className={styles.others}>
       <summary>Other files of the project</summary>

@@ -3,7 +3,7 @@ import { useAppStores } from '../../stores/index.ts'
 import type { Grade, Item } from '../../stores/review/history.ts'
 import { Sections } from '../lesson/LessonText.tsx'
 import prose from '../lesson/Prose.module.css'
-import { questionIn } from '../lesson/questions.ts'
+import { extractQuestionHtml } from '../lesson/questions.ts'
 import { Loaded } from './Loaded.tsx'
 import styles from './Review.module.css'
 
@@ -21,7 +21,7 @@ export function MissedQuestion({
   const [isRight, setRight] = useState<boolean | null>(null)
   // The same element on every render, so that opened answers stay open.
   const load = useCallback(async () => {
-    const html = questionIn(await loadLesson(item.lessonId), item.name) ?? ''
+    const html = extractQuestionHtml(await loadLesson(item.lessonId), item.name) ?? ''
     return <Sections sections={[{ id: 'question', title: '', html }]} untitled="" />
   }, [item, loadLesson])
   const onClick = ({ target }: MouseEvent) => {

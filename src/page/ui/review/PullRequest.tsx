@@ -2,9 +2,9 @@ import { Check, GitPullRequest, X } from 'lucide-react'
 import { useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import type { Review } from '../../../contract/review.ts'
 import type { DiffLine } from '../../../course/diff/line-diff.ts'
-import { changedFiles, signed } from '../../../course/review/changed-files.ts'
+import { changedFiles, formatDiffLine } from '../../../course/review/changed-files.ts'
 import type { DailyReview, OpenPull } from '../../stores/review/daily-review.ts'
-import { gradeOf, type Judgement } from '../../stores/review/grade.ts'
+import { gradeJudgement, type Judgement } from '../../stores/review/grade.ts'
 import type { Grade, Item } from '../../stores/review/history.ts'
 import { Button } from '../design/Button.tsx'
 import { InlineCode } from '../design/InlineCode.tsx'
@@ -32,13 +32,13 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
   const [lacksLine, setLacksLine] = useState(false)
   const [lab, setLab] = useState<'closed' | 'own' | 'model'>('closed')
   const [judgement, setJudgement] = useState<Judgement | null>(null)
-  const isGuilty = (one: DiffLine): boolean => review.bug?.lines.includes(signed(one)) ?? false
+  const isGuilty = (one: DiffLine): boolean => review.bug?.lines.includes(formatDiffLine(one)) ?? false
 
   const judge = (isApproved: boolean, hasProof = false) => {
     if (judgement !== null) return
     const made = { isApproved, hasProof, hasWavered: lab === 'own', hasLine: line !== null && isGuilty(line) }
     setJudgement(made)
-    onGrade(gradeOf(review.bug !== undefined, made))
+    onGrade(gradeJudgement(review.bug !== undefined, made))
   }
   return (
     <section aria-labelledby="item">
@@ -107,7 +107,7 @@ function Verdict({ review, judgement, lesson, children }: VerdictProps) {
       ref={box}
       tabIndex={-1}
       className={styles.box}
-      data-result={gradeOf(hasBug, judgement) === 'again' ? 'wrong' : 'right'}
+      data-result={gradeJudgement(hasBug, judgement) === 'again' ? 'wrong' : 'right'}
       aria-labelledby="verdict"
     >
       <h3 id="verdict">{headlineOf(hasBug, judgement)}</h3>

@@ -9,7 +9,7 @@ import { DAILY_MINUTES, MINUTES, type Plan } from '../../stores/review/schedule.
 import { useTitle } from '../common/use-title.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Button } from '../design/Button.tsx'
-import { questionIn } from '../lesson/questions.ts'
+import { extractQuestionHtml } from '../lesson/questions.ts'
 import { Loaded } from './Loaded.tsx'
 import { MissedQuestion } from './MissedQuestion.tsx'
 import { PullRequest } from './PullRequest.tsx'
@@ -25,7 +25,9 @@ export default function ReviewPage() {
   const [round, setRound] = useState({ number: 0, isExtra: false })
   const load = useCallback(async () => {
     const daily = await dailyReview!()
-    const plan = await daily.plan(async ({ lessonId, name }) => questionIn(await loadLesson(lessonId), name) !== null)
+    const plan = await daily.plan(
+      async ({ lessonId, name }) => extractQuestionHtml(await loadLesson(lessonId), name) !== null,
+    )
     return { daily, plan }
   }, [dailyReview, loadLesson])
   const again = (isExtra: boolean) => setRound({ number: round.number + 1, isExtra })

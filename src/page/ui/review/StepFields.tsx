@@ -1,13 +1,21 @@
 import type { ChangeEvent } from 'react'
 import { TRIAL_LIMITS } from '../../../contract/review.ts'
-import type { Offers } from '../../stores/review/daily-review.ts'
+import type { ReviewerOptions } from '../../stores/review/daily-review.ts'
 import { METHODS } from '../panels/http/headers.ts'
-import { stepOf, type Step } from './steps.ts'
+import { actionToStep, type Step } from './steps.ts'
 import styles from './Trial.module.css'
 
 const AS_TYPED = { spellCheck: false, autoCapitalize: 'off', autoCorrect: 'off' }
 
-export function StepFields({ step, offers, onChange }: { step: Step; offers: Offers; onChange(step: Step): void }) {
+export function StepFields({
+  step,
+  offers,
+  onChange,
+}: {
+  step: Step
+  offers: ReviewerOptions
+  onChange(step: Step): void
+}) {
   const bound = (name: string) => ({
     value: step.fields[name] ?? '',
     onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement>) =>
@@ -78,8 +86,16 @@ export function StepFields({ step, offers, onChange }: { step: Step; offers: Off
 }
 
 /** Fills in one of the lesson's requests. */
-function SavedRequests({ step, offers, onChange }: { step: Step; offers: Offers; onChange(step: Step): void }) {
-  const steps = offers.requests.map((request) => stepOf({ do: 'send', request }))
+function SavedRequests({
+  step,
+  offers,
+  onChange,
+}: {
+  step: Step
+  offers: ReviewerOptions
+  onChange(step: Step): void
+}) {
+  const steps = offers.requests.map((request) => actionToStep({ do: 'send', request }))
   const same = steps.flatMap(({ fields }, i) => (JSON.stringify(fields) === JSON.stringify(step.fields) ? [i] : []))
   // Two saved requests may be equal. The arrow keys must still get past them.
   const picked = offers.requests.findIndex(({ name }) => name === step.saved)

@@ -1,14 +1,14 @@
 import { ArrowUp, Play, Plus, Trash2 } from 'lucide-react'
 import { useEffect, useRef, useState, type ReactNode } from 'react'
 import { TRIAL_LIMITS, type Action } from '../../../contract/review.ts'
-import { hasDifference, type Compared } from '../../../course/review/compare.ts'
-import { messageOf } from '../../../lib/error-message.ts'
-import type { Offers, OpenPull } from '../../stores/review/daily-review.ts'
+import { hasDifference, type EffectComparison } from '../../../course/review/compare.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
+import type { ReviewerOptions, OpenPull } from '../../stores/review/daily-review.ts'
 import { Button, IconButton } from '../design/Button.tsx'
 import { Loaded } from './Loaded.tsx'
 import shared from './Review.module.css'
 import { StepFields } from './StepFields.tsx'
-import { actionOf, newSteps, stepOf, type Step } from './steps.ts'
+import { stepToAction, newSteps, actionToStep, type Step } from './steps.ts'
 import styles from './Trial.module.css'
 
 const NAMES: Record<Step['do'], string> = {
@@ -44,11 +44,14 @@ export function Trial(props: Props) {
   )
 }
 
-type Run = { state: 'idle' | 'running' } | { state: 'failed'; why: string } | { state: 'done'; compared: Compared[][] }
+type Run =
+  | { state: 'idle' | 'running' }
+  | { state: 'failed'; why: string }
+  | { state: 'done'; compared: EffectComparison[][] }
 
-function Steps({ pull, offers, model, onProof, children }: Props & { offers: Offers }) {
+function Steps({ pull, offers, model, onProof, children }: Props & { offers: ReviewerOptions }) {
   const kinds = newSteps(offers)
-  const [steps, setSteps] = useState(model?.map(stepOf) ?? kinds.slice(0, 1))
+  const [steps, setSteps] = useState(model?.map(actionToStep) ?? kinds.slice(0, 1))
   const [run, setRun] = useState<Run>({ state: 'idle' })
   const list = useRef<HTMLOListElement>(null)
   const status = useRef<HTMLParagraphElement>(null)
@@ -86,7 +89,7 @@ function Steps({ pull, offers, model, onProof, children }: Props & { offers: Off
     const mine = (awaited.current = {})
     setRun({ state: 'running' })
     try {
-      const actions = steps.map((step) => actionOf(step, offers))
+      const actions = steps.map((step) => stepToAction(step, offers))
       const running = previous.current.then(() => pull.tryOut(actions))
       previous.current = running.catch(() => {})
       const compared = await running
@@ -94,7 +97,7 @@ function Steps({ pull, offers, model, onProof, children }: Props & { offers: Off
       setRun({ state: 'done', compared })
       if (pull.review.bug && hasDifference(compared)) latest.current?.()
     } catch (error) {
-      if (awaited.current === mine) setRun({ state: 'failed', why: messageOf(error) })
+      if (awaited.current === mine) setRun({ state: 'failed', why: getErrorMessage(error) })
     }
   }
   return (
@@ -172,14 +175,16 @@ function statusOf(run: Run, hasBug: boolean): string {
 }
 
 /** What is the same on both sides is cut after this many characters. */
-const LONGEST = 300
+const MAX_UNCHANGED_LENGTH = 300
 
-function Outcome({ rows }: { rows: Compared[] }) {
+function Outcome({ rows }: { rows: EffectComparison[] }) {
   if (rows.length === 0) return null
   const cell = (lines: string[], isWhole: boolean) => (
     <td>
       {lines.map((line) => (
-        <code key={line}>{isWhole || line.length <= LONGEST ? line : `${line.slice(0, LONGEST)}…`}</code>
+        <code key={line}>
+          {isWhole || line.length <= MAX_UNCHANGED_LENGTH ? line : `${line.slice(0, MAX_UNCHANGED_LENGTH)}…`}
+        </code>
       ))}
     </td>
   )

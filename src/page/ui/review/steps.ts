@@ -1,5 +1,5 @@
 import type { Action } from '../../../contract/review.ts'
-import type { Offers } from '../../stores/review/daily-review.ts'
+import type { ReviewerOptions } from '../../stores/review/daily-review.ts'
 import { encodedUrl, headersText, parseHeaders, urlProblem, withContentType } from '../panels/http/headers.ts'
 
 /** An action as its form holds it: the text of each field. */
@@ -10,7 +10,7 @@ export interface Step {
   saved?: string
 }
 
-export function stepOf(action: Action): Step {
+export function actionToStep(action: Action): Step {
   const fields = (): Step['fields'] => {
     switch (action.do) {
       case 'send': {
@@ -41,7 +41,7 @@ export function stepOf(action: Action): Step {
 }
 
 /** The steps that a reviewer can add, as they are at first. */
-export function newSteps({ requests, faults, services, hasCluster }: Offers): Step[] {
+export function newSteps({ requests, faults, services, hasCluster }: ReviewerOptions): Step[] {
   const request = requests[0] ?? { method: 'GET', url: `http://${services[0]}/`, headers: [], body: '' }
   const actions: Action[] = [
     { do: 'send', request },
@@ -51,11 +51,11 @@ export function newSteps({ requests, faults, services, hasCluster }: Offers): St
     { do: 'restart', service: services[0]! },
     ...(hasCluster ? [{ do: 'kubectl' as const, command: 'get pods' }] : []),
   ]
-  return actions.map(stepOf)
+  return actions.map(actionToStep)
 }
 
 /** The form itself checks the numbers. Throws an error in words for the learner. */
-export function actionOf({ do: kind, fields }: Step, { faults }: Offers): Action {
+export function stepToAction({ do: kind, fields }: Step, { faults }: ReviewerOptions): Action {
   const { method = '', url = '', body = '', service = '', command = '' } = fields
   switch (kind) {
     case 'send': {

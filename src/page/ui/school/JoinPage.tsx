@@ -1,7 +1,7 @@
 import { browserSupportsWebAuthn } from '@simplewebauthn/browser'
 import { useCallback, useState } from 'react'
 import { Link, useLocation } from 'wouter'
-import type { Invitation, SignedIn } from '../../../contract/school.ts'
+import type { Invitation, SignInResponse } from '../../../contract/school.ts'
 import { useLoaded } from '../common/use-loaded.ts'
 import { Button } from '../design/index.ts'
 import styles from './account/account.module.css'
@@ -116,7 +116,7 @@ function NewAccount({ code, invitation, onCreated }: Joining) {
     const who = { ...values, code, isShort: isShared }
     const session = await (way === 'passkey'
       ? createAccount(school, who)
-      : school.request<SignedIn>('POST', '/api/accounts/password', who))
+      : school.request<SignInResponse>('POST', '/api/accounts/password', who))
     school.keep({ ...session, isShared })
     onCreated(session.recoveryCodes ?? [])
   }

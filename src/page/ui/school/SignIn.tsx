@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { SignedIn } from '../../../contract/school.ts'
+import type { SignInResponse } from '../../../contract/school.ts'
 import styles from './account/account.module.css'
 import { SharedTick, USERNAME } from './account/fields.tsx'
 import { goToProvider } from './account/provider-login.ts'
@@ -31,12 +31,12 @@ export function SignIn({ then }: { then: string }) {
   const school = useSchool()
   const [isShared, setShared] = useState(school.isShared)
   const provider = useProviderName()
-  const enter = (session: SignedIn) => {
+  const enter = (session: SignInResponse) => {
     school.keep({ ...session, isShared })
     school.restartAt(then)
   }
   const by = (way: string) => (values: Record<string, string>) =>
-    school.request<SignedIn>('POST', `/api/sessions/${way}`, { ...values, isShort: isShared }).then(enter)
+    school.request<SignInResponse>('POST', `/api/sessions/${way}`, { ...values, isShort: isShared }).then(enter)
   return (
     <>
       <SharedTick isShared={isShared} onChange={setShared} />

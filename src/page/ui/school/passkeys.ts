@@ -1,5 +1,5 @@
 import { browserSupportsWebAuthn, startAuthentication, startRegistration } from '@simplewebauthn/browser'
-import type { SignedIn } from '../../../contract/school.ts'
+import type { SignInResponse } from '../../../contract/school.ts'
 import type { SchoolClient } from '../../stores/school/client.ts'
 
 type Registration = Parameters<typeof startRegistration>[0]['optionsJSON']
@@ -17,13 +17,16 @@ async function prompt<T>(ceremony: () => Promise<T>): Promise<T> {
 }
 
 /** `who` also has the fields of the form. */
-export async function createAccount(school: SchoolClient, who: { code: string; isShort: boolean }): Promise<SignedIn> {
+export async function createAccount(
+  school: SchoolClient,
+  who: { code: string; isShort: boolean },
+): Promise<SignInResponse> {
   const optionsJSON = await school.request<Registration>('POST', '/api/accounts/options', who)
   const credential = await prompt(() => startRegistration({ optionsJSON }))
   return school.request('POST', '/api/accounts', { ...who, credential })
 }
 
-export async function signInWithPasskey(school: SchoolClient, isShort: boolean): Promise<SignedIn> {
+export async function signInWithPasskey(school: SchoolClient, isShort: boolean): Promise<SignInResponse> {
   const optionsJSON = await school.request<Authentication>('POST', '/api/sessions/options')
   const credential = await prompt(() => startAuthentication({ optionsJSON }))
   return school.request('POST', '/api/sessions', { credential, isShort })

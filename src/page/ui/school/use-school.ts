@@ -1,9 +1,9 @@
 import { useCallback, useState } from 'react'
 import { useStore } from 'zustand/react'
 import type { Account } from '../../../contract/school.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useAppStores } from '../../stores/index.ts'
-import { presentClass, type SchoolClient } from '../../stores/school/client.ts'
+import { getCurrentClass, type SchoolClient } from '../../stores/school/client.ts'
 import { useLoaded } from '../common/use-loaded.ts'
 
 /** Only for components that appear in a school. */
@@ -14,7 +14,8 @@ export const useAccount = (): Account | null =>
   useStore(useSchool().store, ({ account, isExpired }) => (isExpired ? null : account))
 
 /** [SC18] The class in which this tab works. */
-export const usePresentClass = (): Account['classes'][number] | undefined => useStore(useSchool().store, presentClass)
+export const useCurrentClass = (): Account['classes'][number] | undefined =>
+  useStore(useSchool().store, getCurrentClass)
 
 export interface Action {
   isBusy: boolean
@@ -32,7 +33,7 @@ export function useAction(): Action {
       setState({ isBusy: true, problem: '' })
       action().then(
         () => setState({ isBusy: false, problem: '' }),
-        (error: unknown) => setState({ isBusy: false, problem: messageOf(error) }),
+        (error: unknown) => setState({ isBusy: false, problem: getErrorMessage(error) }),
       )
     },
   }

@@ -2,7 +2,7 @@ import { useState, type ReactNode } from 'react'
 import { Timer } from 'lucide-react'
 import { Link } from 'wouter'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { LARGEST_SEED } from '../../../contract/sitting.ts'
+import { MAX_SITTING_SEED } from '../../../contract/sitting.ts'
 import { DAILY_MINUTES } from '../../../course/sitting/plan.ts'
 import { pointsToPass } from '../../../course/sitting/score.ts'
 import { countText } from '../../../views/reducers/units.ts'
@@ -32,9 +32,9 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
   const [typed, setTyped] = useState('')
   // People copy numbers with spaces, commas or points between the groups of digits.
   const digits = typed.replaceAll(/[\s,.']/g, '')
-  const isValid = /^\d*$/.test(digits) && Number(digits) <= LARGEST_SEED
+  const isValid = /^\d*$/.test(digits) && Number(digits) <= MAX_SITTING_SEED
   const begin = () =>
-    onBegin(digits === '' ? crypto.getRandomValues(new Uint32Array(1))[0]! % (LARGEST_SEED + 1) : Number(digits))
+    onBegin(digits === '' ? crypto.getRandomValues(new Uint32Array(1))[0]! % (MAX_SITTING_SEED + 1) : Number(digits))
   return (
     <Message
       title={title}

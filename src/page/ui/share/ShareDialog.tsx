@@ -1,12 +1,12 @@
 import { Code, Link2 } from 'lucide-react'
 import { useEffect, useRef, useState, type ReactNode } from 'react'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { canShare, useLessonStores, type OpenProject } from '../../stores/index.ts'
-import { commandsOf } from '../../stores/run/past-run.ts'
+import { extractCommands } from '../../stores/run/past-run.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button } from '../design/index.ts'
-import { addressOf } from './copy-link.ts'
+import { buildShareUrl } from './copy-link.ts'
 import { embedCode } from './embed-code.ts'
 import styles from './ShareDialog.module.css'
 
@@ -19,7 +19,7 @@ export default function ShareDialog({ project, onClose }: { project: OpenProject
   // A run in which nothing was done is no different from a new one.
   const [hasRun] = useState(() => {
     const run = stores.run.getState()
-    return canShare(run, stores.ui.getState()) && commandsOf(run.events).length > 0
+    return canShare(run, stores.ui.getState()) && extractCommands(run.events).length > 0
   })
   const [withRun, setWithRun] = useState(hasRun)
   const [made, setMade] = useState<Made>(null)
@@ -28,8 +28,8 @@ export default function ShareDialog({ project, onClose }: { project: OpenProject
     setMade(null)
     void (withRun ? stores.share() : project.shareFiles())
       .then(
-        (path): Made => ({ link: addressOf(path) }),
-        (error: unknown): Made => ({ problem: messageOf(error) }),
+        (path): Made => ({ link: buildShareUrl(path) }),
+        (error: unknown): Made => ({ problem: getErrorMessage(error) }),
       )
       .then((next) => {
         if (!left) setMade(next)

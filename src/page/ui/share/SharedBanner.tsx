@@ -2,12 +2,12 @@ import { GitFork } from 'lucide-react'
 import { lazy, Suspense, useState, type ReactNode } from 'react'
 import { useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
-import { FOLDER_LINK, useLesson, useRun, type Arrival, type Shared } from '../../stores/index.ts'
+import { FOLDER_LINK_ID, useLesson, useRun, type ReplayStatus, type SharedRunView } from '../../stores/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
 import { withSeconds } from '../../../views/reducers/units.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, classes, Mark, toast, type Meaning } from '../design/index.ts'
-import { arrivalText } from './replay-text.ts'
+import { replayStatusText } from './replay-text.ts'
 import styles from './Share.module.css'
 
 const TakeOverDialog = lazy(() => import('./TakeOverDialog.tsx'))
@@ -16,10 +16,10 @@ const TakeOverDialog = lazy(() => import('./TakeOverDialog.tsx'))
  * The banner of a lesson that was opened from a link: it says that this is somebody else's run and whether the replay
  * was the same, and offers the next steps.
  */
-export default function SharedBanner({ shared, about }: { shared: Shared; about?: ReactNode }) {
+export default function SharedBanner({ shared, about }: { shared: SharedRunView; about?: ReactNode }) {
   const state = useStore(shared.store)
   const { id } = useLesson()
-  const isOfFolder = id === FOLDER_LINK
+  const isOfFolder = id === FOLDER_LINK_ID
   // As while the page asks whether to install the project's packages.
   const isWaiting = useRun((run) => run.runId === '')
   const command = useCommand()
@@ -48,7 +48,7 @@ export default function SharedBanner({ shared, about }: { shared: Shared; about?
         {about ?? (
           <>
             <strong>You are looking at a shared {state.link.project === undefined ? 'run' : 'project'}.</strong>{' '}
-            {isWaiting ? 'It has not started yet.' : arrivalText(state, clockText)}{' '}
+            {isWaiting ? 'It has not started yet.' : replayStatusText(state, clockText)}{' '}
             <span className={styles.soft}>
               {isOfFolder ? 'Fork it to keep a copy that you can edit.' : 'Your own work on this lesson is unchanged.'}
             </span>
@@ -92,7 +92,7 @@ export default function SharedBanner({ shared, about }: { shared: Shared; about?
   )
 }
 
-function meaningOf({ kind }: Arrival): Meaning | null {
+function meaningOf({ kind }: ReplayStatus): Meaning | null {
   if (kind === 'same') return 'healthy'
   return kind === 'playing' || kind === 'end' || kind === 'no-run' ? null : 'degraded'
 }

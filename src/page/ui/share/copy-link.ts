@@ -1,4 +1,4 @@
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { LessonStores } from '../../stores/index.ts'
 import { toast } from '../design/index.ts'
 
@@ -6,10 +6,10 @@ import { toast } from '../design/index.ts'
 export async function copyLink(stores: LessonStores, show: (link: string) => void): Promise<void> {
   let link: string
   try {
-    link = addressOf(await stores.share())
+    link = buildShareUrl(await stores.share())
   } catch (error) {
     const help = error instanceof Error && 'help' in error ? ` ${String(error.help)}` : ''
-    return toast(`${messageOf(error)}${help}`, 'failed')
+    return toast(`${getErrorMessage(error)}${help}`, 'failed')
   }
   try {
     await navigator.clipboard.writeText(link)
@@ -29,7 +29,7 @@ export async function copyLink(stores: LessonStores, show: (link: string) => voi
 const PRIVATE = ['folder', 'finding', 'host', 'endpoint', 'fetch', 'actor', 'registration', 'activityId']
 
 /** Returns the page's address with another part after the #, without private parameters. */
-export function addressOf(path: string, own: string = location.href): string {
+export function buildShareUrl(path: string, own: string = location.href): string {
   const address = new URL(own)
   for (const name of PRIVATE) address.searchParams.delete(name)
   return `${address.href.split('#')[0]}#${path}`

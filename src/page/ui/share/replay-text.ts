@@ -1,7 +1,7 @@
 import type { SharedState } from '../../stores/index.ts'
 
 /** Describes how a shared run compares with its replay. Never uses text from the link, which may contain anything. */
-export function arrivalText(
+export function replayStatusText(
   { link, arrival, otherLesson, otherLibraries }: SharedState,
   clock: (t: number) => string,
 ): string {

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { isSame } from '../../../contract/files.ts'
+import { isSameContent } from '../../../contract/files.ts'
 import { useUi, useWorkspace } from '../../stores/index.ts'
 import type { Deployment } from '../../stores/sitting/state.ts'
 import { Dialog } from '../design/Dialog.tsx'
@@ -48,7 +48,7 @@ export function DeploymentDialog({ title, changes, first, onClose }: Props) {
 }
 
 function Diff({ path, before, after }: Change) {
-  if (isSame(before ?? '', after ?? ''))
+  if (isSameContent(before ?? '', after ?? ''))
     return <EmptyState title={before === null || after === null ? 'This file is empty' : 'This file did not change'} />
   return (
     <FileComparison

@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react'
 import { isLive, useLessonStores } from '../../stores/index.ts'
 import { copyCode } from '../common/copy-code.ts'
-import { tell } from '../design/index.ts'
+import { plainToast } from '../design/index.ts'
 import { Sections } from '../lesson/LessonText.tsx'
 import { followProseLink } from '../lesson/prose-links.ts'
 import { separateMarks } from '../scoring/separate-marks.ts'
@@ -23,7 +23,7 @@ export function Help() {
     // In a lesson these links would start the lab or inject a fault. Here the sitting's rules decide that.
     const needsLab = link.matches('[data-request], [data-send], [data-kubectl]')
     if (link.matches('[data-fault], [data-predict]') || (needsLab && !isLive(stores.run.getState())))
-      tell('This link does not work at this point of a sitting.')
+      plainToast('This link does not work at this point of a sitting.')
     else if (!followProseLink(link, stores)) return
     event.preventDefault()
   }

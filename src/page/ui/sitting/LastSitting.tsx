@@ -1,6 +1,6 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { useAppStores } from '../../stores/index.ts'
-import type { Finished } from '../../stores/sitting/saved-sitting.ts'
+import type { FinishedSitting } from '../../stores/sitting/saved-sitting.ts'
 import type { Seat } from '../../stores/sitting/open.ts'
 import { useHasInstructor } from '../common/use-has-instructor.ts'
 import { Dialog } from '../design/Dialog.tsx'
@@ -11,7 +11,7 @@ import styles from '../scoring/sitting.module.css'
 interface Props {
   seat: Seat
   isOutdated: boolean
-  finished: Finished | null
+  finished: FinishedSitting | null
   onChange(): void
 }
 
@@ -53,7 +53,7 @@ export function LastSitting({ seat, isOutdated, finished, onChange }: Props) {
 export function StoredSitting({ id }: { id: string }) {
   const hasInstructor = useHasInstructor()
   const { finishedSitting } = useAppStores()
-  const [finished, setFinished] = useState<Finished | null>(null)
+  const [finished, setFinished] = useState<FinishedSitting | null>(null)
   useEffect(() => void finishedSitting(id).then(setFinished, () => {}), [finishedSitting, id])
   if (finished === null) return null
   return (
@@ -72,7 +72,7 @@ const Box = ({ title, children }: { title: string; children: ReactNode }) => (
 )
 
 interface Replacing {
-  finished: Finished | null
+  finished: FinishedSitting | null
   onSaved(): void
   onClose(): void
   onBegin(): void

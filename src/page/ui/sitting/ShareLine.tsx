@@ -1,8 +1,8 @@
 import { useState } from 'react'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useLessonStores } from '../../stores/index.ts'
 import { Button, toast } from '../design/index.ts'
-import { addressOf } from '../share/copy-link.ts'
+import { buildShareUrl } from '../share/copy-link.ts'
 import { useSitting } from './use-sitting.ts'
 import styles from '../scoring/sitting.module.css'
 
@@ -14,12 +14,12 @@ export function ShareLine() {
   const copy = async (path: () => Promise<string>) => {
     let text = ''
     try {
-      text = `${line}\n${addressOf(await path())}`
+      text = `${line}\n${buildShareUrl(await path())}`
       await navigator.clipboard.writeText(text)
       toast('Copied.')
     } catch (error) {
       // Pages served over plain HTTP cannot use the clipboard.
-      if (text === '') toast(messageOf(error), 'failed')
+      if (text === '') toast(getErrorMessage(error), 'failed')
       else setByHand(text)
     }
   }

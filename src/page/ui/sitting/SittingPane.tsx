@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { Button, Tabs, type TabItem } from '../design/index.ts'
 import { Notice } from '../workbench/Notice.tsx'
-import { PANE } from '../workbench/panes.ts'
+import { PANE_ATTRIBUTE } from '../workbench/panes.ts'
 import { Deployments } from './Deployments.tsx'
 import { HandInBar } from './HandInBar.tsx'
 import { Help } from './Help.tsx'
@@ -31,7 +31,7 @@ export function SittingPane() {
     { id: 'help', title: 'Help', content: <Help /> },
   ]
   return (
-    <section className={styles.pane} aria-label="Sitting" tabIndex={-1} {...{ [PANE]: 'prose' }}>
+    <section className={styles.pane} aria-label="Sitting" tabIndex={-1} {...{ [PANE_ATTRIBUTE]: 'prose' }}>
       {!result && <SittingClock />}
       {replaying !== '' && <Notice meaning="degraded" title={replaying} />}
       {notice !== '' && (

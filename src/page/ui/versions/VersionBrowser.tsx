@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import { ListBox, ListBoxItem } from 'react-aria-components'
-import { applyEdits, editsOf, type ProjectFiles } from '../../stores/files.ts'
+import { applyEdits, computeFileEdits, type ProjectFiles } from '../../stores/files.ts'
 import type { Version } from '../../stores/versions/types.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, Mark, Tabs } from '../design/index.ts'
@@ -31,7 +31,7 @@ export function VersionBrowser(props: BrowserProps) {
       versions.map((version, i) => ({
         id: `${version.at}:${versions.slice(i).filter(({ at }) => at === version.at).length}`,
         version,
-        changes: editsOf(files, applyEdits(start, version.edits)),
+        changes: computeFileEdits(files, applyEdits(start, version.edits)),
       })),
     [versions, start, files],
   )

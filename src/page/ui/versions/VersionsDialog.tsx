@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
-import { MOST_VERSIONS } from '../../stores/versions/merge.ts'
+import { MAX_VERSIONS } from '../../stores/versions/merge.ts'
 import type { VersionsStore } from '../../stores/versions/versions.ts'
-import { tell } from '../design/index.ts'
+import { plainToast } from '../design/index.ts'
 import { restoreVersion } from './restore.ts'
 import { VersionBrowser } from './VersionBrowser.tsx'
 
-const LIMIT = `Every Check keeps a version. This lesson keeps the latest ${MOST_VERSIONS}, and always the last one that passed.`
+const LIMIT = `Every Check keeps a version. This lesson keeps the latest ${MAX_VERSIONS}, and always the last one that passed.`
 
 /** [U59] Lists the versions that Check has kept, and compares one of them with the learner's present files. */
 export default function VersionsDialog({ onClose }: { onClose(): void }) {
@@ -21,7 +21,7 @@ export default function VersionsDialog({ onClose }: { onClose(): void }) {
       })
       .catch(() => {
         onClose()
-        tell('Your versions could not be loaded. Check the connection and try again.')
+        plainToast('Your versions could not be loaded. Check the connection and try again.')
       })
   }, [versions, onClose])
   return store && <Versions store={store} onClose={onClose} />
@@ -38,7 +38,7 @@ function Versions({ store, onClose }: { store: VersionsStore; onClose(): void })
       empty={`You have no versions of this lesson yet. ${LIMIT} ${problem}`}
       {...{ versions, start, files, active, onClose }}
       isEditing={canEdit(hold)}
-      onRestore={(version, name) => restoreVersion(stores, store, version, name, tell)}
+      onRestore={(version, name) => restoreVersion(stores, store, version, name, plainToast)}
     />
   )
 }

@@ -1,7 +1,7 @@
 import type { LessonStores } from '../../stores/index.ts'
 import type { Version } from '../../stores/versions/types.ts'
 import type { VersionsStore } from '../../stores/versions/versions.ts'
-import { offerUndo, type Tell } from '../workbench/commands/undo.ts'
+import { offerUndo, type ShowToast } from '../workbench/commands/undo.ts'
 
 /** Restores a version, and offers to undo that. `name`: what to call it, such as "your last passing version". */
 export function restoreVersion(
@@ -9,7 +9,7 @@ export function restoreVersion(
   store: VersionsStore,
   version: Version,
   name: string,
-  tell: Tell,
+  tell: ShowToast,
 ): void {
   const outcome = store.getState().restore(version)
   if (outcome === 'same') return tell(`Your files are the same as ${name}.`)
@@ -19,7 +19,7 @@ export function restoreVersion(
 }
 
 /** [U59] "Back to my last passing version" */
-export async function restoreLastPassing(stores: LessonStores, tell: Tell): Promise<void> {
+export async function restoreLastPassing(stores: LessonStores, tell: ShowToast): Promise<void> {
   const store = await stores.versions!()
   await store.getState().load()
   const version = store.getState().versions.find(({ outcome }) => outcome === 'passed')

@@ -7,7 +7,7 @@ import { useIsPhone } from '../common/use-media-query.ts'
 import { EditorStatus } from './EditorStatus.tsx'
 import { EnlargeButton } from './EnlargeButton.tsx'
 import { FileTabs } from './FileTabs.tsx'
-import { PANE } from './panes.ts'
+import { PANE_ATTRIBUTE } from './panes.ts'
 import { SolutionButton } from './SolutionButton.tsx'
 import { Split } from './Split.tsx'
 import bar from './EditorBar.module.css'
@@ -27,7 +27,7 @@ export function EditorPane({ withNotices = true }: { withNotices?: boolean }) {
   const isSplit = beside !== ''
   const second = <Suspense>{isSplit && editor !== null && <FileBeside editor={editor} path={beside} />}</Suspense>
   return (
-    <section className={styles.pane} aria-label="Code" tabIndex={-1} {...{ [PANE]: 'code' }}>
+    <section className={styles.pane} aria-label="Code" tabIndex={-1} {...{ [PANE_ATTRIBUTE]: 'code' }}>
       {isDebugging && <Debugger />}
       <div className={styles.pane} hidden={isDebugging}>
         <div className={bar.bar}>

@@ -1,7 +1,7 @@
 import { plural } from '../../../lib/plural.ts'
 import { isStarting, useLessonStores, useRun, useWorkspace, type RunState, type SaveState } from '../../stores/index.ts'
 import { NO_AUTOSAVE } from '../../stores/persist/autosave.ts'
-import { useDiagnosed } from '../editor/python/diagnostics-store.ts'
+import { useDiagnostics } from '../editor/python/diagnostics-store.ts'
 import { useProblems } from '../editor/use-markers.ts'
 import { Mark } from '../design/index.ts'
 import { useUi } from '../../stores/index.ts'
@@ -40,7 +40,7 @@ export function EditorStatus() {
 
 /** Tells the learner that completion and other help did not load. The editor works without them. */
 function NoHelp() {
-  const hasFailed = useDiagnosed(({ help }) => help === 'failed')
+  const hasFailed = useDiagnostics(({ help }) => help === 'failed')
   return (
     hasFailed && (
       <span title="Reload the page to try again. Editing, running and checking work without it.">

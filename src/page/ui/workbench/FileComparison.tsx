@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { isSame, type FileContent } from '../../../contract/files.ts'
+import { isSameContent, type FileContent } from '../../../contract/files.ts'
 import { Skeleton } from '../design/index.ts'
 import { describeBinary } from '../editor/binary.ts'
 import styles from './FileComparison.module.css'
@@ -22,7 +22,7 @@ export function FileComparison({
   labels?: readonly [string, string]
   isBrief?: boolean
 }) {
-  if (isSame(mine, theirs))
+  if (isSameContent(mine, theirs))
     return (
       <p className={styles.same}>
         Your {path} is the same as {whose.charAt(0).toLowerCase() + whose.slice(1)}.

@@ -1,7 +1,7 @@
 import { Suspense, useEffect, useRef } from 'react'
 import { BookOpen, Code, Network, Play, Square } from 'lucide-react'
 import {
-  HOSTED,
+  HOSTED_LESSON_ID,
   useLessonStores,
   useRun,
   useStarting,
@@ -74,7 +74,7 @@ function subjectOf({ sitting, folder, playground, lesson }: LessonStores): strin
   if (sitting !== undefined) return 'Sitting'
   if (folder !== null) return 'Folder'
   if (playground !== undefined && !playground.card.getState().kind) return 'Project'
-  return lesson.id === HOSTED ? 'Host' : 'Lesson'
+  return lesson.id === HOSTED_LESSON_ID ? 'Host' : 'Lesson'
 }
 
 function BottomBar() {

@@ -1,6 +1,6 @@
 import { useLessonStores, useWorkspace, type LessonStores } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
-import { Button, tell } from '../design/index.ts'
+import { Button, plainToast } from '../design/index.ts'
 import { offerUndo } from './commands/undo.ts'
 import { countEdited } from './count-edited.ts'
 
@@ -28,7 +28,7 @@ export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; on
         : isNew
           ? `Deleted ${active}.`
           : `${active} is as it was ${when}.`
-    offerUndo(workspace, done, tell)
+    offerUndo(workspace, done, plainToast)
     onClose()
   }
   const title = what === 'all' ? 'Reset all files?' : isNew ? `Delete ${active}?` : `Reset ${active}?`

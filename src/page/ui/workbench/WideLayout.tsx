@@ -10,13 +10,13 @@ import {
   CODE_SHARE,
   codeAbove,
   isTextFolded,
-  MONITOR,
-  RAIL,
+  MONITOR_MEDIA_QUERY,
+  RAIL_WIDTH,
   textShare,
   type Boundary,
 } from './layout.ts'
 import { fitsInStrip, mapSize } from './map-size.ts'
-import { PANE } from './panes.ts'
+import { PANE_ATTRIBUTE } from './panes.ts'
 import { Split, type Side } from './Split.tsx'
 import { useWindowSize } from '../common/use-window-size.ts'
 import { chooseLayout, useLayout } from './write-or-watch.ts'
@@ -62,7 +62,7 @@ export function WideLayout() {
         share={share}
         onMove={useBoundary('text').move}
         sides={[
-          { id: 'prose', content: text, minSize: 200, foldedSize: RAIL, isFolded, onFold: () => foldText(true) },
+          { id: 'prose', content: text, minSize: 200, foldedSize: RAIL_WIDTH, isFolded, onFold: () => foldText(true) },
           {
             id: 'work',
             content: <Work width={width * (1 - share / 100)} />,
@@ -71,7 +71,7 @@ export function WideLayout() {
           },
         ]}
       />
-      <div className={styles.time} tabIndex={-1} {...{ [PANE]: 'time' }}>
+      <div className={styles.time} tabIndex={-1} {...{ [PANE_ATTRIBUTE]: 'time' }}>
         <TimeBar />
       </div>
     </main>
@@ -82,7 +82,7 @@ export function WideLayout() {
 function Work({ width }: { width: number }) {
   const app = useAppStores()
   const stores = useLessonStores()
-  const isMonitor = useMediaQuery(MONITOR)
+  const isMonitor = useMediaQuery(MONITOR_MEDIA_QUERY)
   const enlarged = useUi((ui) => ui.enlarged)
   const isWatching = useLayout() === 'watch'
   const hasCode = enlarged === null ? !isWatching : enlarged === 'code'
@@ -96,7 +96,7 @@ function Work({ width }: { width: number }) {
   useLayoutEffect(() => {
     // A hidden pane cannot keep the focus.
     if (document.activeElement?.checkVisibility() === false)
-      document.querySelector<HTMLElement>(`[${PANE}="${hasCode ? 'code' : 'panels'}"]`)?.focus()
+      document.querySelector<HTMLElement>(`[${PANE_ATTRIBUTE}="${hasCode ? 'code' : 'panels'}"]`)?.focus()
   }, [hasCode, enlarged])
   const lab = (
     <Lab
@@ -158,7 +158,7 @@ function Lab({ map, width, withNotices, isStrip }: LabProps) {
     </div>
   )
   return (
-    <div className={styles.lab} data-strip={isStrip || undefined} tabIndex={-1} {...{ [PANE]: 'panels' }}>
+    <div className={styles.lab} data-strip={isStrip || undefined} tabIndex={-1} {...{ [PANE_ATTRIBUTE]: 'panels' }}>
       {withNotices && <Notices />}
       <Split
         orientation={isBeside ? 'horizontal' : 'vertical'}

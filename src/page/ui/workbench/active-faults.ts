@@ -18,7 +18,7 @@ export function useArmedFaults(): readonly FaultView[] {
   return last.current
 }
 
-export const armedIn = ({ events }: Pick<RunState, 'events'>): FaultView[] => [
+export const listArmedFaults = ({ events }: Pick<RunState, 'events'>): FaultView[] => [
   ...faults.apply(faults.create(), events).armed.values(),
 ]
 
@@ -26,7 +26,7 @@ export const armedIn = ({ events }: Pick<RunState, 'events'>): FaultView[] => [
  * Returns the id under which a saved fault is active. Compares the parameters, because faults from the panel have other
  * ids.
  */
-export function armedIdOf(saved: SavedFault, armed: Iterable<FaultView>): string | undefined {
+export function findArmedFaultId(saved: SavedFault, armed: Iterable<FaultView>): string | undefined {
   const wanted = sameText(saved)
   for (const fault of armed) if (sameText(fault) === wanted) return fault.id
   return undefined

@@ -1,5 +1,5 @@
 import type { LabEvent } from '../../../contract/events.ts'
-import { describe, faultText, scopeText } from '../../../views/reducers/describe.ts'
+import { describeEvent, faultText, scopeText } from '../../../views/reducers/describe.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { summariseChecks } from '../../stores/check-summary.ts'
 import type { ChecksState } from '../../stores/checks.ts'
@@ -13,7 +13,7 @@ interface Sent {
 }
 
 /** The most sentences in one announcement. */
-const MOST = 4
+const MAX_SENTENCES = 4
 /** The same news of a service is not repeated within this time (ms), because it may be crashing in a loop. */
 const QUIET = 10_000
 
@@ -47,7 +47,7 @@ export class LabAnnouncer {
       case 'process.exit':
         return void this.#services.set(event.process, EXITS[event.cause])
       case 'cluster.rollout':
-        return void this.#sentences.push(`The ${describe(event)}.`)
+        return void this.#sentences.push(`The ${describeEvent(event)}.`)
       case 'fault.arm': {
         const fault = `${faultText(event.spec)}, ${scopeText(event.scope, event.spec.type)}`
         this.#faults.set(event.id, fault)
@@ -72,8 +72,8 @@ export class LabAnnouncer {
     const all = [...new Set([...answered.map(([, sent]) => outcomeText(sent)), ...this.#sentences, ...ofServices])]
     this.#sentences = []
     this.#services.clear()
-    const more = all.length > MOST ? [`The Events panel has ${all.length - MOST} more.`] : []
-    return [...all.slice(0, MOST), ...more].join(' ')
+    const more = all.length > MAX_SENTENCES ? [`The Events panel has ${all.length - MAX_SENTENCES} more.`] : []
+    return [...all.slice(0, MAX_SENTENCES), ...more].join(' ')
   }
 
   #send({ id, method, url }: { id: string; method: string; url: string }): void {

@@ -1,6 +1,6 @@
-import { editsOf } from '../../../contract/files.ts'
+import { computeFileEdits } from '../../../contract/files.ts'
 import type { WorkspaceState } from '../../stores/index.ts'
 
 /** Counts the files that differ from the lesson's own, including new and deleted ones. */
 export const countEdited = ({ start, files }: Pick<WorkspaceState, 'start' | 'files'>): number =>
-  Object.keys(editsOf(start, files)).length
+  Object.keys(computeFileEdits(start, files)).length

@@ -1,8 +1,8 @@
 import type { Files } from '../../../contract/files.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { LessonStores } from '../../stores/index.ts'
-import { saveAs, tell, toast } from '../design/index.ts'
-import { zipOf } from './zip.ts'
+import { saveAs, plainToast, toast } from '../design/index.ts'
+import { createProjectZip } from './zip.ts'
 
 /** [PG13] Saves the workspace as a zip, with a project that runs on the learner's own machine. */
 export async function downloadProject(stores: LessonStores): Promise<void> {
@@ -14,21 +14,21 @@ export async function downloadProject(stores: LessonStores): Promise<void> {
     const [exported, extras] = await Promise.all([project(), extrasOf(stores)])
     const files = { ...extras, ...exported }
     // Compose names its project after the folder, which therefore needs a Latin letter or a digit.
-    saveAs(`${name}.zip`, zipOf(files, /[a-z\d]/i.test(name) ? name : 'project'), 'application/zip')
+    saveAs(`${name}.zip`, createProjectZip(files, /[a-z\d]/i.test(name) ? name : 'project'), 'application/zip')
     if (!Object.hasOwn(files, 'faultline/export.json')) toast(withoutDocker(files), 'degraded')
   } catch (error) {
-    toast(`The project could not be downloaded. ${messageOf(error)}`, 'failed')
+    toast(`The project could not be downloaded. ${getErrorMessage(error)}`, 'failed')
   }
 }
 
 /** [D18] A milestone is downloaded as a repository. If its services do not run, the learner still gets their files. */
 async function extrasOf({ lesson, tryOut }: LessonStores): Promise<Files> {
   if (!lesson.milestone || !tryOut) return {}
-  tell('Running your services to draw their architecture…')
+  plainToast('Running your services to draw their architecture…')
   try {
     return await (await import('../../stores/milestones.ts')).repositoryFiles(lesson, tryOut)
   } catch (error) {
-    toast(`The download has no diagram, because your services did not run. ${messageOf(error)}`, 'degraded')
+    toast(`The download has no diagram, because your services did not run. ${getErrorMessage(error)}`, 'degraded')
     return {}
   }
 }

@@ -1,7 +1,7 @@
 import type { SavedRequest } from '../../../contract/lesson.ts'
 import { isStarting, isLive, type LessonStores } from '../../stores/index.ts'
 import { runAgain } from './commands/run-commands.ts'
-import { tell, toast, toastUntil } from '../design/index.ts'
+import { plainToast, toast, persistentToast } from '../design/index.ts'
 import { whenUp } from './wait-for-service.ts'
 
 type Stores = Pick<LessonStores, 'run'>
@@ -9,7 +9,7 @@ type Stores = Pick<LessonStores, 'run'>
 /** Starts the lab if it is not running, so that every action on it works. */
 function startIfDown({ run }: Stores): void {
   const state = run.getState()
-  if (!isStarting(state) && !isLive(state)) void runAgain(run.getState, tell)
+  if (!isStarting(state) && !isLive(state)) void runAgain(run.getState, plainToast)
 }
 
 /** Sends a request into the running lab, whatever state its service is in. */
@@ -34,7 +34,7 @@ export function sendWhenUp(stores: Pick<LessonStores, 'run' | 'ui'>, request: Sa
   })
   if (reach === 'later') {
     setSending(saved, true)
-    told = toastUntil(`“${saved.name || saved.url}” will be sent when ${hostname} is ready.`)
+    told = persistentToast(`“${saved.name || saved.url}” will be sent when ${hostname} is ready.`)
   }
   if (reach === 'never') toast('The lab did not start, so nothing was sent.')
 }

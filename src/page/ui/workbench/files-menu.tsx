@@ -15,7 +15,7 @@ import {
   Upload,
 } from 'lucide-react'
 import { canEdit, type LessonStores } from '../../stores/index.ts'
-import { tell, type MenuEntry } from '../design/index.ts'
+import { plainToast, type MenuEntry } from '../design/index.ts'
 import { countEdited } from './count-edited.ts'
 import { addFiles, pickFiles } from './files/add-files.ts'
 
@@ -41,7 +41,7 @@ export function filesMenu(
       title: 'Add files from your computer…',
       icon: <Upload />,
       disabled: !isEditing,
-      onSelect: () => pickFiles((picked) => void addFiles(workspace, picked, tell)),
+      onSelect: () => pickFiles((picked) => void addFiles(workspace, picked, plainToast)),
     },
     ...(active === ''
       ? []

@@ -1,9 +1,9 @@
 import type { Settings } from '../../stores/index.ts'
 
 /** From this width, there is room for the text, the code and the lab side by side. */
-export const MONITOR = '(min-width: 1800px)'
+export const MONITOR_MEDIA_QUERY = '(min-width: 1800px)'
 /** The width of the folded text, px. */
-export const RAIL = 36
+export const RAIL_WIDTH = 36
 /** The least height of the lab below the code, px. */
 const STRIP = 114
 
@@ -39,7 +39,7 @@ export const isTextFolded = ({ folded }: Pick<Settings, 'folded'>): boolean =>
 
 /** Returns the text's share of a page that is `width` px wide, in per cent. */
 export function textShare(settings: Pick<Settings, 'layout' | 'folded'>, width: number): number {
-  if (isTextFolded(settings)) return (100 * RAIL) / width
+  if (isTextFolded(settings)) return (100 * RAIL_WIDTH) / width
   return chosenShare(settings, 'text') ?? (100 * Math.min(Math.max(width * 0.3125, 300), 500)) / width
 }
 

@@ -3,7 +3,7 @@ import { SECOND } from '../../../lib/time.ts'
 import { isReloading } from '../../stores/run/reload-plan.ts'
 import { isStarting, isLive, type LessonStores, type RunState } from '../../stores/index.ts'
 
-const LONGEST_START = 30 * SECOND
+const MAX_START_NS = 30 * SECOND
 
 /** Whether a service can accept requests: `later` while it starts for the first time or takes on an edit, `never` if no lab runs. */
 type Reach = 'now' | 'later' | 'never'
@@ -38,7 +38,7 @@ function reachOf(state: RunState, service: string): Reach {
 
 /** Whether the Service has had an endpoint, or waiting for one is unlikely to help. */
 function isClusterUp({ events, clock }: RunState, host: string): boolean {
-  if (clock.now > LONGEST_START) return true
+  if (clock.now > MAX_START_NS) return true
   const service = host.split('.')[0]
   if (events.some((event) => event.kind === 'cluster.endpoints' && event.service === service && event.pods.length > 0))
     return true

@@ -1,4 +1,4 @@
-import { numberIn } from '../literals.ts'
+import { parseNumberLiteral } from '../literals.ts'
 import type { Labels } from '../labels.ts'
 import { NAME } from '../labels.ts'
 import type { Sample } from '../series.ts'
@@ -23,7 +23,7 @@ const TOLERANCE = 1e-12
 function histogramsIn(vector: readonly Sample[], { call, remark }: Invocation): Histogram[] {
   const histograms = new Map<string, { labels: Labels; counts: Map<number, number> }>()
   for (const { labels, value } of vector) {
-    const limit = /^[+-]?(inf|[\d.]+(e[+-]?\d+)?)$/i.test(labels.get('le')) ? numberIn(labels.get('le')) : NaN
+    const limit = /^[+-]?(inf|[\d.]+(e[+-]?\d+)?)$/i.test(labels.get('le')) ? parseNumberLiteral(labels.get('le')) : NaN
     if (Number.isNaN(limit)) {
       remark(
         'warning',

@@ -1,4 +1,4 @@
-import type { Place, Remark } from '../errors.ts'
+import type { SourceRange, Remark } from '../errors.ts'
 import type { Call, Expression, Kind } from '../expression.ts'
 import type { Labels } from '../labels.ts'
 import type { Matrix, Point, Sample } from '../series.ts'
@@ -23,7 +23,7 @@ export interface Invocation {
   time: number
   query: Query
   call: Call
-  remark(level: Remark['level'], text: string, place: Place): void
+  remark(level: Remark['level'], text: string, place: SourceRange): void
 }
 
 export interface PromqlFunction {
@@ -44,7 +44,7 @@ const scalars = (count: number): Kind[] => Array.from({ length: count }, () => '
  * A function that maps each value of a vector to another, or removes it. `numbers`: how many scalar arguments follow
  * the vector.
  */
-export const ofEach = (
+export const defineValueFunction = (
   compute: (value: number, ...numbers: number[]) => number | null,
   numbers = 0,
   least = numbers,
@@ -60,7 +60,7 @@ export const ofEach = (
 })
 
 /** The points of one series in a range. There is at least one. */
-export interface Stretch {
+export interface SeriesWindow {
   labels: Labels
   points: readonly Point[]
   from: number
@@ -74,8 +74,8 @@ export interface Stretch {
  * A function that calculates one value, or none, from the points of each series. `before`, `after`: how many scalar
  * arguments surround the range.
  */
-export const ofRange = (
-  compute: (stretch: Stretch) => number | null,
+export const defineRangeFunction = (
+  compute: (stretch: SeriesWindow) => number | null,
   { before = 0, after = 0, keepsName = false, experimental = false } = {},
 ): PromqlFunction => ({
   takes: [...scalars(before), 'matrix', ...scalars(after)],

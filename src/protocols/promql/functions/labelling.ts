@@ -1,6 +1,6 @@
 import { PromqlError } from '../errors.ts'
 import type { Labels } from '../labels.ts'
-import { patternOf } from '../patterns.ts'
+import { compileLabelPattern } from '../patterns.ts'
 import type { Sample } from '../series.ts'
 import type { PromqlFunction } from './function.ts'
 
@@ -12,10 +12,10 @@ function checkName(name: string, what: string, call: string): void {
 }
 
 /** Nested calls multiply the length of a label, until it fills the memory. */
-const LONGEST_LABEL = 1_000_000
+const MAX_LABEL_LENGTH = 1_000_000
 
 function checkLength(length: number): void {
-  if (length > LONGEST_LABEL)
+  if (length > MAX_LABEL_LENGTH)
     throw new PromqlError('a label would be longer than the million characters that a lab allows')
 }
 
@@ -59,13 +59,13 @@ const sorted = (direction: 1 | -1): PromqlFunction => ({
     ),
 })
 
-export const LABELLING: Record<string, PromqlFunction> = {
+export const LABEL_FUNCTIONS: Record<string, PromqlFunction> = {
   label_replace: {
     takes: ['vector', 'string', 'string', 'string', 'string'],
     gives: 'vector',
     run([vector, ...texts]) {
       const [target, replacement, source, pattern] = texts as [string, string, string, string]
-      const regex = patternOf(pattern)
+      const regex = compileLabelPattern(pattern)
       checkName(target, 'destination', 'label_replace')
       const references = replacement.split('$').length - 1
       return (vector as Sample[]).map((sample) => {

@@ -8,7 +8,7 @@ const ofQuery = (ms: (invocation: Invocation) => number): PromqlFunction => ({
   run: (_, invocation) => ms(invocation) / 1000,
 })
 
-export const MOMENTS: Record<string, PromqlFunction> = {
+export const TIME_FUNCTIONS: Record<string, PromqlFunction> = {
   time: ofQuery(({ time }) => time),
   start: { ...ofQuery(({ query }) => query.start), experimental: true },
   end: { ...ofQuery(({ query }) => query.end), experimental: true },

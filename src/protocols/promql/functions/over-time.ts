@@ -2,16 +2,16 @@ import type { Point } from '../series.ts'
 import { mean, quantile, sum, variance } from '../statistics.ts'
 import { PromqlError } from '../errors.ts'
 import { remarkOnQuantile } from './quantile-remark.ts'
-import { ofRange, type PromqlFunction } from './function.ts'
+import { defineRangeFunction, type PromqlFunction } from './function.ts'
 
 /** A function that calculates one value from all values of a range. */
 const ofValues = (
   compute: (values: readonly number[]) => number,
-  options: Parameters<typeof ofRange>[1] = {},
-): PromqlFunction => ofRange(({ points }) => compute(points.map(({ value }) => value)), options)
+  options: Parameters<typeof defineRangeFunction>[1] = {},
+): PromqlFunction => defineRangeFunction(({ points }) => compute(points.map(({ value }) => value)), options)
 /** A function that returns when a point of a range was recorded, in seconds. */
 const timeOf = (choose: (points: readonly Point[]) => Point): PromqlFunction =>
-  ofRange(({ points }) => choose(points).time / 1000, { experimental: true })
+  defineRangeFunction(({ points }) => choose(points).time / 1000, { experimental: true })
 
 /** The last value that no other exceeds; NaN only if there is nothing else. */
 const best =
@@ -58,19 +58,19 @@ export const OVER_TIME: Record<string, PromqlFunction> = {
   avg_over_time: ofValues(mean),
   sum_over_time: ofValues(sum),
   count_over_time: ofValues((values) => values.length),
-  min_over_time: ofRange(({ points }) => smallest(points).value),
-  max_over_time: ofRange(({ points }) => largest(points).value),
+  min_over_time: defineRangeFunction(({ points }) => smallest(points).value),
+  max_over_time: defineRangeFunction(({ points }) => largest(points).value),
   stdvar_over_time: ofValues(variance),
   stddev_over_time: ofValues((values) => Math.sqrt(variance(values))),
   mad_over_time: ofValues(medianDeviation, { experimental: true }),
-  last_over_time: ofRange(({ points }) => points.at(-1)!.value, { keepsName: true }),
-  first_over_time: ofRange(({ points }) => points[0]!.value, { keepsName: true, experimental: true }),
+  last_over_time: defineRangeFunction(({ points }) => points.at(-1)!.value, { keepsName: true }),
+  first_over_time: defineRangeFunction(({ points }) => points[0]!.value, { keepsName: true, experimental: true }),
   present_over_time: ofValues(() => 1),
   ts_of_min_over_time: timeOf(smallest),
   ts_of_max_over_time: timeOf(largest),
   ts_of_first_over_time: timeOf((points) => points[0]!),
   ts_of_last_over_time: timeOf((points) => points.at(-1)!),
-  quantile_over_time: ofRange(
+  quantile_over_time: defineRangeFunction(
     ({ points, numbers: [part], invocation }) => {
       remarkOnQuantile(part!, invocation.call.of[0]!.place, invocation.remark)
       return quantile(
@@ -80,8 +80,11 @@ export const OVER_TIME: Record<string, PromqlFunction> = {
     },
     { before: 1 },
   ),
-  double_exponential_smoothing: ofRange(({ points, numbers: [level, trend] }) => smoothed(points, level!, trend!), {
-    after: 2,
-    experimental: true,
-  }),
+  double_exponential_smoothing: defineRangeFunction(
+    ({ points, numbers: [level, trend] }) => smoothed(points, level!, trend!),
+    {
+      after: 2,
+      experimental: true,
+    },
+  ),
 }

@@ -20,7 +20,7 @@ function expectedOf(argument: Expression): Labels {
 const absent = (isThere: boolean, argument: Expression): Sample[] =>
   isThere ? [] : [{ labels: expectedOf(argument), value: 1 }]
 
-export const PRESENCE: Record<string, PromqlFunction> = {
+export const ABSENT_FUNCTIONS: Record<string, PromqlFunction> = {
   absent: {
     takes: ['vector'],
     gives: 'vector',

@@ -1,6 +1,6 @@
 import { NAME } from '../labels.ts'
 import { Sum } from '../statistics.ts'
-import { ofRange, type PromqlFunction, type Stretch } from './function.ts'
+import { defineRangeFunction, type PromqlFunction, type SeriesWindow } from './function.ts'
 
 const A_COUNTER = /_(total|sum|count|bucket)$/
 
@@ -9,7 +9,7 @@ const A_COUNTER = /_(total|sum|count|bucket)$/
  * both ends of the range. Where an end is 1.1 average distances away or more, it is extrapolated by half a distance
  * only. A counter never goes below zero. Source: `extrapolatedRate` of Prometheus' promql/functions.go
  */
-function change({ points, from, to }: Stretch, isCounter: boolean): number | null {
+function change({ points, from, to }: SeriesWindow, isCounter: boolean): number | null {
   const [first, last] = [points[0]!, points.at(-1)!]
   if (points.length < 2) return null
   let difference = last.value - first.value
@@ -25,7 +25,7 @@ function change({ points, from, to }: Stretch, isCounter: boolean): number | nul
   return difference * ((span + before + reach(to - last.time)) / span)
 }
 
-function counted(stretch: Stretch): number | null {
+function counted(stretch: SeriesWindow): number | null {
   const name = stretch.labels.get(NAME)
   if (name !== '' && !A_COUNTER.test(name)) {
     stretch.invocation.remark(
@@ -38,7 +38,7 @@ function counted(stretch: Stretch): number | null {
 }
 
 /** The difference between the last two points. */
-function latest({ points }: Stretch, isCounter: boolean): { difference: number; seconds: number } | null {
+function latest({ points }: SeriesWindow, isCounter: boolean): { difference: number; seconds: number } | null {
   const [before, last] = points.slice(-2)
   if (!before || !last || last.time === before.time) return null
   const isReset = isCounter && last.value < before.value
@@ -46,7 +46,7 @@ function latest({ points }: Stretch, isCounter: boolean): { difference: number; 
 }
 
 /** Fits a line to the points. Returns its slope per second and its value at a time. */
-function line({ points }: Stretch, time: number): { slope: number; value: number } {
+function line({ points }: SeriesWindow, time: number): { slope: number; value: number } {
   const first = points[0]!.value
   if (points.every(({ value }) => value === first))
     return Number.isFinite(first) ? { slope: 0, value: first } : { slope: NaN, value: NaN }
@@ -63,24 +63,26 @@ function line({ points }: Stretch, time: number): { slope: number; value: number
   return { slope, value: y.value / count - (slope * x.value) / count }
 }
 
-function transitions({ points }: Stretch, isOne: (before: number, value: number) => boolean): number {
+function transitions({ points }: SeriesWindow, isOne: (before: number, value: number) => boolean): number {
   return points.filter(({ value }, i) => i > 0 && isOne(points[i - 1]!.value, value)).length
 }
 
 export const RATES: Record<string, PromqlFunction> = {
-  rate: ofRange((stretch) => {
+  rate: defineRangeFunction((stretch) => {
     const increase = counted(stretch)
     return increase === null ? null : increase / ((stretch.to - stretch.from) / 1000)
   }),
-  increase: ofRange(counted),
-  delta: ofRange((stretch) => change(stretch, false)),
-  irate: ofRange((stretch) => {
+  increase: defineRangeFunction(counted),
+  delta: defineRangeFunction((stretch) => change(stretch, false)),
+  irate: defineRangeFunction((stretch) => {
     const last = latest(stretch, true)
     return last && last.difference / last.seconds
   }),
-  idelta: ofRange((stretch) => latest(stretch, false)?.difference ?? null),
-  deriv: ofRange((stretch) => (stretch.points.length < 2 ? null : line(stretch, stretch.points[0]!.time).slope)),
-  predict_linear: ofRange(
+  idelta: defineRangeFunction((stretch) => latest(stretch, false)?.difference ?? null),
+  deriv: defineRangeFunction((stretch) =>
+    stretch.points.length < 2 ? null : line(stretch, stretch.points[0]!.time).slope,
+  ),
+  predict_linear: defineRangeFunction(
     (stretch) => {
       if (stretch.points.length < 2) return null
       const { slope, value } = line(stretch, stretch.invocation.time)
@@ -88,8 +90,8 @@ export const RATES: Record<string, PromqlFunction> = {
     },
     { after: 1 },
   ),
-  changes: ofRange((stretch) =>
+  changes: defineRangeFunction((stretch) =>
     transitions(stretch, (before, value) => value !== before && !(Number.isNaN(value) && Number.isNaN(before))),
   ),
-  resets: ofRange((stretch) => transitions(stretch, (before, value) => value < before)),
+  resets: defineRangeFunction((stretch) => transitions(stretch, (before, value) => value < before)),
 }

@@ -1,17 +1,17 @@
-import { sprintf, textOf } from './format.ts'
+import { sprintf, formatGoValue } from './format.ts'
 import type { TemplateFunction } from './execute.ts'
-import { isTrue, typeOf, WrongType, type Value } from './value.ts'
+import { isTrue, getGoTypeName, WrongType, type Value } from './value.ts'
 
 const MANY = Infinity
 
 /** Go compares values of one type only: 100 is an int, $value a float64. */
 function kindOf(value: Value): string {
   if (value === null || typeof value === 'object') throw new Error('invalid type for comparison')
-  return typeOf(value)
+  return getGoTypeName(value)
 }
 
 function incompatible(left: Value, right: Value): never {
-  throw new Error(`incompatible types for comparison: ${typeOf(left)} and ${typeOf(right)}`)
+  throw new Error(`incompatible types for comparison: ${getGoTypeName(left)} and ${getGoTypeName(right)}`)
 }
 
 function isEqual(left: Value, right: Value): boolean {
@@ -35,7 +35,7 @@ function print(values: readonly Value[]): string {
   return values
     .map(
       (value, i) =>
-        `${i > 0 && typeof value !== 'string' && typeof values[i - 1] !== 'string' ? ' ' : ''}${textOf(value)}`,
+        `${i > 0 && typeof value !== 'string' && typeof values[i - 1] !== 'string' ? ' ' : ''}${formatGoValue(value)}`,
     )
     .join('')
 }
@@ -44,13 +44,13 @@ function lengthOf(value: Value): bigint {
   if (typeof value === 'string') return BigInt(new TextEncoder().encode(value).length)
   if (Array.isArray(value)) return BigInt(value.length)
   if (value instanceof Map) return BigInt(value.size)
-  throw new Error(`len of type ${typeOf(value)}`)
+  throw new Error(`len of type ${getGoTypeName(value)}`)
 }
 
 function index(from: Value, key: Value): Value {
   if (from instanceof Map) return typeof key === 'string' ? (from.get(key) ?? '') : wrongType('string', key)
-  if (!Array.isArray(from)) throw new Error(`can't index item of type ${typeOf(from)}`)
-  if (typeof key !== 'bigint') throw new Error(`cannot index slice/array with type ${typeOf(key)}`)
+  if (!Array.isArray(from)) throw new Error(`can't index item of type ${getGoTypeName(from)}`)
+  if (typeof key !== 'bigint') throw new Error(`cannot index slice/array with type ${getGoTypeName(key)}`)
   return from[Number(key)] ?? outOfRange(key)
 }
 
@@ -59,7 +59,7 @@ function outOfRange(index: bigint): never {
 }
 
 export function wrongType(wanted: string, value: Value): never {
-  throw new WrongType(`wrong type for value; expected ${wanted}; got ${typeOf(value)}`)
+  throw new WrongType(`wrong type for value; expected ${wanted}; got ${getGoTypeName(value)}`)
 }
 
 const HTML: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&#34;', "'": '&#39;' }
@@ -94,7 +94,7 @@ export const BUILTINS: Record<string, TemplateFunction> = {
         : wrongType('string', value!),
   },
   print: { takes: [0, MANY], run: (...values) => print(values) },
-  println: { takes: [0, MANY], run: (...values) => `${values.map(textOf).join(' ')}\n` },
+  println: { takes: [0, MANY], run: (...values) => `${values.map(formatGoValue).join(' ')}\n` },
   printf: {
     takes: [1, MANY],
     run: (format, ...values) => (typeof format === 'string' ? sprintf(format, values) : wrongType('string', format!)),

@@ -1,6 +1,6 @@
-import { textOf } from './format.ts'
+import { formatGoValue } from './format.ts'
 import type { Command, Node, Operand, Pipeline, Template } from './parse.ts'
-import { isTrue, TemplateError, typeOf, WrongType, type Value } from './value.ts'
+import { isTrue, TemplateError, getGoTypeName, WrongType, type Value } from './value.ts'
 
 /** A function of templates. `takes`: how many arguments, at least and at most. Throws an Error with the reason. */
 export interface TemplateFunction {
@@ -64,7 +64,7 @@ class Execution {
         return node.type
       case 'action': {
         const value = this.#pipeline(node.pipeline, dot)
-        if (node.pipeline.variables.length === 0) this.output += textOf(value)
+        if (node.pipeline.variables.length === 0) this.output += formatGoValue(value)
         return null
       }
       case 'template': {
@@ -117,7 +117,7 @@ class Execution {
     if (value instanceof Map) return [...value].sort(([a], [b]) => (a < b ? -1 : 1))
     if (typeof value === 'bigint')
       return Array.from({ length: Math.max(0, Math.min(Number(value), 10_000)) }, (_, i) => [BigInt(i), BigInt(i)])
-    return value === null ? [] : this.#fail(commands[0]!, `range can't iterate over ${textOf(value)}`)
+    return value === null ? [] : this.#fail(commands[0]!, `range can't iterate over ${formatGoValue(value)}`)
   }
 
   #set(name: string, value: Value, assigns: boolean): void {
@@ -174,7 +174,7 @@ class Execution {
       if (value instanceof Map) return value.get(field) ?? ''
       if (value === null) return this.#fail(operand, `nil data; no entry for key ${JSON.stringify(field)}`)
       if (typeof value !== 'object' || Array.isArray(value) || !Object.hasOwn(value, field))
-        return this.#fail(operand, `can't evaluate field ${field} in type ${typeOf(value)}`)
+        return this.#fail(operand, `can't evaluate field ${field} in type ${getGoTypeName(value)}`)
       return value[field]!
     }, from)
   }

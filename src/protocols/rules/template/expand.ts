@@ -1,5 +1,5 @@
 import { execute } from './execute.ts'
-import { functionsAt, isFunction, type Surroundings } from './functions.ts'
+import { createTemplateFunctions, isFunction, type TemplateContext } from './functions.ts'
 import { parseTemplate, type Template } from './parse.ts'
 import { TemplateError } from './value.ts'
 
@@ -42,7 +42,7 @@ export function expandText(
   text: string,
   alert: string,
   { labels, externalLabels, value }: AlertData,
-  surroundings: Surroundings,
+  surroundings: TemplateContext,
 ): string {
   if (!text.includes('{{')) return text
   const problem = templateProblem(text, alert)
@@ -54,7 +54,7 @@ export function expandText(
       ExternalURL: surroundings.externalUrl,
       Value: value,
     }
-    return execute(read(text, alert), data, functionsAt(surroundings))
+    return execute(read(text, alert), data, createTemplateFunctions(surroundings))
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error
     return `<error expanding template: error executing template __alert_${alert}: ${error.message}>`

@@ -1,17 +1,17 @@
 import { formatFloat } from './floats.ts'
-import { typeOf, type Value } from './value.ts'
+import { getGoTypeName, type Value } from './value.ts'
 
 /** A value as Go prints it by itself. */
-export function textOf(value: Value): string {
+export function formatGoValue(value: Value): string {
   if (value === null) return '<no value>'
   if (typeof value === 'number') return formatFloat(value, 'g')
   if (value instanceof Map)
     return `map[${[...value]
       .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([name, one]) => `${name}:${textOf(one)}`)
+      .map(([name, one]) => `${name}:${formatGoValue(one)}`)
       .join(' ')}]`
-  if (Array.isArray(value)) return `[${value.map(textOf).join(' ')}]`
-  if (typeof value === 'object') return `{${Object.values(value).map(textOf).join(' ')}}`
+  if (Array.isArray(value)) return `[${value.map(formatGoValue).join(' ')}]`
+  if (typeof value === 'object') return `{${Object.values(value).map(formatGoValue).join(' ')}}`
   return String(value)
 }
 
@@ -28,14 +28,14 @@ export function sprintf(format: string, values: readonly Value[]): string {
       const value = values[next++]!
       const shown = formatted(value, verb, precision === undefined ? undefined : Number(precision), flags)
       return padded(
-        shown ?? `%!${verb}(${typeOf(value)}=${textOf(value)})`,
+        shown ?? `%!${verb}(${getGoTypeName(value)}=${formatGoValue(value)})`,
         Number(width ?? 0),
         flags,
         typeof value === 'number' || typeof value === 'bigint',
       )
     },
   )
-  const extra = values.slice(next).map((value) => `${typeOf(value)}=${textOf(value)}`)
+  const extra = values.slice(next).map((value) => `${getGoTypeName(value)}=${formatGoValue(value)}`)
   return extra.length === 0 ? text : `${text}%!(EXTRA ${extra.join(', ')})`
 }
 
@@ -45,7 +45,7 @@ function formatted(value: Value, verb: string, precision: number | undefined, fl
   if (verb === 'v')
     return typeof value === 'number' && precision !== undefined
       ? signed(formatFloat(value, 'g', precision))
-      : textOf(value)
+      : formatGoValue(value)
   if (typeof value === 'number') {
     const kind = verb.toLowerCase()
     return kind === 'e' || kind === 'f' || kind === 'g'
@@ -63,7 +63,7 @@ function formatted(value: Value, verb: string, precision: number | undefined, fl
   if (typeof value === 'boolean') return verb === 't' ? String(value) : null
   if (verb === 'q' && typeof value === 'string') return JSON.stringify(value)
   if (verb !== 's') return null
-  const text = textOf(value)
+  const text = formatGoValue(value)
   return precision === undefined ? text : [...text].slice(0, precision).join('')
 }
 

@@ -1,12 +1,12 @@
-import { durationIn } from '../../promql/literals.ts'
+import { parsePromDuration } from '../../promql/literals.ts'
 import { compile } from '../../re2/regexp.ts'
 import { BUILTINS, queryEscape, wrongType } from './builtins.ts'
 import type { TemplateFunction } from './execute.ts'
 import { humanize, humanize1024, humanizeDuration, humanizePercentage, humanizeTimestamp } from './humanize.ts'
-import { typeOf, type Struct, type Value } from './value.ts'
+import { getGoTypeName, type Struct, type Value } from './value.ts'
 
 /** What the functions of a template know of their moment. `time`: in ms. `query`: the samples of an expression then. */
-export interface Surroundings {
+export interface TemplateContext {
   time: number
   externalUrl: string
   query(expression: string): Value[]
@@ -14,7 +14,7 @@ export interface Surroundings {
 
 function toNumber(value: Value): number {
   if (typeof value === 'number' || typeof value === 'bigint') return Number(value)
-  if (typeof value !== 'string') throw new Error(`can't convert ${typeOf(value)} to float`)
+  if (typeof value !== 'string') throw new Error(`can't convert ${getGoTypeName(value)} to float`)
   if (/^[-+]?(inf(inity)?|nan)$/i.test(value))
     return /nan/i.test(value) ? NaN : value.startsWith('-') ? -Infinity : Infinity
   if (!/^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(value))
@@ -75,7 +75,7 @@ const PLAIN: Record<string, TemplateFunction> = {
   stripDomain: ofText(stripDomain),
   parseDuration: ofText((text) => {
     const [, sign, size = ''] = /^(-?)(.*)$/.exec(text)!
-    const ms = size === '0' ? 0 : durationIn(size)
+    const ms = size === '0' ? 0 : parsePromDuration(size)
     if (ms === null) throw new Error(`not a valid duration string: ${JSON.stringify(text)}`)
     return (sign === '-' ? -ms : ms) / 1000
   }),
@@ -106,7 +106,11 @@ const OF_MOMENT = ['query', 'now', 'externalURL', 'pathPrefix'] as const
 export const isFunction = (name: string): boolean =>
   Object.hasOwn(PLAIN, name) || (OF_MOMENT as readonly string[]).includes(name)
 
-export function functionsAt({ time, externalUrl, query }: Surroundings): ReadonlyMap<string, TemplateFunction> {
+export function createTemplateFunctions({
+  time,
+  externalUrl,
+  query,
+}: TemplateContext): ReadonlyMap<string, TemplateFunction> {
   const own: Record<(typeof OF_MOMENT)[number], TemplateFunction> = {
     query: ofText(query),
     now: { takes: [0, 0], run: () => time / 1000 },

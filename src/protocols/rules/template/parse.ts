@@ -1,5 +1,5 @@
-import { textIn } from '../../promql/literals.ts'
-import { piecesOf, type Piece, type Token } from './tokens.ts'
+import { parseStringLiteral } from '../../promql/literals.ts'
+import { tokenizeTemplate, type Piece, type Token } from './tokens.ts'
 import { TemplateError, type Value } from './value.ts'
 
 /** `from`: where it begins in the text. `source`: as it is written there, for messages. */
@@ -63,7 +63,7 @@ class Reader {
     this.#text = text
     this.#name = name
     this.#isFunction = isFunction
-    this.#pieces = piecesOf(text, (problem, at) => this.#fail(problem, at))
+    this.#pieces = tokenizeTemplate(text, (problem, at) => this.#fail(problem, at))
   }
 
   whole(): Template {
@@ -134,7 +134,7 @@ class Reader {
   #string(where: string): string {
     const token = this.#take()
     return token?.kind === 'constant' && /^["`]/.test(token.text)
-      ? textIn(token.text)
+      ? parseStringLiteral(token.text)
       : this.#fail(`unexpected ${JSON.stringify(token?.text ?? '}}')} in ${where}`)
   }
 
@@ -250,8 +250,8 @@ class Reader {
 
 /** A text, a letter (its number), an int or a float64. */
 function constantIn(text: string): Value {
-  if (/^["`]/.test(text)) return textIn(text)
-  if (text.startsWith("'")) return BigInt(textIn(`"${text.slice(1, -1)}"`).codePointAt(0)!)
+  if (/^["`]/.test(text)) return parseStringLiteral(text)
+  if (text.startsWith("'")) return BigInt(parseStringLiteral(`"${text.slice(1, -1)}"`).codePointAt(0)!)
   const [, sign, digits = ''] = /^([-+]?)(.*)$/.exec(text.replaceAll('_', ''))!
   const number = /^(\d+|0x[\da-f]+)$/i.test(digits) ? BigInt(digits) : Number(digits)
   return sign === '-' ? -number : number

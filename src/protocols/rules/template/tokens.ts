@@ -25,7 +25,7 @@ const TOKEN = new RegExp(
  * Cuts a template at its actions. A dash inside the braces takes away the blanks outside of them. `fail` is told where
  * the text cannot go on.
  */
-export function piecesOf(text: string, fail: (problem: string, at: number) => never): Piece[] {
+export function tokenizeTemplate(text: string, fail: (problem: string, at: number) => never): Piece[] {
   const pieces: Piece[] = []
   let at = 0
   for (;;) {

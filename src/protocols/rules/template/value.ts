@@ -8,7 +8,7 @@ export interface Struct {
 }
 
 /** As Go's messages call it. */
-export function typeOf(value: Value): string {
+export function getGoTypeName(value: Value): string {
   if (value === null) return '<nil>'
   if (typeof value === 'number') return 'float64'
   if (typeof value === 'bigint') return 'int'

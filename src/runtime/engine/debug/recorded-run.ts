@@ -1,9 +1,9 @@
 import type { RecorderPlan } from '../../../contract/process.ts'
-import type { Probe, Probed, Recording, RecordRequest } from '../../../contract/recording.ts'
+import type { Probe, ProbeResult, Recording, RecordRequest } from '../../../contract/recording.ts'
 import { readNote } from './notes.ts'
 import { RecordingBuilder, type Origin } from './recording-builder.ts'
 import { replayProcess, type ReplayDeps } from './replay-process.ts'
-import { makeTape, type CreateWorld, type Life, type Tape } from './tape.ts'
+import { makeTape, type CreateWorld, type TapeProcess, type Tape } from './tape.ts'
 import { groupBy } from '../../../lib/group-by.ts'
 
 /** A recording, with what is needed to evaluate expressions in it. */
@@ -36,13 +36,13 @@ export class RecordedRun {
   }
 
   /** [DB5] Replays only the processes that have the step or the line, and only as far as is necessary. */
-  async probe(probe: Probe, deps: ReplayDeps): Promise<Probed> {
+  async probe(probe: Probe, deps: ReplayDeps): Promise<ProbeResult> {
     const { steps, calls, sources } = this.recording
     const isProbed = (i: number): boolean =>
       'step' in probe
         ? i === probe.step
         : steps[i]!.line === probe.line && calls[steps[i]!.call]!.source === probe.source
-    const probed: Probed = { values: [], hasDiverged: false }
+    const probed: ProbeResult = { values: [], hasDiverged: false }
     const byLife = groupBy([...steps.keys()].filter(isProbed), (i) => this.#origins[i]!.life)
     for (const [life, indexes] of byLife) {
       const { expression } = probe
@@ -56,11 +56,11 @@ export class RecordedRun {
   }
 
   async #probeIn(
-    life: Life,
+    life: TapeProcess,
     indexes: number[],
     probe: RecorderPlan['probe'],
     deps: ReplayDeps,
-    probed: Probed,
+    probed: ProbeResult,
   ): Promise<void> {
     const { steps } = this.recording
     const waiting = groupBy(indexes, (i) => this.#origins[i]!.number)

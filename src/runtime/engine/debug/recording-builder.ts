@@ -2,11 +2,11 @@ import type { ProcessOutput } from '../../../contract/process.ts'
 import { RECORDING_LIMITS, type RecordedCall, type RecordedStep, type Recording } from '../../../contract/recording.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { readNote } from './notes.ts'
-import type { Life, Tape, Turn } from './tape.ts'
+import type { TapeProcess, Tape, TapeStep } from './tape.ts'
 
 /** Where a step comes from: its process, and the number that the recorder gave it. */
 export interface Origin {
-  life: Life
+  life: TapeProcess
   number: number
 }
 
@@ -39,7 +39,7 @@ export class RecordingBuilder {
   readonly #gaps: Recording['gaps'] = []
 
   /** Returns the listener for the replay of one process. */
-  listenerFor(life: Life): (turn: Turn, outputs: ProcessOutput[], isSame: boolean) => boolean {
+  listenerFor(life: TapeProcess): (turn: TapeStep, outputs: ProcessOutput[], isSame: boolean) => boolean {
     const [calls, steps] = [new Numbered<Call>(), new Numbered<Step>()]
     const process = life.spec.name
     const virtualTimes = new Map<Ns, Ns>()

@@ -2,7 +2,7 @@ import { LIMITS } from '../../../contract/limits.ts'
 import type { Process, ProcessFactory, ProcessOutput, RecorderPlan } from '../../../contract/process.ts'
 import { RECORDING_LIMITS, type RecordRequest } from '../../../contract/recording.ts'
 import type { ProcessLimits } from '../../../process/pyodide-process.ts'
-import type { Life, Tape, Turn } from './tape.ts'
+import type { TapeProcess, Tape, TapeStep } from './tape.ts'
 
 export interface ReplayDeps {
   /** Its processes read `limits` at every tick. */
@@ -19,14 +19,19 @@ const TICKS_OF_STUCK = 150_000
 const AFTER_SPINNING = 2e6
 
 /** Returns false to end the replay. `isSame`: the process has done what it did in the run. */
-type Listener = (turn: Turn, outputs: ProcessOutput[], isSame: boolean) => boolean
+type Listener = (turn: TapeStep, outputs: ProcessOutput[], isSame: boolean) => boolean
 
 /**
  * Runs one process again with the recorder, on the inputs that it had in the run. Nothing that it does reaches another
  * process, so recording cannot change the run, however much time it costs.
  */
 export async function replayProcess(
-  { tape, life, request, probe }: { tape: Tape; life: Life; request: RecordRequest; probe?: RecorderPlan['probe'] },
+  {
+    tape,
+    life,
+    request,
+    probe,
+  }: { tape: Tape; life: TapeProcess; request: RecordRequest; probe?: RecorderPlan['probe'] },
   deps: ReplayDeps,
   listener: Listener,
 ): Promise<void> {
@@ -59,7 +64,12 @@ export async function replayProcess(
 }
 
 /** A later program of a container finds the files that the earlier ones have left, so those run first. */
-async function create(tape: Tape, life: Life, factory: ProcessFactory, recorder?: RecorderPlan): Promise<Process> {
+async function create(
+  tape: Tape,
+  life: TapeProcess,
+  factory: ProcessFactory,
+  recorder?: RecorderPlan,
+): Promise<Process> {
   const spec = { ...life.spec, ...(recorder && { recorder }) }
   if (spec.left === undefined) return factory.create(spec)
   const before = tape.lives.slice(0, tape.lives.indexOf(life)).findLast((one) => one.spec.name === spec.name)!

@@ -1,6 +1,6 @@
 import { mountsFile } from '../../../contract/container.ts'
 import type { LabEvent } from '../../../contract/events.ts'
-import { textsOf } from '../../../contract/files.ts'
+import { selectTextFiles } from '../../../contract/files.ts'
 import type { Process, ProcessFactory, ProcessInput, ProcessSpec, StepResult } from '../../../contract/process.ts'
 import type { RecordRequest } from '../../../contract/recording.ts'
 import type { World } from '../../../kernel/index.ts'
@@ -8,7 +8,7 @@ import { Log } from '../../../kernel/log.ts'
 import type { Ns } from '../../../lib/time.ts'
 
 /** One step of a process in the run: what it was given, what it did, and where the world stood. */
-export interface Turn {
+export interface TapeStep {
   given: Parameters<Process['step']>
   result: StepResult
   /** Its place among the turns of all processes. */
@@ -18,9 +18,9 @@ export interface Turn {
 }
 
 /** A process from its start to its end. */
-export interface Life {
+export interface TapeProcess {
   spec: ProcessSpec
-  turns: Turn[]
+  turns: TapeStep[]
   /** The project's Python files that it has, by their paths in the container. */
   sources: Map<string, { path: string; text: string }>
   /** The log's number of each connection, by the process's own. */
@@ -29,7 +29,7 @@ export interface Life {
 
 /** The inputs of a run's Python processes. With them, each can be replayed without the rest of the lab. */
 export interface Tape {
-  lives: Life[]
+  lives: TapeProcess[]
   later: LabEvent[]
 }
 
@@ -69,7 +69,7 @@ export async function makeTape(
 
   const tap = (spec: ProcessSpec, process: Process): Process => {
     const before = spec.left === undefined ? undefined : tape.lives.findLast((one) => one.spec.name === spec.name)
-    const life: Life = { spec, turns: [], sources: new Map(before?.sources), conns: new Map() }
+    const life: TapeProcess = { spec, turns: [], sources: new Map(before?.sources), conns: new Map() }
     tape.lives.push(life)
     const addSource = (file: string, text: string): void => {
       if (!file.endsWith('.py')) return
@@ -81,7 +81,7 @@ export async function makeTape(
       )
       if (path !== undefined) life.sources.set(file, { path, text })
     }
-    for (const [file, text] of Object.entries(textsOf(spec.files))) addSource(file, text)
+    for (const [file, text] of Object.entries(selectTextFiles(spec.files))) addSource(file, text)
     const step: Process['step'] = (...given) => {
       const place = { order: order++, t: world.now, events: world.log.length }
       for (const { path, bytes } of given[1].filter(isPythonFile)) addSource(path, decoder.decode(bytes!))

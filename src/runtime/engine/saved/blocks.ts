@@ -51,7 +51,7 @@ export class BlockWriter {
   }
 
   #addressOf(bytes: Uint8Array): number {
-    const [low, high] = hashWords(wordsOf(bytes), [bytes.length, 0])
+    const [low, high] = hashWords(toInt32Words(bytes), [bytes.length, 0])
     const [key, check] = [low * 2 ** 21 + (high >>> 11), high & 0x7ff]
     let block = this.#blocks.get(key)
     if (block?.check !== check || block.length !== bytes.length) {
@@ -98,7 +98,7 @@ export class BlockWriter {
 }
 
 /** Views bytes as words. Those that are not aligned are copied, and padded with zeros. */
-export function wordsOf(bytes: Uint8Array): Int32Array {
+export function toInt32Words(bytes: Uint8Array): Int32Array {
   if ((bytes.byteOffset | bytes.length) % 4 === 0)
     return new Int32Array(bytes.buffer, bytes.byteOffset, bytes.length / 4)
   const words = new Int32Array(Math.ceil(bytes.length / 4))

@@ -5,7 +5,7 @@ import type { State, World } from '../../../kernel/index.ts'
 import { gunzip } from '../../../lib/gzip.ts'
 import { readValue, type ReadPart } from './blocks.ts'
 import type { Extent } from './plain-data.ts'
-import { isOnTheWay, type Root } from './root.ts'
+import { canResumeFrom, type Root } from './root.ts'
 import { loadLog, type SavedLog } from './saved-log.ts'
 
 /** The parts of a checkpoint with their numbers. The first is its root. */
@@ -20,7 +20,7 @@ export async function resume(world: World, request: RunRequest, parts: Parts): P
   const read: ReadPart = (id) => gunzip(blobs.get(id)!)
   try {
     const root = JSON.parse(new TextDecoder().decode(await read(parts[0]![0]))) as Root
-    if (!isOnTheWay(root, request)) return 'run'
+    if (!canResumeFrom(root, request)) return 'run'
     const { state, log } = (await readValue(root.kernel, read)) as { state: State; log: SavedLog }
     const mark = loadLog(log)
     const specs = state.processes.map(({ spec }) => spec)

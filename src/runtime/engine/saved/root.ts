@@ -4,7 +4,7 @@ import type { RunRequest } from '../../../contract/run.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import { canonicalJson } from '../../../lib/canonical-json.ts'
 import { hashWords } from '../../../lib/hash-words.ts'
-import { wordsOf } from './blocks.ts'
+import { toInt32Words } from './blocks.ts'
 import { encode, type Extent } from './plain-data.ts'
 
 /** The first part of a checkpoint, as JSON: which run it belongs to, and where the rest is. */
@@ -21,8 +21,8 @@ export interface Root {
 
 const digest = (text: string): string => toHex(sha256(new TextEncoder().encode(text)))
 
-export const startOf = ({ files, lab, seed, epoch, limits }: RunRequest): string =>
-  digest(encode([files, lab, seed, epoch, limits], (bytes) => [bytes.length, ...hashWords(wordsOf(bytes))]))
+export const digestRunStart = ({ files, lab, seed, epoch, limits }: RunRequest): string =>
+  digest(encode([files, lab, seed, epoch, limits], (bytes) => [bytes.length, ...hashWords(toInt32Words(bytes))]))
 
 const digests = new WeakMap<TimedCommand, string>()
 function digestOf(timed: TimedCommand): string {
@@ -35,7 +35,7 @@ function digestOf(timed: TimedCommand): string {
  * A scripted command asks for the end of its instant, and is recorded with the step at which that came. Both forms
  * replay alike.
  */
-export function namesOf(recorded: readonly TimedCommand[], { commands }: RunRequest): string[][] {
+export function listCommandDigests(recorded: readonly TimedCommand[], { commands }: RunRequest): string[][] {
   return recorded.map((one) => [
     digestOf(one),
     ...commands
@@ -45,13 +45,13 @@ export function namesOf(recorded: readonly TimedCommand[], { commands }: RunRequ
 }
 
 /** Whether a replay of the request would pass through the checkpoint. */
-export function isOnTheWay(root: Root, request: RunRequest): boolean {
+export function canResumeFrom(root: Root, request: RunRequest): boolean {
   const { commands } = request
   const next = commands[root.commands.length]
   const isMissed = next !== undefined && (next.t < root.now || (next.t === root.now && next.step < root.steps))
   return (
     !isMissed &&
     root.commands.every((names, i) => commands[i] !== undefined && names.includes(digestOf(commands[i]))) &&
-    root.start === startOf(request)
+    root.start === digestRunStart(request)
   )
 }

@@ -2,10 +2,10 @@ import type { Process } from '../../../contract/process.ts'
 import type { RunRequest } from '../../../contract/run.ts'
 import type { EngineMessage } from '../../../contract/runtime.ts'
 import type { World } from '../../../kernel/index.ts'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import { BlockWriter, type PartSink } from './blocks.ts'
 import type { Extent } from './plain-data.ts'
-import { namesOf, startOf, type Root } from './root.ts'
+import { listCommandDigests, digestRunStart, type Root } from './root.ts'
 import { saveLog } from './saved-log.ts'
 
 /** The kernel's place among the processes. */
@@ -72,7 +72,7 @@ export class Saver {
       else return false
     } catch (error) {
       this.cancel()
-      this.#post({ type: 'unsaved', runId: this.#request.runId, reason: messageOf(error) })
+      this.#post({ type: 'unsaved', runId: this.#request.runId, reason: getErrorMessage(error) })
     }
     return true
   }
@@ -93,8 +93,8 @@ export class Saver {
     if (state.nextWorldRequest > 1) throw new Error('the lab has called the outside world, whose state is unknown')
     const { extent, parts } = this.#write(KERNEL, { state, log: saveLog(log.mark()) })
     const root: Root = {
-      start: (this.#start ??= startOf(this.#request)),
-      commands: namesOf(state.recorded, this.#request),
+      start: (this.#start ??= digestRunStart(this.#request)),
+      commands: listCommandDigests(state.recorded, this.#request),
       now: state.now,
       steps: state.steps,
       kernel: extent,
@@ -118,7 +118,7 @@ export class Saver {
       draft.root.processes[p] = extent
       draft.parts.push(...parts)
     } catch (error) {
-      draft.failure = messageOf(error)
+      draft.failure = getErrorMessage(error)
     }
   }
 

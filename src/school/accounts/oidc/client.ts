@@ -1,5 +1,5 @@
 import * as oidc from 'openid-client'
-import { messageOf } from '../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { Tables } from '../../database/tables.ts'
 
 type Client = Pick<Tables['oidc_provider'], 'issuer' | 'client_id' | 'client_secret'>
@@ -35,7 +35,7 @@ function discover({ issuer, client_id, client_secret }: Client): Promise<oidc.Co
 }
 
 /** Returns the issuer that the provider at an address says it is. */
-export async function issuerOf(client: Client): Promise<string> {
+export async function discoverIssuer(client: Client): Promise<string> {
   const document = `${client.issuer.replace(/\/$/, '')}/.well-known/openid-configuration`
   return (await discover({ ...client, issuer: document })).serverMetadata().issuer
 }
@@ -59,7 +59,7 @@ export async function authorisationUrl(
 }
 
 /** Exchanges the code in `query`, with which the browser has come back. No token is kept. */
-export async function identityOf(
+export async function exchangeCodeForIdentity(
   provider: Registered,
   origin: string,
   login: Checks,
@@ -96,11 +96,11 @@ const REFUSALS = new Map([
 ])
 
 /** Says why a step has failed. It leaves out the provider's own descriptions, which might quote the secret. */
-export function reasonOf(error: unknown): string {
+export function describeOidcError(error: unknown): string {
   if (error instanceof oidc.WWWAuthenticateChallengeError) return 'it does not accept the school’s credentials'
   if (error instanceof oidc.ResponseBodyError || error instanceof oidc.AuthorizationResponseError)
     return REFUSALS.get(error.error) ?? `it reports “${error.error.slice(0, 60)}”`
   const cause = error instanceof Error ? error.cause : undefined
-  if (cause instanceof Response) return `${messageOf(error)} (HTTP ${cause.status})`
-  return messageOf(cause instanceof Error ? cause : error)
+  if (cause instanceof Response) return `${getErrorMessage(error)} (HTTP ${cause.status})`
+  return getErrorMessage(cause instanceof Error ? cause : error)
 }

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto'
-import { accept, invitationOf } from '../../classes/invitations.ts'
+import { acceptInvitation, loadInvitation } from '../../classes/invitations.ts'
 import { idKey } from '../../classes/read-roster.ts'
-import { entriesOf } from '../../classes/roster.ts'
-import { settingsOf } from '../../classes/settings.ts'
+import { selectImportedEntries } from '../../classes/roster.ts'
+import { loadClassSettings } from '../../classes/settings.ts'
 import type { Db } from '../../database/tables.ts'
 import { HttpError } from '../../http/route.ts'
-import { nameFrom } from '../../http/fields.ts'
+import { sanitiseName } from '../../http/fields.ts'
 import { lock } from '../../database/lock.ts'
 import type { School } from '../../school.ts'
 import { createAccount } from '../new-account.ts'
@@ -19,7 +19,7 @@ export async function accountLinkedTo(db: Db, { issuer, subject }: Identity): Pr
 }
 
 /** It replaces the account's earlier link. `db` is a transaction. */
-export async function link(db: Db, user_id: string, identity: Identity): Promise<void> {
+export async function linkIdentity(db: Db, user_id: string, identity: Identity): Promise<void> {
   if (((await accountLinkedTo(db, identity)) ?? user_id) !== user_id)
     throw new HttpError(409, 'This sign-in belongs to another account of this school. Sign out, and sign in with it.')
   const row = { issuer: identity.issuer, subject: identity.subject }
@@ -31,27 +31,27 @@ export async function link(db: Db, user_id: string, identity: Identity): Promise
 }
 
 /** Follows an invitation, with a new account unless the identity has one. Returns the account. `db` is a transaction. */
-export async function join(school: School, db: Db, code: string, identity: Identity): Promise<string> {
+export async function joinWithIdentity(school: School, db: Db, code: string, identity: Identity): Promise<string> {
   const known = await accountLinkedTo(db, identity)
   const id = known ?? randomUUID()
-  const { role, classId } = await invitationOf(db, code, school.now())
+  const { role, classId } = await loadInvitation(db, code, school.now())
   const studentId = role === 'learner' ? await studentIdIn(db, classId!, id, identity) : ''
-  const joiner = { id, name: nameFrom(identity.name) || nameFrom(`User ${identity.subject}`), studentId }
-  await (known === undefined ? createAccount : accept)(school, db, code, joiner)
-  if (known === undefined) await link(db, id, identity)
+  const joiner = { id, name: sanitiseName(identity.name) || sanitiseName(`User ${identity.subject}`), studentId }
+  await (known === undefined ? createAccount : acceptInvitation)(school, db, code, joiner)
+  if (known === undefined) await linkIdentity(db, id, identity)
   return id
 }
 
 /** [SC63] Returns the number or the address under which a class's roster has somebody; '' if they need none. */
 async function studentIdIn(db: Db, classId: string, user: string, identity: Identity): Promise<string> {
-  const entries = await entriesOf(db, classId).select('user_id').execute()
+  const entries = await selectImportedEntries(db, classId).select('user_id').execute()
   const given = (['studentNumber', 'email'] as const).filter((kind) => idKey(identity[kind]) !== '')
   const found = given.find((kind) => entries.some((entry) => idKey(entry[kind]) === idKey(identity[kind])))
   if (found !== undefined) return identity[found]
   const members = db.selectFrom('members').select('role').where('class_id', '=', classId)
   const isKnown =
     entries.some(({ user_id }) => user_id === user) || (await members.where('user_id', '=', user).executeTakeFirst())
-  if (isKnown || !(await settingsOf(db, classId)).isRosterOnly) return ''
+  if (isKnown || !(await loadClassSettings(db, classId)).isRosterOnly) return ''
   const why =
     given.length === 0
       ? 'your sign-in gave neither a student number nor a verified email address'

@@ -2,7 +2,7 @@ import * as z from 'zod/mini'
 import type { Provider } from '../../../contract/school-accounts.ts'
 import { nameField, isSecure } from '../../http/fields.ts'
 import { HttpError, route } from '../../http/route.ts'
-import { issuerOf, reasonOf } from './client.ts'
+import { discoverIssuer, describeOidcError } from './client.ts'
 
 const isIssuer = (text: string): boolean => isSecure(text) && !/[?#]/.test(text)
 
@@ -55,8 +55,11 @@ export const PROVIDER_ROUTES = [
       const client_secret = body.clientSecret || (isSame ? earlier.client_secret : '')
       if (client_secret === '') throw new HttpError(422, 'Type the client secret for this issuer and client ID.')
       const client = { issuer: body.issuer, client_id: body.clientId, client_secret }
-      const issuer = await issuerOf(client).catch((error: unknown) => {
-        throw new HttpError(422, `No OpenID provider was found at this address: ${reasonOf(error)}. Check the issuer.`)
+      const issuer = await discoverIssuer(client).catch((error: unknown) => {
+        throw new HttpError(
+          422,
+          `No OpenID provider was found at this address: ${describeOidcError(error)}. Check the issuer.`,
+        )
       })
       if (withoutSlash(issuer) !== withoutSlash(body.issuer))
         throw new HttpError(422, `The provider at this address calls itself ${issuer}. The issuer has to be the same.`)

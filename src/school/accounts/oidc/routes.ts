@@ -1,15 +1,15 @@
 import * as z from 'zod/mini'
 import type { ProviderLogin } from '../../../contract/school-accounts.ts'
-import type { SignedIn } from '../../../contract/school.ts'
+import type { SignInResponse } from '../../../contract/school.ts'
 import { codeField } from '../../classes/invitations.ts'
 import { HttpError, route, type Call } from '../../http/route.ts'
 import { MINUTE } from '../../limits.ts'
 import type { School } from '../../school.ts'
 import { hashOf, newSecret } from '../../secrets.ts'
 import { isShortField, signIn } from '../sessions.ts'
-import { removeWayIn } from '../ways-in.ts'
-import { authorisationUrl, CALLBACK, identityOf, reasonOf, type Identity } from './client.ts'
-import { accountLinkedTo, join, link } from './identities.ts'
+import { removeSignInMethod } from '../ways-in.ts'
+import { authorisationUrl, CALLBACK, exchangeCodeForIdentity, describeOidcError, type Identity } from './client.ts'
+import { accountLinkedTo, joinWithIdentity, linkIdentity } from './identities.ts'
 
 /** `response`: the query with which the provider has sent the browser back, in Base64. */
 const returnFields = { proof: z.string(), response: z.string() }
@@ -21,7 +21,7 @@ async function providerOf({ db }: School) {
 }
 
 function failed({ log }: School, name: string, error: unknown): never {
-  const reason = reasonOf(error)
+  const reason = describeOidcError(error)
   log.warn({ reason }, 'a sign-in at the OpenID provider failed')
   throw new HttpError(400, `Signing in with ${name} failed: ${reason}. Try again, or tell the school’s owner.`)
 }
@@ -60,7 +60,7 @@ async function finish(
   if (login === undefined || login.session_hash !== session_hash)
     throw new HttpError(410, 'This sign-in has expired, or began in another tab. Begin again.')
   const provider = await providerOf(school)
-  return identityOf(provider, origin, login, Buffer.from(body.response, 'base64url').toString()).catch(
+  return exchangeCodeForIdentity(provider, origin, login, Buffer.from(body.response, 'base64url').toString()).catch(
     (error: unknown) => failed(school, provider.name, error),
   )
 }
@@ -89,13 +89,13 @@ export const OIDC_ROUTES = [
     path: '/api/sessions/oidc',
     access: 'anyone',
     body: z.object({ ...returnFields, code: z.optional(codeField), isShort: isShortField }),
-    async handle(call): Promise<SignedIn> {
+    async handle(call): Promise<SignInResponse> {
       const { school, body } = call
       const identity = await finish(call, null)
       return school.db.transaction().execute(async (db) => {
         const user = await (body.code === undefined
           ? accountLinkedTo(db, identity)
-          : join(school, db, body.code, identity))
+          : joinWithIdentity(school, db, body.code, identity))
         if (user !== undefined) return signIn(db, user, school.now(), body)
         throw new HttpError(
           404,
@@ -118,7 +118,7 @@ export const OIDC_ROUTES = [
     body: z.object(returnFields),
     async handle(call) {
       const identity = await finish(call, call.caller.session)
-      await call.school.db.transaction().execute((db) => link(db, call.caller.id, identity))
+      await call.school.db.transaction().execute((db) => linkIdentity(db, call.caller.id, identity))
     },
   }),
   route({
@@ -126,6 +126,8 @@ export const OIDC_ROUTES = [
     path: '/api/account/oidc',
     access: 'signed-in',
     handle: (call) =>
-      removeWayIn(call, (db) => db.deleteFrom('oidc_identities').where('user_id', '=', call.caller.id).execute()),
+      removeSignInMethod(call, (db) =>
+        db.deleteFrom('oidc_identities').where('user_id', '=', call.caller.id).execute(),
+      ),
   }),
 ]

@@ -1,16 +1,16 @@
 import { randomUUID } from 'node:crypto'
 import * as z from 'zod/mini'
-import type { SignedIn } from '../../../contract/school.ts'
-import { refuseEarly } from '../../classes/invitations.ts'
+import type { SignInResponse } from '../../../contract/school.ts'
+import { assertCanJoin } from '../../classes/invitations.ts'
 import { lockAccount } from '../../database/lock.ts'
 import type { Db, Tables } from '../../database/tables.ts'
 import { HttpError, route, type Call } from '../../http/route.ts'
 import { createAccount, joiningFields } from '../new-account.ts'
 import { newRecoveryCodes } from '../recovery-codes.ts'
 import { endOtherSessions, isShortField, signIn } from '../sessions.ts'
-import { removeWayIn } from '../ways-in.ts'
-import { hashPassword, isPassword } from './hash.ts'
-import { refuseWeak, usernameField } from './rules.ts'
+import { removeSignInMethod } from '../ways-in.ts'
+import { hashPassword, verifyPassword } from './hash.ts'
+import { assertStrongPassword, usernameField } from './rules.ts'
 import { countAttempt } from './throttle.ts'
 
 const passwordFields = { username: usernameField, password: z.string() }
@@ -24,7 +24,7 @@ async function chosenPassword(
   }: Pick<Call, 'school' | 'address'> & { body: { username: string; password: string } },
   { id, name }: { id: string; name: string },
 ): Promise<Tables['passwords']> {
-  refuseWeak(password, [name, username, school.course.title])
+  assertStrongPassword(password, [name, username, school.course.title])
   return { user_id: id, username, hash: await hashPassword(password, address) }
 }
 
@@ -51,10 +51,10 @@ export const PASSWORD_ROUTES = [
     path: '/api/accounts/password',
     access: 'anyone',
     body: z.object({ ...joiningFields, ...passwordFields, isShort: isShortField }),
-    async handle(call): Promise<SignedIn> {
+    async handle(call): Promise<SignInResponse> {
       const { school, body } = call
       const joiner = { id: randomUUID(), name: body.name, studentId: body.studentId }
-      await refuseEarly(school, body.code, joiner)
+      await assertCanJoin(school, body.code, joiner)
       const password = await chosenPassword(call, joiner)
       return school.db.transaction().execute(async (db) => {
         await createAccount(school, db, body.code, joiner)
@@ -69,11 +69,11 @@ export const PASSWORD_ROUTES = [
     path: '/api/sessions/password',
     access: 'anyone',
     body: z.object({ ...passwordFields, isShort: isShortField }),
-    async handle(call): Promise<SignedIn> {
+    async handle(call): Promise<SignInResponse> {
       const { school, body, address } = call
       const forgive = await countAttempt(call, body.username)
       const known = await passwordOf(school.db, body.username)
-      if (!(await isPassword(body.password, known?.hash, address)) || known === undefined) throw wrong()
+      if (!(await verifyPassword(body.password, known?.hash, address)) || known === undefined) throw wrong()
       await forgive()
       return school.db.transaction().execute(async (db) => {
         // The password may have been changed or ended while it was being checked.
@@ -107,6 +107,6 @@ export const PASSWORD_ROUTES = [
     path: '/api/account/password',
     access: 'signed-in',
     handle: (call) =>
-      removeWayIn(call, (db) => db.deleteFrom('passwords').where('user_id', '=', call.caller.id).execute()),
+      removeSignInMethod(call, (db) => db.deleteFrom('passwords').where('user_id', '=', call.caller.id).execute()),
   }),
 ]

@@ -26,7 +26,7 @@ const RUNS = [
   '1qaz2wsx3edc4rfv5tgb',
 ]
 /** The characters that have to be left without known words, repetitions and runs. */
-const LEAST_LEFT = 6
+const MIN_UNGUESSABLE_CHARACTERS = 6
 
 function isGuessable(password: string, known: readonly string[]): boolean {
   const words = known.flatMap((text) => plain(text).split(/[^\p{L}\p{M}\p{N}]+/u)).filter(({ length }) => length > 2)
@@ -35,11 +35,11 @@ function isGuessable(password: string, known: readonly string[]): boolean {
   const characters = [...rest.replaceAll(/(.+?)\1+/gu, '$1')]
   const follows = (one: string, other: string) =>
     RUNS.some((run) => run.includes(one + other) || run.includes(other + one))
-  return characters.filter((one, i) => i === 0 || !follows(characters[i - 1]!, one)).length < LEAST_LEFT
+  return characters.filter((one, i) => i === 0 || !follows(characters[i - 1]!, one)).length < MIN_UNGUESSABLE_CHARACTERS
 }
 
 /** [SC70] Only length and guessability count. `known`: what anybody would try, such as the person's name. */
-export function refuseWeak(password: string, known: readonly string[]): void {
+export function assertStrongPassword(password: string, known: readonly string[]): void {
   const { least, most } = PASSWORD_LENGTH
   const { length } = [...password.normalize()]
   if (length < least)

@@ -5,7 +5,7 @@ import { hashOf } from '../../secrets.ts'
 
 const WINDOW = 5 * MINUTE
 /** One address cannot use up a username's attempts, so it cannot keep anybody out who is elsewhere. */
-const MOST = { ofAddress: 5, ofAll: 20 }
+const MAX_ATTEMPTS = { ofAddress: 5, ofAll: 20 }
 
 /**
  * [SC70] Counts an attempt before its password is checked, so that many at once gain nothing, or refuses it. A refused
@@ -22,7 +22,8 @@ export async function countAttempt(
     await lock(db, `username ${username}`)
     const recent = db.selectFrom('password_attempts').selectAll().where('username_hash', '=', username_hash)
     const all = await recent.orderBy('at', 'desc').execute()
-    const oldest = all.filter((one) => one.source_hash === source_hash)[MOST.ofAddress - 1] ?? all[MOST.ofAll - 1]
+    const oldest =
+      all.filter((one) => one.source_hash === source_hash)[MAX_ATTEMPTS.ofAddress - 1] ?? all[MAX_ATTEMPTS.ofAll - 1]
     if (oldest !== undefined) {
       const seconds = Math.ceil((oldest.at.getTime() + WINDOW - now) / 1000)
       const way = `Try again in ${Math.ceil(seconds / 60)} min, or sign in another way, such as with a recovery code.`

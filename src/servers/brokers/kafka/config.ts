@@ -8,7 +8,7 @@ export interface Config {
    * The listeners for clients, without the controller's, and the address that each advertises. The first is the one
    * between brokers.
    */
-  listeners: Place[]
+  listeners: AdvertisedListener[]
   /** The controllers of the cluster, by node id. Empty: this node is the only one. */
   voters: { id: number; host: string; port: number }[]
   controllerPort: number
@@ -20,7 +20,7 @@ export interface Config {
 }
 
 /** A listener: the port it listens on, and the host and port that it advertises. */
-export interface Place {
+export interface AdvertisedListener {
   name: string
   listens: number
   host: string
@@ -187,10 +187,10 @@ function whole(properties: Map<string, string>, name: string, otherwise: number)
 }
 
 /** The cluster's id: the image's default unless the environment sets one (kafka-storage format -t). */
-export const clusterIdOf = (spec: ProcessSpec): string => spec.env['CLUSTER_ID'] ?? '5L6g3nShT-eMCtK--X86sw'
+export const getClusterId = (spec: ProcessSpec): string => spec.env['CLUSTER_ID'] ?? '5L6g3nShT-eMCtK--X86sw'
 
-export const numberOf = (config: Config, name: string): number => Number(config.properties.get(name))
-export const flagOf = (config: Config, name: string): boolean =>
+export const getConfigNumber = (config: Config, name: string): number => Number(config.properties.get(name))
+export const getConfigFlag = (config: Config, name: string): boolean =>
   config.properties.get(name)?.trim().toLowerCase() === 'true'
 
 /** Checks numeric properties at the start, so that a typo ends the start and not a later request. */

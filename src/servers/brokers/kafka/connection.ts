@@ -1,19 +1,19 @@
 import type { Api } from './wire/api.ts'
 import { responseFrame } from './wire/api.ts'
-import type { Given } from './wire/fields.ts'
-import { newFrames, nextFrame, take } from './wire/frames.ts'
+import type { FieldInput } from './wire/fields.ts'
+import { newFrames, nextFrame, appendChunk } from './wire/frames.ts'
 import { sendToNode } from './cluster/peers.ts'
 import type { Broker, Caller, Client } from './state.ts'
 
 /** The most bytes to buffer while a request is answered. Beyond that, the connection is paused. */
 const MAX_WAITING = 256 * 1024
 
-export function opened({ state }: Broker, fd: number): void {
+export function onClientConnected({ state }: Broker, fd: number): void {
   state.clients.set(fd, { frames: newFrames(), busy: false, paused: false, group: null })
 }
 
 /** Handles the end of a connection. Everything that waits for it is dropped before the step ends. */
-export function forget({ state }: Broker, fd: number): void {
+export function removeClient({ state }: Broker, fd: number): void {
   state.clients.delete(fd)
   state.gone.push(fd)
 }
@@ -21,13 +21,13 @@ export function forget({ state }: Broker, fd: number): void {
 /** Ends a connection, and with it the answers that it waits for. */
 export function drop(broker: Broker, fd: number, how: 'close' | 'abort'): void {
   broker.io[how](fd)
-  forget(broker, fd)
+  removeClient(broker, fd)
 }
 
-export function received(broker: Broker, fd: number, bytes: Uint8Array): void {
+export function onClientData(broker: Broker, fd: number, bytes: Uint8Array): void {
   const client = broker.state.clients.get(fd)
   if (client === undefined) return
-  take(client.frames, bytes)
+  appendChunk(client.frames, bytes)
   if (!client.busy) broker.state.ready.push(fd)
   else if (client.frames.bytes > MAX_WAITING && !client.paused) {
     client.paused = true
@@ -39,17 +39,17 @@ export function received(broker: Broker, fd: number, bytes: Uint8Array): void {
 export const isWaiting = ({ io, state }: Broker, caller: Caller): boolean =>
   caller.via !== undefined || (io.isOpen(caller.fd) && (state.clients.get(caller.fd)?.busy ?? false))
 
-export function answer<Q, R>(broker: Broker, caller: Caller, api: Api<Q, R>, body: Given<R>): void {
+export function answer<Q, R>(broker: Broker, caller: Caller, api: Api<Q, R>, body: FieldInput<R>): void {
   const frame = responseFrame(api, caller.version, caller.correlationId, body)
   if (caller.via !== undefined)
     return sendToNode(broker, caller.via.node, { kind: 'forwarded', id: caller.via.id }, frame)
   broker.io.send(caller.fd, frame)
   // No further requests are read from a client that does not read its answers.
-  if (!broker.io.full(caller.fd)) free(broker, caller.fd)
+  if (!broker.io.full(caller.fd)) allowNextRequest(broker, caller.fd)
 }
 
 /** Allows the next request. Each connection has one at a time, so that answers keep the order of the requests. */
-export function free({ io, state }: Broker, fd: number): void {
+export function allowNextRequest({ io, state }: Broker, fd: number): void {
   const client = state.clients.get(fd)
   if (client === undefined) return
   client.busy = false

@@ -1,5 +1,5 @@
 import { type Broker, type Kafka, after } from './state.ts'
-import { touch } from './group/members.ts'
+import { resetSessionTimer } from './group/members.ts'
 import { newQuorum } from './cluster/quorum.ts'
 
 /**
@@ -59,7 +59,7 @@ function recoverCoordinator(broker: Broker): void {
       member.syncing = null
       member.timer = null
       // Only a stable generation was written to the disk.
-      if (group.state === 'Stable') touch(broker, group, member)
+      if (group.state === 'Stable') resetSessionTimer(broker, group, member)
       else group.members.delete(member.id)
     }
     if (group.state !== 'Stable')

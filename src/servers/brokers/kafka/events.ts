@@ -1,4 +1,4 @@
-import { bodyOf, textOf } from '../../payload.ts'
+import { toLoggedBody, decodeUtf8 } from '../../payload.ts'
 import { CODECS, type BatchHeader, type Record } from './log/batch.ts'
 import type { Batch } from './log/log.ts'
 import { errorName } from './wire/errors.ts'
@@ -51,9 +51,9 @@ export function emitProduced(
         ...place,
         message: batch.message + record.delta,
         offset: batch.base + record.delta,
-        key: record.key === null ? null : textOf(record.key),
-        headers: record.headers.map(([name, value]) => [name, value === null ? '' : textOf(value)]),
-        body: record.value === null ? { text: '', size: 0 } : bodyOf(record.value),
+        key: record.key === null ? null : decodeUtf8(record.key),
+        headers: record.headers.map(([name, value]) => [name, value === null ? '' : decodeUtf8(value)]),
+        body: record.value === null ? { text: '', size: 0 } : toLoggedBody(record.value),
       },
       fd,
     )
@@ -61,7 +61,7 @@ export function emitProduced(
 }
 
 /** The offsets of the records in a batch: all from the first to the last, unless the batch was compacted. */
-export function offsetsIn(batch: Batch, records: () => Record[] | null): number[] {
+export function listBatchOffsets(batch: Batch, records: () => Record[] | null): number[] {
   const header: BatchHeader = batch.header
   if (header.count === batch.last - batch.base + 1)
     return Array.from({ length: header.count }, (_, n) => batch.base + n)

@@ -1,34 +1,34 @@
 import type { MessageBroker } from '../../message-broker.ts'
 import { publishManually, replayManually } from './manual-commands.ts'
-import { acksTimedOut, forgetAcks, lookAtAcks } from './cluster/acks.ts'
+import { acksTimedOut, forgetAcks, checkPendingAcks } from './cluster/acks.ts'
 import { electAfter } from './cluster/controller.ts'
 import {
   clusterTimer,
   receivePeerMessages,
   leaveCluster,
-  nodeDialled,
-  nodeParted,
+  onNodeConnected,
+  onNodeDisconnected,
   settleCluster,
   startCluster,
   type ForwardHandlers,
 } from './cluster/peer-messages.ts'
-import { isPeer, newPeers, peerCame } from './cluster/peers.ts'
+import { isPeer, newPeers, acceptPeer } from './cluster/peers.ts'
 import { newImage } from './cluster/image.ts'
 import { newQuorum } from './cluster/quorum.ts'
 import { checkLag } from './cluster/replication.ts'
-import { checkConfig, clusterIdOf, readConfig } from './config.ts'
-import { forget, free, opened, pump, received } from './connection.ts'
+import { checkConfig, getClusterId, readConfig } from './config.ts'
+import { removeClient, allowNextRequest, onClientConnected, pump, onClientData } from './connection.ts'
 import { fetchTimedOut, forgetFetches, wake } from './data/fetch.ts'
 import { recover, toDisk, type Disk } from './disk.ts'
 import { faultBegins, rebalance } from './faults/faults.ts'
 import { redeliver } from './faults/redelivery.ts'
-import { pendingOver, sessionLooked } from './group/membership.ts'
-import { joiningOver, syncingOver } from './group/rebalance.ts'
+import { onPendingMemberTimeout, onSessionTimeout } from './group/membership.ts'
+import { onJoinTimeout, onSyncTimeout } from './group/rebalance.ts'
 import { armCleaning, clean } from './log/cleaning.ts'
 import { handleForwarded, handleFrame } from './routes.ts'
 import type { Broker, Kafka } from './state.ts'
 import { transactionTimedOut } from './txn/end.ts'
-import { markHere, marked, markAgain } from './txn/marking.ts'
+import { onMarkerRequest, onMarkersWritten, retryTxnMarkers } from './txn/marking.ts'
 import type { BusMessage } from '../../../contract/bus.ts'
 
 /** The purposes of the broker's timers. */
@@ -52,8 +52,8 @@ type Due =
 const HANDS: ForwardHandlers = {
   forwarded: handleForwarded,
   publish: (broker, { message }) => publishManually(broker, message),
-  mark: markHere,
-  marked,
+  mark: onMarkerRequest,
+  marked: onMarkersWritten,
 }
 
 /**
@@ -81,7 +81,7 @@ export const kafka: MessageBroker<Kafka> = {
       peers: newPeers(config.voters),
       incarnation: new DataView(io.random(4).buffer).getUint32(0),
       ...(found ?? {
-        clusterId: clusterIdOf(spec),
+        clusterId: getClusterId(spec),
         topics: new Map(),
         groups: new Map(),
         transactions: new Map(),
@@ -107,28 +107,28 @@ export const kafka: MessageBroker<Kafka> = {
   },
 
   opened(io, state, fd, port) {
-    if (state.config.voters.length > 0 && port === state.config.controllerPort) peerCame({ io, state }, fd)
-    else opened({ io, state }, fd)
+    if (state.config.voters.length > 0 && port === state.config.controllerPort) acceptPeer({ io, state }, fd)
+    else onClientConnected({ io, state }, fd)
   },
   data(io, state, fd, bytes) {
     const broker = { io, state }
     if (state.peers.into.has(fd)) receivePeerMessages(broker, fd, bytes, HANDS)
-    else received(broker, fd, bytes)
+    else onClientData(broker, fd, bytes)
     settle(broker)
   },
   closed(io, state, fd) {
     const broker = { io, state }
-    if (isPeer(broker, fd)) nodeParted(broker, fd)
-    else forget(broker, fd)
+    if (isPeer(broker, fd)) onNodeDisconnected(broker, fd)
+    else removeClient(broker, fd)
     settle(broker)
   },
   connected(io, state, fd, ok) {
     const broker = { io, state }
-    nodeDialled(broker, fd, ok)
+    onNodeConnected(broker, fd, ok)
     settle(broker)
   },
   drained(io, state, fd) {
-    free({ io, state }, fd)
+    allowNextRequest({ io, state }, fd)
     settle({ io, state })
   },
 
@@ -159,12 +159,12 @@ function due(broker: Broker, what: Due): void {
   const { groups } = broker.state
   if ('fetch' in what) fetchTimedOut(broker, what.fetch)
   else if ('acks' in what) acksTimedOut(broker, what.acks)
-  else if ('session' in what) sessionLooked(broker, ...what.session)
-  else if ('pending' in what) pendingOver(broker, ...what.pending)
-  else if ('joining' in what) joiningOver(broker, groups.get(what.joining)!)
-  else if ('syncing' in what) syncingOver(broker, groups.get(what.syncing)!)
+  else if ('session' in what) onSessionTimeout(broker, ...what.session)
+  else if ('pending' in what) onPendingMemberTimeout(broker, ...what.pending)
+  else if ('joining' in what) onJoinTimeout(broker, groups.get(what.joining)!)
+  else if ('syncing' in what) onSyncTimeout(broker, groups.get(what.syncing)!)
   else if ('transaction' in what) transactionTimedOut(broker, what.transaction)
-  else if ('marks' in what) markAgain(broker, what.marks)
+  else if ('marks' in what) retryTxnMarkers(broker, what.marks)
   else if ('clean' in what) clean(broker)
   else if ('elect' in what) electAfter(broker, ...what.elect)
   else if ('rebalance' in what) rebalance(broker, what.rebalance)
@@ -185,7 +185,7 @@ function settle(broker: Broker): void {
     }
     for (const partition of state.grown) {
       state.grown.delete(partition)
-      lookAtAcks(broker, partition)
+      checkPendingAcks(broker, partition)
       wake(broker, partition)
     }
     pump(broker, handleFrame)

@@ -1,10 +1,10 @@
 import type { BusMessage, BusReplay } from '../../../contract/bus.ts'
-import { bytesOf } from '../../payload.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import { append } from './data/append.ts'
 import { askForTopic } from './cluster/cluster.ts'
 import { sendToNode } from './cluster/peers.ts'
 import { isClustered } from './cluster/quorum.ts'
-import { mayCreate, nameComplaint } from './data/topics.ts'
+import { mayCreate, validateTopicName } from './data/topics.ts'
 import { rewind } from './faults/redelivery.ts'
 import { readRecords, readHeader, writeBatch } from './log/batch.ts'
 import { murmur2 } from './log/murmur2.ts'
@@ -17,7 +17,7 @@ const SOON_MS = 20
 /** Publishes a learner's message (SPEC B4). Its key determines the partition, as in a client's default partitioner. */
 export function publishManually(broker: Broker, message: BusMessage, fault?: string, again = false): void {
   const { io, state } = broker
-  const complaint = nameComplaint(message.channel)
+  const complaint = validateTopicName(message.channel)
   if (complaint !== null) return reportProblem(broker, `nothing was published: ${complaint}`)
   const topic = state.topics.get(message.channel)
   if (topic === undefined && !again && mayCreate(state.config, message.channel)) {
@@ -30,7 +30,7 @@ export function publishManually(broker: Broker, message: BusMessage, fault?: str
       broker,
       `nothing was published: there is no topic ${message.channel}, and topics are not created by themselves here`,
     )
-  const key = message.key === null ? null : bytesOf(message.key)
+  const key = message.key === null ? null : encodeUtf8(message.key)
   const count = topic.partitions.length
   const index = message.partition ?? (key === null ? state.messages % count : (murmur2(key) & 0x7fffffff) % count)
   const partition = topic.partitions[index]
@@ -49,8 +49,8 @@ export function publishManually(broker: Broker, message: BusMessage, fault?: str
         delta: 0,
         timestamp: io.wall,
         key,
-        value: bytesOf(message.body),
-        headers: message.headers.map(([name, value]) => [name, bytesOf(value)]),
+        value: encodeUtf8(message.body),
+        headers: message.headers.map(([name, value]) => [name, encodeUtf8(value)]),
       },
     ],
   })

@@ -2,11 +2,11 @@ import { alterConfigs, describeConfigs, incrementalAlterConfigs } from './admin/
 import { deleteGroups, describeGroups, listGroups } from './admin/groups.ts'
 import { deleteRecords } from './admin/records.ts'
 import { createPartitions, createTopics, deleteTopics } from './admin/topics.ts'
-import type { Said } from './cluster/messages.ts'
+import type { ReceivedMessage } from './cluster/messages.ts'
 import { sendToNode } from './cluster/peers.ts'
 import { isController } from './cluster/quorum.ts'
-import { answer, drop, free } from './connection.ts'
-import { findCoordinator, guarded } from './group/coordinator.ts'
+import { answer, drop, allowNextRequest } from './connection.ts'
+import { findCoordinator, requireCoordinator } from './group/coordinator.ts'
 import { fetch } from './data/fetch.ts'
 import { listOffsets } from './data/list-offsets.ts'
 import { metadata } from './data/metadata.ts'
@@ -24,7 +24,7 @@ import * as admin from './wire/admin-apis.ts'
 import * as configs from './wire/config-apis.ts'
 import * as data from './wire/data-apis.ts'
 import { ERRORS } from './wire/errors.ts'
-import { skipTags, type Given } from './wire/fields.ts'
+import { skipTags, type FieldInput } from './wire/fields.ts'
 import * as groups from './wire/group-apis.ts'
 import { Malformed, Reader } from './wire/reader.ts'
 import * as txn from './wire/txn-apis.ts'
@@ -40,7 +40,7 @@ interface Route {
  */
 function route<Q, R>(
   api: Api<Q, R>,
-  handle: (broker: Broker, request: Q, caller: Caller) => Given<R> | null,
+  handle: (broker: Broker, request: Q, caller: Caller) => FieldInput<R> | null,
   controller = false,
 ): [number, Route] {
   return [
@@ -65,7 +65,11 @@ function handOn(broker: Broker, caller: Caller, frame: Uint8Array): void {
 }
 
 /** Handles a request that another broker has forwarded, and answers to that broker. */
-export function handleForwarded(broker: Broker, { from, id, peer }: Said<'forward'>, frame: Uint8Array): void {
+export function handleForwarded(
+  broker: Broker,
+  { from, id, peer }: ReceivedMessage<'forward'>,
+  frame: Uint8Array,
+): void {
   if (isController(broker)) handleFrame(broker, -1, frame, { node: from, id, peer })
 }
 
@@ -78,23 +82,23 @@ const ROUTES = new Map<number, Route>([
   route(groups.FIND_COORDINATOR, findCoordinator),
   route(
     groups.JOIN_GROUP,
-    guarded(joinGroup, (errorCode) => ({ errorCode, protocolName: '' })),
+    requireCoordinator(joinGroup, (errorCode) => ({ errorCode, protocolName: '' })),
   ),
   route(
     groups.SYNC_GROUP,
-    guarded(syncGroup, (errorCode) => ({ errorCode })),
+    requireCoordinator(syncGroup, (errorCode) => ({ errorCode })),
   ),
   route(
     groups.HEARTBEAT,
-    guarded(heartbeat, (errorCode) => ({ errorCode })),
+    requireCoordinator(heartbeat, (errorCode) => ({ errorCode })),
   ),
   route(
     groups.LEAVE_GROUP,
-    guarded(leaveGroup, (errorCode) => ({ errorCode })),
+    requireCoordinator(leaveGroup, (errorCode) => ({ errorCode })),
   ),
   route(
     groups.OFFSET_COMMIT,
-    guarded(offsetCommit, (errorCode, request) => ({
+    requireCoordinator(offsetCommit, (errorCode, request) => ({
       topics: request.topics.map((topic) => ({
         name: topic.name,
         partitions: topic.partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
@@ -103,7 +107,7 @@ const ROUTES = new Map<number, Route>([
   ),
   route(
     groups.OFFSET_FETCH,
-    guarded(offsetFetch, (errorCode) => ({ errorCode })),
+    requireCoordinator(offsetFetch, (errorCode) => ({ errorCode })),
   ),
   route(txn.INIT_PRODUCER_ID, initProducerId),
   route(txn.ADD_PARTITIONS_TO_TXN, addPartitionsToTxn),
@@ -135,7 +139,7 @@ const versions = (): { apiKey: number; minVersion: number; maxVersion: number }[
 function handleProduce(broker: Broker, reader: Reader, caller: Caller): void {
   const request = readRequest(data.PRODUCE, reader, caller.version)
   const outcome = produce(broker, request, caller)
-  if (outcome === 'silence') free(broker, caller.fd)
+  if (outcome === 'silence') allowNextRequest(broker, caller.fd)
   else if (outcome === 'close') drop(broker, caller.fd, 'close')
   else if (outcome === 'reset') drop(broker, caller.fd, 'abort')
   else if (outcome !== null) answer(broker, caller, data.PRODUCE, outcome)
@@ -170,7 +174,7 @@ export function handleFrame(broker: Broker, fd: number, frame: Uint8Array, via?:
           apiKeys: versions().filter((one) => one.apiKey === caller.key),
         }),
       )
-      return free(broker, fd)
+      return allowNextRequest(broker, fd)
     }
     const length = reader.int16()
     if (length >= 0) caller.clientId = reader.text(length)

@@ -125,16 +125,16 @@ export interface Caller {
 }
 
 /** The process that sent a request, whichever broker it was sent to. */
-export const peerOf = ({ io }: Broker, caller: Caller): string => caller.via?.peer ?? io.peer(caller.fd)
+export const getCallerProcess = ({ io }: Broker, caller: Caller): string => caller.via?.peer ?? io.peer(caller.fd)
 
 export const isInternal = (name: string): boolean => name === OFFSETS_TOPIC || name === TRANSACTIONS_TOPIC
 export const OFFSETS_TOPIC = '__consumer_offsets'
 export const TRANSACTIONS_TOPIC = '__transaction_state'
 
 export const leads = (state: Kafka, partition: Partition): boolean => partition.leader === state.config.nodeId
-export const partitionOf = (state: Kafka, topic: string, index: number): Partition | undefined =>
+export const getPartition = (state: Kafka, topic: string, index: number): Partition | undefined =>
   state.topics.get(topic)?.partitions[index]
-export const key = (topic: string, partition: number): string => `${topic}/${partition}`
+export const topicPartitionKey = (topic: string, partition: number): string => `${topic}/${partition}`
 
 /** The states of a group under the classic protocol, as DescribeGroups names them. */
 type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable' | 'Dead'
@@ -272,7 +272,7 @@ export interface Quorum {
 export interface ParkedAnswer {
   caller: Caller
   body: unknown
-  places: Place[]
+  places: AckTarget[]
   timer: number
 }
 
@@ -280,7 +280,7 @@ export interface ParkedAnswer {
 export const after = ({ io }: Broker, ms: number): number => io.now + msToNs(Math.max(0, ms))
 
 /** A partition that has to be replicated up to `end`. `path` leads to its errorCode in the answer. */
-export interface Place {
+export interface AckTarget {
   topic: string
   index: number
   end: number

@@ -76,14 +76,14 @@ export function brokerValue(config: Config, name: string): string {
   return known.initial
 }
 
-export const settingOf = (config: Config, topic: Topic, name: string): string =>
+export const getTopicSetting = (config: Config, topic: Topic, name: string): string =>
   topic.config.get(name) ?? brokerValue(config, name)
 export const topicNumber = (config: Config, topic: Topic, name: string): number =>
-  Number(settingOf(config, topic, name))
+  Number(getTopicSetting(config, topic, name))
 export const isCompacted = (config: Config, topic: Topic): boolean =>
-  settingOf(config, topic, 'cleanup.policy').includes('compact')
+  getTopicSetting(config, topic, 'cleanup.policy').includes('compact')
 export const isDeleting = (config: Config, topic: Topic): boolean =>
-  settingOf(config, topic, 'cleanup.policy').includes('delete')
+  getTopicSetting(config, topic, 'cleanup.policy').includes('delete')
 
 const CHOICES: Record<string, string[]> = {
   'cleanup.policy': ['compact', 'delete'],
@@ -105,7 +105,7 @@ const MINIMUM: Record<string, number> = {
 }
 
 /** Why a value is invalid, in the words of the real broker; null if it is valid. */
-export function complaint(name: string, value: string): string | null {
+export function validateTopicConfig(name: string, value: string): string | null {
   const known = TOPIC_CONFIGS[name]
   if (known === undefined) return `Unknown topic config name: ${name}`
   const choices = CHOICES[name]

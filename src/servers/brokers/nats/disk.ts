@@ -1,4 +1,4 @@
-import { begin } from './api/consumers.ts'
+import { startConsumer } from './api/consumers.ts'
 import type { Consumer, Broker, Nats, Stream } from './state.ts'
 import { armPending } from './consumer/pending.ts'
 import { armAge } from './stream/retention.ts'
@@ -56,7 +56,7 @@ export function recover(broker: Broker): void {
     for (const consumer of stream.consumers.values()) {
       consumer.lastRequest = io.now
       if (consumer.pending.size > 0) armPending(broker, stream, consumer, io.now)
-      begin(broker, stream, consumer)
+      startConsumer(broker, stream, consumer)
     }
   }
 }

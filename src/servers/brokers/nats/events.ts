@@ -1,6 +1,6 @@
-import { bodyOf } from '../../payload.ts'
+import { toLoggedBody } from '../../payload.ts'
 import type { Origin, Consumer, Broker, Message, Sub, Stream, StoreResult } from './state.ts'
-import { headersOf } from './wire/headers.ts'
+import { parseHeaderBlock } from './wire/headers.ts'
 
 const SYSTEM = 'nats'
 
@@ -29,8 +29,8 @@ export function emitProduced(
       message: number,
       channel: subject,
       key: keyOf(subject),
-      headers: headersOf(headers),
-      body: bodyOf(data),
+      headers: parseHeaderBlock(headers),
+      body: toLoggedBody(data),
       ...(kept === null ? {} : { queues: stored ? [kept.stream.config.name] : [] }),
       ...(stored ? { offset: kept.seq } : {}),
       ...(fault === undefined ? {} : { fault }),

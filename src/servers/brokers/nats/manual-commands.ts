@@ -1,12 +1,12 @@
 import type { BusMessage, BusReplay } from '../../../contract/bus.ts'
-import { bytesOf } from '../../payload.ts'
-import { filtersOf, markReady } from './consumer/consumer.ts'
+import { encodeUtf8 } from '../../payload.ts'
+import { getFilterSubjects, markReady } from './consumer/consumer.ts'
 import type { Consumer, Broker, Stream } from './state.ts'
 import { publish } from './core/publish.ts'
-import { countFrom, streamFor } from './stream/store.ts'
+import { countFrom, findStreamBySubject } from './stream/store.ts'
 import { isValidLiteral } from './subjects.ts'
 import { reportProblem, emitRequeued } from './events.ts'
-import { blockOf } from './wire/headers.ts'
+import { encodeHeaderBlock } from './wire/headers.ts'
 
 /** Publishes a learner's message (SPEC B4) to its subject, as if a client had sent it. */
 export function publishManually(broker: Broker, { channel, headers, body }: BusMessage, fault?: string): void {
@@ -15,17 +15,17 @@ export function publishManually(broker: Broker, { channel, headers, body }: BusM
       broker,
       `nothing was published: ${channel || 'an empty text'} is no subject; a subject is tokens with dots between them, such as orders.new, without spaces, * or >`,
     )
-  const block = headers.length === 0 ? null : blockOf(headers)
+  const block = headers.length === 0 ? null : encodeHeaderBlock(headers)
   publish(
     broker,
-    { subject: channel, reply: '', headers: block, data: bytesOf(body), fd: null },
+    { subject: channel, reply: '', headers: block, data: encodeUtf8(body), fd: null },
     { from: '', ...(fault === undefined ? {} : { fault }) },
   )
 }
 
 /** Makes a consumer read again from a sequence of its stream (SPEC B4). */
 export function replayManually(broker: Broker, { channel, queue, offset }: BusReplay): void {
-  const stream = broker.state.streams.get(channel) ?? streamFor(broker.state, channel)
+  const stream = broker.state.streams.get(channel) ?? findStreamBySubject(broker.state, channel)
   if (stream === undefined)
     return reportProblem(broker, `nothing to replay: there is no stream ${channel}, and none that keeps this subject`)
   const consumer = stream.consumers.get(queue)
@@ -50,6 +50,6 @@ function rewind(broker: Broker, stream: Stream, consumer: Consumer, seq: number)
   consumer.nextSeq = seq
   Object.assign(consumer.floor, { consumer: consumer.nextDelivery - 1, stream: seq - 1 })
   Object.assign(consumer.delivered, { stream: seq - 1 })
-  consumer.left = countFrom(stream, seq, filtersOf(consumer))
+  consumer.left = countFrom(stream, seq, getFilterSubjects(consumer))
   markReady(broker, stream, consumer)
 }

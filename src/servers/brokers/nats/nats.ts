@@ -5,9 +5,9 @@ import { inactiveDue } from './consumer/end.ts'
 import { heartbeatDue } from './consumer/flow.ts'
 import { deliverNext } from './consumer/deliver-next.ts'
 import { checkPending } from './consumer/pending.ts'
-import { expireWaiting, releaseWaiting, whatIsLeft } from './consumer/pull.ts'
+import { expireWaiting, releaseWaiting, buildPendingHeaders } from './consumer/pull.ts'
 import { markReady } from './consumer/consumer.ts'
-import { authTimedOut, opened, received } from './core/connection.ts'
+import { authTimedOut, onClientConnected, onClientData } from './core/connection.ts'
 import { forgetClient, flush, flushAll, writeTimedOut } from './core/client.ts'
 import { pingDue } from './core/pings.ts'
 import { publish } from './core/publish.ts'
@@ -66,8 +66,8 @@ export const nats: MessageBroker<Nats> = {
     return state
   },
 
-  opened: (io, state, fd) => settle({ io, state }, (broker) => opened(broker, fd)),
-  data: (io, state, fd, bytes) => settle({ io, state }, (broker) => received(broker, fd, bytes)),
+  opened: (io, state, fd) => settle({ io, state }, (broker) => onClientConnected(broker, fd)),
+  data: (io, state, fd, bytes) => settle({ io, state }, (broker) => onClientData(broker, fd, bytes)),
   closed: (io, state, fd) => settle({ io, state }, (broker) => forgetClient(broker, fd)),
   drained: (io, state, fd) => settle({ io, state }, (broker) => flush(broker, fd)),
   timer: (io, state, what) => settle({ io, state }, (broker) => due(broker, what as Due)),
@@ -96,7 +96,8 @@ function settle(broker: Broker, act: (broker: Broker) => void): void {
 /** Ends the requests that wait for messages, before the server shuts down. */
 function shutDown(broker: Broker): void {
   for (const { consumers } of broker.state.streams.values())
-    for (const consumer of consumers.values()) releaseWaiting(broker, consumer, '409 Server Shutdown', whatIsLeft)
+    for (const consumer of consumers.values())
+      releaseWaiting(broker, consumer, '409 Server Shutdown', buildPendingHeaders)
 }
 
 function ofConsumer(

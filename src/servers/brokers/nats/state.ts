@@ -128,7 +128,7 @@ export interface Consumer {
   /** The number of messages not delivered yet. */
   left: number
   /** Pull requests in their order. */
-  waiting: Waiting[]
+  waiting: PullRequest[]
   waitTimer: number | null
   lastRequest: Ns
   /** Whether anybody subscribes to the subject of a push consumer. */
@@ -145,7 +145,7 @@ export interface Consumer {
   notBefore: Ns
 }
 
-export interface Waiting {
+export interface PullRequest {
   reply: string
   left: number
   delivered: number
@@ -169,7 +169,7 @@ export interface Stream {
   config: StreamConfig
   created: Stamp
   /** By sequence, in order. */
-  messages: Map<number, Stored>
+  messages: Map<number, StoredMessage>
   /** Sequences of each subject, in order. */
   bySubject: Map<string, number[]>
   /** The sequence of the first message that is left, or of the next one to come; 0 if there was none yet. */
@@ -186,7 +186,7 @@ export interface Stream {
   leaderless: boolean
 }
 
-export interface Stored {
+export interface StoredMessage {
   seq: number
   subject: string
   headers: Uint8Array | null

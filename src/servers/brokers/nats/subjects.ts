@@ -12,10 +12,10 @@ export const isLiteral = (subject: string): boolean =>
 export const isValidLiteral = (subject: string): boolean => isValidSubject(subject) && isLiteral(subject)
 
 export const matches = (pattern: string, subject: string): boolean =>
-  pattern === subject || fits(pattern.split('.'), subject.split('.'))
+  pattern === subject || matchesTokens(pattern.split('.'), subject.split('.'))
 
 /** Matches the tokens of a pattern against those of a subject without wildcards. */
-export function fits(pattern: readonly string[], subject: readonly string[]): boolean {
+export function matchesTokens(pattern: readonly string[], subject: readonly string[]): boolean {
   for (const [i, token] of pattern.entries()) {
     if (token === '>') return subject.length > i
     if (i >= subject.length || (token !== '*' && token !== subject[i])) return false
@@ -24,7 +24,7 @@ export function fits(pattern: readonly string[], subject: readonly string[]): bo
 }
 
 /** Whether a subject exists that both patterns match. */
-export function collide(one: string, other: string): boolean {
+export function patternsOverlap(one: string, other: string): boolean {
   const a = one.split('.')
   const b = other.split('.')
   for (let i = 0; ; i++) {

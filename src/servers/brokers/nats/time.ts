@@ -8,7 +8,7 @@ export interface Stamp {
   ns: number
 }
 
-export const stampOf = (io: BrokerIo): Stamp => ({ ms: io.wall, ns: Math.floor(io.now % MS) })
+export const currentStamp = (io: BrokerIo): Stamp => ({ ms: io.wall, ns: Math.floor(io.now % MS) })
 
 /** Formats a time as Go does (RFC 3339), without trailing zeros in the fraction. */
 export function rfc3339({ ms, ns }: Stamp): string {

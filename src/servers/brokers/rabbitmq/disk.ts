@@ -2,8 +2,8 @@ import { flushAll } from './channel/flush.ts'
 import { all, insert, push } from './queue/message-deque.ts'
 import { dispatch } from './queue/dispatch.ts'
 import { newQueue } from './queue/queues.ts'
-import { touched } from './queue/removal.ts'
-import { isQuorum, type Broker, type Exchange, type Queue, type Rabbit, type Stored } from './state.ts'
+import { resetQueueExpiry } from './queue/removal.ts'
+import { isQuorum, type Broker, type Exchange, type Queue, type Rabbit, type QueuedMessage } from './state.ts'
 import type { Account } from './config.ts'
 import { emitExchange, emitQueue } from './events.ts'
 
@@ -15,7 +15,7 @@ import { emitExchange, emitQueue } from './events.ts'
 export interface Disk {
   account: Account
   exchanges: Exchange[]
-  queues: (Pick<Queue, 'name' | 'args'> & { stored: Stored[] })[]
+  queues: (Pick<Queue, 'name' | 'args'> & { stored: QueuedMessage[] })[]
   messages: number
   /** Data that was not durable, and messages to deliver again. The next start logs both. */
   lost: { queues: string[]; messages: Place[]; out: Place[] }
@@ -57,15 +57,15 @@ export function toDisk({ account, exchanges, queues, messages }: Rabbit): Disk {
   }
 }
 
-const isKept = (queue: Queue, { message }: Stored): boolean => isQuorum(queue) || message.persistent
-const placeOf = ({ name }: Queue, { message }: Stored): Place => ({
+const isKept = (queue: Queue, { message }: QueuedMessage): boolean => isQuorum(queue) || message.persistent
+const placeOf = ({ name }: Queue, { message }: QueuedMessage): Place => ({
   message: message.number,
   channel: message.exchange,
   queue: name,
 })
 
 /** The messages of a queue. Unacknowledged ones are included, marked as redelivered. */
-function storedIn(queue: Queue): Stored[] {
+function storedIn(queue: Queue): QueuedMessage[] {
   const out = [...queue.unacked].map((stored) => ({ ...stored, redelivered: true, returns: stored.returns + 1 }))
   const held = (queue.held ?? []).map(({ message }, i) => ({
     message,
@@ -99,7 +99,7 @@ export function fromDisk(disk: Disk): Pick<Rabbit, 'account' | 'exchanges' | 'qu
 }
 
 /** Logs after a restart which queues and exchanges still exist, and what was lost. */
-export function recovered(broker: Broker, { lost }: Disk): void {
+export function logRecovery(broker: Broker, { lost }: Disk): void {
   const { io } = broker
   const system = 'rabbitmq'
   for (const place of lost.messages) io.emit({ kind: 'bus.drop', system, ...place, reason: 'it was not durable' })
@@ -110,7 +110,7 @@ export function recovered(broker: Broker, { lost }: Disk): void {
     if (exchange.name !== '' && !exchange.name.startsWith('amq.')) emitExchange(broker, exchange, 'created', '')
   for (const queue of [...broker.state.queues.values()]) {
     emitQueue(broker, queue, 'created', '')
-    touched(broker, queue)
+    resetQueueExpiry(broker, queue)
     dispatch(broker, queue)
   }
   flushAll(broker)

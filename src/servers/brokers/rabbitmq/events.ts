@@ -1,19 +1,19 @@
-import { bodyOf } from '../../payload.ts'
-import type { Binding, Broker, Channel, Consumer, Exchange, Message, Queue, Stored } from './state.ts'
+import { toLoggedBody } from '../../payload.ts'
+import type { Binding, Broker, Channel, Consumer, Exchange, Message, Queue, QueuedMessage } from './state.ts'
 import type { AmqpError } from './wire/errors.ts'
 import type { Field, Table } from './wire/table.ts'
 
 const system = 'rabbitmq'
 type Detail = Record<string, string | number | boolean>
 
-export const peerOf = ({ io }: Broker, channel: Channel | null): string =>
+export const getChannelPeer = ({ io }: Broker, channel: Channel | null): string =>
   channel === null ? '' : io.peer(channel.connection.fd)
 
 /** Formats the value of a header for people. */
-export function shown({ type, value }: Field): string {
+export function formatHeaderValue({ type, value }: Field): string {
   if (type === 'table') return JSON.stringify(plainTable(value))
   if (type === 'array') return JSON.stringify(value.map(plain))
-  return value instanceof Uint8Array ? bodyOf(value).text : String(value ?? '')
+  return value instanceof Uint8Array ? toLoggedBody(value).text : String(value ?? '')
 }
 const plain = (field: Field): unknown =>
   field.type === 'table'
@@ -22,14 +22,14 @@ const plain = (field: Field): unknown =>
       ? field.value.map(plain)
       : typeof field.value === 'number' || typeof field.value === 'boolean'
         ? field.value
-        : shown(field)
+        : formatHeaderValue(field)
 const plainTable = (table: Table): Record<string, unknown> =>
   Object.fromEntries(table.map(([key, field]) => [key, plain(field)]))
 const details = (args: Table): Detail =>
   Object.fromEntries(
     args.map(([key, field]) => [
       key,
-      typeof field.value === 'number' || typeof field.value === 'boolean' ? field.value : shown(field),
+      typeof field.value === 'number' || typeof field.value === 'boolean' ? field.value : formatHeaderValue(field),
     ]),
   )
 
@@ -66,24 +66,24 @@ export function emitPublished(
       queues,
       key: null,
       headers: [
-        ...(properties.headers ?? []).map(([name, field]): [string, string] => [name, shown(field)]),
+        ...(properties.headers ?? []).map(([name, field]): [string, string] => [name, formatHeaderValue(field)]),
         ...PROPERTIES.flatMap(([name, label]): [string, string][] =>
           properties[name] === undefined ? [] : [[label, String(properties[name])]],
         ),
       ],
-      body: bodyOf(message.body),
+      body: toLoggedBody(message.body),
       ...(fault === undefined ? {} : { fault }),
     },
     fd,
   )
 }
 
-const placed = (queue: Queue, { message }: Stored) =>
+const placed = (queue: Queue, { message }: QueuedMessage) =>
   ({ system, message: message.number, channel: message.exchange, queue: queue.name }) as const
 
-export function emitDelivered(broker: Broker, queue: Queue, stored: Stored, channel: Channel): void {
+export function emitDelivered(broker: Broker, queue: Queue, stored: QueuedMessage, channel: Channel): void {
   broker.io.emit(
-    { kind: 'bus.deliver', ...placed(queue, stored), to: peerOf(broker, channel), attempt: stored.attempts },
+    { kind: 'bus.deliver', ...placed(queue, stored), to: getChannelPeer(broker, channel), attempt: stored.attempts },
     channel.connection.fd,
   )
 }
@@ -91,24 +91,24 @@ export function emitDelivered(broker: Broker, queue: Queue, stored: Stored, chan
 export function emitSettled(
   broker: Broker,
   queue: Queue,
-  stored: Stored,
+  stored: QueuedMessage,
   channel: Channel,
   outcome: 'ack' | 'nack' | 'reject',
 ): void {
   broker.io.emit(
-    { kind: 'bus.ack', ...placed(queue, stored), from: peerOf(broker, channel), outcome },
+    { kind: 'bus.ack', ...placed(queue, stored), from: getChannelPeer(broker, channel), outcome },
     channel.connection.fd,
   )
 }
 
-export function emitRequeued({ io }: Broker, queue: Queue, stored: Stored, reason: string): void {
+export function emitRequeued({ io }: Broker, queue: Queue, stored: QueuedMessage, reason: string): void {
   io.emit({ kind: 'bus.requeue', ...placed(queue, stored), reason })
 }
 
 export function emitDeadLettered(
   { io }: Broker,
   queue: Queue,
-  stored: Stored,
+  stored: QueuedMessage,
   target: string,
   as: number,
   reason: string,
@@ -116,7 +116,7 @@ export function emitDeadLettered(
   io.emit({ kind: 'bus.dead', ...placed(queue, stored), target, as, reason })
 }
 
-export function emitDropped({ io }: Broker, queue: Queue, stored: Stored, reason: string): void {
+export function emitDropped({ io }: Broker, queue: Queue, stored: QueuedMessage, reason: string): void {
   io.emit({ kind: 'bus.drop', ...placed(queue, stored), reason })
 }
 
@@ -185,7 +185,7 @@ export function emitConsumer(broker: Broker, consumer: Consumer, change: Change)
     ...details(consumer.args),
   }
   broker.io.emit(
-    { kind: 'bus.channel', system, what: 'consumer', name: tag, change, by: peerOf(broker, channel), detail },
+    { kind: 'bus.channel', system, what: 'consumer', name: tag, change, by: getChannelPeer(broker, channel), detail },
     channel.connection.fd,
   )
   if (queue.settings.singleActive)
@@ -203,7 +203,7 @@ function tellActive(broker: Broker, queue: Queue, reason: string): void {
     reason,
     members: queue.consumers.map((consumer) => ({
       id: consumer.tag,
-      process: peerOf(broker, consumer.channel),
+      process: getChannelPeer(broker, consumer.channel),
       owns: consumer === queue.active ? [queue.name] : [],
     })),
   })

@@ -1,6 +1,6 @@
 import type { BusMessage, BusReplay } from '../../../contract/bus.ts'
 import type { BrokerFault } from '../../../contract/faults-broker.ts'
-import { bytesOf } from '../../payload.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import { route } from './exchange/route.ts'
 import { enqueue, requeue } from './queue/enqueue.ts'
 import { takeHead } from './queue/message-deque.ts'
@@ -17,7 +17,7 @@ const POISON = Uint8Array.of(0xff, 0xfe, 0x00, 0x7b, 0x22, 0x70, 0x6f, 0x69, 0x7
  * its content type is guessed from the text.
  */
 export function publishManually(broker: Broker, message: BusMessage): void {
-  put(broker, message.channel, message.routing ?? message.key ?? '', propertiesOf(message), bytesOf(message.body))
+  put(broker, message.channel, message.routing ?? message.key ?? '', propertiesOf(message), encodeUtf8(message.body))
 }
 
 /**
@@ -44,7 +44,7 @@ export function publishPoison(broker: Broker, id: string, spec: Extract<BrokerFa
     spec.channel,
     spec.key ?? '',
     { contentType: 'application/json', deliveryMode: 2 },
-    spec.body === undefined ? POISON : bytesOf(spec.body),
+    spec.body === undefined ? POISON : encodeUtf8(spec.body),
     id,
   )
 }

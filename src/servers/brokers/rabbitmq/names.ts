@@ -1,22 +1,22 @@
-import { nameOf, type Broker, type Channel, type Exchange, type Queue } from './state.ts'
+import { describeResource, type Broker, type Channel, type Exchange, type Queue } from './state.ts'
 import { refuse } from './wire/errors.ts'
 import { lookup, type Table } from './wire/table.ts'
 
 /** Removes line ends, which a name cannot contain. */
-export const cleaned = (name: string): string => name.replace(/[\r\n]/g, '')
+export const stripNewlines = (name: string): string => name.replace(/[\r\n]/g, '')
 
 /** Converts sixteen random bytes to the form that they have in generated names. */
-export const token = (bytes: Uint8Array): string =>
+export const encodeNameToken = (bytes: Uint8Array): string =>
   btoa(String.fromCharCode(...bytes))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
     .replaceAll('=', '')
 
-export function existingExchange(broker: Broker, name: string): Exchange {
-  return broker.state.exchanges.get(name) ?? refuse('not_found', `no ${nameOf(broker, 'exchange', name)}`)
+export function requireExchange(broker: Broker, name: string): Exchange {
+  return broker.state.exchanges.get(name) ?? refuse('not_found', `no ${describeResource(broker, 'exchange', name)}`)
 }
 
-export function notDefault(...names: string[]): void {
+export function refuseDefaultExchange(...names: string[]): void {
   if (names.includes('')) refuse('access_refused', 'operation not permitted on the default exchange')
 }
 
@@ -28,25 +28,25 @@ export function checkNaming(table: Table, key: string, of: string): void {
 }
 
 /** The queue that an empty name means. */
-export function named(channel: Channel, name: string): string {
+export function resolveQueueName(channel: Channel, name: string): string {
   if (name !== '') return name
   return channel.lastQueue === '' ? refuse('not_found', 'no previously declared queue') : channel.lastQueue
 }
 
 /** Refuses access to an exclusive queue from another connection. */
 export function checkAccess(broker: Broker, queue: Queue, fd: number): void {
-  if (queue.owner !== null && queue.owner !== fd) locked(broker, queue)
+  if (queue.owner !== null && queue.owner !== fd) refuseLockedQueue(broker, queue)
 }
 
-export function locked(broker: Broker, queue: Queue): never {
+export function refuseLockedQueue(broker: Broker, queue: Queue): never {
   return refuse(
     'resource_locked',
-    `cannot obtain exclusive access to locked ${nameOf(broker, 'queue', queue.name)}. It could be originally declared on another connection or the exclusive property value does not match that of the original declaration.`,
+    `cannot obtain exclusive access to locked ${describeResource(broker, 'queue', queue.name)}. It could be originally declared on another connection or the exclusive property value does not match that of the original declaration.`,
   )
 }
 
-export function accessible(broker: Broker, channel: Channel, name: string): Queue {
-  const queue = broker.state.queues.get(name) ?? refuse('not_found', `no ${nameOf(broker, 'queue', name)}`)
+export function requireAccessibleQueue(broker: Broker, channel: Channel, name: string): Queue {
+  const queue = broker.state.queues.get(name) ?? refuse('not_found', `no ${describeResource(broker, 'queue', name)}`)
   checkAccess(broker, queue, channel.connection.fd)
   return queue
 }

@@ -1,18 +1,18 @@
 import type { MessageBroker } from '../../message-broker.ts'
 import { publishManually, replayManually } from './manual-commands.ts'
-import { ticked } from './channel/ack-timeout.ts'
+import { checkAckTimeout } from './channel/ack-timeout.ts'
 import { flushAll } from './channel/flush.ts'
 import { readAccount, readConfig } from './config.ts'
-import { drop, failConnection, forget, opened } from './connection/connection.ts'
-import { beat, listen } from './connection/heartbeats.ts'
-import { received } from './connection/input.ts'
-import { fromDisk, recovered, toDisk, type Disk } from './disk.ts'
-import { firstExchanges } from './exchange/exchanges.ts'
+import { drop, failConnection, removeConnection, onClientConnected } from './connection/connection.ts'
+import { sendHeartbeat, checkMissedHeartbeats } from './connection/heartbeats.ts'
+import { onClientData } from './connection/input.ts'
+import { fromDisk, logRecovery, toDisk, type Disk } from './disk.ts'
+import { createDefaultExchanges } from './exchange/exchanges.ts'
 import { elect, faultBegins, faultEnds, redeliver } from './faults/faults.ts'
 import { unblock } from './queue/consumers.ts'
-import { ttlOver } from './queue/dispatch.ts'
-import { expired } from './queue/removal.ts'
-import type { Broker, Connection, Rabbit, Stored } from './state.ts'
+import { onTtlTimer } from './queue/dispatch.ts'
+import { onQueueExpired } from './queue/removal.ts'
+import type { Broker, Connection, Rabbit, QueuedMessage } from './state.ts'
 import { AmqpError } from './wire/errors.ts'
 
 /** The purposes of the node's timers. */
@@ -25,7 +25,7 @@ type Due =
   | { ttl: string }
   | { expire: string }
   | { elect: string }
-  | { redeliver: string; stored: Stored }
+  | { redeliver: string; stored: QueuedMessage }
 
 /** RabbitMQ, one node with one virtual host, speaking AMQP 0-9-1. */
 export const rabbitmq: MessageBroker<Rabbit> = {
@@ -41,23 +41,23 @@ export const rabbitmq: MessageBroker<Rabbit> = {
       speaking: [],
       told: [],
       ...(disk === undefined
-        ? { account: readAccount(spec), exchanges: firstExchanges(), queues: new Map(), messages: 0 }
+        ? { account: readAccount(spec), exchanges: createDefaultExchanges(), queues: new Map(), messages: 0 }
         : fromDisk(disk as Disk)),
     }
     io.listen(config.port)
-    if (disk !== undefined) recovered({ io, state }, disk as Disk)
+    if (disk !== undefined) logRecovery({ io, state }, disk as Disk)
     io.log('[info] Server startup complete; 0 plugins started.')
     return state
   },
 
   opened(io, state, fd) {
-    opened({ io, state }, fd)
+    onClientConnected({ io, state }, fd)
   },
   data(io, state, fd, bytes) {
-    received({ io, state }, fd, bytes)
+    onClientData({ io, state }, fd, bytes)
   },
   closed(io, state, fd) {
-    withConnection({ io, state }, fd, forget)
+    withConnection({ io, state }, fd, removeConnection)
     flushAll({ io, state })
   },
   drained(io, state, fd) {
@@ -106,14 +106,14 @@ function withConnection(broker: Broker, fd: number, act: (broker: Broker, connec
 }
 
 function due(broker: Broker, what: Due): void {
-  if ('beat' in what) withConnection(broker, what.beat, beat)
-  else if ('listen' in what) withConnection(broker, what.listen, listen)
+  if ('beat' in what) withConnection(broker, what.beat, sendHeartbeat)
+  else if ('listen' in what) withConnection(broker, what.listen, checkMissedHeartbeats)
   else if ('handshake' in what)
     withConnection(broker, what.handshake, (_broker, connection) => drop(broker, connection, 'close'))
   else if ('end' in what) withConnection(broker, what.end, (_broker, connection) => drop(broker, connection, 'close'))
-  else if ('tick' in what) ticked(broker, ...what.tick)
-  else if ('ttl' in what) ttlOver(broker, what.ttl)
-  else if ('expire' in what) expired(broker, what.expire)
+  else if ('tick' in what) checkAckTimeout(broker, ...what.tick)
+  else if ('ttl' in what) onTtlTimer(broker, what.ttl)
+  else if ('expire' in what) onQueueExpired(broker, what.expire)
   else if ('elect' in what) elect(broker, what.elect)
   else redeliver(broker, what.redeliver, what.stored)
 }

@@ -94,7 +94,7 @@ export interface Confirm {
 }
 
 export interface Tx {
-  publishes: Routed[]
+  publishes: RoutedMessage[]
   settled: { outcome: Outcome; unacked: Unacked[] }[]
   committing: boolean
   failed: boolean
@@ -105,7 +105,7 @@ export interface Publish {
   body: Uint8Array
 }
 /** A routed message. `sequence` is the number of the publish if it needs an answer, otherwise 0. */
-export interface Routed {
+export interface RoutedMessage {
   message: Message
   queues: Queue[]
   replies: string[]
@@ -117,7 +117,7 @@ export type Outcome = 'ack' | 'requeue' | 'discard'
 export interface Unacked {
   tag: number
   queue: Queue
-  stored: Stored
+  stored: QueuedMessage
   consumer: Consumer | null
   at: Ns
 }
@@ -179,7 +179,7 @@ export interface Queue {
   round: Consumer[]
   /** The single active consumer, or the exclusive one. */
   active: Consumer | null
-  unacked: Set<Stored>
+  unacked: Set<QueuedMessage>
   ttlTimer: { id: number; at: Ns } | null
   expiryTimer: number | null
   /** Set when a quorum queue has reached its limit. It refuses messages until it is below it again. */
@@ -207,7 +207,7 @@ export interface Message {
 export type Death = 'rejected' | 'expired' | 'maxlen' | 'delivery_limit'
 
 /** A message in one queue. */
-export interface Stored {
+export interface QueuedMessage {
   message: Message
   position: number
   priority: number
@@ -226,7 +226,7 @@ export interface Broker {
 }
 
 /** The name of a queue or exchange in error messages. */
-export const nameOf = ({ state }: Broker, kind: 'queue' | 'exchange', name: string): string =>
+export const describeResource = ({ state }: Broker, kind: 'queue' | 'exchange', name: string): string =>
   `${kind} '${name}' in vhost '${state.account.vhost}'`
 export const isQuorum = (queue: Queue): boolean => queue.settings.type === 'quorum'
 
@@ -235,6 +235,6 @@ export const isQuorum = (queue: Queue): boolean => queue.settings.type === 'quor
  * it.
  */
 export interface MessageDeque {
-  items: Stored[]
+  items: QueuedMessage[]
   head: number
 }

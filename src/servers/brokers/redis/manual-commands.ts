@@ -2,19 +2,19 @@ import type { BusMessage, BusReplay } from '../../../contract/bus.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { append, makeStream, nextId } from './commands/streams.ts'
 import { newList, pushItem } from './data/list.ts'
-import { changed, make, peek } from './keys/keyspace.ts'
+import { notifyKeyChanged, readOrCreate, peek } from './keys/keyspace.ts'
 import { newClient } from './server/clients.ts'
-import { callOf } from './server/execute.ts'
+import { createCall } from './server/execute.ts'
 import { publish } from './server/pubsub.ts'
 import type { Broker, Call } from './state.ts'
 import { emitGroup } from './events/groups.ts'
 import { reportProblem, emitProduced } from './events/messages.ts'
 import { fromText } from './wire/text.ts'
-import { strictId } from './commands/stream-ids.ts'
+import { parseStrictId } from './commands/stream-ids.ts'
 import { Fail } from './wire/reply.ts'
 
 /** A call by the server itself instead of a client. */
-const ownCall = (broker: Broker): Call => callOf(broker, newClient(broker, -1, 0), [])
+const ownCall = (broker: Broker): Call => createCall(broker, newClient(broker, -1, 0), [])
 
 /**
  * Publishes a learner's message (SPEC B4) to whatever has the name: a list, a stream, or a channel that somebody has
@@ -27,18 +27,18 @@ export function publishManually(broker: Broker, message: BusMessage, fault?: str
   const value = peek(broker, broker.state.dbs[0]!, key)?.value
   if (value?.type === 'list') {
     const text = fromText(message.body)
-    pushItem(make(call, key, 'list', newList), 'right', {
+    pushItem(readOrCreate(call, key, 'list', newList), 'right', {
       text,
       message: emitProduced(broker, { channel: key, text, by, list: true }),
     })
-    changed(call, key, 'l', 'rpush')
+    notifyKeyChanged(call, key, 'l', 'rpush')
   } else if (value === undefined && broker.state.heardOf.has(key)) publish(broker, key, fromText(message.body), by)
   else if (value !== undefined && value.type !== 'stream')
     reportProblem(broker, `nothing was published: ${message.channel} is a ${value.type}, not a stream, list or channel`)
   else {
     const stream = makeStream(call, key)
     append(call, key, stream, nextId(stream, { ms: null, seq: null }, broker.io.wall), fieldsOf(message), by)
-    changed(call, key, 't', 'xadd')
+    notifyKeyChanged(call, key, 't', 'xadd')
   }
 }
 
@@ -84,13 +84,13 @@ export function replayManually(broker: Broker, from: BusReplay): void {
     )
   group.lastId = id === 0n ? 0n : id - 1n
   group.read = null
-  changed(ownCall(broker), key, 't', 'xgroup-setid')
+  notifyKeyChanged(ownCall(broker), key, 't', 'xgroup-setid')
   emitGroup(broker, key, fromText(from.queue), group, `reads from ${from.offset} on`)
 }
 
 function idFrom(text: string): bigint | null {
   try {
-    return strictId(text)
+    return parseStrictId(text)
   } catch (error) {
     if (error instanceof Fail) return null
     throw error

@@ -5,14 +5,14 @@ import { publishManually, replayManually } from './manual-commands.ts'
 import { faultBegins } from './faults/faults.ts'
 import { redeliver } from './faults/redelivery.ts'
 import { expireAll } from './keys/active-expiry.ts'
-import { forget, newClient } from './server/clients.ts'
+import { removeClient, newClient } from './server/clients.ts'
 import { readConfig, settingNumber, VERSION } from './server/config.ts'
 import { load, toDisk, type Disk } from './server/disk.ts'
-import { drop, flush, softLimitOver } from './server/output.ts'
+import { drop, flush, onSoftLimitTimer } from './server/output.ts'
 import { saveDone } from './server/saving.ts'
-import { checkQuery, serve, settle, timedOut } from './server/serve.ts'
+import { checkQuery, serve, finishStep, timedOut } from './server/serve.ts'
 import type { Broker, Redis } from './state.ts'
-import { take } from './wire/requests.ts'
+import { appendChunk } from './wire/requests.ts'
 
 /** The purposes of the server's timers. */
 type Due =
@@ -83,15 +83,15 @@ export const redis: MessageBroker<Redis> = {
   data(io, state, fd, bytes) {
     const client = state.clients.get(fd)
     if (client === undefined) return
-    take(client.requests, bytes)
+    appendChunk(client.requests, bytes)
     serve({ io, state }, client)
     checkQuery({ io, state }, client)
-    settle({ io, state })
+    finishStep({ io, state })
   },
 
   closed(io, state, fd) {
     const client = state.clients.get(fd)
-    if (client) forget({ io, state }, client)
+    if (client) removeClient({ io, state }, client)
   },
 
   drained(io, state, fd) {
@@ -101,20 +101,20 @@ export const redis: MessageBroker<Redis> = {
 
   timer(io, state, what) {
     due({ io, state }, what as Due)
-    settle({ io, state })
+    finishStep({ io, state })
   },
 
   publish(io, state, message) {
     publishManually({ io, state }, message)
-    settle({ io, state })
+    finishStep({ io, state })
   },
   replay(io, state, from) {
     replayManually({ io, state }, from)
-    settle({ io, state })
+    finishStep({ io, state })
   },
   fault(io, state, id, spec) {
     faultBegins({ io, state }, id, spec)
-    settle({ io, state })
+    finishStep({ io, state })
   },
   stopping(io) {
     io.log('# User requested shutdown...')
@@ -126,7 +126,7 @@ function due(broker: Broker, what: Due): void {
   if ('timeout' in what) timedOut(broker, what.timeout)
   else if ('expire' in what) expireAll(broker, what.expire)
   else if ('saved' in what) saveDone(broker)
-  else if ('soft' in what) softLimitOver(broker, what.soft)
+  else if ('soft' in what) onSoftLimitTimer(broker, what.soft)
   else if ('idle' in what) idleOver(broker, what.idle)
   else if ('redeliver' in what) redeliver(broker, ...what.redeliver)
   else broker.state.saving.timer = null

@@ -19,7 +19,7 @@ export interface Redis {
   /** The clients that wait for a key, by db and key, in the order of their arrival. */
   blocked: Map<string, number[]>
   /** Changed keys for which clients may be waiting. They are checked after each command. */
-  ready: Place[]
+  ready: DbKey[]
   /** The clients that watch a key, by db and key. */
   watchers: Map<string, Set<number>>
   /** The sources of the scripts that were loaded, by their SHA-1. */
@@ -47,7 +47,7 @@ export interface Redis {
   errors: Map<string, number>
 }
 
-export interface Place {
+export interface DbKey {
   db: number
   key: string
 }
@@ -122,7 +122,7 @@ export interface Client {
   queued: string[][] | null
   /** A queued command was refused, so EXEC will fail, too. */
   spoiled: boolean
-  watched: Place[]
+  watched: DbKey[]
   /** A watched key has changed. */
   touched: boolean
   waiting: Waiting | null
@@ -133,7 +133,7 @@ export interface Client {
 /** A client that waits for keys. */
 interface Waiting {
   args: string[]
-  keys: Place[]
+  keys: DbKey[]
   timer: number | null
   since: Ns
 }
@@ -159,4 +159,4 @@ export interface Call extends Broker {
 }
 
 export const db = ({ state, client }: Call): Db => state.dbs[client.db]!
-export const placeKey = ({ db: index, key }: Place): string => `${index} ${key}`
+export const formatDbKey = ({ db: index, key }: DbKey): string => `${index} ${key}`

@@ -1,6 +1,6 @@
 import { GATEWAY_PORT, type GatewayApi, type GatewayRoute } from '../../../contract/gateway.ts'
 import type { Head } from '../../../protocols/http/decoder.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
 import {
   call,
   callAnswered,
@@ -9,7 +9,7 @@ import {
   callTimedOut,
   type Calls,
   type CallTimeout,
-  type Ended,
+  type CompletedCall,
   type Outcome,
 } from '../../http/call.ts'
 import {
@@ -20,13 +20,13 @@ import {
   type ServedRequest,
   type ServedResponse,
 } from '../../http/serve.ts'
-import { bytesOf } from '../../payload.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
 import { preflight, withCors } from './cors.ts'
-import { eventOf, isBinary } from './event.ts'
-import { requestIdOf, traceOf } from './ids.ts'
-import { replyOf, REPLIES, REST_KEYS, served, type Reply } from './reply.ts'
-import { routeFor, routesAt } from './routes.ts'
+import { buildRouteEvent, isBinary } from './event.ts'
+import { generateRequestId, generateTraceHeader } from './ids.ts'
+import { parseFunctionReply, REPLIES, REST_KEYS, toServedResponse, type Reply } from './reply.ts'
+import { selectRoute, matchRoutes } from './routes.ts'
 
 /** A request for which a function works. */
 interface Waiting {
@@ -45,8 +45,8 @@ interface State {
  * The most bytes of a request, and of a function's response. Source:
  * https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html
  */
-const MOST_REQUEST = 10 * 1024 * 1024
-const MOST_RESPONSE = 6 * 1024 * 1024
+const MAX_REQUEST_BYTES = 10 * 1024 * 1024
+const MAX_RESPONSE_BYTES = 6 * 1024 * 1024
 
 /** Amazon API Gateway: an HTTP API or a REST API that hands each request to the function of its route. */
 export const apiGateway: SimulatedServer<State> = {
@@ -56,7 +56,7 @@ export const apiGateway: SimulatedServer<State> = {
     for (const { method, path, function: target } of gateway.routes) io.log(`${method} ${path} -> ${target}`)
     return { name, api: gateway, requests: new Map(), calls: new Map() }
   },
-  opened: (_io, { requests }, fd) => openRequests(requests, fd, MOST_REQUEST),
+  opened: (_io, { requests }, fd) => openRequests(requests, fd, MAX_REQUEST_BYTES),
   data(io, state, fd, bytes) {
     if (!serve(io, state.requests, fd, bytes, answer(io, state, fd)))
       after(io, state, callAnswered(io, state.calls, fd, bytes))
@@ -78,29 +78,29 @@ const answer =
   ({ method, path: whole, search, headers, body, size }: ServedRequest): ServedResponse | 'later' => {
     const { api, name } = state
     const path = withoutStage(api, whole)
-    const here = routesAt(api, path)
+    const here = matchRoutes(api, path)
     const early = preflight(
       api,
       method,
       headers,
       here.map(({ route }) => route),
     )
-    const matched = routeFor(api.kind, here, method)
-    if (early) return served(early)
-    if (!matched) return served(withCors(api, headers, REPLIES.noRoute[api.kind]))
-    if (size > MOST_REQUEST)
-      return served({
+    const matched = selectRoute(api.kind, here, method)
+    if (early) return toServedResponse(early)
+    if (!matched) return toServedResponse(withCors(api, headers, REPLIES.noRoute[api.kind]))
+    if (size > MAX_REQUEST_BYTES)
+      return toServedResponse({
         status: 413,
         headers: [['Content-Type', 'application/json']],
         body: '{"message":"Request Entity Too Large"}',
       })
     const { route } = matched
-    const event = eventOf(
+    const event = buildRouteEvent(
       api,
       name,
       matched,
       { method, path, search, headers, body },
-      { id: requestIdOf(io, api.kind), wall: io.wall, trace: traceOf(io) },
+      { id: generateRequestId(io, api.kind), wall: io.wall, trace: generateTraceHeader(io) },
     )
     const url = `http://${route.function}:8080/2015-03-31/functions/${route.function}/invocations`
     call(
@@ -110,16 +110,16 @@ const answer =
         method: 'POST',
         url,
         headers: { 'Content-Type': 'application/json' },
-        body: bytesOf(JSON.stringify(event)),
+        body: encodeUtf8(JSON.stringify(event)),
         timeout: route.timeoutMs,
-        mostBody: MOST_RESPONSE,
+        mostBody: MAX_RESPONSE_BYTES,
       },
       { fd, route, headers },
     )
     return 'later'
   }
 
-function after(io: ServerIo, state: State, ended: Ended<Waiting> | null): void {
+function after(io: ServerIo, state: State, ended: CompletedCall<Waiting> | null): void {
   if (!ended) return
   const {
     what: { fd, route, headers },
@@ -129,7 +129,7 @@ function after(io: ServerIo, state: State, ended: Ended<Waiting> | null): void {
     io,
     state.requests,
     fd,
-    served(withCors(state.api, headers, replyFor(io, state.api, route, headers, outcome))),
+    toServedResponse(withCors(state.api, headers, replyFor(io, state.api, route, headers, outcome))),
     answer(io, state, fd),
   )
 }
@@ -151,11 +151,11 @@ function replyFor(
       : failed('the function cannot be reached', REPLIES.failed[kind])
   if (outcome.status === 429)
     return failed('throttled: the function had no free environment, and could start no other', REPLIES.throttled[kind])
-  if (outcome.status !== 200 || headerOf(outcome, 'x-amz-function-error') !== undefined)
+  if (outcome.status !== 200 || getHeader(outcome, 'x-amz-function-error') !== undefined)
     return failed(`the function failed: ${outcome.body.slice(0, 500)}`, REPLIES.failed[kind])
-  const decodes = kind === 'http' || isBinary(binary, headerOf({ headers }, 'accept') ?? '')
+  const decodes = kind === 'http' || isBinary(binary, getHeader({ headers }, 'accept') ?? '')
   return (
-    replyOf(outcome.body, kind, route.format, decodes) ??
+    parseFunctionReply(outcome.body, kind, route.format, decodes) ??
     failed(
       `malformed Lambda proxy response: ${kind === 'rest' ? `it must be a dict with no keys but ${REST_KEYS.join(', ')}` : 'it needs a statusCode'}, and a body that is a text`,
       REPLIES.failed[kind],

@@ -2,11 +2,11 @@ import { toBase64 } from '../../../lib/base64.ts'
 import type { GatewayApi, GatewayRoute } from '../../../contract/gateway.ts'
 import { logTime } from '../../../lib/calendar.ts'
 import type { Head } from '../../../protocols/http/decoder.ts'
-import { textOf } from '../../payload.ts'
-import type { Matched } from './routes.ts'
+import { decodeUtf8 } from '../../payload.ts'
+import type { RouteMatch } from './routes.ts'
 
 /** A request as it came. `search`: what stands behind the question mark. */
-export interface Received {
+export interface IncomingRequest {
   method: string
   path: string
   search: string
@@ -44,7 +44,7 @@ const valueOf = (headers: Head['headers'], name: string): string =>
 const hostOf = (headers: Head['headers']): string => valueOf(headers, 'host').replace(/:\d+$/, '') || 'localhost'
 
 /** The headers of a request with those that the gateway adds. A lab speaks http, as `sam local` does. */
-function headersOf({ headers }: Received, trace: string): Head['headers'] {
+function headersOf({ headers }: IncomingRequest, trace: string): Head['headers'] {
   const port = /:(\d+)$/.exec(valueOf(headers, 'host'))?.[1] ?? '80'
   return [
     ...headers.filter(([name]) => !OF_CONNECTION.test(name)),
@@ -66,10 +66,10 @@ const each = <T, U>(all: Record<string, T>, change: (value: T) => U): Record<str
   Object.fromEntries(Object.entries(all).map(([name, value]) => [name, change(value)]))
 const orNone = <T extends object>(all: T): T | undefined => (Object.keys(all).length > 0 ? all : undefined)
 
-function bodyOf({ body }: Received, asText: boolean): { body: string | undefined; isBase64Encoded: boolean } {
+function bodyOf({ body }: IncomingRequest, asText: boolean): { body: string | undefined; isBase64Encoded: boolean } {
   return body.length === 0
     ? { body: undefined, isBase64Encoded: false }
-    : { body: asText ? textOf(body) : toBase64(body), isBase64Encoded: !asText }
+    : { body: asText ? decodeUtf8(body) : toBase64(body), isBase64Encoded: !asText }
 }
 
 /**
@@ -78,7 +78,7 @@ function bodyOf({ body }: Received, asText: boolean): { body: string | undefined
  * page leaves open is as in events recorded on AWS: https://github.com/aws/aws-lambda-dotnet (LambdaTestTool-v2,
  * Snapshots) and https://github.com/hotsock/voker (vokerhttp/testdata).
  */
-function eventOfFormat2(received: Received, { wall, id, trace }: Arrival, where: Where): unknown {
+function eventOfFormat2(received: IncomingRequest, { wall, id, trace }: Arrival, where: Where): unknown {
   const headers = headersOf(received, trace)
   const cookies = headers
     .filter(([name]) => name.toLowerCase() === 'cookie')
@@ -134,7 +134,7 @@ interface Where {
  * The event for a function URL, which has payload format 2.0 as well. Source:
  * https://docs.aws.amazon.com/lambda/latest/dg/urls-invocation.html#urls-payloads
  */
-export const eventOfUrl = (name: string, received: Received, arrival: Arrival): unknown =>
+export const buildFunctionUrlEvent = (name: string, received: IncomingRequest, arrival: Arrival): unknown =>
   eventOfFormat2(received, arrival, {
     isUrl: true,
     apiId: name,
@@ -145,11 +145,11 @@ export const eventOfUrl = (name: string, received: Received, arrival: Arrival): 
   })
 
 /** The event for the function of a route, in the format that the route has. */
-export function eventOf(
+export function buildRouteEvent(
   api: GatewayApi,
   name: string,
-  { route, parameters }: Matched,
-  received: Received,
+  { route, parameters }: RouteMatch,
+  received: IncomingRequest,
   arrival: Arrival,
 ): unknown {
   if (route.format === '1.0') return eventOfFormat1(api, name, { route, parameters }, received, arrival)
@@ -183,8 +183,8 @@ const NO_IDENTITY = Object.fromEntries(
 function eventOfFormat1(
   api: GatewayApi,
   name: string,
-  { route, parameters }: Matched,
-  received: Received,
+  { route, parameters }: RouteMatch,
+  received: IncomingRequest,
   { wall, id, trace }: Arrival,
 ): unknown {
   const isRest = api.kind === 'rest'

@@ -9,7 +9,7 @@ export interface Reply {
 }
 
 /** What stands between the caller and the function. */
-export type Front = 'http' | 'rest' | 'url'
+export type GatewayKind = 'http' | 'rest' | 'url'
 
 const JSON_TYPE: [string, string] = ['Content-Type', 'application/json']
 const reply = (status: number, body: string, headers: [string, string][] = [JSON_TYPE]): Reply => ({
@@ -72,7 +72,12 @@ export const REST_KEYS = ['statusCode', 'headers', 'multiValueHeaders', 'body', 
  * https://docs.aws.amazon.com/apigateway/latest/developerguide/http-api-develop-integrations-lambda.html (response
  * format), https://docs.aws.amazon.com/lambda/latest/dg/urls-invocation.html#urls-response-payload
  */
-export function replyOf(payload: string, front: Front, format: '1.0' | '2.0', decodes = true): Reply | null {
+export function parseFunctionReply(
+  payload: string,
+  front: GatewayKind,
+  format: '1.0' | '2.0',
+  decodes = true,
+): Reply | null {
   const value = parsed(payload)
   const written: Written | null = isRecord(value) ? value : null
   if (format === '2.0' && (written === null || !('statusCode' in written)))
@@ -121,7 +126,7 @@ function headersIn({ headers, multiValueHeaders, cookies }: Written, format: '1.
     : all.filter(([name]) => !/^(content-length|transfer-encoding|connection)$/i.test(name))
 }
 
-export function served({ status, headers, body }: Reply): ServedResponse {
+export function toServedResponse({ status, headers, body }: Reply): ServedResponse {
   const type = headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1]
   const others = new Map<string, string[]>()
   for (const [name, value] of headers)

@@ -1,13 +1,13 @@
 import type { GatewayApi, GatewayRoute } from '../../../contract/gateway.ts'
 
 /** `parameters`: the values of the path's variables, as they are in the address. */
-export interface Matched {
+export interface RouteMatch {
   route: GatewayRoute
   parameters: Record<string, string>
 }
 
 /** The routes whose path a request has, the closest first. */
-export function routesAt({ kind, routes }: Pick<GatewayApi, 'kind' | 'routes'>, path: string): Matched[] {
+export function matchRoutes({ kind, routes }: Pick<GatewayApi, 'kind' | 'routes'>, path: string): RouteMatch[] {
   // A REST API ignores a slash at the end, of a request and of a route.
   const plain = (text: string): string => (kind === 'rest' && text !== '/' ? text.replace(/\/$/, '') : text)
   const found = routes.flatMap((written) => {
@@ -24,7 +24,11 @@ export function routesAt({ kind, routes }: Pick<GatewayApi, 'kind' | 'routes'>, 
  * https://docs.aws.amazon.com/apigateway/latest/developerguide/http-api-develop-routes.html (Routing API requests),
  * https://docs.aws.amazon.com/apigateway/latest/developerguide/api-gateway-method-settings-method-request.html
  */
-export function routeFor(kind: GatewayApi['kind'], here: readonly Matched[], method: string): Matched | undefined {
+export function selectRoute(
+  kind: GatewayApi['kind'],
+  here: readonly RouteMatch[],
+  method: string,
+): RouteMatch | undefined {
   const paths = kind === 'rest' ? here.slice(0, 1) : here
   return paths.flatMap(({ route: { path } }) =>
     [method, 'ANY'].flatMap((one) => here.find(({ route }) => route.path === path && route.method === one) ?? []),

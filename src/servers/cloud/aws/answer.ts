@@ -1,15 +1,15 @@
-import { headerOf } from '../../../protocols/http/header.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
 import { respondLater, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
 import { losesResponse } from './faults.ts'
 import { uuid } from './ids.ts'
-import { ignoredIn } from './ignored-arguments.ts'
-import { absent, readRequest } from './protocol/request.ts'
+import { listIgnoredArguments } from './ignored-arguments.ts'
+import { unsupportedActionError, readRequest } from './protocol/request.ts'
 import type { Request } from './protocol/types.ts'
 import { responseTo } from './protocol/response.ts'
-import { AwsError, errorOf, LATER, type At, type Input, type Output } from './service.ts'
+import { AwsError, toAwsError, LATER, type OperationContext, type Input, type Output } from './service.ts'
 import { SERVICES } from './services.ts'
 
-type Inside = Pick<At, 'io' | 'state'>
+type Inside = Pick<OperationContext, 'io' | 'state'>
 
 /** Answers a request in the protocol in which it was written. */
 export const answer =
@@ -25,8 +25,8 @@ export const answer =
     try {
       const { call, input } = readRequest(request, at.state.port)
       known.call = call
-      const trace = headerOf(request, 'x-amzn-trace-id')
-      const output = perform(
+      const trace = getHeader(request, 'x-amzn-trace-id')
+      const output = callOperation(
         { ...at, fd, from: at.io.peer(fd), region: call.region, host: call.host, trace },
         call,
         input,
@@ -38,21 +38,21 @@ export const answer =
       return losesResponse({ io: at.io, fd }, call.action, input) ? null : written(at, call, output)
     } catch (error) {
       const call = known.call ?? { service: 'sqs', action: '', protocol: 'json', region: '', host: '' }
-      const told = errorOf(error)
+      const told = toAwsError(error)
       tellError(at, fd, call, told)
       return written(at, call, told)
     }
   }
 
 /** Calls an operation. Throws AwsError. */
-export function perform(
-  at: At,
+export function callOperation(
+  at: OperationContext,
   { service, action }: Pick<Request, 'service' | 'action'>,
   input: Input,
 ): Output | typeof LATER {
   const { operations } = SERVICES[service]
-  if (!Object.hasOwn(operations, action)) throw absent(service, action, Object.keys(operations))
-  tellIgnored(at, action, ignoredIn(service, input))
+  if (!Object.hasOwn(operations, action)) throw unsupportedActionError(service, action, Object.keys(operations))
+  tellIgnored(at, action, listIgnoredArguments(service, input))
   return operations[action]!(at, input)
 }
 

@@ -1,29 +1,36 @@
 import { AWS_ACCOUNTS, type AwsSettings } from '../../../contract/aws.ts'
 import type { BusMessage } from '../../../contract/bus.ts'
-import { callAnswered, callClosed, callConnected, callTimedOut, type CallTimeout, type Ended } from '../../http/call.ts'
+import {
+  callAnswered,
+  callClosed,
+  callConnected,
+  callTimedOut,
+  type CallTimeout,
+  type CompletedCall,
+} from '../../http/call.ts'
 import { openRequests, serve } from '../../http/serve.ts'
 import type { MessageBroker } from '../../message-broker.ts'
-import { answer, answerLater, perform } from './answer.ts'
+import { answer, answerLater, callOperation } from './answer.ts'
 import { newState } from './dynamodb/state.ts'
-import { explain } from './faults.ts'
-import { callsIn } from './init-scripts.ts'
+import { warnIneffectiveFault } from './faults.ts'
+import { parseInitCalls } from './init-scripts.ts'
 import { concurrencyChanged } from './lambda-api/concurrency.ts'
-import { invoked } from './lambda-api/invoke.ts'
-import { batchEnded, pauseOver, poll, windowOver, type PauseDue, type WindowDue } from './lambda-api/poll.ts'
+import { toInvokeAnswer } from './lambda-api/invoke.ts'
+import { batchEnded, onPauseEnd, poll, onBatchWindowEnd, type PauseDue, type WindowDue } from './lambda-api/poll.ts'
 import type { Outgoing } from './outgoing.ts'
-import { errorOf, type Answered, type At } from './service.ts'
-import { attempt, delivered, type DeliveryDue } from './sns/send.ts'
+import { toAwsError, type DeferredAnswer, type OperationContext } from './service.ts'
+import { attempt, onDeliveryResult, type DeliveryDue } from './sns/send.ts'
 import { publish } from './sns/publish.ts'
 import { sendOne } from './sqs/send.ts'
 import { becameVisible, type VisibleDue } from './sqs/messages.ts'
-import { leave, serveReceivers, waitedInVain, type WaitDue } from './sqs/receive.ts'
+import { removeReceiver, serveReceivers, onLongPollTimeout, type WaitDue } from './sqs/receive.ts'
 import type { Aws } from './state.ts'
-import { notice, readDue, recordsEnded, type ReadDue } from './streams/poll.ts'
+import { scheduleStreamReads, readDue, recordsEnded, type ReadDue } from './streams/poll.ts'
 import { expire, planExpiry, type ExpiryDue } from './tables.ts'
 
 type Due = VisibleDue | WaitDue | WindowDue | PauseDue | ReadDue | ExpiryDue | DeliveryDue | CallTimeout
 
-const MOST_BODY = 8 * 1024 * 1024
+const MAX_BODY_BYTES = 8 * 1024 * 1024
 const DEFAULT: AwsSettings = { port: 4566 }
 
 /** AWS's services for messages, tables and functions behind one address, as LocalStack and moto's server have them. */
@@ -48,13 +55,13 @@ export const aws: MessageBroker<Aws> = {
       tables: newState(),
       expiry: null,
     }
-    const scripted = callsIn(io.texts(), env, (text) => io.problem('aws', text))
+    const scripted = parseInitCalls(io.texts(), env, (text) => io.problem('aws', text))
     const at = own({ io, state })
     for (const { service, action, input, region = at.region } of [...calls, ...scripted]) {
       try {
-        perform({ ...at, region }, { service, action }, input)
+        callOperation({ ...at, region }, { service, action }, input)
       } catch (error) {
-        io.problem('aws', `${service}:${action} failed at the start: ${errorOf(error).message}`)
+        io.problem('aws', `${service}:${action} failed at the start: ${toAwsError(error).message}`)
       }
     }
     io.listen(port)
@@ -63,7 +70,7 @@ export const aws: MessageBroker<Aws> = {
     act({ io, state }, () => {})
     return state
   },
-  opened: (_io, { requests }, fd) => openRequests(requests, fd, MOST_BODY),
+  opened: (_io, { requests }, fd) => openRequests(requests, fd, MAX_BODY_BYTES),
   data(io, state, fd, bytes) {
     act({ io, state }, (at) => {
       if (!serve(io, state.requests, fd, bytes, answer(at, fd))) ended(at, callAnswered(io, state.calls, fd, bytes))
@@ -73,7 +80,7 @@ export const aws: MessageBroker<Aws> = {
     act({ io, state }, (at) => {
       if (state.requests.delete(fd)) {
         state.open.delete(fd)
-        leave(at, fd)
+        removeReceiver(at, fd)
       } else ended(at, callClosed(io, state.calls, fd))
     })
   },
@@ -94,7 +101,7 @@ export const aws: MessageBroker<Aws> = {
   },
   replay: (io) => io.problem('aws', 'SQS keeps no message that was deleted, so nobody can read one again'),
   fault(io, state, id, spec) {
-    if (spec.type !== 'poison') return explain({ io }, spec)
+    if (spec.type !== 'poison') return warnIneffectiveFault({ io }, spec)
     io.hit(id, `a message that cannot be read lies in ${spec.channel}`)
     act({ io, state }, (at) => {
       send(at, { channel: spec.channel, key: spec.key ?? null, headers: [], body: spec.body ?? '\u0000{"poison' }, id)
@@ -103,8 +110,14 @@ export const aws: MessageBroker<Aws> = {
   disk: () => null,
 }
 
-type Inside = Pick<At, 'io' | 'state'>
-const own = (at: Inside): At => ({ ...at, fd: null, from: '', region: 'us-east-1', host: `aws:${at.state.port}` })
+type Inside = Pick<OperationContext, 'io' | 'state'>
+const own = (at: Inside): OperationContext => ({
+  ...at,
+  fd: null,
+  from: '',
+  region: 'us-east-1',
+  host: `aws:${at.state.port}`,
+})
 
 /** Does something, and then what follows from it. An error is reported, and the server goes on. */
 function act(at: Inside, what: (at: Inside) => void): void {
@@ -112,16 +125,16 @@ function act(at: Inside, what: (at: Inside) => void): void {
     try {
       part(at)
     } catch (error) {
-      at.io.problem('aws', errorOf(error).message)
+      at.io.problem('aws', toAwsError(error).message)
     }
   }
 }
 
 function fallDue(at: Inside, due: Due): void {
   if ('visible' in due) becameVisible(at, due)
-  else if ('waited' in due) tell(at, waitedInVain(at, due))
-  else if ('window' in due) windowOver(at, due)
-  else if ('paused' in due) pauseOver(at, due)
+  else if ('waited' in due) tell(at, onLongPollTimeout(at, due))
+  else if ('window' in due) onBatchWindowEnd(at, due)
+  else if ('paused' in due) onPauseEnd(at, due)
   else if ('reads' in due) readDue(at, due)
   else if ('expires' in due) expire(at)
   else if ('again' in due) attempt(at, due.again)
@@ -141,22 +154,22 @@ function send(at: Inside, { channel, key, headers, body }: BusMessage, fault?: s
     else if (topic) publish(own(at), topic, { Message: body, MessageAttributes: attributes, ...group }, fault)
     else at.io.problem('aws', `nothing was sent: there is no queue and no topic ${channel}`)
   } catch (error) {
-    at.io.problem('aws', `nothing was sent: ${errorOf(error).message}`)
+    at.io.problem('aws', `nothing was sent: ${toAwsError(error).message}`)
   }
 }
 
 /** A request of the server's own has an outcome. */
-function ended(at: Inside, done: Ended<Outgoing> | null): void {
+function ended(at: Inside, done: CompletedCall<Outgoing> | null): void {
   if (!done) return
   const { what, outcome } = done
-  if (what.kind === 'invoke') tell(at, invoked(what.fd, outcome))
+  if (what.kind === 'invoke') tell(at, toInvokeAnswer(what.fd, outcome))
   else if (what.kind === 'concurrency') tell(at, concurrencyChanged(what.fd, what.reserved, outcome))
   else if (what.kind === 'batch') batchEnded(at, what.mapping, what.receipts, outcome)
   else if (what.kind === 'records') recordsEnded(at, what.mapping, what.lane, outcome)
-  else delivered(at, what.delivery, outcome)
+  else onDeliveryResult(at, what.delivery, outcome)
 }
 
-const tell = (at: Inside, { fd, result }: Answered): void => answerLater(at, fd, result)
+const tell = (at: Inside, { fd, result }: DeferredAnswer): void => answerLater(at, fd, result)
 
 /**
  * After whatever has happened: those who wait for messages get them. Twice, because either may make dead letters, for
@@ -167,6 +180,6 @@ function settle(at: Inside): void {
     for (const answered of serveReceivers(at)) tell(at, answered)
     poll(at)
   }
-  notice(at)
+  scheduleStreamReads(at)
   planExpiry(at)
 }

@@ -60,5 +60,5 @@ function has(value: unknown, [step, ...rest]: readonly string[]): boolean {
 }
 
 /** The names of the arguments of a call that have no effect. */
-export const ignoredIn = (service: AwsService, input: Input): string[] =>
+export const listIgnoredArguments = (service: AwsService, input: Input): string[] =>
   IGNORED_ARGUMENTS[service].map((path) => path.split('.')).flatMap((path) => (has(input, path) ? path.slice(-1) : []))

@@ -1,5 +1,5 @@
 import { awsServices, type AwsCall, type AwsService } from '../../../contract/aws.ts'
-import { rehearse } from '../../../shell/rehearsal.ts'
+import { dryRunCommand } from '../../../shell/rehearsal.ts'
 import { Disk } from '../../../shell/system/disk.ts'
 import { readShorthand } from './shorthand.ts'
 import { limitationText } from '../../../shell/system/errors.ts'
@@ -28,7 +28,7 @@ const NAMES: Readonly<Record<string, string>> = { Uuid: 'UUID', SseSpecification
  * The calls in a container's scripts: lines such as `awslocal sqs create-queue --queue-name orders`. `problem` hears of
  * what cannot be read.
  */
-export function callsIn(
+export function parseInitCalls(
   texts: Readonly<Record<string, string>>,
   environment: Record<string, string>,
   problem: (text: string) => void,
@@ -38,7 +38,7 @@ export function callsIn(
     .sort()
     .flatMap((path) => {
       const boot = { argv: ['bash', path], env: environment, cwd: '/', hasEveryProgram: true as const }
-      const { programs, complaints, exit, lastError } = rehearse(boot, new Disk(texts, 0), Infinity)
+      const { programs, complaints, exit, lastError } = dryRunCommand(boot, new Disk(texts, 0), Infinity)
       for (const one of complaints) problem(`${path}, line ${one.place?.line ?? 1}: ${limitationText(one)}`)
       if (exit?.code !== 0 && complaints.length === 0)
         problem(

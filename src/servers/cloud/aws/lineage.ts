@@ -1,5 +1,5 @@
 import { explainOnce } from '../../explain-once.ts'
-import type { At } from './service.ts'
+import type { OperationContext } from './service.ts'
 import type { Lineage } from './sqs/types.ts'
 
 /**
@@ -7,12 +7,12 @@ import type { Lineage } from './sqs/types.ts'
  * and boto3 passes it on. A lab sends the header only to functions that it has seen in a cycle. Source:
  * https://docs.aws.amazon.com/lambda/latest/dg/invocation-recursion.html
  */
-const MOST_RUNS = 16
+const MAX_RECURSIVE_RUNS = 16
 
-type Inside = Pick<At, 'io' | 'state'>
+type Inside = Pick<OperationContext, 'io' | 'state'>
 
 /** The lineage of what a call sends; undefined unless the caller is a function. */
-export function lineageOf({ state, from, trace = '' }: At): Lineage | undefined {
+export function readLineage({ state, from, trace = '' }: OperationContext): Lineage | undefined {
   const sender = from.replace(/-\d+$/, '')
   if (!Object.hasOwn(state.functions, sender)) return undefined
   const counted = [...(/Lineage=([^;]*)/.exec(trace)?.[1] ?? '').matchAll(/([^:,]+):(\d+)/g)]
@@ -21,12 +21,12 @@ export function lineageOf({ state, from, trace = '' }: At): Lineage | undefined 
 
 /** Whether Lambda refuses to run a function once more in this chain. If so, the lab says why. */
 export function isStopped({ io, state }: Inside, name: string, lineage: Lineage | undefined): boolean {
-  if (state.functions[name]?.allowsLoops || (new Map(lineage?.runs).get(name) ?? 0) < MOST_RUNS) return false
+  if (state.functions[name]?.allowsLoops || (new Map(lineage?.runs).get(name) ?? 0) < MAX_RECURSIVE_RUNS) return false
   explainOnce(
     io,
     state,
     'aws',
-    `Lambda has stopped a recursive loop: ${name} has run ${MOST_RUNS} times in one chain of messages. If the loop is intended, give the function \`RecursiveLoop: Allow\`.`,
+    `Lambda has stopped a recursive loop: ${name} has run ${MAX_RECURSIVE_RUNS} times in one chain of messages. If the loop is intended, give the function \`RecursiveLoop: Allow\`.`,
   )
   return true
 }

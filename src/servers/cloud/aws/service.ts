@@ -3,7 +3,7 @@ import type { BrokerIo } from '../../message-broker.ts'
 import type { Aws } from './state.ts'
 
 /** What an operation works on, and who called it. */
-export interface At {
+export interface OperationContext {
   io: BrokerIo
   state: Aws
   /** The connection on which the call came; null if the server itself makes it. */
@@ -27,7 +27,7 @@ export const LATER = 'later'
 /**
  * Returns the output as boto3 shows it. A Map is a map in AWS's terms, with keys that callers choose. Throws AwsError.
  */
-export type Operation = (at: At, input: Input) => Output | typeof LATER
+export type Operation = (at: OperationContext, input: Input) => Output | typeof LATER
 
 /** One of AWS's services. */
 export interface Service {
@@ -62,13 +62,13 @@ export class AwsError extends Error {
  * What a caller is told of an error. One that AWS does not have is the lab's own: it ends the call, but not the server,
  * which would lose all queues and tables.
  */
-export const errorOf = (error: unknown): AwsError =>
+export const toAwsError = (error: unknown): AwsError =>
   error instanceof AwsError
     ? error
     : new AwsError('InternalFailure', `The AWS of this lab has failed: ${String(error)}`, { status: 500 })
 
 /** The answer for a caller who has waited, on this connection. null: the server itself has called. */
-export interface Answered {
+export interface DeferredAnswer {
   fd: number | null
   result: Output | AwsError
 }

@@ -39,7 +39,7 @@ export function readShorthand(text: string, typed: (name: string, text: string) 
     return Object.fromEntries(pairs)
   }
   const value = (name: string, depth: number): Value => {
-    if (depth > DEEPEST) throw new SyntaxError(`more than ${DEEPEST} structures are nested in one another`)
+    if (depth > MAX_DEPTH) throw new SyntaxError(`more than ${MAX_DEPTH} structures are nested in one another`)
     const quoted = next(QUOTED)
     if (quoted !== null) return typed(name, quoted.replaceAll('\\"', '"'))
     const json = depth === 0 ? next(JSON_TEXT) : null
@@ -62,4 +62,4 @@ export function readShorthand(text: string, typed: (name: string, text: string) 
   return read
 }
 
-const DEEPEST = 20
+const MAX_DEPTH = 20

@@ -1,4 +1,4 @@
-import { inWords, SERVER_LIMITS } from '../../../contract/limits.ts'
+import { formatThousands, SERVER_LIMITS } from '../../../contract/limits.ts'
 import { msToNs } from '../../../lib/time.ts'
 import { explainOnce } from '../../explain-once.ts'
 import type { Table } from './dynamodb/data/types.ts'
@@ -6,9 +6,9 @@ import { deleteExpired, dynamodb as answer, nextExpiry, operationNames } from '.
 import { DynamoError } from './dynamodb/error.ts'
 import type { DynamoState } from './dynamodb/state.ts'
 import { uuid } from './ids.ts'
-import { AwsError, type At, type Input, type Operation, type Service } from './service.ts'
+import { AwsError, type OperationContext, type Input, type Operation, type Service } from './service.ts'
 
-const TABLES_FULL = `DynamoDB refuses to store items: its tables hold ${inWords(SERVER_LIMITS.tableItems)} items in a lab, with ${inWords(SERVER_LIMITS.tableBytes)} bytes in all. Delete items, or give them a time to live.`
+const TABLES_FULL = `DynamoDB refuses to store items: its tables hold ${formatThousands(SERVER_LIMITS.tableItems)} items in a lab, with ${formatThousands(SERVER_LIMITS.tableBytes)} bytes in all. Delete items, or give them a time to live.`
 
 function isFull({ tables }: DynamoState): boolean {
   const sum = (of: (table: Table) => number): number => [...tables.values()].reduce((all, table) => all + of(table), 0)
@@ -54,13 +54,13 @@ export interface ExpiryDue {
   expires: true
 }
 
-type Inside = Pick<At, 'io' | 'state'>
+type Inside = Pick<OperationContext, 'io' | 'state'>
 /** No lab runs longer; later times would be too great for a timer. */
-const FARTHEST_MS = 90 * 24 * 3600 * 1000
+const MAX_LOOKAHEAD_MS = 90 * 24 * 3600 * 1000
 
 export function planExpiry({ io, state }: Inside): void {
   const next = nextExpiry(state.tables)
-  if (next === null || next > io.wall + FARTHEST_MS || (state.expiry && state.expiry.at <= next)) return
+  if (next === null || next > io.wall + MAX_LOOKAHEAD_MS || (state.expiry && state.expiry.at <= next)) return
   if (state.expiry) io.cancel(state.expiry.id)
   state.expiry = {
     at: next,

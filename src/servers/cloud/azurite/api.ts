@@ -1,12 +1,12 @@
 import { toHex } from '../../../lib/bytes.ts'
 import { httpDate, isoTime } from '../../../lib/calendar.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
 import { explainOnce, type Explained } from '../../explain-once.ts'
 import type { ServedRequest, ServedResponse } from '../../http/serve.ts'
 import type { ServerIo } from '../../server.ts'
-import { uuidOf } from '../../uuid.ts'
+import { randomUuid } from '../../uuid.ts'
 import { hasRoomFor, QUEUES_FULL } from '../queue-limit.ts'
-import { contentOf, visibleIn, type Message, type Queues } from './queue.ts'
+import { measureQueues, listVisibleMessages, type Message, type Queues } from './queue.ts'
 
 /**
  * Azure's REST API for queues. Sources: https://learn.microsoft.com/rest/api/storageservices/queue-service-rest-api,
@@ -51,7 +51,7 @@ export function answer(io: ServerIo, state: Explained & { queues: Queues }, requ
     if (part === undefined) return ofQueue(queues, name, request)
     const queue = queues.get(name)
     if (!queue) throw new Refused('QueueNotFound')
-    if (request.method === 'POST' && !hasRoomFor(contentOf(queues), textIn(request) ?? '')) {
+    if (request.method === 'POST' && !hasRoomFor(measureQueues(queues), textIn(request) ?? '')) {
       explainOnce(io, state, 'limit', QUEUES_FULL)
       throw new Refused('ServerBusy')
     }
@@ -59,7 +59,7 @@ export function answer(io: ServerIo, state: Explained & { queues: Queues }, requ
   } catch (error) {
     if (!(error instanceof Refused)) throw error
     const [status, text] = ERRORS[error.code]
-    const body = `${HEADER}\n<Error>\n  <Code>${error.code}</Code>\n  <Message>${text}\nRequestId:${uuidOf(io)}\nTime:${isoTime(io.wall)}</Message>\n</Error>`
+    const body = `${HEADER}\n<Error>\n  <Code>${error.code}</Code>\n  <Message>${text}\nRequestId:${randomUuid(io)}\nTime:${isoTime(io.wall)}</Message>\n</Error>`
     return { status, type: XML, body, headers: { 'x-ms-error-code': error.code } }
   }
 }
@@ -78,7 +78,7 @@ function list(queues: Queues, request: ServedRequest): ServedResponse {
     .filter((name) => name.startsWith(prefix))
     .sort()
     .map((name) => `<Queue><Name>${name}</Name></Queue>`)
-  const host = headerOf(request, 'host') ?? ''
+  const host = getHeader(request, 'host') ?? ''
   return xml(
     200,
     `<EnumerationResults ServiceEndpoint="http://${escaped(host)}${escaped(request.path.replace(/\/$/, ''))}">${prefix === '' ? '<Prefix/>' : `<Prefix>${escaped(prefix)}</Prefix>`}<MaxResults>5000</MaxResults><Queues>${found.join('')}</Queues><NextMarker/></EnumerationResults>`,
@@ -107,7 +107,7 @@ function ofMessages(io: ServerIo, queue: Message[], request: ServedRequest): Ser
     return nothing(204)
   }
   if (request.method !== 'GET') throw new Refused('UnsupportedHttpVerb')
-  const found = visibleIn(queue, io.wall, numberIn(request, 'numofmessages', 1, 1, 32))
+  const found = listVisibleMessages(queue, io.wall, numberIn(request, 'numofmessages', 1, 1, 32))
   const isPeek = request.query.get('peekonly') === 'true'
   const hidden = isPeek ? 0 : numberIn(request, 'visibilitytimeout', 30, 1, 7 * 86_400)
   if (!isPeek)
@@ -129,7 +129,7 @@ function put(io: ServerIo, queue: Message[], request: ServedRequest): ServedResp
   const life = numberIn(request, 'messagettl', 7 * 86_400, -1, Number.MAX_SAFE_INTEGER)
   const visible = io.wall + numberIn(request, 'visibilitytimeout', 0, 0, 7 * 86_400) * SECOND
   const message: Message = {
-    id: uuidOf(io),
+    id: randomUuid(io),
     text,
     inserted: io.wall,
     expires: life === -1 ? FOREVER : Math.min(FOREVER, io.wall + life * SECOND),

@@ -13,7 +13,7 @@ export interface Message {
 }
 
 /** The first messages that anybody can take now, those that have waited longest first. Removes those that have expired. */
-export function visibleIn(queue: Message[], now: number, most: number): Message[] {
+export function listVisibleMessages(queue: Message[], now: number, most: number): Message[] {
   const first: Message[] = []
   let kept = 0
   for (const message of queue) {
@@ -28,7 +28,7 @@ export function visibleIn(queue: Message[], now: number, most: number): Message[
 }
 
 /** What all queues hold together. */
-export function contentOf(queues: Queues): { messages: number; characters: number } {
+export function measureQueues(queues: Queues): { messages: number; characters: number } {
   const content = { messages: 0, characters: 0 }
   for (const queue of queues.values()) {
     content.messages += queue.length

@@ -1,18 +1,27 @@
 import type { Outcome } from '../../../contract/functions.ts'
 import { msToNs, nsToMs } from '../../../lib/time.ts'
 import { advance, atMessageStart, finish, httpDecoder } from '../../../protocols/http/decoder.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
-import { bytesOf } from '../../payload.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import type { ServerIo } from '../../server.ts'
-import { capacityOf, end, offer, ready, rest, scale, start, withRoom } from './instances.ts'
-import { billedMs, queueTimeoutMsOf, rulesOf } from './rules.ts'
+import {
+  getInstanceConcurrency,
+  end,
+  markAvailable,
+  markInstanceReady,
+  markInstanceIdle,
+  scale,
+  start,
+  withRoom,
+} from './instances.ts'
+import { billedMs, computeQueueTimeoutMs, getPlatformRules } from './rules.ts'
 import type { Call, Due, Instance, State } from './state.ts'
 
 /** Hears that a call is over. `untried`: no instance had room for it. */
-export type Answered = (call: Call, result: 'done' | 'failed' | 'untried') => void
+export type CallEndListener = (call: Call, result: 'done' | 'failed' | 'untried') => void
 
 /** Takes a call: an instance with room begins to work on it, or it waits for one. */
-export function take(io: ServerIo, state: State, call: Call): void {
+export function acceptCall(io: ServerIo, state: State, call: Call): void {
   state.calls.set(call.id, call)
   state.waiting.add(call.id)
   assign(io, state)
@@ -22,7 +31,8 @@ export function take(io: ServerIo, state: State, call: Call): void {
     settings,
   } = state
   call.timer = io.at(
-    io.now + msToNs(queueTimeoutMsOf(rulesOf(settings), settings.cloud, count === 0 ? 0 : totalMs / count)),
+    io.now +
+      msToNs(computeQueueTimeoutMs(getPlatformRules(settings), settings.cloud, count === 0 ? 0 : totalMs / count)),
     { impatient: call.id } satisfies Due,
   )
   scale(io, state)
@@ -45,7 +55,8 @@ function begin(io: ServerIo, state: State, call: Call, instance: Instance): void
   if (timer !== undefined) io.cancel(timer)
   delete instance.timer
   delete instance.initMs
-  if (instance.working.size === 0 && rulesOf(settings).freezes && !settings.modelled) io.tellEnvironment(name, 'thaw')
+  if (instance.working.size === 0 && getPlatformRules(settings).freezes && !settings.modelled)
+    io.tellEnvironment(name, 'thaw')
   instance.working.add(call.id)
   Object.assign(call, {
     instance: name,
@@ -64,19 +75,25 @@ function begin(io: ServerIo, state: State, call: Call, instance: Instance): void
 }
 
 /** An instance has opened a connection, on which it waits for a request. */
-export function linked(io: ServerIo, state: State, fd: number): void {
+export function onInstanceConnected(io: ServerIo, state: State, fd: number): void {
   const instance = state.instances.get(io.peer(fd))
   if (!instance) return io.abort(fd)
   state.links.set(fd, { instance: instance.name })
   instance.free.push(fd)
-  if (instance.phase === 'starting') ready(io, state, instance)
-  offer(state, instance)
+  if (instance.phase === 'starting') markInstanceReady(io, state, instance)
+  markAvailable(state, instance)
   assign(io, state)
-  if (instance.working.size === 0) rest(io, state, instance)
+  if (instance.working.size === 0) markInstanceIdle(io, state, instance)
 }
 
 /** Passes on what an instance answers, as it comes. */
-export function answering(io: ServerIo, state: State, fd: number, bytes: Uint8Array, answered: Answered): void {
+export function onInstanceData(
+  io: ServerIo,
+  state: State,
+  fd: number,
+  bytes: Uint8Array,
+  answered: CallEndListener,
+): void {
   const call = state.calls.get(state.links.get(fd)?.call ?? '')
   if (!call) return
   if (call.caller !== null) io.send(call.caller, bytes)
@@ -85,18 +102,18 @@ export function answering(io: ServerIo, state: State, fd: number, bytes: Uint8Ar
     met !== null;
     met = advance(call.response, bytes, call.response.offset, io.now, call.method)
   ) {
-    if (met === 'off') return unlinked(io, state, fd, answered)
+    if (met === 'off') return onInstanceDisconnected(io, state, fd, answered)
     if (met === 'end') {
-      const isOpen = headerOf(call.response.head!, 'connection')?.toLowerCase() !== 'close'
+      const isOpen = getHeader(call.response.head!, 'connection')?.toLowerCase() !== 'close'
       state.links.set(fd, { instance: call.instance! })
       if (isOpen) state.instances.get(call.instance!)!.free.push(fd)
-      return over(io, state, call, call.response.head!.status >= 500 ? 'error' : 'ok', answered)
+      return finishCall(io, state, call, call.response.head!.status >= 500 ? 'error' : 'ok', answered)
     }
   }
 }
 
 /** An instance has closed a connection. That may be the end of a response; it opens another one. */
-export function unlinked(io: ServerIo, state: State, fd: number, answered: Answered): void {
+export function onInstanceDisconnected(io: ServerIo, state: State, fd: number, answered: CallEndListener): void {
   const link = state.links.get(fd)
   const instance = state.instances.get(link?.instance ?? '')
   state.links.delete(fd)
@@ -105,14 +122,14 @@ export function unlinked(io: ServerIo, state: State, fd: number, answered: Answe
   if (!call) return
   call.closes = true
   if (finish(call.response) === 'end')
-    over(io, state, call, call.response.head!.status >= 500 ? 'error' : 'ok', answered)
+    finishCall(io, state, call, call.response.head!.status >= 500 ? 'error' : 'ok', answered)
   else broken(io, state, call, 'exit', answered)
 }
 
-function broken(io: ServerIo, state: State, call: Call, outcome: Outcome, answered: Answered): void {
-  const rules = rulesOf(state.settings)
+function broken(io: ServerIo, state: State, call: Call, outcome: Outcome, answered: CallEndListener): void {
+  const rules = getPlatformRules(state.settings)
   refuse(io, call, outcome === 'timeout' ? rules.late : rules.broken)
-  over(io, state, call, outcome, answered)
+  finishCall(io, state, call, outcome, answered)
 }
 
 /** Answers in place of the function, unless a part of its response is already on its way: then the connection ends. */
@@ -121,7 +138,7 @@ function refuse(io: ServerIo, call: Call, { status, body }: { status: number; bo
   if (atMessageStart(call.response))
     io.send(
       call.caller,
-      bytesOf(
+      encodeUtf8(
         `HTTP/1.1 ${status} ${PHRASES[status]}\r\nContent-Type: text/plain\r\nContent-Length: ${body.length}\r\n\r\n${call.method === 'HEAD' ? '' : body}`,
       ),
     )
@@ -136,7 +153,7 @@ const PHRASES: Record<number, string> = {
 }
 
 /** A call has ended. What its instance may still do for it is its own affair. */
-export function over(io: ServerIo, state: State, call: Call, outcome: Outcome, answered: Answered): void {
+export function finishCall(io: ServerIo, state: State, call: Call, outcome: Outcome, answered: CallEndListener): void {
   const { id, instance: name, since } = call
   const { settings } = state
   const durationMs = nsToMs(io.now - since)
@@ -150,7 +167,7 @@ export function over(io: ServerIo, state: State, call: Call, outcome: Outcome, a
     environment: name!,
     outcome,
     durationMs,
-    billedMs: billedMs(rulesOf(settings), durationMs),
+    billedMs: billedMs(getPlatformRules(settings), durationMs),
     memoryMb: settings.memoryMb,
     ...(outcome === 'ok'
       ? {}
@@ -165,21 +182,21 @@ export function over(io: ServerIo, state: State, call: Call, outcome: Outcome, a
   })
   const instance = state.instances.get(name!)
   instance?.working.delete(id)
-  if (instance) offer(state, instance)
+  if (instance) markAvailable(state, instance)
   answered(call, outcome === 'ok' && status !== undefined && status < 400 ? 'done' : 'failed')
   assign(io, state)
-  if (instance && instance.working.size === 0) rest(io, state, instance)
+  if (instance && instance.working.size === 0) markInstanceIdle(io, state, instance)
 }
 
 /** The time of a call is up. Most platforms do not stop the function: it only sees its connection end. */
-export function late(io: ServerIo, state: State, call: Call, answered: Answered): void {
+export function onCallDeadline(io: ServerIo, state: State, call: Call, answered: CallEndListener): void {
   const instance = state.instances.get(call.instance!)!
   if (call.link !== undefined) {
     instance.free = instance.free.filter((fd) => fd !== call.link)
     state.links.delete(call.link)
     io.abort(call.link)
   }
-  const { endsLate } = rulesOf(state.settings)
+  const { endsLate } = getPlatformRules(state.settings)
   if (endsLate) end(io, state, instance)
   broken(io, state, call, 'timeout', answered)
   if (!endsLate) return
@@ -188,11 +205,11 @@ export function late(io: ServerIo, state: State, call: Call, answered: Answered)
 }
 
 /** A call has waited too long for an instance. */
-export function impatient(io: ServerIo, state: State, call: Call, answered: Answered): void {
+export function onQueueTimeout(io: ServerIo, state: State, call: Call, answered: CallEndListener): void {
   state.waiting.delete(call.id)
   state.calls.delete(call.id)
   io.invocation({ kind: 'function.throttled', id: call.id, reason: 'no instance had room in time' })
-  refuse(io, call, rulesOf(state.settings).full)
+  refuse(io, call, getPlatformRules(state.settings).full)
   answered(call, 'untried')
 }
 
@@ -200,13 +217,13 @@ export function impatient(io: ServerIo, state: State, call: Call, answered: Answ
  * The process of an instance has ended by itself, and with it what it worked on. Those who waited for its start get an
  * error, too.
  */
-export function gone(io: ServerIo, state: State, name: string, answered: Answered): void {
+export function onInstanceExit(io: ServerIo, state: State, name: string, answered: CallEndListener): void {
   const instance = state.instances.get(name)
   if (!instance) return
   end(io, state, instance, true)
   for (const id of instance.working) broken(io, state, state.calls.get(id)!, 'exit', answered)
   if (instance.phase !== 'ready') {
-    for (const id of [...state.waiting].slice(0, capacityOf(state))) {
+    for (const id of [...state.waiting].slice(0, getInstanceConcurrency(state))) {
       state.waiting.delete(id)
       broken(io, state, Object.assign(state.calls.get(id)!, { instance: name }), 'exit', answered)
     }

@@ -1,19 +1,39 @@
-import { joined, toHex } from '../../../lib/bytes.ts'
+import { concatOrReuse, toHex } from '../../../lib/bytes.ts'
 import { PLATFORM_PORT } from '../../../contract/functions.ts'
 import { FULL_LAB } from '../../../contract/process.ts'
 import { httpDecoder } from '../../../protocols/http/decoder.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
 import { openRequests, serve, serveHeld, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
-import { bytesOf } from '../../payload.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
-import { answering, assign, gone, impatient, late, linked, over, take, unlinked, type Answered } from './calls.ts'
-import { eventOver, takeEvent, tryEvent } from './events.ts'
-import { end, offer, ready, refused, rest, runProgram, scale, start } from './instances.ts'
-import { rulesOf } from './rules.ts'
+import {
+  onInstanceData,
+  assign,
+  onInstanceExit,
+  onQueueTimeout,
+  onCallDeadline,
+  onInstanceConnected,
+  finishCall,
+  acceptCall,
+  onInstanceDisconnected,
+  type CallEndListener,
+} from './calls.ts'
+import { onEventResult, takeEvent, tryEvent } from './events.ts'
+import {
+  end,
+  markAvailable,
+  markInstanceReady,
+  onStartRefused,
+  markInstanceIdle,
+  runProgram,
+  scale,
+  start,
+} from './instances.ts'
+import { getPlatformRules } from './rules.ts'
 import type { Due, State } from './state.ts'
 
 /** Google's limit for a request over HTTP/1. Source: https://cloud.google.com/functions/quotas */
-const MOST_BODY = 32 * 1024 * 1024
+const MAX_BODY_BYTES = 32 * 1024 * 1024
 
 /**
  * Google's and Azure's platforms for functions: they start instances of a function's program as requests come, and pass
@@ -22,7 +42,7 @@ const MOST_BODY = 32 * 1024 * 1024
 export const cloudFunctions: SimulatedServer<State> = {
   start(io, { name, env, function: settings }) {
     if (!settings) throw new ServerExit('the service has no settings of a function')
-    io.listen(Number(env['PORT'] ?? rulesOf(settings).port))
+    io.listen(Number(env['PORT'] ?? getPlatformRules(settings).port))
     if (!settings.modelled) io.listen(PLATFORM_PORT, 'own')
     const state: State = {
       name,
@@ -44,19 +64,19 @@ export const cloudFunctions: SimulatedServer<State> = {
     return state
   },
   opened(io, state, fd, port) {
-    if (port === PLATFORM_PORT) linked(io, state, fd)
-    else openRequests(state.requests, fd, MOST_BODY)
+    if (port === PLATFORM_PORT) onInstanceConnected(io, state, fd)
+    else openRequests(state.requests, fd, MAX_BODY_BYTES)
   },
   data(io, state, fd, bytes) {
-    if (state.links.has(fd)) answering(io, state, fd, bytes, answeredIn(io, state))
+    if (state.links.has(fd)) onInstanceData(io, state, fd, bytes, answeredIn(io, state))
     else serve(io, state.requests, fd, bytes, received(io, state, fd))
   },
   closed(io, state, fd) {
-    if (state.links.has(fd)) unlinked(io, state, fd, answeredIn(io, state))
+    if (state.links.has(fd)) onInstanceDisconnected(io, state, fd, answeredIn(io, state))
     state.requests.delete(fd)
   },
   environmentGone: (io, state, { name, cause }) =>
-    cause === FULL_LAB ? refused(io, state, name) : gone(io, state, name, answeredIn(io, state)),
+    cause === FULL_LAB ? onStartRefused(io, state, name) : onInstanceExit(io, state, name, answeredIn(io, state)),
   timer: (io, state, what) => due(io, state, what as Due),
   disk: () => null,
 }
@@ -66,15 +86,15 @@ function due(io: ServerIo, state: State, what: Due): void {
   if ('prepared' in what) runProgram(io, state, what.prepared)
   else if ('modelled' in what) {
     const instance = state.instances.get(what.modelled)!
-    ready(io, state, instance)
-    offer(state, instance)
+    markInstanceReady(io, state, instance)
+    markAvailable(state, instance)
     assign(io, state)
-    if (instance.working.size === 0) rest(io, state, instance)
+    if (instance.working.size === 0) markInstanceIdle(io, state, instance)
   } else if ('idle' in what) end(io, state, state.instances.get(what.idle)!)
   else if ('scale' in what) scale(io, state)
   else if ('retry' in what) tryEvent(io, state, what.retry)
-  else if ('impatient' in what) impatient(io, state, state.calls.get(what.impatient)!, answered)
-  else if ('late' in what) late(io, state, state.calls.get(what.late)!, answered)
+  else if ('impatient' in what) onQueueTimeout(io, state, state.calls.get(what.impatient)!, answered)
+  else if ('late' in what) onCallDeadline(io, state, state.calls.get(what.late)!, answered)
   else {
     const call = state.calls.get(what.answered)
     if (!call) return
@@ -84,33 +104,33 @@ function due(io: ServerIo, state: State, what: Due): void {
     if (call.caller !== null)
       io.send(
         call.caller,
-        bytesOf(
+        encodeUtf8(
           `HTTP/1.1 ${status} ${text}\r\nContent-Type: text/plain\r\nContent-Length: ${text.length}\r\n\r\n${call.method === 'HEAD' ? '' : text}`,
         ),
       )
     call.response.head = { method: '', path: '', status, headers: [] }
-    over(io, state, call, fails ? 'error' : 'ok', answered)
+    finishCall(io, state, call, fails ? 'error' : 'ok', answered)
   }
 }
 
 /** A caller has its response. Its next request, if it has sent one already, is served now. */
 const answeredIn =
-  (io: ServerIo, state: State): Answered =>
+  (io: ServerIo, state: State): CallEndListener =>
   ({ id, caller, closes }, result) => {
-    if (caller === null) eventOver(io, state, id, result)
+    if (caller === null) onEventResult(io, state, id, result)
     else serveHeld(io, state.requests, caller, closes, received(io, state, caller))
   }
 
 const received =
   (io: ServerIo, state: State, fd: number) =>
   (request: ServedRequest): ServedResponse | 'later' => {
-    if (request.size > MOST_BODY) return { status: 413, type: 'text/plain', body: 'Request Entity Too Large' }
+    if (request.size > MAX_BODY_BYTES) return { status: 413, type: 'text/plain', body: 'Request Entity Too Large' }
     const id = toHex(io.random(16))
     const from = io.peer(fd)
     const isEvent =
       state.settings.cloud === 'google' &&
-      (headerOf(request, 'ce-type') !== undefined ||
-        /^application\/cloudevents/.test(headerOf(request, 'content-type') ?? ''))
+      (getHeader(request, 'ce-type') !== undefined ||
+        /^application\/cloudevents/.test(getHeader(request, 'content-type') ?? ''))
     io.invocation({ kind: 'function.request', id, how: isEvent ? 'event' : 'request', from })
     const { method } = request
     const bytes = passedOn(request, id)
@@ -118,8 +138,8 @@ const received =
       takeEvent(io, state, id, { method, bytes, from })
       return { status: 202, type: 'text/plain', body: '' }
     }
-    const closes = headerOf(request, 'connection')?.toLowerCase() === 'close'
-    take(io, state, {
+    const closes = getHeader(request, 'connection')?.toLowerCase() === 'close'
+    acceptCall(io, state, {
       id,
       how: 'request',
       caller: fd,
@@ -144,8 +164,8 @@ function passedOn({ method, path, search, headers, body }: ServedRequest, id: st
       ? [['Content-Length', String(body.length)] as [string, string]]
       : []),
   ]
-  return joined([
-    bytesOf(
+  return concatOrReuse([
+    encodeUtf8(
       `${method} ${path}${search === '' ? '' : `?${search}`} HTTP/1.1\r\n${all.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`,
     ),
     body,

@@ -3,20 +3,23 @@ import { LIMITS } from '../../../contract/limits.ts'
 import { msToNs, nsToMs, SECOND } from '../../../lib/time.ts'
 import { preparationMs } from '../lambda-platform/cold-start.ts'
 import type { ServerIo } from '../../server.ts'
-import { rulesOf } from './rules.ts'
+import { getPlatformRules } from './rules.ts'
 import type { Due, Instance, State } from './state.ts'
 
-const MOST_LINKS = 100
+const MAX_CONNECTIONS = 100
 
-export const capacityOf = ({ settings }: State): number => settings.perEnvironment ?? rulesOf(settings).perInstance
+export const getInstanceConcurrency = ({ settings }: State): number =>
+  settings.perEnvironment ?? getPlatformRules(settings).perInstance
 
-const mostOf = ({ settings }: State): number => settings.reserved ?? rulesOf(settings).mostInstances
+const mostOf = ({ settings }: State): number => settings.reserved ?? getPlatformRules(settings).mostInstances
 
 const hasRoom = (state: State, { phase, working, free }: Instance): boolean =>
-  phase === 'ready' && working.size < capacityOf(state) && (state.settings.modelled !== undefined || free.length > 0)
+  phase === 'ready' &&
+  working.size < getInstanceConcurrency(state) &&
+  (state.settings.modelled !== undefined || free.length > 0)
 
 /** Notes that an instance can take one more request, if it can. */
-export function offer(state: State, instance: Instance): void {
+export function markAvailable(state: State, instance: Instance): void {
   if (instance.isOpen || !hasRoom(state, instance)) return
   instance.isOpen = true
   state.open.push(instance.name)
@@ -35,8 +38,8 @@ export function withRoom(state: State): Instance | undefined {
 
 /** Starts instances for those who wait, as fast as the platform does. */
 export function scale(io: ServerIo, state: State): void {
-  const rules = rulesOf(state.settings)
-  let missing = Math.ceil(state.waiting.size / capacityOf(state)) - state.coming
+  const rules = getPlatformRules(state.settings)
+  let missing = Math.ceil(state.waiting.size / getInstanceConcurrency(state)) - state.coming
   while (missing-- > 0) {
     if (state.instances.size >= mostOf(state) || isCapped(io, state)) return
     const next = state.lastStart === null ? io.now : state.lastStart + msToNs(rules.startEvery)
@@ -68,7 +71,7 @@ function cap(io: ServerIo, state: State, why: string): void {
  * The lab cannot start an instance, because all functions together have as many as it runs. Another one is tried a
  * second later if requests still wait.
  */
-export function refused(io: ServerIo, state: State, name: string): void {
+export function onStartRefused(io: ServerIo, state: State, name: string): void {
   end(io, state, state.instances.get(name)!, true)
   cap(
     io,
@@ -106,14 +109,14 @@ export function runProgram(io: ServerIo, state: State, name: string): void {
   instance.phase = 'starting'
   const env = {
     FAULTLINE_PLATFORM: `127.0.0.1:${PLATFORM_PORT}`,
-    FAULTLINE_REQUESTS: String(Math.min(capacityOf(state), MOST_LINKS)),
+    FAULTLINE_REQUESTS: String(Math.min(getInstanceConcurrency(state), MAX_CONNECTIONS)),
     ...(state.settings.cloud === 'google' ? { K_SERVICE: state.name } : { WEBSITE_INSTANCE_ID: name }),
     ...(state.settings.plan === 'consumption' ? { WEBSITE_SKU: 'Dynamic' } : {}),
   }
   io.startEnvironment(name, { env })
 }
 
-export function ready(io: ServerIo, state: State, instance: Instance): void {
+export function markInstanceReady(io: ServerIo, state: State, instance: Instance): void {
   const initMs = nsToMs(io.now - instance.since)
   Object.assign(instance, { phase: 'ready', initMs, since: io.now })
   state.coming--
@@ -128,8 +131,8 @@ export function ready(io: ServerIo, state: State, instance: Instance): void {
  * Nothing is left to do for an instance. It waits for a while, and then it is ended. One that has lost its connections
  * first opens others.
  */
-export function rest(io: ServerIo, state: State, instance: Instance): void {
-  const { idle, freezes } = rulesOf(state.settings)
+export function markInstanceIdle(io: ServerIo, state: State, instance: Instance): void {
+  const { idle, freezes } = getPlatformRules(state.settings)
   if (freezes && instance.free.length > 0) io.tellEnvironment(instance.name, 'freeze')
   if (!instance.isKept) instance.timer ??= io.at(io.now + msToNs(idle), { idle: instance.name } satisfies Due)
 }

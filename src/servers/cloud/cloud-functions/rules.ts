@@ -92,11 +92,11 @@ const FLEX: Rules = {
  */
 const CONSUMPTION: Rules = { ...FLEX, perInstance: 100, startEvery: 1000, leastBilled: 100, step: 1 }
 
-export const rulesOf = ({ cloud, plan }: Pick<FunctionSettings, 'cloud' | 'plan'>): Rules =>
+export const getPlatformRules = ({ cloud, plan }: Pick<FunctionSettings, 'cloud' | 'plan'>): Rules =>
   cloud === 'google' ? (plan === 'gen1' ? GEN1 : GEN2) : plan === 'consumption' ? CONSUMPTION : FLEX
 
 /** Longer starts let requests wait longer: Google lets them wait 3.5 times the average start. */
-export const queueTimeoutMsOf = (rules: Rules, cloud: FunctionSettings['cloud'], averageStartMs: number): number =>
+export const computeQueueTimeoutMs = (rules: Rules, cloud: FunctionSettings['cloud'], averageStartMs: number): number =>
   cloud === 'google' ? Math.max(rules.queueTimeoutMs, 3.5 * averageStartMs) : rules.queueTimeoutMs
 
 export const billedMs = ({ leastBilled, step }: Rules, durationMs: number): number =>

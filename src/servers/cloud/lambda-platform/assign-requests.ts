@@ -3,8 +3,8 @@ import { msToNs, nsToMs, SECOND, type Ns } from '../../../lib/time.ts'
 import { explainOnce } from '../../explain-once.ts'
 import type { ServerIo } from '../../server.ts'
 import { preparationMs } from './cold-start.ts'
-import { environmentsOf } from './environments-of.ts'
-import type { News } from './environments.ts'
+import { selectEnvironments } from './environments-of.ts'
+import type { EnvironmentUpdate } from './environments.ts'
 import { exitError, oversizedError, timeoutError } from './errors.ts'
 import { add, findPlace, FULL, release, remove, type Throttled } from './fleet.ts'
 import { endLines, startLine } from './report-lines.ts'
@@ -15,7 +15,7 @@ import { withTrace } from './trace-header.ts'
 export interface PhaseDue {
   phase: string
 }
-export interface Finished {
+export interface FinishedInvocation {
   invocation: Invocation
   result: Result
 }
@@ -24,12 +24,12 @@ export interface Finished {
  * A start may take 10 s, and is then tried again within the time of the request. Source:
  * https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtime-environment.html
  */
-const LONGEST_START = 10 * SECOND
+const MAX_INIT_TIME = 10 * SECOND
 /**
  * AWS does not say how long an environment is kept. Measured in 2019:
  * https://mikhail.io/2019/08/aws-lambda-cold-starts-after-10-minutes/
  */
-const LONGEST_IDLE = 600 * SECOND
+const MAX_IDLE_TIME = 600 * SECOND
 
 /** Gives a request to an environment that waits, or starts one for it. Returns why, if neither is possible. */
 export function assign(io: ServerIo, state: State, invocation: Invocation): Throttled | null {
@@ -62,8 +62,8 @@ function create(io: ServerIo, state: State, number: number, invocation?: Invocat
 }
 
 function start(io: ServerIo, state: State, environment: Environment): void {
-  enter(io, environment, 'starting', environment.isProvisioned ? null : environment.since + LONGEST_START)
-  environmentsOf(state).start(io, state, environment.name, environment.isProvisioned)
+  enter(io, environment, 'starting', environment.isProvisioned ? null : environment.since + MAX_INIT_TIME)
+  selectEnvironments(state).start(io, state, environment.name, environment.isProvisioned)
 }
 
 /** Begins a phase, which lasts until `end` at most. */
@@ -95,7 +95,7 @@ function begin(
 }
 
 function hand(io: ServerIo, state: State, { name, since }: Environment, { id, body, headers }: Invocation): void {
-  environmentsOf(state).invoke(io, state, name, {
+  selectEnvironments(state).invoke(io, state, name, {
     id,
     body,
     headers: withTrace(io, state, id, headers),
@@ -104,7 +104,7 @@ function hand(io: ServerIo, state: State, { name, since }: Environment, { id, bo
 }
 
 /** A phase has lasted too long. */
-export function phaseOver(io: ServerIo, state: State, { phase: name }: PhaseDue): Finished | null {
+export function onPhaseTimeout(io: ServerIo, state: State, { phase: name }: PhaseDue): FinishedInvocation | null {
   const environment = state.environments.get(name)!
   delete environment.timer
   const { phase, invocation } = environment
@@ -117,14 +117,14 @@ export function phaseOver(io: ServerIo, state: State, { phase: name }: PhaseDue)
 
 /** The start took too long. It begins again, and now counts as part of the request. */
 function startAgain(io: ServerIo, state: State, environment: Environment): void {
-  environmentsOf(state).end(io, state, environment.name)
+  selectEnvironments(state).end(io, state, environment.name)
   environment.initMs = nsToMs(io.now - environment.since)
   begin(io, state, environment, environment.invocation!, 'late')
-  environmentsOf(state).start(io, state, environment.name, environment.isProvisioned)
+  selectEnvironments(state).start(io, state, environment.name, environment.isProvisioned)
 }
 
 /** Takes note of what has become of an environment. Returns the result of its request, if that has one now. */
-export function heard(io: ServerIo, state: State, news: News): Finished | null {
+export function onEnvironmentUpdate(io: ServerIo, state: State, news: EnvironmentUpdate): FinishedInvocation | null {
   const environment = state.environments.get(news.environment)
   if (!environment || environment.phase === 'idle') {
     // A process can also end while it waits.
@@ -162,7 +162,7 @@ export function heard(io: ServerIo, state: State, news: News): Finished | null {
 }
 
 /** An environment could not start, because the lab runs no more of them. Returns the request that it was for. */
-export function notStarted(io: ServerIo, state: State, name: string): Invocation | undefined {
+export function onStartRefused(io: ServerIo, state: State, name: string): Invocation | undefined {
   const environment = state.environments.get(name)!
   endEnvironment(io, state, environment)
   if (environment.isProvisioned)
@@ -187,7 +187,7 @@ function ready(io: ServerIo, state: State, environment: Environment): void {
 
 function rest(io: ServerIo, { fleet }: State, environment: Environment): void {
   environment.since = io.now
-  enter(io, environment, 'idle', environment.isProvisioned ? null : io.now + LONGEST_IDLE)
+  enter(io, environment, 'idle', environment.isProvisioned ? null : io.now + MAX_IDLE_TIME)
   release(fleet, environment.number, environment.isProvisioned)
 }
 
@@ -199,7 +199,7 @@ function finish(
   outcome: Outcome,
   { why, ...result }: Result & { why?: string },
   { hasStarted = false, usedMb }: { hasStarted?: boolean; usedMb?: number | undefined } = {},
-): Finished | null {
+): FinishedInvocation | null {
   const { name, invocation, since, initMs = 0, isProvisioned } = environment
   const durationMs = nsToMs(io.now - since)
   delete environment.invocation
@@ -238,7 +238,7 @@ function finish(
 
 function endEnvironment(io: ServerIo, state: State, environment: Environment): void {
   if (environment.timer !== undefined) io.cancel(environment.timer)
-  environmentsOf(state).end(io, state, environment.name)
+  selectEnvironments(state).end(io, state, environment.name)
   state.environments.delete(environment.name)
   remove(state.fleet, environment.number)
   io.invocation({ kind: 'function.environment', environment: environment.name, state: 'gone' })

@@ -1,11 +1,11 @@
 import { isoMillisecond } from '../../../lib/calendar.ts'
-import { textOf } from '../../payload.ts'
+import { decodeUtf8 } from '../../payload.ts'
 import type { Condition } from './retries.ts'
 import type { QueuedEvent } from './state.ts'
 
 /** JSON as it is. A body that is none becomes a text. */
 function valueOf(body: Uint8Array): unknown {
-  const text = textOf(body)
+  const text = decodeUtf8(body)
   try {
     return JSON.parse(text)
   } catch {
@@ -17,7 +17,7 @@ function valueOf(body: Uint8Array): unknown {
  * What a destination gets: the event, and what came of it. Source:
  * https://docs.aws.amazon.com/lambda/latest/dg/invocation-async-retain-records.html
  */
-export function recordOf(
+export function buildDestinationRecord(
   { invocation, tries, last }: QueuedEvent,
   condition: Condition | 'Success',
   arn: string,
@@ -45,7 +45,7 @@ export function recordOf(
 /**
  * What a dead-letter queue gets beside the event. Source: the section "Adding a dead-letter queue" of the same page.
  */
-export function attributesOf({
+export function buildDeadLetterAttributes({
   invocation: { id },
   last,
 }: QueuedEvent): Record<string, { DataType: string; StringValue: string }> {

@@ -1,11 +1,11 @@
-import { call, type Ended, type OutgoingRequest } from '../../http/call.ts'
-import { bytesOf, textOf } from '../../payload.ts'
+import { call, type CompletedCall, type OutgoingRequest } from '../../http/call.ts'
+import { encodeUtf8, decodeUtf8 } from '../../payload.ts'
 import type { ServerIo } from '../../server.ts'
-import { attributesOf, recordOf } from './destination-record.ts'
+import { buildDeadLetterAttributes, buildDestinationRecord } from './destination-record.ts'
 import type { Condition } from './retries.ts'
 import type { Delivery, QueuedEvent, State } from './state.ts'
 
-type Attributes = ReturnType<typeof attributesOf>
+type Attributes = ReturnType<typeof buildDeadLetterAttributes>
 
 const TIMEOUT_MS = 60_000
 
@@ -15,12 +15,12 @@ const TIMEOUT_MS = 60_000
  */
 export function forward(io: ServerIo, state: State, event: QueuedEvent, condition: Condition | 'Success'): string[] {
   const { onSuccess, onFailure, deadLetters } = state.settings.asynchronous ?? {}
-  const record = (): string => recordOf(event, condition, state.arn, io.wall)
+  const record = (): string => buildDestinationRecord(event, condition, state.arn, io.wall)
   if (condition === 'Success') return onSuccess === undefined ? [] : [deliver(io, state, event, onSuccess, record())]
   return [
     ...(deadLetters === undefined
       ? []
-      : [deliver(io, state, event, deadLetters, textOf(event.invocation.body), attributesOf(event))]),
+      : [deliver(io, state, event, deadLetters, decodeUtf8(event.invocation.body), buildDeadLetterAttributes(event))]),
     ...(onFailure === undefined ? [] : [deliver(io, state, event, onFailure, record())]),
   ]
 }
@@ -71,7 +71,7 @@ const REQUESTS: Record<string, (to: Target, message: string, attributes: Attribu
       'Content-Type': 'application/x-amz-json-1.0',
       'X-Amz-Target': 'AmazonSQS.SendMessage',
     },
-    body: bytesOf(
+    body: encodeUtf8(
       JSON.stringify({
         QueueUrl: `${to.aws}/${to.account}/${to.name}`,
         MessageBody: message,
@@ -100,7 +100,7 @@ const REQUESTS: Record<string, (to: Target, message: string, attributes: Attribu
     return {
       url: `${to.aws}/`,
       headers: { ...signed('sns', to), 'Content-Type': 'application/x-www-form-urlencoded; charset=utf-8' },
-      body: bytesOf(form.toString()),
+      body: encodeUtf8(form.toString()),
     }
   },
   lambda({ name }, message) {
@@ -108,13 +108,17 @@ const REQUESTS: Record<string, (to: Target, message: string, attributes: Attribu
     return {
       url: `http://${target}:8080/2015-03-31/functions/${target}/invocations`,
       headers: { 'Content-Type': 'application/json', 'X-Amz-Invocation-Type': 'Event' },
-      body: bytesOf(message),
+      body: encodeUtf8(message),
     }
   },
 }
 
 /** Lambda drops what it cannot deliver, and only counts it. A learner is told. */
-export function delivered(io: ServerIo, { name }: State, { what: { id, to }, outcome }: Ended<Delivery>): void {
+export function onDeliveryResult(
+  io: ServerIo,
+  { name }: State,
+  { what: { id, to }, outcome }: CompletedCall<Delivery>,
+): void {
   if ('status' in outcome && outcome.status < 300) return
   const why = 'error' in outcome ? outcome.error : `status ${outcome.status}: ${outcome.body.slice(0, 500)}`
   io.problem('function_destination', `${name} could not hand ${id} on to ${to}, so it is lost: ${why}`)

@@ -3,5 +3,5 @@ import { modelledEnvironments } from './modelled.ts'
 import { runtimeEnvironments } from './runtime.ts'
 
 /** The kind of environments that a function has. */
-export const environmentsOf = ({ settings }: Pick<Host, 'settings'>): Environments =>
+export const selectEnvironments = ({ settings }: Pick<Host, 'settings'>): Environments =>
   settings.modelled ? modelledEnvironments : runtimeEnvironments

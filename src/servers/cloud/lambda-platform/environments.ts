@@ -56,7 +56,7 @@ interface Work {
  * What has become of an environment, or of the request that it worked on. `usedMb`: the most memory that it has used so
  * far.
  */
-export type News = { environment: string } &
+export type EnvironmentUpdate = { environment: string } &
   /** It has started, and waits for a request. */
   (
     | { kind: 'ready' }

@@ -1,4 +1,4 @@
-import { bytesOf } from '../../payload.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import type { Result } from './state.ts'
 
 /** A function's error that Lambda itself reports. `why`: the same for the event log. */
@@ -7,7 +7,7 @@ type OwnError = Result & { error: string; why: string }
 const ownError = (errorType: string, errorMessage: string, why: string): OwnError => ({
   error: errorType,
   why,
-  body: bytesOf(JSON.stringify({ errorType, errorMessage })),
+  body: encodeUtf8(JSON.stringify({ errorType, errorMessage })),
 })
 
 export function timeoutError(id: string, timeoutMs: number): OwnError {
@@ -23,9 +23,9 @@ export const exitError = (id: string, why: string): OwnError =>
  * What a function may return to a caller that waits. Source:
  * https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html
  */
-export const MOST_RESPONSE = 6_291_556
+export const MAX_RESPONSE_BYTES = 6_291_556
 
 export function oversizedError({ length }: Uint8Array): OwnError | null {
-  const why = `Response payload size exceeded maximum allowed payload size (${MOST_RESPONSE} bytes).`
-  return length > MOST_RESPONSE ? ownError('Function.ResponseSizeTooLarge', why, why) : null
+  const why = `Response payload size exceeded maximum allowed payload size (${MAX_RESPONSE_BYTES} bytes).`
+  return length > MAX_RESPONSE_BYTES ? ownError('Function.ResponseSizeTooLarge', why, why) : null
 }

@@ -1,7 +1,7 @@
 import type { ServerIo } from '../../server.ts'
 import { forward } from './destinations.ts'
 import type { Throttled } from './fleet.ts'
-import { expiryOf, nextTry, type Condition } from './retries.ts'
+import { computeEventExpiry, nextTry, type Condition } from './retries.ts'
 import type { Disk, Invocation, QueuedEvent, Result, State } from './state.ts'
 import { logThrottled } from './log-throttled.ts'
 import { assign } from './assign-requests.ts'
@@ -38,7 +38,7 @@ function readEvents(io: ServerIo, state: State): void {
 
 function readEvent(io: ServerIo, state: State, event: QueuedEvent): void {
   state.events.unread.delete(event.invocation.id)
-  if (io.now < expiryOf(event.queued, state.settings.asynchronous)) tryEvent(io, state, event)
+  if (io.now < computeEventExpiry(event.queued, state.settings.asynchronous)) tryEvent(io, state, event)
   else giveUp(io, state, event, 'EventAgeExceeded')
 }
 

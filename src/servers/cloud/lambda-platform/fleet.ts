@@ -1,6 +1,6 @@
 import { LIMITS } from '../../../contract/limits.ts'
 import type { Ns } from '../../../lib/time.ts'
-import { take, type Bucket } from './token-bucket.ts'
+import { takeToken, type Bucket } from './token-bucket.ts'
 
 /** The environments of a function, as far as their number matters. Plain data. */
 export interface Fleet {
@@ -69,7 +69,7 @@ export function findPlace(fleet: Fleet, limits: Limits, now: Ns): { warm: number
   if (full) return full
   const warm = fleet.provisioned.pop() ?? fleet.idle.pop()
   if (warm !== undefined) return { warm }
-  if (!take(fleet.growth, GROWTH, now))
+  if (!takeToken(fleet.growth, GROWTH, now))
     return { code: ACCOUNT, why: `a function starts at most ${GROWTH.most} environments in 10 s` }
   return { cold: add(fleet) }
 }

@@ -1,14 +1,21 @@
 import { PLATFORM_PORT, SOURCE_HEADER } from '../../../contract/functions.ts'
 import { FULL_LAB, type ProcessSpec } from '../../../contract/process.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
-import { callAnswered, callClosed, callConnected, callTimedOut, type CallTimeout, type Ended } from '../../http/call.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
+import {
+  callAnswered,
+  callClosed,
+  callConnected,
+  callTimedOut,
+  type CallTimeout,
+  type CompletedCall,
+} from '../../http/call.ts'
 import { openRequests, respondLater, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
-import { uuidOf } from '../../uuid.ts'
-import { take } from './token-bucket.ts'
+import { randomUuid } from '../../uuid.ts'
+import { takeToken } from './token-bucket.ts'
 import { changeConcurrency } from './concurrency.ts'
-import { delivered } from './destinations.ts'
-import { environmentsOf } from './environments-of.ts'
+import { onDeliveryResult } from './destinations.ts'
+import { selectEnvironments } from './environments-of.ts'
 import {
   eventDue,
   eventEnded,
@@ -20,20 +27,20 @@ import {
   type EventDue,
 } from './events.ts'
 import { emptyFleet, FULL, type Throttled } from './fleet.ts'
-import { modelledNews, type ModelledDue } from './modelled.ts'
-import { accepted, answered, MOST_BODY, readInvoke, throttled } from './requests.ts'
-import { apiHeard, apiOpened, newRuntimes } from './runtime-api.ts'
-import { goneNews } from './runtime.ts'
+import { onModelledTimer, type ModelledDue } from './modelled.ts'
+import { acceptedResponse, invokeResponse, MAX_BODY_BYTES, readInvoke, throttledResponse } from './requests.ts'
+import { onRuntimeData, onRuntimeConnected, newRuntimes } from './runtime-api.ts'
+import { toExitUpdate } from './runtime.ts'
 import type { Delivery, Disk, Invocation, State } from './state.ts'
 import { logThrottled } from './log-throttled.ts'
-import { answeredByUrl, isOfUrl, originOf, readUrl } from './url.ts'
+import { buildUrlResponse, isFunctionUrlRequest, getOriginHeader, readUrl } from './url.ts'
 import {
   assign,
-  heard,
+  onEnvironmentUpdate,
   startProvisioned,
-  notStarted,
-  phaseOver,
-  type Finished,
+  onStartRefused,
+  onPhaseTimeout,
+  type FinishedInvocation,
   type PhaseDue,
 } from './assign-requests.ts'
 
@@ -57,11 +64,11 @@ export const lambda: SimulatedServer<State> = {
     return state
   },
   opened: (_io, state, fd, port) =>
-    port === PLATFORM_PORT ? apiOpened(state, fd) : openRequests(state.requests, fd, MOST_BODY),
+    port === PLATFORM_PORT ? onRuntimeConnected(state, fd) : openRequests(state.requests, fd, MAX_BODY_BYTES),
   data(io, state, fd, bytes) {
     if (serve(io, state.requests, fd, bytes, answer(io, state, fd))) return
     if (state.api.has(fd))
-      for (const news of apiHeard(io, state, fd, bytes)) finished(io, state, heard(io, state, news))
+      for (const news of onRuntimeData(io, state, fd, bytes)) finished(io, state, onEnvironmentUpdate(io, state, news))
     else sent(io, state, callAnswered(io, state.calls, fd, bytes))
   },
   closed(io, state, fd) {
@@ -70,15 +77,15 @@ export const lambda: SimulatedServer<State> = {
   connected: (io, state, fd, ok) => sent(io, state, callConnected(io, state.calls, fd, ok)),
   timer(io, state, what) {
     const due = what as PhaseDue | ModelledDue | EventDue | CallTimeout
-    if ('phase' in due) finished(io, state, phaseOver(io, state, due))
-    else if ('modelled' in due) finished(io, state, heard(io, state, modelledNews(state, due)))
+    if ('phase' in due) finished(io, state, onPhaseTimeout(io, state, due))
+    else if ('modelled' in due) finished(io, state, onEnvironmentUpdate(io, state, onModelledTimer(state, due)))
     else if ('event' in due) eventDue(io, state, due)
     else sent(io, state, callTimedOut(io, state.calls, due))
   },
   environmentGone: (io, state, gone) =>
     gone.cause === FULL_LAB
       ? noRoom(io, state, gone.name)
-      : finished(io, state, heard(io, state, goneNews(state, gone))),
+      : finished(io, state, onEnvironmentUpdate(io, state, toExitUpdate(state, gone))),
   disk: storedEvents,
 }
 
@@ -87,7 +94,7 @@ function firstState(io: ServerIo, { name, env, function: settings }: ProcessSpec
   const own = env['AWS_LAMBDA_FUNCTION_NAME'] || name
   const limits = {
     unreserved: settings.unreserved ?? 1000,
-    lab: environmentsOf({ settings }).most,
+    lab: selectEnvironments({ settings }).most,
     ...(settings.reserved === undefined ? {} : { reserved: settings.reserved }),
   }
   return {
@@ -114,31 +121,31 @@ const answer =
   (request: ServedRequest): ServedResponse | 'later' => {
     const changed = changeConcurrency(state, request)
     if (changed) return changed
-    const id = uuidOf(io)
+    const id = randomUuid(io)
     const { url } = state.settings
-    const wanted = isOfUrl(request)
+    const wanted = isFunctionUrlRequest(request)
       ? readUrl(io, state.names[0]!, id, request, url?.cors)
       : readInvoke(request, state.names, state.arn)
     if ('status' in wanted) return wanted
     const { type, ...given } = wanted
-    if (type === 'DryRun') return accepted(id, type)
-    const source = headerOf(request, SOURCE_HEADER.toLowerCase())
+    if (type === 'DryRun') return acceptedResponse(id, type)
+    const source = getHeader(request, SOURCE_HEADER.toLowerCase())
     const how = type === 'Event' ? 'event' : source === undefined ? 'request' : 'source'
     io.invocation({ kind: 'function.request', id, how, from: source ?? io.peer(fd) })
     if (type === 'Event') {
       queueEvent(io, state, { id, how, ...given, fd: null })
-      return accepted(id, type)
+      return acceptedResponse(id, type)
     }
     const refused = refuse(io, state, {
       id,
       how,
       ...given,
       fd,
-      ...(isOfUrl(request) ? { url: { origin: originOf(request) } } : {}),
+      ...(isFunctionUrlRequest(request) ? { url: { origin: getOriginHeader(request) } } : {}),
     })
     if (!refused) return 'later'
     logThrottled(io, state, id, refused)
-    return throttled(id, refused)
+    return throttledResponse(id, refused)
   }
 
 const TOO_MANY: Throttled = {
@@ -147,10 +154,10 @@ const TOO_MANY: Throttled = {
 }
 
 const refuse = (io: ServerIo, state: State, invocation: Invocation): Throttled | null =>
-  take(state.rate, RATE, io.now) ? assign(io, state, invocation) : TOO_MANY
+  takeToken(state.rate, RATE, io.now) ? assign(io, state, invocation) : TOO_MANY
 
 /** Tells the caller or the queue what came of a request. Its environment is free for another one. */
-function finished(io: ServerIo, state: State, done: Finished | null): void {
+function finished(io: ServerIo, state: State, done: FinishedInvocation | null): void {
   if (!done) return
   const { invocation, result } = done
   const { id, version, fd, url } = invocation
@@ -160,7 +167,7 @@ function finished(io: ServerIo, state: State, done: Finished | null): void {
       io,
       state.requests,
       fd,
-      url ? answeredByUrl(result, url.origin, state.settings.url?.cors) : answered(id, version, result),
+      url ? buildUrlResponse(result, url.origin, state.settings.url?.cors) : invokeResponse(id, version, result),
       answer(io, state, fd),
     )
   readNext(io, state)
@@ -168,14 +175,14 @@ function finished(io: ServerIo, state: State, done: Finished | null): void {
 
 /** The lab cannot start the environment that a request needs. */
 function noRoom(io: ServerIo, state: State, environment: string): void {
-  const invocation = notStarted(io, state, environment)
+  const invocation = onStartRefused(io, state, environment)
   if (!invocation) return
   const { id, fd } = invocation
   if (fd === null) return eventThrottled(io, state, invocation, FULL)
   logThrottled(io, state, id, FULL)
-  respondLater(io, state.requests, fd, throttled(id, FULL), answer(io, state, fd))
+  respondLater(io, state.requests, fd, throttledResponse(id, FULL), answer(io, state, fd))
 }
 
-function sent(io: ServerIo, state: State, ended: Ended<Delivery> | null): void {
-  if (ended) delivered(io, state, ended)
+function sent(io: ServerIo, state: State, ended: CompletedCall<Delivery> | null): void {
+  if (ended) onDeliveryResult(io, state, ended)
 }

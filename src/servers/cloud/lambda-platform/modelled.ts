@@ -1,6 +1,6 @@
 import { msToNs } from '../../../lib/time.ts'
-import { bytesOf } from '../../payload.ts'
-import type { Environments, Host, News } from './environments.ts'
+import { encodeUtf8 } from '../../payload.ts'
+import type { Environments, Host, EnvironmentUpdate } from './environments.ts'
 
 /** What the server's `timer` is given when a modelled environment is done with its start or its request. */
 export interface ModelledDue {
@@ -30,10 +30,13 @@ export const modelledEnvironments: Environments = {
 }
 
 /** The response of every modelled function: events, APIs and queues all take it as a success. */
-const RESPONSE = bytesOf('{"statusCode": 200}')
+const RESPONSE = encodeUtf8('{"statusCode": 200}')
 const ERROR = { type: 'ModelledError', message: 'some requests fail, as the settings say' }
 
-export function modelledNews({ timers }: Pick<Host, 'timers'>, { modelled: environment, news }: ModelledDue): News {
+export function onModelledTimer(
+  { timers }: Pick<Host, 'timers'>,
+  { modelled: environment, news }: ModelledDue,
+): EnvironmentUpdate {
   timers.delete(environment)
   if (news === 'ready') return { environment, kind: 'ready' }
   if (news === 'answered') return { environment, kind: 'answered', body: RESPONSE }
@@ -41,6 +44,6 @@ export function modelledNews({ timers }: Pick<Host, 'timers'>, { modelled: envir
     environment,
     kind: 'failed',
     ...ERROR,
-    body: bytesOf(JSON.stringify({ errorMessage: ERROR.message, errorType: ERROR.type })),
+    body: encodeUtf8(JSON.stringify({ errorMessage: ERROR.message, errorType: ERROR.type })),
   }
 }

@@ -1,9 +1,9 @@
 import { fromBase64, isBase64, toBase64 } from '../../../lib/base64.ts'
 import { percentDecode } from '../../../lib/percent-decode.ts'
 import type { Head } from '../../../protocols/http/decoder.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
 import type { ServedRequest, ServedResponse } from '../../http/serve.ts'
-import { bytesOf, textOf } from '../../payload.ts'
+import { encodeUtf8, decodeUtf8 } from '../../payload.ts'
 import type { Throttled } from './fleet.ts'
 import type { Result } from './state.ts'
 
@@ -18,12 +18,12 @@ export interface Invoke {
 
 const JSON_TYPE = 'application/json'
 /** Source: https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html */
-const MOST_BYTES = { RequestResponse: 6 * 1024 * 1024, Event: 1024 * 1024, DryRun: 6 * 1024 * 1024 }
+const MAX_PAYLOAD_BYTES = { RequestResponse: 6 * 1024 * 1024, Event: 1024 * 1024, DryRun: 6 * 1024 * 1024 }
 /** One more than a function may get, to tell what is too large. */
-export const MOST_BODY = MOST_BYTES.RequestResponse + 1
+export const MAX_BODY_BYTES = MAX_PAYLOAD_BYTES.RequestResponse + 1
 
 /** A response of the API itself, in the form of AWS. */
-export const refusal = (
+export const apiErrorResponse = (
   status: number,
   code: string,
   message: string,
@@ -43,7 +43,7 @@ export function readInvoke(
 ): Invoke | ServedResponse {
   const [, written] = /^\/2015-03-31\/functions\/([^/]+)\/invocations\/?$/.exec(path) ?? []
   if (written === undefined || method !== 'POST')
-    return refusal(
+    return apiErrorResponse(
       404,
       'ResourceNotFoundException',
       `A function takes POST requests at /2015-03-31/functions/${names[0]}/invocations`,
@@ -51,37 +51,41 @@ export function readInvoke(
   const [, name = '', qualifier] =
     /^(?:(?:arn:[\w-]+:lambda:[\w-]+:)?\d+:(?:function:)?)?([^:]+)(?::([^:]+))?$/.exec(percentDecode(written)) ?? []
   if (!names.includes(name))
-    return refusal(
+    return apiErrorResponse(
       404,
       'ResourceNotFoundException',
       `Function not found: ${arn.slice(0, arn.lastIndexOf(':'))}:${name}. This one is called ${names[0]}.`,
     )
-  const type = headerOf({ headers }, 'x-amz-invocation-type') || 'RequestResponse'
-  if (!Object.hasOwn(MOST_BYTES, type))
-    return refusal(
+  const type = getHeader({ headers }, 'x-amz-invocation-type') || 'RequestResponse'
+  if (!Object.hasOwn(MAX_PAYLOAD_BYTES, type))
+    return apiErrorResponse(
       400,
       'InvalidParameterValueException',
       `The invocation type ${type} is none of RequestResponse, Event and DryRun`,
     )
   const kind = type as Invoke['type']
-  if (size > MOST_BYTES[kind])
-    return refusal(
+  if (size > MAX_PAYLOAD_BYTES[kind])
+    return apiErrorResponse(
       413,
       'RequestEntityTooLargeException',
-      `Request must be smaller than ${MOST_BYTES[kind]} bytes for the InvokeFunction operation`,
+      `Request must be smaller than ${MAX_PAYLOAD_BYTES[kind]} bytes for the InvokeFunction operation`,
     )
   const problem = jsonProblem(body)
   if (problem !== null)
-    return refusal(400, 'InvalidRequestContentException', `Could not parse request body into json: ${problem}`)
+    return apiErrorResponse(400, 'InvalidRequestContentException', `Could not parse request body into json: ${problem}`)
   const context = contextIn(headers)
   if (context === null)
-    return refusal(400, 'InvalidRequestContentException', 'Client context must be a valid Base64-encoded JSON object.')
+    return apiErrorResponse(
+      400,
+      'InvalidRequestContentException',
+      'Client context must be a valid Base64-encoded JSON object.',
+    )
   return {
     type: kind,
     version: versionOf(query.get('Qualifier') ?? qualifier),
-    body: size === 0 ? bytesOf('{}') : body,
+    body: size === 0 ? encodeUtf8('{}') : body,
     headers: forRuntime(headers, context),
-    ...(kind === 'RequestResponse' && headerOf({ headers }, 'x-amz-log-type') === 'Tail' ? { wantsLog: true } : {}),
+    ...(kind === 'RequestResponse' && getHeader({ headers }, 'x-amz-log-type') === 'Tail' ? { wantsLog: true } : {}),
   }
 }
 
@@ -92,7 +96,7 @@ const versionOf = (qualifier: string | undefined): string =>
 function jsonProblem(body: Uint8Array): string | null {
   if (body.length === 0) return null
   try {
-    JSON.parse(textOf(body))
+    JSON.parse(decodeUtf8(body))
     return null
   } catch (error) {
     return (error as Error).message
@@ -104,10 +108,10 @@ function jsonProblem(body: Uint8Array): string | null {
  * in base64.
  */
 function contextIn(headers: Head['headers']): string | null {
-  const written = headerOf({ headers }, 'x-amz-client-context') ?? ''
+  const written = getHeader({ headers }, 'x-amz-client-context') ?? ''
   if (written === '') return ''
   try {
-    return isBase64(written) ? JSON.stringify(JSON.parse(textOf(fromBase64(written)))) : null
+    return isBase64(written) ? JSON.stringify(JSON.parse(decodeUtf8(fromBase64(written)))) : null
   } catch {
     return null
   }
@@ -116,27 +120,27 @@ function contextIn(headers: Head['headers']): string | null {
 /** What the runtime API tells a function of its caller. */
 function forRuntime(headers: Head['headers'], context: string): [string, string][] {
   const given: [string, string | undefined][] = [
-    ['Lambda-Runtime-Trace-Id', headerOf({ headers }, 'x-amzn-trace-id')],
+    ['Lambda-Runtime-Trace-Id', getHeader({ headers }, 'x-amzn-trace-id')],
     ['Lambda-Runtime-Client-Context', context],
-    ['Lambda-Runtime-Cognito-Identity', headerOf({ headers }, 'x-amz-cognito-identity')],
+    ['Lambda-Runtime-Cognito-Identity', getHeader({ headers }, 'x-amz-cognito-identity')],
   ]
   return given.filter((one): one is [string, string] => Boolean(one[1]))
 }
 
-export const accepted = (id: string, type: 'Event' | 'DryRun'): ServedResponse => ({
+export const acceptedResponse = (id: string, type: 'Event' | 'DryRun'): ServedResponse => ({
   status: type === 'Event' ? 202 : 204,
   type: JSON_TYPE,
   headers: { 'X-Amzn-RequestId': id },
   body: '',
 })
 
-export function throttled(id: string, { code }: Throttled): ServedResponse {
-  const response = refusal(429, 'TooManyRequestsException', 'Rate Exceeded.', { Reason: code })
+export function throttledResponse(id: string, { code }: Throttled): ServedResponse {
+  const response = apiErrorResponse(429, 'TooManyRequestsException', 'Rate Exceeded.', { Reason: code })
   return { ...response, headers: { ...response.headers, 'X-Amzn-RequestId': id } }
 }
 
 /** A function's error has status 200 too: the request itself was fine. */
-export const answered = (id: string, version: string, { body, error, log }: Result): ServedResponse => ({
+export const invokeResponse = (id: string, version: string, { body, error, log }: Result): ServedResponse => ({
   status: 200,
   type: JSON_TYPE,
   body,
@@ -144,6 +148,6 @@ export const answered = (id: string, version: string, { body, error, log }: Resu
     'X-Amzn-RequestId': id,
     'X-Amz-Executed-Version': version,
     ...(error === undefined ? {} : { 'X-Amz-Function-Error': 'Unhandled' }),
-    ...(log === undefined ? {} : { 'X-Amz-Log-Result': toBase64(bytesOf(log)) }),
+    ...(log === undefined ? {} : { 'X-Amz-Log-Result': toBase64(encodeUtf8(log)) }),
   },
 })

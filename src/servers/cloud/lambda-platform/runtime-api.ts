@@ -1,12 +1,12 @@
-import { LOADED_AHEAD } from '../../../contract/functions.ts'
+import { PRELOADED_HEAP_BYTES } from '../../../contract/functions.ts'
 import { MS } from '../../../lib/time.ts'
 import type { Head } from '../../../protocols/http/decoder.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
 import { openRequests, respondLater, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
-import { textOf } from '../../payload.ts'
+import { decodeUtf8 } from '../../payload.ts'
 import type { ServerIo } from '../../server.ts'
-import type { Host, News } from './environments.ts'
-import { MOST_RESPONSE } from './errors.ts'
+import type { Host, EnvironmentUpdate } from './environments.ts'
+import { MAX_RESPONSE_BYTES } from './errors.ts'
 
 /**
  * The runtime API, over which a function's program gets its requests and answers them. Source:
@@ -15,15 +15,15 @@ import { MOST_RESPONSE } from './errors.ts'
 const ROOT = '/2018-06-01/runtime'
 const JSON_TYPE = 'application/json'
 /** One more than a function may return, to tell what is too large. */
-const MOST_BODY = MOST_RESPONSE + 1
+const MAX_BODY_BYTES = MAX_RESPONSE_BYTES + 1
 
 export const newRuntimes = (): Pick<Host, 'runtimes' | 'api'> => ({ runtimes: new Map(), api: new Map() })
 
-export const apiOpened = ({ api }: Host, fd: number): void => openRequests(api, fd, MOST_BODY)
+export const onRuntimeConnected = ({ api }: Host, fd: number): void => openRequests(api, fd, MAX_BODY_BYTES)
 
 /** Serves what an environment has sent. Returns what the platform should hear of it. */
-export function apiHeard(io: ServerIo, host: Host, fd: number, bytes: Uint8Array): News[] {
-  const news: News[] = []
+export function onRuntimeData(io: ServerIo, host: Host, fd: number, bytes: Uint8Array): EnvironmentUpdate[] {
+  const news: EnvironmentUpdate[] = []
   serve(io, host.api, fd, bytes, (request) => answer(io, host, fd, request, news))
   // The platform may have had a request for it before it asked.
   handOver(io, host, io.peer(fd))
@@ -35,7 +35,7 @@ function answer(
   { runtimes, settings }: Host,
   fd: number,
   { method, path, headers, body }: ServedRequest,
-  news: News[],
+  news: EnvironmentUpdate[],
 ): ServedResponse | 'later' {
   const environment = io.peer(fd)
   const runtime = runtimes.get(environment)
@@ -76,7 +76,10 @@ function answer(
 const usedIn = (request: Pick<Head, 'headers'>, memoryMb: number): number =>
   Math.min(
     memoryMb,
-    Math.max(1, Math.ceil((Number(headerOf(request, 'faultline-heap') ?? Infinity) - LOADED_AHEAD) / 1024 ** 2)),
+    Math.max(
+      1,
+      Math.ceil((Number(getHeader(request, 'faultline-heap') ?? Infinity) - PRELOADED_HEAP_BYTES) / 1024 ** 2),
+    ),
   )
 
 const ACCEPTED: ServedResponse = { status: 202, type: JSON_TYPE, body: '{"status":"OK"}\n' }
@@ -103,7 +106,7 @@ export function handOver(io: ServerIo, host: Host, name: string): void {
 
 function errorIn(body: Uint8Array): { type: string; message: string } {
   try {
-    const { errorType, errorMessage } = JSON.parse(textOf(body)) as { errorType?: unknown; errorMessage?: unknown }
+    const { errorType, errorMessage } = JSON.parse(decodeUtf8(body)) as { errorType?: unknown; errorMessage?: unknown }
     return { type: String(errorType ?? ''), message: String(errorMessage ?? '') }
   } catch {
     return { type: 'Unhandled', message: '' }

@@ -4,7 +4,7 @@ import { toHex } from '../../../lib/bytes.ts'
 import { isoSecond } from '../../../lib/calendar.ts'
 import { SECOND } from '../../../lib/time.ts'
 import type { GoneEnvironment, ServerIo } from '../../server.ts'
-import type { Environments, Host, News } from './environments.ts'
+import type { Environments, Host, EnvironmentUpdate } from './environments.ts'
 import { handOver } from './runtime-api.ts'
 
 /**
@@ -66,7 +66,10 @@ function variablesOf(
 }
 
 /** What the platform hears of an environment whose process has ended by itself. */
-export function goneNews({ runtimes }: Host, { name: environment, code, outOfMemory }: GoneEnvironment): News {
+export function toExitUpdate(
+  { runtimes }: Host,
+  { name: environment, code, outOfMemory }: GoneEnvironment,
+): EnvironmentUpdate {
   runtimes.delete(environment)
   return {
     environment,

@@ -6,7 +6,7 @@ import type { Requests } from '../../http/serve.ts'
 import type { Bucket } from './token-bucket.ts'
 import type { Host } from './environments.ts'
 import type { Fleet, Limits } from './fleet.ts'
-import type { Tries } from './retries.ts'
+import type { RetryState } from './retries.ts'
 
 /**
  * A request for the function. `fd`: the connection on which its caller waits; null if nobody does. `url`: it came to
@@ -28,7 +28,7 @@ export interface Invocation {
  * An event in the function's own queue. `tries`: all of them, with those that found no environment. `last`: what came
  * of the last one that did.
  */
-export interface QueuedEvent extends Tries {
+export interface QueuedEvent extends RetryState {
   invocation: Invocation
   tries: number
   last?: Result

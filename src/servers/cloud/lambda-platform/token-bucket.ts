@@ -13,7 +13,7 @@ export interface Rate {
 }
 
 /** Takes one. False if nothing is left. */
-export function take(bucket: Bucket, { most, perSecond }: Rate, now: Ns): boolean {
+export function takeToken(bucket: Bucket, { most, perSecond }: Rate, now: Ns): boolean {
   const left = Math.min(most, bucket.left + ((now - bucket.at) / SECOND) * perSecond)
   bucket.at = now
   bucket.left = left < 1 ? left : left - 1

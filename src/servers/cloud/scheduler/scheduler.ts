@@ -11,11 +11,11 @@ import {
   callTimedOut,
   type Calls,
   type CallTimeout,
-  type Ended,
+  type CompletedCall,
 } from '../../http/call.ts'
-import { bytesOf } from '../../payload.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
-import { uuidOf } from '../../uuid.ts'
+import { randomUuid } from '../../uuid.ts'
 
 /** `since`: when the schedules began, in Unix ms. `attempt`: counts from 1. */
 interface Delivery {
@@ -35,7 +35,7 @@ const WAIT_MS = 30_000
  * Between attempts to reach a function. Source:
  * https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-rule-retry-policy.html (185 attempts in 24 hours)
  */
-const [MOST_ATTEMPTS, FIRST_WAIT, LONGEST_WAIT] = [185, 1000, 10 * 60_000]
+const [MAX_ATTEMPTS, FIRST_WAIT, MAX_WAIT_MS] = [185, 1000, 10 * 60_000]
 
 /** EventBridge's schedules: calls functions at their times, as events for which nobody waits. */
 export const scheduler: SimulatedServer<State> = {
@@ -84,7 +84,7 @@ function send(io: ServerIo, { calls }: State, delivery: Delivery): void {
       method: 'POST',
       url,
       headers: { 'Content-Type': 'application/json', 'X-Amz-Invocation-Type': 'Event', [SOURCE_HEADER]: schedule },
-      body: bytesOf(body),
+      body: encodeUtf8(body),
       timeout: WAIT_MS,
     },
     delivery,
@@ -95,13 +95,13 @@ function send(io: ServerIo, { calls }: State, delivery: Delivery): void {
  * What the function gets is its platform's to try again. Here only a platform that cannot be reached, or that
  * throttles, is asked again.
  */
-function after(io: ServerIo, ended: Ended<Delivery> | null): void {
+function after(io: ServerIo, ended: CompletedCall<Delivery> | null): void {
   if (!ended || ('status' in ended.outcome && ended.outcome.status < 429)) return
   const { what: delivery, outcome } = ended
   const { schedule, attempt } = delivery
   io.log(`${schedule.name} -> ${schedule.function}: ${'error' in outcome ? outcome.error : `status ${outcome.status}`}`)
-  if (attempt < MOST_ATTEMPTS)
-    io.at(io.now + msToNs(Math.min(LONGEST_WAIT, FIRST_WAIT * 2 ** (attempt - 1))), {
+  if (attempt < MAX_ATTEMPTS)
+    io.at(io.now + msToNs(Math.min(MAX_WAIT_MS, FIRST_WAIT * 2 ** (attempt - 1))), {
       again: { ...delivery, attempt: attempt + 1 },
     } satisfies Due)
 }
@@ -114,7 +114,7 @@ function eventOf(io: ServerIo, { name, kind }: FunctionSchedule): string {
       : ['aws.scheduler', `scheduler:us-east-1:000000000000:schedule/default/${name}`, '{}']
   return JSON.stringify({
     version: '0',
-    id: uuidOf(io),
+    id: randomUuid(io),
     'detail-type': 'Scheduled Event',
     source,
     account: '000000000000',

@@ -8,20 +8,26 @@ type Spec = HorizontalPodAutoscaler['spec']
 
 const SCALE_DOWN_WINDOW_SECONDS = 300
 /** The API allows no longer window or period. */
-const LONGEST_WINDOW_SECONDS = 3600
+const MAX_WINDOW_SECONDS = 3600
 
 export type History = { t: Ns; replicas: number }[]
 
 const within = (history: History, now: Ns, seconds: number): History =>
   history.filter(({ t }) => t > now - seconds * SECOND)
 
-export const extended = (history: History, t: Ns, replicas: number): History => [
-  ...within(history, t, LONGEST_WINDOW_SECONDS),
+export const appendHistory = (history: History, t: Ns, replicas: number): History => [
+  ...within(history, t, MAX_WINDOW_SECONDS),
   { t, replicas },
 ]
 
 /** Scales down no further than the highest recent recommendation, and up no further than the lowest. */
-export function stabilised({ behavior }: Spec, earlier: History, now: Ns, replicas: number, proposed: number): number {
+export function applyStabilization(
+  { behavior }: Spec,
+  earlier: History,
+  now: Ns,
+  replicas: number,
+  proposed: number,
+): number {
   const recent = (seconds: number): number[] => [proposed, ...within(earlier, now, seconds).map((one) => one.replicas)]
   const highest = Math.max(...recent(behavior?.scaleDown?.stabilizationWindowSeconds ?? SCALE_DOWN_WINDOW_SECONDS))
   if (!behavior) return highest
@@ -50,7 +56,7 @@ export const LIMITS = {
 }
 
 /** Without `behavior`, one step may double the replicas or raise them to four, and may remove any number. */
-export function limited(
+export function applyScalingLimits(
   { behavior, minReplicas, maxReplicas }: Spec,
   changes: History,
   now: Ns,

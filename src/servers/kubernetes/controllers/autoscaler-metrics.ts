@@ -1,7 +1,7 @@
 import { type MetricTarget, parseQuantity, type Pod } from '../../../contract/kubernetes.ts'
 import { type Ns, SECOND } from '../../../lib/time.ts'
-import { type Cluster, timeOf } from '../state.ts'
-import { conditionOf } from './conditions.ts'
+import { type Cluster, toVirtualTime } from '../state.ts'
+import { findCondition } from './conditions.ts'
 import { sum } from './objects.ts'
 import { isReady, readinessChanged } from './pods.ts'
 
@@ -11,7 +11,7 @@ const TOLERANCE = 0.1
 const CPU_INITIALISATION = 300 * SECOND
 const INITIAL_READINESS_DELAY = 30 * SECOND
 /** metrics-server reports on a new container once it has run for this long. */
-const SHORTEST_WINDOW = 10 * SECOND
+const MIN_METRICS_WINDOW = 10 * SECOND
 
 /** The processor time that each running pod had used at one instant, by its uid. */
 export interface Sample {
@@ -38,8 +38,8 @@ export function usageBetween(c: Cluster, pods: Pod[], earlier: Sample, later: Sa
   const usage = new Map<Pod, Usage>()
   for (const pod of pods.filter(runningSince)) {
     const [before, after = 0] = [earlier, later].map(({ used }) => used.get(pod.metadata.uid!))
-    const since = before === undefined ? timeOf(c, runningSince(pod)!) : earlier.t
-    if (later.t - since < SHORTEST_WINDOW) continue
+    const since = before === undefined ? toVirtualTime(c, runningSince(pod)!) : earlier.t
+    if (later.t - since < MIN_METRICS_WINDOW) continue
     usage.set(pod, { millicores: Math.ceil((Math.max(0, after - (before ?? 0)) * 1000) / (later.t - since)), since })
   }
   return usage
@@ -50,8 +50,8 @@ const requestOf = ({ spec }: Pod): string | undefined => spec.containers[0]!.res
 
 /** Whether the pod's use may still be that of its start, and so says nothing about the load. */
 function isWarmingUp(c: Cluster, pod: Pod, usage: Usage): boolean {
-  if (!pod.status?.startTime || !conditionOf(pod.status, 'Ready')) return true
-  const [start, change] = [timeOf(c, pod.status.startTime), readinessChanged(c, pod)]
+  if (!pod.status?.startTime || !findCondition(pod.status, 'Ready')) return true
+  const [start, change] = [toVirtualTime(c, pod.status.startTime), readinessChanged(c, pod)]
   if (c.host.now < start + CPU_INITIALISATION) return !isReady(pod) || usage.since < change
   return !isReady(pod) && change < start + INITIAL_READINESS_DELAY
 }

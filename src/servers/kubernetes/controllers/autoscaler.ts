@@ -1,12 +1,17 @@
-import { type Deployment, type HorizontalPodAutoscaler, matches, type Pod } from '../../../contract/kubernetes.ts'
+import {
+  type Deployment,
+  type HorizontalPodAutoscaler,
+  matchesLabelSelector,
+  type Pod,
+} from '../../../contract/kubernetes.ts'
 import { SECOND } from '../../../lib/time.ts'
 import { notFound } from '../api-error.ts'
 import { update } from '../api-server.ts'
-import { type Cluster, memoryOf, requeueAt, timestamp } from '../state.ts'
-import { changed, get, list, recordEvent } from '../store.ts'
-import { extended, type History, limited, LIMITS, stabilised } from './autoscaler-behaviour.ts'
+import { type Cluster, getComponentState, requeueAt, timestamp } from '../state.ts'
+import { markChanged, get, list, recordEvent } from '../store.ts'
+import { appendHistory, type History, applyScalingLimits, LIMITS, applyStabilization } from './autoscaler-behaviour.ts'
 import { propose, type Sample, sample, usageBetween } from './autoscaler-metrics.ts'
-import { conditionOf } from './conditions.ts'
+import { findCondition } from './conditions.ts'
 
 /** The HorizontalPodAutoscaler. Source: pkg/controller/podautoscaler/horizontal.go */
 
@@ -29,9 +34,10 @@ interface Turn {
 
 export function syncAutoscaler(c: Cluster, autoscaler: HorizontalPodAutoscaler): void {
   const { metadata, spec } = autoscaler
-  const memories = memoryOf(c, 'autoscalers', () => new Map<string, Memory>())
+  const memories = getComponentState(c, 'autoscalers', () => new Map<string, Memory>())
   const target = get(c, 'Deployment', spec.scaleTargetRef.name)
-  const pods = (): Pod[] => list(c, 'Pod').filter((pod) => target && matches(target.spec.selector, pod.metadata.labels))
+  const pods = (): Pod[] =>
+    list(c, 'Pod').filter((pod) => target && matchesLabelSelector(target.spec.selector, pod.metadata.labels))
   const memory = memories.get(metadata.uid!) ?? { sample: sample(c, pods()), recommendations: [], changes: [] }
   memories.set(metadata.uid!, memory)
   if (c.host.now >= memory.sample.t + PERIOD) {
@@ -45,7 +51,7 @@ export function syncAutoscaler(c: Cluster, autoscaler: HorizontalPodAutoscaler):
       setCondition(turn, 'AbleToScale', false, 'FailedGetScale', cause)
       report(turn, 'Warning', 'FailedGetScale', message)
     }
-    changed(c)
+    markChanged(c)
   }
   requeueAt(c, memory.sample.t + PERIOD)
 }
@@ -56,7 +62,7 @@ function report({ c, autoscaler }: Turn, type: 'Normal' | 'Warning', reason: str
 
 function setCondition({ c, status }: Turn, type: string, holds: boolean, reason: string, message: string): void {
   const next = { type, status: holds ? 'True' : 'False', reason, message } as const
-  const old = conditionOf(status, type)
+  const old = findCondition(status, type)
   const lastTransitionTime = old?.status === next.status ? old.lastTransitionTime : timestamp(c)
   if (old) Object.assign(old, next, { lastTransitionTime })
   else status.conditions = [...(status.conditions ?? []), { ...next, lastTransitionTime }]
@@ -70,7 +76,7 @@ function autoscale(turn: Turn, target: Deployment, pods: Pod[], earlier: Sample)
     status.desiredReplicas = size
     if (size === replicas) return
     update(c, { ...target, spec: { ...target.spec, replicas: size } })
-    memory.changes = extended(memory.changes, c.host.now, size - replicas)
+    memory.changes = appendHistory(memory.changes, c.host.now, size - replicas)
     status.lastScaleTime = timestamp(c)
     const message = `the HPA controller was able to update the target scale to ${size}`
     setCondition(turn, 'AbleToScale', true, 'SucceededRescale', message)
@@ -125,14 +131,14 @@ function measure(turn: Turn, pods: Pod[], earlier: Sample, size: number): { repl
 function moderate(turn: Turn, replicas: number, proposed: number): number {
   const { c, autoscaler, memory } = turn
   const { spec } = autoscaler
-  const wanted = stabilised(spec, memory.recommendations, c.host.now, replicas, proposed)
-  memory.recommendations = extended(memory.recommendations, c.host.now, proposed)
+  const wanted = applyStabilization(spec, memory.recommendations, c.host.now, replicas, proposed)
+  memory.recommendations = appendHistory(memory.recommendations, c.host.now, proposed)
   const held = (than: string, extreme: string): string =>
     `recent recommendations were ${than} than current one, applying the ${extreme} recent recommendation`
   if (wanted > proposed) setCondition(turn, 'AbleToScale', true, 'ScaleDownStabilized', held('higher', 'highest'))
   else if (wanted < proposed) setCondition(turn, 'AbleToScale', true, 'ScaleUpStabilized', held('lower', 'lowest'))
   else setCondition(turn, 'AbleToScale', true, 'ReadyForNewScale', 'recommended size matches current size')
-  const [size, reason] = limited(spec, memory.changes, c.host.now, replicas, wanted)
+  const [size, reason] = applyScalingLimits(spec, memory.changes, c.host.now, replicas, wanted)
   setCondition(turn, 'ScalingLimited', size !== wanted, reason, LIMITS[reason])
   return size
 }

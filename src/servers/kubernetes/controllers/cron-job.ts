@@ -5,7 +5,7 @@ import { MS } from '../../../lib/time.ts'
 import { create, remove } from '../api-server.ts'
 import { requeueAt, type Cluster } from '../state.ts'
 import { get, list, recordEvent, recordOnce } from '../store.ts'
-import { conditionOf } from './conditions.ts'
+import { findCondition } from './conditions.ts'
 import { ownedBy, setStatus } from './objects.ts'
 
 /** [KU14] Creates Jobs by a schedule. Source: pkg/controller/cronjob/cronjob_controllerv2.go and utils.go */
@@ -15,7 +15,7 @@ const FROM = 'cronjob-controller'
 type Status = NonNullable<CronJob['status']>
 
 const endOf = ({ status }: Job): string | undefined =>
-  (conditionOf(status, 'Complete') ?? conditionOf(status, 'Failed'))?.type
+  (findCondition(status, 'Complete') ?? findCondition(status, 'Failed'))?.type
 
 export function createJobFrom(c: Cluster, cronJob: CronJob, name: string, annotations: Labels): Job {
   const { metadata, spec } = cronJob.spec.jobTemplate

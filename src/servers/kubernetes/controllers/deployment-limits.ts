@@ -1,7 +1,10 @@
 import type { Deployment, IntOrString } from '../../../contract/kubernetes.ts'
 
 /** How far a rollout may stray from `replicas`. Source: pkg/controller/deployment/util/deployment_util.go */
-export function limitsOf({ spec: { replicas, strategy } }: Deployment): { surge: number; unavailable: number } {
+export function computeRolloutLimits({ spec: { replicas, strategy } }: Deployment): {
+  surge: number
+  unavailable: number
+} {
   if (!strategy.rollingUpdate) return { surge: 0, unavailable: 0 }
   const scaled = (value: IntOrString, round: (x: number) => number): number =>
     typeof value === 'number' ? value : round((Number.parseInt(value, 10) * replicas) / 100)

@@ -1,8 +1,8 @@
 import type { Deployment, Labels, PodTemplate, ReplicaSet } from '../../../contract/kubernetes.ts'
 import { insert, LAST_APPLIED, remove } from '../api-server.ts'
-import { same, templateHash } from '../identity.ts'
+import { isSameValue, templateHash } from '../identity.ts'
 import type { Cluster } from '../state.ts'
-import { changed, get } from '../store.ts'
+import { markChanged, get } from '../store.ts'
 import { claim, ownedBy } from './objects.ts'
 
 /** A Deployment's history: one ReplicaSet for each template. Source: pkg/controller/deployment/sync.go */
@@ -22,13 +22,13 @@ export interface Rollout {
 
 export const allSets = ({ current, old }: Rollout): ReplicaSet[] => (current ? [...old, current] : old)
 
-export const revisionOf = ({ metadata }: Deployment | ReplicaSet): number =>
+export const getRevision = ({ metadata }: Deployment | ReplicaSet): number =>
   Number(metadata.annotations?.[REVISION]) || 0
 
 export function annotate(c: Cluster, { metadata }: Deployment | ReplicaSet, annotations: Labels): void {
   if (Object.entries(annotations).every(([key, value]) => metadata.annotations?.[key] === value)) return
   metadata.annotations = { ...metadata.annotations, ...annotations }
-  changed(c)
+  markChanged(c)
 }
 
 const withHash = (template: PodTemplate, hash: string): PodTemplate => ({
@@ -36,10 +36,10 @@ const withHash = (template: PodTemplate, hash: string): PodTemplate => ({
   metadata: { ...template.metadata, labels: { ...template.metadata?.labels, [HASH]: hash } },
 })
 
-export function rolloutOf(c: Cluster, deployment: Deployment): Rollout {
+export function resolveRollout(c: Cluster, deployment: Deployment): Rollout {
   const sets = claim(c, deployment, 'ReplicaSet')
   const template = withHash(deployment.spec.template, '')
-  const current = sets.find(({ spec }) => same(withHash(spec.template, ''), template))
+  const current = sets.find(({ spec }) => isSameValue(withHash(spec.template, ''), template))
   const rollout = { deployment, current, old: sets.filter((set) => set !== current) }
   if (current) makeLatest(c, rollout, current)
   return rollout
@@ -51,17 +51,17 @@ function makeLatest(c: Cluster, { deployment, old }: Rollout, set: ReplicaSet): 
     ([key]) => key !== LAST_APPLIED && !key.startsWith(PREFIX),
   )
   annotate(c, set, Object.fromEntries(inherited))
-  const [own, next] = [revisionOf(set), Math.max(0, ...old.map(revisionOf)) + 1]
+  const [own, next] = [getRevision(set), Math.max(0, ...old.map(getRevision)) + 1]
   if (own < next) {
     const history = set.metadata.annotations?.[HISTORY]
     if (own > 0) annotate(c, set, { [HISTORY]: history ? `${history},${own}` : String(own) })
     annotate(c, set, { [REVISION]: String(next) })
   }
-  annotate(c, deployment, { [REVISION]: String(revisionOf(set)) })
+  annotate(c, deployment, { [REVISION]: String(getRevision(set)) })
   if (set.spec.minReadySeconds !== deployment.spec.minReadySeconds) {
     set.spec.minReadySeconds = deployment.spec.minReadySeconds
     set.metadata.generation!++
-    changed(c)
+    markChanged(c)
   }
 }
 
@@ -86,6 +86,6 @@ export function createCurrent(c: Cluster, rollout: Rollout, collisions = 0): Rep
 /** Deletes the oldest revisions beyond `revisionHistoryLimit`, unless they still have pods. */
 export function pruneHistory(c: Cluster, { deployment, old }: Rollout): void {
   const excess = Math.max(0, old.length - deployment.spec.revisionHistoryLimit)
-  for (const { metadata, spec, status } of old.toSorted((a, b) => revisionOf(a) - revisionOf(b)).slice(0, excess))
+  for (const { metadata, spec, status } of old.toSorted((a, b) => getRevision(a) - getRevision(b)).slice(0, excess))
     if (spec.replicas === 0 && !status?.replicas) remove(c, 'ReplicaSet', metadata.name)
 }

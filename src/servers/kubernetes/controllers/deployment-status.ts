@@ -1,10 +1,10 @@
 import type { Condition, Deployment } from '../../../contract/kubernetes.ts'
 import { SECOND } from '../../../lib/time.ts'
-import { type Cluster, memoryOf, requeueAt, timeOf, timestamp } from '../state.ts'
-import { conditionOf } from './conditions.ts'
-import { limitsOf } from './deployment-limits.ts'
-import { allSets, revisionOf, type Rollout } from './deployment-revisions.ts'
-import { sizeOf } from './deployment-scaling.ts'
+import { type Cluster, getComponentState, requeueAt, toVirtualTime, timestamp } from '../state.ts'
+import { findCondition } from './conditions.ts'
+import { computeRolloutLimits } from './deployment-limits.ts'
+import { allSets, getRevision, type Rollout } from './deployment-revisions.ts'
+import { getReplicaCount } from './deployment-scaling.ts'
 import { nonZero, setStatus, sum } from './objects.ts'
 
 /** A Deployment's counts and conditions. Source: pkg/controller/deployment/progress.go */
@@ -16,7 +16,7 @@ const TIMED_OUT = 'ProgressDeadlineExceeded'
 
 /** A condition keeps its times and its message while its status and reason stay, unless it is to be `renewed`. */
 function withCondition(c: Cluster, status: Status, next: Condition, renewed = false): Status {
-  const old = conditionOf(status, next.type)
+  const old = findCondition(status, next.type)
   const steady = old?.status === next.status
   if (steady && old.reason === next.reason && !renewed) return status
   const times = { lastUpdateTime: timestamp(c), lastTransitionTime: steady ? old.lastTransitionTime : timestamp(c) }
@@ -35,7 +35,7 @@ export function setProgressing(
 
 /** The progress deadline does not run during a pause, and starts afresh after it. */
 export function notePause(c: Cluster, deployment: Deployment): void {
-  const reason = conditionOf(deployment.status, 'Progressing')?.reason
+  const reason = findCondition(deployment.status, 'Progressing')?.reason
   if (reason === TIMED_OUT) return
   if (deployment.spec.paused) setProgressing(c, deployment, 'Unknown', 'DeploymentPaused', 'Deployment is paused')
   else if (reason === 'DeploymentPaused')
@@ -54,11 +54,11 @@ export function countedStatus(c: Cluster, rollout: Rollout): Status {
       updatedReplicas: current?.status?.replicas ?? 0,
       readyReplicas: sum(sets, ({ status }) => status?.readyReplicas),
       availableReplicas: available,
-      unavailableReplicas: Math.max(0, sum(sets, sizeOf) - available),
+      unavailableReplicas: Math.max(0, sum(sets, getReplicaCount) - available),
     }),
     conditions: deployment.status?.conditions,
   }
-  const enough = available >= deployment.spec.replicas - limitsOf(deployment).unavailable
+  const enough = available >= deployment.spec.replicas - computeRolloutLimits(deployment).unavailable
   return withCondition(c, status, {
     type: 'Available',
     status: enough ? 'True' : 'False',
@@ -81,7 +81,7 @@ function hasProgressed(before: Status, after: Status): boolean {
 export function progressStatus(c: Cluster, rollout: Rollout): Status {
   const { deployment, current } = rollout
   const status = countedStatus(c, rollout)
-  const condition = conditionOf(status, 'Progressing')
+  const condition = findCondition(status, 'Progressing')
   if (condition?.reason === DONE && status.replicas === status.updatedReplicas) return status
 
   const { kind, metadata } = current ?? deployment
@@ -94,18 +94,18 @@ export function progressStatus(c: Cluster, rollout: Rollout): Status {
     return progressing('True', 'ReplicaSetUpdated', 'is progressing', true)
   if (!condition || condition.reason === DONE || condition.reason === TIMED_OUT) return status
   // The real controller also looks one second after the deadline.
-  const deadline = timeOf(c, condition.lastUpdateTime!) + (deployment.spec.progressDeadlineSeconds + 1) * SECOND
+  const deadline = toVirtualTime(c, condition.lastUpdateTime!) + (deployment.spec.progressDeadlineSeconds + 1) * SECOND
   if (c.host.now >= deadline) return progressing('False', TIMED_OUT, 'has timed out progressing')
   requeueAt(c, deadline)
   return status
 }
 
 /** Writes to the lab's log when a revision's rollout starts, stalls or completes. */
-export function announce(c: Cluster, { deployment, current }: Rollout): void {
+export function logRolloutProgress(c: Cluster, { deployment, current }: Rollout): void {
   if (!current) return
   const { name, uid = '' } = deployment.metadata
-  const announced = memoryOf(c, 'rollouts', () => new Map<string, { revision: number; state: string }>())
-  const revision = revisionOf(current)
+  const announced = getComponentState(c, 'rollouts', () => new Map<string, { revision: number; state: string }>())
+  const revision = getRevision(current)
   const emit = (state: 'started' | 'complete' | 'stalled'): void => {
     announced.set(uid, { revision, state })
     const { image } = current.spec.template.spec.containers[0]!
@@ -114,5 +114,5 @@ export function announce(c: Cluster, { deployment, current }: Rollout): void {
   if (announced.get(uid)?.revision !== revision) return emit('started')
   const { state } = announced.get(uid)!
   if (state !== 'complete' && isComplete(deployment, deployment.status)) emit('complete')
-  else if (state === 'started' && conditionOf(deployment.status, 'Progressing')?.reason === TIMED_OUT) emit('stalled')
+  else if (state === 'started' && findCondition(deployment.status, 'Progressing')?.reason === TIMED_OUT) emit('stalled')
 }

@@ -1,11 +1,11 @@
 import type { Condition, Job, Pod } from '../../../contract/kubernetes.ts'
 import { type Ns, SECOND } from '../../../lib/time.ts'
 import { remove } from '../api-server.ts'
-import { type Cluster, memoryOf, requeueAt, timeOf, timestamp } from '../state.ts'
+import { type Cluster, getComponentState, requeueAt, toVirtualTime, timestamp } from '../state.ts'
 import { get, recordEvent } from '../store.ts'
-import { conditionOf } from './conditions.ts'
+import { findCondition } from './conditions.ts'
 import { claim, nonZero, setStatus, sum } from './objects.ts'
-import { createPods, deletePods, hasEnded, inOrderOfDeletion, isActive, isReady } from './pods.ts'
+import { createPods, deletePods, hasEnded, sortForDeletion, isActive, isReady } from './pods.ts'
 
 /** Runs pods until enough have succeeded. Source: pkg/controller/job/job_controller.go and backoff_utils.go */
 
@@ -22,11 +22,11 @@ interface Tally {
   lastFailure: Ns
 }
 
-const tallies = (c: Cluster): Map<string, Tally> => memoryOf(c, 'jobs', () => new Map())
+const tallies = (c: Cluster): Map<string, Tally> => getComponentState(c, 'jobs', () => new Map())
 
 export function syncJob(c: Cluster, job: Job): void {
   const { uid = '' } = job.metadata
-  const finished = conditionOf(job.status, 'Complete') ?? conditionOf(job.status, 'Failed')
+  const finished = findCondition(job.status, 'Complete') ?? findCondition(job.status, 'Failed')
   if (finished) {
     tallies(c).delete(uid)
     return expire(c, job, finished)
@@ -43,7 +43,7 @@ export function syncJob(c: Cluster, job: Job): void {
   count(c, tally, pods)
 
   const startTime = job.status?.startTime ?? timestamp(c)
-  const outcome = job.status?.conditions?.[0] ?? decide(c, job, tally, pods, timeOf(c, startTime))
+  const outcome = job.status?.conditions?.[0] ?? decide(c, job, tally, pods, toVirtualTime(c, startTime))
   if (outcome) deletePods(c, job, pods.filter(isActive))
   else pods.push(...managePods(c, job, tally, pods.filter(isActive)))
   count(c, tally, pods)
@@ -79,7 +79,7 @@ function count(c: Cluster, tally: Tally, pods: Pod[]): void {
     } else {
       tally.failed++
       tally.failuresInARow++
-      tally.lastFailure = timeOf(c, timestamp(c))
+      tally.lastFailure = toVirtualTime(c, timestamp(c))
     }
   }
   tally.active = active
@@ -118,7 +118,7 @@ function managePods(c: Cluster, job: Job, tally: Tally, active: Pod[]): Pod[] {
     completions === undefined ? (tally.succeeded > 0 ? active.length : Infinity) : completions - tally.succeeded
   const missing = Math.min(parallelism, Math.max(0, needed)) - active.length
   if (missing <= 0) {
-    const excess = inOrderOfDeletion(c, active).slice(0, -missing)
+    const excess = sortForDeletion(c, active).slice(0, -missing)
     for (const { metadata } of excess) tally.active.delete(metadata.name)
     deletePods(c, job, excess)
     return []
@@ -132,7 +132,7 @@ function managePods(c: Cluster, job: Job, tally: Tally, active: Pod[]): Pod[] {
 /** Source: pkg/controller/ttlafterfinished/ttlafterfinished_controller.go */
 function expire(c: Cluster, { metadata, spec }: Job, finished: Condition): void {
   if (spec.ttlSecondsAfterFinished === undefined) return
-  const expiry = timeOf(c, finished.lastTransitionTime!) + spec.ttlSecondsAfterFinished * SECOND
+  const expiry = toVirtualTime(c, finished.lastTransitionTime!) + spec.ttlSecondsAfterFinished * SECOND
   if (c.host.now >= expiry) remove(c, 'Job', metadata.name)
   else requeueAt(c, expiry)
 }

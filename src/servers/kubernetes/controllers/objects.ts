@@ -3,15 +3,15 @@ import {
   type Deployment,
   type Job,
   type KubeObject,
-  matches,
+  matchesLabelSelector,
   type ObjectMeta,
   type ObjectOf,
   type ReplicaSet,
   type StatefulSet,
 } from '../../../contract/kubernetes.ts'
-import { same } from '../identity.ts'
+import { isSameValue } from '../identity.ts'
 import type { Cluster } from '../state.ts'
-import { changed, list } from '../store.ts'
+import { markChanged, list } from '../store.ts'
 
 /** What all controllers do with objects: own them, and write their status. */
 
@@ -30,20 +30,21 @@ export function claim<K extends 'Pod' | 'ReplicaSet'>(c: Cluster, owner: Owner, 
     const controller = metadata.ownerReferences?.[0]
     if (controller ? controller.uid !== owner.metadata.uid : metadata.deletionTimestamp) return false
     // A Deployment that released the ReplicaSet it has just created would create others without end.
-    const selected = (controller && kind === 'ReplicaSet') || matches(owner.spec.selector!, metadata.labels)
+    const selected =
+      (controller && kind === 'ReplicaSet') || matchesLabelSelector(owner.spec.selector!, metadata.labels)
     if (selected !== Boolean(controller)) {
       if (selected) metadata.ownerReferences = ownedBy(owner)
       else delete metadata.ownerReferences
-      changed(c)
+      markChanged(c)
     }
     return selected
   })
 }
 
 export function setStatus<T extends { status?: object }>(c: Cluster, object: T, status: T['status']): void {
-  if (object.status && same(object.status, status)) return
+  if (object.status && isSameValue(object.status, status)) return
   object.status = status
-  changed(c)
+  markChanged(c)
 }
 
 /** The API omits most counts while they are zero. */

@@ -3,9 +3,9 @@ import { withDefaults } from '../../../lab/kubernetes/defaults.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { insert, remove } from '../api-server.ts'
 import { newPodName } from '../identity.ts'
-import { type Cluster, memoryOf, timeOf } from '../state.ts'
+import { type Cluster, getComponentState, toVirtualTime } from '../state.ts'
 import { recordEvent } from '../store.ts'
-import { conditionOf, isTrue } from './conditions.ts'
+import { findCondition, isTrue } from './conditions.ts'
 import { ownedBy } from './objects.ts'
 
 /** Creating and deleting the pods of a ReplicaSet or a Job. Source: pkg/controller/controller_utils.go */
@@ -19,7 +19,7 @@ export const isReady = ({ status }: Pod): boolean => isTrue(status, 'Ready')
 
 /** When the pod last became ready, or stopped being so. */
 export const readinessChanged = (c: Cluster, { metadata, status }: Pod): Ns =>
-  timeOf(c, conditionOf(status, 'Ready')?.lastTransitionTime ?? metadata.creationTimestamp!)
+  toVirtualTime(c, findCondition(status, 'Ready')?.lastTransitionTime ?? metadata.creationTimestamp!)
 
 const controllerOf = ({ kind }: KubeObject): string => `${kind.toLowerCase()}-controller`
 
@@ -45,7 +45,7 @@ export function createPods(c: Cluster, owner: ReplicaSet | Job, count: number): 
 }
 
 export function reportQuota(c: Cluster, owner: KubeObject): void {
-  const reported = memoryOf(c, 'quota', () => new Set<string>())
+  const reported = getComponentState(c, 'quota', () => new Set<string>())
   const key = `${owner.metadata.uid}/${owner.metadata.generation}`
   if (reported.has(key)) return
   reported.add(key)
@@ -64,12 +64,12 @@ export function deletePods(c: Cluster, owner: ReplicaSet | Job, pods: Pod[]): vo
  * The least valuable pod first: pending before running, unready before ready, then by deletion cost, ready for less
  * time, restarted more often, and younger. Times count as equal within a power of two, and then the uid decides.
  */
-export function inOrderOfDeletion(c: Cluster, pods: Pod[]): Pod[] {
+export function sortForDeletion(c: Cluster, pods: Pod[]): Pod[] {
   const running = (pod: Pod): number => Number(pod.status?.phase === 'Running')
   const cost = (pod: Pod): number =>
     Number(pod.metadata.annotations?.['controller.kubernetes.io/pod-deletion-cost']) || 0
   const restarts = (pod: Pod): number => pod.status?.containerStatuses?.[0]?.restartCount ?? 0
-  const created = (c: Cluster, pod: Pod): Ns => timeOf(c, pod.metadata.creationTimestamp!)
+  const created = (c: Cluster, pod: Pod): Ns => toVirtualTime(c, pod.metadata.creationTimestamp!)
   const magnitude = (t: Ns): number => (t < c.host.now ? (c.host.now - t).toString(2).length : 0)
   const laterFirst = (a: Pod, b: Pod, time: typeof created): number => {
     if (time(c, a) === time(c, b)) return 0

@@ -2,7 +2,7 @@ import type { ReplicaSet } from '../../../contract/kubernetes.ts'
 import { SECOND } from '../../../lib/time.ts'
 import { type Cluster, requeueAt } from '../state.ts'
 import { claim, nonZero, setStatus } from './objects.ts'
-import { createPods, deletePods, inOrderOfDeletion, isActive, isReady, readinessChanged } from './pods.ts'
+import { createPods, deletePods, sortForDeletion, isActive, isReady, readinessChanged } from './pods.ts'
 
 /**
  * Keeps the number of pods. One that is terminating no longer counts, so its replacement starts at once.
@@ -12,7 +12,7 @@ export function syncReplicaSet(c: Cluster, set: ReplicaSet): void {
   const { replicas, minReadySeconds = 0 } = set.spec
   const before = claim(c, set, 'Pod').filter(isActive)
   const excess = before.length - replicas
-  if (excess > 0) deletePods(c, set, inOrderOfDeletion(c, before).slice(0, excess))
+  if (excess > 0) deletePods(c, set, sortForDeletion(c, before).slice(0, excess))
   const pods = [...before.filter(isActive), ...createPods(c, set, -excess)]
 
   const ready = pods.filter(isReady)

@@ -1,10 +1,10 @@
 import type { Pod, PodTemplate, StatefulSet } from '../../../contract/kubernetes.ts'
 import { withDefaults } from '../../../lab/kubernetes/defaults.ts'
-import { templateFor } from '../../../lab/kubernetes/stateful-set.ts'
+import { buildStatefulPodTemplate } from '../../../lab/kubernetes/stateful-set.ts'
 import { SECOND } from '../../../lib/time.ts'
 import { insert, remove, runsBeside } from '../api-server.ts'
 import { templateHash } from '../identity.ts'
-import { memoryOf, requeueAt, type Cluster } from '../state.ts'
+import { getComponentState, requeueAt, type Cluster } from '../state.ts'
 import { get, list, recordEvent, recordOnce } from '../store.ts'
 import { nonZero, ownedBy, setStatus } from './objects.ts'
 import { hasEnded, isActive, isReady, POD_QUOTA, readinessChanged, reportQuota } from './pods.ts'
@@ -27,7 +27,7 @@ const podsOfSet = (c: Cluster, { metadata: { uid } }: StatefulSet): Pod[] =>
 export function syncStatefulSet(c: Cluster, set: StatefulSet): void {
   const { uid = '', generation } = set.metadata
   // By its uid, the template that all of a set's pods last had.
-  const templates = memoryOf(c, 'stateful-sets', () => new Map<string, PodTemplate>())
+  const templates = getComponentState(c, 'stateful-sets', () => new Map<string, PodTemplate>())
   if (!templates.has(uid)) templates.set(uid, set.spec.template)
   const isAvailable = (pod: Pod): boolean => {
     if (!isActive(pod) || !isReady(pod)) return false
@@ -91,7 +91,7 @@ function createPod(c: Cluster, set: StatefulSet, ordinal: number, template: PodT
       'FailedCreate',
       `"${name}" already runs beside the cluster. Rename one of them`,
     )
-  const { metadata, spec } = templateFor({ ...set, spec: { ...set.spec, template } }, name)
+  const { metadata, spec } = buildStatefulPodTemplate({ ...set, spec: { ...set.spec, template } }, name)
   const labels = {
     ...metadata?.labels,
     'apps.kubernetes.io/pod-index': String(ordinal),

@@ -1,4 +1,4 @@
-import { matches, type ObjectMeta, type Service } from '../../../contract/kubernetes.ts'
+import { matchesLabelSelector, type ObjectMeta, type Service } from '../../../contract/kubernetes.ts'
 import { isActive, isReady } from '../controllers/pods.ts'
 import { timestamp, type Cluster } from '../state.ts'
 import { list } from '../store.ts'
@@ -38,22 +38,22 @@ export interface EventObject {
 }
 
 /** As on a real cluster, these change at once. It is the routing of connections that follows them late. */
-export const endpointsOf = (c: Cluster): Endpoints[] =>
+export const deriveEndpoints = (c: Cluster): Endpoints[] =>
   list(c, 'Service')
     .filter(({ spec }) => spec.selector)
     .map((service) => {
       const { name, namespace, labels, creationTimestamp } = service.metadata
-      const subsets = subsetsOf(c, service)
+      const subsets = deriveSubsets(c, service)
       const metadata = { name, namespace, labels, creationTimestamp }
       return { apiVersion: 'v1', kind: 'Endpoints', metadata, ...(subsets.length > 0 && { subsets }) }
     })
 
-export function subsetsOf(c: Cluster, { spec }: Service): Subset[] {
+export function deriveSubsets(c: Cluster, { spec }: Service): Subset[] {
   const subsets = new Map<string, Subset>()
   for (const pod of spec.selector ? list(c, 'Pod') : []) {
     const { metadata, status } = pod
     if (!status?.podIP || !isActive(pod)) continue
-    if (!matches({ matchLabels: spec.selector }, metadata.labels)) continue
+    if (!matchesLabelSelector({ matchLabels: spec.selector }, metadata.labels)) continue
     const declared = pod.spec.containers.flatMap(({ ports = [] }) => ports)
     const ports = spec.ports.flatMap(({ name, targetPort, protocol }) => {
       const port =
@@ -71,7 +71,7 @@ export function subsetsOf(c: Cluster, { spec }: Service): Subset[] {
 }
 
 /** In the order in which they first happened. A name ends in that time, as on a real cluster. */
-export const eventsOf = (c: Cluster): EventObject[] =>
+export const deriveEvents = (c: Cluster): EventObject[] =>
   c.state.events.map(({ kind, name, uid, type, reason, message, from, count, first, last }, index) => ({
     apiVersion: 'v1',
     kind: 'Event',

@@ -1,4 +1,4 @@
-import { nearest } from '../../../lib/spelling.ts'
+import { findClosestName } from '../../../lib/spelling.ts'
 import { parseArguments, type Arguments } from './arguments.ts'
 import type { Command } from './command.ts'
 import { applyCommand } from './commands/apply.ts'
@@ -17,7 +17,7 @@ import { tagCommands } from './commands/tags.ts'
 import { topCommand } from './commands/top.ts'
 import { waitCommand } from './commands/wait.ts'
 import { Failure, quoted, UnknownFlag } from './failure.ts'
-import { GLOBAL_FLAGS, helpFor, overview } from './help.ts'
+import { GLOBAL_FLAGS, formatCommandHelp, overview } from './help.ts'
 import { NAMESPACE } from './resources.ts'
 import type { Session } from './session.ts'
 import type { Wait } from './waits.ts'
@@ -72,7 +72,7 @@ export function dispatch(session: Session, line: readonly string[]): Wait | void
   const words = places.slice(asksForHelp ? 1 : 0).map((at) => line[at]!)
   const command = COMMANDS.find(({ name }) => name.split(' ').every((word, at) => word === words[at]))
   if (!command) return session.print(overview(groupNamed(words)))
-  if (asksForHelp) return session.print(helpFor(command))
+  if (asksForHelp) return session.print(formatCommandHelp(command))
   const extra = words[command.name.split(' ').length]
   if (command.refuses && extra !== undefined) throw new Failure(command.refuses(extra))
   const own = places.slice(0, command.name.split(' ').length)
@@ -80,7 +80,7 @@ export function dispatch(session: Session, line: readonly string[]): Wait | void
     command,
     line.filter((_, at) => !own.includes(at)),
   )
-  if (args.on('help')) return session.print(helpFor(command))
+  if (args.on('help')) return session.print(formatCommandHelp(command))
   const namespace = args.text('namespace') || NAMESPACE
   if (namespace !== NAMESPACE)
     session.warn(`Warning: -n ${namespace} has no effect. A lab keeps every object in the namespace ${NAMESPACE}.`)
@@ -107,7 +107,7 @@ function groupNamed([first, second]: string[]): readonly Command[] {
   const known =
     group.length > 0 ? group.map(({ name }) => name.split(' ')[1]!) : COMMANDS.map(({ name }) => name.split(' ')[0]!)
   const advice = LACKING.get(first)
-  const near = nearest(word, known)
+  const near = findClosestName(word, known)
   if (advice && !(near && group.length > 0))
     throw new Failure(`a lab's kubectl has no ${quoted(group.length > 0 ? `${first} ${word}` : first)}. ${advice}`)
   const hint = near ? `\n\nDid you mean this?\n\t${near}` : `\nRun '${parent} --help' for usage.`

@@ -20,7 +20,7 @@ export const overview = (commands: readonly Command[]): string =>
     'Use "kubectl <command> --help" for the flags of a command.',
   ].join('\n')
 
-export function helpFor({ name, summary, usage, examples, flags }: Command): string {
+export function formatCommandHelp({ name, summary, usage, examples, flags }: Command): string {
   const rows = [...flags, ...GLOBAL_FLAGS]
     .filter(({ lacking }) => !lacking)
     .map((flag) => [`  ${flag.short ? `-${flag.short},` : '   '} --${flag.name}`, flag.help])

@@ -1,5 +1,5 @@
 import type { KubectlCommand } from '../../../contract/cluster.ts'
-import { memoryOf, requeueAt, type Cluster } from '../state.ts'
+import { getComponentState, requeueAt, type Cluster } from '../state.ts'
 import { sampleForTop } from './commands/top.ts'
 import { dispatch } from './dispatch.ts'
 import { Session } from './session.ts'
@@ -14,7 +14,7 @@ interface Running {
   failures: { message: string; fromServer: boolean }[]
 }
 
-const runningIn = (c: Cluster): Running[] => memoryOf<Running[]>(c, 'kubectl', () => [])
+const runningIn = (c: Cluster): Running[] => getComponentState<Running[]>(c, 'kubectl', () => [])
 
 /** A command that waits ends in a later call of `continueKubectl`. */
 export function runKubectl(c: Cluster, { id, args }: KubectlCommand): void {

@@ -1,25 +1,25 @@
 import type { KubeObject } from '../../../contract/kubernetes.ts'
 import type { SourceProblem } from '../../../contract/lab.ts'
-import { kustomizationIn } from '../../../lab/kubernetes/kustomize/kustomization.ts'
+import { findKustomizationFile } from '../../../lab/kubernetes/kustomize/kustomization.ts'
 import { manifestsAt, readManifests, type ReadObject } from '../../../lab/kubernetes/manifests.ts'
-import { folderOf, resolvePath } from '../../../lab/paths.ts'
+import { getParentFolder, resolvePath } from '../../../lab/paths.ts'
 import type { Arguments } from './arguments.ts'
 import { Failure, quoted } from './failure.ts'
 import type { Session } from './session.ts'
 
-export const namesFiles = (args: Arguments): boolean =>
+export const hasFileArguments = (args: Arguments): boolean =>
   args.all('filename').length > 0 || args.text('kustomize') !== undefined
 
 export function kustomizationAt({ cluster: { host } }: Session, given: string): string {
   const folder = resolvePath('', given)
-  const file = folder === null ? undefined : kustomizationIn(host.files, folder)
+  const file = folder === null ? undefined : findKustomizationFile(host.files, folder)
   if (file !== undefined) return file
   throw new Failure(
     `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${given}'`,
   )
 }
 
-export const failuresOf = (problems: readonly SourceProblem[]): Failure[] =>
+export const toFailures = (problems: readonly SourceProblem[]): Failure[] =>
   problems.map(
     ({ file, line, message, help }) => new Failure([`${file}:${line}: ${message}`, help].filter(Boolean).join('\n')),
   )
@@ -35,12 +35,12 @@ export function readFileArguments(session: Session, args: Arguments): { objects:
       ? [kustomizationAt(session, folder)]
       : given.flatMap((name) => session.attempt(() => pathsAt(session, name, args.on('recursive'))) ?? [])
   const { objects, problems, notes } = readManifests(files, paths, folder !== undefined)
-  session.failures.push(...failuresOf(problems))
+  session.failures.push(...toFailures(problems))
   return { objects, notes }
 }
 
 /** Reads an object that a command has put together, by the same rules as a manifest. */
-export function decoded(session: Session, value: unknown): KubeObject {
+export function decodeObject(session: Session, value: unknown): KubeObject {
   const { objects, problems, notes } = readManifests({ object: JSON.stringify(value) }, ['object'])
   for (const note of notes) session.warn(`Warning: ${note.replace(/^object:\d+: /, '')}`)
   if (problems.length === 0 && objects.length === 1) return objects[0]!.object
@@ -59,7 +59,7 @@ function pathsAt({ cluster }: Session, given: string, recursive: boolean): strin
   if (Object.hasOwn(files, path)) return [path]
   const below = Object.keys(files).filter((file) => path === '' || file.startsWith(`${path}/`))
   if (below.length === 0) throw missing
-  const folders = recursive ? new Set(below.map(folderOf)) : [path]
+  const folders = recursive ? new Set(below.map(getParentFolder)) : [path]
   const found = [...folders].flatMap((folder) => manifestsAt(files, folder || '.')).sort()
   if (found.length > 0) return found
   throw new Failure(`error reading [${given}]: recognized file extensions are [.json .yaml .yml]`)

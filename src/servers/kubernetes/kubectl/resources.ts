@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../contract/kubernetes.ts'
 import type { Cluster } from '../state.ts'
 import { list } from '../store.ts'
-import { endpointsOf, eventsOf, type Endpoints, type EventObject } from './derived.ts'
+import { deriveEndpoints, deriveEvents, type Endpoints, type EventObject } from './derived.ts'
 import { Failure, quoted, serverFailure } from './failure.ts'
 
 /** Whatever `kubectl get` can show. */
@@ -35,13 +35,13 @@ export const RESOURCES: readonly Resource[] = [
 const ELSEWHERE =
   /^(no|nodes?|ns|namespaces?|ds|daemonsets?|pvc?|persistentvolume(claim)?s?|sa|serviceaccounts?|pdb|poddisruptionbudgets?|endpointslices?|netpol|networkpolic(y|ies)|(cluster)?role(binding)?s?|crds?|sc|storageclass(es)?|rc)$/
 
-export const resourceOf = (kind: Item['kind']): Resource => RESOURCES.find((one) => one.kind === kind)!
+export const getResource = (kind: Item['kind']): Resource => RESOURCES.find((one) => one.kind === kind)!
 
 /** With its dot, such as `.apps`; empty for the core group. */
 const groupOf = ({ apiVersion }: Resource): string => (apiVersion === 'v1' ? '' : `.${apiVersion.split('/')[0]}`)
 
 /** Such as deployment.apps. */
-export const typeName = (kind: Item['kind']): string => kind.toLowerCase() + groupOf(resourceOf(kind))
+export const typeName = (kind: Item['kind']): string => kind.toLowerCase() + groupOf(getResource(kind))
 
 /** Such as deployment.apps/orders. */
 export const fullName = ({ kind, metadata }: Item): string => `${typeName(kind)}/${metadata.name}`
@@ -66,23 +66,23 @@ export function resourceNamed(word: string): Resource {
 }
 
 /** Sorted by name, as the API server lists them. */
-export function itemsOf(c: Cluster, kind: Item['kind']): Item[] {
-  const items = kind === 'Endpoints' ? endpointsOf(c) : kind === 'Event' ? eventsOf(c) : list(c, kind)
+export function listItems(c: Cluster, kind: Item['kind']): Item[] {
+  const items = kind === 'Endpoints' ? deriveEndpoints(c) : kind === 'Event' ? deriveEvents(c) : list(c, kind)
   return (items as Item[]).sort((a, b) => compare(a.metadata.name, b.metadata.name))
 }
 
 export const itemNamed = (c: Cluster, kind: Item['kind'], name: string): Item | undefined =>
-  itemsOf(c, kind).find(({ metadata }) => metadata.name === name)
+  listItems(c, kind).find(({ metadata }) => metadata.name === name)
 
 export function notFound(kind: Item['kind'], name: string): Failure {
-  const resource = resourceOf(kind)
+  const resource = getResource(kind)
   return serverFailure('NotFound', `${resource.plural}${groupOf(resource)} ${quoted(name)} not found`)
 }
 
 /** Refuses the items that are only computed from others. */
-export function stored(item: Item): KubeObject {
+export function requireStoredObject(item: Item): KubeObject {
   if (item.kind !== 'Endpoints' && item.kind !== 'Event') return item
-  throw new Failure(`in a lab, ${resourceOf(item.kind).plural} can only be read`)
+  throw new Failure(`in a lab, ${getResource(item.kind).plural} can only be read`)
 }
 
 export const compare = <T extends string | number>(a: T, b: T): number => (a < b ? -1 : a > b ? 1 : 0)

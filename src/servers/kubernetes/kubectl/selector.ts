@@ -10,17 +10,17 @@ export function parseSelector(text: string): LabelSelector {
   )
 }
 
-export const pairsOf = (labels: Labels = {}): string[] =>
+export const listLabelPairs = (labels: Labels = {}): string[] =>
   Object.keys(labels)
     .sort()
     .map((key) => `${key}=${labels[key]}`)
 
-export const formatLabels = (labels?: Labels): string => pairsOf(labels).join(',') || '<none>'
+export const formatLabels = (labels?: Labels): string => listLabelPairs(labels).join(',') || '<none>'
 
 export function formatSelector({ matchLabels, matchExpressions = [] }: LabelSelector = {}): string {
   const expressions = matchExpressions.map(({ key, operator, values = [] }) => {
     if (operator === 'Exists' || operator === 'DoesNotExist') return operator === 'Exists' ? key : `!${key}`
     return `${key} ${operator.toLowerCase()} (${values.toSorted().join(',')})`
   })
-  return [...pairsOf(matchLabels), ...expressions].sort().join(',') || '<none>'
+  return [...listLabelPairs(matchLabels), ...expressions].sort().join(',') || '<none>'
 }

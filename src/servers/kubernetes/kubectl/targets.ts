@@ -1,9 +1,9 @@
-import { matches } from '../../../contract/kubernetes.ts'
+import { matchesLabelSelector } from '../../../contract/kubernetes.ts'
 import type { Arguments } from './arguments.ts'
 import { Failure, quoted } from './failure.ts'
-import { namesFiles, readFileArguments } from './manifest-files.ts'
-import { evaluate, parsePath, textOf } from './output/jsonpath.ts'
-import { itemNamed, itemsOf, notFound, resourceNamed, resourcesNamed, type Item } from './resources.ts'
+import { hasFileArguments, readFileArguments } from './manifest-files.ts'
+import { evaluate, parsePath, formatJsonValue } from './output/jsonpath.ts'
+import { itemNamed, listItems, notFound, resourceNamed, resourcesNamed, type Item } from './resources.ts'
 import { parseSelector } from './selector.ts'
 import type { Session } from './session.ts'
 
@@ -14,8 +14,8 @@ export interface Target {
 }
 
 /** Reads TYPE, TYPE NAME..., TYPE/NAME... or -f. Source of the messages: cli-runtime/pkg/resource/builder.go. */
-export function targetsOf(session: Session, args: Arguments, words = args.words): Target[] {
-  if (namesFiles(args)) {
+export function parseTargets(session: Session, args: Arguments, words = args.words): Target[] {
+  if (hasFileArguments(args)) {
     if (words.length > 0)
       throw new Failure(
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
@@ -69,7 +69,9 @@ export function findItems(session: Session, args: Arguments, targets: Target[]):
   const hasFields = fieldFilter(args.text('field-selector') ?? '')
   return targets.flatMap(({ kind, name }) => {
     if (name === undefined)
-      return itemsOf(session.cluster, kind).filter((item) => matches(selector, item.metadata.labels) && hasFields(item))
+      return listItems(session.cluster, kind).filter(
+        (item) => matchesLabelSelector(selector, item.metadata.labels) && hasFields(item),
+      )
     const item = itemNamed(session.cluster, kind, name)
     if (!item && !args.on('ignore-not-found')) session.failures.push(notFound(kind, name))
     return item ? [item] : []
@@ -78,7 +80,7 @@ export function findItems(session: Session, args: Arguments, targets: Target[]):
 
 /** For a command that changes objects or waits for them: a type alone is not enough. */
 export function chosenItems(session: Session, args: Arguments, words = args.words): Item[] {
-  const targets = targetsOf(session, args, words)
+  const targets = parseTargets(session, args, words)
   const selected = args.on('all') || args.text('selector') || args.text('field-selector')
   if (!selected && targets.some(({ name }) => name === undefined))
     throw new Failure('resource(s) were provided, but no name was specified')
@@ -94,5 +96,6 @@ function fieldFilter(text: string): (item: Item) => boolean {
       if (!field) throw new Failure(`invalid selector: '${text}'; can't understand ${quoted(term)}`)
       return { path: parsePath(`.${field}`), equal: operator !== '!=', value }
     })
-  return (item) => terms.every(({ path, equal, value }) => (textOf(evaluate(path, item)[0] ?? '') === value) === equal)
+  return (item) =>
+    terms.every(({ path, equal, value }) => (formatJsonValue(evaluate(path, item)[0] ?? '') === value) === equal)
 }

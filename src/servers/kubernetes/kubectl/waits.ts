@@ -1,10 +1,10 @@
 import type { Deployment, StatefulSet } from '../../../contract/kubernetes.ts'
 import type { Ns } from '../../../lib/time.ts'
-import { revisionOf } from '../controllers/deployment-revisions.ts'
+import { getRevision } from '../controllers/deployment-revisions.ts'
 import type { Cluster } from '../state.ts'
 import { Failure, quoted } from './failure.ts'
-import { evaluate, parseRelaxedPath, textOf } from './output/jsonpath.ts'
-import { fullName, itemNamed, resourceOf, typeName, type Item } from './resources.ts'
+import { evaluate, parseRelaxedPath, formatJsonValue } from './output/jsonpath.ts'
+import { fullName, itemNamed, getResource, typeName, type Item } from './resources.ts'
 import type { Session } from './session.ts'
 
 /** What a command waits for. It is plain data, so a checkpoint can be taken in the middle of a command. */
@@ -18,20 +18,25 @@ interface Goal {
   kind: Item['kind']
   name: string
   uid?: string
-  until: Until
+  until: WaitCondition
 }
 
-export type Until =
+export type WaitCondition =
   | { type: 'rollout'; revision: number; once: boolean; said: string }
   | { type: 'condition'; name: string; status: string }
   | { type: 'field'; path: string; value: string | undefined }
   | { type: 'deletion'; silent: boolean }
   | { type: 'creation' }
 
-export const goalFor = ({ kind, metadata: { name, uid } }: Item, until: Until): Goal => ({ kind, name, uid, until })
+export const createGoal = ({ kind, metadata: { name, uid } }: Item, until: WaitCondition): Goal => ({
+  kind,
+  name,
+  uid,
+  until,
+})
 
 /** Null also for a time beyond the range of the virtual clock. */
-export function deadlineIn({ host }: Cluster, timeout: Ns | null): Ns | null {
+export function computeDeadline({ host }: Cluster, timeout: Ns | null): Ns | null {
   return timeout !== null && Number.isSafeInteger(host.now + timeout) ? host.now + timeout : null
 }
 
@@ -41,7 +46,7 @@ export function advance(session: Session, wait: Wait): void {
   for (let goal = wait.goals[0]; goal; goal = wait.goals[0]) {
     if (session.attempt(() => isMet(session, goal)) === false) {
       if (!expired) return
-      const on = goal.until.type === 'rollout' ? '' : ` on ${resourceOf(goal.kind).plural}/${goal.name}`
+      const on = goal.until.type === 'rollout' ? '' : ` on ${getResource(goal.kind).plural}/${goal.name}`
       session.failures.push(new Failure(`timed out waiting for the condition${on}`))
     }
     wait.goals.shift()
@@ -70,11 +75,11 @@ function isMet(session: Session, { kind, name, uid, until }: Goal): boolean {
   return true
 }
 
-function holds(item: Item, until: Until): boolean {
+function holds(item: Item, until: WaitCondition): boolean {
   if (until.type === 'field') {
     const found = evaluate(parseRelaxedPath(until.path), item)
     if (found.length > 1) throw new Failure('given jsonpath expression matches more than one value')
-    return found.length === 1 && (until.value === undefined || textOf(found[0]) === until.value)
+    return found.length === 1 && (until.value === undefined || formatJsonValue(found[0]) === until.value)
   }
   if (until.type !== 'condition') return true
   const conditions = 'status' in item && item.status && 'conditions' in item.status ? item.status.conditions : []
@@ -84,9 +89,9 @@ function holds(item: Item, until: Until): boolean {
 /** Null once the rollout has finished. Source: kubectl/pkg/polymorphichelpers/rollout_status.go. */
 function pendingIn(deployment: Deployment, revision: number): string | null {
   const { metadata, spec, status = {} } = deployment
-  if (revision > 0 && revision !== revisionOf(deployment))
+  if (revision > 0 && revision !== getRevision(deployment))
     throw new Failure(
-      `desired revision (${revision}) is different from the running revision (${revisionOf(deployment)})`,
+      `desired revision (${revision}) is different from the running revision (${getRevision(deployment)})`,
     )
   if ((metadata.generation ?? 0) > (status.observedGeneration ?? 0))
     return 'Waiting for deployment spec update to be observed...'

@@ -1,15 +1,18 @@
 import type { ContainerAction } from '../../../contract/cluster.ts'
 import type { Container, ContainerProbe, LifecycleHandler } from '../../../contract/kubernetes.ts'
-import { portOf } from './worker.ts'
+import { resolveContainerPort } from './worker.ts'
 
 type Handler = Pick<ContainerProbe, 'exec' | 'httpGet' | 'tcpSocket' | 'grpc'>
 
 /** What a probe or a hook does. A port name that the container lacks gives the kubelet's error instead. */
-export function actionOf(container: Container, { exec, httpGet, tcpSocket, grpc }: Handler): ContainerAction | string {
+export function toContainerAction(
+  container: Container,
+  { exec, httpGet, tcpSocket, grpc }: Handler,
+): ContainerAction | string {
   if (exec) return { kind: 'command', argv: exec.command }
   if (grpc) return { kind: 'grpc', port: grpc.port, service: grpc.service ?? '' }
   const wanted = (httpGet ?? tcpSocket)?.port ?? ''
-  const port = portOf(container, wanted)
+  const port = resolveContainerPort(container, wanted)
   if (port === undefined) return `strconv.Atoi: parsing "${wanted}": invalid syntax`
   if (!httpGet) return { kind: 'tcp', port }
   const headers = (httpGet.httpHeaders ?? []).map(({ name, value }): [string, string] => [name, value])
@@ -17,7 +20,7 @@ export function actionOf(container: Container, { exec, httpGet, tcpSocket, grpc 
 }
 
 /** The seconds of a hook that only sleeps, be it by a command; null for any other. */
-export function sleepOf({ sleep, exec }: LifecycleHandler): number | null {
+export function parseSleepSeconds({ sleep, exec }: LifecycleHandler): number | null {
   const line = exec?.command.join(' ') ?? ''
   const seconds = /^(?:(?:\/bin\/)?(?:ba)?sh -c )?(?:(?:\/usr)?\/bin\/)?sleep (\d+(?:\.\d+)?)s?$/.exec(line)?.[1]
   return sleep?.seconds ?? (seconds === undefined ? null : Number(seconds))
@@ -25,4 +28,4 @@ export function sleepOf({ sleep, exec }: LifecycleHandler): number | null {
 
 export const runsCommands = ({ startupProbe, readinessProbe, livenessProbe, lifecycle }: Container): boolean =>
   [startupProbe, readinessProbe, livenessProbe].some((probe) => probe?.exec) ||
-  (lifecycle?.preStop?.exec !== undefined && sleepOf(lifecycle.preStop) === null)
+  (lifecycle?.preStop?.exec !== undefined && parseSleepSeconds(lifecycle.preStop) === null)

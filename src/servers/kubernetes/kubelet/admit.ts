@@ -1,10 +1,10 @@
 import type { Condition, Container, ContainerStatus, Pod } from '../../../contract/kubernetes.ts'
 import { LIMITS } from '../../../contract/limits.ts'
 import { timestamp, type Cluster } from '../state.ts'
-import { changed, recordEvent } from '../store.ts'
-import { workloadOf } from '../workloads.ts'
+import { markChanged, recordEvent } from '../store.ts'
+import { resolveWorkload } from '../workloads.ts'
 import { NODE_NAME } from './environment.ts'
-import { between, workersOf, type PodWorker } from './worker.ts'
+import { randomDuration, getPodWorkers, type PodWorker } from './worker.ts'
 
 /** Seconds from a pod's creation to the start of its first container. */
 const CREATION = [0.5, 1.5] as const
@@ -12,7 +12,7 @@ const CREATION = [0.5, 1.5] as const
 /** Takes a new pod on, in place of a scheduler. If the lab is full, the pod stays pending. */
 export function admit(c: Cluster, pod: Pod): PodWorker | undefined {
   const { name, uid = '' } = pod.metadata
-  const workers = workersOf(c)
+  const workers = getPodWorkers(c)
   const most = c.host.lab.cluster?.maxPods ?? LIMITS.pods
   if ([...workers.values()].filter(({ phase }) => phase !== 'over').length >= most) {
     if (pod.status?.conditions) return undefined
@@ -22,7 +22,7 @@ export function admit(c: Cluster, pod: Pod): PodWorker | undefined {
     recordEvent(c, pod, 'default-scheduler', 'Warning', 'FailedScheduling', message)
     return undefined
   }
-  const { workload } = workloadOf(c, pod)
+  const { workload } = resolveWorkload(c, pod)
   const { initContainers = [], containers } = pod.spec
   const reason = initContainers.length > 0 ? 'PodInitializing' : 'ContainerCreating'
   const waiting = ({ name, image }: Container): ContainerStatus => ({
@@ -49,7 +49,7 @@ export function admit(c: Cluster, pod: Pod): PodWorker | undefined {
     'Scheduled',
     `Successfully assigned default/${name} to ${NODE_NAME}`,
   )
-  changed(c)
+  markChanged(c)
   const { now } = c.host
   const worker: PodWorker = {
     uid,
@@ -57,7 +57,7 @@ export function admit(c: Cluster, pod: Pod): PodWorker | undefined {
     admittedAt: now,
     index: 0,
     phase: 'waiting',
-    due: now + between(c, 'creation', ...CREATION),
+    due: now + randomDuration(c, 'creation', ...CREATION),
     starts: 0,
     startedAt: now,
     exitedAt: now,

@@ -1,7 +1,7 @@
-import { callErrorOf } from '../../../contract/call-error-kinds.ts'
+import { classifyCallError } from '../../../contract/call-error-kinds.ts'
 import type { ContainerAction, HealthResponse, PodResponse } from '../../../contract/cluster.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'
-import type { Attempt, Purpose, Running } from './worker.ts'
+import type { Attempt, Purpose, PodContext } from './worker.ts'
 
 /** [KU6] One run of a probe or a hook, up to its result in the kubelet's words. Source: kubernetes/pkg/probe. */
 
@@ -12,19 +12,24 @@ export interface Result {
 }
 
 const REDIRECTS = [301, 302, 303, 307, 308]
-const MOST_REQUESTS = 10
+const MAX_REQUESTS = 10
 
-export function attempt(r: Running, purpose: Purpose, action: ContainerAction, timeout: Ns): void {
+export function attempt(r: PodContext, purpose: Purpose, action: ContainerAction, timeout: Ns): void {
   send(r, purpose, { action, timeout, deadline: r.c.host.now + timeout, requests: 1 })
 }
 
-function send({ c: { host }, pod, worker }: Running, purpose: Purpose, next: Attempt): void {
+function send({ c: { host }, pod, worker }: PodContext, purpose: Purpose, next: Attempt): void {
   worker.attempts[purpose] = next
   host.act(pod.metadata.name, next.action, next.deadline - host.now, `${worker.starts} ${purpose}`)
 }
 
 /** Returns null if the attempt goes on, because it follows a redirect. */
-export function resultOf(r: Running, purpose: Purpose, error: string | null, response?: PodResponse): Result | null {
+export function evaluateAttempt(
+  r: PodContext,
+  purpose: Purpose,
+  error: string | null,
+  response?: PodResponse,
+): Result | null {
   const last = r.worker.attempts[purpose]!
   const { action } = last
   const host = r.pod.status!.podIP!
@@ -38,7 +43,7 @@ export function resultOf(r: Running, purpose: Purpose, error: string | null, res
   if (!URL.canParse(location, from)) return { error: `Get "${from}": failed to parse Location header "${location}"` }
   const to = new URL(location, from)
   if (to.hostname !== host) return stopped
-  if (last.requests >= MOST_REQUESTS) return { error: `Get "${location}": stopped after ${MOST_REQUESTS} redirects` }
+  if (last.requests >= MAX_REQUESTS) return { error: `Get "${location}": stopped after ${MAX_REQUESTS} redirects` }
   const tls = to.protocol === 'https:'
   // A Host header of the probe's own survives only a relative redirect.
   const headers = action.headers?.filter(([name]) => !/^host$/i.test(name) || !URL.canParse(location))
@@ -64,7 +69,7 @@ function failureOf(host: string, { action, timeout }: Attempt, error: string): s
   const status = /^status (\d+)$/.exec(error)?.[1]
   if (status) return `HTTP probe failed with statuscode: ${status}`
   const address = `${host}:${action.port}`
-  const kind = callErrorOf(error)?.cause
+  const kind = classifyCallError(error)?.cause
   if (action.kind === 'grpc')
     return kind === 'timed out'
       ? `timeout: health rpc did not complete within ${timeout / SECOND}s`

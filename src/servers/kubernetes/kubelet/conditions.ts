@@ -1,9 +1,9 @@
 import type { Condition } from '../../../contract/kubernetes.ts'
 import { timestamp } from '../state.ts'
-import { isInit, type Running } from './worker.ts'
+import { isInit, type PodContext } from './worker.ts'
 
 /** Derives a pod's conditions from its containers. Source: kubernetes/pkg/kubelet/status/generate.go. */
-export function updateConditions(r: Running): void {
+export function updateConditions(r: PodContext): void {
   const status = r.pod.status!
   const [{ name, ready }] = status.containerStatuses as [NonNullable<typeof status.containerStatuses>[number]]
   const unready =

@@ -6,7 +6,7 @@ import { get } from '../store.ts'
 export class MissingConfiguration extends Error {}
 
 /** The content of a ConfigMap or a Secret; null if it is optional and does not exist. */
-export function contentOf(
+export function readConfigData(
   c: Cluster,
   kind: 'ConfigMap' | 'Secret',
   { name, optional }: { name: string; optional?: boolean | undefined },

@@ -1,8 +1,8 @@
 import type { Container, EnvVar, Pod, Service } from '../../../contract/kubernetes.ts'
-import { amountOf } from '../../../lab/kubernetes/pods.ts'
+import { resolveResourceFieldRef } from '../../../lab/kubernetes/pods.ts'
 import type { Cluster } from '../state.ts'
 import { list } from '../store.ts'
-import { contentOf, MissingConfiguration } from './configuration.ts'
+import { readConfigData, MissingConfiguration } from './configuration.ts'
 
 /** [KU8] A container's variables. Source: kubernetes/pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables. */
 
@@ -11,11 +11,13 @@ export const NODE_NAME = 'lab'
 const textOf = (bytes: Uint8Array): string => new TextDecoder().decode(bytes)
 
 /** `env` overrides `envFrom`, and both override the addresses of Services. */
-export function environmentOf(c: Cluster, pod: Pod, container: Container): Map<string, string> {
+export function buildContainerEnv(c: Cluster, pod: Pod, container: Container): Map<string, string> {
   const { env = [], envFrom = [] } = container
   const variables = new Map(pod.spec.enableServiceLinks === false ? [] : list(c, 'Service').flatMap(linksOf))
   for (const { prefix = '', configMapRef, secretRef } of envFrom) {
-    const content = configMapRef ? contentOf(c, 'ConfigMap', configMapRef) : contentOf(c, 'Secret', secretRef!)
+    const content = configMapRef
+      ? readConfigData(c, 'ConfigMap', configMapRef)
+      : readConfigData(c, 'Secret', secretRef!)
     for (const [key, bytes] of content ?? []) variables.set(prefix + key, textOf(bytes))
   }
   for (const { name, value = '', valueFrom } of env) {
@@ -33,11 +35,11 @@ export const expand = (text: string, variables: Map<string, string>): string =>
 
 function lookUp(c: Cluster, pod: Pod, container: Container, from: NonNullable<EnvVar['valueFrom']>): string | null {
   if (from.fieldRef) return fieldOf(pod, from.fieldRef.fieldPath)
-  if (from.resourceFieldRef) return amountOf(container, from.resourceFieldRef)
+  if (from.resourceFieldRef) return resolveResourceFieldRef(container, from.resourceFieldRef)
   const kind = from.secretKeyRef ? 'Secret' : 'ConfigMap'
   const reference = from.secretKeyRef ?? from.configMapKeyRef
   if (!reference) return ''
-  const bytes = contentOf(c, kind, reference)?.get(reference.key)
+  const bytes = readConfigData(c, kind, reference)?.get(reference.key)
   if (bytes) return textOf(bytes)
   if (reference.optional) return null
   throw new MissingConfiguration(`couldn't find key ${reference.key} in ${kind} default/${reference.name}`)

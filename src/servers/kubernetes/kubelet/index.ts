@@ -2,9 +2,9 @@ import type { ContainerExit, PodResponse } from '../../../contract/cluster.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { purgePod } from '../api-server.ts'
 import { timestamp, type Cluster } from '../state.ts'
-import { changed, get, list } from '../store.ts'
+import { markChanged, get, list } from '../store.ts'
 import { admit } from './admit.ts'
-import { resultOf } from './attempts.ts'
+import { evaluateAttempt } from './attempts.ts'
 import { updateConditions } from './conditions.ts'
 import { beginProbes, onProbed, runProbes } from './probes.ts'
 import { onContainerExit, scheduleRestart } from './restart.ts'
@@ -12,21 +12,21 @@ import { startContainer } from './start.ts'
 import { onHookEnd, signalIfDue, stopContainer } from './stop.ts'
 import { refreshVolumes } from './volumes.ts'
 import {
-  containerOf,
+  getCurrentContainer,
   isInit,
   report,
-  statusOf,
-  workersOf,
+  getContainerStatus,
+  getPodWorkers,
   type PodWorker,
   type Purpose,
-  type Running,
+  type PodContext,
 } from './worker.ts'
 
 /** [KU6] The kubelet of the lab's only node. It follows the real one's source: kubernetes/pkg/kubelet. */
 
 /** Does whatever is due for each pod. */
 export function syncPods(c: Cluster): void {
-  const workers = workersOf(c)
+  const workers = getPodWorkers(c)
   for (const [name, worker] of workers) if (get(c, 'Pod', name)?.metadata.uid !== worker.uid) release(c, name, worker)
   for (const pod of list(c, 'Pod')) {
     const { name, deletionTimestamp } = pod.metadata
@@ -38,7 +38,7 @@ export function syncPods(c: Cluster): void {
 /** When the kubelet has something to do next. */
 export const nextSync = (c: Cluster): Ns =>
   Math.min(
-    ...[...workersOf(c).values()].map(({ due, probes, stopping, refreshAt }) =>
+    ...[...getPodWorkers(c).values()].map(({ due, probes, stopping, refreshAt }) =>
       Math.min(
         ...[due, stopping?.hookUntil, refreshAt, ...Object.values(probes).map((probe) => probe.due)].map(
           (t) => t ?? Infinity,
@@ -47,12 +47,12 @@ export const nextSync = (c: Cluster): Ns =>
     ),
   )
 
-function syncPod(r: Running): void {
+function syncPod(r: PodContext): void {
   const { c, pod, worker } = r
   const isDeleted = pod.metadata.deletionTimestamp !== undefined
   const isDue = (): boolean => worker.due !== null && worker.due <= c.host.now
   if (worker.phase === 'running') {
-    if (isDeleted && !worker.stopping) stopContainer(r, `Stopping container ${containerOf(r).name}`)
+    if (isDeleted && !worker.stopping) stopContainer(r, `Stopping container ${getCurrentContainer(r).name}`)
     signalIfDue(r)
     runProbes(r)
     refreshVolumes(r)
@@ -72,29 +72,29 @@ function syncPod(r: Running): void {
 function release(c: Cluster, name: string, { volumes }: PodWorker): void {
   c.host.removePod(name)
   for (const volume of volumes) c.host.writeVolume(volume, null)
-  workersOf(c).delete(name)
+  getPodWorkers(c).delete(name)
 }
 
 /** Acts on a pod if it still exists, and lets the controllers see any change of its status. */
-function withPod(c: Cluster, name: string, act: (r: Running) => void): void {
-  const [pod, worker] = [get(c, 'Pod', name), workersOf(c).get(name)]
+function withPod(c: Cluster, name: string, act: (r: PodContext) => void): void {
+  const [pod, worker] = [get(c, 'Pod', name), getPodWorkers(c).get(name)]
   if (!pod || !worker) return
   const before = JSON.stringify(pod.status)
   const r = { c, pod, worker }
   act(r)
   updateConditions(r)
-  if (JSON.stringify(pod.status) !== before) changed(c)
+  if (JSON.stringify(pod.status) !== before) markChanged(c)
 }
 
-function markRunning(r: Running): void {
+function markRunning(r: PodContext): void {
   const { c, pod, worker } = r
-  const status = statusOf(r)
+  const status = getContainerStatus(r)
   if (status.state.terminated) status.lastState = status.state
   if (status.lastState.terminated) status.restartCount++
   status.state = { running: { startedAt: timestamp(c) } }
   Object.assign(worker, { phase: 'running', startedAt: c.host.now })
   if (!isInit(r)) pod.status!.phase = 'Running'
-  report(r, 'Normal', 'Started', `Started container ${containerOf(r).name}`)
+  report(r, 'Normal', 'Started', `Started container ${getCurrentContainer(r).name}`)
   beginProbes(r)
 }
 
@@ -120,7 +120,7 @@ export function onOutcome(c: Cluster, name: string, token: string, error: string
   const [start, purpose] = token.split(' ') as [string, Purpose]
   withPod(c, name, (r) => {
     if (r.worker.phase !== 'running' || Number(start) !== r.worker.starts) return
-    const result = resultOf(r, purpose, error, response)
+    const result = evaluateAttempt(r, purpose, error, response)
     if (!result) return
     if (purpose === 'preStop') onHookEnd(r, error)
     else onProbed(r, purpose, result)

@@ -4,9 +4,9 @@ import { containerService } from '../../../lab/kubernetes/images.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'
 import { runsCommands } from './actions.ts'
 import { orMissing } from './configuration.ts'
-import { environmentOf, expand } from './environment.ts'
+import { buildContainerEnv, expand } from './environment.ts'
 import { mountVolumes } from './volumes.ts'
-import { containerOf, report, statusOf, type Running } from './worker.ts'
+import { getCurrentContainer, report, getContainerStatus, type PodContext } from './worker.ts'
 
 /** [KU6] Creating a container. Source: kubernetes/pkg/kubelet/kuberuntime/kuberuntime_container.go, startContainer. */
 
@@ -16,13 +16,13 @@ const RETRY = 10 * SECOND
 /** The back-off of restarts and of pulls: 10 s, doubled each time up to five minutes. */
 export const nextBackOff = (last: Ns): Ns => Math.min(300 * SECOND, Math.max(10 * SECOND, 2 * last))
 
-export function startContainer(r: Running): void {
+export function startContainer(r: PodContext): void {
   const { c, pod, worker } = r
-  const container = containerOf(r)
+  const container = getCurrentContainer(r)
   worker.due = c.host.now + RETRY
   const volumes = orMissing(() => mountVolumes(r))
   if ('missing' in volumes) return report(r, 'Warning', 'FailedMount', volumes.missing)
-  const variables = orMissing(() => environmentOf(c, pod, container))
+  const variables = orMissing(() => buildContainerEnv(c, pod, container))
   if ('missing' in variables) return fail(r, 'CreateContainerConfigError', variables.missing)
   const built = containerService(
     c.host.files,
@@ -52,18 +52,18 @@ const withExpanded = (container: Container, variables: Map<string, string>): Con
   ...(container.args && { args: container.args.map((word) => expand(word, variables)) }),
 })
 
-export function wait(r: Running, reason: string, message: string): void {
-  const status = statusOf(r)
+export function setWaiting(r: PodContext, reason: string, message: string): void {
+  const status = getContainerStatus(r)
   if (status.state.terminated) status.lastState = status.state
   status.state = { waiting: { reason, message } }
 }
 
-function fail(r: Running, reason: string, message: string): void {
-  wait(r, reason, message)
+function fail(r: PodContext, reason: string, message: string): void {
+  setWaiting(r, reason, message)
   report(r, 'Warning', 'Failed', `Error: ${reason === 'CreateContainerConfigError' ? message : reason}`)
 }
 
-function failPull(r: Running, image: string, error: string): void {
+function failPull(r: PodContext, image: string, error: string): void {
   const { c, worker } = r
   const isFirst = worker.pullBackOff === 0
   worker.pullBackOff = nextBackOff(worker.pullBackOff)

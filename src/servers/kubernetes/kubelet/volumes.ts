@@ -1,8 +1,8 @@
 import type { PodVolume } from '../../../contract/kubernetes.ts'
 import type { Volume } from '../../../contract/lab.ts'
 import { get } from '../store.ts'
-import { contentOf, MissingConfiguration, orMissing } from './configuration.ts'
-import { between, containerOf, type Running } from './worker.ts'
+import { readConfigData, MissingConfiguration, orMissing } from './configuration.ts'
+import { randomDuration, getCurrentContainer, type PodContext } from './worker.ts'
 
 /** [KU8] A pod's volumes. Source: kubernetes/pkg/volume/configmap and secret. */
 
@@ -11,16 +11,16 @@ const REFRESH = [60, 90] as const
 
 type Content = Record<string, Uint8Array>
 
-const nameOf = ({ pod }: Running, { name, persistentVolumeClaim: claim }: PodVolume): string =>
+const nameOf = ({ pod }: PodContext, { name, persistentVolumeClaim: claim }: PodVolume): string =>
   claim ? `claim:${claim.claimName}` : `pod:${pod.metadata.name}/${name}`
 
 /** The files of a ConfigMap or a Secret; null for any other volume. */
-function filesOf({ c }: Running, { name, configMap, secret }: PodVolume): Content | null {
+function filesOf({ c }: PodContext, { name, configMap, secret }: PodVolume): Content | null {
   const source = configMap ?? (secret && { ...secret, name: secret.secretName })
   if (!source) return null
   const failed = (why: string): Error =>
     new MissingConfiguration(`MountVolume.SetUp failed for volume "${name}" : ${why}`)
-  const found = orMissing(() => contentOf(c, configMap ? 'ConfigMap' : 'Secret', source))
+  const found = orMissing(() => readConfigData(c, configMap ? 'ConfigMap' : 'Secret', source))
   if ('missing' in found) throw failed(found.missing)
   const content = found.value ?? new Map<string, Uint8Array>()
   const items = source.items ?? [...content.keys()].map((key) => ({ key, path: key }))
@@ -30,17 +30,17 @@ function filesOf({ c }: Running, { name, configMap, secret }: PodVolume): Conten
   return Object.fromEntries(items.flatMap(({ key, path }) => (content.has(key) ? [[path, content.get(key)!]] : [])))
 }
 
-function write(r: Running, name: string, files: Content): void {
+function write(r: PodContext, name: string, files: Content): void {
   if (!r.worker.volumes.includes(name)) r.worker.volumes.push(name)
   r.c.host.writeVolume(name, files)
 }
 
 /** Brings the volumes up to date, and returns the container's mounts. One with a subPath is a copy, which stays. */
-export function mountVolumes(r: Running): Volume[] {
+export function mountVolumes(r: PodContext): Volume[] {
   const volumes = (r.pod.spec.volumes ?? []).map((volume) => ({ volume, files: filesOf(r, volume) }))
   for (const { volume, files } of volumes) if (files) write(r, nameOf(r, volume), files)
   Object.assign(r.worker, { projected: sourcesOf(r), refreshAt: null })
-  return (containerOf(r).volumeMounts ?? []).flatMap(({ name, mountPath, subPath, readOnly = false }) => {
+  return (getCurrentContainer(r).volumeMounts ?? []).flatMap(({ name, mountPath, subPath, readOnly = false }) => {
     const { volume, files } = volumes.find((one) => one.volume.name === name) ?? {}
     if (!volume) return []
     const target = mountPath.replace(/(.)\/+$/, '$1')
@@ -62,7 +62,7 @@ const below = (files: Content, folder: string): Content =>
     ),
   )
 
-const sourcesOf = ({ c, pod }: Running): string =>
+const sourcesOf = ({ c, pod }: PodContext): string =>
   JSON.stringify(
     (pod.spec.volumes ?? []).map(({ configMap, secret }) =>
       configMap ? get(c, 'ConfigMap', configMap.name)?.data : secret && get(c, 'Secret', secret.secretName)?.data,
@@ -70,13 +70,13 @@ const sourcesOf = ({ c, pod }: Running): string =>
   )
 
 /** Passes a changed ConfigMap or Secret on to a running container, after a while. */
-export function refreshVolumes(r: Running): void {
+export function refreshVolumes(r: PodContext): void {
   const { c, pod, worker } = r
   if (!pod.spec.volumes || worker.projected === sourcesOf(r)) {
     worker.refreshAt = null
     return
   }
-  worker.refreshAt ??= c.host.now + between(c, 'volumes', ...REFRESH)
+  worker.refreshAt ??= c.host.now + randomDuration(c, 'volumes', ...REFRESH)
   if (worker.refreshAt > c.host.now) return
   for (const volume of pod.spec.volumes) {
     // If its source has been deleted, a volume keeps its files.

@@ -1,7 +1,7 @@
 import type { ContainerAction } from '../../../contract/cluster.ts'
 import type { Container, ContainerStatus, Pod } from '../../../contract/kubernetes.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'
-import { memoryOf, type Cluster } from '../state.ts'
+import { getComponentState, type Cluster } from '../state.ts'
 import { recordEvent } from '../store.ts'
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness'
@@ -54,29 +54,29 @@ export interface PodWorker {
   refreshAt: Ns | null
 }
 
-export interface Running {
+export interface PodContext {
   c: Cluster
   pod: Pod
   worker: PodWorker
 }
 
-export const workersOf = (c: Cluster): Map<string, PodWorker> => memoryOf(c, 'kubelet', () => new Map())
+export const getPodWorkers = (c: Cluster): Map<string, PodWorker> => getComponentState(c, 'kubelet', () => new Map())
 
-export const isInit = ({ pod, worker }: Running): boolean => worker.index < (pod.spec.initContainers?.length ?? 0)
+export const isInit = ({ pod, worker }: PodContext): boolean => worker.index < (pod.spec.initContainers?.length ?? 0)
 
-export const containerOf = ({ pod, worker }: Running): Container =>
+export const getCurrentContainer = ({ pod, worker }: PodContext): Container =>
   pod.spec.initContainers?.[worker.index] ?? pod.spec.containers[0]!
 
-export const statusOf = ({ pod, worker }: Running): ContainerStatus =>
+export const getContainerStatus = ({ pod, worker }: PodContext): ContainerStatus =>
   pod.status!.initContainerStatuses?.[worker.index] ?? pod.status!.containerStatuses![0]!
 
-export function report({ c, pod }: Running, type: 'Normal' | 'Warning', reason: string, message: string): void {
+export function report({ c, pod }: PodContext, type: 'Normal' | 'Warning', reason: string, message: string): void {
   recordEvent(c, pod, 'kubelet', type, reason, message)
 }
 
 /** A seeded duration between two numbers of seconds. */
-export const between = ({ host }: Cluster, stream: string, from: number, to: number): Ns =>
+export const randomDuration = ({ host }: Cluster, stream: string, from: number, to: number): Ns =>
   Math.round((from + host.random(stream) * (to - from)) * SECOND)
 
-export const portOf = ({ ports = [] }: Container, port: number | string): number | undefined =>
+export const resolveContainerPort = ({ ports = [] }: Container, port: number | string): number | undefined =>
   typeof port === 'number' ? port : ports.find(({ name }) => name === port)?.containerPort

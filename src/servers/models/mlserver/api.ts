@@ -3,10 +3,10 @@ import { isRecord } from '../../../lib/is-record.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'
 import type { ServedRequest, ServedResponse } from '../../http/serve.ts'
 import type { ServerIo } from '../../server.ts'
-import { uuidOf } from '../../uuid.ts'
-import { ask, sessionOf, type Answered } from '../batches.ts'
+import { randomUuid } from '../../uuid.ts'
+import { enqueueInference, getModelSession, type CompletedInference } from '../batches.ts'
 import { ERROR_NUMBERS } from '../onnx-errors.ts'
-import { inputsOf, responseBody, Unreadable } from './infer.ts'
+import { parseInputTensors, responseBody, Unreadable } from './infer.ts'
 import { listModels, load, modelNamed } from './repository.ts'
 import type { Call, Model, State } from './state.ts'
 import { readBody } from './validate.ts'
@@ -107,7 +107,7 @@ function infer(
   if ('mistakes' in read) return json({ detail: read.mistakes }, 422)
   const { body } = read
   const call: Call = {
-    id: typeof body['id'] === 'string' ? body['id'] : uuidOf(io),
+    id: typeof body['id'] === 'string' ? body['id'] : randomUuid(io),
     name,
     version,
     asked: version,
@@ -121,8 +121,8 @@ function infer(
   if (!model) return fails(error(404, notFound(name, version)))
   call.version = model.version
   try {
-    const inputs = inputsOf(body)
-    const session = sessionOf(io, model.loaded)
+    const inputs = parseInputTensors(body)
+    const session = getModelSession(io, model.loaded)
     const missing = session.inputs
       .filter((input) => !Object.hasOwn(inputs, input.name))
       .map((input) => `'${input.name}'`)
@@ -134,7 +134,12 @@ function infer(
         ),
       )
     const outputs = ((body['outputs'] ?? []) as { name: string }[]).map((output) => output.name)
-    ask(io, state.batches, `${name}/${model.version ?? ''}`, model.loaded, { fd, inputs, outputs, what: call })
+    enqueueInference(io, state.batches, `${name}/${model.version ?? ''}`, model.loaded, {
+      fd,
+      inputs,
+      outputs,
+      what: call,
+    })
     return 'later'
   } catch (reason) {
     if (!(reason instanceof Unreadable)) throw reason
@@ -146,7 +151,11 @@ function infer(
 const listed = (names: string[]): string => `[${names.join(', ')}]`
 
 /** The response to a request that a model has answered. */
-export function answered(io: ServerIo, state: State, { asked: { what }, result }: Answered<Call>): ServedResponse {
+export function respondToInference(
+  io: ServerIo,
+  state: State,
+  { asked: { what }, result }: CompletedInference<Call>,
+): ServedResponse {
   count(state, what, io.now, !('error' in result))
   return 'error' in result
     ? error(400, `[ONNXRuntimeError] : ${ERROR_NUMBERS[result.code]} : ${result.code} : ${result.error}`)

@@ -1,6 +1,6 @@
 import type { ElementType, Tensor } from '../../../contract/inference.ts'
-import { datatypeOf, elementOf, floatText } from '../datatypes.ts'
-import { fromHalf, sizeOf, tensorOf, toHalf } from '../tensors.ts'
+import { toDatatype, toElementType, floatText } from '../datatypes.ts'
+import { fromHalf, countElements, createTensor, toHalf } from '../tensors.ts'
 import type { JsonObject } from './settings.ts'
 import type { Call } from './state.ts'
 
@@ -15,17 +15,17 @@ interface RequestInput {
 export class Unreadable extends Error {}
 
 /** Reads the inputs as NumPy does. */
-export function inputsOf(body: JsonObject): Record<string, Tensor> {
+export function parseInputTensors(body: JsonObject): Record<string, Tensor> {
   return Object.fromEntries(
     (body['inputs'] as RequestInput[]).map(({ name, shape, datatype, data }) => {
-      const element = elementOf(datatype)!
+      const element = toElementType(datatype)!
       const values = (Array.isArray(data) ? data.flat(Infinity) : [data]).map((value) => valueOf(value, element))
       const sizes = shape.map(Number)
-      const known = sizeOf(sizes.filter((size) => size !== -1))
+      const known = countElements(sizes.filter((size) => size !== -1))
       const whole = sizes.map((size) => (size === -1 ? values.length / known : size))
-      if (sizeOf(whole) !== values.length || whole.some((size) => size < 0 || !Number.isInteger(size)))
+      if (countElements(whole) !== values.length || whole.some((size) => size < 0 || !Number.isInteger(size)))
         throw new Unreadable(`cannot reshape array of size ${values.length} into shape (${sizes.join(',')})`)
-      return [name, tensorOf(element, whole, values)]
+      return [name, createTensor(element, whole, values)]
     }),
   )
 }
@@ -54,7 +54,7 @@ export function responseBody({ id, name, version }: Call, outputs: Readonly<Reco
   const written = Object.entries(outputs).map(([output, tensor]) => {
     // A list becomes a column.
     const shape = tensor.shape.length === 1 ? [...tensor.shape, 1] : tensor.shape
-    return `{"name":${JSON.stringify(output)},"shape":[${shape.join(',')}],"datatype":"${datatypeOf(tensor.type)}","parameters":{"content_type":"np"},"data":[${dataOf(tensor).join(',')}]}`
+    return `{"name":${JSON.stringify(output)},"shape":[${shape.join(',')}],"datatype":"${toDatatype(tensor.type)}","parameters":{"content_type":"np"},"data":[${dataOf(tensor).join(',')}]}`
   })
   return `{"model_name":${JSON.stringify(name)},${version === null ? '' : `"model_version":${JSON.stringify(version)},`}"id":${JSON.stringify(id)},"parameters":{},"outputs":[${written.join(',')}]}`
 }

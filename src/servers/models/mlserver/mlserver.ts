@@ -1,24 +1,24 @@
 import { ModelError } from '../../../contract/inference.ts'
 import { openRequests, respondLater, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
-import { batchDue, noBatches, type BatchDue } from '../batches.ts'
-import { costOf, MOST_BODY, refuseLarge } from '../limits.ts'
-import { answer, answered, metricsPage } from './api.ts'
+import { batchDue, newBatches, type BatchDue } from '../batches.ts'
+import { getInferenceTime, MAX_BODY_BYTES, refuseLarge } from '../limits.ts'
+import { answer, respondToInference, metricsPage } from './api.ts'
 import { listModels, load, log } from './repository.ts'
-import { settingsOf } from './settings.ts'
+import { readMlserverSettings } from './settings.ts'
 import type { State } from './state.ts'
 
 /** MLServer with a runtime for ONNX models (SPEC I6). It has no gRPC. */
 export const mlserver: SimulatedServer<State> = {
   start(io, spec) {
-    const settings = settingsOf(spec, io.texts())
+    const settings = readMlserverSettings(spec, io.texts())
     const state: State = {
-      cost: costOf(spec),
+      cost: getInferenceTime(spec),
       settings,
       models: [],
       counts: new Map(),
       requests: new Map(),
-      batches: noBatches(),
+      batches: newBatches(),
     }
     if (settings.loadsFirst) loadFirst(io, state)
     io.listen(settings.port)
@@ -29,7 +29,7 @@ export const mlserver: SimulatedServer<State> = {
     }
     return state
   },
-  opened: (_io, { requests }, fd) => openRequests(requests, fd, MOST_BODY),
+  opened: (_io, { requests }, fd) => openRequests(requests, fd, MAX_BODY_BYTES),
   data(io, state, fd, bytes) {
     serve(io, state.requests, fd, bytes, (request) => at(io, state, fd, request))
   },
@@ -38,7 +38,7 @@ export const mlserver: SimulatedServer<State> = {
   },
   timer(io, state, what) {
     for (const one of batchDue(io, state.batches, what as BatchDue))
-      respondLater(io, state.requests, one.asked.fd, answered(io, state, one), (request) =>
+      respondLater(io, state.requests, one.asked.fd, respondToInference(io, state, one), (request) =>
         at(io, state, one.asked.fd, request),
       )
   },

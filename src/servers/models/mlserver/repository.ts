@@ -14,7 +14,7 @@ export const log = (io: ServerIo, place: string, level: string, text: string): v
   )
 
 /** A model's settings, and the folder of their file. */
-export interface Listed {
+export interface ModelListing {
   name: string
   version: string | null
   settings: JsonObject
@@ -22,7 +22,7 @@ export interface Listed {
 }
 
 /** The models that the folder describes, in files called model-settings.json. */
-export function listModels(io: ServerIo, { settings: { folder, only } }: State): Listed[] {
+export function listModels(io: ServerIo, { settings: { folder, only } }: State): ModelListing[] {
   const listed = new Folders(io)
     .below(folder)
     .filter((path) => /\/model-settings\.json$/.test(path))
@@ -50,7 +50,7 @@ export function listModels(io: ServerIo, { settings: { folder, only } }: State):
 }
 
 /** Loads one version of a model. Throws a ModelError. */
-export function load(io: ServerIo, state: State, listed: Listed): void {
+export function load(io: ServerIo, state: State, listed: ModelListing): void {
   const { name, version, settings, folder } = listed
   const uri = isRecord(settings['parameters']) ? settings['parameters']['uri'] : undefined
   const place = joinPath(folder, typeof uri === 'string' ? uri.replace(/^file:\/\//, '') : '.')

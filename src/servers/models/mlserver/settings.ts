@@ -30,7 +30,7 @@ export function readJson(text: string): JsonObject | null {
 }
 
 /** `mlserver start FOLDER`: variables of the environment, below those of `settings.json` in the folder. */
-export function settingsOf(
+export function readMlserverSettings(
   { argv, env }: Pick<ProcessSpec, 'argv' | 'env'>,
   texts: Readonly<Record<string, string>>,
 ): Settings {

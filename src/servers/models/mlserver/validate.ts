@@ -4,7 +4,7 @@ import { JsonError, parseJson } from '../json.ts'
 import type { JsonObject } from './settings.ts'
 
 /** A mistake in a request, as FastAPI describes it. */
-export interface Mistake {
+export interface ValidationIssue {
   type: string
   loc: (string | number)[]
   msg: string
@@ -12,7 +12,7 @@ export interface Mistake {
   ctx?: object
 }
 
-type Check = (value: unknown, loc: Mistake['loc']) => Mistake[]
+type Check = (value: unknown, loc: ValidationIssue['loc']) => ValidationIssue[]
 
 const mistake =
   (type: string, msg: string, ctx?: object): Check =>
@@ -89,7 +89,10 @@ function placeOfMistake(bytes: Uint8Array): number {
 }
 
 /** Reads a body, or says what is wrong with it. */
-export function readBody(bytes: Uint8Array, kind: 'infer' | 'index'): { body: JsonObject } | { mistakes: Mistake[] } {
+export function readBody(
+  bytes: Uint8Array,
+  kind: 'infer' | 'index',
+): { body: JsonObject } | { mistakes: ValidationIssue[] } {
   if (bytes.length === 0) return { mistakes: mistake('missing', 'Field required')(null, ['body']) }
   const source = new TextDecoder().decode(bytes)
   let body: unknown

@@ -1,7 +1,7 @@
 import type { ElementType, Tensor, ValueInfo } from '../../../contract/inference.ts'
 import { Numeral, type Json, type JsonObject } from '../json.ts'
-import { sizeOf, tensorOf } from '../tensors.ts'
-import { decoded, isBytes, isObject, typeOf } from './json-tensor.ts'
+import { countElements, createTensor } from '../tensors.ts'
+import { decodeB64Object, isBytes, isObject, getJsonTypeName } from './json-tensor.ts'
 import { malformed } from './predict-request.ts'
 import { invalid } from './status.ts'
 
@@ -28,11 +28,11 @@ export function readExamples(body: JsonObject): Example[] {
 }
 
 /** The inputs of a model, by the examples' names. */
-export const inputsOf = (examples: Example[], infos: readonly ValueInfo[]): Record<string, Tensor> =>
+export const examplesToTensors = (examples: Example[], infos: readonly ValueInfo[]): Record<string, Tensor> =>
   Object.fromEntries(infos.map((info) => [info.name, inputOf(examples, info)]))
 
 function readExample(value: Json): Example {
-  if (!isObject(value)) throw invalid(`Example must be JSON object but got JSON ${typeOf(value)}`)
+  if (!isObject(value)) throw invalid(`Example must be JSON object but got JSON ${getJsonTypeName(value)}`)
   return new Map([...value].map(([name, content]) => [name, readFeature(name, content)]))
 }
 
@@ -52,15 +52,15 @@ function elementOf(name: string, value: Json): [Kind, string | number | bigint] 
   if (typeof value === 'boolean') return ['int64', value ? 1n : 0n]
   if (typeof value === 'string') return ['bytes', value]
   if (value instanceof Numeral) return value.isInteger ? ['int64', BigInt(value.text)] : ['float', value.value]
-  if (isObject(value) && isBytes(value)) return ['bytes', decoded(value)]
-  throw invalid(`Feature: ${name} has element with unexpected JSON type: ${typeOf(value)}`)
+  if (isObject(value) && isBytes(value)) return ['bytes', decodeB64Object(value)]
+  throw invalid(`Feature: ${name} has element with unexpected JSON type: ${getJsonTypeName(value)}`)
 }
 
 function inputOf(examples: Example[], { name, element, shape }: ValueInfo): Tensor {
   const type = element ?? 'float32'
   const kind = KINDS[type] ?? (/^(float|double)/.test(type) ? 'float' : 'int64')
   const inner = shape.slice(1)
-  const known = inner.every((size) => typeof size === 'number') ? sizeOf(inner) : null
+  const known = inner.every((size) => typeof size === 'number') ? countElements(inner) : null
   const rows = examples.map((example, i) => {
     const feature = example.get(name)
     if (!feature || feature.kind === null)
@@ -80,7 +80,7 @@ function inputOf(examples: Example[], { name, element, shape }: ValueInfo): Tens
   })
   const outer = known === null ? [examples.length, rows[0]!.length] : [examples.length, ...(inner as number[])]
   const isBig = type === 'int64' || type === 'uint64'
-  return tensorOf(
+  return createTensor(
     type,
     outer,
     rows.flat().map((value) => (typeof value === 'bigint' && !isBig ? Number(value) : value)),

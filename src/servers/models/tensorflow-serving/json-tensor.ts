@@ -2,7 +2,7 @@ import type { ElementType, Tensor, ValueInfo } from '../../../contract/inference
 import { fromBase64, isBase64, toBase64 } from '../../../lib/base64.ts'
 import { Numeral, type Json, type JsonObject } from '../json.ts'
 import { PrettyJson } from '../pretty-json.ts'
-import { tensorOf } from '../tensors.ts'
+import { createTensor } from '../tensors.ts'
 import { invalid, Refused } from './status.ts'
 
 /** TensorFlow's names of the types, in its messages. */
@@ -23,10 +23,10 @@ const TYPE_NAMES: Record<ElementType, string> = {
 }
 
 /** The most characters of a value in a message. */
-const MOST_SHOWN = 256
+const MAX_SHOWN_LENGTH = 256
 
 /** A value in a message, as the server writes it. */
-export function shown(value: Json): string {
+export function formatJsonValue(value: Json): string {
   const writer = new PrettyJson()
   writer.oneLine = true
   write(writer, value)
@@ -35,7 +35,7 @@ export function shown(value: Json): string {
 
 /** Stops where the text is long enough, in the middle of a value. */
 function write(writer: PrettyJson, value: Json): boolean {
-  if (writer.text.length >= MOST_SHOWN) return false
+  if (writer.text.length >= MAX_SHOWN_LENGTH) return false
   if (value instanceof Numeral)
     writer.raw(value.isInteger ? value.text : String(value.value).replace(/^-?\d+$/, '$&.0'))
   else if (typeof value === 'string') writer.string(value)
@@ -45,13 +45,13 @@ function write(writer: PrettyJson, value: Json): boolean {
     const isWhole = Array.isArray(value)
       ? value.every((item) => write(writer, item))
       : [...value].every(([name, member]) => write(writer, name) && write(writer, member))
-    if (!isWhole || writer.text.length >= MOST_SHOWN) return false
+    if (!isWhole || writer.text.length >= MAX_SHOWN_LENGTH) return false
     writer.close()
   }
   return true
 }
 
-export const typeOf = (value: Json): string =>
+export const getJsonTypeName = (value: Json): string =>
   value === null
     ? 'Null'
     : value === true
@@ -72,7 +72,9 @@ export const isBytes = (value: Json | undefined): boolean =>
   isObject(value) && value.size === 1 && typeof value.get('b64') === 'string'
 
 const mistyped = (value: Json, type: ElementType) =>
-  invalid(`JSON Value: ${shown(value)} Type: ${typeOf(value)} is not of expected type: ${TYPE_NAMES[type]}`)
+  invalid(
+    `JSON Value: ${formatJsonValue(value)} Type: ${getJsonTypeName(value)} is not of expected type: ${TYPE_NAMES[type]}`,
+  )
 
 /** Reads a value, or nested lists of values, as the input of a model. Its shape is that of the first of each list. */
 export function readTensor(value: Json, { element }: ValueInfo): Tensor {
@@ -84,7 +86,7 @@ export function readTensor(value: Json, { element }: ValueInfo): Tensor {
     if (!Array.isArray(one)) {
       if (level !== shape.length)
         throw invalid(
-          `JSON Value: ${shown(one)} found at incorrect level: ${level + 1} in the JSON DOM. Expected at level: ${shape.length}`,
+          `JSON Value: ${formatJsonValue(one)} found at incorrect level: ${level + 1} in the JSON DOM. Expected at level: ${shape.length}`,
         )
       values.push(scalarOf(one, type))
       return
@@ -98,7 +100,7 @@ export function readTensor(value: Json, { element }: ValueInfo): Tensor {
     for (const item of one) fill(item, level + 1)
   }
   fill(value, 0)
-  return tensorOf(type, shape, values)
+  return createTensor(type, shape, values)
 }
 
 const RANGES: Partial<Record<ElementType, readonly [bigint, bigint]>> = {
@@ -116,7 +118,7 @@ function scalarOf(value: Json, type: ElementType): number | bigint | string | bo
   if (type === 'string') {
     if (typeof value === 'string') return value
     if (!isObject(value)) throw mistyped(value, type)
-    return decoded(value)
+    return decodeB64Object(value)
   }
   if (type === 'bool') {
     if (typeof value !== 'boolean') throw mistyped(value, type)
@@ -128,7 +130,10 @@ function scalarOf(value: Json, type: ElementType): number | bigint | string | bo
   }
   const range = RANGES[type]
   if (!range)
-    throw new Refused('UNIMPLEMENTED', `Conversion of JSON Value: ${shown(value)} to type: ${TYPE_NAMES[type]}`)
+    throw new Refused(
+      'UNIMPLEMENTED',
+      `Conversion of JSON Value: ${formatJsonValue(value)} to type: ${TYPE_NAMES[type]}`,
+    )
   if (!(value instanceof Numeral) || !value.isInteger) throw mistyped(value, type)
   const whole = BigInt(value.text)
   if (whole < range[0] || whole > range[1]) throw mistyped(value, type)
@@ -136,12 +141,12 @@ function scalarOf(value: Json, type: ElementType): number | bigint | string | bo
 }
 
 /** The text of `{"b64": "..."}`. */
-export function decoded(value: JsonObject): string {
-  if (!isBytes(value)) throw invalid(`JSON Value: ${shown(value)} not formatted correctly for base64 data`)
+export function decodeB64Object(value: JsonObject): string {
+  if (!isBytes(value)) throw invalid(`JSON Value: ${formatJsonValue(value)} not formatted correctly for base64 data`)
   const text = value.get('b64') as string
   const padded = text.padEnd(Math.ceil(text.length / 4) * 4, '=')
   if (!isBase64(padded)) throw invalid('Unable to base64 decode')
   return new TextDecoder().decode(fromBase64(padded))
 }
 
-export const encoded = (text: string): string => toBase64(new TextEncoder().encode(text))
+export const encodeBase64Text = (text: string): string => toBase64(new TextEncoder().encode(text))

@@ -1,6 +1,6 @@
 import type { ElementType, ValueInfo } from '../../../contract/inference.ts'
 import type { ServerIo } from '../../server.ts'
-import { sessionOf, type LoadedModel } from '../batches.ts'
+import { getModelSession, type LoadedModel } from '../batches.ts'
 import type { Version } from './state.ts'
 import { Refused } from './status.ts'
 
@@ -45,7 +45,7 @@ export function statusBody(versions: readonly Version[], model: string, number: 
 
 /** What a model takes and returns: the signature of an ONNX model has its own names. */
 export function metadataBody(io: ServerIo, model: LoadedModel): string {
-  const { inputs, outputs } = sessionOf(io, model)
+  const { inputs, outputs } = getModelSession(io, model)
   const signature = {
     inputs: tensorsOf(inputs),
     outputs: tensorsOf(outputs),

@@ -1,5 +1,5 @@
 import type { Ns } from '../../../lib/time.ts'
-import { general } from '../numbers.ts'
+import { formatPrintfG } from '../numbers.ts'
 
 /** Counts and times of requests, by the labels of their series. */
 export interface Metrics {
@@ -12,7 +12,7 @@ interface Latency {
   sum: number
 }
 
-export const noMetrics = (): Metrics => ({ requests: new Map(), latencies: new Map(), runtimes: new Map() })
+export const newMetrics = (): Metrics => ({ requests: new Map(), latencies: new Map(), runtimes: new Map() })
 
 /** Upper limits in microseconds: 10, then 1.8 times the one before. */
 const LIMITS = Array.from({ length: 33 }, (_, i) => 10 * 1.8 ** i)
@@ -69,9 +69,9 @@ const histogram = (name: string, latencies: Map<string, Latency>): string[] =>
           return [
             ...buckets.map(
               (own, i) =>
-                `${name}_bucket{${labels},le="${i < LIMITS.length ? general(LIMITS[i]!, 6) : '+Inf'}"} ${(count += own)}`,
+                `${name}_bucket{${labels},le="${i < LIMITS.length ? formatPrintfG(LIMITS[i]!, 6) : '+Inf'}"} ${(count += own)}`,
             ),
-            `${name}_sum{${labels}} ${general(sum, 6)}`,
+            `${name}_sum{${labels}} ${formatPrintfG(sum, 6)}`,
             `${name}_count{${labels}} ${count}`,
           ]
         }),

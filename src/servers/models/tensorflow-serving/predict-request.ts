@@ -1,7 +1,7 @@
 import type { Tensor, ValueInfo } from '../../../contract/inference.ts'
 import type { Json, JsonObject } from '../json.ts'
-import { isBytes, isObject, readTensor, shown } from './json-tensor.ts'
-import { stacked } from '../tensors.ts'
+import { isBytes, isObject, readTensor, formatJsonValue } from './json-tensor.ts'
+import { concatRows } from '../tensors.ts'
 import { invalid, Refused } from './status.ts'
 
 /**
@@ -29,7 +29,7 @@ export function readPredictRequest(body: JsonObject, infos: readonly ValueInfo[]
   return { format: 'column', inputs: fromColumns(inputs, infos) }
 }
 
-export const malformed = (value: Json, why: string): Refused => invalid(`JSON Value: ${shown(value)} ${why}`)
+export const malformed = (value: Json, why: string): Refused => invalid(`JSON Value: ${formatJsonValue(value)} ${why}`)
 
 function fromColumns(inputs: Json, infos: readonly ValueInfo[]): Record<string, Tensor> {
   if (!isObject(inputs) || isBytes(inputs)) {
@@ -84,13 +84,13 @@ function fromRows(instances: Json[], infos: readonly ValueInfo[]): Record<string
     }
     if ([...item.keys()].sort().join() !== names.join())
       throw invalid(
-        `Failed to process element: ${i} of 'instances' list. JSON object: ${shown(item)} keys must be equal to: ${names.join(',')}`,
+        `Failed to process element: ${i} of 'instances' list. JSON object: ${formatJsonValue(item)} keys must be equal to: ${names.join(',')}`,
       )
   })
   return Object.fromEntries(
     [...read].map(([name, tensors]) => [
       name,
-      stacked(tensors.map((tensor) => ({ ...tensor, shape: [1, ...tensor.shape] }))),
+      concatRows(tensors.map((tensor) => ({ ...tensor, shape: [1, ...tensor.shape] }))),
     ]),
   )
 }

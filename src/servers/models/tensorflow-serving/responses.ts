@@ -1,8 +1,8 @@
 import type { Tensor } from '../../../contract/inference.ts'
-import { general } from '../numbers.ts'
+import { formatPrintfG } from '../numbers.ts'
 import { PrettyJson } from '../pretty-json.ts'
-import { fromHalf, rowsOf } from '../tensors.ts'
-import { encoded } from './json-tensor.ts'
+import { fromHalf, countRows } from '../tensors.ts'
+import { encodeBase64Text } from './json-tensor.ts'
 import type { PredictRequest } from './predict-request.ts'
 import { invalid } from './status.ts'
 
@@ -22,13 +22,13 @@ function predictions(outputs: [string, Tensor][]): string {
   const rows = new Set(
     outputs.map(([name, tensor]) => {
       if (tensor.shape.length === 0) throw invalid(`Tensor name: ${name} has no shape information `)
-      return rowsOf(tensor)
+      return countRows(tensor)
     }),
   )
   const [expecting = 0, other] = rows
   if (other !== undefined)
     throw invalid(
-      `Tensor name: ${outputs.find(([, tensor]) => rowsOf(tensor) === other)![0]} has inconsistent batch size: ${other} expecting: ${expecting}`,
+      `Tensor name: ${outputs.find(([, tensor]) => countRows(tensor) === other)![0]} has inconsistent batch size: ${other} expecting: ${expecting}`,
     )
   const writer = new PrettyJson()
   writer.open(false).string('predictions').open(true)
@@ -77,7 +77,7 @@ function scalarWriter(writer: PrettyJson, name: string, { type, data }: Tensor):
       // Texts are bytes by the name of their tensor.
       return (i) =>
         void (name.endsWith('_bytes')
-          ? writer.open(false).string('b64').string(encoded(data[i]!)).close()
+          ? writer.open(false).string('b64').string(encodeBase64Text(data[i]!)).close()
           : writer.string(data[i]!))
     case 'float32':
       return (i) => void writer.raw(decimal(data[i]!, 9, Math.fround))
@@ -95,8 +95,8 @@ function scalarWriter(writer: PrettyJson, name: string, { type, data }: Tensor):
 /** Six digits if they are enough to read the same number again, otherwise all. A whole number ends with .0. */
 function decimal(value: number, digits: number, round: (value: number) => number): string {
   if (!Number.isFinite(value)) return String(value)
-  const short = general(value, 6)
-  const text = round(Number(short)) === value ? short : general(value, digits)
+  const short = formatPrintfG(value, 6)
+  const text = round(Number(short)) === value ? short : formatPrintfG(value, digits)
   return /[.e]/.test(text) ? text : `${text}.0`
 }
 

@@ -1,10 +1,10 @@
 import { percentDecode } from '../../../lib/percent-decode.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
 import type { ServedRequest, ServedResponse } from '../../http/serve.ts'
 import type { ServerIo } from '../../server.ts'
-import { ask, sessionOf, type Answered, type LoadedModel } from '../batches.ts'
+import { enqueueInference, getModelSession, type CompletedInference, type LoadedModel } from '../batches.ts'
 import { JsonError, parseJson, type JsonObject } from '../json.ts'
-import { inputsOf, readExamples } from './examples.ts'
+import { examplesToTensors, readExamples } from './examples.ts'
 import { isObject } from './json-tensor.ts'
 import { metadataBody, statusBody } from './metadata.ts'
 import { countRequest, metricsPage, timeRequest, timeRun } from './metrics.ts'
@@ -30,7 +30,7 @@ export function answer(io: ServerIo, state: State, fd: number, request: ServedRe
     return responseOf(
       state,
       '',
-      /https?:\/\//.test(headerOf({ headers }, 'origin') ?? '') ? 'OK' : 'FAILED_PRECONDITION',
+      /https?:\/\//.test(getHeader({ headers }, 'origin') ?? '') ? 'OK' : 'FAILED_PRECONDITION',
       '',
     )
   const target: Target = { model: '' }
@@ -38,10 +38,10 @@ export function answer(io: ServerIo, state: State, fd: number, request: ServedRe
 }
 
 /** The response to a request that a model has answered. */
-export function answered(
+export function respondToInference(
   io: ServerIo,
   state: State,
-  { asked: { what }, result, began, first }: Answered<Call>,
+  { asked: { what }, result, began, first }: CompletedInference<Call>,
 ): ServedResponse {
   if (first) timeRun(state.metrics, what.model, io.now - began)
   const response = bodyOr(state, what, () => {
@@ -54,7 +54,7 @@ export function answered(
 
 function bodyOf(
   { method, format }: Call,
-  outputs: Extract<Answered<Call>['result'], { outputs: unknown }>['outputs'],
+  outputs: Extract<CompletedInference<Call>['result'], { outputs: unknown }>['outputs'],
 ): string {
   if (method === 'predict') return predictBody(format, outputs)
   const scores = Object.values(outputs).find(({ type }) => type === 'float32' || type === 'float64')
@@ -153,11 +153,11 @@ function call(io: ServerIo, state: State, fd: number, target: Target, method: Me
       ? new Refused('FAILED_PRECONDITION', `No signature was found with the name: ${signature}`)
       : invalid(`Serving signature name: "${signature}" not found in signature def`)
   }
-  const { inputs: infos } = sessionOf(io, model)
+  const { inputs: infos } = getModelSession(io, model)
   const { format, inputs } = examples
-    ? { format: 'row' as const, inputs: inputsOf(examples, infos) }
+    ? { format: 'row' as const, inputs: examplesToTensors(examples, infos) }
     : readPredictRequest(body, infos)
-  ask(io, state.batches, `${model.name}/${model.version}`, model, {
+  enqueueInference(io, state.batches, `${model.name}/${model.version}`, model, {
     fd,
     inputs,
     outputs: [],

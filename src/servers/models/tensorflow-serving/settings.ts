@@ -4,13 +4,13 @@ import { ServerExit } from '../../server.ts'
 import type { Policy } from '../batches.ts'
 import { joinPath } from '../files.ts'
 import {
-  messageIn,
-  messagesIn,
-  numberIn,
+  getMessageField,
+  listMessageFields,
+  getNumberField,
   readTextProto,
-  textIn,
+  getStringField,
   TextProtoError,
-  textsIn,
+  listStringFields,
   type Message,
   type Schema,
 } from '../text-proto.ts'
@@ -65,7 +65,10 @@ export interface Settings {
 type Texts = Readonly<Record<string, string>>
 
 /** `unknown`: words of the command that the server does not know. It prints them and goes on. */
-export function flagsOf({ argv, env }: Pick<ProcessSpec, 'argv' | 'env'>): { flags: Flags; unknown: string[] } {
+export function parseServingFlags({ argv, env }: Pick<ProcessSpec, 'argv' | 'env'>): {
+  flags: Flags
+  unknown: string[]
+} {
   const name = env['MODEL_NAME'] ?? 'model'
   const flags = { ...FLAGS, model_name: name, model_base_path: `${env['MODEL_BASE_PATH'] ?? '/models'}/${name}` }
   const unknown: string[] = []
@@ -84,11 +87,14 @@ export function flagsOf({ argv, env }: Pick<ProcessSpec, 'argv' | 'env'>): { fla
   return { flags, unknown }
 }
 
-export function settingsOf(flags: Flags, texts: Texts): Settings {
+export function readServingSettings(flags: Flags, texts: Texts): Settings {
   const metrics =
     flags.monitoring_config_file === ''
       ? undefined
-      : messageIn(fileOf(texts, flags.monitoring_config_file, 'MonitoringConfig', MONITORING), 'prometheus_config')
+      : getMessageField(
+          fileOf(texts, flags.monitoring_config_file, 'MonitoringConfig', MONITORING),
+          'prometheus_config',
+        )
   return {
     port: Number(flags.rest_api_port),
     cors: isTrue(flags.rest_api_enable_cors_support),
@@ -98,8 +104,8 @@ export function settingsOf(flags: Flags, texts: Texts): Settings {
     retries: Number(flags.max_num_load_retries),
     retryAfter: msToNs(Math.max(0, Number(flags.load_retry_interval_micros)) / 1000),
     labelsBeforeVersions: isTrue(flags.allow_version_labels_for_unavailable_models),
-    metrics: isTrue(textIn(metrics, 'enable') ?? '')
-      ? textIn(metrics, 'path') || '/monitoring/prometheus/metrics'
+    metrics: isTrue(getStringField(metrics, 'enable') ?? '')
+      ? getStringField(metrics, 'path') || '/monitoring/prometheus/metrics'
       : null,
     policy: policyOf(flags, texts),
   }
@@ -111,7 +117,7 @@ function policyOf(flags: Flags, texts: Texts): Policy {
   const alone: Policy = { instances: 1, most: 1, unit: 'rows', preferred: [], delay: 0 }
   if (!isTrue(flags.enable_batching)) {
     if (flags.batching_parameters_file !== '')
-      throw failed(
+      throw startupError(
         'INVALID_ARGUMENT: server_options.batching_parameters_file is set without setting server_options.enable_batching to true.',
       )
     return alone
@@ -120,7 +126,8 @@ function policyOf(flags: Flags, texts: Texts): Policy {
     flags.batching_parameters_file === ''
       ? undefined
       : fileOf(texts, flags.batching_parameters_file, 'BatchingParameters', BATCHING)
-  const value = (name: string, normal: number): number => numberIn(messageIn(given, name), 'value') ?? normal
+  const value = (name: string, normal: number): number =>
+    getNumberField(getMessageField(given, name), 'value') ?? normal
   return {
     ...alone,
     instances: value('num_batch_threads', 1),
@@ -157,36 +164,37 @@ const MODELS: Schema = {
   },
 }
 
-export const failed = (status: string): ServerExit => new ServerExit(`Failed to start server. Error: ${status}`, 255)
+export const startupError = (status: string): ServerExit =>
+  new ServerExit(`Failed to start server. Error: ${status}`, 255)
 
 function fileOf(texts: Texts, path: string, type: string, schema: Schema): Message {
   const text = texts[joinPath(path)]
-  if (text === undefined) throw failed(`NOT_FOUND: ${path}; No such file or directory`)
+  if (text === undefined) throw startupError(`NOT_FOUND: ${path}; No such file or directory`)
   try {
     return readTextProto(text, `tensorflow.serving.${type}`, schema)
   } catch (error) {
     if (!(error instanceof TextProtoError)) throw error
-    throw failed(
+    throw startupError(
       `INVALID_ARGUMENT: Invalid protobuf file: '${path}'\nError parsing text-format tensorflow.serving.${type}: ${error.message}`,
     )
   }
 }
 
 /** The models that the flags name, or the file of `--model_config_file`. Throws a ServerExit. */
-export function modelsOf(
+export function readModelConfigs(
   { model_config_file: path, model_name: name, model_base_path: basePath }: Flags,
   texts: Texts,
 ): ModelConfig[] {
   if (path === '') return [{ name, basePath, versions: { latest: 1 }, labels: {} }]
-  const models = messagesIn(
-    messageIn(fileOf(texts, path, 'ModelServerConfig', MODELS), 'model_config_list'),
+  const models = listMessageFields(
+    getMessageField(fileOf(texts, path, 'ModelServerConfig', MODELS), 'model_config_list'),
     'config',
   ).map(modelOf)
   for (const [i, { name, basePath }] of models.entries()) {
     if (models.findIndex((one) => one.name === name) !== i)
-      throw failed(`INVALID_ARGUMENT: Illegal to list model ${name} multiple times in config list`)
+      throw startupError(`INVALID_ARGUMENT: Illegal to list model ${name} multiple times in config list`)
     if (!basePath.startsWith('/'))
-      throw failed(
+      throw startupError(
         `INVALID_ARGUMENT: Expected model ${name} to have an absolute path or URI; got base_path()=${basePath}`,
       )
   }
@@ -194,23 +202,26 @@ export function modelsOf(
 }
 
 function modelOf(config: Message): ModelConfig {
-  const name = textIn(config, 'name') ?? ''
+  const name = getStringField(config, 'name') ?? ''
   if (!config.has('model_platform') && !config.has('model_type'))
-    throw failed(
+    throw startupError(
       `INVALID_ARGUMENT: Illegal setting neither ModelServerConfig::model_type (deprecated) nor ModelServerConfig::model_platform, model name is ${name}`,
     )
-  const policy = messageIn(config, 'model_version_policy')
-  const specific = messageIn(policy, 'specific')
+  const policy = getMessageField(config, 'model_version_policy')
+  const specific = getMessageField(policy, 'specific')
   return {
     name,
-    basePath: (textIn(config, 'base_path') ?? '').replace(/\/+$/, ''),
+    basePath: (getStringField(config, 'base_path') ?? '').replace(/\/+$/, ''),
     versions: specific
-      ? { specific: textsIn(specific, 'versions').map(Number) }
+      ? { specific: listStringFields(specific, 'versions').map(Number) }
       : policy?.has('all')
         ? 'all'
-        : { latest: Math.max(1, numberIn(messageIn(policy, 'latest'), 'num_versions') ?? 1) },
+        : { latest: Math.max(1, getNumberField(getMessageField(policy, 'latest'), 'num_versions') ?? 1) },
     labels: Object.fromEntries(
-      messagesIn(config, 'version_labels').map((label) => [textIn(label, 'key') ?? '', numberIn(label, 'value') ?? 0]),
+      listMessageFields(config, 'version_labels').map((label) => [
+        getStringField(label, 'key') ?? '',
+        getNumberField(label, 'value') ?? 0,
+      ]),
     ),
   }
 }

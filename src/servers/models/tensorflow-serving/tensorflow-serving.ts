@@ -1,21 +1,21 @@
 import { openRequests, respondLater, serve } from '../../http/serve.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
-import { batchDue, noBatches, type BatchDue } from '../batches.ts'
-import { costOf, MOST_BODY, refuseLarge } from '../limits.ts'
-import { noMetrics } from './metrics.ts'
-import { answer, answered } from './rest.ts'
-import { flagsOf, modelsOf, settingsOf } from './settings.ts'
+import { batchDue, newBatches, type BatchDue } from '../batches.ts'
+import { getInferenceTime, MAX_BODY_BYTES, refuseLarge } from '../limits.ts'
+import { newMetrics } from './metrics.ts'
+import { answer, respondToInference } from './rest.ts'
+import { parseServingFlags, readModelConfigs, readServingSettings } from './settings.ts'
 import type { Poll, State } from './state.ts'
-import { labelsOf, load, log, pollConfig, pollFiles, type VersionDue } from './versions.ts'
+import { resolveVersionLabels, load, log, pollConfig, pollFiles, type VersionDue } from './versions.ts'
 
 /** TensorFlow Serving, with ONNX models (SPEC I2 to I4). It has no gRPC. */
 export const tensorflowServing: SimulatedServer<State> = {
   start(io, spec) {
-    const { flags, unknown } = flagsOf(spec)
+    const { flags, unknown } = parseServingFlags(spec)
     for (const word of unknown) io.log(`unknown argument: ${word}`)
     const texts = io.texts()
-    const settings = settingsOf(flags, texts)
-    const models = modelsOf(flags, texts)
+    const settings = readServingSettings(flags, texts)
+    const models = readModelConfigs(flags, texts)
     if (flags.model_config_file === '')
       log(
         io,
@@ -25,7 +25,7 @@ export const tensorflowServing: SimulatedServer<State> = {
       )
     const state: State = {
       spec: { argv: spec.argv, env: spec.env, volumes: spec.volumes ?? [] },
-      cost: costOf(spec),
+      cost: getInferenceTime(spec),
       settings,
       models,
       labels: {},
@@ -34,11 +34,11 @@ export const tensorflowServing: SimulatedServer<State> = {
       said: new Set(),
       polls: {},
       requests: new Map(),
-      batches: noBatches(),
-      metrics: noMetrics(),
+      batches: newBatches(),
+      metrics: newMetrics(),
     }
     try {
-      state.labels = labelsOf(state, models)
+      state.labels = resolveVersionLabels(state, models)
     } catch (error) {
       if (error instanceof ServerExit)
         io.problem(
@@ -50,7 +50,7 @@ export const tensorflowServing: SimulatedServer<State> = {
     pollFiles(io, state)
     return state
   },
-  opened: (_io, { requests }, fd) => openRequests(requests, fd, MOST_BODY),
+  opened: (_io, { requests }, fd) => openRequests(requests, fd, MAX_BODY_BYTES),
   data(io, state, fd, bytes) {
     serve(io, state.requests, fd, bytes, (request) => refuseLarge(request) ?? answer(io, state, fd, request))
   },
@@ -73,7 +73,7 @@ export const tensorflowServing: SimulatedServer<State> = {
       pollFiles(io, state)
     } else
       for (const one of batchDue(io, state.batches, due))
-        respondLater(io, state.requests, one.asked.fd, answered(io, state, one), (request) =>
+        respondLater(io, state.requests, one.asked.fd, respondToInference(io, state, one), (request) =>
           answer(io, state, one.asked.fd, request),
         )
   },

@@ -3,7 +3,7 @@ import { isoSecond } from '../../../lib/calendar.ts'
 import { ServerExit, type ServerIo } from '../../server.ts'
 import { openModel } from '../batches.ts'
 import { Folders } from '../files.ts'
-import { failed, flagsOf, modelsOf, type ModelConfig } from './settings.ts'
+import { startupError, parseServingFlags, readModelConfigs, type ModelConfig } from './settings.ts'
 import type { Poll, State, Version } from './state.ts'
 
 /** What the server's `timer` is given for its work on versions. */
@@ -174,7 +174,7 @@ function listenIfReady(io: ServerIo, state: State): void {
   const of = (name: string): Version[] => state.versions.filter(({ model }) => model === name)
   const lost = state.models.flatMap(({ name }) => (of(name).some((version) => version.state !== 'END') ? [] : of(name)))
   if (lost.length > 0)
-    throw failed(
+    throw startupError(
       `UNKNOWN: ${lost.length} servable(s) did not become available: {${lost.map((version) => `{${idOf(version)} due to error: ${version.error}}, `).join('')}}`,
     )
   if (!state.models.every(({ name }) => of(name).some((version) => version.state === 'AVAILABLE'))) return
@@ -186,10 +186,10 @@ function listenIfReady(io: ServerIo, state: State): void {
 /** Reads the file of `--model_config_file` again. */
 export function pollConfig(io: ServerIo, state: State): void {
   try {
-    const models = modelsOf(flagsOf(state.spec).flags, io.texts())
+    const models = readModelConfigs(parseServingFlags(state.spec).flags, io.texts())
     if (JSON.stringify(models) === JSON.stringify(state.models)) return
     log(io, 'I', 'model_servers/server_core.cc:516', 'Adding/updating models.')
-    state.labels = labelsOf(state, models)
+    state.labels = resolveVersionLabels(state, models)
     state.models = models
     pollFiles(io, state)
   } catch (error) {
@@ -207,7 +207,7 @@ export function pollConfig(io: ServerIo, state: State): void {
 }
 
 /** The versions of all labels. A label can only name a version that is available, unless a flag allows it. */
-export function labelsOf(
+export function resolveVersionLabels(
   { versions, labels: before, settings }: Pick<State, 'versions' | 'labels' | 'settings'>,
   models: readonly ModelConfig[],
 ): State['labels'] {
@@ -218,7 +218,7 @@ export function labelsOf(
         const mayWait = settings.labelsBeforeVersions && (earlier === undefined || earlier === number)
         if (mayWait || versions.some((one) => one.model === name && one.number === number && one.state === 'AVAILABLE'))
           continue
-        throw failed(
+        throw startupError(
           `FAILED_PRECONDITION: Request to assign label to version ${number} of model ${name}, which is not currently available for inference`,
         )
       }

@@ -1,15 +1,15 @@
 import type { ServedRequest, ServedResponse } from '../../http/serve.ts'
 import type { ServerIo } from '../../server.ts'
-import { ask, type Answered } from '../batches.ts'
-import { datatypeOf } from '../datatypes.ts'
+import { enqueueInference, type CompletedInference } from '../batches.ts'
+import { toDatatype } from '../datatypes.ts'
 import { JsonError, parseJson } from '../json.ts'
 import { ERROR_NUMBERS } from '../onnx-errors.ts'
 import { inferResponse } from './infer-response.ts'
 import { readInfer } from './infer-request.ts'
 import { configBody, type Port } from './model-config.ts'
-import { load, statesOf, unload } from './repository.ts'
+import { load, listModelStates, unload } from './repository.ts'
 import type { Call, Model, State, Version } from './state.ts'
-import { note, statsBody } from './stats.ts'
+import { recordInference, statsBody } from './stats.ts'
 import { internal, invalid, Refused } from './status.ts'
 
 const JSON_TYPE = 'application/json'
@@ -132,7 +132,7 @@ function metadataBody(state: State, name: string, wanted: string): string {
   const ports = (all: Port[]) =>
     all.map(({ name, element, dims }) => ({
       name,
-      datatype: datatypeOf(element),
+      datatype: toDatatype(element),
       shape: config.largestBatch > 0 ? [-1, ...dims] : dims,
     }))
   const known = wanted === '' ? [...versions].filter(([, { loaded }]) => loaded).map(([one]) => one) : [number]
@@ -151,7 +151,7 @@ function index(state: State, body: Uint8Array): ServedResponse {
   if (ready !== undefined && typeof ready !== 'boolean') throw invalid("Invalid value for 'ready': expected a boolean")
   return json(
     JSON.stringify(
-      statesOf(state)
+      listModelStates(state)
         .filter((one) => ready !== true || one.state === 'READY')
         .map(({ reason, ...one }) => (reason === '' ? one : { ...one, reason })),
     ),
@@ -202,7 +202,7 @@ function infer(
   } = found
   const response = respond(JSON_TYPE, () => {
     const { id, inputs, outputs, binary, classes } = readInfer(request, config)
-    ask(io, state.batches, `${name}/${number}`, version.loaded!, {
+    enqueueInference(io, state.batches, `${name}/${number}`, version.loaded!, {
       fd,
       inputs,
       outputs: outputs.length > 0 ? outputs : config.outputs.map((output) => output.name),
@@ -214,14 +214,14 @@ function infer(
 }
 
 /** The response to a request that a model has answered. */
-export function answered(io: ServerIo, { models }: State, one: Answered<Call>): ServedResponse {
+export function respondToInference(io: ServerIo, { models }: State, one: CompletedInference<Call>): ServedResponse {
   const {
     asked: { what },
     result,
   } = one
   const model = models.get(what.model)
   const stats = model?.versions.get(what.version)?.stats
-  if (stats) note(stats, one, io.now, io.wall)
+  if (stats) recordInference(stats, one, io.now, io.wall)
   return within(JSON_TYPE, () => {
     if ('error' in result) throw internal(`onnx runtime error ${ERROR_NUMBERS[result.code]}: ${result.error}`)
     return inferResponse(what, model!.config, result.outputs)

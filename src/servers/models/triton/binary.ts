@@ -1,6 +1,6 @@
 import type { ElementType, Tensor } from '../../../contract/inference.ts'
-import { joined } from '../../../lib/bytes.ts'
-import { sizeOf, tensorOf } from '../tensors.ts'
+import { concatOrReuse } from '../../../lib/bytes.ts'
+import { countElements, createTensor } from '../tensors.ts'
 import { invalid } from './status.ts'
 
 /**
@@ -8,12 +8,12 @@ import { invalid } from './status.ts'
  * Source: https://github.com/triton-inference-server/server/blob/main/docs/protocol/extension_binary_data.md
  */
 export function fromBytes(element: ElementType, shape: number[], bytes: Uint8Array): Tensor {
-  if (element === 'string') return tensorOf(element, shape, textsIn(bytes))
-  const tensor = tensorOf(element, shape, { length: 0 })
+  if (element === 'string') return createTensor(element, shape, textsIn(bytes))
+  const tensor = createTensor(element, shape, { length: 0 })
   const Kind = tensor.data.constructor as new (buffer: ArrayBuffer) => Tensor['data']
   // The copy begins where an array of this type can begin.
   const data = bytes.length % (tensor.data as Uint8Array).BYTES_PER_ELEMENT === 0 ? new Kind(bytes.slice().buffer) : []
-  if (data.length !== sizeOf(shape))
+  if (data.length !== countElements(shape))
     throw invalid(`unexpected total byte size ${bytes.length} for an input of the shape [${shape.join(',')}]`)
   return { type: element, shape, data } as Tensor
 }
@@ -33,7 +33,7 @@ function textsIn(bytes: Uint8Array): string[] {
 export function toBytes(tensor: Tensor): Uint8Array {
   if (tensor.type !== 'string')
     return new Uint8Array(tensor.data.buffer as ArrayBuffer, tensor.data.byteOffset, tensor.data.byteLength)
-  return joined(
+  return concatOrReuse(
     tensor.data.flatMap((text) => {
       const bytes = new TextEncoder().encode(text)
       const length = new Uint8Array(4)

@@ -1,9 +1,9 @@
 import type { ElementType, Tensor } from '../../../contract/inference.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
 import type { ServedRequest } from '../../http/serve.ts'
-import { datatypeOf, elementOf } from '../datatypes.ts'
+import { toDatatype, toElementType } from '../datatypes.ts'
 import { JsonError, Numeral, parseJson, type Json, type JsonObject } from '../json.ts'
-import { sizeOf, tensorOf } from '../tensors.ts'
+import { countElements, createTensor } from '../tensors.ts'
 import { fromBytes } from './binary.ts'
 import type { ModelConfig, Port } from './model-config.ts'
 import type { Call } from './state.ts'
@@ -68,7 +68,7 @@ export function readInfer(
   { body, headers }: Pick<ServedRequest, 'body' | 'headers'>,
   config: ModelConfig,
 ): InferRequest {
-  const header = headerOf({ headers }, 'inference-header-content-length')
+  const header = getHeader({ headers }, 'inference-header-content-length')
   const length = header === undefined ? body.length : Number(header)
   if (!(length >= 0 && length <= body.length))
     throw invalid(`inference header size should be in range (0, ${body.length}), got: ${header}`)
@@ -127,13 +127,13 @@ function rawInput(body: Uint8Array, config: ModelConfig): InferRequest {
       `Raw request must only have 1 input (found 1) to be deduced but got ${config.inputs.length} inputs in '${config.name}' model configuration`,
     )
   const sizes = [...(config.largestBatch > 0 ? [1] : []), ...port.dims]
-  const known = sizeOf(sizes.map((size) => (size === -1 ? 1 : size)))
+  const known = countElements(sizes.map((size) => (size === -1 ? 1 : size)))
   const each = known * bytesOf(port.element)
   const shape = sizes.map((size) => (size === -1 ? Math.floor(body.length / each) : size))
-  if (sizeOf(shape) * bytesOf(port.element) !== body.length)
+  if (countElements(shape) * bytesOf(port.element) !== body.length)
     throw refused(
       '',
-      `input byte size mismatch for input 'raw_input' for model '${config.name}'. Expected ${sizeOf(shape) * bytesOf(port.element)}, got ${body.length}`,
+      `input byte size mismatch for input 'raw_input' for model '${config.name}'. Expected ${countElements(shape) * bytesOf(port.element)}, got ${body.length}`,
     )
   return { id: '', inputs: { [port.name]: fromBytes(port.element, shape, body) }, outputs: [], binary: [], classes: {} }
 }
@@ -163,7 +163,7 @@ function inputsOf(request: Json, binary: Uint8Array, { name: model }: ModelConfi
     const shape = parse('shape', () =>
       access.array(access.member(input, 'shape')).map((one) => Number(access.unsigned(one))),
     )
-    const element = elementOf(datatype)
+    const element = toElementType(datatype)
     if (Object.hasOwn(inputs, name)) throw refused(id, `input '${name}' already exists in request`)
     if (!element) throw invalid(`invalid datatype for input ${name}`)
     if (size === undefined) {
@@ -197,14 +197,14 @@ function fromJson(name: string, element: ElementType, shape: number[], data: Jso
             ? access.unsigned
             : access.signed
   return parse('data', () => {
-    const count = sizeOf(shape)
+    const count = countElements(shape)
     const flat = (access.array(data) as unknown[]).flat(Infinity) as Json[]
     const values = flat.slice(0, count).map((one) => {
       const value = read(one)
       return typeof value === 'bigint' && !isBig ? Number(value) : value
     })
     if (flat.length !== count) throw internal("Shape does not match true shape of 'data' field")
-    return tensorOf(element, shape, values)
+    return createTensor(element, shape, values)
   })
 }
 
@@ -264,7 +264,7 @@ function check(
     if (type !== port.element)
       throw refused(
         id,
-        `inference input '${name}' data-type is '${datatypeOf(type)}', but model '${model}' expects '${datatypeOf(port.element)}'`,
+        `inference input '${name}' data-type is '${toDatatype(type)}', but model '${model}' expects '${toDatatype(port.element)}'`,
       )
     const wanted = largestBatch > 0 ? [-1, ...port.dims] : port.dims
     if (shape.length === wanted.length && wanted.every((size, i) => size === -1 || size === shape[i])) continue

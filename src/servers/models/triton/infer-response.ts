@@ -1,8 +1,8 @@
 import type { Tensor } from '../../../contract/inference.ts'
-import { joined } from '../../../lib/bytes.ts'
+import { concatOrReuse } from '../../../lib/bytes.ts'
 import type { ServedResponse } from '../../http/serve.ts'
-import { datatypeOf, floatText } from '../datatypes.ts'
-import { sizeOf, tensorOf } from '../tensors.ts'
+import { toDatatype, floatText } from '../datatypes.ts'
+import { countElements, createTensor } from '../tensors.ts'
 import { toBytes } from './binary.ts'
 import type { ModelConfig } from './model-config.ts'
 import type { Call } from './state.ts'
@@ -17,7 +17,7 @@ export function inferResponse(
   const tails: Uint8Array[] = []
   const written = Object.entries(outputs).map(([name, output]) => {
     const tensor = classes[name] ? classified(output, classes[name], largestBatch > 0) : output
-    const head = `"name":${JSON.stringify(name)},"datatype":"${datatypeOf(tensor.type)}","shape":[${tensor.shape.join(',')}]`
+    const head = `"name":${JSON.stringify(name)},"datatype":"${toDatatype(tensor.type)}","shape":[${tensor.shape.join(',')}]`
     if (binary !== 'all' && !binary.includes(name)) return `{${head},"data":[${dataOf(name, tensor).join(',')}]}`
     const bytes = toBytes(tensor)
     tails.push(bytes)
@@ -29,7 +29,7 @@ export function inferResponse(
   return {
     status: 200,
     type: 'application/octet-stream',
-    body: joined([head, ...tails]),
+    body: concatOrReuse([head, ...tails]),
     headers: { 'Inference-Header-Content-Length': String(head.length) },
   }
 }
@@ -56,7 +56,7 @@ function dataOf(name: string, { type, data }: Tensor): string[] {
  */
 function classified({ shape, data }: Tensor, most: number, hasBatch: boolean): Tensor {
   const rows = hasBatch ? shape[0]! : 1
-  const each = sizeOf(shape) / rows
+  const each = countElements(shape) / rows
   const count = Math.min(most, each)
   const texts = Array.from({ length: rows }, (_, row) =>
     Array.from({ length: each }, (_, place) => ({ value: Number(data[row * each + place]), place }))
@@ -64,5 +64,5 @@ function classified({ shape, data }: Tensor, most: number, hasBatch: boolean): T
       .slice(0, count)
       .map(({ value, place }) => `${value.toFixed(6)}:${place}`),
   ).flat()
-  return tensorOf('string', [...(hasBatch ? [rows] : []), count], texts)
+  return createTensor('string', [...(hasBatch ? [rows] : []), count], texts)
 }

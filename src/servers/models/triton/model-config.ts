@@ -1,16 +1,16 @@
 import type { ElementType, ModelSession, ValueInfo } from '../../../contract/inference.ts'
 import {
   ANY,
-  messageIn,
-  messagesIn,
-  numberIn,
+  getMessageField,
+  listMessageFields,
+  getNumberField,
   readTextProto,
-  textIn,
-  textsIn,
+  getStringField,
+  listStringFields,
   type Message,
   type Schema,
 } from '../text-proto.ts'
-import { datatypeOf } from '../datatypes.ts'
+import { toDatatype } from '../datatypes.ts'
 import { invalid } from './status.ts'
 
 /**
@@ -100,46 +100,52 @@ const CONFIG: Schema = {
 /** Reads a model's own settings. Throws a TextProtoError. */
 export function readConfig(text: string, folder: string): ModelConfig {
   const read = readTextProto(text, 'inference.ModelConfig', CONFIG)
-  const name = textIn(read, 'name') || folder
+  const name = getStringField(read, 'name') || folder
   if (name !== folder)
     throw invalid(`unexpected directory name '${folder}' for model '${name}', directory name must equal model name`)
-  const policy = messageIn(read, 'version_policy')
-  const specific = messageIn(policy, 'specific')
-  const batching = messageIn(read, 'dynamic_batching')
-  const largestBatch = numberIn(read, 'max_batch_size') ?? 0
-  const preferred = textsIn(batching ?? new Map(), 'preferred_batch_size').map(Number)
+  const policy = getMessageField(read, 'version_policy')
+  const specific = getMessageField(policy, 'specific')
+  const batching = getMessageField(read, 'dynamic_batching')
+  const largestBatch = getNumberField(read, 'max_batch_size') ?? 0
+  const preferred = listStringFields(batching ?? new Map(), 'preferred_batch_size').map(Number)
   const over = preferred.find((size) => size > largestBatch)
   if (over !== undefined) throw invalid(`dynamic batching preferred size must be <= max batch size for ${name}`)
-  const platform = textIn(read, 'platform') ?? ''
+  const platform = getStringField(read, 'platform') ?? ''
   return {
     name,
     platform,
-    backend: textIn(read, 'backend') || (platform === 'onnxruntime_onnx' ? 'onnxruntime' : ''),
+    backend: getStringField(read, 'backend') || (platform === 'onnxruntime_onnx' ? 'onnxruntime' : ''),
     versions: specific
-      ? { specific: textsIn(specific, 'versions').map(Number) }
+      ? { specific: listStringFields(specific, 'versions').map(Number) }
       : policy?.has('all')
         ? 'all'
-        : { latest: numberIn(messageIn(policy, 'latest'), 'num_versions') ?? 1 },
+        : { latest: getNumberField(getMessageField(policy, 'latest'), 'num_versions') ?? 1 },
     largestBatch,
-    inputs: messagesIn(read, 'input').map(portOf),
-    outputs: messagesIn(read, 'output').map(portOf),
+    inputs: listMessageFields(read, 'input').map(portOf),
+    outputs: listMessageFields(read, 'output').map(portOf),
     batch: batching
       ? {
           preferred: preferred.length > 0 ? preferred : [largestBatch],
-          delay: numberIn(batching, 'max_queue_delay_microseconds') ?? 0,
+          delay: getNumberField(batching, 'max_queue_delay_microseconds') ?? 0,
         }
       : null,
-    instances: messagesIn(read, 'instance_group').reduce((sum, group) => sum + (numberIn(group, 'count') ?? 1), 0) || 1,
-    file: textIn(read, 'default_model_filename') ?? '',
+    instances:
+      listMessageFields(read, 'instance_group').reduce(
+        (sum, group) => sum + (getNumberField(group, 'count') ?? 1),
+        0,
+      ) || 1,
+    file: getStringField(read, 'default_model_filename') ?? '',
     labels: Object.fromEntries(
-      messagesIn(read, 'output').flatMap((output) =>
-        textIn(output, 'label_filename') ? [[textIn(output, 'name')!, textIn(output, 'label_filename')!]] : [],
+      listMessageFields(read, 'output').flatMap((output) =>
+        getStringField(output, 'label_filename')
+          ? [[getStringField(output, 'name')!, getStringField(output, 'label_filename')!]]
+          : [],
       ),
     ),
   }
 }
 
-export const noConfig = (name: string): ModelConfig => ({
+export const defaultModelConfig = (name: string): ModelConfig => ({
   name,
   platform: '',
   backend: '',
@@ -154,10 +160,10 @@ export const noConfig = (name: string): ModelConfig => ({
 })
 
 const portOf = (port: Message): Port => ({
-  name: textIn(port, 'name') ?? '',
-  element: elementNamed(textIn(port, 'data_type') ?? ''),
-  dims: textsIn(port, 'dims').map(Number),
-  optional: textIn(port, 'optional') === 'true',
+  name: getStringField(port, 'name') ?? '',
+  element: elementNamed(getStringField(port, 'data_type') ?? ''),
+  dims: listStringFields(port, 'dims').map(Number),
+  optional: getStringField(port, 'optional') === 'true',
 })
 
 const ELEMENTS: readonly ElementType[] = [
@@ -176,7 +182,7 @@ const ELEMENTS: readonly ElementType[] = [
   'string',
 ]
 const typeNameOf = (element: ElementType): string =>
-  element === 'string' ? 'TYPE_STRING' : `TYPE_${datatypeOf(element)}`
+  element === 'string' ? 'TYPE_STRING' : `TYPE_${toDatatype(element)}`
 
 function elementNamed(name: string): ElementType {
   const element = ELEMENTS.find((one) => typeNameOf(one) === name)
@@ -190,7 +196,11 @@ const sizesOf = ({ shape }: ValueInfo): number[] => shape.map((size) => (typeof 
  * Completes the settings from the model. Source:
  * https://github.com/triton-inference-server/onnxruntime_backend/blob/main/src/onnxruntime.cc
  */
-export function completed(config: ModelConfig, { inputs, outputs }: ModelSession, largestBatch: number): ModelConfig {
+export function autoCompleteConfig(
+  config: ModelConfig,
+  { inputs, outputs }: ModelSession,
+  largestBatch: number,
+): ModelConfig {
   const known = {
     ...config,
     platform: config.platform || (config.backend === '' ? 'onnxruntime_onnx' : ''),

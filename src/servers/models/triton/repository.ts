@@ -5,9 +5,9 @@ import type { ServerIo } from '../../server.ts'
 import { openModel, type Policy } from '../batches.ts'
 import { Folders } from '../files.ts'
 import { TextProtoError } from '../text-proto.ts'
-import { completed, noConfig, readConfig, type ModelConfig } from './model-config.ts'
-import { failed } from './settings.ts'
-import { noStats, type Model, type State, type Version } from './state.ts'
+import { autoCompleteConfig, defaultModelConfig, readConfig, type ModelConfig } from './model-config.ts'
+import { startupError } from './settings.ts'
+import { newStats, type Model, type State, type Version } from './state.ts'
 import { internal, invalid, Refused } from './status.ts'
 
 export function log(io: ServerIo, level: 'I' | 'E', place: string, text: string): void {
@@ -35,14 +35,14 @@ function modelFolders(io: ServerIo, { settings, spec }: State): Map<string, stri
 export function loadFirst(io: ServerIo, state: State): void {
   const { repositories, mode, first, exitOnError } = state.settings
   const folders = new Folders(io, state.spec.volumes)
-  if (repositories.length === 0) throw failed('Invalid argument - --model-repository must be specified')
+  if (repositories.length === 0) throw startupError('Invalid argument - --model-repository must be specified')
   const missing = repositories.find((one) => !folders.has(one))
   if (missing !== undefined) {
     io.problem(
       'model',
       `There is no folder ${missing} in the container. Mount the models there: volumes: ["./models:${missing}"]`,
     )
-    throw failed(`Internal - failed to stat file ${missing}`)
+    throw startupError(`Internal - failed to stat file ${missing}`)
   }
   const all = [...modelFolders(io, state).keys()]
   const wanted = mode !== 'explicit' || first.includes('*') ? all : first
@@ -59,12 +59,12 @@ export function loadFirst(io: ServerIo, state: State): void {
     '+-------+---------+--------+',
     '| Model | Version | Status |',
     '+-------+---------+--------+',
-    ...statesOf(state).map(
+    ...listModelStates(state).map(
       ({ name, version, state, reason }) => `| ${name} | ${version} | ${state}${reason === '' ? '' : `: ${reason}`} |`,
     ),
   ])
     io.log(line)
-  if (!isWhole && exitOnError) throw failed('Internal - failed to load all models')
+  if (!isWhole && exitOnError) throw startupError('Internal - failed to load all models')
 }
 
 /** Loads the versions of a model that its settings ask for, in place of those before. Throws a Refused. */
@@ -113,7 +113,7 @@ function configOf(io: ServerIo, name: string, folder: string): ModelConfig {
   const path = `${folder}/config.pbtxt`
   const bytes = io.bytesAt(path)
   try {
-    return bytes ? readConfig(new TextDecoder().decode(bytes), name) : noConfig(name)
+    return bytes ? readConfig(new TextDecoder().decode(bytes), name) : defaultModelConfig(name)
   } catch (error) {
     if (!(error instanceof TextProtoError || error instanceof Refused)) throw error
     const reason = error instanceof TextProtoError ? `failed to read text proto from ${path}` : error.message
@@ -132,11 +132,11 @@ function loadVersion(io: ServerIo, state: State, model: Model, folder: string, n
   try {
     const opened = openModel(io, path)
     if (!opened) throw new ModelError('NO_SUCHFILE', `unable to find '${path}' for model instance '${name}'`)
-    model.config = completed(model.config, opened.session, state.settings.largestBatch)
+    model.config = autoCompleteConfig(model.config, opened.session, state.settings.largestBatch)
     return {
       loaded: { name, version: String(number), file: opened.file, cost: state.cost, policy: policyOf(model.config) },
       reason: '',
-      stats: noStats(),
+      stats: newStats(),
     }
   } catch (error) {
     if (!(error instanceof ModelError || error instanceof Refused)) throw error
@@ -146,7 +146,7 @@ function loadVersion(io: ServerIo, state: State, model: Model, folder: string, n
       'model',
       `Triton cannot load version ${number} of ${name}: ${error.message}${error instanceof ModelError && error.code === 'NO_SUCHFILE' ? '. A lab runs models in the ONNX format (docs/projects/MODELS.md).' : ''}`,
     )
-    return { loaded: null, reason, stats: noStats() }
+    return { loaded: null, reason, stats: newStats() }
   }
 }
 
@@ -164,7 +164,7 @@ export function unload({ models }: State, name: string): void {
 }
 
 /** The versions of all models and their states, as the index of the repository shows them. */
-export function statesOf({
+export function listModelStates({
   models,
 }: Pick<State, 'models'>): { name: string; version: string; state: string; reason: string }[] {
   return [...models]

@@ -18,9 +18,9 @@ export interface Settings {
   largestBatch: number
 }
 
-export const failed = (reason: string): ServerExit => new ServerExit(`error: creating server: ${reason}`)
+export const startupError = (reason: string): ServerExit => new ServerExit(`error: creating server: ${reason}`)
 
-export function settingsOf({ argv }: Pick<ProcessSpec, 'argv'>): Settings {
+export function parseTritonSettings({ argv }: Pick<ProcessSpec, 'argv'>): Settings {
   const flags = new Map<string, string[]>()
   for (let i = 0; i < argv.length; i++) {
     const [, name, value] = /^--([\w-]+)(?:=(.*))?$/s.exec(argv[i]!) ?? []

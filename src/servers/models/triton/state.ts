@@ -43,17 +43,17 @@ export interface Count {
   count: number
   ns: Ns
 }
-export const noStats = (): Stats => ({
+export const newStats = (): Stats => ({
   last: 0,
-  success: nothing(),
-  fail: nothing(),
-  queue: nothing(),
-  compute: nothing(),
+  success: newCount(),
+  fail: newCount(),
+  queue: newCount(),
+  compute: newCount(),
   runs: 0,
   rows: 0,
   batches: new Map(),
 })
-export const nothing = (): Count => ({ count: 0, ns: 0 })
+export const newCount = (): Count => ({ count: 0, ns: 0 })
 
 /**
  * A request that a model works on. `binary`: the outputs that are wanted as bytes. `classes`: how many classes of an

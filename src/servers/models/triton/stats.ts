@@ -1,6 +1,6 @@
 import type { Ns } from '../../../lib/time.ts'
-import { pendingIn, type Answered } from '../batches.ts'
-import { nothing, type Call, type Count, type State, type Stats, type Version } from './state.ts'
+import { countPending, type CompletedInference } from '../batches.ts'
+import { newCount, type Call, type Count, type State, type Stats, type Version } from './state.ts'
 
 const add = (count: Count, ns: Ns): void => {
   count.count++
@@ -8,9 +8,9 @@ const add = (count: Count, ns: Ns): void => {
 }
 
 /** Counts a request that a model has answered. The times of a run count for each of its requests, as in Triton. */
-export function note(
+export function recordInference(
   stats: Stats,
-  { result, since, began, rows, batch, first }: Answered<Call>,
+  { result, since, began, rows, batch, first }: CompletedInference<Call>,
   now: Ns,
   wall: number,
 ): void {
@@ -25,7 +25,7 @@ export function note(
   stats.rows += rows
   if (!first) return
   stats.runs++
-  const size = stats.batches.get(batch) ?? nothing()
+  const size = stats.batches.get(batch) ?? newCount()
   stats.batches.set(batch, size)
   add(size, now - began)
 }
@@ -49,8 +49,8 @@ export function statsBody(models: readonly { name: string; number: number; versi
           compute_input: copied,
           compute_infer: stats.compute,
           compute_output: copied,
-          cache_hit: nothing(),
-          cache_miss: nothing(),
+          cache_hit: newCount(),
+          cache_miss: newCount(),
         },
         response_stats: {},
         batch_stats: [...stats.batches]
@@ -147,7 +147,7 @@ export function metricsPage({ models, batches }: State): string {
       'nv_inference_pending_request_count',
       'Instantaneous number of pending requests awaiting execution per-model.',
       'gauge',
-      versions.map(({ name, number, labels }) => `${labels}} ${pendingIn(batches, `${name}/${number}`)}`),
+      versions.map(({ name, number, labels }) => `${labels}} ${countPending(batches, `${name}/${number}`)}`),
     ),
   ].join('')
 }

@@ -1,25 +1,25 @@
 import { openRequests, respondLater, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
 import type { ServerIo, SimulatedServer } from '../../server.ts'
-import { batchDue, noBatches, type BatchDue } from '../batches.ts'
-import { costOf, MOST_BODY, refuseLarge } from '../limits.ts'
-import { answer, answered } from './api.ts'
+import { batchDue, newBatches, type BatchDue } from '../batches.ts'
+import { getInferenceTime, MAX_BODY_BYTES, refuseLarge } from '../limits.ts'
+import { answer, respondToInference } from './api.ts'
 import { loadFirst, log, poll } from './repository.ts'
-import { settingsOf } from './settings.ts'
+import { parseTritonSettings } from './settings.ts'
 import type { State } from './state.ts'
 import { metricsPage } from './stats.ts'
 
 /** Triton with its onnxruntime backend (SPEC I5). It has no gRPC. */
 export const triton: SimulatedServer<State> = {
   start(io, spec) {
-    const settings = settingsOf(spec)
+    const settings = parseTritonSettings(spec)
     const state: State = {
       spec: { volumes: spec.volumes ?? [] },
-      cost: costOf(spec),
+      cost: getInferenceTime(spec),
       settings,
       models: new Map(),
       isPollDue: false,
       requests: new Map(),
-      batches: noBatches(),
+      batches: newBatches(),
     }
     loadFirst(io, state)
     io.listen(settings.port)
@@ -30,7 +30,7 @@ export const triton: SimulatedServer<State> = {
     }
     return state
   },
-  opened: (_io, { requests }, fd) => openRequests(requests, fd, MOST_BODY),
+  opened: (_io, { requests }, fd) => openRequests(requests, fd, MAX_BODY_BYTES),
   data(io, state, fd, bytes) {
     serve(io, state.requests, fd, bytes, (request) => at(io, state, fd, request))
   },
@@ -49,7 +49,7 @@ export const triton: SimulatedServer<State> = {
       poll(io, state)
     } else
       for (const one of batchDue(io, state.batches, what as BatchDue))
-        respondLater(io, state.requests, one.asked.fd, answered(io, state, one), (request) =>
+        respondLater(io, state.requests, one.asked.fd, respondToInference(io, state, one), (request) =>
           at(io, state, one.asked.fd, request),
         )
   },

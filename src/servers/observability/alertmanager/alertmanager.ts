@@ -1,12 +1,19 @@
 import type { SourceProblem } from '../../../contract/lab.ts'
 import type { AlertmanagerConfig } from '../../../contract/alertmanager.ts'
 import { readAlertmanager } from '../../../lab/alertmanager/config.ts'
-import { callAnswered, callClosed, callConnected, callTimedOut, type CallTimeout, type Ended } from '../../http/call.ts'
+import {
+  callAnswered,
+  callClosed,
+  callConnected,
+  callTimedOut,
+  type CallTimeout,
+  type CompletedCall,
+} from '../../http/call.ts'
 import { openRequests, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
-import { readOwnConfig } from '../../own-config.ts'
+import { readServerConfig } from '../../own-config.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
 import { answerApi } from './api.ts'
-import { delivered, retry, type RetryDue } from './deliver.ts'
+import { onDeliveryResult, retry, type RetryDue } from './deliver.ts'
 import { flushGroup, takeAlert, type GroupDue } from './dispatch.ts'
 import type { Delivery, Disk, State } from './state.ts'
 
@@ -53,14 +60,14 @@ export const alertmanager: SimulatedServer<State> = {
   disk: ({ log, silences }) => ({ log, silences }) satisfies Disk,
 }
 
-function after(io: ServerIo, state: State, ended: Ended<Delivery> | null): void {
-  if (ended) delivered(io, state, ended)
+function after(io: ServerIo, state: State, ended: CompletedCall<Delivery> | null): void {
+  if (ended) onDeliveryResult(io, state, ended)
 }
 
 const read = (
   io: ServerIo,
   { name, command }: Pick<State, 'name' | 'command'>,
-): { config: AlertmanagerConfig; problems: SourceProblem[] } => readOwnConfig(io, name, command, readAlertmanager)
+): { config: AlertmanagerConfig; problems: SourceProblem[] } => readServerConfig(io, name, command, readAlertmanager)
 const lineOf = ({ file, line, message }: SourceProblem): string =>
   `level=ERROR component=configuration msg="Loading configuration file failed" err=${JSON.stringify(`${file}:${line}: ${message}`)}`
 

@@ -1,18 +1,18 @@
 import type { AlertMatcher } from '../../../contract/alertmanager.ts'
-import { matcherIn } from '../../../lab/alertmanager/matchers.ts'
+import { parseAlertMatcher } from '../../../lab/alertmanager/matchers.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { PromqlError } from '../../../protocols/promql/errors.ts'
-import { patternOf } from '../../../protocols/promql/patterns.ts'
+import { compileLabelPattern } from '../../../protocols/promql/patterns.ts'
 import { isoTime } from '../../../lib/calendar.ts'
 import type { ServedRequest, ServedResponse } from '../../http/serve.ts'
-import { textOf } from '../../payload.ts'
-import { inWords, SERVER_LIMITS } from '../../../contract/limits.ts'
+import { decodeUtf8 } from '../../payload.ts'
+import { formatThousands, SERVER_LIMITS } from '../../../contract/limits.ts'
 import { explainOnce } from '../../explain-once.ts'
 import type { ServerIo } from '../../server.ts'
 import { takeAlert } from './dispatch.ts'
-import { fingerprintOf, matchesAll, placesIn, routesFor } from './matching.ts'
-import { inhibitedBy, isResolved, silencedBy, stateOf } from './mute.ts'
+import { computeFingerprint, matchesAll, flattenRoutes, matchAlertRoutes } from './matching.ts'
+import { inhibitedBy, isResolved, silencedBy, getSilenceState } from './mute.ts'
 import type { Alert, Silence, State } from './state.ts'
 
 const json = (content: unknown, status = 200): ServedResponse => ({
@@ -69,7 +69,7 @@ export function answerApi(io: ServerIo, state: State, { method, path, query, bod
 
 function contentOf(body: Uint8Array): unknown {
   try {
-    return JSON.parse(textOf(body))
+    return JSON.parse(decodeUtf8(body))
   } catch {
     throw new Refused('parsing body failed: it is no JSON')
   }
@@ -99,7 +99,7 @@ function postAlerts(io: ServerIo, state: State, content: unknown): ServedRespons
     const { labels, annotations, startsAt, endsAt, generatorURL = '' } = isRecord(one) ? one : {}
     const [from, to, own] = [timeIn(startsAt), timeIn(endsAt), textsIn(labels)]
     const alert: Alert = {
-      fingerprint: fingerprintOf(own),
+      fingerprint: computeFingerprint(own),
       labels: own,
       annotations: textsIn(annotations),
       generatorURL: String(generatorURL),
@@ -118,7 +118,7 @@ function postAlerts(io: ServerIo, state: State, content: unknown): ServedRespons
   return { status: 200, type: 'application/json', body: '' }
 }
 
-const TOO_MANY = `Alertmanager refuses new alerts: in a lab it keeps ${inWords(SERVER_LIMITS.alerts)} at a time. Aggregate in the rule, with sum by (...), so that it gives fewer.`
+const TOO_MANY = `Alertmanager refuses new alerts: in a lab it keeps ${formatThousands(SERVER_LIMITS.alerts)} at a time. Aggregate in the rule, with sum by (...), so that it gives fewer.`
 
 /** When it is full, it forgets the alerts that are over. It looks for them once at each instant. */
 function hasRoomFor(io: ServerIo, state: State, { fingerprint }: Alert): boolean {
@@ -131,7 +131,7 @@ function hasRoomFor(io: ServerIo, state: State, { fingerprint }: Alert): boolean
 }
 
 function filterIn(query: URLSearchParams): AlertMatcher[] {
-  return query.getAll('filter').map((text) => matcherIn(text) ?? refuse(`bad matcher format: ${text}`))
+  return query.getAll('filter').map((text) => parseAlertMatcher(text) ?? refuse(`bad matcher format: ${text}`))
 }
 
 function refuse(message: string, status?: number): never {
@@ -141,7 +141,7 @@ function refuse(message: string, status?: number): never {
 /** Of the alerts that are not over, those that a request asks for. */
 function isWanted(state: State, query: URLSearchParams, now: number): (alert: Alert) => boolean {
   const [filter, wants] = [filterIn(query), (name: string): boolean => query.get(name) !== 'false']
-  const receiver = patternOf(query.get('receiver') || '.*')
+  const receiver = compileLabelPattern(query.get('receiver') || '.*')
   return (alert) => {
     const [isSilenced, isInhibited] = [
       silencedBy(state, alert.labels, now).length > 0,
@@ -159,7 +159,7 @@ function isWanted(state: State, query: URLSearchParams, now: number): (alert: Al
 }
 
 const receiversOf = ({ config: { route } }: State, { labels }: Alert): string[] =>
-  route ? routesFor(route, labels).map((one) => one.receiver) : []
+  route ? matchAlertRoutes(route, labels).map((one) => one.receiver) : []
 
 const alertsIn = (state: State, query: URLSearchParams, now: number): unknown[] =>
   [...state.alerts.values()]
@@ -190,7 +190,7 @@ function shownAlert(state: State, alert: Alert, now: number): unknown {
 
 function groupsIn(state: State, query: URLSearchParams, now: number): unknown[] {
   const { route } = state.config
-  const places = route ? placesIn(route) : []
+  const places = route ? flattenRoutes(route) : []
   return [...state.groups.values()].flatMap((group) => {
     const alerts = [...group.alerts.values()].filter(isWanted(state, query, now))
     return alerts.length === 0
@@ -207,7 +207,7 @@ function groupsIn(state: State, query: URLSearchParams, now: number): unknown[] 
 
 const shownSilence = (silence: Silence, now: number): unknown => ({
   id: silence.id,
-  status: { state: stateOf(silence, now) },
+  status: { state: getSilenceState(silence, now) },
   updatedAt: isoTime(silence.updatedAt),
   comment: silence.comment,
   createdBy: silence.createdBy,
@@ -224,7 +224,7 @@ const shownSilence = (silence: Silence, now: number): unknown => ({
 function silenceNamed({ silences }: State, id: string, method: string, now: number): ServedResponse {
   const silence = silences.get(id) ?? refuse('silence not found', 404)
   if (method === 'GET') return json(shownSilence(silence, now))
-  if (stateOf(silence, now) === 'expired') refuse('silence already expired', 500)
+  if (getSilenceState(silence, now) === 'expired') refuse('silence already expired', 500)
   Object.assign(silence, { endsAt: now, startsAt: Math.min(silence.startsAt, now), updatedAt: now })
   return { status: 200, type: 'application/json', body: '' }
 }

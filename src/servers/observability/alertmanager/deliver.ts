@@ -1,16 +1,16 @@
 import type { Webhook } from '../../../contract/alertmanager.ts'
 import { msToNs } from '../../../lib/time.ts'
 import { isoTime } from '../../../lib/calendar.ts'
-import { call, type Ended } from '../../http/call.ts'
-import { bytesOf } from '../../payload.ts'
+import { call, type CompletedCall } from '../../http/call.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import type { ServerIo } from '../../server.ts'
-import type { Place } from './matching.ts'
+import type { KeyedRoute } from './matching.ts'
 import { isResolved } from './mute.ts'
-import type { Alert, AlertGroup, Delivery, State, Told } from './state.ts'
+import type { Alert, AlertGroup, Delivery, State, NotificationLogEntry } from './state.ts'
 
 export interface Outgoing {
   group: AlertGroup
-  place: Place
+  place: KeyedRoute
   alerts: readonly Alert[]
 }
 
@@ -21,7 +21,7 @@ export interface RetryDue {
 
 const NEVER = '0001-01-01T00:00:00Z'
 /** Between two attempts, in ms. Source: backoff.NewExponentialBackOff */
-const [FIRST_WAIT, LONGEST_WAIT, GROWTH] = [500, 60_000, 1.5]
+const [FIRST_WAIT, MAX_WAIT_MS, GROWTH] = [500, 60_000, 1.5]
 
 /** Sends a group to each webhook of its receiver that has not heard of it as it is. */
 export function deliver(io: ServerIo, state: State, flush: number, { group, place, alerts }: Outgoing): void {
@@ -29,7 +29,7 @@ export function deliver(io: ServerIo, state: State, flush: number, { group, plac
   const groupKey = `${place.key}:{${Object.entries(group.labels)
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
     .join(', ')}}`
-  const told: Told = { firing: [], resolved: [], at: io.wall }
+  const told: NotificationLogEntry = { firing: [], resolved: [], at: io.wall }
   for (const alert of alerts) (isResolved(alert, io.wall) ? told.resolved : told.firing).push(alert.fingerprint)
   for (const [i, webhook] of receiver.webhooks.entries()) {
     const key = `${groupKey} ${receiver.name}/${i}`
@@ -46,7 +46,7 @@ export function deliver(io: ServerIo, state: State, flush: number, { group, plac
       method: 'POST',
       url: webhook.url,
       headers: { 'User-Agent': 'Alertmanager/0.34.1', 'Content-Type': 'application/json' },
-      body: bytesOf(`${JSON.stringify(message)}\n`),
+      body: encodeUtf8(`${JSON.stringify(message)}\n`),
       timeout,
     }
     state.flushes.get(flush)!.open++
@@ -63,8 +63,8 @@ export function deliver(io: ServerIo, state: State, flush: number, { group, plac
 
 /** Why a webhook has to hear of a group, or null. Source: needsUpdate of Alertmanager's notify/dedup_stage.go */
 function reasonFor(
-  before: Told | undefined,
-  { firing, resolved, at }: Told,
+  before: NotificationLogEntry | undefined,
+  { firing, resolved, at }: NotificationLogEntry,
   sendsResolved: boolean,
   repeatInterval: number,
 ): string | null {
@@ -121,10 +121,14 @@ function messageOf(
 }
 
 /** A webhook has answered, or cannot be reached: then it is tried again until the group is due anew. */
-export function delivered(io: ServerIo, state: State, { what: delivery, outcome }: Ended<Delivery>): void {
+export function onDeliveryResult(
+  io: ServerIo,
+  state: State,
+  { what: delivery, outcome }: CompletedCall<Delivery>,
+): void {
   const isFine = 'status' in outcome && Math.floor(outcome.status / 100) === 2
   const problem = 'error' in outcome ? outcome.error : `unexpected status code ${outcome.status}: ${outcome.body}`
-  const wait = Math.min(LONGEST_WAIT, FIRST_WAIT * GROWTH ** (delivery.attempt - 1))
+  const wait = Math.min(MAX_WAIT_MS, FIRST_WAIT * GROWTH ** (delivery.attempt - 1))
   const isWorthwhile = 'error' in outcome || Math.floor(outcome.status / 100) === 5
   if (!isFine && isWorthwhile && io.wall + wait < delivery.until) {
     if (delivery.attempt === 1)

@@ -1,6 +1,6 @@
 import { msToNs } from '../../../lib/time.ts'
 import type { ServerIo } from '../../server.ts'
-import { placesIn, routesFor, type Place } from './matching.ts'
+import { flattenRoutes, matchAlertRoutes, type KeyedRoute } from './matching.ts'
 import { inhibitedBy, isResolved, isTime, silencedBy } from './mute.ts'
 import { deliver, endFlush } from './deliver.ts'
 import type { Alert, State } from './state.ts'
@@ -18,8 +18,8 @@ export function takeAlert(io: ServerIo, state: State, sent: Alert): void {
   state.alerts.set(alert.fingerprint, alert)
   const { route } = state.config
   if (!route) return
-  const places = placesIn(route)
-  for (const one of routesFor(route, alert.labels))
+  const places = flattenRoutes(route)
+  for (const one of matchAlertRoutes(route, alert.labels))
     insert(
       io,
       state,
@@ -46,7 +46,7 @@ function insert(
   state: State,
   alert: Alert,
   number: number,
-  { groupBy, groupWait }: Place['route'],
+  { groupBy, groupWait }: KeyedRoute['route'],
 ): void {
   const labels = Object.fromEntries(
     Object.entries(alert.labels).filter(([name]) => groupBy === null || groupBy.includes(name)),
@@ -71,7 +71,7 @@ function insert(
 export function flushGroup(io: ServerIo, state: State, { group: key }: GroupDue): void {
   const group = state.groups.get(key)
   if (!group || !state.config.route) return
-  const place = placesIn(state.config.route)[group.route]!
+  const place = flattenRoutes(state.config.route)[group.route]!
   group.timer = io.at(io.now + msToNs(place.route.groupInterval), { group: key } satisfies GroupDue)
   const alerts = [...group.alerts.values()].sort(
     (a, b) => a.startsAt - b.startsAt || (a.fingerprint < b.fingerprint ? -1 : 1),
@@ -93,5 +93,5 @@ export function flushGroup(io: ServerIo, state: State, { group: key }: GroupDue)
   endFlush(io, state, number)
 }
 
-const isMuted = (state: State, { route: { muted, active } }: Place, now: number): boolean =>
+const isMuted = (state: State, { route: { muted, active } }: KeyedRoute, now: number): boolean =>
   isTime(state, muted, now) || (active.length > 0 && !isTime(state, active, now))

@@ -6,13 +6,13 @@ import type { Alert, Silence, State } from './state.ts'
 const DAY = 86_400_000
 
 export const isResolved = ({ endsAt }: Pick<Alert, 'endsAt'>, now: number): boolean => endsAt <= now
-export const stateOf = ({ startsAt, endsAt }: Silence, now: number): 'pending' | 'active' | 'expired' =>
+export const getSilenceState = ({ startsAt, endsAt }: Silence, now: number): 'pending' | 'active' | 'expired' =>
   now < startsAt ? 'pending' : now < endsAt ? 'active' : 'expired'
 
 /** The ids of the silences that hold an alert back. */
 export const silencedBy = ({ silences }: State, labels: AlertLabels, now: number): string[] =>
   [...silences.values()]
-    .filter((silence) => stateOf(silence, now) === 'active' && matchesAll(silence.matchers, labels))
+    .filter((silence) => getSilenceState(silence, now) === 'active' && matchesAll(silence.matchers, labels))
     .map(({ id }) => id)
 
 /** The fingerprint of an alert that makes this one unnecessary, by the first rule that says so. */

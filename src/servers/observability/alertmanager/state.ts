@@ -25,7 +25,7 @@ export interface AlertGroup {
 }
 
 /** What a webhook was told last of a group: the fingerprints of the alerts that were firing and over. */
-export interface Told {
+export interface NotificationLogEntry {
   firing: string[]
   resolved: string[]
   at: number
@@ -59,7 +59,7 @@ interface Flush {
 export interface Delivery {
   flush: number
   key: string
-  told: Told
+  told: NotificationLogEntry
   request: OutgoingRequest
   attempt: number
   until: number
@@ -77,7 +77,7 @@ export interface State extends Explained {
   /** By route and labels. */
   groups: Map<string, AlertGroup>
   /** By group and webhook. */
-  log: Map<string, Told>
+  log: Map<string, NotificationLogEntry>
   silences: Map<string, Silence>
   flushes: Map<number, Flush>
   nextFlush: number

@@ -1,20 +1,27 @@
 import { collectorPorts, readCollector } from '../../../lab/collector/collector.ts'
-import { MOST_BYTES } from '../../../protocols/otlp/unpack.ts'
-import { callAnswered, callClosed, callConnected, callTimedOut, type CallTimeout, type Ended } from '../../http/call.ts'
+import { MAX_EXPORT_BYTES } from '../../../protocols/otlp/unpack.ts'
+import {
+  callAnswered,
+  callClosed,
+  callConnected,
+  callTimedOut,
+  type CallTimeout,
+  type CompletedCall,
+} from '../../http/call.ts'
 import { openRequests, respondLater, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
 import { respondGrpcLater, serveGrpc } from '../otlp-grpc.ts'
-import { receive, receiveGrpc, type Take } from '../otlp-receiver.ts'
-import { readOwnConfig } from '../../own-config.ts'
+import { receive, receiveGrpc, type ExportHandler } from '../otlp-receiver.ts'
+import { readServerConfig } from '../../own-config.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
-import { resumeExports, send, settle, shownBy, storedExports } from './exporters.ts'
+import { resumeExports, send, onExportResult, renderScrapePage, storedExports } from './exporters.ts'
 import { log } from './log.ts'
-import { passHeld, takeIn } from './pipeline.ts'
+import { flushProcessor, runPipelines } from './pipeline.ts'
 import type { Alarm, Export, Sender, State } from './state.ts'
 
 /** The OpenTelemetry Collector: takes what services export, and passes it on as its file says. */
 export const collector: SimulatedServer<State> = {
   start(io, { name, argv, env: environment, image }, disk) {
-    const { config, problems } = readOwnConfig(io, name, argv, (service, container) =>
+    const { config, problems } = readServerConfig(io, name, argv, (service, container) =>
       readCollector(service, { ...container, environment, image }),
     )
     if (problems.length > 0)
@@ -39,7 +46,7 @@ export const collector: SimulatedServer<State> = {
     return state
   },
   opened: (_io, { requests }, fd) => {
-    openRequests(requests, fd, MOST_BYTES)
+    openRequests(requests, fd, MAX_EXPORT_BYTES)
   },
   data(io, state, fd, bytes) {
     const serveOn = isGrpc(io, state, fd) ? serveGrpc : serve
@@ -56,15 +63,15 @@ export const collector: SimulatedServer<State> = {
     const alarm = what as Alarm | CallTimeout
     if ('late' in alarm) heard(io, state, callTimedOut(io, state.calls, alarm))
     else if ('again' in alarm) send(io, state, alarm.again)
-    else passHeld(io, state, alarm)
+    else flushProcessor(io, state, alarm)
   },
   disk: storedExports,
 }
 
-function heard(io: ServerIo, state: State, ended: Ended<number> | null): void {
+function heard(io: ServerIo, state: State, ended: CompletedCall<number> | null): void {
   if (!ended) return
   const fd = state.exports.get(ended.what)!.sender
-  settle(io, state, ended)
+  onExportResult(io, state, ended)
   const sender = fd === undefined ? undefined : state.senders.get(fd)
   if (fd === undefined || !sender || sender.open > 0) return
   state.senders.delete(fd)
@@ -88,14 +95,14 @@ function answer(io: ServerIo, state: State, fd: number, request: ServedRequest):
       ? {
           status: 200,
           type: 'text/plain; version=0.0.4; charset=utf-8',
-          body: shownBy(io, state, exporter[0], exporter[1]),
+          body: renderScrapePage(io, state, exporter[0], exporter[1]),
         }
       : NOT_FOUND
   const [name] = Object.entries(receivers).find(([, one]) => one.http === port || one.grpc === port)!
   const sender: Sender = { request, open: 0, failure: null }
   state.senders.set(fd, sender)
   const response = received(io, state, fd, request, (signal, items) => {
-    const message = takeIn(io, state, name, signal, items, fd)
+    const message = runPipelines(io, state, name, signal, items, fd)
     if (message !== '') sender.failure = { refused: 503, message }
     return sender.failure ?? {}
   })
@@ -107,6 +114,12 @@ function answer(io: ServerIo, state: State, fd: number, request: ServedRequest):
 const isGrpc = (io: ServerIo, { config }: State, fd: number): boolean =>
   Object.values(config.receivers).some(({ grpc }) => grpc === io.portOf(fd))
 
-function received(io: ServerIo, state: State, fd: number, request: ServedRequest, take: Take): ServedResponse | null {
+function received(
+  io: ServerIo,
+  state: State,
+  fd: number,
+  request: ServedRequest,
+  take: ExportHandler,
+): ServedResponse | null {
   return isGrpc(io, state, fd) ? receiveGrpc(request, take) : (receive(request, take) ?? NOT_FOUND)
 }

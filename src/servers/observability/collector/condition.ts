@@ -1,13 +1,19 @@
 import type { Comparison, Condition, Literal, Operand } from '../../../contract/collector.ts'
 import { ENUMERATIONS } from '../../../protocols/otlp/messages.ts'
-import { attributeOf, textOf, type AnyValue, type Item, type KeyValue } from '../../../protocols/otlp/telemetry.ts'
+import {
+  findAttribute,
+  formatAnyValue,
+  type AnyValue,
+  type Item,
+  type KeyValue,
+} from '../../../protocols/otlp/telemetry.ts'
 import { compile } from '../../../protocols/re2/regexp.ts'
 
 /** Whether a condition of a file holds for a span, a metric or a log record. */
-export function holds(condition: Condition, item: Item): boolean {
-  if ('all' in condition) return condition.all.every((one) => holds(one, item))
-  if ('any' in condition) return condition.any.some((one) => holds(one, item))
-  if ('not' in condition) return !holds(condition.not, item)
+export function evaluateCondition(condition: Condition, item: Item): boolean {
+  if ('all' in condition) return condition.all.every((one) => evaluateCondition(one, item))
+  if ('any' in condition) return condition.any.some((one) => evaluateCondition(one, item))
+  if ('not' in condition) return !evaluateCondition(condition.not, item)
   if ('match' in condition) {
     const value = valueOf(condition.match, item)
     return value !== null && compile(condition.pattern).occursIn(String(value))
@@ -55,9 +61,11 @@ function valueOf(operand: Operand, { resource, scope, record }: Item): Literal {
 }
 
 function attribute(attributes: readonly KeyValue[], key = ''): Literal {
-  const value = attributeOf(attributes, key)
+  const value = findAttribute(attributes, key)
   return value ? literalOf(value) : null
 }
 
 const literalOf = (value: AnyValue): Literal =>
-  value.boolValue ?? value.doubleValue ?? (value.intValue === undefined ? textOf(value) : Number(value.intValue))
+  value.boolValue ??
+  value.doubleValue ??
+  (value.intValue === undefined ? formatAnyValue(value) : Number(value.intValue))

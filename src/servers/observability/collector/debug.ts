@@ -1,8 +1,8 @@
 import { groupBy } from '../../../lib/group-by.ts'
 import { ENUMERATIONS } from '../../../protocols/otlp/messages.ts'
 import {
-  pointsOf,
-  textOf,
+  getDataPoints,
+  formatAnyValue,
   type AnyValue,
   type HistogramPoint,
   type Item,
@@ -58,7 +58,7 @@ export function debugText(
 }
 
 const inLine = (attributes: readonly KeyValue[]): string =>
-  attributes.map(({ key, value }) => ` ${key}=${textOf(value)}`).join('')
+  attributes.map(({ key, value }) => ` ${key}=${formatAnyValue(value)}`).join('')
 const listed = (title: string, attributes: readonly KeyValue[]): string[] =>
   attributes.length === 0 ? [] : [`${title}:`, ...attributes.map(({ key, value }) => `     -> ${key}: ${typed(value)}`)]
 
@@ -73,16 +73,16 @@ function typed(value: AnyValue): string {
     arrayValue: 'Slice',
     kvlistValue: 'Map',
   }
-  return `${names[kind ?? ''] ?? 'Empty'}(${textOf(value)})`
+  return `${names[kind ?? ''] ?? 'Empty'}(${formatAnyValue(value)})`
 }
 
 function lineOf(record: Span | Metric | LogRecord): string[] {
   if ('unit' in record)
-    return pointsOf(record).map(
+    return getDataPoints(record).map(
       (point) =>
         `${record.name}{${inLine(point.attributes).trim().replaceAll(' ', ',')}} ${valueOf(point as NumberPoint & HistogramPoint)}`,
     )
-  if ('body' in record) return [`${textOf(record.body)}${inLine(record.attributes)}`]
+  if ('body' in record) return [`${formatAnyValue(record.body)}${inLine(record.attributes)}`]
   return [`${record.name} ${record.traceId} ${record.spanId}${inLine(record.attributes)}`]
 }
 
@@ -144,7 +144,7 @@ function metricDetails(metric: Metric, place: number): string[] {
         : metric.summary
           ? 'Summary'
           : 'ExponentialHistogram'
-  const points = pointsOf(metric).flatMap((point, i) => [
+  const points = getDataPoints(metric).flatMap((point, i) => [
     `${type === 'Gauge' || type === 'Sum' ? 'Number' : type}DataPoints #${i}`,
     ...listed('Data point attributes', point.attributes),
     `StartTimestamp: ${timeOf(point.startTimeUnixNano)}`,

@@ -2,14 +2,20 @@ import { gzipSync } from 'fflate'
 import type { CollectorExporter } from '../../../contract/collector.ts'
 import { SERVER_LIMITS } from '../../../contract/limits.ts'
 import { MS, msToNs, SECOND } from '../../../lib/time.ts'
-import { expositionOf, seriesOf, type Translation } from '../../../protocols/otlp/prometheus.ts'
-import { countOf, exportOf, writeExport, type Item, type Signal } from '../../../protocols/otlp/telemetry.ts'
-import { jsonValue } from '../../../protocols/otlp/scalars.ts'
+import { formatExposition, toPrometheusSeries, type Translation } from '../../../protocols/otlp/prometheus.ts'
+import {
+  countRecords,
+  buildExportMessage,
+  writeExport,
+  type Item,
+  type Signal,
+} from '../../../protocols/otlp/telemetry.ts'
+import { jsonReplacer } from '../../../protocols/otlp/scalars.ts'
 import { TOO_MANY_SERIES } from '../../../protocols/rules/context.ts'
 import { explainOnce } from '../../explain-once.ts'
-import { call, type Ended } from '../../http/call.ts'
+import { call, type CompletedCall } from '../../http/call.ts'
 import { GRPC } from '../otlp-receiver.ts'
-import { bytesOf } from '../../payload.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import type { ServerIo } from '../../server.ts'
 import { debugText } from './debug.ts'
 import { log } from './log.ts'
@@ -40,7 +46,7 @@ export function exportItems(
       return ''
     case 'otlp': {
       const own = [...state.exports.values()].filter((one) => one.exporter === name)
-      const count = countOf(items)
+      const count = countRecords(items)
       if (own.length >= exporter.queue) {
         log(io, 'error', 'Exporting failed. Rejecting data.', {
           'otelcol.component.id': name,
@@ -50,7 +56,7 @@ export function exportItems(
         return 'sending queue is full'
       }
       const body = exporter.isJson
-        ? bytesOf(JSON.stringify(exportOf(signal, items), jsonValue))
+        ? encodeUtf8(JSON.stringify(buildExportMessage(signal, items), jsonReplacer))
         : writeExport(signal, items)
       const one: Export = { exporter: name, signal, body, count, begun: null, attempt: 0 }
       if (exporter.isSynchronous && sender !== undefined) {
@@ -69,7 +75,7 @@ function totalsOf(signal: Signal, items: readonly Item[]): Record<string, number
   if (signal === 'traces') return { 'resource spans': resources, spans: items.length }
   return signal === 'logs'
     ? { 'resource logs': resources, 'log records': items.length }
-    : { 'resource metrics': resources, metrics: items.length, 'data points': countOf(items) }
+    : { 'resource metrics': resources, metrics: items.length, 'data points': countRecords(items) }
 }
 
 type OtlpExporter = Extract<CollectorExporter, { type: 'otlp' }>
@@ -127,7 +133,7 @@ export function send(io: ServerIo, state: State, id: number): void {
 const TRANSIENT = [429, 502, 503, 504]
 
 /** An attempt has ended: the export is done, or tried again later, or given up. */
-export function settle(io: ServerIo, state: State, { what: id, outcome }: Ended<number>): void {
+export function onExportResult(io: ServerIo, state: State, { what: id, outcome }: CompletedCall<number>): void {
   const one = state.exports.get(id)!
   const exporter = otlpExporter(state, one.exporter)
   if ('status' in outcome && outcome.status < 300) return finish(io, state, id, one)
@@ -194,7 +200,7 @@ function show(
   }
   const shown = state.shown.get(name) ?? new Map()
   state.shown.set(name, shown)
-  for (const series of seriesOf(items, translation)) {
+  for (const series of toPrometheusSeries(items, translation)) {
     const own = { ...labels, ...series.labels }
     const key = JSON.stringify(own)
     if (shown.has(key) || shown.size < SERVER_LIMITS.series) shown.set(key, { ...series, labels: own, since: io.now })
@@ -203,8 +209,13 @@ function show(
 }
 
 /** What Prometheus scrapes of an exporter. */
-export function shownBy(io: ServerIo, state: State, name: string, { expiry, withTimes }: PrometheusExporter): string {
-  return expositionOf(
+export function renderScrapePage(
+  io: ServerIo,
+  state: State,
+  name: string,
+  { expiry, withTimes }: PrometheusExporter,
+): string {
+  return formatExposition(
     [...(state.shown.get(name)?.values() ?? [])].filter(({ since }) => io.now - since <= expiry * MS),
     withTimes,
   )

@@ -1,19 +1,19 @@
 import type { CollectorProcessor } from '../../../contract/collector.ts'
 import { msToNs } from '../../../lib/time.ts'
 import { groupBy } from '../../../lib/group-by.ts'
-import { countOf, type Item, type Signal } from '../../../protocols/otlp/telemetry.ts'
+import { countRecords, type Item, type Signal } from '../../../protocols/otlp/telemetry.ts'
 import type { ServerIo } from '../../server.ts'
 import { exportItems } from './exporters.ts'
 import { log } from './log.ts'
-import { processed } from './processors.ts'
-import { heldKey, type Alarm, type Held, type State } from './state.ts'
-import { keeps } from './tail-sampling.ts'
+import { applyProcessor } from './processors.ts'
+import { processorBufferKey, type Alarm, type ProcessorBuffer, type State } from './state.ts'
+import { shouldKeepTrace } from './tail-sampling.ts'
 
 /**
  * Takes what a receiver has got through each pipeline that begins with it. Answers why nothing more is taken for now,
  * or ''. `sender`: its key in the state's `senders`.
  */
-export function takeIn(
+export function runPipelines(
   io: ServerIo,
   state: State,
   receiver: string,
@@ -50,7 +50,7 @@ function pass(
       hold(io, state, { pipeline, place: i }, processor, rest)
       return ''
     }
-    rest = processed(processor, signal, rest)
+    rest = applyProcessor(processor, signal, rest)
   }
   if (rest.length === 0) return ''
   return (
@@ -78,13 +78,13 @@ function hold(
   processor: Extract<CollectorProcessor, { type: 'batch' | 'tail_sampling' }>,
   items: readonly Item[],
 ): void {
-  const key = heldKey(at.pipeline, at.place)
-  const held: Held = state.held.get(key) ?? { items: [], timer: null, traces: new Map(), spans: 0 }
+  const key = processorBufferKey(at.pipeline, at.place)
+  const held: ProcessorBuffer = state.held.get(key) ?? { items: [], timer: null, traces: new Map(), spans: 0 }
   state.held.set(key, held)
   if (processor.type === 'tail_sampling')
     return sample(io, state, { at, held, wait: processor.wait, most: processor.traces }, items as Item<'traces'>[])
   held.items.push(...items)
-  const isFull = countOf(held.items) >= processor.size
+  const isFull = countRecords(held.items) >= processor.size
   if (isFull || processor.timeout === 0) letGo(io, state, at, held, processor.most)
   else held.timer ??= io.at(io.now + msToNs(processor.timeout), { pass: at } satisfies Alarm)
 }
@@ -93,7 +93,7 @@ function hold(
 function sample(
   io: ServerIo,
   state: State,
-  { at, held, wait, most }: { at: At; held: Held; wait: number; most: number },
+  { at, held, wait, most }: { at: At; held: ProcessorBuffer; wait: number; most: number },
   items: readonly Item<'traces'>[],
 ): void {
   for (const [trace, spans] of groupBy(items, ({ record }) => record.traceId)) {
@@ -115,22 +115,26 @@ function sample(
 }
 
 /** The time of a processor that holds items back has come. */
-export function passHeld(io: ServerIo, state: State, { pass: at, trace }: Extract<Alarm, { pass: object }>): void {
-  const held = state.held.get(heldKey(at.pipeline, at.place))
+export function flushProcessor(
+  io: ServerIo,
+  state: State,
+  { pass: at, trace }: Extract<Alarm, { pass: object }>,
+): void {
+  const held = state.held.get(processorBufferKey(at.pipeline, at.place))
   const processor = state.config.processors[state.config.pipelines[at.pipeline]!.processors[at.place]!]!
   if (!held) return
   if (processor.type !== 'tail_sampling')
     return letGo(io, state, at, held, processor.type === 'batch' ? processor.most : 0)
   const spans = held.traces.get(trace!)
   if (!Array.isArray(spans)) return
-  const isKept = processor.policies.some((policy) => keeps(policy, spans))
+  const isKept = processor.policies.some((policy) => shouldKeepTrace(policy, spans))
   held.traces.set(trace!, isKept)
   held.spans -= spans.length
   if (isKept) pass(io, state, at.pipeline, at.place + 1, spans)
 }
 
 /** Passes a batch on, in parts of `most` at most; 0: whole. */
-function letGo(io: ServerIo, state: State, at: At, held: Held, most: number): void {
+function letGo(io: ServerIo, state: State, at: At, held: ProcessorBuffer, most: number): void {
   const { items, timer } = held
   if (timer !== null) io.cancel(timer)
   Object.assign(held, { items: [], timer: null })

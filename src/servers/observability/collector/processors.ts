@@ -2,8 +2,8 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import type { AttributeAction, CollectorProcessor, Literal } from '../../../contract/collector.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import {
-  attributeOf,
-  textOf,
+  findAttribute,
+  formatAnyValue,
   type AnyValue,
   type Item,
   type KeyValue,
@@ -11,13 +11,13 @@ import {
   type Point,
   type Signal,
 } from '../../../protocols/otlp/telemetry.ts'
-import { bytesOf } from '../../payload.ts'
-import { holds } from './condition.ts'
+import { encodeUtf8 } from '../../payload.ts'
+import { evaluateCondition } from './condition.ts'
 
 /**
  * What comes out of a processor that holds nothing back. What came in stays as it is: other pipelines may have it, too.
  */
-export function processed(processor: CollectorProcessor, signal: Signal, items: readonly Item[]): readonly Item[] {
+export function applyProcessor(processor: CollectorProcessor, signal: Signal, items: readonly Item[]): readonly Item[] {
   switch (processor.type) {
     case 'attributes':
       return items.map((item) => ({
@@ -37,7 +37,7 @@ export function processed(processor: CollectorProcessor, signal: Signal, items: 
       const conditions = processor[signal]
       return conditions.length === 0
         ? items
-        : items.filter((item) => !conditions.some((condition) => holds(condition, item)))
+        : items.filter((item) => !conditions.some((condition) => evaluateCondition(condition, item)))
     }
     case 'probabilistic_sampler':
       return items.filter(({ record }) => !('traceId' in record) || isSampled(record.traceId, processor.percentage))
@@ -71,12 +71,12 @@ function withAttributes(
 function changed(attributes: readonly KeyValue[], actions: readonly AttributeAction[]): KeyValue[] {
   let after = [...attributes]
   for (const { action, key, value, from } of actions) {
-    const before = attributeOf(after, key)
-    const next = from === undefined ? valueOf(value ?? null) : attributeOf(after, from)
+    const before = findAttribute(after, key)
+    const next = from === undefined ? valueOf(value ?? null) : findAttribute(after, from)
     if (action === 'delete') after = after.filter((one) => one.key !== key)
     else if (action === 'hash')
       after = after.map((one) =>
-        one.key === key ? { key, value: { stringValue: toHex(sha256(bytesOf(textOf(one.value)))) } } : one,
+        one.key === key ? { key, value: { stringValue: toHex(sha256(encodeUtf8(formatAnyValue(one.value)))) } } : one,
       )
     else if (next && before && action !== 'insert')
       after = after.map((one) => (one.key === key ? { key, value: next } : one))

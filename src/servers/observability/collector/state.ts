@@ -9,8 +9,8 @@ import type { Requests, ServedRequest } from '../../http/serve.ts'
 export interface State extends Explained {
   config: CollectorConfig
   requests: Requests
-  /** What processors hold back, by `heldKey`. */
-  held: Map<string, Held>
+  /** What processors hold back, by `processorBufferKey`. */
+  held: Map<string, ProcessorBuffer>
   /** Exports that wait, are under way or are to be tried again, by their number. */
   exports: Map<number, Export>
   nextExport: number
@@ -29,7 +29,7 @@ export interface Sender {
 }
 
 /** `timer`: when it is passed on. `traces`: a sampler's, each with its spans or, once decided, whether it is kept. */
-export interface Held {
+export interface ProcessorBuffer {
   items: Item[]
   timer: number | null
   traces: Map<string, Item<'traces'>[] | boolean>
@@ -53,4 +53,4 @@ export interface Export {
 /** What its timers are given. `pass`: a processor passes on what it has held; `trace`: of this trace alone. */
 export type Alarm = { pass: { pipeline: number; place: number }; trace?: string } | { again: number }
 
-export const heldKey = (pipeline: number, place: number): string => `${pipeline} ${place}`
+export const processorBufferKey = (pipeline: number, place: number): string => `${pipeline} ${place}`

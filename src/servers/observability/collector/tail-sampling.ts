@@ -1,13 +1,13 @@
 import type { SamplingPolicy } from '../../../contract/collector.ts'
-import { attributeOf, textOf, type Item } from '../../../protocols/otlp/telemetry.ts'
+import { findAttribute, formatAnyValue, type Item } from '../../../protocols/otlp/telemetry.ts'
 import { compile } from '../../../protocols/re2/regexp.ts'
 import { isSampled } from './processors.ts'
 
 /** Whether a policy keeps a trace, by all of its spans that have come. */
-export function keeps(policy: SamplingPolicy, spans: readonly Item<'traces'>[]): boolean {
+export function shouldKeepTrace(policy: SamplingPolicy, spans: readonly Item<'traces'>[]): boolean {
   const attributes = (key: string) =>
     spans.flatMap(
-      ({ record, resource }) => attributeOf(record.attributes, key) ?? attributeOf(resource.attributes, key) ?? [],
+      ({ record, resource }) => findAttribute(record.attributes, key) ?? findAttribute(resource.attributes, key) ?? [],
     )
   switch (policy.type) {
     case 'always_sample':
@@ -20,7 +20,7 @@ export function keeps(policy: SamplingPolicy, spans: readonly Item<'traces'>[]):
       return isSampled(spans[0]!.record.traceId, policy.percentage)
     case 'string_attribute':
       return attributes(policy.key)
-        .map(textOf)
+        .map(formatAnyValue)
         .some((text) =>
           policy.values.some((value) => (policy.isPattern ? compile(value).occursIn(text) : value === text)),
         )
@@ -31,7 +31,7 @@ export function keeps(policy: SamplingPolicy, spans: readonly Item<'traces'>[]):
     case 'span_count':
       return spans.length >= policy.least
     case 'and':
-      return policy.all.every((one) => keeps(one, spans))
+      return policy.all.every((one) => shouldKeepTrace(one, spans))
   }
 }
 

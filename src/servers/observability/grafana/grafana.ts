@@ -1,6 +1,6 @@
 import {
   openRequests,
-  pageOf,
+  renderInfoPage,
   serve,
   type Requests,
   type ServedRequest,
@@ -36,6 +36,6 @@ function answer({ path }: ServedRequest): ServedResponse {
   if (path === '/api/health')
     return { status: 200, type: 'application/json', body: '{"database":"ok","version":"12.0.0","commit":""}\n' }
   if (path === '/' || path.startsWith('/d/') || path === '/login')
-    return pageOf('Grafana', 'The dashboards of this lab are in the panel Metrics, under Dashboards.')
+    return renderInfoPage('Grafana', 'The dashboards of this lab are in the panel Metrics, under Dashboards.')
   return { status: 404, type: 'application/json', body: '{"message":"Not found"}\n' }
 }

@@ -1,7 +1,14 @@
 import { parseDuration } from '../../../lib/go-duration.ts'
 import type { ServedRequest, ServedResponse } from '../../http/serve.ts'
-import { dependencies, search, type Traces, type Wanted } from './search.ts'
-import { kindOf, serviceOf, traceIdOf, traceOf, type JaegerTrace, type StoredSpan } from './trace.ts'
+import { dependencies, search, type Traces, type TraceQuery } from './search.ts'
+import {
+  getSpanKind,
+  getServiceName,
+  shortenTraceId,
+  toJaegerTrace,
+  type JaegerTrace,
+  type StoredSpan,
+} from './trace.ts'
 
 /** A question that cannot be answered. */
 class Refused extends Error {
@@ -54,12 +61,12 @@ function answerTo(
   const listed = (all: readonly unknown[]): Answer => ({ data: all.length === 0 ? null : all, total: all.length })
   switch (route) {
     case 'services':
-      return of === '' ? listed([...new Set(spans().map(serviceOf))]) : null
+      return of === '' ? listed([...new Set(spans().map(getServiceName))]) : null
     case 'services/operations':
       return listed([
         ...new Set(
           spans()
-            .filter((span) => serviceOf(span) === of)
+            .filter((span) => getServiceName(span) === of)
             .map(({ record }) => record.name),
         ),
       ])
@@ -82,7 +89,7 @@ const nano = (ms: number): bigint => BigInt(ms) * 1_000_000n
 /** A client that got no response sends its spans again: the same span counts once. */
 function shown(spans: readonly StoredSpan[]): JaegerTrace {
   const seen = new Set<string>()
-  return traceOf(
+  return toJaegerTrace(
     spans.filter(({ record: { spanId, name, startTimeUnixNano, endTimeUnixNano } }) => {
       const { size } = seen
       return seen.add([spanId, startTimeUnixNano, endTimeUnixNano, name].join(' ')).size > size
@@ -95,8 +102,8 @@ function operations(spans: readonly StoredSpan[], query: URLSearchParams): Answe
   if (service === '') throw new Refused(400, "parameter 'service' is required")
   const found = new Map(
     spans
-      .filter((span) => serviceOf(span) === service && (kind === '' || kindOf(span.record) === kind))
-      .map(({ record }) => [`${record.kind} ${record.name}`, { name: record.name, spanKind: kindOf(record) }]),
+      .filter((span) => getServiceName(span) === service && (kind === '' || getSpanKind(span.record) === kind))
+      .map(({ record }) => [`${record.kind} ${record.name}`, { name: record.name, spanKind: getSpanKind(record) }]),
   )
   return { data: [...found.values()], total: found.size }
 }
@@ -104,7 +111,7 @@ function operations(spans: readonly StoredSpan[], query: URLSearchParams): Answe
 function traceNamed(traces: Traces, id: string): StoredSpan[] {
   if (!/^[0-9a-f]{1,32}$/i.test(id))
     throw new Refused(400, `strconv.ParseUint: parsing ${JSON.stringify(id)}: invalid syntax`)
-  const found = traces.get(traceIdOf(id.toLowerCase().padStart(32, '0')))
+  const found = traces.get(shortenTraceId(id.toLowerCase().padStart(32, '0')))
   if (!found) throw new Refused(404, 'trace not found')
   return found
 }
@@ -113,11 +120,11 @@ function chosen(traces: Traces, wall: number, query: URLSearchParams): StoredSpa
   const ids = query.getAll('traceID')
   if (ids.length > 0)
     return ids.flatMap((id) => {
-      const found = traces.get(traceIdOf(id.toLowerCase().padStart(32, '0')))
+      const found = traces.get(shortenTraceId(id.toLowerCase().padStart(32, '0')))
       return found ? [found] : []
     })
   const text = (name: string): string => query.get(name) ?? ''
-  const wanted: Wanted = {
+  const wanted: TraceQuery = {
     service: text('service'),
     operation: text('operation'),
     tags: tagsIn(query),

@@ -1,12 +1,12 @@
 import {
   openRequests,
-  pageOf,
+  renderInfoPage,
   serve,
   type Requests,
   type ServedRequest,
   type ServedResponse,
 } from '../../http/serve.ts'
-import { MOST_BYTES } from '../../../protocols/otlp/unpack.ts'
+import { MAX_EXPORT_BYTES } from '../../../protocols/otlp/unpack.ts'
 import { serveGrpc } from '../otlp-grpc.ts'
 import { GRPC_PORT, OTLP_PORT, receive, receiveGrpc } from '../otlp-receiver.ts'
 import type { ServerIo, SimulatedServer } from '../../server.ts'
@@ -32,7 +32,7 @@ export const jaeger: SimulatedServer<State> = {
     return { requests: new Map(), traces: new Map() }
   },
   opened: (_io, { requests }, fd) => {
-    openRequests(requests, fd, MOST_BYTES)
+    openRequests(requests, fd, MAX_EXPORT_BYTES)
   },
   data(io, state, fd, bytes) {
     const port = io.portOf(fd)
@@ -52,7 +52,7 @@ export const jaeger: SimulatedServer<State> = {
   disk: () => null,
 }
 
-const PAGE = pageOf(
+const PAGE = renderInfoPage(
   'Jaeger',
   'A lab has no pages of Jaeger. The panel Traces of this lab shows the same requests. Programs find the traces at /api/traces?service=NAME and /api/services.',
 )

@@ -1,15 +1,15 @@
-import { inWords, SERVER_LIMITS } from '../../../contract/limits.ts'
+import { formatThousands, SERVER_LIMITS } from '../../../contract/limits.ts'
 import { explainOnce, type Explained } from '../../explain-once.ts'
 import type { ServerIo } from '../../server.ts'
-import { serviceOf, spanTags, tagsOf, traceIdOf, type StoredSpan } from './trace.ts'
+import { getServiceName, spanTags, toTags, shortenTraceId, type StoredSpan } from './trace.ts'
 
 /** By trace id, in the order in which they came. */
 export type Traces = Map<string, StoredSpan[]>
 
 /** As many as Jaeger's own configuration keeps; the oldest go first. */
-const MOST_TRACES = 100_000
+const MAX_TRACES = 100_000
 
-const TOO_MANY = `A lab keeps ${inWords(SERVER_LIMITS.spans)} spans, so the oldest traces are now being dropped. Sample fewer traces, for example with OTEL_TRACES_SAMPLER=parentbased_traceidratio and OTEL_TRACES_SAMPLER_ARG=0.1.`
+const TOO_MANY = `A lab keeps ${formatThousands(SERVER_LIMITS.spans)} spans, so the oldest traces are now being dropped. Sample fewer traces, for example with OTEL_TRACES_SAMPLER=parentbased_traceidratio and OTEL_TRACES_SAMPLER_ARG=0.1.`
 
 /** The part of a server's state that keeps traces. `spans`: how many they have together. */
 export interface TraceStore extends Explained {
@@ -20,7 +20,7 @@ export interface TraceStore extends Explained {
 export function store(io: ServerIo, state: TraceStore, items: readonly StoredSpan[]): void {
   const { traces } = state
   for (const item of items) {
-    const id = traceIdOf(item.record.traceId)
+    const id = shortenTraceId(item.record.traceId)
     const spans = traces.get(id)
     if (spans) spans.push(item)
     else traces.set(id, [item])
@@ -28,14 +28,14 @@ export function store(io: ServerIo, state: TraceStore, items: readonly StoredSpa
   state.spans = (state.spans ?? 0) + items.length
   if (state.spans > SERVER_LIMITS.spans) explainOnce(io, state, 'limit', TOO_MANY)
   for (const [id, spans] of traces) {
-    if (traces.size <= MOST_TRACES && state.spans <= SERVER_LIMITS.spans) break
+    if (traces.size <= MAX_TRACES && state.spans <= SERVER_LIMITS.spans) break
     traces.delete(id)
     state.spans -= spans.length
   }
 }
 
 /** What a trace needs: one span that has all of it. Times and durations in ns; an empty text is any. */
-export interface Wanted {
+export interface TraceQuery {
   service: string
   operation: string
   tags: ReadonlyMap<string, string>
@@ -47,7 +47,7 @@ export interface Wanted {
 }
 
 /** The newest that fit. */
-export function search(traces: Traces, wanted: Wanted): StoredSpan[][] {
+export function search(traces: Traces, wanted: TraceQuery): StoredSpan[][] {
   const found = [...traces.values()].filter((spans) => spans.some((span) => fits(span, wanted)))
   const begin = (spans: StoredSpan[]): bigint => spans[0]!.record.startTimeUnixNano
   return wanted.limit > 0 && found.length > wanted.limit
@@ -55,16 +55,16 @@ export function search(traces: Traces, wanted: Wanted): StoredSpan[][] {
     : found
 }
 
-function fits(item: StoredSpan, { service, operation, tags, from, to, shortest, longest }: Wanted): boolean {
+function fits(item: StoredSpan, { service, operation, tags, from, to, shortest, longest }: TraceQuery): boolean {
   const { name, startTimeUnixNano: start, endTimeUnixNano: end, events } = item.record
-  if (serviceOf(item) !== service || (operation !== '' && name !== operation) || start < from || start > to)
+  if (getServiceName(item) !== service || (operation !== '' && name !== operation) || start < from || start > to)
     return false
   if ((shortest !== 0n && end - start < shortest) || (longest !== 0n && end - start > longest)) return false
   if (tags.size === 0) return true
   const has = [
     ...spanTags(item),
-    ...tagsOf(item.resource.attributes),
-    ...events.flatMap((event) => [{ key: 'event', value: event.name }, ...tagsOf(event.attributes)]),
+    ...toTags(item.resource.attributes),
+    ...events.flatMap((event) => [{ key: 'event', value: event.name }, ...toTags(event.attributes)]),
   ]
   return [...tags].every(([key, text]) => has.some((tag) => tag.key === key && String(tag.value) === text))
 }
@@ -81,7 +81,7 @@ export function dependencies(
     const byId = new Map(spans.map((span) => [span.record.spanId, span]))
     for (const span of spans) {
       const above = byId.get(span.record.parentSpanId)
-      const [parent, child] = [above ? serviceOf(above) : '', serviceOf(span)]
+      const [parent, child] = [above ? getServiceName(above) : '', getServiceName(span)]
       if (!above || parent === child) continue
       const link = links.get(`${parent}\n${child}`) ?? { parent, child, callCount: 0 }
       link.callCount++

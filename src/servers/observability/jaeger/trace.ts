@@ -1,13 +1,13 @@
 import {
-  attributeOf,
-  textOf,
+  findAttribute,
+  formatAnyValue,
   type AnyValue,
   type Item,
   type KeyValue,
   type Span,
   type SpanEvent,
 } from '../../../protocols/otlp/telemetry.ts'
-import { warningsOf } from './warnings.ts'
+import { computeSpanWarnings } from './warnings.ts'
 
 /**
  * A trace as Jaeger's query API has it. Times in microseconds. Source: https://github.com/jaegertracing/jaeger,
@@ -48,28 +48,28 @@ export interface Tag {
 
 export type StoredSpan = Item<'traces'>
 
-export const serviceOf = ({ resource }: StoredSpan): string => {
-  const name = attributeOf(resource.attributes, 'service.name')
-  return name ? textOf(name) : 'OTLPResourceNoServiceName'
+export const getServiceName = ({ resource }: StoredSpan): string => {
+  const name = findAttribute(resource.attributes, 'service.name')
+  return name ? formatAnyValue(name) : 'OTLPResourceNoServiceName'
 }
 
 /** An id without the zeros that fill the upper half of a short one. */
-export const traceIdOf = (id: string): string => id.replace(/^0{16}/, '')
+export const shortenTraceId = (id: string): string => id.replace(/^0{16}/, '')
 
-export function traceOf(items: readonly StoredSpan[]): JaegerTrace {
+export function toJaegerTrace(items: readonly StoredSpan[]): JaegerTrace {
   const processes = new Map<string, { id: string; process: JaegerProcess }>()
-  const warnings = warningsOf(items.map(({ record }) => record))
+  const warnings = computeSpanWarnings(items.map(({ record }) => record))
   const spans = items.map((item, i): JaegerSpan => {
     const { record: span } = item
     const process = {
-      serviceName: serviceOf(item),
-      tags: tagsOf(item.resource.attributes.filter(({ key }) => key !== 'service.name')).sort(byKey),
+      serviceName: getServiceName(item),
+      tags: toTags(item.resource.attributes.filter(({ key }) => key !== 'service.name')).sort(byKey),
     }
     const key = JSON.stringify(process)
     const known = processes.get(key) ?? { id: `p${processes.size + 1}`, process }
     processes.set(key, known)
     return {
-      traceID: traceIdOf(span.traceId),
+      traceID: shortenTraceId(span.traceId),
       spanID: span.spanId,
       operationName: span.name,
       references: referencesOf(span),
@@ -94,33 +94,33 @@ const byKey = (a: Tag, b: Tag): number => (a.key < b.key ? -1 : a.key > b.key ? 
 
 function referencesOf({ traceId, parentSpanId, links }: Span): Reference[] {
   const linked = links.map(({ traceId: of, spanId, attributes }): Reference => {
-    const type = attributeOf(attributes, 'opentracing.ref_type')?.stringValue
-    return { refType: type === 'child_of' ? 'CHILD_OF' : 'FOLLOWS_FROM', traceID: traceIdOf(of), spanID: spanId }
+    const type = findAttribute(attributes, 'opentracing.ref_type')?.stringValue
+    return { refType: type === 'child_of' ? 'CHILD_OF' : 'FOLLOWS_FROM', traceID: shortenTraceId(of), spanID: spanId }
   })
   const isParent = ({ traceID, spanID }: Reference): boolean =>
-    traceID === traceIdOf(traceId) && spanID === parentSpanId
+    traceID === shortenTraceId(traceId) && spanID === parentSpanId
   if (parentSpanId === '') return linked
   return [
-    linked.find(isParent) ?? { refType: 'CHILD_OF', traceID: traceIdOf(traceId), spanID: parentSpanId },
+    linked.find(isParent) ?? { refType: 'CHILD_OF', traceID: shortenTraceId(traceId), spanID: parentSpanId },
     ...linked.filter((one) => !isParent(one)),
   ]
 }
 
 const KINDS = ['', 'internal', 'server', 'client', 'producer', 'consumer']
-export const kindOf = ({ kind }: Span): string => KINDS[kind] ?? ''
+export const getSpanKind = ({ kind }: Span): string => KINDS[kind] ?? ''
 
 /** Its attributes, and as attributes what else OpenTelemetry says of it. */
 export function spanTags({ scope, record: span }: StoredSpan): Tag[] {
   const texts = {
     'otel.scope.name': scope.name,
     'otel.scope.version': scope.version,
-    'span.kind': kindOf(span),
+    'span.kind': getSpanKind(span),
     'otel.status_code': ['', 'OK', 'ERROR'][span.status.code] ?? '',
     'otel.status_description': span.status.message,
     'w3c.tracestate': span.traceState,
   }
   return [
-    ...tagsOf(span.attributes),
+    ...toTags(span.attributes),
     ...Object.entries(texts)
       .filter(([, text]) => text !== '')
       .map(([key, value]): Tag => ({ key, type: 'string', value })),
@@ -130,11 +130,11 @@ export function spanTags({ scope, record: span }: StoredSpan): Tag[] {
 
 function logOf({ timeUnixNano, name, attributes }: SpanEvent): { timestamp: number; fields: Tag[] } {
   const event: Tag[] =
-    name === '' || attributeOf(attributes, 'event') ? [] : [{ key: 'event', type: 'string', value: name }]
-  return { timestamp: micro(timeUnixNano), fields: [...event, ...tagsOf(attributes).sort(byKey)] }
+    name === '' || findAttribute(attributes, 'event') ? [] : [{ key: 'event', type: 'string', value: name }]
+  return { timestamp: micro(timeUnixNano), fields: [...event, ...toTags(attributes).sort(byKey)] }
 }
 
-export const tagsOf = (attributes: readonly KeyValue[]): Tag[] =>
+export const toTags = (attributes: readonly KeyValue[]): Tag[] =>
   attributes.map(({ key, value }) => ({ key, ...typed(value) }))
 
 function typed(value: AnyValue): Omit<Tag, 'key'> {
@@ -143,5 +143,5 @@ function typed(value: AnyValue): Omit<Tag, 'key'> {
   if (intValue !== undefined)
     return { type: 'int64', value: Number.isSafeInteger(Number(intValue)) ? Number(intValue) : String(intValue) }
   if (doubleValue !== undefined) return { type: 'float64', value: doubleValue }
-  return { type: bytesValue ? 'binary' : 'string', value: textOf(value) }
+  return { type: bytesValue ? 'binary' : 'string', value: formatAnyValue(value) }
 }

@@ -5,7 +5,7 @@ import type { Span } from '../../../protocols/otlp/telemetry.ts'
  * that came twice, and a span that does not lie within its parent. By default it changes no times. Source: jaeger,
  * cmd/query/app/querysvc/internal/adjuster/clockskew.go
  */
-export function warningsOf(spans: readonly Span[]): (string[] | null)[] {
+export function computeSpanWarnings(spans: readonly Span[]): (string[] | null)[] {
   const byId = new Map<string, Span>()
   const first = spans.map((span) => !byId.has(span.spanId) && byId.set(span.spanId, span) !== undefined)
   return spans.map((span, i) => {

@@ -1,11 +1,11 @@
 import type { Check } from '../../../contract/k6.ts'
 import { MS, msToNs } from '../../../lib/time.ts'
-import { call, type Ended, type Outcome } from '../../http/call.ts'
-import { bytesOf } from '../../payload.ts'
+import { call, type CompletedCall, type Outcome } from '../../http/call.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import type { ServerIo } from '../../server.ts'
-import { add, compares } from './metrics.ts'
-import { redirected } from './redirects.ts'
-import { scenarioOf, type Due, type Running, type State, type Step } from './state.ts'
+import { add, satisfiesComparison } from './metrics.ts'
+import { buildRedirectRequest } from './redirects.ts'
+import { getScenario, type Due, type ScenarioRun, type State, type Step } from './state.ts'
 
 /** A user begins an iteration, if the scenario has one left. */
 export function iterate(io: ServerIo, state: State, scenario: number, user: number): void {
@@ -14,19 +14,19 @@ export function iterate(io: ServerIo, state: State, scenario: number, user: numb
   if (one.begun !== null || !hasMore(state, scenario, user)) return
   one.begun = io.now
   running.begun++
-  ask(io, state, { scenario, user, iteration: one.iterations, request: 0, sent: null })
+  sendNextRequest(io, state, { scenario, user, iteration: one.iterations, request: 0, sent: null })
 }
 
 function hasMore(state: State, scenario: number, user: number): boolean {
-  const { executor } = scenarioOf(state, scenario)
+  const { executor } = getScenario(state, scenario)
   const { phase, wanted, begun, users } = state.running[scenario]!
   if (phase !== 'running' || user >= wanted) return false
   return executor.kind !== 'iterations' || (executor.isShared ? begun : users[user]!.iterations) < executor.iterations
 }
 
 /** Sends the next request of an iteration, or ends it after the last. */
-export function ask(io: ServerIo, state: State, step: Step): void {
-  const { name, requests } = scenarioOf(state, step.scenario)
+export function sendNextRequest(io: ServerIo, state: State, step: Step): void {
+  const { name, requests } = getScenario(state, step.scenario)
   const user = state.running[step.scenario]!.users[step.user]!
   // The iteration has been interrupted.
   if (user.begun === null || user.iterations !== step.iteration) return
@@ -39,7 +39,7 @@ export function ask(io: ServerIo, state: State, step: Step): void {
     method: request.method,
     url: filled(request.url),
     headers: { 'User-Agent': 'Grafana k6', ...headers },
-    body: bytesOf(filled(request.body)),
+    body: encodeUtf8(filled(request.body)),
     timeout: request.timeout,
   }
   call(io, state.calls, first, {
@@ -52,9 +52,9 @@ const USUAL_REDIRECTS = 10
 
 /** Follows a redirect. Returns false if the response is the final one. */
 function follow(io: ServerIo, state: State, step: Step, outcome: Outcome): boolean {
-  const next = step.hop && redirected(step.hop.request, outcome)
+  const next = step.hop && buildRedirectRequest(step.hop.request, outcome)
   if (!step.hop || !next) return false
-  const most = scenarioOf(state, step.scenario).requests[step.request]!.redirects ?? state.test.maxRedirects
+  const most = getScenario(state, step.scenario).requests[step.request]!.redirects ?? state.test.maxRedirects
   const redirects = step.hop.redirects + 1
   if (redirects > (most ?? USUAL_REDIRECTS)) {
     if (most === undefined)
@@ -66,13 +66,13 @@ function follow(io: ServerIo, state: State, step: Step, outcome: Outcome): boole
   const request = { ...next, timeout: Math.max(0, step.hop.deadline - io.now) / MS }
   const what = { ...step, sent: null, hop: { ...step.hop, request, redirects } }
   if (request.url.startsWith('http:')) call(io, state.calls, request, what)
-  else answered(io, state, { what, outcome: { error: `${request.url}: a lab's k6 speaks http only` } })
+  else onResponse(io, state, { what, outcome: { error: `${request.url}: a lab's k6 speaks http only` } })
   return true
 }
 
 /** Takes a response, or the reason why there is none. Each redirect counts as a request; checks see only the last. */
-export function answered(io: ServerIo, state: State, { what: step, outcome }: Ended<Step>): void {
-  const { name: scenario, requests } = scenarioOf(state, step.scenario)
+export function onResponse(io: ServerIo, state: State, { what: step, outcome }: CompletedCall<Step>): void {
+  const { name: scenario, requests } = getScenario(state, step.scenario)
   const request = requests[step.request]!
   const { method, url } = step.hop?.redirects ? step.hop.request : request
   const ms = step.sent === null ? 0 : (io.now - step.sent) / MS
@@ -99,7 +99,7 @@ export function answered(io: ServerIo, state: State, { what: step, outcome }: En
   const [least, most] = request.sleep
   const next: Step = { ...step, request: step.request + 1, sent: null }
   const sleep = msToNs(least === most ? least : least + io.dice() * (most - least))
-  if (sleep === 0) ask(io, state, next)
+  if (sleep === 0) sendNextRequest(io, state, next)
   else io.at(io.now + sleep, { next } satisfies Due)
 }
 
@@ -113,7 +113,7 @@ function note(state: State, { text }: Check, isPassed: boolean, scenario: string
 function passes({ of, operator, value }: Check, outcome: Outcome, ms: number): boolean {
   if ('error' in outcome) return false
   if (of === 'body') return outcome.body.includes(String(value))
-  return compares(operator, of === 'status' ? outcome.status : ms, Number(value))
+  return satisfiesComparison(operator, of === 'status' ? outcome.status : ms, Number(value))
 }
 
 function complete(io: ServerIo, state: State, { scenario, user }: Step, name: string): void {
@@ -124,7 +124,7 @@ function complete(io: ServerIo, state: State, { scenario, user }: Step, name: st
   one.begun = null
   one.iterations++
   // An iteration that takes no time, because nobody can be reached, must not keep the lab at one instant.
-  if (scenarioOf(state, scenario).executor.kind !== 'arrivals')
+  if (getScenario(state, scenario).executor.kind !== 'arrivals')
     io.at(took < MS ? io.now + MS : io.now, { iterate: scenario, user } satisfies Due)
 }
 
@@ -143,4 +143,4 @@ export function interrupt(io: ServerIo, state: State, scenario: number, user: nu
   state.interrupted++
 }
 
-export const isBusy = ({ users }: Running): boolean => users.some(({ begun }) => begun !== null)
+export const isBusy = ({ users }: ScenarioRun): boolean => users.some(({ begun }) => begun !== null)

@@ -2,13 +2,13 @@ import type { LoadTest } from '../../../contract/k6.ts'
 import { plural } from '../../../lib/plural.ts'
 import { msToNs } from '../../../lib/time.ts'
 import { readLoadTest } from '../../../lab/k6/config.ts'
-import { callAnswered, callClosed, callConnected, callTimedOut, type Ended } from '../../http/call.ts'
-import { readOwnConfig } from '../../own-config.ts'
+import { callAnswered, callClosed, callConnected, callTimedOut, type CompletedCall } from '../../http/call.ts'
+import { readServerConfig } from '../../own-config.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
-import { answered, ask, interrupt, isBusy, iterate } from './iterations.ts'
+import { onResponse, sendNextRequest, interrupt, isBusy, iterate } from './iterations.ts'
 import { add } from './metrics.ts'
-import { arrivalAt, lengthOf, usersOver } from './schedule.ts'
-import { scenarioOf, type Due, type State, type Step } from './state.ts'
+import { arrivalAt, sumStageDurations, buildVuSchedule } from './schedule.ts'
+import { getScenario, type Due, type State, type Step } from './state.ts'
 import { summarise } from './summary.ts'
 
 /** k6's exit codes. Source: https://grafana.com/docs/k6/latest/reference/exit-codes/ */
@@ -17,7 +17,7 @@ const EXIT = { thresholds: 99, config: 104, aborted: 105 }
 /** k6: sends requests to the lab's services by the scenarios of its file, sums up what came back, and ends. */
 export const k6: SimulatedServer<State> = {
   start(io, { name, argv: command }) {
-    const { config: test, problems } = readOwnConfig(io, name, command, readLoadTest)
+    const { config: test, problems } = readServerConfig(io, name, command, readLoadTest)
     if (!test || problems.length > 0)
       throw new ServerExit(
         problems
@@ -62,9 +62,9 @@ export const k6: SimulatedServer<State> = {
   disk: () => null,
 }
 
-function after(io: ServerIo, state: State, ended: Ended<Step> | null): void {
+function after(io: ServerIo, state: State, ended: CompletedCall<Step> | null): void {
   if (!ended) return
-  answered(io, state, ended)
+  onResponse(io, state, ended)
   endIfDone(io, state)
 }
 
@@ -72,7 +72,7 @@ function act(io: ServerIo, state: State, due: Exclude<Due, { late: number }>): v
   if ('begin' in due) begin(io, state, due.begin)
   else if ('arrival' in due) arrive(io, state, due.arrival, due.n)
   else if ('users' in due) want(io, state, due.scenario, due.users)
-  else if ('next' in due) ask(io, state, due.next)
+  else if ('next' in due) sendNextRequest(io, state, due.next)
   else if ('iterate' in due) iterate(io, state, due.iterate, due.user)
   else if ('dismiss' in due) {
     const { wanted, users } = state.running[due.dismiss]!
@@ -80,19 +80,19 @@ function act(io: ServerIo, state: State, due: Exclude<Due, { late: number }>): v
   } else if ('stop' in due) {
     const running = state.running[due.stop]!
     if (running.phase === 'running') running.phase = 'stopping'
-    io.at(io.now + msToNs(scenarioOf(state, due.stop).gracefulStop), { end: due.stop } satisfies Due)
+    io.at(io.now + msToNs(getScenario(state, due.stop).gracefulStop), { end: due.stop } satisfies Due)
   } else state.running[due.end]!.users.forEach((_, user) => interrupt(io, state, due.end, user))
 }
 
 function begin(io: ServerIo, state: State, scenario: number): void {
-  const { executor } = scenarioOf(state, scenario)
+  const { executor } = getScenario(state, scenario)
   state.running[scenario]!.phase = 'running'
-  io.at(io.now + msToNs(executor.kind === 'iterations' ? executor.maxDuration : lengthOf(executor.stages)), {
+  io.at(io.now + msToNs(executor.kind === 'iterations' ? executor.maxDuration : sumStageDurations(executor.stages)), {
     stop: scenario,
   } satisfies Due)
   if (executor.kind === 'iterations') want(io, state, scenario, executor.vus)
   else if (executor.kind === 'vus')
-    for (const { at, users } of usersOver(executor)) io.at(io.now + at, { users, scenario } satisfies Due)
+    for (const { at, users } of buildVuSchedule(executor)) io.at(io.now + at, { users, scenario } satisfies Due)
   else {
     hire(state, scenario, executor.vus)
     state.running[scenario]!.wanted = executor.maxVUs
@@ -102,14 +102,14 @@ function begin(io: ServerIo, state: State, scenario: number): void {
 
 /** Plans the next iteration of a rate. `start`: when the scenario began. */
 function schedule(io: ServerIo, state: State, scenario: number, n: number, start: number): void {
-  const { executor } = scenarioOf(state, scenario)
+  const { executor } = getScenario(state, scenario)
   const at = executor.kind === 'arrivals' ? arrivalAt(executor, n) : null
   if (at !== null) io.at(start + at, { arrival: scenario, n } satisfies Due)
 }
 
 /** An iteration of a rate begins with a user who rests, or with a new one. If there can be no more, it is dropped. */
 function arrive(io: ServerIo, state: State, scenario: number, n: number): void {
-  const { executor, name, startTime } = scenarioOf(state, scenario)
+  const { executor, name, startTime } = getScenario(state, scenario)
   const { users, wanted } = state.running[scenario]!
   let user = users.findIndex(({ begun }) => begun === null)
   if (user < 0 && users.length < wanted) user = hire(state, scenario, users.length + 1) - 1
@@ -120,7 +120,7 @@ function arrive(io: ServerIo, state: State, scenario: number, n: number): void {
 
 /** Changes the number of users who repeat their iteration. */
 function want(io: ServerIo, state: State, scenario: number, wanted: number): void {
-  const { executor } = scenarioOf(state, scenario)
+  const { executor } = getScenario(state, scenario)
   const running = state.running[scenario]!
   running.wanted = wanted
   hire(state, scenario, wanted)
@@ -143,7 +143,7 @@ function hire(state: State, scenario: number, count: number): number {
 
 function endIfDone(io: ServerIo, state: State): void {
   state.running.forEach((running, i) => {
-    const { executor } = scenarioOf(state, i)
+    const { executor } = getScenario(state, i)
     const isWorkedOff =
       executor.kind === 'iterations' && running.begun >= executor.iterations * (executor.isShared ? 1 : executor.vus)
     if ((running.phase === 'stopping' || (running.phase === 'running' && isWorkedOff)) && !isBusy(running))

@@ -32,7 +32,7 @@ export function add(
 }
 
 /** Returns a function for `avg`, `p(95)`, `rate` and the like of a metric. */
-export function aggregates(
+export function createAggregator(
   metrics: Metrics,
   key: string,
   metric: Metric,
@@ -71,4 +71,4 @@ const COMPARE: Record<string, (a: number, b: number) => boolean> = {
   '===': (a, b) => a === b,
   '!=': (a, b) => a !== b,
 }
-export const compares = (operator: string, a: number, b: number): boolean => COMPARE[operator]!(a, b)
+export const satisfiesComparison = (operator: string, a: number, b: number): boolean => COMPARE[operator]!(a, b)

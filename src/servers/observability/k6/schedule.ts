@@ -1,7 +1,8 @@
 import type { Executor, Stage } from '../../../contract/k6.ts'
 import { msToNs, type Ns } from '../../../lib/time.ts'
 
-export const lengthOf = (stages: readonly Stage[]): number => stages.reduce((sum, { duration }) => sum + duration, 0)
+export const sumStageDurations = (stages: readonly Stage[]): number =>
+  stages.reduce((sum, { duration }) => sum + duration, 0)
 
 /**
  * When the iteration `n` (from 0) begins, counted from the scenario's start; null if none does any more. That is when
@@ -27,7 +28,7 @@ export function arrivalAt({ start, stages, atOnce }: Extract<Executor, { kind: '
 }
 
 /** How many virtual users there are from when on. They come and go one by one. */
-export function usersOver({ start, stages }: Extract<Executor, { kind: 'vus' }>): { at: Ns; users: number }[] {
+export function buildVuSchedule({ start, stages }: Extract<Executor, { kind: 'vus' }>): { at: Ns; users: number }[] {
   const changes = [{ at: 0, users: start }]
   let [users, begun] = [start, 0]
   for (const { target, duration } of stages) {

@@ -11,7 +11,7 @@ interface User {
 }
 
 /** A scenario that runs. */
-export interface Running {
+export interface ScenarioRun {
   users: User[]
   /** Users with a higher index stop after their iteration. */
   wanted: number
@@ -32,7 +32,7 @@ export interface Step {
 
 export interface State {
   test: LoadTest
-  running: Running[]
+  running: ScenarioRun[]
   calls: Calls<Step>
   metrics: Metrics
   checks: Map<string, { passed: number; failed: number }>
@@ -55,4 +55,4 @@ export type Due =
   /** The time of a user who is no longer wanted. */
   | { dismiss: number; user: number; iteration: number }
 
-export const scenarioOf = ({ test }: State, index: number): Scenario => test.scenarios[index]!
+export const getScenario = ({ test }: State, index: number): Scenario => test.scenarios[index]!

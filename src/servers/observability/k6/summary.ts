@@ -1,6 +1,6 @@
 import { METRICS, type LoadTest, type Metric, type Threshold } from '../../../contract/k6.ts'
 import { SECOND, type Ns } from '../../../lib/time.ts'
-import { aggregates, compares, type Metrics } from './metrics.ts'
+import { createAggregator, satisfiesComparison, type Metrics } from './metrics.ts'
 
 export interface Result {
   test: LoadTest
@@ -20,8 +20,8 @@ export function summarise({ test, metrics, checks, took, interrupted, users }: R
   const seconds = took / SECOND
   const crossed = new Set<string>()
   const judge = ({ key, text, metric, aggregate, operator, limit }: Threshold): string => {
-    const value = aggregates(metrics, key, metric, seconds)(aggregate)
-    const isMet = compares(operator, value, limit)
+    const value = createAggregator(metrics, key, metric, seconds)(aggregate)
+    const isMet = satisfiesComparison(operator, value, limit)
     if (!isMet) crossed.add(key)
     return `    ${isMet ? '\u2713' : '\u2717'} '${text}' ${aggregate}=${valueText(metric, aggregate, value)}`
   }
@@ -31,7 +31,7 @@ export function summarise({ test, metrics, checks, took, interrupted, users }: R
     ...test.thresholds.filter((one) => one.key === key).map(judge),
   ])
   const line = (metric: Metric, key: string = metric): string =>
-    `    ${(key === metric ? `${key}` : `  ${key.slice(metric.length)}`).padEnd(31, '.')}: ${numbersText(metric, aggregates(metrics, key, metric, seconds), metrics.get(key))}`
+    `    ${(key === metric ? `${key}` : `  ${key.slice(metric.length)}`).padEnd(31, '.')}: ${numbersText(metric, createAggregator(metrics, key, metric, seconds), metrics.get(key))}`
   const parts = (metric: Metric): string[] =>
     [...metrics.keys()].filter((key) => key.startsWith(`${metric}{`)).map((key) => line(metric, key))
   const lines = (...names: Metric[]): string[] =>

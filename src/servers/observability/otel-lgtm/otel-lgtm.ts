@@ -1,18 +1,18 @@
 import { readPrometheus } from '../../../lab/prometheus/config.ts'
 import { Labels } from '../../../protocols/promql/labels.ts'
 import { Store } from '../../../protocols/promql/store.ts'
-import { seriesOf, type Translation } from '../../../protocols/otlp/prometheus.ts'
+import { toPrometheusSeries, type Translation } from '../../../protocols/otlp/prometheus.ts'
 import type { Item, Signal } from '../../../protocols/otlp/telemetry.ts'
 import { TOO_MANY_SERIES } from '../../../protocols/rules/context.ts'
-import { MOST_BYTES } from '../../../protocols/otlp/unpack.ts'
-import { openRequests, pageOf, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
+import { MAX_EXPORT_BYTES } from '../../../protocols/otlp/unpack.ts'
+import { openRequests, renderInfoPage, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
 import { store, type TraceStore } from '../jaeger/search.ts'
 import type { StoredSpan } from '../jaeger/trace.ts'
 import { serveGrpc } from '../otlp-grpc.ts'
-import { GRPC_PORT, OTLP_PORT, receive, receiveGrpc, type Take, type Taken } from '../otlp-receiver.ts'
+import { GRPC_PORT, OTLP_PORT, receive, receiveGrpc, type ExportHandler, type ExportResult } from '../otlp-receiver.ts'
 import { explainOnce } from '../../explain-once.ts'
-import { readOwnConfig } from '../../own-config.ts'
-import { textOf } from '../../payload.ts'
+import { readServerConfig } from '../../own-config.ts'
+import { decodeUtf8 } from '../../payload.ts'
 import { replyTo } from '../prometheus/api.ts'
 import type { State as Prometheus } from '../prometheus/state.ts'
 import { logSamples } from '../prometheus/log-samples.ts'
@@ -32,7 +32,7 @@ const [GRAFANA, PROMETHEUS, TEMPO] = [3000, 9090, 3200]
 export const otelLgtm: SimulatedServer<State> = {
   start(io, { name, argv: command }) {
     for (const port of [GRAFANA, OTLP_PORT, GRPC_PORT, PROMETHEUS, TEMPO]) io.listen(port)
-    const { config } = readOwnConfig(io, name, [], readPrometheus)
+    const { config } = readServerConfig(io, name, [], readPrometheus)
     io.log('The OpenTelemetry collector and the Grafana LGTM stack are up and running.')
     return {
       traces: new Map(),
@@ -54,7 +54,7 @@ export const otelLgtm: SimulatedServer<State> = {
     }
   },
   opened: (_io, { prometheus: { requests } }, fd) => {
-    openRequests(requests, fd, MOST_BYTES)
+    openRequests(requests, fd, MAX_EXPORT_BYTES)
   },
   data(io, state, fd, bytes) {
     const port = io.portOf(fd)
@@ -69,7 +69,7 @@ export const otelLgtm: SimulatedServer<State> = {
 }
 
 function answer(io: ServerIo, state: State, port: number, request: ServedRequest): ServedResponse | null {
-  const take: Take = (signal, items) => keep(io, state, signal, items)
+  const take: ExportHandler = (signal, items) => keep(io, state, signal, items)
   switch (port) {
     case OTLP_PORT:
       return receive(request, take) ?? { status: 404, type: 'text/plain; charset=utf-8', body: '404 page not found\n' }
@@ -82,10 +82,10 @@ function answer(io: ServerIo, state: State, port: number, request: ServedRequest
         io,
         state.prometheus,
         request.path,
-        request.method === 'POST' ? new URLSearchParams(`${request.query}&${textOf(request.body)}`) : request.query,
+        request.method === 'POST' ? new URLSearchParams(`${request.query}&${decodeUtf8(request.body)}`) : request.query,
       )
     default:
-      return pageOf(
+      return renderInfoPage(
         'Grafana',
         'A lab has no pages of Grafana. The panels Traces and Metrics of this lab show the same requests and series. Programs find metrics on port 9090, in PromQL, and traces on port 3200.',
       )
@@ -103,12 +103,12 @@ const TRANSLATION: Translation = {
   isPromoted: (key) => PROMOTED.test(key),
 }
 
-function keep(io: ServerIo, state: State, signal: Signal, items: readonly Item[]): Taken {
+function keep(io: ServerIo, state: State, signal: Signal, items: readonly Item[]): ExportResult {
   if (signal === 'traces') store(io, state, items as StoredSpan[])
   if (signal !== 'metrics') return {}
   const series = new Store(state.prometheus.series)
   let rejected = 0
-  for (const { labels: entries, time, value } of seriesOf(items as Item<'metrics'>[], TRANSLATION)) {
+  for (const { labels: entries, time, value } of toPrometheusSeries(items as Item<'metrics'>[], TRANSLATION)) {
     const labels = Labels.of(Object.entries(entries))
     if (series.hasRoomFor([labels])) series.append(labels, time, value)
     else rejected++

@@ -1,13 +1,13 @@
-import { exportOf, type Item } from '../../../protocols/otlp/telemetry.ts'
-import { jsonValue } from '../../../protocols/otlp/scalars.ts'
+import { buildExportMessage, type Item } from '../../../protocols/otlp/telemetry.ts'
+import { jsonReplacer } from '../../../protocols/otlp/scalars.ts'
 import type { ServedRequest, ServedResponse } from '../../http/serve.ts'
 import { search, type Traces } from '../jaeger/search.ts'
-import { serviceOf, traceIdOf, type StoredSpan } from '../jaeger/trace.ts'
+import { getServiceName, shortenTraceId, type StoredSpan } from '../jaeger/trace.ts'
 
 const json = (status: number, content: unknown): ServedResponse => ({
   status,
   type: 'application/json',
-  body: JSON.stringify(content, jsonValue),
+  body: JSON.stringify(content, jsonReplacer),
 })
 
 /**
@@ -17,9 +17,9 @@ const json = (status: number, content: unknown): ServedResponse => ({
 export function answerTempo(traces: Traces, wall: number, { path, query }: ServedRequest): ServedResponse {
   const [, version, id] = /^\/api\/(v2\/)?traces\/([0-9a-f]{1,32})$/i.exec(path) ?? []
   if (id !== undefined) {
-    const found = traces.get(traceIdOf(id.toLowerCase().padStart(32, '0')))
+    const found = traces.get(shortenTraceId(id.toLowerCase().padStart(32, '0')))
     if (!found) return { status: 404, type: 'text/plain; charset=utf-8', body: 'trace not found' }
-    const { resourceSpans } = exportOf('traces', found)
+    const { resourceSpans } = buildExportMessage('traces', found)
     return json(200, version === undefined ? { batches: resourceSpans } : { trace: { resourceSpans } })
   }
   if (path === '/api/search') return json(200, { traces: found(traces, wall, query).map(inShort), metrics: {} })
@@ -52,7 +52,7 @@ function found(traces: Traces, wall: number, query: URLSearchParams): StoredSpan
     longest: 0n,
     limit: Number(query.get('limit') ?? 20) || 20,
   }
-  const services = service === undefined ? [...new Set([...traces.values()].flat().map(serviceOf))] : [service]
+  const services = service === undefined ? [...new Set([...traces.values()].flat().map(getServiceName))] : [service]
   return [...new Set(services.flatMap((name) => search(traces, { ...wanted, service: name })))]
 }
 
@@ -60,8 +60,8 @@ function inShort(spans: StoredSpan[]): object {
   const root: Item<'traces'> = spans.find(({ record }) => record.parentSpanId === '') ?? spans[0]!
   const { traceId, name, startTimeUnixNano: start, endTimeUnixNano: end } = root.record
   return {
-    traceID: traceIdOf(traceId),
-    rootServiceName: serviceOf(root),
+    traceID: shortenTraceId(traceId),
+    rootServiceName: getServiceName(root),
     rootTraceName: name,
     startTimeUnixNano: start,
     durationMs: Number((end - start) / 1_000_000n),

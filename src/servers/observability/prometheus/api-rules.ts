@@ -1,6 +1,11 @@
-import { isAlerting, nameOf, type Rule } from '../../../contract/rules.ts'
+import { isAlerting, getRuleName, type Rule } from '../../../contract/rules.ts'
 import { formatFloat } from '../../../protocols/rules/template/floats.ts'
-import { activeIn, stateOf, type ActiveAlert, type RuleState } from '../../../protocols/rules/state.ts'
+import {
+  listActiveAlerts,
+  summarizeRuleState,
+  type ActiveAlert,
+  type RuleState,
+} from '../../../protocols/rules/state.ts'
 import { isoTime } from '../../../lib/calendar.ts'
 import type { RunningGroup, State } from './state.ts'
 
@@ -8,7 +13,7 @@ const NEVER = '0001-01-01T00:00:00Z'
 const timeOf = (ms: number | null): string => (ms === null ? NEVER : isoTime(ms))
 
 /** `/api/v1/rules`. Source: https://prometheus.io/docs/prometheus/latest/querying/api/#rules */
-export function groupsIn({ groups }: State, params: URLSearchParams): unknown[] {
+export function listRuleGroups({ groups }: State, params: URLSearchParams): unknown[] {
   const isWanted = (name: string, value: string): boolean => !params.has(name) || params.getAll(name).includes(value)
   const type = params.get('type')?.toLowerCase() ?? ''
   const shown = sorted([...groups.values()]).filter(
@@ -16,7 +21,7 @@ export function groupsIn({ groups }: State, params: URLSearchParams): unknown[] 
   )
   return shown.flatMap(({ group, state }) => {
     const rules = group.rules.flatMap((rule, i) =>
-      isWanted('rule_name[]', nameOf(rule)) && (type === '' || (type === 'alert') === isAlerting(rule))
+      isWanted('rule_name[]', getRuleName(rule)) && (type === '' || (type === 'alert') === isAlerting(rule))
         ? [ruleIn(rule, state.rules[i]!, params.get('exclude_alerts') === 'true')]
         : [],
     )
@@ -43,7 +48,7 @@ const sorted = (groups: RunningGroup[]): RunningGroup[] =>
 function ruleIn(rule: Rule, state: RuleState, hidesAlerts: boolean): unknown {
   const { error, evaluatedAt } = state
   const shared = {
-    name: nameOf(rule),
+    name: getRuleName(rule),
     query: rule.expr.trim(),
     labels: rule.labels,
     health: evaluatedAt === null ? 'unknown' : error === '' ? 'ok' : 'err',
@@ -53,20 +58,20 @@ function ruleIn(rule: Rule, state: RuleState, hidesAlerts: boolean): unknown {
   }
   if (!isAlerting(rule)) return { ...shared, type: 'recording' }
   return {
-    state: stateOf(state),
+    state: summarizeRuleState(state),
     ...shared,
     duration: rule.for / 1000,
     keepFiringFor: rule.keepFiringFor / 1000,
     annotations: rule.annotations,
-    alerts: hidesAlerts ? null : activeIn(state).map(alertIn),
+    alerts: hidesAlerts ? null : listActiveAlerts(state).map(alertIn),
     type: 'alerting',
   }
 }
 
 /** `/api/v1/alerts`: those that are pending or firing. */
-export const alertsIn = ({ groups }: State): unknown[] =>
+export const listApiAlerts = ({ groups }: State): unknown[] =>
   sorted([...groups.values()])
-    .flatMap(({ state }) => state.rules.flatMap(activeIn))
+    .flatMap(({ state }) => state.rules.flatMap(listActiveAlerts))
     .map(alertIn)
 
 const alertIn = ({ labels, annotations, state, activeAt, keptSince, value }: ActiveAlert): unknown => ({

@@ -1,9 +1,9 @@
 import { QueryLimitError } from '../../../protocols/promql/budget.ts'
-import { PromqlError, remarkText } from '../../../protocols/promql/errors.ts'
+import { PromqlError, formatRemark } from '../../../protocols/promql/errors.ts'
 import { evaluateAt, evaluateRange, type Result } from '../../../protocols/promql/evaluate.ts'
 import type { Value } from '../../../protocols/promql/functions/function.ts'
 import type { Labels } from '../../../protocols/promql/labels.ts'
-import { decimal, durationIn } from '../../../protocols/promql/literals.ts'
+import { formatDecimal, parsePromDuration } from '../../../protocols/promql/literals.ts'
 import type { Matcher } from '../../../protocols/promql/matchers.ts'
 import { parse } from '../../../protocols/promql/parse.ts'
 import type { Sample, Series } from '../../../protocols/promql/series.ts'
@@ -11,9 +11,9 @@ import { Store } from '../../../protocols/promql/store.ts'
 import { isoSecond } from '../../../lib/calendar.ts'
 import { explainOnce } from '../../explain-once.ts'
 import type { ServerIo } from '../../server.ts'
-import { alertsIn, groupsIn } from './api-rules.ts'
+import { listApiAlerts, listRuleGroups } from './api-rules.ts'
 import { alertmanagerUrl } from './notify.ts'
-import { urlOf } from './scrape.ts'
+import { buildScrapeUrl } from './scrape.ts'
 import type { State } from './state.ts'
 
 export interface Reply {
@@ -91,9 +91,9 @@ function answer(state: State, now: number, name: string, params: URLSearchParams
     case 'targets':
       return { data: { activeTargets: targetsIn(state), droppedTargets: [], droppedTargetCounts: {} } }
     case 'rules':
-      return { data: { groups: groupsIn(state, params) } }
+      return { data: { groups: listRuleGroups(state, params) } }
     case 'alerts':
-      return { data: { alerts: alertsIn(state) } }
+      return { data: { alerts: listApiAlerts(state) } }
     case 'alertmanagers':
       return {
         data: {
@@ -122,7 +122,7 @@ function query(state: State, params: URLSearchParams, time: number): Answer {
 function queryRange(state: State, params: URLSearchParams): Answer {
   const [start, end] = [timeIn(params, 'start'), timeIn(params, 'end')]
   const written = params.get('step') ?? ''
-  const step = durationIn(written) ?? Number(written || NaN) * 1000
+  const step = parsePromDuration(written) ?? Number(written || NaN) * 1000
   if (end < start) throw new Refused('bad_data', 'invalid parameter "end": end timestamp must not be before start time')
   if (!(step > 0))
     throw new Refused(
@@ -142,7 +142,7 @@ function queryRange(state: State, params: URLSearchParams): Answer {
       resultType: 'matrix',
       result: series.map(({ labels, points }) => ({
         metric: metricOf(labels),
-        values: points.map(({ time, value }) => [time / 1000, decimal(value)]),
+        values: points.map(({ time, value }) => [time / 1000, formatDecimal(value)]),
       })),
     }),
   )
@@ -170,7 +170,7 @@ function evaluated<T>(
     ({ message }) => new Refused('execution', message),
   )
   const said = (level: string): string[] =>
-    remarks.filter((remark) => remark.level === level).map((remark) => remarkText(remark, text))
+    remarks.filter((remark) => remark.level === level).map((remark) => formatRemark(remark, text))
   const [warnings, infos] = [said('warning'), said('info')]
   return { data: show(value), ...(warnings.length > 0 ? { warnings } : {}), ...(infos.length > 0 ? { infos } : {}) }
 }
@@ -185,7 +185,7 @@ function complain<T>(act: () => T, refusal: (error: PromqlError) => Refused): T 
 }
 
 function resultOf(value: Value, time: number): unknown {
-  if (typeof value === 'number') return { resultType: 'scalar', result: [time / 1000, decimal(value)] }
+  if (typeof value === 'number') return { resultType: 'scalar', result: [time / 1000, formatDecimal(value)] }
   if (typeof value === 'string') return { resultType: 'string', result: [time / 1000, value] }
   if ('series' in value) {
     const found = value.series.filter(({ points }) => points.length > 0)
@@ -193,7 +193,7 @@ function resultOf(value: Value, time: number): unknown {
       resultType: 'matrix',
       result: found.map(({ labels, points }) => ({
         metric: metricOf(labels),
-        values: points.map((point) => [point.time / 1000, decimal(point.value)]),
+        values: points.map((point) => [point.time / 1000, formatDecimal(point.value)]),
       })),
     }
   }
@@ -201,7 +201,7 @@ function resultOf(value: Value, time: number): unknown {
     resultType: 'vector',
     result: (value as readonly Sample[]).map((sample) => ({
       metric: metricOf(sample.labels),
-      value: [time / 1000, decimal(sample.value)],
+      value: [time / 1000, formatDecimal(sample.value)],
     })),
   }
 }
@@ -255,8 +255,8 @@ function targetsIn({ targets }: State): unknown[] {
       },
       labels: target.labels,
       scrapePool: target.job,
-      scrapeUrl: urlOf(target),
-      globalUrl: urlOf(target),
+      scrapeUrl: buildScrapeUrl(target),
+      globalUrl: buildScrapeUrl(target),
       lastError: error,
       lastScrape: scraped === null ? '0001-01-01T00:00:00Z' : isoSecond(scraped),
       lastScrapeDuration: seconds,

@@ -1,5 +1,5 @@
 import type { PrometheusConfig } from '../../../contract/prometheus.ts'
-import { keyOf, nameOf, type Rule, type RuleGroup } from '../../../contract/rules.ts'
+import { getRuleGroupKey, getRuleName, type Rule, type RuleGroup } from '../../../contract/rules.ts'
 import { Store } from '../../../protocols/promql/store.ts'
 import { newGroupState, newRuleState, type GroupState } from '../../../protocols/rules/state.ts'
 import type { ServerIo } from '../../server.ts'
@@ -49,7 +49,7 @@ function applyGroups(io: ServerIo, state: State, isFirst: boolean): void {
   const before = state.groups
   state.groups = new Map(
     state.config.groups.map((group) => {
-      const [key, known] = [keyOf(group), before.get(keyOf(group))]
+      const [key, known] = [getRuleGroupKey(group), before.get(getRuleGroupKey(group))]
       if (known && JSON.stringify(known.group) === JSON.stringify(group)) return [key, known]
       if (known) io.cancel(known.timer)
       return [
@@ -80,7 +80,7 @@ function takenOver(
   { group: old, state: before }: RunningGroup,
   group: RuleGroup,
 ): GroupState {
-  const identity = (rule: Rule): string => JSON.stringify([nameOf(rule), rule.labels])
+  const identity = (rule: Rule): string => JSON.stringify([getRuleName(rule), rule.labels])
   const left = old.rules.map((rule, i) => ({ identity: identity(rule), state: before.rules[i]! }))
   const rules = group.rules.map((rule) => {
     const at = left.findIndex((one) => one.identity === identity(rule))

@@ -1,6 +1,6 @@
 import type { ScrapeTarget } from '../../../contract/prometheus.ts'
 import { msToNs } from '../../../lib/time.ts'
-import { targetAt } from '../../../protocols/rules/target.ts'
+import { buildScrapeTarget } from '../../../protocols/rules/target.ts'
 import type { ServerIo } from '../../server.ts'
 import type { DiscoveryState, State } from './state.ts'
 
@@ -45,7 +45,7 @@ export const targetsFound = ({
   names
     .flatMap((name) =>
       (addresses.get(name) ?? []).map((address) =>
-        targetAt(`${address}:${port}`, { __meta_dns_name: name }, job, relabelling),
+        buildScrapeTarget(`${address}:${port}`, { __meta_dns_name: name }, job, relabelling),
       ),
     )
     .filter((target): target is ScrapeTarget => target !== null && typeof target !== 'string')

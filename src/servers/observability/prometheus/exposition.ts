@@ -5,7 +5,7 @@ import { formatFloat } from '../../../protocols/rules/template/floats.ts'
  * One line of a target's metrics. `series` is the text before the value, which is the same in each scrape. `time`: in
  * ms, if the target sends one. `bound`: the label that holds a number, in a histogram or a summary.
  */
-export interface Exposed {
+export interface ExposedSample {
   series: string
   value: number
   time: number | null
@@ -30,8 +30,8 @@ const BOUNDS = new Map([
  * Parses the text format 0.0.4 or OpenMetrics, or returns the error of an invalid line. Source:
  * https://prometheus.io/docs/instrumenting/exposition_formats/
  */
-export function readExposition(text: string, format: ScrapeFormat = 'text'): Exposed[] | string {
-  const exposed: Exposed[] = []
+export function readExposition(text: string, format: ScrapeFormat = 'text'): ExposedSample[] | string {
+  const exposed: ExposedSample[] = []
   let bound: string | undefined
   for (const line of text.split(/\r?\n/)) {
     if (line.startsWith('# TYPE ')) bound = BOUNDS.get(line.trim().split(/\s+/)[3] ?? '')
@@ -53,7 +53,10 @@ export function readExposition(text: string, format: ScrapeFormat = 'text'): Exp
  * The format of a response, or the reason why Prometheus 3 refuses it. Source:
  * https://prometheus.io/docs/prometheus/3.0/migration/#scrape-protocols
  */
-export function formatOf(contentType: string, fallback: ScrapeFormat | undefined): ScrapeFormat | { error: string } {
+export function detectScrapeFormat(
+  contentType: string,
+  fallback: ScrapeFormat | undefined,
+): ScrapeFormat | { error: string } {
   const type = contentType.split(';')[0]!.trim().toLowerCase()
   if (type === 'text/plain') return 'text'
   if (type === 'application/openmetrics-text') return 'openmetrics'
@@ -80,7 +83,7 @@ function numberOf(text: string): number | null {
 }
 
 /** Parses the name and labels of a series from a target's text. The label `bound` is normalised. */
-export function exposedLabels(series: string, bound?: string): [name: string, value: string][] {
+export function parseExposedLabels(series: string, bound?: string): [name: string, value: string][] {
   const [name] = /^[\w:]+/.exec(series)!
   const labels = [...series.slice(name.length).matchAll(LABEL)].map(([, label, value]): [string, string] => [
     label!,

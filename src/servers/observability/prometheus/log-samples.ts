@@ -1,11 +1,11 @@
-import { inWords, SERVER_LIMITS } from '../../../contract/limits.ts'
+import { formatThousands, SERVER_LIMITS } from '../../../contract/limits.ts'
 import { seriesLine, timeLine, valueLine } from '../../../contract/samples.ts'
 import { isEnd, Store } from '../../../protocols/promql/store.ts'
 import { explainOnce } from '../../explain-once.ts'
 import type { ServerIo } from '../../server.ts'
 import type { State } from './state.ts'
 
-const TOO_MANY = `Prometheus has reached the ${inWords(SERVER_LIMITS.samples)} samples that it keeps in a lab. From now on it drops the older half of each series whenever it is full, and the Metrics panel gets no new values. Scrape fewer series, or less often.`
+const TOO_MANY = `Prometheus has reached the ${formatThousands(SERVER_LIMITS.samples)} samples that it keeps in a lab. From now on it drops the older half of each series whenever it is full, and the Metrics panel gets no new values. Scrape fewer series, or less often.`
 
 /** Passes new samples on to the event log, and keeps both the log and the store within the lab's limit. */
 export function logSamples(io: ServerIo, state: State): void {
@@ -38,4 +38,5 @@ function logNew(io: ServerIo, { series, told }: State): void {
 }
 
 /** What the process before this one has told already. */
-export const toldOf = (series: State['series']): number[] => [...series.values()].map(({ times }) => times.length)
+export const countLoggedSamples = (series: State['series']): number[] =>
+  [...series.values()].map(({ times }) => times.length)

@@ -4,8 +4,8 @@ import { queryEscape } from '../../../protocols/rules/template/builtins.ts'
 import { Labels } from '../../../protocols/promql/labels.ts'
 import type { AlertmanagerAddress } from '../../../contract/prometheus.ts'
 import { isoTime } from '../../../lib/calendar.ts'
-import { call, type Ended } from '../../http/call.ts'
-import { bytesOf } from '../../payload.ts'
+import { call, type CompletedCall } from '../../http/call.ts'
+import { encodeUtf8 } from '../../payload.ts'
 import type { ServerIo } from '../../server.ts'
 import type { Recipient, State } from './state.ts'
 
@@ -49,7 +49,7 @@ function sendNext(io: ServerIo, state: State, recipient: Recipient): void {
   if (isBusy || queue.length === 0) return
   recipient.isBusy = true
   const url = alertmanagerUrl(address)
-  const body = bytesOf(JSON.stringify(queue.splice(0, BATCH)))
+  const body = encodeUtf8(JSON.stringify(queue.splice(0, BATCH)))
   call(
     io,
     state.calls,
@@ -65,7 +65,7 @@ function sendNext(io: ServerIo, state: State, recipient: Recipient): void {
 }
 
 /** An Alertmanager has answered, or cannot be reached. */
-export function alertsSent(io: ServerIo, state: State, { what: url, outcome }: Ended<string>): void {
+export function alertsSent(io: ServerIo, state: State, { what: url, outcome }: CompletedCall<string>): void {
   const problem =
     'error' in outcome
       ? outcome.error

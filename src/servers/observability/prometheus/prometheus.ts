@@ -2,17 +2,17 @@ import { readPrometheus } from '../../../lab/prometheus/config.ts'
 import type { StoredSeries } from '../../../protocols/promql/store.ts'
 import { callAnswered, callClosed, callConnected, callTimedOut, type CallTimeout } from '../../http/call.ts'
 import { openRequests, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
-import { textOf } from '../../payload.ts'
-import { readOwnConfig } from '../../own-config.ts'
+import { decodeUtf8 } from '../../payload.ts'
+import { readServerConfig } from '../../own-config.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
 import { replyTo } from './api.ts'
 import { applyConfig, applyTargets } from './configure.ts'
 import { lookUpNames, takeAddresses, type DiscoveryDue } from './discover.ts'
 import { alertsSent } from './notify.ts'
 import { evaluateRules, type RulesDue } from './rules.ts'
-import { askForMetrics, beginScrape, cutOff, readMetrics, timeOut, type Alarm } from './scrape.ts'
+import { sendScrapeRequest, beginScrape, onScrapeClosed, readMetrics, timeOut, type Alarm } from './scrape.ts'
 import type { State } from './state.ts'
-import { toldOf } from './log-samples.ts'
+import { countLoggedSamples } from './log-samples.ts'
 
 /**
  * Prometheus: scrapes the lab's services over the simulated network, evaluates its rules, and answers PromQL over its
@@ -20,7 +20,7 @@ import { toldOf } from './log-samples.ts'
  */
 export const prometheus: SimulatedServer<State> = {
   start(io, { name, argv: command, image }, disk) {
-    const { config, problems } = readOwnConfig(io, name, command, (service, container) =>
+    const { config, problems } = readServerConfig(io, name, command, (service, container) =>
       readPrometheus(service, { ...container, image }),
     )
     if (problems.length > 0)
@@ -40,7 +40,7 @@ export const prometheus: SimulatedServer<State> = {
       command,
       config,
       series,
-      told: toldOf(series),
+      told: countLoggedSamples(series),
       targets: new Map(),
       nextTarget: 0,
       discoveries: [],
@@ -64,7 +64,7 @@ export const prometheus: SimulatedServer<State> = {
     if (state.requests.delete(fd)) return
     const ended = callClosed(io, state.calls, fd)
     if (ended) alertsSent(io, state, ended)
-    else cutOff(io, state, fd)
+    else onScrapeClosed(io, state, fd)
   },
   found(io, state, lookup, addresses) {
     if (takeAddresses(state, lookup, addresses)) applyTargets(io, state)
@@ -72,7 +72,7 @@ export const prometheus: SimulatedServer<State> = {
   connected(io, state, fd, ok) {
     const ended = callConnected(io, state.calls, fd, ok)
     if (ended) alertsSent(io, state, ended)
-    else askForMetrics(io, state, fd, ok)
+    else sendScrapeRequest(io, state, fd, ok)
   },
   timer(io, state, what) {
     const alarm = what as Alarm | DiscoveryDue | RulesDue | CallTimeout
@@ -96,14 +96,14 @@ function answer(io: ServerIo, state: State, { method, path, query, headers, body
   const isForm = headers.some(
     ([name, value]) => name.toLowerCase() === 'content-type' && value.startsWith('application/x-www-form-urlencoded'),
   )
-  return replyTo(io, state, path, isForm ? new URLSearchParams(`${query}&${textOf(body)}`) : query)
+  return replyTo(io, state, path, isForm ? new URLSearchParams(`${query}&${decodeUtf8(body)}`) : query)
 }
 
 /** Reads the files again. Where they have a mistake, the old configuration stays. */
 function reload(io: ServerIo, state: State, method: string): ServedResponse {
   if (!/^(POST|PUT)$/.test(method)) return { status: 405, type: PLAIN, body: 'Only POST or PUT requests allowed' }
   if (!state.config.lifecycle) return { status: 403, type: PLAIN, body: 'Lifecycle API is not enabled.' }
-  const { config, problems } = readOwnConfig(io, state.name, state.command, readPrometheus)
+  const { config, problems } = readServerConfig(io, state.name, state.command, readPrometheus)
   for (const { file, line, message } of problems)
     io.log(`level=ERROR msg="loading groups failed" err=${JSON.stringify(`${file}:${line}: ${message}`)}`)
   const first = problems[0]

@@ -1,6 +1,6 @@
-import { nameOf } from '../../../contract/rules.ts'
+import { getRuleName } from '../../../contract/rules.ts'
 import { msToNs } from '../../../lib/time.ts'
-import { decimal } from '../../../protocols/promql/literals.ts'
+import { formatDecimal } from '../../../protocols/promql/literals.ts'
 import { Store } from '../../../protocols/promql/store.ts'
 import { evaluateGroup } from '../../../protocols/rules/evaluate.ts'
 import { explainOnce } from '../../explain-once.ts'
@@ -29,8 +29,8 @@ export function evaluateRules(io: ServerIo, state: State, { rules: key }: RulesD
     externalLabels: state.config.externalLabels,
     externalUrl: state.config.externalUrl,
     changed: ({ alert }, { labels, annotations, value }, now) =>
-      io.alert(now, { alert, labels, annotations, value: decimal(value) }),
-    limited: (rule, help) => explainOnce(io, state, 'limit', `The rule ${nameOf(rule)} has failed. ${help}`),
+      io.alert(now, { alert, labels, annotations, value: formatDecimal(value) }),
+    limited: (rule, help) => explainOnce(io, state, 'limit', `The rule ${getRuleName(rule)} has failed. ${help}`),
     notify: (alerts, expr) => sendAlerts(io, state, alerts, expr),
   })
   logSamples(io, state)

@@ -3,11 +3,11 @@ import { Labels, NAME } from '../../../protocols/promql/labels.ts'
 import type { ScrapeTarget } from '../../../contract/prometheus.ts'
 import { relabel } from '../../../protocols/rules/relabel.ts'
 import { advance, bodyText, finish, httpDecoder } from '../../../protocols/http/decoder.ts'
-import { headerOf } from '../../../protocols/http/header.ts'
+import { getHeader } from '../../../protocols/http/header.ts'
 import { TOO_MANY_SERIES } from '../../../protocols/rules/context.ts'
 import { explainOnce } from '../../explain-once.ts'
 import type { ServerIo } from '../../server.ts'
-import { exposedLabels, formatOf, readExposition, type Exposed } from './exposition.ts'
+import { parseExposedLabels, detectScrapeFormat, readExposition, type ExposedSample } from './exposition.ts'
 import type { Scrape, State } from './state.ts'
 import { logSamples } from './log-samples.ts'
 import { Store } from '../../../protocols/promql/store.ts'
@@ -36,7 +36,14 @@ export function beginScrape(io: ServerIo, state: State, index: number): void {
   const alarm = (after: number, what: Alarm): number => io.at(io.now + msToNs(after), what)
   alarm(target.interval, { scrape: index })
   const timer = alarm(target.timeout, { timeout: index, begun: io.now })
-  connect(io, state, { target: index, started: io.wall, begun: io.now, timer, url: urlOf(target), redirections: 0 })
+  connect(io, state, {
+    target: index,
+    started: io.wall,
+    begun: io.now,
+    timer,
+    url: buildScrapeUrl(target),
+    redirections: 0,
+  })
 }
 
 /** Ends the series of a target that is no longer scraped. */
@@ -67,7 +74,7 @@ export function timeOut(io: ServerIo, state: State, { timeout, begun }: { timeou
   if (late) endScrape(io, state, late[0], 'context deadline exceeded')
 }
 
-export function askForMetrics(io: ServerIo, state: State, fd: number, isConnected: boolean): void {
+export function sendScrapeRequest(io: ServerIo, state: State, fd: number, isConnected: boolean): void {
   const scrape = state.scrapes.get(fd)
   if (!scrape) return
   if (!isConnected)
@@ -103,7 +110,7 @@ export function readMetrics(io: ServerIo, state: State, fd: number, bytes: Uint8
 }
 
 /** Handles the end of a connection, which may be the end of the body. */
-export function cutOff(io: ServerIo, state: State, fd: number): void {
+export function onScrapeClosed(io: ServerIo, state: State, fd: number): void {
   const scrape = state.scrapes.get(fd)
   if (!scrape) return
   if (finish(scrape.response) === 'end') answered(io, state, fd, scrape)
@@ -130,7 +137,7 @@ function answered(io: ServerIo, state: State, fd: number, { response, ...scrape 
     )
   const { job, fallbackFormat } = state.targets.get(scrape.target)!.target
   const isLenient = state.config.version === 2 || size === 0
-  const format = formatOf(headerOf({ headers }, 'content-type') ?? '', isLenient ? 'text' : fallbackFormat)
+  const format = detectScrapeFormat(getHeader({ headers }, 'content-type') ?? '', isLenient ? 'text' : fallbackFormat)
   const exposed = readExposition(text, typeof format === 'string' ? format : 'text')
   if (typeof format !== 'string') {
     if (typeof exposed !== 'string') explainOnce(io, state, 'scrape', wrongType(job))
@@ -143,7 +150,7 @@ const wrongType = (job: string): string =>
   `Prometheus 3 refuses the metrics of the job ${job}, because their Content-Type is missing or unknown. Return them with media_type=CONTENT_TYPE_LATEST, or add \`fallback_scrape_protocol: PrometheusText0.0.4\` to the job.`
 
 /** The labels of the series that the last scrape did not have, by the target's text; null if relabelling drops one. */
-function newSeries(state: State, index: number, exposed: readonly Exposed[]): Map<string, Labels | null> {
+function newSeries(state: State, index: number, exposed: readonly ExposedSample[]): Map<string, Labels | null> {
   const { known, target } = state.targets.get(index)!
   const isNormalised = state.config.version !== 2
   return new Map(
@@ -151,7 +158,7 @@ function newSeries(state: State, index: number, exposed: readonly Exposed[]): Ma
       .filter(({ series }) => !known.has(series))
       .map(({ series, bound }) => [
         series,
-        relabel(labelled(exposedLabels(series, isNormalised ? bound : undefined), target), target.relabelling),
+        relabel(labelled(parseExposedLabels(series, isNormalised ? bound : undefined), target), target.relabelling),
       ]),
   )
 }
@@ -160,7 +167,13 @@ function newSeries(state: State, index: number, exposed: readonly Exposed[]): Ma
  * Stores the samples of a scrape and the data about the scrape itself. Series of the previous scrape that are missing
  * now have ended.
  */
-function endScrape(io: ServerIo, state: State, fd: number, failure: string, exposed: readonly Exposed[] = []): void {
+function endScrape(
+  io: ServerIo,
+  state: State,
+  fd: number,
+  failure: string,
+  exposed: readonly ExposedSample[] = [],
+): void {
   const { target: index, started, begun, timer } = state.scrapes.get(fd)!
   state.scrapes.delete(fd)
   io.cancel(timer)
@@ -213,4 +226,5 @@ function labelled(own: [string, string][], { labels, honorLabels }: ScrapeTarget
   ])
 }
 
-export const urlOf = ({ host, port, path, params }: ScrapeTarget): string => `http://${host}:${port}${path}${params}`
+export const buildScrapeUrl = ({ host, port, path, params }: ScrapeTarget): string =>
+  `http://${host}:${port}${path}${params}`

@@ -1,6 +1,6 @@
 import type { GrafanaDashboard, GrafanaSource } from '../../../contract/grafana.ts'
 import { isRecord } from '../../../lib/is-record.ts'
-import { listOf, mapAt, numberOf, textOf, type Json } from './json.ts'
+import { coerceList, mapAt, coerceNumber, coerceText, type Json } from './json.ts'
 import { readPanel, type Panel } from './panel.ts'
 import { readVariables, type Variable } from './variables.ts'
 
@@ -23,30 +23,31 @@ export function readDashboard({ file, content }: Pick<GrafanaDashboard, 'file' |
   const missing: string[] = []
   if (isRecord(root['elements'])) missing.push('the layout of version 2: export it as "Classic"')
   return {
-    title: textOf(root['title']) || file,
+    title: coerceText(root['title']) || file,
     variables: readVariables(mapAt(root, 'templating')['list'], missing),
-    panels: [...inRows(listOf(root['rows']).filter(isRecord)), ...placed(listOf(root['panels']).filter(isRecord))].map(
-      (panel, i) => readPanel(panel, String(i)),
-    ),
+    panels: [
+      ...inRows(coerceList(root['rows']).filter(isRecord)),
+      ...placed(coerceList(root['panels']).filter(isRecord)),
+    ].map((panel, i) => readPanel(panel, String(i))),
     missing,
   }
 }
 
 /** A folded row has its panels inside. */
 function placed(panels: readonly Json[]): Json[] {
-  const at = (panel: Json, key: string): number => numberOf(mapAt(panel, 'gridPos')[key]) ?? 0
+  const at = (panel: Json, key: string): number => coerceNumber(mapAt(panel, 'gridPos')[key]) ?? 0
   return panels
     .toSorted((a, b) => at(a, 'y') - at(b, 'y') || at(a, 'x') - at(b, 'x'))
-    .flatMap((panel) => [panel, ...placed(listOf(panel['panels']).filter(isRecord))])
+    .flatMap((panel) => [panel, ...placed(coerceList(panel['panels']).filter(isRecord))])
 }
 
 /** Dashboards before version 16 have rows of twelve columns. */
 function inRows(rows: readonly Json[]): Json[] {
   return rows.flatMap((row) => {
-    const h = Math.max(3, Math.round((parseInt(textOf(row['height'], '250'), 10) || 250) / 38))
-    const panels = listOf(row['panels'])
+    const h = Math.max(3, Math.round((parseInt(coerceText(row['height'], '250'), 10) || 250) / 38))
+    const panels = coerceList(row['panels'])
       .filter(isRecord)
-      .map((panel) => ({ ...panel, gridPos: { w: (numberOf(panel['span']) ?? 12) * 2, h } }))
+      .map((panel) => ({ ...panel, gridPos: { w: (coerceNumber(panel['span']) ?? 12) * 2, h } }))
     return row['showTitle'] === true ? [{ type: 'row', title: row['title'] }, ...panels] : panels
   })
 }
@@ -54,14 +55,14 @@ function inRows(rows: readonly Json[]): Json[] {
 /**
  * Where a panel's data comes from: a source by name or uid, the default one, or null for one that is not provisioned.
  */
-export function sourceOf(
+export function resolveDataSource(
   wanted: unknown,
   sources: readonly GrafanaSource[],
   choose: (text: string) => string,
 ): GrafanaSource | null {
   const usual = sources.find(({ isDefault }) => isDefault) ?? sources.find(({ type }) => type === 'prometheus') ?? null
-  const type = textOf(mapAt(wanted)['type'])
-  const name = choose(textOf(wanted) || textOf(mapAt(wanted)['uid']))
+  const type = coerceText(mapAt(wanted)['type'])
+  const name = choose(coerceText(wanted) || coerceText(mapAt(wanted)['uid']))
   if (name === '' || name === 'default') return usual
   const found = sources.find((source) => source.uid === name || source.name === name)
   // An exported dashboard asks for one at its import: ${DS_PROMETHEUS}.

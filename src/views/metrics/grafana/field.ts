@@ -1,6 +1,6 @@
 import { isRecord } from '../../../lib/is-record.ts'
-import { formatOf, plainText } from '../units.ts'
-import { listOf, mapAt, numberOf, textOf, type Json } from './json.ts'
+import { createValueFormatter, plainText } from '../units.ts'
+import { coerceList, mapAt, coerceNumber, coerceText, type Json } from './json.ts'
 
 /** From `value` on, up to the next step. */
 interface Step {
@@ -30,18 +30,18 @@ export interface Field {
 /** Reads `fieldConfig.defaults`, with the overrides for one series laid over it. */
 export function readField(defaults: Json): Field {
   const thresholds = mapAt(defaults, 'thresholds')
-  const steps = listOf(thresholds['steps']).map((step): Step => ({
-    value: numberOf(mapAt(step)['value']) ?? -Infinity,
-    colour: textOf(mapAt(step)['color'], 'green'),
+  const steps = coerceList(thresholds['steps']).map((step): Step => ({
+    value: coerceNumber(mapAt(step)['value']) ?? -Infinity,
+    colour: coerceText(mapAt(step)['color'], 'green'),
   }))
   return {
-    name: textOf(defaults['displayName']) || null,
-    format: formatOf(textOf(defaults['unit']) || 'short', numberOf(defaults['decimals'])),
-    min: numberOf(defaults['min']),
-    max: numberOf(defaults['max']),
+    name: coerceText(defaults['displayName']) || null,
+    format: createValueFormatter(coerceText(defaults['unit']) || 'short', coerceNumber(defaults['decimals'])),
+    min: coerceNumber(defaults['min']),
+    max: coerceNumber(defaults['max']),
     steps: steps.sort((a, b) => a.value - b.value),
     isShare: thresholds['mode'] === 'percentage',
-    mappings: listOf(defaults['mappings']).flatMap(readMapping),
+    mappings: coerceList(defaults['mappings']).flatMap(readMapping),
     isHidden: mapAt(defaults, 'custom', 'hideFrom')['viz'] === true || mapAt(defaults, 'custom')['hidden'] === true,
   }
 }
@@ -49,8 +49,8 @@ export function readField(defaults: Json): Field {
 function readMapping(mapping: unknown): Mapping[] {
   const { type, options } = mapAt(mapping)
   const result = (from: unknown) => ({
-    text: textOf(mapAt(from)['text']) || null,
-    colour: textOf(mapAt(from)['color']) || null,
+    text: coerceText(mapAt(from)['text']) || null,
+    colour: coerceText(mapAt(from)['color']) || null,
   })
   if (type === 'value')
     return Object.entries(mapAt(options)).map(([value, one]) => ({
@@ -61,20 +61,20 @@ function readMapping(mapping: unknown): Mapping[] {
     const { from, to, result: shown } = mapAt(options)
     return [
       {
-        fits: (value) => value >= (numberOf(from) ?? -Infinity) && value <= (numberOf(to) ?? Infinity),
+        fits: (value) => value >= (coerceNumber(from) ?? -Infinity) && value <= (coerceNumber(to) ?? Infinity),
         ...result(shown),
       },
     ]
   }
   if (type === 'special') {
-    const wanted = textOf(mapAt(options)['match'])
+    const wanted = coerceText(mapAt(options)['match'])
     return [{ fits: (value) => Number.isNaN(value) && wanted.includes('nan'), ...result(mapAt(options)['result']) }]
   }
   return []
 }
 
 /** The text of a value, and the colour that its thresholds or mappings give it. */
-export function shown(field: Field, value: number | null): { text: string; colour: string | null } {
+export function displayFieldValue(field: Field, value: number | null): { text: string; colour: string | null } {
   if (value === null) return { text: 'No data', colour: null }
   const mapping = field.mappings.find(({ fits }) => fits(value))
   return {
@@ -89,12 +89,12 @@ const shareOf = ({ isShare, min = 0, max = 100 }: Field, value: number): number 
 /** The properties of overrides that match a series, by their ids: `unit`, `color`, `custom.lineWidth`. */
 export function withOverrides(defaults: Json, overrides: unknown, series: { name: string; query: string }): Json {
   const result: Json = structuredClone(defaults)
-  for (const override of listOf(overrides)) {
+  for (const override of coerceList(overrides)) {
     const { matcher, properties } = mapAt(override)
     if (!fits(mapAt(matcher), series)) continue
-    for (const property of listOf(properties)) {
+    for (const property of coerceList(properties)) {
       const { id, value } = mapAt(property)
-      const path = textOf(id).split('.')
+      const path = coerceText(id).split('.')
       let at = result
       for (const key of path.slice(0, -1)) at = (isRecord(at[key]) ? at[key] : (at[key] = {})) as Json
       at[path.at(-1)!] = value
@@ -106,9 +106,9 @@ export function withOverrides(defaults: Json, overrides: unknown, series: { name
 function fits({ id, options }: Json, { name, query }: { name: string; query: string }): boolean {
   if (id === 'byName') return options === name
   if (id === 'byFrameRefID') return options === query
-  if (id === 'byNames') return listOf(mapAt(options)['names']).includes(name)
+  if (id === 'byNames') return coerceList(mapAt(options)['names']).includes(name)
   if (id !== 'byRegexp') return false
-  const [, pattern = textOf(options), flags = ''] = /^\/(.*)\/([a-z]*)$/s.exec(textOf(options)) ?? []
+  const [, pattern = coerceText(options), flags = ''] = /^\/(.*)\/([a-z]*)$/s.exec(coerceText(options)) ?? []
   try {
     return new RegExp(pattern, flags.replace(/[^imsu]/g, '')).test(name)
   } catch {

@@ -1,16 +1,16 @@
 import type { LabelSet } from '../questions.ts'
 
 /** How many values fell into each bucket at each time, from the lowest bucket. */
-export interface Heat {
+export interface HeatmapData {
   buckets: string[]
   counts: number[][]
   most: number
 }
 
 /** The buckets of a histogram count all values up to their end: what one has more than the one below fell into it. */
-export function heatOf(
+export function buildHeatmap(
   series: readonly { name: string; labels: LabelSet; values: readonly (number | null)[] }[],
-): Heat {
+): HeatmapData {
   const endOf = ({ name, labels }: { name: string; labels: LabelSet }): number =>
     Number((labels['le'] ?? name).replace('+Inf', 'Infinity'))
   const isHistogram = series.length > 0 && series.every((one) => !Number.isNaN(endOf(one)))

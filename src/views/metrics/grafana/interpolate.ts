@@ -3,7 +3,7 @@ import { MS, SECOND, type Ns } from '../../../lib/time.ts'
 /**
  * The values that are chosen for a variable. `isPattern`: it may have several, so it stands in a regular expression.
  */
-export interface Chosen {
+export interface VariableSelection {
   values: readonly string[]
   isPattern: boolean
 }
@@ -58,7 +58,7 @@ const escaped = (value: string): string => value.replace(/[\\^$*+?.()|[\]{}]/g, 
 const patternOf = (values: readonly string[]): string => (values.length === 1 ? values[0]! : `(${values.join('|')})`)
 
 /** Fills in `$name`, `${name:format}` and `[[name]]`. Unknown names stay as they are. */
-export function interpolate(text: string, variables: ReadonlyMap<string, Chosen>, times: Times): string {
+export function interpolate(text: string, variables: ReadonlyMap<string, VariableSelection>, times: Times): string {
   const own = builtIn(times)
   return text.replace(
     REFERENCE,

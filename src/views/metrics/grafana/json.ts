@@ -8,15 +8,15 @@ export const mapAt = (value: unknown, ...keys: string[]): Json => {
   for (const key of keys) at = isRecord(at) && Object.hasOwn(at, key) ? at[key] : undefined
   return isRecord(at) ? at : {}
 }
-export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
-export const textOf = (value: unknown, otherwise = ''): string =>
+export const coerceList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : [])
+export const coerceText = (value: unknown, otherwise = ''): string =>
   typeof value === 'string'
     ? value
     : typeof value === 'number' || typeof value === 'boolean'
       ? String(value)
       : otherwise
 /** A number, also if it is written as text. */
-export const numberOf = (value: unknown): number | undefined =>
+export const coerceNumber = (value: unknown): number | undefined =>
   typeof value === 'number'
     ? value
     : typeof value === 'string' && value.trim() !== '' && Number.isFinite(Number(value))

@@ -1,7 +1,7 @@
 import { isRecord } from '../../../lib/is-record.ts'
-import { durationIn } from '../../../protocols/promql/literals.ts'
+import { parsePromDuration } from '../../../protocols/promql/literals.ts'
 import { MS, type Ns } from '../../../lib/time.ts'
-import { listOf, mapAt, numberOf, textOf, type Json } from './json.ts'
+import { coerceList, mapAt, coerceNumber, coerceText, type Json } from './json.ts'
 import { isCalc } from './reduce.ts'
 
 /** What the panel Metrics draws. Everything else is a table, if its queries are PromQL. */
@@ -52,36 +52,38 @@ const OLD_KINDS: Record<string, PanelKind> = { graph: 'timeseries', singlestat: 
 const WITHOUT_EFFECT = new Set(['seriesToRows', 'sortBy', 'partitionByValues', 'merge', 'labelsToFields'])
 
 export function readPanel(panel: Json, id: string): Panel {
-  const type = textOf(panel['type'])
+  const type = coerceText(panel['type'])
   const kind = (PANEL_KINDS as readonly string[]).includes(type) ? (type as PanelKind) : OLD_KINDS[type]
   const { x, y, w, h } = mapAt(panel, 'gridPos')
   const defaults = { ...oldDefaults(panel), ...mapAt(panel, 'fieldConfig', 'defaults') }
   const custom = mapAt(defaults, 'custom')
   const options = mapAt(panel, 'options')
   const calc =
-    textOf(listOf(mapAt(options, 'reduceOptions')['calcs'])[0]) || textOf(panel['valueName']) || 'lastNotNull'
-  const transformations = listOf(panel['transformations'])
+    coerceText(coerceList(mapAt(options, 'reduceOptions')['calcs'])[0]) ||
+    coerceText(panel['valueName']) ||
+    'lastNotNull'
+  const transformations = coerceList(panel['transformations'])
     .filter(isRecord)
     .filter(({ disabled }) => disabled !== true)
-    .map((one) => ({ id: textOf(one['id']), options: mapAt(one, 'options') }))
-  const stacking = textOf(mapAt(custom, 'stacking')['mode'])
+    .map((one) => ({ id: coerceText(one['id']), options: mapAt(one, 'options') }))
+  const stacking = coerceText(mapAt(custom, 'stacking')['mode'])
   return {
     id,
-    title: textOf(panel['title']),
-    description: textOf(panel['description']),
+    title: coerceText(panel['title']),
+    description: coerceText(panel['description']),
     kind: kind ?? 'table',
-    x: numberOf(x) ?? 0,
-    y: numberOf(y) ?? 0,
-    w: numberOf(w) ?? 24,
-    h: numberOf(h) ?? 8,
-    targets: listOf(panel['targets']).filter(isRecord).map(readTarget),
+    x: coerceNumber(x) ?? 0,
+    y: coerceNumber(y) ?? 0,
+    w: coerceNumber(w) ?? 24,
+    h: coerceNumber(h) ?? 8,
+    targets: coerceList(panel['targets']).filter(isRecord).map(readTarget),
     source: panel['datasource'],
     defaults,
     overrides: mapAt(panel, 'fieldConfig')['overrides'],
     options,
     transformations,
     calc: isCalc(calc) ? calc : 'lastNotNull',
-    timeFrom: timeIn(panel['timeFrom']),
+    timeFrom: parseGrafanaTime(panel['timeFrom']),
     isFolded: panel['collapsed'] === true,
     isStacked: stacking === 'normal' || stacking === 'percent' || panel['stack'] === true,
     style: styleOf(custom, panel),
@@ -92,46 +94,48 @@ export function readPanel(panel: Json, id: string): Panel {
       ...transformations
         .filter(({ id }) => !WITHOUT_EFFECT.has(id) && !(id === 'organize' && kind === 'table'))
         .map(({ id }) => `the transformation ${id}`),
-      ...(textOf(panel['repeat']) === '' ? [] : [`a panel for each ${textOf(panel['repeat'])}: there is one for all`]),
-      ...(textOf(panel['timeShift']) === '' ? [] : ['the time shift']),
-      ...(textOf(mapAt(custom, 'scaleDistribution')['type'], 'linear') === 'linear' ? [] : ['a non-linear scale']),
+      ...(coerceText(panel['repeat']) === ''
+        ? []
+        : [`a panel for each ${coerceText(panel['repeat'])}: there is one for all`]),
+      ...(coerceText(panel['timeShift']) === '' ? [] : ['the time shift']),
+      ...(coerceText(mapAt(custom, 'scaleDistribution')['type'], 'linear') === 'linear' ? [] : ['a non-linear scale']),
       ...(panel['libraryPanel'] === undefined ? [] : ['a library panel, which is not in the file']),
     ],
   }
 }
 
 const readTarget = (target: Json, i: number): Target => ({
-  id: textOf(target['refId']) || String.fromCharCode(65 + i),
-  expression: textOf(target['expr']),
-  legend: textOf(target['legendFormat']),
+  id: coerceText(target['refId']) || String.fromCharCode(65 + i),
+  expression: coerceText(target['expr']),
+  legend: coerceText(target['legendFormat']),
   isInstant: target['instant'] === true && target['range'] !== true,
   isHidden: target['hide'] === true,
   source: target['datasource'],
-  interval: textOf(target['interval']),
+  interval: coerceText(target['interval']),
 })
 
 /** Such as 15s or now-1h; null for what is no time. */
-export function timeIn(text: unknown): Ns | null {
-  const ms = durationIn(textOf(text).replace(/^now-/, ''))
+export function parseGrafanaTime(text: unknown): Ns | null {
+  const ms = parsePromDuration(coerceText(text).replace(/^now-/, ''))
   return ms === null ? null : ms * MS
 }
 
 function styleOf(custom: Json, panel: Json): Panel['style'] {
-  const drawStyle = textOf(custom['drawStyle'])
+  const drawStyle = coerceText(custom['drawStyle'])
   if (drawStyle === 'bars' || panel['bars'] === true) return 'bars'
   if (drawStyle === 'points') return 'points'
-  if (textOf(custom['lineInterpolation']).startsWith('step')) return 'steps'
-  return (numberOf(custom['fillOpacity']) ?? numberOf(panel['fill']) ?? 0) > 0 ? 'areas' : 'lines'
+  if (coerceText(custom['lineInterpolation']).startsWith('step')) return 'steps'
+  return (coerceNumber(custom['fillOpacity']) ?? coerceNumber(panel['fill']) ?? 0) > 0 ? 'areas' : 'lines'
 }
 
 /** Where earlier versions had the unit and the thresholds. */
 function oldDefaults(panel: Json): Json {
-  const unit = textOf(mapAt(listOf(panel['yaxes'])[0])['format']) || textOf(panel['format'])
-  const limits = textOf(panel['thresholds'])
+  const unit = coerceText(mapAt(coerceList(panel['yaxes'])[0])['format']) || coerceText(panel['format'])
+  const limits = coerceText(panel['thresholds'])
     .split(',')
-    .map(numberOf)
+    .map(coerceNumber)
     .filter((value) => value !== undefined)
-  const colours = listOf(panel['colors']).map((colour) => textOf(colour))
+  const colours = coerceList(panel['colors']).map((colour) => coerceText(colour))
   return {
     ...(unit === '' ? {} : { unit }),
     ...(limits.length === 0

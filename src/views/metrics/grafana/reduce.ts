@@ -31,7 +31,7 @@ const OTHER_NAMES: Record<string, string> = { current: 'lastNotNull', avg: 'mean
 const calcNamed = (name: string): Calc | undefined => CALCS[OTHER_NAMES[name] ?? name]
 export const isCalc = (name: string): boolean => calcNamed(name) !== undefined
 
-export function reduced(name: string, values: Values): number | null {
+export function reduceValues(name: string, values: Values): number | null {
   const known = values.filter((value) => value !== null && !Number.isNaN(value)) as number[]
   return (calcNamed(name) ?? CALCS['lastNotNull']!)(known, values)
 }

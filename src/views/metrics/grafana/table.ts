@@ -1,6 +1,6 @@
 import { isRecord } from '../../../lib/is-record.ts'
 import type { LabelSet } from '../questions.ts'
-import { mapAt, numberOf, textOf, type Json } from './json.ts'
+import { mapAt, coerceNumber, coerceText, type Json } from './json.ts'
 
 interface Column {
   name: string
@@ -16,14 +16,17 @@ export interface Table {
   rows: Row[]
 }
 
-interface Found {
+interface QueryValue {
   query: string
   labels: LabelSet
   value: number | null
 }
 
 /** One row for each set of labels, with a column for each query. `organize` can rename, hide and order the columns. */
-export function tableOf(found: readonly Found[], transformations: readonly { id: string; options: Json }[]): Table {
+export function buildPanelTable(
+  found: readonly QueryValue[],
+  transformations: readonly { id: string; options: Json }[],
+): Table {
   const rows = new Map<string, Row>()
   for (const {
     query,
@@ -69,8 +72,8 @@ function organized(columns: readonly Column[], organize: readonly Json[]): Colum
               options['includeByName'][title] !== true
             ),
         )
-        .toSorted((a, b) => (numberOf(order[a.title]) ?? 1000) - (numberOf(order[b.title]) ?? 1000))
-        .map(({ name, title }) => ({ name, title: textOf(names[title]) || title }))
+        .toSorted((a, b) => (coerceNumber(order[a.title]) ?? 1000) - (coerceNumber(order[b.title]) ?? 1000))
+        .map(({ name, title }) => ({ name, title: coerceText(names[title]) || title }))
     },
     [...columns],
   )

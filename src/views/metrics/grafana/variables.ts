@@ -1,7 +1,7 @@
 import type { GrafanaSource } from '../../../contract/grafana.ts'
 import { isRecord } from '../../../lib/is-record.ts'
-import { durationIn } from '../../../protocols/promql/literals.ts'
-import { listOf, mapAt, textOf, type Json } from './json.ts'
+import { parsePromDuration } from '../../../protocols/promql/literals.ts'
+import { coerceList, mapAt, coerceText, type Json } from './json.ts'
 
 export const ALL = '$__all'
 
@@ -32,10 +32,10 @@ const KINDS: readonly string[] = ['query', 'custom', 'constant', 'datasource', '
 
 /** Reads `templating.list`. `missing` gets the names of those that a lab does not have. */
 export function readVariables(list: unknown, missing: string[]): Variable[] {
-  return listOf(list)
+  return coerceList(list)
     .filter(isRecord)
     .flatMap((one): Variable[] => {
-      const [name, kind] = [textOf(one['name']), textOf(one['type'])]
+      const [name, kind] = [coerceText(one['name']), coerceText(one['type'])]
       if (!KINDS.includes(kind)) {
         missing.push(`the variable ${name} (${kind})`)
         return []
@@ -43,13 +43,13 @@ export function readVariables(list: unknown, missing: string[]): Variable[] {
       return [
         {
           name,
-          label: textOf(one['label']) || name,
+          label: coerceText(one['label']) || name,
           kind: kind as Variable['kind'],
-          query: textOf(mapAt(one['query'])['query']) || textOf(one['query']) || textOf(one['definition']),
-          regex: textOf(one['regex']),
+          query: coerceText(mapAt(one['query'])['query']) || coerceText(one['query']) || coerceText(one['definition']),
+          regex: coerceText(one['regex']),
           isMulti: one['multi'] === true,
           hasAll: one['includeAll'] === true,
-          allValue: textOf(one['allValue']) || null,
+          allValue: coerceText(one['allValue']) || null,
           saved: savedOf(one),
           isHidden: one['hide'] === 2 || one['hide'] === 'hideVariable' || kind === 'constant',
           source: one['datasource'],
@@ -62,7 +62,7 @@ export function readVariables(list: unknown, missing: string[]): Variable[] {
 function savedOf({ current }: Json): string[] {
   const { value } = mapAt(current)
   return (Array.isArray(value) ? value : value === undefined ? [] : [value])
-    .map((one) => textOf(one))
+    .map((one) => coerceText(one))
     .filter((one) => one !== '')
 }
 
@@ -82,13 +82,13 @@ export function fixedOptions({ kind, query, regex }: Variable, sources: readonly
       return query
         .split(',')
         .map((part) => part.trim())
-        .filter((part) => durationIn(part) !== null)
+        .filter((part) => parsePromDuration(part) !== null)
         .map((value) => ({ value, title: value }))
     case 'datasource':
       return sources
         .filter(({ type }) => type === query)
         .map(({ uid, name }) => ({ value: uid, title: name }))
-        .filter(({ title }) => filtered([title], regex).length > 0)
+        .filter(({ title }) => filterByRegex([title], regex).length > 0)
     default:
       return [{ value: query, title: query }]
   }
@@ -103,7 +103,7 @@ export function readQuery(query: string): { selector: string; label: string; pat
 }
 
 /** Keeps the values that match, or their part in parentheses. */
-export function filtered(values: readonly string[], regex: string): string[] {
+export function filterByRegex(values: readonly string[], regex: string): string[] {
   if (regex === '') return [...values]
   const [, source = regex, flags = ''] = /^\/(.*)\/([a-z]*)$/s.exec(regex) ?? []
   try {
@@ -122,7 +122,11 @@ export function filtered(values: readonly string[], regex: string): string[] {
 }
 
 /** What is chosen: what the learner did, or else what was saved, as far as it is among the options. */
-export function choose(variable: Variable, options: readonly Option[], own: readonly string[] | undefined): string[] {
+export function resolveSelection(
+  variable: Variable,
+  options: readonly Option[],
+  own: readonly string[] | undefined,
+): string[] {
   const wanted = own ?? variable.saved
   if (variable.kind === 'textbox') return [own?.[0] ?? variable.saved[0] ?? variable.query]
   if (variable.kind === 'interval' && wanted[0]?.startsWith('$__auto')) return ['$__interval']

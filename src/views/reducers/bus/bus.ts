@@ -3,9 +3,9 @@ import type { EventOf } from '../../../contract/events.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { reducer } from '../reducer.ts'
 import { onAck, onCommit, onDeliver, onGone, onRequeue } from './deliveries.ts'
-import { isFor, onConsumer } from './consumers.ts'
-import { keep, remember } from './snapshots.ts'
-import { broker, laneOf, sample } from './lanes.ts'
+import { matchesSubject, onConsumer } from './consumers.ts'
+import { snapshotBus, snapshotMessage } from './snapshots.ts'
+import { ensureBroker, ensureLane, sampleLane } from './lanes.ts'
 import type { BrokerView, BusView, Lane, Message } from './model.ts'
 
 /** Follows the events of a lab's brokers: where messages are stored, and what happened to each (SPEC B3). */
@@ -14,15 +14,15 @@ export const bus = reducer<BusView>(
   (state, event) => {
     if (event.kind.startsWith('bus.')) takeBus(state, event as BusEvent)
   },
-  keep,
+  snapshotBus,
 )
 
 type BusEvent = { [K in BusKind]: EventOf<K> }[BusKind]
 
 function takeBus(state: BusView, event: BusEvent): void {
-  const at = broker(state, event.process, event.system)
+  const at = ensureBroker(state, event.process, event.system)
   take(at, event)
-  if ('message' in event) remember(at.messages.get(event.message))
+  if ('message' in event) snapshotMessage(at.messages.get(event.message))
 }
 
 function take(at: BrokerView, event: BusEvent): void {
@@ -44,7 +44,8 @@ function take(at: BrokerView, event: BusEvent): void {
       return onGroup(at, event)
     case 'bus.leader':
       ;(
-        at.lanes.get(event.channel) ?? laneOf(at, `${event.channel}/${event.partition}`, event.channel, event.partition)
+        at.lanes.get(event.channel) ??
+        ensureLane(at, `${event.channel}/${event.partition}`, event.channel, event.partition)
       ).leader = event.leader
       return
     case 'bus.error':
@@ -82,9 +83,9 @@ function onProduce(at: BrokerView, event: EventOf<'bus.produce'>): void {
 
 /** The lanes of a message: its partition, or the queues to which it was routed, or else its channel (if any). */
 function lanesFor(at: BrokerView, { channel, partition, offset, queues }: EventOf<'bus.produce'>): Lane[] {
-  if (partition !== undefined) return [laneOf(at, `${channel}/${partition}`, channel, partition)]
-  if (queues !== undefined) return queues.map((queue) => laneOf(at, queue, queue))
-  const lane = laneOf(at, channel, channel)
+  if (partition !== undefined) return [ensureLane(at, `${channel}/${partition}`, channel, partition)]
+  if (queues !== undefined) return queues.map((queue) => ensureLane(at, queue, queue))
+  const lane = ensureLane(at, channel, channel)
   if (offset === undefined && lane.total === 0) lane.transient = true
   return [lane]
 }
@@ -93,8 +94,8 @@ function into(lane: Lane, message: Message, t: Ns): void {
   lane.total++
   if (typeof message.offset === 'number' && message.partition !== null) lane.end = message.offset + 1
   if (!lane.transient) lane.inside.add(message.id)
-  for (const reader of lane.readers.values()) if (!isFor(reader, message)) reader.skipped++
-  sample(lane, t)
+  for (const reader of lane.readers.values()) if (!matchesSubject(reader, message)) reader.skipped++
+  sampleLane(lane, t)
 }
 
 function onChannel(at: BrokerView, event: EventOf<'bus.channel'>): void {
@@ -108,8 +109,8 @@ function onChannel(at: BrokerView, event: EventOf<'bus.channel'>): void {
     })
     const { partitions } = detail
     if (what === 'topic' && typeof partitions === 'number')
-      for (let p = 0; p < partitions; p++) laneOf(at, `${name}/${p}`, name, p)
-    else if (what === 'queue' || what === 'stream') laneOf(at, name, name)
+      for (let p = 0; p < partitions; p++) ensureLane(at, `${name}/${p}`, name, p)
+    else if (what === 'queue' || what === 'stream') ensureLane(at, name, name)
     return
   }
   at.channels.delete(`${what}/${name}`)

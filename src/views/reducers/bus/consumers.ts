@@ -1,27 +1,27 @@
 import type { EventOf } from '../../../contract/events.ts'
-import { laneOf, readerOf, sample } from './lanes.ts'
+import { ensureLane, ensureReader, sampleLane } from './lanes.ts'
 import type { BrokerView, Lane, Message, ReaderView } from './model.ts'
 
 /** NATS: a consumer reads its stream from its creation on, as far as its filter allows. */
 export function onConsumer(at: BrokerView, { name, detail, change, t }: EventOf<'bus.channel'>): void {
   const stream = String(detail['stream'] ?? '')
-  const lane = laneOf(at, stream, stream)
+  const lane = ensureLane(at, stream, stream)
   const queue = name.slice(stream.length + 1)
   if (change === 'deleted') lane.readers.delete(queue)
   else if (!lane.readers.has(queue)) {
-    const reader = readerOf(at, lane, queue, lane.total)
+    const reader = ensureReader(at, lane, queue, lane.total)
     reader.filters = typeof detail['filter'] === 'string' ? detail['filter'].split(', ') : []
     // Only some consumers begin with the messages that already exist.
     if (detail['deliver'] === 'all')
-      reader.skipped -= [...lane.inside].filter((id) => isFor(reader, at.messages.get(id)!)).length
+      reader.skipped -= [...lane.inside].filter((id) => matchesSubject(reader, at.messages.get(id)!)).length
     else reader.from = (at.list.at(-1)?.id ?? 0) + 1
     reader.lag = []
-    sample(lane, t)
+    sampleLane(lane, t)
   }
 }
 
 /** Whether a reader reads a message's subject. */
-export const isFor = ({ filters }: ReaderView, { channel }: Message): boolean =>
+export const matchesSubject = ({ filters }: ReaderView, { channel }: Message): boolean =>
   filters.length === 0 || filters.some((filter) => fits(filter.split('.'), channel.split('.')))
 
 function fits(filter: string[], subject: string[]): boolean {
@@ -41,7 +41,8 @@ export function isUnsettled(lane: Lane, reader: ReaderView, message: Message): b
   if (lane.partition !== null) return typeof message.offset === 'number' && message.offset >= reader.done
   if (!lane.inside.has(message.id)) return false
   return (
-    reader.queue === lane.id || (message.id >= reader.from && isFor(reader, message) && !hasSettled(reader, message))
+    reader.queue === lane.id ||
+    (message.id >= reader.from && matchesSubject(reader, message) && !hasSettled(reader, message))
   )
 }
 
@@ -49,7 +50,7 @@ export function isUnsettled(lane: Lane, reader: ReaderView, message: Message): b
 export function passOver(lane: Lane, message: Message): void {
   for (const reader of lane.readers.values()) {
     const settled = hasSettled(reader, message)
-    if (reader.queue === lane.id || settled || message.id < reader.from || !isFor(reader, message)) continue
+    if (reader.queue === lane.id || settled || message.id < reader.from || !matchesSubject(reader, message)) continue
     reader.done++
     reader.unacked.delete(message.id)
   }

@@ -1,7 +1,7 @@
 import type { EventOf } from '../../../contract/events.ts'
 import { passOver } from './consumers.ts'
-import { remember } from './snapshots.ts'
-import { laneOf, readerOf, sample } from './lanes.ts'
+import { snapshotMessage } from './snapshots.ts'
+import { ensureLane, ensureReader, sampleLane } from './lanes.ts'
 import type { BrokerView, Lane, Message, StepKind } from './model.ts'
 
 const WORDS = { ack: 'acknowledged', nack: 'sent back', reject: 'rejected', term: 'given up' } as const
@@ -42,7 +42,7 @@ export function onDeliver(at: BrokerView, event: EventOf<'bus.deliver'>): void {
   message.attempts = Math.max(message.attempts, event.attempt)
   for (const lane of readIn(at, message, event.queue)) {
     const reader =
-      lane.readers.get(event.queue) ?? readerOf(at, lane, event.queue, firstOffset(lane, message), message.id)
+      lane.readers.get(event.queue) ?? ensureReader(at, lane, event.queue, firstOffset(lane, message), message.id)
     reader.delivered++
     if (event.attempt > 1) reader.again++
     if (lane.partition === null) reader.owner = event.to
@@ -53,7 +53,7 @@ export function onDeliver(at: BrokerView, event: EventOf<'bus.deliver'>): void {
       reader.unacked.add(message.id)
       message.state = 'out'
     }
-    sample(lane, event.t)
+    sampleLane(lane, event.t)
   }
 }
 
@@ -73,8 +73,8 @@ export function onAck(at: BrokerView, event: EventOf<'bus.ack'>): void {
 /** Kafka: settles everything before an offset. */
 export function onCommit(at: BrokerView, event: EventOf<'bus.ack'>): void {
   if (event.partition === undefined || typeof event.offset !== 'number') return
-  const lane = laneOf(at, `${event.channel}/${event.partition}`, event.channel, event.partition)
-  const reader = readerOf(at, lane, event.queue, event.offset)
+  const lane = ensureLane(at, `${event.channel}/${event.partition}`, event.channel, event.partition)
+  const reader = ensureReader(at, lane, event.queue, event.offset)
   reader.done = event.offset
   for (const id of [...reader.unacked]) {
     const message = at.messages.get(id)
@@ -82,9 +82,9 @@ export function onCommit(at: BrokerView, event: EventOf<'bus.ack'>): void {
     reader.unacked.delete(id)
     step(message, event, 'acknowledged', event.from, event.queue, 'committed')
     message.state = 'done'
-    remember(message)
+    snapshotMessage(message)
   }
-  sample(lane, event.t)
+  sampleLane(lane, event.t)
 }
 
 export function onRequeue(at: BrokerView, event: EventOf<'bus.requeue'>): void {
@@ -116,7 +116,7 @@ function settle(at: BrokerView, message: Message, queue: string, t: number): voi
       lane.inside.delete(message.id)
       passOver(lane, message)
     }
-    sample(lane, t)
+    sampleLane(lane, t)
   }
 }
 
@@ -125,6 +125,6 @@ function release(at: BrokerView, message: Message, queue: string, t: number): vo
   for (const lane of readIn(at, message, queue)) {
     lane.readers.get(queue)?.unacked.delete(message.id)
     if (lane.id === queue) lane.inside.add(message.id)
-    sample(lane, t)
+    sampleLane(lane, t)
   }
 }

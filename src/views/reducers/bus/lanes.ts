@@ -2,7 +2,7 @@ import type { BusSystem } from '../../../contract/bus.ts'
 import type { Ns } from '../../../lib/time.ts'
 import type { BrokerView, BusView, Lane, Point, ReaderView } from './model.ts'
 
-export function broker(state: BusView, name: string, system: BusSystem): BrokerView {
+export function ensureBroker(state: BusView, name: string, system: BusSystem): BrokerView {
   let found = state.brokers.get(name)
   if (!found) {
     found = {
@@ -20,7 +20,7 @@ export function broker(state: BusView, name: string, system: BusSystem): BrokerV
   return found
 }
 
-export function laneOf(at: BrokerView, id: string, channel: string, partition: number | null = null): Lane {
+export function ensureLane(at: BrokerView, id: string, channel: string, partition: number | null = null): Lane {
   let lane = at.lanes.get(id)
   if (!lane) {
     lane = {
@@ -41,7 +41,7 @@ export function laneOf(at: BrokerView, id: string, channel: string, partition: n
 }
 
 /** `skipped`: how many of the lane's messages came before `from`, the first one that the reader reads. */
-export function readerOf(at: BrokerView, lane: Lane, queue: string, skipped: number, from = 0): ReaderView {
+export function ensureReader(at: BrokerView, lane: Lane, queue: string, skipped: number, from = 0): ReaderView {
   let reader = lane.readers.get(queue)
   if (!reader) {
     const owner = at.groups.get(queue)?.members.find(({ owns }) => owns.includes(lane.id))?.process ?? ''
@@ -66,7 +66,7 @@ export function readerOf(at: BrokerView, lane: Lane, queue: string, skipped: num
 }
 
 /** Messages that a reader has not settled. */
-export function lagOf(lane: Lane, reader: ReaderView): number {
+export function computeLag(lane: Lane, reader: ReaderView): number {
   if (lane.transient) return 0
   const behind =
     lane.partition === null
@@ -79,9 +79,9 @@ export function lagOf(lane: Lane, reader: ReaderView): number {
 }
 
 /** Records the number of messages, and how far each reader is behind. */
-export function sample(lane: Lane, t: Ns): void {
+export function sampleLane(lane: Lane, t: Ns): void {
   note(lane.series, t, lane.partition === null ? lane.inside.size : lane.total)
-  for (const reader of lane.readers.values()) note(reader.lag, t, lagOf(lane, reader))
+  for (const reader of lane.readers.values()) note(reader.lag, t, computeLag(lane, reader))
 }
 
 function note(series: Point[], t: Ns, n: number): void {

@@ -1,7 +1,7 @@
 import type { BrokerView, BusView, Lane, Message, Point, ReaderView } from './model.ts'
 
 /** Remembers what a message is after its latest step, so that a reader who goes back finds it again. */
-export function remember(message: Message | undefined): void {
+export function snapshotMessage(message: Message | undefined): void {
   const last = message?.steps.at(-1)
   if (last) last.after = { state: message!.state, attempts: message!.attempts }
 }
@@ -10,7 +10,7 @@ export function remember(message: Message | undefined): void {
  * Keeps the state at this point of the log. Messages, their steps and the series only grow, so their lengths are
  * enough; what changes in place is copied.
  */
-export function keep({ version, brokers }: BusView): () => BusView {
+export function snapshotBus({ version, brokers }: BusView): () => BusView {
   const kept = [...brokers].map(([name, broker]) => [name, keepBroker(broker, version)] as const)
   return () => ({ version, brokers: new Map(kept.map(([name, make]) => [name, make()])) })
 }

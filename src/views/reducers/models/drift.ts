@@ -3,7 +3,8 @@ import type { Distribution } from '../../../contract/model-card.ts'
 /** How far values have moved from the training data. Source: https://www.alibabacloud.com/help/doc-detail/283802.htm */
 export const DRIFT = { some: 0.1, much: 0.25 }
 export type DriftBand = 'little' | 'some' | 'much'
-export const bandOf = (psi: number): DriftBand => (psi < DRIFT.some ? 'little' : psi <= DRIFT.much ? 'some' : 'much')
+export const classifyDrift = (psi: number): DriftBand =>
+  psi < DRIFT.some ? 'little' : psi <= DRIFT.much ? 'some' : 'much'
 
 /**
  * The latest values are compared, and only once there are this many. With few values chance alone makes a difference:
@@ -20,7 +21,7 @@ const NEXT_TO_NOTHING = 0.001
  * The Population Stability Index: the sum of (p - q) ln(p / q) over the parts of a distribution; null for too few
  * values.
  */
-export function psiOf(training: Distribution, values: readonly (number | string)[]): number | null {
+export function computePsi(training: Distribution, values: readonly (number | string)[]): number | null {
   if (values.length < DRIFT_VALUES.least) return null
   const parts = 'shares' in training ? byValue(training.shares, values) : byQuantile(training.quantiles, values)
   return parts.reduce((sum, [expected, found]) => {

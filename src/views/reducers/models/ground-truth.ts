@@ -1,5 +1,5 @@
 import type { EventOf, LabEvent, WorkedOn } from '../../../contract/events.ts'
-import type { Seen, Truth } from '../../../contract/model-card.ts'
+import type { FieldSource, GroundTruth } from '../../../contract/model-card.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { reducer, type Reducer, type View } from '../reducer.ts'
 
@@ -7,7 +7,7 @@ import { reducer, type Reducer, type View } from '../reducer.ts'
 export type Value = number | string
 
 /** A value that the log shows, with the id of what it is about. */
-export interface Sighting {
+export interface ObservedValue {
   t: Ns
   seq: number
   id: string
@@ -20,8 +20,8 @@ export interface Sighting {
 }
 
 export interface TruthView extends View {
-  predictions: Sighting[]
-  actual: Map<string, Sighting>
+  predictions: ObservedValue[]
+  actual: Map<string, ObservedValue>
   /** Requests without a response yet, by their exchange. */
   open: Map<number, EventOf<'http.request'>>
 }
@@ -32,7 +32,7 @@ const reducers = new Map<string, Reducer<TruthView>>()
  * Finds the predictions and what happened in truth, as a model's card describes them. The same description gives the
  * same reducer.
  */
-export function truthOf(truth: Truth): Reducer<TruthView> {
+export function getTruthReducer(truth: GroundTruth): Reducer<TruthView> {
   const key = JSON.stringify(truth)
   let known = reducers.get(key)
   if (!known)
@@ -48,7 +48,7 @@ export function truthOf(truth: Truth): Reducer<TruthView> {
   return known
 }
 
-function take(state: TruthView, event: LabEvent, truth: Truth): void {
+function take(state: TruthView, event: LabEvent, truth: GroundTruth): void {
   const sides = [truth.prediction, truth.actual]
   switch (event.kind) {
     case 'http.request':
@@ -84,22 +84,22 @@ function take(state: TruthView, event: LabEvent, truth: Truth): void {
 
 function keep(
   state: TruthView,
-  truth: Truth,
-  side: Seen,
+  truth: GroundTruth,
+  side: FieldSource,
   pairs: readonly Pair[],
   { t, seq, process, ...event }: EventOf<'http.response' | 'bus.produce'>,
   work: WorkedOn | undefined,
 ): void {
   const from = event.kind === 'bus.produce' ? event.from : process
   pairs.forEach(({ id, value }, row) => {
-    const found: Sighting = { t, seq, id, value, row, from, work }
+    const found: ObservedValue = { t, seq, id, value, row, from, work }
     if (side === truth.prediction) state.predictions.push(found)
     else if (!state.actual.has(id)) state.actual.set(id, found)
   })
 }
 
 /** What the variables of a path stand for, with those of the query; null for a request of another kind. */
-function varsIn(side: Seen, { method, path }: EventOf<'http.request'>): Record<string, string> | null {
+function varsIn(side: FieldSource, { method, path }: EventOf<'http.request'>): Record<string, string> | null {
   if (!('request' in side) || side.request.method !== method.toUpperCase()) return null
   const [own = '', query = ''] = path.split('?')
   const [wanted, found] = [side.request.path.split('/'), own.split('/')]

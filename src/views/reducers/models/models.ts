@@ -4,9 +4,16 @@ import type { TensorSample } from '../../../contract/models.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { firstFrom } from '../binary-search.ts'
 import type { TracesView } from '../traces/model.ts'
-import { outputAt, placeOf, shadowsIn, spanOf, waysUp, type Place } from './predictions.ts'
+import {
+  outputAt,
+  locateOutputValue,
+  findShadowRuns,
+  findWorkedOnSpan,
+  listSpanAncestry,
+  type Place,
+} from './predictions.ts'
 import type { ModelRun, ModelRunsView } from './runs.ts'
-import type { Sighting, TruthView, Value } from './ground-truth.ts'
+import type { ObservedValue, TruthView, Value } from './ground-truth.ts'
 
 /** A model with all versions that the project has or that have run. */
 export interface ModelView {
@@ -45,7 +52,7 @@ interface Sources {
 }
 
 /** Puts together what the log and the cards say of the models. */
-export function modelsIn({ runs: { runs }, traces, events, cards, truthOf }: Sources): ModelView[] {
+export function buildModelViews({ runs: { runs }, traces, events, cards, truthOf }: Sources): ModelView[] {
   const byHash = new Map(cards.map((card) => [card.hash, card]))
   const cardOf = (run: ModelRun): ModelCard | null =>
     byHash.get(run.hash) ??
@@ -88,7 +95,7 @@ function modelOf(
 ): ModelView {
   const keys = new Map(versions.flatMap(({ key, runs }) => runs.map((run) => [run, key] as const)))
   const all = [...keys.keys()].sort((a, b) => a.seq - b.seq)
-  const shadows = shadowsIn(all, (run) => keys.get(run)!, traces, events)
+  const shadows = findShadowRuns(all, (run) => keys.get(run)!, traces, events)
   for (const version of versions) version.shadows = new Set(version.runs.filter((run) => shadows.has(run)))
   // The versions of a model answer the same requests, so one card with the truth is enough for all.
   const card = versions.findLast((version) => version.card?.truth)?.card
@@ -119,7 +126,7 @@ function joined(
 ): Prediction[] {
   const below = new Map<number, ModelRun[]>()
   for (const run of runs) {
-    for (const { id } of waysUp(spanOf(run.aside?.work, traces), traces)) {
+    for (const { id } of listSpanAncestry(findWorkedOnSpan(run.aside?.work, traces), traces)) {
       const known = below.get(id)
       if (known) known.push(run)
       else below.set(id, [run])
@@ -127,12 +134,12 @@ function joined(
   }
   return predictions.flatMap((sent) => {
     const truth = actual.get(sent.id) ?? null
-    const span = spanOf(sent.work, traces)
+    const span = findWorkedOnSpan(sent.work, traces)
     const own = (span === null ? undefined : below.get(span.id)) ?? latestBefore(runs, sent)
     const used = own.filter((run) => !about(run).isShadow)
-    const by = used.find((run) => placeOf(run, sent.value, sent.row)) ?? used.at(-1)
+    const by = used.find((run) => locateOutputValue(run, sent.value, sent.row)) ?? used.at(-1)
     if (!by) return []
-    const place = placeOf(by, sent.value, sent.row) ?? FIRST
+    const place = locateOutputValue(by, sent.value, sent.row) ?? FIRST
     const besides = own
       .filter((run) => about(run).isShadow)
       .flatMap((run): Prediction[] => {
@@ -147,7 +154,7 @@ function joined(
 const NEAR = 50
 
 /** A consumer works on messages, which its runs do not name: the last run before its message is the one. */
-function latestBefore(runs: readonly ModelRun[], { seq, from }: Sighting): ModelRun[] {
+function latestBefore(runs: readonly ModelRun[], { seq, from }: ObservedValue): ModelRun[] {
   const last = firstFrom(runs.length, (i) => runs[i]!.seq, seq) - 1
   for (let i = last; i >= Math.max(0, last - NEAR); i--) if (runs[i]!.process === from) return [runs[i]!]
   return last < 0 ? [] : [runs[last]!]
@@ -157,7 +164,7 @@ function latestBefore(runs: readonly ModelRun[], { seq, from }: Sighting): Model
  * The values of a card's input or output in a run. A tensor has the name of the field; columns without a tensor of
  * their own take the fields in order.
  */
-export function valuesOf(
+export function extractFieldValues(
   field: ModelField,
   fields: readonly ModelField[],
   tensors: readonly TensorSample[],

@@ -1,6 +1,6 @@
 import type { LabEvent, WorkedOn } from '../../../contract/events.ts'
 import type { TensorSample } from '../../../contract/models.ts'
-import { carriedBy } from '../parent-request.ts'
+import { findWorkedOnExchange } from '../parent-request.ts'
 import type { Span, TracesView } from '../traces/model.ts'
 import type { ModelRun } from './runs.ts'
 
@@ -10,7 +10,8 @@ export interface Place {
   column: number
 }
 
-export const columnsOf = ({ shape }: TensorSample): number => shape.slice(1).reduce((all, size) => all * size, 1)
+export const countTensorColumns = ({ shape }: TensorSample): number =>
+  shape.slice(1).reduce((all, size) => all * size, 1)
 
 /** What a run predicted for one row. */
 export function outputAt(
@@ -19,13 +20,13 @@ export function outputAt(
   row: number,
 ): number | string | null {
   const output = outputs[tensor]
-  return output?.values[row * columnsOf(output) + column] ?? null
+  return output?.values[row * countTensorColumns(output) + column] ?? null
 }
 
 /** Where a run has the value that was sent, which may have been rounded; null if it has not. */
-export function placeOf(run: Pick<ModelRun, 'outputs'>, sent: number | string, row = 0): Place | null {
+export function locateOutputValue(run: Pick<ModelRun, 'outputs'>, sent: number | string, row = 0): Place | null {
   for (const [tensor, output] of run.outputs.entries()) {
-    const columns = columnsOf(output)
+    const columns = countTensorColumns(output)
     for (let column = 0; column < columns && row * columns + column < output.values.length; column++) {
       if (isSame(output.values[row * columns + column]!, sent)) return { tensor, column }
     }
@@ -44,17 +45,17 @@ function isSame(value: number | string | null, sent: number | string): boolean {
 const carriers = new WeakMap<WorkedOn, number | null>()
 
 /** The request on which a process was working; null if the log does not say. */
-export function spanOf(
+export function findWorkedOnSpan(
   work: WorkedOn | undefined,
   { carried, spans }: Pick<TracesView, 'carried' | 'spans'>,
 ): Span | null {
   if (work === undefined) return null
-  if (!carriers.has(work)) carriers.set(work, carriedBy(carried, work))
+  if (!carriers.has(work)) carriers.set(work, findWorkedOnExchange(carried, work))
   return spans[carriers.get(work) ?? -1] ?? null
 }
 
 /** A request and those that caused it, from the inside out. */
-export function waysUp(span: Span | null, { spans }: Pick<TracesView, 'spans'>): Span[] {
+export function listSpanAncestry(span: Span | null, { spans }: Pick<TracesView, 'spans'>): Span[] {
   const way: Span[] = []
   for (let at = span; at !== null; at = at.parent === null ? null : (spans[at.parent] ?? null)) way.push(at)
   return way
@@ -65,7 +66,7 @@ export function waysUp(span: Span | null, { spans }: Pick<TracesView, 'spans'>):
  * Where the log does not decide (both predicted the same, or the response has neither), a version is what it was the
  * last time.
  */
-export function shadowsIn(
+export function findShadowRuns(
   runs: readonly ModelRun[],
   keyOf: (run: ModelRun) => string,
   traces: TracesView,
@@ -92,7 +93,7 @@ interface Asked {
 function byRequest(runs: readonly ModelRun[], traces: TracesView): Asked[][] {
   const groups = new Map<unknown, Asked[]>()
   for (const run of runs) {
-    const way = waysUp(spanOf(run.aside?.work, traces), traces)
+    const way = listSpanAncestry(findWorkedOnSpan(run.aside?.work, traces), traces)
     const key = way.at(-1) ?? run
     const group = groups.get(key)
     if (group) group.push({ run, way })
@@ -108,7 +109,7 @@ function answeredIn(group: readonly Asked[], events: readonly LabEvent[]): Set<M
     const response = endSeq === null ? undefined : events[endSeq]
     if (response?.kind !== 'http.response') continue
     const sent = valuesIn(response.body)
-    const seen = group.filter(({ run }) => sent.some((value) => placeOf(run, value) !== null))
+    const seen = group.filter(({ run }) => sent.some((value) => locateOutputValue(run, value) !== null))
     if (seen.length > 0 && seen.length < group.length) return new Set(seen.map(({ run }) => run))
   }
   return null

@@ -2,8 +2,8 @@ import type { ModelField } from '../../../contract/model-card.ts'
 import type { Ns } from '../../../lib/time.ts'
 import type { TimeRange } from '../buckets.ts'
 import { firstAfter } from '../binary-search.ts'
-import { DRIFT_VALUES, psiOf } from './drift.ts'
-import { valuesOf, type ModelView, type Prediction, type VersionView } from './models.ts'
+import { DRIFT_VALUES, computePsi } from './drift.ts'
+import { extractFieldValues, type ModelView, type Prediction, type VersionView } from './models.ts'
 
 /** A value for each time, or null where there is none. */
 export type Series = (number | null)[]
@@ -52,7 +52,7 @@ export interface Outcomes {
   actual: Series
 }
 
-export function outcomesOf({ versions, predictions }: ModelView, times: readonly Ns[], window: Ns): Outcomes {
+export function computeModelOutcomes({ versions, predictions }: ModelView, times: readonly Ns[], window: Ns): Outcomes {
   const windows = perWindow(predictions, times, window)
   const known = windows.map((all) => all.filter(({ actual }) => actual !== null))
   const usual = Math.max(0, ...windows.map((all, i) => (all.length === 0 ? 0 : known[i]!.length / all.length)))
@@ -71,7 +71,7 @@ export function outcomesOf({ versions, predictions }: ModelView, times: readonly
 }
 
 /** The part of the answers that each version gave. */
-export function sharesOf({ versions }: ModelView, times: readonly Ns[], window: Ns): Series[] {
+export function computeVersionShares({ versions }: ModelView, times: readonly Ns[], window: Ns): Series[] {
   const counts = versions.map(({ runs, shadows }) =>
     perWindow(
       runs.filter((run) => !shadows.has(run)),
@@ -88,14 +88,14 @@ export function sharesOf({ versions }: ModelView, times: readonly Ns[], window: 
 }
 
 /** A value that a version was trained on, as its runs had it. */
-export interface Watched {
+export interface DriftField {
   field: ModelField
   values: (number | string)[]
   times: Ns[]
 }
 
 /** The inputs and outputs of a version whose training data is known. */
-export function watchedIn({ card, runs }: VersionView): Watched[] {
+export function listDriftFields({ card, runs }: VersionView): DriftField[] {
   const all = [
     ...(card?.inputs ?? []).map((field) => ({ field, of: 'inputs' as const })),
     ...(card?.outputs ?? []).map((field) => ({ field, of: 'outputs' as const })),
@@ -103,9 +103,9 @@ export function watchedIn({ card, runs }: VersionView): Watched[] {
   return all
     .filter(({ field }) => field.training !== null)
     .map(({ field, of }) => {
-      const found: Watched = { field, values: [], times: [] }
+      const found: DriftField = { field, values: [], times: [] }
       for (const run of runs) {
-        for (const value of valuesOf(field, card![of], run[of])) {
+        for (const value of extractFieldValues(field, card![of], run[of])) {
           found.values.push(value)
           found.times.push(run.t)
         }
@@ -115,12 +115,12 @@ export function watchedIn({ card, runs }: VersionView): Watched[] {
 }
 
 /** How far the latest values at a moment are from the training data; null while there are too few. */
-export function driftAt({ field, values, times }: Watched, t: Ns): number | null {
+export function driftAt({ field, values, times }: DriftField, t: Ns): number | null {
   const count = firstAfter(times.length, (i) => times[i]!, t)
-  return psiOf(field.training!, values.slice(Math.max(0, count - DRIFT_VALUES.most), count))
+  return computePsi(field.training!, values.slice(Math.max(0, count - DRIFT_VALUES.most), count))
 }
 
-export interface Figures {
+export interface VersionStats {
   share: number | null
   perSecond: number
   durationMs: number | null
@@ -130,11 +130,11 @@ export interface Figures {
 }
 
 /** What a version did in a part of the run, as was known at its end. */
-export function figuresOf(
+export function computeVersionStats(
   { versions, predictions }: ModelView,
   version: VersionView,
   { from, to }: TimeRange,
-): Figures {
+): VersionStats {
   const within = ({ t }: { t: Ns }): boolean => t >= from && t <= to
   const runs = version.runs.filter(within)
   const answered = (one: VersionView): number => one.runs.filter((run) => within(run) && !one.shadows.has(run)).length

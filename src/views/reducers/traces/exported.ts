@@ -3,7 +3,7 @@ import { MS, SECOND, type Ns } from '../../../lib/time.ts'
 import type { Span, TracesView } from './model.ts'
 
 /** How long a request may take to arrive. Older spans are not searched. */
-const LONGEST = 60 * SECOND
+const MAX_ARRIVAL_NS = 60 * SECOND
 
 type ExportedSpan = NonNullable<Aside['spans']>[number]
 
@@ -11,7 +11,7 @@ type ExportedSpan = NonNullable<Aside['spans']>[number]
  * Adds the spans that a service has exported. A collector that passes them on, or a client that repeats an export,
  * sends the same ones again.
  */
-export function exportSpans(state: TracesView, process: string, spans: readonly ExportedSpan[]): void {
+export function addExportedSpans(state: TracesView, process: string, spans: readonly ExportedSpan[]): void {
   for (const one of spans) {
     const id = one.id ?? ''
     if (id !== '' && state.seen.has(id)) continue
@@ -29,7 +29,7 @@ export function exportSpans(state: TracesView, process: string, spans: readonly 
 
 /** The request that arrived when a span began. Exports arrive seconds later, so it is among the latest. */
 function requestOf({ spans }: TracesView, process: string, start: Ns): Span | undefined {
-  for (let i = spans.length - 1; i >= 0 && spans[i]!.start > start - LONGEST; i--) {
+  for (let i = spans.length - 1; i >= 0 && spans[i]!.start > start - MAX_ARRIVAL_NS; i--) {
     const span = spans[i]!
     if (span.to === process && span.arrived !== null && Math.abs(span.arrived - start) <= MS && span.exported === null)
       return span
@@ -43,7 +43,7 @@ function requestOf({ spans }: TracesView, process: string, start: Ns): Span | un
  */
 function messageOf({ spans }: TracesView, process: string, start: Ns): Span | undefined {
   let first: Span | undefined
-  for (let i = spans.length - 1; i >= 0 && spans[i]!.start > start - LONGEST; i--) {
+  for (let i = spans.length - 1; i >= 0 && spans[i]!.start > start - MAX_ARRIVAL_NS; i--) {
     const span = spans[i]!
     if (
       span.kind === 'message' &&

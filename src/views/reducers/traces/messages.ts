@@ -1,7 +1,7 @@
 import type { EventOf } from '../../../contract/events.ts'
 import type { Ns } from '../../../lib/time.ts'
 import type { Span, TracesView } from './model.ts'
-import { begin, causeOf, end, place, workOn } from './tree.ts'
+import { beginSpan, findParentSpan, endSpan, attachSpan, recordSpanWork } from './tree.ts'
 
 type BusEvent = EventOf<'bus.produce' | 'bus.deliver' | 'bus.ack' | 'bus.requeue' | 'bus.dead' | 'bus.drop'>
 
@@ -9,7 +9,7 @@ type BusEvent = EventOf<'bus.produce' | 'bus.deliver' | 'bus.ack' | 'bus.requeue
  * A message is a call for whose result nobody waits. It stays in its broker until a reader takes it and works on it.
  * The work of each reader is a span.
  */
-export function takeBus(state: TracesView, event: BusEvent): void {
+export function applyBusEvent(state: TracesView, event: BusEvent): void {
   switch (event.kind) {
     case 'bus.produce':
       return produce(state, event)
@@ -34,10 +34,10 @@ const keyOf = ({ process, message }: BusEvent): string => `${process} ${message}
 
 function produce(state: TracesView, event: EventOf<'bus.produce'>): void {
   const { from, process, seq, t, channel, aside } = event
-  const span = place(
+  const span = attachSpan(
     state,
-    begin(state, 'message', { from, to: process }, { seq, start: t }),
-    causeOf(state, from, t, { aside, isLoose: true }),
+    beginSpan(state, 'message', { from, to: process }, { seq, start: t }),
+    findParentSpan(state, from, t, { aside, isLoose: true }),
   )
   // Whether anybody wants the message is not known yet.
   Object.assign(span, { name: channel, sentSeq: seq, end: t, endSeq: seq })
@@ -54,7 +54,7 @@ function deliver(state: TracesView, event: EventOf<'bus.deliver'>): void {
   const span =
     first.arrived === null
       ? first
-      : place(state, begin(state, 'message', first, { seq, start: again ? t : first.start }), first.parent)
+      : attachSpan(state, beginSpan(state, 'message', first, { seq, start: again ? t : first.start }), first.parent)
   Object.assign(span, {
     to,
     name: first.name,
@@ -65,7 +65,7 @@ function deliver(state: TracesView, event: EventOf<'bus.deliver'>): void {
     error: null,
   })
   readers.set(queue, span)
-  workOn(state, span, t)
+  recordSpanWork(state, span, t)
   // Kafka's readers report their position, not single messages. Readers of a channel that stores nothing do not report
   // anything.
   if (system === 'kafka' || (offset === undefined && system !== 'rabbitmq')) listOf(state.untold, to).push(span)
@@ -75,7 +75,7 @@ function deliver(state: TracesView, event: EventOf<'bus.deliver'>): void {
 function settle(state: TracesView, process: string, { t, seq }: { t: Ns; seq: number }): void {
   const had = state.untold.get(process)
   if (!had || had.length === 0) return
-  for (const span of had) if (span.arrived! < t) end(state, span, { t: lastSignOf(span), seq }, null)
+  for (const span of had) if (span.arrived! < t) endSpan(state, span, { t: lastSignOf(span), seq }, null)
   state.untold.set(
     process,
     had.filter((span) => span.end === null),
@@ -94,7 +94,7 @@ function finish(
   errorWord?: string,
 ): void {
   const span = state.messages.get(keyOf(event))?.readers.get(event.queue)
-  if (span) end(state, span, event, error, errorWord)
+  if (span) endSpan(state, span, event, error, errorWord)
 }
 
 /** Handles a message that was removed without an ack. That matters only if no reader has had it. */

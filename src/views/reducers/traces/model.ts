@@ -1,7 +1,7 @@
 import type { Ns } from '../../../lib/time.ts'
-import type { Carried, Inbound } from '../parent-request.ts'
+import type { ExchangesByConnection, Inbound } from '../parent-request.ts'
 import type { View } from '../reducer.ts'
-import { callErrorOf } from '../../../contract/call-error-kinds.ts'
+import { classifyCallError } from '../../../contract/call-error-kinds.ts'
 
 /** A call over HTTP, a message over a bus to one of its readers, or a round trip to PostgreSQL or Redis. */
 export interface Span {
@@ -94,7 +94,7 @@ export interface TracesView extends View {
    * The requests on each connection, by which processes report what they were working on. `isExact`: a process has
    * reported this.
    */
-  carried: Carried
+  carried: ExchangesByConnection
   isExact: boolean
   /**
    * Unfinished calls by what their next event will name: the command that sent them, their connection, or their
@@ -127,6 +127,6 @@ export type Outcome = 'waiting' | 'ok' | 'failed' | 'gave up'
 
 export function outcomeAt(span: Span, now: Ns): Outcome {
   if (!isOver(span, now)) return 'waiting'
-  if (span.error !== null) return callErrorOf(span.error)?.byCaller ? 'gave up' : 'failed'
+  if (span.error !== null) return classifyCallError(span.error)?.byCaller ? 'gave up' : 'failed'
   return span.status !== null && span.status >= 500 ? 'failed' : 'ok'
 }

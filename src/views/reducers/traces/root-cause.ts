@@ -1,17 +1,17 @@
 import { isBrokerFault, isProcessFault } from '../../../contract/fault-targets.ts'
 import { MS, type Ns } from '../../../lib/time.ts'
 import { faultText } from '../describe.ts'
-import { strikes, touches, type FaultsView } from '../faults.ts'
+import { affectsProcess, affectsLink, type FaultsView } from '../faults.ts'
 import { statusText } from '../status.ts'
 import { blockedAt, type TimelineView } from '../timeline.ts'
 import { clockText, durationText, whoText } from '../units.ts'
 import { isOver, outcomeAt, type Span, type TracesView } from './model.ts'
-import { lockedOut, spentInStatements } from './statement-cause.ts'
-import { causedBy, criticalPath, lockWait, workedUntil, type Piece, type Stretch } from './time.ts'
-import type { Word } from './word.ts'
+import { explainLockWait, explainStatementTime } from './statement-cause.ts'
+import { listChildSpans, criticalPath, lockWait, workedUntil, type PathSegment, type Stretch } from './time.ts'
+import type { SentencePart } from './word.ts'
 
 /** The data from which an explanation is made. */
-export interface Known {
+export interface RootCauseContext {
   traces: TracesView
   faults: FaultsView
   timeline: TimelineView
@@ -19,16 +19,16 @@ export interface Known {
 }
 
 /** Explains in sentences why a request was slow or failed: the call that caused it, and the fault behind that call. */
-export function whyOf(span: Span, known: Known): Word[][] {
+export function explainRootCause(span: Span, known: RootCauseContext): SentencePart[][] {
   const { now } = known
   const outcome = outcomeAt(span, now)
   const isOwn = span.kind === 'statement' && outcome !== 'waiting'
   const failure = outcome === 'ok' ? null : isOwn ? span : lastFailure(span, now)
-  const sentences: Word[][] = []
+  const sentences: SentencePart[][] = []
   if (failure)
     sentences.push(
       failed(failure, known),
-      ...(lockWait(failure, now) ? [lockedOut(failure, known.traces, now)] : []),
+      ...(lockWait(failure, now) ? [explainLockWait(failure, known.traces, now)] : []),
       ...behind(failure, { from: failure.start, to: failure.end ?? now }, known),
     )
   else {
@@ -37,7 +37,7 @@ export function whyOf(span: Span, known: Known): Word[][] {
     if (longest?.span.kind === 'statement') {
       const pieces = path.filter((piece) => reasonOf(piece) === reasonOf(longest))
       const during = { from: pieces[0]!.from, to: pieces.at(-1)!.to }
-      sentences.push(...spentInStatements(pieces, known.traces, now), ...behind(longest.span, during, known))
+      sentences.push(...explainStatementTime(pieces, known.traces, now), ...behind(longest.span, during, known))
     } else if (longest) sentences.push(spent(longest, known), ...behind(longest.span, longest, known))
   }
   const idle = workedForNobody(span, now)
@@ -52,21 +52,21 @@ export function whyOf(span: Span, known: Known): Word[][] {
 
 /** The failed call that caused this failure: the last of the innermost ones. Null if the request failed by itself. */
 function lastFailure(span: Span, now: Ns): Span | null {
-  const child = causedBy(span, now).findLast(
+  const child = listChildSpans(span, now).findLast(
     (called) => called.kind !== 'message' && ['failed', 'gave up'].includes(outcomeAt(called, now)),
   )
   if (child) return lastFailure(child, now) ?? child
   return null
 }
 
-function failed(span: Span, { traces, now }: Known): Word[] {
+function failed(span: Span, { traces, now }: RootCauseContext): SentencePart[] {
   const { from, to, status, error, fault } = span
   const moment = { seq: span.endSeq ?? span.seq, t: span.end ?? now }
   const outcome = outcomeAt(span, now)
   const siblings =
     span.parent === null
       ? [span]
-      : causedBy(traces.spans[span.parent]!, now).filter(
+      : listChildSpans(traces.spans[span.parent]!, now).filter(
           (other) => other.to === to && outcomeAt(other, now) === outcome,
         )
   const times = siblings.length > 1 ? `, ${siblings.length} times` : ''
@@ -85,12 +85,12 @@ function failed(span: Span, { traces, now }: Known): Word[] {
 }
 
 /** Pieces with the same reason count together. So does all the time that a service waits for one database. */
-const reasonOf = ({ what, span: { kind, from, to } }: Piece): string =>
+const reasonOf = ({ what, span: { kind, from, to } }: PathSegment): string =>
   `${kind === 'statement' ? kind : what} ${from} ${to}`
 
 /** The piece that took most of the time. */
-function longestOf(path: readonly Piece[]): (Piece & { time: Ns }) | null {
-  const groups = new Map<string, Piece & { time: Ns }>()
+function longestOf(path: readonly PathSegment[]): (PathSegment & { time: Ns }) | null {
+  const groups = new Map<string, PathSegment & { time: Ns }>()
   for (const piece of path) {
     const key = reasonOf(piece)
     const time = piece.to - piece.from
@@ -104,7 +104,10 @@ function longestOf(path: readonly Piece[]): (Piece & { time: Ns }) | null {
   return [...groups.values()].sort((a, b) => b.time - a.time)[0] ?? null
 }
 
-function spent({ span, what, time, from }: Piece & { time: Ns }, { timeline, now }: Known): Word[] {
+function spent(
+  { span, what, time, from }: PathSegment & { time: Ns },
+  { timeline, now }: RootCauseContext,
+): SentencePart[] {
   const moment = { seq: span.sentSeq ?? span.seq, t: from }
   const [caller, callee] = [whoText(span.from), span.to]
   const took = durationText(time)
@@ -130,18 +133,20 @@ function spent({ span, what, time, from }: Piece & { time: Ns }, { timeline, now
 }
 
 /** The faults that were active on the link of a call, or in the called service. */
-function behind({ from, to }: Span, during: Stretch, { traces, faults }: Known): Word[][] {
+function behind({ from, to }: Span, during: Stretch, { traces, faults }: RootCauseContext): SentencePart[][] {
   const names = (process: string) => [process, traces.services.get(process) ?? process]
   const active = faults.all.filter(
     (fault) =>
       fault.armedAt <= during.to &&
       (fault.clearedAt ?? Infinity) >= during.from &&
       !isBrokerFault(fault.spec.type) &&
-      (isProcessFault(fault.spec.type) ? strikes(fault, names(to)) : touches(fault.scope, names(from), names(to))),
+      (isProcessFault(fault.spec.type)
+        ? affectsProcess(fault, names(to))
+        : affectsLink(fault.scope, names(from), names(to))),
   )
   return active
     .slice(0, 2)
-    .map((fault): Word[] => [
+    .map((fault): SentencePart[] => [
       isProcessFault(fault.spec.type) ? `${to} has had ` : `The link from ${whoText(from)} to ${to} has had `,
       { text: `the fault \u201c${faultText(fault.spec)}\u201d`, fault },
       ` since ${clockText(fault.armedAt)}`,
@@ -159,7 +164,7 @@ function workedForNobody(span: Span, now: Ns): { span: Span; time: Ns; late: Ns 
     // A service notices that the caller has gone only when the end of the connection arrives.
     if (time > MS && time > (longest?.time ?? 0))
       longest = { span: at, time, late: Math.max(0, (at.arrived ?? 0) - at.end!) }
-    for (const child of causedBy(at, now)) look(child)
+    for (const child of listChildSpans(at, now)) look(child)
   }
   look(span)
   return longest

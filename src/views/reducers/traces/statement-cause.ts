@@ -2,19 +2,19 @@ import { groupBy } from '../../../lib/group-by.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { countText, durationText } from '../units.ts'
 import { isOver, type Span, type TracesView } from './model.ts'
-import { shapeOf } from './statement-summary.ts'
-import { causedBy, lockWait, type Piece } from './time.ts'
-import type { Word } from './word.ts'
+import { fingerprintStatement } from './statement-summary.ts'
+import { listChildSpans, lockWait, type PathSegment } from './time.ts'
+import type { SentencePart } from './word.ts'
 
 /** From this many reads of one shape in a request on, a loop is the likely reason. */
 const REPEATS = 5
 
-const timeOf = (pieces: readonly Piece[]): Ns => pieces.reduce((sum, { from, to }) => sum + to - from, 0)
+const timeOf = (pieces: readonly PathSegment[]): Ns => pieces.reduce((sum, { from, to }) => sum + to - from, 0)
 
 /** Says where the time went that a caller waited for one database. `pieces`: that part of the critical path. */
-export function spentInStatements(pieces: readonly Piece[], traces: TracesView, now: Ns): Word[][] {
+export function explainStatementTime(pieces: readonly PathSegment[], traces: TracesView, now: Ns): SentencePart[][] {
   const spans = [...new Set(pieces.map(({ span }) => span))]
-  const of = (what: Piece['what']) => pieces.filter((piece) => piece.what === what)
+  const of = (what: PathSegment['what']) => pieces.filter((piece) => piece.what === what)
   const most = (['lock', 'work', 'way', 'lost'] as const).map(of).sort((a, b) => timeOf(b) - timeOf(a))[0]!
   const { span, what, from: t } = most.reduce((a, b) => (b.to - b.from > a.to - a.from ? b : a))
   const { from, to, name } = span
@@ -25,21 +25,21 @@ export function spentInStatements(pieces: readonly Piece[], traces: TracesView, 
     way: 'on the network',
     lost: 'without a response',
   }
-  const sentences: Word[][] = [
+  const sentences: SentencePart[][] = [
     [
       `${from} ${spans.every((one) => isOver(one, now)) ? 'waited' : 'has waited'} ${durationText(timeOf(pieces))} for `,
       { text: to, moment: { seq: span.seq, t } },
       ` (${subject}), mostly ${place[what]}`,
     ],
   ]
-  if (what === 'lock') sentences.push(lockedOut(span, traces, now))
+  if (what === 'lock') sentences.push(explainLockWait(span, traces, now))
   else if (what === 'work' && spans.length > 1)
     sentences.push([`The slowest was ${name}, with ${durationText(timeOf(pieces.filter((one) => one.span === span)))}`])
   return [...sentences, ...repeated(span, traces, now)]
 }
 
 /** Says how long a statement waited for a lock, and behind which request. */
-export function lockedOut(span: Span, { spans }: TracesView, now: Ns): Word[] {
+export function explainLockWait(span: Span, { spans }: TracesView, now: Ns): SentencePart[] {
   const { from, to } = lockWait(span, now)!
   const ahead = spans[span.statement!.lock!.behind ?? -1]
   const waited = `${span.name} was blocked for ${durationText(to - from)} by `
@@ -49,11 +49,11 @@ export function lockedOut(span: Span, { spans }: TracesView, now: Ns): Word[] {
 }
 
 /** Names the read that the request of a statement repeated most often. */
-function repeated({ parent, to }: Span, { spans }: TracesView, now: Ns): Word[][] {
-  const reads = causedBy(spans[parent!]!, now).filter(
+function repeated({ parent, to }: Span, { spans }: TracesView, now: Ns): SentencePart[][] {
+  const reads = listChildSpans(spans[parent!]!, now).filter(
     (one) => one.statement !== undefined && one.to === to && /^(?:SELECT|H?GET|HGETALL) /.test(one.name),
   )
-  const [most = []] = [...groupBy(reads, shapeOf).values()].sort((a, b) => b.length - a.length)
+  const [most = []] = [...groupBy(reads, fingerprintStatement).values()].sort((a, b) => b.length - a.length)
   if (most.length < REPEATS) return []
   const { name, seq, start } = most[0]!
   return [

@@ -1,14 +1,14 @@
 import type { EventOf, TripNote } from '../../../contract/events.ts'
 import { MS, type Ns } from '../../../lib/time.ts'
 import type { Span, TracesView } from './model.ts'
-import { summaryOf } from './statement-summary.ts'
-import { begin, causeOf, place } from './tree.ts'
+import { summariseStatement } from './statement-summary.ts'
+import { beginSpan, findParentSpan, attachSpan } from './tree.ts'
 
 /**
  * Takes what the kernel has noted of the round trips to PostgreSQL and Redis. Each is a span below the request for
  * which it was sent. Nothing is guessed: a round trip that names no request has no span.
  */
-export function takeTrips(state: TracesView, notes: readonly TripNote[], seq: number): void {
+export function applyRoundTrips(state: TracesView, notes: readonly TripNote[], seq: number): void {
   for (const note of notes) {
     if (note.sent) send(state, note.conn, note.sent, seq)
     const span = state.trips.get(note.conn)
@@ -20,14 +20,14 @@ export function takeTrips(state: TracesView, notes: readonly TripNote[], seq: nu
 
 function send(state: TracesView, conn: number, sent: NonNullable<TripNote['sent']>, seq: number): void {
   const { t, from, system, work, text } = sent
-  const parent = causeOf(state, from, t, { aside: { work } })
+  const parent = findParentSpan(state, from, t, { aside: { work } })
   if (parent === null) return void state.trips.delete(conn)
   const before = state.trips.get(conn)
   // Connecting and signing in take several round trips, and are one span.
   if (text === null && before?.parent === parent && before.statement!.text === null)
     return void Object.assign(before, { arrived: null, answered: null, end: null, endSeq: null })
-  const span = place(state, begin(state, 'statement', sent, { seq, start: t }), parent)
-  span.name = text === null ? 'connect' : summaryOf(system, text)
+  const span = attachSpan(state, beginSpan(state, 'statement', sent, { seq, start: t }), parent)
+  span.name = text === null ? 'connect' : summariseStatement(system, text)
   span.statement = { system, text, rows: null, isNil: false, lock: null, isLastShown: false }
   state.trips.set(conn, span)
 }
@@ -47,7 +47,7 @@ function update(span: Span, { arrived, answered, ended, error, isNil, lost, left
 type DatabaseEvent = EventOf<'db.connect' | 'db.disconnect' | 'db.statement' | 'db.wait'>
 
 /** Adds what only the database knows: rows, errors and locks. */
-export function takeDatabase(state: TracesView, event: DatabaseEvent): void {
+export function applyDatabaseEvent(state: TracesView, event: DatabaseEvent): void {
   const keyOf = (session: number) => `${event.process} ${session}`
   const tripOf = (session: number) => state.trips.get(state.sessions.get(keyOf(session)) ?? Number.NaN)
   if (event.aside?.conn !== undefined) state.sessions.set(keyOf(event.session), event.aside.conn)

@@ -7,7 +7,7 @@ export interface Stretch {
 }
 
 /** The calls that a span has caused, as known at `now`, in the order of their start. */
-export const causedBy = ({ children }: Span, now: Ns): readonly Span[] =>
+export const listChildSpans = ({ children }: Span, now: Ns): readonly Span[] =>
   isSo(children, now)
     ? children
     : children.filter(({ start }) => start <= now).sort((a, b) => a.start - b.start || a.id - b.id)
@@ -51,7 +51,7 @@ const extent = (span: Span, now: Ns): Stretch => ({
 /** The period of a span and everything that it caused. */
 export function wholeExtent(span: Span, now: Ns): Stretch {
   let { from, to } = extent(span, now)
-  for (const child of causedBy(span, now)) to = Math.max(to, wholeExtent(child, now).to)
+  for (const child of listChildSpans(span, now)) to = Math.max(to, wholeExtent(child, now).to)
   return { from, to }
 }
 
@@ -67,7 +67,7 @@ export function ownWork(span: Span, now: Ns): Stretch[] {
   const own: Stretch[] = []
   let at = span.arrived
   const until = lockWait(span, now)?.from ?? workedUntil(span, now)
-  for (const child of causedBy(span, now)) {
+  for (const child of listChildSpans(span, now)) {
     if (child.kind === 'message') continue
     if (child.start > at) own.push({ from: at, to: Math.min(child.start, until) })
     at = Math.max(at, isOver(child, now) ? child.end! : now)
@@ -78,7 +78,7 @@ export function ownWork(span: Span, now: Ns): Stretch[] {
 }
 
 /** A part of the time that a caller waited, and the reason. */
-export interface Piece extends Stretch {
+export interface PathSegment extends Stretch {
   span: Span
   /**
    * way: the network between the two, including connecting. work: the service itself. lock: a lock in the database.
@@ -91,11 +91,11 @@ export interface Piece extends Stretch {
  * The critical path: what the caller of a span was waiting for at each moment, calculated backwards from its end.
  * Everything else took no additional time.
  */
-export function criticalPath(span: Span, now: Ns): Piece[] {
-  const pieces: Piece[] = []
+export function criticalPath(span: Span, now: Ns): PathSegment[] {
+  const pieces: PathSegment[] = []
   const walk = (at: Span, until: Ns): void => {
     let t = Math.min(until, isOver(at, now) ? at.end! : now)
-    const waits = causedBy(at, now)
+    const waits = listChildSpans(at, now)
       .filter(({ kind }) => kind !== 'message')
       .map((child) => ({ child, end: isOver(child, now) ? child.end! : now }))
       .sort((a, b) => a.end - b.end)
@@ -112,9 +112,9 @@ export function criticalPath(span: Span, now: Ns): Piece[] {
 }
 
 /** Splits a period of a span in which the caller waited for none of its calls. */
-function phases(span: Span, from: Ns, to: Ns): Piece[] {
+function phases(span: Span, from: Ns, to: Ns): PathSegment[] {
   const { arrived, answered, error } = span
-  const piece = (what: Piece['what'], a: Ns, b: Ns): Piece[] => {
+  const piece = (what: PathSegment['what'], a: Ns, b: Ns): PathSegment[] => {
     const [start, end] = [Math.max(a, from), Math.min(b, to)]
     return end > start ? [{ span, what, from: start, to: end }] : []
   }

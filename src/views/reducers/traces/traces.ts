@@ -1,14 +1,22 @@
 import type { EventOf } from '../../../contract/events.ts'
-import { grpcStatusOf, isGrpcCall } from '../../../protocols/grpc/status.ts'
-import { carry, forget, traceOf } from '../parent-request.ts'
+import { readGrpcStatus, isGrpcCall } from '../../../protocols/grpc/status.ts'
+import { recordConnectionExchange, closeAllInbound, parseTraceId } from '../parent-request.ts'
 import { reducer } from '../reducer.ts'
-import { gaveUp } from '../topology.ts'
+import { describeAbandonedConnect } from '../topology.ts'
 import { withSeconds } from '../units.ts'
-import { exportSpans } from './exported.ts'
-import { takeBus } from './messages.ts'
+import { addExportedSpans } from './exported.ts'
+import { applyBusEvent } from './messages.ts'
 import type { Span, TracesView } from './model.ts'
-import { reviseAssumed, takeDatabase, takeTrips } from './statements.ts'
-import { begin, causeOf, end, goOn, place, take, workOn } from './tree.ts'
+import { reviseAssumed, applyDatabaseEvent, applyRoundTrips } from './statements.ts'
+import {
+  beginSpan,
+  findParentSpan,
+  endSpan,
+  recordUnwantedWork,
+  attachSpan,
+  detachSpan,
+  recordSpanWork,
+} from './tree.ts'
 import { splitLostRequest } from '../../../contract/call-errors.ts'
 
 /**
@@ -38,10 +46,10 @@ export const traces = reducer<TracesView>(
     untold: new Map(),
   }),
   (state, event) => {
-    if (event.aside?.unwanted) goOn(state, event.aside.unwanted)
-    if (event.aside?.trips) takeTrips(state, event.aside.trips, event.seq)
+    if (event.aside?.unwanted) recordUnwantedWork(state, event.aside.unwanted)
+    if (event.aside?.trips) applyRoundTrips(state, event.aside.trips, event.seq)
     if (state.assumed.size > 0) reviseAssumed(state, event.t)
-    if (event.aside?.spans && event.kind === 'http.request') exportSpans(state, event.from, event.aside.spans)
+    if (event.aside?.spans && event.kind === 'http.request') addExportedSpans(state, event.from, event.aside.spans)
     switch (event.kind) {
       case 'process.start':
         state.services.set(event.process, event.service)
@@ -50,8 +58,8 @@ export const traces = reducer<TracesView>(
       case 'cluster.pod':
         return void state.services.set(event.process, event.workload)
       case 'process.exit':
-        forget(state.calls.get(event.process), event.t)
-        return forget(state.reading.get(event.process), event.t)
+        closeAllInbound(state.calls.get(event.process), event.t)
+        return closeAllInbound(state.reading.get(event.process), event.t)
       case 'command':
         return ask(state, event)
       case 'net.connect':
@@ -77,14 +85,14 @@ export const traces = reducer<TracesView>(
       case 'db.disconnect':
       case 'db.statement':
       case 'db.wait':
-        return takeDatabase(state, event)
+        return applyDatabaseEvent(state, event)
       case 'bus.produce':
       case 'bus.deliver':
       case 'bus.ack':
       case 'bus.requeue':
       case 'bus.dead':
       case 'bus.drop':
-        return takeBus(state, event)
+        return applyBusEvent(state, event)
     }
   },
 )
@@ -98,7 +106,7 @@ function ask(state: TracesView, { command, seq, t }: EventOf<'command'>): void {
   if (command.type !== 'http') return
   const { id, method, url, from = 'client' } = command.request
   const [, to = url, path = ''] = ADDRESS.exec(url) ?? []
-  const span = place(state, begin(state, 'call', { from, to }, { seq, start: t }), null)
+  const span = attachSpan(state, beginSpan(state, 'call', { from, to }, { seq, start: t }), null)
   span.name = `${method.toUpperCase()} ${path.startsWith('/') ? path : `/${path}`}`
   state.asked.set(id, span)
 }
@@ -109,7 +117,11 @@ function ask(state: TracesView, { command, seq, t }: EventOf<'command'>): void {
  */
 function connect(state: TracesView, { from, to, conn, seq, t, aside }: EventOf<'net.connect'>): void {
   if (!state.services.has(from) || state.servers.has(to) || aside?.isToDatabase) return
-  const span = place(state, begin(state, 'call', { from, to }, { seq, start: t }), causeOf(state, from, t, { aside }))
+  const span = attachSpan(
+    state,
+    beginSpan(state, 'call', { from, to }, { seq, start: t }),
+    findParentSpan(state, from, t, { aside }),
+  )
   state.opened.set(conn, { span, isEstablished: false })
 }
 
@@ -128,23 +140,27 @@ function disconnect(state: TracesView, event: EventOf<'net.refused' | 'net.close
   state.opened.delete(event.conn)
   const { span, isEstablished } = opened
   if (event.kind !== 'net.close')
-    end(state, span, event, event.detail, event.kind === 'net.reset' ? 'reset' : 'refused')
-  else if (isEstablished) take(state, span)
-  else end(state, span, event, gaveUp(event.t - span.start))
+    endSpan(state, span, event, event.detail, event.kind === 'net.reset' ? 'reset' : 'refused')
+  else if (isEstablished) detachSpan(state, span)
+  else endSpan(state, span, event, describeAbandonedConnect(event.t - span.start))
 }
 
 function arrive(state: TracesView, event: EventOf<'http.request'>): void {
   const { from, to, t, seq, sent, conn, exchange, aside } = event
-  const trace = traceOf(event.headers)
+  const trace = parseTraceId(event.headers)
   if (isGrpcCall(event)) dropEarlyConnection(state, event)
   const span =
     askedFor(state, event) ??
-    place(state, begin(state, 'call', { from, to }, { seq, start: sent }), causeOf(state, from, sent, { aside, trace }))
+    attachSpan(
+      state,
+      beginSpan(state, 'call', { from, to }, { seq, start: sent }),
+      findParentSpan(state, from, sent, { aside, trace }),
+    )
   state.opened.delete(conn)
   Object.assign(span, { to, name: `${event.method} ${event.path}`, arrived: t, sentSeq: seq })
   state.exchanges.set(exchange, span)
-  carry(state.carried, conn, span.id, isGrpcCall(event) ? t : sent)
-  workOn(state, span, t, trace)
+  recordConnectionExchange(state.carried, conn, span.id, isGrpcCall(event) ? t : sent)
+  recordSpanWork(state, span, t, trace)
 }
 
 /**
@@ -154,7 +170,7 @@ function arrive(state: TracesView, event: EventOf<'http.request'>): void {
 function dropEarlyConnection(state: TracesView, { conn, sent, t }: EventOf<'http.request'>): void {
   const span = state.opened.get(conn)?.span
   if (!span || sent - span.start <= HANDSHAKE_TRIPS * (t - sent)) return
-  take(state, span)
+  detachSpan(state, span)
   state.opened.delete(conn)
 }
 
@@ -170,9 +186,11 @@ function askedFor(
   const opened = state.opened.get(conn)?.span
   if (!opened) return asked ?? null
   const parent =
-    asked || opened.parent !== null ? opened.parent : causeOf(state, from, sent, { aside, trace: traceOf(headers) })
-  if (asked || parent !== opened.parent) take(state, opened)
-  if (!asked && parent !== opened.parent) place(state, opened, parent)
+    asked || opened.parent !== null
+      ? opened.parent
+      : findParentSpan(state, from, sent, { aside, trace: parseTraceId(headers) })
+  if (asked || parent !== opened.parent) detachSpan(state, opened)
+  if (!asked && parent !== opened.parent) attachSpan(state, opened, parent)
   return asked ?? opened
 }
 
@@ -180,10 +198,10 @@ function respond(state: TracesView, event: EventOf<'http.response'>): void {
   const span = state.exchanges.get(event.exchange)
   if (!span) return
   Object.assign(span, { status: event.status, answered: event.aside?.sent ?? event.sent, fault: event.fault ?? null })
-  const grpcStatus = grpcStatusOf(event)
+  const grpcStatus = readGrpcStatus(event)
   if (grpcStatus) span.grpcStatus = grpcStatus
   leave(state, event)
-  end(state, span, event, null)
+  endSpan(state, span, event, null)
 }
 
 /** Handles a caller that gets no response. Its request may not have arrived either. */
@@ -195,12 +213,16 @@ function fail(state: TracesView, event: EventOf<'http.failed'>): void {
     state.exchanges.get(exchange) ??
     state.asked.get(request ?? '') ??
     state.opened.get(conn)?.span ??
-    place(state, begin(state, 'call', { from, to }, { seq, start }), causeOf(state, from, start, { aside }))
+    attachSpan(
+      state,
+      beginSpan(state, 'call', { from, to }, { seq, start }),
+      findParentSpan(state, from, start, { aside }),
+    )
   state.opened.delete(conn)
-  if (!state.exchanges.has(exchange)) carry(state.carried, conn, span.id, start)
+  if (!state.exchanges.has(exchange)) recordConnectionExchange(state.carried, conn, span.id, start)
   if (lost !== null && span.name === '') span.name = lost
   leave(state, event)
-  end(state, span, event, error)
+  endSpan(state, span, event, error)
 }
 
 function leave(state: TracesView, { exchange, request }: { exchange: number; request?: string | undefined }): void {
@@ -211,12 +233,12 @@ function leave(state: TracesView, { exchange, request }: { exchange: number; req
 function refuse(state: TracesView, event: EventOf<'client.failed'>): void {
   const span = state.asked.get(event.request)
   state.asked.delete(event.request)
-  if (span) end(state, span, event, withSeconds(event.error))
+  if (span) endSpan(state, span, event, withSeconds(event.error))
 }
 
 /** Adds the output of a service to the span on which it is working. */
 function print(state: TracesView, { process, seq, t, text, aside }: EventOf<'stdout' | 'stderr'>): void {
-  const span = causeOf(state, process, t, { aside })
+  const span = findParentSpan(state, process, t, { aside })
   if (span !== null) state.spans[span]!.lines.push({ t, seq, failed: FAILED.test(text) })
 }
 

@@ -1,10 +1,10 @@
 import type { Aside, WorkedOn } from '../../../contract/events.ts'
 import type { Ns } from '../../../lib/time.ts'
-import { carriedBy, close, inboundAt, noInbound, open } from '../parent-request.ts'
+import { findWorkedOnExchange, closeInbound, inboundAt, emptyInbound, openInbound } from '../parent-request.ts'
 import type { Span, TracesView } from './model.ts'
 
 /** Creates a span that begins at `start` with the event `seq`. */
-export function begin(
+export function beginSpan(
   state: TracesView,
   kind: Span['kind'],
   ends: { from: string; to: string },
@@ -37,14 +37,14 @@ export function begin(
 }
 
 /** Adds a span to the tree, below the one that caused it or among the roots. */
-export function place(state: TracesView, span: Span, parent: number | null): Span {
+export function attachSpan(state: TracesView, span: Span, parent: number | null): Span {
   span.parent = parent
   siblings(state, span).push(span)
   return span
 }
 
 /** Removes a span from the tree. It is one of the newest. */
-export function take(state: TracesView, span: Span): void {
+export function detachSpan(state: TracesView, span: Span): void {
   const among = siblings(state, span)
   among.splice(among.lastIndexOf(span), 1)
 }
@@ -52,7 +52,7 @@ export function take(state: TracesView, span: Span): void {
 const siblings = (state: TracesView, { parent }: Span): Span[] =>
   parent === null ? state.roots : state.spans[parent]!.children
 
-export function end(
+export function endSpan(
   state: TracesView,
   span: Span,
   { t, seq }: { t: Ns; seq: number },
@@ -66,17 +66,17 @@ export function end(
   if (errorWord !== undefined) span.errorWord = errorWord
   state.ended.push(span)
   const work = workOf(state, span).get(span.to)
-  if (work) close(work, span.id, t)
+  if (work) closeInbound(work, span.id, t)
 }
 
 const workOf = (state: TracesView, { kind }: Span) => (kind === 'call' ? state.calls : state.reading)
 
 /** Records that the called process works on a span from `from` on. */
-export function workOn(state: TracesView, span: Span, from: Ns, trace = ''): void {
+export function recordSpanWork(state: TracesView, span: Span, from: Ns, trace = ''): void {
   const all = workOf(state, span)
   let work = all.get(span.to)
-  if (!work) all.set(span.to, (work = noInbound()))
-  open(work, { exchange: span.id, from, trace })
+  if (!work) all.set(span.to, (work = emptyInbound()))
+  openInbound(work, { exchange: span.id, from, trace })
 }
 
 /**
@@ -84,7 +84,7 @@ export function workOn(state: TracesView, span: Span, from: Ns, trace = ''): voi
  * does not, the span is the only one that was open: a message, or a call if the log is older than these reports, or if
  * `isLoose`, because a library does the work in a task of its own.
  */
-export function causeOf(
+export function findParentSpan(
   state: TracesView,
   process: string,
   t: Ns,
@@ -97,14 +97,14 @@ export function causeOf(
 
 function spanOf(state: TracesView, work: WorkedOn): number | null {
   state.isExact = true
-  const id = carriedBy(state.carried, work)
+  const id = findWorkedOnExchange(state.carried, work)
   // The request had not arrived when its caller gave up, but has arrived since.
   if (id !== null) state.spans[id]!.arrived ??= work[1]
   return id
 }
 
 /** Records work that continued after the caller had given up. */
-export function goOn(state: TracesView, unwanted: NonNullable<Aside['unwanted']>): void {
+export function recordUnwantedWork(state: TracesView, unwanted: NonNullable<Aside['unwanted']>): void {
   for (const [conn, by, until] of unwanted) {
     const id = spanOf(state, [conn, by])
     if (id !== null) state.spans[id]!.workedUntil = until

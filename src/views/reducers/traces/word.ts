@@ -2,4 +2,7 @@ import type { Ns } from '../../../lib/time.ts'
 import type { FaultView } from '../faults.ts'
 
 /** A part of a sentence. Some parts link to a moment or to a fault. */
-export type Word = string | { text: string; moment: { seq: number; t: Ns } } | { text: string; fault: FaultView }
+export type SentencePart =
+  | string
+  | { text: string; moment: { seq: number; t: Ns } }
+  | { text: string; fault: FaultView }

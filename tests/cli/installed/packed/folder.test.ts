@@ -6,7 +6,7 @@ import { writeFiles } from '../../../../src/publish/autograder/folders.ts'
 import type { Part } from '../../../../src/cli/installed/packed/contents.ts'
 import { unpackedFolder } from '../../../../src/cli/installed/packed/folder.ts'
 import { listFiles } from '../../../../src/node/system/files.ts'
-import { compressPackage, QUICKEST } from '../../../../tools/package/compress.ts'
+import { compressPackage, FAST_COMPRESSION } from '../../../../tools/package/compress.ts'
 
 const SANDBOX = { 'pages/docs.js': 'docs', 'public/sandbox/empty': '', 'public/sandbox/site.zip': 'packages' }
 const PAGE = { 'site/assets/docs.js': 'docs', 'site/index.html': 'page' }
@@ -20,7 +20,7 @@ const unpacked = (part: Part = 'sandbox', root = 'package'): Promise<string> =>
 
 async function makePackage(root: string, more: Record<string, string> = {}): Promise<void> {
   writeFiles(at(root), { ...SANDBOX, ...PAGE, 'pglite/pglite.wasm': 'database', ...more })
-  await compressPackage(at(root), QUICKEST)
+  await compressPackage(at(root), FAST_COMPRESSION)
 }
 
 /** Makes the disk full for the last file of the sandbox, wherever `folder` is. */

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { bytesOf, textsOf, type Files } from '../../../../src/contract/files.ts'
-import { checksIn, servicesIn } from '../../../../src/contract/folder.ts'
+import { toFileBytes, selectTextFiles, type Files } from '../../../../src/contract/files.ts'
+import { selectPytestFiles, selectServiceFiles } from '../../../../src/contract/folder.ts'
 import type { Lesson } from '../../../../src/contract/lesson.ts'
 import { LIMITS } from '../../../../src/contract/limits.ts'
 import { parseGitHubAddress } from '../../../../src/lib/github-address.ts'
-import { projectOf } from '../../../../src/page/app/export-project.ts'
+import { buildExportedProject } from '../../../../src/page/app/export-project.ts'
 import { importProject } from '../../../../src/page/app/import/import-project.ts'
 import type { ImportSource, ImportWatcher } from '../../../../src/page/stores/playground/import.ts'
 import { MockGitHub } from './mock-github.ts'
@@ -117,7 +117,7 @@ describe('a zip', () => {
     await fc.assert(
       fc.asyncProperty(files, fc.constantFrom(0, 6), async (given, level) => {
         const read = await fromZip(zipOf(under('top/', given), { level }))
-        expect(Object.fromEntries(Object.entries(read.files).map(([path, file]) => [path, bytesOf(file)]))).toEqual(
+        expect(Object.fromEntries(Object.entries(read.files).map(([path, file]) => [path, toFileBytes(file)]))).toEqual(
           given,
         )
       }),
@@ -299,10 +299,10 @@ describe('GitHub', () => {
 
 describe('a download that is imported again', () => {
   const download = (files: Files) =>
-    textsOf(
-      projectOf(
-        { title: 'My shop', checks: textsOf(checksIn(files)), faults: [] } as unknown as Lesson,
-        servicesIn(files),
+    selectTextFiles(
+      buildExportedProject(
+        { title: 'My shop', checks: selectTextFiles(selectPytestFiles(files)), faults: [] } as unknown as Lesson,
+        selectServiceFiles(files),
         false,
       ),
     )

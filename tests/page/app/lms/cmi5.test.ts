@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { Cmi5Session } from '../../../../src/page/app/lms/cmi5.ts'
 import { readLaunch, type Launch } from '../../../../src/page/app/lms/cmi5-launch.ts'
 import type { Session } from '../../../../src/page/app/lms/session.ts'
-import { keptVisit } from '../../../../src/page/app/lms/visit.ts'
+import { createVisitStorage } from '../../../../src/page/app/lms/visit.ts'
 import { settle } from '../../stores/fakes.ts'
 import { FakeLrs, verbOf } from './fake-lrs.ts'
 
@@ -21,7 +21,7 @@ function tab(lrs: FakeLrs) {
   return (launch: Launch): Session =>
     new Cmi5Session(launch, {
       fetch: lrs.fetch,
-      visit: keptVisit(launch.fetch, () => storage),
+      visit: createVisitStorage(launch.fetch, () => storage),
       now: () => (now += 1000),
       newUuid: randomUUID,
     })

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { createStore } from 'zustand/vanilla'
-import { follow } from '../../../../src/page/app/lms/report-progress.ts'
+import { syncProgressToPlatform } from '../../../../src/page/app/lms/report-progress.ts'
 import type { Session } from '../../../../src/page/app/lms/session.ts'
 import type { Lesson } from '../../../../src/contract/lesson.ts'
 import { createStores } from '../../../../src/page/stores/index.ts'
@@ -58,7 +58,7 @@ export function freshBrowser() {
     const stores = createStores({ cards: lessons, loadLesson: async (id) => lessonAt(id) }, tab.ports)
     const platform = createStore(() => initialPlatformState(only))
     const visited: string[] = []
-    const follower = follow(
+    const follower = syncProgressToPlatform(
       session,
       lessons.filter(({ id }) => only === null || id === only),
       stores.progress,

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { openPlatform as open } from '../../../../src/page/app/lms/open.ts'
-import { ownSession } from '../../../../src/page/app/lms/own-session.ts'
+import { startDirectSession } from '../../../../src/page/app/lms/own-session.ts'
 
-const openPlatform = (kind: string, course: string) => open(() => ownSession(kind), course)
+const openPlatform = (kind: string, course: string) => open(() => startDirectSession(kind), course)
 
 afterEach(() => {
   vi.unstubAllGlobals()

@@ -3,10 +3,10 @@ import path from 'node:path'
 import { runInNewContext } from 'node:vm'
 import { strFromU8, unzipSync } from 'fflate'
 import { afterEach, describe, expect, it } from 'vitest'
-import { adviceOn, warningOn } from '../../../../src/publish/lms/advice.ts'
-import { outlineOf } from '../../../../src/publish/lms/outline.ts'
+import { formatScormAdvice, describeLostScos } from '../../../../src/publish/lms/advice.ts'
+import { buildCourseOutline } from '../../../../src/publish/lms/outline.ts'
 import { packageSite, type PackageKind } from '../../../../src/publish/lms/package.ts'
-import { scosIn } from '../../../../src/publish/lms/scorm.ts'
+import { extractScoIds } from '../../../../src/publish/lms/scorm.ts'
 import { siteCourse } from '../../../../src/publish/site/course.ts'
 import { course, lesson } from '../../../cli/course.ts'
 import { faultline, folder } from '../../../cli/faultline.ts'
@@ -41,7 +41,7 @@ const RELEASED_SCOS = [
 
 async function packed(kind: PackageKind, yaml = 'title: Distributed systems\n', options = {}) {
   const dir = at({ ...COURSE, ...SITE, 'lessons/course.yaml': yaml })
-  const outline = outlineOf(await siteCourse(dir))
+  const outline = buildCourseOutline(await siteCourse(dir))
   const files = unzipSync(packageSite(kind, outline, path.join(dir, 'site'), options))
   return { files, names: Object.keys(files), text: (name: string) => strFromU8(files[name]!) }
 }
@@ -171,23 +171,25 @@ describe('[K9] a package for a learning platform', () => {
 
   it('[K10] keeps the SCOs of earlier packages with --per-lesson, and warns where an upload would delete results', async () => {
     const scosOf = async (perLesson: boolean, yaml?: string) =>
-      scosIn((await packed('scorm', yaml, { perLesson })).text('imsmanifest.xml'))
+      extractScoIds((await packed('scorm', yaml, { perLesson })).text('imsmanifest.xml'))
     const [whole, lessons] = [await scosOf(false), await scosOf(true)]
     // Platforms have results under these identifiers.
     expect(lessons).toEqual(RELEASED_SCOS)
     expect(await scosOf(false, 'title: Another title\n')).toEqual(whole)
-    expect([warningOn([], whole), warningOn(whole, whole), warningOn(lessons.slice(1), lessons)]).toEqual([
-      null,
-      null,
-      null,
-    ])
-    expect(warningOn(lessons, whole)).toMatch(/had a SCO for each lesson.*deletes all their results.*with --per-lesson/)
-    expect(warningOn(whole, lessons)).toMatch(/had one SCO for the course.*without --per-lesson/)
-    expect(warningOn(lessons, lessons.slice(1))).toContain(`1 lesson that this one lacks: ${lessons[0]}`)
-    expect(adviceOn(whole)).toContain('build with --per-lesson')
-    expect(adviceOn(lessons)).toContain('"Learning objects"')
-    for (const scos of [whole, lessons]) expect(adviceOn(scos)).toMatch(/"New window"[^]*"Height" to 100%/)
-    expect([true, false].map((has) => adviceOn(whole, has).includes('--no-solutions'))).toEqual([true, false])
+    expect([
+      describeLostScos([], whole),
+      describeLostScos(whole, whole),
+      describeLostScos(lessons.slice(1), lessons),
+    ]).toEqual([null, null, null])
+    expect(describeLostScos(lessons, whole)).toMatch(
+      /had a SCO for each lesson.*deletes all their results.*with --per-lesson/,
+    )
+    expect(describeLostScos(whole, lessons)).toMatch(/had one SCO for the course.*without --per-lesson/)
+    expect(describeLostScos(lessons, lessons.slice(1))).toContain(`1 lesson that this one lacks: ${lessons[0]}`)
+    expect(formatScormAdvice(whole)).toContain('build with --per-lesson')
+    expect(formatScormAdvice(lessons)).toContain('"Learning objects"')
+    for (const scos of [whole, lessons]) expect(formatScormAdvice(scos)).toMatch(/"New window"[^]*"Height" to 100%/)
+    expect([true, false].map((has) => formatScormAdvice(whole, has).includes('--no-solutions'))).toEqual([true, false])
     const refused = await faultline(at(COURSE), 'build', '--per-lesson')
     expect([refused.code, refused.stderr]).toEqual([2, expect.stringContaining('--per-lesson needs --lms scorm')])
   })
@@ -201,7 +203,7 @@ describe('[K9] a package for a learning platform', () => {
     ])
     expect(readFileSync(path.join(dir, 'notes.zip'), 'utf8')).toBe('mine')
     // A package may be replaced, so the error here is about the course.
-    writeFileSync(path.join(dir, 'notes.zip'), packageSite('cmi5', outlineOf(await siteCourse(dir)), dir))
+    writeFileSync(path.join(dir, 'notes.zip'), packageSite('cmi5', buildCourseOutline(await siteCourse(dir)), dir))
     writeFileSync(path.join(dir, 'lessons/course.yaml'), 'colour: none\n')
     expect((await faultline(dir, 'build', '--lms', 'scorm', '--out', 'notes.zip')).stderr).toContain(
       'the course has problems',

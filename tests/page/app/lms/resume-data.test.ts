@@ -1,17 +1,17 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  keyOf,
+  hashLessonId,
   readResumeData,
   writeResumeData,
   type ResumeData,
   type StoredResult,
 } from '../../../../src/page/app/lms/resume-data.ts'
 import { readDiff, writeDiff } from '../../../../src/page/app/lms/work-diff.ts'
-import { applyEdits, editsOf } from '../../../../src/contract/files.ts'
+import { applyEdits, computeFileEdits } from '../../../../src/contract/files.ts'
 
 const RUNS = { seed: 31, numRuns: 100 }
-const key = fc.string().map(keyOf)
+const key = fc.string().map(hashLessonId)
 const scoring = fc.constantFrom<Pick<StoredResult, 'scoring'>>({}, { scoring: 'guards' }, { scoring: 'estimate' })
 const result = fc
   .tuple(fc.nat(20), fc.nat(20), fc.nat(400), fc.nat(400), fc.nat(4e7), scoring)
@@ -85,7 +85,7 @@ describe('[K11] a diff of a learner’s work', () => {
   it('gives the same files', () => {
     fc.assert(
       fc.property(files, files, (start, mine) => {
-        const read = readDiff(writeDiff({ variant: 0, edits: editsOf(start, mine) }, [start])!, [start])!
+        const read = readDiff(writeDiff({ variant: 0, edits: computeFileEdits(start, mine) }, [start])!, [start])!
         expect([applyEdits(start, read.edits), read.rejected]).toEqual([mine, []])
       }),
       { ...RUNS, numRuns: 300 },

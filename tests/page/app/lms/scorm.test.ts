@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { standingIn } from '../../../../src/page/app/lms/results.ts'
+import { computePlatformStanding } from '../../../../src/page/app/lms/results.ts'
 import { freshBrowser, idle, LESSONS, STARTER } from './learner.ts'
 import { isCompleteInMoodle, moodleGrade } from './moodle.ts'
 import { Player } from './player.ts'
@@ -34,7 +34,7 @@ describe('[K10] with Moodle’s default settings', () => {
 
   it('no rounding gives 100 while a check fails', () => {
     const almost = { lessonId: first.id, passed: ['a'], total: 2, points: 99_999, pointsMax: 100_000 }
-    expect(Math.round(standingIn([first], { [first.id]: almost }).score * 1e4)).toBe(9999)
+    expect(Math.round(computePlatformStanding([first], { [first.id]: almost }).score * 1e4)).toBe(9999)
   })
 
   it('a SCO for each lesson gives 100 for one of them, which is why it is not the default', async () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Lesson } from '../../../../src/contract/lesson.ts'
-import { neededFiles, sizeOf, type Site } from '../../../../src/page/stores/offline/needed-files.ts'
+import { neededFiles, sumFileSizes, type Site } from '../../../../src/page/stores/offline/needed-files.ts'
 import { offlineNeeds } from '../../../../src/publish/site/offline-needs.ts'
 import { lesson } from '../fakes.ts'
 
@@ -47,7 +47,7 @@ it('[K25] every part needs the sandbox, the editor and the packages, each in the
     'sandbox/worker.js',
     'editor/ruff.js',
   ])
-  expect(sizeOf(neededFiles(site, ['plain']).slice(0, 4))).toBe(1000 + 300 + 100 + 7)
+  expect(sumFileSizes(neededFiles(site, ['plain']).slice(0, 4))).toBe(1000 + 300 + 100 + 7)
   expect(namesFor()).toEqual([])
 })
 

@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { importEdit, statementOf } from '../../../../src/page/ui/editor/python/import-edit.ts'
+import { importEdit, formatImportStatement } from '../../../../src/page/ui/editor/python/import-edit.ts'
 import { libraryNames, projectNames, type Importable } from '../../../../src/page/ui/editor/python/importable.ts'
 import { Libraries } from '../../../../src/page/ui/editor/python/libraries.ts'
 import { ROOT } from './pyright.ts'
@@ -36,7 +36,7 @@ it.each([
   'import asyncio',
   'import httpx2',
 ])('[U54] the first offer for its name is `%s`', (statement) => {
-  expect(statementOf(named(statement.split(' ').at(-1)!)!)).toBe(statement)
+  expect(formatImportStatement(named(statement.split(' ').at(-1)!)!)).toBe(statement)
 })
 
 it('[U54] a file is offered what its own service defines, and nothing private or of another service', () => {
@@ -45,11 +45,9 @@ it('[U54] a file is offered what its own service defines, and nothing private or
     'orders/db/tables.py': '"""\nword = 1\n"""\nLIMIT: int = 3\n_hidden = 1\nclass Order:\n    item = 1\n',
     'payments/cards.py': 'def charge(): ...\n',
   }
-  expect(projectNames('orders/main.py', texts, [{ root: 'orders', extraPaths: [] }]).map(statementOf)).toEqual([
-    'from db import tables',
-    'from db.tables import Order',
-    'from db.tables import LIMIT',
-  ])
+  expect(
+    projectNames('orders/main.py', texts, [{ root: 'orders', extraPaths: [] }]).map(formatImportStatement),
+  ).toEqual(['from db import tables', 'from db.tables import Order', 'from db.tables import LIMIT'])
 })
 
 it.each([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { textsOf } from '../../../../src/contract/files.ts'
+import { selectTextFiles } from '../../../../src/contract/files.ts'
 import { readLab } from '../../../../src/lab/read-lab.ts'
 import { overlay } from '../../../../src/course/lesson/overlay.ts'
 import { packagesOfCourse } from '../../../../src/node/packages/course-packages.ts'
@@ -15,7 +15,7 @@ it('[Y2] underlines nothing in the lessons’ solutions', async () => {
   // All lessons are in one project, so that the packages are read only once.
   const lessons = await readLessons(ROOT)
   for (const { lesson } of lessons) {
-    const own = textsOf(overlay(lesson.start, lesson.solution))
+    const own = selectTextFiles(overlay(lesson.start, lesson.solution))
     const within = (path: string) => `${lesson.id}/${path}`.replace(/\/$/, '')
     for (const [path, text] of Object.entries(own)) files[within(path)] = text
     for (const { root, extraPaths } of importRoots(readLab(own).lab))

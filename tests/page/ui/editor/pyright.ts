@@ -7,7 +7,12 @@ import { initialize } from '../../../../src/page/ui/editor/python/initialize.ts'
 import { Libraries } from '../../../../src/page/ui/editor/python/libraries.ts'
 import type { PublishedDiagnostics } from '../../../../src/page/ui/editor/python/protocol.ts'
 import { startPyright, type Pyright, type PyrightModule } from '../../../../src/page/ui/editor/python/pyright.ts'
-import { configFor, importRoots, PROJECT, type ImportRoot } from '../../../../src/page/ui/editor/python/settings.ts'
+import {
+  buildPyrightConfig,
+  importRoots,
+  PROJECT,
+  type ImportRoot,
+} from '../../../../src/page/ui/editor/python/settings.ts'
 import { isHelpful } from '../../../../src/page/ui/editor/python/filter-diagnostics.ts'
 
 export const ROOT = path.resolve(import.meta.dirname, '../../../..')
@@ -44,7 +49,7 @@ export class Editor {
       .map(([name, text]) => [`${PROJECT}/${name}`, text])
     this.pyright = startPyright(module, port2 as never, libraries, {
       ...Object.fromEntries(python),
-      [`${PROJECT}/pyrightconfig.json`]: configFor(roots),
+      [`${PROJECT}/pyrightconfig.json`]: buildPyrightConfig(roots),
     })
     this.connection = connect(port1 as never, initialize.answer, (method, params) => {
       if (method !== 'textDocument/publishDiagnostics') return

@@ -1,20 +1,20 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { textsOf } from '../../../../src/contract/files.ts'
+import { selectTextFiles } from '../../../../src/contract/files.ts'
 import { overlay } from '../../../../src/course/lesson/overlay.ts'
-import { withRules, type Ruff } from '../../../../src/page/ui/editor/python/ruff-rules.ts'
+import { configureRuff, type Ruff } from '../../../../src/page/ui/editor/python/ruff-rules.ts'
 import { readLessons } from '../../../../tools/vite/lessons.ts'
 import { ROOT } from './pyright.ts'
 
 // @reads lessons/
 
 const FOLDER = path.join(ROOT, 'public', 'editor')
-let ruff: ReturnType<typeof withRules>
+let ruff: ReturnType<typeof configureRuff>
 beforeAll(async () => {
   const module = (await import(/* @vite-ignore */ path.join(FOLDER, 'ruff.js'))) as Ruff
   await module.default({ module_or_path: fs.readFileSync(path.join(FOLDER, 'ruff_wasm_bg.wasm')) })
-  ruff = withRules(module)
+  ruff = configureRuff(module)
 })
 const codes = (text: string) => ruff.faultsIn(text).map(({ code }) => code)
 
@@ -31,7 +31,7 @@ it('[Y2] has nothing to say about the lessons’ files, and nothing to format in
   const found: string[] = []
   for (const { lesson } of await readLessons(ROOT)) {
     for (const files of [lesson.start, overlay(lesson.start, lesson.solution)]) {
-      for (const [name, text] of Object.entries(textsOf(files))) {
+      for (const [name, text] of Object.entries(selectTextFiles(files))) {
         if (!name.endsWith('.py')) continue
         found.push(...codes(text).map((code) => `${lesson.id} ${name}: ${code}`))
         if (ruff.formatted(text) !== text) found.push(`${lesson.id} ${name}: format`)

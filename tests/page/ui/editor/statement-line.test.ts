@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { statementFrom } from '../../../../src/page/ui/editor/statement-line.ts'
+import { findBreakableLine } from '../../../../src/page/ui/editor/statement-line.ts'
 
 const LINES = `@app.post("/orders")
 async def place_order(
@@ -15,5 +15,5 @@ async def place_order(
 `.split('\n')
 
 it('[DB6] moves a breakpoint to the next statement that runs', () => {
-  expect([1, 2, 5, 8, 9, 10, 11, 12].map((line) => statementFrom(LINES, line))).toEqual([9, 9, 9, 9, 9, 11, 11, 12])
+  expect([1, 2, 5, 8, 9, 10, 11, 12].map((line) => findBreakableLine(LINES, line))).toEqual([9, 9, 9, 9, 9, 11, 11, 12])
 })

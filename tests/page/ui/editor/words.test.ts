@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest'
-import { brief } from '../../../../src/page/ui/editor/python/shorten-docs.ts'
-import { likelySort, namesIn } from '../../../../src/page/ui/editor/python/rank-completions.ts'
+import { shortenDocs } from '../../../../src/page/ui/editor/python/shorten-docs.ts'
+import { likelySortKey, extractIdentifiers } from '../../../../src/page/ui/editor/python/rank-completions.ts'
 
 it('[Y1] documentation begins with a few lines of a long signature, and a short one is whole', () => {
   const long = (count: number) =>
     `\`\`\`python\n(method) def get(\n${Array.from({ length: count }, (_, i) => `    a${i}: int`).join(',\n')}\n) -> None\n\`\`\`\n---\nAdds a path.`
-  expect(brief(long(25))).toBe(
+  expect(shortenDocs(long(25))).toBe(
     '```python\n(method) def get(\n    a0: int,\n    a1: int,\n    a2: int,\n    a3: int,\n    ...  # 21 more\n) -> None\n```\n---\nAdds a path.',
   )
-  expect(brief(long(6))).toBe(long(6))
-  expect(brief('```python\n(class) Order\n```')).toBe('```python\n(class) Order\n```')
+  expect(shortenDocs(long(6))).toBe(long(6))
+  expect(shortenDocs('```python\n(class) Order\n```')).toBe('```python\n(class) Order\n```')
 })
 
 const inOrder = (before: string, file: string, labels: string[]) => {
-  const sortOf = (label: string) => likelySort(before, label, namesIn(file)) ?? label
+  const sortOf = (label: string) => likelySortKey(before, label, extractIdentifiers(file)) ?? label
   return labels.toSorted((a, b) => (sortOf(a) < sortOf(b) ? -1 : 1))
 }
 
@@ -37,5 +37,5 @@ it('[Y1] behind another dot comes first what the file names, such as a model’s
     'model_dump',
   ])
   expect(inOrder('    o', file, ['Order', 'open'])).toEqual(['Order', 'open'])
-  expect(likelySort('x = @', 'get', namesIn('get'))).toBeUndefined()
+  expect(likelySortKey('x = @', 'get', extractIdentifiers('get'))).toBeUndefined()
 })

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { BusSystem } from '../../../../src/contract/bus.ts'
 import type { LabEvent } from '../../../../src/contract/events.ts'
 import { bus, type BrokerView, type GroupView } from '../../../../src/views/reducers/index.ts'
-import { channelsOf, firstMessage } from '../../../../src/page/ui/panels/bus/channels.ts'
+import { listPublishChannels, defaultMessage } from '../../../../src/page/ui/panels/bus/channels.ts'
 import { groupText } from '../../../../src/page/ui/panels/bus/groups.ts'
-import { lagsOf, stillAwaited } from '../../../../src/page/ui/panels/bus/lag.ts'
+import { listReaderLags, listPendingReaders } from '../../../../src/page/ui/panels/bus/lag.ts'
 
 const group = (members: GroupView['members'], more: Partial<GroupView> = {}): GroupView => ({
   name: 'g',
@@ -74,7 +74,7 @@ describe('a message by hand begins', () => {
         detail: { partitions: 1 },
       })),
     )
-    expect([channelsOf(kafka), firstMessage(kafka).channel]).toEqual([['orders'], 'orders'])
+    expect([listPublishChannels(kafka), defaultMessage(kafka).channel]).toEqual([['orders'], 'orders'])
   })
 
   it('with a subject that was used, not with the name of a stream or a key of a bucket', () => {
@@ -84,7 +84,7 @@ describe('a message by hand begins', () => {
       { kind: 'bus.produce', message: 1, channel: '$KV.carts.ann', queues: ['KV_carts'], offset: 1 },
       { kind: 'bus.produce', message: 2, channel: 'orders.new', queues: ['ORDERS'], offset: 1 },
     )
-    expect([channelsOf(nats), firstMessage(nats).channel]).toEqual([['orders.new'], 'orders.new'])
+    expect([listPublishChannels(nats), defaultMessage(nats).channel]).toEqual([['orders.new'], 'orders.new'])
   })
 
   it('with a queue or a topic of AWS, not with a function that a topic calls', () => {
@@ -94,7 +94,7 @@ describe('a message by hand begins', () => {
       channel: 'a topic',
       queues: ['a queue', 'payments'],
     })
-    expect(channelsOf(aws)).toEqual(['a queue', 'a topic'])
+    expect(listPublishChannels(aws)).toEqual(['a queue', 'a topic'])
   })
 
   it('with a queue by way of the default exchange', () => {
@@ -104,7 +104,7 @@ describe('a message by hand begins', () => {
       { kind: 'bus.channel', what: 'exchange', name: 'shop' },
       { kind: 'bus.channel', what: 'queue', name: 'bills' },
     )
-    expect([channelsOf(rabbit), firstMessage(rabbit)]).toEqual([
+    expect([listPublishChannels(rabbit), defaultMessage(rabbit)]).toEqual([
       ['shop'],
       { channel: '', routing: 'bills', key: null, headers: [], body: '' },
     ])
@@ -148,10 +148,10 @@ describe('[B6] lag', () => {
       ...[0, 1, 2].map((offset) => deliver('mails', offset)),
       commit('mails', 3),
     )
-    expect(lagsOf(broker.lanes.get('orders/0')!)).toEqual([
+    expect(listReaderLags(broker.lanes.get('orders/0')!)).toEqual([
       { reader: 'shipping', waiting: 2 },
       { reader: 'mails', waiting: 0 },
     ])
-    expect(broker.list.map((message) => stillAwaited(broker, message))).toEqual([[], ['shipping'], ['shipping']])
+    expect(broker.list.map((message) => listPendingReaders(broker, message))).toEqual([[], ['shipping'], ['shipping']])
   })
 })

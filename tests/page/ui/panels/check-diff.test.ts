@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { comparisonIn } from '../../../../src/page/ui/panels/checks/comparison.ts'
+import { parseComparison } from '../../../../src/page/ui/panels/checks/comparison.ts'
 import { jsonDiff } from '../../../../src/page/ui/panels/checks/json-diff.ts'
-import { jsonOf, readLiteral } from '../../../../src/page/ui/panels/checks/literals.ts'
+import { formatJsonLine, readLiteral } from '../../../../src/page/ui/panels/checks/literals.ts'
 
 /** Returns the shortened message, then the lines that differ. */
 function shown(message: string, body = ''): string[] | null {
-  const comparison = comparisonIn(message, body)
+  const comparison = parseComparison(message, body)
   if (comparison === null) return null
   const lines = jsonDiff(comparison.expected, comparison.actual).filter(({ side }) => side !== 'both')
   return [comparison.message, ...lines.map(({ side, text }) => `${side} ${text}`)]
@@ -67,8 +67,8 @@ describe('[U31] expected and actual', () => {
         (value, junk) => {
           const text = JSON.stringify(value)
           const read = readLiteral(text + junk, 0)!
-          expect([JSON.parse(jsonOf(read.value)), read.to]).toEqual([JSON.parse(text), text.length])
-          comparisonIn(`${junk}, expected ${junk}`, junk)
+          expect([JSON.parse(formatJsonLine(read.value)), read.to]).toEqual([JSON.parse(text), text.length])
+          parseComparison(`${junk}, expected ${junk}`, junk)
         },
       ),
       { seed: 1 },

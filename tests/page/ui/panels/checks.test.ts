@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { summariseChecks } from '../../../../src/page/stores/index.ts'
-import { byReason } from '../../../../src/page/ui/panels/checks/by-reason.ts'
-import { placesIn } from '../../../../src/page/ui/panels/parts/code-references.ts'
+import { groupFailuresByReason } from '../../../../src/page/ui/panels/checks/by-reason.ts'
+import { findCodeReferences } from '../../../../src/page/ui/panels/parts/code-references.ts'
 import { checkResult } from '../fake-runtime.ts'
 
 it('one reason for several failures is told once', () => {
@@ -16,7 +16,7 @@ it('one reason for several failures is told once', () => {
     { ...broken('d'), hidden: true },
     checkResult('e', 'failed'),
   ]
-  expect(byReason(summariseChecks(results)).map((same) => same.map(({ id }) => id))).toEqual([
+  expect(groupFailuresByReason(summariseChecks(results)).map((same) => same.map(({ id }) => id))).toEqual([
     ['a', 'c'],
     ['b'],
     ['d'],
@@ -26,7 +26,7 @@ it('one reason for several failures is told once', () => {
 
 it('[G21] a service that does not start is one finding, for hidden checks too', () => {
   const dead = (id: string) => ({ ...checkResult(id, 'failed'), notStarted: { service: 'orders', traceback: '' } })
-  expect(byReason(summariseChecks([dead('a'), { ...dead('b'), hidden: true }]))).toHaveLength(1)
+  expect(groupFailuresByReason(summariseChecks([dead('a'), { ...dead('b'), hidden: true }]))).toHaveLength(1)
 })
 
 it('[U47] checks that fail for one mistake are one finding, which a hidden check joins only if another shows it', () => {
@@ -43,16 +43,20 @@ it('[U47] checks that fail for one mistake are one finding, which a hidden check
     failed('d', 'y', true),
     failed('e', 'y', true),
   ]
-  expect(byReason(summariseChecks(results)).map((same) => same.map(({ id }) => id).join())).toEqual(['a,b,c', 'd', 'e'])
+  expect(groupFailuresByReason(summariseChecks(results)).map((same) => same.map(({ id }) => id).join())).toEqual([
+    'a,b,c',
+    'd',
+    'e',
+  ])
 })
 
 it('lines of the learner’s own files are found in messages and tracebacks', () => {
   const find = (file: string) => ({ '/app/main.py': 'orders/main.py', 'orders/main.py': 'orders/main.py' })[file]
   const traceback =
     '  File "/app/main.py", line 12, in order\n  File "/usr/lib/python3.14/asyncio/base.py", line 7, in run'
-  expect(placesIn(traceback, find)).toEqual([{ path: 'orders/main.py', line: 12, from: 2, to: 30 }])
+  expect(findCodeReferences(traceback, find)).toEqual([{ path: 'orders/main.py', line: 12, from: 2, to: 30 }])
   const message = 'it ended with code 3 (orders/main.py:48), see `orders/main.py:7`'
-  expect(placesIn(message, find).map(({ line, from, to }) => [line, message.slice(from, to)])).toEqual([
+  expect(findCodeReferences(message, find).map(({ line, from, to }) => [line, message.slice(from, to)])).toEqual([
     [48, 'orders/main.py:48'],
     [7, '`orders/main.py:7`'],
   ])

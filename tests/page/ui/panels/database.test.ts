@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { DatabaseContents, Row, Table } from '../../../../src/contract/inspection.ts'
-import { interpret, withHint } from '../../../../src/page/ui/panels/database/psql.ts'
+import { runPsqlCommands, withHint } from '../../../../src/page/ui/panels/database/psql.ts'
 import { nextReading, NO_READING, rowKey, tableKey } from '../../../../src/page/ui/panels/database/readings.ts'
 
 const table = (database: string, name: string, count = 3): Table => ({
@@ -19,15 +19,15 @@ const DATABASES = [
 ]
 
 describe("[U36] psql's commands", () => {
-  const answerTo = (text: string, database = 'stock') => interpret(text, database, DATABASES).answer!
+  const answerTo = (text: string, database = 'stock') => runPsqlCommands(text, database, DATABASES).answer!
 
   it('choose the database for the lines that follow', () => {
-    expect(interpret(' \\c stock;\r\nselect 1', 'postgres', DATABASES)).toEqual({
+    expect(runPsqlCommands(' \\c stock;\r\nselect 1', 'postgres', DATABASES)).toEqual({
       database: 'stock',
       sql: 'select 1',
       answer: null,
     })
-    expect(interpret('\\c stok\ndrop table items', 'postgres', DATABASES)).toMatchObject({
+    expect(runPsqlCommands('\\c stok\ndrop table items', 'postgres', DATABASES)).toMatchObject({
       database: 'postgres',
       sql: '',
       answer: { error: { message: 'database "stok" does not exist', hint: 'Choose one of: stock, postgres.' } },
@@ -52,12 +52,12 @@ describe("[U36] psql's commands", () => {
       fc.property(fc.string({ minLength: 1 }), (name) => {
         const quoted = `"${name.replaceAll('"', '""')}"`
         const databases = [{ name, tables: [table(name, name)] }]
-        expect(interpret(`\\c ${quoted}\n\\d ${quoted}`, 'postgres', databases)).toMatchObject({
+        expect(runPsqlCommands(`\\c ${quoted}\n\\d ${quoted}`, 'postgres', databases)).toMatchObject({
           database: name,
           answer: { error: null },
         })
-        expect(interpret(`\\${name}`, 'stock', DATABASES)).toMatchObject({ sql: '', answer: {} })
-        expect(interpret(`select ${name}`, 'stock', null).sql).toBe(`select ${name}`)
+        expect(runPsqlCommands(`\\${name}`, 'stock', DATABASES)).toMatchObject({ sql: '', answer: {} })
+        expect(runPsqlCommands(`select ${name}`, 'stock', null).sql).toBe(`select ${name}`)
       }),
       { seed: 1, numRuns: 200 },
     )

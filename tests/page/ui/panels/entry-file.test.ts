@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readLab } from '../../../../src/lab/read-lab.ts'
-import { entryOf } from '../../../../src/page/ui/panels/map/entry-file.ts'
+import { findEntryFile } from '../../../../src/page/ui/panels/map/entry-file.ts'
 
 const FILES = {
   'other/main.py': 'app = 1\n',
@@ -18,7 +18,7 @@ function opened(settings: string): string | null {
   const files = { ...FILES, 'compose.yaml': `services:\n  shop: {${settings}}\n` }
   const { lab, problems } = readLab(files)
   expect(problems).toEqual([])
-  const entry = entryOf(lab!.services[0]!, files)
+  const entry = findEntryFile(lab!.services[0]!, files)
   return entry && `${entry.path}:${entry.line}`
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { faultSpecSchema, type FaultScope, type FaultSpec } from '../../../../src/contract/faults.ts'
 import {
-  draftOf,
+  faultToDraft,
   emptyDraft,
   FAULT_KINDS,
   readDraft,
@@ -36,11 +36,11 @@ describe('the form of any fault', () => {
   it('[X5] shows a fault that there is, as it is', () => {
     for (const { type } of FAULT_KINDS) {
       const fault = read(type) as { spec: FaultSpec; scope: FaultScope }
-      expect(readDraft(draftOf(fault.spec, fault.scope))).toEqual(fault)
+      expect(readDraft(faultToDraft(fault.spec, fault.scope))).toEqual(fault)
     }
     const scope: FaultScope = { from: 'orders', to: 'payments', toxicity: 0.4, duration: 1500, mode: 'fixed', value: 2 }
     const spec: FaultSpec = { type: 'http_abort', httpStatus: 500 }
-    expect(readDraft(draftOf(spec, scope))).toEqual({ spec, scope })
+    expect(readDraft(faultToDraft(spec, scope))).toEqual({ spec, scope })
   })
 
   it('reads choices, lists, signs and modes', () => {

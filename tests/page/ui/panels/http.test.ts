@@ -2,16 +2,21 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../../src/lib/time.ts'
 import {
-  exceptionIn,
+  extractExceptionLine,
   exchanges,
   logs,
   statusText,
-  tracebackOf,
+  findResponseTraceback,
   type ProcessView,
 } from '../../../../src/views/reducers/index.ts'
 import { callLines } from '../../../../src/page/ui/panels/http/Calls.tsx'
 import { summariseBurst } from '../../../../src/page/ui/panels/http/burst.ts'
-import { asSaved, burstOf, requestOfEvent, targetOf } from '../../../../src/page/ui/panels/http/shown-request.ts'
+import {
+  asSaved,
+  findRequestBurst,
+  requestOfEvent,
+  splitRequestUrl,
+} from '../../../../src/page/ui/panels/http/shown-request.ts'
 import {
   encodedUrl,
   headersText,
@@ -19,8 +24,8 @@ import {
   urlProblem,
   withContentType,
 } from '../../../../src/page/ui/panels/http/headers.ts'
-import { outcomeOf, sentRequests } from '../../../../src/page/ui/panels/http/history.ts'
-import { pretty } from '../../../../src/page/ui/panels/http/pretty.ts'
+import { getRequestOutcome, sentRequests } from '../../../../src/page/ui/panels/http/history.ts'
+import { prettyPrintJson } from '../../../../src/page/ui/panels/http/pretty.ts'
 import { whyRefused } from '../../../../src/page/ui/panels/http/why-refused.ts'
 import { script } from '../../../views/reducers/events.ts'
 
@@ -75,7 +80,7 @@ describe('history', () => {
     })
   const outcome = (s: ReturnType<typeof script>) => {
     const [sent] = sentRequests.apply(sentRequests.create(), s.events).list
-    return outcomeOf(sent!, exchanges.apply(exchanges.create(), s.events))
+    return getRequestOutcome(sent!, exchanges.apply(exchanges.create(), s.events))
   }
 
   it('follows a request to its answer', () => {
@@ -104,9 +109,9 @@ describe('history', () => {
     s.response(40, 41, s.request(32, 33, 'client', 'orders', { request: 'b+2' }), 'client', 'orders', 503)
     s.response(50, 51, s.request(42, 43, 'client', 'orders', { request: 'b+3' }), 'client', 'orders')
     const { list } = sentRequests.apply(sentRequests.create(), s.events)
-    const burst = burstOf(list, list[2]!)
+    const burst = findRequestBurst(list, list[2]!)
     expect(burst.map(({ id }) => id)).toEqual(['b', 'b+1', 'b+2', 'b+3'])
-    expect(burstOf(list, list[6]!).map(({ id }) => id)).toEqual(['check-1', 'check-2'])
+    expect(findRequestBurst(list, list[6]!).map(({ id }) => id)).toEqual(['check-1', 'check-2'])
     const { tallies, durations } = summariseBurst(burst, exchanges.apply(exchanges.create(), s.events))
     expect(tallies.map(({ text, requests }) => `${requests.length} ${text}`)).toEqual([
       '1 503 Service Unavailable',
@@ -127,7 +132,7 @@ describe('history', () => {
     const saved = [one, { ...one, name: 'Ten', times: 10 }]
     expect([1, 10, 3].map((times) => asSaved({ ...one, times }, saved).name)).toEqual(['One', 'Ten', 'One'])
     expect(asSaved({ ...one, method: 'PUT' }, saved).name).toBe('')
-    expect(targetOf(one.url)).toEqual({ service: 'orders', path: '/a?b=1' })
+    expect(splitRequestUrl(one.url)).toEqual({ service: 'orders', path: '/a?b=1' })
   })
 
   it('tells a failure before and after the request had arrived', () => {
@@ -187,8 +192,8 @@ describe('the exception behind an error response', () => {
     })
     const [state, printed] = [exchanges.apply(exchanges.create(), s.events), logs.apply(logs.create(), s.events)]
     const behind = (id: number) => {
-      const found = tracebackOf(state.byId.get(id)!, printed)
-      return found && exceptionIn(found.text)
+      const found = findResponseTraceback(state.byId.get(id)!, printed)
+      return found && extractExceptionLine(found.text)
     }
     expect([one, two, fine, aborted].map((id) => behind(id!))).toEqual([
       "NameError: name 'ORDER' is not defined",
@@ -210,28 +215,28 @@ describe('the exception behind an error response', () => {
     ]
     s.add(12, 'orders', 'stderr', { text: chain.join('\n') + traceback(50, 'KeyError: 1') })
     const exchange = exchanges.apply(exchanges.create(), s.events).byId.get(id)!
-    expect(tracebackOf(exchange, logs.apply(logs.create(), s.events))!.text).toContain('line 34')
+    expect(findResponseTraceback(exchange, logs.apply(logs.create(), s.events))!.text).toContain('line 34')
   })
 })
 
 describe('pretty', () => {
   it('indents JSON and leaves the rest', () => {
-    expect(pretty('{"a":1}')).toBe('{"a": 1}')
-    expect(pretty(`{"loc":["body","item"],"msg":"${'x'.repeat(70)}","ctx":{}}`)).toBe(
+    expect(prettyPrintJson('{"a":1}')).toBe('{"a": 1}')
+    expect(prettyPrintJson(`{"loc":["body","item"],"msg":"${'x'.repeat(70)}","ctx":{}}`)).toBe(
       `{\n  "loc": ["body", "item"],\n  "msg": "${'x'.repeat(70)}",\n  "ctx": {}\n}`,
     )
-    expect(pretty('{broken')).toBe('{broken')
-    expect(pretty('<b>x</b>')).toBe('<b>x</b>')
+    expect(prettyPrintJson('{broken')).toBe('{broken')
+    expect(prettyPrintJson('<b>x</b>')).toBe('<b>x</b>')
     expect(statusText(503)).toBe('503 Service Unavailable')
     expect(statusText(299)).toBe('299')
   })
 
   it('changes nothing but the white space between tokens', () => {
-    expect(pretty('{"2":1.0,"1":12345678901234567890}')).toBe('{"2": 1.0, "1": 12345678901234567890}')
+    expect(prettyPrintJson('{"2":1.0,"1":12345678901234567890}')).toBe('{"2": 1.0, "1": 12345678901234567890}')
     fc.assert(
       fc.property(fc.array(fc.jsonValue()), fc.constantFrom(0, 4), (value, indent) => {
         const text = JSON.stringify(value, null, indent)
-        expect(JSON.parse(pretty(text))).toEqual(JSON.parse(text))
+        expect(JSON.parse(prettyPrintJson(text))).toEqual(JSON.parse(text))
       }),
       { seed: 1 },
     )

@@ -4,10 +4,10 @@ import { hasProgram } from '../../../../src/contract/lab.ts'
 import { loadLessons } from '../../../../src/course/lesson/load.ts'
 import { readLab } from '../../../../src/lab/read-lab.ts'
 import { NAME_PX, overlap } from '../../../../src/page/ui/panels/map/boxes.ts'
-import { entryOf } from '../../../../src/page/ui/panels/map/entry-file.ts'
+import { findEntryFile } from '../../../../src/page/ui/panels/map/entry-file.ts'
 import type { Size } from '../../../../src/page/ui/panels/map/geometry.ts'
-import { place } from '../../../../src/page/ui/panels/map/layout.ts'
-import { picture } from '../../../../src/page/ui/panels/map/map-content.ts'
+import { layOutGraph } from '../../../../src/page/ui/panels/map/layout.ts'
+import { buildMapContent } from '../../../../src/page/ui/panels/map/map-content.ts'
 import { faults, topology } from '../../../../src/views/reducers/index.ts'
 
 // @reads lessons/
@@ -15,7 +15,7 @@ import { faults, topology } from '../../../../src/views/reducers/index.ts'
 const lessons = (await loadLessons(ROOT)).map(({ lesson }) => {
   const lab = readLab(lesson.start).lab!
   const asked = lesson.requests.map(({ url }) => url)
-  const { nodes, links } = picture(lab, topology.create(), faults.create(), 0, false, undefined, asked)
+  const { nodes, links } = buildMapContent(lab, topology.create(), faults.create(), 0, false, undefined, asked)
   return { ...lesson, lab, graph: { nodes, edges: links } }
 })
 /** One lesson for each shape of map. */
@@ -34,7 +34,7 @@ describe("[U32] every lesson's map", () => {
   ])('is whole and readable %s', (_, room) => {
     expect(Math.max(...shapes.map(({ graph }) => graph.nodes.length))).toBeGreaterThan(10)
     for (const { id, graph } of shapes) {
-      const { boxes, routes, width, height, density, scale } = place(graph, room)
+      const { boxes, routes, width, height, density, scale } = layOutGraph(graph, room)
       expect(NAME_PX[density] * scale, id).toBeGreaterThanOrEqual(11)
       expect([boxes.size, routes.size], id).toEqual([graph.nodes.length, graph.edges.length])
       const all = [...boxes.values()]
@@ -63,14 +63,17 @@ it('[KU11] a workload that asks for no pods is not on the map until it has had o
   expect(graph.nodes.map(({ id }) => id)).toEqual(running)
   const scaled = topology.create()
   scaled.owners.set('sales-draft-x', 'sales-draft')
-  expect(picture(lab, scaled, faults.create(), 0).nodes.map(({ id }) => id)).toEqual([...running, 'sales-draft'])
+  expect(buildMapContent(lab, scaled, faults.create(), 0).nodes.map(({ id }) => id)).toEqual([
+    ...running,
+    'sales-draft',
+  ])
 })
 
 it('[U33] every program of the course has a file to open, at its application or handler', () => {
   for (const { id, lab, start } of lessons) {
     // Python's own file server has no code in the lesson.
     for (const service of lab.services.filter((one) => hasProgram(one) && !one.command.includes('http.server'))) {
-      const entry = entryOf(service, start)
+      const entry = findEntryFile(service, start)
       expect(entry?.path, `${id} ${service.name}`).toMatch(/\.py$/)
       if (service.command[0] === 'uvicorn')
         expect(String(start[entry!.path]).split('\n')[entry!.line - 1], `${id} ${service.name}`).toMatch(/^app = /)

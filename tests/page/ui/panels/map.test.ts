@@ -2,26 +2,26 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { MS, SECOND } from '../../../../src/lib/time.ts'
 import { faults, functions, linkId, timeline, topology, type Leg } from '../../../../src/views/reducers/index.ts'
-import { place } from '../../../../src/page/ui/panels/map/layout.ts'
+import { layOutGraph } from '../../../../src/page/ui/panels/map/layout.ts'
 import type { Placement } from '../../../../src/page/ui/panels/map/placement.ts'
-import { CLIENT, linkText, picture, runsModels } from '../../../../src/page/ui/panels/map/map-content.ts'
-import { wordsOf } from '../../../../src/page/ui/panels/shared-state/process-states.ts'
-import { cornersOf, pointAt, smooth } from '../../../../src/page/ui/panels/map/curves.ts'
-import { steadyPlaces } from '../../../../src/page/ui/panels/map/stable-layout.ts'
+import { CLIENT, linkText, buildMapContent, runsModels } from '../../../../src/page/ui/panels/map/map-content.ts'
+import { describeProcessState } from '../../../../src/page/ui/panels/shared-state/process-states.ts'
+import { simplifyRoute, pointAt, smoothRoute } from '../../../../src/page/ui/panels/map/curves.ts'
+import { createStableLayout } from '../../../../src/page/ui/panels/map/stable-layout.ts'
 import {
   LAG_MS,
   MAX_DOTS,
   MIN_MS,
-  noPlayout,
-  play,
-  settle,
+  emptyPlayout,
+  scheduleDot,
+  dropArrivedDots,
   steppingDots,
 } from '../../../../src/page/ui/panels/map/dot-timing.ts'
 import { script } from '../../../views/reducers/events.ts'
 import { lab } from './harness/lesson.ts'
 
 const look = (s: ReturnType<typeof script>, now = SECOND) =>
-  picture(lab, topology.apply(topology.create(), s.events), faults.apply(faults.create(), s.events), now)
+  buildMapContent(lab, topology.apply(topology.create(), s.events), faults.apply(faults.create(), s.events), now)
 
 describe('picture', () => {
   it('shows the lab before anything runs', () => {
@@ -50,7 +50,7 @@ describe('picture', () => {
     }
     const tracking = { ...orders, name: 'tracking', replicas: 2, published: [], dependsOn: [], environment }
     const grown = { ...lab, services: [{ ...orders, dependsOn: [] }, payments, tracking, kafka] }
-    const { links } = picture(grown, topology.create(), faults.create(), 0, false, undefined, [
+    const { links } = buildMapContent(grown, topology.create(), faults.create(), 0, false, undefined, [
       'http://payments:8002/ledger',
       'http://example.org/',
     ])
@@ -68,7 +68,7 @@ describe('picture', () => {
     const [orders, payments] = lab.services as [(typeof lab.services)[0], (typeof lab.services)[0]]
     const prometheus = { targets: [{ host: 'orders' }], discoveries: [], alertmanagers: [] } as never
     const services = [orders, { ...payments, name: 'prometheus', broker: 'prometheus' as const, prometheus }]
-    const { links } = picture({ ...lab, services }, topology.create(), faults.create(), 0)
+    const { links } = buildMapContent({ ...lab, services }, topology.create(), faults.create(), 0)
     expect(links.map(({ id }) => id)).toEqual([linkId(CLIENT, 'orders'), linkId('prometheus', 'orders')])
   })
 
@@ -81,7 +81,7 @@ describe('picture', () => {
     s.add(0, 'checkout', 'function.settings', { cloud: 'aws', memoryMb: 512 })
     for (let i = 1; i <= 300; i++)
       s.add(i, 'checkout', 'function.environment', { environment: `checkout-${i}`, state: 'starting' })
-    const { nodes, links } = picture(
+    const { nodes, links } = buildMapContent(
       functionLab,
       topology.apply(topology.create(), s.events),
       faults.create(),
@@ -101,7 +101,7 @@ describe('picture', () => {
 
   it('tells model servers from other servers', () => {
     const [orders, payments] = lab.services as [(typeof lab.services)[0], (typeof lab.services)[0]]
-    const { nodes } = picture(
+    const { nodes } = buildMapContent(
       {
         ...lab,
         services: [
@@ -119,7 +119,7 @@ describe('picture', () => {
 
   it('shows services on their way up from the moment that Run is pressed', () => {
     const s = script()
-    const starting = () => picture(lab, topology.apply(topology.create(), s.events), faults.create(), 0, true)
+    const starting = () => buildMapContent(lab, topology.apply(topology.create(), s.events), faults.create(), 0, true)
     expect(starting().nodes.map((n) => n.state)).toEqual(['outsider', 'starting', 'starting'])
     expect(starting().nodes[1]!.look).not.toBe(look(s).nodes[1]!.look)
     s.start(0, 'orders')
@@ -182,11 +182,12 @@ describe('picture', () => {
     s.add(900, 'orders', 'process.blocked', { since: 400 * MS, what: 'time.sleep' })
     const whole = timeline.apply(timeline.create(), s.events)
     const at = (ms: number) =>
-      picture(lab, topology.apply(topology.create(), s.events), faults.create(), ms * MS, false, whole).nodes[1]!
+      buildMapContent(lab, topology.apply(topology.create(), s.events), faults.create(), ms * MS, false, whole)
+        .nodes[1]!
     expect([399, 400, 900, 901].map((ms) => at(ms).blocked)).toEqual(['', 'time.sleep', 'time.sleep', ''])
     expect(at(400).look).not.toBe(at(399).look)
-    expect(wordsOf(at(400))).toEqual({ word: 'loop blocked', meaning: 'degraded' })
-    expect(wordsOf(at(399)).word).toBe('ready')
+    expect(describeProcessState(at(400))).toEqual({ word: 'loop blocked', meaning: 'degraded' })
+    expect(describeProcessState(at(399)).word).toBe('ready')
   })
 
   it('knows the last thing that went wrong with a service', () => {
@@ -223,7 +224,7 @@ describe('place', () => {
   const graph = { nodes: look(script()).nodes, edges: look(script()).links }
 
   it('goes from left to right, within the room', () => {
-    const { boxes, width, layers, scale } = place(graph, { width: 430, height: 260 })
+    const { boxes, width, layers, scale } = layOutGraph(graph, { width: 430, height: 260 })
     expect(layers?.direction).toBe('LR')
     expect(width * scale).toBeLessThanOrEqual(430)
     expect(boxes.get(CLIENT)!.x).toBeLessThan(boxes.get('orders')!.x)
@@ -231,13 +232,13 @@ describe('place', () => {
   })
 
   it('goes down where it is narrow', () => {
-    const { boxes, layers } = place(graph, { width: 220, height: 500 })
+    const { boxes, layers } = layOutGraph(graph, { width: 220, height: 500 })
     expect(layers?.direction).toBe('TB')
     expect(boxes.get(CLIENT)!.y).toBeLessThan(boxes.get('payments')!.y)
   })
 
   it('draws a call from edge to edge', () => {
-    const { boxes, routes } = place(graph, { width: 480, height: 260 })
+    const { boxes, routes } = layOutGraph(graph, { width: 480, height: 260 })
     const [from, to] = [boxes.get('orders')!, boxes.get('payments')!]
     const route = routes.get(linkId('orders', 'payments'))!
     expect(pointAt(route, 0)).toEqual({ x: from.x + from.width / 2, y: from.y })
@@ -247,7 +248,7 @@ describe('place', () => {
 
   it('[U32] makes its boxes smaller, and scales its text down only as a last resort', () => {
     const drawnIn = (width: number, height: number) => {
-      const drawn = place(graph, { width, height })
+      const drawn = layOutGraph(graph, { width, height })
       expect(drawn.width * drawn.scale).toBeLessThanOrEqual(width)
       expect(drawn.height * drawn.scale).toBeLessThanOrEqual(height)
       return `${drawn.density}${drawn.scale < 1 ? ', scaled' : ''}`
@@ -283,7 +284,7 @@ describe('the ways of calls', () => {
       upright,
     }))
   const placed = ({ nodes, edges, upright }: typeof graphs extends fc.Arbitrary<infer G> ? G : never) =>
-    place({ nodes, edges }, upright ? { width: 600, height: 3000 } : { width: 3000, height: 1000 })
+    layOutGraph({ nodes, edges }, upright ? { width: 600, height: 3000 } : { width: 3000, height: 1000 })
   const covers = (box: { x: number; y: number; width: number; height: number }, x: number, y: number, margin = 0) =>
     Math.abs(x - box.x) < box.width / 2 + margin && Math.abs(y - box.y) < box.height / 2 + margin
   const hitsOf = (
@@ -334,7 +335,7 @@ describe('the ways of calls', () => {
   it("pass through no other link's label where calls lead on", () => {
     const crossings = (graph: Parameters<typeof placed>[0]) => {
       const edges = graph.edges.filter(({ from, to }) => names.indexOf(from) < names.indexOf(to))
-      const { routes } = place({ nodes: graph.nodes, edges }, { width: 3000, height: 3000 })
+      const { routes } = layOutGraph({ nodes: graph.nodes, edges }, { width: 3000, height: 3000 })
       return [...routes].flatMap(([id, { steps }]) =>
         [...routes]
           .filter(
@@ -362,7 +363,7 @@ describe('the ways of calls', () => {
       { width: 700, height: 400 },
       { width: 500, height: 900 },
     ]) {
-      const place = steadyPlaces()
+      const place = createStableLayout()
       const first = place({ nodes, edges: edges.slice(0, 3) }, room)
       for (let n = 4; n <= edges.length; n++)
         expect(place({ nodes, edges: edges.slice(0, n) }, room).boxes).toBe(first.boxes)
@@ -393,7 +394,7 @@ describe('the ways of calls', () => {
     const rooms = fc.record({ width: fc.integer({ min: 150, max: 500 }), height: fc.integer({ min: 90, max: 300 }) })
     fc.assert(
       fc.property(graphs, rooms, fc.nat(6), ({ nodes, edges }, room, known) => {
-        const place = steadyPlaces()
+        const place = createStableLayout()
         const first = place({ nodes, edges: edges.slice(0, known) }, room)
         const drawn = place({ nodes, edges }, room)
         expect(drawn.boxes).toBe(first.boxes)
@@ -407,7 +408,7 @@ describe('the ways of calls', () => {
   it('pass behind no service that stands where it stood before they came', () => {
     fc.assert(
       fc.property(graphs, fc.nat(3), ({ nodes, edges, upright }, known) => {
-        const place = steadyPlaces()
+        const place = createStableLayout()
         for (let n = known; n <= edges.length; n++) {
           const drawn = place(
             { nodes, edges: edges.slice(0, n) },
@@ -427,7 +428,7 @@ describe('the ways of calls', () => {
       from: text.split('>')[0]!,
       to: text.split('>')[1]!,
     }))
-    const { routes } = place(
+    const { routes } = layOutGraph(
       { nodes: ['client', 'a', 'b'].map((id) => ({ id, title: id, outsider: id === 'client' })), edges },
       { width: 600, height: 300 },
     )
@@ -437,7 +438,7 @@ describe('the ways of calls', () => {
   })
 
   it('lead a call to oneself out of the service and back in', () => {
-    const { boxes, routes } = place(
+    const { boxes, routes } = layOutGraph(
       { nodes: [{ id: 'a', title: 'a', outsider: false }], edges: [{ id: 'aa', from: 'a', to: 'a' }] },
       { width: 400, height: 300 },
     )
@@ -469,13 +470,13 @@ describe('playout', () => {
   })
 
   it('makes microseconds visible, in the order of cause and effect', () => {
-    const playout = noPlayout()
+    const playout = emptyPlayout()
     const outer = { id: 1, parent: null }
     const inner = { id: 2, parent: 1 }
-    play(playout, 'a', leg(1, 'request'), outer, 100, 1)
-    play(playout, 'b', leg(2, 'request'), inner, 100, 1)
-    play(playout, 'b', leg(2, 'response'), inner, 100, 1)
-    play(playout, 'a', leg(1, 'response'), outer, 100, 1)
+    scheduleDot(playout, 'a', leg(1, 'request'), outer, 100, 1)
+    scheduleDot(playout, 'b', leg(2, 'request'), inner, 100, 1)
+    scheduleDot(playout, 'b', leg(2, 'response'), inner, 100, 1)
+    scheduleDot(playout, 'a', leg(1, 'response'), outer, 100, 1)
     const [toOrders, toPayments, fromPayments, fromOrders] = playout.dots
     expect(toOrders!.end - toOrders!.start).toBe(MIN_MS)
     expect(toPayments!.start).toBe(toOrders!.end)
@@ -484,21 +485,21 @@ describe('playout', () => {
   })
 
   it('gives a long journey its time at the speed of the run', () => {
-    const playout = noPlayout()
-    play(playout, 'a', leg(1, 'request', 0, 3 * SECOND), { id: 1, parent: null }, 0, 1)
-    play(playout, 'a', leg(2, 'request', 0, 3 * SECOND), { id: 2, parent: null }, 0, 10)
+    const playout = emptyPlayout()
+    scheduleDot(playout, 'a', leg(1, 'request', 0, 3 * SECOND), { id: 1, parent: null }, 0, 1)
+    scheduleDot(playout, 'a', leg(2, 'request', 0, 3 * SECOND), { id: 2, parent: null }, 0, 10)
     expect(playout.dots.map((d) => d.end)).toEqual([3000, MIN_MS])
   })
 
   it('never lags far behind, nor crowds a link', () => {
-    const playout = noPlayout()
-    for (let i = 0; i < 100; i++) play(playout, 'a', leg(i, 'request'), { id: i, parent: i - 1 }, 0, 1)
+    const playout = emptyPlayout()
+    for (let i = 0; i < 100; i++) scheduleDot(playout, 'a', leg(i, 'request'), { id: i, parent: i - 1 }, 0, 1)
     expect(playout.dots).toHaveLength(MAX_DOTS)
     expect(Math.max(...playout.dots.map((d) => d.start))).toBeLessThanOrEqual(LAG_MS)
   })
 
   it('follows a route within a pixel, with few of its points', () => {
-    const bent = smooth(
+    const bent = smoothRoute(
       [
         { x: 0, y: 0 },
         { x: 90, y: 70 },
@@ -507,7 +508,7 @@ describe('playout', () => {
       { x: 90, y: 70 },
       'LR',
     )
-    const short = { ...bent, steps: cornersOf(bent.steps) }
+    const short = { ...bent, steps: simplifyRoute(bent.steps) }
     expect(short.steps.length).toBeLessThan(bent.steps.length / 3)
     for (let share = 0; share <= 1; share += 0.01)
       expect(
@@ -516,12 +517,12 @@ describe('playout', () => {
   })
 
   it('forgets dots that have arrived, so that their link has room again', () => {
-    const playout = noPlayout()
-    const next = (wall: number) => play(playout, 'a', leg(1, 'request'), { id: 1, parent: null }, wall, 1)
+    const playout = emptyPlayout()
+    const next = (wall: number) => scheduleDot(playout, 'a', leg(1, 'request'), { id: 1, parent: null }, wall, 1)
     for (let i = 0; i < MAX_DOTS; i++) next(0)
-    settle(playout, MIN_MS - 1)
+    dropArrivedDots(playout, MIN_MS - 1)
     expect(next(MIN_MS - 1)).toBeNull()
-    settle(playout, MIN_MS)
+    dropArrivedDots(playout, MIN_MS)
     expect(next(MIN_MS)).toMatchObject({ start: MIN_MS, end: 2 * MIN_MS })
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { labUrl, portless } from '../../../../src/page/ui/panels/preview/address.ts'
-import { placed } from '../../../../src/page/ui/panels/preview/location.ts'
+import { labUrl, explainMissingPort } from '../../../../src/page/ui/panels/preview/address.ts'
+import { rewriteLocationAccess } from '../../../../src/page/ui/panels/preview/location.ts'
 import { moduleGraph } from '../../../../src/page/ui/panels/preview/modules.ts'
 import { lab } from './harness/lesson.ts'
 
@@ -15,7 +15,7 @@ describe('[V2] a script of a page', () => {
     ["new URL('/ws', location)", "new URL('/ws', labLocation)"],
     ["new URL('/ws', window.location)", "new URL('/ws', labLocation)"],
     ['document.location.reload()', 'labLocation.reload()'],
-  ])('%s has the location of the lab', (script, then) => expect(placed(script)).toBe(then))
+  ])('%s has the location of the lab', (script, then) => expect(rewriteLocationAccess(script)).toBe(then))
 
   it.each([
     'order.location = 1',
@@ -26,7 +26,7 @@ describe('[V2] a script of a page', () => {
     'if (location == null) {}',
     'my_location.href',
     '{ location: 1 }',
-  ])('%s keeps its own', (script) => expect(placed(script)).toBe(script))
+  ])('%s keeps its own', (script) => expect(rewriteLocationAccess(script)).toBe(script))
 })
 
 describe('[V1] the modules of a page', () => {
@@ -110,5 +110,5 @@ describe('an address in the bar', () => {
     ['orders:8001', ''],
     ['orders:9', ''],
     ['nobody', ''],
-  ])('%s', (typed, problem) => expect(portless(labUrl(typed)!, lab.services)).toBe(problem))
+  ])('%s', (typed, problem) => expect(explainMissingPort(labUrl(typed)!, lab.services)).toBe(problem))
 })

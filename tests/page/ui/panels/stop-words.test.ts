@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { meets } from '../../../../src/contract/breakpoint.ts'
+import { matchesBreakpoint } from '../../../../src/contract/breakpoint.ts'
 import { readStop, stopChoices, stopLike } from '../../../../src/page/ui/panels/shared-state/breakpoint-text.ts'
 import { script } from '../../../views/reducers/events.ts'
 
@@ -27,7 +27,7 @@ it.each([
 ])('[U16] a run stops at “%s”', (words, seqs) => {
   expect(
     log()
-      .filter((event) => meets(event, readStop(words)!))
+      .filter((event) => matchesBreakpoint(event, readStop(words)!))
       .map(({ seq }) => seq),
   ).toEqual(seqs)
 })
@@ -39,5 +39,5 @@ it('[U16] what is no event is refused, and all that is offered is understood', (
 })
 
 it('[U16] an event’s own words stop at events like it', () => {
-  for (const event of log()) expect(meets(event, readStop(stopLike(event))!), stopLike(event)).toBe(true)
+  for (const event of log()) expect(matchesBreakpoint(event, readStop(stopLike(event))!), stopLike(event)).toBe(true)
 })

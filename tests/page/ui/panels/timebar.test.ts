@@ -2,12 +2,12 @@ import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { SECOND } from '../../../../src/lib/time.ts'
 import { countAt, faults, timeline } from '../../../../src/views/reducers/index.ts'
-import { countFor, type Moment } from '../../../../src/page/ui/workbench/time/moment.ts'
-import { lanesOf, tickText } from '../../../../src/page/ui/panels/timebar/draw.ts'
-import { stripKey } from '../../../../src/page/ui/panels/timebar/keys.ts'
+import { countEventsUpTo, type Moment } from '../../../../src/page/ui/workbench/time/moment.ts'
+import { assignFaultLanes, tickText } from '../../../../src/page/ui/panels/timebar/draw.ts'
+import { handleStripKey } from '../../../../src/page/ui/panels/timebar/keys.ts'
 import { drawLoad } from '../../../../src/page/ui/panels/timebar/draw-lanes.ts'
-import { nearby, nextMark } from '../../../../src/page/ui/panels/timebar/nearby-events.ts'
-import { pan, reveal, ticks, timeAt, wholeRun, xOf, zoom } from '../../../../src/page/ui/panels/timebar/scale.ts'
+import { describeNearbyEvents, nextMark } from '../../../../src/page/ui/panels/timebar/nearby-events.ts'
+import { pan, reveal, ticks, xToTime, wholeRun, timeToX, zoom } from '../../../../src/page/ui/panels/timebar/scale.ts'
 import { script } from '../../../views/reducers/events.ts'
 import { generateLog } from '../../../views/reducers/generate.ts'
 
@@ -20,7 +20,7 @@ describe('scale', () => {
     const range = { from: 0, to: 10 * SECOND }
     const closer = zoom(range, 0.5, 4 * SECOND, 10 * SECOND)
     expect(closer).toEqual({ from: 2 * SECOND, to: 7 * SECOND })
-    expect(xOf(4 * SECOND, closer, 400)).toBeCloseTo(xOf(4 * SECOND, range, 400))
+    expect(timeToX(4 * SECOND, closer, 400)).toBeCloseTo(timeToX(4 * SECOND, range, 400))
   })
 
   it('never leaves the run', () => {
@@ -53,7 +53,7 @@ describe('scale', () => {
 
   it('goes from a place to a time and back', () => {
     const range = { from: 3 * SECOND, to: 5 * SECOND }
-    expect(xOf(timeAt(77, range, 900), range, 900)).toBeCloseTo(77)
+    expect(timeToX(xToTime(77, range, 900), range, 900)).toBeCloseTo(77)
   })
 
   it('follows the cursor out of a zoomed range', () => {
@@ -91,14 +91,14 @@ it.each([
   expect(at.filter((t) => t <= range.to).map((t) => tickText(t, 15 * SECOND, range))).toEqual(texts)
 })
 
-describe('lanesOf', () => {
+describe('assignFaultLanes', () => {
   it('puts faults that overlap below each other', () => {
     const span = (armedAt: number, clearedAt: number | null) => ({ armedAt, clearedAt })
-    expect(lanesOf([span(0, 10), span(5, 20), span(12, null), span(30, 40)])).toEqual([0, 1, 0, 1])
+    expect(assignFaultLanes([span(0, 10), span(5, 20), span(12, null), span(30, 40)])).toEqual([0, 1, 0, 1])
   })
 })
 
-describe('stripKey', () => {
+describe('handleStripKey', () => {
   const at = (now: number, overrides: Partial<Moment> = {}) => {
     const ui = { select: vi.fn(), setCursor: vi.fn(), setRange: vi.fn(), backToNow: vi.fn() }
     const moment: Moment = {
@@ -113,7 +113,7 @@ describe('stripKey', () => {
       ...overrides,
     }
     const press = (key: string, shiftKey = false) =>
-      stripKey(
+      handleStripKey(
         { key, shiftKey, ctrlKey: false, metaKey: false, altKey: false },
         { ui, moment, range: wholeRun(end), timeline: lines },
       )
@@ -161,25 +161,25 @@ describe('stripKey', () => {
   })
 })
 
-describe('countFor', () => {
+describe('countEventsUpTo', () => {
   const same = log.findIndex((e, i) => i > 0 && log[i - 1]!.t === e.t) - 1
 
   it('ends with the event that is selected, though more happened at that instant', () => {
     const { t } = log[same]!
-    expect(countFor(log, t, same)).toBe(same + 1)
-    expect(countFor(log, t, null)).toBeGreaterThan(same + 1)
+    expect(countEventsUpTo(log, t, same)).toBe(same + 1)
+    expect(countEventsUpTo(log, t, null)).toBeGreaterThan(same + 1)
   })
 
   it('is all of it now, and forgets a selection from elsewhere', () => {
-    expect(countFor(log, null, 3)).toBe(log.length)
-    expect(countFor(log, log[700]!.t, 3)).toBe(countAt(log, log[700]!.t))
+    expect(countEventsUpTo(log, null, 3)).toBe(log.length)
+    expect(countEventsUpTo(log, log[700]!.t, 3)).toBe(countAt(log, log[700]!.t))
   })
 })
 
 describe('nearby', () => {
   it('tells what happened around a moment, the telling first', () => {
     const exit = log.find((e) => e.kind === 'process.exit')!
-    const found = nearby(lines, faults.apply(faults.create(), log), log, exit.t + 1000, SECOND / 100)
+    const found = describeNearbyEvents(lines, faults.apply(faults.create(), log), log, exit.t + 1000, SECOND / 100)
     expect(found).toMatchObject({ t: exit.t, seq: exit.seq })
     expect(found.lines[0]).toBe('payments: crashed with code 137: killed by SIGKILL')
   })
@@ -194,7 +194,7 @@ describe('nearby', () => {
       line: 7,
     })
     const view = timeline.apply(timeline.create(), s.events)
-    const told = (t: number) => nearby(view, faults.create(), s.events, t, SECOND / 100).lines
+    const told = (t: number) => describeNearbyEvents(view, faults.create(), s.events, t, SECOND / 100).lines
     expect(told(3 * SECOND)).toEqual(['orders: event loop blocked for 2 s by time.sleep (main.py:7)'])
     expect(told(1.5 * SECOND)).toEqual([])
     expect(nextMark(view, SECOND, 1)).toEqual({ t: 4 * SECOND, seq })
@@ -202,7 +202,7 @@ describe('nearby', () => {
 
   it('names a fault that is in force', () => {
     const arm = log.find((e) => e.kind === 'fault.arm')!
-    const found = nearby(lines, faults.apply(faults.create(), log), log, arm.t + 200_000_000, 1)
+    const found = describeNearbyEvents(lines, faults.apply(faults.create(), log), log, arm.t + 200_000_000, 1)
     expect(found.lines).toContain('3 s latency on orders to payments')
   })
 })

@@ -1,21 +1,21 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { causedBy, isOver, traces, type Span } from '../../../../src/views/reducers/index.ts'
-import { LATEST, linesOf, shownOf } from '../../../../src/page/ui/panels/traces/lines.ts'
+import { listChildSpans, isOver, traces, type Span } from '../../../../src/views/reducers/index.ts'
+import { LATEST, flattenSpans, selectVisibleLines } from '../../../../src/page/ui/panels/traces/lines.ts'
 import { rowAt } from '../../../../src/page/ui/panels/traces/rows.ts'
 import { generateLog } from '../../../views/reducers/generate.ts'
 
 const log = generateLog(1600, 5)
 const { roots, spans } = traces.apply(traces.create(), log)
-const lines = linesOf(roots)
+const lines = flattenSpans(roots)
 
 /** Computes the same result from the tree as it was at that moment. */
 function plainly(now: number, folded: ReadonlySet<number>, wants: (root: Span) => boolean) {
   const rows: string[] = []
   const has = (span: Span, test: (span: Span) => boolean): boolean =>
-    test(span) || causedBy(span, now).some((child) => has(child, test))
+    test(span) || listChildSpans(span, now).some((child) => has(child, test))
   const put = (span: Span, depth: number): void => {
-    const children = causedBy(span, now)
+    const children = listChildSpans(span, now)
     rows.push(`${depth} ${span.id} ${children.length > 0} ${children.length > 0 && !folded.has(span.id)}`)
     if (!folded.has(span.id)) for (const child of children) put(child, depth + 1)
   }
@@ -36,7 +36,7 @@ describe('[U14] what the traces show at a moment', () => {
       fc.property(fc.nat(log.at(-1)!.t), fc.uniqueArray(fc.nat(spans.length - 1)), fc.nat(3), (now, ids, rest) => {
         const folded = new Set(ids)
         const wants = (root: Span) => root.id % 4 !== rest
-        const { places, failed, waiting } = shownOf(lines, { now, folded, wants })
+        const { places, failed, waiting } = selectVisibleLines(lines, { now, folded, wants })
         const rows = places.map((place) => {
           const row = rowAt(lines, place, { now, folded })
           return `${row.depth} ${row.span.id} ${row.hasMore} ${row.isOpen}`
@@ -47,7 +47,7 @@ describe('[U14] what the traces show at a moment', () => {
   })
 
   it('is all of it at the latest moment, where a request that has no end waits', () => {
-    const shown = shownOf(lines, { now: LATEST, folded: new Set(), wants: null })
+    const shown = selectVisibleLines(lines, { now: LATEST, folded: new Set(), wants: null })
     expect(shown.places).toHaveLength(lines.spans.length)
     expect(shown.waiting).toBe(plainly(LATEST, new Set(), () => true).waiting)
   })

@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest'
 import { MS, SECOND } from '../../../../src/lib/time.ts'
 import { requestOf } from '../../stores/curl-request.ts'
 import { traces } from '../../../../src/views/reducers/index.ts'
-import { paired } from '../../../../src/page/ui/panels/traces/compare.ts'
-import { curlOf } from '../../../../src/page/ui/panels/traces/curl.ts'
-import { fitted, rowsOf } from '../../../../src/page/ui/panels/traces/rows.ts'
-import { partiesOf, stepsOf } from '../../../../src/page/ui/panels/traces/sequence-steps.ts'
+import { pairSpans } from '../../../../src/page/ui/panels/traces/compare.ts'
+import { toCurlCommand } from '../../../../src/page/ui/panels/traces/curl.ts'
+import { fitAxisRange, buildTraceRows } from '../../../../src/page/ui/panels/traces/rows.ts'
+import { listParticipants, listSequenceSteps } from '../../../../src/page/ui/panels/traces/sequence-steps.ts'
 import { script } from '../../../views/reducers/events.ts'
 
 const ENCODER = new TextEncoder()
@@ -28,7 +28,7 @@ describe('[U15] a request as a curl command', () => {
     ['DELETE', "/orders/it's", '', []],
     ['PUT', '/', '@file', []],
   ] as const)('is one that a shell reads as it was meant: %s %s', (method, path, body, headers) => {
-    const line = curlOf({
+    const line = toCurlCommand({
       method,
       path,
       to: 'orders',
@@ -74,7 +74,7 @@ const [first, second] = traces.apply(traces.create(), s.events).roots
 
 describe('[U15] two requests side by side', () => {
   it('are paired step by step, whatever ids their paths have', () => {
-    const pairs = paired(first!, second!, 10 * SECOND)
+    const pairs = pairSpans(first!, second!, 10 * SECOND)
     expect(
       pairs.map(({ name, left, right }) =>
         [name, left?.end, right?.end].map((value) => (typeof value === 'number' ? value / MS : value)),
@@ -89,8 +89,8 @@ describe('[U15] two requests side by side', () => {
 
 describe('[U15] a sequence diagram', () => {
   it('has an arrow for each request and each response, and none for what nobody sent', () => {
-    const steps = stepsOf(second!, 10 * SECOND)
-    expect(partiesOf(steps)).toEqual(['client', 'orders', 'payments', 'stock'])
+    const steps = listSequenceSteps(second!, 10 * SECOND)
+    expect(listParticipants(steps)).toEqual(['client', 'orders', 'payments', 'stock'])
     expect(steps.map(({ from, to, text, isFailed }) => `${from}>${to} ${text}${isFailed ? '!' : ''}`)).toEqual([
       'client>orders GET /orders/1000',
       'orders>payments GET /charges/1000',
@@ -102,14 +102,17 @@ describe('[U15] a sequence diagram', () => {
   })
 
   it('stands as it was at an earlier moment', () =>
-    expect(stepsOf(second!, 1050 * MS).map(({ text }) => text)).toEqual(['GET /orders/1000', 'GET /charges/1000']))
+    expect(listSequenceSteps(second!, 1050 * MS).map(({ text }) => text)).toEqual([
+      'GET /orders/1000',
+      'GET /charges/1000',
+    ]))
 })
 
 describe('[U14] the rows and their axis', () => {
   it('hide what is below a folded request', () => {
-    expect(rowsOf([first!, second!], new Set(), Infinity)).toHaveLength(5)
+    expect(buildTraceRows([first!, second!], new Set(), Infinity)).toHaveLength(5)
     expect(
-      rowsOf([first!, second!], new Set([second!.id]), Infinity).map(({ depth, isOpen }) => [depth, isOpen]),
+      buildTraceRows([first!, second!], new Set([second!.id]), Infinity).map(({ depth, isOpen }) => [depth, isOpen]),
     ).toEqual([
       [0, true],
       [1, false],
@@ -118,9 +121,9 @@ describe('[U14] the rows and their axis', () => {
   })
 
   it('keep their time while it fits, and get more room than they need while they grow', () => {
-    const range = fitted(null, { from: SECOND, to: 2 * SECOND })
-    expect(fitted(range, { from: 1.1 * SECOND, to: 1.9 * SECOND })).toBe(range)
-    expect(fitted(range, { from: SECOND, to: 2.1 * SECOND }).to).toBeGreaterThan(2.4 * SECOND)
-    expect(fitted(range, { from: SECOND, to: 1.1 * SECOND }).to).toBeLessThan(1.2 * SECOND)
+    const range = fitAxisRange(null, { from: SECOND, to: 2 * SECOND })
+    expect(fitAxisRange(range, { from: 1.1 * SECOND, to: 1.9 * SECOND })).toBe(range)
+    expect(fitAxisRange(range, { from: SECOND, to: 2.1 * SECOND }).to).toBeGreaterThan(2.4 * SECOND)
+    expect(fitAxisRange(range, { from: SECOND, to: 1.1 * SECOND }).to).toBeLessThan(1.2 * SECOND)
   })
 })

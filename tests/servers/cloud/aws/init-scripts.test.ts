@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { callsIn } from '../../../../src/servers/cloud/aws/init-scripts.ts'
+import { parseInitCalls } from '../../../../src/servers/cloud/aws/init-scripts.ts'
 
 const read = (script: string): unknown[] => {
   const problems: string[] = []
-  const calls = callsIn({ '/etc/localstack/init/ready.d/queues.sh': script }, {}, (text) => problems.push(text))
+  const calls = parseInitCalls({ '/etc/localstack/init/ready.d/queues.sh': script }, {}, (text) => problems.push(text))
   return [...calls.map(({ service, action, input }) => [`${service} ${action}`, input]), ...problems]
 }
 
@@ -92,9 +92,11 @@ describe("[Q3] LocalStack's scripts", () => {
   it('name their region, or have that of the container', () => {
     const script = 'awslocal --region eu-west-1 sns create-topic --name a\nawslocal sns create-topic --name b\n'
     expect(
-      callsIn({ '/etc/localstack/init/ready.d/a.sh': script }, { AWS_DEFAULT_REGION: 'eu-north-1' }, () => {}).map(
-        ({ region }) => region,
-      ),
+      parseInitCalls(
+        { '/etc/localstack/init/ready.d/a.sh': script },
+        { AWS_DEFAULT_REGION: 'eu-north-1' },
+        () => {},
+      ).map(({ region }) => region),
     ).toEqual(['eu-west-1', 'eu-north-1'])
   })
 

@@ -2,7 +2,7 @@ import { purgePod } from '../../../../src/servers/kubernetes/api-server.ts'
 import { reconcile } from '../../../../src/servers/kubernetes/controllers/index.ts'
 import { continueKubectl, runKubectl } from '../../../../src/servers/kubernetes/kubectl/index.ts'
 import { newClusterState, timestamp, type Cluster } from '../../../../src/servers/kubernetes/state.ts'
-import { changed, list } from '../../../../src/servers/kubernetes/store.ts'
+import { markChanged, list } from '../../../../src/servers/kubernetes/store.ts'
 import type { ClusterHost } from '../../../../src/contract/cluster.ts'
 import type { EventOf } from '../../../../src/contract/events.ts'
 import { DEFAULT_EPOCH } from '../../../../src/contract/run.ts'
@@ -45,7 +45,7 @@ export function bareCluster(): (args: string[]) => Result {
         if (pod.metadata.deletionTimestamp) purgePod(c, pod.metadata.name)
         if (pod.status) continue
         pod.status = statusFor(pod, ++pods, timestamp(c))
-        changed(c)
+        markChanged(c)
       }
     }
     continueKubectl(c)

@@ -3,7 +3,7 @@ import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { PYTHON } from '../../../../src/node/packages/lock-file.ts'
 import { fetchBest, findPip, lastError } from '../../../../src/node/packages/pip.ts'
-import { filesIn } from '../../../../src/node/system/npm-package.ts'
+import { listTarEntries } from '../../../../src/node/system/npm-package.ts'
 import { CACHE } from '../../../../src/node/system/paths.ts'
 import { textOf } from '../../../process/sandbox.ts'
 import { eventsOf } from '../lab.ts'
@@ -44,7 +44,7 @@ async function publishedTests(): Promise<[path: string, text: string][]> {
     const { output } = await fetchBest(await findPip(), folder, options, [[`psycopg2==${VERSION}`, SHA256]])
     if (!fs.existsSync(archive)) throw new Error(`psycopg2's source archive could not be fetched: ${lastError(output)}`)
   }
-  return filesIn(gunzipSync(fs.readFileSync(archive))).flatMap(([name, bytes]) => {
+  return listTarEntries(gunzipSync(fs.readFileSync(archive))).flatMap(([name, bytes]) => {
     const [, inside] = /^psycopg2-[\d.]+\/(tests\/\w+\.py)$/.exec(name) ?? []
     return inside && bytes ? [[inside, bytes.toString()]] : []
   })

@@ -1,4 +1,4 @@
-import { ownSession } from '../own-session.ts'
+import { startDirectSession } from '../own-session.ts'
 import { HELLO, WELCOME } from './protocol.ts'
 import { PLATFORM_PAGE, type LauncherSettings } from '../../../../contract/lms-launcher.ts'
 import { SessionServer } from './session-server.ts'
@@ -19,7 +19,7 @@ if (lesson !== null) address.searchParams.set('lesson', lesson)
 address.hash = location.hash
 
 const server = new SessionServer(
-  () => ownSession(kind),
+  () => startDirectSession(kind),
   (to) => location.assign(to),
 )
 const timer = setTimeout(() => element('trouble').removeAttribute('hidden'), WAIT_MS)

@@ -1,4 +1,4 @@
-import type { Beginning, Standing } from '../session.ts'
+import type { SessionStart, Standing } from '../session.ts'
 
 /**
  * How the launcher in a small package and the hosted site in its frame talk. The launcher has the platform's session,
@@ -16,7 +16,7 @@ export interface Calls {
   /** Starts the session, and returns the learner. */
   open(): string
   /** `room`: how many characters `save` accepts. */
-  begin(): Beginning & { room: number }
+  begin(): SessionStart & { room: number }
   report(standing: Standing): number
   load(): string
   save(resumeData: string): void

@@ -1,6 +1,6 @@
-import { messageOf } from '../../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { isRecord } from '../../../../lib/is-record.ts'
-import { MOST_RESUME_DATA, PlatformError, type Session, type Standing } from '../session.ts'
+import { MAX_RESUME_DATA_LENGTH, PlatformError, type Session, type Standing } from '../session.ts'
 import type { Call, Calls, Reply } from './protocol.ts'
 
 type Handlers = {
@@ -23,7 +23,7 @@ export class SessionServer {
       begin: async () => {
         const beginning = await session().begin()
         this.#returnAddress = beginning.returnAddress
-        return { ...beginning, room: session().room(beginning.isRecorded ? MOST_RESUME_DATA : 0) }
+        return { ...beginning, room: session().room(beginning.isRecorded ? MAX_RESUME_DATA_LENGTH : 0) }
       },
       report: (standing) => session().report(standingOf(standing)),
       load: () => this.#saved ?? session().load(),
@@ -57,7 +57,7 @@ export class SessionServer {
     } catch (error) {
       return error instanceof PlatformError
         ? { id, problem: error.message, canRetry: error.canRetry }
-        : { id, problem: `The request failed with “${messageOf(error)}”.`, canRetry: true }
+        : { id, problem: `The request failed with “${getErrorMessage(error)}”.`, canRetry: true }
     }
   }
 }
@@ -70,6 +70,6 @@ function standingOf(value: unknown): Standing {
 }
 
 function textOf(value: unknown): string {
-  if (typeof value === 'string' && value.length <= MOST_RESUME_DATA) return value
+  if (typeof value === 'string' && value.length <= MAX_RESUME_DATA_LENGTH) return value
   throw new TypeError('this is not resume data')
 }

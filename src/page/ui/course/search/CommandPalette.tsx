@@ -12,10 +12,10 @@ import {
 } from 'react-aria-components'
 import { Search } from 'lucide-react'
 import { useLocation } from 'wouter'
-import { Kbd, MODAL } from '../../design/index.ts'
+import { Kbd, MODAL_ATTRIBUTE } from '../../design/index.ts'
 import { findTerms, useCourseText } from './use-course-text.ts'
 import { rankCommands } from './rank-commands.ts'
-import { findInTexts, respelt } from './search-lesson-text.ts'
+import { findInTexts, correctSpelling } from './search-lesson-text.ts'
 import type { Command } from '../../workbench/commands/command.ts'
 import { takeTyping } from '../../common/early-input.ts'
 import { MANUAL_SEARCH } from '../../../../lib/manual.ts'
@@ -38,7 +38,7 @@ export function CommandPalette({
       }}
       isDismissable
       className={styles.overlay!}
-      {...{ [MODAL]: '' }}
+      {...{ [MODAL_ATTRIBUTE]: '' }}
     >
       <Modal className={styles.modal!}>
         <Dialog aria-label="Command palette" className={styles.dialog!}>
@@ -148,7 +148,7 @@ function useFound(input: string, orSimilar: boolean): Entry[] {
   const inCourse =
     found.length > 0 || !orSimilar
       ? found
-      : find(respelt(texts, input)).map((entry) => ({ ...entry, group: 'Similar' }))
+      : find(correctSpelling(texts, input)).map((entry) => ({ ...entry, group: 'Similar' }))
   // Until the texts have loaded, the manual would come first and take the focus.
   if (texts.length === 0 || input.trim().length < 3) return inCourse
   const run = () => navigate(MANUAL_SEARCH + encodeURIComponent(input.trim()))

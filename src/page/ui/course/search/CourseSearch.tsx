@@ -2,8 +2,8 @@ import { Search } from 'lucide-react'
 import { lazy, Suspense, useCallback, useEffect, useState } from 'react'
 import { useLocation } from 'wouter'
 import { useAppStores } from '../../../stores/index.ts'
-import { destinations } from './course-commands.ts'
-import { forgetTyping, keepTyping } from '../../common/early-input.ts'
+import { navigationCommands } from './course-commands.ts'
+import { discardTyping, bufferTyping } from '../../common/early-input.ts'
 import styles from '../CourseHeader.module.css'
 
 const CommandPalette = lazy(async () => ({ default: (await import('./CommandPalette.tsx')).CommandPalette }))
@@ -15,11 +15,11 @@ export function CourseSearch() {
   const [state, setState] = useState<'unused' | 'open' | 'closed'>('unused')
   const open = useCallback(() => {
     // Text typed while the palette loads belongs to it.
-    keepTyping('palette')
+    bufferTyping('palette')
     setState('open')
   }, [])
   const close = () => {
-    forgetTyping()
+    discardTyping()
     setState('closed')
   }
   useEffect(() => {
@@ -40,7 +40,11 @@ export function CourseSearch() {
       </button>
       {state !== 'unused' && (
         <Suspense>
-          <CommandPalette isOpen={state === 'open'} onClose={close} commands={() => destinations(app, navigate)} />
+          <CommandPalette
+            isOpen={state === 'open'}
+            onClose={close}
+            commands={() => navigationCommands(app, navigate)}
+          />
         </Suspense>
       )}
     </>

@@ -1,12 +1,12 @@
 import type { AppStores, LessonStores } from '../../../stores/index.ts'
-import { groupByPart, placeOf } from '../lesson-position.ts'
-import { pathThrough } from '../next-lesson.ts'
+import { groupByPart, findLessonPosition } from '../lesson-position.ts'
+import { getLearnerPath } from '../next-lesson.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
 
 /** Commands that open the lessons before and after this one. */
 export function courseCommands(app: AppStores, { lesson }: LessonStores, page: PageActions): Command[] {
-  const path = pathThrough(app.cards, app.progress.getState().byLesson, app.settings.getState().corePath, lesson.id)
-  const place = placeOf(app.cards, lesson.id, path)
+  const path = getLearnerPath(app.cards, app.progress.getState().byLesson, app.settings.getState().corePath, lesson.id)
+  const place = findLessonPosition(app.cards, lesson.id, path)
   if (place === null) return []
   return [
     {
@@ -29,7 +29,11 @@ export function courseCommands(app: AppStores, { lesson }: LessonStores, page: P
 }
 
 /** Commands that open the other pages, and every lesson except `current`. */
-export function destinations({ cards }: Pick<AppStores, 'cards'>, goTo: PageActions['goTo'], current = ''): Command[] {
+export function navigationCommands(
+  { cards }: Pick<AppStores, 'cards'>,
+  goTo: PageActions['goTo'],
+  current = '',
+): Command[] {
   const to = (id: string, title: string, path: string): Command => ({
     id,
     title,

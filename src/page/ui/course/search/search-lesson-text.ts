@@ -1,4 +1,4 @@
-import { nearest } from '../../../../lib/spelling.ts'
+import { findClosestName } from '../../../../lib/spelling.ts'
 import type { LessonSearchText } from '../../../stores/contract.ts'
 
 /** A section that contains all words of a search. */
@@ -78,16 +78,20 @@ function toPatterns(typed: string): RegExp[] {
 }
 
 /** Replaces each typed word that no text contains by the most similar word; returns '' if a word resembles none. */
-export function respelt(texts: readonly LessonSearchText[], typed: string): string {
+export function correctSpelling(texts: readonly LessonSearchText[], typed: string): string {
   const known = wordsOf(texts)
   const words = splitWords(typed).map((word) =>
-    known.some((one) => one.startsWith(word)) ? word : word.length < SHORTEST ? null : nearest(word, known),
+    known.some((one) => one.startsWith(word))
+      ? word
+      : word.length < MIN_FUZZY_WORD_LENGTH
+        ? null
+        : findClosestName(word, known),
   )
   return words.includes(null) ? '' : words.join(' ')
 }
 
 /** Shorter words resemble too many others. */
-const SHORTEST = 5
+const MIN_FUZZY_WORD_LENGTH = 5
 
 const wordsOf = (texts: readonly LessonSearchText[]): string[] => [
   ...new Set(

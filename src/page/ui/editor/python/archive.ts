@@ -10,7 +10,7 @@ export interface ArchivedFile {
  * Returns the files of a zip by name. Each is unpacked only when it is read, because a program needs a few hundred of
  * thousands.
  */
-export function filesIn(zip: Uint8Array): Map<string, ArchivedFile> {
+export function readZipLazily(zip: Uint8Array): Map<string, ArchivedFile> {
   const text = new TextDecoder()
   return new Map(
     listRecords(zip).map((record) => {

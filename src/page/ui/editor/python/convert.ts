@@ -12,12 +12,12 @@ import {
 } from './protocol.ts'
 
 /** Converts between the Language Server Protocol, which counts from 0, and Monaco, which counts from 1. */
-export const positionOf = ({ lineNumber, column }: monaco.IPosition): Position => ({
+export const toLspPosition = ({ lineNumber, column }: monaco.IPosition): Position => ({
   line: lineNumber - 1,
   character: column - 1,
 })
 
-export const rangeOf = ({ start, end }: Range): monaco.IRange => ({
+export const toMonacoRange = ({ start, end }: Range): monaco.IRange => ({
   startLineNumber: start.line + 1,
   startColumn: start.character + 1,
   endLineNumber: end.line + 1,
@@ -33,10 +33,10 @@ export const workspaceEdits = (
   edits.map(({ range, newText }) => ({
     resource: model.uri,
     versionId,
-    textEdit: { range: rangeOf(range), text: newText },
+    textEdit: { range: toMonacoRange(range), text: newText },
   }))
 
-export const markdownOf = (text: Markup | undefined): monaco.IMarkdownString | undefined =>
+export const toMonacoMarkdown = (text: Markup | undefined): monaco.IMarkdownString | undefined =>
   text === undefined ? undefined : { value: typeof text === 'string' ? text : text.value }
 
 /** In the protocol's order, which starts at 1. */
@@ -68,13 +68,13 @@ const KINDS = [
   'TypeParameter',
 ] as const
 
-export const kindOf = (kind = 1): monaco.languages.CompletionItemKind =>
+export const toCompletionKind = (kind = 1): monaco.languages.CompletionItemKind =>
   monaco.languages.CompletionItemKind[KINDS[kind - 1] ?? 'Text']
 
-export function markerOf({ range, severity, message, tags = [] }: Diagnostic): monaco.editor.IMarkerData {
+export function toMonacoMarker({ range, severity, message, tags = [] }: Diagnostic): monaco.editor.IMarkerData {
   const { MarkerSeverity, MarkerTag } = monaco
   return {
-    ...rangeOf(range),
+    ...toMonacoRange(range),
     message: firstLine(message),
     severity:
       severity === ERROR ? MarkerSeverity.Error : severity === WARNING ? MarkerSeverity.Warning : MarkerSeverity.Hint,

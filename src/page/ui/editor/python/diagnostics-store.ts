@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla'
 import { useStore } from 'zustand/react'
 import type { Marker } from '../../../stores/index.ts'
 
-export interface Diagnosed {
+export interface DiagnosticsState {
   /** Whether the help for Python has loaded. */
   help: 'off' | 'loading' | 'ready' | 'failed'
   /** Errors in the open files. */
@@ -10,6 +10,6 @@ export interface Diagnosed {
 }
 
 /** Pyright's errors, for the parts of the page that load before it. */
-export const diagnosed = createStore<Diagnosed>(() => ({ help: 'off', errors: [] }))
+export const diagnosticsStore = createStore<DiagnosticsState>(() => ({ help: 'off', errors: [] }))
 
-export const useDiagnosed = <T>(select: (state: Diagnosed) => T): T => useStore(diagnosed, select)
+export const useDiagnostics = <T>(select: (state: DiagnosticsState) => T): T => useStore(diagnosticsStore, select)

@@ -1,6 +1,6 @@
-import { contentOf } from '../../../../lib/decompress.ts'
-import { fetchOk, retryUnlessUpdated, verified } from '../../../../lib/site-download.ts'
-import { addressOf, type EditorManifest } from '../../../../lib/site-file.ts'
+import { decompressSiteFile } from '../../../../lib/decompress.ts'
+import { fetchOk, retryUnlessUpdated, verifyHash } from '../../../../lib/site-download.ts'
+import { buildVersionedUrl, type EditorManifest } from '../../../../lib/site-file.ts'
 
 /** The editor's large files, as this tab knows them. `at`: the address of their folder. */
 export interface EditorFolder extends EditorManifest {
@@ -17,7 +17,7 @@ export function editorFiles(
       .filter(({ path }) => path.endsWith(ending))
       .map(async (file) => {
         const download = async (init?: RequestInit) =>
-          verified(file, await contentOf(file, (await fetchOk(at + addressOf(file), init)).body!))
+          verifyHash(file, await decompressSiteFile(file, (await fetchOk(at + buildVersionedUrl(file), init)).body!))
         // The page has looked for an update just before it started this worker.
         const content = await retryUnlessUpdated(download, async () => false)
         return new Uint8Array(await content.arrayBuffer())

@@ -1,7 +1,7 @@
 import { ORIGINS, type Importable } from './importable.ts'
 import type { TextEdit } from './protocol.ts'
 
-export const statementOf = ({ name, module }: Importable): string =>
+export const formatImportStatement = ({ name, module }: Importable): string =>
   module === null ? `import ${name}` : `from ${module} import ${name}`
 
 /** An import at the top of a file. Lines count from 0, and `end` is the one after it. */
@@ -42,7 +42,7 @@ export function importEdit(text: string, wanted: Importable, known: readonly Imp
       : insert(start, head.length + later.index, `${wanted.name}, `)
   }
 
-  const statement = statementOf(wanted)
+  const statement = formatImportStatement(wanted)
   if (statements.length === 0) {
     const before = first > 0 ? '\n' : ''
     return insertLines(first, `${before}${statement}${lines[first]?.trim() ? '\n' : ''}`)

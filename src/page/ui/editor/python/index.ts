@@ -1,23 +1,23 @@
-import { textOf } from '../../../../contract/files.ts'
+import { getFileText } from '../../../../contract/files.ts'
 import type { LessonStores, Marker } from '../../../stores/index.ts'
 import type { EditorHandle } from '../editor.ts'
 import { monaco, NO_BRACKET_COLOURS } from '../monaco.ts'
-import { markerOf } from './convert.ts'
-import { diagnosed } from './diagnostics-store.ts'
-import { addressOf, pathAt } from './sync-files.ts'
+import { toMonacoMarker } from './convert.ts'
+import { diagnosticsStore } from './diagnostics-store.ts'
+import { pathToUri, uriToPath } from './sync-files.ts'
 import { startRuff } from './ruff.ts'
 import { ERROR, type Diagnostic, type PublishedDiagnostics } from './protocol.ts'
-import { LIBRARY, registerProviders, type Places } from './providers.ts'
+import { LIBRARY_SCHEME, registerProviders, type ModelLocator } from './providers.ts'
 import { registerRefactoring } from './refactoring.ts'
-import { keyOf, openSession, type Session } from './session.ts'
+import { computeSessionKey, openSession, type Session } from './session.ts'
 import { yieldingToCheck } from './when-idle.ts'
 import { isHelpful } from './filter-diagnostics.ts'
 import { pauseForChecks } from './pause-for-checks.ts'
-import { isFrugal } from '../../../stores/frugal.ts'
+import { isLowMemoryMode } from '../../../stores/frugal.ts'
 
 /** Adds the help of Pyright and Ruff to the editor. Returns a function that removes it. */
 export const startPython = (editor: EditorHandle, stores: LessonStores): (() => void) =>
-  isFrugal()
+  isLowMemoryMode()
     ? startBoth(editor, stores, () => {})
     : yieldingToCheck(stores, (onLoaded) => startBoth(editor, stores, onLoaded))
 
@@ -35,12 +35,12 @@ function startBoth(editor: EditorHandle, stores: LessonStores, onLoaded: () => v
     stopPyright()
     isPaused = true
   }
-  const stopPausing = isFrugal() ? pauseForChecks(stores, { pause, resume: restart }) : null
-  let key = keyOf(stores.run.getState().lab)
+  const stopPausing = isLowMemoryMode() ? pauseForChecks(stores, { pause, resume: restart }) : null
+  let key = computeSessionKey(stores.run.getState().lab)
   const unsubscribe = stores.run.subscribe(({ lab }, before) => {
     // If compose.yaml has a mistake, keep using the last valid lab.
-    if (lab === before.lab || lab === null || keyOf(lab) === key) return
-    key = keyOf(lab)
+    if (lab === before.lab || lab === null || computeSessionKey(lab) === key) return
+    key = computeSessionKey(lab)
     if (!isPaused) restart()
   })
   return () => {
@@ -59,22 +59,22 @@ function startPyright(editor: EditorHandle, stores: LessonStores, onChecked: () 
   const errors = new Map<string, Marker[]>()
   const findings = new Map<string, Diagnostic[]>()
   const published = ({ uri, diagnostics }: PublishedDiagnostics) => {
-    const path = pathAt(uri)
+    const path = uriToPath(uri)
     if (closing.signal.aborted || path === null) return
     onChecked()
-    const text = textOf(stores.workspace.getState().files, path) ?? ''
+    const text = getFileText(stores.workspace.getState().files, path) ?? ''
     const found = diagnostics.filter((one) => isHelpful(one, text))
     findings.set(path, found)
-    editor.mark('pyright', path, found.map(markerOf))
+    editor.mark('pyright', path, found.map(toMonacoMarker))
     errors.set(
       path,
       found
         .filter(({ severity }) => severity === ERROR)
-        .map((one) => ({ path, line: one.range.start.line + 1, message: markerOf(one).message })),
+        .map((one) => ({ path, line: one.range.start.line + 1, message: toMonacoMarker(one).message })),
     )
-    diagnosed.setState({ help: 'ready', errors: [...errors.values()].flat() })
+    diagnosticsStore.setState({ help: 'ready', errors: [...errors.values()].flat() })
   }
-  diagnosed.setState({ help: 'loading' })
+  diagnosticsStore.setState({ help: 'loading' })
   openSession(stores, stores.run.getState().lab, published, closing.signal).then(
     (session) => {
       const places = placesOf(editor, session, findings)
@@ -84,36 +84,36 @@ function startPyright(editor: EditorHandle, stores: LessonStores, onChecked: () 
         session.close()
       }
       if (closing.signal.aborted) stop()
-      else diagnosed.setState({ help: 'ready' })
+      else diagnosticsStore.setState({ help: 'ready' })
     },
     (error: unknown) => {
       if (closing.signal.aborted) return
       // The editor also works without this help.
       console.error('The editor could not load its help for Python:', error)
-      diagnosed.setState({ help: 'failed' })
+      diagnosticsStore.setState({ help: 'failed' })
     },
   )
   return () => {
     if (closing.signal.aborted) return
     stop()
     closing.abort()
-    diagnosed.setState({ help: 'off', errors: [] })
+    diagnosticsStore.setState({ help: 'off', errors: [] })
   }
 }
 
 /** Opens a library's file in a separate model, which the editor shows read-only. */
-function placesOf(editor: EditorHandle, session: Session, findings: ReadonlyMap<string, Diagnostic[]>): Places {
+function placesOf(editor: EditorHandle, session: Session, findings: ReadonlyMap<string, Diagnostic[]>): ModelLocator {
   const addresses = new Map<string, string>()
   return {
-    addressOf: ({ uri }) => addresses.get(uri.toString()) ?? addressOf(uri.path.slice(1)),
+    addressOf: ({ uri }) => addresses.get(uri.toString()) ?? pathToUri(uri.path.slice(1)),
     importableIn: ({ uri }) => session.importableIn(uri.path.slice(1)),
     diagnosticsOf: ({ uri }) => findings.get(uri.path.slice(1)) ?? [],
     async modelAt(address) {
-      const path = pathAt(address)
+      const path = uriToPath(address)
       if (path !== null) return editor.modelOf(path)
       const file = await session.read(decodeURIComponent(address.replace('file://', '')))
       if (file === null) return null
-      const uri = monaco.Uri.from({ scheme: LIBRARY, path: `/${file.name}` })
+      const uri = monaco.Uri.from({ scheme: LIBRARY_SCHEME, path: `/${file.name}` })
       addresses.set(uri.toString(), address)
       const model = monaco.editor.getModel(uri) ?? monaco.editor.createModel(file.text, 'python', uri)
       model.updateOptions({ bracketColorizationOptions: NO_BRACKET_COLOURS })

@@ -1,7 +1,7 @@
-import { filesIn, type ArchivedFile } from './archive.ts'
+import { readZipLazily, type ArchivedFile } from './archive.ts'
 
 /** The methods that Pyright's file system calls for a mounted folder. */
-export interface Mounted {
+export interface MountedFolder {
   readdirSync(path: string): string[]
   statSync(path: string): { mode: number; size: number }
   readFileSync(path: string): Uint8Array
@@ -16,7 +16,7 @@ const FOLDER_MODE = 0o40777
 const FILE_MODE = 0o100666
 
 /** The sources and stubs that Pyright reads in addition to the learner's files: typeshed/... and site-packages/... */
-export class Libraries implements Mounted {
+export class Libraries implements MountedFolder {
   readonly #root: Folder = new Map()
 
   /**
@@ -24,8 +24,9 @@ export class Libraries implements Mounted {
    * site-packages.
    */
   constructor(sources: Uint8Array, added: readonly Uint8Array[]) {
-    const files = filesIn(sources)
-    for (const archive of added) for (const [name, file] of filesIn(archive)) files.set(`site-packages/${name}`, file)
+    const files = readZipLazily(sources)
+    for (const archive of added)
+      for (const [name, file] of readZipLazily(archive)) files.set(`site-packages/${name}`, file)
     for (const [name, file] of files) this.#add(placeOf(name, files), { name, ...file })
   }
 

@@ -1,10 +1,10 @@
 import { monaco } from '../monaco.ts'
-import { brief } from './shorten-docs.ts'
+import { shortenDocs } from './shorten-docs.ts'
 import type { Cancellation, Connection } from './connection.ts'
-import { kindOf, markdownOf, positionOf, rangeOf } from './convert.ts'
-import { importEdit, statementOf } from './import-edit.ts'
+import { toCompletionKind, toMonacoMarkdown, toLspPosition, toMonacoRange } from './convert.ts'
+import { importEdit, formatImportStatement } from './import-edit.ts'
 import type { Importable } from './importable.ts'
-import { likelySort, namesIn } from './rank-completions.ts'
+import { likelySortKey, extractIdentifiers } from './rank-completions.ts'
 import {
   DEPRECATED_ITEM,
   type CompletionItem,
@@ -21,7 +21,7 @@ interface Suggested extends monaco.languages.CompletionItem {
 }
 
 /** Maps between Pyright's addresses and Monaco's models, and tells what is known of a model. */
-export interface Places {
+export interface ModelLocator {
   addressOf(model: monaco.editor.ITextModel): string
   /** Returns the model for an address, and creates it if necessary. */
   modelAt(address: string): Promise<monaco.editor.ITextModel | null>
@@ -30,24 +30,24 @@ export interface Places {
 }
 
 /** Matches the learner's files, and library files opened from them. */
-export const OWN = { language: 'python', scheme: 'lab' }
-export const LIBRARY = 'library'
-export const ALL = [OWN, { language: 'python', scheme: LIBRARY }]
+export const WORKSPACE_SELECTOR = { language: 'python', scheme: 'lab' }
+export const LIBRARY_SCHEME = 'library'
+export const PYTHON_SELECTORS = [WORKSPACE_SELECTOR, { language: 'python', scheme: LIBRARY_SCHEME }]
 
 const QUOTES = ['"', "'"]
 
 /** Lets Monaco query Pyright for completions, hovers and definitions. */
 export function registerProviders(
   { ask }: Connection,
-  { addressOf, modelAt, importableIn }: Places,
+  { addressOf, modelAt, importableIn }: ModelLocator,
 ): monaco.IDisposable[] {
   const at = (model: monaco.editor.ITextModel, position: monaco.IPosition) => ({
     textDocument: { uri: addressOf(model) },
-    position: positionOf(position),
+    position: toLspPosition(position),
   })
   const { languages } = monaco
   return [
-    languages.registerCompletionItemProvider(OWN, {
+    languages.registerCompletionItemProvider(WORKSPACE_SELECTOR, {
       triggerCharacters: ['.', ...QUOTES],
       async provideCompletionItems(model, position, { triggerCharacter = '' }, token) {
         const { startColumn, endColumn } = model.getWordAtPosition(position) ?? {
@@ -61,13 +61,13 @@ export function registerProviders(
         // Pyright marks its list as incomplete, which would mean a new request on every keystroke. The list is valid
         // for the whole word, so let Monaco filter it.
         const before = model.getLineContent(lineNumber).slice(0, column - 1)
-        const inFile = namesIn(model.getValue())
+        const inFile = extractIdentifiers(model.getValue())
         // [U53] After a closing quote Pyright offers every name, and Enter would take the first.
         const items = (found?.items ?? []).filter(
           ({ label }) => !QUOTES.includes(triggerCharacter) || QUOTES.includes(label[0]!),
         )
         const own = items.map((item) =>
-          suggestionOf({ ...item, sortText: likelySort(before, item.label, inFile) ?? item.sortText }, range),
+          suggestionOf({ ...item, sortText: likelySortKey(before, item.label, inFile) ?? item.sortText }, range),
         )
         // In a comment or a string, Pyright has no list at all.
         const isFree = !/\.\w*$|^\s*(from|import|def|class|async def)\s+[\w., ]*$/.test(before) && found !== null
@@ -80,21 +80,26 @@ export function registerProviders(
         const full = asked ? await ask<CompletionItem>('completionItem/resolve', asked, token) : null
         return full === null
           ? item
-          : { ...item, detail: full.detail, documentation: markdownOf(full.documentation), tags: tagsOf(full.tags) }
+          : {
+              ...item,
+              detail: full.detail,
+              documentation: toMonacoMarkdown(full.documentation),
+              tags: tagsOf(full.tags),
+            }
       },
     }),
-    languages.registerHoverProvider(ALL, {
+    languages.registerHoverProvider(PYTHON_SELECTORS, {
       async provideHover(model, position, token) {
         const found = await ask<Hover>('textDocument/hover', at(model, position), token)
         return (
           found && {
-            contents: [{ value: brief(markdownOf(found.contents)!.value) }],
-            range: found.range && rangeOf(found.range),
+            contents: [{ value: shortenDocs(toMonacoMarkdown(found.contents)!.value) }],
+            range: found.range && toMonacoRange(found.range),
           }
         )
       },
     }),
-    languages.registerSignatureHelpProvider(OWN, {
+    languages.registerSignatureHelpProvider(WORKSPACE_SELECTOR, {
       signatureHelpTriggerCharacters: ['(', ','],
       signatureHelpRetriggerCharacters: [')'],
       async provideSignatureHelp(model, position, token) {
@@ -109,9 +114,13 @@ export function registerProviders(
         )
       },
     }),
-    languages.registerDefinitionProvider(ALL, {
+    languages.registerDefinitionProvider(PYTHON_SELECTORS, {
       async provideDefinition(model, position, token) {
-        return locationsOf(await ask<Location[]>('textDocument/definition', at(model, position), token), modelAt, token)
+        return toMonacoLocations(
+          await ask<Location[]>('textDocument/definition', at(model, position), token),
+          modelAt,
+          token,
+        )
       },
     }),
   ]
@@ -123,10 +132,10 @@ function suggestionOf(item: CompletionItem, range: monaco.languages.CompletionIt
     label,
     sortText,
     filterText,
-    kind: kindOf(kind),
+    kind: toCompletionKind(kind),
     insertText: textEdit?.newText ?? insertText ?? label,
-    range: textEdit ? rangeOf(textEdit.range) : range,
-    additionalTextEdits: additionalTextEdits?.map((edit) => ({ range: rangeOf(edit.range), text: edit.newText })),
+    range: textEdit ? toMonacoRange(textEdit.range) : range,
+    additionalTextEdits: additionalTextEdits?.map((edit) => ({ range: toMonacoRange(edit.range), text: edit.newText })),
     asked: item,
   }
 }
@@ -146,12 +155,12 @@ function importsFor(
       const edit = importEdit(text, one, importable)
       return {
         label: { label: one.name, description: one.module ?? 'import' },
-        detail: statementOf(one),
+        detail: formatImportStatement(one),
         kind: monaco.languages.CompletionItemKind[one.module === null ? 'Module' : 'Reference'],
         sortText: `~${String(i).padStart(4, '0')}`,
         insertText: one.name,
         range,
-        additionalTextEdits: [{ range: rangeOf(edit.range), text: edit.newText }],
+        additionalTextEdits: [{ range: toMonacoRange(edit.range), text: edit.newText }],
       }
     })
 }
@@ -169,7 +178,7 @@ function signaturesOf({
     activeParameter,
     signatures: signatures.map((one) => ({
       label: one.label,
-      documentation: markdownOf(one.documentation),
+      documentation: toMonacoMarkdown(one.documentation),
       activeParameter: one.activeParameter,
       parameters: (one.parameters ?? []).map(({ label }) => ({ label })),
     })),
@@ -177,16 +186,16 @@ function signaturesOf({
 }
 
 /** Monaco can show a location only if its model exists. */
-export async function locationsOf(
+export async function toMonacoLocations(
   found: Location[] | null,
-  modelAt: Places['modelAt'],
+  modelAt: ModelLocator['modelAt'],
   token: Cancellation,
 ): Promise<monaco.languages.Location[]> {
   const locations: monaco.languages.Location[] = []
   for (const { uri, range } of found ?? []) {
     const model = await modelAt(uri)
     if (token.isCancellationRequested) return []
-    if (model !== null) locations.push({ uri: model.uri, range: rangeOf(range) })
+    if (model !== null) locations.push({ uri: model.uri, range: toMonacoRange(range) })
   }
   return locations
 }

@@ -1,4 +1,4 @@
-import type { Libraries, Mounted } from './libraries.ts'
+import type { Libraries, MountedFolder } from './libraries.ts'
 
 /** The exports of pyright.js, which set-up builds: a server that speaks the Language Server Protocol over a port. */
 export interface PyrightModule {
@@ -13,7 +13,7 @@ interface Server {
 }
 interface ServerFiles {
   mkdirpSync(path: string): void
-  mountSync(source: string, target: string, files: Mounted): void
+  mountSync(source: string, target: string, files: MountedFolder): void
   apply(files: Record<string, string>): void
   rimrafSync(path: string): void
   readFileSync(uri: unknown, encoding?: string | null): Uint8Array | string

@@ -1,5 +1,5 @@
-import { nearest } from '../../../../lib/spelling.ts'
-import { importEdit, statementOf } from './import-edit.ts'
+import { findClosestName } from '../../../../lib/spelling.ts'
+import { importEdit, formatImportStatement } from './import-edit.ts'
 import type { Importable } from './importable.ts'
 import type { Diagnostic, Position, TextEdit } from './protocol.ts'
 
@@ -16,7 +16,7 @@ interface Surroundings {
 }
 
 /** [U54] Returns the ways to fix one of Pyright's findings, the likeliest first. */
-export async function fixesFor({ code, range }: Diagnostic, around: Surroundings): Promise<QuickFix[]> {
+export async function suggestQuickFixes({ code, range }: Diagnostic, around: Surroundings): Promise<QuickFix[]> {
   const { text, importable, namesAt } = around
   const { start, end } = range
   if (code === 'reportUnusedCoroutine')
@@ -26,8 +26,8 @@ export async function fixesFor({ code, range }: Diagnostic, around: Surroundings
   if (!/^\w+$/.test(word)) return []
   const imports = (code === 'reportUndefinedVariable' ? importable : [])
     .filter(({ name }) => name === word)
-    .map((one) => ({ title: `Add "${statementOf(one)}"`, edits: [importEdit(text, one, importable)] }))
-  const meant = nearest(word, await namesAt(start))
+    .map((one) => ({ title: `Add "${formatImportStatement(one)}"`, edits: [importEdit(text, one, importable)] }))
+  const meant = findClosestName(word, await namesAt(start))
   return [
     ...imports,
     ...(meant === null ? [] : [{ title: `Change to "${meant}"`, edits: [{ range, newText: meant }] }]),

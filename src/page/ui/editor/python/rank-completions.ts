@@ -6,7 +6,7 @@ const ROUTES = ['get', 'post', 'put', 'patch', 'delete']
  * HTTP methods. After another dot they are names that occur elsewhere in the file: for a model, its own fields before
  * the dozens that every model has.
  */
-export function likelySort(lineBefore: string, label: string, inFile: ReadonlySet<string>): string | undefined {
+export function likelySortKey(lineBefore: string, label: string, inFile: ReadonlySet<string>): string | undefined {
   if (!/\.\w*$/.test(lineBefore)) return undefined
   const at = /^\s*@[\w.]+\.\w*$/.test(lineBefore) ? ROUTES.indexOf(label) : -1
   if (at >= 0) return `!${at}`
@@ -14,4 +14,4 @@ export function likelySort(lineBefore: string, label: string, inFile: ReadonlySe
 }
 
 /** Returns the names in a text. */
-export const namesIn = (text: string): ReadonlySet<string> => new Set(text.match(/\w+/g))
+export const extractIdentifiers = (text: string): ReadonlySet<string> => new Set(text.match(/\w+/g))

@@ -26,7 +26,7 @@ const UTF16 = 1
 const COLUMNS = 80
 
 /** Returns Ruff with these rules. Its files must be loaded already. */
-export function withRules({ Workspace }: Ruff) {
+export function configureRuff({ Workspace }: Ruff) {
   const ruff = new Workspace({ 'target-version': 'py314', lint: { select: RULES, ignore: ['F541'] } }, UTF16)
   // For Python 3.14, Ruff would remove the parentheses of `except (A, B)`, which every tutorial has.
   const layout = new Workspace({ 'target-version': 'py313', 'line-length': COLUMNS }, UTF16)

@@ -1,9 +1,9 @@
-import { messageOf } from '../../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../../lib/error-message.ts'
 import type { LessonStores } from '../../../stores/index.ts'
-import { tell } from '../../design/index.ts'
+import { plainToast } from '../../design/index.ts'
 import type { EditorHandle } from '../editor.ts'
 import { monaco } from '../monaco.ts'
-import { pythonIn } from './sync-files.ts'
+import { collectPythonSources } from './sync-files.ts'
 import type { RuffFault } from './ruff-rules.ts'
 import type { FromRuff, ToRuff } from './ruff.worker.ts'
 import type { EditorFolder } from './editor-files.ts'
@@ -30,13 +30,13 @@ export function startRuff(editor: EditorHandle, workspace: LessonStores['workspa
           waiting.set(id, resolve)
           worker.postMessage({ id, folder: known, text, wants } satisfies ToRuff)
         },
-        (error: unknown) => resolve({ id, problem: messageOf(error) }),
+        (error: unknown) => resolve({ id, problem: getErrorMessage(error) }),
       )
     })
 
   const checked = new Map<string, string>()
   const check = async () => {
-    const texts = pythonIn(workspace)
+    const texts = collectPythonSources(workspace)
     for (const path of workspace.getState().open) {
       const text = texts[path]
       if (text === undefined || checked.get(path) === text) continue
@@ -61,7 +61,7 @@ export function startRuff(editor: EditorHandle, workspace: LessonStores['workspa
       async provideDocumentFormattingEdits(model) {
         const answer = await ask(model.getValue(), 'format')
         if ('text' in answer) return [{ range: model.getFullModelRange(), text: answer.text }]
-        tell(
+        plainToast(
           `${model.uri.path.slice(1)} has a syntax error, so it cannot be formatted. Go to the next problem with Alt+F8.`,
         )
         return []

@@ -2,13 +2,13 @@ import type { Lab } from '../../../../contract/lab.ts'
 import type { LessonStores } from '../../../stores/index.ts'
 import { connect, type Connection } from './connection.ts'
 import { editorFolder } from './editor-folder.ts'
-import { followWorkspace, pythonIn } from './sync-files.ts'
+import { followWorkspace, collectPythonSources } from './sync-files.ts'
 import { projectNames, type Importable } from './importable.ts'
 import { initialize } from './initialize.ts'
 import type { PublishedDiagnostics } from './protocol.ts'
 import type { LibraryText } from './pyright.ts'
 import type { FromServer, ToServer } from './server.worker.ts'
-import { configFor, importRoots, PROJECT } from './settings.ts'
+import { buildPyrightConfig, importRoots, PROJECT } from './settings.ts'
 
 export interface Session {
   connection: Connection
@@ -38,9 +38,9 @@ export async function openSession(
     worker.onerror = (event) => reject(new Error(event.message))
   })
   const files = Object.fromEntries(
-    Object.entries(pythonIn(workspace)).map(([path, text]) => [`${PROJECT}/${path}`, text]),
+    Object.entries(collectPythonSources(workspace)).map(([path, text]) => [`${PROJECT}/${path}`, text]),
   )
-  files[`${PROJECT}/pyrightconfig.json`] = configFor(importRoots(lab))
+  files[`${PROJECT}/pyrightconfig.json`] = buildPyrightConfig(importRoots(lab))
   post({ kind: 'start', port: port2, folder, files, added: Object.values(lab?.packages ?? {}) }, port2)
   const connection = connect(port1, initialize.answer, (method, params) => {
     if (method === 'textDocument/publishDiagnostics') published(params as PublishedDiagnostics)
@@ -56,7 +56,7 @@ export async function openSession(
   const ofLibraries = await started
   return {
     connection,
-    importableIn: (path) => [...projectNames(path, pythonIn(workspace), importRoots(lab)), ...ofLibraries],
+    importableIn: (path) => [...projectNames(path, collectPythonSources(workspace), importRoots(lab)), ...ofLibraries],
     read: (path) =>
       new Promise((resolve) => {
         const { port1: answer, port2: reply } = new MessageChannel()
@@ -74,4 +74,5 @@ export async function openSession(
 }
 
 /** Identifies the lab properties on which a session depends. If they change, a new session is needed. */
-export const keyOf = (lab: Lab | null): string => JSON.stringify([importRoots(lab), Object.keys(lab?.packages ?? {})])
+export const computeSessionKey = (lab: Lab | null): string =>
+  JSON.stringify([importRoots(lab), Object.keys(lab?.packages ?? {})])

@@ -1,5 +1,5 @@
-import { copiesOf, HOME } from '../../../../contract/container.ts'
-import { hasProgram, type Copied, type Lab, type LabService } from '../../../../contract/lab.ts'
+import { getCopyRules, HOME } from '../../../../contract/container.ts'
+import { hasProgram, type CopyRule, type Lab, type LabService } from '../../../../contract/lab.ts'
 
 /** The folder in which Pyright sees the learner's files. */
 export const PROJECT = '/lab'
@@ -27,7 +27,7 @@ export interface ImportRoot {
   extraPaths: string[]
 }
 
-export function configFor(roots: readonly ImportRoot[]): string {
+export function buildPyrightConfig(roots: readonly ImportRoot[]): string {
   return JSON.stringify({
     pythonVersion: '3.14',
     pythonPlatform: 'Linux',
@@ -53,7 +53,7 @@ export function importRoots(lab: Lab | null): ImportRoot[] {
     )
     const [root, ...extraPaths] = new Set(
       paths.flatMap((path) =>
-        [...mountsOf(service), ...copiesOf(service)].flatMap((copied) => folderAt(copied, path) ?? []),
+        [...mountsOf(service), ...getCopyRules(service)].flatMap((copied) => folderAt(copied, path) ?? []),
       ),
     )
     if (root !== undefined && !found.has(root)) found.set(root, { root, extraPaths })
@@ -65,13 +65,13 @@ export function importRoots(lab: Lab | null): ImportRoot[] {
 }
 
 /** A mounted folder of the workspace can be imported just like a copied one, and hides what was copied there. */
-const mountsOf = ({ volumes = [] }: LabService): Copied[] =>
+const mountsOf = ({ volumes = [] }: LabService): CopyRule[] =>
   volumes
     .filter(({ name }) => /^\.(\/|$)/.test(name))
     .map(({ name, target }) => ({ from: name.replace(/^\.\/*|\/+$/g, ''), to: target }))
 
 /** Returns the workspace folder that a COPY puts at this path of the container; null if it does not. */
-function folderAt({ from, to, into }: Copied, path: string): string | null {
+function folderAt({ from, to, into }: CopyRule, path: string): string | null {
   if (into || /[*?[]/.test(from)) return null
   if (path === to) return from
   const [inner, outer] = [to.slice(path.length + 1), path.slice(to.length + 1)]

@@ -1,4 +1,4 @@
-import { textsOf } from '../../../../contract/files.ts'
+import { selectTextFiles } from '../../../../contract/files.ts'
 import type { LessonStores } from '../../../stores/index.ts'
 import type { Connection } from './connection.ts'
 import type { Changes } from './pyright.ts'
@@ -6,17 +6,17 @@ import { PROJECT } from './settings.ts'
 
 type Workspace = LessonStores['workspace']
 
-export const addressOf = (path: string): string => `file://${encodeURI(`${PROJECT}/${path}`)}`
+export const pathToUri = (path: string): string => `file://${encodeURI(`${PROJECT}/${path}`)}`
 /** Converts an address to a path of the workspace; null for a library's file. */
-export function pathAt(address: string): string | null {
+export function uriToPath(address: string): string | null {
   const path = decodeURIComponent(address.replace('file://', ''))
   return path.startsWith(`${PROJECT}/`) ? path.slice(PROJECT.length + 1) : null
 }
 
 /** Returns the Python files without byte order marks, which Pyright would count as a character of the first line. */
-export const pythonIn = (workspace: Workspace): Record<string, string> =>
+export const collectPythonSources = (workspace: Workspace): Record<string, string> =>
   Object.fromEntries(
-    Object.entries(textsOf(workspace.getState().files))
+    Object.entries(selectTextFiles(workspace.getState().files))
       .filter(([path]) => /\.pyi?$/.test(path))
       .map(([path, text]) => [path, text.replace(/^\uFEFF/, '')]),
   )
@@ -31,11 +31,11 @@ export function followWorkspace(
   write: (changes: Changes) => void,
 ): () => void {
   /** The files as Pyright last received them. */
-  const written = pythonIn(workspace)
+  const written = collectPythonSources(workspace)
   const documents = new Map<string, { version: number; text: string }>()
 
   const sync = () => {
-    const texts = pythonIn(workspace)
+    const texts = collectPythonSources(workspace)
     const open = workspace.getState().open.filter((path) => texts[path] !== undefined)
     const changes: Changes = {}
     for (const path of Object.keys({ ...written, ...texts })) {
@@ -53,7 +53,7 @@ export function followWorkspace(
 
   const close = (path: string) => {
     documents.delete(path)
-    connection.tell('textDocument/didClose', { textDocument: { uri: addressOf(path) } })
+    connection.tell('textDocument/didClose', { textDocument: { uri: pathToUri(path) } })
   }
 
   const show = (path: string, text: string) => {
@@ -61,7 +61,7 @@ export function followWorkspace(
     if (known?.text === text) return
     const version = (known?.version ?? 0) + 1
     documents.set(path, { version, text })
-    const uri = addressOf(path)
+    const uri = pathToUri(path)
     if (known === undefined)
       connection.tell('textDocument/didOpen', { textDocument: { uri, languageId: 'python', version, text } })
     else connection.tell('textDocument/didChange', { textDocument: { uri, version }, contentChanges: [{ text }] })

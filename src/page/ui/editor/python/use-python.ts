@@ -2,9 +2,9 @@ import { useEffect } from 'react'
 import { canEdit, useLessonStores, useWorkspace } from '../../../stores/index.ts'
 import { useIsPhone } from '../../common/use-media-query.ts'
 import type { EditorHandle } from '../editor.ts'
-import { diagnosed } from './diagnostics-store.ts'
+import { diagnosticsStore } from './diagnostics-store.ts'
 import { whenQuiet } from './when-idle.ts'
-import { isFrugal } from '../../../stores/frugal.ts'
+import { isLowMemoryMode } from '../../../stores/frugal.ts'
 
 /**
  * How long (ms) after opening a lesson the help loads on its own. Learners who run the lab at once need the whole
@@ -35,14 +35,14 @@ export function usePython(editor: EditorHandle | null): void {
             ({ startPython }) => {
               if (!isOver) stop = startPython(editor, stores)
             },
-            () => diagnosed.setState({ help: 'failed' }),
+            () => diagnosticsStore.setState({ help: 'failed' }),
           ),
       )
     }
     // A sitting is mostly spent on dashboards and mails, and a cluster on manifests. Their labs need the memory.
     const hasCluster = () => stores.run.getState().lab?.cluster !== undefined
     const timer = setTimeout(() => {
-      if (stores.sitting === undefined && !hasCluster() && !isFrugal()) load()
+      if (stores.sitting === undefined && !hasCluster() && !isLowMemoryMode()) load()
     }, READING_MS)
     const forget = editor.whenApproached(() => {
       if (!hasCluster() || stores.workspace.getState().active.endsWith('.py')) load()

@@ -1,12 +1,12 @@
 import { lazy, Suspense, useCallback, useEffect, useMemo, useState, type ReactNode } from 'react'
 import { useLocation } from 'wouter'
 import { useAppStores, useLessonStores } from '../../../stores/index.ts'
-import { NOT_LOADED, tell, closeActionToasts } from '../../design/index.ts'
+import { NOT_LOADED, plainToast, closeActionToasts } from '../../design/index.ts'
 import { whenIdle } from '../../common/idle.ts'
 import { focusNextPane } from '../../workbench/panes.ts'
 import { showStatusMessage } from '../../workbench/status-line.ts'
-import { commandsOf, type Command, type PageActions } from './commands.ts'
-import { forgetTyping, keepTyping } from '../../common/early-input.ts'
+import { listLessonCommands, type Command, type PageActions } from './commands.ts'
+import { discardTyping, bufferTyping } from '../../common/early-input.ts'
 import { offerUndo } from '../../workbench/commands/undo.ts'
 import { useKeyListener } from './use-key-listener.ts'
 import { CommandContext } from '../../workbench/commands/use-command.ts'
@@ -40,7 +40,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
   /** A link that could not be copied to the clipboard. */
   const [link, setLink] = useState('')
   const close = useCallback(() => {
-    forgetTyping()
+    discardTyping()
     setOverlay(null)
   }, [])
   const there = useOverlays(overlay !== null || link !== '', close)
@@ -49,7 +49,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
     (): PageActions => ({
       openPalette: () => {
         // If the palette has not loaded yet, keep what is typed meanwhile for it, not for the code.
-        keepTyping('palette')
+        bufferTyping('palette')
         setOverlay('palette')
       },
       openKeys: () => setOverlay('keys'),
@@ -57,8 +57,8 @@ export function LessonCommands({ children }: { children: ReactNode }) {
       openVersions: () => setOverlay('versions'),
       restoreLastPassing: () =>
         void import('../../versions/restore.ts')
-          .then(({ restoreLastPassing }) => restoreLastPassing(stores, tell))
-          .catch(() => tell(NOT_LOADED)),
+          .then(({ restoreLastPassing }) => restoreLastPassing(stores, plainToast))
+          .catch(() => plainToast(NOT_LOADED)),
       openReport: () => setOverlay('report'),
       openPlaces: () => setOverlay('places'),
       confirmReset: (what) => setOverlay(`reset-${what}`),
@@ -67,22 +67,22 @@ export function LessonCommands({ children }: { children: ReactNode }) {
       openCopy: () =>
         void import('../../playground/open-copy.ts').then(
           ({ openCopy }) => openCopy(app, stores, navigate),
-          () => tell(NOT_LOADED),
+          () => plainToast(NOT_LOADED),
         ),
       share: () => void import('../../share/copy-link.ts').then(({ copyLink }) => copyLink(stores, setLink)),
       goTo: navigate,
       nextPane: focusNextPane,
-      tell,
+      tell: plainToast,
       saved: (words) => {
         const { files } = stores.workspace.getState()
-        if (!showStatusMessage(words, files)) tell(words)
+        if (!showStatusMessage(words, files)) plainToast(words)
         return (later) => void (stores.workspace.getState().files === files && showStatusMessage(later, files))
       },
     }),
     [app, navigate, stores],
   )
 
-  const commands = useCallback((): Command[] => commandsOf(app, stores, actions), [app, stores, actions])
+  const commands = useCallback((): Command[] => listLessonCommands(app, stores, actions), [app, stores, actions])
   const runCommand = useCallback(
     (id: string) => {
       const command = commands().find((command) => command.id === id)
@@ -93,7 +93,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
   useKeyListener(commands, app.settings)
   useEffect(() => {
     if (stores.workspace.getState().lost.length > 0)
-      offerUndo(stores.workspace, 'The shared files have replaced your own.', tell)
+      offerUndo(stores.workspace, 'The shared files have replaced your own.', plainToast)
     // The next lesson must not offer to undo something in this one.
     return closeActionToasts
   }, [stores])
@@ -152,7 +152,7 @@ function useOverlays(isWanted: boolean, close: () => void) {
       void import('./overlays.ts').then(setThere, () => {
         if (!isWanted) return
         close()
-        tell(NOT_LOADED)
+        plainToast(NOT_LOADED)
       })
     if (!isWanted) return whenIdle(load, 3000)
     load()

@@ -1,6 +1,6 @@
 import { hasPassed, passedEarlier, type AppStores, type LessonStores } from '../../../stores/index.ts'
-import { pathThrough, wayOn } from '../../course/next-lesson.ts'
-import { placeOf } from '../../course/lesson-position.ts'
+import { getLearnerPath, findNextDestination } from '../../course/next-lesson.ts'
+import { findLessonPosition } from '../../course/lesson-position.ts'
 import { enterNow } from '../../workbench/ensure-lab.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
 
@@ -11,7 +11,7 @@ export function checkCommands(
   page: PageActions,
 ): Command[] {
   const isPassed =
-    placeOf(app.cards, lesson.id) !== null &&
+    findLessonPosition(app.cards, lesson.id) !== null &&
     (checks.getState().status === 'idle' || checks.getState().step
       ? shared === null && passedEarlier(app.progress.getState().byLesson[lesson.id], workspace.getState())
       : hasPassed(checks.getState()))
@@ -28,7 +28,11 @@ export function checkCommands(
   }
   if (!isPassed) return [{ ...command, keys: 'Ctrl+Enter' }]
   const { byLesson } = app.progress.getState()
-  const next = wayOn(pathThrough(app.cards, byLesson, app.settings.getState().corePath, lesson.id), lesson.id, byLesson)
+  const next = findNextDestination(
+    getLearnerPath(app.cards, byLesson, app.settings.getState().corePath, lesson.id),
+    lesson.id,
+    byLesson,
+  )
   const { button: title, run } = ui.getState().lastStep ?? {
     button: `Go on: ${next.title}`,
     run: () => page.goTo(next.path),

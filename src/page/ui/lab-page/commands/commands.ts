@@ -14,16 +14,16 @@ import {
   type PanelId,
   type RunState,
 } from '../../../stores/index.ts'
-import { toEvent } from '../../workbench/time/next-event.ts'
+import { stepToEvent } from '../../workbench/time/next-event.ts'
 import { editorActions } from '../../editor/actions.ts'
 import { sidebarCommands } from '../../workbench/files/sidebar-commands.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
 import { checkCommands, testCommands } from './check-commands.ts'
-import { courseCommands, destinations } from '../../course/search/course-commands.ts'
+import { courseCommands, navigationCommands } from '../../course/search/course-commands.ts'
 import { layoutCommands } from '../../workbench/commands/layout-commands.ts'
-import { apply, runAgain } from '../../workbench/commands/run-commands.ts'
-import { inSitting } from '../../workbench/commands/sitting-commands.ts'
-import { deleteFile, undos } from '../../workbench/commands/undo.ts'
+import { applyEditsNow, runAgain } from '../../workbench/commands/run-commands.ts'
+import { adaptCommandsToSitting } from '../../workbench/commands/sitting-commands.ts'
+import { deleteFile, listUndoCommands } from '../../workbench/commands/undo.ts'
 import { NEXT_THEME } from '../../common/theme.ts'
 
 export type { Command, PageActions } from '../../workbench/commands/command.ts'
@@ -31,8 +31,8 @@ export type { Command, PageActions } from '../../workbench/commands/command.ts'
 const SPEEDS = [1, 10] as const
 
 /** All commands with their names and keys. The palette, the list of keys and the key handler read this table. */
-export function commandsOf(app: AppStores, stores: LessonStores, page: PageActions): Command[] {
-  return inSitting(
+export function listLessonCommands(app: AppStores, stores: LessonStores, page: PageActions): Command[] {
+  return adaptCommandsToSitting(
     [
       ...lab(stores, page),
       ...checkCommands(app, stores, page),
@@ -60,7 +60,7 @@ function lab({ run, shared }: LessonStores, page: PageActions): Command[] {
       title: live ? 'Save and apply my edits' : 'Save and start the lab',
       group: 'Lab',
       keys: 'Ctrl+S',
-      run: () => void (live ? apply(run, page.saved) : start()),
+      run: () => void (live ? applyEditsNow(run, page.saved) : start()),
     },
     {
       id: 'run',
@@ -111,8 +111,8 @@ function time(stores: LessonStores, page: PageActions): Command[] {
       enabled: status === 'paused',
       run: () => run.getState().step(),
     },
-    { id: 'previous-event', title: 'Previous event', group: 'Time', keys: 'Alt+,', run: () => toEvent(stores, -1) },
-    { id: 'next-event', title: 'Next event', group: 'Time', keys: 'Alt+.', run: () => toEvent(stores, 1) },
+    { id: 'previous-event', title: 'Previous event', group: 'Time', keys: 'Alt+,', run: () => stepToEvent(stores, -1) },
+    { id: 'next-event', title: 'Next event', group: 'Time', keys: 'Alt+.', run: () => stepToEvent(stores, 1) },
     ...SPEEDS.map((speed, i): Command => ({
       id: `speed-${speed}`,
       title: `Speed: ×${speed}`,
@@ -201,7 +201,7 @@ function files(stores: LessonStores, page: PageActions): Command[] {
       enabled: editing && active !== '',
       run: () => deleteFile(workspace, active, page.tell),
     },
-    ...(editing ? undos(workspace, page.tell) : []),
+    ...(editing ? listUndoCommands(workspace, page.tell) : []),
     {
       id: 'format-file',
       title: `Format ${active}`,
@@ -376,6 +376,6 @@ function places(app: AppStores, { lesson, folder }: LessonStores, page: PageActi
       paletteOnly: true,
       run: page.openCopy,
     },
-    ...destinations(app, page.goTo, lesson.id),
+    ...navigationCommands(app, page.goTo, lesson.id),
   ]
 }

@@ -1,12 +1,12 @@
 import { useLayoutEffect } from 'react'
 import { tinykeys } from 'tinykeys'
 import type { SettingsStore } from '../../../stores/settings.ts'
-import { MODAL } from '../../design/index.ts'
+import { MODAL_ATTRIBUTE } from '../../design/index.ts'
 import type { Command } from './commands.ts'
 import { actOnKeys } from '../../common/early-input.ts'
 
 /** Matches open dialogs, but not one that is fading out. */
-const IN_THE_WAY = `[${MODAL}]:not([data-exiting])`
+const IN_THE_WAY = `[${MODAL_ATTRIBUTE}]:not([data-exiting])`
 
 /**
  * Listens for the keys of all commands, before the editor does. Gets the commands anew at each keystroke, because their
@@ -28,7 +28,7 @@ export function useKeyListener(commands: () => Command[], settings: SettingsStor
       if (command.enabled !== false) command.run()
     }
     const bindings = Object.fromEntries(
-      commands().flatMap(({ keys }) => (keys === undefined ? [] : [[bindingOf(keys), press(keys)]])),
+      commands().flatMap(({ keys }) => (keys === undefined ? [] : [[toKeyBinding(keys), press(keys)]])),
     )
     const stopListening = tinykeys(window, bindings, { capture: true, ignore: () => false })
     const stopActing = actOnKeys()
@@ -43,7 +43,7 @@ export function useKeyListener(commands: () => Command[], settings: SettingsStor
  * Converts "Ctrl+Enter" to tinykeys' notation. Letters and digits are identified by their position on the keyboard,
  * because Alt changes the character that they type.
  */
-export function bindingOf(keys: string): string {
+export function toKeyBinding(keys: string): string {
   const parts = keys.split('+')
   const key = parts.at(-1) ?? ''
   const modifiers = parts.slice(0, -1).map((part) => (part === 'Ctrl' ? '$mod' : part))

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useState } from 'react'
 import { useStore } from 'zustand/react'
-import { messageOf } from '../../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../../lib/error-message.ts'
 import type { FolderConflict, LessonStores, OpenFolder } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
 import { Notice } from '../../workbench/Notice.tsx'
@@ -21,7 +21,7 @@ export default function ConflictNotice({
   if (conflicts.length === 0) return null
   const choose = (how: () => Promise<void>) => {
     setProblem('')
-    how().catch((error: unknown) => setProblem(messageOf(error)))
+    how().catch((error: unknown) => setProblem(getErrorMessage(error)))
   }
   return (
     <Notice

@@ -1,8 +1,8 @@
 import { useState } from 'react'
-import { correctionsOf, useLessonStores, useWorkspace, type Correction } from '../../../stores/index.ts'
+import { listLessonCorrections, useLessonStores, useWorkspace, type Correction } from '../../../stores/index.ts'
 import { offerUndo } from '../../workbench/commands/undo.ts'
 import { Dialog } from '../../design/Dialog.tsx'
-import { Button, Tabs, tell } from '../../design/index.ts'
+import { Button, Tabs, plainToast } from '../../design/index.ts'
 import { FileComparison } from '../../workbench/FileComparison.tsx'
 import styles from './Corrections.module.css'
 
@@ -12,7 +12,7 @@ export default function CorrectionsDialog({ onClose }: { onClose(): void }) {
   const known = useWorkspace((state) => state.known)
   const start = useWorkspace((state) => state.start)
   const files = useWorkspace((state) => state.files)
-  const corrections = correctionsOf({ known, start, files })
+  const corrections = listLessonCorrections({ known, start, files })
   const [path, setPath] = useState(corrections[0]?.path ?? '')
   const done = () => {
     workspace.getState().knowStart()
@@ -53,7 +53,7 @@ function OneFile({ correction }: { correction: Correction }) {
   const mine = useWorkspace((state) => state.files[path] ?? null)
   const take = () => {
     workspace.getState().correct(path, merged)
-    offerUndo(workspace, `${path} has the correction.`, tell)
+    offerUndo(workspace, `${path} has the correction.`, plainToast)
   }
   return (
     <div className={styles.file}>

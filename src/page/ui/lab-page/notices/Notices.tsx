@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { editsOf } from '../../../../contract/files.ts'
+import { computeFileEdits } from '../../../../contract/files.ts'
 import { UPDATED } from '../../../../lib/site-update.ts'
 import { useLessonStores, useRun, useUi, useWorkspace, isLive } from '../../../stores/index.ts'
 import { useServiceFailures } from '../../editor/use-markers.ts'
@@ -16,7 +16,7 @@ const RunsElsewhere = lazy(() => import('./RunsElsewhere.tsx'))
 const WorkspaceNotices = lazy(() => import('./WorkspaceNotices.tsx'))
 
 /** Marks the element that contains the notices. */
-export const NOTICES = 'data-notices'
+export const NOTICES_ATTRIBUTE = 'data-notices'
 
 /** Notices that the learner needs now, the most urgent first. Each offers an action. */
 export function Notices() {
@@ -26,7 +26,7 @@ export function Notices() {
   const { shared, sitting } = useLessonStores()
   const hasCluster = useRun(({ began, status }) => began?.lab.cluster !== undefined && isLive({ status }))
   return (
-    <div className={styles.notices} {...{ [NOTICES]: '' }}>
+    <div className={styles.notices} {...{ [NOTICES_ATTRIBUTE]: '' }}>
       {hasWorkspaceNotices && (
         <Suspense>
           <WorkspaceNotices />
@@ -65,7 +65,7 @@ function useHasWorkspaceNotices(): boolean {
     ({ hold, save, known, start }) =>
       (hold !== 'editing' && hold !== 'viewing') ||
       save.kind === 'memory' ||
-      Object.keys(editsOf(known, start)).length > 0,
+      Object.keys(computeFileEdits(known, start)).length > 0,
   )
   return folder !== null || hasProblems || isUnusual
 }

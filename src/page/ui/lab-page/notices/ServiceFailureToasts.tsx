@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { useLessonStores, useRun } from '../../../stores/index.ts'
 import { closableToast } from '../../design/index.ts'
 import { useServiceFailures } from '../../editor/use-markers.ts'
-import { NOTICES } from './Notices.tsx'
+import { NOTICES_ATTRIBUTE } from './Notices.tsx'
 
 /**
  * Reports why a service has stopped if the notice above the code is out of view. The toast stays until the service
@@ -24,7 +24,7 @@ export function ServiceFailureToasts() {
     for (const { process, seq, what, message, place } of failures) {
       if (seq <= told.current.seq) continue
       told.current.seq = seq
-      if (document.querySelector(`[${NOTICES}]`)?.checkVisibility() === true) continue
+      if (document.querySelector(`[${NOTICES_ATTRIBUTE}]`)?.checkVisibility() === true) continue
       shown.current.get(process)?.()
       shown.current.set(
         process,

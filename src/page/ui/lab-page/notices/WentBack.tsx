@@ -1,9 +1,9 @@
 import { useState } from 'react'
-import { useLessonStores, useRun, useUi, isLive, type LeftRun } from '../../../stores/index.ts'
+import { useLessonStores, useRun, useUi, isLive, type AbandonedRun } from '../../../stores/index.ts'
 import { clockText } from '../../../../views/reducers/index.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Button } from '../../design/index.ts'
-import { useLeftRun } from '../../workbench/time/run-difference.ts'
+import { useAbandonedRun } from '../../workbench/time/run-difference.ts'
 import { Notice } from '../../workbench/Notice.tsx'
 
 /**
@@ -11,8 +11,8 @@ import { Notice } from '../../workbench/Notice.tsx'
  * left.
  */
 export function WentBack() {
-  const left = useLeftRun()
-  const [dismissed, dismiss] = useState<LeftRun | null>(null)
+  const left = useAbandonedRun()
+  const [dismissed, dismiss] = useState<AbandonedRun | null>(null)
   const { run, ui } = useLessonStores()
   const live = useRun(isLive)
   const isShown = useUi(({ source }) => source.kind === 'left')

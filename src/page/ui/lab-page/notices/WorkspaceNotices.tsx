@@ -1,11 +1,11 @@
 import { lazy, Suspense, useState } from 'react'
-import { editsOf } from '../../../../contract/files.ts'
-import { HOSTED, useLessonStores, useRun, useUi, useWorkspace } from '../../../stores/index.ts'
+import { computeFileEdits } from '../../../../contract/files.ts'
+import { HOSTED_LESSON_ID, useLessonStores, useRun, useUi, useWorkspace } from '../../../stores/index.ts'
 import { Button, classes, InlineCode } from '../../design/index.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { Notice } from '../../workbench/Notice.tsx'
 import styles from '../../workbench/Notices.module.css'
-import { labFileIn } from '../../../../contract/lab.ts'
+import { findLabFile } from '../../../../contract/lab.ts'
 
 const ConflictNotice = lazy(() => import('./ConflictNotice.tsx'))
 const CorrectionsDialog = lazy(() => import('./CorrectionsDialog.tsx'))
@@ -13,7 +13,7 @@ const CorrectionsDialog = lazy(() => import('./CorrectionsDialog.tsx'))
 /** Whether the open folder has no lab yet. */
 const useHasNoLabYet = (): boolean => {
   const { folder } = useLessonStores()
-  return useWorkspace((workspace) => folder !== null && labFileIn(workspace.files) === undefined)
+  return useWorkspace((workspace) => folder !== null && findLabFile(workspace.files) === undefined)
 }
 
 /** Notices about the learner's files. `useHasWorkspaceNotices` decides when they are loaded. */
@@ -77,8 +77,9 @@ function LessonCorrected() {
   const start = useWorkspace((state) => state.start)
   const isEditing = useWorkspace((state) => state.hold === 'editing')
   const [isOpen, setOpen] = useState(false)
-  const names = Object.keys(editsOf(known, start))
-  if (names.length === 0 || !isEditing || folder !== null || shared !== null || lesson.id === HOSTED) return null
+  const names = Object.keys(computeFileEdits(known, start))
+  if (names.length === 0 || !isEditing || folder !== null || shared !== null || lesson.id === HOSTED_LESSON_ID)
+    return null
   return (
     <Notice
       title={`This lesson was corrected: ${names.join(', ')}.`}

@@ -8,14 +8,14 @@ import { Button, classes } from '../../design/index.ts'
 import { useLabStatus, useMoment, useView, type Moment } from '../../workbench/time/moment.ts'
 import { Chips, fieldStyles, SelectField } from '../parts/fields.tsx'
 import { NothingYet } from '../parts/NothingYet.tsx'
-import { firstMessage } from './channels.ts'
+import { defaultMessage } from './channels.ts'
 import { LaneStrip } from './LaneStrip.tsx'
 import { Lanes } from './Lanes.tsx'
 import { MessageDetails } from './MessageDetails.tsx'
 import { Messages } from './Messages.tsx'
 import { PublishForm } from './PublishForm.tsx'
 import { ReplayForm } from './ReplayForm.tsx'
-import { SYSTEM } from './broker-terms.ts'
+import { BROKER_TERMS } from './broker-terms.ts'
 import styles from './BusPanel.module.css'
 
 /** The messages in the lab's brokers with their consumers and histories, at the moment in view. */
@@ -105,7 +105,7 @@ function Bus({
           choices={[
             { id: 'messages', title: `Messages ${broker.list.length}` },
             { id: 'dead', title: `Dead ${dead.length}` },
-            { id: 'lanes', title: SYSTEM[broker.system].lanes },
+            { id: 'lanes', title: BROKER_TERMS[broker.system].lanes },
           ]}
           pressed={(id) => id === tab}
           onToggle={(id) => setTab(id as Tab)}
@@ -124,7 +124,7 @@ function Bus({
           <Button
             size="sm"
             icon={<Send aria-hidden />}
-            onPress={() => (form?.kind === 'publish' ? setForm(null) : publish(firstMessage(broker)))}
+            onPress={() => (form?.kind === 'publish' ? setForm(null) : publish(defaultMessage(broker)))}
           >
             Publish{'\u2026'}
           </Button>

@@ -1,8 +1,8 @@
 import { Fragment } from 'react'
 import type { BrokerView } from '../../../../views/reducers/index.ts'
-import { SYSTEM } from './broker-terms.ts'
-import { lanesOf } from './channels.ts'
-import { lagsOf } from './lag.ts'
+import { BROKER_TERMS } from './broker-terms.ts'
+import { listVisibleLanes } from './channels.ts'
+import { listReaderLags } from './lag.ts'
 import styles from './BusPanel.module.css'
 
 /** The queues or partitions in one line, each with its readers and their lag. Pressing one shows its messages. */
@@ -15,12 +15,16 @@ export function LaneStrip({
   selected: string
   onSelect(id: string): void
 }) {
-  const lanes = lanesOf(broker)
+  const lanes = listVisibleLanes(broker)
   if (lanes.length === 0) return null
   return (
-    <div className={styles.strip} role="group" aria-label={`Filter by ${SYSTEM[broker.system].lane.toLowerCase()}`}>
+    <div
+      className={styles.strip}
+      role="group"
+      aria-label={`Filter by ${BROKER_TERMS[broker.system].lane.toLowerCase()}`}
+    >
       {lanes.map((lane) => {
-        const lags = lagsOf(lane)
+        const lags = listReaderLags(lane)
         return (
           <button
             key={lane.id}

@@ -1,11 +1,11 @@
 import { Crown } from 'lucide-react'
-import { countText, lagOf, type BrokerView, type Lane } from '../../../../views/reducers/index.ts'
+import { countText, computeLag, type BrokerView, type Lane } from '../../../../views/reducers/index.ts'
 import { Button } from '../../design/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
-import { lanesOf } from './channels.ts'
+import { listVisibleLanes } from './channels.ts'
 import { groupText } from './groups.ts'
 import { Sparkline } from './Sparkline.tsx'
-import { canReplay, routesOf, SYSTEM } from './broker-terms.ts'
+import { canReplay, listBrokerRoutes, BROKER_TERMS } from './broker-terms.ts'
 import styles from './BusPanel.module.css'
 
 /** The queues or partitions that hold messages, with their counts and the lag of each consumer. */
@@ -18,9 +18,9 @@ export function Lanes({
   moment: Moment
   replay: ((lane: Lane, queue: string) => void) | null
 }) {
-  const words = SYSTEM[broker.system]
-  const lanes = lanesOf(broker)
-  const routes = routesOf(broker)
+  const words = BROKER_TERMS[broker.system]
+  const lanes = listVisibleLanes(broker)
+  const routes = listBrokerRoutes(broker)
   return (
     <div className={styles.lanes}>
       <table>
@@ -97,7 +97,7 @@ function LaneRows({
     <>
       {Array.from({ length: rows }, (_, i) => {
         const reader = readers[i]
-        const behind = reader === undefined ? 0 : lagOf(lane, reader)
+        const behind = reader === undefined ? 0 : computeLag(lane, reader)
         return (
           <tr key={reader?.queue ?? ''}>
             {i === 0 && (
@@ -171,4 +171,4 @@ function LaneRows({
   )
 }
 
-const words = (broker: BrokerView): string => SYSTEM[broker.system].reader
+const words = (broker: BrokerView): string => BROKER_TERMS[broker.system].reader

@@ -10,8 +10,8 @@ import {
   type Step,
 } from '../../../../views/reducers/index.ts'
 import { Button, IconButton } from '../../design/index.ts'
-import { pretty } from '../http/pretty.ts'
-import { placeOf, STATE } from './broker-terms.ts'
+import { prettyPrintJson } from '../http/pretty.ts'
+import { formatMessageLocation, MESSAGE_STATE_LABELS } from './broker-terms.ts'
 import styles from './BusPanel.module.css'
 import { DebugButton } from '../parts/DebugButton.tsx'
 
@@ -36,7 +36,7 @@ export function MessageDetails({
     <section className={styles.details} aria-label={`Message ${message.id}`}>
       <header>
         <h3>
-          #{message.id} <code>{placeOf(message)}</code> {STATE[message.state].word}
+          #{message.id} <code>{formatMessageLocation(message)}</code> {MESSAGE_STATE_LABELS[message.state].word}
         </h3>
         {steps[0] && <DebugButton seq={steps[0].seq} />}
         <Button size="sm" icon={<Copy aria-hidden />} onPress={onAgain}>
@@ -68,7 +68,11 @@ export function MessageDetails({
         <dt>key</dt>
         <dd>{message.key ?? 'none'}</dd>
         <dt>body</dt>
-        <dd>{message.body.size === 0 ? 'empty' : `${pretty(message.body.text)}\n(${bytesText(message.body.size)})`}</dd>
+        <dd>
+          {message.body.size === 0
+            ? 'empty'
+            : `${prettyPrintJson(message.body.text)}\n(${bytesText(message.body.size)})`}
+        </dd>
       </dl>
     </section>
   )

@@ -5,8 +5,8 @@ import { EmptyState, Mark } from '../../design/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
 import { useRowHeight } from '../parts/row-height.ts'
 import { VirtualList } from '../parts/VirtualList.tsx'
-import { outcomeOf, placeOf, STATE } from './broker-terms.ts'
-import { stillAwaited } from './lag.ts'
+import { describeMessageOutcome, formatMessageLocation, MESSAGE_STATE_LABELS } from './broker-terms.ts'
+import { listPendingReaders } from './lag.ts'
 import styles from './BusPanel.module.css'
 
 /** The messages of a broker, oldest first, each with its history in a line. */
@@ -69,7 +69,7 @@ export function Messages({
       row={(message, index) => (
         <Row
           message={message}
-          awaited={stillAwaited(broker, message)}
+          awaited={listPendingReaders(broker, message)}
           position={index + 1}
           size={list.length}
           selected={message.id === selected}
@@ -96,7 +96,7 @@ function Row({
   selected: boolean
   onSelect(message: Message): void
 }) {
-  const { meaning } = STATE[message.state]
+  const { meaning } = MESSAGE_STATE_LABELS[message.state]
   const last = message.steps.at(-1)!
   const delivered = message.steps.find((step) => step.kind === 'delivered')
   // Selects on mouse down, as list boxes do. When the list has just left its end, its rows get new elements, so the
@@ -115,22 +115,22 @@ function Row({
       onClick={choose}
     >
       <time>{clockText(message.t)}</time>
-      <code className={styles.place} title={placeOf(message)}>
-        {placeOf(message)}
+      <code className={styles.place} title={formatMessageLocation(message)}>
+        {formatMessageLocation(message)}
       </code>
       {message.key !== null && <span className={styles.key}>{message.key}</span>}
       <span className={styles.text} title={message.body.text.slice(0, 500)}>
         {message.body.size === 0 ? bytesText(0) : message.body.text}
       </span>
       {awaited.length > 0 ? (
-        <span className={styles.outcome} title={`Already ${outcomeOf(message)}`}>
+        <span className={styles.outcome} title={`Already ${describeMessageOutcome(message)}`}>
           <Mark meaning="degraded" />
           waiting for {awaited.join(', ')}
         </span>
       ) : (
         <span className={styles.outcome}>
           {meaning !== null && <Mark meaning={meaning} />}
-          {outcomeOf(message)}
+          {describeMessageOutcome(message)}
           {delivered && message.attempts > 1 && `, attempt ${message.attempts}`}
           {last.t > message.t && <span className={styles.took}> +{durationText(last.t - message.t)}</span>}
         </span>

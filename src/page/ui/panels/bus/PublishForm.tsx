@@ -5,8 +5,8 @@ import type { BrokerView } from '../../../../views/reducers/index.ts'
 import { Button, Kbd } from '../../design/index.ts'
 import { headersText, parseHeaders } from '../http/headers.ts'
 import { Field, fieldStyles, TextField } from '../parts/fields.tsx'
-import { channelsOf } from './channels.ts'
-import { SYSTEM } from './broker-terms.ts'
+import { listPublishChannels } from './channels.ts'
+import { BROKER_TERMS } from './broker-terms.ts'
 import styles from './BusPanel.module.css'
 
 /** A form for publishing a message. */
@@ -28,7 +28,7 @@ export function PublishForm({
   const [headers, setHeaders] = useState(headersText(from.headers))
   const [body, setBody] = useState(from.body)
   const [problem, setProblem] = useState('')
-  const words = SYSTEM[broker.system]
+  const words = BROKER_TERMS[broker.system]
   const kafka = broker.system === 'kafka'
   const rabbit = broker.system === 'rabbitmq'
 
@@ -60,7 +60,7 @@ export function PublishForm({
     >
       <TextField label={words.channel} value={channel} onChange={setChannel} list="bus-channels" mono autoFocus />
       <datalist id="bus-channels">
-        {channelsOf(broker).map((name) => (
+        {listPublishChannels(broker).map((name) => (
           <option key={name} value={name} />
         ))}
       </datalist>

@@ -3,7 +3,7 @@ import type { BrokerView, Lane, Message, MessageState, StepKind } from '../../..
 import type { Meaning } from '../../design/index.ts'
 
 /** The terms of each system. */
-export const SYSTEM: Record<
+export const BROKER_TERMS: Record<
   BusSystem,
   { name: string; lane: string; lanes: string; reader: string; routing: string; channel: string }
 > = {
@@ -35,7 +35,7 @@ export const SYSTEM: Record<
   },
 }
 
-export const STATE: Record<MessageState, { word: string; meaning: Meaning | null }> = {
+export const MESSAGE_STATE_LABELS: Record<MessageState, { word: string; meaning: Meaning | null }> = {
   waiting: { word: 'waiting', meaning: null },
   out: { word: 'delivered', meaning: null },
   done: { word: 'done', meaning: 'healthy' },
@@ -44,9 +44,9 @@ export const STATE: Record<MessageState, { word: string; meaning: Meaning | null
 }
 
 /** What has last happened to a message, and by whom: "acknowledged by mailer". */
-export function outcomeOf({ state, steps }: Pick<Message, 'state' | 'steps'>): string {
+export function describeMessageOutcome({ state, steps }: Pick<Message, 'state' | 'steps'>): string {
   const step = steps.findLast(({ kind }) => kind === DECISIVE[state])
-  if (step === undefined || step.who === '') return STATE[state].word
+  if (step === undefined || step.who === '') return MESSAGE_STATE_LABELS[state].word
   if (step.kind === 'dead') return `dead letter in ${step.who}`
   if (step.kind === 'delivered') return `delivered to ${step.who}`
   return `${step.kind === 'sent back' ? 'put back' : step.note === 'committed' ? 'committed' : step.kind} by ${step.who}`
@@ -61,7 +61,7 @@ const DECISIVE: Partial<Record<MessageState, StepKind>> = {
 }
 
 /** Returns a message's location in its system's notation. */
-export const placeOf = ({
+export const formatMessageLocation = ({
   channel,
   partition,
   offset,
@@ -70,7 +70,7 @@ export const placeOf = ({
   `${channel || (routing === '' ? '(default)' : '')}${routing === '' ? '' : `${channel === '' ? '' : ' '}${routing}`}${partition === null ? '' : `/${partition}`}${offset === null ? '' : `@${offset}`}`
 
 /** Returns exchanges, bindings and the like, which route messages but do not store them. */
-export function routesOf(broker: BrokerView): { what: string; name: string; text: string }[] {
+export function listBrokerRoutes(broker: BrokerView): { what: string; name: string; text: string }[] {
   return [...broker.channels.values()]
     .filter(({ what }) => what === 'exchange' || what === 'binding')
     .map(({ what, name, detail }) => ({

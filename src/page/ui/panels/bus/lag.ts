@@ -1,6 +1,6 @@
 import {
   isUnsettled,
-  lagOf,
+  computeLag,
   type BrokerView,
   type Lane,
   type Message,
@@ -18,14 +18,14 @@ const nameOf = (lane: Lane, { queue, owner }: ReaderView): string =>
   queue !== lane.id && !lane.transient && (lane.readers.size > 1 || owner === '') ? queue : owner
 
 /** The lag of each reader. */
-export function lagsOf(lane: Lane): Lag[] {
+export function listReaderLags(lane: Lane): Lag[] {
   if (lane.readers.size === 0) return [{ reader: '', waiting: lane.partition === null ? lane.inside.size : 0 }]
-  const lags = [...lane.readers.values()].map((one) => ({ reader: nameOf(lane, one), waiting: lagOf(lane, one) }))
+  const lags = [...lane.readers.values()].map((one) => ({ reader: nameOf(lane, one), waiting: computeLag(lane, one) }))
   return [...new Map(lags.map((lag) => [lag.reader, lag])).values()]
 }
 
 /** The groups and queues that still have to settle a message which another has finished with. */
-export function stillAwaited({ lanes }: BrokerView, message: Message): string[] {
+export function listPendingReaders({ lanes }: BrokerView, message: Message): string[] {
   if (message.state !== 'done') return []
   return message.lanes
     .flatMap((id) => lanes.get(id) ?? [])

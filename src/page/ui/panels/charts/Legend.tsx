@@ -1,8 +1,8 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { useColours } from '../parts/colours.ts'
 import styles from './chart.module.css'
-import { placeAt, useShownTime } from './crosshair.tsx'
-import { CHART_COLOURS, colourOf, dashOf, type Ink } from './plot.ts'
+import { findTimeIndex, useShownTime } from './crosshair.tsx'
+import { CHART_COLOURS, getSeriesColour, getSeriesDash, type Ink } from './plot.ts'
 import type { Line } from './TimeChart.tsx'
 
 /** A piece of a line as the chart draws it. */
@@ -15,9 +15,9 @@ export function Swatch({ of, width = 18 }: { of: Ink; width?: number }) {
         x2={width}
         y1="3"
         y2="3"
-        stroke={colourOf(colours, of)}
+        stroke={getSeriesColour(colours, of)}
         strokeWidth="2"
-        strokeDasharray={dashOf(of).join(' ')}
+        strokeDasharray={getSeriesDash(of).join(' ')}
       />
     </svg>
   )
@@ -35,7 +35,7 @@ export function Legend({
   now: Ns
   format(value: number): string
 }) {
-  const at = placeAt(times, useShownTime(now))
+  const at = findTimeIndex(times, useShownTime(now))
   return (
     <ul className={styles.legend}>
       {lines.map(({ name, values, ink }, i) => (

@@ -1,6 +1,6 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { whyNoValues } from '../../../../views/metrics/no-values.ts'
-import { placeAt, useTimeKeys } from './crosshair.tsx'
+import { findTimeIndex, useTimeKeys } from './crosshair.tsx'
 import { Legend, valueText } from './Legend.tsx'
 import { NoData } from './NoData.tsx'
 import { TimeChart, type ChartProps } from './TimeChart.tsx'
@@ -19,7 +19,7 @@ export function RangeChart({
 }: ChartProps & { label: string; isTable: boolean; hasLegend?: boolean }) {
   const { times, lines, moment, format } = chart
   const read = (t: Ns): string => {
-    const at = placeAt(times, t)
+    const at = findTimeIndex(times, t)
     return (
       lines
         .slice(0, READ_OUT)

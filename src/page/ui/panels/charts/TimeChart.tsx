@@ -7,9 +7,9 @@ import { faults, type TimeRange } from '../../../../views/reducers/index.ts'
 import { useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'
-import { goTo, nearestTo, useCrosshair } from './crosshair.tsx'
+import { goToMoment, findNearestTime, useCrosshair } from './crosshair.tsx'
 import styles from './chart.module.css'
-import { CHART_COLOURS, optionsOf, type Ink, type Scene, type Style } from './plot.ts'
+import { CHART_COLOURS, buildPlotOptions, type Ink, type Scene, type Style } from './plot.ts'
 
 /**
  * A name and a value for each of the chart's times. `ink`: other than that of its place. `drawn`: where its values are
@@ -67,7 +67,7 @@ export function TimeChart({
   const newPlot = useEffectEvent(
     () =>
       new uPlot(
-        optionsOf({ width, height, inks, style, format }, scene, colours, uPlot.paths),
+        buildPlotOptions({ width, height, inks, style, format }, scene, colours, uPlot.paths),
         dataOf(times, lines),
         frame.current!,
       ),
@@ -105,7 +105,7 @@ export function TimeChart({
     const made = plot.current
     if (made === null) return null
     const x = event.clientX - frame.current!.getBoundingClientRect().left - made.bbox.left / devicePixelRatio
-    return nearestTo(times, made.posToVal(x, 'x') * SECOND)
+    return findNearestTime(times, made.posToVal(x, 'x') * SECOND)
   }
   return (
     <div
@@ -121,7 +121,7 @@ export function TimeChart({
       }}
       onClick={(event) => {
         const t = timeAt(event as unknown as PointerEvent)
-        if (t !== null) goTo(ui, moment, t)
+        if (t !== null) goToMoment(ui, moment, t)
       }}
     >
       <div ref={line} className={styles.crosshair} hidden />

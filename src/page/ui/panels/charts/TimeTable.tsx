@@ -3,12 +3,12 @@ import { useLessonStores } from '../../../stores/index.ts'
 import { clockText, countText } from '../../../../views/reducers/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
 import styles from './chart.module.css'
-import { goTo, placeAt } from './crosshair.tsx'
+import { goToMoment, findTimeIndex } from './crosshair.tsx'
 import { valueText } from './Legend.tsx'
 import type { Line } from './TimeChart.tsx'
 
 /** More columns nobody reads. */
-const MOST = 12
+const MAX_COLUMNS = 12
 
 /** The values behind a chart, a row for each moment that has any. A time returns to its moment. */
 export function TimeTable({
@@ -25,8 +25,8 @@ export function TimeTable({
   formats: readonly ((value: number) => string)[]
 }) {
   const { ui } = useLessonStores()
-  const shown = lines.slice(0, MOST)
-  const here = placeAt(times, moment.now)
+  const shown = lines.slice(0, MAX_COLUMNS)
+  const here = findTimeIndex(times, moment.now)
   const rows = times
     .map((t, i) => ({ t, i }))
     .filter(({ i }) => shown.some(({ values }) => values[i] !== null && values[i] !== undefined))
@@ -52,7 +52,7 @@ export function TimeTable({
                   type="button"
                   className={styles.time}
                   title="Return to this moment"
-                  onClick={() => goTo(ui, moment, t)}
+                  onClick={() => goToMoment(ui, moment, t)}
                 >
                   {clockText(t)}
                 </button>
@@ -64,7 +64,9 @@ export function TimeTable({
           ))}
         </tbody>
       </table>
-      {lines.length > MOST && <p>{`The first ${MOST} of ${countText(lines.length, 'series', 'series')}.`}</p>}
+      {lines.length > MAX_COLUMNS && (
+        <p>{`The first ${MAX_COLUMNS} of ${countText(lines.length, 'series', 'series')}.`}</p>
+      )}
     </div>
   )
 }

@@ -21,17 +21,17 @@ export const useCrosshair = (): Pointed => useContext(PointedContext)!
 export const useShownTime = (now: Ns): Ns => useStore(useCrosshair(), ({ t }) => t) ?? now
 
 /** The last of some times that is not after `t`, by its place; -1 before the first. */
-export const placeAt = (times: readonly Ns[], t: Ns): number => firstAfter(times.length, (i) => times[i]!, t) - 1
+export const findTimeIndex = (times: readonly Ns[], t: Ns): number => firstAfter(times.length, (i) => times[i]!, t) - 1
 
 /** The nearest of some times. */
-export function nearestTo(times: readonly Ns[], t: Ns): Ns | null {
-  const before = placeAt(times, t)
+export function findNearestTime(times: readonly Ns[], t: Ns): Ns | null {
+  const before = findTimeIndex(times, t)
   const [a, b] = [times[before], times[before + 1]]
   return a === undefined ? (b ?? null) : b !== undefined && b - t < t - a ? b : a
 }
 
 /** Shows a moment in the whole page. At the log's end the page follows the run again. */
-export function goTo(ui: LessonStores['ui'], { end, source }: Pick<Moment, 'end' | 'source'>, t: Ns): void {
+export function goToMoment(ui: LessonStores['ui'], { end, source }: Pick<Moment, 'end' | 'source'>, t: Ns): void {
   if (t >= end && source.kind === 'run') ui.setState({ cursor: null, selectedSeq: null })
   else ui.setState({ cursor: Math.max(0, Math.min(t, end)), selectedSeq: null })
 }
@@ -49,7 +49,7 @@ export function useTimeKeys({ label, times, moment, read }: Readable) {
   const crosshair = useCrosshair()
   const t = useShownTime(moment.now)
   const move = (key: string): Ns | null | undefined => {
-    const at = placeAt(times, t)
+    const at = findTimeIndex(times, t)
     switch (key) {
       case 'ArrowLeft':
       case 'ArrowDown':
@@ -85,7 +85,7 @@ export function useTimeKeys({ label, times, moment, read }: Readable) {
     onKeyDown(event: KeyboardEvent) {
       if (event.ctrlKey || event.altKey || event.metaKey) return
       const to = move(event.key)
-      if (event.key === 'Enter') goTo(ui, moment, t)
+      if (event.key === 'Enter') goToMoment(ui, moment, t)
       else if (to === undefined) return
       else crosshair.setState({ t: to })
       event.preventDefault()

@@ -33,10 +33,10 @@ const DASHES: readonly (readonly number[])[] = [[], [6, 3], [2, 2], [8, 3, 2, 3]
 /** What a line is drawn with: by its place, or `failed` where it stands for failures. */
 export type Ink = number | 'failed'
 
-export const colourOf = (colours: ChartColours, ink: Ink): string =>
+export const getSeriesColour = (colours: ChartColours, ink: Ink): string =>
   colours[ink === 'failed' ? ink : (`series${(ink % SERIES_COLOURS) + 1}` as keyof ChartColours)]
 /** The second time that a colour comes, it has the next dashes. */
-export const dashOf = (ink: Ink): readonly number[] =>
+export const getSeriesDash = (ink: Ink): readonly number[] =>
   ink === 'failed' ? DASHES[0]! : DASHES[(ink + Math.floor(ink / SERIES_COLOURS)) % DASHES.length]!
 
 /**
@@ -71,7 +71,7 @@ interface Shape {
 const FONT_PX = 11
 
 /** The options of a plot: uPlot draws its axes and lines, and calls back for what lies behind them. */
-export function optionsOf(
+export function buildPlotOptions(
   { width, height, inks, style, format }: Shape,
   scene: { current: Scene },
   colours: ChartColours,
@@ -126,7 +126,7 @@ function seriesOf(
   colours: ChartColours,
   paths: uPlot.Series.PathBuilderFactories,
 ): uPlot.Series {
-  const stroke = colourOf(colours, ink)
+  const stroke = getSeriesColour(colours, ink)
   const path =
     style === 'bars'
       ? paths.bars!({ size: [0.8, 40], align: -1 })
@@ -138,7 +138,7 @@ function seriesOf(
   return {
     stroke,
     width: 1.5,
-    dash: [...dashOf(ink)],
+    dash: [...getSeriesDash(ink)],
     points: { size: 4, fill: stroke, filter: isolatedPoints, ...(style === 'points' ? { show: true } : {}) },
     ...(path ? { paths: path } : {}),
     ...(style === 'areas' || style === 'bars' || style === 'stack'

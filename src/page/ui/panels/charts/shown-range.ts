@@ -14,5 +14,5 @@ export function useShownRange(end: Ns): TimeRange {
  * How long events are counted together for one value: about a fortieth of the range, and a second at least where that
  * has ten.
  */
-export const windowOf = (range: TimeRange): Ns =>
+export const chooseWindowSize = (range: TimeRange): Ns =>
   Math.max(ticks(range, 40).step, Math.min(SECOND, ticks(range, 10).step))

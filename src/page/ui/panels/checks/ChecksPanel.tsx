@@ -19,13 +19,13 @@ import { countText } from '../../../../views/reducers/index.ts'
 import { useSchoolSlots } from '../../common/school-slots.ts'
 import { useHasInstructor } from '../../common/use-has-instructor.ts'
 import { Button, EmptyState, Kbd, Mark, Skeleton, InlineCode } from '../../design/index.ts'
-import { byReason } from './by-reason.ts'
+import { groupFailuresByReason } from './by-reason.ts'
 import { CheckItem, CheckItemUnderWay, SameFailure } from './CheckItem.tsx'
 import { TextWithLinks } from '../parts/TextWithLinks.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import { VersionButtons } from './VersionButtons.tsx'
 import styles from './ChecksPanel.module.css'
-import { frontierOf } from '../../../stores/step-results.ts'
+import { findStepFrontier } from '../../../stores/step-results.ts'
 
 /** The results of the checks: which passed, which did not, why, and the moment that shows it. */
 export function ChecksPanel() {
@@ -87,7 +87,7 @@ export function ChecksPanel() {
   }
   const summaries = summariseChecks(results)
   const failing = summaries.filter((s) => s.outcome !== 'passed' && s.outcome !== 'skipped')
-  const frontier = status === 'done' && !step ? frontierOf(lesson, summaries) : null
+  const frontier = status === 'done' && !step ? findStepFrontier(lesson, summaries) : null
   const later = frontier?.later ?? []
   // Hidden checks do not say why they failed, so they come after those that do.
   const order = [
@@ -210,7 +210,7 @@ export function ChecksPanel() {
 function CheckList({ summaries }: { summaries: readonly CheckSummary[] }) {
   return (
     <ul className={styles.list}>
-      {byReason(summaries).map((same) =>
+      {groupFailuresByReason(summaries).map((same) =>
         same.length > 1 ? (
           <SameFailure key={same[0]!.id} summaries={same} />
         ) : (

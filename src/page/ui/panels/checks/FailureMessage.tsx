@@ -3,7 +3,7 @@ import type { LabEvent } from '../../../../contract/events.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { TextWithLinks } from '../parts/TextWithLinks.tsx'
-import { comparisonIn } from './comparison.ts'
+import { parseComparison } from './comparison.ts'
 import { jsonDiff } from './json-diff.ts'
 import styles from './FailureMessage.module.css'
 
@@ -23,7 +23,7 @@ export function FailureMessage({
   const outcome = request === undefined ? undefined : log?.[events[0]!]
   const body = outcome?.kind === 'http.response' ? outcome.body.text : ''
   const diff = useMemo(() => {
-    const comparison = comparisonIn(message, body)
+    const comparison = parseComparison(message, body)
     return comparison && { message: comparison.message, lines: jsonDiff(comparison.expected, comparison.actual) }
   }, [message, body])
   const lines = diff?.lines.filter(({ side }) => !isBrief || side !== 'both')

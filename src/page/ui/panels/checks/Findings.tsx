@@ -1,5 +1,5 @@
 import { Fragment } from 'react'
-import { dedented } from '../../../../contract/failure-text.ts'
+import { dedentFindingCode } from '../../../../contract/failure-text.ts'
 import type { Finding } from '../../../../contract/grade.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { PlaceLink, TextWithLinks } from '../parts/TextWithLinks.tsx'
@@ -28,7 +28,7 @@ export function Findings({ findings, isMistake = false }: { findings: readonly F
 
 /** A line's file is named unless the sentence or the line above has done so. */
 function Code({ finding }: { finding: Finding }) {
-  const lines = dedented(finding)
+  const lines = dedentFindingCode(finding)
   const isNamed = lines.every(({ file }) => file === lines[0]!.file && finding.text.includes(`${file}:`))
   return (
     <div className={styles.code}>

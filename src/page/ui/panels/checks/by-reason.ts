@@ -4,7 +4,7 @@ import type { CheckSummary } from '../../../stores/index.ts'
  * [U47] Groups failures with the same mistake, or the same message and hint, at the position of the first. Hidden checks
  * do not say why they failed, so they only join a mistake that another check shows, or a service that did not start.
  */
-export function byReason(summaries: readonly CheckSummary[]): readonly (readonly CheckSummary[])[] {
+export function groupFailuresByReason(summaries: readonly CheckSummary[]): readonly (readonly CheckSummary[])[] {
   const shown = new Set(summaries.flatMap((one) => (one.hidden ? [] : (one.shown.cause?.mistake ?? []))))
   return [...Map.groupBy(summaries, (one) => reasonOf(one, shown)).values()]
 }

@@ -8,7 +8,7 @@ export interface Comparison {
   actual: Value
 }
 
-interface Found {
+interface LiteralMatch {
   value: Value
   from: number
   to: number
@@ -22,7 +22,7 @@ const QUOTED = 40
  * ACTUAL == EXPECTED". `body` is that of the response that the check is about: it completes a value that the message
  * has shortened.
  */
-export function comparisonIn(message: string, body: string): Comparison | null {
+export function parseComparison(message: string, body: string): Comparison | null {
   const values = valuesIn(message, body)
   for (const [i, one] of values.entries()) {
     if (!message.slice(0, one.from).endsWith('expected ')) continue
@@ -36,10 +36,10 @@ export function comparisonIn(message: string, body: string): Comparison | null {
   return null
 }
 
-function valuesIn(message: string, body: string): Found[] {
+function valuesIn(message: string, body: string): LiteralMatch[] {
   const quoted = body.trim().replace(/\s+/g, ' ')
   const whole = readLiteral(body.trim(), 0)
-  const found: Found[] = []
+  const found: LiteralMatch[] = []
   for (let from = 0; from < message.length; from++) {
     if (message[from] !== '{' && message[from] !== '[') continue
     let literal = readLiteral(message, from)
@@ -58,7 +58,7 @@ function valuesIn(message: string, body: string): Found[] {
   return found
 }
 
-function compare(message: string, expected: Found, actual: Found): Comparison | null {
+function compare(message: string, expected: LiteralMatch, actual: LiteralMatch): Comparison | null {
   // "expected {...} in it" allows further keys.
   const wanted =
     message.startsWith(' in it', expected.to) && expected.value instanceof Map && actual.value instanceof Map
@@ -66,7 +66,7 @@ function compare(message: string, expected: Found, actual: Found): Comparison | 
       : expected.value
   if (isEqual(wanted, actual.value)) return null
   const [first, second] = expected.from < actual.from ? [expected, actual] : [actual, expected]
-  const short = ({ value }: Found) => (value instanceof Map ? '{\u2026}' : '[\u2026]')
+  const short = ({ value }: LiteralMatch) => (value instanceof Map ? '{\u2026}' : '[\u2026]')
   return {
     message: [
       message.slice(0, first.from),

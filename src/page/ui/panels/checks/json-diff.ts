@@ -1,5 +1,5 @@
 import { diffArrays } from 'diff'
-import { isEqual, jsonOf, type Value } from './literals.ts'
+import { isEqual, formatJsonLine, type Value } from './literals.ts'
 
 export interface DiffLine {
   side: 'both' | 'expected' | 'actual'
@@ -13,7 +13,7 @@ const SHOWN_EQUAL = 2
 /** Compares two values member by member. A member that is equal, or only on one side, takes one line. */
 export function jsonDiff(expected: Value | undefined, actual: Value | undefined, label = '', depth = 0): DiffLine[] {
   const line = (side: DiffLine['side'], value: Value | undefined): DiffLine[] =>
-    value === undefined ? [] : [{ side, depth, text: label + jsonOf(value) }]
+    value === undefined ? [] : [{ side, depth, text: label + formatJsonLine(value) }]
   const within = (open: string, lines: DiffLine[], close: string): DiffLine[] => [
     { side: 'both', depth, text: label + open },
     ...lines,

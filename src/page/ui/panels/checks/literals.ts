@@ -7,7 +7,7 @@ const WORDS = new Map(
 )
 const ESCAPES: Record<string, string> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f' }
 const CLOSING: Record<string, string> = { '{': '}', '[': ']', '(': ')' }
-const DEEPEST = 50
+const MAX_DEPTH = 50
 
 /**
  * Reads the object or list that begins at `from`, written in JSON or as Python prints it. Returns null if there is
@@ -24,7 +24,7 @@ export function readLiteral(text: string, from: number): { value: Value; to: num
   }
   const read = (token: string, depth: number): Value | null => {
     if (!/^[{[(]$/.test(token)) return atomOf(token)
-    if (depth > DEEPEST) return null
+    if (depth > MAX_DEPTH) return null
     const items = token === '{' ? new Map<string, Value>() : ([] as Value[])
     for (let first = next(); first !== CLOSING[token];) {
       const item = read(first, depth + 1)
@@ -57,10 +57,10 @@ function atomOf(token: string): string | null {
 }
 
 /** Writes a value as JSON on one line. */
-export function jsonOf(value: Value): string {
+export function formatJsonLine(value: Value): string {
   if (typeof value === 'string') return value
-  if (Array.isArray(value)) return `[${value.map(jsonOf).join(', ')}]`
-  return `{${[...value].map(([key, item]) => `${key}: ${jsonOf(item)}`).join(', ')}}`
+  if (Array.isArray(value)) return `[${value.map(formatJsonLine).join(', ')}]`
+  return `{${[...value].map(([key, item]) => `${key}: ${formatJsonLine(item)}`).join(', ')}}`
 }
 
 /** Compares as Python does: the order of keys does not matter, and 1.0 equals 1. */

@@ -13,8 +13,8 @@ const WHY: Record<Cause, string> = {
 }
 
 /** The colour of a cause is that of its line in the charts. */
-export const inkOf = (cause: Cause): number => CAUSES.indexOf(cause)
-const colourOf = (cause: Cause) => ({ background: `var(--series-${inkOf(cause) + 1})` })
+export const getCauseInk = (cause: Cause): number => CAUSES.indexOf(cause)
+const colourOf = (cause: Cause) => ({ background: `var(--series-${getCauseInk(cause) + 1})` })
 
 /** What makes up the bill, without the free tier: one bar, and a line for each cause. */
 export function Causes({ bill: { causes } }: { bill: Bill }) {

@@ -1,7 +1,7 @@
-import { comparison, moneyText, type Bill, type Ledger, type Month } from '../../../../views/cost/index.ts'
+import { createCostComparison, moneyText, type Bill, type Ledger, type Month } from '../../../../views/cost/index.ts'
 import styles from './cost.module.css'
 import { LoadChart } from './LoadChart.tsx'
-import { adviceOf, containersText } from './cost-text.ts'
+import { describeBreakEven, containersText } from './cost-text.ts'
 import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 const POINTS = 120
@@ -10,7 +10,7 @@ const POINTS = 120
 export function Comparison({ bill, ledger, like }: { bill: Bill; ledger: Ledger; like: Month }) {
   const { rate, cheaperFrom, containers, month } = bill
   const points = useKeyedMemo(() => {
-    const compare = comparison(ledger, like)
+    const compare = createCostComparison(ledger, like)
     const most = Math.max(1.25 * rate, 2 * (cheaperFrom ?? rate))
     const loads = Array.from({ length: POINTS + 1 }, (_, i) => (i * most) / POINTS)
     const costs = loads.map((load) => compare(load / rate))
@@ -23,7 +23,7 @@ export function Comparison({ bill, ledger, like }: { bill: Bill; ledger: Ledger;
         {`This load costs ${moneyText(month)} on functions and `}
         <b>{moneyText(containers.month)}</b>
         {` on always-on containers: ${containersText(bill)}. `}
-        <b>{adviceOf(bill)}</b>
+        <b>{describeBreakEven(bill)}</b>
       </p>
       <LoadChart {...points} here={rate} crossing={cheaperFrom} />
     </section>

@@ -1,5 +1,5 @@
 import { CircleDollarSign } from 'lucide-react'
-import { billFor, functionPrices, ledger, monthOfTraffic } from '../../../../views/cost/index.ts'
+import { computeMonthlyBill, functionPrices, ledger, monthOfTraffic } from '../../../../views/cost/index.ts'
 import { EmptyState } from '../../design/index.ts'
 import { Crosshairs } from '../charts/crosshair.tsx'
 import { useMoment, useWholeView, type Moment } from '../../workbench/time/moment.ts'
@@ -44,7 +44,7 @@ function Bill({ moment }: { moment: Moment }) {
   const whole = useWholeView(ledger, moment)
   const like = monthOfTraffic(whole, moment.now)
   // The month changes only with a call or a new setting, so its chart is not drawn again while the lab is idle.
-  const bill = useKeyedMemo(() => billFor(whole, like), [whole, JSON.stringify([like.used, like.standing])])
+  const bill = useKeyedMemo(() => computeMonthlyBill(whole, like), [whole, JSON.stringify([like.used, like.standing])])
   if (bill.owners.length === 0)
     return (
       <EmptyState icon={<CircleDollarSign />} title="Nothing to pay so far">

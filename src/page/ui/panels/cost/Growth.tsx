@@ -4,7 +4,7 @@ import { RangeChart } from '../charts/RangeChart.tsx'
 import type { Line } from '../charts/TimeChart.tsx'
 import { useShownRange } from '../charts/shown-range.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
-import { inkOf } from './Causes.tsx'
+import { getCauseInk } from './Causes.tsx'
 import styles from './cost.module.css'
 
 const POINTS = 120
@@ -23,7 +23,7 @@ export function Growth({ ledger, moment }: { ledger: Ledger; moment: Moment }) {
       return {
         name: CAUSE_WORDS[cause],
         values,
-        ink: inkOf(cause),
+        ink: getCauseInk(cause),
         drawn: values.map((value, i) => (below[i]! += value)),
       }
     })

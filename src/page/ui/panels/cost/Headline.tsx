@@ -1,6 +1,6 @@
 import { Copy } from 'lucide-react'
 import { moneyText, type Bill } from '../../../../views/cost/index.ts'
-import { IconButton, tell } from '../../design/index.ts'
+import { IconButton, plainToast } from '../../design/index.ts'
 import styles from './cost.module.css'
 import { billText, loadText } from './cost-text.ts'
 
@@ -27,8 +27,8 @@ export function Headline({ bill }: { bill: Bill }) {
 async function copy(text: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text)
-    tell('Copied the bill.')
+    plainToast('Copied the bill.')
   } catch {
-    tell('The clipboard is not available.')
+    plainToast('The clipboard is not available.')
   }
 }

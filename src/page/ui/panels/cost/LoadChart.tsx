@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from 'react'
 import uPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import { moneyText } from '../../../../views/cost/index.ts'
-import { colourOf, dashOf, CHART_COLOURS, type ChartColours } from '../charts/plot.ts'
+import { getSeriesColour, getSeriesDash, CHART_COLOURS, type ChartColours } from '../charts/plot.ts'
 import { Swatch } from '../charts/Legend.tsx'
 import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'
@@ -61,9 +61,9 @@ function optionsOf(width: number, colours: ChartColours, points: { current: Poin
   const font = `${FONT_PX}px ${colours.font}`
   const axis = { stroke: colours.faint, font, ticks: { show: false }, grid: { stroke: colours.line, width: 1 } }
   const line = (ink: number): uPlot.Series => ({
-    stroke: colourOf(colours, ink),
+    stroke: getSeriesColour(colours, ink),
     width: 2,
-    dash: [...dashOf(ink)],
+    dash: [...getSeriesDash(ink)],
     points: { show: false },
   })
   return {

@@ -1,4 +1,4 @@
-import { billedRates, isConfirmed, PRICES_OF, rateText, type Ledger } from '../../../../views/cost/index.ts'
+import { billedRates, isConfirmed, PRICES_DATE, rateText, type Ledger } from '../../../../views/cost/index.ts'
 import { countText, numberText } from '../../../../views/reducers/index.ts'
 import styles from './cost.module.css'
 
@@ -8,7 +8,7 @@ export function Prices({ ledger }: { ledger: Ledger }) {
   const open = rates.filter(({ rate }) => !isConfirmed(rate)).length
   return (
     <details className={styles.prices}>
-      <summary>{`Prices of ${PRICES_OF}${open > 0 ? `, ${countText(open, 'of them', 'of them')} unconfirmed` : ''}`}</summary>
+      <summary>{`Prices of ${PRICES_DATE}${open > 0 ? `, ${countText(open, 'of them', 'of them')} unconfirmed` : ''}`}</summary>
       <table className={styles.table}>
         <thead>
           <tr>

@@ -22,7 +22,7 @@ export function containersText({ containers: { of } }: Bill): string {
 }
 
 /** When containers are the better choice, in a sentence. */
-export function adviceOf({ cheaperFrom, rate }: Bill): string {
+export function describeBreakEven({ cheaperFrom, rate }: Bill): string {
   if (cheaperFrom === null) return 'With peaks like these, functions are cheaper at any load.'
   if (cheaperFrom === 0) return 'Containers are cheaper at any load.'
   return rate < cheaperFrom
@@ -38,7 +38,10 @@ export function billText(bill: Bill): string {
     ...causes,
     ...(bill.free > 0 ? [`- Free tier: ${moneyText(-bill.free)}`] : []),
     ...(bill.containers.of.length > 0
-      ? [`${moneyText(bill.containers.month)} on always-on containers: ${containersText(bill)}`, adviceOf(bill)]
+      ? [
+          `${moneyText(bill.containers.month)} on always-on containers: ${containersText(bill)}`,
+          describeBreakEven(bill),
+        ]
       : []),
   ].join('\n')
 }

@@ -93,7 +93,7 @@ function Failure({ sql, error: { code, message, detail, hint, position } }: { sq
       </p>
       {detail !== undefined && <p>{detail}</p>}
       {hint !== undefined && <p>{hint}</p>}
-      {position !== undefined && <pre>{pointedAt(sql, position)}</pre>}
+      {position !== undefined && <pre>{markErrorPosition(sql, position)}</pre>}
     </div>
   )
 }
@@ -102,7 +102,7 @@ function Failure({ sql, error: { code, message, detail, hint, position } }: { sq
  * The line of the error, with a mark below its place. Positions count characters from 1, as people do, and not the
  * halves of pairs.
  */
-export function pointedAt(sql: string, position: number): string {
+export function markErrorPosition(sql: string, position: number): string {
   const before = [...sql].slice(0, position - 1).join('')
   const start = before.lastIndexOf('\n') + 1
   const line = sql.slice(start).split('\n')[0]!

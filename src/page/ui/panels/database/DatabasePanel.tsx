@@ -1,9 +1,9 @@
 import { Database, RefreshCw } from 'lucide-react'
 import { useState } from 'react'
 import type { TableChoice } from '../../../../contract/inspection.ts'
-import { serverOf } from '../../../../contract/lab.ts'
+import { getServerSystem } from '../../../../contract/lab.ts'
 import { useRun, presentServices, withPods } from '../../../stores/index.ts'
-import { clockText, databases, waiting, type ServerView } from '../../../../views/reducers/index.ts'
+import { clockText, databases, listWaitingSessions, type ServerView } from '../../../../views/reducers/index.ts'
 import { IconButton } from '../../design/index.ts'
 import { useLabStatus, useMoment, useView, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { Chips } from '../parts/fields.tsx'
@@ -43,7 +43,7 @@ export function DatabasePanel() {
   const server = servers.get(name) ?? unused(name)
   const reading = readingOf(name)
   const { database, selected } = shownOf(reading, choiceOf(name))
-  const waits = waiting(server)
+  const waits = listWaitingSessions(server)
   const choose = (server: string, choice: TableChoice) => {
     setChosen(server)
     setChoices(new Map(choices).set(server, choice))
@@ -121,7 +121,10 @@ function useServers(moment: Moment): string[] {
   const inLog = [...useWholeView(databases, moment).servers.keys()].filter((name) => !isDeleted(name))
   if (moment.events.length === 0) return []
   return [
-    ...new Set([...inLab.filter((service) => serverOf(service) === 'postgres').map(({ name }) => name), ...inLog]),
+    ...new Set([
+      ...inLab.filter((service) => getServerSystem(service) === 'postgres').map(({ name }) => name),
+      ...inLog,
+    ]),
   ]
 }
 

@@ -8,7 +8,7 @@ import { Button, classes } from '../../design/index.ts'
 import { useLabStatus, type Moment } from '../../workbench/time/moment.ts'
 import { fieldStyles } from '../parts/fields.tsx'
 import { Answer } from './Answer.tsx'
-import { interpret, withHint } from './psql.ts'
+import { runPsqlCommands, withHint } from './psql.ts'
 import styles from './DatabasePanel.module.css'
 
 /** A query box, and the result of the last query. Without `database`, queries go to the server's default one. */
@@ -37,7 +37,7 @@ export function Queries({
   const isSendable = why === '' && text.trim() !== ''
   const send = () => {
     if (!isSendable) return
-    const next = interpret(text, database, contents?.databases ?? null)
+    const next = runPsqlCommands(text, database, contents?.databases ?? null)
     if (next.database !== undefined && next.database !== database) onDatabase(next.database)
     setCommand(next.answer && { text, answer: next.answer })
     if (next.sql !== '') run.getState().query(server.name, next.sql, next.database)

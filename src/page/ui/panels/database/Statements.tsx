@@ -1,5 +1,5 @@
 import { Timer } from 'lucide-react'
-import { msText, slowest, type ServerView } from '../../../../views/reducers/index.ts'
+import { msText, listSlowestStatements, type ServerView } from '../../../../views/reducers/index.ts'
 import { EmptyState } from '../../design/index.ts'
 import styles from './DatabasePanel.module.css'
 
@@ -9,7 +9,7 @@ const timeOf = (ms: number): string => (ms === 0 ? '0' : msText(ms))
 
 /** The statements that take longest. Those that differ only in their values are one. */
 export function Statements({ server }: { server: ServerView }) {
-  const all = slowest(server)
+  const all = listSlowestStatements(server)
   if (all.length === 0)
     return (
       <EmptyState icon={<Timer />} title="No statements yet">

@@ -21,7 +21,11 @@ const NOTHING: QueryAnswer = { query: '', results: [], notices: [], error: null,
  * Carries out psql's backslash commands at the start of a text. A server does not know them, so they are answered from
  * the tables that the panel has read. `databases` is null if it has none.
  */
-export function interpret(text: string, database: string | undefined, databases: Databases | null): Interpretation {
+export function runPsqlCommands(
+  text: string,
+  database: string | undefined,
+  databases: Databases | null,
+): Interpretation {
   const [line, command, rest = ''] = /^\s*\\([a-z]*|\?)\+?(.*)/i.exec(text) ?? []
   if (line === undefined) return { database, sql: text, answer: null }
   const argument = rest.trim().replace(/;$/, '').trim()
@@ -37,7 +41,7 @@ export function interpret(text: string, database: string | undefined, databases:
     const name = argument === '' ? database : unquoted(argument)
     if (!databases.some((one) => one.name === name))
       return answered(failure(`database "${name}" does not exist`, `Choose one of: ${namesOf(databases)}.`))
-    if (following !== '') return interpret(following, name, databases)
+    if (following !== '') return runPsqlCommands(following, name, databases)
     return { database: name, sql: '', answer: { ...NOTHING, notices: [`Queries now run in the database "${name}".`] } }
   }
   if (following !== '') return answered(failure(`\\${command} cannot be followed by other lines`, 'Run it by itself.'))

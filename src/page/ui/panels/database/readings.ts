@@ -1,6 +1,6 @@
 import {
   isSameTable,
-  ROWS_INSPECTED,
+  MAX_INSPECTED_ROWS,
   type DatabaseContents,
   type Inspection,
   type Row,
@@ -50,7 +50,7 @@ export function nextReading(before: Reading, inspection: Inspection): Reading {
 function freshIn(rows: readonly Row[], before: SeenRows): ReadonlySet<string> {
   const known = new Set(before.rows.map(rowKey))
   // When rows are deleted from a long table, older ones come into view. They are not new.
-  const oldest = before.rows.length < ROWS_INSPECTED ? -1 : before.rows.at(-1)!.written
+  const oldest = before.rows.length < MAX_INSPECTED_ROWS ? -1 : before.rows.at(-1)!.written
   const added = rows.filter((row) => row.written > oldest && !known.has(rowKey(row)))
   return added.length === 0 ? before.fresh : new Set(added.map(rowKey))
 }

@@ -1,10 +1,10 @@
 import { FileCode2, X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
-import { placeOf, useLessonStores, useRun, useWorkspace } from '../../../stores/index.ts'
-import { bytesText, clockText, describe, durationText, whoText } from '../../../../views/reducers/index.ts'
+import { resolveWorkspacePath, useLessonStores, useRun, useWorkspace } from '../../../stores/index.ts'
+import { bytesText, clockText, describeEvent, durationText, whoText } from '../../../../views/reducers/index.ts'
 import { Button, IconButton } from '../../design/index.ts'
-import { pretty } from '../http/pretty.ts'
+import { prettyPrintJson } from '../http/pretty.ts'
 import { readStop, stopLike } from '../shared-state/breakpoint-text.ts'
 import { LongText, SHOWN_CHARS } from '../parts/LongText.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
@@ -16,7 +16,7 @@ export function EventDetails({ event, onClose }: { event: LabEvent; onClose(): v
   return (
     <section className={styles.details} aria-label={`Event ${event.seq}`}>
       <header>
-        <h3>{describe(event)}</h3>
+        <h3>{describeEvent(event)}</h3>
         <IconButton size="sm" label="Close the details" onPress={onClose}>
           <X aria-hidden />
         </IconButton>
@@ -77,7 +77,7 @@ function text(key: string, value: unknown): string {
   if ((key === 'sent' || key === 'since') && typeof value === 'number') return clockText(value)
   if (key === 'headers' && Array.isArray(value)) return value.map(([name, v]) => `${name}: ${v}`).join('\n') || 'none'
   if (key === 'body' && isBody(value))
-    return value.size === 0 ? 'empty' : `${pretty(value.text)}\n(${bytesText(value.size)})`
+    return value.size === 0 ? 'empty' : `${prettyPrintJson(value.text)}\n(${bytesText(value.size)})`
   if (ENDS.has(key) && typeof value === 'string') return whoText(value) || '\u2013'
   if (value === '') return '\u2013'
   return typeof value === 'object' ? JSON.stringify(value, null, 2) : String(value)
@@ -93,7 +93,7 @@ const isBody = (value: unknown): value is { text: string; size: number } =>
 function OpenFile({ process, file, line }: { process: string; file: string; line: number }) {
   const { ui } = useLessonStores()
   const lab = useRun((run) => run.lab)
-  const path = useWorkspace((workspace) => placeOf(process, file, workspace.files, lab))
+  const path = useWorkspace((workspace) => resolveWorkspacePath(process, file, workspace.files, lab))
   if (path === undefined) return null
   return (
     <Button size="sm" icon={<FileCode2 aria-hidden />} onPress={() => ui.getState().revealCode(path, line)}>

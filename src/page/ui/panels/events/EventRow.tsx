@@ -1,9 +1,9 @@
 import { memo } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
-import { clockText, describe, whoText } from '../../../../views/reducers/index.ts'
+import { clockText, describeEvent, whoText } from '../../../../views/reducers/index.ts'
 import { classes, Mark } from '../../design/index.ts'
-import { kindWord, meaningOf } from './groups.ts'
+import { kindWord, getEventMeaning } from './groups.ts'
 import styles from './EventsPanel.module.css'
 import { KIND_PREFIXES } from '../../../../views/reducers/describe.ts'
 
@@ -26,8 +26,8 @@ export const EventRow = memo(
     future: boolean
     onSelect(event: LabEvent): void
   }) {
-    const meaning = meaningOf(event)
-    const text = escapeBidi(describe(event))
+    const meaning = getEventMeaning(event)
+    const text = escapeBidi(describeEvent(event))
     const said = KIND_PREFIXES[event.kind] ?? ''
     return (
       <div

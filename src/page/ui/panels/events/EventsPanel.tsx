@@ -12,7 +12,7 @@ import { VirtualList } from '../parts/VirtualList.tsx'
 import { EventDetails } from './EventDetails.tsx'
 import { StopField } from './StopField.tsx'
 import { EventRow, rowId } from './EventRow.tsx'
-import { FIRST_SHOWN, groupOf, GROUPS, type Group } from './groups.ts'
+import { FIRST_SHOWN, getEventGroup, GROUPS, type Group } from './groups.ts'
 import styles from './EventsPanel.module.css'
 
 /** Everything that happened, in order. Choosing an event shows its fields and moves the cursor to it. */
@@ -45,7 +45,8 @@ export function EventsPanel() {
     moment.events.length,
     key,
     (event) =>
-      event.seq === selected || (groups.includes(groupOf(event.kind)) && (process === '' || event.process === process)),
+      event.seq === selected ||
+      (groups.includes(getEventGroup(event.kind)) && (process === '' || event.process === process)),
   )
   const processes = names.current(moment.events)
   const at = selected === null ? -1 : indexOfSeq(shown, selected)

@@ -17,7 +17,7 @@ export const GROUPS: readonly { id: Group; title: string }[] = [
 /** The groups that are shown first: they tell the story without the network's details. */
 export const FIRST_SHOWN: readonly Group[] = ['requests', 'messages', 'processes', 'faults', 'problems', 'run']
 
-export function groupOf(kind: EventKind): Group {
+export function getEventGroup(kind: EventKind): Group {
   const [family] = kind.split('.')
   switch (family) {
     case 'http':
@@ -54,7 +54,7 @@ export function groupOf(kind: EventKind): Group {
 /** Returns the kind as a word: http.request becomes "request". */
 export const kindWord = (kind: EventKind): string => kind.slice(kind.indexOf('.') + 1)
 
-export function meaningOf(event: LabEvent): Meaning | null {
+export function getEventMeaning(event: LabEvent): Meaning | null {
   switch (event.kind) {
     case 'http.response':
       return event.status >= 500 ? 'failed' : event.status >= 400 ? 'degraded' : null

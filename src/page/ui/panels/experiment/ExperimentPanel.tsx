@@ -8,7 +8,7 @@ import { SelectField, SentenceField, TextField } from '../parts/fields.tsx'
 import { TextWithLinks } from '../parts/TextWithLinks.tsx'
 import { StepList } from './StepList.tsx'
 import { Verdict } from './Verdict.tsx'
-import { leftActive } from './step-text.ts'
+import { findUnclearedFaults } from './step-text.ts'
 import styles from './ExperimentPanel.module.css'
 
 /** Builds a chaos experiment as a Chaos Toolkit file, runs it on the lab and shows the result. */
@@ -105,7 +105,7 @@ function Form({
   const list = (name: 'probes' | 'method' | 'rollbacks') => (
     <StepList list={name} form={form} isLocked={isLocked} onChange={onChange} />
   )
-  const left = leftActive(form.method, form.rollbacks)
+  const left = findUnclearedFaults(form.method, form.rollbacks)
   const clear = (id: string) =>
     onChange({
       list: 'rollbacks',

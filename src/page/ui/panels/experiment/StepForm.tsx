@@ -1,10 +1,10 @@
 import { useState } from 'react'
 import type { Expectation, ExperimentStep } from '../../../../contract/experiment.ts'
-import { firstUrlOf } from '../../../stores/addresses.ts'
+import { getDefaultUrl } from '../../../stores/addresses.ts'
 import { useRun } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
 import { FaultForm } from '../faults/FaultForm.tsx'
-import { draftOf, emptyDraft } from '../faults/fields.ts'
+import { faultToDraft, emptyDraft } from '../faults/fields.ts'
 import { NumberField, SelectField, TextField, type Choice } from '../parts/fields.tsx'
 import styles from './ExperimentPanel.module.css'
 
@@ -80,7 +80,7 @@ export function StepForm({
   const lab = useRun((run) => run.lab)
   const services = (lab?.services ?? []).map(({ name }) => ({ id: name, title: name }))
   const [kind, setKind] = useState<string>(isProbe ? 'probe' : (step?.kind ?? 'fault'))
-  const [values, setValues] = useState(() => valuesOf(step, firstUrlOf(lab)))
+  const [values, setValues] = useState(() => valuesOf(step, getDefaultUrl(lab)))
   const set = (key: string) => (value: string) => setValues({ ...values, [key]: value })
   const text = (key: string, label: string, more: object = {}) => (
     <TextField label={label} value={values[key] ?? ''} onChange={set(key)} {...more} />
@@ -139,7 +139,7 @@ export function StepForm({
       <div className={styles.step} role="group" aria-label="Action">
         <div className={styles.fields}>{own}</div>
         <FaultForm
-          begin={step?.kind === 'fault' ? draftOf(step.spec, step.scope) : emptyDraft('latency')}
+          begin={step?.kind === 'fault' ? faultToDraft(step.spec, step.scope) : emptyDraft('latency')}
           submit={submit}
           onArm={(spec, scope) => onSave({ ...common, kind, id: step?.kind === 'fault' ? step.id : '', spec, scope })}
         />

@@ -8,7 +8,7 @@ import type {
 } from '../../../../contract/experiment.ts'
 import { Button, IconButton } from '../../design/index.ts'
 import { StepForm } from './StepForm.tsx'
-import { nameFor, stepText } from './step-text.ts'
+import { suggestStepName, stepText } from './step-text.ts'
 import styles from './ExperimentPanel.module.css'
 
 const ADD: Record<ExperimentList, string> = {
@@ -36,7 +36,7 @@ export function StepList({
     const taken = [...form.probes, ...form.method, ...form.rollbacks]
       .filter((other) => other !== steps[at])
       .map(({ name }) => name)
-    const name = step.name === steps[at]?.name ? step.name : nameFor(step, taken)
+    const name = step.name === steps[at]?.name ? step.name : suggestStepName(step, taken)
     onChange({
       list,
       at,

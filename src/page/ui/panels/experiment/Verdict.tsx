@@ -3,7 +3,7 @@ import type { Deviation } from '../../../../contract/experiment.ts'
 import { useLessonStores, useRun, type ExperimentsState } from '../../../stores/index.ts'
 import { clockText, withSeconds } from '../../../../views/reducers/index.ts'
 import { Button, Mark, saveAs } from '../../design/index.ts'
-import { momentOf } from './step-text.ts'
+import { findProbedEvent } from './step-text.ts'
 import styles from './ExperimentPanel.module.css'
 
 /** The result of an experiment in words, with the moments at which a probe deviated. */
@@ -50,7 +50,7 @@ function Moment({ runId, deviation }: { runId: string; deviation: Deviation }) {
   const { run, ui } = useLessonStores()
   const isThere = useRun((state) => state.runId === runId)
   const show = () => {
-    const event = momentOf(run.getState().events, deviation)
+    const event = findProbedEvent(run.getState().events, deviation)
     ui.getState().backToNow()
     if (event === undefined) ui.getState().setCursor(deviation.at)
     else ui.getState().select(event.seq, event.t)

@@ -45,7 +45,7 @@ function expectationText(expects: Expectation): string {
 }
 
 /** Returns the faults of the method that nothing clears: they have no rollback and no duration. */
-export function leftActive(method: readonly ExperimentStep[], rollbacks: readonly ExperimentStep[]): string[] {
+export function findUnclearedFaults(method: readonly ExperimentStep[], rollbacks: readonly ExperimentStep[]): string[] {
   const cleared = [...method, ...rollbacks].flatMap((step) => (step.kind === 'clear' ? [step.id] : []))
   return method.flatMap((step) =>
     step.kind === 'fault' && step.scope.duration === undefined && !cleared.includes(step.id) ? [step.id] : [],
@@ -53,7 +53,7 @@ export function leftActive(method: readonly ExperimentStep[], rollbacks: readonl
 }
 
 /** Returns the response, or its absence, that a probe has judged. */
-export const momentOf = (events: readonly LabEvent[], { at }: Deviation): LabEvent | undefined =>
+export const findProbedEvent = (events: readonly LabEvent[], { at }: Deviation): LabEvent | undefined =>
   events.findLast(
     (event) =>
       event.t < at + 1000 &&
@@ -62,7 +62,7 @@ export const momentOf = (events: readonly LabEvent[], { at }: Deviation): LabEve
   )
 
 /** Returns an unused name for a new step, in lower case with dashes, as in the file. */
-export function nameFor(step: ExperimentStep, taken: readonly string[]): string {
+export function suggestStepName(step: ExperimentStep, taken: readonly string[]): string {
   const name = (step.name.trim() || shortText(step))
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')

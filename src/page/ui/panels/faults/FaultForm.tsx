@@ -3,11 +3,11 @@ import { useState } from 'react'
 import { isBrokerFault } from '../../../../contract/fault-targets.ts'
 import type { FaultScope, FaultSpec } from '../../../../contract/faults.ts'
 import { isBroker } from '../../../../contract/lab.ts'
-import { processesOf, useRun, withPods } from '../../../stores/index.ts'
+import { listProcessNames, useRun, withPods } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
 import { CLIENT } from '../map/map-content.ts'
 import { NumberField, SelectField, TextField } from '../parts/fields.tsx'
-import { emptyDraft, FAULT_KINDS, readDraft, sharesOf, type Draft } from './fields.ts'
+import { emptyDraft, FAULT_KINDS, readDraft, getShareLabel, type Draft } from './fields.ts'
 import styles from './FaultPanel.module.css'
 
 const MODES = [
@@ -38,7 +38,7 @@ export function FaultForm({
   const [draft, setDraft] = useState<Draft>(begin)
   const [problem, setProblem] = useState('')
   const kind = FAULT_KINDS.find((k) => k.type === draft.type)!
-  const share = sharesOf(kind)
+  const share = getShareLabel(kind)
   const hasReplicas = all.some((s) => s.replicas > 1 || s.workload !== undefined)
   const change = (part: Partial<Draft>) => {
     setDraft({ ...draft, ...part })
@@ -47,7 +47,7 @@ export function FaultForm({
   const setValue = (key: string, value: string) => change({ values: { ...draft.values, [key]: value } })
   const brokers = all.filter(isBroker)
   const inBroker = isBrokerFault(draft.type)
-  const names = [...new Set((inBroker ? brokers : all).flatMap((s) => [s.name, ...processesOf(s)]))]
+  const names = [...new Set((inBroker ? brokers : all).flatMap((s) => [s.name, ...listProcessNames(s)]))]
   const services = names.map((id) => ({ id, title: id }))
 
   const arm = () => {

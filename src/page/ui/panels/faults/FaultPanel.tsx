@@ -1,6 +1,13 @@
 import { Zap } from 'lucide-react'
 import { useLesson } from '../../../stores/index.ts'
-import { durationText, faults, faultText, remaining, scopeNote, scopeText } from '../../../../views/reducers/index.ts'
+import {
+  durationText,
+  faults,
+  faultText,
+  timeUntilCleared,
+  scopeNote,
+  scopeText,
+} from '../../../../views/reducers/index.ts'
 import { Button, Mark } from '../../design/index.ts'
 import { useLabActions } from '../shared-state/commands.ts'
 import { useLabStatus, useMoment, useView } from '../../workbench/time/moment.ts'
@@ -24,7 +31,7 @@ export function FaultPanel() {
         ) : (
           <ul className={styles.list}>
             {armed.map((fault) => {
-              const left = remaining(fault, moment.now)
+              const left = timeUntilCleared(fault, moment.now)
               return (
                 <li key={fault.id}>
                   <Mark meaning="injected" size={10} />

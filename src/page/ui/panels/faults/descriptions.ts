@@ -2,7 +2,7 @@
  * Descriptions of the most common faults. They are separate because the map needs them at once, while the table of all
  * faults loads only with the panels that need it.
  */
-export const SAYS = {
+export const FAULT_DESCRIPTIONS = {
   latency: 'Everything on the link takes longer.',
   loss: 'Some packets are lost. TCP retransmits them, waiting longer each time.',
   partition: 'A network partition: packets are dropped, and callers wait until they time out.',

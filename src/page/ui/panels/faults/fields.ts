@@ -8,7 +8,7 @@ import {
 } from '../../../../contract/faults.ts'
 import { FAULT_KINDS, type FaultKind, type NumberInput } from './kinds.ts'
 
-export { FAULT_KINDS, sharesOf } from './kinds.ts'
+export { FAULT_KINDS, getShareLabel } from './kinds.ts'
 
 export interface Draft {
   type: FaultType
@@ -34,7 +34,7 @@ export const emptyDraft = (type: FaultType): Draft => ({
 })
 
 /** Fills the form from an existing fault. */
-export function draftOf(
+export function faultToDraft(
   spec: FaultSpec,
   { from = '', to = '', mode, value = 1, toxicity = 1, duration }: FaultScope,
 ): Draft {

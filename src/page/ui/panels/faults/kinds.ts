@@ -1,6 +1,6 @@
 import { isBrokerFault, isProcessFault } from '../../../../contract/fault-targets.ts'
 import type { FaultType } from '../../../../contract/faults.ts'
-import { SAYS } from './descriptions.ts'
+import { FAULT_DESCRIPTIONS } from './descriptions.ts'
 
 /** A number parameter of a fault, as shown in the form. */
 export interface NumberInput {
@@ -37,7 +37,7 @@ export interface FaultKind {
 }
 
 /** Returns what a fault's share refers to; null for faults in a process, which always apply fully. */
-export function sharesOf({ type }: FaultKind): string | null {
+export function getShareLabel({ type }: FaultKind): string | null {
   if (isProcessFault(type) || isBrokerFault(type)) return null
   if (type === 'dns') return 'Share of lookups'
   return REQUESTS.has(type) ? 'Share of requests' : 'Share of connections'
@@ -100,7 +100,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   {
     type: 'latency',
     title: 'Latency',
-    says: SAYS.latency,
+    says: FAULT_DESCRIPTIONS.latency,
     numbers: [ms('latency', 'Latency', '3000'), ms('jitter', 'Jitter, plus or minus'), CORRELATION],
     choices: [
       {
@@ -118,7 +118,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   {
     type: 'loss',
     title: 'Loss',
-    says: SAYS.loss,
+    says: FAULT_DESCRIPTIONS.loss,
     numbers: [percent('percent', 'Lost', '30'), CORRELATION],
     choices: [STREAM],
   },
@@ -157,7 +157,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   {
     type: 'partition',
     title: 'Cut',
-    says: SAYS.partition,
+    says: FAULT_DESCRIPTIONS.partition,
     choices: [
       {
         key: 'direction',
@@ -178,11 +178,11 @@ export const FAULT_KINDS: readonly FaultKind[] = [
       },
     ],
   },
-  { type: 'down', title: 'Down', says: SAYS.down },
+  { type: 'down', title: 'Down', says: FAULT_DESCRIPTIONS.down },
   {
     type: 'timeout',
     title: 'Black hole',
-    says: SAYS.timeout,
+    says: FAULT_DESCRIPTIONS.timeout,
     numbers: [{ ...ms('timeout', 'Closed after (0: never)', '0'), optional: true }],
     choices: [STREAM],
   },
@@ -212,7 +212,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   {
     type: 'http_abort',
     title: 'HTTP abort',
-    says: SAYS.http_abort,
+    says: FAULT_DESCRIPTIONS.http_abort,
     numbers: [
       { key: 'httpStatus', label: 'Status', unit: '', initial: '503', max: 599 },
       { ...percent('percentage', 'Of requests', '100'), optional: true },

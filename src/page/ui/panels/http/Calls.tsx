@@ -2,12 +2,12 @@ import { useMemo } from 'react'
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import {
-  causedBy,
+  listChildSpans,
   durationText,
   duration,
   isOver,
   responseText,
-  shapeOf,
+  fingerprintStatement,
   traces,
   whoText,
   type Attempt,
@@ -54,9 +54,10 @@ export function callLines(exchange: Exchange, exchanges: ExchangeLookup, stateme
 export function statementLines(request: Span, now: Ns): CallLine[] {
   const runs: Span[][] = []
   const isPlain = (span: Span) => span.kind === 'statement' && isOver(span, now) && meaningAt(span, now) === null
-  for (const span of causedBy(request, now)) {
+  for (const span of listChildSpans(request, now)) {
     const [before] = runs.at(-1) ?? []
-    if (before && isPlain(before) && isPlain(span) && shapeOf(before) === shapeOf(span)) runs.at(-1)!.push(span)
+    if (before && isPlain(before) && isPlain(span) && fingerprintStatement(before) === fingerprintStatement(span))
+      runs.at(-1)!.push(span)
     else runs.push([span])
   }
   return runs

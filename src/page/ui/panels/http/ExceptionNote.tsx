@@ -1,10 +1,16 @@
 import type { EventOf, LabEvent } from '../../../../contract/events.ts'
-import { exceptionIn, logs, tracebackOf, type Exchange, type LogEntry } from '../../../../views/reducers/index.ts'
+import {
+  extractExceptionLine,
+  logs,
+  findResponseTraceback,
+  type Exchange,
+  type LogEntry,
+} from '../../../../views/reducers/index.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
 import { wholeView } from '../../workbench/time/moment.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
-import { usePlaces, type Place } from '../parts/code-references.ts'
+import { useCodeReferences, type CodeReference } from '../parts/code-references.ts'
 import styles from './Responses.module.css'
 
 /** Names the exception that caused an error response, and the line that raised it. `isLinked`: to the logs. */
@@ -17,13 +23,13 @@ export function ExceptionNote({
   log: readonly LabEvent[]
   isLinked?: boolean
 }) {
-  const traceback = tracebackOf(exchange, wholeView(logs, log))
+  const traceback = findResponseTraceback(exchange, wholeView(logs, log))
   return traceback && <Raised traceback={traceback} what="raised an exception" isLinked={isLinked} />
 }
 
 /** [U49] The exception with which a process has ended, or why the lab has ended it. */
 export function CrashNote({ exit, log }: { exit: EventOf<'process.exit'>; log: readonly LabEvent[] }) {
-  const places = usePlaces()
+  const places = useCodeReferences()
   const { process, t, detail } = exit
   const problem = log.findLast((event) => event.kind === 'problem' && event.process === process && event.t === t)
   const traceback = wholeView(logs, log).entries.findLast(
@@ -38,7 +44,7 @@ export function CrashNote({ exit, log }: { exit: EventOf<'process.exit'>; log: r
   const [place] = problem.file === undefined ? [] : places(`File "${problem.file}", line ${problem.line}`, process)
   const text =
     exit.cause === 'error' && traceback && problem.code !== 'import-error'
-      ? exceptionIn(traceback.text)
+      ? extractExceptionLine(traceback.text)
       : problem.message
   return (
     <Note
@@ -60,14 +66,14 @@ function Raised({
   what: string
   isLinked: boolean
 }) {
-  const place = usePlaces()(text, process).at(-1)
-  return <Note process={process} place={place} text={exceptionIn(text)} entry={seq} {...rest} />
+  const place = useCodeReferences()(text, process).at(-1)
+  return <Note process={process} place={place} text={extractExceptionLine(text)} entry={seq} {...rest} />
 }
 
 interface NoteProps {
   process: string
   what: string
-  place?: Place | undefined
+  place?: CodeReference | undefined
   text: string
   /** `seq` of the traceback. */
   entry?: number | undefined

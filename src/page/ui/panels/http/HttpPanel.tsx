@@ -1,21 +1,21 @@
 import { History, Radio } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { SavedRequest } from '../../../../contract/lesson.ts'
-import { firstUrlOf } from '../../../stores/addresses.ts'
+import { getDefaultUrl } from '../../../stores/addresses.ts'
 import { useLesson, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
 import { Button, IconButton } from '../../design/index.ts'
 import { sendNow, sendWhenUp } from '../../workbench/ensure-lab.ts'
 import { useLabStatus, useMoment } from '../../workbench/time/moment.ts'
-import { later } from '../parts/lazy-panel.tsx'
+import { lazyPanel } from '../parts/lazy-panel.tsx'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { Composer } from './Composer.tsx'
 import { RequestLine, SavedMenu } from './RequestRow.tsx'
-import { asSaved, targetOf } from './shown-request.ts'
+import { asSaved, splitRequestUrl } from './shown-request.ts'
 import { useShownRequest } from './use-shown-request.ts'
 import styles from './HttpPanel.module.css'
 
 /** The first screen has no response to show, so this loads once a lab runs. */
-const RESPONSES = later('The response', async () => (await import('./Responses.tsx')).Responses)
+const RESPONSES = lazyPanel('The response', async () => (await import('./Responses.tsx')).Responses)
 
 /** The learner's own HTTP client: a request in one row, which opens into a form, and its response below. */
 export function HttpPanel() {
@@ -23,7 +23,7 @@ export function HttpPanel() {
   const stores = useLessonStores()
   const moment = useMoment()
   const status = useLabStatus(moment)
-  const firstUrl = useRun((run) => firstUrlOf(run.lab))
+  const firstUrl = useRun((run) => getDefaultUrl(run.lab))
   const sending = useUi((ui) => ui.sending)
   const { sent, burst, chosen, choose } = useShownRequest(moment)
   const [showsHistory, setShowsHistory] = useState(false)
@@ -111,7 +111,7 @@ export function HttpPanel() {
         )}
         {edited === null && disabledWhy !== '' && <p className={styles.why}>{disabledWhy}</p>}
         {isQueued ? (
-          <p className={styles.quiet}>Waiting for {targetOf(sending.request.url).service} to start</p>
+          <p className={styles.quiet}>Waiting for {splitRequestUrl(sending.request.url).service} to start</p>
         ) : burst.length > 0 ? (
           <RESPONSES.Panel
             sent={sent}

@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react'
 import type { SavedRequest } from '../../../../contract/lesson.ts'
 import { Button, Menu } from '../../design/index.ts'
-import { targetOf } from './shown-request.ts'
+import { splitRequestUrl } from './shown-request.ts'
 import styles from './HttpPanel.module.css'
 
 /** The most characters of a body that the row could show. */
@@ -36,7 +36,7 @@ export function SavedMenu({
 
 /** A request in one line: method, path, service, and as much of the body as fits. */
 export function RequestLine({ request: { method, url, body, times = 1 } }: { request: SavedRequest }) {
-  const { service, path } = targetOf(url)
+  const { service, path } = splitRequestUrl(url)
   const glimpse = body.slice(0, GLIMPSE).replace(/\s*\n\s*/g, ' ')
   return (
     <p className={styles.request} title={`${method} ${url} ${glimpse}`.trim()} data-testid="request-line">

@@ -15,8 +15,8 @@ import { LongText } from '../parts/LongText.tsx'
 import { Calls } from './Calls.tsx'
 import { CrashNote, ExceptionNote } from './ExceptionNote.tsx'
 import { headersText } from './headers.ts'
-import { meaningOf, outcomeOf, outcomeText, type SentRequest } from './history.ts'
-import { pretty } from './pretty.ts'
+import { getOutcomeMeaning, getRequestOutcome, outcomeText, type SentRequest } from './history.ts'
+import { prettyPrintJson } from './pretty.ts'
 import { fatalExit, whyRefused } from './why-refused.ts'
 import styles from './Responses.module.css'
 import { DebugButton } from '../parts/DebugButton.tsx'
@@ -38,8 +38,8 @@ export function ResponseView({
   const { ui } = useLessonStores()
   const { now, live, past, source, events } = useMoment()
   const isPaused = useRun((run) => run.status === 'paused')
-  const outcome = outcomeOf(sent, exchanges)
-  const meaning = meaningOf(outcome)
+  const outcome = getRequestOutcome(sent, exchanges)
+  const meaning = getOutcomeMeaning(outcome)
   const isWaiting = outcome.kind === 'waiting'
   const exchange = isWaiting ? exchanges.byCommand.get(sent.id) : outcome.exchange
   const response = exchange?.response
@@ -93,7 +93,7 @@ function Content({ response: { body, headers } }: { response: NonNullable<Exchan
         <p className={styles.note}>The response has no body.</p>
       ) : (
         <div data-testid="response-body">
-          <LongText className={styles.body} label="Body" name="body.txt" text={pretty(body.text)} />
+          <LongText className={styles.body} label="Body" name="body.txt" text={prettyPrintJson(body.text)} />
         </div>
       )}
       {body.size > body.text.length * 4 && (

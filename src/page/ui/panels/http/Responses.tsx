@@ -6,10 +6,10 @@ import { useMoment, useWholeView } from '../../workbench/time/moment.ts'
 import { summariseBurst, type BurstSummary } from './burst.ts'
 import { headersText } from './headers.ts'
 import type { SentRequest } from './history.ts'
-import { pretty } from './pretty.ts'
+import { prettyPrintJson } from './pretty.ts'
 import { ResponseView } from './ResponseView.tsx'
 import { SentList } from './SentList.tsx'
-import { targetOf } from './shown-request.ts'
+import { splitRequestUrl } from './shown-request.ts'
 import styles from './Responses.module.css'
 
 /** The response to the request in view and, where there is room or the learner asks for it, the history beside it. */
@@ -50,7 +50,7 @@ export function Responses({
         <ResponseView
           sent={shown}
           exchanges={state}
-          caption={isEditing ? `response to ${method} ${targetOf(url).path}` : place}
+          caption={isEditing ? `response to ${method} ${splitRequestUrl(url).path}` : place}
         />
         {(headers.length > 0 || body !== '') && (
           <details className={styles.fold}>
@@ -58,7 +58,9 @@ export function Responses({
             <LongText
               className={styles.body}
               name="request.txt"
-              text={[`${method} ${url}`, headersText(headers), body && `\n${pretty(body)}`].filter(Boolean).join('\n')}
+              text={[`${method} ${url}`, headersText(headers), body && `\n${prettyPrintJson(body)}`]
+                .filter(Boolean)
+                .join('\n')}
             />
           </details>
         )}

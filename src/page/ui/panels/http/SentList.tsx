@@ -1,8 +1,8 @@
 import { clockText, durationText, numberText, type ExchangeLookup } from '../../../../views/reducers/index.ts'
 import { classes, Mark } from '../../design/index.ts'
-import { meaningOf, outcomeOf, outcomeText, type SentRequest } from './history.ts'
+import { getOutcomeMeaning, getRequestOutcome, outcomeText, type SentRequest } from './history.ts'
 import { outcomeWord } from './outcome-word.ts'
-import { targetOf } from './shown-request.ts'
+import { splitRequestUrl } from './shown-request.ts'
 import styles from './Responses.module.css'
 
 /** The number of latest requests to list; the event timeline has all of them. */
@@ -28,15 +28,15 @@ export function SentList({
           .slice(-LISTED)
           .reverse()
           .map((entry) => {
-            const outcome = outcomeOf(entry, exchanges)
-            const meaning = meaningOf(outcome)
+            const outcome = getRequestOutcome(entry, exchanges)
+            const meaning = getOutcomeMeaning(outcome)
             const { method, url } = entry.request
             return (
               <li key={entry.seq}>
                 <button type="button" aria-current={entry === shown} onClick={() => onChoose(entry)}>
                   <time>{clockText(entry.t)}</time>
                   <span className={styles.what} title={`${method} ${url}`}>
-                    <span>{method}</span> {targetOf(url).path}
+                    <span>{method}</span> {splitRequestUrl(url).path}
                   </span>
                   <span className={classes(styles.result, meaning !== null && styles[meaning])}>
                     {meaning !== null && <Mark meaning={meaning} />}

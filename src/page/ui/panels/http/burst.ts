@@ -1,7 +1,7 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { statusText, type ExchangeLookup } from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
-import { meaningOf, outcomeOf, type SentRequest } from './history.ts'
+import { getOutcomeMeaning, getRequestOutcome, type SentRequest } from './history.ts'
 import { outcomeWord } from './outcome-word.ts'
 
 /** The requests of a burst that ended in the same way. */
@@ -24,9 +24,9 @@ export function summariseBurst(burst: readonly SentRequest[], exchanges: Exchang
   const tallies = new Map<string, Tally>()
   const durations: Ns[] = []
   for (const sent of burst) {
-    const outcome = outcomeOf(sent, exchanges)
+    const outcome = getRequestOutcome(sent, exchanges)
     const text = outcome.kind === 'answered' ? statusText(outcome.status) : outcomeWord(outcome)
-    if (!tallies.has(text)) tallies.set(text, { text, meaning: meaningOf(outcome), requests: [] })
+    if (!tallies.has(text)) tallies.set(text, { text, meaning: getOutcomeMeaning(outcome), requests: [] })
     tallies.get(text)!.requests.push(sent)
     if (outcome.kind !== 'waiting') durations.push(outcome.took)
   }

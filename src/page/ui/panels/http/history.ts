@@ -46,7 +46,7 @@ export type Outcome =
   | { kind: 'failed'; exchange: Exchange | null; error: string; took: Ns }
 
 /** Returns the outcome of a request. Its duration starts at the command, so it includes connecting. */
-export function outcomeOf(sent: SentRequest, exchanges: ExchangeLookup): Outcome {
+export function getRequestOutcome(sent: SentRequest, exchanges: ExchangeLookup): Outcome {
   const exchange = exchanges.byCommand.get(sent.id)
   if (exchange?.response && exchange.ended !== null) {
     return { kind: 'answered', exchange, status: exchange.response.status, took: exchange.ended - sent.t }
@@ -59,7 +59,7 @@ export function outcomeOf(sent: SentRequest, exchanges: ExchangeLookup): Outcome
   return { kind: 'waiting', since: sent.t }
 }
 
-export function meaningOf(outcome: Outcome): Meaning | null {
+export function getOutcomeMeaning(outcome: Outcome): Meaning | null {
   if (outcome.kind === 'waiting') return null
   if (outcome.kind === 'failed' || outcome.status >= 500) return 'failed'
   return outcome.status >= 400 ? 'degraded' : 'healthy'

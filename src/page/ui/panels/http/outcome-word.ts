@@ -1,4 +1,4 @@
-import { callErrorOf } from '../../../../contract/call-error-kinds.ts'
+import { classifyCallError } from '../../../../contract/call-error-kinds.ts'
 import type { Outcome } from './history.ts'
 
 /**
@@ -6,5 +6,5 @@ import type { Outcome } from './history.ts'
  */
 export function outcomeWord(outcome: Outcome): string {
   if (outcome.kind === 'answered') return String(outcome.status)
-  return outcome.kind === 'waiting' ? 'waiting' : (callErrorOf(outcome.error)?.cause ?? outcome.error)
+  return outcome.kind === 'waiting' ? 'waiting' : (classifyCallError(outcome.error)?.cause ?? outcome.error)
 }

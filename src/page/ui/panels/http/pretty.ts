@@ -3,7 +3,7 @@ const PRETTY_CHARS = 64_000
 /** An object or an array stays on one line if it ends before this column. */
 const COLUMNS = 72
 /** Deeper levels stay on one line, however long. */
-const DEEPEST = 20
+const MAX_INDENT_DEPTH = 20
 
 const TOKENS = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s"{}[\],:]+/g
 const opens = (token: string | undefined) => token === '{' || token === '['
@@ -13,7 +13,7 @@ const closes = (token: string | undefined) => token === '}' || token === ']'
  * Indents JSON, and returns other text unchanged. Only white space changes: parsing and printing would turn 1.0 into 1,
  * round long integers and reorder numeric keys.
  */
-export function pretty(text: string): string {
+export function prettyPrintJson(text: string): string {
   if (text.length > PRETTY_CHARS || !opens(text.trimStart()[0])) return text
   try {
     JSON.parse(text)
@@ -29,7 +29,9 @@ export function pretty(text: string): string {
   }
   for (let i = 0; i < tokens.length; i++) {
     const token = tokens[i]!
-    const whole = opens(token) ? onOneLine(tokens, i, depth < DEEPEST ? COLUMNS - line.length : Infinity) : null
+    const whole = opens(token)
+      ? onOneLine(tokens, i, depth < MAX_INDENT_DEPTH ? COLUMNS - line.length : Infinity)
+      : null
     if (whole !== null) {
       line += whole.text
       i = whole.end

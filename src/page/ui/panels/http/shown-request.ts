@@ -13,7 +13,7 @@ export function requestOfEvent(sent: readonly SentRequest[], event: LabEvent | u
 }
 
 /** Returns the requests that were sent together with this one, in order. A single request is a burst of one. */
-export function burstOf(sent: readonly SentRequest[], one: SentRequest): SentRequest[] {
+export function findRequestBurst(sent: readonly SentRequest[], one: SentRequest): SentRequest[] {
   const isPart = (other: SentRequest | undefined) =>
     other !== undefined &&
     (firstId(other) === firstId(one) ||
@@ -43,7 +43,7 @@ const isSame = (a: Content, b: Content): boolean =>
   headersText(withContentType(a.headers, a.body)) === headersText(withContentType(b.headers, b.body))
 
 /** Splits http://orders:8001/orders?page=2 into `orders` and `/orders?page=2`. */
-export function targetOf(url: string): { service: string; path: string } {
+export function splitRequestUrl(url: string): { service: string; path: string } {
   const [, service = '', path = url] = /^https?:\/\/([^/:?]*)[^/?]*(.*)$/s.exec(url) ?? []
   return { service, path: path === '' ? '/' : path }
 }

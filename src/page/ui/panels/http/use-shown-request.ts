@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { useViewPosition } from '../../workbench/time/InTurn.tsx'
 import { useLogName, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { sentBefore, sentRequests, type SentRequest } from './history.ts'
-import { burstOf, requestOfEvent } from './shown-request.ts'
+import { findRequestBurst, requestOfEvent } from './shown-request.ts'
 
 interface ShownRequest {
   /** All that was sent up to the moment in view. */
@@ -27,5 +27,10 @@ export function useShownRequest(moment: Moment): ShownRequest {
   const selected = selectedSeq === moment.count - 1 ? moment.events[selectedSeq] : undefined
   const chosen = choice.during === during ? sent.findLast(({ id }) => id === choice.id) : requestOfEvent(sent, selected)
   const shown = chosen ?? sent.at(-1)
-  return { sent, burst: shown ? burstOf(sent, shown) : [], chosen, choose: ({ id }) => setChoice({ id, during }) }
+  return {
+    sent,
+    burst: shown ? findRequestBurst(sent, shown) : [],
+    chosen,
+    choose: ({ id }) => setChoice({ id, during }),
+  }
 }

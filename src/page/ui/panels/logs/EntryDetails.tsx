@@ -1,7 +1,7 @@
 import { ChartNoAxesGantt, Copy, Filter, FilterX, History, X } from 'lucide-react'
 import { useLessonStores } from '../../../stores/index.ts'
-import { clockText, fieldsIn, requestOf, traces, type LogEntry } from '../../../../views/reducers/index.ts'
-import { Button, IconButton, tell } from '../../design/index.ts'
+import { clockText, parseLogFields, findEntryRequest, traces, type LogEntry } from '../../../../views/reducers/index.ts'
+import { Button, IconButton, plainToast } from '../../design/index.ts'
 import { useLogName, useWholeView, type Moment } from '../../workbench/time/moment.ts'
 import { LongText } from '../parts/LongText.tsx'
 import styles from './LogsPanel.module.css'
@@ -22,8 +22,11 @@ export function EntryDetails({
   const { ui } = useLessonStores()
   const log = useLogName(moment)
   const view = useWholeView(traces, moment)
-  const request = useKeyedMemo(() => requestOf(entry, view, moment.events), [entry, view, view.version, moment.events])
-  const fields = [...(entry.level === null ? [] : [{ name: 'level', value: entry.level }]), ...fieldsIn(entry)]
+  const request = useKeyedMemo(
+    () => findEntryRequest(entry, view, moment.events),
+    [entry, view, view.version, moment.events],
+  )
+  const fields = [...(entry.level === null ? [] : [{ name: 'level', value: entry.level }]), ...parseLogFields(entry)]
   return (
     <section className={styles.details} aria-label="The selected entry">
       <header>
@@ -94,8 +97,8 @@ export function EntryDetails({
 async function copy(text: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text)
-    tell('Copied as the service wrote it.')
+    plainToast('Copied as the service wrote it.')
   } catch {
-    tell('The clipboard is not available.')
+    plainToast('The clipboard is not available.')
   }
 }

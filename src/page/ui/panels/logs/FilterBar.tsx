@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useLessonStores, useUi } from '../../../stores/index.ts'
-import { clockText, hasTerm, toggled, type LogsView, type Span } from '../../../../views/reducers/index.ts'
+import { clockText, hasTerm, toggleFilterTerm, type LogsView, type Span } from '../../../../views/reducers/index.ts'
 import { Chips, fieldStyles, SelectField } from '../parts/fields.tsx'
 import { levelChoices } from './levels.tsx'
 import styles from './LogsPanel.module.css'
@@ -60,7 +60,7 @@ export function FilterBar({
         label="Levels"
         choices={levelChoices(view.levels)}
         pressed={(id) => hasTerm(filter, 'level', id)}
-        onToggle={(id) => filterLogs(toggled(filter, 'level', id))}
+        onToggle={(id) => filterLogs(toggleFilterTerm(filter, 'level', id))}
       />
       <span className={styles.count}>{counted}</span>
       {children}

@@ -17,7 +17,7 @@ import styles from './LogsPanel.module.css'
 
 const HEIGHT = 26
 /** A single error among thousands of entries has to be visible. */
-const LEAST = 2
+const MIN_BAR_HEIGHT = 2
 
 const titleOf = (level: Level | null): string => (level === null ? 'Without a level' : LEVEL_WORDS[level].many)
 
@@ -112,7 +112,7 @@ function pathsOf(counts: readonly Uint32Array[]): string[] {
     let path = ''
     row.forEach((n, column) => {
       if (n === 0) return
-      const height = Math.min(HEIGHT - below[column]!, Math.max(LEAST, (n / most) * HEIGHT))
+      const height = Math.min(HEIGHT - below[column]!, Math.max(MIN_BAR_HEIGHT, (n / most) * HEIGHT))
       path += `M${column + 0.08} ${HEIGHT - below[column]!}v${-height}h.84v${height}z`
       below[column]! += height
     })

@@ -1,11 +1,11 @@
 import { memo } from 'react'
-import { clockText, fieldsIn, type Field, type Level, type LogEntry } from '../../../../views/reducers/index.ts'
+import { clockText, parseLogFields, type Field, type Level, type LogEntry } from '../../../../views/reducers/index.ts'
 import { classes } from '../../design/index.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
-import type { Place } from '../parts/code-references.ts'
+import type { CodeReference } from '../parts/code-references.ts'
 import { LEVEL_CHARS, LEVEL_WORDS, LevelMark } from './levels.tsx'
 import styles from './LogsPanel.module.css'
-import { isPlain, piecesOf } from './ruler.tsx'
+import { isPlain, wrapLine } from './ruler.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import { manualReferences } from '../../../../lib/manual.ts'
 
@@ -19,7 +19,7 @@ const wordOf = ({ level, traceback }: LogEntry): string | null =>
   level === null || traceback ? null : LEVEL_WORDS[level].word
 
 /** Returns the number of characters before the text on its first line. All characters have the same width. */
-export const leadOf = (entry: LogEntry, showProcess: boolean): number =>
+export const countPrefixChars = (entry: LogEntry, showProcess: boolean): number =>
   (wordOf(entry) === null ? 0 : LEVEL_CHARS) +
   (showProcess ? entry.process.length + 1 : 0) +
   (isMarked(entry) ? STDERR.length : 0)
@@ -46,10 +46,10 @@ export const LogRow = memo(function LogRow({
   columns: number
   showProcess: boolean
   isSelected: boolean
-  places(text: string, process: string): Place[]
+  places(text: string, process: string): CodeReference[]
 }) {
   const word = wordOf(entry)
-  const fields = fieldsIn(entry)
+  const fields = parseLogFields(entry)
   const meaning = level && LEVEL_WORDS[level].meaning
   return (
     <div
@@ -82,7 +82,7 @@ export const LogRow = memo(function LogRow({
                   key={i}
                   line={line}
                   fields={i === 0 ? fields : []}
-                  lead={i === 0 ? leadOf(entry, showProcess) : 0}
+                  lead={i === 0 ? countPrefixChars(entry, showProcess) : 0}
                   columns={columns}
                   place={places(line, entry.process)[0]}
                 />
@@ -108,9 +108,9 @@ function Line({
   fields: readonly Field[]
   lead: number
   columns: number
-  place: Place | undefined
+  place: CodeReference | undefined
 }) {
-  const pieces = piecesOf(line, lead, columns)
+  const pieces = wrapLine(line, lead, columns)
   let from = 0
   const whole =
     pieces.length === 1

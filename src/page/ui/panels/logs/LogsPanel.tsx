@@ -4,13 +4,13 @@ import { useLessonStores, useUi } from '../../../stores/index.ts'
 import {
   clockText,
   countText,
-  entriesOf,
+  createEntryMatcher,
   firstFrom,
   growingFilter,
   logs,
   readLogFilter,
   settledEntries,
-  toggled,
+  toggleFilterTerm,
   traces,
   type LogEntry,
   type Span,
@@ -18,15 +18,15 @@ import {
 import { EmptyState } from '../../design/index.ts'
 import { useLogName, useMoment, useWholeView, wholeView, type Moment } from '../../workbench/time/moment.ts'
 import { NothingYet } from '../parts/NothingYet.tsx'
-import { usePlaces } from '../parts/code-references.ts'
+import { useCodeReferences } from '../parts/code-references.ts'
 import { VirtualList } from '../parts/VirtualList.tsx'
 import { copyAsWritten } from './copying.ts'
 import { EntryDetails } from './EntryDetails.tsx'
 import { FilterBar } from './FilterBar.tsx'
 import { foldedText } from './folded.ts'
 import { Histogram } from './Histogram.tsx'
-import { LogRow, leadOf } from './LogRow.tsx'
-import { isPlain, linesFor, useRuler } from './ruler.tsx'
+import { LogRow, countPrefixChars } from './LogRow.tsx'
+import { isPlain, countWrappedLines, useRuler } from './ruler.tsx'
 import styles from './LogsPanel.module.css'
 
 /** Heights of a line, and of the space around a traceback. They must match the style sheet. */
@@ -55,7 +55,7 @@ function Logs({ moment }: { moment: Moment }) {
   const workloads = [...useWholeView(logs, moment).workloads.values()]
   const showProcess = process === null || workloads.includes(process)
   const { columns, ruler } = useRuler()
-  const places = usePlaces()
+  const places = useCodeReferences()
   const inView = useRef<readonly [number, number]>([0, 0])
   const list = useRef<HTMLDivElement>(null)
 
@@ -72,7 +72,7 @@ function Logs({ moment }: { moment: Moment }) {
     event.preventDefault()
   }
   const addFilter = (name: string, value: string, sign?: '-') =>
-    ui.getState().filterLogs(toggled(ui.getState().logFilter, name, value, sign))
+    ui.getState().filterLogs(toggleFilterTerm(ui.getState().logFilter, name, value, sign))
   const onClick = ({ target }: MouseEvent) => {
     if (!(target instanceof Element) || !(document.getSelection()?.isCollapsed ?? true)) return
     const field = target.closest<HTMLElement>('[data-name]')?.dataset
@@ -114,7 +114,7 @@ function Logs({ moment }: { moment: Moment }) {
               settled={settled}
               layout={`${columns} ${showProcess} ${key}`}
               height={(entry) =>
-                linesFor(foldedText(entry), leadOf(entry, showProcess), columns) * LINE_PX +
+                countWrappedLines(foldedText(entry), countPrefixChars(entry, showProcess), columns) * LINE_PX +
                 (entry.traceback ? TRACEBACK_PX : 0)
               }
               guessed={(entry) => !isPlain(entry.shown)}
@@ -167,7 +167,7 @@ function useMatching(moment: Moment) {
   const request = useRequest(moment)
   const filter = useRef(growingFilter<LogEntry>())
   const test = useMemo(() => readLogFilter(text), [text])
-  const ofRequest = request && entriesOf(request, moment.events)
+  const ofRequest = request && createEntryMatcher(request, moment.events)
   const key = `${process ?? ''} ${request?.id ?? ''} ${ofRequest?.size ?? ''} ${text}`
   const matching = filter.current.of(
     view.entries,

@@ -31,7 +31,7 @@ export function useRuler(): { columns: number; ruler: ReactNode } {
  * Breaks a line as the browser does: after a space if there is one, or else anywhere. `lead` characters precede it on
  * the first line. Joined together, the pieces give the line.
  */
-export function piecesOf(line: string, lead: number, columns: number): string[] {
+export function wrapLine(line: string, lead: number, columns: number): string[] {
   const pieces: string[] = []
   let start = 0
   let room = Math.max(0, columns - lead)
@@ -49,8 +49,8 @@ export function piecesOf(line: string, lead: number, columns: number): string[] 
 }
 
 /** Returns the number of lines on screen for a text that starts after `lead` characters. */
-export function linesFor(text: string, lead: number, columns: number): number {
-  return text.split('\n').reduce((n, line, i) => n + piecesOf(line, i === 0 ? lead : 0, columns).length, 0)
+export function countWrappedLines(text: string, lead: number, columns: number): number {
+  return text.split('\n').reduce((n, line, i) => n + wrapLine(line, i === 0 ? lead : 0, columns).length, 0)
 }
 
 /** Characters other than printable ASCII may have another width, so their rows are measured. */

@@ -4,16 +4,16 @@ import type { Ns } from '../../../../lib/time.ts'
 import { IsShown, isSkipping, useLessonStores } from '../../../stores/index.ts'
 import { linkId, type ExchangesView, type TopologyView } from '../../../../views/reducers/index.ts'
 import {
-  noPlayout,
-  play,
-  settle,
+  emptyPlayout,
+  scheduleDot,
+  dropArrivedDots,
   steppingDots,
   type Dot,
   type LinkLeg,
   type Playout,
   type StillDot,
 } from './dot-timing.ts'
-import { cornersOf, pointAt, type Route } from './curves.ts'
+import { simplifyRoute, pointAt, type Route } from './curves.ts'
 import styles from './ServiceMap.module.css'
 
 interface DotsProps {
@@ -46,7 +46,7 @@ export default function Dots({ events, state, exchanges, routes, past }: DotsPro
   const still = live ? null : dotsOfThePast(exchanges, state, past)
   const layer = useRef<HTMLDivElement>(null)
   const { run } = useLessonStores()
-  const moving = useRef<Moving>({ log: null, routes, seen: new Map(), playout: noPlayout() })
+  const moving = useRef<Moving>({ log: null, routes, seen: new Map(), playout: emptyPlayout() })
   /** The number of steps that the dots have taken since the page became unattended. */
   const steps = useRef(0)
   const isShown = useContext(IsShown)
@@ -61,7 +61,7 @@ export default function Dots({ events, state, exchanges, routes, past }: DotsPro
         log: events,
         routes,
         seen: new Map([...state.links].map(([id, link]) => [id, link.legs.length])),
-        playout: noPlayout(),
+        playout: emptyPlayout(),
       }
       return layer.current!.replaceChildren()
     }
@@ -106,11 +106,17 @@ function newLegs({ seen }: Moving, state: TopologyView): LinkLeg[] {
 }
 
 function newDots(playout: Playout, legs: LinkLeg[], exchanges: ExchangesView, wall: number, speed: number): Dot[] {
-  settle(playout, wall)
+  dropArrivedDots(playout, wall)
   return legs.flatMap(
     ({ link, leg }) =>
-      play(playout, link, leg, exchanges.byId.get(leg.exchange) ?? { id: leg.exchange, parent: null }, wall, speed) ??
-      [],
+      scheduleDot(
+        playout,
+        link,
+        leg,
+        exchanges.byId.get(leg.exchange) ?? { id: leg.exchange, parent: null },
+        wall,
+        speed,
+      ) ?? [],
   )
 }
 
@@ -146,7 +152,7 @@ function effectAlong(route: Route): KeyframeEffect {
     effects.get(route) ??
     new KeyframeEffect(
       null,
-      cornersOf(route.steps).map((step) => ({
+      simplifyRoute(route.steps).map((step) => ({
         offset: Math.min(1, step.at / route.length),
         transform: placedAt(step),
       })),

@@ -4,15 +4,15 @@ import styles from './ServiceMap.module.css'
 
 const STATES: readonly EnvironmentState[] = ['busy', 'starting', 'warm']
 /** More marks than this nobody counts. */
-const MOST = 12
+const MAX_MARKS = 12
 
 /** The environments of a function at a glance: one mark each, or how many of all are in each state. */
 export function Fleet({ counts }: { counts: FleetCounts }) {
   const all = counts.busy + counts.starting + counts.warm
   const present = STATES.filter((state) => counts[state] > 0)
   return (
-    <span className={classes(styles.fleet, all > MOST && styles.shares)} aria-hidden="true">
-      {all > MOST
+    <span className={classes(styles.fleet, all > MAX_MARKS && styles.shares)} aria-hidden="true">
+      {all > MAX_MARKS
         ? present.map((state) => <i key={state} data-state={state} style={{ flexGrow: counts[state] }} />)
         : present.flatMap((state) =>
             Array.from({ length: counts[state] }, (_, i) => <i key={`${state}${i}`} data-state={state} />),
@@ -33,7 +33,7 @@ export function fleetText({ busy, starting, warm, throttled }: FleetCounts): str
 }
 
 /** The same in full, for people who read or hear it. */
-export function fleetStory({ busy, starting, warm, throttled }: FleetCounts): string {
+export function describeFleet({ busy, starting, warm, throttled }: FleetCounts): string {
   const parts = [
     busy > 0 && `${busy} busy`,
     starting > 0 && `${starting} in a cold start`,

@@ -1,7 +1,7 @@
 import type { FaultSpec } from '../../../../contract/faults.ts'
 import { clockText, whoText } from '../../../../views/reducers/index.ts'
 import { Button } from '../../design/index.ts'
-import { SAYS } from '../faults/descriptions.ts'
+import { FAULT_DESCRIPTIONS } from '../faults/descriptions.ts'
 import { useLabActions } from '../shared-state/commands.ts'
 import type { LabStatus } from '../../workbench/time/moment.ts'
 import { ArmedFaults } from './ArmedFaults.tsx'
@@ -9,7 +9,7 @@ import { linkText, type MapLink } from './map-content.ts'
 import styles from './ServiceMap.module.css'
 
 /** Faults that can be injected with one click: one of each kind that is common in practice. */
-const BREAKAGES: readonly { title: string; spec: FaultSpec & { type: keyof typeof SAYS } }[] = [
+const BREAKAGES: readonly { title: string; spec: FaultSpec & { type: keyof typeof FAULT_DESCRIPTIONS } }[] = [
   { title: 'Latency 3 s', spec: { type: 'latency', latency: 3000 } },
   { title: 'Loss 30 %', spec: { type: 'loss', percent: 30 } },
   { title: 'Cut', spec: { type: 'partition', direction: 'both' } },
@@ -48,7 +48,7 @@ export default function LinkActions({ link, status, onDone }: { link: MapLink; s
             >
               {title}
             </Button>
-            <span>{SAYS[spec.type]}</span>
+            <span>{FAULT_DESCRIPTIONS[spec.type]}</span>
           </li>
         ))}
       </ul>

@@ -1,9 +1,9 @@
 import { memo } from 'react'
 import { shareText, whoText } from '../../../../views/reducers/index.ts'
-import { wordsOf } from '../shared-state/process-states.ts'
+import { describeProcessState } from '../shared-state/process-states.ts'
 import { useAtPace } from '../parts/use-at-pace.ts'
-import { fleetStory } from './Fleet.tsx'
-import { trafficText, type Picture } from './map-content.ts'
+import { describeFleet } from './Fleet.tsx'
+import { trafficText, type MapContent } from './map-content.ts'
 import { podText } from './workload.ts'
 
 /** How often the table changes at most, in ms. The browser lays out all of it for a single number. */
@@ -11,7 +11,7 @@ const PACE = 500
 
 /** The map as a table, for screen readers. */
 export const MapTable = memo(
-  function MapTable(props: { picture: Picture }) {
+  function MapTable(props: { picture: MapContent }) {
     const picture = useAtPace(props.picture, PACE)
     return (
       <div className="visually-hidden">
@@ -32,8 +32,8 @@ export const MapTable = memo(
                 <tr key={n.id}>
                   <th scope="row">{n.title}</th>
                   <td>
-                    {wordsOf(n).word}
-                    {n.fleet && `, ${fleetStory(n.fleet)}`}
+                    {describeProcessState(n).word}
+                    {n.fleet && `, ${describeFleet(n.fleet)}`}
                     {n.workload?.pods.map((pod) => `; ${podText(pod)}`)}
                   </td>
                   <td>{n.process?.generation ?? 0}</td>
@@ -73,4 +73,4 @@ export const MapTable = memo(
   (a, b) => lookOf(a.picture) === lookOf(b.picture),
 )
 
-const lookOf = (picture: Picture) => [...picture.nodes, ...picture.links].map((one) => one.id + one.look).join()
+const lookOf = (picture: MapContent) => [...picture.nodes, ...picture.links].map((one) => one.id + one.look).join()

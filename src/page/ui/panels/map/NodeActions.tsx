@@ -3,9 +3,9 @@ import { clockText } from '../../../../views/reducers/index.ts'
 import { Button } from '../../design/index.ts'
 import { useLabActions } from '../shared-state/commands.ts'
 import type { LabStatus } from '../../workbench/time/moment.ts'
-import { crashesOf, STATE_WORDS } from '../shared-state/process-states.ts'
+import { describeCrashes, STATE_WORDS } from '../shared-state/process-states.ts'
 import { ArmedFaults } from './ArmedFaults.tsx'
-import { fleetStory } from './Fleet.tsx'
+import { describeFleet } from './Fleet.tsx'
 import type { MapNode } from './map-content.ts'
 import { NodeViews } from './NodeViews.tsx'
 import styles from './ServiceMap.module.css'
@@ -28,7 +28,7 @@ export default function NodeActions({ node, status, onDone }: { node: MapNode; s
         {node.broker !== '' && ` (${node.broker})`}
       </h3>
       <p className={styles.popoverText}>{withManualLinks(storyOf(node))}</p>
-      {node.fleet && <p className={styles.popoverText}>{`Its environments: ${fleetStory(node.fleet)}.`}</p>}
+      {node.fleet && <p className={styles.popoverText}>{`Its environments: ${describeFleet(node.fleet)}.`}</p>}
       {node.lastError !== '' && <p className={styles.popoverText}>Last error: {withManualLinks(node.lastError)}</p>}
       <NodeViews node={node} onDone={onDone} />
       <ArmedFaults faults={node.faults} status={status} onDone={onDone} />
@@ -65,5 +65,5 @@ function storyOf({ state, process, blocked }: MapNode): string {
   }
   const since = `${STATE_WORDS[state].word} since ${clockText(process.since)}`
   const where = process.port === null ? '' : `, port ${process.port}`
-  return `${since.charAt(0).toUpperCase()}${since.slice(1)}${where}${starts && `, s${starts}${crashesOf(process)}`}.${process.detail ? ` ${process.detail}` : ''}`
+  return `${since.charAt(0).toUpperCase()}${since.slice(1)}${where}${starts && `, s${starts}${describeCrashes(process)}`}.${process.detail ? ` ${process.detail}` : ''}`
 }

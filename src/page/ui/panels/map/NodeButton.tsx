@@ -3,7 +3,7 @@ import { lazy, memo, Suspense, useCallback, useRef, useState } from 'react'
 import { useLessonStores } from '../../../stores/index.ts'
 import { classes, Mark, Popup } from '../../design/index.ts'
 import type { LabStatus } from '../../workbench/time/moment.ts'
-import { crashesOf, wordsOf } from '../shared-state/process-states.ts'
+import { describeCrashes, describeProcessState } from '../shared-state/process-states.ts'
 import type { Box } from './boxes.ts'
 import { FaultBadge } from './FaultBadge.tsx'
 import { Fleet, fleetText } from './Fleet.tsx'
@@ -55,7 +55,7 @@ export const NodeButton = memo(
         </button>
       )
     }
-    const { word, meaning } = wordsOf(node)
+    const { word, meaning } = describeProcessState(node)
     const process = node.process
     const fleet = node.fleet && meaning === 'healthy' ? node.fleet : null
     const { workload } = node
@@ -95,7 +95,10 @@ export const NodeButton = memo(
             {fleet && <span className="visually-hidden">{word}, </span>}
             <span className={styles.word}>{fleet ? fleetText(fleet) : word}</span>
             {process && process.generation > 1 && node.blocked === '' && (
-              <span className={styles.generation} title={`Started ${process.generation} times${crashesOf(process)}`}>
+              <span
+                className={styles.generation}
+                title={`Started ${process.generation} times${describeCrashes(process)}`}
+              >
                 {'\u21bb'}
                 {process.generation - 1}
               </span>

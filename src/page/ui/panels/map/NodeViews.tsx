@@ -13,7 +13,7 @@ import {
 import { isBus, servesModels } from '../../../../contract/servers.ts'
 import { useLessonStores, useRun, useWorkspace, type UiState } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
-import { entryOf } from './entry-file.ts'
+import { findEntryFile } from './entry-file.ts'
 import type { MapNode } from './map-content.ts'
 import styles from './ServiceMap.module.css'
 
@@ -28,7 +28,7 @@ export function NodeViews({ node, onDone }: { node: MapNode; onDone(): void }) {
   const { ui } = useLessonStores()
   const service = useRun(({ lab }) => lab?.services.find(({ name }) => name === node.service))
   const files = useWorkspace((workspace) => workspace.files)
-  const entry = service ? entryOf(service, files) : null
+  const entry = service ? findEntryFile(service, files) : null
   const system = service?.broker
   const views: (View | false)[] = [
     entry !== null && { title: 'Open code', Icon: Code, show: (ui) => ui.revealCode(entry.path, entry.line) },

@@ -10,8 +10,8 @@ import { LinkButton } from './LinkButton.tsx'
 import { LinkLine } from './LinkLine.tsx'
 import { MapTable } from './MapTable.tsx'
 import { NodeButton } from './NodeButton.tsx'
-import { picture } from './map-content.ts'
-import { heightOf, steadyPlaces, type Room } from './stable-layout.ts'
+import { buildMapContent } from './map-content.ts'
+import { computeMapHeight, createStableLayout, type Room } from './stable-layout.ts'
 import styles from './ServiceMap.module.css'
 import { Viewport } from './Viewport.tsx'
 import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
@@ -59,12 +59,12 @@ function Drawing({ snug = false, hasCaption = true }: ServiceMapProps) {
   const starting = useStarting()
   const { requests } = useLesson()
   const asked = useMemo(() => requests.map(({ url }) => url), [requests])
-  const shown = picture(lab, state, armed, moment.now, starting, spans, asked, fleets)
+  const shown = buildMapContent(lab, state, armed, moment.now, starting, spans, asked, fleets)
 
   const shape = `${shown.nodes.map((n) => n.id).join()};${shown.links.map((l) => l.id).join()}`
   const most = Math.max(SNUG.low, Math.round(SNUG.share * window.innerHeight))
   const room: Room = snug ? { width: size.width, height: hasCaption ? most : SNUG.low, low: SNUG.low } : size
-  const [place] = useState(steadyPlaces)
+  const [place] = useState(createStableLayout)
   const placement = useKeyedMemo(
     // A map that is out of sight has no size, but keeps its buttons for when it returns.
     () => place({ nodes: shown.nodes, edges: shown.links }, room.width > 0 && room.height > 0 ? room : UNSEEN),
@@ -77,7 +77,7 @@ function Drawing({ snug = false, hasCaption = true }: ServiceMapProps) {
       <div className={styles.whole}>
         <div
           className={styles.map}
-          style={snug ? { flex: 'none', height: heightOf(placement, room) } : {}}
+          style={snug ? { flex: 'none', height: computeMapHeight(placement, room) } : {}}
           data-density={density}
           data-past={moment.live || moment.events.length === 0 ? undefined : true}
         >

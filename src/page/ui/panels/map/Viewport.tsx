@@ -8,7 +8,7 @@ import styles from './Viewport.module.css'
 
 /** The factor of one step, and the largest size on screen as a multiple of the drawing's own. */
 const STEP = 1.4
-const MOST = 3
+const MAX_ZOOM = 3
 /** How far an arrow key pans, in px. */
 const PAN = 48
 const ARROWS: Record<string, [number, number]> = {
@@ -33,7 +33,7 @@ export function Viewport({ frame, drawing, tools, children }: ViewportProps) {
   const scroller = useRef<HTMLDivElement>(null)
   const stage = useRef<HTMLDivElement>(null)
   const [zoom, setZoom] = useState(1)
-  const most = MOST / drawing.scale
+  const most = MAX_ZOOM / drawing.scale
   const scale = drawing.scale * zoom
 
   /** Keeps the point of the drawing that is at `anchor` in the window where it is. */

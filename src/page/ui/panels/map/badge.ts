@@ -8,7 +8,7 @@ export interface Badge {
   title: string
 }
 
-export function badgeOf(faults: FaultView[]): Badge | null {
+export function buildFaultBadge(faults: FaultView[]): Badge | null {
   const first = faults[0]
   if (!first) return null
   const more = faults.length > 1 ? ` +${faults.length - 1}` : ''

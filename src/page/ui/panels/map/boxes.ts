@@ -59,15 +59,18 @@ const BOXES: Record<Density, Record<Kind, [width: number, height: number, beside
   },
 }
 /** A longer name ends in an ellipsis. */
-const WIDEST = 170
+const MAX_BOX_WIDTH = 170
 
-export function sizeOf(
+export function measureNode(
   { title, outsider, broker = '', fleet, workload }: Graph['nodes'][number],
   density: Density,
 ): Size {
   const kind = outsider ? 'outsider' : workload ? 'workload' : fleet ? 'function' : broker === '' ? 'service' : 'server'
   const [width, height, beside] = BOXES[density][kind]
-  return { width: Math.max(width, Math.min(WIDEST, Math.ceil(emsOf(title) * NAME_PX[density] + beside))), height }
+  return {
+    width: Math.max(width, Math.min(MAX_BOX_WIDTH, Math.ceil(emsOf(title) * NAME_PX[density] + beside))),
+    height,
+  }
 }
 
 /** Estimates the width of a name in bold, because the map is laid out before its font has loaded. */
@@ -106,7 +109,10 @@ export const overlap = (a: Area, b: Area): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < (a.height + b.height) / 2
 
 /** Returns the position and extent of each layer in the drawing's direction, in order. */
-export function layersOf(boxes: ReadonlyMap<string, Box>, direction: Direction): { middle: number; half: number }[] {
+export function measureLayers(
+  boxes: ReadonlyMap<string, Box>,
+  direction: Direction,
+): { middle: number; half: number }[] {
   const layers = new Map<number, number>()
   for (const box of boxes.values()) {
     const [middle, half] = direction === 'LR' ? [box.x, box.width / 2] : [box.y, box.height / 2]

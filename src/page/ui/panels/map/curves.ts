@@ -36,7 +36,7 @@ const SAMPLES = 16
  * never leaves their bounding box, so a route around boxes stays clear of them. `spot`, the label's position, is one of
  * the points.
  */
-export function smooth(points: readonly Point[], spot: Point, direction: Direction): Route {
+export function smoothRoute(points: readonly Point[], spot: Point, direction: Direction): Route {
   const pieces: Cubic[] = []
   for (let i = 1; i < points.length; i++) pieces.push(bend(points[i - 1]!, points[i]!, direction))
   return routeOf(pieces, spot, direction === 'LR' ? 'around' : 'right')
@@ -58,7 +58,7 @@ const turn = (a: Point, over: Point, b: Point): Cubic => ({ start: a, control1: 
 const TURN = 12
 
 /** Returns a route of straight lines through `points`, with rounded corners. Its label is in the middle, and hidden. */
-export function rounded(points: readonly Point[]): Route {
+export function roundedRoute(points: readonly Point[]): Route {
   const pieces: Cubic[] = []
   let at = points[0]!
   for (let i = 1; i < points.length - 1; i++) {
@@ -80,7 +80,10 @@ const UPRIGHT_LOOP = { half: 17, depth: 24, corner: 12 }
  * Returns the route of a service that calls itself: it leaves at the lower edge (or the right one) and returns beside
  * it.
  */
-export function loop(box: { x: number; y: number; width: number; height: number }, direction: Direction): Route {
+export function selfLoopRoute(
+  box: { x: number; y: number; width: number; height: number },
+  direction: Direction,
+): Route {
   const flat = direction === 'LR'
   const { half, depth, corner } = flat ? { ...LOOP, half: Math.min(LOOP.half, box.width / 2 - 8) } : UPRIGHT_LOOP
   // Computed as a loop below the box. For one on the right, the axes are swapped.
@@ -153,7 +156,7 @@ export function pointAt({ steps, length }: Route, share: number): Point {
 }
 
 /** Leaves out the steps that are less than a pixel from a straight line between those that stay (Douglas-Peucker). */
-export function cornersOf(steps: Route['steps']): Route['steps'] {
+export function simplifyRoute(steps: Route['steps']): Route['steps'] {
   const [first, last] = [steps[0]!, steps.at(-1)!]
   const off = steps.map(({ x, y, at }) => {
     const part = (at - first.at) / (last.at - first.at || 1)
@@ -162,7 +165,7 @@ export function cornersOf(steps: Route['steps']): Route['steps'] {
   const furthest = off.indexOf(Math.max(...off))
   return off[furthest]! < 1
     ? [first, last]
-    : [...cornersOf(steps.slice(0, furthest + 1)), ...cornersOf(steps.slice(furthest)).slice(1)]
+    : [...simplifyRoute(steps.slice(0, furthest + 1)), ...simplifyRoute(steps.slice(furthest)).slice(1)]
 }
 
 const round = (n: number) => Math.round(n * 10) / 10

@@ -1,6 +1,6 @@
 import { LABEL_ON_LINE, overlap, type Box, type Edge } from './boxes.ts'
-import { ARROW, pointAt, rounded, type Route } from './curves.ts'
-import { distance, exitOf, passesThrough, toward, type Point, type Size } from './geometry.ts'
+import { ARROW, pointAt, roundedRoute, type Route } from './curves.ts'
+import { distance, findBoxExit, passesThrough, toward, type Point, type Size } from './geometry.ts'
 import { labelArea, type Placement } from './placement.ts'
 
 /** The least distance between a line and a box that it passes. */
@@ -43,7 +43,7 @@ export function withDetour(placement: Placement, edge: Edge, room: Size, coming:
     from === to
       ? loopAt(from, from.y > placement.height / 2 ? -1 : 1)
       : betweenBorders(cheapestPath(from, to, turns, costOf), from, to, isPaired ? APART : 0)
-  const route = rounded(points)
+  const route = roundedRoute(points)
   const isFree = (spot: Point) =>
     isInRoom(spot, LABEL_ON_LINE) && ![...boxes, ...labels].some((area) => overlap(area, { ...spot, ...LABEL_ON_LINE }))
   const free = SPOTS.filter((share) => isFree(pointAt(route, share)))
@@ -90,7 +90,7 @@ function cheapestPath(
 function betweenBorders(path: readonly Point[], from: Box, to: Box, aside: number): Point[] {
   const by = path.length > 2 ? 0 : aside / distance(from, to)
   const moved = path.map(({ x, y }) => ({ x: x + (to.y - from.y) * by, y: y - (to.x - from.x) * by }))
-  const [start, tip] = [exitOf(from, moved[0]!, moved[1]!), exitOf(to, moved.at(-1)!, moved.at(-2)!)]
+  const [start, tip] = [findBoxExit(from, moved[0]!, moved[1]!), findBoxExit(to, moved.at(-1)!, moved.at(-2)!)]
   const before = [start, ...moved.slice(1, -1)]
   return [...before, toward(tip, before.at(-1)!, Math.min(ARROW, distance(tip, before.at(-1)!) - 1))]
 }

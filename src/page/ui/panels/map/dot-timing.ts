@@ -36,13 +36,13 @@ export interface Playout {
   arrivals: Map<number, { request: number; last: number }>
 }
 
-export const noPlayout = (): Playout => ({ dots: [], arrivals: new Map() })
+export const emptyPlayout = (): Playout => ({ dots: [], arrivals: new Map() })
 
 /**
  * Adds a leg that became known at `wall` ms. `speed`: virtual seconds per wall second. Returns its dot, or null if the
  * link is crowded.
  */
-export function play(
+export function scheduleDot(
   playout: Playout,
   link: string,
   leg: Leg,
@@ -87,7 +87,7 @@ export function steppingDots(legs: readonly LinkLeg[], step: number): StillDot[]
 }
 
 /** Forgets dots that have arrived. */
-export function settle(playout: Playout, wall: number): void {
+export function dropArrivedDots(playout: Playout, wall: number): void {
   playout.dots = playout.dots.filter((dot) => dot.end > wall)
   if (playout.arrivals.size > 2000) playout.arrivals.clear()
 }

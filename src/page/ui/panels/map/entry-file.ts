@@ -1,4 +1,4 @@
-import { containerPath, copiesOf, HOME, mountedIn } from '../../../../contract/container.ts'
+import { containerPath, getCopyRules, HOME, listMountRules } from '../../../../contract/container.ts'
 import type { Files } from '../../../../contract/files.ts'
 import { hasProgram, type LabService } from '../../../../contract/lab.ts'
 
@@ -12,7 +12,7 @@ interface Entry {
 const USUAL = ['main.py', 'app.py', 'wsgi.py', 'manage.py']
 
 /** Returns the workspace file in which a service's program begins, and the line of its application or handler. */
-export function entryOf(service: LabService, files: Readonly<Files>): { path: string; line: number } | null {
+export function findEntryFile(service: LabService, files: Readonly<Files>): { path: string; line: number } | null {
   if (!hasProgram(service)) return null
   const inside = pythonFilesOf(service, files)
   const cwd = service.programs?.at(-1)?.cwd ?? service.cwd ?? HOME
@@ -28,9 +28,9 @@ export function entryOf(service: LabService, files: Readonly<Files>): { path: st
 
 /** Returns the service's Python files with their paths in its container, those nearest to the root first. */
 function pythonFilesOf(service: LabService, files: Readonly<Files>): { path: string; at: string }[] {
-  const mounted = mountedIn(service.volumes)
+  const mounted = listMountRules(service.volumes)
   const paths = Object.keys(files).filter((path) => path.endsWith('.py'))
-  return [...mounted, ...copiesOf(service).toReversed()]
+  return [...mounted, ...getCopyRules(service).toReversed()]
     .flatMap((copied) => paths.map((path) => ({ path, at: containerPath(copied, path) ?? '' })))
     .filter(({ at }) => at !== '')
     .sort((a, b) => a.at.split('/').length - b.at.split('/').length)

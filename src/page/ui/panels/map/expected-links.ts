@@ -1,4 +1,4 @@
-import { processesOf, serverOf, type Lab, type LabService } from '../../../../contract/lab.ts'
+import { listProcessNames, getServerSystem, type Lab, type LabService } from '../../../../contract/lab.ts'
 
 /** The client name of the learner's own requests. */
 export const CLIENT = 'client'
@@ -26,7 +26,7 @@ export function expectedLinks(lab: Lab | null, asked: readonly string[] = []): E
     ...(doors.length > 0 ? doors : published).map((s) => s.name),
     ...asked.flatMap(hostsIn).filter((name) => byName.has(name)),
   ])
-  const ends = (name: string) => processesOf(byName.get(name)!)
+  const ends = (name: string) => listProcessNames(byName.get(name)!)
   return [
     ...[...entered].flatMap((name) => ends(name).map((to) => ({ from: CLIENT, to }))),
     ...calls.flatMap((call) => ends(call.from).flatMap((from) => ends(call.to).map((to) => ({ from, to })))),
@@ -34,7 +34,8 @@ export function expectedLinks(lab: Lab | null, asked: readonly string[] = []): E
 }
 
 /** Whether a service runs the learner's program, as a function does behind its simulated platform. */
-const runsItsOwn = (service: LabService): boolean => serverOf(service) === undefined || service.function !== undefined
+const runsItsOwn = (service: LabService): boolean =>
+  getServerSystem(service) === undefined || service.function !== undefined
 
 /** Ignore a simulated server's environment, because it contains the server's own addresses. */
 function calledBy(service: LabService, byName: ReadonlyMap<string, LabService>): string[] {

@@ -1,8 +1,8 @@
-import { labelSize, layersOf, type Box, type Edge } from './boxes.ts'
+import { labelSize, measureLayers, type Box, type Edge } from './boxes.ts'
 import type { Direction } from './curves.ts'
 import type { Size } from './geometry.ts'
-import { routesOf } from './link-paths.ts'
-import { labelArea, type Layers, type Placement, type Way } from './placement.ts'
+import { routeLinks } from './link-paths.ts'
+import { labelArea, type Layers, type Placement, type LinkPath } from './placement.ts'
 
 interface Area {
   along: number
@@ -22,12 +22,12 @@ const THROUGH_LABEL = 150
  * Adds a link from layer to layer, between boxes that stay where they are. The drawing is centred in `room`. Returns
  * null if no lane is free: between services of one layer, or if boxes and labels fill the space.
  */
-export function fitIn(placement: Placement, edge: Edge, room: Size): Placement | null {
+export function fitLinkIntoLayout(placement: Placement, edge: Edge, room: Size): Placement | null {
   const way = placement.layers && freeWay(placement, placement.layers, edge, room)
   if (!placement.layers || !way) return null
   const edges = [...placement.edges, edge]
   const layers = { ...placement.layers, ways: new Map([...placement.layers.ways, [edge.id, way]]) }
-  const drawn = routesOf(
+  const drawn = routeLinks(
     edges.filter(({ id }) => layers.ways.has(id)),
     layers,
     placement.boxes,
@@ -35,12 +35,12 @@ export function fitIn(placement: Placement, edge: Edge, room: Size): Placement |
   return { ...placement, edges, layers, routes: new Map([...placement.routes, ...drawn]) }
 }
 
-function freeWay(placement: Placement, { direction, labels }: Layers, edge: Edge, room: Size): Way | null {
+function freeWay(placement: Placement, { direction, labels }: Layers, edge: Edge, room: Size): LinkPath | null {
   const { boxes, routes } = placement
   const [from, to] = [boxes.get(edge.from), boxes.get(edge.to)]
   if (!from || !to) return null
   const turned = turn(direction)
-  const layers = layersOf(boxes, direction)
+  const layers = measureLayers(boxes, direction)
   const layerOf = (box: Box) => layers.findIndex(({ middle }) => Math.abs(middle - turned(box).along) < 1)
   const [first, last] = [layerOf(from), layerOf(to)].sort((a, b) => a - b) as [number, number]
   if (first === last) return null

@@ -20,7 +20,7 @@ export function toward(from: Point, to: Point, by: number): Point {
 const sideOf = (a: Point, b: Point, p: Point): number => (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x)
 
 /** Whether the lines from `a` to `b` and from `c` to `d` cross. A shared end does not count. */
-export const cross = (a: Point, b: Point, c: Point, d: Point): boolean =>
+export const segmentsCross = (a: Point, b: Point, c: Point, d: Point): boolean =>
   sideOf(a, b, c) * sideOf(a, b, d) < 0 && sideOf(c, d, a) * sideOf(c, d, b) < 0
 
 /** Whether the line from `a` to `b` meets a box that is enlarged by `margin`. */
@@ -33,7 +33,7 @@ export function passesThrough(a: Point, b: Point, box: Point & Size, margin: num
 }
 
 /** Returns where the line from a point inside a box to one outside leaves it. */
-export function exitOf(box: Point & Size, inside: Point, outside: Point): Point {
+export function findBoxExit(box: Point & Size, inside: Point, outside: Point): Point {
   const shareAlong = (axis: keyof Point, half: number) => {
     const way = outside[axis] - inside[axis]
     return way === 0 ? Infinity : (box[axis] + Math.sign(way) * half - inside[axis]) / way

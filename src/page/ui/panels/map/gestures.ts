@@ -4,7 +4,7 @@ import { distance, toward, type Point } from './geometry.ts'
 /** How far the pointer moves before a click becomes a drag, in px. */
 const DRAG = 4
 /** The largest turn of a wheel that counts. A mouse reports far larger ones than a touchpad. */
-const MOST_DELTA = 30
+const MAX_WHEEL_DELTA = 30
 
 const placeOf = ({ clientX, clientY }: { clientX: number; clientY: number }): Point => ({ x: clientX, y: clientY })
 
@@ -16,7 +16,7 @@ export function usePinch(target: RefObject<HTMLElement | null>, zoomBy: (factor:
     const onWheel = (event: WheelEvent) => {
       if (!event.ctrlKey && !event.metaKey) return
       event.preventDefault()
-      zoom(Math.exp(-Math.max(-MOST_DELTA, Math.min(MOST_DELTA, event.deltaY)) / 100), placeOf(event))
+      zoom(Math.exp(-Math.max(-MAX_WHEEL_DELTA, Math.min(MAX_WHEEL_DELTA, event.deltaY)) / 100), placeOf(event))
     }
     const onTouch = (event: TouchEvent) => {
       const [a, b] = [...event.touches].map(placeOf)

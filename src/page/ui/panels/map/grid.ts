@@ -1,22 +1,22 @@
-import { nextUint32, type Words } from '../../../../lib/random.ts'
-import { LABEL_ON_LINE, sizeOf, type Box, type Density, type Edge, type Graph } from './boxes.ts'
+import { nextUint32, type RngState } from '../../../../lib/random.ts'
+import { LABEL_ON_LINE, measureNode, type Box, type Density, type Edge, type Graph } from './boxes.ts'
 import { withDetour } from './detour.ts'
-import { cross, distance, passesThrough, type Point, type Size } from './geometry.ts'
+import { segmentsCross, distance, passesThrough, type Point, type Size } from './geometry.ts'
 import { hasAllLabels, type Placement } from './placement.ts'
 
 const MARGIN = 4
 /** Gaps between two cells: enough for an arrow, enough for a label too, and the largest. */
-const LEAST_GAP = { width: 16, height: 12 }
+const MIN_GAP = { width: 16, height: 12 }
 const GOOD_GAP = { width: LABEL_ON_LINE.width + 18, height: LABEL_ON_LINE.height + 16 }
-const MOST_GAP = { width: 120, height: 64 }
+const MAX_GAP = { width: 120, height: 64 }
 /** Free cells let links run straight. */
 const CELLS_PER_NODE = 1.3
 
 /** What makes a drawing hard to read, in pixels of a link's length. */
 const COST = { throughBox: 260, crossing: 70, noLabel: 50, backwards: 0.25, lateStart: 0.5 }
 /** The search for a good order tries so many swaps, or fewer in a large graph, where each takes longer. */
-const MOST_SWAPS = 2500
-const MOST_TESTS = 1_500_000
+const MAX_SWAPS = 2500
+const MAX_TESTS = 1_500_000
 
 interface Grid {
   columns: number
@@ -27,8 +27,8 @@ interface Grid {
  * Wraps the nodes into a grid that has the shape of the room, so that linked ones are close. Returns null if they do not
  * fit. `guessed`: links that pull their ends together, but are not drawn.
  */
-export function inGrid(graph: Graph, guessed: readonly Edge[], density: Density, room: Size): Placement | null {
-  const sizes = graph.nodes.map((node) => sizeOf(node, density))
+export function layOutGrid(graph: Graph, guessed: readonly Edge[], density: Density, room: Size): Placement | null {
+  const sizes = graph.nodes.map((node) => measureNode(node, density))
   const cell = { width: Math.max(...sizes.map((s) => s.width)), height: Math.max(...sizes.map((s) => s.height)) }
   const [best, second] = gridsFor(sizes.length, cell, room)
   if (best === undefined) return null
@@ -87,7 +87,7 @@ function gridsFor(count: number, cell: Size, room: Size): Grid[] {
     const fewest = Math.ceil(count / columns)
     for (let rows = fewest; rows <= fewest + 2; rows++) {
       const gap = gapOf({ columns, rows }, cell, room)
-      if (gap.width < LEAST_GAP.width || gap.height < LEAST_GAP.height) continue
+      if (gap.width < MIN_GAP.width || gap.height < MIN_GAP.height) continue
       const score =
         Math.min(1, gap.width / GOOD_GAP.width) +
         2 * Math.min(1, gap.height / GOOD_GAP.height) +
@@ -110,10 +110,10 @@ function gridsFor(count: number, cell: Size, room: Size): Grid[] {
 function gapOf({ columns, rows }: Grid, cell: Size, room: Size): Size {
   const along = (count: number, side: keyof Size) => {
     const free = room[side] - 2 * MARGIN - count * cell[side]
-    if (free < 0 || count === 1) return free < 0 ? 0 : MOST_GAP[side]
+    if (free < 0 || count === 1) return free < 0 ? 0 : MAX_GAP[side]
     // Once the gaps are wide enough, the drawing also keeps its distance from the edges.
     const gap = Math.max(Math.min(GOOD_GAP[side], free / (count - 1)), (free - 8 * MARGIN) / (count - 1))
-    return Math.floor(Math.min(MOST_GAP[side], gap))
+    return Math.floor(Math.min(MAX_GAP[side], gap))
   }
   return { width: along(columns, 'width'), height: along(rows, 'height') }
 }
@@ -140,12 +140,8 @@ function bestOrder(sizes: readonly Size[], links: readonly Link[], centres: read
       links,
     )
   // Any fixed state will do. Deriving one from a seed would load SHA-256 before the editor.
-  const random: Words = [1512911289, 1667253918, 3537717653, 1459042155]
-  const swaps = Math.min(
-    MOST_SWAPS,
-    20 * cells.length ** 2,
-    MOST_TESTS / (links.length * (links.length + sizes.length)),
-  )
+  const random: RngState = [1512911289, 1667253918, 3537717653, 1459042155]
+  const swaps = Math.min(MAX_SWAPS, 20 * cells.length ** 2, MAX_TESTS / (links.length * (links.length + sizes.length)))
   let cost = costNow()
   let best = { cost, cells: [...cells] }
   for (let i = 0; i < swaps; i++) {
@@ -167,7 +163,8 @@ function costOf(boxes: readonly Omit<Box, 'id'>[], links: readonly Link[]): numb
     cost += distance(from, to) + COST.backwards * (Math.max(0, from.x - to.x) + Math.max(0, from.y - to.y))
     if (from.y === to.y && Math.abs(from.x - to.x) - (from.width + to.width) / 2 < GOOD_GAP.width) cost += COST.noLabel
     for (const box of boxes) if (box !== from && box !== to && passesThrough(from, to, box, 3)) cost += COST.throughBox
-    for (let j = 0; j < i; j++) if (cross(from, to, boxes[links[j]![0]]!, boxes[links[j]![1]]!)) cost += COST.crossing
+    for (let j = 0; j < i; j++)
+      if (segmentsCross(from, to, boxes[links[j]![0]]!, boxes[links[j]![1]]!)) cost += COST.crossing
   }
   return cost
 }

@@ -1,19 +1,19 @@
 import dagre from '@dagrejs/dagre'
 import {
   labelSize,
-  layersOf,
+  measureLayers,
   LOOP_LABEL,
-  sizeOf,
+  measureNode,
   type Box,
   type Density,
   type Edge,
   type Graph,
   type Labels,
 } from './boxes.ts'
-import { loop, type Direction } from './curves.ts'
+import { selfLoopRoute, type Direction } from './curves.ts'
 import type { Size } from './geometry.ts'
-import { routesOf, waysOf } from './link-paths.ts'
-import type { Placement, Way } from './placement.ts'
+import { routeLinks, computeLinkPaths } from './link-paths.ts'
+import type { Placement, LinkPath } from './placement.ts'
 
 export interface Style {
   density: Density
@@ -21,8 +21,8 @@ export interface Style {
 }
 
 /** The gap between a box and a label, and between the label and the next box. */
-const LEAST_GAP: Record<Labels, number> = { beside: 12, on: 8 }
-const MOST_GAP = { LR: 70, TB: 36 }
+const MIN_GAP: Record<Labels, number> = { beside: 12, on: 8 }
+const MAX_GAP = { LR: 70, TB: 36 }
 /** The distance between two boxes of a layer, and between two links. */
 const SPACING: Record<Labels, { nodesep: number; edgesep: number }> = {
   beside: { nodesep: 22, edgesep: 8 },
@@ -33,20 +33,20 @@ const SPACING: Record<Labels, { nodesep: number; edgesep: number }> = {
  * Places the nodes in layers, callers first. Gaps grow with the room, up to a limit. Returns null if the drawing does
  * not fit. `guessed`: links that pull their ends together, but are not drawn.
  */
-export function inLayers(
+export function layOutLayers(
   graph: Graph,
   guessed: readonly Edge[],
   style: Style,
   direction: Direction,
   room: Size,
 ): Placement | null {
-  const least = LEAST_GAP[style.labels]
+  const least = MIN_GAP[style.labels]
   const tight = draw(graph, guessed, style, direction, least)
   const fits = ({ width, height }: Size) => width <= room.width && height <= room.height
   if (!fits(tight)) return null
-  const gaps = Math.max(1, 2 * (layersOf(tight.boxes, direction).length - 1))
+  const gaps = Math.max(1, 2 * (measureLayers(tight.boxes, direction).length - 1))
   const slack = direction === 'LR' ? room.width - tight.width : room.height - tight.height
-  const gap = Math.min(MOST_GAP[direction], least + Math.floor((0.8 * slack) / gaps))
+  const gap = Math.min(MAX_GAP[direction], least + Math.floor((0.8 * slack) / gaps))
   const spread = gap > least ? draw(graph, guessed, style, direction, gap) : tight
   return fits(spread) ? spread : tight
 }
@@ -62,7 +62,7 @@ function draw(graph: Graph, guessed: readonly Edge[], style: Style, direction: D
     marginx: 4,
     marginy: density === 'full' ? 10 : 4,
   })
-  for (const node of graph.nodes) g.setNode(node.id, sizeOf(node, density))
+  for (const node of graph.nodes) g.setNode(node.id, measureNode(node, density))
   for (const { from, to } of [...graph.edges, ...guessed])
     g.setEdge(from, to, { ...(from === to ? LOOP_LABEL[direction] : labelSize(labels, direction)), labelpos: 'c' })
   dagre.layout(g)
@@ -73,8 +73,13 @@ function draw(graph: Graph, guessed: readonly Edge[], style: Style, direction: D
   }
   const { width = 0, height = 0 } = g.graph() as Partial<Size>
   const between = graph.edges.filter((edge) => edge.from !== edge.to)
-  const layers = { direction, labels, ways: waysOf(between, (from, to) => g.edge(from, to) as Way, direction) }
-  const routes = routesOf(between, layers, boxes)
-  for (const { id, from, to } of graph.edges) if (from === to) routes.set(id, loop(boxes.get(from)!, direction))
+  const layers = {
+    direction,
+    labels,
+    ways: computeLinkPaths(between, (from, to) => g.edge(from, to) as LinkPath, direction),
+  }
+  const routes = routeLinks(between, layers, boxes)
+  for (const { id, from, to } of graph.edges)
+    if (from === to) routes.set(id, selfLoopRoute(boxes.get(from)!, direction))
   return { boxes, routes, edges: graph.edges, width, height, density, layers, scale: 1 }
 }

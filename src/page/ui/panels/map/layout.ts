@@ -1,7 +1,7 @@
 import type { Edge, Graph } from './boxes.ts'
 import type { Size } from './geometry.ts'
-import { inGrid } from './grid.ts'
-import { inLayers, type Style } from './layers.ts'
+import { layOutGrid } from './grid.ts'
+import { layOutLayers, type Style } from './layers.ts'
 import type { Placement } from './placement.ts'
 
 /** The factor by which a room is assumed to be larger, again and again, until the densest drawing fits. */
@@ -18,24 +18,24 @@ const STYLES: readonly Style[] = [
  * [U32] Draws the whole graph within the room, with as much detail as fits. It changes direction, makes the boxes
  * compact and wraps them into a grid before it scales any text down.
  */
-export function place(graph: Graph, room: Size): Placement {
-  const readable = withStates(graph, room)
+export function layOutGraph(graph: Graph, room: Size): Placement {
+  const readable = layOutWithStates(graph, room)
   if (readable) return readable
   for (let factor = 1; ; factor *= GROWTH) {
     const larger = { width: Math.max(1, room.width) * factor, height: Math.max(1, room.height) * factor }
-    const grid = inGrid(graph, guessedLinks(graph), 'tiny', larger)
+    const grid = layOutGrid(graph, guessedLinks(graph), 'tiny', larger)
     if (grid) return { ...grid, scale: 1 / factor }
   }
 }
 
 /** Returns a drawing whose boxes have a line for their state; null if none fits. */
-export function withStates(graph: Graph, room: Size): Placement | null {
+export function layOutWithStates(graph: Graph, room: Size): Placement | null {
   const guessed = guessedLinks(graph)
   for (const style of STYLES) {
-    const drawn = inLayers(graph, guessed, style, 'LR', room) ?? inLayers(graph, guessed, style, 'TB', room)
+    const drawn = layOutLayers(graph, guessed, style, 'LR', room) ?? layOutLayers(graph, guessed, style, 'TB', room)
     if (drawn) return drawn
   }
-  return inGrid(graph, guessed, 'compact', room)
+  return layOutGrid(graph, guessed, 'compact', room)
 }
 
 /**

@@ -1,17 +1,17 @@
-import { labelSize, layersOf, type Box, type Edge } from './boxes.ts'
-import { ARROW, smooth, type Direction, type Route } from './curves.ts'
+import { labelSize, measureLayers, type Box, type Edge } from './boxes.ts'
+import { ARROW, smoothRoute, type Direction, type Route } from './curves.ts'
 import type { Point } from './geometry.ts'
-import type { Layers, Way } from './placement.ts'
+import type { Layers, LinkPath } from './placement.ts'
 
 /**
  * Returns the path of each link. If two services call each other, the link of the first one runs above, and the other
  * below.
  */
-export function waysOf(
+export function computeLinkPaths(
   edges: readonly Edge[],
-  wayOf: (from: string, to: string) => Way,
+  wayOf: (from: string, to: string) => LinkPath,
   direction: Direction,
-): Map<string, Way> {
+): Map<string, LinkPath> {
   const ways = new Map(edges.map((edge) => [edge.id, wayOf(edge.from, edge.to)]))
   for (const edge of edges) {
     const back = edges.find((other) => other.from === edge.to && other.to === edge.from)
@@ -25,16 +25,16 @@ export function waysOf(
   return ways
 }
 
-const leadsOn = ({ points }: Way, direction: Direction) =>
+const leadsOn = ({ points }: LinkPath, direction: Direction) =>
   direction === 'LR' ? points[0]!.x < points.at(-1)!.x : points[0]!.y < points.at(-1)!.y
 
 /** Routes links between boxes: straight past every layer that they cross, with a separate port at each end. */
-export function routesOf(
+export function routeLinks(
   edges: readonly Edge[],
   { ways, direction, labels }: Layers,
   boxes: ReadonlyMap<string, Box>,
 ): Map<string, Route> {
-  const layers = layersOf(boxes, direction)
+  const layers = measureLayers(boxes, direction)
   const flat = labelSize(labels, direction)[direction === 'LR' ? 'width' : 'height'] * FLAT[labels]
   const inner = new Map<string, { points: Point[]; label: Point }>()
   for (const { id } of edges) {
@@ -50,7 +50,7 @@ export function routesOf(
     edges.map(({ id, from, to }) => {
       const { points, label } = inner.get(id)!
       const { start, end } = ports.get(id)!
-      const route = smooth(
+      const route = smoothRoute(
         [
           start,
           ...out(start, boxes.get(from)!, layers, direction),

@@ -1,4 +1,4 @@
-import { processesOf, type Lab } from '../../../../contract/lab.ts'
+import { listProcessNames, type Lab } from '../../../../contract/lab.ts'
 import { busSystems } from '../../../../contract/servers.ts'
 import { modelServers } from '../../../../contract/servers.ts'
 import { isBrokerFault, isProcessFault } from '../../../../contract/fault-targets.ts'
@@ -12,10 +12,10 @@ import {
   shareText,
   clockText,
   whoText,
-  strikes,
-  touches,
-  underWay,
-  windowOf,
+  affectsProcess,
+  affectsLink,
+  countOpenCalls,
+  computeTrafficWindow,
   type FaultView,
   type FaultsView,
   type FleetCounts,
@@ -26,9 +26,9 @@ import {
   type TopologyView,
   type TrafficWindow,
 } from '../../../../views/reducers/index.ts'
-import { badgeOf, type Badge } from './badge.ts'
+import { buildFaultBadge, type Badge } from './badge.ts'
 import { CLIENT, expectedLinks } from './expected-links.ts'
-import { lookOf, workloadOf, type MapWorkload } from './workload.ts'
+import { workloadRenderKey, buildMapWorkload, type MapWorkload } from './workload.ts'
 
 export { CLIENT }
 
@@ -78,7 +78,7 @@ export interface MapLink {
   look: string
 }
 
-export interface Picture {
+export interface MapContent {
   nodes: MapNode[]
   links: MapLink[]
 }
@@ -88,7 +88,7 @@ export interface Picture {
  * faults. While the lab is `starting`, services without events count as starting. `asked`: the addresses of the
  * lesson's requests.
  */
-export function picture(
+export function buildMapContent(
   lab: Lab | null,
   state: TopologyView,
   faults: FaultsView,
@@ -97,7 +97,7 @@ export function picture(
   spans: Pick<TimelineView, 'blocked'> = NOTHING_BLOCKED,
   asked: readonly string[] = [],
   functions: Pick<FunctionsView, 'all'> = NO_FUNCTIONS,
-): Picture {
+): MapContent {
   const fleetOf = (process: string): FleetCounts | null => {
     const view = functions.all.get(process)
     return view ? countsAt(view, now) : null
@@ -152,15 +152,16 @@ function nodesOf(
       : String(starting)
     const lastError = lastErrorOf(id, state)
     const service = lab?.services.find((one) =>
-      process ? one.name === process.service : processesOf(one).includes(id),
+      process ? one.name === process.service : listProcessNames(one).includes(id),
     )
-    const workload = workloadOf(id, service?.workload, state.cluster, now, state.workloads.has(id))
+    const workload = buildMapWorkload(id, service?.workload, state.cluster, now, state.workloads.has(id))
     const blocked = workload ? '' : blockedBy(id)
     const portless = service?.ports.length === 0
     const fleet = fleetOf(id) ?? (service?.function ? NO_FLEET : null)
     const here = [...faults.armed.values()].filter(
       (fault) =>
-        (isProcessFault(fault.spec.type) || isBrokerFault(fault.spec.type)) && strikes(fault, namesOf(state, id)),
+        (isProcessFault(fault.spec.type) || isBrokerFault(fault.spec.type)) &&
+        affectsProcess(fault, namesOf(state, id)),
     )
     nodes.push({
       id,
@@ -178,11 +179,11 @@ function nodesOf(
       fleet,
       workload,
       faults: here,
-      badge: badgeOf(here),
-      look: `${look} ${lastError} ${blocked} ${here.map((fault) => `${fault.id} ${fault.armedSeq}`).join()} ${fleet ? Object.values(fleet).join() : ''} ${workload ? lookOf(workload) : ''}`,
+      badge: buildFaultBadge(here),
+      look: `${look} ${lastError} ${blocked} ${here.map((fault) => `${fault.id} ${fault.armedSeq}`).join()} ${fleet ? Object.values(fleet).join() : ''} ${workload ? workloadRenderKey(workload) : ''}`,
     })
   }
-  for (const service of lab?.services ?? []) for (const name of processesOf(service)) add(name)
+  for (const service of lab?.services ?? []) for (const name of listProcessNames(service)) add(name)
   for (const name of state.workloads) add(name)
   for (const name of state.processes.keys()) if (!state.owners.has(name)) add(name)
   // Add other callers, and hosts outside the lab that are called.
@@ -294,7 +295,7 @@ function linkOf(
     (f) =>
       !isProcessFault(f.spec.type) &&
       !isBrokerFault(f.spec.type) &&
-      touches(f.scope, namesOf(state, from), namesOf(state, to)),
+      affectsLink(f.scope, namesOf(state, from), namesOf(state, to)),
   )
   const link = {
     id,
@@ -302,11 +303,13 @@ function linkOf(
     to,
     view,
     carries,
-    traffic: view ? windowOf(view.traffic, now, RATE_SPAN) : { finished: 0, failed: 0, rate: 0, errorShare: 0 },
-    inFlight: view ? underWay(view, now) : 0,
+    traffic: view
+      ? computeTrafficWindow(view.traffic, now, RATE_SPAN)
+      : { finished: 0, failed: 0, rate: 0, errorShare: 0 },
+    inFlight: view ? countOpenCalls(view, now) : 0,
     faults: here,
     cut: here.some((f) => isCut(f.spec)),
-    badge: badgeOf(here),
+    badge: buildFaultBadge(here),
   }
   return { ...link, look: `${linkText(link)} ${here.map((f) => f.id).join()} ${view !== null}` }
 }

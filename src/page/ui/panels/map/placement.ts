@@ -6,7 +6,7 @@ import type { Point, Size } from './geometry.ts'
  * The path that Dagre has found for a link: its points, of which the first and last are on the boxes, and the position
  * of its label.
  */
-export interface Way extends Point {
+export interface LinkPath extends Point {
   points: Point[]
 }
 
@@ -27,7 +27,7 @@ export interface Layers {
   direction: Direction
   labels: Labels
   /** The paths of the links that lead from layer to layer. */
-  ways: Map<string, Way>
+  ways: Map<string, LinkPath>
 }
 
 /** Returns the area that a route's label takes; null if it is hidden. */

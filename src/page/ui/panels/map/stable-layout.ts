@@ -1,8 +1,8 @@
 import type { Edge, Graph } from './boxes.ts'
 import { withDetour } from './detour.ts'
-import { fitIn } from './fit.ts'
+import { fitLinkIntoLayout } from './fit.ts'
 import type { Size } from './geometry.ts'
-import { place, withStates } from './layout.ts'
+import { layOutGraph, layOutWithStates } from './layout.ts'
 import { hasAllLabels, type Placement } from './placement.ts'
 
 /** With `low`, the room is only as high as the drawing needs: `low` if that is enough, and at most `height`. */
@@ -12,14 +12,14 @@ export interface Room extends Size {
 
 /** A room that is only as high as necessary: its free space above and below the drawing, and the zoom buttons' height. */
 const AROUND = 4
-const LOWEST = 92
+const MIN_MAP_HEIGHT = 92
 
 /**
  * Places a graph that grows. A new link is routed between the boxes, which stay where they are. A link that has
  * disappeared keeps its space for the next run. Everything is placed again only if a service is added or removed, or if
  * the room changes.
  */
-export function steadyPlaces(): (graph: Graph, room: Room) => Placement {
+export function createStableLayout(): (graph: Graph, room: Room) => Placement {
   let last: { nodes: string; room: string; placement: Placement } | null = null
   return (graph, room) => {
     const now = { nodes: graph.nodes.map(({ id }) => id).join(), room: `${room.width} ${room.height}` }
@@ -36,15 +36,17 @@ export function steadyPlaces(): (graph: Graph, room: Room) => Placement {
 }
 
 function placeIn(graph: Graph, room: Room): Placement {
-  const low = room.low === undefined ? null : withStates(graph, { width: room.width, height: room.low })
-  return low && hasAllLabels(low) ? low : place(graph, room)
+  const low = room.low === undefined ? null : layOutWithStates(graph, { width: room.width, height: room.low })
+  return low && hasAllLabels(low) ? low : layOutGraph(graph, room)
 }
 
 /** Returns the height of a room that holds this drawing. */
-export const heightOf = ({ height, scale }: Placement, room: Room): number =>
-  room.low === undefined ? room.height : Math.min(room.height, Math.max(LOWEST, Math.ceil(height * scale) + 2 * AROUND))
+export const computeMapHeight = ({ height, scale }: Placement, room: Room): number =>
+  room.low === undefined
+    ? room.height
+    : Math.min(room.height, Math.max(MIN_MAP_HEIGHT, Math.ceil(height * scale) + 2 * AROUND))
 
 function withLink(placement: Placement, edge: Edge, room: Room): Placement {
-  const own = { width: room.width / placement.scale, height: heightOf(placement, room) / placement.scale }
-  return fitIn(placement, edge, own) ?? withDetour(placement, edge, own)
+  const own = { width: room.width / placement.scale, height: computeMapHeight(placement, room) / placement.scale }
+  return fitLinkIntoLayout(placement, edge, own) ?? withDetour(placement, edge, own)
 }

@@ -1,6 +1,11 @@
 import type { LabService } from '../../../../contract/lab.ts'
 import { SECOND, type Ns } from '../../../../lib/time.ts'
-import { windowOf, type ClusterView, type PodView, type TrafficWindow } from '../../../../views/reducers/index.ts'
+import {
+  computeTrafficWindow,
+  type ClusterView,
+  type PodView,
+  type TrafficWindow,
+} from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
 
 /** A pod's traffic is that of a shorter time than a link's, so that one sees it move during a rollout. */
@@ -23,7 +28,7 @@ export interface MapWorkload {
 }
 
 /** Returns null if the name is no workload's. `declared`: its kind in the lab's first manifests. */
-export function workloadOf(
+export function buildMapWorkload(
   name: string,
   declared: LabService['workload'],
   { pods: all, endpoints, rollouts }: ClusterView,
@@ -34,7 +39,11 @@ export function workloadOf(
   const served = new Set([...endpoints.values()].flat())
   const pods = [...all.values()]
     .filter(({ workload }) => workload === name)
-    .map((pod) => ({ ...pod, traffic: windowOf(pod.traffic, now, POD_SPAN), isEndpoint: served.has(pod.name) }))
+    .map((pod) => ({
+      ...pod,
+      traffic: computeTrafficWindow(pod.traffic, now, POD_SPAN),
+      isEndpoint: served.has(pod.name),
+    }))
   const rollout = rollouts.get(name) ?? null
   const kind = declared ?? (rollout ? 'Deployment' : pods[0]?.name === name ? 'Pod' : 'Job')
   return { kind, pods, rollout, ...stateOf(kind, pods, rollout) }
@@ -69,5 +78,5 @@ export const podText = (pod: MapPod): string =>
   `${pod.name}: ${statusText(pod)}${pod.revision > 0 ? `, revision ${pod.revision}` : ''}`
 
 /** A key that stays the same until something visible changes. */
-export const lookOf = ({ word, meaning, pods, rollout }: MapWorkload): string =>
+export const workloadRenderKey = ({ word, meaning, pods, rollout }: MapWorkload): string =>
   `${word} ${meaning} ${rollout?.state} ${rollout?.revision} ${pods.map((pod) => `${podText(pod)} ${pod.phase} ${pod.restarts} ${pod.isEndpoint} ${pod.traffic.finished} ${pod.traffic.failed}`).join()}`

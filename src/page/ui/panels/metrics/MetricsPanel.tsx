@@ -10,7 +10,7 @@ import { useAtPace } from '../parts/use-at-pace.ts'
 import { useSize } from '../parts/use-size.ts'
 import { useMoment, type Moment } from '../../workbench/time/moment.ts'
 import { AlertsView, useHasAlerts } from './alerts/AlertsView.tsx'
-import { Answers } from './ask/use-answer.tsx'
+import { MetricsClientProvider } from './ask/use-answer.tsx'
 import { DashboardsView, useHasGrafana } from './dashboards/DashboardsView.tsx'
 import { RangePicker } from './dashboards/RangePicker.tsx'
 import { ExploreBar, ExploreView } from './explore/ExploreView.tsx'
@@ -67,7 +67,7 @@ const Views = memo(function Views({ moment }: { moment: Moment }) {
   const { id: current, purpose, View, Bar } = views.find(({ id }) => id === view) ?? views[0]!
   const hasRun = moment.events.length > 0
   return (
-    <Answers>
+    <MetricsClientProvider>
       <Crosshairs>
         <div className={styles.panel}>
           <div className={classes(fieldStyles.toolbar, styles.toolbar)}>
@@ -90,6 +90,6 @@ const Views = memo(function Views({ moment }: { moment: Moment }) {
           </div>
         </div>
       </Crosshairs>
-    </Answers>
+    </MetricsClientProvider>
   )
 })

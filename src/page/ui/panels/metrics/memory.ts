@@ -37,7 +37,7 @@ const INITIAL: Memory = {
 
 const memories = new WeakMap<LessonStores, StoreApi<Memory>>()
 
-export function useMemory(): [Memory, (change: Partial<Memory>) => void] {
+export function useMetricsPanelState(): [Memory, (change: Partial<Memory>) => void] {
   const stores = useLessonStores()
   let memory = memories.get(stores)
   if (!memory) memories.set(stores, (memory = createStore<Memory>(() => INITIAL)))

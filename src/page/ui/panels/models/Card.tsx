@@ -1,7 +1,7 @@
 import type { ModelCard, ModelField } from '../../../../contract/model-card.ts'
 import { countText } from '../../../../views/reducers/index.ts'
 import styles from './models.module.css'
-import { capital, numberIn } from './model-text.ts'
+import { capitaliseFirst, createUnitFormatter } from './model-text.ts'
 
 /** What the project says of a version. */
 export function Card({ card }: { card: ModelCard }) {
@@ -44,7 +44,7 @@ export function Card({ card }: { card: ModelCard }) {
         )}
         {figures.map(([name, value]) => (
           <div key={name}>
-            <dt>{capital(name)}</dt>
+            <dt>{capitaliseFirst(name)}</dt>
             <dd>{value}</dd>
           </div>
         ))}
@@ -90,9 +90,9 @@ function Values({ title, fields }: { title: string; fields: readonly ModelField[
 
 /** 0.2 to 12 km */
 function trainedOn({ unit, range, training }: ModelField): string {
-  const number = numberIn('')
+  const number = createUnitFormatter('')
   const ends = training && 'quantiles' in training ? [training.quantiles[0]!, training.quantiles.at(-1)!] : range
-  if (ends) return `${number(ends[0]!)} to ${numberIn(unit)(ends[1]!)}`
+  if (ends) return `${number(ends[0]!)} to ${createUnitFormatter(unit)(ends[1]!)}`
   return training && 'shares' in training
     ? training.shares.map(([value]) => value).join(', ')
     : unit === ''

@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
 import type { Ns } from '../../../../lib/time.ts'
 import {
-  bandOf,
+  classifyDrift,
   DRIFT,
   DRIFT_VALUES,
   driftAt,
-  watchedIn,
+  listDriftFields,
   type TimeRange,
   type VersionView,
 } from '../../../../views/reducers/index.ts'
@@ -41,7 +41,7 @@ export function Drift({
     ],
     [colours],
   )
-  const watched = useMemo(() => watchedIn(version), [version])
+  const watched = useMemo(() => listDriftFields(version), [version])
   const lines = useMemo(
     () =>
       watched.map((one) => ({ name: one.field.name, values: times.map((t) => driftAt(one, Math.min(t, moment.end))) })),
@@ -50,7 +50,7 @@ export function Drift({
   if (watched.length === 0) return null
   const now = watched.map((one) => ({ name: one.field.name, psi: driftAt(one, moment.now) }))
   const most = now.reduce((worst, one) => ((one.psi ?? -1) > (worst.psi ?? -1) ? one : worst))
-  const { meaning, word } = DRIFT_WORDS[bandOf(most.psi ?? 0)]
+  const { meaning, word } = DRIFT_WORDS[classifyDrift(most.psi ?? 0)]
   return (
     <div className={styles.chart}>
       <h3>{`Drift from the training data of version ${version.label}`}</h3>

@@ -2,22 +2,22 @@ import { Table2 } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import {
   hasClasses,
-  outcomesOf,
+  computeModelOutcomes,
   shareText,
-  sharesOf,
+  computeVersionShares,
   windowEnds,
   type ModelView,
 } from '../../../../views/reducers/index.ts'
 import { IconButton } from '../../design/index.ts'
 import { RangeChart } from '../charts/RangeChart.tsx'
 import type { Line } from '../charts/TimeChart.tsx'
-import { useShownRange, windowOf } from '../charts/shown-range.ts'
+import { useShownRange, chooseWindowSize } from '../charts/shown-range.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
 import { Card } from './Card.tsx'
 import { Drift } from './Drift.tsx'
 import styles from './models.module.css'
 import { Versions } from './Versions.tsx'
-import { isDrawable, numberIn, sentence, unitOf } from './model-text.ts'
+import { isDrawable, createUnitFormatter, sentence, getPredictionUnit } from './model-text.ts'
 
 const HEIGHT = 110
 /** The last of the colours, which no version has unless there are eight. */
@@ -32,16 +32,20 @@ export function ModelSection({ model, moment }: { model: ModelView; moment: Mome
   const active = versions.filter(({ runs }) => runs.length > 0)
   const shown = versions.find(({ key }) => key === chosen) ?? active.at(-1) ?? versions.at(-1)!
   const { times, outcomes, shares } = useMemo(() => {
-    const window = windowOf(range)
+    const window = chooseWindowSize(range)
     const times = windowEnds(range, window, moment.end)
-    return { times, outcomes: outcomesOf(model, times, window), shares: sharesOf(model, times, window) }
+    return {
+      times,
+      outcomes: computeModelOutcomes(model, times, window),
+      shares: computeVersionShares(model, times, window),
+    }
   }, [model, range, moment.end])
   const linesOf = (each: Line['values'][]): Line[] =>
     versions.flatMap(({ key, label }, ink) =>
       active.some((one) => one.key === key) ? [{ name: `version ${label}`, values: each[ink]!, ink }] : [],
     )
   const isClass = hasClasses(model)
-  const number = numberIn(unitOf(model))
+  const number = createUnitFormatter(getPredictionUnit(model))
   const charts = [
     ...(isClass
       ? []

@@ -2,7 +2,14 @@ import { BrainCircuit } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import type { ModelCard } from '../../../../contract/model-card.ts'
 import { useRun } from '../../../stores/index.ts'
-import { countText, modelRuns, modelsIn, traces, truthOf, type ModelView } from '../../../../views/reducers/index.ts'
+import {
+  countText,
+  modelRuns,
+  buildModelViews,
+  traces,
+  getTruthReducer,
+  type ModelView,
+} from '../../../../views/reducers/index.ts'
 import { Crosshairs } from '../charts/crosshair.tsx'
 import { useMoment, useWholeView, wholeView, type Moment } from '../../workbench/time/moment.ts'
 import { Chips, SelectField } from '../parts/fields.tsx'
@@ -97,12 +104,12 @@ function useModels(moment: Moment): ModelView[] {
   const [runs, calls] = [useWholeView(modelRuns, moment), useWholeView(traces, moment)]
   return useKeyedMemo(
     () =>
-      modelsIn({
+      buildModelViews({
         runs,
         traces: calls,
         events: moment.events,
         cards,
-        truthOf: ({ truth }) => truth && wholeView(truthOf(truth), moment.events),
+        truthOf: ({ truth }) => truth && wholeView(getTruthReducer(truth), moment.events),
       }),
     [cards, moment.events, moment.version],
   )

@@ -1,15 +1,15 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
 import {
-  bandOf,
-  cellsOf,
+  classifyDrift,
+  buildRowCells,
   clockText,
   countText,
   driftAt,
   msText,
   numberText,
   rowsKept,
-  watchedIn,
+  listDriftFields,
   type Cell,
   type ModelView,
   type VersionView,
@@ -39,7 +39,7 @@ export const runsUpTo = ({ versions }: ModelView, { count }: Moment): VersionRun
     .sort((a, b) => b.run.seq - a.run.seq)
 
 const cellsIn = ({ version, run }: VersionRun, side: Side, row: number): Cell[] =>
-  cellsOf(version.card?.[side] ?? [], run[side], row)
+  buildRowCells(version.card?.[side] ?? [], run[side], row)
 
 /** What a model got and returned in its latest runs, below the drift of each of those values. */
 export function Predictions({ model, runs, moment }: { model: ModelView; runs: VersionRun[]; moment: Moment }) {
@@ -97,7 +97,7 @@ interface RowProps {
 }
 
 function DriftRow({ version, columns, isNamed, moment }: RowProps & { moment: Moment }) {
-  const drifts = new Map(watchedIn(version).map((watched) => [watched.field, driftAt(watched, moment.now)]))
+  const drifts = new Map(listDriftFields(version).map((watched) => [watched.field, driftAt(watched, moment.now)]))
   if ([...drifts.values()].every((psi) => psi === null)) return null
   return (
     <tr className={styles.drift}>
@@ -107,7 +107,7 @@ function DriftRow({ version, columns, isNamed, moment }: RowProps & { moment: Mo
       {columns.map(({ side, name }) => {
         const field = version.card?.[side].find((one) => one.name === name)
         const psi = (field && drifts.get(field)) ?? null
-        const band = psi === null ? null : DRIFT_WORDS[bandOf(psi)]
+        const band = psi === null ? null : DRIFT_WORDS[classifyDrift(psi)]
         return (
           <td key={`${side} ${name}`} title={band ? `${band.word} drift` : undefined}>
             {band && (

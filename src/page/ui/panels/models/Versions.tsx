@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import {
   countText,
-  figuresOf,
+  computeVersionStats,
   hasClasses,
   msText,
   shareText,
@@ -12,7 +12,7 @@ import {
 import { Swatch } from '../charts/Legend.tsx'
 import type { Moment } from '../../workbench/time/moment.ts'
 import styles from './models.module.css'
-import { numberIn, unitOf } from './model-text.ts'
+import { createUnitFormatter, getPredictionUnit } from './model-text.ts'
 
 /** What each version did up to the moment in view. A click shows the drift and the card of a version. */
 export function Versions({
@@ -30,10 +30,10 @@ export function Versions({
 }) {
   const to = Math.min(range.to, moment.now)
   const figures = useMemo(
-    () => model.versions.map((version) => figuresOf(model, version, { from: Math.min(range.from, to), to })),
+    () => model.versions.map((version) => computeVersionStats(model, version, { from: Math.min(range.from, to), to })),
     [model, range.from, to],
   )
-  const error = hasClasses(model) ? shareText : numberIn(unitOf(model))
+  const error = hasClasses(model) ? shareText : createUnitFormatter(getPredictionUnit(model))
   return (
     <div className={styles.scroll}>
       <table className={styles.table}>

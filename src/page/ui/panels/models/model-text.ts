@@ -2,7 +2,7 @@ import { numberText, type Cell, type DriftBand, type ModelView } from '../../../
 import type { Meaning } from '../../design/index.ts'
 
 /** The unit of what a model predicts: that of the output which its card compares with the truth, or of its only one. */
-export function unitOf({ versions }: Pick<ModelView, 'versions'>): string {
+export function getPredictionUnit({ versions }: Pick<ModelView, 'versions'>): string {
   const card = versions.findLast((version) => version.card)?.card
   const output =
     card?.outputs.find(({ name }) => name === card.truth?.prediction.value) ??
@@ -11,7 +11,7 @@ export function unitOf({ versions }: Pick<ModelView, 'versions'>): string {
 }
 
 /** 31.4 min, with three digits that count. */
-export const numberIn =
+export const createUnitFormatter =
   (unit: string) =>
   (value: number): string =>
     `${Math.abs(value) >= 1000 ? numberText(Math.round(value)) : Number(value.toPrecision(3))}${unit === '' ? '' : ` ${unit}`}`
@@ -31,8 +31,8 @@ function valueText(value: Cell['values'][number]): string {
 export const isDrawable = (lines: readonly { values: readonly (number | null)[] }[]): boolean =>
   lines.some(({ values }) => values.filter((value) => value !== null).length > 1)
 
-export const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
-export const sentence = (text: string): string => `${capital(text).replace(/\.$/, '')}.`
+export const capitaliseFirst = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
+export const sentence = (text: string): string => `${capitaliseFirst(text).replace(/\.$/, '')}.`
 
 export const DRIFT_WORDS: Readonly<Record<DriftBand, { meaning: Meaning; word: string }>> = {
   little: { meaning: 'healthy', word: 'small' },

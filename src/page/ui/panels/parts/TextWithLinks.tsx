@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import { useLessonStores } from '../../../stores/index.ts'
 import { InlineCode } from '../../design/index.ts'
-import { usePlaces, type Place } from './code-references.ts'
+import { useCodeReferences, type CodeReference } from './code-references.ts'
 import styles from './TextWithLinks.module.css'
 
 /** Text in which lines of the learner's files are links to the editor, and words in backticks are code. */
 export function TextWithLinks({ text }: { text: string }) {
-  const places = usePlaces()(text)
+  const places = useCodeReferences()(text)
   return places
     .map((place, i) => [
       <InlineCode key={`before-${place.from}`} text={text.slice(places[i - 1]?.to ?? 0, place.from)} />,
@@ -22,7 +22,7 @@ export function PlaceLink({
   place: { path, line },
   children,
 }: {
-  place: Pick<Place, 'path' | 'line'>
+  place: Pick<CodeReference, 'path' | 'line'>
   children: ReactNode
 }) {
   const { ui } = useLessonStores()

@@ -1,5 +1,9 @@
 /** Clears a canvas, matches its resolution to the screen, and returns a context that draws in CSS pixels. */
-export function cleared(canvas: HTMLCanvasElement, width: number, height: number): CanvasRenderingContext2D | null {
+export function prepareCanvas(
+  canvas: HTMLCanvasElement,
+  width: number,
+  height: number,
+): CanvasRenderingContext2D | null {
   const scale = devicePixelRatio || 1
   const [across, down] = [Math.round(width * scale), Math.round(height * scale)]
   // Setting the size costs more than drawing, so do it only if it has changed.

@@ -1,8 +1,8 @@
 import { useCallback } from 'react'
-import { placeOf, useLessonStores, withPods } from '../../../stores/index.ts'
+import { resolveWorkspacePath, useLessonStores, withPods } from '../../../stores/index.ts'
 
 /** A reference in a text to a line of one of the learner's files, and its position in the text. */
-export interface Place {
+export interface CodeReference {
   path: string
   line: number
   from: number
@@ -16,7 +16,7 @@ const PLACES = [/File "([^"\n]+)", line (\d+)/g, /([\w./-]+\.(?:py|ya?ml|toml|js
  * Finds the references in a text. `find` returns the workspace's path for a file name in the text; undefined for a file
  * of a library.
  */
-export function placesIn(text: string, find: (file: string) => string | undefined): Place[] {
+export function findCodeReferences(text: string, find: (file: string) => string | undefined): CodeReference[] {
   return PLACES.flatMap((pattern) => [...text.matchAll(pattern)])
     .flatMap((match) => {
       const path = find(match[1]!)
@@ -29,12 +29,14 @@ export function placesIn(text: string, find: (file: string) => string | undefine
 }
 
 /** Returns a function that finds references in a process's output, or, without a process, in the message of a check. */
-export function usePlaces(): (text: string, process?: string) => Place[] {
+export function useCodeReferences(): (text: string, process?: string) => CodeReference[] {
   const { workspace, run } = useLessonStores()
   return useCallback(
     (text, process = '') => {
       const { lab, events } = run.getState()
-      return placesIn(text, (file) => placeOf(process, file, workspace.getState().files, withPods(lab, events)))
+      return findCodeReferences(text, (file) =>
+        resolveWorkspacePath(process, file, workspace.getState().files, withPods(lab, events)),
+      )
     },
     [workspace, run],
   )

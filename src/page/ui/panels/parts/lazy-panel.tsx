@@ -11,7 +11,7 @@ interface LaterPanel<Props> {
  * A panel whose code loads when it is first shown, or when it is preloaded. Preloaded code is shown at once: React
  * would first show the fallback of a lazy component, and keep it for 300 ms.
  */
-export function later<Props extends object = object>(
+export function lazyPanel<Props extends object = object>(
   label: string,
   load: () => Promise<ComponentType<Props>>,
 ): LaterPanel<Props> {

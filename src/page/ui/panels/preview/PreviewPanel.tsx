@@ -2,15 +2,15 @@ import { ArrowLeft, ArrowRight, Globe, RotateCw, X } from 'lucide-react'
 import { useId, useLayoutEffect, useRef } from 'react'
 import { useStore } from 'zustand/react'
 import type { StoreApi } from 'zustand/vanilla'
-import { addressesOf } from '../../../stores/addresses.ts'
+import { listLabAddresses } from '../../../stores/addresses.ts'
 import { useLessonStores, useRun, isLive, type LessonStores, type RunState } from '../../../stores/index.ts'
 import { DEFAULT_EPOCH } from '../../../../contract/run.ts'
 import { MS } from '../../../../lib/time.ts'
 import { bytesText } from '../../../../views/reducers/index.ts'
 import { Button, EmptyState, IconButton, Skeleton } from '../../design/index.ts'
 import { NothingYet } from '../parts/NothingYet.tsx'
-import { documentations, suggestions } from './address.ts'
-import { createBrowser, type BrowserState, type Shown } from './browser.ts'
+import { listDocsUrls, suggestUrls } from './address.ts'
+import { createBrowser, type BrowserState, type PreviewContent } from './browser.ts'
 import { serveFrame } from './wire.ts'
 import styles from './PreviewPanel.module.css'
 
@@ -28,7 +28,7 @@ function useBrowser(): StoreApi<BrowserState> {
       run,
       (browser = createBrowser(
         (...args) => run.getState().dial(...args),
-        () => addressesOf(run.getState().lab),
+        () => listLabAddresses(run.getState().lab),
         () => dateOf(run.getState()),
       )),
     )
@@ -39,11 +39,11 @@ function useBrowser(): StoreApi<BrowserState> {
 export function PreviewPanel() {
   const browser = useBrowser()
   const state = useStore(browser)
-  const services = addressesOf(useRun((run) => run.lab))
+  const services = listLabAddresses(useRun((run) => run.lab))
   const running = useRun(isLive)
   const paused = useRun((run) => run.status === 'paused')
   const list = useId()
-  const first = suggestions(services)[0] ?? ''
+  const first = suggestUrls(services)[0] ?? ''
   return (
     <div className={styles.panel}>
       <form
@@ -80,7 +80,7 @@ export function PreviewPanel() {
           onChange={(event) => state.type(event.target.value)}
         />
         <datalist id={list}>
-          {suggestions(services).map((url) => (
+          {suggestUrls(services).map((url) => (
             <option key={url} value={url} />
           ))}
         </datalist>
@@ -126,7 +126,7 @@ export function PreviewPanel() {
               title="Open a page of the lab"
               action={
                 <span className={styles.choices}>
-                  {documentations(services).map((url) => (
+                  {listDocsUrls(services).map((url) => (
                     <Button
                       key={url}
                       size="sm"
@@ -150,7 +150,7 @@ export function PreviewPanel() {
   )
 }
 
-function View({ browser, shown, title }: { browser: StoreApi<BrowserState>; shown: Shown; title: string }) {
+function View({ browser, shown, title }: { browser: StoreApi<BrowserState>; shown: PreviewContent; title: string }) {
   switch (shown.kind) {
     case 'page':
       return <Page browser={browser} shown={shown} title={title} />
@@ -186,7 +186,7 @@ function Page({
   title,
 }: {
   browser: StoreApi<BrowserState>
-  shown: Extract<Shown, { kind: 'page' }>
+  shown: Extract<PreviewContent, { kind: 'page' }>
   title: string
 }) {
   const { run } = useLessonStores()

@@ -10,7 +10,7 @@ export function labUrl(typed: string): string | null {
 }
 
 /** Explains that an address lacks a port, if its service does not listen on port 80; '' otherwise. */
-export function portless(url: string, services: readonly Address[]): string {
+export function explainMissingPort(url: string, services: readonly Address[]): string {
   const { hostname, port, pathname } = new URL(url)
   const service = services.find(({ name }) => name === hostname)
   if (!service || port !== '' || service.ports.length === 0 || service.ports.includes(80)) return ''
@@ -18,11 +18,11 @@ export function portless(url: string, services: readonly Address[]): string {
 }
 
 /** Returns the address of each service's documentation. */
-export const documentations = (services: readonly Address[]): string[] =>
-  suggestions(services).filter((url) => url.endsWith('/docs'))
+export const listDocsUrls = (services: readonly Address[]): string[] =>
+  suggestUrls(services).filter((url) => url.endsWith('/docs'))
 
 /** Returns useful addresses: each service's start page, and FastAPI's documentation. */
-export const suggestions = (services: readonly Address[]): string[] =>
+export const suggestUrls = (services: readonly Address[]): string[] =>
   services
     .filter(({ broker }) => broker === undefined)
     .flatMap(({ name, ports }) =>

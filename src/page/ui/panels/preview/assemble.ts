@@ -1,5 +1,5 @@
-import type { WholeAnswer } from '../../../stores/index.ts'
-import { placed } from './location.ts'
+import type { BufferedResponse } from '../../../stores/index.ts'
+import { rewriteLocationAccess } from './location.ts'
 import { moduleGraph } from './modules.ts'
 import { shimStorage, type SiteStorage } from './shim-storage.ts'
 import { shimLocation } from './shim-location.ts'
@@ -41,9 +41,9 @@ const NEEDLESS = /^https:\/\/fonts\.googleapis\.com\//
  * and contains the lab's scripts, styles and images. `load` fetches an address from the lab; `mark` is the message that
  * the document sends when it is left.
  */
-export async function assemble(
-  answer: WholeAnswer,
-  load: (url: string) => Promise<WholeAnswer>,
+export async function assemblePage(
+  answer: BufferedResponse,
+  load: (url: string) => Promise<BufferedResponse>,
   kept: SiteStorage,
   mark: string,
 ): Promise<Assembled> {
@@ -56,7 +56,7 @@ export async function assemble(
     const got = await of(url)
     return got && new TextDecoder().decode(got.body)
   }
-  const of = async (url: string): Promise<WholeAnswer | null> => {
+  const of = async (url: string): Promise<BufferedResponse | null> => {
     const found = /^http:\/\//.test(url) ? await load(url).catch(() => null) : null
     if (found && found.status < 400) return found
     missing.push(url)
@@ -72,7 +72,7 @@ export async function assemble(
 
   const scriptOf = async (url: string): Promise<string | null> => {
     const text = await textOf(url)
-    return text === null ? null : placed(text)
+    return text === null ? null : rewriteLocationAccess(text)
   }
   const modules = moduleGraph(scriptOf, bareNames(page, baseUrl))
   await each('script[src]', 'src', async (script, url) => {
@@ -89,7 +89,7 @@ export async function assemble(
   })
   await Promise.all(
     [...page.querySelectorAll('script:not([data-src])')].map(async (script) => {
-      const text = placed(script.textContent)
+      const text = rewriteLocationAccess(script.textContent)
       // Swagger UI shows the host of its specification, which it reads from here.
       const whole = text.includes('SwaggerUIBundle(')
         ? text.replace(
@@ -122,7 +122,8 @@ export async function assemble(
     missing.push(`${url} (a frame)`)
   })
   for (const element of page.querySelectorAll('*')) {
-    for (const { name, value } of element.attributes) if (/^on/i.test(name)) element.setAttribute(name, placed(value))
+    for (const { name, value } of element.attributes)
+      if (/^on/i.test(name)) element.setAttribute(name, rewriteLocationAccess(value))
   }
   for (const refresh of page.querySelectorAll('meta[http-equiv="refresh" i]')) {
     const [, seconds = '0', url = ''] =
@@ -170,7 +171,7 @@ function setScript(script: Element, text: string): void {
 
 const attribute = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;')
 
-export function dataUrl({ headers, body }: Pick<WholeAnswer, 'headers' | 'body'>): Promise<string> {
+export function dataUrl({ headers, body }: Pick<BufferedResponse, 'headers' | 'body'>): Promise<string> {
   const type = headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? 'application/octet-stream'
   return new Promise((resolve, reject) => {
     const reader = new FileReader()

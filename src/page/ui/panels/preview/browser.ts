@@ -1,13 +1,20 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { messageOf } from '../../../../lib/error-message.ts'
-import { CookieJar, fetchWhole, headerOf, type Dial, type LabRequest, type WholeAnswer } from '../../../stores/index.ts'
-import { assemble, dataUrl } from './assemble.ts'
+import { getErrorMessage } from '../../../../lib/error-message.ts'
+import {
+  CookieJar,
+  fetchBuffered,
+  getHeaderValue,
+  type Dial,
+  type LabRequest,
+  type BufferedResponse,
+} from '../../../stores/index.ts'
+import { assemblePage, dataUrl } from './assemble.ts'
 import type { Address } from '../../../stores/addresses.ts'
-import { labUrl, portless, suggestions } from './address.ts'
+import { labUrl, explainMissingPort, suggestUrls } from './address.ts'
 import type { SiteStorage } from './shim-storage.ts'
 
 /** The content that the preview shows for a response. */
-export type Shown =
+export type PreviewContent =
   | { kind: 'page'; html: string; url: string; mark: string }
   | { kind: 'text'; text: string; type: string }
   | { kind: 'image'; url: string }
@@ -18,7 +25,7 @@ export interface BrowserState {
   address: string
   title: string
   status: number
-  shown: Shown | null
+  shown: PreviewContent | null
   /** Counts the pages shown. Each gets a new frame. */
   nonce: number
   loading: boolean
@@ -96,7 +103,7 @@ export function createBrowser(
         canGoForward: at < visited.length - 1,
       })
       const load = (wanted: LabRequest) =>
-        fetchWhole(
+        fetchBuffered(
           dial,
           wanted,
           (stop) => {
@@ -129,7 +136,7 @@ export function createBrowser(
             loading: false,
             shown: null,
             status: 0,
-            problem: messageOf(error),
+            problem: getErrorMessage(error),
           })
       }
     }
@@ -160,11 +167,11 @@ export function createBrowser(
       type: (address) => set({ address }),
       open(address) {
         const url = labUrl(address)
-        const [example] = suggestions(services())
+        const [example] = suggestUrls(services())
         const problem =
           url === null
             ? `This address is not in the lab: ${address}.${example === undefined ? '' : ` For example ${example}`}`
-            : portless(url, services())
+            : explainMissingPort(url, services())
         if (problem !== '') set({ problem, shown: null, left: false, missing: [], notes: [] })
         else visit(get(url!))
       },
@@ -204,14 +211,14 @@ export function createBrowser(
 }
 
 async function look(
-  answer: WholeAnswer,
-  load: (url: string) => Promise<WholeAnswer>,
+  answer: BufferedResponse,
+  load: (url: string) => Promise<BufferedResponse>,
   kept: () => SiteStorage,
   mark: string,
-): Promise<Shown & { missing?: string[] }> {
-  const type = headerOf(answer.headers, 'content-type')
+): Promise<PreviewContent & { missing?: string[] }> {
+  const type = getHeaderValue(answer.headers, 'content-type')
   if (/^text\/html|^application\/xhtml/.test(type))
-    return { kind: 'page', url: answer.url, mark, ...(await assemble(answer, load, kept(), mark)) }
+    return { kind: 'page', url: answer.url, mark, ...(await assemblePage(answer, load, kept(), mark)) }
   if (/^image\//.test(type)) return { kind: 'image', url: await dataUrl(answer) }
   if (/json/.test(type)) return { kind: 'text', type, text: pretty(new TextDecoder().decode(answer.body)) }
   if (/^text\/|javascript|xml|yaml/.test(type) || answer.body.length === 0)

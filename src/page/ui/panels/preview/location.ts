@@ -9,7 +9,7 @@ const OWN =
  * empty host. This only replaces text. Other ways of writing it work as far as they can in a document without an
  * address.
  */
-export function placed(script: string): string {
+export function rewriteLocationAccess(script: string): string {
   const withOwner = script.replaceAll(
     new RegExp(
       `(?<![\\w$.])(?:window|document|self|globalThis|top|parent)\\.location\\b(?=\\.(?:${READS})\\b|\\s*=(?![=>])|\\s*[^\\w\\s$.:=])`,

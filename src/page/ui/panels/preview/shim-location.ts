@@ -1,10 +1,10 @@
-import type { Inside } from './shim.ts'
+import type { ShimContext } from './shim.ts'
 
 /**
  * Gives the frame's document an address, and catches everything that leaves the document: links, forms, window.open and
  * scripts open their address in the preview instead. Like the shim, it is passed to the frame as source text.
  */
-export function shimLocation({ post, absolute }: Inside, address: string, mark: string): void {
+export function shimLocation({ post, absolute }: ShimContext, address: string, mark: string): void {
   let here = new URL(address)
   const go = (url: string | URL, request: object = {}) =>
     post({ type: 'go', method: 'GET', url: absolute(url), headers: [], body: new Uint8Array(0), ...request })

@@ -1,4 +1,4 @@
-import type { Inside } from './shim.ts'
+import type { ShimContext } from './shim.ts'
 
 /** A site's storage in the preview. It lasts as long as the preview. */
 export interface SiteStorage {
@@ -11,7 +11,7 @@ export interface SiteStorage {
  * Provides localStorage, sessionStorage and document.cookie, which an opaque origin lacks. Like the shim, it is passed
  * to the frame as source text.
  */
-export function shimStorage({ post, hear }: Inside, kept: SiteStorage): void {
+export function shimStorage({ post, hear }: ShimContext, kept: SiteStorage): void {
   const storage = (area: 'local' | 'session') => {
     const items = new Map(Object.entries(kept[area]))
     const changed = () => post({ type: 'keep', area, items: Object.fromEntries(items) })

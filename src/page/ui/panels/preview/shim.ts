@@ -1,5 +1,5 @@
 /** Functions that the parts of the shim share, inside the frame. */
-export interface Inside {
+export interface ShimContext {
   /** Sends a message to the page. */
   post(message: unknown): void
   /** Resolves an address against the document's own. */
@@ -13,7 +13,7 @@ export interface Inside {
  * WebSocket use a port to the page, which forwards them into the lab. The function is passed to the frame as source
  * text, so it must not use anything else from this module.
  */
-export function shim(): Inside {
+export function shim(): ShimContext {
   type Handler = (message: { kind: string; [key: string]: unknown }) => void
   const waiting = new Map<number, Handler>()
   const queue: unknown[] = []

@@ -15,7 +15,7 @@ export const STATE_WORDS: Record<NodeState, { word: string; meaning: Meaning | n
 }
 
 /** A service with a blocked event loop is running, but does nothing. */
-export const wordsOf = ({
+export const describeProcessState = ({
   state,
   blocked,
   workload,
@@ -27,5 +27,5 @@ export const wordsOf = ({
       : { word: 'loop blocked', meaning: 'degraded' }
 
 /** Describes a service's crashes. They are shown even if it has restarted by itself. */
-export const crashesOf = ({ crashes, lastCrash }: NonNullable<MapNode['process']>): string =>
+export const describeCrashes = ({ crashes, lastCrash }: NonNullable<MapNode['process']>): string =>
   crashes === 0 ? '' : `, crashed ${crashes === 1 ? 'once' : `${crashes} times`} (${lastCrash})`

@@ -7,7 +7,7 @@ import {
   type TerminalLine,
   type TerminalStore,
 } from '../../../stores/index.ts'
-import { Button, classes, Kbd, passesByTabs } from '../../design/index.ts'
+import { Button, classes, Kbd, isTabKeyboardFocused } from '../../design/index.ts'
 import { useIsTouch } from '../../common/use-media-query.ts'
 import { takeTyping } from '../../common/early-input.ts'
 import { withManualLinks } from '../../design/manual-links.tsx'
@@ -39,7 +39,7 @@ export function TerminalPanel() {
   // Learners who open the terminal want to type, and may have started before it loaded. On a touch screen, the keyboard
   // would cover the terminal.
   const onOpen = useEffectEvent(() => {
-    if (!isTouch && !passesByTabs()) input.current?.focus()
+    if (!isTouch && !isTabKeyboardFocused()) input.current?.focus()
     const typed = takeTyping('terminal')
     if (typed !== null) void enterAll(terminal.getState().enter, typed).then(onChange)
   })

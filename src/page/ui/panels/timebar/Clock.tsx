@@ -1,7 +1,7 @@
 import { SkipForward } from 'lucide-react'
 import { memo, useEffect, useState } from 'react'
 import { useLessonStores, useRun, type LogSource } from '../../../stores/index.ts'
-import { clockText, describe, whoText } from '../../../../views/reducers/index.ts'
+import { clockText, describeEvent, whoText } from '../../../../views/reducers/index.ts'
 import { Button, classes } from '../../design/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
 import { speedText, withSample, type Sample } from './measured-speed.ts'
@@ -56,7 +56,7 @@ function Present() {
   if (status === 'paused') {
     const words =
       stoppedAt !== undefined
-        ? `Stopped: ${whoText(stoppedAt.process)} ${describe(stoppedAt)}`
+        ? `Stopped: ${whoText(stoppedAt.process)} ${describeEvent(stoppedAt)}`
         : did === undefined
           ? idle
             ? NOTHING

@@ -4,22 +4,22 @@ import type { Ns } from '../../../../lib/time.ts'
 import { logKey, useChecks, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
 import {
   clockText,
-  describe,
+  describeEvent,
   durationText,
   faults,
   numberText,
   timeline,
   whoText,
 } from '../../../../views/reducers/index.ts'
-import { useLeftRun } from '../../workbench/time/run-difference.ts'
+import { useAbandonedRun } from '../../workbench/time/run-difference.ts'
 import { useMoment, useWholeView } from '../../workbench/time/moment.ts'
-import { cleared } from '../parts/canvas.ts'
+import { prepareCanvas } from '../parts/canvas.ts'
 import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'
 import { drawStrip, STRIP_COLOURS } from './draw.ts'
-import { stripKey } from './keys.ts'
-import { nearby, type Nearby } from './nearby-events.ts'
-import { INSET, pan, timeAt, wholeRun, xOf, zoom } from './scale.ts'
+import { handleStripKey } from './keys.ts'
+import { describeNearbyEvents, type NearbyEvents } from './nearby-events.ts'
+import { INSET, pan, xToTime, wholeRun, timeToX, zoom } from './scale.ts'
 import styles from './TimeBar.module.css'
 
 /** The maximum distance (px) between the pointer and a mark that the tooltip describes. */
@@ -42,12 +42,12 @@ export function Strip() {
   const colours = useColours(STRIP_COLOURS)
   const failures = useCheckFailures()
   const pointOfNoReturn = usePointOfNoReturn()
-  const difference = useLeftRun()?.difference ?? null
+  const difference = useAbandonedRun()?.difference ?? null
   const range = useMemo(
     () => (chosen ? { from: chosen[0], to: chosen[1] } : wholeRun(moment.end)),
     [chosen, moment.end],
   )
-  const [pointed, setPointed] = useState<(Nearby & { x: number }) | null>(null)
+  const [pointed, setPointed] = useState<(NearbyEvents & { x: number }) | null>(null)
   /** The number of requests that each drawn one stands for. */
   const [each, setEach] = useState(1)
   /** The moment at which the strip got the focus; null without it. */
@@ -56,7 +56,7 @@ export function Strip() {
   const [brush, setBrush] = useState<{ from: number; to: number } | null>(null)
 
   useLayoutEffect(() => {
-    const ctx = width === 0 ? null : cleared(canvas.current!, width, height)
+    const ctx = width === 0 ? null : prepareCanvas(canvas.current!, width, height)
     if (ctx !== null)
       setEach(
         Math.round(
@@ -78,7 +78,7 @@ export function Strip() {
       event.preventDefault()
       const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey
       const delta = event.deltaX || event.deltaY
-      const at = timeAt(event.clientX - element.getBoundingClientRect().left, range, width)
+      const at = xToTime(event.clientX - element.getBoundingClientRect().left, range, width)
       const next = sideways
         ? pan(range, (delta / Math.max(1, width - 2 * INSET)) * (range.to - range.from), moment.end)
         : zoom(range, Math.exp(event.deltaY / 300), at, moment.end)
@@ -91,7 +91,7 @@ export function Strip() {
 
   const xIn = (event: PointerEvent) => event.clientX - frame.current!.getBoundingClientRect().left
   const moveTo = (x: number) => {
-    const t = Math.max(0, Math.round(timeAt(x, range, width)))
+    const t = Math.max(0, Math.round(xToTime(x, range, width)))
     if (t >= moment.end && moment.source.kind === 'run') ui.setState({ cursor: null, selectedSeq: null })
     else ui.setState({ cursor: Math.min(t, moment.end), selectedSeq: null })
   }
@@ -109,8 +109,8 @@ export function Strip() {
       if (brush) setBrush({ ...brush, to: x })
       else if (event.buttons === 1 && frame.current!.hasPointerCapture(event.pointerId)) moveTo(x)
       const reach = (REACH_PX / Math.max(1, width - 2 * INSET)) * (range.to - range.from)
-      const t = timeAt(x, range, width)
-      const near = nearby(lines, armed, moment.events, t, reach)
+      const t = xToTime(x, range, width)
+      const near = describeNearbyEvents(lines, armed, moment.events, t, reach)
       const isTurn = pointOfNoReturn !== null && Math.abs(pointOfNoReturn - t) <= reach
       setPointed(
         moment.events.length === 0
@@ -121,13 +121,13 @@ export function Strip() {
   const onUp = () => {
     if (brush && Math.abs(brush.to - brush.from) > 4) {
       const [from, to] = [Math.min(brush.from, brush.to), Math.max(brush.from, brush.to)]
-      ui.getState().setRange([timeAt(from, range, width), timeAt(to, range, width)])
+      ui.getState().setRange([xToTime(from, range, width), xToTime(to, range, width)])
     }
     setBrush(null)
   }
 
-  const cursorX = xOf(moment.now, range, width)
-  const differenceX = difference !== null && moment.source.kind === 'run' ? xOf(difference.t, range, width) : -1
+  const cursorX = timeToX(moment.now, range, width)
+  const differenceX = difference !== null && moment.source.kind === 'run' ? timeToX(difference.t, range, width) : -1
   const inPast = moment.past
   const here = moment.events[moment.count - 1]
   // [U43] A screen reader reads out every new value of a slider that has the focus.
@@ -145,7 +145,7 @@ export function Strip() {
       aria-valuetext={
         heldAt !== null
           ? 'now, running'
-          : `${clockText(moment.now)}${inPast ? '' : ', now'}${here ? `: ${whoText(here.process)} ${describe(here)}` : ''}`
+          : `${clockText(moment.now)}${inPast ? '' : ', now'}${here ? `: ${whoText(here.process)} ${describeEvent(here)}` : ''}`
       }
       onFocus={() => setFocusedAt(moment.now)}
       onBlur={() => setFocusedAt(null)}
@@ -155,7 +155,7 @@ export function Strip() {
       onPointerLeave={() => setPointed(null)}
       onDoubleClick={() => ui.getState().setRange(null)}
       onKeyDown={(event) => {
-        if (stripKey(event, { ui: ui.getState(), moment, range, timeline: lines })) event.preventDefault()
+        if (handleStripKey(event, { ui: ui.getState(), moment, range, timeline: lines })) event.preventDefault()
       }}
     >
       <canvas ref={canvas} className={styles.canvas} style={{ width, height }} aria-hidden="true" />

@@ -1,6 +1,6 @@
 import { Link2, UnfoldHorizontal, ZoomIn, ZoomOut } from 'lucide-react'
 import { memo } from 'react'
-import { canShare, endOf, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
+import { canShare, getLogEndTime, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
 import { useCommand } from '../../workbench/commands/use-command.ts'
 import { IconButton } from '../../design/index.ts'
 import { useIsIntroduced } from '../../workbench/introduced.ts'
@@ -53,7 +53,7 @@ const ZoomButtons = memo(function ZoomButtons({ none }: { none: boolean }) {
   const { ui, run, checks } = useLessonStores()
   const chosen = useUi((state) => state.range)
   const by = (factor: number) => () => {
-    const end = endOf(ui.getState().source, run.getState(), checks.getState())
+    const end = getLogEndTime(ui.getState().source, run.getState(), checks.getState())
     const range = chosen ? { from: chosen[0], to: chosen[1] } : wholeRun(end)
     const next = zoom(range, factor, Math.max(range.from, Math.min(range.to, ui.getState().cursor ?? end)), end)
     const whole = next.from <= 0 && next.to >= wholeRun(end).to

@@ -3,7 +3,7 @@ import type { Pace } from '../../../../contract/commands.ts'
 import { memo } from 'react'
 import { useLessonStores, useRun, useStarting, isLive, type Speed } from '../../../stores/index.ts'
 import { IconButton } from '../../design/index.ts'
-import { toEvent } from '../../workbench/time/next-event.ts'
+import { stepToEvent } from '../../workbench/time/next-event.ts'
 import styles from './TimeBar.module.css'
 
 const SPEEDS: readonly { title: string; name: string; speed: Speed }[] = [
@@ -32,10 +32,10 @@ export const Transport = memo(function Transport({ live, isOfCheck }: { live: bo
   const running = status === 'running' && live
   const events = (
     <span className={styles.events}>
-      <IconButton label="Previous event" keys="Alt+," isDisabled={!hasEvents} onPress={() => toEvent(stores, -1)}>
+      <IconButton label="Previous event" keys="Alt+," isDisabled={!hasEvents} onPress={() => stepToEvent(stores, -1)}>
         <ChevronLeft aria-hidden />
       </IconButton>
-      <IconButton label="Next event" keys="Alt+." isDisabled={!hasEvents} onPress={() => toEvent(stores, 1)}>
+      <IconButton label="Next event" keys="Alt+." isDisabled={!hasEvents} onPress={() => stepToEvent(stores, 1)}>
         <ChevronRight aria-hidden />
       </IconButton>
     </span>

@@ -1,6 +1,6 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { LANES, type Load, type TimeRange } from '../../../../views/reducers/index.ts'
-import { xOf } from './scale.ts'
+import { timeToX } from './scale.ts'
 
 /** The area of the lanes in CSS pixels, and the part of the run to draw. `end` is the run's present end. */
 interface Place {
@@ -37,8 +37,8 @@ export function drawLoad(
     for (let i = 0; i < load.from.length; i++) {
       const { from, to, lane: at } = bar(load, i)
       if (to < range.from || from > range.to || !isWanted(i)) continue
-      const left = Math.max(0, xOf(from, range, width))
-      const right = Math.max(left + 1.5, Math.min(width, xOf(Math.min(to, end), range, width)))
+      const left = Math.max(0, timeToX(from, range, width))
+      const right = Math.max(left + 1.5, Math.min(width, timeToX(Math.min(to, end), range, width)))
       if (right <= drawnTo[at]! + 0.5) continue
       drawnTo[at] = right
       drawn++
@@ -51,7 +51,7 @@ export function drawLoad(
   draw(colours.failed, 1, (i) => load.failed[i]!)
   ctx.globalAlpha = 1
   ctx.fillStyle = colours.traffic
-  const edge = xOf(end, range, width)
+  const edge = timeToX(end, range, width)
   for (const i of load.waiting.values()) {
     if (load.from[i]! <= range.to)
       ctx.fillRect(edge - 1.5, top + Math.min(load.lane[i]! * lane, room - height), 1.5, height)

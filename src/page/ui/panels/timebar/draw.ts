@@ -1,7 +1,7 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { SECOND } from '../../../../lib/time.ts'
 import {
-  bucketed,
+  countMarksPerColumn,
   clockText,
   firstFrom,
   faultText,
@@ -12,7 +12,7 @@ import {
   type TimeRange,
 } from '../../../../views/reducers/index.ts'
 import { drawLoad } from './draw-lanes.ts'
-import { INSET, ticks, xOf } from './scale.ts'
+import { INSET, ticks, timeToX } from './scale.ts'
 
 /** The strip's rows from top to bottom, in CSS pixels. `axis` is the baseline of the times. */
 interface Rows {
@@ -109,7 +109,7 @@ function drawAxis(
   ctx.font = `10px ${colours.font}`
   ctx.textBaseline = 'alphabetic'
   for (const t of at) {
-    const x = Math.round(xOf(t, range, width)) + 0.5
+    const x = Math.round(timeToX(t, range, width)) + 0.5
     ctx.fillStyle = colours.line
     ctx.fillRect(x - 0.5, rows.faults, 1, rows.axis - rows.faults - 8)
     ctx.fillStyle = colours.faint
@@ -120,7 +120,7 @@ function drawAxis(
   const base = rows.traffic + rows.trafficHeight
   ctx.fillStyle = colours.line
   ctx.fillRect(0, base, width, 1)
-  const until = Math.max(0, Math.min(width, xOf(end, range, width)))
+  const until = Math.max(0, Math.min(width, timeToX(end, range, width)))
   ctx.fillStyle = colours.soft
   ctx.fillRect(0, base, until, 1)
 }
@@ -142,7 +142,7 @@ function drawErrors(
   colours: StripColours,
 ): void {
   const columns = Math.max(1, Math.floor((width - 2 * INSET) / COLUMN))
-  const errors = bucketed(timeline.rows.error, range, columns)
+  const errors = countMarksPerColumn(timeline.rows.error, range, columns)
   let most = 4
   for (let i = 0; i < columns; i++) most = Math.max(most, errors[i]!)
   const y = rows.traffic + rows.trafficHeight + 1
@@ -164,7 +164,7 @@ function drawRollouts(
   ctx.font = `500 9px ${colours.font}`
   ctx.textBaseline = 'middle'
   for (const { deployment, revision, state, from, to } of timeline.rollouts) {
-    const [left, right] = [xOf(from, range, width), xOf(to ?? end, range, width)]
+    const [left, right] = [timeToX(from, range, width), timeToX(to ?? end, range, width)]
     if (right < 0 || left > width) continue
     const x = Math.max(0, left)
     const w = Math.max(3, Math.min(width, right) - x)
@@ -191,12 +191,12 @@ function drawFaults(
 ): void {
   ctx.font = `500 9px ${colours.font}`
   ctx.textBaseline = 'middle'
-  const lanes = lanesOf(faults.all)
+  const lanes = assignFaultLanes(faults.all)
   const count = Math.max(1, ...lanes.map((lane) => lane + 1))
   const height = Math.max(2, Math.floor((FAULT_HEIGHT - (count - 1)) / count))
   faults.all.forEach((fault, i) => {
-    const from = xOf(fault.armedAt, range, width)
-    const to = xOf(fault.clearedAt ?? end, range, width)
+    const from = timeToX(fault.armedAt, range, width)
+    const to = timeToX(fault.clearedAt ?? end, range, width)
     if (to < 0 || from > width) return
     const x = Math.max(0, from)
     const y = rows.faults + lanes[i]! * (height + 1)
@@ -220,7 +220,7 @@ function drawFaults(
 const MAX_LANES = 3
 
 /** Assigns a lane to each fault, so that simultaneous ones are drawn below each other. */
-export function lanesOf(faults: readonly Pick<FaultView, 'armedAt' | 'clearedAt'>[]): number[] {
+export function assignFaultLanes(faults: readonly Pick<FaultView, 'armedAt' | 'clearedAt'>[]): number[] {
   const freeFrom: number[] = []
   return faults.map(({ armedAt, clearedAt }) => {
     const free = freeFrom.findIndex((t) => t <= armedAt)
@@ -259,8 +259,8 @@ function drawDowntime(
   for (const spans of timeline.lives.values()) {
     for (const span of spans) {
       if (span.up) continue
-      const from = Math.max(0, xOf(span.from, range, width))
-      const to = Math.min(width, xOf(span.to ?? end, range, width))
+      const from = Math.max(0, timeToX(span.from, range, width))
+      const to = Math.min(width, timeToX(span.to ?? end, range, width))
       if (to > from) ctx.fillRect(from, rows.marks + 3.5, to - from, 1.5)
     }
   }
@@ -289,8 +289,8 @@ function drawBlocked(
       i < spans.length && spans[i]!.from <= range.to;
       i++
     ) {
-      const from = Math.max(0, xOf(spans[i]!.from, range, width))
-      const to = Math.min(width, Math.max(from + 3, xOf(spans[i]!.to, range, width)))
+      const from = Math.max(0, timeToX(spans[i]!.from, range, width))
+      const to = Math.min(width, Math.max(from + 3, timeToX(spans[i]!.to, range, width)))
       // If many share a pixel, draw only one.
       if (to <= drawnTo + 0.5) continue
       drawnTo = to
@@ -326,7 +326,7 @@ function drawMarks(ctx: CanvasRenderingContext2D, width: number, model: Scene, c
   const y = model.rows.marks
   const row = (marks: MarkRow, colour: string, shape: (x: number) => void) => {
     ctx.fillStyle = colour
-    const columns = bucketed(marks, model.range, Math.max(1, Math.floor((width - 2 * INSET) / 2)))
+    const columns = countMarksPerColumn(marks, model.range, Math.max(1, Math.floor((width - 2 * INSET) / 2)))
     for (let i = 0; i < columns.length; i++) if (columns[i]! > 0) shape(INSET + i * 2 + 1)
   }
   const path = (points: readonly (readonly [number, number])[]) => (x: number) => {
@@ -402,7 +402,7 @@ function drawPointOfNoReturn(
   colours: StripColours,
 ): void {
   if (pointOfNoReturn === null) return
-  const x = Math.round(xOf(pointOfNoReturn, range, width))
+  const x = Math.round(timeToX(pointOfNoReturn, range, width))
   if (x < 0 || x > width) return
   ctx.fillStyle = colours.traffic
   ctx.fillRect(x - 1, 2, 2, rows.marks + 6)

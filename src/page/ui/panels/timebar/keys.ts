@@ -14,7 +14,7 @@ interface Strip {
 }
 
 /** Handles a key on the strip. Returns true if it had an effect. */
-export function stripKey(
+export function handleStripKey(
   event: Pick<KeyboardEvent, 'key' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>,
   strip: Strip,
 ): boolean {

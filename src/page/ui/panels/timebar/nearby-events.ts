@@ -2,11 +2,11 @@ import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
 import {
   blockedAt,
-  bucketed,
+  countMarksPerColumn,
   countText,
-  describe,
+  describeEvent,
   faultText,
-  nearest,
+  findNearestMark,
   scopeText,
   type FaultsView,
   type MarkKind,
@@ -33,41 +33,41 @@ const TELLING: readonly MarkKind[] = [
  */
 const STOPS: readonly MarkKind[] = [...TELLING, 'blocked', 'error']
 
-export interface Nearby {
+export interface NearbyEvents {
   t: Ns
   seq: number | null
   lines: string[]
 }
 
 /** Describes the events within `reach` of `t`, for the pointer's tooltip. */
-export function nearby(
+export function describeNearbyEvents(
   timeline: TimelineView,
   faults: FaultsView,
   events: readonly LabEvent[],
   t: Ns,
   reach: Ns,
-): Nearby {
+): NearbyEvents {
   const lines: string[] = []
   let at = t
   let seq: number | null = null
   for (const kind of TELLING) {
     const row = timeline.rows[kind]
-    const index = nearest(row, t, reach)
+    const index = findNearestMark(row, t, reach)
     const event = index < 0 ? undefined : events[row.seq[index]!]
     if (!event) continue
     if (seq === null) {
       at = event.t
       seq = event.seq
     }
-    if (lines.length < 2) lines.push(`${event.process ? `${whoText(event.process)}: ` : ''}${describe(event)}`)
+    if (lines.length < 2) lines.push(`${event.process ? `${whoText(event.process)}: ` : ''}${describeEvent(event)}`)
   }
   for (const process of timeline.blocked.keys()) {
     const span = blockedAt(timeline, process, t) ?? blockedAt(timeline, process, t + reach)
     const event = span && events[span.seq]
-    if (event && lines.length < 3) lines.push(`${process}: ${describe(event)}`)
+    if (event && lines.length < 3) lines.push(`${process}: ${describeEvent(event)}`)
   }
   const around: TimeRange = { from: t - reach, to: t + reach }
-  const count = (kind: MarkKind) => bucketed(timeline.rows[kind], around, 1)[0] ?? 0
+  const count = (kind: MarkKind) => countMarksPerColumn(timeline.rows[kind], around, 1)[0] ?? 0
   const requests = count('request')
   const errors = count('error')
   if (requests > 0 || errors > 0)

@@ -36,10 +36,10 @@ function clamp(range: TimeRange, whole: TimeRange): TimeRange {
 /** Space at both ends of the strip, so that a mark at the very start is fully visible. */
 export const INSET = 6
 
-export const xOf = (t: Ns, range: TimeRange, width: number): number =>
+export const timeToX = (t: Ns, range: TimeRange, width: number): number =>
   INSET + ((t - range.from) / (range.to - range.from)) * (width - 2 * INSET)
 
-export const timeAt = (x: number, range: TimeRange, width: number): Ns =>
+export const xToTime = (x: number, range: TimeRange, width: number): Ns =>
   range.from + ((x - INSET) / Math.max(1, width - 2 * INSET)) * (range.to - range.from)
 
 /** Returns about `count` round times for the axis. */

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react'
 import type { Ns } from '../../../../lib/time.ts'
-import type { Piece } from '../../../../views/reducers/index.ts'
-import { cleared } from '../parts/canvas.ts'
+import type { PathSegment } from '../../../../views/reducers/index.ts'
+import { prepareCanvas } from '../parts/canvas.ts'
 import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'
 import { BAR_COLOURS, drawRows } from './bars.ts'
@@ -23,7 +23,7 @@ export function BarsLayer({
   rows: readonly Row[]
   rowHeight: number
   now: Ns
-  path: readonly Piece[]
+  path: readonly PathSegment[]
   times: Times
 }) {
   const [whole, track, canvas] = [
@@ -39,7 +39,7 @@ export function BarsLayer({
     let isLatest = true
     // A new axis arrives in the same frame, right after its rows. Wait for both before drawing.
     queueMicrotask(() => {
-      const ctx = isLatest && width > 0 && canvas.current !== null ? cleared(canvas.current, room, height) : null
+      const ctx = isLatest && width > 0 && canvas.current !== null ? prepareCanvas(canvas.current, room, height) : null
       if (ctx !== null) drawRows(ctx, { rows, rowHeight, left: room - width, width, range, now, path }, colours)
     })
     return () => {

@@ -4,9 +4,9 @@ import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores } from '../../../stores/index.ts'
 import { clockText, durationText, type Span } from '../../../../views/reducers/index.ts'
-import { Button, classes, IconButton, tell } from '../../design/index.ts'
-import { paired, tookOf } from './compare.ts'
-import { curlOf } from './curl.ts'
+import { Button, classes, IconButton, plainToast } from '../../design/index.ts'
+import { pairSpans, getSpanDuration } from './compare.ts'
+import { toCurlCommand } from './curl.ts'
 import styles from './TracesPanel.module.css'
 import { resultWord, whatText } from './span-text.ts'
 import { Why } from './Why.tsx'
@@ -106,21 +106,22 @@ export function Details({
 
 async function copy(span: Span, events: readonly LabEvent[]): Promise<void> {
   const event = span.sentSeq === null ? undefined : events[span.sentSeq]
-  if (event?.kind !== 'http.request') return tell('This request has not arrived anywhere, so the log does not have it.')
+  if (event?.kind !== 'http.request')
+    return plainToast('This request has not arrived anywhere, so the log does not have it.')
   if (new TextEncoder().encode(event.body.text).length < event.body.size)
-    return tell('Its body is longer than the log keeps (16 KiB), so the command would not be the same request.')
+    return plainToast('Its body is longer than the log keeps (16 KiB), so the command would not be the same request.')
   try {
-    await navigator.clipboard.writeText(curlOf(event))
-    tell('Copied. The lab\u2019s terminal can run it too.')
+    await navigator.clipboard.writeText(toCurlCommand(event))
+    plainToast('Copied. The lab\u2019s terminal can run it too.')
   } catch {
-    tell('The clipboard is not available.')
+    plainToast('The clipboard is not available.')
   }
 }
 
 /** Two requests side by side, step by step. */
 function Comparison({ left, right, now }: { left: Span; right: Span; now: Ns }) {
   const cell = (span: Span | null) =>
-    span === null ? '\u2013' : `${durationText(tookOf(span, now))} ${resultWord(span, now)}`
+    span === null ? '\u2013' : `${durationText(getSpanDuration(span, now))} ${resultWord(span, now)}`
   return (
     <table className={styles.comparison}>
       <thead>
@@ -132,10 +133,10 @@ function Comparison({ left, right, now }: { left: Span; right: Span; now: Ns }) 
         </tr>
       </thead>
       <tbody>
-        {paired(left, right, now)
+        {pairSpans(left, right, now)
           .slice(0, 100)
           .map(({ key, depth, name, left: a, right: b }) => {
-            const more = a === null || b === null ? null : tookOf(b, now) - tookOf(a, now)
+            const more = a === null || b === null ? null : getSpanDuration(b, now) - getSpanDuration(a, now)
             return (
               <tr key={key}>
                 <th scope="row" style={{ paddingLeft: depth * 10 }}>
@@ -143,7 +144,7 @@ function Comparison({ left, right, now }: { left: Span; right: Span; now: Ns }) 
                 </th>
                 <td>{cell(a)}</td>
                 <td>{cell(b)}</td>
-                <td className={classes(more !== null && more > tookOf(a!, now) && styles.failed)}>
+                <td className={classes(more !== null && more > getSpanDuration(a!, now) && styles.failed)}>
                   {more === null
                     ? 'only once'
                     : more === 0

@@ -1,9 +1,9 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { clockText, durationText, ownWork, whoText, type Span } from '../../../../views/reducers/index.ts'
 import { Dialog } from '../../design/Dialog.tsx'
-import { rowsOf } from './rows.ts'
+import { buildTraceRows } from './rows.ts'
 import styles from './Sequence.module.css'
-import { partiesOf, stepsOf, type Step } from './sequence-steps.ts'
+import { listParticipants, listSequenceSteps, type Step } from './sequence-steps.ts'
 import { meaningAt, resultText, tookText, whatText } from './span-text.ts'
 
 /** The maximum number of steps in the diagram, and of lines in the table. Nobody reads more. */
@@ -13,8 +13,8 @@ const [COLUMN, STEP, TOP, LEFT] = [190, 36, 44, 84]
 
 /** A request as a sequence diagram, with a table of the same steps. */
 export default function Sequence({ root, now, onClose }: { root: Span; now: Ns; onClose(): void }) {
-  const steps = stepsOf(root, now)
-  const rows = rowsOf([root], new Set(), now)
+  const steps = listSequenceSteps(root, now)
+  const rows = buildTraceRows([root], new Set(), now)
   return (
     <Dialog title={`${whatText(root)}, ${clockText(root.start)}`} isOpen size="lg" scrolls onClose={onClose}>
       <Diagram steps={steps.slice(0, DRAWN)} />
@@ -59,7 +59,7 @@ function workText(span: Span, now: Ns): string {
 }
 
 function Diagram({ steps }: { steps: readonly Step[] }) {
-  const parties = partiesOf(steps)
+  const parties = listParticipants(steps)
   const [width, height] = [LEFT + parties.length * COLUMN, TOP + steps.length * STEP + 12]
   const xOf = (name: string) => LEFT + (parties.indexOf(name) + 0.5) * COLUMN
   return (

@@ -2,7 +2,7 @@ import { Mail } from 'lucide-react'
 import { memo } from 'react'
 import { whoText, type Span } from '../../../../views/reducers/index.ts'
 import { classes, type Meaning } from '../../design/index.ts'
-import { wordsAt } from './row-markers.ts'
+import { computeLabelOffset } from './row-markers.ts'
 import styles from './TracesPanel.module.css'
 
 export const rowId = (span: number) => `trace-${span}`
@@ -59,7 +59,7 @@ export const TraceRow = memo(
         className={classes(styles.row, depth > 0 && kind !== 'statement' && styles.child)}
       >
         {/* With spaces between them, the words are also the row's name for a screen reader. */}
-        <span className={styles.name} style={{ paddingLeft: wordsAt(depth, meaning) }}>
+        <span className={styles.name} style={{ paddingLeft: computeLabelOffset(depth, meaning) }}>
           <b className={meaning === null ? undefined : styles[meaning]}>{result}</b>{' '}
           {kind === 'message' && <Mail aria-hidden />} <span className={styles.callee}>{depth > 0 ? to : ''}</span>{' '}
           <span className={styles.what}>{what}</span>{' '}

@@ -1,10 +1,16 @@
 import { Fragment } from 'react'
 import { useLessonStores } from '../../../stores/index.ts'
-import { durationText, isOver, whyOf, type Span, type Word } from '../../../../views/reducers/index.ts'
+import {
+  durationText,
+  isOver,
+  explainRootCause,
+  type Span,
+  type SentencePart,
+} from '../../../../views/reducers/index.ts'
 import { meaningAt, resultWord } from './span-text.ts'
 import styles from './TracesPanel.module.css'
 
-type Known = Parameters<typeof whyOf>[1]
+type Known = Parameters<typeof explainRootCause>[1]
 
 /**
  * Explains why a request failed, or took as long as it did. Links lead to the moment or the fault that the text
@@ -13,7 +19,7 @@ type Known = Parameters<typeof whyOf>[1]
 export function Why({ span, known }: { span: Span; known: Known }) {
   const { now } = known
   const took = durationText((isOver(span, now) ? span.end! : now) - span.start)
-  const sentences = whyOf(span, known)
+  const sentences = explainRootCause(span, known)
   if (sentences.length === 0) return null
   const asked = !isOver(span, now)
     ? `Why is it waiting for ${took}?`
@@ -36,7 +42,7 @@ export function Why({ span, known }: { span: Span; known: Known }) {
   )
 }
 
-function Part({ word }: { word: Word }) {
+function Part({ word }: { word: SentencePart }) {
   const { ui } = useLessonStores()
   if (typeof word === 'string') return word
   const follow =

@@ -5,7 +5,7 @@ import {
   outcomeAt,
   ownWork,
   workedUntil,
-  type Piece,
+  type PathSegment,
   type Span,
   type Stretch,
   type TimeRange,
@@ -36,11 +36,11 @@ export interface Scene {
   range: TimeRange
   now: Ns
   /** The critical path of the selected request. */
-  path: readonly Piece[]
+  path: readonly PathSegment[]
 }
 
 /** The minimum width (px) of a visible bar. */
-const LEAST = 2
+const MIN_BAR_WIDTH = 2
 
 /**
  * Draws each request as a bar from sent to answered. Shapes distinguish the parts, not only colours: filled, framed,
@@ -164,6 +164,6 @@ class Bar {
   #across({ from, to }: Stretch): [number, number] {
     const { range, width } = this.#scene
     const x = (t: Ns): number => Math.max(0, Math.min(1, (t - range.from) / (range.to - range.from))) * width
-    return [Math.min(x(from), width - LEAST), Math.max(LEAST, x(to) - x(from))]
+    return [Math.min(x(from), width - MIN_BAR_WIDTH), Math.max(MIN_BAR_WIDTH, x(to) - x(from))]
   }
 }

@@ -1,5 +1,5 @@
 import type { Ns } from '../../../../lib/time.ts'
-import { causedBy, isOver, type Span } from '../../../../views/reducers/index.ts'
+import { listChildSpans, isOver, type Span } from '../../../../views/reducers/index.ts'
 import { whatText } from './span-text.ts'
 
 /** The same step of two requests; null on the side that lacks it. */
@@ -12,13 +12,13 @@ export interface Pair {
 }
 
 /** Pairs the steps that two requests caused: by service and request, and in order if there were several of the same. */
-export function paired(left: Span, right: Span, now: Ns): Pair[] {
+export function pairSpans(left: Span, right: Span, now: Ns): Pair[] {
   const pairs: Pair[] = []
   const put = (a: Span | null, b: Span | null, depth: number, key: string): void => {
     const span = (a ?? b)!
     pairs.push({ key, depth, name: depth === 0 ? 'total' : `${span.to} ${stemOf(span)}`, left: a, right: b })
     const [ours, theirs] = [a, b].map((of) =>
-      of === null ? new Map<string, Span>() : numbered(causedBy(of, now)),
+      of === null ? new Map<string, Span>() : numbered(listChildSpans(of, now)),
     ) as [Map<string, Span>, Map<string, Span>]
     for (const name of new Set([...ours.keys(), ...theirs.keys()]))
       put(ours.get(name) ?? null, theirs.get(name) ?? null, depth + 1, `${key}/${name}`)
@@ -44,4 +44,4 @@ const stemOf = (span: Span): string =>
     .replace(/\?.*$/, '')
     .replace(/(?<=\/)[^/]*\d[^/]*/g, '\u2026')
 
-export const tookOf = (span: Span, now: Ns): Ns => (isOver(span, now) ? span.end! : now) - span.start
+export const getSpanDuration = (span: Span, now: Ns): Ns => (isOver(span, now) ? span.end! : now) - span.start

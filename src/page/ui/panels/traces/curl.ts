@@ -5,7 +5,7 @@ import { shellQuote } from '../../../../lib/shell-quote.ts'
 const OWN = /^(?:host|content-length|connection|accept-encoding|user-agent|transfer-encoding)$/i
 
 /** Returns a request as a shell command. It also works in the lab's own terminal. */
-export function curlOf({
+export function toCurlCommand({
   method,
   path,
   to,

@@ -1,5 +1,5 @@
 import type { Ns } from '../../../../lib/time.ts'
-import { causedBy, type Span } from '../../../../views/reducers/index.ts'
+import { listChildSpans, type Span } from '../../../../views/reducers/index.ts'
 
 /**
  * All requests of a run from top to bottom, each above those that it caused. They are stored as columns of numbers, so
@@ -19,7 +19,7 @@ export interface Lines {
 /** Later than any time in a log, but earlier than Infinity. */
 export const LATEST: Ns = Number.MAX_VALUE
 
-export function linesOf(roots: readonly Span[]): Lines {
+export function flattenSpans(roots: readonly Span[]): Lines {
   const lines: Lines = { spans: [], depth: [], start: [], end: [], failed: [], next: [] }
   const put = (span: Span, depth: number): void => {
     const place = lines.spans.push(span) - 1
@@ -28,7 +28,7 @@ export function linesOf(roots: readonly Span[]): Lines {
     lines.end.push(span.end ?? Infinity)
     lines.failed.push(span.error !== null || (span.status ?? 0) >= 500)
     lines.next.push(0)
-    for (const child of causedBy(span, LATEST)) put(child, depth + 1)
+    for (const child of listChildSpans(span, LATEST)) put(child, depth + 1)
     lines.next[place] = lines.spans.length
   }
   for (const root of roots) put(root, 0)
@@ -39,13 +39,13 @@ export function linesOf(roots: readonly Span[]): Lines {
  * Selects the visible lines: the state at `now`, without the contents of folded requests, and only the trees that
  * `wants` accepts.
  */
-export interface Look {
+export interface LineFilter {
   now: Ns
   folded: ReadonlySet<number>
   wants: ((root: Span) => boolean) | null
 }
 
-export interface Shown {
+export interface VisibleLines {
   /** The indexes of the visible lines. */
   places: number[]
   /**
@@ -56,8 +56,8 @@ export interface Shown {
   waiting: number
 }
 
-export function shownOf(lines: Lines, look: Look): Shown {
-  const shown: Shown = { places: [], failed: 0, waiting: 0 }
+export function selectVisibleLines(lines: Lines, look: LineFilter): VisibleLines {
+  const shown: VisibleLines = { places: [], failed: 0, waiting: 0 }
   for (let root = 0; root < lines.spans.length; root = lines.next[root]!)
     if (lines.start[root]! <= look.now) showTree(lines, root, look, shown)
   return shown
@@ -66,8 +66,8 @@ export function shownOf(lines: Lines, look: Look): Shown {
 function showTree(
   { spans, start, end, failed, next }: Lines,
   root: number,
-  { now, folded, wants }: Look,
-  shown: Shown,
+  { now, folded, wants }: LineFilter,
+  shown: VisibleLines,
 ): void {
   let [hasFailed, isWaiting] = [false, false]
   let visibleFrom = wants === null || wants(spans[root]!) ? root : Infinity

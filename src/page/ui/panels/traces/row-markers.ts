@@ -10,7 +10,7 @@ import { meaningAt } from './span-text.ts'
 const [LEFT, STEP, FOLD, MARK, GAP] = [6, 12, 14, 8, 5]
 
 const foldAt = (depth: number): number => LEFT + Math.min(depth, 8) * STEP
-export const wordsAt = (depth: number, meaning: Meaning | null): number =>
+export const computeLabelOffset = (depth: number, meaning: Meaning | null): number =>
   foldAt(depth) + FOLD + GAP + (isMarked(meaning) ? MARK + GAP : 0)
 /** Whether a click at this distance from the row's left edge hits its fold arrow. */
 export const isOnFold = (x: number, depth: number): boolean => x >= foldAt(depth) && x < foldAt(depth) + FOLD + GAP

@@ -1,6 +1,6 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { wholeExtent, type Span, type TimeRange } from '../../../../views/reducers/index.ts'
-import { linesOf, shownOf, type Lines, type Look } from './lines.ts'
+import { flattenSpans, selectVisibleLines, type Lines, type LineFilter } from './lines.ts'
 
 /** A line of the list: a request, indented if another one caused it. */
 export interface Row {
@@ -13,7 +13,7 @@ export interface Row {
 export function rowAt(
   { spans, depth, start, next }: Lines,
   place: number,
-  { now, folded }: Pick<Look, 'now' | 'folded'>,
+  { now, folded }: Pick<LineFilter, 'now' | 'folded'>,
 ): Row {
   const span = spans[place]!
   // The first child began before the others.
@@ -22,13 +22,15 @@ export function rowAt(
 }
 
 /** Returns the rows of some requests at a moment: each with everything below it, except inside folded ones. */
-export function rowsOf(roots: readonly Span[], folded: ReadonlySet<number>, now: Ns): Row[] {
-  const lines = linesOf(roots)
-  return shownOf(lines, { now, folded, wants: null }).places.map((place) => rowAt(lines, place, { now, folded }))
+export function buildTraceRows(roots: readonly Span[], folded: ReadonlySet<number>, now: Ns): Row[] {
+  const lines = flattenSpans(roots)
+  return selectVisibleLines(lines, { now, folded, wants: null }).places.map((place) =>
+    rowAt(lines, place, { now, folded }),
+  )
 }
 
 /** Returns the time range of these requests and all that they caused. */
-export function extentOf(rows: readonly Row[], now: Ns): TimeRange | null {
+export function computeRowsRange(rows: readonly Row[], now: Ns): TimeRange | null {
   let range: TimeRange | null = null
   for (const { span } of rows) {
     const { from, to } = wholeExtent(span, now)
@@ -44,7 +46,7 @@ const MIN_SPAN: Ns = 100_000
  * Returns the time range of the axis for the rows in view. It stays the same while they fit and fill it, so that the
  * bars do not move with every new row.
  */
-export function fitted(before: TimeRange | null, wanted: TimeRange): TimeRange {
+export function fitAxisRange(before: TimeRange | null, wanted: TimeRange): TimeRange {
   const span = Math.max(MIN_SPAN, wanted.to - wanted.from)
   if (before !== null && wanted.from >= before.from && wanted.to <= before.to && span > 0.4 * (before.to - before.from))
     return before

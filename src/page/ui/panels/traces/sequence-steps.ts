@@ -1,5 +1,5 @@
 import type { Ns } from '../../../../lib/time.ts'
-import { causedBy, isOver, type Span } from '../../../../views/reducers/index.ts'
+import { listChildSpans, isOver, type Span } from '../../../../views/reducers/index.ts'
 import { resultWord, whatText } from './span-text.ts'
 
 /** An arrow of a sequence diagram: a request or a response, from its sending to its arrival. */
@@ -14,7 +14,7 @@ export interface Step {
 }
 
 /** Returns all requests and responses that belong to a request, in the order of their sending. */
-export function stepsOf(root: Span, now: Ns): Step[] {
+export function listSequenceSteps(root: Span, now: Ns): Step[] {
   const steps: Step[] = []
   const put = (span: Span): void => {
     const { from, to, start, arrived, answered, end, error, kind } = span
@@ -27,7 +27,7 @@ export function stepsOf(root: Span, now: Ns): Step[] {
       isResponse: false,
       isFailed: error !== null && arrived === null,
     })
-    for (const child of causedBy(span, now)) put(child)
+    for (const child of listChildSpans(span, now)) put(child)
     if (isOver(span, now) && (kind !== 'message' || arrived !== null)) {
       // If the caller gave up, there is no response from the other side.
       const [sender, reader] = answered === null && kind !== 'message' ? [from, from] : [to, from]
@@ -47,4 +47,6 @@ export function stepsOf(root: Span, now: Ns): Step[] {
 }
 
 /** Returns the participants in order of appearance. */
-export const partiesOf = (steps: readonly Step[]): string[] => [...new Set(steps.flatMap(({ from, to }) => [from, to]))]
+export const listParticipants = (steps: readonly Step[]): string[] => [
+  ...new Set(steps.flatMap(({ from, to }) => [from, to])),
+]

@@ -9,7 +9,7 @@ import {
   type Span,
 } from '../../../../views/reducers/index.ts'
 import type { Meaning } from '../../design/index.ts'
-import { callErrorOf } from '../../../../contract/call-error-kinds.ts'
+import { classifyCallError } from '../../../../contract/call-error-kinds.ts'
 
 /** Returns the meaning of a span's result, which is shown as a shape and a colour beside the word. */
 export function meaningAt(span: Span, now: Ns): Meaning | null {
@@ -27,7 +27,7 @@ export function resultWord(span: Span, now: Ns): string {
   if ((outcome === 'waiting' || outcome === 'ok') && lockWait(span, now)) return 'lock wait'
   if (outcome === 'waiting') return span.kind === 'message' ? 'at work' : 'waiting'
   if (outcome === 'gave up') return 'gave up'
-  if (span.error !== null) return span.errorWord ?? callErrorOf(span.error)?.cause ?? 'failed'
+  if (span.error !== null) return span.errorWord ?? classifyCallError(span.error)?.cause ?? 'failed'
   if (span.statement?.isNil) return 'nil'
   if (span.statement?.rows != null) return countText(span.statement.rows, 'row')
   return span.status === null ? 'done' : (span.grpcStatus ?? String(span.status))

@@ -3,7 +3,7 @@ import { useStore } from 'zustand/react'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Ns } from '../../../../lib/time.ts'
 import { wholeExtent, type Span, type TimeRange } from '../../../../views/reducers/index.ts'
-import { extentOf, fitted, type Row } from './rows.ts'
+import { computeRowsRange, fitAxisRange, type Row } from './rows.ts'
 
 /**
  * The time range of the bars, and the request to which it was fitted; null for the rows in view. Scrolling changes it
@@ -25,12 +25,12 @@ export function useTimes(
   const inView = useRef<readonly [number, number]>([0, 20])
   const isNew = useRef(true)
   const fit = () => {
-    const wanted = (root === null ? extentOf(rowsBetween(...inView.current), now) : wholeExtent(root, now)) ?? {
+    const wanted = (root === null ? computeRowsRange(rowsBetween(...inView.current), now) : wholeExtent(root, now)) ?? {
       from: 0,
       to: now,
     }
     const before = times.getState()
-    const range = fitted(before.of === root && !isNew.current ? before.range : null, wanted)
+    const range = fitAxisRange(before.of === root && !isNew.current ? before.range : null, wanted)
     isNew.current = false
     if (range !== before.range || root !== before.of) times.setState({ of: root, range })
   }

@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { Ns } from '../../../../lib/time.ts'
 import { isOver, readFilter, type Span, type TracesView } from '../../../../views/reducers/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
-import { LATEST, linesOf, shownOf, type Lines, type Look, type Shown } from './lines.ts'
+import { LATEST, flattenSpans, selectVisibleLines, type Lines, type LineFilter, type VisibleLines } from './lines.ts'
 import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 interface Wanted {
@@ -19,10 +19,10 @@ export function useShown(
   view: TracesView,
   { text, zoomed, folded }: Wanted,
   { now, past }: Moment,
-): { lines: Lines; look: Look; shown: Shown; error: string } {
+): { lines: Lines; look: LineFilter; shown: VisibleLines; error: string } {
   const filter = useMemo(() => readFilter(text), [text])
   const test = 'error' in filter ? null : filter.test
-  const lines = useKeyedMemo(() => linesOf(view.roots), [view, view.version])
+  const lines = useKeyedMemo(() => flattenSpans(view.roots), [view, view.version])
   // Without a filter, the lines change only with the log, not with each tick of the clock.
   const tick = past || test !== null ? now : 0
   return useKeyedMemo(() => {
@@ -33,6 +33,6 @@ export function useShown(
             (zoomed === null || (root.start <= zoomed[1] && (!isOver(root, now) || root.end! >= zoomed[0]))) &&
             (test === null || test(root, now))
     const look = { now: past ? now : LATEST, folded, wants }
-    return { lines, look, shown: shownOf(lines, look), error: 'error' in filter ? filter.error : '' }
+    return { lines, look, shown: selectVisibleLines(lines, look), error: 'error' in filter ? filter.error : '' }
   }, [lines, folded, filter, test, zoomed, past, tick])
 }

@@ -1,6 +1,6 @@
 import { useId, useMemo, useState, type FormEvent } from 'react'
 import type { AddKind, AddPlan, AddRefusal, Scaffold } from '../../../../contract/scaffold.ts'
-import { messageOf } from '../../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { canEdit, useLessonStores, useWorkspace } from '../../../stores/index.ts'
 import { Dialog } from '../../design/Dialog.tsx'
 import { Button, InlineCode } from '../../design/index.ts'
@@ -24,7 +24,7 @@ function attempt<T>(work: () => T): T | AddRefusal {
   try {
     return work()
   } catch (error) {
-    return { problem: `This project's files could not be updated, so nothing was changed: ${messageOf(error)}` }
+    return { problem: `This project's files could not be updated, so nothing was changed: ${getErrorMessage(error)}` }
   }
 }
 

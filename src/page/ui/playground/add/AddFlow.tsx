@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react'
 import type { AddKind, AddPlan, Scaffold } from '../../../../contract/scaffold.ts'
 import { useLessonStores, useWorkspace, type Loss } from '../../../stores/index.ts'
-import { tell } from '../../design/index.ts'
+import { plainToast } from '../../design/index.ts'
 import { sendWhenUp } from '../../workbench/ensure-lab.ts'
 import { AddDialog } from './AddDialog.tsx'
 import { Added } from './Added.tsx'
@@ -41,10 +41,10 @@ export function AddFlow({ scaffold, kind, onClose }: AddFlowProps) {
   const undo = ({ object, loss }: Addition) => {
     const problem = workspace.getState().bringBack(loss)
     const { lost: left } = workspace.getState()
-    if (problem !== '' || left.includes(loss)) return tell(problem || 'Another tab is editing these files.')
+    if (problem !== '' || left.includes(loss)) return plainToast(problem || 'Another tab is editing these files.')
     const hadEdits = left.length === lost.length
     const wayBack = ' To get your later edits back, choose “Undo replacing” in the command palette.'
-    tell(`Removed ${object}.${hadEdits ? wayBack : ''}`)
+    plainToast(`Removed ${object}.${hadEdits ? wayBack : ''}`)
     void restart()
   }
 

@@ -1,7 +1,7 @@
 import { useId, useState, type ComponentType } from 'react'
 import type { AddKind, Scaffold } from '../../../../contract/scaffold.ts'
 import { useAppStores, useRun } from '../../../stores/index.ts'
-import { Button, NOT_LOADED, tell } from '../../design/index.ts'
+import { Button, NOT_LOADED, plainToast } from '../../design/index.ts'
 import type { AddFlowProps } from './AddFlow.tsx'
 import { KINDS } from './kinds.ts'
 import styles from './Add.module.css'
@@ -19,7 +19,7 @@ export function AddSection() {
       setLoaded({ AddFlow, scaffold })
       setKind(chosen)
     } catch {
-      tell(NOT_LOADED)
+      plainToast(NOT_LOADED)
     }
   }
   // Additions write a Compose file, which would take the cluster's place.

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react'
-import { textOf, type Files } from '../../../../contract/files.ts'
+import { getFileText, type Files } from '../../../../contract/files.ts'
 import { diffLines, foldLines } from '../../../../course/diff/line-diff.ts'
 import styles from './Add.module.css'
 
@@ -15,7 +15,7 @@ export function Changes({ files, edits }: { files: Readonly<Files>; edits: Recor
       </div>
       <div className={styles.changes}>
         {paths.map((path) => (
-          <Change key={path} path={path} before={textOf(files, path)} after={edits[path]!} />
+          <Change key={path} path={path} before={getFileText(files, path)} after={edits[path]!} />
         ))}
       </div>
     </div>

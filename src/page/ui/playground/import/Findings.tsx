@@ -1,10 +1,16 @@
-import { findingTitle, ifItMatters, placeOf, type Finding, type Platform } from '../../../../contract/doctor.ts'
-import { inWords } from '../../../../contract/limits.ts'
+import {
+  findingTitle,
+  formatDifferenceAdvice,
+  formatFindingLocation,
+  type Finding,
+  type Platform,
+} from '../../../../contract/doctor.ts'
+import { formatThousands } from '../../../../contract/limits.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { InlineCode } from '../../design/index.ts'
 import styles from './Import.module.css'
 
-const MOST_LISTED = 100
+const MAX_LISTED_FINDINGS = 100
 
 interface Props {
   findings: readonly Finding[]
@@ -30,13 +36,13 @@ function Group({ findings, platform, isOpen }: Props & { isOpen: boolean }) {
   return (
     <details open={isOpen} className={`${styles.paths} ${styles.findings}`} data-kind={kind}>
       <summary>
-        {findingTitle(kind, platform)} ({inWords(findings.length)})
+        {findingTitle(kind, platform)} ({formatThousands(findings.length)})
       </summary>
-      {kind === 'difference' && <p>{ifItMatters(platform)}</p>}
+      {kind === 'difference' && <p>{formatDifferenceAdvice(platform)}</p>}
       <ul>
-        {findings.slice(0, MOST_LISTED).map((finding, i) => (
+        {findings.slice(0, MAX_LISTED_FINDINGS).map((finding, i) => (
           <li key={i}>
-            {finding.file !== undefined && <code>{escapeBidi(placeOf(finding))}</code>}
+            {finding.file !== undefined && <code>{escapeBidi(formatFindingLocation(finding))}</code>}
             <p className={styles.finding}>
               <InlineCode text={finding.message} />
             </p>
@@ -47,7 +53,9 @@ function Group({ findings, platform, isOpen }: Props & { isOpen: boolean }) {
             )}
           </li>
         ))}
-        {findings.length > MOST_LISTED && <li>and {inWords(findings.length - MOST_LISTED)} more</li>}
+        {findings.length > MAX_LISTED_FINDINGS && (
+          <li>and {formatThousands(findings.length - MAX_LISTED_FINDINGS)} more</li>
+        )}
       </ul>
     </details>
   )

@@ -1,6 +1,6 @@
 import { FolderGit2, Unlink } from 'lucide-react'
 import { Link } from 'wouter'
-import { messageOf } from '../../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { gitHubPath, parseGitHubAddress, type GitHubAddress } from '../../../../lib/github-address.ts'
 import { Button } from '../../design/index.ts'
@@ -18,7 +18,7 @@ export default function GitHubLink({ path }: { path: string }) {
   } catch (error) {
     return (
       <Message title="This link cannot be imported" icon={<Unlink />} other={toPlayground}>
-        {messageOf(error)}
+        {getErrorMessage(error)}
       </Message>
     )
   }

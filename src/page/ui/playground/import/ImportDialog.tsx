@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react'
 import type { LeftOut } from '../../../../contract/folder.ts'
-import { inWords } from '../../../../contract/limits.ts'
+import { formatThousands } from '../../../../contract/limits.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { gitHubPath } from '../../../../lib/github-address.ts'
 import { plural } from '../../../../lib/plural.ts'
-import type { Imported } from '../../../stores/index.ts'
+import type { ImportedProject } from '../../../stores/index.ts'
 import { Dialog } from '../../design/Dialog.tsx'
 import { Button, InlineCode } from '../../design/index.ts'
 import { Findings } from './Findings.tsx'
@@ -19,7 +19,7 @@ const TITLES: Record<ImportStep['kind'], string> = {
   review: 'Before you open the project',
   failed: 'The project could not be imported',
 }
-const MOST_LISTED = 500
+const MAX_LISTED_PATHS = 500
 
 const focus = (element: HTMLElement | null): void => element?.focus({ preventScroll: true })
 
@@ -83,7 +83,7 @@ export function ImportDialog({ importing: { current, start, cancel } }: { import
         <>
           <progress aria-label="Files read" value={step.done} max={step.total} />
           <p>
-            {inWords(step.done)} of {inWords(step.total)} files
+            {formatThousands(step.done)} of {formatThousands(step.total)} files
           </p>
         </>,
       )
@@ -114,7 +114,11 @@ function Folders({ folders, onChoose }: { folders: readonly string[]; onChoose(f
   )
 }
 
-function Review({ imported: { files, origin, notes, findings, platform, left, skipped } }: { imported: Imported }) {
+function Review({
+  imported: { files, origin, notes, findings, platform, left, skipped },
+}: {
+  imported: ImportedProject
+}) {
   return (
     <>
       <p>
@@ -136,15 +140,15 @@ function Paths({ title, paths, isOpen }: { title: string; paths: readonly LeftOu
   return (
     <details open={isOpen} className={styles.paths}>
       <summary>
-        {title} ({inWords(paths.length)})
+        {title} ({formatThousands(paths.length)})
       </summary>
       <ul>
-        {paths.slice(0, MOST_LISTED).map(({ path, why }, i) => (
+        {paths.slice(0, MAX_LISTED_PATHS).map(({ path, why }, i) => (
           <li key={i}>
             <code>{escapeBidi(path)}</code>: {escapeBidi(why)}
           </li>
         ))}
-        {paths.length > MOST_LISTED && <li>and {inWords(paths.length - MOST_LISTED)} more</li>}
+        {paths.length > MAX_LISTED_PATHS && <li>and {formatThousands(paths.length - MAX_LISTED_PATHS)} more</li>}
       </ul>
     </details>
   )

@@ -1,6 +1,6 @@
 import { FileArchive, FolderOpen } from 'lucide-react'
 import { useId, useRef, useState, type ChangeEvent, type FormEvent } from 'react'
-import { messageOf } from '../../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { parseGitHubAddress, type GitHubAddress } from '../../../../lib/github-address.ts'
 import { Button, classes } from '../../design/index.ts'
 import { ImportDialog } from './ImportDialog.tsx'
@@ -67,7 +67,7 @@ function GitHubForm({ onImport }: { onImport(address: GitHubAddress): void }) {
     try {
       onImport(parseGitHubAddress(text))
     } catch (error) {
-      setProblem(messageOf(error))
+      setProblem(getErrorMessage(error))
     }
   }
   return (

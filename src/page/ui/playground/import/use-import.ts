@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from 'react'
 import { useLocation } from 'wouter'
-import { messageOf } from '../../../../lib/error-message.ts'
+import { getErrorMessage } from '../../../../lib/error-message.ts'
 import { plural } from '../../../../lib/plural.ts'
-import { useAppStores, type Imported, type ImportSource } from '../../../stores/index.ts'
-import { toast, toastUntil } from '../../design/index.ts'
+import { useAppStores, type ImportedProject, type ImportSource } from '../../../stores/index.ts'
+import { toast, persistentToast } from '../../design/index.ts'
 
 export type ImportStep =
   | { kind: 'listing' | 'saving' }
   | { kind: 'reading'; done: number; total: number }
   | { kind: 'choosing'; folders: readonly string[]; answer(folder: string | null): void }
-  | { kind: 'review'; imported: Imported; open(): void }
+  | { kind: 'review'; imported: ImportedProject; open(): void }
   | { kind: 'failed'; message: string }
 
 export interface Importing {
@@ -53,9 +53,9 @@ export function useImport({ replace = false } = {}): Importing {
       if (signal.aborted) return await all.remove(id)
       navigate(`/playground/${id}`, { replace })
       // A list of skipped files stays until it is dismissed, because a large project takes a while to open.
-      if (!needsReview) (imported.skipped.length > 0 ? toastUntil : toast)(summaryOf(imported))
+      if (!needsReview) (imported.skipped.length > 0 ? persistentToast : toast)(summaryOf(imported))
     } catch (error) {
-      show({ kind: 'failed', message: messageOf(error) })
+      show({ kind: 'failed', message: getErrorMessage(error) })
     }
   }
 
@@ -73,7 +73,7 @@ export function useImport({ replace = false } = {}): Importing {
   }
 }
 
-function summaryOf({ files, origin, skipped }: Imported): string {
+function summaryOf({ files, origin, skipped }: ImportedProject): string {
   const names = new Set(
     skipped.map(({ path }) => path.replace(/^.*\/(?=.)/, '').replace(/^.*(?=\.pyc$)|(?<=^\._).*/, '*')),
   )

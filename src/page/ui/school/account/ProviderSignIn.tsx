@@ -4,7 +4,7 @@ import type { Provider } from '../../../../contract/school-accounts.ts'
 import { useLoaded } from '../../common/use-loaded.ts'
 import { Problem, SchoolPage } from '../parts.tsx'
 import { useResource, useSchool } from '../use-school.ts'
-import { begunLogin, finishLogin } from './provider-login.ts'
+import { getPendingLogin, finishLogin } from './provider-login.ts'
 
 /** What people call the college's sign-in; undefined if the school has none. */
 export const useProviderName = (): string | undefined =>
@@ -13,7 +13,7 @@ export const useProviderName = (): string | undefined =>
 /** [SC71] Where the browser comes back from the provider. */
 export function ProviderReturnPage({ response }: { response: string }) {
   const school = useSchool()
-  const [login] = useState(begunLogin)
+  const [login] = useState(getPendingLogin)
   const { problem } = useLoaded(useCallback(() => finishLogin(school, login, response), [school, login, response]))
   const code = login?.purpose.kind === 'sign-in' ? login.purpose.code : undefined
   const failure = login?.purpose.kind === 'link' ? 'Your sign-in was not linked' : 'You could not be signed in'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { WaysIn } from '../../../../contract/school-accounts.ts'
+import type { SignInMethods } from '../../../../contract/school-accounts.ts'
 import { Dialog } from '../../design/Dialog.tsx'
 import { Button } from '../../design/index.ts'
 import { Form, Problem, Section } from '../parts.tsx'
@@ -14,14 +14,14 @@ import { goToProvider } from './provider-login.ts'
 
 /** `change` sends a request, and then shows the account as it is. */
 interface Props {
-  ways: WaysIn
+  ways: SignInMethods
   change(method: string, path: string, body?: unknown): Promise<void>
 }
 
 /** [SC72] The parts of the account's page about what signs it in. */
 export function SigningIn() {
   const school = useSchool()
-  const { data: ways, problem, reload } = useResource<WaysIn>('/api/account/ways-in')
+  const { data: ways, problem, reload } = useResource<SignInMethods>('/api/account/ways-in')
   const [isAdded, setAdded] = useState(false)
   const change: Props['change'] = (method, path, body) => school.request(method, path, body).then(reload)
   const add = async () => {

@@ -1,6 +1,6 @@
 import type { ProviderLogin } from '../../../../contract/school-accounts.ts'
-import type { SignedIn } from '../../../../contract/school.ts'
-import { attempt } from '../../../stores/persist/storage.ts'
+import type { SignInResponse } from '../../../../contract/school.ts'
+import { tryWebStorage } from '../../../stores/persist/storage.ts'
 import type { SchoolClient } from '../../../stores/school/client.ts'
 
 const KEY = 'faultline:oidc-login'
@@ -18,14 +18,14 @@ export async function goToProvider(school: SchoolClient, purpose: Purpose): Prom
   const { url, proof } = await (purpose.kind === 'link'
     ? school.request<ProviderLogin>('POST', '/api/account/oidc/logins')
     : school.request<ProviderLogin>('POST', '/api/oidc/logins', { isShort: purpose.isShared }))
-  if (!attempt(() => sessionStorage.setItem(KEY, JSON.stringify({ purpose, proof })) ?? true))
+  if (!tryWebStorage(() => sessionStorage.setItem(KEY, JSON.stringify({ purpose, proof })) ?? true))
     throw new Error('Your browser blocks this site’s storage, which signing in needs. Allow it in the settings.')
   location.assign(url)
 }
 
 /** Returns the sign-in that this tab has begun. React may discard a render, so reading it does not use it up. */
-export const begunLogin = (): Login | null =>
-  attempt(() => JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as Login | null) ?? null
+export const getPendingLogin = (): Login | null =>
+  tryWebStorage(() => JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as Login | null) ?? null
 
 export async function finishLogin(school: SchoolClient, login: Login | null, response: string): Promise<void> {
   if (login === null) throw new Error('This sign-in is over, or began in another tab. Begin again.')
@@ -37,6 +37,6 @@ export async function finishLogin(school: SchoolClient, login: Login | null, res
   }
   const { code, isShared, path } = purpose
   const body = { proof, response, code, isShort: isShared }
-  school.keep({ ...(await school.request<SignedIn>('POST', '/api/sessions/oidc', body)), isShared })
+  school.keep({ ...(await school.request<SignInResponse>('POST', '/api/sessions/oidc', body)), isShared })
   school.restartAt(path)
 }

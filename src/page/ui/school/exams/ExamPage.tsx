@@ -1,7 +1,7 @@
 import { useCallback, useState, type ReactNode } from 'react'
 import { Link, useLocation } from 'wouter'
 import type { Lesson } from '../../../../contract/lesson.ts'
-import type { Exam, Reopened } from '../../../../contract/school-exams.ts'
+import type { Exam, SittingReopening } from '../../../../contract/school-exams.ts'
 import { rulesWithExtraTime } from '../../../../course/sitting/extra-time.ts'
 import { countText } from '../../../../views/reducers/units.ts'
 import { useAppStores } from '../../../stores/index.ts'
@@ -13,7 +13,7 @@ import { ClassChoice } from '../learner/ClassChoice.tsx'
 import { timeText } from '../learner/grade-text.ts'
 import { Form, Problem, SchoolPage, Section } from '../parts.tsx'
 import { SignInPage } from '../SignIn.tsx'
-import { useAccount, useAction, usePresentClass, useResource, useSchool } from '../use-school.ts'
+import { useAccount, useAction, useCurrentClass, useResource, useSchool } from '../use-school.ts'
 import { OfficialResult } from './OfficialResult.tsx'
 import { usePolling } from './use-polling.ts'
 
@@ -32,7 +32,7 @@ interface Props {
 
 /** An exam that the school deals and times: its conditions, the running sitting, or the official result. */
 export default function ExamPage(props: Props) {
-  const [account, present] = [useAccount(), usePresentClass()]
+  const [account, present] = [useAccount(), useCurrentClass()]
   if (account === null) return <SignInPage then={`/sitting/${props.id}`} />
   if (props.lesson === null && account.classes.length === 0) return props.gone
   if (present !== undefined) return <InClass key={`${present.id} ${props.isNew}`} {...props} classId={present.id} />
@@ -145,7 +145,7 @@ function Begin(props: Place & { lesson: Lesson; loadProblem: string; onBegun(): 
 }
 
 /** [SC39] */
-function Continue({ classId, exam, minutes, until, onContinued }: Place & Reopened & { onContinued(): void }) {
+function Continue({ classId, exam, minutes, until, onContinued }: Place & SittingReopening & { onContinued(): void }) {
   const school = useSchool()
   const path = `/api/classes/${classId}/sittings/${exam.sittings[0]!.id}/continuation`
   return (

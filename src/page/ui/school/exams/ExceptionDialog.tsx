@@ -7,7 +7,7 @@ import { Dialog } from '../../design/Dialog.tsx'
 import { Field, Form } from '../parts.tsx'
 import { useSchool } from '../use-school.ts'
 import styles from './exams.module.css'
-import { nameOf } from './words.ts'
+import { formatCandidateName } from './words.ts'
 
 export type Exception = { kind: 'time-for-all' } | { kind: 'time' | 'attempts' | 'reopen'; candidate: Candidate }
 
@@ -49,7 +49,7 @@ function questionFor(exception: Exception, roll: ExamRoll, inClass: string, scho
   switch (exception.kind) {
     case 'time':
       return {
-        title: `Extra time for ${nameOf(candidate)}`,
+        title: `Extra time for ${formatCandidateName(candidate)}`,
         explanation: `They get this on top of any extra time for all. ${ABOUT_TIME}`,
         field: { label: 'Extra minutes in total', defaultValue: candidate.extraMinutes, ...MINUTES },
         button: 'Save',
@@ -57,7 +57,7 @@ function questionFor(exception: Exception, roll: ExamRoll, inClass: string, scho
       }
     case 'attempts':
       return {
-        title: `Extra attempts for ${nameOf(candidate)}`,
+        title: `Extra attempts for ${formatCandidateName(candidate)}`,
         explanation:
           `The class allows ${plural(roll.attempts ?? 0, 'attempt')}. They have used ${candidate.sittings.length}, and have ` +
           `${plural(candidate.extraAttempts, 'extra attempt')} so far. The best sitting counts.`,
@@ -69,7 +69,7 @@ function questionFor(exception: Exception, roll: ExamRoll, inClass: string, scho
       const { id, left } = candidate.sittings[0]!
       const unused = Math.ceil(left / MINUTE)
       return {
-        title: `Reopen the sitting of ${nameOf(candidate)}`,
+        title: `Reopen the sitting of ${formatCandidateName(candidate)}`,
         explanation:
           `They stopped with ${plural(unused, 'minute')} left, and can continue from there within ${REOPENED_HOURS} hours, ` +
           'on the exam’s page. They may have seen their marks. It stays one attempt, and the better result counts.',

@@ -8,7 +8,7 @@ import { timeText } from '../teach/times.ts'
 import { ExceptionDialog, type Exception } from './ExceptionDialog.tsx'
 import styles from './exams.module.css'
 import { SittingDialog } from './SittingDialog.tsx'
-import { nameOf, scoreText } from './words.ts'
+import { formatCandidateName, scoreText } from './words.ts'
 
 const ROWS = 50
 
@@ -37,7 +37,7 @@ export function Roll({ classId, roll, isInstructor, onChange }: Props) {
   const [shown, setShown] = useState(ROWS)
   const [exception, setException] = useState<Exception | null>(null)
   const [viewed, setViewed] = useState<{ candidate: Candidate; id: string } | null>(null)
-  const isSought = (one: Candidate) => nameOf(one).toLowerCase().includes(sought.trim().toLowerCase())
+  const isSought = (one: Candidate) => formatCandidateName(one).toLowerCase().includes(sought.trim().toLowerCase())
   const found = roll.candidates.filter(GROUPS[group]).filter(isSought)
   return (
     <Section title={roll.title}>
@@ -164,7 +164,7 @@ function Actions({
     ['attempts', 'Extra attempt', isLearner && roll.attempts !== null && roll.minutes !== null],
   ] as const
   return (
-    <div role="group" aria-label={nameOf(candidate)} className={styles.buttons}>
+    <div role="group" aria-label={formatCandidateName(candidate)} className={styles.buttons}>
       {offered.map(
         ([kind, title, isOffered]) =>
           isOffered && (

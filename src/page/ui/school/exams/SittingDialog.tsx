@@ -13,7 +13,7 @@ import { useResource } from '../use-school.ts'
 import styles from './exams.module.css'
 import { Marks } from './OfficialResult.tsx'
 import { usePolling } from './use-polling.ts'
-import { nameOf, outcomeText, scoreText } from './words.ts'
+import { formatCandidateName, outcomeText, scoreText } from './words.ts'
 
 /** Milliseconds between two requests, until the sitting has its result. */
 const POLL = 5000
@@ -24,7 +24,7 @@ export function SittingDialog(props: { classId: string; candidate: Candidate; id
   const { data, problem, reload } = useResource<SittingDetail>(`/api/classes/${classId}/sittings/${id}`)
   usePolling(reload, data?.result || data?.problem ? null : POLL)
   return (
-    <Dialog title={`The sitting of ${nameOf(candidate)}`} size="lg" scrolls isOpen onClose={onClose}>
+    <Dialog title={`The sitting of ${formatCandidateName(candidate)}`} size="lg" scrolls isOpen onClose={onClose}>
       <Problem text={problem} />
       {data ? <Detail sitting={data} /> : problem === '' && <Skeleton lines={8} label="Loading the sitting" />}
     </Dialog>

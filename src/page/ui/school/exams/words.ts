@@ -17,4 +17,5 @@ export function outcomeText({ ending, result, problem }: OfficialSitting): strin
   return ending === null ? 'Running' : scoreText(result)
 }
 
-export const nameOf = ({ name, identifier }: Candidate): string => (identifier ? `${name} (${identifier})` : name)
+export const formatCandidateName = ({ name, identifier }: Candidate): string =>
+  identifier ? `${name} (${identifier})` : name

@@ -4,9 +4,9 @@ import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { useAppStores, useProgress, useSettings } from '../../../stores/index.ts'
 import { canImprove } from '../../../stores/school/standings.ts'
 import cta from '../../course/MainLink.module.css'
-import { nextLesson, pathThrough } from '../../course/next-lesson.ts'
+import { nextLesson, getLearnerPath } from '../../course/next-lesson.ts'
 import { Button, Mark } from '../../design/index.ts'
-import { usePresentClass } from '../use-school.ts'
+import { useCurrentClass } from '../use-school.ts'
 import styles from './Agenda.module.css'
 import { ClassChoice } from './ClassChoice.tsx'
 import { dateText, gradeText, totalText } from './grade-text.ts'
@@ -19,7 +19,7 @@ interface Props {
 
 /** [SC19] Where a learner stands in their present class, at the top of the first page. */
 export function Agenda({ unsent }: Props) {
-  const present = usePresentClass()
+  const present = useCurrentClass()
   const { standings, problem, reload } = useStandings()
   return (
     <section className={styles.agenda} aria-label="Your class">
@@ -97,14 +97,14 @@ function Group({ title, lessons, fact = dateText, most = 3, isUrgent }: GroupPro
 export function NextStep({ unsent: [unsent] }: Props) {
   const { cards } = useAppStores()
   const { standings = [] } = useStandings()
-  const present = usePresentClass()
+  const present = useCurrentClass()
   const byLesson = useProgress((progress) => progress.byLesson)
   const last = useSettings((settings) => settings.lastLesson)
   const corePath = useSettings((settings) => settings.corePath)
   const isSettled = (id: string) =>
     standings.some((one) => one.lesson === id && !(one.isOpen && one.waiting === 0 && canImprove(one)))
   const next = nextLesson(
-    pathThrough(
+    getLearnerPath(
       cards.filter(({ id }) => !isSettled(id)),
       byLesson,
       corePath,

@@ -1,11 +1,11 @@
-import { useAccount, usePresentClass, useSchool } from '../use-school.ts'
+import { useAccount, useCurrentClass, useSchool } from '../use-school.ts'
 import styles from './learner.module.css'
 
 /** [SC18] Shows the present class to somebody who is in several, and lets them switch it. */
 export function ClassChoice() {
   const school = useSchool()
   const classes = useAccount()?.classes ?? []
-  const present = usePresentClass()
+  const present = useCurrentClass()
   if (classes.length < 2) return null
   return (
     <label className={styles.choice}>

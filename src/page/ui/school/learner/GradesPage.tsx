@@ -3,8 +3,8 @@ import { Link } from 'wouter'
 import { WORK_LIMITS, type OwnStanding } from '../../../../contract/school-learner.ts'
 import { Button } from '../../design/index.ts'
 import { Problem, SchoolPage } from '../parts.tsx'
-import { useAccount, usePresentClass, useResource, useSchool } from '../use-school.ts'
-import { explanationOf, gradeText, rulesText, timeText, totalText } from './grade-text.ts'
+import { useAccount, useCurrentClass, useResource, useSchool } from '../use-school.ts'
+import { explainGrade, gradeText, rulesText, timeText, totalText } from './grade-text.ts'
 import { SubmissionResult } from './SubmissionResult.tsx'
 import { useSubmissions } from './use-submissions.ts'
 import styles from './learner.module.css'
@@ -46,7 +46,7 @@ export function GradesPage({ classId }: { classId: string }) {
 /** [SC18] Looking at last term's grades must not send this term's work there, so it takes a click to switch. */
 function OtherClass({ classId, name }: { classId: string; name: string }) {
   const school = useSchool()
-  const present = usePresentClass()
+  const present = useCurrentClass()
   if (present?.id === classId) return null
   return (
     <p className={styles.row}>
@@ -61,7 +61,7 @@ function OtherClass({ classId, name }: { classId: string; name: string }) {
 function LessonGrade({ classId, standing }: { classId: string; standing: OwnStanding }) {
   const { lesson, title, isRetired, comment, points, regrade } = standing
   const [isOpen, setOpen] = useState(false)
-  const explanation = explanationOf(standing)
+  const explanation = explainGrade(standing)
   const rules = isRetired ? '' : rulesText(standing)
   return (
     <li>

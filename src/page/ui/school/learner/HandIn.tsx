@@ -2,10 +2,10 @@ import { Send } from 'lucide-react'
 import { lazy, Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import type { OwnSubmission } from '../../../../contract/school-learner.ts'
 import { isComplete, useAppStores, useLesson, useLessonStores, useUi } from '../../../stores/index.ts'
-import { Button, IconButton, tell, toast } from '../../design/index.ts'
+import { Button, IconButton, plainToast, toast } from '../../design/index.ts'
 import { useIsPhone } from '../../common/use-media-query.ts'
 import { usePassed } from '../../lesson/use-passed.ts'
-import { useAccount, usePresentClass } from '../use-school.ts'
+import { useAccount, useCurrentClass } from '../use-school.ts'
 import { pointsText } from './grade-text.ts'
 import { useHandIn, useLastStep } from './use-hand-in.ts'
 import { useIsOwnLesson, useStanding, useStandings } from './use-standings.ts'
@@ -68,7 +68,7 @@ function AsGuest({ isOpen, onOpen, onClose }: DialogState) {
 /** It stays when its dialog closes, so that the learner can go on working until the grade arrives. */
 function AsMember({ isOpen, onOpen, onClose }: DialogState) {
   const { id } = useLesson()
-  const present = usePresentClass()
+  const present = useCurrentClass()
   const isKnown = useStanding(id) !== undefined
   const { reload: reloadStandings } = useStandings()
   const { data: submissions, problem: notLoaded, reload } = useSubmissions(id)
@@ -125,7 +125,7 @@ function useArrivingGrade(latest: OwnSubmission | undefined, isShown: boolean): 
       const outcome = result.isUngraded
         ? 'could not be graded'
         : `has earned ${pointsText(result.points, result.pointsMax)}`
-      tell(`Your submission ${outcome}. “${sitting ? 'Get a grade' : 'Hand in'}” shows the details.`)
+      plainToast(`Your submission ${outcome}. “${sitting ? 'Get a grade' : 'Hand in'}” shows the details.`)
     }
     // Only Check marks a lesson as finished, and a learner may have handed in without it.
     const shown = isShown ? latest?.result : result

@@ -2,12 +2,12 @@ import { Link, useLocation } from 'wouter'
 import { useStore } from 'zustand/react'
 import type { OwnStanding, OwnSubmission } from '../../../../contract/school-learner.ts'
 import { useLesson, useWorkspace } from '../../../stores/index.ts'
-import { fingerprintOf, isHandedIn } from '../../../stores/school/hand-in.ts'
+import { fingerprintSubmission, isHandedIn } from '../../../stores/school/hand-in.ts'
 import { Dialog } from '../../design/Dialog.tsx'
 import { Button } from '../../design/index.ts'
 import { Problem } from '../parts.tsx'
 import { SignIn } from '../SignIn.tsx'
-import { usePresentClass, useSchool } from '../use-school.ts'
+import { useCurrentClass, useSchool } from '../use-school.ts'
 import { ClassChoice } from './ClassChoice.tsx'
 import { gradeText, rulesText, warningText } from './grade-text.ts'
 import { SubmissionResult } from './SubmissionResult.tsx'
@@ -25,7 +25,7 @@ interface HandInDialogProps {
 
 export function HandInDialog({ latest, isBusy, problem, onHandIn, onClose }: HandInDialogProps) {
   const { id, sitting } = useLesson()
-  const present = usePresentClass()
+  const present = useCurrentClass()
   const standing = useStanding(id)
   const isUnknown = useStandings().problem !== '' && standing === undefined
   return (
@@ -73,7 +73,7 @@ export function HandInDialog({ latest, isBusy, problem, onHandIn, onClose }: Han
 function Cost({ standing }: { standing: OwnStanding }) {
   const { sitting } = useLesson()
   const files = useWorkspace((workspace) => workspace.files)
-  if (!sitting && isHandedIn(standing, fingerprintOf(files)))
+  if (!sitting && isHandedIn(standing, fingerprintSubmission(files)))
     return <p>You have handed in these files. Sending them again takes no further attempt.</p>
   const warning = warningText(standing)
   return warning === '' ? null : <p className={styles.warning}>{warning}</p>

@@ -6,13 +6,13 @@ import { AppStoresProvider, pageTimers, useAppStores, useProgress } from '../../
 import { createStandings } from '../../../stores/school/standings.ts'
 import { SchoolSlotsContext, type SchoolSlots } from '../../common/school-slots.ts'
 import { Message } from '../../pages/Message.tsx'
-import { useAccount, usePresentClass, useSchool } from '../use-school.ts'
+import { useAccount, useCurrentClass, useSchool } from '../use-school.ts'
 import { Agenda, NextStep } from './Agenda.tsx'
 import { ClassChoice } from './ClassChoice.tsx'
 import { timeText } from './grade-text.ts'
 import HandIn from './HandIn.tsx'
 import { LessonRules } from './LessonRules.tsx'
-import { marksOf, officialStores, unsentIn } from './official.tsx'
+import { buildLessonMarks, officialStores, listUnsubmittedLessons } from './official.tsx'
 import { useClassLessons } from './use-class-lessons.ts'
 import { StandingsContext, useIsLearner, useStandings } from './use-standings.ts'
 import { ABOUT_CHECK, whatIsSent } from './what-is-sent.ts'
@@ -23,7 +23,7 @@ const LESSON = /^\/(?:lesson|sitting)\/([^/]+\/[^/]+)/
 /** Surrounds every page of a school, and keeps the standings up to date on those that show them. */
 export function InSchool({ children }: { children: ReactNode }) {
   const school = useSchool()
-  const [account, present] = [useAccount(), usePresentClass()]
+  const [account, present] = [useAccount(), useCurrentClass()]
   const classId = account === null ? undefined : present?.id
   const store = useMemo(
     () => createStandings(school, classId, { timers: pageTimers, now: Date.now }),
@@ -65,13 +65,13 @@ function WithStandings({
   const byLesson = useProgress((progress) => progress.byLesson)
   const { standings } = useStandings()
   const isLearner = useIsLearner()
-  const isReported = usePresentClass()?.role === 'learner'
+  const isReported = useCurrentClass()?.role === 'learner'
   const isOfficial = isLearner && isList
   const official = useMemo(
     () => (isOfficial ? officialStores(stores, standings ?? [], byLesson) : stores),
     [isOfficial, stores, standings, byLesson],
   )
-  const unsent = unsentIn(stores.cards, standings ?? [], byLesson)
+  const unsent = listUnsubmittedLessons(stores.cards, standings ?? [], byLesson)
   const slots: SchoolSlots = {
     handIn: <HandIn />,
     rules: isLearner && <LessonRules />,
@@ -81,7 +81,7 @@ function WithStandings({
     ...(isOfficial && {
       agenda: <Agenda unsent={unsent} />,
       nextStep: <NextStep unsent={unsent} />,
-      marks: marksOf(stores.cards, standings ?? [], byLesson, unsent),
+      marks: buildLessonMarks(stores.cards, standings ?? [], byLesson, unsent),
     }),
   }
   const [location] = useLocation()

@@ -2,7 +2,7 @@ import { Link } from 'wouter'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { useChecks, useLesson, useProgress } from '../../../stores/index.ts'
 import { canImprove } from '../../../stores/school/standings.ts'
-import { usePresentClass } from '../use-school.ts'
+import { useCurrentClass } from '../use-school.ts'
 import { ClassChoice } from './ClassChoice.tsx'
 import { gradeText, rulesText } from './grade-text.ts'
 import styles from './learner.module.css'
@@ -19,7 +19,7 @@ const stateText = (standing: OwnStanding): string =>
 /** [SC15] The lesson's grade and rules in the present class, always in view below its text. */
 export function LessonRules() {
   const { id, sitting } = useLesson()
-  const present = usePresentClass()
+  const present = useCurrentClass()
   const standing = useStanding(id)
   const { problem } = useStandings()
   const wasChecked = useProgress(({ byLesson }) => Boolean(byLesson[id]?.total))

@@ -2,7 +2,7 @@ import { ExternalLink, Maximize, X } from 'lucide-react'
 import { useState, useSyncExternalStore } from 'react'
 import { useLocation } from 'wouter'
 import { useAppStores } from '../../../stores/index.ts'
-import { presentClass } from '../../../stores/school/client.ts'
+import { getCurrentClass } from '../../../stores/school/client.ts'
 import { useMediaQuery } from '../../common/use-media-query.ts'
 import { Button, IconButton } from '../../design/index.ts'
 import { useAction } from '../use-school.ts'
@@ -35,7 +35,7 @@ export default function SmallFrame() {
   if (!isSmall || isFull || isDismissed || !(document.fullscreenEnabled || canMove)) return null
   const handover = async () => {
     await schoolWork?.sync()
-    return { session: school!.ownSession()!, classId: presentClass(school!.store.getState())?.id, path }
+    return { session: school!.ownSession()!, classId: getCurrentClass(school!.store.getState())?.id, path }
   }
   return (
     <section className={styles.bar} aria-label="More room">

@@ -19,7 +19,7 @@ export const gradeText = ({ isExcused, points, pointsMax }: LessonStanding): str
   isExcused ? 'Excused' : points === null ? 'No grade yet' : pointsText(points, pointsMax)
 
 /** [SC78] Says how a grade came about, in words that suit both the learner and the staff. '' if nothing has happened. */
-export function explanationOf(standing: LessonStanding): string {
+export function explainGrade(standing: LessonStanding): string {
   const { isExcused, isOverridden, isOutdated, isRetired, points, pointsMax, waiting, handedIn } = standing
   const isByWork = !isExcused && !isOverridden
   return sentences(

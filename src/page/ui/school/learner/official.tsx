@@ -29,7 +29,7 @@ export function officialStores(stores: AppStores, standings: readonly OwnStandin
 }
 
 /** The lessons that have passed Check, but are not handed in. An exam hands itself in. */
-export const unsentIn = (
+export const listUnsubmittedLessons = (
   cards: readonly LessonCard[],
   standings: readonly OwnStanding[],
   checked: ByLesson,
@@ -39,7 +39,7 @@ export const unsentIn = (
       cards.some(({ id, isExam }) => id === one.lesson && !isExam) && isPassedButNotHandedIn(one, checked[one.lesson]),
   )
 
-export function marksOf(
+export function buildLessonMarks(
   cards: readonly LessonCard[],
   standings: readonly OwnStanding[],
   checked: ByLesson,

@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { useLocation } from 'wouter'
 import { closableToast } from '../../design/index.ts'
-import { usePresentClass, useSchool } from '../use-school.ts'
+import { useCurrentClass, useSchool } from '../use-school.ts'
 
 const REPLAY = /^\/school\/teach\/[^/]+\/replay\/[^/]+\/([^/]+\/[^/]+)/
 
@@ -11,7 +11,7 @@ const REPLAY = /^\/school\/teach\/[^/]+\/replay\/[^/]+\/([^/]+\/[^/]+)/
  */
 export function useClassLessons(isList: boolean, open: string | undefined): void {
   const school = useSchool()
-  const classId = usePresentClass()?.id
+  const classId = useCurrentClass()?.id
   const [address] = useLocation()
   const lesson = open ?? REPLAY.exec(address)?.[1]
   const isReplay = lesson !== open

@@ -3,11 +3,11 @@ import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import type { Account } from '../../../../contract/school.ts'
 import { SITTING_FILE } from '../../../../contract/sitting.ts'
 import { hasPassed, pageTimers, useAppStores, useChecks, useLessonStores, useWorkspace } from '../../../stores/index.ts'
-import { createHandIn, fingerprintOf, isHandedIn } from '../../../stores/school/hand-in.ts'
+import { createHandIn, fingerprintSubmission, isHandedIn } from '../../../stores/school/hand-in.ts'
 import { canImprove } from '../../../stores/school/standings.ts'
-import { tell } from '../../design/index.ts'
+import { plainToast } from '../../design/index.ts'
 import { usePassed } from '../../lesson/use-passed.ts'
-import { useAction, usePresentClass, useSchool, type Action } from '../use-school.ts'
+import { useAction, useCurrentClass, useSchool, type Action } from '../use-school.ts'
 import { useIsLearner, useStanding, useStandings } from './use-standings.ts'
 
 export const handsInByItself = (inClass: Account['classes'][number], { attemptsAllowed }: OwnStanding): boolean =>
@@ -24,7 +24,7 @@ export function useHandIn(onSettled: () => void): HandingIn {
   const school = useSchool()
   const { schoolWork } = useAppStores()
   const { lesson, workspace, sitting } = useLessonStores()
-  const present = usePresentClass()
+  const present = useCurrentClass()
   const standing = useStanding(lesson.id)
   const { reload } = useStandings()
   const [send] = useState(() =>
@@ -44,7 +44,7 @@ export function useHandIn(onSettled: () => void): HandingIn {
 
   const isPassed = usePassed() && !sitting
   const passing = useWorkspace(({ files }) => (isPassed ? files : null))
-  const fingerprint = useMemo(() => passing && fingerprintOf(passing), [passing])
+  const fingerprint = useMemo(() => passing && fingerprintSubmission(passing), [passing])
   const isLearner = useIsLearner()
   const isOwed =
     isLearner && fingerprint !== null && (!standing || (canImprove(standing) && !isHandedIn(standing, fingerprint)))
@@ -62,7 +62,7 @@ export function useHandIn(onSettled: () => void): HandingIn {
   useEffect(() => {
     if (!isDue || tried.current.has(fingerprint)) return
     tried.current.add(fingerprint)
-    handIn(() => tell(`Your work has passed, so it was handed in to ${present.name}.`))
+    handIn(() => plainToast(`Your work has passed, so it was handed in to ${present.name}.`))
   })
 
   return { ...action, isOwed, handIn: () => handIn() }

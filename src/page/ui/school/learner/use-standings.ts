@@ -4,7 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { useAppStores, useLessonStores } from '../../../stores/index.ts'
 import type { StandingsState } from '../../../stores/school/standings.ts'
-import { useAccount, usePresentClass } from '../use-school.ts'
+import { useAccount, useCurrentClass } from '../use-school.ts'
 
 export const StandingsContext = createContext<StoreApi<StandingsState> | null>(null)
 
@@ -16,7 +16,7 @@ export const useStanding = (id: string): OwnStanding | undefined =>
 
 /** Whether a learner is signed in. Staff can try handing in, but nothing is asked of them or closed to them. */
 export function useIsLearner(): boolean {
-  const [account, present] = [useAccount(), usePresentClass()]
+  const [account, present] = [useAccount(), useCurrentClass()]
   return account !== null && (present ? [present] : account.classes).some(({ role }) => role === 'learner')
 }
 

@@ -5,7 +5,7 @@ import { useResource } from '../use-school.ts'
 
 /** In ms. The pauses grow, because a whole class may be waiting just before a deadline. */
 const FIRST_PAUSE = 1000
-const LONGEST_PAUSE = 8000
+const MAX_POLL_INTERVAL_MS = 8000
 
 /** The learner's submissions of a lesson, latest first. They are reloaded while one waits for its grade. */
 export function useSubmissions(lesson: string): ReturnType<typeof useResource<OwnSubmission[]>> {
@@ -18,7 +18,7 @@ export function useSubmissions(lesson: string): ReturnType<typeof useResource<Ow
     const later = (): (() => void) =>
       pageTimers.after(pause, () => {
         reload()
-        pause = Math.min(pause * 1.2, LONGEST_PAUSE)
+        pause = Math.min(pause * 1.2, MAX_POLL_INTERVAL_MS)
         cancel = later()
       })
     let cancel = later()

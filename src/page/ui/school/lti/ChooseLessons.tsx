@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Choice, Chosen } from '../../../../contract/school-lti.ts'
+import type { Choice, DeepLinkResponse } from '../../../../contract/school-lti.ts'
 import { Button } from '../../design/index.ts'
 import { Form, SchoolPage } from '../parts.tsx'
 import { useSchool } from '../use-school.ts'
@@ -8,7 +8,7 @@ import styles from './lti.module.css'
 /** No lesson has this id. */
 const HOME = ''
 
-function returnToPlatform({ url, jwt }: Chosen): void {
+function returnToPlatform({ url, jwt }: DeepLinkResponse): void {
   const form = Object.assign(document.createElement('form'), { method: 'post', action: url })
   form.append(Object.assign(document.createElement('input'), { type: 'hidden', name: 'JWT', value: jwt }))
   document.body.append(form)
@@ -23,7 +23,7 @@ export function ChooseLessons({ choice: { ticket, isMultiple, lessons } }: { cho
   const hasAll = ids.every((id) => chosen.includes(id))
   const add = () => {
     const body = { ticket, lessons: ids.filter((id) => chosen.includes(id)), hasHome: chosen.includes(HOME) }
-    return school.request<Chosen>('POST', '/api/lti/choices', body).then(returnToPlatform)
+    return school.request<DeepLinkResponse>('POST', '/api/lti/choices', body).then(returnToPlatform)
   }
   const set = (some: readonly string[], isOn: boolean) =>
     setChosen([...chosen.filter((id) => isMultiple && !some.includes(id)), ...(isOn ? some : [])])

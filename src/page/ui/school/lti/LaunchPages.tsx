@@ -1,6 +1,6 @@
 import { useCallback } from 'react'
-import type { Entered, Launched, Login } from '../../../../contract/school-lti.ts'
-import { attempt } from '../../../stores/persist/storage.ts'
+import type { ActivityLaunch, LaunchResult, Login } from '../../../../contract/school-lti.ts'
+import { tryWebStorage } from '../../../stores/persist/storage.ts'
 import { useLoaded } from '../../common/use-loaded.ts'
 import { Button } from '../../design/index.ts'
 import { Problem, SchoolPage } from '../parts.tsx'
@@ -18,7 +18,7 @@ const SigningIn = ({ problem }: { problem: string }) => (
 
 /** [SC47] Where a learning platform sends the browser first. */
 export function LoginPage({ request }: { request: string }) {
-  if (attempt(() => true)) return <BeginLogin request={request} />
+  if (tryWebStorage(() => true)) return <BeginLogin request={request} />
   return (
     <SchoolPage title="Continue in a new tab">
       <p>Your browser does not let the course store your work inside another site’s page.</p>
@@ -43,9 +43,9 @@ function BeginLogin({ request }: { request: string }) {
 export function LaunchPage({ state, receipt }: { state: string; receipt: string }) {
   const school = useSchool()
   const finish = useCallback(async () => {
-    const proof = attempt(() => sessionStorage.getItem(keyOf(state))) ?? ''
-    attempt(() => sessionStorage.removeItem(keyOf(state)))
-    const launched = await school.request<Launched>('POST', '/api/lti/launches', { state, receipt, proof })
+    const proof = tryWebStorage(() => sessionStorage.getItem(keyOf(state))) ?? ''
+    tryWebStorage(() => sessionStorage.removeItem(keyOf(state)))
+    const launched = await school.request<LaunchResult>('POST', '/api/lti/launches', { state, receipt, proof })
     if ('choice' in launched) return launched
     school.keep(launched.session)
     if (launched.classId !== undefined) school.chooseClass(launched.classId)
@@ -59,7 +59,7 @@ export function LaunchPage({ state, receipt }: { state: string; receipt: string 
 }
 
 /** [SC82] */
-function CopiedCourse({ entered: { notice, classId, path } }: { entered: Entered }) {
+function CopiedCourse({ entered: { notice, classId, path } }: { entered: ActivityLaunch }) {
   const school = useSchool()
   return (
     <SchoolPage title="Check this class’s dates">

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { ENTRIES_IN_A_PAGE, type HistoryEntry, type Roster } from '../../../../contract/school-teach.ts'
+import { HISTORY_PAGE_SIZE, type HistoryEntry, type Roster } from '../../../../contract/school-teach.ts'
 import { Badge } from '../../design/index.ts'
 import { Problem } from '../parts.tsx'
 import { useResource } from '../use-school.ts'
@@ -99,7 +99,7 @@ export function History({ user, lesson }: View['history']) {
           </li>
         ))}
       </ol>
-      <Pager from={from} size={ENTRIES_IN_A_PAGE} shown={entries.length} total={null} onChange={setFrom} />
+      <Pager from={from} size={HISTORY_PAGE_SIZE} shown={entries.length} total={null} onChange={setFrom} />
     </>
   )
 }

@@ -1,11 +1,11 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
-import type { LessonFolder, Published } from '../../../../contract/lesson-folder.ts'
+import type { LessonFolder, PublishedEdition } from '../../../../contract/lesson-folder.ts'
 import type { ClassLessons, Upload } from '../../../../contract/school-lessons.ts'
 import { SchoolError } from '../../../stores/school/client.ts'
 import { Button } from '../../design/index.ts'
 import { Form } from '../parts.tsx'
-import { useAccount, usePresentClass, useResource, useSchool } from '../use-school.ts'
+import { useAccount, useCurrentClass, useResource, useSchool } from '../use-school.ts'
 import { Loading, Select } from './controls.tsx'
 import { Conflict } from './lessons/Conflict.tsx'
 import { Publishing } from './lessons/Publishing.tsx'
@@ -15,16 +15,16 @@ import { timeText } from './times.ts'
 interface PublishProps {
   folder: LessonFolder
   /** The editions that the draft continues, the latest first. */
-  published: readonly Published[]
+  published: readonly PublishedEdition[]
   /** The last upload that was made from the draft. */
   ownUpload: string | undefined
   onUploaded(id: string): void
-  onPublished(published: Published): void
+  onPublished(published: PublishedEdition): void
 }
 
 /** [SC101] Takes a lesson from the editor to a class. */
 export default function PublishLesson(props: PublishProps) {
-  const [account, present] = [useAccount(), usePresentClass()]
+  const [account, present] = [useAccount(), useCurrentClass()]
   const taught = account?.classes.filter(({ role }) => role === 'instructor') ?? []
   const [chosen, setChosen] = useState(props.published[0]?.classId ?? present?.id)
   const inClass = taught.find(({ id }) => id === chosen) ?? taught[0]

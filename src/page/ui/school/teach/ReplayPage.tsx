@@ -3,7 +3,7 @@ import { useCallback, useMemo } from 'react'
 import { Link } from 'wouter'
 import { LATEST_RUN, type Replay } from '../../../../contract/school-teach.ts'
 import { useAppStores, useChecks } from '../../../stores/index.ts'
-import { failureAmong, openReplay } from '../../../stores/school/open-replay.ts'
+import { findMatchingFailure, openReplay } from '../../../stores/school/open-replay.ts'
 import { LessonSkeleton } from '../../pages/LessonSkeleton.tsx'
 import { Message } from '../../pages/Message.tsx'
 import { Opened } from '../../pages/Opened.tsx'
@@ -52,7 +52,7 @@ function Replayed({ classId, lesson, replay }: { classId: string; lesson: string
 
 function About({ classId, replay }: { classId: string; replay: Replay }) {
   const { status, results } = useChecks((state) => state)
-  const [failure, [recorded]] = [failureAmong(results, replay), replay.failed]
+  const [failure, [recorded]] = [findMatchingFailure(results, replay), replay.failed]
   const outcome = (): string => {
     if (status === 'running') return 'The checks are running in your browser.'
     if (status !== 'done') return 'The checks could not run. The Checks panel says why.'

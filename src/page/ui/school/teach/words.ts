@@ -2,14 +2,14 @@ import type { Decision, Member, Policy } from '../../../../contract/school-teach
 import { plural } from '../../../../lib/plural.ts'
 import { timeText } from './times.ts'
 
-export const rounded = (points: number): number => +points.toFixed(2)
+export const roundToHundredths = (points: number): number => +points.toFixed(2)
 
-export const percent = (share: number): number => rounded(share * 100)
+export const percent = (share: number): number => roundToHundredths(share * 100)
 
 /** For a median, where decimals would suggest more than there is. */
 export const shareText = (share: number | null): string => (share === null ? '–' : `${Math.round(share * 100)}%`)
 
-export const listed = (...parts: (string | false)[]): string => parts.filter(Boolean).join(' · ')
+export const joinWithDots = (...parts: (string | false)[]): string => parts.filter(Boolean).join(' · ')
 
 /** Tells namesakes apart. */
 export const nameAndNumber = ({ name, entry }: Pick<Member, 'name' | 'entry'>): string =>
@@ -20,7 +20,7 @@ export function policyText({ opens, due, late, penaltyPerDay, attempts, extraMin
     penaltyPerDay > 0
       ? `late work loses ${percent(penaltyPerDay)}% a day, down to ${percent(late)}%`
       : `late work is worth ${percent(late)}%`
-  return listed(
+  return joinWithDots(
     opens !== null && `Opens ${timeText(opens)}`,
     due === null ? 'No deadline' : `Due ${timeText(due)} · ${penalty}`,
     attempts === null ? 'any number of attempts' : plural(attempts, 'attempt'),
@@ -31,8 +31,8 @@ export function policyText({ opens, due, late, penaltyPerDay, attempts, extraMin
 /** '' if it decides nothing. */
 export function decisionText(decision: Partial<Decision>): string {
   const { points, excused, extension, late, extraAttempts = 0, extraMinutes = 0, comment = '' } = decision
-  return listed(
-    points != null && `${plural(rounded(points), 'point')} by hand`,
+  return joinWithDots(
+    points != null && `${plural(roundToHundredths(points), 'point')} by hand`,
     excused === true && 'Excused',
     extension != null && `Extension until ${timeText(extension)}`,
     late != null && (late ? 'Counts as late' : 'Counts as on time'),

@@ -1,4 +1,4 @@
-import type { Tell } from './undo.ts'
+import type { ShowToast } from './undo.ts'
 
 export interface Command {
   id: string
@@ -40,7 +40,7 @@ export interface PageActions {
   goTo(path: string): void
   nextPane(): void
   /** Shows a short message about something that is not visible elsewhere. */
-  tell: Tell
+  tell: ShowToast
   /** Shows the effect of saving the code. Returns a function that replaces the words, if they are still shown. */
   saved(words: string): (later: string) => void
 }

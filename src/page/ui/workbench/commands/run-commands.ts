@@ -1,10 +1,13 @@
 import type { LessonStores, RunState } from '../../../stores/index.ts'
 import { heldBackText } from '../held-back-text.ts'
 import { whenUp } from '../wait-for-service.ts'
-import type { Tell } from './undo.ts'
+import type { ShowToast } from './undo.ts'
 
 /** Applies the edits to the running lab at once, and reports their effect. `say` returns a way to correct its words. */
-export async function apply(run: LessonStores['run'], say: (words: string) => (later: string) => void): Promise<void> {
+export async function applyEditsNow(
+  run: LessonStores['run'],
+  say: (words: string) => (later: string) => void,
+): Promise<void> {
   const restarted = await run.getState().applyEdits()
   const { held, stale } = run.getState()
   const words = (verb: string) => {
@@ -21,7 +24,7 @@ export async function apply(run: LessonStores['run'], say: (words: string) => (l
 }
 
 /** Starts the lab from the beginning. If that replaced a run with requests or faults, it can be brought back. */
-export async function runAgain(run: () => RunState, tell: Tell): Promise<void> {
+export async function runAgain(run: () => RunState, tell: ShowToast): Promise<void> {
   const { replaced: before } = run()
   await run().start()
   const { replaced, status } = run()

@@ -9,7 +9,11 @@ const OF_FREE_LABS = /^(run|stop|places|pause|step|speed-.*|report|panel-experim
 const COPIES = /^(share|copy-to-playground)$/
 
 /** Fits the commands to a drill or an exam. Those of other lessons stay as they are. */
-export function inSitting(commands: Command[], { lesson, sitting, run }: LessonStores, page: PageActions): Command[] {
+export function adaptCommandsToSitting(
+  commands: Command[],
+  { lesson, sitting, run }: LessonStores,
+  page: PageActions,
+): Command[] {
   if (lesson.sitting === undefined) return commands
   const own = commands.filter(({ id }) => !OF_LESSONS.test(id))
   if (sitting === undefined)

@@ -1,27 +1,27 @@
 import type { Loss, WorkspaceState } from '../../../stores/index.ts'
 
 /** Shows a short message about what was done, with a button for the next action. */
-export type Tell = (words: string, action?: { title: string; run(): void }) => void
+export type ShowToast = (words: string, action?: { title: string; run(): void }) => void
 
 interface Workspace {
   getState(): WorkspaceState
 }
 
 /** Deletes a file or a folder, and says how to get it back. */
-export function deleteFile(workspace: Workspace, path: string, tell: Tell): void {
+export function deleteFile(workspace: Workspace, path: string, tell: ShowToast): void {
   workspace.getState().remove(path)
   offerUndo(workspace, `Deleted ${path}.`, tell)
 }
 
 /** Shows a message with a button that undoes the latest loss. */
-export function offerUndo(workspace: Workspace, words: string, tell: Tell): void {
+export function offerUndo(workspace: Workspace, words: string, tell: ShowToast): void {
   const loss = workspace.getState().lost.at(-1)
   if (loss === undefined) tell(words)
   else tell(words, { title: 'Undo', run: () => bringBack(workspace, loss, tell) })
 }
 
 /** Returns one command for each loss, the latest first. */
-export function undos(workspace: Workspace, tell: Tell) {
+export function listUndoCommands(workspace: Workspace, tell: ShowToast) {
   return workspace
     .getState()
     .lost.map((loss, i) => ({
@@ -34,7 +34,7 @@ export function undos(workspace: Workspace, tell: Tell) {
     .reverse()
 }
 
-function bringBack(workspace: Workspace, loss: Loss, tell: Tell): void {
+function bringBack(workspace: Workspace, loss: Loss, tell: ShowToast): void {
   // The loss may have been undone in the palette while the notice is still shown.
   if (!workspace.getState().lost.includes(loss)) return
   const problem = workspace.getState().bringBack(loss)

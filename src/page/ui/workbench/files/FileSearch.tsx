@@ -7,7 +7,7 @@ import { useLessonStores, useUi } from '../../../stores/index.ts'
 import { takeTyping } from '../../common/early-input.ts'
 import { classes, IconButton } from '../../design/index.ts'
 import { editorActions } from '../../editor/actions.ts'
-import { MOST_LINES, type Found, type FoundLine, type Query, type SearchResult } from './find-in-files.ts'
+import { MAX_MATCHED_LINES, type FileMatches, type FoundLine, type Query, type SearchResult } from './find-in-files.ts'
 import { Tree, type TreeRow } from '../../design/Tree.tsx'
 import { useSearch } from './use-search.ts'
 import styles from './files.module.css'
@@ -87,14 +87,14 @@ export function FileSearch() {
 function summaryOf(result: SearchResult): string {
   if ('error' in result) return result.error
   const { files, isCut } = result
-  if (isCut) return `Only the first ${MOST_LINES} lines are shown. Narrow the search to see the rest.`
+  if (isCut) return `Only the first ${MAX_MATCHED_LINES} lines are shown. Narrow the search to see the rest.`
   if (files.length === 0) return 'No results'
   return `${plural(files.flatMap(({ lines }) => lines).length, 'line')} in ${plural(files.length, 'file')}`
 }
 
 type ResultRow = TreeRow & { path: string } & ({ count: number } | FoundLine)
 
-function Results({ files }: Pick<Found, 'files'>) {
+function Results({ files }: Pick<FileMatches, 'files'>) {
   const revealCode = useUi((ui) => ui.revealCode)
   const [collapsed, setCollapsed] = useState<readonly string[]>([])
   const [selected, setSelected] = useState('')

@@ -1,11 +1,11 @@
 import { Suspense, useEffect, useMemo, useRef, useState, type MouseEvent } from 'react'
 import { Columns2, Copy, Ellipsis, FilePlus, Pencil, PencilLine, Trash2 } from 'lucide-react'
 import { isWithin } from '../../../stores/files.ts'
-import { editsOf } from '../../../../contract/files.ts'
+import { computeFileEdits } from '../../../../contract/files.ts'
 import { plural } from '../../../../lib/plural.ts'
 import { canEdit, useLessonStores, useWorkspace } from '../../../stores/index.ts'
 import { deleteFile } from '../commands/undo.ts'
-import { Button, Mark, Menu, tell, type MenuEntry } from '../../design/index.ts'
+import { Button, Mark, Menu, plainToast, type MenuEntry } from '../../design/index.ts'
 import { editorActions } from '../../editor/actions.ts'
 import { useProblems } from '../../editor/use-markers.ts'
 import type { Naming } from '../NameDialog.tsx'
@@ -29,7 +29,7 @@ export function FileTree() {
   const [naming, setNaming] = useState<Naming | null>(null)
   const own = lesson.milestone === undefined ? [] : Object.keys(files).filter((path) => !Object.hasOwn(start, path))
   const { rows, toggle } = useRows(Object.keys(files), [active, ...own])
-  const edited = useMemo(() => Object.keys(editsOf(start, files)), [start, files])
+  const edited = useMemo(() => Object.keys(computeFileEdits(start, files)), [start, files])
   const frame = useRef<HTMLDivElement>(null)
   useEffect(() => {
     frame.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' })
@@ -43,7 +43,7 @@ export function FileTree() {
   const refocus = () =>
     requestAnimationFrame(() => frame.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus())
   const remove = ({ id }: FileRow) => {
-    deleteFile(workspace, id, tell)
+    deleteFile(workspace, id, plainToast)
     refocus()
   }
   const endNaming = () => {

@@ -1,8 +1,8 @@
-import { contentOf, type FileEdits } from '../../../../contract/files.ts'
+import { toFileContent, type FileEdits } from '../../../../contract/files.ts'
 import { LIMITS } from '../../../../contract/limits.ts'
 import { pathProblem } from '../../../stores/files.ts'
 import { canEdit, type WorkspaceStore } from '../../../stores/workspace.ts'
-import { offerUndo, type Tell } from '../commands/undo.ts'
+import { offerUndo, type ShowToast } from '../commands/undo.ts'
 
 /** Opens the browser's file chooser. */
 export function pickFiles(onPick: (files: File[]) => void): void {
@@ -12,7 +12,7 @@ export function pickFiles(onPick: (files: File[]) => void): void {
 }
 
 /** [U57] Puts files from the learner's computer beside the open file. */
-export async function addFiles(workspace: WorkspaceStore, picked: readonly File[], tell: Tell): Promise<void> {
+export async function addFiles(workspace: WorkspaceStore, picked: readonly File[], tell: ShowToast): Promise<void> {
   if (picked.length === 0) return
   if (picked.reduce((sum, { size }) => sum + size, 0) > LIMITS.folderBytes)
     return tell(`Nothing was added: a project holds at most ${LIMITS.folderBytes / 2 ** 20} MB.`)
@@ -21,7 +21,7 @@ export async function addFiles(workspace: WorkspaceStore, picked: readonly File[
   for (const file of picked) {
     const bytes = await file.arrayBuffer().catch(() => null)
     if (bytes === null) return tell(`Nothing was added: ${file.name} could not be read.`)
-    edits[folder + file.name] = contentOf(new Uint8Array(bytes))
+    edits[folder + file.name] = toFileContent(new Uint8Array(bytes))
   }
   const { files, hold, applyEdits } = workspace.getState()
   const paths = Object.keys(edits)

@@ -16,15 +16,15 @@ export interface FoundLine {
   pieces: string[]
 }
 
-export interface Found {
+export interface FileMatches {
   files: { path: string; lines: FoundLine[] }[]
-  /** More than `MOST_LINES` lines match. */
+  /** More than `MAX_MATCHED_LINES` lines match. */
   isCut: boolean
 }
 
-export type SearchResult = Found | { error: string }
+export type SearchResult = FileMatches | { error: string }
 
-export const MOST_LINES = 500
+export const MAX_MATCHED_LINES = 500
 /** How many characters of a line are shown before its first match, and from there on. */
 const SHOWN = { before: 14, after: 160 }
 
@@ -38,7 +38,7 @@ export function findInFiles(texts: Readonly<Record<string, string>>, query: Quer
     // Browsers put the pattern itself before the reason.
     return { error: `This is not a valid regular expression: ${String(error).split(': ').at(-1)!.toLowerCase()}.` }
   }
-  const files: Found['files'] = []
+  const files: FileMatches['files'] = []
   let count = 0
   for (const path of Object.keys(texts).sort()) {
     // The editor does not count a byte order mark as a column.
@@ -47,7 +47,7 @@ export function findInFiles(texts: Readonly<Record<string, string>>, query: Quer
     for (const [i, text] of lines.entries()) {
       const found = findInLine(text, pattern)
       if (found === null) continue
-      if (++count > MOST_LINES) return { files, isCut: true }
+      if (++count > MAX_MATCHED_LINES) return { files, isCut: true }
       if (files.at(-1)?.path !== path) files.push({ path, lines: [] })
       files.at(-1)!.lines.push({ line: i + 1, ...found })
     }

@@ -1,23 +1,23 @@
 import type { AppStores, LessonStores } from '../../../stores/index.ts'
 import type { Command } from '../commands/command.ts'
-import { keepTyping } from '../../common/early-input.ts'
-import { PHONE } from '../../common/phone.ts'
-import { PANE } from '../panes.ts'
+import { bufferTyping } from '../../common/early-input.ts'
+import { PHONE_MEDIA_QUERY } from '../../common/phone.ts'
+import { PANE_ATTRIBUTE } from '../panes.ts'
 import { isLargeProject, sidebarView } from './sidebar-view.ts'
 
 export function sidebarCommands({ settings }: AppStores, stores: LessonStores): Command[] {
   const ui = stores.ui.getState()
   const toggleTree = () => {
-    const isPhone = window.matchMedia(PHONE).matches
+    const isPhone = window.matchMedia(PHONE_MEDIA_QUERY).matches
     const view = sidebarView({ ...ui, ...settings.getState(), isLarge: isLargeProject(stores), isPhone })
     // While the code is out of view, the key brings it back with its tree.
-    const isShown = view === 'files' && document.querySelector(`[${PANE}=code]`)?.checkVisibility() === true
+    const isShown = view === 'files' && document.querySelector(`[${PANE_ATTRIBUTE}=code]`)?.checkVisibility() === true
     if (!isPhone) settings.getState().setFileTree(isShown ? 'hidden' : 'shown')
     if (isShown) ui.closeSidebar()
     else ui.showSidebar('files')
   }
   const search = () => {
-    keepTyping('search')
+    bufferTyping('search')
     ui.showSidebar('search')
   }
   return [

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { textsOf } from '../../../../contract/files.ts'
+import { selectTextFiles } from '../../../../contract/files.ts'
 import { useWorkspace } from '../../../stores/index.ts'
 import type { Query, SearchResult } from './find-in-files.ts'
 
@@ -34,7 +34,7 @@ export function useSearch(query: Query): SearchResult | null {
         if (data === 'started') timer = setTimeout(() => finish({ error: TOO_SLOW }), LIMIT_MS)
         else finish(data)
       }
-      worker.postMessage({ texts: textsOf(files), query })
+      worker.postMessage({ texts: selectTextFiles(files), query })
     }, PAUSE_MS)
     return stop
   }, [files, query])

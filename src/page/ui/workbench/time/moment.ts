@@ -2,7 +2,14 @@ import { useMemo } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
 import { useLessonStores, useRun, useViewedLog, isLive, type LogSource } from '../../../stores/index.ts'
-import { countAt, fold, keptStates, type Fold, type Reducer, type View } from '../../../../views/reducers/index.ts'
+import {
+  countAt,
+  fold,
+  createFoldSnapshots,
+  type Fold,
+  type Reducer,
+  type View,
+} from '../../../../views/reducers/index.ts'
 import { useViewPosition } from './InTurn.tsx'
 
 /** The log and the moment that the panels show. */
@@ -25,7 +32,7 @@ export interface Moment {
 export function useMoment(): Moment {
   const { source, events, version, end } = useViewedLog()
   const { cursor, selectedSeq } = useViewPosition()
-  const count = countFor(events, cursor, selectedSeq)
+  const count = countEventsUpTo(events, cursor, selectedSeq)
   const past = cursor !== null && (cursor < end || count < events.length)
   const now = past ? cursor : end
   return useMemo(
@@ -44,7 +51,7 @@ export function useLogName({ source }: Pick<Moment, 'source'>): string {
  * Returns the number of events up to a moment. Several events may share it; a selected one then counts as the last that
  * has happened. `seq` counts from 0.
  */
-export function countFor(events: readonly LabEvent[], cursor: Ns | null, selected: number | null): number {
+export function countEventsUpTo(events: readonly LabEvent[], cursor: Ns | null, selected: number | null): number {
   if (cursor === null) return events.length
   if (selected !== null && events[selected]?.t === cursor) return selected + 1
   return countAt(events, cursor)
@@ -61,7 +68,7 @@ function sharedFold<S extends View>(reducer: Reducer<S>, events: readonly LabEve
   if (!ofLog) folds.set(events, (ofLog = new Map()))
   let found = ofLog.get(reducer)
   if (!found) {
-    const kept = keptStates<S>()
+    const kept = createFoldSnapshots<S>()
     ofLog.set(
       reducer,
       (found = { now: fold(reducer, events, kept), past: fold(reducer, events, kept) } as unknown as Record<

@@ -1,12 +1,12 @@
-import { isWire } from '../../../../contract/breakpoint.ts'
-import { endOf, logKey, type LessonStores } from '../../../stores/index.ts'
-import { countFor } from './moment.ts'
+import { isConnectionEvent } from '../../../../contract/breakpoint.ts'
+import { getLogEndTime, logKey, type LessonStores } from '../../../stores/index.ts'
+import { countEventsUpTo } from './moment.ts'
 
 /**
  * Moves to the event before or after the moment in view, ignoring events of connections. At the end of a paused run,
  * runs it up to the next event.
  */
-export function toEvent({ ui, run, checks }: LessonStores, way: 1 | -1): void {
+export function stepToEvent({ ui, run, checks }: LessonStores, way: 1 | -1): void {
   const { source, cursor, selectedSeq, select, backToNow } = ui.getState()
   const { events: own, status, canGoBack, step } = run.getState()
   const events =
@@ -15,13 +15,13 @@ export function toEvent({ ui, run, checks }: LessonStores, way: 1 | -1): void {
       : source.kind === 'left'
         ? source.run.events
         : (checks.getState().logs.get(logKey(source.id, source.seed)) ?? [])
-  const count = countFor(events, cursor, selectedSeq)
+  const count = countEventsUpTo(events, cursor, selectedSeq)
   let at = way === 1 ? count : count - 2
-  while (events[at] !== undefined && isWire(events[at]!)) at += way
+  while (events[at] !== undefined && isConnectionEvent(events[at]!)) at += way
   const event = events[at]
   if (event !== undefined) select(event.seq, event.t)
   else if (way === 1 && source.kind === 'run') {
-    if (cursor !== null && cursor < endOf(source, run.getState(), checks.getState())) backToNow()
+    if (cursor !== null && cursor < getLogEndTime(source, run.getState(), checks.getState())) backToNow()
     else if (status === 'paused' && canGoBack) {
       backToNow()
       step(true)

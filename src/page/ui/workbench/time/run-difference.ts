@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { commonPrefixLength, useDisplayedLog, useRun, type LeftRun } from '../../../stores/index.ts'
+import { commonPrefixLength, useDisplayedLog, useRun, type AbandonedRun } from '../../../stores/index.ts'
 import { firstDifference, type Difference } from '../../../../views/reducers/index.ts'
 import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
@@ -7,7 +7,7 @@ import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
  * Returns the last run that the learner left by going back, and the first difference from it since then; null if there
  * is none.
  */
-export function useLeftRun(): { run: LeftRun; difference: Difference | null } | null {
+export function useAbandonedRun(): { run: AbandonedRun; difference: Difference | null } | null {
   const run = useRun((state) => state.left.at(-1))
   const events = useDisplayedLog((log) => log.events)
   const version = useDisplayedLog((log) => log.version)

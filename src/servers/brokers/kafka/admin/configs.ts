@@ -1,9 +1,9 @@
 import { DEFAULTS, type Config } from '../config.ts'
-import { topicsKnown } from '../cluster/cluster.ts'
-import { answerAgreed, revise } from '../cluster/quorum.ts'
-import { peerOf, type Broker, type Caller, type Topic } from '../state.ts'
+import { getDraftTopics } from '../cluster/cluster.ts'
+import { answerAgreed, reviseImage } from '../cluster/quorum.ts'
+import { getCallerProcess, type Broker, type Caller, type Topic } from '../state.ts'
 import { emitError } from '../events.ts'
-import { brokerValue, complaint, TOPIC_CONFIGS } from '../topic-config.ts'
+import { brokerValue, validateTopicConfig, TOPIC_CONFIGS } from '../topic-config.ts'
 import { ERRORS } from '../wire/errors.ts'
 import type { ALTER_CONFIGS, DESCRIBE_CONFIGS, INCREMENTAL_ALTER_CONFIGS } from '../wire/config-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
@@ -148,16 +148,16 @@ function change(
       ERRORS.INVALID_REQUEST,
       `Cannot update these configs dynamically: they belong to resource type ${type}`,
     )
-  const topic = topicsKnown(broker).get(name)
+  const topic = getDraftTopics(broker).get(name)
   if (topic === undefined) return refuse(ERRORS.UNKNOWN_TOPIC_OR_PARTITION, `The topic '${name}' does not exist.`)
   const values = next(topic.config)
   for (const [key, value] of values) {
-    const wrong = complaint(key, value)
+    const wrong = validateTopicConfig(key, value)
     if (wrong !== null) return refuse(ERRORS.INVALID_CONFIG, wrong)
   }
   if (!validateOnly) {
-    revise(broker, (image) =>
-      Object.assign(image.topics.get(name)!, { config: [...values], by: peerOf(broker, caller) }),
+    reviseImage(broker, (image) =>
+      Object.assign(image.topics.get(name)!, { config: [...values], by: getCallerProcess(broker, caller) }),
     )
   }
   return { errorCode: 0, errorMessage: null }

@@ -1,6 +1,6 @@
 import type { Broker, Caller } from '../state.ts'
 import { emitError } from '../events.ts'
-import { metadataOf } from '../group/group.ts'
+import { getMemberMetadata } from '../group/group.ts'
 import { ERRORS } from '../wire/errors.ts'
 import type { DELETE_GROUPS, DESCRIBE_GROUPS, LIST_GROUPS } from '../wire/admin-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
@@ -25,7 +25,7 @@ export function describeGroups(
           groupInstanceId: member.instanceId,
           clientId: member.clientId,
           clientHost: `/${member.process}`,
-          memberMetadata: settled ? metadataOf(member, group.protocol) : new Uint8Array(0),
+          memberMetadata: settled ? getMemberMetadata(member, group.protocol) : new Uint8Array(0),
           memberAssignment: member.assignment,
         })),
       }

@@ -1,5 +1,5 @@
 import { advanceStart } from '../log/log.ts'
-import { leads, partitionOf, type Broker } from '../state.ts'
+import { leads, getPartition, type Broker } from '../state.ts'
 import { emitRemoved } from '../log/cleaning.ts'
 import { ERRORS } from '../wire/errors.ts'
 import type { DELETE_RECORDS } from '../wire/admin-apis.ts'
@@ -22,7 +22,7 @@ export function deleteRecords(
 }
 
 function cut(broker: Broker, name: string, index: number, offset: number): { lowWatermark: number; errorCode: number } {
-  const partition = partitionOf(broker.state, name, index)
+  const partition = getPartition(broker.state, name, index)
   if (partition === undefined) return { lowWatermark: -1, errorCode: ERRORS.UNKNOWN_TOPIC_OR_PARTITION }
   if (!leads(broker.state, partition)) return { lowWatermark: -1, errorCode: ERRORS.NOT_LEADER_OR_FOLLOWER }
   const to = offset === -1 ? partition.log.highWatermark : offset

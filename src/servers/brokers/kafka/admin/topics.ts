@@ -1,11 +1,11 @@
-import { numberOf } from '../config.ts'
-import { createTopic, topicsKnown } from '../cluster/cluster.ts'
-import { alive, newPartitionImage, spread, type TopicImage } from '../cluster/image.ts'
-import { answerAgreed, revise } from '../cluster/quorum.ts'
-import { nameComplaint } from '../data/topics.ts'
-import { peerOf, type Broker, type Caller } from '../state.ts'
+import { getConfigNumber } from '../config.ts'
+import { createTopic, getDraftTopics } from '../cluster/cluster.ts'
+import { listLiveBrokerIds, newPartitionImage, assignReplicas, type TopicImage } from '../cluster/image.ts'
+import { answerAgreed, reviseImage } from '../cluster/quorum.ts'
+import { validateTopicName } from '../data/topics.ts'
+import { getCallerProcess, type Broker, type Caller } from '../state.ts'
 import { emitError } from '../events.ts'
-import { complaint } from '../topic-config.ts'
+import { validateTopicConfig } from '../topic-config.ts'
 import { ERRORS } from '../wire/errors.ts'
 import type { CREATE_PARTITIONS, CREATE_TOPICS, DELETE_TOPICS } from '../wire/admin-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
@@ -36,7 +36,7 @@ export function createTopics(
           asked.assignments.map((assignment) => [assignment.partitionIndex, assignment.brokerIds]),
         )
         const config = asked.configs.map((config): [string, string] => [config.name, config.value ?? ''])
-        createTopic(broker, asked.name, { partitions, replicas, config, assignments }, peerOf(broker, caller))
+        createTopic(broker, asked.name, { partitions, replicas, config, assignments }, getCallerProcess(broker, caller))
       }
       return {
         name: asked.name,
@@ -52,22 +52,24 @@ export function createTopics(
 
 function partitionsOf({ state }: Broker, asked: Asked): number {
   if (asked.assignments.length > 0) return asked.assignments.length
-  return asked.numPartitions === -1 ? numberOf(state.config, 'num.partitions') : asked.numPartitions
+  return asked.numPartitions === -1 ? getConfigNumber(state.config, 'num.partitions') : asked.numPartitions
 }
 
 function replicasOf({ state }: Broker, asked: Asked): number {
   if (asked.assignments.length > 0) return asked.assignments[0]!.brokerIds.length
-  return asked.replicationFactor === -1 ? numberOf(state.config, 'default.replication.factor') : asked.replicationFactor
+  return asked.replicationFactor === -1
+    ? getConfigNumber(state.config, 'default.replication.factor')
+    : asked.replicationFactor
 }
 
 function whyNot(broker: Broker, asked: Asked): Refusal | null {
-  if (topicsKnown(broker).has(asked.name))
+  if (getDraftTopics(broker).has(asked.name))
     return refuse(ERRORS.TOPIC_ALREADY_EXISTS, `Topic '${asked.name}' already exists.`)
-  const name = nameComplaint(asked.name)
+  const name = validateTopicName(asked.name)
   if (name !== null) return refuse(ERRORS.INVALID_TOPIC_EXCEPTION, name)
   for (const { name: key, value } of asked.configs) {
     if (value === null) return refuse(ERRORS.INVALID_CONFIG, `Null value not supported for topic configs: ${key}`)
-    const wrong = complaint(key, value)
+    const wrong = validateTopicConfig(key, value)
     if (wrong !== null) return refuse(ERRORS.INVALID_CONFIG, wrong)
   }
   if (asked.assignments.length > 0) return wrongAssignment(broker, asked)
@@ -76,7 +78,7 @@ function whyNot(broker: Broker, asked: Asked): Refusal | null {
   if (asked.replicationFactor !== -1 && asked.replicationFactor <= 0) {
     return refuse(ERRORS.INVALID_REPLICATION_FACTOR, 'Replication factor was set to an invalid non-positive value.')
   }
-  const brokers = alive(broker.state.quorum.draft).length
+  const brokers = listLiveBrokerIds(broker.state.quorum.draft).length
   const replicas = replicasOf(broker, asked)
   return replicas <= brokers
     ? null
@@ -93,7 +95,7 @@ function wrongAssignment(broker: Broker, asked: Asked): Refusal | null {
       'A manual partition assignment was specified, but replication factor or number of partitions was not set to -1.',
     )
   }
-  const known = new Set(alive(broker.state.quorum.draft))
+  const known = new Set(listLiveBrokerIds(broker.state.quorum.draft))
   const strange = asked.assignments.flatMap((assignment) => assignment.brokerIds).find((id) => !known.has(id))
   return strange === undefined
     ? null
@@ -110,7 +112,7 @@ export function deleteTopics(
 ): Answer<typeof DELETE_TOPICS> | null {
   return answerAgreed<Answer<typeof DELETE_TOPICS>>(broker, caller, {
     responses: request.topicNames.map((name) => {
-      if (!topicsKnown(broker).has(name)) {
+      if (!getDraftTopics(broker).has(name)) {
         emitError(broker, caller, ERRORS.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic ${name}`, name)
         return {
           name,
@@ -118,9 +120,9 @@ export function deleteTopics(
           errorMessage: 'This server does not host this topic-partition.',
         }
       }
-      revise(broker, (image) => {
+      reviseImage(broker, (image) => {
         image.topics.delete(name)
-        image.deletedBy = peerOf(broker, caller)
+        image.deletedBy = getCallerProcess(broker, caller)
       })
       return { name, errorCode: 0 }
     }),
@@ -134,24 +136,24 @@ export function createPartitions(
 ): Answer<typeof CREATE_PARTITIONS> | null {
   return answerAgreed<Answer<typeof CREATE_PARTITIONS>>(broker, caller, {
     results: request.topics.map(({ name, count, assignments }) => {
-      const refusal = whyNoMore(topicsKnown(broker).get(name), count, assignments)
+      const refusal = whyNoMore(getDraftTopics(broker).get(name), count, assignments)
       if (refusal !== null) {
         emitError(broker, caller, refusal.errorCode, refusal.errorMessage, name)
         return { name, ...refusal }
       }
       if (!request.validateOnly) {
-        revise(broker, (image) => {
+        reviseImage(broker, (image) => {
           const topic = image.topics.get(name)!
           const places =
             assignments?.map((assignment) => assignment.brokerIds) ??
-            spread(
+            assignReplicas(
               image,
               topic.partitions.length,
               count - topic.partitions.length,
               topic.partitions[0]!.replicas.length,
             )
           topic.partitions.push(...places.map((replicas) => newPartitionImage(image, replicas)))
-          topic.by = peerOf(broker, caller)
+          topic.by = getCallerProcess(broker, caller)
         })
       }
       return { name, errorCode: 0, errorMessage: null }

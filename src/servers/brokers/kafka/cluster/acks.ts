@@ -2,17 +2,17 @@ import { answer, isWaiting } from '../connection.ts'
 import {
   after,
   leads,
-  partitionOf,
+  getPartition,
   type Broker,
   type Caller,
   type Partition,
   type ParkedAnswer,
-  type Place,
+  type AckTarget,
 } from '../state.ts'
-import { settingOf } from '../topic-config.ts'
+import { getTopicSetting } from '../topic-config.ts'
 import type { Api } from '../wire/api.ts'
 import { ERRORS } from '../wire/errors.ts'
-import type { Given } from '../wire/fields.ts'
+import type { FieldInput } from '../wire/fields.ts'
 import { API_BY_KEY } from '../wire/apis.ts'
 
 /** Returns the answer at once if there is nothing to wait for. Otherwise parks it until the places are replicated. */
@@ -20,10 +20,10 @@ export function answerReplicated<Q, R>(
   broker: Broker,
   caller: Caller,
   api: Api<Q, R>,
-  body: Given<R>,
-  places: Place[],
+  body: FieldInput<R>,
+  places: AckTarget[],
   timeoutMs: number,
-): Given<R> | null {
+): FieldInput<R> | null {
   const open = places.filter((place) => stateOf(broker, place) === 'waits')
   if (open.length === 0) return body
   const id = broker.state.nextParked++
@@ -31,17 +31,17 @@ export function answerReplicated<Q, R>(
   return null
 }
 
-function stateOf({ state }: Broker, place: Place): 'waits' | 'done' | number {
-  const partition = partitionOf(state, place.topic, place.index)
+function stateOf({ state }: Broker, place: AckTarget): 'waits' | 'done' | number {
+  const partition = getPartition(state, place.topic, place.index)
   if (partition === undefined || !leads(state, partition) || partition.leaderEpoch !== place.epoch)
     return place.lost ?? ERRORS.NOT_LEADER_OR_FOLLOWER
   if (partition.log.highWatermark < place.end) return 'waits'
-  const least = Number(settingOf(state.config, state.topics.get(place.topic)!, 'min.insync.replicas'))
+  const least = Number(getTopicSetting(state.config, state.topics.get(place.topic)!, 'min.insync.replicas'))
   return partition.isr.length < least ? ERRORS.NOT_ENOUGH_REPLICAS_AFTER_APPEND : 'done'
 }
 
 /** Checks the parked answers after a change in a partition: of its high watermark or its leader. */
-export function lookAtAcks(broker: Broker, partition: Partition): void {
+export function checkPendingAcks(broker: Broker, partition: Partition): void {
   for (const [id, parked] of broker.state.acks) {
     if (!parked.places.some((place) => place.topic === partition.topic && place.index === partition.index)) continue
     parked.places = parked.places.filter((place) => {
@@ -64,10 +64,10 @@ function finish(broker: Broker, id: number, parked: ParkedAnswer): void {
   broker.io.cancel(parked.timer)
   broker.state.acks.delete(id)
   if (isWaiting(broker, parked.caller))
-    answer(broker, parked.caller, API_BY_KEY.get(parked.caller.key)!, parked.body as Given<unknown>)
+    answer(broker, parked.caller, API_BY_KEY.get(parked.caller.key)!, parked.body as FieldInput<unknown>)
 }
 
-function fail(body: unknown, place: Place, errorCode: number): void {
+function fail(body: unknown, place: AckTarget, errorCode: number): void {
   let at = body as Record<string | number, unknown>
   for (const step of place.path) at = at[step] as Record<string | number, unknown>
   at['errorCode'] = errorCode

@@ -1,8 +1,8 @@
 import { toHex } from '../../../../lib/bytes.ts'
-import { numberOf } from '../config.ts'
+import { getConfigNumber } from '../config.ts'
 import { isInternal, OFFSETS_TOPIC, type Broker } from '../state.ts'
-import { newPartitionImage, spread, type Image } from './image.ts'
-import { revise, sendToController } from './quorum.ts'
+import { newPartitionImage, assignReplicas, type Image } from './image.ts'
+import { reviseImage, sendToController } from './quorum.ts'
 
 export interface Node {
   nodeId: number
@@ -11,7 +11,7 @@ export interface Node {
 }
 
 /** The live brokers of the agreed image, each with its address for the listener of this connection. */
-export function brokersOf({ io, state }: Broker, fd: number): Node[] {
+export function listLiveBrokers({ io, state }: Broker, fd: number): Node[] {
   const by = state.config.listeners.find((listener) => listener.listens === io.portOf(fd))?.name
   return [...state.image.brokers.values()]
     .filter((broker) => !broker.fenced)
@@ -26,10 +26,10 @@ export function brokersOf({ io, state }: Broker, fd: number): Node[] {
  * The controller's id for clients. They need not find it: any broker forwards the requests that only the controller
  * answers.
  */
-export const controllerOf = ({ state }: Broker): number => state.quorum.controller
+export const getControllerId = ({ state }: Broker): number => state.quorum.controller
 
 /** The topics that the controller knows, including those not agreed on yet. */
-export const topicsKnown = ({ state }: Broker): Image['topics'] => state.quorum.draft.topics
+export const getDraftTopics = ({ state }: Broker): Image['topics'] => state.quorum.draft.topics
 
 interface NewTopic {
   partitions: number
@@ -41,9 +41,9 @@ interface NewTopic {
 /** Adds a topic to the next image. Only for the controller. */
 export function createTopic(broker: Broker, name: string, given: NewTopic, by: string): void {
   const id = toHex(broker.io.random(16))
-  revise(broker, (image) => {
+  reviseImage(broker, (image) => {
     const from = image.topics.size
-    const places = spread(image, from, given.partitions, given.replicas)
+    const places = assignReplicas(image, from, given.partitions, given.replicas)
     const partitions = places.map((replicas, index) =>
       newPartitionImage(image, given.assignments?.get(index) ?? replicas),
     )
@@ -59,12 +59,15 @@ export function askForTopic(broker: Broker, topic: string, by: string): void {
 /** Creates a requested topic as controller, unless it exists by now. */
 export function createAsked(broker: Broker, name: string, by: string): void {
   const { config } = broker.state
-  if (topicsKnown(broker).has(name)) return
+  if (getDraftTopics(broker).has(name)) return
   if (!isInternal(name))
     return createTopic(
       broker,
       name,
-      { partitions: numberOf(config, 'num.partitions'), replicas: numberOf(config, 'default.replication.factor') },
+      {
+        partitions: getConfigNumber(config, 'num.partitions'),
+        replicas: getConfigNumber(config, 'default.replication.factor'),
+      },
       by,
     )
   const kind = name === OFFSETS_TOPIC ? 'offsets.topic' : 'transaction.state.log'
@@ -72,8 +75,8 @@ export function createAsked(broker: Broker, name: string, by: string): void {
     broker,
     name,
     {
-      partitions: numberOf(config, `${kind}.num.partitions`),
-      replicas: numberOf(config, `${kind}.replication.factor`),
+      partitions: getConfigNumber(config, `${kind}.num.partitions`),
+      replicas: getConfigNumber(config, `${kind}.replication.factor`),
       config: [
         ['cleanup.policy', 'compact'],
         ['compression.type', 'producer'],

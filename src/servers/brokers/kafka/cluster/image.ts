@@ -1,4 +1,4 @@
-import type { Place } from '../config.ts'
+import type { AdvertisedListener } from '../config.ts'
 
 /**
  * The metadata on which a cluster agrees: its brokers, its topics, and the leader of each partition. Plain data. A
@@ -18,7 +18,7 @@ export interface Image {
 
 interface BrokerImage {
   id: number
-  listeners: Place[]
+  listeners: AdvertisedListener[]
   incarnation: number
   /** The broker is excluded from the cluster, because it was silent for too long or has announced its shutdown. */
   fenced: boolean
@@ -56,7 +56,7 @@ export const newImage = (): Image => ({
 export const isNewer = (a: { term: number; version: number }, b: { term: number; version: number }): boolean =>
   a.term > b.term || (a.term === b.term && a.version > b.version)
 
-export const alive = (image: Image): number[] =>
+export const listLiveBrokerIds = (image: Image): number[] =>
   [...image.brokers.values()]
     .filter((broker) => !broker.fenced)
     .map((broker) => broker.id)
@@ -64,8 +64,8 @@ export const alive = (image: Image): number[] =>
 const isAlive = (image: Image, id: number): boolean => image.brokers.get(id)?.fenced === false
 
 /** Assigns replicas to each partition, so that all brokers lead about the same number. */
-export function spread(image: Image, from: number, count: number, replicas: number): number[][] {
-  const brokers = alive(image)
+export function assignReplicas(image: Image, from: number, count: number, replicas: number): number[][] {
+  const brokers = listLiveBrokerIds(image)
   return Array.from({ length: count }, (_, n) =>
     Array.from({ length: Math.min(replicas, brokers.length) }, (_, r) => brokers[(from + n + r) % brokers.length]!),
   )
@@ -133,12 +133,12 @@ export function unfence(
 export const PRODUCER_ID_BLOCK = 1000
 
 /** The image as it is sent to other nodes, because JSON has no maps. */
-export const packed = (image: Image): object => ({
+export const serializeImage = (image: Image): object => ({
   ...image,
   brokers: [...image.brokers.values()],
   topics: [...image.topics.values()],
 })
-export function unpacked(image: Image & { brokers: unknown; topics: unknown }): Image {
+export function deserializeImage(image: Image & { brokers: unknown; topics: unknown }): Image {
   const brokers = image.brokers as unknown as BrokerImage[]
   const topics = image.topics as unknown as TopicImage[]
   return {

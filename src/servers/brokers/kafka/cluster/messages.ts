@@ -1,5 +1,5 @@
 import type { BusMessage } from '../../../../contract/bus.ts'
-import type { Place } from '../config.ts'
+import type { AdvertisedListener } from '../config.ts'
 import type { Image } from './image.ts'
 
 /** The messages between the nodes of a cluster. The format is our own, because no client sees it. */
@@ -15,7 +15,7 @@ export type Message =
    */
   | { kind: 'lead'; term: number; agreed: Version; image: object | null }
   /** A node's answer to the heartbeat, with the version of the image that it has. */
-  | { kind: 'led'; term: number; has: Version; broker: { listeners: Place[]; incarnation: number } }
+  | { kind: 'led'; term: number; has: Version; broker: { listeners: AdvertisedListener[]; incarnation: number } }
   /** `leaving`: a broker announces its shutdown. `resigning`: so does a controller, whose draft already excludes it. */
   | { kind: 'leaving' }
   | { kind: 'resigning' }
@@ -65,5 +65,5 @@ export interface Version {
   term: number
   version: number
 }
-export type Said<K extends Message['kind']> = Extract<Message, { kind: K }> & { from: number }
+export type ReceivedMessage<K extends Message['kind']> = Extract<Message, { kind: K }> & { from: number }
 export type PackedImage = Image & { brokers: unknown; topics: unknown }

@@ -1,15 +1,15 @@
-import { answer, drop, free, isWaiting } from '../connection.ts'
+import { answer, drop, allowNextRequest, isWaiting } from '../connection.ts'
 import type { Broker } from '../state.ts'
 import { API_BY_KEY } from '../wire/apis.ts'
 import { applyImage } from './apply.ts'
 import { createAsked } from './cluster.ts'
 import { electMissing, fenceSilent, onIsr, onLeaving, onResign, register, registerSelf } from './controller.ts'
 import { PRODUCER_ID_BLOCK } from './image.ts'
-import type { Message, Said } from './messages.ts'
-import { dialled, hangUp, heard, parted, redial, sendToNode } from './peers.ts'
+import type { Message, ReceivedMessage } from './messages.ts'
+import { onDialResult, hangUp, decodePeerMessages, onPeerClosed, redial, sendToNode } from './peers.ts'
 import {
-  agree,
-  beat,
+  commitDraft,
+  sendControllerHeartbeat,
   isController,
   joinQuorum,
   onLead,
@@ -19,17 +19,17 @@ import {
   onVoted,
   quorumTimer,
   resign,
-  revise,
+  reviseImage,
   sendToController,
 } from './quorum.ts'
 import { followAgain, forgetFollower, onAppend, onAppended, onFollow, onTruncate } from './replication.ts'
 
 /** Handles requests that another broker has forwarded, and answers to requests that this broker has forwarded. */
 export interface ForwardHandlers {
-  forwarded(broker: Broker, said: Said<'forward'>, frame: Uint8Array): void
-  publish(broker: Broker, said: Said<'publish'>): void
-  mark(broker: Broker, said: Said<'mark'>): void
-  marked(broker: Broker, said: Said<'marked'>): void
+  forwarded(broker: Broker, said: ReceivedMessage<'forward'>, frame: Uint8Array): void
+  publish(broker: Broker, said: ReceivedMessage<'publish'>): void
+  mark(broker: Broker, said: ReceivedMessage<'mark'>): void
+  marked(broker: Broker, said: ReceivedMessage<'marked'>): void
 }
 
 export function startCluster(broker: Broker): void {
@@ -43,7 +43,7 @@ export function startCluster(broker: Broker): void {
 function startController(broker: Broker): void {
   registerSelf(broker)
   electMissing(broker)
-  beat(broker)
+  sendControllerHeartbeat(broker)
 }
 
 /** SIGTERM: hands the partitions that this broker leads to others before it ends. */
@@ -55,7 +55,7 @@ export function leaveCluster(broker: Broker): void {
 }
 
 export function receivePeerMessages(broker: Broker, fd: number, bytes: Uint8Array, hands: ForwardHandlers): void {
-  for (const { message, records, first } of heard(broker, fd, bytes)) {
+  for (const { message, records, first } of decodePeerMessages(broker, fd, bytes)) {
     // The connection is new, so data on the previous one may be lost.
     if (first) followAgain(broker, message.from)
     handlePeerMessage(broker, message, records, hands)
@@ -140,7 +140,7 @@ function handlePeerMessage(
 }
 
 function moreIds(broker: Broker, node: number): void {
-  revise(broker, (image) => {
+  reviseImage(broker, (image) => {
     const known = image.brokers.get(node)
     if (known === undefined) return
     known.producerIds = image.producerIds
@@ -188,13 +188,13 @@ function controllerChanged(broker: Broker): void {
   peers.answers = []
 }
 
-function onForwarded(broker: Broker, said: Said<'forwarded'>, frame: Uint8Array): void {
+function onForwarded(broker: Broker, said: ReceivedMessage<'forwarded'>, frame: Uint8Array): void {
   const { io, state } = broker
   const fd = state.peers.forwards.get(said.id)
   if (fd === undefined) return
   state.peers.forwards.delete(said.id)
   io.send(fd, frame)
-  free(broker, fd)
+  allowNextRequest(broker, fd)
 }
 
 export function clusterTimer(broker: Broker): void {
@@ -204,13 +204,13 @@ export function clusterTimer(broker: Broker): void {
   if (quorum.controller !== controller) controllerChanged(broker)
 }
 
-export function nodeDialled(broker: Broker, fd: number, ok: boolean): void {
-  const node = dialled(broker, fd, ok)
+export function onNodeConnected(broker: Broker, fd: number, ok: boolean): void {
+  const node = onDialResult(broker, fd, ok)
   if (node !== undefined) followAgain(broker, node)
 }
 
-export function nodeParted(broker: Broker, fd: number): void {
-  const node = parted(broker, fd)
+export function onNodeDisconnected(broker: Broker, fd: number): void {
+  const node = onPeerClosed(broker, fd)
   if (node === undefined || node < 0) return
   forgetFollower(broker, node)
   followAgain(broker, node)
@@ -225,7 +225,7 @@ export function settleCluster(broker: Broker, hands: ForwardHandlers): void {
   while (peers.own.length > 0 || quorum.revised || peers.leading.length > 0) {
     for (const message of peers.own.splice(0))
       handlePeerMessage(broker, { ...message, from: config.nodeId }, NOTHING, hands)
-    if (quorum.revised && agree(broker)) applied(broker)
+    if (quorum.revised && commitDraft(broker)) applied(broker)
     for (const node of new Set(peers.leading.splice(0))) sendToNode(broker, node, { kind: 'leading' })
   }
 }

@@ -1,5 +1,5 @@
 import { msToNs } from '../../../../lib/time.ts'
-import { newFrames, nextFrame, take } from '../wire/frames.ts'
+import { newFrames, nextFrame, appendChunk } from '../wire/frames.ts'
 import { Writer } from '../wire/writer.ts'
 import type { Broker, Peers } from '../state.ts'
 import type { Message } from './messages.ts'
@@ -72,7 +72,7 @@ const NOTHING = new Uint8Array(0)
 /**
  * Handles the result of opening a connection. Returns the node at the other end if the connection is one between nodes.
  */
-export function dialled({ io, state }: Broker, fd: number, ok: boolean): number | undefined {
+export function onDialResult({ io, state }: Broker, fd: number, ok: boolean): number | undefined {
   for (const [node, out] of state.peers.out) {
     if (out.fd !== fd) continue
     if (!ok) {
@@ -88,7 +88,7 @@ export function dialled({ io, state }: Broker, fd: number, ok: boolean): number 
 }
 
 /** Handles the end of a connection between nodes. Returns the node at its other end, if known. */
-export function parted({ state }: Broker, fd: number): number | undefined {
+export function onPeerClosed({ state }: Broker, fd: number): number | undefined {
   const into = state.peers.into.get(fd)
   state.peers.into.delete(fd)
   if (into !== undefined) return into.node
@@ -103,20 +103,20 @@ export function parted({ state }: Broker, fd: number): number | undefined {
 export const isPeer = ({ state }: Broker, fd: number): boolean =>
   state.peers.into.has(fd) || [...state.peers.out.values()].some((out) => out.fd === fd)
 
-export function peerCame({ state }: Broker, fd: number): void {
+export function acceptPeer({ state }: Broker, fd: number): void {
   state.peers.into.set(fd, { frames: newFrames(), node: -1 })
 }
 
 /** Returns the messages that are complete with these bytes. */
-export function heard(
+export function decodePeerMessages(
   broker: Broker,
   fd: number,
   bytes: Uint8Array,
 ): { message: Message & { from: number }; records: Uint8Array; first: boolean }[] {
   const into = broker.state.peers.into.get(fd)
-  const messages: ReturnType<typeof heard> = []
+  const messages: ReturnType<typeof decodePeerMessages> = []
   if (into === undefined) return messages
-  take(into.frames, bytes)
+  appendChunk(into.frames, bytes)
   for (let frame = nextFrame(into.frames); frame instanceof Uint8Array; frame = nextFrame(into.frames)) {
     const length = new DataView(frame.buffer, frame.byteOffset).getInt32(0)
     const message = JSON.parse(decoder.decode(frame.subarray(4, 4 + length))) as Message & { from: number }

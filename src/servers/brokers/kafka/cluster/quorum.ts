@@ -1,8 +1,8 @@
 import { msToNs, type Ns } from '../../../../lib/time.ts'
-import { numberOf } from '../config.ts'
+import { getConfigNumber } from '../config.ts'
 import type { Broker, Caller, Quorum } from '../state.ts'
-import { isNewer, newImage, packed, unpacked, type Image } from './image.ts'
-import type { PackedImage, Said, Version, Message } from './messages.ts'
+import { isNewer, newImage, serializeImage, deserializeImage, type Image } from './image.ts'
+import type { PackedImage, ReceivedMessage, Version, Message } from './messages.ts'
 import { redial, sendToNode, sendToSelf } from './peers.ts'
 
 export const newQuorum = (): Quorum => ({
@@ -51,8 +51,8 @@ export function joinQuorum(broker: Broker): void {
 function arm(broker: Broker): void {
   const { io, state } = broker
   const timeout =
-    numberOf(state.config, 'controller.quorum.fetch.timeout.ms') +
-    io.dice() * numberOf(state.config, 'controller.quorum.election.timeout.ms')
+    getConfigNumber(state.config, 'controller.quorum.fetch.timeout.ms') +
+    io.dice() * getConfigNumber(state.config, 'controller.quorum.election.timeout.ms')
   setTimer(broker, msToNs(Math.round(timeout)))
 }
 
@@ -81,10 +81,10 @@ function stand(broker: Broker, trial: boolean): void {
   arm(broker)
 }
 
-export function onVote(broker: Broker, said: Said<'vote'>): void {
+export function onVote(broker: Broker, said: ReceivedMessage<'vote'>): void {
   const { io, state } = broker
   const { quorum } = state
-  const timeout = msToNs(numberOf(state.config, 'controller.quorum.fetch.timeout.ms'))
+  const timeout = msToNs(getConfigNumber(state.config, 'controller.quorum.fetch.timeout.ms'))
   // A node that hears a controller does not vote for another.
   const content = quorum.role === 'controller' || (quorum.controller >= 0 && io.now - quorum.heardAt < timeout)
   const behind = isNewer(lastOf(quorum.draft), said.last)
@@ -106,7 +106,7 @@ export function onVote(broker: Broker, said: Said<'vote'>): void {
   sendToNode(broker, said.from, { kind: 'voted', term: quorum.term, granted, trial: false })
 }
 
-export function onVoted(broker: Broker, said: Said<'voted'>): boolean {
+export function onVoted(broker: Broker, said: ReceivedMessage<'voted'>): boolean {
   const { quorum } = broker.state
   if (!said.trial && said.term > quorum.term) follow(broker, said.term, -1)
   if (quorum.role !== 'candidate' || !said.granted || said.term !== quorum.term + (said.trial ? 1 : 0)) return false
@@ -149,7 +149,7 @@ function follow(broker: Broker, term: number, controller: number): void {
 /**
  * Makes the next version of the image. It takes effect only once a majority has it; a single node is its own majority.
  */
-export function revise(broker: Broker, change: (image: Image) => void): Version {
+export function reviseImage(broker: Broker, change: (image: Image) => void): Version {
   const { quorum, image } = broker.state
   const alone = idsOf(broker).length === 1
   const draft = alone ? image : structuredClone(quorum.draft)
@@ -170,12 +170,12 @@ function lead(broker: Broker, node: number): void {
     kind: 'lead',
     term: quorum.term,
     agreed: lastOf(image),
-    image: upToDate ? null : packed(quorum.draft),
+    image: upToDate ? null : serializeImage(quorum.draft),
   })
 }
 
 /** Handles a controller's heartbeat. Returns true if a newer image is agreed on. */
-export function onLead(broker: Broker, said: Said<'lead'>): boolean {
+export function onLead(broker: Broker, said: ReceivedMessage<'lead'>): boolean {
   const { io, state } = broker
   const { quorum, config } = state
   if (said.term >= quorum.term) {
@@ -184,7 +184,7 @@ export function onLead(broker: Broker, said: Said<'lead'>): boolean {
     quorum.heardAt = io.now
     arm(broker)
     if (said.image !== null) {
-      const draft = unpacked(said.image as PackedImage)
+      const draft = deserializeImage(said.image as PackedImage)
       if (!isNewer(quorum.draft, draft) || draft.term === said.term) quorum.draft = draft
     }
   }
@@ -201,7 +201,7 @@ export function onLead(broker: Broker, said: Said<'lead'>): boolean {
 }
 
 /** Handles a node's answer to the heartbeat. Returns true if a majority now has the draft. */
-export function onLed(broker: Broker, said: Said<'led'>): boolean {
+export function onLed(broker: Broker, said: ReceivedMessage<'led'>): boolean {
   const { io, state } = broker
   const { quorum } = state
   if (said.term > quorum.term) {
@@ -210,11 +210,11 @@ export function onLed(broker: Broker, said: Said<'led'>): boolean {
   }
   if (quorum.role !== 'controller') return false
   quorum.nodes.set(said.from, { has: said.has, at: io.now })
-  return agree(broker)
+  return commitDraft(broker)
 }
 
 /** Makes the draft the agreed image if a majority has it. Returns true if it is newly agreed on. */
-export function agree(broker: Broker): boolean {
+export function commitDraft(broker: Broker): boolean {
   const { state } = broker
   const { quorum } = state
   quorum.revised = false
@@ -243,19 +243,19 @@ export function quorumTimer(broker: Broker): boolean {
     stand(broker, true)
     return false
   }
-  const timeout = msToNs(numberOf(state.config, 'controller.quorum.fetch.timeout.ms') * 1.5)
+  const timeout = msToNs(getConfigNumber(state.config, 'controller.quorum.fetch.timeout.ms') * 1.5)
   const hearing = others(broker).filter((node) => io.now - (quorum.nodes.get(node)?.at ?? quorum.since) < timeout)
   if (!isMajority(broker, hearing.length + 1)) {
     io.log(`WARN [QuorumController id=${state.config.nodeId}] Resigning: no majority of the voters was heard of`)
     follow(broker, quorum.term, -1)
     return false
   }
-  beat(broker)
+  sendControllerHeartbeat(broker)
   return true
 }
 
 /** Sends the controller's heartbeat and schedules the next. A single node has nobody to send it to. */
-export function beat(broker: Broker): void {
+export function sendControllerHeartbeat(broker: Broker): void {
   const nodes = others(broker)
   if (nodes.length === 0) return
   const { io, state } = broker
@@ -284,7 +284,7 @@ export function resign(broker: Broker): void {
  * Handles the shutdown of the controller. The remaining voter with the lowest id becomes a candidate at once; the
  * others may vote for it.
  */
-export function onResigning(broker: Broker, { from }: Said<'resigning'>): void {
+export function onResigning(broker: Broker, { from }: ReceivedMessage<'resigning'>): void {
   const { quorum, config } = broker.state
   if (quorum.controller !== from) return
   quorum.controller = -1

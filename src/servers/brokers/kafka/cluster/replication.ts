@@ -1,12 +1,12 @@
 import { concat } from '../../../../lib/bytes.ts'
 import { msToNs } from '../../../../lib/time.ts'
-import { numberOf } from '../config.ts'
-import { leads, partitionOf, type Broker, type Partition } from '../state.ts'
+import { getConfigNumber } from '../config.ts'
+import { leads, getPartition, type Broker, type Partition } from '../state.ts'
 import { advanceStart, appendBatch, readBatches, truncateTo, type Batch, type Log } from '../log/log.ts'
-import { readHeader, sizeOf } from '../log/batch.ts'
-import { rememberAll, rememberBatch } from '../data/producers.ts'
+import { readHeader, readBatchSize } from '../log/batch.ts'
+import { rebuildProducerState, rememberBatch } from '../data/producers.ts'
 import { topicNumber } from '../topic-config.ts'
-import type { Said } from './messages.ts'
+import type { ReceivedMessage } from './messages.ts'
 import { redial, sendToNode } from './peers.ts'
 import { sendToController } from './quorum.ts'
 
@@ -46,11 +46,11 @@ function meant(
   said: { topic: string; index: number; epoch: number },
   leading: boolean,
 ): Partition | undefined {
-  const partition = partitionOf(broker.state, said.topic, said.index)
+  const partition = getPartition(broker.state, said.topic, said.index)
   return partition?.leaderEpoch === said.epoch && leads(broker.state, partition) === leading ? partition : undefined
 }
 
-export function onFollow(broker: Broker, said: Said<'follow'>): void {
+export function onFollow(broker: Broker, said: ReceivedMessage<'follow'>): void {
   const partition = meant(broker, said, true)
   if (partition === undefined) return
   const to = Math.min(endOfEpoch(partition, said.lastEpoch), partition.log.end)
@@ -64,7 +64,7 @@ export function onFollow(broker: Broker, said: Said<'follow'>): void {
     caughtUpAt: broker.io.now,
   })
   send(broker, partition, said.from, true)
-  advance(broker, partition)
+  advanceHighWatermark(broker, partition)
 }
 
 /** The offset after the last batch written in this leader epoch or an earlier one. */
@@ -74,11 +74,11 @@ function endOfEpoch({ log }: Partition, epoch: number): number {
   return log.start
 }
 
-export function onTruncate(broker: Broker, said: Said<'truncate'>): void {
+export function onTruncate(broker: Broker, said: ReceivedMessage<'truncate'>): void {
   const partition = meant(broker, said, false)
   if (partition === undefined) return
   truncateTo(partition.log, said.to)
-  rememberAll(partition)
+  rebuildProducerState(partition)
   followLeader(broker, partition)
 }
 
@@ -117,7 +117,7 @@ function send(broker: Broker, partition: Partition, node: number, anyway: boolea
 }
 
 /** Appends the leader's batches, which already contain their offsets, epochs and message numbers. */
-export function onAppend(broker: Broker, said: Said<'append'>, records: Uint8Array): void {
+export function onAppend(broker: Broker, said: ReceivedMessage<'append'>, records: Uint8Array): void {
   const partition = meant(broker, said, false)
   if (partition === undefined) return
   const { log } = partition
@@ -129,7 +129,7 @@ export function onAppend(broker: Broker, said: Said<'append'>, records: Uint8Arr
   if (said.after > log.end) return followLeader(broker, partition)
   let at = 0
   for (const message of said.messages) {
-    const size = sizeOf(records.subarray(at))
+    const size = readBatchSize(records.subarray(at))
     copyBatch(broker, partition, records.slice(at, at + size), message)
     at += size
   }
@@ -180,20 +180,20 @@ function copyBatch({ io, state }: Broker, partition: Partition, bytes: Uint8Arra
   rememberBatch(partition, batch)
 }
 
-export function onAppended(broker: Broker, said: Said<'appended'>): void {
+export function onAppended(broker: Broker, said: ReceivedMessage<'appended'>): void {
   const partition = meant(broker, said, true)
   const follower = partition?.followers.get(said.from)
   if (partition === undefined || follower === undefined) return
   follower.end = said.end
   if (said.end >= partition.log.end) follower.caughtUpAt = broker.io.now
-  advance(broker, partition)
+  advanceHighWatermark(broker, partition)
 }
 
 /**
  * Raises the high watermark to the last offset that all in-sync replicas have, and adds followers that have caught up
  * to them.
  */
-export function advance(broker: Broker, partition: Partition): void {
+export function advanceHighWatermark(broker: Broker, partition: Partition): void {
   const { state } = broker
   const { log, followers } = partition
   if (partition.replicas.length === 1) {
@@ -233,13 +233,13 @@ function wantIsr(broker: Broker, partition: Partition, isr: number[]): void {
 function armLagCheck(broker: Broker): void {
   const { io, state } = broker
   if (state.peers.lagCheckAt > io.now) return
-  state.peers.lagCheckAt = io.now + msToNs(numberOf(state.config, 'replica.lag.time.max.ms') / 2)
+  state.peers.lagCheckAt = io.now + msToNs(getConfigNumber(state.config, 'replica.lag.time.max.ms') / 2)
   io.at(state.peers.lagCheckAt, { lag: true })
 }
 
 export function checkLag(broker: Broker): void {
   const { io, state } = broker
-  const most = msToNs(numberOf(state.config, 'replica.lag.time.max.ms'))
+  const most = msToNs(getConfigNumber(state.config, 'replica.lag.time.max.ms'))
   let lagging = false
   const silent = new Set<number>()
   for (const topic of state.topics.values()) {

@@ -1,10 +1,10 @@
-import { placed, readHeader, stamped, type Record } from '../log/batch.ts'
+import { withBaseOffset, readHeader, setLogAppendTime, type Record } from '../log/batch.ts'
 import { appendBatch, type Batch } from '../log/log.ts'
-import { settingOf, topicNumber } from '../topic-config.ts'
+import { getTopicSetting, topicNumber } from '../topic-config.ts'
 import type { Broker, Partition } from '../state.ts'
 import { emitProduced } from '../events.ts'
 import { rememberBatch } from './producers.ts'
-import { advance, replicate } from '../cluster/replication.ts'
+import { advanceHighWatermark, replicate } from '../cluster/replication.ts'
 import { armCleaning } from '../log/cleaning.ts'
 
 export interface Origin {
@@ -27,8 +27,9 @@ export function append(
   const { io, state } = broker
   const topic = state.topics.get(partition.topic)!
   const log = partition.log
-  const copy = placed(bytes, log.end, partition.leaderEpoch)
-  if (settingOf(state.config, topic, 'message.timestamp.type') === 'LogAppendTime') stamped(copy, io.wall)
+  const copy = withBaseOffset(bytes, log.end, partition.leaderEpoch)
+  if (getTopicSetting(state.config, topic, 'message.timestamp.type') === 'LogAppendTime')
+    setLogAppendTime(copy, io.wall)
   const header = readHeader(copy)
   const batch: Batch = {
     base: log.end,
@@ -55,7 +56,7 @@ export function append(
   // committed records.
   rememberBatch(partition, batch)
   replicate(broker, partition, before)
-  advance(broker, partition)
+  advanceHighWatermark(broker, partition)
   if (!header.control) emitProduced(broker, partition, batch, records, origin.from, origin.fd, origin.fault)
   if (log.segments.length > segments) armCleaning(broker)
   state.grown.add(partition)

@@ -1,12 +1,12 @@
 import { readRecords } from '../log/batch.ts'
 import type { Batch } from '../log/log.ts'
-import { key, type Broker, type Caller, type Partition } from '../state.ts'
-import { offsetsIn } from '../events.ts'
+import { topicPartitionKey, type Broker, type Caller, type Partition } from '../state.ts'
+import { listBatchOffsets } from '../events.ts'
 import { countDelivery } from '../group/delivery-counts.ts'
-import { groupOf } from '../group/members.ts'
+import { findReadingGroup } from '../group/members.ts'
 import { redeliverSometimes } from '../faults/redelivery.ts'
 
-export interface AbortedHere {
+export interface AbortedRange {
   producerId: number
   firstOffset: number
   last: number
@@ -21,19 +21,21 @@ export function emitDelivered(
   partition: Partition,
   batches: Batch[],
   from: number,
-  aborted: AbortedHere[] | null,
+  aborted: AbortedRange[] | null,
   caller: Caller,
 ): void {
   if (batches.length === 0) return
   const { io } = broker
-  const group = groupOf(broker, caller, partition)
+  const group = findReadingGroup(broker, caller, partition)
   const to = io.peer(caller.fd)
   for (const batch of batches) {
     if (batch.header.control || aborted?.some((abortedHere) => hides(abortedHere, batch))) continue
-    for (const offset of offsetsIn(batch, () => readRecords(batch.bytes, batch.header))) {
+    for (const offset of listBatchOffsets(batch, () => readRecords(batch.bytes, batch.header))) {
       if (offset < from) continue
       const attempt =
-        group === undefined ? 1 : countDelivery(group.deliveries, key(partition.topic, partition.index), offset)
+        group === undefined
+          ? 1
+          : countDelivery(group.deliveries, topicPartitionKey(partition.topic, partition.index), offset)
       io.emit(
         {
           kind: 'bus.deliver',
@@ -53,7 +55,7 @@ export function emitDelivered(
   }
 }
 
-const hides = (abortedHere: AbortedHere, batch: Batch): boolean =>
+const hides = (abortedHere: AbortedRange, batch: Batch): boolean =>
   batch.header.transactional &&
   batch.header.producerId === abortedHere.producerId &&
   batch.base >= abortedHere.firstOffset &&

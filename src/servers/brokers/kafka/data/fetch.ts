@@ -1,13 +1,13 @@
-import { joined } from '../../../../lib/bytes.ts'
+import { concatOrReuse } from '../../../../lib/bytes.ts'
 import { bytesBetween, readBatches, type Batch } from '../log/log.ts'
-import { leads, partitionOf, type Broker, type Caller, type ParkedFetch, type Partition, after } from '../state.ts'
+import { leads, getPartition, type Broker, type Caller, type ParkedFetch, type Partition, after } from '../state.ts'
 import { emitError } from '../events.ts'
 import { ERRORS } from '../wire/errors.ts'
 import { FETCH } from '../wire/data-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
 import { answer, isWaiting } from '../connection.ts'
-import { emitDelivered, type AbortedHere } from './deliver.ts'
-import { lastStable } from './producers.ts'
+import { emitDelivered, type AbortedRange } from './deliver.ts'
+import { findLastStableOffset } from './producers.ts'
 
 type Request = RequestOf<typeof FETCH>
 type Asked = Request['topics'][number]['partitions'][number]
@@ -55,7 +55,7 @@ function unpark(broker: Broker, id: number, parked: ParkedFetch): void {
 
 const partitionsOf = ({ state }: Broker, request: Request): Partition[] =>
   request.topics.flatMap(({ topic, partitions }) =>
-    partitions.flatMap(({ partition }) => partitionOf(state, topic, partition) ?? []),
+    partitions.flatMap(({ partition }) => getPartition(state, topic, partition) ?? []),
   )
 
 /** Whether a fetch can be answered: there are as many bytes as it asks for, or an error. */
@@ -63,7 +63,7 @@ function isReady(broker: Broker, request: Request): boolean {
   let bytes = 0
   for (const { topic, partitions } of request.topics) {
     for (const asked of partitions) {
-      const partition = partitionOf(broker.state, topic, asked.partition)
+      const partition = getPartition(broker.state, topic, asked.partition)
       if (errorOf(broker, partition, asked) !== 0 || partition === undefined) return true
       bytes += Math.min(
         bytesBetween(partition.log, asked.fetchOffset, visibleTo(partition, request)),
@@ -75,7 +75,7 @@ function isReady(broker: Broker, request: Request): boolean {
 }
 
 const visibleTo = (partition: Partition, request: Request): number =>
-  request.isolationLevel === 1 ? lastStable(partition) : partition.log.highWatermark
+  request.isolationLevel === 1 ? findLastStableOffset(partition) : partition.log.highWatermark
 
 function errorOf({ state }: Broker, partition: Partition | undefined, asked: Asked): number {
   if (partition === undefined) return ERRORS.UNKNOWN_TOPIC_OR_PARTITION
@@ -93,7 +93,7 @@ function read(broker: Broker, request: Request, caller: Caller): Answer<typeof F
   const responses = request.topics.map(({ topic, partitions }) => ({
     topic,
     partitions: partitions.map((asked) => {
-      const partition = partitionOf(broker.state, topic, asked.partition)
+      const partition = getPartition(broker.state, topic, asked.partition)
       const errorCode = errorOf(broker, partition, asked)
       if (partition === undefined || errorCode !== 0) {
         emitError(
@@ -119,7 +119,7 @@ function read(broker: Broker, request: Request, caller: Caller): Answer<typeof F
         Math.min(left, asked.partitionMaxBytes),
         first,
       )
-      const records = joined(batches.map((batch) => batch.bytes))
+      const records = concatOrReuse(batches.map((batch) => batch.bytes))
       left = Math.max(0, left - records.length)
       if (batches.length > 0) first = false
       const aborted = request.isolationLevel === 1 ? abortedIn(partition, asked.fetchOffset, batches) : null
@@ -128,7 +128,7 @@ function read(broker: Broker, request: Request, caller: Caller): Answer<typeof F
         partitionIndex: asked.partition,
         errorCode: 0,
         highWatermark: partition.log.highWatermark,
-        lastStableOffset: lastStable(partition),
+        lastStableOffset: findLastStableOffset(partition),
         logStartOffset: partition.log.start,
         abortedTransactions: aborted,
         records,
@@ -138,7 +138,7 @@ function read(broker: Broker, request: Request, caller: Caller): Answer<typeof F
   return { responses }
 }
 
-function abortedIn(partition: Partition, from: number, batches: Batch[]): AbortedHere[] {
+function abortedIn(partition: Partition, from: number, batches: Batch[]): AbortedRange[] {
   const end = batches.at(-1)?.last ?? -1
   return partition.log.aborted
     .filter((aborted) => aborted.last >= from && aborted.first <= end)

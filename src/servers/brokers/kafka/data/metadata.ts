@@ -1,11 +1,11 @@
-import { isInternal, peerOf, type Broker, type Caller, type Partition } from '../state.ts'
+import { isInternal, getCallerProcess, type Broker, type Caller, type Partition } from '../state.ts'
 import { ERRORS } from '../wire/errors.ts'
 import type { METADATA } from '../wire/data-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
 import { emitError } from '../events.ts'
-import { askForTopic, brokersOf, controllerOf } from '../cluster/cluster.ts'
-import { alive } from '../cluster/image.ts'
-import { mayCreate, nameComplaint } from './topics.ts'
+import { askForTopic, listLiveBrokers, getControllerId } from '../cluster/cluster.ts'
+import { listLiveBrokerIds } from '../cluster/image.ts'
+import { mayCreate, validateTopicName } from './topics.ts'
 
 type Described = NonNullable<Answer<typeof METADATA>['topics']>[number]
 
@@ -14,9 +14,9 @@ export function metadata(broker: Broker, request: RequestOf<typeof METADATA>, ca
   const everything = request.topics === null || (caller.version === 0 && request.topics.length === 0)
   const names = everything ? [...state.topics.keys()] : [...new Set(request.topics!.map((topic) => topic.name))]
   return {
-    brokers: brokersOf(broker, caller.fd),
+    brokers: listLiveBrokers(broker, caller.fd),
     clusterId: state.clusterId,
-    controllerId: controllerOf(broker),
+    controllerId: getControllerId(broker),
     topics: names.map((name) => describe(broker, name, request.allowAutoTopicCreation || caller.version < 4, caller)),
   }
 }
@@ -24,7 +24,7 @@ export function metadata(broker: Broker, request: RequestOf<typeof METADATA>, ca
 function describe(broker: Broker, name: string, mayBeCreated: boolean, caller: Caller): Described {
   const { state } = broker
   const topic = state.topics.get(name)
-  const there = alive(state.image)
+  const there = listLiveBrokerIds(state.image)
   if (topic)
     return {
       errorCode: 0,
@@ -32,14 +32,14 @@ function describe(broker: Broker, name: string, mayBeCreated: boolean, caller: C
       isInternal: isInternal(name),
       partitions: topic.partitions.map((partition) => partitionAnswer(there, partition)),
     }
-  const complaint = nameComplaint(name)
+  const complaint = validateTopicName(name)
   if (complaint !== null) {
     emitError(broker, caller, ERRORS.INVALID_TOPIC_EXCEPTION, complaint, name)
     return { errorCode: ERRORS.INVALID_TOPIC_EXCEPTION, name, partitions: [] }
   }
   // The topic exists when the client asks again.
   if (mayBeCreated && mayCreate(state.config, name)) {
-    askForTopic(broker, name, peerOf(broker, caller))
+    askForTopic(broker, name, getCallerProcess(broker, caller))
   } else emitError(broker, caller, ERRORS.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic ${name}`, name)
   return { errorCode: ERRORS.UNKNOWN_TOPIC_OR_PARTITION, name, isInternal: isInternal(name), partitions: [] }
 }

@@ -1,15 +1,15 @@
 import {
   isWhole,
-  magicOf,
+  readMagicByte,
   readHeader,
   readRecords,
-  sizeOf,
+  readBatchSize,
   CODECS,
   type BatchHeader,
   type Record,
 } from '../log/batch.ts'
-import { isCompacted, settingOf, topicNumber } from '../topic-config.ts'
-import { leads, partitionOf, type Broker, type Caller, type Partition, type Place } from '../state.ts'
+import { isCompacted, getTopicSetting, topicNumber } from '../topic-config.ts'
+import { leads, getPartition, type Broker, type Caller, type Partition, type AckTarget } from '../state.ts'
 import { emitError } from '../events.ts'
 import { inTransaction } from '../txn/membership.ts'
 import { ERRORS, errorName } from '../wire/errors.ts'
@@ -73,10 +73,10 @@ export function produce(
  * The places that have to be replicated before acks=all is answered. Each is the end of its log, which is also the end
  * of the new batch.
  */
-function placesOf({ state }: Broker, responses: { name: string; partitionResponses: Written[] }[]): Place[] {
+function placesOf({ state }: Broker, responses: { name: string; partitionResponses: Written[] }[]): AckTarget[] {
   return responses.flatMap(({ name, partitionResponses }, r) =>
-    partitionResponses.flatMap(({ index, errorCode }, p): Place[] => {
-      const partition = partitionOf(state, name, index)
+    partitionResponses.flatMap(({ index, errorCode }, p): AckTarget[] => {
+      const partition = getPartition(state, name, index)
       if (errorCode !== 0 || partition === undefined || partition.replicas.length === 1) return []
       return [
         {
@@ -121,7 +121,7 @@ function tryWrite(
 ): Written {
   const { io, state } = broker
   if (![0, 1, -1].includes(request.acks)) return failed(index, ERRORS.INVALID_REQUIRED_ACKS)
-  const partition = partitionOf(state, name, index)
+  const partition = getPartition(state, name, index)
   if (partition === undefined) return failed(index, ERRORS.UNKNOWN_TOPIC_OR_PARTITION)
   if (!leads(state, partition)) return failed(index, ERRORS.NOT_LEADER_OR_FOLLOWER)
   const full = io.faults('full_queue').find((fault) => (fault.spec.channel ?? name) === name)
@@ -151,7 +151,7 @@ function tryWrite(
     }
   }
   const batch = append(broker, partition, bytes!, checked.records, { from: io.peer(caller.fd), fd: caller.fd })
-  const stamped = settingOf(state.config, topic, 'message.timestamp.type') === 'LogAppendTime'
+  const stamped = getTopicSetting(state.config, topic, 'message.timestamp.type') === 'LogAppendTime'
   return {
     index,
     errorCode: 0,
@@ -169,13 +169,13 @@ const wrong = (errorCode: number, message: string | null = null): Checked => ({ 
 function check(broker: Broker, partition: Partition, request: Request, bytes: Uint8Array | null): Checked {
   const { state } = broker
   const topic = state.topics.get(partition.topic)!
-  if (bytes === null || bytes.length === 0 || sizeOf(bytes) !== bytes.length) {
+  if (bytes === null || bytes.length === 0 || readBatchSize(bytes) !== bytes.length) {
     return wrong(
       ERRORS.INVALID_RECORD,
       `Produce requests with version 3 are required to have exactly one record batch per partition`,
     )
   }
-  if (magicOf(bytes) !== 2) {
+  if (readMagicByte(bytes) !== 2) {
     return wrong(
       ERRORS.INVALID_RECORD,
       `Produce requests with version 3 are only allowed to contain record batches with magic version 2`,
@@ -224,7 +224,7 @@ function recordsOf(bytes: Uint8Array, header: BatchHeader): Record[] | null | 'm
 
 function timeComplaint({ io, state }: Broker, partition: Partition, header: BatchHeader): string | null {
   const topic = state.topics.get(partition.topic)!
-  if (settingOf(state.config, topic, 'message.timestamp.type') === 'LogAppendTime') return null
+  if (getTopicSetting(state.config, topic, 'message.timestamp.type') === 'LogAppendTime') return null
   const ahead = topicNumber(state.config, topic, 'message.timestamp.after.max.ms')
   const behind = topicNumber(state.config, topic, 'message.timestamp.before.max.ms')
   const fits = header.maxTimestamp - io.wall <= ahead && io.wall - header.firstTimestamp <= behind

@@ -58,7 +58,7 @@ export function rememberBatch(partition: Partition, batch: Batch): void {
 }
 
 /** Rebuilds the state of all producers from the log, after records were truncated. */
-export function rememberAll(partition: Partition): void {
+export function rebuildProducerState(partition: Partition): void {
   partition.producers = new Map()
   partition.log.aborted = []
   for (const batch of partition.log.batches) rememberBatch(partition, batch)
@@ -70,7 +70,7 @@ const batchAborts = (batch: Batch): boolean =>
   new DataView(batch.bytes.buffer, batch.bytes.byteOffset).getInt16(MARKER_TYPE_AT) === 0
 
 /** The last stable offset: every transaction before it is decided, and readers of committed records stop there. */
-export function lastStable(partition: Partition): number {
+export function findLastStableOffset(partition: Partition): number {
   let first = partition.log.highWatermark
   for (const producer of partition.producers.values())
     if (producer.openFrom !== null) first = Math.min(first, producer.openFrom)

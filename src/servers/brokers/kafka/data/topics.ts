@@ -1,8 +1,8 @@
-import { flagOf, type Config } from '../config.ts'
+import { getConfigFlag, type Config } from '../config.ts'
 import { isInternal } from '../state.ts'
 
 /** Why a topic cannot have this name, in the real broker's words; null if it can. */
-export function nameComplaint(name: string): string | null {
+export function validateTopicName(name: string): string | null {
   if (name === '') return 'Topic name is invalid: the empty string is not allowed'
   if (name === '.' || name === '..') return `Topic name is invalid: '.' or '..' is not allowed`
   if (name.length > 249)
@@ -14,7 +14,7 @@ export function nameComplaint(name: string): string | null {
 }
 
 export const mayCreate = (config: Config, name: string): boolean =>
-  flagOf(config, 'auto.create.topics.enable') && !isInternal(name)
+  getConfigFlag(config, 'auto.create.topics.enable') && !isInternal(name)
 
 /** Java's String.hashCode, which determines the partition in which a group or transaction is stored. */
 function javaHash(text: string): number {

@@ -1,4 +1,4 @@
-import { after, type Group, partitionOf, type Broker, type Partition } from '../state.ts'
+import { after, type Group, getPartition, type Broker, type Partition } from '../state.ts'
 import { setOffset } from '../group/offsets.ts'
 import { removeMember } from '../group/rebalance.ts'
 
@@ -28,13 +28,13 @@ export function rewind(
   reason: string,
 ): void {
   const group = broker.state.groups.get(groupId)
-  if (group === undefined || partitionOf(broker.state, topic, index) === undefined) return
+  if (group === undefined || getPartition(broker.state, topic, index) === undefined) return
   for (const member of [...group.members.values()]) removeMember(broker, group, member, reason)
   setOffset(broker, group, topic, index, { offset, metadata: '', leaderEpoch: -1 }, null)
 }
 
 export function redeliver(broker: Broker, groupId: string, topic: string, index: number, offset: number): void {
   const committed = broker.state.groups.get(groupId)?.offsets.get(topic)?.get(index)?.offset ?? Infinity
-  const start = partitionOf(broker.state, topic, index)?.log.start ?? 0
+  const start = getPartition(broker.state, topic, index)?.log.start ?? 0
   if (offset >= start && committed > offset) rewind(broker, groupId, topic, index, offset, 'commits were lost')
 }

@@ -1,4 +1,4 @@
-import { askForTopic, brokersOf } from '../cluster/cluster.ts'
+import { askForTopic, listLiveBrokers } from '../cluster/cluster.ts'
 import { coordinatorPartition } from '../data/topics.ts'
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC, type Broker, type Caller, type Partition } from '../state.ts'
 import { emitError } from '../events.ts'
@@ -27,7 +27,7 @@ export function findCoordinator(
   // The first request creates the topic. It exists when the client asks again.
   if (!broker.state.topics.has(name)) askForTopic(broker, name, '')
   const leader = homeOf(broker, name, request.key)?.leader
-  const node = brokersOf(broker, caller.fd).find((node) => node.nodeId === leader)
+  const node = listLiveBrokers(broker, caller.fd).find((node) => node.nodeId === leader)
   if (node === undefined) {
     emitError(broker, caller, ERRORS.COORDINATOR_NOT_AVAILABLE, `${request.key} has no coordinator at the moment`, name)
     return notYet
@@ -41,7 +41,7 @@ function homeOf({ state }: Broker, name: string, id: string): Partition | undefi
 }
 
 /** Wraps a handler so that it answers only if this broker leads the group's partition. */
-export function guarded<Q extends { groupId: string }, A>(
+export function requireCoordinator<Q extends { groupId: string }, A>(
   handle: (broker: Broker, request: Q, caller: Caller) => A | null,
   refuse: (errorCode: number, request: Q) => A,
 ) {

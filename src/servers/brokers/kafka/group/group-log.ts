@@ -2,7 +2,7 @@ import { append } from '../data/append.ts'
 import { coordinatorPartition } from '../data/topics.ts'
 import { isClustered } from '../cluster/quorum.ts'
 import {
-  type Place,
+  type AckTarget,
   OFFSETS_TOPIC,
   type Broker,
   type Partition,
@@ -21,14 +21,14 @@ import {
   type CoordinatorRecord,
   type GroupValue,
 } from '../wire/coordinator-records.ts'
-import { metadataOf, newGroup, put } from './group.ts'
-import { ownedIn, touch } from './members.ts'
+import { getMemberMetadata, newGroup, putOffset } from './group.ts'
+import { parseAssignment, resetSessionTimer } from './members.ts'
 
 /**
  * The partition of __consumer_offsets in which a group's state is written, so that the next coordinator finds it there.
  * A single broker does not write it, because no other will ever read it.
  */
-export function homeOfGroup({ state }: Broker, id: string): Partition | undefined {
+export function findGroupPartition({ state }: Broker, id: string): Partition | undefined {
   const partitions = state.topics.get(OFFSETS_TOPIC)?.partitions
   return partitions?.[coordinatorPartition(id, partitions.length)]
 }
@@ -40,7 +40,7 @@ function write(
   value: Uint8Array | null,
   producer?: { id: number; epoch: number },
 ): void {
-  const home = homeOfGroup(broker, groupId)
+  const home = findGroupPartition(broker, groupId)
   if (!isClustered(broker) || home === undefined) return
   const records = [{ delta: 0, timestamp: broker.io.wall, key, value, headers: [] }]
   const transactional =
@@ -84,7 +84,7 @@ export function writeGroup(broker: Broker, group: Group): void {
         clientHost: member.process,
         rebalanceTimeout: member.rebalanceMs,
         sessionTimeout: member.sessionMs,
-        subscription: metadataOf(member, group.protocol),
+        subscription: getMemberMetadata(member, group.protocol),
         assignment: member.assignment,
       })),
     }),
@@ -92,8 +92,8 @@ export function writeGroup(broker: Broker, group: Group): void {
 }
 
 /** The place in a group's partition that has to be replicated before an answer may be sent. */
-export function placeOfGroup(broker: Broker, groupId: string, path: (string | number)[]): Place[] {
-  const home = homeOfGroup(broker, groupId)
+export function listGroupAckTargets(broker: Broker, groupId: string, path: (string | number)[]): AckTarget[] {
+  const home = findGroupPartition(broker, groupId)
   if (!isClustered(broker) || home === undefined) return []
   return [
     {
@@ -151,7 +151,7 @@ function load(
   const { offset, leaderEpoch, metadata } = value
   const offsets = producer === null ? group.offsets : (group.pendingOffsets.get(producer) ?? new Map())
   if (producer !== null) group.pendingOffsets.set(producer, offsets)
-  put(offsets, topic, partition, { offset, leaderEpoch, metadata })
+  putOffset(offsets, topic, partition, { offset, leaderEpoch, metadata })
 }
 
 function decide(groups: Map<string, Group>, producer: number, commit: boolean): void {
@@ -160,7 +160,7 @@ function decide(groups: Map<string, Group>, producer: number, commit: boolean): 
     group.pendingOffsets.delete(producer)
     if (pending === undefined || !commit) continue
     for (const [topic, partitions] of pending)
-      for (const [index, committed] of partitions) put(group.offsets, topic, index, committed)
+      for (const [index, committed] of partitions) putOffset(group.offsets, topic, index, committed)
   }
 }
 
@@ -185,7 +185,7 @@ function loadMembers(broker: Broker, group: Group, value: GroupValue | null): vo
       rebalanceMs: written.rebalanceTimeout,
       protocols: [{ name: protocol ?? '', metadata: written.subscription }],
       assignment: written.assignment,
-      owns: ownedIn(written.assignment),
+      owns: parseAssignment(written.assignment),
       joining: null,
       syncing: null,
       isNew: false,
@@ -194,6 +194,6 @@ function loadMembers(broker: Broker, group: Group, value: GroupValue | null): vo
     }
     group.members.set(member.id, member)
     if (member.instanceId !== null) group.instances.set(member.instanceId, member.id)
-    touch(broker, group, member)
+    resetSessionTimer(broker, group, member)
   }
 }

@@ -1,7 +1,7 @@
 import { sameBytes } from '../../../../lib/bytes.ts'
 import type { Group, Committed, Member } from '../state.ts'
 
-export function put(offsets: Group['offsets'], topic: string, partition: number, committed: Committed): void {
+export function putOffset(offsets: Group['offsets'], topic: string, partition: number, committed: Committed): void {
   const partitions = offsets.get(topic) ?? new Map<number, Committed>()
   offsets.set(topic, partitions.set(partition, committed))
 }
@@ -32,7 +32,7 @@ function common(group: Group): Set<string> {
   return new Set(lists[0]?.filter((name) => lists.every((list) => list.includes(name))))
 }
 
-export function fits(group: Group, protocolType: string, protocols: Member['protocols']): boolean {
+export function supportsProtocols(group: Group, protocolType: string, protocols: Member['protocols']): boolean {
   if (group.members.size === 0) return protocolType !== '' && protocols.length > 0
   const able = common(group)
   return group.protocolType === protocolType && protocols.some((protocol) => able.has(protocol.name))
@@ -49,7 +49,7 @@ export function chosenProtocol(group: Group): string {
   return [...votes].reduce((best, vote) => (vote[1] > best[1] ? vote : best))[0]
 }
 
-export const metadataOf = (member: Member, protocol: string | null): Uint8Array =>
+export const getMemberMetadata = (member: Member, protocol: string | null): Uint8Array =>
   member.protocols.find((one) => one.name === protocol)?.metadata ?? new Uint8Array(0)
 
 export function sameProtocols(a: Member['protocols'], b: Member['protocols']): boolean {

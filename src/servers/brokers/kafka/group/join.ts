@@ -1,12 +1,12 @@
 import { toHex } from '../../../../lib/bytes.ts'
-import { numberOf } from '../config.ts'
+import { getConfigNumber } from '../config.ts'
 import { after, type Broker, type Caller, type Group, type Member } from '../state.ts'
 import { emitError } from '../events.ts'
 import { ERRORS } from '../wire/errors.ts'
 import type { JOIN_GROUP } from '../wire/group-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
-import { fits, metadataOf, newGroup, sameProtocols } from './group.ts'
-import { touch } from './members.ts'
+import { supportsProtocols, getMemberMetadata, newGroup, sameProtocols } from './group.ts'
+import { resetSessionTimer } from './members.ts'
 import { answerJoin, completeIfJoined, maybeRebalance, prepareRebalance } from './rebalance.ts'
 
 type Request = RequestOf<typeof JOIN_GROUP>
@@ -22,8 +22,8 @@ export function joinGroup(broker: Broker, request: Request, caller: Caller): Joi
     return { errorCode, memberId: request.memberId, protocolName: '' }
   }
   if (request.groupId === '') return refuse(ERRORS.INVALID_GROUP_ID, 'the group has no name')
-  const least = numberOf(state.config, 'group.min.session.timeout.ms')
-  const most = numberOf(state.config, 'group.max.session.timeout.ms')
+  const least = getConfigNumber(state.config, 'group.min.session.timeout.ms')
+  const most = getConfigNumber(state.config, 'group.max.session.timeout.ms')
   if (request.sessionTimeoutMs < least || request.sessionTimeoutMs > most) {
     return refuse(
       ERRORS.INVALID_SESSION_TIMEOUT,
@@ -36,7 +36,7 @@ export function joinGroup(broker: Broker, request: Request, caller: Caller): Joi
     group = newGroup(request.groupId)
     state.groups.set(group.id, group)
   }
-  if (!fits(group, request.protocolType, request.protocols)) {
+  if (!supportsProtocols(group, request.protocolType, request.protocols)) {
     return refuse(ERRORS.INCONSISTENT_GROUP_PROTOCOL, 'its members have no protocol in common with it')
   }
   return request.memberId === ''
@@ -84,7 +84,7 @@ function rejoin(broker: Broker, group: Group, member: Member, request: Request, 
     group.state === 'CompletingRebalance' ? same : group.state === 'Stable' && member.id !== group.leader && same
   update(member, request)
   member.joining = caller
-  touch(broker, group, member)
+  resetSessionTimer(broker, group, member)
   if (current) {
     answerJoin(broker, group, member)
     return null
@@ -109,7 +109,7 @@ function joinStatic(broker: Broker, group: Group, request: Request, caller: Call
   group.members.set(id, member)
   group.instances.set(member.instanceId!, id)
   if (group.leader === old.id) group.leader = id
-  touch(broker, group, member)
+  resetSessionTimer(broker, group, member)
   if (group.state === 'Stable' && same) {
     // The member keeps its assignment. The answer names another member as leader, so that this one does not assign
     // partitions again.
@@ -130,7 +130,7 @@ function joinStatic(broker: Broker, group: Group, request: Request, caller: Call
           : [...group.members.values()].map((member) => ({
               memberId: member.id,
               groupInstanceId: member.instanceId,
-              metadata: metadataOf(member, group.protocol),
+              metadata: getMemberMetadata(member, group.protocol),
             })),
     }
   }
@@ -161,7 +161,7 @@ function addMember(broker: Broker, group: Group, request: Request, caller: Calle
   group.members.set(id, member)
   if (member.instanceId !== null) group.instances.set(member.instanceId, id)
   group.leader ??= id
-  touch(broker, group, member, NEW_MEMBER_MS)
+  resetSessionTimer(broker, group, member, NEW_MEMBER_MS)
   if (group.waiting !== null) group.waiting.more = true
   if (group.state === 'PreparingRebalance') completeIfJoined(broker, group)
   else maybeRebalance(broker, group, `${member.process || member.clientId} joins`)

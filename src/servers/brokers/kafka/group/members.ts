@@ -1,5 +1,13 @@
 import { Malformed, Reader } from '../wire/reader.ts'
-import { key, type Broker, type Caller, type Partition, type Group, type Member, after } from '../state.ts'
+import {
+  topicPartitionKey,
+  type Broker,
+  type Caller,
+  type Partition,
+  type Group,
+  type Member,
+  after,
+} from '../state.ts'
 
 /** Logs the members of a group and the partitions that each owns (SPEC B3). */
 export function emitGroup({ io }: Broker, group: Group, reason: string): void {
@@ -19,7 +27,7 @@ export function emitGroup({ io }: Broker, group: Group, reason: string): void {
 }
 
 /** The topics and partitions in an assignment of the consumer protocol (version, topics with partitions, user data). */
-export function ownedIn(assignment: Uint8Array): string[] {
+export function parseAssignment(assignment: Uint8Array): string[] {
   if (assignment.length === 0) return []
   try {
     const reader = new Reader(assignment)
@@ -27,7 +35,8 @@ export function ownedIn(assignment: Uint8Array): string[] {
     const owned: string[] = []
     for (let topics = reader.int32(); topics > 0; topics--) {
       const topic = reader.text(reader.int16())
-      for (let partitions = reader.int32(); partitions > 0; partitions--) owned.push(key(topic, reader.int32()))
+      for (let partitions = reader.int32(); partitions > 0; partitions--)
+        owned.push(topicPartitionKey(topic, reader.int32()))
     }
     return owned
   } catch (error) {
@@ -38,7 +47,7 @@ export function ownedIn(assignment: Uint8Array): string[] {
 }
 
 /** Restarts a member's session timeout, because it has sent a request. */
-export function touch(broker: Broker, group: Group, member: Member, ms = member.sessionMs): void {
+export function resetSessionTimer(broker: Broker, group: Group, member: Member, ms = member.sessionMs): void {
   member.until = after(broker, ms)
   // A new member has a longer timeout, so its timer would end too late.
   if (member.isNew && member.timer !== null) {
@@ -52,10 +61,10 @@ export function touch(broker: Broker, group: Group, member: Member, ms = member.
  * The group that reads a partition over this connection: the one in which a member of the same process owns the
  * partition.
  */
-export function groupOf({ io, state }: Broker, caller: Caller, partition: Partition): Group | undefined {
+export function findReadingGroup({ io, state }: Broker, caller: Caller, partition: Partition): Group | undefined {
   const client = state.clients.get(caller.fd)
   const process = io.peer(caller.fd)
-  const place = key(partition.topic, partition.index)
+  const place = topicPartitionKey(partition.topic, partition.index)
   const owner = (group: Group): boolean =>
     [...group.members.values()].some(
       (member) => member.process === process && member.clientId === caller.clientId && member.owns.includes(place),

@@ -4,11 +4,11 @@ import { emitError } from '../events.ts'
 import { ERRORS } from '../wire/errors.ts'
 import { type HEARTBEAT, type LEAVE_GROUP, SYNC_GROUP } from '../wire/group-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
-import { ownedIn, touch } from './members.ts'
-import { completeIfJoined, removeMember, settled } from './rebalance.ts'
+import { parseAssignment, resetSessionTimer } from './members.ts'
+import { completeIfJoined, removeMember, markGroupStable } from './rebalance.ts'
 
 /** The member that a request names, or the error code for the answer. */
-export function memberOf(
+export function resolveMember(
   group: Group | undefined,
   memberId: string,
   instanceId: string | null,
@@ -27,11 +27,11 @@ export function syncGroup(
   caller: Caller,
 ): Answer<typeof SYNC_GROUP> | null {
   const group = broker.state.groups.get(request.groupId)
-  const member = memberOf(group, request.memberId, request.groupInstanceId, request.generationId)
+  const member = resolveMember(group, request.memberId, request.groupInstanceId, request.generationId)
   if (typeof member === 'number') return told(broker, caller, `sync of group ${request.groupId}`, member)
   if (group!.state === 'PreparingRebalance')
     return told(broker, caller, `sync of group ${request.groupId}`, ERRORS.REBALANCE_IN_PROGRESS)
-  touch(broker, group!, member)
+  resetSessionTimer(broker, group!, member)
   if (group!.state === 'Stable') return assigned(group!, member)
   member.syncing = caller
   if (member.id === group!.leader) assign(broker, group!, request)
@@ -42,14 +42,14 @@ function assign(broker: Broker, group: Group, request: RequestOf<typeof SYNC_GRO
   const parts = new Map(request.assignments.map((assignment) => [assignment.memberId, assignment.assignment.slice()]))
   for (const member of group.members.values()) {
     member.assignment = parts.get(member.id) ?? new Uint8Array(0)
-    member.owns = ownedIn(member.assignment)
+    member.owns = parseAssignment(member.assignment)
   }
-  settled(broker, group)
+  markGroupStable(broker, group)
   for (const member of group.members.values()) {
     const { syncing } = member
     member.syncing = null
     if (syncing !== null && isWaiting(broker, syncing)) answer(broker, syncing, SYNC_GROUP, assigned(group, member))
-    if (syncing !== null) touch(broker, group, member)
+    if (syncing !== null) resetSessionTimer(broker, group, member)
   }
 }
 
@@ -66,9 +66,9 @@ export function heartbeat(
   caller: Caller,
 ): Answer<typeof HEARTBEAT> {
   const group = broker.state.groups.get(request.groupId)
-  const member = memberOf(group, request.memberId, request.groupInstanceId, request.generationId)
+  const member = resolveMember(group, request.memberId, request.groupInstanceId, request.generationId)
   if (typeof member === 'number') return told(broker, caller, `heartbeat in group ${request.groupId}`, member)
-  touch(broker, group!, member)
+  resetSessionTimer(broker, group!, member)
   return { errorCode: group!.state === 'PreparingRebalance' ? ERRORS.REBALANCE_IN_PROGRESS : 0 }
 }
 
@@ -106,7 +106,7 @@ function leave(broker: Broker, group: Group | undefined, memberId: string, insta
 }
 
 /** Handles the end of a member's session timeout. */
-export function sessionLooked(broker: Broker, groupId: string, memberId: string): void {
+export function onSessionTimeout(broker: Broker, groupId: string, memberId: string): void {
   const group = broker.state.groups.get(groupId)
   const member = group?.members.get(memberId)
   if (group === undefined || member === undefined) return
@@ -116,11 +116,12 @@ export function sessionLooked(broker: Broker, groupId: string, memberId: string)
     return
   }
   // A member that waits for an answer cannot send heartbeats. A new one may not wait for ever, though.
-  if (!member.isNew && (member.joining !== null || member.syncing !== null)) return touch(broker, group, member)
+  if (!member.isNew && (member.joining !== null || member.syncing !== null))
+    return resetSessionTimer(broker, group, member)
   removeMember(broker, group, member, `the session of ${member.process || member.clientId} is over`)
 }
 
-export function pendingOver(broker: Broker, groupId: string, memberId: string): void {
+export function onPendingMemberTimeout(broker: Broker, groupId: string, memberId: string): void {
   const group = broker.state.groups.get(groupId)
   if (group?.pending.delete(memberId)) completeIfJoined(broker, group)
 }

@@ -1,14 +1,14 @@
-import { numberOf } from '../config.ts'
-import { partitionOf, type Broker, type Caller, type Committed, type Group } from '../state.ts'
+import { getConfigNumber } from '../config.ts'
+import { getPartition, type Broker, type Caller, type Committed, type Group } from '../state.ts'
 import { emitError } from '../events.ts'
 import { ERRORS } from '../wire/errors.ts'
 import { OFFSET_COMMIT, type OFFSET_FETCH } from '../wire/group-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
 import { answerReplicated } from '../cluster/acks.ts'
-import { newGroup, put } from './group.ts'
-import { placeOfGroup, writeOffset } from './group-log.ts'
-import { touch } from './members.ts'
-import { memberOf } from './membership.ts'
+import { newGroup, putOffset } from './group.ts'
+import { listGroupAckTargets, writeOffset } from './group-log.ts'
+import { resetSessionTimer } from './members.ts'
+import { resolveMember } from './membership.ts'
 
 type Request = RequestOf<typeof OFFSET_COMMIT>
 
@@ -42,7 +42,7 @@ export function offsetCommit(broker: Broker, request: Request, caller: Caller): 
   }
   if (refused !== 0) return body
   const places = request.topics.flatMap(({ partitions }, t) =>
-    partitions.flatMap((_, p) => placeOfGroup(broker, request.groupId, ['topics', t, 'partitions', p])),
+    partitions.flatMap((_, p) => listGroupAckTargets(broker, request.groupId, ['topics', t, 'partitions', p])),
   )
   return answerReplicated(broker, caller, OFFSET_COMMIT, body, places, REPLICATION_MS)
 }
@@ -61,10 +61,10 @@ function mayCommit(broker: Broker, request: Request): number {
   }
   if (request.generationIdOrMemberEpoch < 0 && group.state === 'Empty') return 0
   if (request.generationIdOrMemberEpoch < 0 && request.memberId === '') return ERRORS.UNKNOWN_MEMBER_ID
-  const member = memberOf(group, request.memberId, request.groupInstanceId, request.generationIdOrMemberEpoch)
+  const member = resolveMember(group, request.memberId, request.groupInstanceId, request.generationIdOrMemberEpoch)
   if (typeof member === 'number') return member
   if (group.state === 'CompletingRebalance') return ERRORS.REBALANCE_IN_PROGRESS
-  touch(broker, group, member)
+  resetSessionTimer(broker, group, member)
   return 0
 }
 
@@ -76,14 +76,14 @@ function commit(
   committed: Committed,
   caller: Caller,
 ): number {
-  const errorCode = commitComplaint(broker, topic, partition, committed)
+  const errorCode = validateCommit(broker, topic, partition, committed)
   if (errorCode === 0) setOffset(broker, broker.state.groups.get(groupId)!, topic, partition, committed, caller)
   return errorCode
 }
 
-export function commitComplaint({ state }: Broker, topic: string, partition: number, committed: Committed): number {
-  if (partitionOf(state, topic, partition) === undefined) return ERRORS.UNKNOWN_TOPIC_OR_PARTITION
-  return committed.metadata.length > numberOf(state.config, 'offset.metadata.max.bytes')
+export function validateCommit({ state }: Broker, topic: string, partition: number, committed: Committed): number {
+  if (getPartition(state, topic, partition) === undefined) return ERRORS.UNKNOWN_TOPIC_OR_PARTITION
+  return committed.metadata.length > getConfigNumber(state.config, 'offset.metadata.max.bytes')
     ? ERRORS.OFFSET_METADATA_TOO_LARGE
     : 0
 }
@@ -97,7 +97,7 @@ export function setOffset(
   caller: Caller | null,
 ): void {
   const { io } = broker
-  put(group.offsets, topic, partition, committed)
+  putOffset(group.offsets, topic, partition, committed)
   writeOffset(broker, group.id, topic, partition, committed)
   io.emit(
     {

@@ -1,10 +1,10 @@
-import { numberOf } from '../config.ts'
+import { getConfigNumber } from '../config.ts'
 import { answer, isWaiting } from '../connection.ts'
 import { after, type Broker, type Group, type Member } from '../state.ts'
 import { ERRORS } from '../wire/errors.ts'
 import { JOIN_GROUP, SYNC_GROUP } from '../wire/group-apis.ts'
-import { allJoined, chosenProtocol, metadataOf } from './group.ts'
-import { emitGroup, touch } from './members.ts'
+import { allJoined, chosenProtocol, getMemberMetadata } from './group.ts'
+import { emitGroup, resetSessionTimer } from './members.ts'
 import { writeGroup } from './group-log.ts'
 
 /**
@@ -21,7 +21,7 @@ export function prepareRebalance(broker: Broker, group: Group, reason: string): 
   for (const member of group.members.values()) member.owns = first ? [] : member.owns
   clearTimer(broker, group)
   const rebalanceMs = longest(group)
-  const delay = Math.min(numberOf(state.config, 'group.initial.rebalance.delay.ms'), rebalanceMs)
+  const delay = Math.min(getConfigNumber(state.config, 'group.initial.rebalance.delay.ms'), rebalanceMs)
   group.waiting = first ? { leftMs: rebalanceMs - delay, more: false } : null
   group.timer = io.at(after(broker, first ? delay : rebalanceMs), { joining: group.id })
   emitGroup(broker, group, reason)
@@ -42,11 +42,11 @@ export function completeIfJoined(broker: Broker, group: Group): void {
 }
 
 /** Ends the time for joining. */
-export function joiningOver(broker: Broker, group: Group): void {
+export function onJoinTimeout(broker: Broker, group: Group): void {
   group.timer = null
   const { waiting } = group
   if (waiting !== null && waiting.more && waiting.leftMs > 0) {
-    const delay = Math.min(numberOf(broker.state.config, 'group.initial.rebalance.delay.ms'), waiting.leftMs)
+    const delay = Math.min(getConfigNumber(broker.state.config, 'group.initial.rebalance.delay.ms'), waiting.leftMs)
     group.waiting = { leftMs: waiting.leftMs - delay, more: false }
     group.timer = broker.io.at(after(broker, delay), { joining: group.id })
     return
@@ -71,7 +71,7 @@ function completeJoin(broker: Broker, group: Group): void {
     member.owns = []
     member.assignment = new Uint8Array(0)
     answerJoin(broker, group, member)
-    touch(broker, group, member)
+    resetSessionTimer(broker, group, member)
     member.isNew = false
   }
   group.timer = broker.io.at(after(broker, longest(group)), { syncing: group.id })
@@ -88,7 +88,7 @@ export function answerJoin(broker: Broker, group: Group, member: Member): void {
       : [...group.members.values()].map((member) => ({
           memberId: member.id,
           groupInstanceId: member.instanceId,
-          metadata: metadataOf(member, group.protocol),
+          metadata: getMemberMetadata(member, group.protocol),
         }))
   answer(broker, joining, JOIN_GROUP, {
     errorCode: 0,
@@ -102,7 +102,7 @@ export function answerJoin(broker: Broker, group: Group, member: Member): void {
 }
 
 /** Removes the members that joined but never asked for their assignment. */
-export function syncingOver(broker: Broker, group: Group): void {
+export function onSyncTimeout(broker: Broker, group: Group): void {
   group.timer = null
   const late = [...group.members.values()].filter(
     (member) => member.syncing === null && member.owns.length === 0 && member.assignment.length === 0,
@@ -153,7 +153,7 @@ function clearTimer(broker: Broker, group: Group): void {
   group.timer = null
 }
 
-export function settled(broker: Broker, group: Group): void {
+export function markGroupStable(broker: Broker, group: Group): void {
   clearTimer(broker, group)
   group.state = 'Stable'
   writeGroup(broker, group)

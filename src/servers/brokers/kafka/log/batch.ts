@@ -57,15 +57,15 @@ export function readHeader(bytes: Uint8Array): BatchHeader {
   }
 }
 
-export const magicOf = (bytes: Uint8Array): number => bytes[MAGIC_AT] ?? -1
+export const readMagicByte = (bytes: Uint8Array): number => bytes[MAGIC_AT] ?? -1
 /** The size of the first batch, according to its header. */
-export const sizeOf = (bytes: Uint8Array): number =>
+export const readBatchSize = (bytes: Uint8Array): number =>
   bytes.length < MAGIC_AT ? 0 : LENGTH_AT + 4 + new Reader(bytes, LENGTH_AT).int32()
 export const isWhole = (bytes: Uint8Array): boolean =>
   new Reader(bytes, CRC_AT).uint32() === crc32c(bytes, ATTRIBUTES_AT)
 
 /** Copies a batch and fills in its place in the log. */
-export function placed(bytes: Uint8Array, base: number, leaderEpoch: number): Uint8Array<ArrayBuffer> {
+export function withBaseOffset(bytes: Uint8Array, base: number, leaderEpoch: number): Uint8Array<ArrayBuffer> {
   const copy = bytes.slice()
   const view = new DataView(copy.buffer)
   view.setInt32(0, Math.floor(base / 0x1_0000_0000))
@@ -75,7 +75,7 @@ export function placed(bytes: Uint8Array, base: number, leaderEpoch: number): Ui
 }
 
 /** Sets the broker's own time (message.timestamp.type=LogAppendTime). Only this change needs a new checksum. */
-export function stamped(bytes: Uint8Array, wall: number): void {
+export function setLogAppendTime(bytes: Uint8Array, wall: number): void {
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   view.setInt16(ATTRIBUTES_AT, view.getInt16(ATTRIBUTES_AT) | 8)
   view.setBigInt64(MAX_TIME_AT, BigInt(wall))

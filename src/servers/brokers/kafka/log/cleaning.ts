@@ -1,20 +1,20 @@
 import { msToNs } from '../../../../lib/time.ts'
-import { numberOf } from '../config.ts'
+import { getConfigNumber } from '../config.ts'
 import type { Broker, Partition, Topic } from '../state.ts'
-import { offsetsIn, emitDropped } from '../events.ts'
+import { listBatchOffsets, emitDropped } from '../events.ts'
 import { isCompacted, isDeleting, topicNumber } from '../topic-config.ts'
 import { readRecords } from './batch.ts'
 import { compact, dirtyAt } from './compaction.ts'
 import { advanceStart, type Batch } from './log.ts'
 
-const FARTHEST = msToNs(48 * 3_600_000)
+const MAX_LOOKAHEAD = msToNs(48 * 3_600_000)
 
 /** Schedules the next clean-up of the logs, if it will have anything to do. */
 export function armCleaning(broker: Broker): void {
   const { io, state } = broker
   const at = nextLook(broker)
   // No lab runs that long, and without this event idle time has no events.
-  if (at === 0 || at > io.now + FARTHEST || (state.cleanAt > io.now && state.cleanAt <= at)) return
+  if (at === 0 || at > io.now + MAX_LOOKAHEAD || (state.cleanAt > io.now && state.cleanAt <= at)) return
   state.cleanAt = at
   io.at(at, { clean: true })
 }
@@ -37,9 +37,10 @@ function nextLook(broker: Broker): number {
 /** The first clean-up at or after `wall`. The broker runs them at fixed intervals. */
 function tick({ io, state }: Broker, interval: string, wall: number): number {
   if (wall === Infinity) return Infinity
-  const every = msToNs(numberOf(state.config, interval))
+  const every = msToNs(getConfigNumber(state.config, interval))
   // The cleaner runs from the broker's start, the deletion of old segments after an initial delay.
-  const first = interval === 'log.cleaner.backoff.ms' ? 0 : msToNs(numberOf(state.config, 'log.initial.task.delay.ms'))
+  const first =
+    interval === 'log.cleaner.backoff.ms' ? 0 : msToNs(getConfigNumber(state.config, 'log.initial.task.delay.ms'))
   const due = Math.max(io.now + msToNs(wall - io.wall), io.now + 1)
   return first + Math.max(0, Math.ceil((due - first) / every)) * every
 }
@@ -90,7 +91,7 @@ export function emitRemoved(
 ): void {
   for (const batch of batches) {
     if (batch.header.control || batch.base >= to) continue
-    for (const offset of offsetsIn(batch, () => readRecords(batch.bytes, batch.header))) {
+    for (const offset of listBatchOffsets(batch, () => readRecords(batch.bytes, batch.header))) {
       if (offset >= from && offset < to) emitDropped(broker, partition, batch, offset, reason)
     }
   }

@@ -1,8 +1,8 @@
-import { textOf } from '../../../payload.ts'
+import { decodeUtf8 } from '../../../payload.ts'
 import type { Broker, Partition, Topic } from '../state.ts'
 import { emitDropped } from '../events.ts'
 import { topicNumber } from '../topic-config.ts'
-import { GZIP, placed, readHeader, readRecords, writeBatch, type Record } from './batch.ts'
+import { GZIP, withBaseOffset, readHeader, readRecords, writeBatch, type Record } from './batch.ts'
 import type { Batch, Log } from './log.ts'
 
 /**
@@ -31,7 +31,7 @@ export function compact(broker: Broker, topic: Topic, partition: Partition): voi
   const tombstonesBefore = broker.io.wall - topicNumber(broker.state.config, topic, 'delete.retention.ms')
   const stays = (batch: Batch, record: Record): boolean =>
     record.key === null ||
-    (latest.get(textOf(record.key)) === batch.base + record.delta &&
+    (latest.get(decodeUtf8(record.key)) === batch.base + record.delta &&
       (record.value !== null || record.timestamp > tombstonesBefore))
   log.batches = log.batches.flatMap((batch) => (batch.base >= end ? [batch] : cleaned(broker, partition, batch, stays)))
   reposition(log)
@@ -43,7 +43,7 @@ function latestOffsets(log: Log, end: number): Map<string, number> {
   for (const batch of log.batches) {
     if (batch.base >= end || batch.header.control) continue
     for (const record of readRecords(batch.bytes, batch.header) ?? []) {
-      if (record.key !== null) latest.set(textOf(record.key), batch.base + record.delta)
+      if (record.key !== null) latest.set(decodeUtf8(record.key), batch.base + record.delta)
     }
   }
   return latest
@@ -63,7 +63,7 @@ function cleaned(
   for (const record of records)
     if (!kept.includes(record)) emitDropped(broker, partition, batch, batch.base + record.delta, 'compaction')
   if (kept.length === 0) return []
-  const bytes = placed(writeBatch({ ...header, records: kept }), batch.base, batch.leaderEpoch)
+  const bytes = withBaseOffset(writeBatch({ ...header, records: kept }), batch.base, batch.leaderEpoch)
   return [{ ...batch, bytes, header: readHeader(bytes) }]
 }
 

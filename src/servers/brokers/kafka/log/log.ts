@@ -52,7 +52,7 @@ export const newLog = (): Log => ({
 })
 
 /** Index of the first batch with this offset or a later one; the number of batches if there is none. */
-export function indexOf(log: Log, offset: number): number {
+export function findBatchIndex(log: Log, offset: number): number {
   let low = 0
   let high = log.batches.length
   while (low < high) {
@@ -85,9 +85,9 @@ export function appendBatch(log: Log, batch: Batch, limits: Limits, wall: number
 
 /** The bytes between two offsets (the second excluded), in whole batches. */
 export function bytesBetween(log: Log, from: number, to: number): number {
-  const first = log.batches[indexOf(log, from)]
+  const first = log.batches[findBatchIndex(log, from)]
   if (first === undefined || first.base >= to) return 0
-  const end = log.batches[indexOf(log, to)]
+  const end = log.batches[findBatchIndex(log, to)]
   return (end === undefined ? log.endPosition : end.position) - first.position
 }
 
@@ -98,7 +98,7 @@ export function bytesBetween(log: Log, from: number, to: number): number {
 export function readBatches(log: Log, offset: number, to: number, most: number, anyway: boolean): Batch[] {
   const found: Batch[] = []
   let bytes = 0
-  for (let at = indexOf(log, offset); at < log.batches.length; at++) {
+  for (let at = findBatchIndex(log, offset); at < log.batches.length; at++) {
     const batch = log.batches[at]!
     if (batch.base >= to) break
     bytes += batch.bytes.length
@@ -111,7 +111,7 @@ export function readBatches(log: Log, offset: number, to: number, most: number, 
 /** Moves the start of the log to this offset, and returns the batches that are gone. */
 export function advanceStart(log: Log, offset: number): Batch[] {
   log.start = Math.max(log.start, offset)
-  const keep = indexOf(log, log.start)
+  const keep = findBatchIndex(log, log.start)
   const gone = log.batches.splice(0, keep)
   log.aborted = log.aborted.filter((aborted) => aborted.last >= log.start)
   while (log.segments.length > 1 && log.segments[1]!.base <= log.start) log.segments.shift()

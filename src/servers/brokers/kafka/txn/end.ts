@@ -1,14 +1,14 @@
 import { msToNs } from '../../../../lib/time.ts'
 import { answerReplicated } from '../cluster/acks.ts'
-import { numberOf } from '../config.ts'
+import { getConfigNumber } from '../config.ts'
 import type { Broker, Caller, Transaction } from '../state.ts'
 import { emitError } from '../events.ts'
 import { ERRORS } from '../wire/errors.ts'
 import { END_TXN } from '../wire/txn-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
-import { markAll } from './marking.ts'
-import { transactionOf } from './ongoing.ts'
-import { placeOfTransaction, writeTransaction } from './transaction-log.ts'
+import { writeTxnMarkers } from './marking.ts'
+import { resolveTransaction } from './ongoing.ts'
+import { listTxnAckTargets, writeTransaction } from './transaction-log.ts'
 
 /** How long the replicas of a transaction's partition may take to write its decision. */
 const REPLICATION_MS = 5000
@@ -18,7 +18,7 @@ export function endTxn(
   request: RequestOf<typeof END_TXN>,
   caller: Caller,
 ): Answer<typeof END_TXN> | null {
-  const transaction = transactionOf(broker, request, caller)
+  const transaction = resolveTransaction(broker, request, caller)
   const errorCode = typeof transaction === 'number' ? transaction : decide(broker, transaction, request.committed)
   if (errorCode !== 0) emitError(broker, caller, errorCode, `end of transaction ${request.transactionalId}`)
   return answerReplicated(
@@ -26,7 +26,7 @@ export function endTxn(
     caller,
     END_TXN,
     { errorCode },
-    errorCode === 0 ? placeOfTransaction(broker, request.transactionalId) : [],
+    errorCode === 0 ? listTxnAckTargets(broker, request.transactionalId) : [],
     REPLICATION_MS,
   )
 }
@@ -51,7 +51,7 @@ function end(broker: Broker, transaction: Transaction, commit: boolean): void {
   transaction.timer = null
   transaction.state = commit ? 'PrepareCommit' : 'PrepareAbort'
   writeTransaction(broker, transaction)
-  markAll(broker, transaction)
+  writeTxnMarkers(broker, transaction)
 }
 
 /** Aborts a transaction after its timeout. The coordinator checks at intervals, so this happens a little later. */
@@ -59,7 +59,7 @@ export function transactionTimedOut(broker: Broker, id: string): void {
   const { io, state } = broker
   const transaction = state.transactions.get(id)
   if (transaction?.state !== 'Ongoing') return
-  const every = msToNs(numberOf(state.config, 'transaction.abort.timed.out.transaction.cleanup.interval.ms'))
+  const every = msToNs(getConfigNumber(state.config, 'transaction.abort.timed.out.transaction.cleanup.interval.ms'))
   const look = Math.ceil(io.now / every) * every
   if (look > io.now) {
     transaction.timer = io.at(look, { transaction: id })

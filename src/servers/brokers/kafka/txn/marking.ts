@@ -1,12 +1,12 @@
 import { append } from '../data/append.ts'
 import { isClustered } from '../cluster/quorum.ts'
-import type { Said } from '../cluster/messages.ts'
+import type { ReceivedMessage } from '../cluster/messages.ts'
 import { sendToNode, sendToSelf } from '../cluster/peers.ts'
 import { setOffset } from '../group/offsets.ts'
-import { homeOfGroup } from '../group/group-log.ts'
+import { findGroupPartition } from '../group/group-log.ts'
 import { writeBatch } from '../log/batch.ts'
-import { indexOf } from '../log/log.ts'
-import { isInternal, leads, partitionOf, type Broker, type Partition, type Transaction, after } from '../state.ts'
+import { findBatchIndex } from '../log/log.ts'
+import { isInternal, leads, getPartition, type Broker, type Partition, type Transaction, after } from '../state.ts'
 import { emitDropped } from '../events.ts'
 import { writeTransaction } from './transaction-log.ts'
 
@@ -17,7 +17,7 @@ const AGAIN_MS = 1000
  * Carries out the decision on a transaction: writes markers to its partitions and commits the offsets of its groups,
  * here or through the brokers that lead them.
  */
-export function markAll(broker: Broker, transaction: Transaction): void {
+export function writeTxnMarkers(broker: Broker, transaction: Transaction): void {
   for (const place of transaction.partitions) {
     const partition = at(broker, place)
     if (partition === undefined) transaction.partitions.delete(place)
@@ -27,7 +27,7 @@ export function markAll(broker: Broker, transaction: Transaction): void {
     }
   }
   for (const id of transaction.groups) {
-    const home = homeOfGroup(broker, id)
+    const home = findGroupPartition(broker, id)
     if (home !== undefined && !leads(broker.state, home)) continue
     decideOffsets(broker, id, transaction.producerId, transaction.epoch, transaction.state === 'PrepareCommit')
     transaction.groups.delete(id)
@@ -46,7 +46,7 @@ function askOthers(broker: Broker, transaction: Transaction): void {
     return asked
   }
   for (const place of transaction.partitions) of(at(broker, place)).places.push(place)
-  for (const id of transaction.groups) of(homeOfGroup(broker, id)).groups.push(id)
+  for (const id of transaction.groups) of(findGroupPartition(broker, id)).groups.push(id)
   for (const [node, asked] of nodes) {
     if (node < 0) continue
     sendToNode(broker, node, {
@@ -61,16 +61,17 @@ function askOthers(broker: Broker, transaction: Transaction): void {
   broker.io.at(after(broker, AGAIN_MS), { marks: transaction.id })
 }
 
-export function markAgain(broker: Broker, id: string): void {
+export function retryTxnMarkers(broker: Broker, id: string): void {
   const transaction = broker.state.transactions.get(id)
-  if (transaction?.state === 'PrepareCommit' || transaction?.state === 'PrepareAbort') markAll(broker, transaction)
+  if (transaction?.state === 'PrepareCommit' || transaction?.state === 'PrepareAbort')
+    writeTxnMarkers(broker, transaction)
 }
 
 /**
  * Writes the markers for another broker's transaction. That broker asks again elsewhere for partitions that this one no
  * longer leads.
  */
-export function markHere(broker: Broker, said: Said<'mark'>): void {
+export function onMarkerRequest(broker: Broker, said: ReceivedMessage<'mark'>): void {
   const places = said.places.filter((place) => {
     const partition = at(broker, place)
     if (partition !== undefined && !leads(broker.state, partition)) return false
@@ -78,7 +79,7 @@ export function markHere(broker: Broker, said: Said<'mark'>): void {
     return true
   })
   const groups = said.groups.filter((id) => {
-    const home = homeOfGroup(broker, id)
+    const home = findGroupPartition(broker, id)
     if (home === undefined || !leads(broker.state, home)) return false
     decideOffsets(broker, id, said.producerId, said.epoch, said.commit)
     return true
@@ -88,7 +89,7 @@ export function markHere(broker: Broker, said: Said<'mark'>): void {
   else sendToNode(broker, said.from, answer)
 }
 
-export function marked(broker: Broker, said: Said<'marked'>): void {
+export function onMarkersWritten(broker: Broker, said: ReceivedMessage<'marked'>): void {
   const transaction = broker.state.transactions.get(said.id)
   if (transaction === undefined || transaction.epoch !== said.epoch) return
   for (const place of said.places) transaction.partitions.delete(place)
@@ -106,7 +107,7 @@ function completeIfMarked(broker: Broker, transaction: Transaction): void {
 
 function at({ state }: Broker, place: string): Partition | undefined {
   const slash = place.lastIndexOf('/')
-  return partitionOf(state, place.slice(0, slash), Number(place.slice(slash + 1)))
+  return getPartition(state, place.slice(0, slash), Number(place.slice(slash + 1)))
 }
 
 function decideOffsets(broker: Broker, id: string, producerId: number, epoch: number, commit: boolean): void {
@@ -114,7 +115,7 @@ function decideOffsets(broker: Broker, id: string, producerId: number, epoch: nu
   const pending = group?.pendingOffsets.get(producerId)
   if (group === undefined || pending === undefined) return
   group.pendingOffsets.delete(producerId)
-  const home = homeOfGroup(broker, id)
+  const home = findGroupPartition(broker, id)
   if (isClustered(broker) && home !== undefined) mark(broker, home, producerId, epoch, commit)
   if (commit)
     for (const [topic, partitions] of pending)
@@ -148,7 +149,7 @@ function mark(broker: Broker, partition: Partition, producerId: number, epoch: n
 function tellAborted(broker: Broker, partition: Partition, producerId: number): void {
   const from = partition.producers.get(producerId)?.openFrom ?? null
   if (from === null || isInternal(partition.topic)) return
-  for (const batch of partition.log.batches.slice(indexOf(partition.log, from))) {
+  for (const batch of partition.log.batches.slice(findBatchIndex(partition.log, from))) {
     if (batch.header.producerId !== producerId || !batch.header.transactional) continue
     for (let offset = batch.base; offset <= batch.last; offset++)
       emitDropped(broker, partition, batch, offset, 'its transaction was aborted')

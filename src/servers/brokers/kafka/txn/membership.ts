@@ -1,5 +1,5 @@
 import type { BatchHeader } from '../log/batch.ts'
-import { type Broker, type Partition, key, type Transaction } from '../state.ts'
+import { type Broker, type Partition, topicPartitionKey, type Transaction } from '../state.ts'
 import { coordinates } from './transaction-log.ts'
 
 /**
@@ -27,4 +27,4 @@ export function inTransaction(
 }
 
 const writesTo = (transaction: Transaction, topic: string, partition: number): boolean =>
-  transaction.partitions.has(key(topic, partition))
+  transaction.partitions.has(topicPartitionKey(topic, partition))

@@ -1,13 +1,22 @@
-import { after, type Committed, key, leads, partitionOf, type Broker, type Caller, type Transaction } from '../state.ts'
-import { commitComplaint } from '../group/offsets.ts'
-import { newGroup, put } from '../group/group.ts'
-import { memberOf } from '../group/membership.ts'
+import {
+  after,
+  type Committed,
+  topicPartitionKey,
+  leads,
+  getPartition,
+  type Broker,
+  type Caller,
+  type Transaction,
+} from '../state.ts'
+import { validateCommit } from '../group/offsets.ts'
+import { newGroup, putOffset } from '../group/group.ts'
+import { resolveMember } from '../group/membership.ts'
 import { emitError } from '../events.ts'
 import { ERRORS } from '../wire/errors.ts'
 import type { ADD_OFFSETS_TO_TXN, ADD_PARTITIONS_TO_TXN, TXN_OFFSET_COMMIT } from '../wire/txn-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
 import { coordinates, writeTransaction } from './transaction-log.ts'
-import { homeOfGroup, writeOffset } from '../group/group-log.ts'
+import { findGroupPartition, writeOffset } from '../group/group-log.ts'
 
 interface Named {
   transactionalId: string
@@ -16,7 +25,7 @@ interface Named {
 }
 
 /** The transaction that a request names, or an error code. Older clients expect an older code for a fenced producer. */
-export function transactionOf(broker: Broker, named: Named, caller: Caller): Transaction | number {
+export function resolveTransaction(broker: Broker, named: Named, caller: Caller): Transaction | number {
   if (!coordinates(broker, named.transactionalId)) return ERRORS.NOT_COORDINATOR
   const transaction = broker.state.transactions.get(named.transactionalId)
   if (transaction === undefined || transaction.producerId !== named.producerId)
@@ -26,9 +35,9 @@ export function transactionOf(broker: Broker, named: Named, caller: Caller): Tra
   return transaction
 }
 
-/** Like `transactionOf`, but a transaction has to wait while the markers of the previous one are being written. */
+/** Like `resolveTransaction`, but a transaction has to wait while the markers of the previous one are being written. */
 function beginning(broker: Broker, named: Named, caller: Caller): Transaction | number {
-  const transaction = transactionOf(broker, named, caller)
+  const transaction = resolveTransaction(broker, named, caller)
   if (typeof transaction !== 'number' && transaction.state.startsWith('Prepare')) return ERRORS.CONCURRENT_TRANSACTIONS
   return transaction
 }
@@ -46,11 +55,11 @@ export function addPartitionsToTxn(
   }
   const transaction = beginning(broker, named, caller)
   const all = request.v3AndBelowTopics.flatMap(({ name, partitions }) => partitions.map((index) => ({ name, index })))
-  const missing = all.some(({ name, index }) => partitionOf(state, name, index) === undefined)
+  const missing = all.some(({ name, index }) => getPartition(state, name, index) === undefined)
   const errorFor = (name: string, index: number): number => {
     if (typeof transaction === 'number') return transaction
     if (!missing) return 0
-    return partitionOf(state, name, index) === undefined
+    return getPartition(state, name, index) === undefined
       ? ERRORS.UNKNOWN_TOPIC_OR_PARTITION
       : ERRORS.OPERATION_NOT_ATTEMPTED
   }
@@ -58,7 +67,7 @@ export function addPartitionsToTxn(
     emitError(broker, caller, transaction, `partitions for transaction ${named.transactionalId}`)
   else if (!missing) {
     begin(broker, transaction)
-    for (const { name, index } of all) transaction.partitions.add(key(name, index))
+    for (const { name, index } of all) transaction.partitions.add(topicPartitionKey(name, index))
     writeTransaction(broker, transaction)
   }
   return {
@@ -118,10 +127,10 @@ export function txnOffsetCommit(
           metadata: partition.committedMetadata ?? '',
           leaderEpoch: partition.committedLeaderEpoch,
         }
-        const errorCode = refused || commitComplaint(broker, name, partition.partitionIndex, committed)
+        const errorCode = refused || validateCommit(broker, name, partition.partitionIndex, committed)
         if (errorCode === 0) {
           group.pendingOffsets.set(request.producerId, pending)
-          put(pending, name, partition.partitionIndex, committed)
+          putOffset(pending, name, partition.partitionIndex, committed)
           writeOffset(broker, group.id, name, partition.partitionIndex, committed, {
             id: request.producerId,
             epoch: request.producerEpoch,
@@ -135,7 +144,7 @@ export function txnOffsetCommit(
 
 function refusal(broker: Broker, request: RequestOf<typeof TXN_OFFSET_COMMIT>): number {
   const { state } = broker
-  const home = homeOfGroup(broker, request.groupId)
+  const home = findGroupPartition(broker, request.groupId)
   if (home !== undefined && !leads(state, home)) return ERRORS.NOT_COORDINATOR
   const transaction = state.transactions.get(request.transactionalId)
   if (
@@ -150,7 +159,7 @@ function refusal(broker: Broker, request: RequestOf<typeof TXN_OFFSET_COMMIT>): 
   if (here && (transaction?.state !== 'Ongoing' || !transaction.groups.has(request.groupId)))
     return ERRORS.INVALID_TXN_STATE
   if (request.memberId === '' && request.generationId < 0) return 0
-  const member = memberOf(
+  const member = resolveMember(
     state.groups.get(request.groupId),
     request.memberId,
     request.groupInstanceId,

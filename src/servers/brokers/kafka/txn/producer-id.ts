@@ -1,4 +1,4 @@
-import { numberOf } from '../config.ts'
+import { getConfigNumber } from '../config.ts'
 import type { Broker, Caller, Transaction } from '../state.ts'
 import { emitError } from '../events.ts'
 import { ERRORS } from '../wire/errors.ts'
@@ -6,7 +6,7 @@ import { INIT_PRODUCER_ID } from '../wire/txn-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
 import { fence } from './end.ts'
 import { answerReplicated } from '../cluster/acks.ts'
-import { coordinates, placeOfTransaction, writeTransaction } from './transaction-log.ts'
+import { coordinates, listTxnAckTargets, writeTransaction } from './transaction-log.ts'
 import { PRODUCER_ID_BLOCK } from '../cluster/image.ts'
 import { sendToController } from '../cluster/quorum.ts'
 
@@ -36,7 +36,7 @@ export function initProducerId(
       : { errorCode: 0, producerId, producerEpoch: 0 }
   }
   if (id === '') return refuse(ERRORS.INVALID_REQUEST, 'an empty transactional id')
-  const most = numberOf(state.config, 'transaction.max.timeout.ms')
+  const most = getConfigNumber(state.config, 'transaction.max.timeout.ms')
   if (request.transactionTimeoutMs <= 0 || request.transactionTimeoutMs > most) {
     return refuse(
       ERRORS.INVALID_TRANSACTION_TIMEOUT,
@@ -48,7 +48,7 @@ export function initProducerId(
   const done = (transaction: Transaction): Answer<typeof INIT_PRODUCER_ID> | null => {
     writeTransaction(broker, transaction)
     const body = { errorCode: 0, producerId: transaction.producerId, producerEpoch: transaction.epoch }
-    return answerReplicated(broker, caller, INIT_PRODUCER_ID, body, placeOfTransaction(broker, id), REPLICATION_MS)
+    return answerReplicated(broker, caller, INIT_PRODUCER_ID, body, listTxnAckTargets(broker, id), REPLICATION_MS)
   }
   if (known === undefined) {
     const producerId = nextProducerId(broker)

@@ -1,9 +1,9 @@
 import { isClustered } from '../cluster/quorum.ts'
-import { type Place, TRANSACTIONS_TOPIC, type Broker, type Partition, type Transaction, after } from '../state.ts'
+import { type AckTarget, TRANSACTIONS_TOPIC, type Broker, type Partition, type Transaction, after } from '../state.ts'
 import { append } from '../data/append.ts'
 import { coordinatorPartition } from '../data/topics.ts'
 import { readRecords, writeBatch } from '../log/batch.ts'
-import { bytesOf, textOf } from '../../../payload.ts'
+import { encodeUtf8, decodeUtf8 } from '../../../payload.ts'
 import { ERRORS } from '../wire/errors.ts'
 
 /**
@@ -33,7 +33,7 @@ export function writeTransaction(broker: Broker, transaction: Transaction): void
     home,
     writeBatch({
       records: [
-        { delta: 0, timestamp: broker.io.wall, key: bytesOf(transaction.id), value: bytesOf(value), headers: [] },
+        { delta: 0, timestamp: broker.io.wall, key: encodeUtf8(transaction.id), value: encodeUtf8(value), headers: [] },
       ],
     }),
     [],
@@ -42,7 +42,7 @@ export function writeTransaction(broker: Broker, transaction: Transaction): void
 }
 
 /** The place in the id's partition that has to be replicated before an answer may be sent. */
-export function placeOfTransaction(broker: Broker, id: string): Place[] {
+export function listTxnAckTargets(broker: Broker, id: string): AckTarget[] {
   const home = homeOf(broker, id)
   if (!isClustered(broker) || home === undefined) return []
   return [
@@ -66,7 +66,7 @@ export function loadTransactions(broker: Broker, partition: Partition): void {
   const found = new Map<string, Transaction>()
   for (const batch of partition.log.batches) {
     for (const { value } of readRecords(batch.bytes, batch.header) ?? []) {
-      const transaction = JSON.parse(textOf(value!)) as Transaction & { partitions: unknown; groups: unknown }
+      const transaction = JSON.parse(decodeUtf8(value!)) as Transaction & { partitions: unknown; groups: unknown }
       found.set(transaction.id, {
         ...transaction,
         partitions: new Set(transaction.partitions as unknown as string[]),

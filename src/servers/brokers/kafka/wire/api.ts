@@ -1,4 +1,4 @@
-import { structKind, type Given, type Kind, type Value } from './fields.ts'
+import { structKind, type FieldInput, type Kind, type Value } from './fields.ts'
 import type { Reader } from './reader.ts'
 import { Writer } from './writer.ts'
 
@@ -28,7 +28,7 @@ export function api<Q, R>(
 
 export type RequestOf<A> = A extends Api<infer Q, unknown> ? Q : never
 type ResponseOf<A> = A extends Api<infer _Q, infer R> ? R : never
-export type Answer<A> = Given<ResponseOf<A>>
+export type Answer<A> = FieldInput<ResponseOf<A>>
 
 const ANY = { nullable: false }
 
@@ -40,7 +40,7 @@ export function responseFrame<Q, R>(
   api: Api<Q, R>,
   version: number,
   correlationId: number,
-  answer: Given<R>,
+  answer: FieldInput<R>,
 ): Uint8Array {
   const writer = new Writer()
   writer.int32(0)

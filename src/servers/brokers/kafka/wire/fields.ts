@@ -25,11 +25,11 @@ export interface Field<T> {
 }
 export type Value<F> = { [K in keyof F]: F[K] extends Field<infer T> ? T : never }
 /** The fields that a handler has to set. All others get the protocol's defaults. */
-export type Given<T> = T extends Uint8Array | string | number | boolean | null
+export type FieldInput<T> = T extends Uint8Array | string | number | boolean | null
   ? T
   : T extends (infer E)[]
-    ? Given<E>[]
-    : { [K in keyof T]?: Given<T[K]> | undefined }
+    ? FieldInput<E>[]
+    : { [K in keyof T]?: FieldInput<T[K]> | undefined }
 
 const number = (name: 'int8' | 'int16' | 'int32' | 'int64'): Kind<number> => ({
   read: (reader) => reader[name](),

@@ -14,7 +14,7 @@ const MAX_BYTES = 104_857_600
 
 export const newFrames = (): Frames => ({ chunks: [], bytes: 0 })
 
-export function take(frames: Frames, chunk: Uint8Array): void {
+export function appendChunk(frames: Frames, chunk: Uint8Array): void {
   frames.chunks.push(chunk)
   frames.bytes += chunk.length
 }

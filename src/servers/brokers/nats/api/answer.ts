@@ -5,7 +5,7 @@ export const goJson = (value: unknown): string =>
 export const NO_TIME = '0001-01-01T00:00:00Z'
 
 /** A request to the JetStream API: the rest of its subject, its text, and who sent it. */
-export interface Asked {
+export interface JetStreamRequest {
   names: string[]
   text: string
   by: string

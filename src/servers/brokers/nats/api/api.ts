@@ -1,13 +1,13 @@
-import { bytesOf, textOf } from '../../../payload.ts'
+import { encodeUtf8, decodeUtf8 } from '../../../payload.ts'
 import { pull } from '../consumer/pull.ts'
 import { deliver } from '../core/deliver.ts'
 import { consumerAt, type Broker, type Message } from '../state.ts'
 import { emitError } from '../events.ts'
-import { goJson, type Asked } from './answer.ts'
+import { goJson, type JetStreamRequest } from './answer.ts'
 import {
   createConsumer,
   consumerDelete,
-  consumerInfoOf,
+  handleConsumerInfo,
   consumerList,
   consumerNames,
   consumerPause,
@@ -20,14 +20,14 @@ import { deleteMessage, getMessage } from './messages.ts'
 import {
   streamCreate,
   streamDelete,
-  streamInfoOf,
+  handleStreamInfo,
   streamList,
   streamNames,
   streamPurge,
   streamUpdate,
 } from './streams.ts'
 
-type Handler = (broker: Broker, asked: Asked) => object
+type Handler = (broker: Broker, asked: JetStreamRequest) => object
 
 /** Subjects below $JS.API, the type of each answer, and the least and most names after the subject. */
 const HANDLERS: [subject: string, type: string, names: number, most: number, handle: Handler][] = [
@@ -36,7 +36,7 @@ const HANDLERS: [subject: string, type: string, names: number, most: number, han
   ['STREAM.LIST', 'stream_list', 0, 0, streamList],
   ['STREAM.CREATE', 'stream_create', 1, 1, streamCreate],
   ['STREAM.UPDATE', 'stream_update', 1, 1, streamUpdate],
-  ['STREAM.INFO', 'stream_info', 1, 1, streamInfoOf],
+  ['STREAM.INFO', 'stream_info', 1, 1, handleStreamInfo],
   ['STREAM.DELETE', 'stream_delete', 1, 1, streamDelete],
   ['STREAM.PURGE', 'stream_purge', 1, 1, streamPurge],
   ['STREAM.MSG.GET', 'stream_msg_get', 1, 1, getMessage],
@@ -51,13 +51,13 @@ const HANDLERS: [subject: string, type: string, names: number, most: number, han
   ],
   ['CONSUMER.NAMES', 'consumer_names', 1, 1, consumerNames],
   ['CONSUMER.LIST', 'consumer_list', 1, 1, consumerList],
-  ['CONSUMER.INFO', 'consumer_info', 2, 2, consumerInfoOf],
+  ['CONSUMER.INFO', 'consumer_info', 2, 2, handleConsumerInfo],
   ['CONSUMER.DELETE', 'consumer_delete', 2, 2, consumerDelete],
   ['CONSUMER.PAUSE', 'consumer_pause', 2, 2, consumerPause],
 ]
 
 /** Answers a request. Returns false if no API has such a subject. */
-export function request(broker: Broker, message: Message): boolean {
+export function handleApiRequest(broker: Broker, message: Message): boolean {
   const tokens = message.subject.split('.').slice(2)
   if (tokens[0] === 'DIRECT') return directGet(broker, tokens.slice(2), message)
   if (tokens[0] === 'CONSUMER' && tokens[1] === 'MSG') return askForNext(broker, tokens, message)
@@ -74,13 +74,19 @@ export function request(broker: Broker, message: Message): boolean {
   const [subject, type, , , handle] = found
   answer(broker, message, type, handle, {
     names: tokens.slice(subject.split('.').length),
-    text: textOf(message.data),
+    text: decodeUtf8(message.data),
     by: message.fd === null ? '' : broker.io.peer(message.fd),
   })
   return true
 }
 
-function answer(broker: Broker, { subject, reply, fd }: Message, type: string, handle: Handler, asked: Asked): void {
+function answer(
+  broker: Broker,
+  { subject, reply, fd }: Message,
+  type: string,
+  handle: Handler,
+  asked: JetStreamRequest,
+): void {
   const { api } = broker.state
   let body: object
   try {
@@ -109,7 +115,7 @@ function answer(broker: Broker, { subject, reply, fd }: Message, type: string, h
     subject: reply,
     reply: '',
     headers: null,
-    data: bytesOf(goJson({ type: `io.nats.jetstream.api.v1.${type}_response`, ...body })),
+    data: encodeUtf8(goJson({ type: `io.nats.jetstream.api.v1.${type}_response`, ...body })),
     fd: null,
   })
 }
@@ -118,6 +124,6 @@ function askForNext(broker: Broker, tokens: string[], { reply, data }: Message):
   const found =
     tokens[2] === 'NEXT' && tokens.length === 5 ? consumerAt(broker.state, tokens[3]!, tokens[4]!) : undefined
   if (found === undefined || found.stream.leaderless) return false
-  pull(broker, found.stream, found.consumer, reply, textOf(data))
+  pull(broker, found.stream, found.consumer, reply, decodeUtf8(data))
   return true
 }

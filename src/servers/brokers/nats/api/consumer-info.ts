@@ -1,7 +1,7 @@
 import { isPaused, isPush } from '../consumer/consumer.ts'
 import type { Consumer, Broker, Stream } from '../state.ts'
 import { expireWaiting } from '../consumer/pull.ts'
-import { parseTime, rfc3339, stampOf } from '../time.ts'
+import { parseTime, rfc3339, currentStamp } from '../time.ts'
 import { withVersion } from './find.ts'
 
 /** A consumer's state. `alone` is false for the entries of a list, which have fewer fields. */
@@ -29,6 +29,6 @@ export function consumerInfo(broker: Broker, stream: Stream, consumer: Consumer,
     ...(paused
       ? { paused: true, pause_remaining: Math.round((parseTime(config.pause_until!)! - broker.io.wall) * 1e6) }
       : {}),
-    ts: rfc3339(stampOf(broker.io)),
+    ts: rfc3339(currentStamp(broker.io)),
   }
 }

@@ -1,6 +1,6 @@
 import { isRecord } from '../../../../lib/is-record.ts'
 import { checkConsumerUpdate, readConsumerConfig, type ConsumerConfig } from '../consumer/config.ts'
-import { filtersOf, isPaused, newConsumer, setInactive, markReady } from '../consumer/consumer.ts'
+import { getFilterSubjects, isPaused, newConsumer, setInactive, markReady } from '../consumer/consumer.ts'
 import type { Consumer, Broker, Stream } from '../state.ts'
 import { endConsumer } from '../consumer/end.ts'
 import { armHeartbeat } from '../consumer/flow.ts'
@@ -8,11 +8,11 @@ import { armInactive, lookForInterest } from '../consumer/interest.ts'
 import { dropUnwanted } from '../consumer/retention.ts'
 import { hasInterest } from '../core/interest.ts'
 import { countFrom } from '../stream/store.ts'
-import { collide, isValidName } from '../subjects.ts'
+import { patternsOverlap, isValidName } from '../subjects.ts'
 import { emitConsumer } from '../events.ts'
 import { parseTime } from '../time.ts'
-import { adviseAction, draw } from './advisories.ts'
-import type { Asked } from './answer.ts'
+import { publishActionAdvisory, randomAlphanumeric } from './advisories.ts'
+import type { JetStreamRequest } from './answer.ts'
 import { consumerInfo } from './consumer-info.ts'
 import { ERRORS, Refused } from './errors.ts'
 import { parseRequest, readFields, type Json } from './fields.ts'
@@ -20,7 +20,7 @@ import { findConsumer, findStream, page, withLevel } from './find.ts'
 
 type Way = 'durable' | 'named' | 'ephemeral'
 
-export function createConsumer(broker: Broker, { names, text, by }: Asked, way: Way): object {
+export function createConsumer(broker: Broker, { names, text, by }: JetStreamRequest, way: Way): object {
   const json = parseRequest(text)
   const { stream_name = '', action = '' } = readFields(
     json,
@@ -58,18 +58,18 @@ function add(broker: Broker, stream: Stream, wanted: string, config: ConsumerCon
   const { max_consumers, retention } = stream.config
   if (max_consumers > 0 && stream.consumers.size >= max_consumers) throw new Refused(ERRORS.maximumConsumers)
   if (retention === 'workqueue') checkWorkQueue(stream, wanted, config)
-  const name = wanted === '' ? draw(broker, 8) : wanted
+  const name = wanted === '' ? randomAlphanumeric(broker, 8) : wanted
   if (!isValidName(name)) throw new Refused(ERRORS.badDurable)
   const consumer = newConsumer(broker, stream, name, config)
   stream.consumers.set(name, consumer)
   emitConsumer(broker, stream, consumer, 'created', by)
-  adviseAction(broker, 'create', stream.config.name, name)
-  begin(broker, stream, consumer)
+  publishActionAdvisory(broker, 'create', stream.config.name, name)
+  startConsumer(broker, stream, consumer)
   return consumerInfo(broker, stream, consumer, true)
 }
 
 /** Starts its timers and serves clients that are already listening. */
-export function begin(broker: Broker, stream: Stream, consumer: Consumer): void {
+export function startConsumer(broker: Broker, stream: Stream, consumer: Consumer): void {
   lookForInterest(broker, stream, consumer)
   if (consumer.config.deliver_subject === undefined) armInactive(broker, stream, consumer)
   armHeartbeat(broker, stream, consumer)
@@ -86,15 +86,15 @@ function checkWorkQueue(stream: Stream, name: string, config: ConsumerConfig): v
   if (config.deliver_policy !== 'all') throw new Refused(ERRORS.workQueueDeliverAll)
 }
 
-const filtersIn = (config: ConsumerConfig): string[] => filtersOf({ config } as Consumer)
+const filtersIn = (config: ConsumerConfig): string[] => getFilterSubjects({ config } as Consumer)
 
 /** Whether this consumer overlaps with no other of a work queue, in which each message may have only one. */
 function isUnique(stream: Stream, name: string, config: ConsumerConfig): boolean {
   return [...stream.consumers.values()].every(
     (other) =>
       other.name === name ||
-      (filtersOf(other).length > 0 &&
-        !filtersOf(other).some((one) => filtersIn(config).some((two) => collide(one, two)))),
+      (getFilterSubjects(other).length > 0 &&
+        !getFilterSubjects(other).some((one) => filtersIn(config).some((two) => patternsOverlap(one, two)))),
   )
 }
 
@@ -121,10 +121,10 @@ function change(
   )
   consumer.config = config
   if (before.inactive_threshold !== config.inactive_threshold) setInactive(broker, consumer)
-  consumer.left = countFrom(stream, consumer.nextSeq, filtersOf(consumer))
+  consumer.left = countFrom(stream, consumer.nextSeq, getFilterSubjects(consumer))
   dropUnwanted(broker, stream)
   emitConsumer(broker, stream, consumer, 'changed', by)
-  begin(broker, stream, consumer)
+  startConsumer(broker, stream, consumer)
   return consumerInfo(broker, stream, consumer, true)
 }
 
@@ -133,12 +133,12 @@ const isSame = (config: ConsumerConfig, other: ConsumerConfig): boolean => inOrd
 const inOrder = (config: ConsumerConfig): string =>
   JSON.stringify(Object.entries(config).sort(([a], [b]) => (a < b ? -1 : 1)))
 
-export const consumerInfoOf = (broker: Broker, { names }: Asked): object => {
+export const handleConsumerInfo = (broker: Broker, { names }: JetStreamRequest): object => {
   const { stream, consumer } = findConsumer(broker, names)
   return consumerInfo(broker, stream, consumer, true)
 }
 
-export function consumerDelete(broker: Broker, { names, by }: Asked): object {
+export function consumerDelete(broker: Broker, { names, by }: JetStreamRequest): object {
   const { stream, consumer } = findConsumer(broker, names)
   endConsumer(broker, stream, consumer, by)
   return { success: true }
@@ -146,12 +146,12 @@ export function consumerDelete(broker: Broker, { names, by }: Asked): object {
 
 const sorted = (stream: Stream): Consumer[] => [...stream.consumers.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
 
-export function consumerNames(broker: Broker, { names, text }: Asked): object {
+export function consumerNames(broker: Broker, { names, text }: JetStreamRequest): object {
   const { part, ...where } = page(sorted(findStream(broker, names[0]!)), offsetIn(text), 1024)
   return { ...where, consumers: part.map(({ name }) => name) }
 }
 
-export function consumerList(broker: Broker, { names, text }: Asked): object {
+export function consumerList(broker: Broker, { names, text }: JetStreamRequest): object {
   const stream = findStream(broker, names[0]!)
   const { part, ...where } = page(sorted(stream), offsetIn(text), 256)
   return { ...where, consumers: part.map((consumer) => consumerInfo(broker, stream, consumer, false)) }
@@ -161,7 +161,7 @@ const offsetIn = (text: string): number =>
   readFields(parseRequest(text), { offset: 'int' }, 'ApiPagedRequest').offset ?? 0
 
 /** Pauses deliveries until the given time. A time in the past ends the pause. */
-export function consumerPause(broker: Broker, { names, text, by }: Asked): object {
+export function consumerPause(broker: Broker, { names, text, by }: JetStreamRequest): object {
   const { pause_until } = readFields(parseRequest(text), { pause_until: 'time' }, 'JSApiConsumerPauseRequest')
   const { stream, consumer } = findConsumer(broker, names)
   const until = pause_until === undefined || (parseTime(pause_until) ?? 0) <= broker.io.wall ? undefined : pause_until

@@ -20,7 +20,7 @@ type ValueOf<K> = K extends 'string' | 'time'
             : K extends readonly (infer W)[]
               ? W
               : never
-export type Given<S extends Shape> = { -readonly [N in keyof S]?: ValueOf<S[N]> }
+export type ParsedFields<S extends Shape> = { -readonly [N in keyof S]?: ValueOf<S[N]> }
 
 export type Json = Record<string, unknown>
 
@@ -46,7 +46,7 @@ function whyInvalid(text: string): string {
     : `invalid character '${text[0]}' looking for beginning of value`
 }
 
-export function readFields<S extends Shape>(given: Json, shape: S, struct: string): Given<S> {
+export function readFields<S extends Shape>(given: Json, shape: S, struct: string): ParsedFields<S> {
   const read: Json = {}
   for (const [name, kind] of Object.entries(shape)) {
     const value = given[name]
@@ -62,7 +62,7 @@ export function readFields<S extends Shape>(given: Json, shape: S, struct: strin
       )
     read[name] = value
   }
-  return read as Given<S>
+  return read as ParsedFields<S>
 }
 
 const FITS: Record<Exclude<Kind, readonly string[]>, (value: unknown) => boolean> = {

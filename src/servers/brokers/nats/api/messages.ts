@@ -1,13 +1,13 @@
 import { removeMessage } from '../stream/retention.ts'
-import { lastOf, nextFrom, seqFromTime } from '../stream/store.ts'
-import type { Stored, Stream, Broker } from '../state.ts'
+import { findLastMessage, nextFrom, seqFromTime } from '../stream/store.ts'
+import type { StoredMessage, Stream, Broker } from '../state.ts'
 import { parseTime, rfc3339 } from '../time.ts'
-import type { Asked } from './answer.ts'
+import type { JetStreamRequest } from './answer.ts'
 import { deleteFailed, ERRORS, Refused, sequenceNotFound } from './errors.ts'
-import { parseRequest, readFields, type Given } from './fields.ts'
+import { parseRequest, readFields, type ParsedFields } from './fields.ts'
 import { findStream } from './find.ts'
 
-export const WHICH = {
+export const MESSAGE_SELECTOR_FIELDS = {
   seq: 'int',
   last_by_subj: 'string',
   next_by_subj: 'string',
@@ -18,22 +18,22 @@ export const WHICH = {
 } as const
 
 /** The requested message: by sequence, the last one of a subject, or the next one of a subject. */
-export function pick(
+export function selectMessage(
   stream: Stream,
-  { seq = 0, last_by_subj = '', next_by_subj = '', start_time }: Given<typeof WHICH>,
-): Stored | undefined {
+  { seq = 0, last_by_subj = '', next_by_subj = '', start_time }: ParsedFields<typeof MESSAGE_SELECTOR_FIELDS>,
+): StoredMessage | undefined {
   const from = start_time === undefined ? seq : seqFromTime(stream, parseTime(start_time)!)
   if (from > 0 && next_by_subj === '') return stream.messages.get(from)
-  return next_by_subj === '' ? lastOf(stream, last_by_subj) : nextFrom(stream, from, [next_by_subj])
+  return next_by_subj === '' ? findLastMessage(stream, last_by_subj) : nextFrom(stream, from, [next_by_subj])
 }
 
 /** Whether a request selects a message in exactly one way. */
-export const saysWhich = ({
+export const hasOneSelector = ({
   seq = 0,
   last_by_subj = '',
   next_by_subj = '',
   start_time,
-}: Given<typeof WHICH>): boolean =>
+}: ParsedFields<typeof MESSAGE_SELECTOR_FIELDS>): boolean =>
   !(
     (seq > 0 && last_by_subj !== '') ||
     (seq === 0 && last_by_subj === '' && next_by_subj === '' && start_time === undefined) ||
@@ -42,11 +42,12 @@ export const saysWhich = ({
     (last_by_subj !== '' && next_by_subj !== '')
   )
 
-export function getMessage(broker: Broker, { names, text }: Asked): object {
+export function getMessage(broker: Broker, { names, text }: JetStreamRequest): object {
   if (text.trim() === '') throw new Refused(ERRORS.badRequest)
-  const which = readFields(parseRequest(text), WHICH, 'JSApiMsgGetRequest')
-  if ((which.batch ?? 0) > 0 || (which.max_bytes ?? 0) > 0 || !saysWhich(which)) throw new Refused(ERRORS.badRequest)
-  const stored = pick(findStream(broker, names[0]!), which)
+  const which = readFields(parseRequest(text), MESSAGE_SELECTOR_FIELDS, 'JSApiMsgGetRequest')
+  if ((which.batch ?? 0) > 0 || (which.max_bytes ?? 0) > 0 || !hasOneSelector(which))
+    throw new Refused(ERRORS.badRequest)
+  const stored = selectMessage(findStream(broker, names[0]!), which)
   if (stored === undefined) throw new Refused(ERRORS.noMessage)
   const { subject, seq, headers, data, stamp } = stored
   return {
@@ -66,7 +67,7 @@ function base64(bytes: Uint8Array): string {
   return btoa(text)
 }
 
-export function deleteMessage(broker: Broker, { names, text }: Asked): object {
+export function deleteMessage(broker: Broker, { names, text }: JetStreamRequest): object {
   if (text.trim() === '') throw new Refused(ERRORS.badRequest)
   const { seq = 0 } = readFields(parseRequest(text), { seq: 'int', no_erase: 'bool' }, 'JSApiMsgDeleteRequest')
   const stream = findStream(broker, names[0]!)

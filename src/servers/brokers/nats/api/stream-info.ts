@@ -1,6 +1,6 @@
 import type { Broker, Stream } from '../state.ts'
 import { matches } from '../subjects.ts'
-import { rfc3339, stampOf } from '../time.ts'
+import { rfc3339, currentStamp } from '../time.ts'
 import { NO_TIME } from './answer.ts'
 import { withVersion } from './find.ts'
 
@@ -13,7 +13,7 @@ interface Details {
 }
 
 /** A stream's configuration and state. `alone` is false for the entries of a list, which have fewer fields. */
-export function infoOf(
+export function buildStreamInfo(
   broker: Broker,
   stream: Stream,
   alone: boolean,
@@ -21,7 +21,7 @@ export function infoOf(
 ): object {
   const { config, created, messages, bytes, first, last, lastStamp, consumers, bySubject } = stream
   const gone = goneIn(stream)
-  const listed = countsOf(stream, details.subjects)
+  const listed = countBySubject(stream, details.subjects)
   return {
     config: { ...config, metadata: alone ? withVersion(config.metadata) : config.metadata },
     created: rfc3339(created),
@@ -39,12 +39,12 @@ export function infoOf(
       ...(gone.length === 0 ? {} : { num_deleted: gone.length, ...(details.deleted ? { deleted: gone } : {}) }),
       consumer_count: consumers.size,
     },
-    ts: rfc3339(stampOf(broker.io)),
+    ts: rfc3339(currentStamp(broker.io)),
   }
 }
 
 /** The number of messages for each subject that matches the filter. */
-export const countsOf = ({ bySubject }: Stream, filter: string): [subject: string, count: number][] =>
+export const countBySubject = ({ bySubject }: Stream, filter: string): [subject: string, count: number][] =>
   filter === ''
     ? []
     : [...bySubject].filter(([subject]) => matches(filter, subject)).map(([subject, seqs]) => [subject, seqs.length])

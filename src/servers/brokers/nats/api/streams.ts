@@ -1,19 +1,19 @@
-import { adviseAction } from './advisories.ts'
+import { publishActionAdvisory } from './advisories.ts'
 import { endConsumer } from '../consumer/end.ts'
 import { dropUnwanted } from '../consumer/retention.ts'
 import type { Broker, Stream } from '../state.ts'
 import { checkUpdate, readStreamConfig, type StreamConfig } from '../stream/config.ts'
-import { armAge, enforce, purge, type Purge } from '../stream/retention.ts'
-import { collide, matches } from '../subjects.ts'
+import { armAge, enforceLimits, purge, type Purge } from '../stream/retention.ts'
+import { patternsOverlap, matches } from '../subjects.ts'
 import { emitStream } from '../events.ts'
-import { stampOf } from '../time.ts'
-import type { Asked } from './answer.ts'
+import { currentStamp } from '../time.ts'
+import type { JetStreamRequest } from './answer.ts'
 import { ERRORS, invalidStreamConfig, purgeFailed, Refused } from './errors.ts'
 import { parseRequest, readFields } from './fields.ts'
 import { findStream, NO_PAGE, page, withLevel } from './find.ts'
-import { countsOf, infoOf, MAX_SUBJECTS } from './stream-info.ts'
+import { countBySubject, buildStreamInfo, MAX_SUBJECTS } from './stream-info.ts'
 
-function readConfig({ text, names }: Asked, isNew: boolean): StreamConfig {
+function readConfig({ text, names }: JetStreamRequest, isNew: boolean): StreamConfig {
   const json = parseRequest(text)
   const {
     name = '',
@@ -29,18 +29,18 @@ function readConfig({ text, names }: Asked, isNew: boolean): StreamConfig {
   return config
 }
 
-export function streamCreate(broker: Broker, asked: Asked): object {
+export function streamCreate(broker: Broker, asked: JetStreamRequest): object {
   const { state, io } = broker
   const config = readConfig(asked, true)
   const before = state.streams.get(config.name)
   if (before !== undefined && JSON.stringify(before.config) !== JSON.stringify(config))
     throw new Refused(ERRORS.streamNameInUse)
-  if (before !== undefined) return { ...infoOf(broker, before, true), did_create: true }
+  if (before !== undefined) return { ...buildStreamInfo(broker, before, true), did_create: true }
   refuseOverlap(broker, config)
   const last = Math.max(0, (config.first_seq ?? 1) - 1)
   const stream: Stream = {
     config,
-    created: stampOf(io),
+    created: currentStamp(io),
     messages: new Map(),
     bySubject: new Map(),
     first: last > 0 ? last + 1 : 0,
@@ -55,45 +55,45 @@ export function streamCreate(broker: Broker, asked: Asked): object {
   }
   state.streams.set(config.name, stream)
   emitStream(broker, stream, 'created', asked.by)
-  adviseAction(broker, 'create', config.name)
-  return { ...infoOf(broker, stream, true), did_create: true }
+  publishActionAdvisory(broker, 'create', config.name)
+  return { ...buildStreamInfo(broker, stream, true), did_create: true }
 }
 
 function refuseOverlap({ state }: Broker, config: StreamConfig): void {
   for (const other of state.streams.values()) {
     if (
       other.config.name !== config.name &&
-      other.config.subjects.some((subject) => config.subjects.some((two) => collide(subject, two)))
+      other.config.subjects.some((subject) => config.subjects.some((two) => patternsOverlap(subject, two)))
     )
       throw new Refused(ERRORS.subjectsOverlap)
   }
 }
 
-export function streamUpdate(broker: Broker, asked: Asked): object {
+export function streamUpdate(broker: Broker, asked: JetStreamRequest): object {
   const config = readConfig(asked, false)
   const stream = findStream(broker, config.name)
   checkUpdate(stream.config, config)
   refuseOverlap(broker, config)
   stream.config = config
-  enforce(broker, stream)
+  enforceLimits(broker, stream)
   dropUnwanted(broker, stream)
   armAge(broker, stream)
   emitStream(broker, stream, 'changed', asked.by)
-  adviseAction(broker, 'modify', config.name)
-  return infoOf(broker, stream, true)
+  publishActionAdvisory(broker, 'modify', config.name)
+  return buildStreamInfo(broker, stream, true)
 }
 
-export function streamDelete(broker: Broker, { names, by }: Asked): object {
+export function streamDelete(broker: Broker, { names, by }: JetStreamRequest): object {
   const stream = findStream(broker, names[0]!)
   broker.state.streams.delete(stream.config.name)
   for (const consumer of [...stream.consumers.values()]) endConsumer(broker, stream, consumer, by)
   if (stream.ageTimer !== null) broker.io.cancel(stream.ageTimer)
   emitStream(broker, stream, 'deleted', by)
-  adviseAction(broker, 'delete', stream.config.name)
+  publishActionAdvisory(broker, 'delete', stream.config.name)
   return { success: true }
 }
 
-export function streamPurge(broker: Broker, { names, text }: Asked): object {
+export function streamPurge(broker: Broker, { names, text }: JetStreamRequest): object {
   const request: Purge = readFields(
     parseRequest(text),
     { filter: 'string', seq: 'int', keep: 'int' },
@@ -106,7 +106,7 @@ export function streamPurge(broker: Broker, { names, text }: Asked): object {
   return { success: true, purged: purge(broker, stream, request) }
 }
 
-export function streamInfoOf(broker: Broker, { names, text }: Asked): object {
+export function handleStreamInfo(broker: Broker, { names, text }: JetStreamRequest): object {
   const {
     subjects_filter = '',
     deleted_details = false,
@@ -117,28 +117,32 @@ export function streamInfoOf(broker: Broker, { names, text }: Asked): object {
     'JSApiStreamInfoRequest',
   )
   const stream = findStream(broker, names[0]!)
-  const total = countsOf(stream, subjects_filter).length
+  const total = countBySubject(stream, subjects_filter).length
   const paged = total === 0 ? NO_PAGE : { total, offset, limit: MAX_SUBJECTS }
-  return { ...paged, ...infoOf(broker, stream, true, { subjects: subjects_filter, deleted: deleted_details, offset }) }
+  return {
+    ...paged,
+    ...buildStreamInfo(broker, stream, true, { subjects: subjects_filter, deleted: deleted_details, offset }),
+  }
 }
 
 const sorted = ({ state }: Broker, subject: string): Stream[] =>
   [...state.streams.values()]
     .filter(
-      ({ config }) => subject === '' || config.subjects.some((one) => matches(one, subject) || collide(one, subject)),
+      ({ config }) =>
+        subject === '' || config.subjects.some((one) => matches(one, subject) || patternsOverlap(one, subject)),
     )
     .sort((a, b) => (a.config.name < b.config.name ? -1 : 1))
 
 const LISTING = { subject: 'string', offset: 'int' } as const
 
-export function streamNames(broker: Broker, { text }: Asked): object {
+export function streamNames(broker: Broker, { text }: JetStreamRequest): object {
   const { subject = '', offset = 0 } = readFields(parseRequest(text), LISTING, 'JSApiStreamNamesRequest')
   const { part, ...where } = page(sorted(broker, subject), offset, 1024)
   return { ...where, streams: part.length === 0 ? null : part.map(({ config }) => config.name) }
 }
 
-export function streamList(broker: Broker, { text }: Asked): object {
+export function streamList(broker: Broker, { text }: JetStreamRequest): object {
   const { subject = '', offset = 0 } = readFields(parseRequest(text), LISTING, 'JSApiStreamListRequest')
   const { part, ...where } = page(sorted(broker, subject), offset, 256)
-  return { ...where, streams: part.map((stream) => infoOf(broker, stream, false)) }
+  return { ...where, streams: part.map((stream) => buildStreamInfo(broker, stream, false)) }
 }

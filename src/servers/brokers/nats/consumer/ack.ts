@@ -1,15 +1,15 @@
 import { MS, msToNs, type Ns } from '../../../../lib/time.ts'
-import { advise } from '../api/advisories.ts'
+import { publishAdvisory } from '../api/advisories.ts'
 import { deliver } from '../core/deliver.ts'
-import { textOf } from '../../../payload.ts'
+import { decodeUtf8 } from '../../../payload.ts'
 import { consumerAt, type Broker, type Message, type Consumer, type Stream } from '../state.ts'
 import { emitAck } from '../events.ts'
 import { parseDuration } from '../../../../lib/go-duration.ts'
-import { stampOf } from '../time.ts'
+import { currentStamp } from '../time.ts'
 import { armPending, settle, unqueue } from './pending.ts'
 import { markReady } from './consumer.ts'
 import { pull } from './pull.ts'
-import { doneWith } from './retention.ts'
+import { applyAckRetention } from './retention.ts'
 
 /** The delay after a lost acknowledgement, unless the fault sets one. */
 const AGAIN_MS = 1000
@@ -33,7 +33,7 @@ export function acknowledge(broker: Broker, { subject, reply, data, fd }: Messag
   if (found === undefined) return false
   const [attempt = 0, seq = 0, delivery = 0] = tokens.slice(4, 7).map(Number)
   const acked = { ...found, seq, delivery, attempt, fd }
-  const text = textOf(data)
+  const text = decodeUtf8(data)
   const word = /^([-+]\w+|)/.exec(text)![1]!
   const rest = text.slice(word.length).trim()
   if (word === '+NXT') {
@@ -57,10 +57,10 @@ function ack(broker: Broker, acked: Acked): void {
   if (consumer.config.ack_policy === 'all') return ackAll(broker, acked)
   settle(consumer, seq)
   if (known) {
-    consumer.floor.at = stampOf(broker.io)
+    consumer.floor.at = currentStamp(broker.io)
     emitAck(broker, stream, consumer, seq, 'ack', acked.fd)
   }
-  doneWith(broker, stream, seq)
+  applyAckRetention(broker, stream, seq)
   markReady(broker, stream, consumer)
 }
 
@@ -75,9 +75,9 @@ function ackAll(broker: Broker, { stream, consumer, seq, delivery, fd }: Acked):
   consumer.floor = {
     consumer: Math.max(consumer.floor.consumer, delivery),
     stream: Math.max(consumer.floor.stream, seq),
-    at: stampOf(broker.io),
+    at: currentStamp(broker.io),
   }
-  for (const settledSeq of settled) doneWith(broker, stream, settledSeq)
+  for (const settledSeq of settled) applyAckRetention(broker, stream, settledSeq)
   markReady(broker, stream, consumer)
 }
 
@@ -141,7 +141,7 @@ function term(broker: Broker, acked: Acked, reason: string): void {
   const { stream, consumer, seq } = acked
   if (consumer.pending.has(seq)) emitAck(broker, stream, consumer, seq, 'term', acked.fd)
   settle(consumer, seq)
-  doneWith(broker, stream, seq)
+  applyAckRetention(broker, stream, seq)
   adviseOf(broker, acked, 'MSG_TERMINATED', 'terminated', reason === '' ? {} : { reason })
   markReady(broker, stream, consumer)
 }
@@ -153,7 +153,7 @@ function adviseOf(
   type: string,
   more: object = {},
 ): void {
-  advise(broker, `CONSUMER.${what}.${stream.config.name}.${consumer.name}`, type, {
+  publishAdvisory(broker, `CONSUMER.${what}.${stream.config.name}.${consumer.name}`, type, {
     stream: stream.config.name,
     consumer: consumer.name,
     consumer_seq: delivery,

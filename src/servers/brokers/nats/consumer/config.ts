@@ -10,7 +10,7 @@ import {
   type ApiError,
 } from '../api/errors.ts'
 import { readFields, type Json } from '../api/fields.ts'
-import { collide, isLiteral, isValidSubject } from '../subjects.ts'
+import { patternsOverlap, isLiteral, isValidSubject } from '../subjects.ts'
 import type { StreamConfig } from '../stream/config.ts'
 
 const SHAPE = {
@@ -133,7 +133,7 @@ function complaint(config: ConsumerConfig, stream: StreamConfig): ApiError | nul
 function ofPush(config: ConsumerConfig, subject: string, stream: StreamConfig): ApiError | null {
   if (!isLiteral(subject)) return ERRORS.deliverWildcards
   if (!isValidSubject(subject)) return ERRORS.invalidDeliverSubject
-  if (stream.subjects.some((one) => collide(one, subject))) return ERRORS.deliverCycle
+  if (stream.subjects.some((one) => patternsOverlap(one, subject))) return ERRORS.deliverCycle
   if (config.max_waiting) return ERRORS.pushMaxWaiting
   if (config.max_ack_pending && config.ack_policy === 'none') return ERRORS.pendingRequiresAck
   return config.idle_heartbeat && config.idle_heartbeat < 100 * MS ? ERRORS.smallHeartbeat : null
@@ -164,7 +164,9 @@ function ofFilters({ filter_subject, filter_subjects = [] }: ConsumerConfig): Ap
   if (filter_subjects.includes('')) return ERRORS.emptyFilter
   const all = filter_subject ? [filter_subject] : filter_subjects
   if (all.some((one) => !isValidSubject(one))) return invalidStreamConfig('invalid subject')
-  return all.some((one, i) => all.some((other, k) => k !== i && collide(one, other))) ? ERRORS.overlappingFilters : null
+  return all.some((one, i) => all.some((other, k) => k !== i && patternsOverlap(one, other)))
+    ? ERRORS.overlappingFilters
+    : null
 }
 
 /** Checks the start position against the other settings for it. */

@@ -1,10 +1,10 @@
 import { MS, SECOND, type Ns } from '../../../../lib/time.ts'
 import type { Broker, Consumer, Stream } from '../state.ts'
-import { countFrom, lastOf, lastOfEach, seqFromTime } from '../stream/store.ts'
-import { parseTime, stampOf } from '../time.ts'
+import { countFrom, findLastMessage, listLastPerSubject, seqFromTime } from '../stream/store.ts'
+import { parseTime, currentStamp } from '../time.ts'
 import type { ConsumerConfig } from './config.ts'
 
-export const filtersOf = ({ config }: Consumer): string[] =>
+export const getFilterSubjects = ({ config }: Consumer): string[] =>
   config.filter_subjects ?? (config.filter_subject ? [config.filter_subject] : [])
 export const isPush = ({ config }: Consumer): boolean => config.deliver_subject !== undefined
 const isDurable = ({ config }: Consumer): boolean => config.durable_name !== undefined
@@ -12,7 +12,7 @@ export const isPaused = ({ io }: Broker, { config }: Consumer): boolean =>
   config.pause_until !== undefined && (parseTime(config.pause_until) ?? 0) > io.wall + (io.now % MS) / MS
 
 /** The maximum of a flow-control window. It begins small and doubles with each answer. */
-export const FLOW_MOST = 32 * 1024 * 1024
+export const MAX_FLOW_WINDOW_BYTES = 32 * 1024 * 1024
 const EPHEMERAL_INACTIVE = 5 * SECOND
 
 export function newConsumer(broker: Broker, stream: Stream, name: string, config: ConsumerConfig): Consumer {
@@ -20,7 +20,7 @@ export function newConsumer(broker: Broker, stream: Stream, name: string, config
   const consumer: Consumer = {
     name,
     config,
-    created: stampOf(io),
+    created: currentStamp(io),
     nextDelivery: 1,
     nextSeq: 1,
     delivered: { consumer: 0, stream: 0, at: null },
@@ -36,7 +36,7 @@ export function newConsumer(broker: Broker, stream: Stream, name: string, config
     lastRequest: io.now,
     active: false,
     heartbeat: null,
-    flow: config.flow_control ? { window: FLOW_MOST / 16, bytes: 0, id: '', upTo: 0 } : null,
+    flow: config.flow_control ? { window: MAX_FLOW_WINDOW_BYTES / 16, bytes: 0, id: '', upTo: 0 } : null,
     inactiveAfter: 0,
     inactiveTimer: null,
     replayUntil: config.replay_policy === 'original' ? stream.last : 0,
@@ -45,7 +45,7 @@ export function newConsumer(broker: Broker, stream: Stream, name: string, config
   }
   setInactive(broker, consumer)
   startAt(stream, consumer)
-  consumer.left = consumer.skipList?.seqs.length ?? countFrom(stream, consumer.nextSeq, filtersOf(consumer))
+  consumer.left = consumer.skipList?.seqs.length ?? countFrom(stream, consumer.nextSeq, getFilterSubjects(consumer))
   return consumer
 }
 
@@ -80,12 +80,14 @@ function startAt(stream: Stream, consumer: Consumer): void {
 
 function startingSeq(stream: Stream, consumer: Consumer): number {
   const { config } = consumer
-  const filters = filtersOf(consumer)
+  const filters = getFilterSubjects(consumer)
   switch (config.deliver_policy) {
     case 'all':
       return stream.first
     case 'last':
-      return filters.length === 0 ? stream.last : Math.max(...filters.map((filter) => lastOf(stream, filter)?.seq ?? 0))
+      return filters.length === 0
+        ? stream.last
+        : Math.max(...filters.map((filter) => findLastMessage(stream, filter)?.seq ?? 0))
     case 'new':
       return stream.last + 1
     case 'by_start_sequence':
@@ -94,7 +96,7 @@ function startingSeq(stream: Stream, consumer: Consumer): number {
       return seqFromTime(stream, parseTime(config.opt_start_time!)!)
     case 'last_per_subject': {
       if (stream.config.max_msgs_per_subject === 1) return stream.first
-      const seqs = lastOfEach(stream, filters)
+      const seqs = listLastPerSubject(stream, filters)
       consumer.skipList = seqs.length === 0 ? null : { seqs, resume: stream.last + 1 }
       return seqs[0] ?? stream.last + 1
     }

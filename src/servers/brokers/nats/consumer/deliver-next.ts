@@ -1,16 +1,16 @@
 import { MS } from '../../../../lib/time.ts'
 import { deliver } from '../core/deliver.ts'
-import type { Broker, Consumer, Waiting, Stored, Stream } from '../state.ts'
+import type { Broker, Consumer, PullRequest, StoredMessage, Stream } from '../state.ts'
 import { nextFrom } from '../stream/store.ts'
 import { emitDelivered } from '../events.ts'
-import { nanosText, stampOf } from '../time.ts'
+import { nanosText, currentStamp } from '../time.ts'
 import { withHeaders } from '../wire/headers.ts'
-import { filtersOf, isPaused, isPush } from './consumer.ts'
+import { getFilterSubjects, isPaused, isPush } from './consumer.ts'
 import { armHeartbeat, countFlow, isStalled } from './flow.ts'
 import { lookForInterest } from './interest.ts'
-import { giveUp, leaveSkipList, track } from './pending.ts'
-import { expireWaiting, nextWaiting, sayStatus, whatIsLeft } from './pull.ts'
-import { doneWith } from './retention.ts'
+import { giveUp, leaveSkipList, trackDelivery } from './pending.ts'
+import { expireWaiting, nextWaiting, sendStatus, buildPendingHeaders } from './pull.ts'
+import { applyAckRetention } from './retention.ts'
 
 const NOTHING = new Uint8Array(0)
 const FULL = 'max_ack_pending'
@@ -33,7 +33,7 @@ function mayDeliver(broker: Broker, stream: Stream, consumer: Consumer): boolean
 }
 
 interface Next {
-  stored: Stored
+  stored: StoredMessage
   attempt: number
 }
 
@@ -52,7 +52,7 @@ function peek(broker: Broker, stream: Stream, consumer: Consumer): Next | null |
   if (max_ack_pending > 0 && consumer.pending.size >= max_ack_pending) return FULL
   const stored =
     consumer.skipList === null
-      ? nextFrom(stream, consumer.nextSeq, filtersOf(consumer))
+      ? nextFrom(stream, consumer.nextSeq, getFilterSubjects(consumer))
       : stream.messages.get(consumer.skipList.seqs[0]!)
   if (stored !== undefined) return { stored, attempt: 1 }
   if (consumer.skipList === null && consumer.nextSeq <= stream.last) consumer.nextSeq = stream.last + 1
@@ -60,7 +60,7 @@ function peek(broker: Broker, stream: Stream, consumer: Consumer): Next | null |
 }
 
 /** Whether a rate limit or the original pace still holds the next message back. */
-function isTooEarly({ io }: Broker, stream: Stream, consumer: Consumer, stored: Stored): boolean {
+function isTooEarly({ io }: Broker, stream: Stream, consumer: Consumer, stored: StoredMessage): boolean {
   if (stored.seq <= consumer.replayUntil && consumer.lastReplayed !== null)
     consumer.notBefore = Math.max(consumer.notBefore, consumer.lastReplayed + stored.at)
   if (io.now + MS >= consumer.notBefore) return false
@@ -82,9 +82,9 @@ function handOn(broker: Broker, stream: Stream, consumer: Consumer, { stored, at
   Object.assign(consumer.delivered, {
     consumer: delivery,
     stream: Math.max(consumer.delivered.stream, stored.seq),
-    at: stampOf(io),
+    at: currentStamp(io),
   })
-  if (consumer.config.ack_policy !== 'none') track(broker, stream, consumer, stored.seq, delivery)
+  if (consumer.config.ack_policy !== 'none') trackDelivery(broker, stream, consumer, stored.seq, delivery)
   else Object.assign(consumer.floor, { consumer: delivery, stream: stored.seq })
   if (stored.seq <= consumer.replayUntil) consumer.lastReplayed = io.now - stored.at
   const { rate_limit_bps = 0, deliver_group } = consumer.config
@@ -108,13 +108,13 @@ function handOn(broker: Broker, stream: Stream, consumer: Consumer, { stored, at
 }
 
 /** The message as this consumer gets it. With headers only, one of them has the size of the omitted data. */
-function shown({ config }: Consumer, { headers, data }: Stored): Pick<Stored, 'headers' | 'data'> {
+function shown({ config }: Consumer, { headers, data }: StoredMessage): Pick<StoredMessage, 'headers' | 'data'> {
   return config.headers_only
     ? { headers: withHeaders(headers, [['Nats-Msg-Size', String(data.length)]]), data: NOTHING }
     : { headers, data }
 }
 
-function advance(stream: Stream, consumer: Consumer, { seq }: Stored, attempt: number): void {
+function advance(stream: Stream, consumer: Consumer, { seq }: StoredMessage, attempt: number): void {
   if (attempt > 1) {
     consumer.redeliver.shift()
     consumer.again.set(seq, attempt - 1)
@@ -133,14 +133,14 @@ function afterwards(
   broker: Broker,
   stream: Stream,
   consumer: Consumer,
-  { seq }: Stored,
+  { seq }: StoredMessage,
   size: number,
-  request: Waiting | undefined,
+  request: PullRequest | undefined,
 ): void {
   if (request !== undefined && request.left <= 0 && request.bytes > 0)
-    sayStatus(broker, request.reply, '409 Batch Completed', whatIsLeft(request))
+    sendStatus(broker, request.reply, '409 Batch Completed', buildPendingHeaders(request))
   if (request !== undefined && request.beat > 0) request.nextBeat = broker.io.now + request.beat
   countFlow(broker, stream, consumer, size)
   armHeartbeat(broker, stream, consumer)
-  if (consumer.config.ack_policy === 'none') doneWith(broker, stream, seq)
+  if (consumer.config.ack_policy === 'none') applyAckRetention(broker, stream, seq)
 }

@@ -1,4 +1,4 @@
-import { adviseAction } from '../api/advisories.ts'
+import { publishActionAdvisory } from '../api/advisories.ts'
 import type { Broker, Consumer, Stream } from '../state.ts'
 import { emitConsumer } from '../events.ts'
 import { isPush } from './consumer.ts'
@@ -12,7 +12,7 @@ export function endConsumer(broker: Broker, stream: Stream, consumer: Consumer, 
   stream.consumers.delete(consumer.name)
   releaseWaiting(broker, consumer, '409 Consumer Deleted')
   emitConsumer(broker, stream, consumer, 'deleted', by)
-  adviseAction(broker, 'delete', stream.config.name, consumer.name)
+  publishActionAdvisory(broker, 'delete', stream.config.name, consumer.name)
   dropUnwanted(broker, stream)
 }
 

@@ -1,7 +1,7 @@
 import { deliver } from '../core/deliver.ts'
 import { consumerAt, type Broker, type Consumer, type Stream } from '../state.ts'
-import { blockOf } from '../wire/headers.ts'
-import { FLOW_MOST, markReady } from './consumer.ts'
+import { encodeHeaderBlock } from '../wire/headers.ts'
+import { MAX_FLOW_WINDOW_BYTES, markReady } from './consumer.ts'
 
 const NOTHING = new Uint8Array(0)
 
@@ -9,13 +9,19 @@ const NOTHING = new Uint8Array(0)
  * Sends an idle heartbeat with the consumer's position. It also says whether the consumer waits for a flow-control
  * answer.
  */
-export function beat(broker: Broker, consumer: Consumer, to: string): void {
+export function sendIdleHeartbeat(broker: Broker, consumer: Consumer, to: string): void {
   const pairs: [string, string][] = [
     ['Nats-Last-Consumer', String(consumer.nextDelivery - 1)],
     ['Nats-Last-Stream', String(consumer.nextSeq - 1)],
   ]
   if (consumer.flow !== null && consumer.flow.id !== '') pairs.push(['Nats-Consumer-Stalled', consumer.flow.id])
-  deliver(broker, { subject: to, reply: '', headers: blockOf(pairs, '100 Idle Heartbeat'), data: NOTHING, fd: null })
+  deliver(broker, {
+    subject: to,
+    reply: '',
+    headers: encodeHeaderBlock(pairs, '100 Idle Heartbeat'),
+    data: NOTHING,
+    fd: null,
+  })
 }
 
 /** Schedules a push consumer's heartbeat, which is due a fixed time after the last message. */
@@ -26,7 +32,7 @@ export function armHeartbeat({ io }: Broker, stream: Stream, consumer: Consumer)
 }
 
 export function heartbeatDue(broker: Broker, stream: Stream, consumer: Consumer): void {
-  if (consumer.active) beat(broker, consumer, consumer.config.deliver_subject!)
+  if (consumer.active) sendIdleHeartbeat(broker, consumer, consumer.config.deliver_subject!)
   armHeartbeat(broker, stream, consumer)
 }
 
@@ -47,7 +53,7 @@ export function countFlow(broker: Broker, stream: Stream, consumer: Consumer, si
   deliver(broker, {
     subject: consumer.config.deliver_subject!,
     reply: flow.id,
-    headers: blockOf([], '100 FlowControl Request'),
+    headers: encodeHeaderBlock([], '100 FlowControl Request'),
     data: NOTHING,
     fd: null,
   })
@@ -60,7 +66,7 @@ export function flowAnswered(broker: Broker, subject: string): boolean {
   const flow = found?.consumer.flow
   if (found === undefined || !flow) return false
   if (flow.id !== subject) return true
-  flow.window = Math.min(FLOW_MOST, flow.window * 2)
+  flow.window = Math.min(MAX_FLOW_WINDOW_BYTES, flow.window * 2)
   flow.bytes = Math.max(0, flow.bytes - flow.upTo)
   flow.id = ''
   flow.upTo = 0

@@ -1,29 +1,34 @@
 import { MS, type Ns } from '../../../../lib/time.ts'
-import { advise } from '../api/advisories.ts'
-import type { Broker, Consumer, Stored, Stream } from '../state.ts'
-import { countFrom, passes } from '../stream/store.ts'
+import { publishAdvisory } from '../api/advisories.ts'
+import type { Broker, Consumer, StoredMessage, Stream } from '../state.ts'
+import { countFrom, matchesFilters } from '../stream/store.ts'
 import { emitDeadLettered, emitRequeued } from '../events.ts'
-import { filtersOf, markReady } from './consumer.ts'
+import { getFilterSubjects, markReady } from './consumer.ts'
 
 /** The real server checks this much later than necessary. */
 const LATE = MS
 
 /** Handles a new message of the stream. */
-export function arrived(broker: Broker, stream: Stream, { subject }: Stored): void {
+export function onMessageStored(broker: Broker, stream: Stream, { subject }: StoredMessage): void {
   for (const consumer of stream.consumers.values()) {
-    if (!passes(filtersOf(consumer), subject)) continue
+    if (!matchesFilters(getFilterSubjects(consumer), subject)) continue
     consumer.left++
     markReady(broker, stream, consumer)
   }
 }
 
 /** Handles the removal of a message from the stream: its acknowledgement is no longer expected. */
-export function forgetMessage(broker: Broker, stream: Stream, consumer: Consumer, { seq, subject }: Stored): void {
+export function forgetMessage(
+  broker: Broker,
+  stream: Stream,
+  consumer: Consumer,
+  { seq, subject }: StoredMessage,
+): void {
   if (consumer.skipList !== null) {
     if (consumer.skipList.seqs.includes(seq)) consumer.left--
     consumer.skipList.seqs = consumer.skipList.seqs.filter((one) => one !== seq)
     if (consumer.skipList.seqs.length === 0) leaveSkipList(stream, consumer)
-  } else if (seq >= consumer.nextSeq && passes(filtersOf(consumer), subject)) consumer.left--
+  } else if (seq >= consumer.nextSeq && matchesFilters(getFilterSubjects(consumer), subject)) consumer.left--
   if (!consumer.pending.has(seq)) return
   settle(consumer, seq)
   markReady(broker, stream, consumer)
@@ -32,11 +37,11 @@ export function forgetMessage(broker: Broker, stream: Stream, consumer: Consumer
 export function leaveSkipList(stream: Stream, consumer: Consumer): void {
   consumer.nextSeq = consumer.skipList!.resume
   consumer.skipList = null
-  consumer.left = countFrom(stream, consumer.nextSeq, filtersOf(consumer))
+  consumer.left = countFrom(stream, consumer.nextSeq, getFilterSubjects(consumer))
 }
 
 /** After a purge, raises the consumer's floors to the first message that is left. */
-export function purged(broker: Broker, stream: Stream, consumer: Consumer): void {
+export function onStreamPurged(broker: Broker, stream: Stream, consumer: Consumer): void {
   if (consumer.nextSeq < stream.first) consumer.nextSeq = stream.first
   if (consumer.pending.size === 0) raiseFloor(consumer)
   markReady(broker, stream, consumer)
@@ -74,7 +79,7 @@ export function unqueue(consumer: Consumer, seq: number): void {
 }
 
 /** Records a delivery that has to be acknowledged. */
-export function track(broker: Broker, stream: Stream, consumer: Consumer, seq: number, delivery: number): void {
+export function trackDelivery(broker: Broker, stream: Stream, consumer: Consumer, seq: number, delivery: number): void {
   const { now } = broker.io
   const held = consumer.pending.get(seq)
   if (held === undefined) consumer.pending.set(seq, { delivery, at: now })
@@ -134,7 +139,7 @@ export function giveUp(broker: Broker, stream: Stream, consumer: Consumer, seq: 
   consumer.again.set(seq, deliveries)
   if (!consumer.pending.delete(seq)) return
   emitDeadLettered(broker, stream, consumer, seq, `delivered ${deliveries} times (max_deliver)`)
-  advise(broker, `CONSUMER.MAX_DELIVERIES.${stream.config.name}.${consumer.name}`, 'max_deliver', {
+  publishAdvisory(broker, `CONSUMER.MAX_DELIVERIES.${stream.config.name}.${consumer.name}`, 'max_deliver', {
     stream: stream.config.name,
     consumer: consumer.name,
     stream_seq: seq,

@@ -1,15 +1,15 @@
-import type { Broker, Consumer, Stored, Stream } from '../state.ts'
-import { passes } from '../stream/store.ts'
+import type { Broker, Consumer, StoredMessage, Stream } from '../state.ts'
+import { matchesFilters } from '../stream/store.ts'
 import { removeMessage } from '../stream/retention.ts'
-import { filtersOf } from './consumer.ts'
+import { getFilterSubjects } from './consumer.ts'
 
 /** Whether any consumer of an interest stream wants this subject. */
 export const isWanted = (stream: Stream, subject: string): boolean =>
-  [...stream.consumers.values()].some((consumer) => passes(filtersOf(consumer), subject))
+  [...stream.consumers.values()].some((consumer) => matchesFilters(getFilterSubjects(consumer), subject))
 
 /** Whether this consumer still needs the message. */
-function needs(consumer: Consumer, { seq, subject }: Stored): boolean {
-  if (!passes(filtersOf(consumer), subject)) return false
+function needs(consumer: Consumer, { seq, subject }: StoredMessage): boolean {
+  if (!matchesFilters(getFilterSubjects(consumer), subject)) return false
   if (consumer.config.ack_policy === 'explicit')
     return seq >= consumer.nextSeq || consumer.pending.has(seq) || consumer.redeliver.includes(seq)
   return consumer.config.ack_policy === 'all' ? seq > consumer.floor.stream : seq >= consumer.nextSeq
@@ -19,7 +19,7 @@ function needs(consumer: Consumer, { seq, subject }: Stored): boolean {
  * Handles a message that a consumer has finished with. A work queue deletes it at once, an interest stream when all
  * consumers have finished with it.
  */
-export function doneWith(broker: Broker, stream: Stream, seq: number): void {
+export function applyAckRetention(broker: Broker, stream: Stream, seq: number): void {
   const stored = stream.messages.get(seq)
   if (stored === undefined || stream.config.retention === 'limits') return
   if (

@@ -1,6 +1,6 @@
-import { joined } from '../../../../lib/bytes.ts'
+import { concatOrReuse } from '../../../../lib/bytes.ts'
 import { SECOND } from '../../../../lib/time.ts'
-import { bytesOf } from '../../../payload.ts'
+import { encodeUtf8 } from '../../../payload.ts'
 import { MAX_PENDING } from '../config.ts'
 import type { Broker, Client, Sub } from '../state.ts'
 import { emitError, emitSubscriptions } from '../events.ts'
@@ -20,8 +20,8 @@ export function send(broker: Broker, fd: number, bytes: Uint8Array): void {
   if (client.out.length === 1) broker.state.dirty.push(fd)
 }
 
-export const say = (broker: Broker, fd: number, line: string): void => send(broker, fd, bytesOf(`${line}\r\n`))
-export const sayError = (broker: Broker, fd: number, text: string): void => say(broker, fd, `-ERR '${text}'`)
+export const sendLine = (broker: Broker, fd: number, line: string): void => send(broker, fd, encodeUtf8(`${line}\r\n`))
+export const sendErrorLine = (broker: Broker, fd: number, text: string): void => sendLine(broker, fd, `-ERR '${text}'`)
 
 /** Sends everything that was written in this step at once. */
 export function flushAll(broker: Broker): void {
@@ -47,7 +47,7 @@ function sendSome(broker: Broker, fd: number, client: Client): void {
   const parts = client.out.splice(0, count)
   client.outBytes -= bytes
   if (client.blocked !== null) client.blocked.bytes -= bytes
-  broker.io.send(fd, joined(parts))
+  broker.io.send(fd, concatOrReuse(parts))
 }
 
 export function writeTimedOut(broker: Broker, fd: number): void {
@@ -69,7 +69,7 @@ function slowConsumer(broker: Broker, fd: number, why: string): void {
 /** Sends a last message, if there is one, and closes the connection. */
 export function refuse(broker: Broker, fd: number, says: string, why: string): void {
   emitError(broker, fd, says || 'Protocol Violation', why)
-  if (says !== '') sayError(broker, fd, says)
+  if (says !== '') sendErrorLine(broker, fd, says)
   flush(broker, fd)
   closeConnection(broker, fd)
 }

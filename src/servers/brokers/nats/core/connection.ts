@@ -5,7 +5,7 @@ import type { Broker, Client, ClientOptions } from '../state.ts'
 import { isValidLiteral } from '../subjects.ts'
 import { emitError } from '../events.ts'
 import { feed, newParser, nextFrame, type Frame } from '../wire/parser.ts'
-import { refuse, say, sayError } from './client.ts'
+import { refuse, sendLine, sendErrorLine } from './client.ts'
 import { firstPing, waitForConnect } from './pings.ts'
 import { publish } from './publish.ts'
 import { subscribe, unsubscribe } from './subscribe.ts'
@@ -20,7 +20,7 @@ const BEFORE_CONNECT: ClientOptions = {
   name: '',
 }
 
-export function opened(broker: Broker, fd: number): void {
+export function onClientConnected(broker: Broker, fd: number): void {
   const { io, state } = broker
   const id = state.nextClient++
   const client: Client = {
@@ -39,7 +39,7 @@ export function opened(broker: Broker, fd: number): void {
     lastIn: io.now,
   }
   state.clients.set(fd, client)
-  say(broker, fd, `INFO ${JSON.stringify(infoFor(broker, fd, id))} `)
+  sendLine(broker, fd, `INFO ${JSON.stringify(infoFor(broker, fd, id))} `)
   waitForConnect(broker, fd, client)
 }
 
@@ -64,7 +64,7 @@ function infoFor({ io, state }: Broker, fd: number, id: number): object {
 
 const needsAuth = ({ state: { config } }: Broker): boolean => config.user !== '' || config.token !== ''
 
-export function received(broker: Broker, fd: number, bytes: Uint8Array): void {
+export function onClientData(broker: Broker, fd: number, bytes: Uint8Array): void {
   const client = broker.state.clients.get(fd)
   if (client === undefined) return
   client.lastIn = broker.io.now
@@ -90,11 +90,11 @@ function handle(broker: Broker, fd: number, client: Client, frame: Frame): void 
     case 'head':
       if (client.options.pedantic && !isValidLiteral(frame.subject)) {
         emitError(broker, fd, 'Invalid Publish Subject', `${frame.subject} is no subject to publish to`, frame.subject)
-        sayError(broker, fd, 'Invalid Publish Subject')
+        sendErrorLine(broker, fd, 'Invalid Publish Subject')
       }
       return
     case 'pub':
-      if (client.options.verbose) say(broker, fd, '+OK')
+      if (client.options.verbose) sendLine(broker, fd, '+OK')
       return publish(broker, {
         subject: frame.subject,
         reply: frame.reply,
@@ -113,7 +113,7 @@ function handleLine(broker: Broker, fd: number, client: Client, verb: string, ar
     case 'CONNECT':
       return connect(broker, fd, client, args)
     case 'PING':
-      return say(broker, fd, 'PONG')
+      return sendLine(broker, fd, 'PONG')
     case 'PONG':
       client.pingsOut = 0
       return
@@ -166,7 +166,7 @@ function connect(broker: Broker, fd: number, client: Client, args: string): void
     return refuse(broker, fd, 'invalid client protocol', `protocol ${JSON.stringify(protocol)}`)
   if (client.options.noResponders && !client.options.headers)
     return refuse(broker, fd, 'no responders requires headers support', 'no_responders without headers')
-  if (client.options.verbose) say(broker, fd, '+OK')
+  if (client.options.verbose) sendLine(broker, fd, '+OK')
 }
 
 function isAllowed({ state: { config } }: Broker, given: Record<string, unknown>): boolean {

@@ -1,7 +1,7 @@
-import { bytesOf } from '../../../payload.ts'
+import { encodeUtf8 } from '../../../payload.ts'
 import type { Broker, Message, Sub } from '../state.ts'
 import { emitDelivered } from '../events.ts'
-import { interested } from './interest.ts'
+import { findSubscriptions } from './interest.ts'
 import { send, removeSubscription } from './client.ts'
 
 interface Way {
@@ -18,7 +18,7 @@ interface Way {
 
 /** Delivers to every matching subscription, and to one member of each queue group. Returns the receivers. */
 export function deliver(broker: Broker, message: Message, way: Way = {}): Sub[] {
-  const subs = interested(broker.state, way.to ?? message.subject).filter((sub) => mayHave(broker, sub, message))
+  const subs = findSubscriptions(broker.state, way.to ?? message.subject).filter((sub) => mayHave(broker, sub, message))
   const wanted = way.group === undefined ? subs : subs.filter((sub) => sub.queue === way.group)
   const chosen = [
     ...wanted.filter((sub) => sub.queue === ''),
@@ -56,7 +56,7 @@ function hand(broker: Broker, sub: Sub, message: Message, { number = 0 }: Way): 
 function frameOf(sub: Sub, { subject, reply, headers, data }: Message, asksForHeaders: boolean): Uint8Array {
   const block = asksForHeaders ? headers : null
   const sizes = block === null ? `${data.length}` : `${block.length} ${block.length + data.length}`
-  const line = bytesOf(
+  const line = encodeUtf8(
     `${block === null ? 'MSG' : 'HMSG'} ${subject} ${sub.sid} ${reply === '' ? '' : `${reply} `}${sizes}\r\n`,
   )
   const frame = new Uint8Array(line.length + (block?.length ?? 0) + data.length + 2)

@@ -1,5 +1,5 @@
 import type { Nats, Sub } from '../state.ts'
-import { fits, isLiteral } from '../subjects.ts'
+import { matchesTokens, isLiteral } from '../subjects.ts'
 
 export function addInterest({ interest }: Nats, sub: Sub): void {
   if (!isLiteral(sub.subject)) interest.wild.push({ id: sub.id, tokens: sub.subject.split('.') })
@@ -14,9 +14,9 @@ export function removeInterest({ interest }: Nats, sub: Sub): void {
 }
 
 /** The subscriptions that match a subject, in the order in which they were made. */
-export function interested({ interest, subs }: Nats, subject: string): Sub[] {
+export function findSubscriptions({ interest, subs }: Nats, subject: string): Sub[] {
   const tokens = subject.split('.')
-  const wild = interest.wild.filter((one) => fits(one.tokens, tokens)).map(({ id }) => id)
+  const wild = interest.wild.filter((one) => matchesTokens(one.tokens, tokens)).map(({ id }) => id)
   const ids = [...(interest.literal.get(subject) ?? []), ...wild]
   if (wild.length > 0) ids.sort((a, b) => a - b)
   return ids.map((id) => subs.get(id)!)
@@ -24,4 +24,4 @@ export function interested({ interest, subs }: Nats, subject: string): Sub[] {
 
 /** Whether anybody subscribes to this subject (in this queue group, if one is named). */
 export const hasInterest = (state: Nats, subject: string, queue = ''): boolean =>
-  interested(state, subject).some((sub) => queue === '' || sub.queue === queue)
+  findSubscriptions(state, subject).some((sub) => queue === '' || sub.queue === queue)

@@ -1,6 +1,6 @@
 import { SECOND, type Ns } from '../../../../lib/time.ts'
 import type { Broker, Client } from '../state.ts'
-import { refuse, say } from './client.ts'
+import { refuse, sendLine } from './client.ts'
 
 /** ping_interval, and the number of pings that may be unanswered (ping_max). */
 const INTERVAL = 120 * SECOND
@@ -30,7 +30,7 @@ export function pingDue(broker: Broker, fd: number): void {
     if (client.pingsOut === MAX_OUT) return refuse(broker, fd, 'Stale Connection', `${MAX_OUT} PINGs were not answered`)
     client.pingsOut++
     client.pinged = true
-    say(broker, fd, 'PING')
+    sendLine(broker, fd, 'PING')
   }
   arm(broker, fd, client, INTERVAL)
 }

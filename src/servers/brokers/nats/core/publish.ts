@@ -1,12 +1,12 @@
-import { bytesOf } from '../../../payload.ts'
-import { request } from '../api/api.ts'
+import { encodeUtf8 } from '../../../payload.ts'
+import { handleApiRequest } from '../api/api.ts'
 import { acknowledge } from '../consumer/ack.ts'
 import { flowAnswered } from '../consumer/flow.ts'
 import type { Broker, Message, Origin } from '../state.ts'
 import { answerPublish, storeMessage } from '../stream/store-message.ts'
 import { isLogged, emitDropped, emitProduced } from '../events.ts'
 import { deliver } from './deliver.ts'
-import { interested } from './interest.ts'
+import { findSubscriptions } from './interest.ts'
 import { send } from './client.ts'
 
 /**
@@ -32,7 +32,7 @@ export function publish(
 
 function toJetStream(broker: Broker, message: Message): boolean {
   if (!broker.state.config.jetstream) return false
-  if (message.subject.startsWith('$JS.API.')) return request(broker, message)
+  if (message.subject.startsWith('$JS.API.')) return handleApiRequest(broker, message)
   if (message.subject.startsWith('$JS.ACK.')) return acknowledge(broker, message)
   return message.subject.startsWith('$JS.FC.') && flowAnswered(broker, message.subject)
 }
@@ -41,6 +41,6 @@ function nobodyListens(broker: Broker, { subject, reply, fd }: Message, number: 
   if (number > 0) emitDropped(broker, { number, subject, queue: subject, reason: 'nobody subscribed' })
   const client = fd === null ? undefined : broker.state.clients.get(fd)
   if (reply === '' || client === undefined || !client.options.noResponders) return
-  const sub = interested(broker.state, reply).find((sub) => sub.fd === fd && sub.queue === '')
-  if (sub !== undefined) send(broker, fd!, bytesOf(`HMSG ${reply} ${sub.sid} 16 16\r\nNATS/1.0 503\r\n\r\n\r\n`))
+  const sub = findSubscriptions(broker.state, reply).find((sub) => sub.fd === fd && sub.queue === '')
+  if (sub !== undefined) send(broker, fd!, encodeUtf8(`HMSG ${reply} ${sub.sid} 16 16\r\nNATS/1.0 503\r\n\r\n\r\n`))
 }

@@ -3,7 +3,7 @@ import type { Broker, Client, Sub } from '../state.ts'
 import { isValidSubject } from '../subjects.ts'
 import { emitError, emitSubscriptions } from '../events.ts'
 import { addInterest } from './interest.ts'
-import { say, sayError, removeSubscription } from './client.ts'
+import { sendLine, sendErrorLine, removeSubscription } from './client.ts'
 
 export function subscribe(
   broker: Broker,
@@ -14,7 +14,7 @@ export function subscribe(
   const { io, state } = broker
   if (!isValidSubject(subject)) {
     emitError(broker, fd, 'Invalid Subject', `${subject} is no subject to subscribe to`, subject)
-    return sayError(broker, fd, 'Invalid Subject')
+    return sendErrorLine(broker, fd, 'Invalid Subject')
   }
   if (!client.subs.has(sid)) {
     const sub: Sub = { id: state.nextSub++, fd, sid, subject, queue, delivered: 0, max: 0 }
@@ -24,7 +24,7 @@ export function subscribe(
     emitSubscriptions(broker, sub, io.peer(fd), 'came')
     interestChanged(broker, sub)
   }
-  if (client.options.verbose) say(broker, fd, '+OK')
+  if (client.options.verbose) sendLine(broker, fd, '+OK')
 }
 
 /** UNSUB: removes a subscription at once, or after `max` messages in all. */
@@ -35,5 +35,5 @@ export function unsubscribe(broker: Broker, fd: number, client: Client, sid: str
     if (max > sub.delivered) sub.max = max
     else removeSubscription(broker, client, sub, broker.io.peer(fd))
   }
-  if (client.options.verbose) say(broker, fd, '+OK')
+  if (client.options.verbose) sendLine(broker, fd, '+OK')
 }

@@ -1,7 +1,7 @@
 import { MS, SECOND } from '../../../../lib/time.ts'
 import { ERRORS, invalidStreamConfig, Refused } from '../api/errors.ts'
-import { readFields, type Given, type Json } from '../api/fields.ts'
-import { collide, isValidName, isValidSubject, matches } from '../subjects.ts'
+import { readFields, type ParsedFields, type Json } from '../api/fields.ts'
+import { patternsOverlap, isValidName, isValidSubject, matches } from '../subjects.ts'
 import { checkTransform, type Transform } from './transform.ts'
 
 const SHAPE = {
@@ -130,7 +130,7 @@ const transformIn = (json: Json): Transform => {
   return { src, dest }
 }
 
-function check(config: StreamConfig, given: Given<typeof SHAPE>, json: Json): void {
+function check(config: StreamConfig, given: ParsedFields<typeof SHAPE>, json: Json): void {
   if (!isValidName(config.name)) fail("stream name is required and can not contain '.', '*', '>'")
   if (config.name.length > 255) fail('stream name is too long, maximum allowed is 255')
   if ((config.description?.length ?? 0) > 4096) fail('stream description is too long, maximum allowed is 4096')
@@ -159,16 +159,16 @@ function checkSubjects({ subjects, no_ack = false, republish }: StreamConfig): v
     if (subjects.indexOf(subject) !== i) fail('duplicate subjects detected')
     if (no_ack) continue
     if (subject === '>') fail('capturing all subjects requires no-ack to be true')
-    if (['$JS.>', '$JSC.>', '$NRG.>'].some((one) => collide(one, subject)) && !matches('$JS.EVENT.>', subject))
+    if (['$JS.>', '$JSC.>', '$NRG.>'].some((one) => patternsOverlap(one, subject)) && !matches('$JS.EVENT.>', subject))
       fail('subjects that overlap with jetstream api require no-ack to be true')
-    if (collide('$SYS.>', subject) && !matches('$SYS.ACCOUNT.>', subject))
+    if (patternsOverlap('$SYS.>', subject) && !matches('$SYS.ACCOUNT.>', subject))
       fail('subjects that overlap with system api require no-ack to be true')
   }
   for (const subject of subjects)
     for (const other of subjects)
-      if (subject !== other && collide(subject, other))
+      if (subject !== other && patternsOverlap(subject, other))
         fail(`subject ${JSON.stringify(subject)} overlaps with ${JSON.stringify(other)}`)
-  if (republish && subjects.some((subject) => collide(republish.dest, subject)))
+  if (republish && subjects.some((subject) => patternsOverlap(republish.dest, subject)))
     fail('stream configuration for republish destination forms a cycle')
 }
 

@@ -1,16 +1,16 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { storeFailed, type ApiError } from '../api/errors.ts'
 import type { Broker, Stream } from '../state.ts'
-import { forgetMessage, purged } from '../consumer/pending.ts'
+import { forgetMessage, onStreamPurged } from '../consumer/pending.ts'
 import { emitDropped } from '../events.ts'
-import { take } from './store.ts'
+import { takeMessage } from './store.ts'
 import { matches } from '../subjects.ts'
 
 /** The reason for removing a message beyond max_msgs_per_subject, or one that a rollup replaces. */
 export const REPLACED = 'replaced by a newer one of its subject'
 
 /** Why a stream that discards new messages has no room for another. */
-export function refusal(
+export function checkDiscardNew(
   { config, bySubject, messages, bytes }: Stream,
   subject: string,
   size: number,
@@ -26,7 +26,7 @@ export function refusal(
 }
 
 /** Removes the messages over a limit, oldest first. */
-export function enforce(broker: Broker, stream: Stream, subject?: string): void {
+export function enforceLimits(broker: Broker, stream: Stream, subject?: string): void {
   const { config } = stream
   if (config.max_msgs_per_subject > 0) {
     for (const name of subject === undefined ? [...stream.bySubject.keys()] : [subject]) {
@@ -72,7 +72,7 @@ export function expire(broker: Broker, stream: Stream): void {
 
 /** Removes a message from its stream and from the state of its consumers. */
 export function removeMessage(broker: Broker, stream: Stream, seq: number, reason: string): boolean {
-  const stored = take(stream, seq)
+  const stored = takeMessage(stream, seq)
   if (stored === undefined) return false
   for (const consumer of stream.consumers.values()) forgetMessage(broker, stream, consumer, stored)
   emitDropped(broker, { number: stored.number, subject: stored.subject, queue: stream.config.name, seq, reason })
@@ -94,6 +94,6 @@ export function purge(broker: Broker, stream: Stream, { filter, seq = 0, keep = 
   )
   const going = seq > 0 ? all.filter((stored) => stored.seq < seq) : all.slice(0, Math.max(0, all.length - keep))
   for (const stored of going) removeMessage(broker, stream, stored.seq, reason)
-  for (const consumer of stream.consumers.values()) purged(broker, stream, consumer)
+  for (const consumer of stream.consumers.values()) onStreamPurged(broker, stream, consumer)
   return going.length
 }

@@ -1,35 +1,35 @@
 import { SECOND, type Ns } from '../../../../lib/time.ts'
 import { goJson } from '../api/answer.ts'
 import { ERRORS, rollupFailed, storeFailed, wrongLastId, wrongLastSequence, type ApiError } from '../api/errors.ts'
-import { arrived } from '../consumer/pending.ts'
+import { onMessageStored } from '../consumer/pending.ts'
 import { isWanted } from '../consumer/retention.ts'
 import { forgetClient } from '../core/client.ts'
 import { deliver } from '../core/deliver.ts'
-import { bytesOf } from '../../../payload.ts'
-import type { Broker, Message, Stored, Stream, StoreResult } from '../state.ts'
+import { encodeUtf8 } from '../../../payload.ts'
+import type { Broker, Message, StoredMessage, Stream, StoreResult } from '../state.ts'
 import { emitError } from '../events.ts'
 import { parseDuration } from '../../../../lib/go-duration.ts'
-import { rfc3339, stampOf } from '../time.ts'
-import { headerIn, withHeaders } from '../wire/headers.ts'
-import { armAge, enforce, refusal, REPLACED, purge } from './retention.ts'
-import { append, lastOf, sizeIn, streamFor } from './store.ts'
-import { transformed } from './transform.ts'
+import { rfc3339, currentStamp } from '../time.ts'
+import { readHeaderValue, withHeaders } from '../wire/headers.ts'
+import { armAge, enforceLimits, checkDiscardNew, REPLACED, purge } from './retention.ts'
+import { append, findLastMessage, computeStoredSize, findStreamBySubject } from './store.ts'
+import { transformSubject } from './transform.ts'
 
 /**
  * Stores a message in the stream that has its subject; undefined if there is none. The publisher's answer is sent
  * later, after the deliveries.
  */
 export function storeMessage(broker: Broker, message: Message): StoreResult | undefined {
-  const stream = streamFor(broker.state, message.subject)
+  const stream = findStreamBySubject(broker.state, message.subject)
   if (stream === undefined || stream.leaderless) return undefined
   const subject =
-    (stream.config.subject_transform && transformed(stream.config.subject_transform, message.subject)) ??
+    (stream.config.subject_transform && transformSubject(stream.config.subject_transform, message.subject)) ??
     message.subject
   const kept: StoreResult = { stream, number: 0, seq: 0, duplicate: false, unwanted: false, error: null }
   const known = idOf(broker, stream, message)
   if (known !== null && checkStream(stream, message) === null)
     return { ...kept, number: ++broker.state.messages, seq: known, duplicate: true }
-  const size = sizeIn(stream, subject, message.headers, message.data)
+  const size = computeStoredSize(stream, subject, message.headers, message.data)
   const ttl = ttlOf(message)
   const error = complaint(broker, stream, message, subject, size, ttl)
   if (error !== null) return { ...kept, error }
@@ -58,24 +58,24 @@ function store(
   stream: Stream,
   message: Message,
   subject: string,
-  what: Pick<Stored, 'seq' | 'size' | 'number' | 'expires'>,
+  what: Pick<StoredMessage, 'seq' | 'size' | 'number' | 'expires'>,
 ): void {
   const { io } = broker
-  const before = lastOf(stream, subject)?.seq ?? 0
+  const before = findLastMessage(stream, subject)?.seq ?? 0
   // Copies the data, because received bytes are a view into a larger buffer.
-  const stored: Stored = {
+  const stored: StoredMessage = {
     ...what,
     subject,
     headers: message.headers?.slice() ?? null,
     data: message.data.slice(),
     at: io.now,
-    stamp: stampOf(io),
+    stamp: currentStamp(io),
   }
   append(stream, stored)
-  arrived(broker, stream, stored)
-  const rollup = headerIn(message.headers, 'Nats-Rollup')
+  onMessageStored(broker, stream, stored)
+  const rollup = readHeaderValue(message.headers, 'Nats-Rollup')
   if (rollup !== '') purge(broker, stream, { keep: 1, ...(rollup === 'sub' ? { filter: subject } : {}) }, REPLACED)
-  enforce(broker, stream, subject)
+  enforceLimits(broker, stream, subject)
   if (stream.ageTimer === null || stored.expires !== null) armAge(broker, stream)
   republish(broker, stream, stored, before)
 }
@@ -83,10 +83,10 @@ function store(
 function republish(
   { state }: Broker,
   { config }: Stream,
-  { subject, headers, data, seq, stamp }: Stored,
+  { subject, headers, data, seq, stamp }: StoredMessage,
   before: number,
 ): void {
-  const to = config.republish === undefined ? null : transformed(config.republish, subject)
+  const to = config.republish === undefined ? null : transformSubject(config.republish, subject)
   if (to === null) return
   const only = config.republish!.headers_only === true
   const block = withHeaders(headers, [
@@ -102,7 +102,7 @@ function republish(
 
 function checkStream(stream: Stream, { headers }: Message): ApiError | null {
   if (stream.config.sealed) return ERRORS.sealed
-  const expected = headerIn(headers, 'Nats-Expected-Stream')
+  const expected = readHeaderValue(headers, 'Nats-Expected-Stream')
   return expected !== '' && expected !== stream.config.name ? ERRORS.streamNotMatch : null
 }
 
@@ -118,16 +118,18 @@ function complaint(
   const wrong = checkStream(stream, { headers } as Message)
   if (wrong !== null) return wrong
   if (ttl !== null && ttl !== 0 && ttl !== 'invalid' && !stream.config.allow_msg_ttl) return ERRORS.ttlDisabled
-  const bySubject = headerIn(headers, 'Nats-Expected-Last-Subject-Sequence')
+  const bySubject = readHeaderValue(headers, 'Nats-Expected-Last-Subject-Sequence')
   if (bySubject !== '') {
-    const last = lastOf(stream, headerIn(headers, 'Nats-Expected-Last-Subject-Sequence-Subject') || subject)?.seq ?? 0
+    const last =
+      findLastMessage(stream, readHeaderValue(headers, 'Nats-Expected-Last-Subject-Sequence-Subject') || subject)
+        ?.seq ?? 0
     if (last !== Number(bySubject)) return wrongLastSequence(last)
   }
-  const byStream = headerIn(headers, 'Nats-Expected-Last-Sequence')
+  const byStream = readHeaderValue(headers, 'Nats-Expected-Last-Sequence')
   if (byStream !== '' && Number(byStream) !== stream.last) return wrongLastSequence(stream.last)
-  const byId = headerIn(headers, 'Nats-Expected-Last-Msg-Id')
+  const byId = readHeaderValue(headers, 'Nats-Expected-Last-Msg-Id')
   if (byId !== '' && byId !== stream.lastId) return wrongLastId(stream.lastId)
-  const rollup = headerIn(headers, 'Nats-Rollup')
+  const rollup = readHeaderValue(headers, 'Nats-Rollup')
   if (rollup !== '' && (!stream.config.allow_rollup_hdrs || stream.config.deny_purge))
     return rollupFailed('rollup not permitted')
   if (rollup !== '' && rollup !== 'sub' && rollup !== 'all')
@@ -143,12 +145,12 @@ function complaint(
     broker.io.hit(full.id, `no room in stream ${stream.config.name}`, fd ?? undefined)
     return storeFailed('maximum bytes exceeded')
   }
-  return refusal(stream, subject, size)
+  return checkDiscardNew(stream, subject, size)
 }
 
 /** Parses Nats-TTL: seconds, a duration, or never (-1); null if there is none. */
 function ttlOf({ headers }: Message): Ns | 'invalid' | null {
-  const text = headerIn(headers, 'Nats-TTL')
+  const text = readHeaderValue(headers, 'Nats-TTL')
   if (text === '') return null
   if (text.toLowerCase() === 'never') return -1
   if (/^\d+$/.test(text)) return Number(text) * SECOND
@@ -161,13 +163,13 @@ const expiryOf = ({ io }: Broker, ttl: Ns | 'invalid' | null): Ns | null =>
 
 /** The sequence of an earlier message with the same Nats-Msg-Id within the window. */
 function idOf({ io }: Broker, stream: Stream, { headers }: Message): number | null {
-  const id = headerIn(headers, 'Nats-Msg-Id')
+  const id = readHeaderValue(headers, 'Nats-Msg-Id')
   const known = id === '' ? undefined : stream.ids.get(id)
   return known !== undefined && known.at + stream.config.duplicate_window > io.now ? known.seq : null
 }
 
 function remember({ io }: Broker, stream: Stream, { headers }: Message, seq: number): void {
-  stream.lastId = headerIn(headers, 'Nats-Msg-Id')
+  stream.lastId = readHeaderValue(headers, 'Nats-Msg-Id')
   // The ids are in the order of their time, so expired ones come first.
   for (const [id, { at }] of stream.ids) {
     if (at + stream.config.duplicate_window > io.now) break
@@ -203,5 +205,5 @@ export function answerPublish(
     error === null
       ? `{"stream":${JSON.stringify(name)}, "seq":${seq}${duplicate ? ',"duplicate": true' : ''}}`
       : goJson({ error, stream: name, seq: 0 })
-  deliver(broker, { subject: reply, reply: '', headers: null, data: bytesOf(text), fd: null })
+  deliver(broker, { subject: reply, reply: '', headers: null, data: encodeUtf8(text), fd: null })
 }

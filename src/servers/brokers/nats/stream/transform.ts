@@ -1,5 +1,5 @@
 import { invalidTransform, Refused } from '../api/errors.ts'
-import { fits, isValidSubject } from '../subjects.ts'
+import { matchesTokens, isValidSubject } from '../subjects.ts'
 
 /**
  * A mapping of subjects. `{{wildcard(n)}}` or `$n` in the destination stands for the token that matched the nth `*` of
@@ -41,10 +41,10 @@ const numberIn = (token: string): number => {
 }
 
 /** The mapped subject; null if the source does not match. */
-export function transformed({ src, dest }: Transform, subject: string): string | null {
+export function transformSubject({ src, dest }: Transform, subject: string): string | null {
   const tokens = subject.split('.')
   const source = (src || '>').split('.')
-  if (!fits(source, tokens)) return null
+  if (!matchesTokens(source, tokens)) return null
   const stars = source.flatMap((token, i) => (token === '*' ? [tokens[i]!] : []))
   const rest = source.at(-1) === '>' ? tokens.slice(source.length - 1) : []
   return dest

@@ -1,5 +1,5 @@
-import { joined } from '../../../../lib/bytes.ts'
-import { textOf } from '../../../payload.ts'
+import { concatOrReuse } from '../../../../lib/bytes.ts'
+import { decodeUtf8 } from '../../../payload.ts'
 import { MAX_CONTROL_LINE, MAX_PAYLOAD } from '../config.ts'
 
 /** Received bytes that are not parsed yet. Chunks are joined only once there are enough bytes to continue. */
@@ -66,16 +66,16 @@ function nextPayload(parser: Parser, all: Uint8Array, { subject, reply, header, 
 function nextLine(parser: Parser, all: Uint8Array, headers: boolean): Frame | null {
   const newline = all.indexOf(10)
   const line = newline < 0 ? all.subarray(0, MAX_CONTROL_LINE + 16) : all.subarray(0, newline)
-  const begins = textOf(line.subarray(0, 8)).toUpperCase()
+  const begins = decodeUtf8(line.subarray(0, 8)).toUpperCase()
   const verb = VERBS.find(
     (one) => begins.startsWith(one) && (begins.length === one.length || /\s/.test(begins[one.length]!)),
   )
   if (verb === undefined && (newline >= 0 || !VERBS.some((one) => one.startsWith(begins)))) {
     return unknown(
-      `it begins with ${JSON.stringify(textOf(all.subarray(0, 32)))}. Does something else speak to this port?`,
+      `it begins with ${JSON.stringify(decodeUtf8(all.subarray(0, 32)))}. Does something else speak to this port?`,
     )
   }
-  const args = verb === undefined ? '' : textOf(line.subarray(verb.length)).trim()
+  const args = verb === undefined ? '' : decodeUtf8(line.subarray(verb.length)).trim()
   if (verb !== undefined && args.length > MAX_CONTROL_LINE)
     return { op: 'error', says: 'maximum control line exceeded', why: `a line of more than ${MAX_CONTROL_LINE} bytes` }
   if (newline < 0) {
@@ -112,7 +112,7 @@ const sizeOf = (word: string): number => (/^\d{1,15}$/.test(word) ? Number(word)
 const unknown = (why: string): Frame => ({ op: 'error', says: 'Unknown Protocol Operation', why })
 
 function join(parser: Parser): Uint8Array {
-  const all = joined(parser.chunks)
+  const all = concatOrReuse(parser.chunks)
   parser.chunks = [all]
   return all
 }

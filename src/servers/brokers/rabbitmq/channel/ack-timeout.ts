@@ -1,13 +1,13 @@
 import { msToNs } from '../../../../lib/time.ts'
 import type { Broker } from '../state.ts'
 import { AmqpError } from '../wire/errors.ts'
-import { failed } from './close.ts'
+import { failChannel } from './close.ts'
 import { armAckTimeout } from './arm-ack-timeout.ts'
 
 /**
  * Handles the timer that `armAckTimeout` has set. A delivery that was unacknowledged for too long closes its channel.
  */
-export function ticked(broker: Broker, fd: number, number: number): void {
+export function checkAckTimeout(broker: Broker, fd: number, number: number): void {
   const { io, state } = broker
   const channel = state.connections.get(fd)?.channels.get(number)
   if (channel === undefined) return
@@ -15,7 +15,7 @@ export function ticked(broker: Broker, fd: number, number: number): void {
   const timeout = state.config.settings.consumer_timeout
   const [oldest] = channel.unacked.values()
   if (oldest === undefined || io.now - oldest.at <= msToNs(timeout)) return armAckTimeout(broker, channel)
-  failed(
+  failChannel(
     broker,
     channel,
     new AmqpError(

@@ -31,7 +31,7 @@ export function newChannel({ io }: Broker, connection: Connection, number: numbe
 }
 
 /** Handles a client's error: closes its channel with a code, or the whole connection. */
-export function failed(
+export function failChannel(
   broker: Broker,
   channel: Channel,
   error: AmqpError,

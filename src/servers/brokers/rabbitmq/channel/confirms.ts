@@ -1,14 +1,14 @@
 import type { Broker, Confirm } from '../state.ts'
 
 /** Records that a queue has accepted or refused a publish. */
-export function settle(broker: Broker, confirm: Confirm, taken: boolean): void {
+export function recordConfirm(broker: Broker, confirm: Confirm, taken: boolean): void {
   confirm.waiting--
   if (!taken) confirm.refused = true
-  if (confirm.waiting === 0) answered(broker, confirm)
+  if (confirm.waiting === 0) queueConfirm(broker, confirm)
 }
 
 /** Queues the answer to a publish that all queues have handled. Answers are sent together at the end of the step. */
-export function answered(broker: Broker, { channel, sequence, refused }: Confirm): void {
+export function queueConfirm(broker: Broker, { channel, sequence, refused }: Confirm): void {
   channel.unconfirmed.delete(sequence)
   if (refused && channel.tx !== null) channel.tx.failed = true
   if (channel.tx === null) (refused ? channel.rejected : channel.confirmed).push(sequence)

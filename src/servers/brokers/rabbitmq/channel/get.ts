@@ -1,16 +1,16 @@
 import { sendContent, sendMethod } from '../connection/send.ts'
-import { accessible, named } from '../names.ts'
-import { dispatch, hand, propertiesOf } from '../queue/dispatch.ts'
-import { readyIn, takeHead } from '../queue/message-deque.ts'
-import { touched } from '../queue/removal.ts'
-import { isQuorum, nameOf, type Broker, type Channel } from '../state.ts'
+import { requireAccessibleQueue, resolveQueueName } from '../names.ts'
+import { dispatch, assignDelivery, buildDeliveryProperties } from '../queue/dispatch.ts'
+import { countReady, takeHead } from '../queue/message-deque.ts'
+import { resetQueueExpiry } from '../queue/removal.ts'
+import { isQuorum, describeResource, type Broker, type Channel } from '../state.ts'
 import { refuse } from '../wire/errors.ts'
 import type { Args } from '../wire/methods.ts'
 
 /** Delivers one message, if there is one. */
 export function get(broker: Broker, channel: Channel, args: Args<'basic.get'>): void {
-  const queue = touched(broker, accessible(broker, channel, named(channel, args.queue)))
-  const of = nameOf(broker, 'queue', queue.name)
+  const queue = resetQueueExpiry(broker, requireAccessibleQueue(broker, channel, resolveQueueName(channel, args.queue)))
+  const of = describeResource(broker, 'queue', queue.name)
   if (isQuorum(queue) && queue.settings.singleActive) {
     refuse(
       'resource_locked',
@@ -20,7 +20,7 @@ export function get(broker: Broker, channel: Channel, args: Args<'basic.get'>): 
   if (queue.held !== null) refuse('internal_error', `Cannot get a message from queue '${of}': timeout`)
   const stored = takeHead(queue)
   if (stored === undefined) return sendMethod(broker, channel, 'basic.get-empty', { reserved: '' })
-  const deliveryTag = hand(broker, channel, queue, stored, null, args.noAck)
+  const deliveryTag = assignDelivery(broker, channel, queue, stored, null, args.noAck)
   sendContent(
     broker,
     channel,
@@ -30,9 +30,9 @@ export function get(broker: Broker, channel: Channel, args: Args<'basic.get'>): 
       redelivered: stored.redelivered,
       exchange: stored.message.exchange,
       routingKey: stored.message.keys[0]!,
-      messageCount: readyIn(queue),
+      messageCount: countReady(queue),
     },
-    propertiesOf(queue, stored),
+    buildDeliveryProperties(queue, stored),
     stored.message.body,
   )
   // Another message is now at the head of the queue and may have expired.

@@ -1,18 +1,18 @@
 import { bind, unbind } from '../exchange/bindings.ts'
 import { declareExchange, deleteExchange } from '../exchange/exchanges.ts'
 import { sendMethod } from '../connection/send.ts'
-import { named } from '../names.ts'
-import { readyIn } from '../queue/message-deque.ts'
+import { resolveQueueName } from '../names.ts'
+import { countReady } from '../queue/message-deque.ts'
 import { declareQueue, deleteQueue, purgeQueue } from '../queue/queues.ts'
 import type { Broker, Channel } from '../state.ts'
 import { AmqpError, refuse } from '../wire/errors.ts'
 import { METHODS, type Args, type Incoming, type MethodName } from '../wire/methods.ts'
-import { closeChannel, failed } from './close.ts'
+import { closeChannel, failChannel } from './close.ts'
 import { cancel, consume } from './consume.ts'
 import { get } from './get.ts'
 import { qos } from './qos.ts'
 import { declareReplies, REPLY_TO } from './replies.ts'
-import { recover, settled } from './settle.ts'
+import { recover, settleDelivery } from './settle.ts'
 import { commitTx, rollbackTx, selectTx } from './tx.ts'
 
 type Handlers = { [M in MethodName]?: (broker: Broker, channel: Channel, args: Args<M>) => void }
@@ -20,12 +20,13 @@ type Handlers = { [M in MethodName]?: (broker: Broker, channel: Channel, args: A
 /** The methods that a client can call on a channel. */
 const HANDLERS: Handlers = {
   'access.request': (broker, channel) => sendMethod(broker, channel, 'access.request-ok', { ticket: 1 }),
-  'basic.ack': (broker, channel, { deliveryTag, multiple }) => settled(broker, channel, deliveryTag, multiple, 'ack'),
+  'basic.ack': (broker, channel, { deliveryTag, multiple }) =>
+    settleDelivery(broker, channel, deliveryTag, multiple, 'ack'),
   'basic.cancel': cancel,
   'basic.consume': consume,
   'basic.get': get,
   'basic.nack': (broker, channel, { deliveryTag, multiple, requeue }) =>
-    settled(broker, channel, deliveryTag, multiple, requeue ? 'requeue' : 'discard'),
+    settleDelivery(broker, channel, deliveryTag, multiple, requeue ? 'requeue' : 'discard'),
   'basic.qos': qos,
   'basic.recover': (broker, channel, { requeue }) => {
     recoverAll(broker, channel, requeue)
@@ -33,7 +34,7 @@ const HANDLERS: Handlers = {
   },
   'basic.recover-async': (broker, channel, { requeue }) => recoverAll(broker, channel, requeue),
   'basic.reject': (broker, channel, { deliveryTag, requeue }) =>
-    settled(broker, channel, deliveryTag, false, requeue ? 'requeue' : 'discard'),
+    settleDelivery(broker, channel, deliveryTag, false, requeue ? 'requeue' : 'discard'),
   'channel.close': closeChannel,
   'channel.flow': (broker, channel, { active }) => {
     if (!active) refuse('not_implemented', 'active=false')
@@ -71,7 +72,7 @@ const HANDLERS: Handlers = {
     if (!args.nowait)
       sendMethod(broker, channel, 'queue.declare-ok', {
         queue: queue.name,
-        messageCount: readyIn(queue),
+        messageCount: countReady(queue),
         consumerCount: queue.consumers.length,
       })
   },
@@ -88,7 +89,7 @@ const HANDLERS: Handlers = {
     sendMethod(broker, channel, 'queue.unbind-ok', {})
   },
   'queue.purge': (broker, channel, { queue, nowait }) => {
-    const messageCount = purgeQueue(broker, channel, named(channel, queue))
+    const messageCount = purgeQueue(broker, channel, resolveQueueName(channel, queue))
     if (!nowait) sendMethod(broker, channel, 'queue.purge-ok', { messageCount })
   },
   'tx.select': selectTx,
@@ -100,7 +101,7 @@ export function handleMethod(broker: Broker, channel: Channel, { name, args }: I
   if (channel.phase === 'closing') return handleClosing(broker, channel, name)
   if (channel.phase === 'starting') {
     if (name !== 'channel.open')
-      return failed(broker, channel, new AmqpError('channel_error', `expected 'channel.open'`), METHODS[name].id)
+      return failChannel(broker, channel, new AmqpError('channel_error', `expected 'channel.open'`), METHODS[name].id)
     channel.phase = 'running'
     return sendMethod(broker, channel, 'channel.open-ok', { reserved: new Uint8Array() })
   }
@@ -112,7 +113,7 @@ export function handleMethod(broker: Broker, channel: Channel, { name, args }: I
     handler!(broker, channel, args)
   } catch (error) {
     if (!(error instanceof AmqpError)) throw error
-    failed(broker, channel, error, METHODS[name].id)
+    failChannel(broker, channel, error, METHODS[name].id)
   }
 }
 
@@ -132,6 +133,6 @@ function toQueue(
   channel: Channel,
   { queue, exchange: source, routingKey, arguments: args }: Args<'queue.bind'> | Args<'queue.unbind'>,
 ) {
-  const to = named(channel, queue)
+  const to = resolveQueueName(channel, queue)
   return { source, kind: 'queue', to, key: queue === '' && routingKey === '' ? to : routingKey, args } as const
 }

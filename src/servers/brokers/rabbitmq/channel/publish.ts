@@ -1,23 +1,23 @@
 import { sendContent } from '../connection/send.ts'
-import { existingExchange } from '../names.ts'
+import { requireExchange } from '../names.ts'
 import { route } from '../exchange/route.ts'
 import { lostAck } from '../faults/lost-ack.ts'
 import { enqueue } from '../queue/enqueue.ts'
 import {
-  nameOf,
+  describeResource,
   type Broker,
   type Channel,
   type Confirm,
   type Exchange,
   type Message,
   type Publish,
-  type Routed,
+  type RoutedMessage,
 } from '../state.ts'
 import { emitPublished, emitUnroutable } from '../events.ts'
 import { AmqpError, refuse } from '../wire/errors.ts'
 import { readProperties, writeProperties, type Properties } from '../wire/properties.ts'
 import { lookup, without } from '../wire/table.ts'
-import { answered } from './confirms.ts'
+import { queueConfirm } from './confirms.ts'
 import { REPLY_TO, reply, replyKey } from './replies.ts'
 
 const TEN_YEARS_MS = 315_360_000_000
@@ -30,9 +30,9 @@ export function publish(broker: Broker, channel: Channel, { method, properties: 
   const most = state.config.settings.max_message_size
   if (body.length > most)
     refuse('precondition_failed', `message size ${body.length} is larger than configured max size ${most}`)
-  const exchange = existingExchange(broker, method.exchange)
+  const exchange = requireExchange(broker, method.exchange)
   if (exchange.internal)
-    refuse('access_refused', `cannot publish to internal ${nameOf(broker, 'exchange', exchange.name)}`)
+    refuse('access_refused', `cannot publish to internal ${describeResource(broker, 'exchange', exchange.name)}`)
   const given = readProperties(raw)
   const properties = checked(channel, given)
   const keys = [method.routingKey, ...moreKeys(given)]
@@ -46,7 +46,7 @@ export function publish(broker: Broker, channel: Channel, { method, properties: 
     persistent: properties.deliveryMode === 2,
     deaths: [],
   }
-  const routed: Routed = {
+  const routed: RoutedMessage = {
     message,
     queues: route(broker, exchange, message),
     replies: repliesOf(exchange, message),
@@ -104,7 +104,7 @@ const repliesOf = (exchange: Exchange, { keys }: Message): string[] =>
 export function deliver(
   broker: Broker,
   channel: Channel,
-  { message, queues, replies, mandatory, sequence }: Routed,
+  { message, queues, replies, mandatory, sequence }: RoutedMessage,
 ): void {
   const { io, state } = broker
   const fd = channel.connection.fd
@@ -123,7 +123,7 @@ export function deliver(
   // An unroutable message is returned before its confirm is sent.
   if (there.length === 0 && replies.length === 0) unroutable(broker, channel, message, mandatory)
   for (const queue of there) enqueue(broker, queue, message, confirm)
-  if (confirm !== null && there.length === 0) answered(broker, confirm)
+  if (confirm !== null && there.length === 0) queueConfirm(broker, confirm)
   if (confirm !== null) lostAck(broker, channel, message, there)
 }
 

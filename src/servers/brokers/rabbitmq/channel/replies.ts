@@ -1,7 +1,7 @@
 import { sendContent, sendMethod } from '../connection/send.ts'
-import { token } from '../names.ts'
-import { nameOf, type Broker, type Channel, type Message } from '../state.ts'
-import { peerOf, emitUnroutable } from '../events.ts'
+import { encodeNameToken } from '../names.ts'
+import { describeResource, type Broker, type Channel, type Message } from '../state.ts'
+import { getChannelPeer, emitUnroutable } from '../events.ts'
 import { refuse } from '../wire/errors.ts'
 import type { Args } from '../wire/methods.ts'
 
@@ -22,7 +22,7 @@ export function declareReplies(
 ): { queue: string; messageCount: number; consumerCount: number } {
   const key = replyKey(name)
   if (name !== REPLY_TO && (key === null || !broker.state.replies.has(key)))
-    refuse('not_found', `no ${nameOf(broker, 'queue', name)}`)
+    refuse('not_found', `no ${describeResource(broker, 'queue', name)}`)
   return { queue: name, messageCount: 0, consumerCount: 1 }
 }
 
@@ -32,8 +32,8 @@ export function consumeReplies(broker: Broker, channel: Channel, args: Args<'bas
     refuse('not_allowed', `attempt to reuse consumer tag '${args.consumerTag}'`)
   if (!args.noAck) refuse('precondition_failed', 'reply consumer cannot acknowledge')
   if (channel.reply !== null) refuse('precondition_failed', 'reply consumer already set')
-  const tag = args.consumerTag === '' ? `amq.ctag-${token(io.random(16))}` : args.consumerTag
-  channel.reply = { tag, key: token(io.random(16)) }
+  const tag = args.consumerTag === '' ? `amq.ctag-${encodeNameToken(io.random(16))}` : args.consumerTag
+  channel.reply = { tag, key: encodeNameToken(io.random(16)) }
   state.replies.set(channel.reply.key, channel)
   if (!args.nowait) sendMethod(broker, channel, 'basic.consume-ok', { consumerTag: tag })
 }
@@ -50,8 +50,8 @@ export function reply(broker: Broker, key: string, message: Message): void {
   if (channel?.reply == null) return emitUnroutable(broker, message, 'who asked is gone')
   const { fd } = channel.connection
   const place = { system: 'rabbitmq', message: message.number, channel: message.exchange, queue: REPLY_TO } as const
-  io.emit({ kind: 'bus.deliver', ...place, to: peerOf(broker, channel), attempt: 1 }, fd)
-  io.emit({ kind: 'bus.ack', ...place, from: peerOf(broker, channel), outcome: 'ack' }, fd)
+  io.emit({ kind: 'bus.deliver', ...place, to: getChannelPeer(broker, channel), attempt: 1 }, fd)
+  io.emit({ kind: 'bus.ack', ...place, from: getChannelPeer(broker, channel), outcome: 'ack' }, fd)
   sendContent(
     broker,
     channel,

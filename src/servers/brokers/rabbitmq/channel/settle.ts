@@ -1,16 +1,22 @@
 import { redeliverSometimes } from '../faults/queue-faults.ts'
 import { deadLetter } from '../queue/dead-letter.ts'
-import { requeue, run } from '../queue/enqueue.ts'
+import { requeue, dispatchAndTrim } from '../queue/enqueue.ts'
 import { unblock } from '../queue/consumers.ts'
-import type { Broker, Channel, Outcome, Queue, Stored, Unacked } from '../state.ts'
+import type { Broker, Channel, Outcome, Queue, QueuedMessage, Unacked } from '../state.ts'
 import { emitSettled } from '../events.ts'
 import { refuse } from '../wire/errors.ts'
 
 /** Settles one delivery, or all up to this one. In a transaction, this waits for the commit. */
-export function settled(broker: Broker, channel: Channel, tag: number, multiple: boolean, outcome: Outcome): void {
+export function settleDelivery(
+  broker: Broker,
+  channel: Channel,
+  tag: number,
+  multiple: boolean,
+  outcome: Outcome,
+): void {
   const unacked = collect(channel, tag, multiple)
   for (const delivery of unacked) channel.unacked.delete(delivery.tag)
-  if (channel.tx === null) settleAll(broker, channel, unacked, outcome)
+  if (channel.tx === null) settleAllSittings(broker, channel, unacked, outcome)
   else channel.tx.settled.push({ outcome, unacked })
 }
 
@@ -23,7 +29,7 @@ function collect({ unacked }: Channel, tag: number, multiple: boolean): Unacked[
 
 const WORD = { ack: 'ack', requeue: 'nack', discard: 'reject' } as const
 
-export function settleAll(broker: Broker, channel: Channel, unacked: Unacked[], outcome: Outcome): void {
+export function settleAllSittings(broker: Broker, channel: Channel, unacked: Unacked[], outcome: Outcome): void {
   for (const [queue, stored] of byQueue(unacked)) {
     for (const message of stored) emitSettled(broker, queue, message, channel, WORD[outcome])
     settleIn(broker, queue, stored, outcome)
@@ -35,8 +41,8 @@ export function settleAll(broker: Broker, channel: Channel, unacked: Unacked[], 
  * Groups deliveries by queue, without those of deleted queues and those that were returned by hand. Their consumers
  * have room for new messages again.
  */
-function byQueue(unacked: Iterable<Unacked>): Map<Queue, Stored[]> {
-  const queues = new Map<Queue, Stored[]>()
+function byQueue(unacked: Iterable<Unacked>): Map<Queue, QueuedMessage[]> {
+  const queues = new Map<Queue, QueuedMessage[]>()
   for (const { consumer, queue, stored } of unacked) {
     if (consumer !== null) consumer.held--
     if (queue.gone || !queue.unacked.has(stored)) continue
@@ -47,14 +53,14 @@ function byQueue(unacked: Iterable<Unacked>): Map<Queue, Stored[]> {
   return queues
 }
 
-function settleIn(broker: Broker, queue: Queue, many: Stored[], outcome: Outcome): void {
+function settleIn(broker: Broker, queue: Queue, many: QueuedMessage[], outcome: Outcome): void {
   if (outcome === 'requeue') return requeue(broker, queue, many, null)
   for (const stored of many) {
     queue.unacked.delete(stored)
     if (outcome === 'discard') deadLetter(broker, queue, stored, 'rejected')
     else redeliverSometimes(broker, queue, stored)
   }
-  run(broker, queue)
+  dispatchAndTrim(broker, queue)
 }
 
 /** Returns all unacknowledged messages of a channel to their queues. */

@@ -1,9 +1,9 @@
 import { sendMethod } from '../connection/send.ts'
 import type { Broker, Channel, Tx } from '../state.ts'
 import { AmqpError, refuse } from '../wire/errors.ts'
-import { failed } from './close.ts'
+import { failChannel } from './close.ts'
 import { deliver } from './publish.ts'
-import { settleAll } from './settle.ts'
+import { settleAllSittings } from './settle.ts'
 
 const newTx = (): Tx => ({ publishes: [], settled: [], committing: false, failed: false })
 
@@ -20,7 +20,7 @@ export function commitTx(broker: Broker, channel: Channel): void {
   const tx = openTx(channel)
   tx.committing = true
   for (const publish of tx.publishes) deliver(broker, channel, publish)
-  for (const { outcome, unacked } of tx.settled) settleAll(broker, channel, unacked, outcome)
+  for (const { outcome, unacked } of tx.settled) settleAllSittings(broker, channel, unacked, outcome)
   tx.publishes = []
   tx.settled = []
   if (!broker.state.speaking.includes(channel)) broker.state.speaking.push(channel)
@@ -30,7 +30,7 @@ export function completeTx(broker: Broker, channel: Channel): void {
   const { tx } = channel
   if (tx === null || !tx.committing || tx.publishes.length > 0 || channel.unconfirmed.size > 0) return
   channel.tx = newTx()
-  if (tx.failed) failed(broker, channel, new AmqpError('precondition_failed', 'partial tx completion'), [90, 20])
+  if (tx.failed) failChannel(broker, channel, new AmqpError('precondition_failed', 'partial tx completion'), [90, 20])
   else sendMethod(broker, channel, 'tx.commit-ok', {})
 }
 

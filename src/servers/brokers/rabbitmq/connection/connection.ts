@@ -4,7 +4,7 @@ import { removeQueue } from '../queue/removal.ts'
 import type { Broker, Connection } from '../state.ts'
 import { emitError } from '../events.ts'
 import type { AmqpError } from '../wire/errors.ts'
-import { nothingYet } from '../wire/frames.ts'
+import { newIncoming } from '../wire/frames.ts'
 import { sendOnZero } from './send.ts'
 
 /** The largest frame before client and server have agreed on a size. */
@@ -16,11 +16,11 @@ const FRAME_MIN = 4096
 const CLOSING_S = 30
 const SILENT_S = 3
 
-export function opened({ io, state }: Broker, fd: number): void {
+export function onClientConnected({ io, state }: Broker, fd: number): void {
   state.connections.set(fd, {
     fd,
     phase: 'handshake',
-    incoming: nothingYet(),
+    incoming: newIncoming(),
     user: '',
     capabilities: [],
     frameMax: FRAME_MIN,
@@ -38,7 +38,7 @@ export function opened({ io, state }: Broker, fd: number): void {
 }
 
 /** Handles the end of a connection: returns its deliveries to their queues and deletes its exclusive queues. */
-export function forget(broker: Broker, connection: Connection): void {
+export function removeConnection(broker: Broker, connection: Connection): void {
   const { io, state } = broker
   if (!state.connections.delete(connection.fd)) return
   for (const timer of Object.values(connection.timers)) io.cancel(timer)
@@ -55,11 +55,11 @@ function releaseAll(broker: Broker, connection: Connection): void {
 
 export function drop(broker: Broker, connection: Connection, how: 'close' | 'abort'): void {
   broker.io[how](connection.fd)
-  forget(broker, connection)
+  removeConnection(broker, connection)
 }
 
 /** Waits for the client's confirmation of the close. No other method counts any longer. */
-export function closing(broker: Broker, connection: Connection): void {
+export function awaitCloseOk(broker: Broker, connection: Connection): void {
   releaseAll(broker, connection)
   connection.phase = 'closed'
   const { heartbeat } = connection
@@ -81,8 +81,8 @@ export function failConnection(broker: Broker, connection: Connection, error: Am
   emitError(broker, connection.fd, error)
   io.log(`[error] Error on AMQP connection (${io.peer(connection.fd)}, state: ${connection.phase}): ${error.text}`)
   const known = connection.phase === 'running' || connection.phase === 'opening'
-  closing(broker, connection)
-  if (!known) return deafen(broker, connection)
+  awaitCloseOk(broker, connection)
+  if (!known) return stopReading(broker, connection)
   sendOnZero(broker, connection, 'connection.close', {
     code: error.code,
     text: error.text,
@@ -92,8 +92,8 @@ export function failConnection(broker: Broker, connection: Connection, error: Am
 }
 
 /** Stops reading, because further input cannot be parsed. */
-export function deafen(broker: Broker, connection: Connection): void {
+export function stopReading(broker: Broker, connection: Connection): void {
   connection.phase = 'deaf'
-  connection.incoming = nothingYet()
+  connection.incoming = newIncoming()
   endIn(broker, connection, SILENT_S)
 }

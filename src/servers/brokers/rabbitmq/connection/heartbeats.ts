@@ -20,7 +20,7 @@ function nextListen({ io }: Broker, connection: Connection): void {
 }
 
 /** Sends a heartbeat if nothing else was sent since the last check. */
-export function beat(broker: Broker, connection: Connection): void {
+export function sendHeartbeat(broker: Broker, connection: Connection): void {
   if (connection.sent === connection.sentThen || connection.sentThen === 0)
     sendBytes(broker, connection, heartbeatFrame())
   connection.sentThen = connection.sent
@@ -31,7 +31,7 @@ export function beat(broker: Broker, connection: Connection): void {
  * Closes the connection of a client that was silent for two checks in a row. Blocked connections are not checked,
  * because the server does not read from them.
  */
-export function listen(broker: Broker, connection: Connection): void {
+export function checkMissedHeartbeats(broker: Broker, connection: Connection): void {
   const { io } = broker
   if (connection.blocked || connection.received !== connection.receivedThen) connection.silent = 0
   else if (++connection.silent > 1) {

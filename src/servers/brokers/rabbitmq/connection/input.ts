@@ -1,5 +1,5 @@
-import { joined } from '../../../../lib/bytes.ts'
-import { failed, newChannel } from '../channel/close.ts'
+import { concatOrReuse } from '../../../../lib/bytes.ts'
+import { failChannel, newChannel } from '../channel/close.ts'
 import { flushAll } from '../channel/flush.ts'
 import { handleMethod } from '../channel/methods.ts'
 import { publish } from '../channel/publish.ts'
@@ -8,19 +8,19 @@ import { routeDeadLetters } from '../queue/route-dead-letters.ts'
 import type { Broker, Channel, Connection } from '../state.ts'
 import { readMethod } from '../wire/codec.ts'
 import { AmqpError } from '../wire/errors.ts'
-import { BODY, HEADER, HEARTBEAT, METHOD, nextFrame, take, type Frame } from '../wire/frames.ts'
+import { BODY, HEADER, HEARTBEAT, METHOD, nextFrame, appendChunk, type Frame } from '../wire/frames.ts'
 import { hasContent, METHODS, type Args, type Incoming } from '../wire/methods.ts'
 import { Malformed, Reader } from '../wire/reader.ts'
-import { deafen, drop, failConnection } from './connection.ts'
-import { greet, handleZero } from './negotiate.ts'
+import { stopReading, drop, failConnection } from './connection.ts'
+import { readProtocolHeader, handleConnectionMethod } from './negotiate.ts'
 import { sendOnZero } from './send.ts'
 
-export function received(broker: Broker, fd: number, bytes: Uint8Array): void {
+export function onClientData(broker: Broker, fd: number, bytes: Uint8Array): void {
   const connection = broker.state.connections.get(fd)
   if (connection === undefined) return
   connection.received += bytes.length
   if (connection.phase === 'deaf') return
-  take(connection.incoming, bytes)
+  appendChunk(connection.incoming, bytes)
   work(broker, connection)
 }
 
@@ -33,7 +33,7 @@ function work(broker: Broker, connection: Connection): void {
 }
 
 function next(broker: Broker, connection: Connection): boolean {
-  if (connection.phase === 'handshake') return greet(broker, connection)
+  if (connection.phase === 'handshake') return readProtocolHeader(broker, connection)
   const frame = nextFrame(connection.incoming, connection.frameMax)
   if (frame === null) return false
   if ('bad' in frame) {
@@ -42,7 +42,7 @@ function next(broker: Broker, connection: Connection): boolean {
       connection,
       new AmqpError('frame_error', `type ${frame.type}, ${snippet(frame.payload)}: ${frame.bad}`),
     )
-    deafen(broker, connection)
+    stopReading(broker, connection)
     return false
   }
   try {
@@ -80,7 +80,7 @@ function handleFrame(broker: Broker, connection: Connection, frame: Frame): void
     )
     return drop(broker, connection, 'close')
   }
-  if (channel === 0) return method === undefined ? unexpected() : handleZero(broker, connection, method)
+  if (channel === 0) return method === undefined ? unexpected() : handleConnectionMethod(broker, connection, method)
   if (connection.phase !== 'running') return unexpected()
   const open = channelOf(broker, connection, channel)
   if (open !== null) assemble(broker, open, frame, method)
@@ -144,10 +144,10 @@ function finish(broker: Broker, channel: Channel): void {
   channel.content = null
   if (channel.phase === 'closing') return
   try {
-    publish(broker, channel, { method, properties: properties!, body: joined(parts) })
+    publish(broker, channel, { method, properties: properties!, body: concatOrReuse(parts) })
   } catch (error) {
     if (!(error instanceof AmqpError)) throw error
-    failed(broker, channel, error, METHODS['basic.publish'].id)
+    failChannel(broker, channel, error, METHODS['basic.publish'].id)
   }
 }
 

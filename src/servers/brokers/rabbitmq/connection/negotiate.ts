@@ -1,13 +1,13 @@
-import { bytesOf, textOf } from '../../../payload.ts'
+import { encodeUtf8, decodeUtf8 } from '../../../payload.ts'
 import type { Broker, Connection } from '../state.ts'
 import { emitError } from '../events.ts'
 import { AmqpError, refuse } from '../wire/errors.ts'
 import { takeBytes } from '../wire/frames.ts'
 import { METHODS, type Incoming } from '../wire/methods.ts'
 import { Reader } from '../wire/reader.ts'
-import { lookup, readTable, text, textIn, type Table } from '../wire/table.ts'
+import { lookup, readTable, text, getTableString, type Table } from '../wire/table.ts'
 import { Writer } from '../wire/writer.ts'
-import { closing, drop, failConnection } from './connection.ts'
+import { awaitCloseOk, drop, failConnection } from './connection.ts'
 import { startHeartbeats } from './heartbeats.ts'
 import { sendBytes, sendOnZero } from './send.ts'
 
@@ -40,7 +40,7 @@ const serverProperties = (node: string): Table => [
  * Reads the eight bytes with which a client has to begin. If they are wrong, the client gets the right ones as the
  * answer.
  */
-export function greet(broker: Broker, connection: Connection): boolean {
+export function readProtocolHeader(broker: Broker, connection: Connection): boolean {
   const { io, state } = broker
   const start = takeBytes(connection.incoming, HEADER.length)
   if (start === null) return false
@@ -51,7 +51,7 @@ export function greet(broker: Broker, connection: Connection): boolean {
         system: 'rabbitmq',
         to: io.peer(connection.fd),
         code: 'bad_header',
-        detail: `not AMQP 0-9-1: it begins with ${JSON.stringify(textOf(start))}. Does something else speak to this port?`,
+        detail: `not AMQP 0-9-1: it begins with ${JSON.stringify(decodeUtf8(start))}. Does something else speak to this port?`,
       },
       connection.fd,
     )
@@ -64,14 +64,14 @@ export function greet(broker: Broker, connection: Connection): boolean {
     major: 0,
     minor: 9,
     serverProperties: serverProperties(state.config.node),
-    mechanisms: bytesOf(MECHANISMS.join(' ')),
-    locales: bytesOf('en_US'),
+    mechanisms: encodeUtf8(MECHANISMS.join(' ')),
+    locales: encodeUtf8('en_US'),
   })
   return true
 }
 
 /** Handles the methods of the connection itself, which use channel 0. */
-export function handleZero(broker: Broker, connection: Connection, method: Incoming): void {
+export function handleConnectionMethod(broker: Broker, connection: Connection, method: Incoming): void {
   try {
     handle(broker, connection, method)
   } catch (error) {
@@ -92,7 +92,7 @@ function handle(broker: Broker, connection: Connection, method: Incoming): void 
   if (method.name === 'connection.tune-ok' && phase === 'tuning') return tuneOk(broker, connection, method.args)
   if (method.name === 'connection.open' && phase === 'opening') return open(broker, connection, method.args.vhost)
   if (method.name === 'connection.close' && phase === 'running') {
-    closing(broker, connection)
+    awaitCloseOk(broker, connection)
     return sendOnZero(broker, connection, 'connection.close-ok', {})
   }
   if (method.name === 'connection.update-secret' && phase === 'running')
@@ -123,7 +123,7 @@ function startOk(broker: Broker, connection: Connection, args: ArgsOf<'connectio
 }
 
 function fromPlain(response: Uint8Array): { user: string; password: string } {
-  const parts = textOf(response).split('\0')
+  const parts = decodeUtf8(response).split('\0')
   if (parts.length !== 3) refuse('syntax_error', 'response is not valid')
   return { user: parts[1]!, password: parts[2]! }
 }
@@ -133,7 +133,7 @@ function fromTable(response: Uint8Array): { user: string; password: string } {
   const writer = new Writer()
   writer.long(response)
   const table = readTable(new Reader(writer.done()))
-  return { user: textIn(table, 'LOGIN') ?? '', password: textIn(table, 'PASSWORD') ?? '' }
+  return { user: getTableString(table, 'LOGIN') ?? '', password: getTableString(table, 'PASSWORD') ?? '' }
 }
 
 /** Refuses a login. Clients that support it are told, but only the log has the reason. */
@@ -142,7 +142,7 @@ function refusedLogin(broker: Broker, connection: Connection, mechanism: string,
   const reason = `${mechanism} login refused: user '${user}' - invalid credentials`
   io.log(`[error] Error on AMQP connection (${io.peer(connection.fd)}, state: starting): ${reason}`)
   emitError(broker, connection.fd, new AmqpError('access_refused', reason))
-  closing(broker, connection)
+  awaitCloseOk(broker, connection)
   if (!connection.capabilities.includes('authentication_failure_close')) return
   const error = new AmqpError(
     'access_refused',

@@ -1,11 +1,11 @@
-import { accessible, cleaned, existingExchange, notDefault } from '../names.ts'
+import { requireAccessibleQueue, stripNewlines, requireExchange, refuseDefaultExchange } from '../names.ts'
 import type { Binding, Broker, Channel, Exchange } from '../state.ts'
-import { peerOf, emitBinding } from '../events.ts'
+import { getChannelPeer, emitBinding } from '../events.ts'
 import { refuse } from '../wire/errors.ts'
 import { lookup, type Table } from '../wire/table.ts'
 import { removeBinding } from './removal.ts'
 
-export interface Wanted {
+export interface BindingRequest {
   source: string
   kind: Binding['kind']
   to: string
@@ -13,27 +13,27 @@ export interface Wanted {
   args: Table
 }
 
-export function bind(broker: Broker, channel: Channel, wanted: Wanted): void {
+export function bind(broker: Broker, channel: Channel, wanted: BindingRequest): void {
   const { exchange, binding } = ends(broker, channel, wanted)
   checkMatch(exchange, binding.args)
   if (exchange.bindings.some((one) => sameBinding(one, binding))) return
   exchange.bindings.push(binding)
-  emitBinding(broker, exchange, binding, 'created', peerOf(broker, channel), channel.connection.fd)
+  emitBinding(broker, exchange, binding, 'created', getChannelPeer(broker, channel), channel.connection.fd)
 }
 
 /** Removing a binding that does not exist is not an error. */
-export function unbind(broker: Broker, channel: Channel, wanted: Wanted): void {
+export function unbind(broker: Broker, channel: Channel, wanted: BindingRequest): void {
   const { exchange, binding } = ends(broker, channel, wanted)
   const found = exchange.bindings.find((one) => sameBinding(one, binding))
   if (found !== undefined) removeBinding(broker, exchange, found, channel)
 }
 
-function ends(broker: Broker, channel: Channel, wanted: Wanted): { exchange: Exchange; binding: Binding } {
-  const [source, to] = [cleaned(wanted.source), cleaned(wanted.to)]
-  notDefault(...(wanted.kind === 'exchange' ? [to, source] : [source]))
-  const exchange = existingExchange(broker, source)
-  if (wanted.kind === 'exchange') existingExchange(broker, to)
-  else accessible(broker, channel, to)
+function ends(broker: Broker, channel: Channel, wanted: BindingRequest): { exchange: Exchange; binding: Binding } {
+  const [source, to] = [stripNewlines(wanted.source), stripNewlines(wanted.to)]
+  refuseDefaultExchange(...(wanted.kind === 'exchange' ? [to, source] : [source]))
+  const exchange = requireExchange(broker, source)
+  if (wanted.kind === 'exchange') requireExchange(broker, to)
+  else requireAccessibleQueue(broker, channel, to)
   return { exchange, binding: { kind: wanted.kind, to, key: wanted.key, args: wanted.args } }
 }
 

@@ -1,21 +1,21 @@
-import { checkNaming, cleaned, existingExchange, notDefault } from '../names.ts'
+import { checkNaming, stripNewlines, requireExchange, refuseDefaultExchange } from '../names.ts'
 import { checkSame, checkSameArguments } from '../queue/arguments.ts'
 import {
   EXCHANGE_TYPES,
-  nameOf,
+  describeResource,
   type Broker,
   type Channel,
   type Exchange,
   type ExchangeType,
   type Rabbit,
 } from '../state.ts'
-import { peerOf, emitExchange } from '../events.ts'
+import { getChannelPeer, emitExchange } from '../events.ts'
 import { refuse } from '../wire/errors.ts'
 import type { Args } from '../wire/methods.ts'
 import { removeExchange } from './removal.ts'
 
 /** The exchanges of a new virtual host. */
-export function firstExchanges(): Rabbit['exchanges'] {
+export function createDefaultExchanges(): Rabbit['exchanges'] {
   const own: [string, ExchangeType][] = [
     ['', 'direct'],
     ['amq.direct', 'direct'],
@@ -41,19 +41,19 @@ const newExchange = (
 
 export function declareExchange(broker: Broker, channel: Channel, args: Args<'exchange.declare'>): void {
   const { state } = broker
-  const name = cleaned(args.exchange)
+  const name = stripNewlines(args.exchange)
   if (args.passive) {
-    notDefault(name)
-    existingExchange(broker, name)
+    refuseDefaultExchange(name)
+    requireExchange(broker, name)
     return
   }
   const type =
     EXCHANGE_TYPES.find((one) => one === args.type) ?? refuse('command_invalid', `unknown exchange type '${args.type}'`)
-  notDefault(name)
+  refuseDefaultExchange(name)
   const found = state.exchanges.get(name)
   if (found !== undefined) return same(broker, found, type, args)
   if (name.startsWith('amq.')) refuse('access_refused', `exchange name '${name}' contains reserved prefix 'amq.*'`)
-  checkNaming(args.arguments, 'alternate-exchange', nameOf(broker, 'exchange', name))
+  checkNaming(args.arguments, 'alternate-exchange', describeResource(broker, 'exchange', name))
   const exchange = newExchange(name, type, {
     durable: args.durable,
     autoDelete: args.autoDelete,
@@ -61,7 +61,7 @@ export function declareExchange(broker: Broker, channel: Channel, args: Args<'ex
     args: args.arguments,
   })
   state.exchanges.set(name, exchange)
-  emitExchange(broker, exchange, 'created', peerOf(broker, channel), channel.connection.fd)
+  emitExchange(broker, exchange, 'created', getChannelPeer(broker, channel), channel.connection.fd)
 }
 
 function same(broker: Broker, exchange: Exchange, type: ExchangeType, args: Args<'exchange.declare'>): void {
@@ -75,13 +75,13 @@ function same(broker: Broker, exchange: Exchange, type: ExchangeType, args: Args
 }
 
 export function deleteExchange(broker: Broker, channel: Channel, args: Args<'exchange.delete'>): void {
-  const name = cleaned(args.exchange)
-  notDefault(name)
+  const name = stripNewlines(args.exchange)
+  refuseDefaultExchange(name)
   if (name.startsWith('amq.'))
-    refuse('access_refused', `deletion of system ${nameOf(broker, 'exchange', name)} not allowed`)
+    refuse('access_refused', `deletion of system ${describeResource(broker, 'exchange', name)} not allowed`)
   const exchange = broker.state.exchanges.get(name)
   if (exchange === undefined) return
   if (args.ifUnused && exchange.bindings.length > 0)
-    refuse('precondition_failed', `${nameOf(broker, 'exchange', name)} in use`)
+    refuse('precondition_failed', `${describeResource(broker, 'exchange', name)} in use`)
   removeExchange(broker, exchange, channel)
 }

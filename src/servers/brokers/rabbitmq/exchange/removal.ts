@@ -1,9 +1,9 @@
 import type { Binding, Broker, Channel, Exchange } from '../state.ts'
-import { peerOf, emitBinding, emitExchange } from '../events.ts'
+import { getChannelPeer, emitBinding, emitExchange } from '../events.ts'
 
 export function removeBinding(broker: Broker, exchange: Exchange, binding: Binding, channel: Channel | null): void {
   exchange.bindings = exchange.bindings.filter((one) => one !== binding)
-  emitBinding(broker, exchange, binding, 'deleted', peerOf(broker, channel), channel?.connection.fd)
+  emitBinding(broker, exchange, binding, 'deleted', getChannelPeer(broker, channel), channel?.connection.fd)
   // An auto-delete exchange is deleted with its last binding.
   if (exchange.autoDelete && exchange.bindings.length === 0 && broker.state.exchanges.get(exchange.name) === exchange)
     removeExchange(broker, exchange, channel)
@@ -21,5 +21,5 @@ export function removeExchange(broker: Broker, exchange: Exchange, channel: Chan
   broker.state.exchanges.delete(exchange.name)
   for (const binding of exchange.bindings) removeBinding(broker, exchange, binding, channel)
   removeBindingsTo(broker, 'exchange', exchange.name, channel)
-  emitExchange(broker, exchange, 'deleted', peerOf(broker, channel), channel?.connection.fd)
+  emitExchange(broker, exchange, 'deleted', getChannelPeer(broker, channel), channel?.connection.fd)
 }

@@ -1,5 +1,5 @@
 import type { Broker, Exchange, Message, Queue } from '../state.ts'
-import { textIn } from '../wire/table.ts'
+import { getTableString } from '../wire/table.ts'
 import { headersMatch, topicMatches } from './match.ts'
 
 /**
@@ -26,7 +26,7 @@ export function route({ state }: Broker, exchange: Exchange, message: Pick<Messa
       if (kind === 'queue') found.add(to)
       else follow(to)
     }
-    const alternate = textIn(current.args, 'alternate-exchange')
+    const alternate = getTableString(current.args, 'alternate-exchange')
     if (taken.length === 0 && alternate !== undefined) follow(alternate)
   }
   return [...found].sort().flatMap((name) => state.queues.get(name) ?? [])

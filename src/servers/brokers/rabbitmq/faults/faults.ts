@@ -3,9 +3,9 @@ import type { BrokerFault } from '../../../../contract/faults-broker.ts'
 import { publishPoison } from '../manual-commands.ts'
 import { flushAll } from '../channel/flush.ts'
 import { unblockAll } from '../connection/input.ts'
-import { enqueue, run } from '../queue/enqueue.ts'
+import { enqueue, dispatchAndTrim } from '../queue/enqueue.ts'
 import { dispatch } from '../queue/dispatch.ts'
-import { isQuorum, type Broker, type Stored } from '../state.ts'
+import { isQuorum, type Broker, type QueuedMessage } from '../state.ts'
 import { emitLeader, reportProblem, emitRequeued } from '../events.ts'
 import { insert, push } from '../queue/message-deque.ts'
 
@@ -78,7 +78,7 @@ export function elect(broker: Broker, name: string): void {
 }
 
 /** [F29] Puts a message back into its old place in the queue. */
-export function redeliver(broker: Broker, name: string, stored: Stored): void {
+export function redeliver(broker: Broker, name: string, stored: QueuedMessage): void {
   const queue = broker.state.queues.get(name)
   if (queue === undefined) return
   stored.redelivered = true
@@ -88,5 +88,5 @@ export function redeliver(broker: Broker, name: string, stored: Stored): void {
     stored.returns++
     push(queue.returned, stored)
   } else insert(queue.lanes[stored.priority]!, stored)
-  run(broker, queue)
+  dispatchAndTrim(broker, queue)
 }

@@ -1,4 +1,4 @@
-import type { Broker, Message, Queue, Stored } from '../state.ts'
+import type { Broker, Message, Queue, QueuedMessage } from '../state.ts'
 import { msToNs } from '../../../../lib/time.ts'
 
 /**
@@ -27,7 +27,7 @@ export function memoryIsShort({ io, state }: Broker, fd: number): boolean {
 const DELAY_MS = 1000
 
 /** [F29] Schedules another delivery of an acknowledged message, as if the acknowledgement had been lost. */
-export function redeliverSometimes({ io }: Broker, queue: Queue, stored: Stored): void {
+export function redeliverSometimes({ io }: Broker, queue: Queue, stored: QueuedMessage): void {
   if (stored.attempts !== 1) return
   for (const fault of io.faults('redelivery')) {
     const { spec } = fault

@@ -1,7 +1,7 @@
-import { nameOf, type Broker } from '../state.ts'
-import { shown } from '../events.ts'
+import { describeResource, type Broker } from '../state.ts'
+import { formatHeaderValue } from '../events.ts'
 import { refuse } from '../wire/errors.ts'
-import { lookup, textIn, type Field, type Table } from '../wire/table.ts'
+import { lookup, getTableString, type Field, type Table } from '../wire/table.ts'
 
 /** Returns why an argument is invalid, as Erlang prints it; null if it is valid. */
 type Check = (field: Field, args: Table) => string | null
@@ -84,11 +84,11 @@ const ALL = [...new Set([...OWN.classic, ...OWN.quorum, ...STREAMS])]
 /** Refuses invalid arguments of a queue, in RabbitMQ's words. */
 export function checkDeclared(broker: Broker, name: string, args: Table): void {
   const invalid = (key: string, problem: string): never =>
-    refuse('precondition_failed', `invalid arg '${key}' for ${nameOf(broker, 'queue', name)}: ${problem}`)
+    refuse('precondition_failed', `invalid arg '${key}' for ${describeResource(broker, 'queue', name)}: ${problem}`)
   const wanted = lookup(args, 'x-queue-type')
   const wrong = wanted && oneOf(['classic', 'quorum'], (value) => `"unsupported queue type '${value}'"`)(wanted, args)
   if (wrong) invalid('x-queue-type', wrong)
-  const type = textIn(args, 'x-queue-type') === 'quorum' ? 'quorum' : 'classic'
+  const type = getTableString(args, 'x-queue-type') === 'quorum' ? 'quorum' : 'classic'
   for (const [key, check] of CHECKS) {
     const field = OWN[type].includes(key) ? lookup(args, key) : undefined
     const problem = field && check(field, args)
@@ -98,7 +98,7 @@ export function checkDeclared(broker: Broker, name: string, args: Table): void {
     if (ALL.includes(key) && !OWN[type].includes(key)) {
       refuse(
         'precondition_failed',
-        `invalid arg '${key}' for ${nameOf(broker, 'queue', name)} of queue type rabbit_${type}_queue`,
+        `invalid arg '${key}' for ${describeResource(broker, 'queue', name)} of queue type rabbit_${type}_queue`,
       )
     }
   }
@@ -106,7 +106,7 @@ export function checkDeclared(broker: Broker, name: string, args: Table): void {
 
 /** Refuses invalid arguments of a consumer. */
 export function checkConsumer(broker: Broker, name: string, quorum: boolean, args: Table): void {
-  const of = nameOf(broker, 'queue', name)
+  const of = describeResource(broker, 'queue', name)
   for (const [key, check] of [
     ['x-priority', integer],
     ['x-cancel-on-ha-failover', flag],
@@ -137,7 +137,7 @@ export function checkSame(
   if (current === received) return
   refuse(
     'precondition_failed',
-    `inequivalent arg '${key}' for ${nameOf(broker, kind, name)}: received ${printed(received)} but current is ${printed(current)}`,
+    `inequivalent arg '${key}' for ${describeResource(broker, kind, name)}: received ${printed(received)} but current is ${printed(current)}`,
   )
 }
 
@@ -156,10 +156,14 @@ export function checkSameArguments(
     if (key === 'x-queue-type' && [old, fresh].every((one) => one === undefined || one.value === 'classic')) continue
     const both = old !== undefined && fresh !== undefined
     const say = (field: Field | undefined): string =>
-      field === undefined ? 'none' : both ? printed(field.value) : `the value '${shown(field)}' of type '${field.type}'`
+      field === undefined
+        ? 'none'
+        : both
+          ? printed(field.value)
+          : `the value '${formatHeaderValue(field)}' of type '${field.type}'`
     refuse(
       'precondition_failed',
-      `inequivalent arg '${key}' for ${nameOf(broker, kind, name)}: received ${say(fresh)} but current is ${say(old)}`,
+      `inequivalent arg '${key}' for ${describeResource(broker, kind, name)}: received ${say(fresh)} but current is ${say(old)}`,
     )
   }
 }

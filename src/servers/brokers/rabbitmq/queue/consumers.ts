@@ -1,8 +1,8 @@
-import { isQuorum, nameOf, type Broker, type Channel, type Consumer, type Queue } from '../state.ts'
+import { isQuorum, describeResource, type Broker, type Channel, type Consumer, type Queue } from '../state.ts'
 import { emitConsumer } from '../events.ts'
 import { refuse } from '../wire/errors.ts'
 import { dispatch } from './dispatch.ts'
-import { touched } from './removal.ts'
+import { resetQueueExpiry } from './removal.ts'
 import { hasRoom, joinRotation } from './consumer-rotation.ts'
 
 export function addConsumer(broker: Broker, consumer: Consumer): void {
@@ -10,13 +10,14 @@ export function addConsumer(broker: Broker, consumer: Consumer): void {
   const taken = queue.settings.singleActive
     ? consumer.exclusive
     : queue.active !== null || (consumer.exclusive && queue.consumers.length > 0)
-  if (taken && !isQuorum(queue)) refuse('access_refused', `${nameOf(broker, 'queue', queue.name)} in exclusive use`)
+  if (taken && !isQuorum(queue))
+    refuse('access_refused', `${describeResource(broker, 'queue', queue.name)} in exclusive use`)
   channel.consumers.set(consumer.tag, consumer)
   queue.consumers.push(consumer)
   if (queue.settings.singleActive) queue.active ??= consumer
   else if (consumer.exclusive && !isQuorum(queue)) queue.active = consumer
   joinRotation(queue, consumer)
-  touched(broker, queue)
+  resetQueueExpiry(broker, queue)
   emitConsumer(broker, consumer, 'created')
 }
 

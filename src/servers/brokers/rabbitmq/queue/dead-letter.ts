@@ -1,13 +1,13 @@
-import type { Broker, Death, Exchange, Message, Queue, Stored } from '../state.ts'
+import type { Broker, Death, Exchange, Message, Queue, QueuedMessage } from '../state.ts'
 import { emitDeadLettered, emitDropped } from '../events.ts'
 import { writeProperties } from '../wire/properties.ts'
-import { lookup, text, textIn, withField, without, type Field, type Table } from '../wire/table.ts'
+import { lookup, text, getTableString, withField, without, type Field, type Table } from '../wire/table.ts'
 
 /**
  * Removes a message from its queue for good, and sends it to the dead-letter exchange if there is one. It arrives there
  * after this queue has finished its work.
  */
-export function deadLetter(broker: Broker, queue: Queue, stored: Stored, reason: Death): void {
+export function deadLetter(broker: Broker, queue: Queue, stored: QueuedMessage, reason: Death): void {
   const name = queue.settings.deadLetterExchange
   const exchange = name === null ? undefined : broker.state.exchanges.get(name)
   if (exchange === undefined)
@@ -95,7 +95,9 @@ function withDeath(deaths: Field[], info: Table, reason: string, queue: string):
   if (deaths.length === 0) return [fresh]
   const same = deaths.find(
     (death) =>
-      death.type === 'table' && textIn(death.value, 'queue') === queue && textIn(death.value, 'reason') === reason,
+      death.type === 'table' &&
+      getTableString(death.value, 'queue') === queue &&
+      getTableString(death.value, 'reason') === reason,
   )
   const entry = same?.type === 'table' ? counted(same.value) : fresh.value
   return [

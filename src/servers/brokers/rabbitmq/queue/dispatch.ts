@@ -1,7 +1,7 @@
 import { sendContent } from '../connection/send.ts'
 import { armAckTimeout } from '../channel/arm-ack-timeout.ts'
 import { redeliverSometimes } from '../faults/queue-faults.ts'
-import { isQuorum, type Broker, type Channel, type Consumer, type Queue, type Stored } from '../state.ts'
+import { isQuorum, type Broker, type Channel, type Consumer, type Queue, type QueuedMessage } from '../state.ts'
 import { emitDelivered, emitSettled } from '../events.ts'
 import { writeProperties } from '../wire/properties.ts'
 import { withField } from '../wire/table.ts'
@@ -20,16 +20,16 @@ export function dispatch(broker: Broker, queue: Queue, fresh = false): void {
   }
 }
 
-export function ttlOver(broker: Broker, name: string): void {
+export function onTtlTimer(broker: Broker, name: string): void {
   const queue = broker.state.queues.get(name)
   if (queue === undefined) return
   queue.ttlTimer = null
   dispatch(broker, queue)
 }
 
-function deliver(broker: Broker, queue: Queue, consumer: Consumer, stored: Stored): void {
+function deliver(broker: Broker, queue: Queue, consumer: Consumer, stored: QueuedMessage): void {
   const { channel, tag } = consumer
-  const deliveryTag = hand(broker, channel, queue, stored, consumer)
+  const deliveryTag = assignDelivery(broker, channel, queue, stored, consumer)
   sendContent(
     broker,
     channel,
@@ -41,17 +41,17 @@ function deliver(broker: Broker, queue: Queue, consumer: Consumer, stored: Store
       exchange: stored.message.exchange,
       routingKey: stored.message.keys[0]!,
     },
-    propertiesOf(queue, stored),
+    buildDeliveryProperties(queue, stored),
     stored.message.body,
   )
 }
 
 /** Takes a message out of its queue for a channel, until the channel settles it. Returns its delivery tag. */
-export function hand(
+export function assignDelivery(
   broker: Broker,
   channel: Channel,
   queue: Queue,
-  stored: Stored,
+  stored: QueuedMessage,
   consumer: Consumer | null,
   noAck = consumer?.noAck ?? false,
 ): number {
@@ -72,7 +72,7 @@ export function hand(
 }
 
 /** The properties to deliver. A quorum queue adds how often the message was returned. */
-export function propertiesOf(queue: Queue, { message, returns }: Stored): Uint8Array {
+export function buildDeliveryProperties(queue: Queue, { message, returns }: QueuedMessage): Uint8Array {
   if (!isQuorum(queue)) return message.raw
   return writeProperties({
     ...message.properties,

@@ -1,10 +1,10 @@
 import { msToNs, type Ns } from '../../../../lib/time.ts'
 import type { Broker, Message, Queue } from '../state.ts'
 import { deadLetter } from './dead-letter.ts'
-import { first, dequesOf, shift } from './message-deque.ts'
+import { first, listDeques, shift } from './message-deque.ts'
 
 /** When a message expires in a queue: after the queue's TTL or its own, whichever is shorter. */
-export function expiryOf({ io }: Broker, queue: Queue, message: Message): Ns | null {
+export function computeMessageExpiry({ io }: Broker, queue: Queue, message: Message): Ns | null {
   const own = message.properties.expiration === undefined ? Infinity : Number(message.properties.expiration)
   const ttl = Math.min(queue.settings.messageTtl ?? Infinity, own)
   return ttl === Infinity ? null : io.now + msToNs(ttl)
@@ -17,7 +17,7 @@ export function expiryOf({ io }: Broker, queue: Queue, message: Message): Ns | n
 export function expireHeads(broker: Broker, queue: Queue): void {
   const { io } = broker
   if (queue.held !== null) return
-  for (const lane of dequesOf(queue)) {
+  for (const lane of listDeques(queue)) {
     let head = first(lane)
     while (head !== undefined && head.expiresAt !== null && head.expiresAt <= io.now) {
       shift(lane)

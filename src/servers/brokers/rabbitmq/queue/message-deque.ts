@@ -1,14 +1,14 @@
-import type { Queue, Stored, MessageDeque } from '../state.ts'
+import type { Queue, QueuedMessage, MessageDeque } from '../state.ts'
 
 export const newDeque = (): MessageDeque => ({ items: [], head: 0 })
 const length = (lane: MessageDeque): number => lane.items.length - lane.head
-export const first = (lane: MessageDeque): Stored | undefined => lane.items[lane.head]
-export const all = (lane: MessageDeque): Stored[] => lane.items.slice(lane.head)
-export const push = (lane: MessageDeque, stored: Stored): void => {
+export const first = (lane: MessageDeque): QueuedMessage | undefined => lane.items[lane.head]
+export const all = (lane: MessageDeque): QueuedMessage[] => lane.items.slice(lane.head)
+export const push = (lane: MessageDeque, stored: QueuedMessage): void => {
   lane.items.push(stored)
 }
 
-export function shift(lane: MessageDeque): Stored | undefined {
+export function shift(lane: MessageDeque): QueuedMessage | undefined {
   const stored = lane.items[lane.head]
   if (stored === undefined) return undefined
   lane.head++
@@ -20,7 +20,7 @@ export function shift(lane: MessageDeque): Stored | undefined {
 }
 
 /** Inserts a message by its position. */
-export function insert(lane: MessageDeque, stored: Stored): void {
+export function insert(lane: MessageDeque, stored: QueuedMessage): void {
   let low = lane.head
   let high = lane.items.length
   while (low < high) {
@@ -31,7 +31,7 @@ export function insert(lane: MessageDeque, stored: Stored): void {
   lane.items.splice(low, 0, stored)
 }
 
-export function clear(lane: MessageDeque): Stored[] {
+export function clear(lane: MessageDeque): QueuedMessage[] {
   const gone = all(lane)
   lane.items = []
   lane.head = 0
@@ -42,15 +42,15 @@ export function clear(lane: MessageDeque): Stored[] {
  * The deques of a queue in the order in which they are emptied. A quorum queue delivers returned messages first, a
  * classic queue higher priorities first.
  */
-export const dequesOf = (queue: Queue): MessageDeque[] =>
+export const listDeques = (queue: Queue): MessageDeque[] =>
   queue.lanes.length === 1 ? [queue.returned, queue.lanes[0]!] : queue.lanes.toReversed()
 
-export const readyIn = (queue: Queue): number =>
+export const countReady = (queue: Queue): number =>
   queue.lanes.reduce((sum, lane) => sum + length(lane), length(queue.returned))
-export const isEmpty = (queue: Queue): boolean => dequesOf(queue).every((lane) => length(lane) === 0)
+export const isEmpty = (queue: Queue): boolean => listDeques(queue).every((lane) => length(lane) === 0)
 
-export function takeHead(queue: Queue): Stored | undefined {
-  for (const lane of dequesOf(queue)) {
+export function takeHead(queue: Queue): QueuedMessage | undefined {
+  for (const lane of listDeques(queue)) {
     const stored = shift(lane)
     if (stored === undefined) continue
     queue.bytes -= stored.message.body.length

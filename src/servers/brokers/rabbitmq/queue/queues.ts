@@ -1,13 +1,21 @@
-import { accessible, checkAccess, checkNaming, cleaned, locked, named, token } from '../names.ts'
-import { isQuorum, nameOf, type Broker, type Channel, type Queue } from '../state.ts'
-import { peerOf, emitDropped, emitQueue } from '../events.ts'
+import {
+  requireAccessibleQueue,
+  checkAccess,
+  checkNaming,
+  stripNewlines,
+  refuseLockedQueue,
+  resolveQueueName,
+  encodeNameToken,
+} from '../names.ts'
+import { isQuorum, describeResource, type Broker, type Channel, type Queue } from '../state.ts'
+import { getChannelPeer, emitDropped, emitQueue } from '../events.ts'
 import { refuse } from '../wire/errors.ts'
 import type { Args } from '../wire/methods.ts'
 import type { Table } from '../wire/table.ts'
 import { checkDeclared, checkSame, checkSameArguments, queueArguments } from './arguments.ts'
-import { newDeque, readyIn } from './message-deque.ts'
-import { emptied, removeQueue, touched } from './removal.ts'
-import { settingsOf } from './settings.ts'
+import { newDeque, countReady } from './message-deque.ts'
+import { drainQueue, removeQueue, resetQueueExpiry } from './removal.ts'
+import { parseQueueSettings } from './settings.ts'
 
 interface QueueOf {
   name: string
@@ -18,7 +26,7 @@ interface QueueOf {
 }
 
 export function newQueue(of: QueueOf): Queue {
-  const settings = settingsOf(of.args)
+  const settings = parseQueueSettings(of.args)
   return {
     ...of,
     settings,
@@ -42,24 +50,25 @@ export function newQueue(of: QueueOf): Queue {
 export function declareQueue(broker: Broker, channel: Channel, args: Args<'queue.declare'>): Queue {
   const { io, state } = broker
   const fd = channel.connection.fd
-  const given = cleaned(args.queue)
-  if (args.passive) return touched(broker, accessible(broker, channel, given))
-  const quorum = settingsOf(args.arguments).type === 'quorum'
+  const given = stripNewlines(args.queue)
+  if (args.passive) return resetQueueExpiry(broker, requireAccessibleQueue(broker, channel, given))
+  const quorum = parseQueueSettings(args.arguments).type === 'quorum'
   if (given === '' && quorum)
     refuse('precondition_failed', 'Cannot declare a server-named queue for type rabbit_quorum_queue')
-  const name = given === '' ? `amq.gen-${token(io.random(16))}` : given
+  const name = given === '' ? `amq.gen-${encodeNameToken(io.random(16))}` : given
   const durable = args.durable && !args.exclusive
   const found = state.queues.get(name)
   if (found !== undefined) {
     same(broker, found, args, durable, fd)
-    return touched(broker, found)
+    return resetQueueExpiry(broker, found)
   }
   if (given.startsWith('amq.')) refuse('access_refused', `queue name '${given}' contains reserved prefix 'amq.*'`)
-  checkNaming(args.arguments, 'x-dead-letter-exchange', nameOf(broker, 'queue', name))
+  checkNaming(args.arguments, 'x-dead-letter-exchange', describeResource(broker, 'queue', name))
   checkDeclared(broker, name, args.arguments)
   const impossible =
     quorum && (args.autoDelete ? 'auto-delete' : args.exclusive ? 'exclusive-owner' : durable ? null : 'non-durable')
-  if (impossible) refuse('precondition_failed', `invalid property '${impossible}' for ${nameOf(broker, 'queue', name)}`)
+  if (impossible)
+    refuse('precondition_failed', `invalid property '${impossible}' for ${describeResource(broker, 'queue', name)}`)
   const queue = newQueue({
     name,
     durable,
@@ -68,12 +77,12 @@ export function declareQueue(broker: Broker, channel: Channel, args: Args<'queue
     args: args.arguments,
   })
   state.queues.set(name, queue)
-  emitQueue(broker, queue, 'created', peerOf(broker, channel), fd)
-  return touched(broker, queue)
+  emitQueue(broker, queue, 'created', getChannelPeer(broker, channel), fd)
+  return resetQueueExpiry(broker, queue)
 }
 
 function same(broker: Broker, queue: Queue, args: Args<'queue.declare'>, durable: boolean, fd: number): void {
-  if (queue.owner !== (args.exclusive ? fd : null)) locked(broker, queue)
+  if (queue.owner !== (args.exclusive ? fd : null)) refuseLockedQueue(broker, queue)
   checkSame(broker, 'queue', queue.name, 'durable', queue.durable, durable)
   checkSame(broker, 'queue', queue.name, 'auto_delete', queue.autoDelete, args.autoDelete)
   checkSameArguments(broker, 'queue', queue.name, queueArguments(queue.settings.type), queue.args, args.arguments)
@@ -81,17 +90,17 @@ function same(broker: Broker, queue: Queue, args: Args<'queue.declare'>, durable
 
 /** Deletes a queue and returns how many messages it had. A queue that does not exist is not an error. */
 export function deleteQueue(broker: Broker, channel: Channel, args: Args<'queue.delete'>): number {
-  const queue = broker.state.queues.get(cleaned(named(channel, args.queue)))
+  const queue = broker.state.queues.get(stripNewlines(resolveQueueName(channel, args.queue)))
   if (queue === undefined) return 0
   checkAccess(broker, queue, channel.connection.fd)
-  const of = nameOf(broker, 'queue', queue.name)
+  const of = describeResource(broker, 'queue', queue.name)
   const flag = args.ifUnused ? 'if-unused' : args.ifEmpty ? 'if-empty' : null
   if (isQuorum(queue) && flag !== null)
     refuse(
       'not_implemented',
       `cannot delete ${of}. queue.delete operations with ${flag} flag set are not supported by quorum queues`,
     )
-  const ready = readyIn(queue)
+  const ready = countReady(queue)
   if (args.ifEmpty && ready > 0) refuse('precondition_failed', `${of} not empty`)
   if (args.ifUnused && queue.consumers.length > 0) refuse('precondition_failed', `${of} in use`)
   removeQueue(broker, queue, channel, 'its queue was deleted')
@@ -99,8 +108,8 @@ export function deleteQueue(broker: Broker, channel: Channel, args: Args<'queue.
 }
 
 export function purgeQueue(broker: Broker, channel: Channel, name: string): number {
-  const queue = accessible(broker, channel, name)
-  const gone = emptied(queue)
+  const queue = requireAccessibleQueue(broker, channel, name)
+  const gone = drainQueue(queue)
   for (const stored of gone) emitDropped(broker, queue, stored, 'purged')
   return gone.length
 }

@@ -1,13 +1,13 @@
 import { msToNs } from '../../../../lib/time.ts'
 import { sendMethod } from '../connection/send.ts'
 import { removeBindingsTo } from '../exchange/removal.ts'
-import type { Broker, Channel, Consumer, Queue, Stored } from '../state.ts'
-import { peerOf, emitDropped, emitQueue } from '../events.ts'
+import type { Broker, Channel, Consumer, Queue, QueuedMessage } from '../state.ts'
+import { getChannelPeer, emitDropped, emitQueue } from '../events.ts'
 import { clear } from './message-deque.ts'
 import { detach } from './consumer-rotation.ts'
 
 /** Restarts the timer for x-expires: a queue without consumers is deleted if nobody uses it for that time. */
-export function touched(broker: Broker, queue: Queue): Queue {
+export function resetQueueExpiry(broker: Broker, queue: Queue): Queue {
   const { io } = broker
   if (queue.expiryTimer !== null) io.cancel(queue.expiryTimer)
   queue.expiryTimer =
@@ -17,7 +17,7 @@ export function touched(broker: Broker, queue: Queue): Queue {
   return queue
 }
 
-export function expired(broker: Broker, name: string): void {
+export function onQueueExpired(broker: Broker, name: string): void {
   const queue = broker.state.queues.get(name)
   if (queue === undefined) return
   queue.expiryTimer = null
@@ -29,7 +29,7 @@ export function removeQueue(broker: Broker, queue: Queue, channel: Channel | nul
   const { io, state } = broker
   queue.gone = true
   state.queues.delete(queue.name)
-  for (const stored of [...emptied(queue), ...queue.unacked]) emitDropped(broker, queue, stored, reason)
+  for (const stored of [...drainQueue(queue), ...queue.unacked]) emitDropped(broker, queue, stored, reason)
   queue.unacked.clear()
   if (queue.ttlTimer !== null) io.cancel(queue.ttlTimer.id)
   if (queue.expiryTimer !== null) io.cancel(queue.expiryTimer)
@@ -39,11 +39,11 @@ export function removeQueue(broker: Broker, queue: Queue, channel: Channel | nul
       sendMethod(broker, consumer.channel, 'basic.cancel', { consumerTag: consumer.tag, nowait: true })
   }
   removeBindingsTo(broker, 'queue', queue.name, channel)
-  emitQueue(broker, queue, 'deleted', peerOf(broker, channel), channel?.connection.fd)
+  emitQueue(broker, queue, 'deleted', getChannelPeer(broker, channel), channel?.connection.fd)
 }
 
 /** Removes and returns all messages that could be delivered. */
-export function emptied(queue: Queue): Stored[] {
+export function drainQueue(queue: Queue): QueuedMessage[] {
   queue.bytes = 0
   return [...clear(queue.returned), ...queue.lanes.flatMap(clear)]
 }
@@ -54,5 +54,5 @@ export function removeConsumer(broker: Broker, consumer: Consumer): void {
   detach(broker, consumer)
   if (queue.autoDelete && queue.consumers.length === 0)
     removeQueue(broker, queue, null, 'its queue went with its last consumer')
-  else touched(broker, queue)
+  else resetQueueExpiry(broker, queue)
 }

@@ -1,7 +1,7 @@
 import { route } from '../exchange/route.ts'
 import type { Broker, Message } from '../state.ts'
 import { reportProblem, emitPublished, emitUnroutable } from '../events.ts'
-import { textIn, type Field } from '../wire/table.ts'
+import { getTableString, type Field } from '../wire/table.ts'
 import { enqueue } from './enqueue.ts'
 
 /** Routes dead letters through their exchange, which may cause further ones. */
@@ -34,9 +34,11 @@ function bury(broker: Broker, message: Message, reason: string): void {
 
 /** Whether a dead letter goes in a circle: it was in this queue before, and no consumer has rejected it since. */
 function isCycle(queue: string, deaths: Field[]): boolean {
-  const at = deaths.findIndex((death) => death.type === 'table' && textIn(death.value, 'queue') === queue)
+  const at = deaths.findIndex((death) => death.type === 'table' && getTableString(death.value, 'queue') === queue)
   return (
     at >= 0 &&
-    deaths.slice(0, at + 1).every((death) => death.type === 'table' && textIn(death.value, 'reason') !== 'rejected')
+    deaths
+      .slice(0, at + 1)
+      .every((death) => death.type === 'table' && getTableString(death.value, 'reason') !== 'rejected')
   )
 }

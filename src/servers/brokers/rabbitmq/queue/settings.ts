@@ -1,4 +1,4 @@
-import { lookup, textIn, type Table } from '../wire/table.ts'
+import { lookup, getTableString, type Table } from '../wire/table.ts'
 
 /** The settings in a queue's arguments. Times in milliseconds. */
 export interface Settings {
@@ -18,28 +18,28 @@ export interface Settings {
 /** The default delivery limit of quorum queues since RabbitMQ 4.0. */
 const DELIVERY_LIMIT = 20
 
-export function settingsOf(args: Table): Settings {
-  const quorum = textIn(args, 'x-queue-type') === 'quorum'
-  const overflow = (textIn(args, 'x-overflow') ?? 'drop-head') as Settings['overflow']
-  const limit = numberIn(args, 'x-delivery-limit')
+export function parseQueueSettings(args: Table): Settings {
+  const quorum = getTableString(args, 'x-queue-type') === 'quorum'
+  const overflow = (getTableString(args, 'x-overflow') ?? 'drop-head') as Settings['overflow']
+  const limit = getTableNumber(args, 'x-delivery-limit')
   return {
     type: quorum ? 'quorum' : 'classic',
-    messageTtl: numberIn(args, 'x-message-ttl'),
-    expires: numberIn(args, 'x-expires'),
-    maxLength: numberIn(args, 'x-max-length'),
-    maxBytes: numberIn(args, 'x-max-length-bytes'),
+    messageTtl: getTableNumber(args, 'x-message-ttl'),
+    expires: getTableNumber(args, 'x-expires'),
+    maxLength: getTableNumber(args, 'x-max-length'),
+    maxBytes: getTableNumber(args, 'x-max-length-bytes'),
     // Quorum queues support only two strategies. The third has no effect.
     overflow: quorum && overflow === 'reject-publish-dlx' ? 'drop-head' : overflow,
-    deadLetterExchange: textIn(args, 'x-dead-letter-exchange') ?? null,
-    deadLetterKey: textIn(args, 'x-dead-letter-routing-key') ?? null,
-    maxPriority: numberIn(args, 'x-max-priority'),
+    deadLetterExchange: getTableString(args, 'x-dead-letter-exchange') ?? null,
+    deadLetterKey: getTableString(args, 'x-dead-letter-routing-key') ?? null,
+    maxPriority: getTableNumber(args, 'x-max-priority'),
     singleActive: lookup(args, 'x-single-active-consumer')?.value === true,
     // A negative limit means none.
     deliveryLimit: !quorum || (limit !== null && limit < 0) ? null : (limit ?? DELIVERY_LIMIT),
   }
 }
 
-export function numberIn(args: Table, name: string): number | null {
+export function getTableNumber(args: Table, name: string): number | null {
   const value = lookup(args, name)?.value
   return typeof value === 'number' ? value : null
 }

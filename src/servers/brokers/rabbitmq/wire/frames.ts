@@ -29,9 +29,9 @@ export interface Incoming {
   chunks: Uint8Array[]
   bytes: number
 }
-export const nothingYet = (): Incoming => ({ chunks: [], bytes: 0 })
+export const newIncoming = (): Incoming => ({ chunks: [], bytes: 0 })
 
-export function take(incoming: Incoming, chunk: Uint8Array): void {
+export function appendChunk(incoming: Incoming, chunk: Uint8Array): void {
   incoming.chunks.push(chunk)
   incoming.bytes += chunk.length
 }

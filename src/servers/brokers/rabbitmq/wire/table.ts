@@ -33,7 +33,7 @@ export type Field =
 export const text = (value: string): Field => ({ type: 'longstr', value })
 export const lookup = (table: Table, name: string): Field | undefined => table.find(([key]) => key === name)?.[1]
 /** The string with this name in a table. */
-export function textIn(table: Table, name: string): string | undefined {
+export function getTableString(table: Table, name: string): string | undefined {
   const field = lookup(table, name)
   return field?.type === 'longstr' && typeof field.value === 'string' ? field.value : undefined
 }
@@ -45,7 +45,7 @@ export function withField(table: Table, name: string, field: Field): Table {
 export const without = (table: Table, name: string): Table => table.filter(([key]) => key !== name)
 
 /** The deepest nesting of tables. No real one is nested as deeply. */
-const DEEPEST = 200
+const MAX_DEPTH = 200
 
 export function readTable(reader: Reader, depth = 0): Table {
   const inner = new Reader(reader.long())
@@ -97,7 +97,7 @@ const READ: Record<string, (reader: Reader, depth: number) => Field> = {
 }
 
 function readField(reader: Reader, depth: number): Field {
-  if (depth > DEEPEST) throw new Malformed('a table that is too deep')
+  if (depth > MAX_DEPTH) throw new Malformed('a table that is too deep')
   const letter = String.fromCharCode(reader.uint8())
   const read = READ[letter]
   if (read === undefined) throw new Malformed(`a field of the unknown type ${letter}`)

@@ -54,7 +54,7 @@ export const double = (text: string, words = NOT_A_FLOAT): number => readDouble(
 export const TOO_FEW = "ERR Number of keys can't be greater than number of args"
 
 /** Reads a number of keys and then the keys. */
-export function counted(
+export function readCountedKeys(
   args: Arguments,
   words = 'ERR numkeys should be greater than 0',
   tooFew = SYNTAX,
@@ -80,7 +80,7 @@ export function lastOption(
 }
 
 /** LEFT or RIGHT. */
-export function side(word: string): 'left' | 'right' {
+export function parseListSide(word: string): 'left' | 'right' {
   const lower = word.toLowerCase()
   return lower === 'left' || lower === 'right' ? lower : fail(SYNTAX)
 }
@@ -91,7 +91,7 @@ const MAX_MS = 2n ** 63n - 1n
  * Converts the argument of EX, PX, EXAT, PXAT and the like to a wall-clock time. `from` is the current time for
  * relative arguments, otherwise 0.
  */
-export function moment(text: string, unit: 's' | 'ms', from: number, name: string, positive = true): number {
+export function parseExpiryTime(text: string, unit: 's' | 'ms', from: number, name: string, positive = true): number {
   const given = long(text)
   const wrong = `ERR invalid expire time in '${name}' command`
   if (positive && given <= 0n) fail(wrong)

@@ -1,9 +1,9 @@
 import type { Text } from '../data/values.ts'
-import { changed, make, put, read, remove, setExpiry } from '../keys/keyspace.ts'
+import { notifyKeyChanged, readOrCreate, put, read, remove, setExpiry } from '../keys/keyspace.ts'
 import { db, type Call } from '../state.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
 import { Arguments, int } from './arguments.ts'
-import { command, ONE, type Family } from './command.ts'
+import { command, ONE, type CommandTable } from './command.ts'
 
 const newText = (): Text => ({ type: 'string', text: '' })
 const textAt = (at: Call, key: string): string => read(at, key, 'string')?.text ?? ''
@@ -19,14 +19,14 @@ function setbit(at: Call): void {
   const [, key = '', offsetText = '', bitText = ''] = at.args
   const offset = offsetOf(offsetText)
   if (bitText !== '0' && bitText !== '1') fail('ERR bit is not an integer or out of range')
-  const value = make(at, key, 'string', newText)
+  const value = readOrCreate(at, key, 'string', newText)
   const byte = Math.floor(offset / 8)
   const text = value.text.padEnd(byte + 1, '\0')
   const old = bitAt(text, offset)
   const mask = 1 << (7 - (offset & 7))
   const changedByte = bitText === '1' ? text.charCodeAt(byte) | mask : text.charCodeAt(byte) & ~mask
   value.text = text.slice(0, byte) + String.fromCharCode(changedByte) + text.slice(byte + 1)
-  changed(at, key, '$', 'setbit')
+  notifyKeyChanged(at, key, '$', 'setbit')
   at.reply.int(old)
 }
 
@@ -103,12 +103,12 @@ function bitop(at: Call): void {
     )
     put(at, db(at), target, { type: 'string', text: codes.join('') })
     setExpiry(at, db(at), target, null)
-    changed(at, target, '$', 'set')
+    notifyKeyChanged(at, target, '$', 'set')
   }
   at.reply.int(length)
 }
 
-export const bitmaps: Family = {
+export const bitmaps: CommandTable = {
   setbit: command(4, 'write denyoom', ONE, setbit),
   getbit: command(3, 'readonly fast', ONE, getbit),
   bitcount: command(-2, 'readonly', ONE, bitcount),

@@ -5,10 +5,10 @@ import { unsubscribe } from '../server/subscriptions.ts'
 import type { Broker, Call, Client } from '../state.ts'
 import { readInt } from '../wire/numbers.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
-import { waiting } from '../wire/requests.ts'
+import { countBufferedBytes } from '../wire/requests.ts'
 import { fromText } from '../wire/text.ts'
 import { Arguments, int } from './arguments.ts'
-import { container, keyless, type Family } from './command.ts'
+import { container, keyless, type CommandTable } from './command.ts'
 
 const WRONG_PASS = 'WRONGPASS invalid username-password pair or user is disabled.'
 
@@ -105,7 +105,7 @@ function lineOf({ io }: Broker, client: Client): string {
     psub: client.patterns.size,
     ssub: 0,
     multi: client.queued?.length ?? -1,
-    qbuf: waiting(client.requests),
+    qbuf: countBufferedBytes(client.requests),
     'qbuf-free': 0,
     'argv-mem': 0,
     'multi-mem': 0,
@@ -203,7 +203,7 @@ const onOff = (at: Call): boolean => {
   return word === 'on' || word === 'off' ? word === 'on' : fail(SYNTAX)
 }
 
-const client: Family = {
+const client: CommandTable = {
   id: keyless(2, 'noscript', (at) => at.reply.int(at.client.id)),
   getname: keyless(2, 'noscript', (at) => at.reply.bulkOrNull(at.client.name === '' ? null : at.client.name)),
   setname: keyless(3, 'noscript', (at) => {
@@ -265,7 +265,7 @@ function reset(at: Call): void {
   at.reply.simple('RESET')
 }
 
-export const clientCommands: Family = {
+export const clientCommands: CommandTable = {
   hello: keyless(-1, 'noauth noscript fast', hello),
   auth: keyless(-2, 'noauth noscript fast', auth),
   select: keyless(2, 'fast', select),

@@ -8,17 +8,17 @@ export interface Command {
   keys: readonly [first: number, last: number, step: number]
   run(at: Call): void
   /** Its subcommands, by their lower-case names. */
-  subcommands?: Family
+  subcommands?: CommandTable
 }
-export type Family = Record<string, Command>
+export type CommandTable = Record<string, Command>
 
-export interface Found {
+export interface ResolvedCommand {
   name: string
   command: Command
 }
 
 /** Finds the command that these words name. Returns the error text if there is none. */
-export type LookUp = (args: readonly string[]) => Found | string
+export type LookUp = (args: readonly string[]) => ResolvedCommand | string
 
 const NONE = [0, 0, 0] as const
 export const ONE = [1, 1, 1] as const
@@ -37,7 +37,7 @@ export const keyless = (arity: number, flags: string, run: (at: Call) => void): 
   command(arity, flags, NONE, run)
 
 /** Defines a command whose first argument is a subcommand. */
-export const container = (subcommands: Family): Command => ({
+export const container = (subcommands: CommandTable): Command => ({
   arity: -2,
   flags: [],
   keys: NONE,
@@ -49,7 +49,7 @@ export const fitsArity = (arity: number, count: number): boolean => (arity >= 0 
 export const wrongArity = (name: string): string => `ERR wrong number of arguments for '${name}' command`
 
 /** The keys among a command's arguments, by its key positions. */
-export function keysOf({ keys: [first, last, step] }: Command, args: readonly string[]): string[] {
+export function extractKeys({ keys: [first, last, step] }: Command, args: readonly string[]): string[] {
   if (first === 0) return []
   const end = last < 0 ? args.length + last : last
   const found: string[] = []

@@ -1,15 +1,15 @@
 import { newHash, removeField, setField } from '../data/hash.ts'
-import { changed, make, read } from '../keys/keyspace.ts'
-import { cursorOf, scanOptions, scanReply } from '../keys/scan.ts'
+import { notifyKeyChanged, readOrCreate, read } from '../keys/keyspace.ts'
+import { parseCursor, scanOptions, scanReply } from '../keys/scan.ts'
 import type { Call } from '../state.ts'
 import { addDecimals, isLong, readDouble, readLong } from '../wire/numbers.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
 import { Arguments, double, int, long } from './arguments.ts'
-import { command, ONE, wrongArity, type Family } from './command.ts'
-import { drawn } from './random.ts'
+import { command, ONE, wrongArity, type CommandTable } from './command.ts'
+import { sampleElements } from './random.ts'
 
 const fieldsAt = (at: Call): Map<string, string> => read(at, at.args[1]!, 'hash')?.fields ?? new Map()
-const hashAt = (at: Call) => make(at, at.args[1]!, 'hash', newHash)
+const hashAt = (at: Call) => readOrCreate(at, at.args[1]!, 'hash', newHash)
 
 function setAll(at: Call): number {
   const pairs = at.args.slice(2)
@@ -17,7 +17,7 @@ function setAll(at: Call): number {
   const hash = hashAt(at)
   let added = 0
   for (let i = 0; i < pairs.length; i += 2) if (setField(hash, pairs[i]!, pairs[i + 1]!)) added++
-  changed(at, at.args[1]!, 'h', 'hset')
+  notifyKeyChanged(at, at.args[1]!, 'h', 'hset')
   return added
 }
 
@@ -25,7 +25,7 @@ function hsetnx(at: Call): void {
   const isThere = fieldsAt(at).has(at.args[2]!)
   if (!isThere) {
     setField(hashAt(at), at.args[2]!, at.args[3]!)
-    changed(at, at.args[1]!, 'h', 'hset')
+    notifyKeyChanged(at, at.args[1]!, 'h', 'hset')
   }
   at.reply.int(isThere ? 0 : 1)
 }
@@ -48,7 +48,7 @@ function hgetall(at: Call): void {
 function hdel(at: Call): void {
   const hash = read(at, at.args[1]!, 'hash')
   const removed = hash === undefined ? 0 : at.args.slice(2).filter((field) => removeField(hash, field)).length
-  if (removed > 0) changed(at, at.args[1]!, 'h', 'hdel')
+  if (removed > 0) notifyKeyChanged(at, at.args[1]!, 'h', 'hdel')
   at.reply.int(removed)
 }
 
@@ -57,7 +57,7 @@ function hincrby(at: Call): void {
   const value = readLong(fieldsAt(at).get(at.args[2]!) ?? '0') ?? fail('ERR hash value is not an integer')
   if (!isLong(value + by)) fail('ERR increment or decrement would overflow')
   setField(hashAt(at), at.args[2]!, String(value + by))
-  changed(at, at.args[1]!, 'h', 'hincrby')
+  notifyKeyChanged(at, at.args[1]!, 'h', 'hincrby')
   at.reply.int(value + by)
 }
 
@@ -70,18 +70,18 @@ function hincrbyfloat(at: Call): void {
   if (!Number.isFinite(value + step)) fail('ERR increment would produce NaN or Infinity')
   const sum = addDecimals(old, by) ?? fail('ERR hash value is not a float')
   setField(hashAt(at), field, sum)
-  changed(at, key, 'h', 'hincrbyfloat')
+  notifyKeyChanged(at, key, 'h', 'hincrbyfloat')
   at.reply.bulk(sum)
 }
 
 function hrandfield(at: Call): void {
   const args = new Arguments(at.args, 2)
   const fields = fieldsAt(at)
-  if (args.done) return at.reply.bulkOrNull(drawn(at, [...fields.keys()], 1)[0])
+  if (args.done) return at.reply.bulkOrNull(sampleElements(at, [...fields.keys()], 1)[0])
   const count = int(args.next())
   const withValues = !args.done
   if (withValues && (args.word() !== 'withvalues' || !args.done)) fail(SYNTAX)
-  const names = drawn(at, [...fields.keys()], count)
+  const names = sampleElements(at, [...fields.keys()], count)
   at.reply.array(withValues && at.reply.resp === 2 ? 2 * names.length : names.length)
   for (const name of names) {
     if (withValues && at.reply.resp === 3) at.reply.array(2)
@@ -91,13 +91,13 @@ function hrandfield(at: Call): void {
 }
 
 function hscan(at: Call): void {
-  const cursor = cursorOf(at.args[2]!)
+  const cursor = parseCursor(at.args[2]!)
   const options = scanOptions(at, 3)
   const fields = fieldsAt(at)
   scanReply(at, cursor, [...fields.keys()], options, (field) => [field, fields.get(field)!])
 }
 
-export const hashes: Family = {
+export const hashes: CommandTable = {
   hset: command(-4, 'write denyoom fast', ONE, (at) => at.reply.int(setAll(at))),
   hmset: command(-4, 'write denyoom fast', ONE, (at) => {
     setAll(at)

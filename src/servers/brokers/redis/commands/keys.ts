@@ -1,16 +1,26 @@
 import type { Kind, Value } from '../data/values.ts'
 import { isIntset } from '../data/set.ts'
-import { changed, decayed, find, peek, put, remove, setExpiry, take, touched } from '../keys/keyspace.ts'
+import {
+  notifyKeyChanged,
+  decayLfuCounter,
+  find,
+  peek,
+  put,
+  remove,
+  setExpiry,
+  take,
+  signalModifiedKey,
+} from '../keys/keyspace.ts'
 import { notify } from '../keys/notify.ts'
-import { cursorOf, inScanOrder, scan, scanOptions } from '../keys/scan.ts'
+import { parseCursor, inScanOrder, scan, scanOptions } from '../keys/scan.ts'
 import { setting, settingNumber } from '../server/config.ts'
 import { db, type Call, type Db } from '../state.ts'
 import { emitRemoved } from '../events/values.ts'
-import { fits } from '../wire/glob.ts'
+import { matchesGlob } from '../wire/glob.ts'
 import { readLong } from '../wire/numbers.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
-import { Arguments, int, moment } from './arguments.ts'
-import { ALL, command, container, keyless, ONE, TWO, type Family } from './command.ts'
+import { Arguments, int, parseExpiryTime } from './arguments.ts'
+import { ALL, command, container, keyless, ONE, TWO, type CommandTable } from './command.ts'
 
 const NO_KEY = 'ERR no such key'
 const OUT_OF_RANGE = 'ERR DB index is out of range'
@@ -59,7 +69,7 @@ function expireGeneric(unit: 's' | 'ms', fromNow: boolean): (at: Call) => void {
   return (at) => {
     const key = at.args[1]!
     const told = expireConditions(at)
-    const when = moment(at.args[2]!, unit, fromNow ? at.io.wall : 0, at.args[0]!.toLowerCase(), false)
+    const when = parseExpiryTime(at.args[2]!, unit, fromNow ? at.io.wall : 0, at.args[0]!.toLowerCase(), false)
     if (!find(at, key, false)) return at.reply.int(0)
     const current = db(at).expiring.get(key)
     const refused =
@@ -71,7 +81,7 @@ function expireGeneric(unit: 's' | 'ms', fromNow: boolean): (at: Call) => void {
     if (when <= at.io.wall) remove(at, key)
     else {
       setExpiry(at, db(at), key, when)
-      changed(at, key, 'g', 'expire')
+      notifyKeyChanged(at, key, 'g', 'expire')
     }
     at.reply.int(1)
   }
@@ -80,7 +90,7 @@ function expireGeneric(unit: 's' | 'ms', fromNow: boolean): (at: Call) => void {
 function persist(at: Call): void {
   const key = at.args[1]!
   const had = find(at, key) !== undefined && db(at).expiring.delete(key)
-  if (had) changed(at, key, 'g', 'persist')
+  if (had) notifyKeyChanged(at, key, 'g', 'persist')
   at.reply.int(had ? 1 : 0)
 }
 
@@ -97,9 +107,9 @@ function rename(at: Call, onlyNew: boolean): void {
   const value = take(at, db(at), from)!
   put(at, db(at), to, value)
   setExpiry(at, db(at), to, expireAt)
-  touched(at, db(at), from)
+  signalModifiedKey(at, db(at), from)
   notify(at, db(at).index, 'g', 'rename_from', from)
-  changed(at, to, 'g', 'rename_to')
+  notifyKeyChanged(at, to, 'g', 'rename_to')
   if (onlyNew) at.reply.int(1)
   else at.reply.ok()
 }
@@ -129,7 +139,7 @@ function copy(at: Call): void {
   put(at, target, to, structuredClone(entry.value))
   setExpiry(at, target, to, db(at).expiring.get(from) ?? null)
   at.wrote.push(to)
-  touched(at, target, to)
+  signalModifiedKey(at, target, to)
   notify(at, target.index, 'g', 'copy_to', to)
   at.reply.int(1)
 }
@@ -144,8 +154,8 @@ function move(at: Call): void {
   put(at, target, key, value)
   setExpiry(at, target, key, expireAt)
   at.wrote.push(key)
-  touched(at, db(at), key)
-  touched(at, target, key)
+  signalModifiedKey(at, db(at), key)
+  signalModifiedKey(at, target, key)
   notify(at, db(at).index, 'g', 'move_from', key)
   notify(at, target.index, 'g', 'move_to', key)
   at.reply.int(1)
@@ -157,18 +167,18 @@ function keys(at: Call): void {
   at.reply.bulks(
     inScanOrder(
       at.state,
-      living(at).filter((key) => fits(at.args[1]!, key)),
+      living(at).filter((key) => matchesGlob(at.args[1]!, key)),
     ),
   )
 }
 
 function scanKeys(at: Call): void {
-  const cursor = cursorOf(at.args[1]!)
+  const cursor = parseCursor(at.args[1]!)
   const { match, count, type } = scanOptions(at, 2, true)
   const { next, found } = scan(at.state, cursor, db(at).keys.keys(), count)
   const shown = found.filter(
     (key) =>
-      (match === null || fits(match, key)) &&
+      (match === null || matchesGlob(match, key)) &&
       peek(at, db(at), key) !== undefined &&
       (type === null || KINDS[db(at).keys.get(key)!.value.type] === type),
   )
@@ -190,7 +200,7 @@ function flush(at: Call, dbs: Db[]): void {
       const value = take(at, database, key)!
       emitRemoved(at, key, value, 'flushed', at.client.fd)
       at.wrote.push(key)
-      touched(at, database, key)
+      signalModifiedKey(at, database, key)
     }
   }
   at.reply.ok()
@@ -201,7 +211,7 @@ function swapdb(at: Call): void {
   const { keys: inA, expiring: ofA } = a
   Object.assign(a, { keys: b.keys, expiring: b.expiring })
   Object.assign(b, { keys: inA, expiring: ofA })
-  for (const database of [a, b]) for (const key of database.keys.keys()) touched(at, database, key)
+  for (const database of [a, b]) for (const key of database.keys.keys()) signalModifiedKey(at, database, key)
   at.reply.ok()
 }
 
@@ -239,7 +249,7 @@ function encodingOf(at: Call, value: Value): string {
 const entryAt = (at: Call) => find(at, at.args[2]!, false)
 const usesLfu = (at: Call): boolean => setting(at.state.config, 'maxmemory-policy').includes('lfu')
 
-const object: Family = {
+const object: CommandTable = {
   encoding: command(3, 'readonly', [2, 2, 1], (at) => {
     const entry = entryAt(at)
     at.reply.bulkOrNull(entry && encodingOf(at, entry.value))
@@ -261,7 +271,7 @@ const object: Family = {
       fail(
         'ERR An LFU maxmemory policy is not selected, access frequency not tracked. Please note that when switching between policies at runtime LRU and LFU data will take some time to adjust.',
       )
-    at.reply.int(decayed(entry, at.io.now))
+    at.reply.int(decayLfuCounter(entry, at.io.now))
   }),
 }
 
@@ -271,7 +281,7 @@ function memoryUsage(at: Call): void {
   else at.reply.int(entry.counted)
 }
 
-export const keyCommands: Family = {
+export const keyCommands: CommandTable = {
   del: command(-2, 'write', ALL, del),
   unlink: command(-2, 'write fast', ALL, del),
   exists: command(-2, 'readonly fast', ALL, exists),

@@ -1,20 +1,20 @@
 import { newList, popItem, pushItem, spliceItems } from '../data/list.ts'
 import type { Item, List } from '../data/values.ts'
 import { byIndex } from '../data/zset.ts'
-import { timeoutOf, waitFor } from '../keys/blocking.ts'
-import { changed, make, read } from '../keys/keyspace.ts'
+import { parseTimeoutSeconds, blockOnKeys } from '../keys/blocking.ts'
+import { notifyKeyChanged, readOrCreate, read } from '../keys/keyspace.ts'
 import type { Call } from '../state.ts'
-import { originOf, emitDropped, emitPopped, emitProduced } from '../events/messages.ts'
+import { toOrigin, emitDropped, emitPopped, emitProduced } from '../events/messages.ts'
 import { readInt } from '../wire/numbers.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
-import { lastOption, Arguments, counted, int, side } from './arguments.ts'
-import { command, ONE, TWO, wrongArity, type Family } from './command.ts'
+import { lastOption, Arguments, readCountedKeys, int, parseListSide } from './arguments.ts'
+import { command, ONE, TWO, wrongArity, type CommandTable } from './command.ts'
 
 type End = 'left' | 'right'
 const listAt = (at: Call, key: string): List | undefined => read(at, key, 'list')
 const itemOf = (at: Call, key: string, text: string): Item => ({
   text,
-  message: emitProduced(at, { channel: key, text, by: originOf(at, at.client.fd), list: true }),
+  message: emitProduced(at, { channel: key, text, by: toOrigin(at, at.client.fd), list: true }),
 })
 const letter = (end: End): string => (end === 'left' ? 'l' : 'r')
 
@@ -22,9 +22,9 @@ function push(at: Call, end: End, onlyThere: boolean): void {
   const key = at.args[1]!
   const there = listAt(at, key)
   if (onlyThere && there === undefined) return at.reply.int(0)
-  const list = there ?? make(at, key, 'list', newList)
+  const list = there ?? readOrCreate(at, key, 'list', newList)
   for (const text of at.args.slice(2)) pushItem(list, end, itemOf(at, key, text))
-  changed(at, key, 'l', `${letter(end)}push`)
+  notifyKeyChanged(at, key, 'l', `${letter(end)}push`)
   at.reply.int(list.items.length)
 }
 
@@ -37,7 +37,7 @@ function popFrom(at: Call, key: string, list: List, end: End, count: number): st
     emitPopped(at, key, item.message, at.client.fd)
     texts.push(item.text)
   }
-  if (texts.length > 0) changed(at, key, 'l', `${letter(end)}pop`)
+  if (texts.length > 0) notifyKeyChanged(at, key, 'l', `${letter(end)}pop`)
   return texts
 }
 
@@ -56,12 +56,12 @@ function pop(at: Call, end: End): void {
 /** BLPOP and BRPOP: pop from the first key whose list is not empty. */
 function blockingPop(at: Call, end: End): void {
   const keys = at.args.slice(1, -1)
-  const ms = timeoutOf(at.args.at(-1)!)
+  const ms = parseTimeoutSeconds(at.args.at(-1)!)
   for (const key of keys) {
     const list = listAt(at, key)
     if (list !== undefined) return at.reply.bulks([key, ...popFrom(at, key, list, end, 1)])
   }
-  if (at.canWait) waitFor(at, keys, ms)
+  if (at.canWait) blockOnKeys(at, keys, ms)
   else at.reply.nullArray()
 }
 
@@ -71,8 +71,8 @@ function moveItem(at: Call, from: string, to: string, out: End, into: End): stri
   if (source === undefined) return null
   listAt(at, to)
   const [text = ''] = popFrom(at, from, source, out, 1)
-  pushItem(make(at, to, 'list', newList), into, itemOf(at, to, text))
-  changed(at, to, 'l', `${letter(into)}push`)
+  pushItem(readOrCreate(at, to, 'list', newList), into, itemOf(at, to, text))
+  notifyKeyChanged(at, to, 'l', `${letter(into)}push`)
   return text
 }
 
@@ -81,20 +81,20 @@ function move(at: Call, from: string, to: string, out: End, into: End): void {
 }
 
 function blockingMove(at: Call, from: string, to: string, out: End, into: End): void {
-  const ms = timeoutOf(at.args.at(-1)!)
+  const ms = parseTimeoutSeconds(at.args.at(-1)!)
   const text = moveItem(at, from, to, out, into)
   if (text !== null) at.reply.bulk(text)
-  else if (at.canWait) waitFor(at, [from], ms)
+  else if (at.canWait) blockOnKeys(at, [from], ms)
   else at.reply.null()
 }
 
-const sides = (at: Call): [End, End] => [side(at.args[3]!), side(at.args[4]!)]
+const sides = (at: Call): [End, End] => [parseListSide(at.args[3]!), parseListSide(at.args[4]!)]
 
 /** LMPOP and BLMPOP. */
 function popMany(at: Call, from: number, ms: number | null): void {
   const args = new Arguments(at.args, from)
-  const keys = counted(args)
-  const end = side(args.next())
+  const keys = readCountedKeys(args)
+  const end = parseListSide(args.next())
   const count = lastOption(args, 'count', { without: 1, least: 1, complaint: 'ERR count should be greater than 0' })
   for (const key of keys) {
     const list = listAt(at, key)
@@ -103,7 +103,7 @@ function popMany(at: Call, from: number, ms: number | null): void {
     at.reply.bulk(key)
     return at.reply.bulks(popFrom(at, key, list, end, count))
   }
-  if (ms !== null && at.canWait) waitFor(at, keys, ms)
+  if (ms !== null && at.canWait) blockOnKeys(at, keys, ms)
   else at.reply.nullArray()
 }
 
@@ -128,7 +128,7 @@ function lset(at: Call): void {
   const old = list.items[index] ?? fail('ERR index out of range')
   emitDropped(at, key, key, old.message, 'LSET')
   spliceItems(list, index, 1, itemOf(at, key, text))
-  changed(at, key, 'l', 'lset')
+  notifyKeyChanged(at, key, 'l', 'lset')
   at.reply.ok()
 }
 
@@ -141,7 +141,7 @@ function lrem(at: Call): void {
   const chosen = count > 0 ? places.slice(0, count) : count < 0 ? places.slice(count) : places
   for (const place of chosen.reverse())
     for (const gone of spliceItems(list, place, 1)) emitDropped(at, key, key, gone.message, 'LREM')
-  if (chosen.length > 0) changed(at, key, 'l', 'lrem')
+  if (chosen.length > 0) notifyKeyChanged(at, key, 'l', 'lrem')
   at.reply.int(chosen.length)
 }
 
@@ -153,7 +153,7 @@ function linsert(at: Call): void {
   const place = list.items.findIndex((item) => item.text === pivot)
   if (place < 0) return at.reply.int(-1)
   spliceItems(list, place + behind, 0, itemOf(at, key, text))
-  changed(at, key, 'l', 'linsert')
+  notifyKeyChanged(at, key, 'l', 'linsert')
   at.reply.int(list.items.length)
 }
 
@@ -165,7 +165,7 @@ function ltrim(at: Call): void {
     const { from, to } = byIndex(list.items.length, start, stop)
     const gone = [...spliceItems(list, to, list.items.length), ...spliceItems(list, 0, from)]
     for (const { message } of gone) emitDropped(at, key, key, message, 'LTRIM')
-    changed(at, key, 'l', 'ltrim')
+    notifyKeyChanged(at, key, 'l', 'ltrim')
   }
   at.reply.ok()
 }
@@ -202,7 +202,7 @@ function lpos(at: Call): void {
   for (const place of some) at.reply.int(place)
 }
 
-export const lists: Family = {
+export const lists: CommandTable = {
   lpush: command(-3, 'write denyoom fast', ONE, (at) => push(at, 'left', false)),
   rpush: command(-3, 'write denyoom fast', ONE, (at) => push(at, 'right', false)),
   lpushx: command(-3, 'write denyoom fast', ONE, (at) => push(at, 'left', true)),
@@ -218,7 +218,7 @@ export const lists: Family = {
     blockingMove(at, at.args[1]!, at.args[2]!, 'right', 'left'),
   ),
   lmpop: command(-4, 'write', [0, 0, 0], (at) => popMany(at, 1, null)),
-  blmpop: command(-5, 'write blocking', [0, 0, 0], (at) => popMany(at, 2, timeoutOf(at.args[1]!))),
+  blmpop: command(-5, 'write blocking', [0, 0, 0], (at) => popMany(at, 2, parseTimeoutSeconds(at.args[1]!))),
   llen: command(2, 'readonly fast', ONE, (at) => at.reply.int(listAt(at, at.args[1]!)?.items.length ?? 0)),
   lrange: command(4, 'readonly', ONE, lrange),
   lindex: command(3, 'readonly', ONE, lindex),

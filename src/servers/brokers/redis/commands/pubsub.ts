@@ -1,9 +1,9 @@
 import { publish } from '../server/pubsub.ts'
 import { subscribe, unsubscribe } from '../server/subscriptions.ts'
 import type { Call } from '../state.ts'
-import { originOf } from '../events/messages.ts'
-import { fits } from '../wire/glob.ts'
-import { container, keyless, type Family } from './command.ts'
+import { toOrigin } from '../events/messages.ts'
+import { matchesGlob } from '../wire/glob.ts'
+import { container, keyless, type CommandTable } from './command.ts'
 
 type Kind = 'channels' | 'patterns'
 const WORD = { channels: '', patterns: 'p' } as const
@@ -33,10 +33,10 @@ function end(at: Call, kind: Kind): void {
   if (names.length === 0) told(at, `${WORD[kind]}unsubscribe`, null)
 }
 
-const inspect: Family = {
+const inspect: CommandTable = {
   channels: keyless(-2, 'pubsub', (at) => {
     const pattern = at.args[2]
-    at.reply.bulks([...at.state.channels.keys()].filter((name) => pattern === undefined || fits(pattern, name)))
+    at.reply.bulks([...at.state.channels.keys()].filter((name) => pattern === undefined || matchesGlob(pattern, name)))
   }),
   numsub: keyless(-2, 'pubsub', (at) => {
     at.reply.array(2 * (at.args.length - 2))
@@ -48,14 +48,14 @@ const inspect: Family = {
   numpat: keyless(2, 'pubsub', (at) => at.reply.int(at.state.patterns.size)),
 }
 
-export const pubsub: Family = {
+export const pubsub: CommandTable = {
   subscribe: keyless(-2, 'pubsub noscript', (at) => begin(at, 'channels')),
   psubscribe: keyless(-2, 'pubsub noscript', (at) => begin(at, 'patterns')),
   unsubscribe: keyless(-1, 'pubsub noscript', (at) => end(at, 'channels')),
   punsubscribe: keyless(-1, 'pubsub noscript', (at) => end(at, 'patterns')),
   publish: keyless(3, 'pubsub fast', (at) => {
     at.wrote.push(at.args[1]!)
-    at.reply.int(publish(at, at.args[1]!, at.args[2]!, originOf(at, at.client.fd)))
+    at.reply.int(publish(at, at.args[1]!, at.args[2]!, toOrigin(at, at.client.fd)))
   }),
   pubsub: container(inspect),
 }

@@ -1,7 +1,7 @@
 import type { Call } from '../state.ts'
 
 /** Picks `count` different elements. With a negative count, draws that many times, so elements may repeat. */
-export function drawn({ io }: Call, all: string[], count: number): string[] {
+export function sampleElements({ io }: Call, all: string[], count: number): string[] {
   if (all.length === 0) return []
   if (count < 0) return Array.from({ length: -count }, () => all[Math.floor(io.dice() * all.length)]!)
   if (count >= all.length) return all

@@ -1,19 +1,19 @@
-import { shaOf } from '../lua/redis-library.ts'
+import { sha1Hex } from '../lua/redis-library.ts'
 import { checkScript, runScript } from '../lua/script.ts'
 import type { Call } from '../state.ts'
 import { fail } from '../wire/reply.ts'
 import { int } from './arguments.ts'
-import { container, keyless, type Family, type LookUp } from './command.ts'
+import { container, keyless, type CommandTable, type LookUp } from './command.ts'
 
 /** Keeps a script for EVALSHA, and returns its SHA-1. */
 function load(at: Call, source: string): string {
-  const sha = shaOf(source)
+  const sha = sha1Hex(source)
   if (!at.state.scripts.has(sha)) checkScript(at, source)
   at.state.scripts.set(sha, source)
   return sha
 }
 
-const script: Family = {
+const script: CommandTable = {
   load: keyless(3, 'noscript', (at) => at.reply.bulk(load(at, at.args[2]!))),
   exists: keyless(-3, 'noscript', (at) => {
     at.reply.array(at.args.length - 2)
@@ -29,8 +29,8 @@ const script: Family = {
 }
 
 /** The commands for Lua scripts. `lookUp` finds the commands that scripts call. */
-export function scripts(lookUp: LookUp): Family {
-  const evaluate = (by: 'source' | 'sha', isReadOnly: boolean): Family[string] =>
+export function scripts(lookUp: LookUp): CommandTable {
+  const evaluate = (by: 'source' | 'sha', isReadOnly: boolean): CommandTable[string] =>
     keyless(-3, 'noscript', (at) => {
       const [, given = '', keyCount = '', ...rest] = at.args
       const count = int(keyCount)

@@ -1,14 +1,14 @@
 import { startSave } from '../server/saving.ts'
-import { has, isFixed, setSetting, setting, settingNames } from '../server/config.ts'
+import { isKnownSetting, isFixed, setSetting, setting, settingNames } from '../server/config.ts'
 import { infoText } from '../server/info.ts'
 import type { Call } from '../state.ts'
-import { fits } from '../wire/glob.ts'
+import { matchesGlob } from '../wire/glob.ts'
 import { fail } from '../wire/reply.ts'
-import { container, keyless, wrongArity, type Family } from './command.ts'
+import { container, keyless, wrongArity, type CommandTable } from './command.ts'
 
 function configGet(at: Call): void {
   const patterns = at.args.slice(2).map((pattern) => pattern.toLowerCase())
-  const names = settingNames().filter((name) => patterns.some((pattern) => fits(pattern, name)))
+  const names = settingNames().filter((name) => patterns.some((pattern) => matchesGlob(pattern, name)))
   at.reply.map(names.length)
   for (const name of names) {
     at.reply.bulk(name)
@@ -22,7 +22,7 @@ function configSet(at: Call): void {
   const before = new Map(at.state.config)
   for (let i = 0; i < pairs.length; i += 2) {
     const name = pairs[i]!.toLowerCase()
-    const problem = !has(name)
+    const problem = !isKnownSetting(name)
       ? null
       : isFixed(name)
         ? "can't set immutable config"
@@ -78,7 +78,7 @@ function wait(at: Call): void {
   at.reply.int(0)
 }
 
-export const serverCommands: Family = {
+export const serverCommands: CommandTable = {
   info: keyless(-1, 'loading stale', (at) => at.reply.verbatim(infoText(at, at.args.slice(1)))),
   config: container({
     get: keyless(-3, 'admin noscript', configGet),

@@ -1,17 +1,17 @@
-import { newZset, rankOf, removeFrom, setScore } from '../data/zset.ts'
-import type { Sorted } from '../data/values.ts'
-import { timeoutOf, waitFor } from '../keys/blocking.ts'
-import { changed, put, read, remove, setExpiry } from '../keys/keyspace.ts'
-import { cursorOf, scanOptions, scanReply } from '../keys/scan.ts'
+import { newZset, findRank, removeFrom, setScore } from '../data/zset.ts'
+import type { SortedSet } from '../data/values.ts'
+import { parseTimeoutSeconds, blockOnKeys } from '../keys/blocking.ts'
+import { notifyKeyChanged, put, read, remove, setExpiry } from '../keys/keyspace.ts'
+import { parseCursor, scanOptions, scanReply } from '../keys/scan.ts'
 import { db, type Call } from '../state.ts'
-import { doubleText, readInt } from '../wire/numbers.ts'
+import { formatDouble, readInt } from '../wire/numbers.ts'
 import { fail, NOT_AN_INTEGER, SYNTAX } from '../wire/reply.ts'
-import { lastOption, Arguments, counted, TOO_FEW, double, int } from './arguments.ts'
-import { command, ONE, TWO, type Family } from './command.ts'
-import { drawn } from './random.ts'
-import { checkRange, membersOf, rangeOptions, replyMembers, type By } from './zset-range.ts'
+import { lastOption, Arguments, readCountedKeys, TOO_FEW, double, int } from './arguments.ts'
+import { command, ONE, TWO, type CommandTable } from './command.ts'
+import { sampleElements } from './random.ts'
+import { checkRange, selectRangeMembers, rangeOptions, replyMembers, type RangeKind } from './zset-range.ts'
 
-const zsetAt = (at: Call, key: string): Sorted | undefined => read(at, key, 'zset')
+const zsetAt = (at: Call, key: string): SortedSet | undefined => read(at, key, 'zset')
 const NAN = 'ERR resulting score is not a number (NaN)'
 
 interface AddFlags {
@@ -47,14 +47,14 @@ function zadd(at: Call, increment: boolean): void {
   const done = { added: 0, changed: 0, score: null as number | null }
   scores.forEach((score, i) => addOne(zset, pairs[2 * i + 1]!, score, flags, done))
   if (there === undefined && zset.order.length > 0) put(at, db(at), key, zset)
-  if (done.added + done.changed > 0) changed(at, key, 'z', flags.incr ? 'zincr' : 'zadd')
+  if (done.added + done.changed > 0) notifyKeyChanged(at, key, 'z', flags.incr ? 'zincr' : 'zadd')
   if (!flags.incr) at.reply.int(flags.ch ? done.added + done.changed : done.added)
   else if (done.score === null) at.reply.null()
   else at.reply.double(done.score)
 }
 
 function addOne(
-  zset: Sorted,
+  zset: SortedSet,
   member: string,
   given: number,
   flags: AddFlags,
@@ -81,7 +81,7 @@ function addOne(
 function zrem(at: Call): void {
   const zset = zsetAt(at, at.args[1]!)
   const removed = zset === undefined ? 0 : at.args.slice(2).filter((member) => removeFrom(zset, member)).length
-  if (removed > 0) changed(at, at.args[1]!, 'z', 'zrem')
+  if (removed > 0) notifyKeyChanged(at, at.args[1]!, 'z', 'zrem')
   at.reply.int(removed)
 }
 
@@ -98,24 +98,24 @@ function zmscore(at: Call): void {
 
 function zrank(at: Call, reverse: boolean): void {
   const zset = zsetAt(at, at.args[1]!)
-  const rank = zset === undefined ? null : rankOf(zset, at.args[2]!)
+  const rank = zset === undefined ? null : findRank(zset, at.args[2]!)
   if (rank === null) at.reply.null()
   else at.reply.int(reverse ? zset!.order.length - 1 - rank : rank)
 }
 
 const whole = { reverse: false, offset: 0, limit: -1 }
 
-function countIn(at: Call, by: By): void {
+function countIn(at: Call, by: RangeKind): void {
   const ranks = checkRange({ ...whole, by, start: at.args[2]!, stop: at.args[3]! })
   const zset = zsetAt(at, at.args[1]!)
   const { from, to } = zset === undefined ? { from: 0, to: 0 } : ranks(zset)
   at.reply.int(to - from)
 }
 
-function range(at: Call, known: { by?: By; reverse?: boolean }): void {
+function range(at: Call, known: { by?: RangeKind; reverse?: boolean }): void {
   const [, key = '', start = '', stop = ''] = at.args
   const { withScores, ...options } = rangeOptions(at, 4, { ...known, scores: known.by !== 'lex' })
-  const found = membersOf(at, key, { ...options, start, stop })
+  const found = selectRangeMembers(at, key, { ...options, start, stop })
   replyMembers(
     at,
     (found?.members ?? []).map((member) => ({ member, score: found!.zset.scores.get(member)! })),
@@ -126,7 +126,7 @@ function range(at: Call, known: { by?: By; reverse?: boolean }): void {
 function zrangestore(at: Call): void {
   const [, target = '', source = '', start = '', stop = ''] = at.args
   const { withScores: _, ...options } = rangeOptions(at, 5, { scores: false })
-  const found = membersOf(at, source, { ...options, start, stop })
+  const found = selectRangeMembers(at, source, { ...options, start, stop })
   store(
     at,
     target,
@@ -142,12 +142,12 @@ function store(at: Call, target: string, scores: Map<string, number>, event: str
     for (const [member, score] of scores) setScore(zset, member, score)
     put(at, db(at), target, zset)
     setExpiry(at, db(at), target, null)
-    changed(at, target, 'z', event)
+    notifyKeyChanged(at, target, 'z', event)
   }
   at.reply.int(scores.size)
 }
 
-function removeRange(at: Call, by: By, event: string): void {
+function removeRange(at: Call, by: RangeKind, event: string): void {
   const [, key = '', start = '', stop = ''] = at.args
   const ranks = checkRange({ ...whole, by, start, stop })
   const zset = zsetAt(at, key)
@@ -155,17 +155,17 @@ function removeRange(at: Call, by: By, event: string): void {
   const { from, to } = ranks(zset)
   const gone = zset.order.slice(from, to)
   for (const member of gone) removeFrom(zset, member)
-  if (gone.length > 0) changed(at, key, 'z', event)
+  if (gone.length > 0) notifyKeyChanged(at, key, 'z', event)
   at.reply.int(gone.length)
 }
 
 type End = 'min' | 'max'
 
-function popFrom(at: Call, key: string, zset: Sorted, end: End, count: number): { member: string; score: number }[] {
+function popFrom(at: Call, key: string, zset: SortedSet, end: End, count: number): { member: string; score: number }[] {
   const chosen = count <= 0 ? [] : end === 'min' ? zset.order.slice(0, count) : zset.order.slice(-count).reverse()
   const popped = chosen.map((member) => ({ member, score: zset.scores.get(member)! }))
   for (const member of chosen) removeFrom(zset, member)
-  if (popped.length > 0) changed(at, key, 'z', `zpop${end}`)
+  if (popped.length > 0) notifyKeyChanged(at, key, 'z', `zpop${end}`)
   return popped
 }
 
@@ -185,7 +185,7 @@ function zpop(at: Call, end: End): void {
 
 function blockingPop(at: Call, end: End): void {
   const keys = at.args.slice(1, -1)
-  const ms = timeoutOf(at.args.at(-1)!)
+  const ms = parseTimeoutSeconds(at.args.at(-1)!)
   for (const key of keys) {
     const zset = zsetAt(at, key)
     if (zset === undefined) continue
@@ -195,14 +195,14 @@ function blockingPop(at: Call, end: End): void {
     at.reply.bulk(popped!.member)
     return at.reply.double(popped!.score)
   }
-  if (at.canWait) waitFor(at, keys, ms)
+  if (at.canWait) blockOnKeys(at, keys, ms)
   else at.reply.nullArray()
 }
 
 /** ZMPOP and BZMPOP. */
 function popMany(at: Call, from: number, ms: number | null): void {
   const args = new Arguments(at.args, from)
-  const keys = counted(args)
+  const keys = readCountedKeys(args)
   const word = args.word()
   const end = word === 'min' || word === 'max' ? word : fail(SYNTAX)
   const count = lastOption(args, 'count', { without: 1, least: 1, complaint: 'ERR count should be greater than 0' })
@@ -220,7 +220,7 @@ function popMany(at: Call, from: number, ms: number | null): void {
     }
     return
   }
-  if (ms !== null && at.canWait) waitFor(at, keys, ms)
+  if (ms !== null && at.canWait) blockOnKeys(at, keys, ms)
   else at.reply.nullArray()
 }
 
@@ -244,7 +244,7 @@ interface Combining {
 
 function combining(at: Call, from: number, operation: Operation, stores: boolean): Combining {
   const args = new Arguments(at.args, from)
-  const keys = counted(
+  const keys = readCountedKeys(
     args,
     `ERR at least 1 input key is needed for '${at.args[0]!.toLowerCase()}' command`,
     SYNTAX,
@@ -299,7 +299,7 @@ function combineAndReply(at: Call, operation: Operation): void {
 
 function zintercard(at: Call): void {
   const args = new Arguments(at.args, 1)
-  const keys = counted(args, undefined, TOO_FEW)
+  const keys = readCountedKeys(args, undefined, TOO_FEW)
   const limit = lastOption(args, 'limit', { without: 0, least: 0, complaint: "ERR LIMIT can't be negative" })
   const count = combine(at, 'inter', { keys, weights: keys.map(() => 1), aggregate: 'sum', withScores: false }).size
   at.reply.int(limit === 0 ? count : Math.min(limit, count))
@@ -308,22 +308,22 @@ function zintercard(at: Call): void {
 function zrandmember(at: Call): void {
   const args = new Arguments(at.args, 2)
   const zset = zsetAt(at, at.args[1]!)
-  if (args.done) return at.reply.bulkOrNull(drawn(at, zset?.order ?? [], 1)[0])
+  if (args.done) return at.reply.bulkOrNull(sampleElements(at, zset?.order ?? [], 1)[0])
   const count = int(args.next())
   const withScores = !args.done
   if (withScores && (args.word() !== 'withscores' || !args.done)) fail(SYNTAX)
   replyMembers(
     at,
-    drawn(at, zset?.order ?? [], count).map((member) => ({ member, score: zset!.scores.get(member)! })),
+    sampleElements(at, zset?.order ?? [], count).map((member) => ({ member, score: zset!.scores.get(member)! })),
     withScores,
   )
 }
 
 function zscan(at: Call): void {
-  const cursor = cursorOf(at.args[2]!)
+  const cursor = parseCursor(at.args[2]!)
   const options = scanOptions(at, 3)
   const zset = zsetAt(at, at.args[1]!)
-  scanReply(at, cursor, zset?.order ?? [], options, (member) => [member, doubleText(zset!.scores.get(member)!)])
+  scanReply(at, cursor, zset?.order ?? [], options, (member) => [member, formatDouble(zset!.scores.get(member)!)])
 }
 
 const reading = (operation: Operation) => command(-3, 'readonly', [0, 0, 0], (at) => combineAndReply(at, operation))
@@ -332,7 +332,7 @@ const storing = (operation: Operation) =>
     store(at, at.args[1]!, combine(at, operation, combining(at, 2, operation, true)), `z${operation}store`),
   )
 
-export const sortedSets: Family = {
+export const sortedSets: CommandTable = {
   zadd: command(-4, 'write denyoom fast', ONE, (at) => zadd(at, false)),
   zincrby: command(4, 'write denyoom fast', ONE, (at) => zadd(at, true)),
   zrem: command(-3, 'write fast', ONE, zrem),
@@ -358,7 +358,7 @@ export const sortedSets: Family = {
   bzpopmin: command(-3, 'write blocking fast', [1, -2, 1], (at) => blockingPop(at, 'min')),
   bzpopmax: command(-3, 'write blocking fast', [1, -2, 1], (at) => blockingPop(at, 'max')),
   zmpop: command(-4, 'write', [0, 0, 0], (at) => popMany(at, 1, null)),
-  bzmpop: command(-5, 'write blocking', [0, 0, 0], (at) => popMany(at, 2, timeoutOf(at.args[1]!))),
+  bzmpop: command(-5, 'write blocking', [0, 0, 0], (at) => popMany(at, 2, parseTimeoutSeconds(at.args[1]!))),
   zunion: reading('union'),
   zinter: reading('inter'),
   zdiff: reading('diff'),

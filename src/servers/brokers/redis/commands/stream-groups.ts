@@ -1,5 +1,5 @@
-import { consumerOf, idText, newGroup, newStream, type Group, type Stream } from '../data/stream.ts'
-import { changed, put } from '../keys/keyspace.ts'
+import { touchConsumer, formatStreamId, newGroup, newStream, type Group, type Stream } from '../data/stream.ts'
+import { notifyKeyChanged, put } from '../keys/keyspace.ts'
 import { db, type Call } from '../state.ts'
 import { emitGroup } from '../events/groups.ts'
 import { emitDropped } from '../events/messages.ts'
@@ -7,15 +7,15 @@ import { emitStream } from '../events/values.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
 import { toText } from '../wire/text.ts'
 import { Arguments } from './arguments.ts'
-import { command, container, type Family } from './command.ts'
-import { strictId } from './stream-ids.ts'
+import { command, container, type CommandTable } from './command.ts'
+import { parseStrictId } from './stream-ids.ts'
 import { streamAt } from './streams.ts'
 
 const KEY = [2, 2, 1] as const
 const NO_STREAM =
   'ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you may want to use the MKSTREAM option to create an empty stream automatically.'
 const shownAt = (at: Call, text: string, stream: Stream | undefined): bigint =>
-  text === '$' ? (stream?.lastId ?? 0n) : strictId(text)
+  text === '$' ? (stream?.lastId ?? 0n) : parseStrictId(text)
 
 /** Reads the options ENTRIESREAD and, if allowed, MKSTREAM. */
 function options(at: Call, from: number, mayMake: boolean): { read: number | null; makes: boolean } {
@@ -54,12 +54,12 @@ function create(at: Call): void {
     stream = newStream()
     put(at, db(at), key, stream)
     emitStream(at, key, 'created', at.client.peer, at.client.fd)
-    if (makes) changed(at, key, 't', 'xgroup-create')
+    if (makes) notifyKeyChanged(at, key, 't', 'xgroup-create')
   }
   if (stream.groups.has(name)) fail('BUSYGROUP Consumer Group name already exists')
   const group = newGroup(id, read)
   stream.groups.set(name, group)
-  changed(at, key, 't', 'xgroup-create')
+  notifyKeyChanged(at, key, 't', 'xgroup-create')
   emitGroup(at, key, name, group, 'created', at.client.fd)
   at.reply.ok()
 }
@@ -70,7 +70,7 @@ function setId(at: Call): void {
   const { stream, group } = groupAt(at)
   group.lastId = shownAt(at, idText, stream)
   group.read = read
-  changed(at, key, 't', 'xgroup-setid')
+  notifyKeyChanged(at, key, 't', 'xgroup-setid')
   emitGroup(at, key, name, group, `reads from ${idText} on`, at.client.fd)
   at.reply.ok()
 }
@@ -79,7 +79,7 @@ function destroy(at: Call): void {
   const [, , key = '', name = ''] = at.args
   const stream = streamAt(at, key) ?? fail(NO_STREAM)
   if (!stream.groups.delete(name)) return at.reply.int(0)
-  changed(at, key, 't', 'xgroup-destroy')
+  notifyKeyChanged(at, key, 't', 'xgroup-destroy')
   emitGroup(at, key, name, null, 'destroyed', at.client.fd)
   at.reply.int(1)
 }
@@ -89,8 +89,8 @@ function createConsumer(at: Call): void {
   const { group } = groupAt(at)
   const isNew = !group.consumers.has(consumer)
   if (isNew) {
-    consumerOf(group, consumer, at.client.peer, at.client.fd, at.io.wall)
-    changed(at, key, 't', 'xgroup-createconsumer')
+    touchConsumer(group, consumer, at.client.peer, at.client.fd, at.io.wall)
+    notifyKeyChanged(at, key, 't', 'xgroup-createconsumer')
     emitGroup(at, key, name, group, `${consumer} joined`, at.client.fd)
   }
   at.reply.int(isNew ? 1 : 0)
@@ -110,15 +110,15 @@ function deleteConsumer(at: Call): void {
         name,
         pending.message,
         `its consumer ${toText(consumer)} was deleted: nobody is given it any more`,
-        idText(pending.id),
+        formatStreamId(pending.id),
       )
-    changed(at, key, 't', 'xgroup-delconsumer')
+    notifyKeyChanged(at, key, 't', 'xgroup-delconsumer')
     emitGroup(at, key, name, group, `${consumer} was deleted`, at.client.fd)
   }
   at.reply.int(lost.length)
 }
 
-export const streamGroups: Family = {
+export const streamGroups: CommandTable = {
   xgroup: container({
     create: command(-5, 'write denyoom', KEY, create),
     setid: command(-5, 'write', KEY, setId),

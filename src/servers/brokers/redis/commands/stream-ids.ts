@@ -1,4 +1,4 @@
-import { HIGHEST_ID, idOf } from '../data/stream.ts'
+import { MAX_STREAM_ID, packStreamId } from '../data/stream.ts'
 import { UNSIGNED_MAX } from '../wire/numbers.ts'
 import { fail } from '../wire/reply.ts'
 
@@ -15,39 +15,39 @@ function parse(text: string, missing: bigint): bigint | null {
   const dash = text.indexOf('-')
   const ms = unsigned(dash < 0 ? text : text.slice(0, dash))
   const seq = dash < 0 ? missing : unsigned(text.slice(dash + 1))
-  return ms === null || seq === null ? null : idOf(ms, seq)
+  return ms === null || seq === null ? null : packStreamId(ms, seq)
 }
 
-export const strictId = (text: string, missing = 0n): bigint => parse(text, missing) ?? fail(INVALID)
+export const parseStrictId = (text: string, missing = 0n): bigint => parse(text, missing) ?? fail(INVALID)
 
 /** Like `parse`, but `-` and `+` are the lowest and the highest id. */
 function anyId(text: string, missing: bigint): bigint {
   if (text === '-') return 0n
-  return text === '+' ? HIGHEST_ID : strictId(text, missing)
+  return text === '+' ? MAX_STREAM_ID : parseStrictId(text, missing)
 }
 
 /** Parses the start of a range. A `(` before the id excludes it. */
 export function rangeStart(text: string): bigint {
   if (!text.startsWith('(')) return anyId(text, 0n)
-  const id = strictId(text.slice(1), 0n)
-  return id === HIGHEST_ID ? fail('ERR invalid start ID for the interval') : id + 1n
+  const id = parseStrictId(text.slice(1), 0n)
+  return id === MAX_STREAM_ID ? fail('ERR invalid start ID for the interval') : id + 1n
 }
 
 export function rangeEnd(text: string): bigint {
   if (!text.startsWith('(')) return anyId(text, UNSIGNED_MAX)
-  const id = strictId(text.slice(1), UNSIGNED_MAX)
+  const id = parseStrictId(text.slice(1), UNSIGNED_MAX)
   return id === 0n ? fail('ERR invalid end ID for the interval') : id - 1n
 }
 
 /** The id that XADD requests: `*`, `5-*`, or a complete one. */
-export type WantedId = { ms: bigint | null; seq: bigint | null }
+export type RequestedId = { ms: bigint | null; seq: bigint | null }
 
-export function wantedId(text: string): WantedId {
+export function parseRequestedId(text: string): RequestedId {
   if (text === '*') return { ms: null, seq: null }
   if (text.endsWith('-*')) {
     const ms = unsigned(text.slice(0, -2)) ?? fail(INVALID)
     return { ms, seq: null }
   }
-  const id = strictId(text, 0n)
+  const id = parseStrictId(text, 0n)
   return { ms: id >> 64n, seq: id & UNSIGNED_MAX }
 }

@@ -1,9 +1,9 @@
 import {
-  entriesIn,
+  listEntriesBetween,
   firstId,
-  HIGHEST_ID,
-  idText,
-  lagOf,
+  MAX_STREAM_ID,
+  formatStreamId,
+  computeGroupLag,
   type Group,
   type Stream,
   type StreamEntry,
@@ -11,7 +11,7 @@ import {
 import type { Call } from '../state.ts'
 import { fail, SYNTAX, type Reply } from '../wire/reply.ts'
 import { int } from './arguments.ts'
-import { command, container, type Family } from './command.ts'
+import { command, container, type CommandTable } from './command.ts'
 import { replyEntries, replyEntry, streamAt } from './streams.ts'
 
 const KEY = [2, 2, 1] as const
@@ -33,12 +33,12 @@ function head(reply: Reply, stream: Stream): void {
     ['max-deleted-entry-id', stream.deletedId],
   ] as const) {
     reply.bulk(name)
-    reply.bulk(idText(id))
+    reply.bulk(formatStreamId(id))
   }
   reply.bulk('entries-added')
   reply.int(stream.added)
   reply.bulk('recorded-first-entry-id')
-  reply.bulk(idText(firstId(stream)))
+  reply.bulk(formatStreamId(firstId(stream)))
 }
 
 function entryOrNull(reply: Reply, entry: StreamEntry | undefined): void {
@@ -76,7 +76,7 @@ function full(at: Call): void {
   reply.map(9)
   head(reply, stream)
   reply.bulk('entries')
-  replyEntries(reply, entriesIn(stream, 0n, HIGHEST_ID, count))
+  replyEntries(reply, listEntriesBetween(stream, 0n, MAX_STREAM_ID, count))
   reply.bulk('groups')
   reply.array(stream.groups.size)
   for (const [name, group] of inOrder(stream.groups)) fullGroup(reply, stream, name, group, count)
@@ -87,11 +87,11 @@ function fullGroup(reply: Reply, stream: Stream, name: string, group: Group, cou
   reply.bulk('name')
   reply.bulk(name)
   reply.bulk('last-delivered-id')
-  reply.bulk(idText(group.lastId))
+  reply.bulk(formatStreamId(group.lastId))
   reply.bulk('entries-read')
   numberOrNull(reply, group.read)
   reply.bulk('lag')
-  numberOrNull(reply, lagOf(stream, group))
+  numberOrNull(reply, computeGroupLag(stream, group))
   reply.bulk('pel-count')
   reply.int(group.pending.length)
   reply.bulk('pending')
@@ -99,7 +99,7 @@ function fullGroup(reply: Reply, stream: Stream, name: string, group: Group, cou
   reply.array(pending.length)
   for (const entry of pending) {
     reply.array(4)
-    reply.bulk(idText(entry.id))
+    reply.bulk(formatStreamId(entry.id))
     reply.bulk(entry.consumer)
     reply.int(entry.deliveredAt)
     reply.int(entry.count)
@@ -120,7 +120,7 @@ function fullGroup(reply: Reply, stream: Stream, name: string, group: Group, cou
     reply.array(some.length)
     for (const pending of some) {
       reply.array(3)
-      reply.bulk(idText(pending.id))
+      reply.bulk(formatStreamId(pending.id))
       reply.int(pending.deliveredAt)
       reply.int(pending.count)
     }
@@ -143,11 +143,11 @@ function groups(at: Call): void {
     reply.bulk('pending')
     reply.int(group.pending.length)
     reply.bulk('last-delivered-id')
-    reply.bulk(idText(group.lastId))
+    reply.bulk(formatStreamId(group.lastId))
     reply.bulk('entries-read')
     numberOrNull(reply, group.read)
     reply.bulk('lag')
-    numberOrNull(reply, lagOf(stream, group))
+    numberOrNull(reply, computeGroupLag(stream, group))
   }
 }
 
@@ -167,7 +167,7 @@ function consumers(at: Call): void {
   }
 }
 
-export const streamInfo: Family = {
+export const streamInfo: CommandTable = {
   xinfo: container({
     stream: command(-3, 'readonly', KEY, info),
     groups: command(3, 'readonly', KEY, groups),

@@ -1,45 +1,45 @@
 import {
   addPending,
-  consumerOf,
-  entryOf,
-  idText,
-  pendingOf,
+  touchConsumer,
+  findStreamEntry,
+  formatStreamId,
+  findPendingEntry,
   removePending,
   type Group,
   type Pending,
   type Stream,
   type StreamEntry,
 } from '../data/stream.ts'
-import { placeOfId } from '../data/sorted-array.ts'
-import { changed, touched } from '../keys/keyspace.ts'
+import { lowerBoundById } from '../data/sorted-array.ts'
+import { notifyKeyChanged, signalModifiedKey } from '../keys/keyspace.ts'
 import { db, type Call } from '../state.ts'
 import { emitAcknowledged, emitDelivered, emitGroup, emitRequeued } from '../events/groups.ts'
 import { emitDropped } from '../events/messages.ts'
 import { readInt } from '../wire/numbers.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
 import { Arguments, int } from './arguments.ts'
-import { command, ONE, type Family } from './command.ts'
-import { rangeEnd, rangeStart, strictId } from './stream-ids.ts'
+import { command, ONE, type CommandTable } from './command.ts'
+import { rangeEnd, rangeStart, parseStrictId } from './stream-ids.ts'
 import { replyEntry, streamAt } from './streams.ts'
 
 /** The reason for dropping a pending entry that was deleted or trimmed before its acknowledgement. */
 const GONE = 'it is in the stream no more, and no longer pending'
 
-interface Found {
+interface ResolvedGroup {
   stream: Stream
   group: Group
   key: string
   name: string
 }
 
-function found(at: Call): Found | null {
+function found(at: Call): ResolvedGroup | null {
   const [, key = '', name = ''] = at.args
   const stream = streamAt(at, key)
   const group = stream?.groups.get(name)
   return stream && group ? { stream, group, key, name } : null
 }
 
-const orFail = (at: Call): Found =>
+const orFail = (at: Call): ResolvedGroup =>
   found(at) ?? fail(`NOGROUP No such key '${at.args[1]}' or consumer group '${at.args[2]}'`)
 
 function xack(at: Call): void {
@@ -47,20 +47,20 @@ function xack(at: Call): void {
   const ids = at.args.slice(3)
   if (target === null) return at.reply.int(0)
   let count = 0
-  for (const id of ids.map((text) => strictId(text))) {
+  for (const id of ids.map((text) => parseStrictId(text))) {
     const pending = removePending(target.group, id)
     if (pending === undefined) continue
     emitAcknowledged(at, target.key, target.name, pending, at.client.fd)
     count++
   }
   if (count > 0) {
-    touched(at, db(at), target.key)
+    signalModifiedKey(at, db(at), target.key)
     at.wrote.push(target.key)
   }
   at.reply.int(count)
 }
 
-function summary(at: Call, { group }: Found): void {
+function summary(at: Call, { group }: ResolvedGroup): void {
   const { pending } = group
   const { reply } = at
   reply.array(4)
@@ -70,8 +70,8 @@ function summary(at: Call, { group }: Found): void {
     reply.null()
     return reply.nullArray()
   }
-  reply.bulk(idText(pending[0]!.id))
-  reply.bulk(idText(pending.at(-1)!.id))
+  reply.bulk(formatStreamId(pending[0]!.id))
+  reply.bulk(formatStreamId(pending.at(-1)!.id))
   const by = new Map<string, number>()
   for (const { consumer } of pending) by.set(consumer, (by.get(consumer) ?? 0) + 1)
   const names = [...by.keys()].sort()
@@ -102,7 +102,7 @@ function xpending(at: Call): void {
   at.reply.array(some.length)
   for (const pending of some) {
     at.reply.array(4)
-    at.reply.bulk(idText(pending.id))
+    at.reply.bulk(formatStreamId(pending.id))
     at.reply.bulk(pending.consumer)
     at.reply.int(Math.max(0, at.io.wall - pending.deliveredAt))
     at.reply.int(pending.count)
@@ -130,7 +130,7 @@ function claimOptions(at: Call, args: Arguments): Claim {
     else if (word === 'time' && !args.done) told.deliveredAt = args.int('ERR Invalid TIME option argument for XCLAIM')
     else if (word === 'retrycount' && !args.done)
       told.retries = args.int('ERR Invalid RETRYCOUNT option argument for XCLAIM')
-    else if (word === 'lastid' && !args.done) told.lastId = strictId(args.next())
+    else if (word === 'lastid' && !args.done) told.lastId = parseStrictId(args.next())
     else fail(`ERR Unrecognized XCLAIM option '${text}'`)
   }
   if (told.deliveredAt < 0 || told.deliveredAt > at.io.wall) told.deliveredAt = at.io.wall
@@ -140,15 +140,15 @@ function claimOptions(at: Call, args: Arguments): Claim {
 /** Gives a pending entry to another consumer. Returns null and drops it if the stream no longer has it. */
 function claim(
   at: Call,
-  { stream, group, key, name }: Found,
+  { stream, group, key, name }: ResolvedGroup,
   pending: Pending,
   consumer: string,
   told: Claim,
 ): StreamEntry | null {
-  const entry = entryOf(stream, pending.id)
+  const entry = findStreamEntry(stream, pending.id)
   if (entry === undefined) {
     removePending(group, pending.id)
-    emitDropped(at, key, name, pending.message, GONE, idText(pending.id))
+    emitDropped(at, key, name, pending.message, GONE, formatStreamId(pending.id))
     return null
   }
   if (pending.consumer !== consumer)
@@ -166,15 +166,15 @@ function claim(
   return entry
 }
 
-function speaker(at: Call, { group, key, name }: Found, consumer: string): void {
-  const { isNew } = consumerOf(group, consumer, at.client.peer, at.client.fd, at.io.wall)
+function speaker(at: Call, { group, key, name }: ResolvedGroup, consumer: string): void {
+  const { isNew } = touchConsumer(group, consumer, at.client.peer, at.client.fd, at.io.wall)
   if (isNew) emitGroup(at, key, name, group, `${consumer} joined`, at.client.fd)
 }
 
 function replyClaimed(at: Call, entries: StreamEntry[], justId: boolean): void {
   at.reply.array(entries.length)
   for (const entry of entries) {
-    if (justId) at.reply.bulk(idText(entry.id))
+    if (justId) at.reply.bulk(formatStreamId(entry.id))
     else replyEntry(at.reply, entry)
   }
 }
@@ -185,14 +185,14 @@ function xclaim(at: Call): void {
   const minIdle = Math.max(0, int(at.args[4]!, 'ERR Invalid min-idle-time argument for XCLAIM'))
   const args = new Arguments(at.args, 5)
   const ids: bigint[] = []
-  while (!args.done && /^\d+(?:-\d+)?$/.test(args.peek())) ids.push(strictId(args.next()))
+  while (!args.done && /^\d+(?:-\d+)?$/.test(args.peek())) ids.push(parseStrictId(args.next()))
   const told = claimOptions(at, args)
   if (told.lastId !== null && told.lastId > found.group.lastId) found.group.lastId = told.lastId
   speaker(at, found, consumer)
   const entries: StreamEntry[] = []
   for (const id of ids) {
-    let pending = pendingOf(found.group, id)
-    const there = entryOf(found.stream, id)
+    let pending = findPendingEntry(found.group, id)
+    const there = findStreamEntry(found.stream, id)
     if (pending === undefined && told.force && there !== undefined) {
       pending = { id, consumer: '', deliveredAt: 0, count: 0, message: there.message }
       addPending(found.group, pending)
@@ -205,7 +205,7 @@ function xclaim(at: Call): void {
     const entry = claim(at, found, pending, consumer, told)
     if (entry) entries.push(entry)
   }
-  changed(at, found.key, 't', 'xclaim')
+  notifyKeyChanged(at, found.key, 't', 'xclaim')
   replyClaimed(at, entries, told.justId)
 }
 
@@ -230,14 +230,14 @@ function xautoclaim(at: Call): void {
   const entries: StreamEntry[] = []
   const deleted: bigint[] = []
   let left = count * ATTEMPTS
-  const from = found.group.pending.slice(placeOfId(found.group.pending, start))
+  const from = found.group.pending.slice(lowerBoundById(found.group.pending, start))
   let looked = 0
   for (const pending of from) {
     if (left-- === 0 || count === 0) break
     looked++
-    if (entryOf(found.stream, pending.id) === undefined) {
+    if (findStreamEntry(found.stream, pending.id) === undefined) {
       removePending(found.group, pending.id)
-      emitDropped(at, found.key, found.name, pending.message, GONE, idText(pending.id))
+      emitDropped(at, found.key, found.name, pending.message, GONE, formatStreamId(pending.id))
       deleted.push(pending.id)
       count--
       continue
@@ -249,14 +249,14 @@ function xautoclaim(at: Call): void {
     count--
   }
   speaker(at, found, at.args[3]!)
-  changed(at, found.key, 't', 'xautoclaim')
+  notifyKeyChanged(at, found.key, 't', 'xautoclaim')
   at.reply.array(3)
-  at.reply.bulk(idText(from[looked]?.id ?? 0n))
+  at.reply.bulk(formatStreamId(from[looked]?.id ?? 0n))
   replyClaimed(at, entries, justId)
-  at.reply.bulks(deleted.map(idText))
+  at.reply.bulks(deleted.map(formatStreamId))
 }
 
-export const streamPending: Family = {
+export const streamPending: CommandTable = {
   xack: command(-4, 'write fast', ONE, xack),
   xpending: command(-3, 'readonly', ONE, xpending),
   xclaim: command(-6, 'write fast', ONE, xclaim),

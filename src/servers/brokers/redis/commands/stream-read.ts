@@ -1,27 +1,27 @@
 import {
   addPending,
-  consumerOf,
-  entriesIn,
-  entryOf,
-  HIGHEST_ID,
-  pendingOf,
-  readUpTo,
+  touchConsumer,
+  listEntriesBetween,
+  findStreamEntry,
+  MAX_STREAM_ID,
+  findPendingEntry,
+  countEntriesUpTo,
   type Group,
   type Pending,
   type Stream,
   type StreamEntry,
 } from '../data/stream.ts'
-import { placeOfId } from '../data/sorted-array.ts'
+import { lowerBoundById } from '../data/sorted-array.ts'
 import { redeliverSometimes } from '../faults/redelivery.ts'
-import { blockOf, waitFor } from '../keys/blocking.ts'
-import { touched } from '../keys/keyspace.ts'
+import { parseBlockMs, blockOnKeys } from '../keys/blocking.ts'
+import { signalModifiedKey } from '../keys/keyspace.ts'
 import { db, type Call } from '../state.ts'
 import { emitDelivered, emitGroup, emitRead } from '../events/groups.ts'
-import { idText } from '../data/stream.ts'
+import { formatStreamId } from '../data/stream.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
 import { Arguments } from './arguments.ts'
-import { command, type Family } from './command.ts'
-import { strictId } from './stream-ids.ts'
+import { command, type CommandTable } from './command.ts'
+import { parseStrictId } from './stream-ids.ts'
 import { replyEntries, streamAt } from './streams.ts'
 
 interface Wanted {
@@ -51,7 +51,7 @@ function optionsOf(at: Call, grouped: boolean): Options {
   }
   while (told.streamsAt === 0) {
     const word = args.word()
-    if (word === 'block' && !args.done) told.block = blockOf(args.next())
+    if (word === 'block' && !args.done) told.block = parseBlockMs(args.next())
     else if (word === 'count' && !args.done) {
       const count = args.int()
       told.count = count <= 0 ? Infinity : count
@@ -83,7 +83,7 @@ function replyStreams(at: Call, told: Options, found: { key: string; reply(): vo
   if (found.length === 0) {
     const args = [...at.args.slice(0, told.streamsAt + told.wanted.length), ...ids]
     if (told.block !== null && at.canWait)
-      return waitFor(
+      return blockOnKeys(
         at,
         told.wanted.map(({ key }) => key),
         told.block,
@@ -107,15 +107,17 @@ function xread(at: Call): void {
       return fail(
         'ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.',
       )
-    return id === '$' ? (streamAt(at, key)?.lastId ?? 0n) : strictId(id)
+    return id === '$' ? (streamAt(at, key)?.lastId ?? 0n) : parseStrictId(id)
   })
   const found = told.wanted.flatMap(({ key }, i) => {
     const stream = streamAt(at, key)
     const entries =
-      stream === undefined || from[i] === HIGHEST_ID ? [] : entriesIn(stream, from[i]! + 1n, HIGHEST_ID, told.count)
+      stream === undefined || from[i] === MAX_STREAM_ID
+        ? []
+        : listEntriesBetween(stream, from[i]! + 1n, MAX_STREAM_ID, told.count)
     return entries.length === 0 ? [] : [{ key, reply: () => replyRead(at, key, entries) }]
   })
-  replyStreams(at, told, found, from.map(idText))
+  replyStreams(at, told, found, from.map(formatStreamId))
 }
 
 function replyRead(at: Call, key: string, entries: StreamEntry[]): void {
@@ -135,7 +137,7 @@ function xreadgroup(at: Call): void {
       fail(
         'ERR The $ ID is meaningless in the context of XREADGROUP: you want to read the history of this consumer by specifying a proper ID, or use the > ID to get new messages. The $ ID would just return an empty result set.',
       )
-    return { key, stream, group, from: id === '>' ? null : strictId(id) }
+    return { key, stream, group, from: id === '>' ? null : parseStrictId(id) }
   })
   const found = reads
     .filter(({ stream, group, from }) => from !== null || hasNew(stream, group))
@@ -143,7 +145,7 @@ function xreadgroup(at: Call): void {
       key,
       reply: () => {
         const reading: Reading = { at, key, name, stream, group, told }
-        const { isNew } = consumerOf(group, told.consumer, at.client.peer, at.client.fd, at.io.wall)
+        const { isNew } = touchConsumer(group, told.consumer, at.client.peer, at.client.fd, at.io.wall)
         if (isNew) emitGroup(at, key, name, group, `${told.consumer} joined`, at.client.fd)
         if (from === null) replyNew(reading)
         else replyHistory(reading, from)
@@ -169,13 +171,13 @@ interface Reading {
 const hasNew = (stream: Stream, group: Group): boolean =>
   (stream.entries.at(-1)?.id ?? 0n) > group.lastId || againIn(stream, group).length > 0
 const againIn = (stream: Stream, group: Group): StreamEntry[] =>
-  group.again.flatMap((id) => (pendingOf(group, id) ? [] : (entryOf(stream, id) ?? [])))
+  group.again.flatMap((id) => (findPendingEntry(group, id) ? [] : (findStreamEntry(stream, id) ?? [])))
 
 /** Answers with the entries that the group has not received yet. Entries that a fault delivers again come first. */
 function replyNew(reading: Reading): void {
   const { at, key, stream, group, told } = reading
   const again = againIn(stream, group).slice(0, told.count)
-  const fresh = entriesIn(stream, group.lastId + 1n, HIGHEST_ID, told.count - again.length)
+  const fresh = listEntriesBetween(stream, group.lastId + 1n, MAX_STREAM_ID, told.count - again.length)
   for (const { id } of again) group.again = group.again.filter((one) => one !== id)
   for (const entry of again) give(reading, entry)
   for (const entry of fresh) {
@@ -183,7 +185,7 @@ function replyNew(reading: Reading): void {
     group.lastId = entry.id
     give(reading, entry)
   }
-  touched(at, db(at), key)
+  signalModifiedKey(at, db(at), key)
   at.wrote.push(key)
   replyEntries(at.reply, [...again, ...fresh])
 }
@@ -191,11 +193,11 @@ function replyNew(reading: Reading): void {
 /** Counts the entries that a group has read, from which XINFO calculates its lag. */
 function countRead(stream: Stream, group: Group, id: bigint): void {
   const gap = stream.deletedId !== 0n && stream.entries.length > 0 && id <= stream.deletedId
-  group.read = group.read !== null && !gap ? group.read + 1 : readUpTo(stream, id)
+  group.read = group.read !== null && !gap ? group.read + 1 : countEntriesUpTo(stream, id)
 }
 
 function give({ at, key, name, group, told }: Reading, { id, message }: StreamEntry): void {
-  const there = pendingOf(group, id)
+  const there = findPendingEntry(group, id)
   const count = (group.attempts.get(id) ?? 0) + 1
   group.attempts.delete(id)
   const pending: Pending = there ?? { id, consumer: '', deliveredAt: 0, count, message }
@@ -207,16 +209,16 @@ function give({ at, key, name, group, told }: Reading, { id, message }: StreamEn
 
 /** Answers with this consumer's unacknowledged entries after an id. */
 function replyHistory({ at, key, name, stream, group, told }: Reading, from: bigint): void {
-  const start = from === HIGHEST_ID ? group.pending.length : placeOfId(group.pending, from + 1n)
+  const start = from === MAX_STREAM_ID ? group.pending.length : lowerBoundById(group.pending, from + 1n)
   const mine = group.pending
     .slice(start)
     .filter(({ consumer }) => consumer === told.consumer)
     .slice(0, told.count)
   at.reply.array(mine.length)
   for (const pending of mine) {
-    const entry = entryOf(stream, pending.id)
+    const entry = findStreamEntry(stream, pending.id)
     at.reply.array(2)
-    at.reply.bulk(idText(pending.id))
+    at.reply.bulk(formatStreamId(pending.id))
     if (entry === undefined) {
       at.reply.nullArray()
       continue
@@ -227,7 +229,7 @@ function replyHistory({ at, key, name, stream, group, told }: Reading, from: big
   }
 }
 
-export const streamReads: Family = {
+export const streamReads: CommandTable = {
   xread: command(-4, 'readonly blocking', [0, 0, 0], xread),
   xreadgroup: command(-7, 'write blocking', [0, 0, 0], xreadgroup),
 }

@@ -1,10 +1,10 @@
 import { removeFirst, type Stream } from '../data/stream.ts'
-import { placeOfId } from '../data/sorted-array.ts'
+import { lowerBoundById } from '../data/sorted-array.ts'
 import { emitEntryRemoved } from '../events/values.ts'
 import type { Broker } from '../state.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
 import type { Arguments } from './arguments.ts'
-import { strictId } from './stream-ids.ts'
+import { parseStrictId } from './stream-ids.ts'
 
 export interface Trim {
   by: 'maxlen'
@@ -27,7 +27,7 @@ export function readTrim(by: string, args: Arguments): Trim | TrimById {
   const sign = args.peek()
   const approximate = sign === '~'
   if ((sign === '~' || sign === '=') && args.left >= 2) args.next()
-  const told = by === 'maxlen' ? maxlen(args) : { by: 'minid' as const, least: strictId(args.next()) }
+  const told = by === 'maxlen' ? maxlen(args) : { by: 'minid' as const, least: parseStrictId(args.next()) }
   return { ...told, approximate, limit: 0 }
 }
 
@@ -47,7 +47,7 @@ export function readLimit(trim: Trim | TrimById | null, args: Arguments): void {
 /** Removes the oldest entries and returns their number. */
 export function trimStream(broker: Broker, key: string, stream: Stream, trim: Trim | TrimById, reason: string): number {
   const wanted =
-    trim.by === 'maxlen' ? Math.max(0, stream.entries.length - trim.most) : placeOfId(stream.entries, trim.least)
+    trim.by === 'maxlen' ? Math.max(0, stream.entries.length - trim.most) : lowerBoundById(stream.entries, trim.least)
   const count = trim.approximate ? wholeNodes(stream, wanted, trim.limit) : wanted
   const gone = removeFirst(stream, count)
   for (const { id, message } of gone) emitEntryRemoved(broker, key, stream, id, message, reason)

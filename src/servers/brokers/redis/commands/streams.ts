@@ -1,25 +1,25 @@
 import {
   addEntry,
-  entriesIn,
-  HIGHEST_ID,
-  idText,
-  msOf,
+  listEntriesBetween,
+  MAX_STREAM_ID,
+  formatStreamId,
+  getIdMs,
   newStream,
   removeEntry,
-  seqOf,
-  idOf,
+  getIdSeq,
+  packStreamId,
   type Stream,
   type StreamEntry,
 } from '../data/stream.ts'
-import { changed, make, read } from '../keys/keyspace.ts'
+import { notifyKeyChanged, readOrCreate, read } from '../keys/keyspace.ts'
 import type { Call } from '../state.ts'
-import { originOf, emitProduced, type Origin } from '../events/messages.ts'
+import { toOrigin, emitProduced, type Origin } from '../events/messages.ts'
 import { emitEntryRemoved, emitStream } from '../events/values.ts'
 import { UNSIGNED_MAX } from '../wire/numbers.ts'
 import { fail, SYNTAX, type Reply } from '../wire/reply.ts'
 import { Arguments } from './arguments.ts'
-import { command, ONE, wrongArity, type Family } from './command.ts'
-import { rangeEnd, rangeStart, strictId, wantedId, type WantedId } from './stream-ids.ts'
+import { command, ONE, wrongArity, type CommandTable } from './command.ts'
+import { rangeEnd, rangeStart, parseStrictId, parseRequestedId, type RequestedId } from './stream-ids.ts'
 import { readLimit, readTrim, trimStream, type Trim, type TrimById } from './stream-trim.ts'
 
 export const streamAt = (at: Call, key: string): Stream | undefined => read(at, key, 'stream')
@@ -30,24 +30,25 @@ export function makeStream(at: Call, key: string): Stream {
   const there = streamAt(at, key)
   if (there !== undefined) return there
   emitStream(at, key, 'created', at.io.peer(at.client.fd), at.client.fd)
-  return make(at, key, 'stream', newStream)
+  return readOrCreate(at, key, 'stream', newStream)
 }
 
-export function nextId(stream: Stream, { ms, seq }: WantedId, wall: number): bigint {
-  if (ms !== null && seq !== null) return idOf(ms, seq) <= stream.lastId ? fail(SMALLER) : idOf(ms, seq)
+export function nextId(stream: Stream, { ms, seq }: RequestedId, wall: number): bigint {
+  if (ms !== null && seq !== null) return packStreamId(ms, seq) <= stream.lastId ? fail(SMALLER) : packStreamId(ms, seq)
   if (ms !== null) {
-    const last = msOf(stream.lastId)
-    if (ms < last || (ms === last && seqOf(stream.lastId) === UNSIGNED_MAX)) fail(SMALLER)
-    return idOf(ms, ms === last ? seqOf(stream.lastId) + 1n : 0n)
+    const last = getIdMs(stream.lastId)
+    if (ms < last || (ms === last && getIdSeq(stream.lastId) === UNSIGNED_MAX)) fail(SMALLER)
+    return packStreamId(ms, ms === last ? getIdSeq(stream.lastId) + 1n : 0n)
   }
-  if (stream.lastId === HIGHEST_ID) fail('ERR The stream has exhausted the last possible ID, unable to add more items')
-  const now = idOf(BigInt(wall), 0n)
+  if (stream.lastId === MAX_STREAM_ID)
+    fail('ERR The stream has exhausted the last possible ID, unable to add more items')
+  const now = packStreamId(BigInt(wall), 0n)
   return now > stream.lastId ? now : stream.lastId + 1n
 }
 
 /** Appends an entry to a stream. Its number identifies it in the event log. */
 export function append(at: Call, key: string, stream: Stream, id: bigint, fields: string[], by: Origin): void {
-  addEntry(stream, { id, fields, message: emitProduced(at, { channel: key, fields, by, id: idText(id) }) })
+  addEntry(stream, { id, fields, message: emitProduced(at, { channel: key, fields, by, id: formatStreamId(id) }) })
 }
 
 function xadd(at: Call): void {
@@ -55,7 +56,7 @@ function xadd(at: Call): void {
   const args = new Arguments(at.args, 2)
   let trim: Trim | TrimById | null = null
   let noCreate = false
-  let wanted: WantedId | null = null
+  let wanted: RequestedId | null = null
   while (wanted === null) {
     if (args.done) return fail(wrongArity('xadd'))
     const word = args.peek()
@@ -68,7 +69,7 @@ function xadd(at: Call): void {
     } else if (word === 'limit' && args.left > 1) {
       args.next()
       readLimit(trim, args)
-    } else wanted = wantedId(args.next())
+    } else wanted = parseRequestedId(args.next())
   }
   const fields = args.rest()
   if (fields.length < 2 || fields.length % 2 === 1) fail(wrongArity('xadd'))
@@ -77,15 +78,15 @@ function xadd(at: Call): void {
   if (there === undefined && noCreate) return at.reply.null()
   const id = nextId(there ?? newStream(), wanted, at.io.wall)
   const stream = there ?? makeStream(at, key)
-  append(at, key, stream, id, fields, originOf(at, at.client.fd))
+  append(at, key, stream, id, fields, toOrigin(at, at.client.fd))
   if (trim !== null) trimStream(at, key, stream, trim, trim.by === 'maxlen' ? 'over MAXLEN' : 'before MINID')
-  changed(at, key, 't', 'xadd')
-  at.reply.bulk(idText(id))
+  notifyKeyChanged(at, key, 't', 'xadd')
+  at.reply.bulk(formatStreamId(id))
 }
 
 export function replyEntry(reply: Reply, { id, fields }: Pick<StreamEntry, 'id' | 'fields'>): void {
   reply.array(2)
-  reply.bulk(idText(id))
+  reply.bulk(formatStreamId(id))
   reply.bulks(fields)
 }
 
@@ -107,14 +108,14 @@ function range(at: Call, reverse: boolean): void {
   const stream = streamAt(at, key)
   if (stream === undefined) return at.reply.array(0)
   if (count === 0) return at.reply.nullArray()
-  replyEntries(at.reply, entriesIn(stream, start, end, count, reverse))
+  replyEntries(at.reply, listEntriesBetween(stream, start, end, count, reverse))
 }
 
 function xdel(at: Call): void {
   const [, key = '', ...ids] = at.args
   const stream = streamAt(at, key)
   if (stream === undefined) return at.reply.int(0)
-  const wanted = ids.map((text) => strictId(text))
+  const wanted = ids.map((text) => parseStrictId(text))
   let removed = 0
   for (const id of wanted) {
     const entry = removeEntry(stream, id)
@@ -122,7 +123,7 @@ function xdel(at: Call): void {
     emitEntryRemoved(at, key, stream, id, entry.message, 'XDEL')
     removed++
   }
-  if (removed > 0) changed(at, key, 't', 'xdel')
+  if (removed > 0) notifyKeyChanged(at, key, 't', 'xdel')
   at.reply.int(removed)
 }
 
@@ -138,13 +139,13 @@ function xtrim(at: Call): void {
   }
   const stream = streamAt(at, key)
   const count = stream === undefined ? 0 : trimStream(at, key, stream, trim, 'XTRIM')
-  if (count > 0) changed(at, key, 't', 'xtrim')
+  if (count > 0) notifyKeyChanged(at, key, 't', 'xtrim')
   at.reply.int(count)
 }
 
 function xsetid(at: Call): void {
   const key = at.args[1]!
-  const id = strictId(at.args[2]!)
+  const id = parseStrictId(at.args[2]!)
   const args = new Arguments(at.args, 3)
   const told: { added?: number; deleted?: bigint } = {}
   while (!args.done) {
@@ -153,7 +154,7 @@ function xsetid(at: Call): void {
       told.added = args.int()
       if (told.added < 0) fail('ERR entries_added must be positive')
     } else if (word === 'maxdeletedid') {
-      told.deleted = strictId(args.next())
+      told.deleted = parseStrictId(args.next())
       if (id < told.deleted) fail('ERR The ID specified in XSETID is smaller than the provided max_deleted_entry_id')
     } else fail(SYNTAX)
   }
@@ -166,11 +167,11 @@ function xsetid(at: Call): void {
   stream.lastId = id
   stream.added = told.added ?? stream.added
   stream.deletedId = told.deleted ?? stream.deletedId
-  changed(at, key, 't', 'xsetid')
+  notifyKeyChanged(at, key, 't', 'xsetid')
   at.reply.ok()
 }
 
-export const streams: Family = {
+export const streams: CommandTable = {
   xadd: command(-5, 'write denyoom fast', ONE, xadd),
   xlen: command(2, 'readonly fast', ONE, (at) => at.reply.int(streamAt(at, at.args[1]!)?.entries.length ?? 0)),
   xrange: command(-4, 'readonly', ONE, (at) => range(at, false)),

@@ -1,12 +1,12 @@
 import type { Text } from '../data/values.ts'
-import { changed, find, make, peek, put, read, remove, setExpiry } from '../keys/keyspace.ts'
+import { notifyKeyChanged, find, readOrCreate, peek, put, read, remove, setExpiry } from '../keys/keyspace.ts'
 import { notify } from '../keys/notify.ts'
 import { settingNumber } from '../server/config.ts'
 import { db, type Call } from '../state.ts'
 import { addDecimals, isLong, readDouble, readLong } from '../wire/numbers.ts'
 import { fail, NOT_A_FLOAT, NOT_AN_INTEGER, SYNTAX, WRONG_TYPE } from '../wire/reply.ts'
-import { Arguments, int, long, moment } from './arguments.ts'
-import { ALL, command, ONE, wrongArity, type Family } from './command.ts'
+import { Arguments, int, long, parseExpiryTime } from './arguments.ts'
+import { ALL, command, ONE, wrongArity, type CommandTable } from './command.ts'
 
 const textAt = (at: Call, key: string): string | undefined => read(at, key, 'string')?.text
 const newText = (): Text => ({ type: 'string', text: '' })
@@ -14,13 +14,13 @@ const newText = (): Text => ({ type: 'string', text: '' })
 function store(at: Call, key: string, text: string, expireAt: number | null | 'keep' = null): void {
   put(at, db(at), key, { type: 'string', text })
   if (expireAt !== 'keep') setExpiry(at, db(at), key, expireAt)
-  changed(at, key, '$', 'set')
+  notifyKeyChanged(at, key, '$', 'set')
   if (typeof expireAt === 'number') notify(at, db(at).index, 'g', 'expire', key)
 }
 
 /** Reads EX, PX, EXAT or PXAT with its number, and returns the expiry time. */
 function momentOf(at: Call, word: string, args: Arguments, name: string): number {
-  return moment(args.next(), word.startsWith('e') ? 's' : 'ms', word.endsWith('at') ? 0 : at.io.wall, name)
+  return parseExpiryTime(args.next(), word.startsWith('e') ? 's' : 'ms', word.endsWith('at') ? 0 : at.io.wall, name)
 }
 const TIMES = new Set(['ex', 'px', 'exat', 'pxat'])
 
@@ -50,7 +50,7 @@ function set(at: Call): void {
 
 function setWithTime(unit: 's' | 'ms', name: string): (at: Call) => void {
   return (at) => {
-    store(at, at.args[1]!, at.args[3]!, moment(at.args[2]!, unit, at.io.wall, name))
+    store(at, at.args[1]!, at.args[3]!, parseExpiryTime(at.args[2]!, unit, at.io.wall, name))
     at.reply.ok()
   }
 }
@@ -87,11 +87,11 @@ function getex(at: Call): void {
   if (expireAt === null) {
     if (!db(at).expiring.has(key)) return
     setExpiry(at, db(at), key, null)
-    changed(at, key, 'g', 'persist')
+    notifyKeyChanged(at, key, 'g', 'persist')
   } else if (expireAt <= at.io.wall) remove(at, key)
   else {
     setExpiry(at, db(at), key, expireAt)
-    changed(at, key, 'g', 'expire')
+    notifyKeyChanged(at, key, 'g', 'expire')
   }
 }
 
@@ -122,9 +122,9 @@ function checkSize(at: Call, size: number): void {
 function append(at: Call): void {
   const [, key = '', more = ''] = at.args
   checkSize(at, (textAt(at, key)?.length ?? 0) + more.length)
-  const value = make(at, key, 'string', newText)
+  const value = readOrCreate(at, key, 'string', newText)
   value.text += more
-  changed(at, key, '$', 'append')
+  notifyKeyChanged(at, key, '$', 'append')
   at.reply.int(value.text.length)
 }
 
@@ -135,9 +135,9 @@ function setrange(at: Call): void {
   const before = textAt(at, key)
   if (more === '') return at.reply.int(before?.length ?? 0)
   checkSize(at, offset + more.length)
-  const value = make(at, key, 'string', newText)
+  const value = readOrCreate(at, key, 'string', newText)
   value.text = value.text.padEnd(offset, '\0').slice(0, offset) + more + value.text.slice(offset + more.length)
-  changed(at, key, '$', 'setrange')
+  notifyKeyChanged(at, key, '$', 'setrange')
   at.reply.int(value.text.length)
 }
 
@@ -156,8 +156,8 @@ function add(at: Call, by: bigint): void {
   const value = readLong(text) ?? fail(NOT_AN_INTEGER)
   if (!isLong(value + by)) fail('ERR increment or decrement would overflow')
   const sum = String(value + by)
-  make(at, key, 'string', newText).text = sum
-  changed(at, key, '$', 'incrby')
+  readOrCreate(at, key, 'string', newText).text = sum
+  notifyKeyChanged(at, key, '$', 'incrby')
   at.reply.int(value + by)
 }
 
@@ -174,8 +174,8 @@ function incrbyfloat(at: Call): void {
   if (value === null || step === null) return fail(NOT_A_FLOAT)
   if (!Number.isFinite(value + step)) fail('ERR increment would produce NaN or Infinity')
   const sum = addDecimals(old, by) ?? fail(NOT_A_FLOAT)
-  make(at, key, 'string', newText).text = sum
-  changed(at, key, '$', 'incrbyfloat')
+  readOrCreate(at, key, 'string', newText).text = sum
+  notifyKeyChanged(at, key, '$', 'incrbyfloat')
   at.reply.bulk(sum)
 }
 
@@ -189,7 +189,7 @@ function get(at: Call): void {
   else at.reply.bulk(value.type === 'string' ? value.text : fail(WRONG_TYPE))
 }
 
-export const strings: Family = {
+export const strings: CommandTable = {
   get: command(2, 'readonly fast', ONE, get),
   set: command(-3, 'write denyoom', ONE, set),
   setnx: command(3, 'write denyoom fast', ONE, setnx),

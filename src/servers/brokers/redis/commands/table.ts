@@ -2,7 +2,16 @@ import type { Call } from '../state.ts'
 import { fail } from '../wire/reply.ts'
 import { bitmaps } from './bitmaps.ts'
 import { clientCommands } from './clients.ts'
-import { container, fitsArity, keyless, keysOf, wrongArity, type Command, type Family, type Found } from './command.ts'
+import {
+  container,
+  fitsArity,
+  keyless,
+  extractKeys,
+  wrongArity,
+  type Command,
+  type CommandTable,
+  type ResolvedCommand,
+} from './command.ts'
 import { hashes } from './hashes.ts'
 import { keyCommands } from './keys.ts'
 import { lists } from './lists.ts'
@@ -35,14 +44,14 @@ const TABLE = new Map<string, Command>(
     ...keyCommands,
     ...pubsub,
     ...transactions,
-    ...scripts(lookUp),
+    ...scripts(lookUpCommand),
     ...clientCommands,
     ...serverCommands,
-  } satisfies Family),
+  } satisfies CommandTable),
 )
 
 /** Finds the command, or its subcommand if it has any. Returns the error text if there is none. */
-export function lookUp(args: readonly string[]): Found | string {
+export function lookUpCommand(args: readonly string[]): ResolvedCommand | string {
   const name = args[0]!.toLowerCase()
   const command = TABLE.get(name)
   if (command === undefined) return unknownCommand(args)
@@ -54,7 +63,7 @@ export function lookUp(args: readonly string[]): Found | string {
     : checked(`${name}|${word}`, inner, args)
 }
 
-const checked = (name: string, command: Command, args: readonly string[]): Found | string =>
+const checked = (name: string, command: Command, args: readonly string[]): ResolvedCommand | string =>
   fitsArity(command.arity, args.length) ? { name, command } : wrongArity(name)
 
 /** Cuts a text at the first zero byte, as C does. */
@@ -97,9 +106,9 @@ function tellAll(at: Call, names: string[]): void {
 const count = (at: Call): void => at.reply.int(TABLE.size)
 
 function getKeys(at: Call): void {
-  const found = lookUp(at.args.slice(2))
+  const found = lookUpCommand(at.args.slice(2))
   if (typeof found === 'string') return fail('ERR Invalid command specified')
-  const keys = keysOf(found.command, at.args.slice(2))
+  const keys = extractKeys(found.command, at.args.slice(2))
   at.reply.bulks(keys.length > 0 ? keys : fail('ERR The command has no key arguments'))
 }
 

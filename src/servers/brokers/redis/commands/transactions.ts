@@ -1,8 +1,8 @@
 import { peek } from '../keys/keyspace.ts'
 import { endTransaction, unwatch } from '../server/clients.ts'
-import { db, placeKey, type Call } from '../state.ts'
+import { db, formatDbKey, type Call } from '../state.ts'
 import { fail } from '../wire/reply.ts'
-import { keyless, command, ALL, type Family } from './command.ts'
+import { keyless, command, ALL, type CommandTable } from './command.ts'
 
 function multi(at: Call): void {
   if (at.client.queued !== null) fail('ERR MULTI calls can not be nested')
@@ -23,7 +23,7 @@ function watch(at: Call): void {
     // Removes a key that has already expired, so that its expiry does not count as a change.
     peek(at, db(at), key)
     const place = { db: client.db, key }
-    const name = placeKey(place)
+    const name = formatDbKey(place)
     if (state.watchers.get(name)?.has(client.fd)) continue
     state.watchers.set(name, (state.watchers.get(name) ?? new Set()).add(client.fd))
     client.watched.push(place)
@@ -32,7 +32,7 @@ function watch(at: Call): void {
 }
 
 /** server/execute.ts runs EXEC itself. */
-export const transactions: Family = {
+export const transactions: CommandTable = {
   multi: keyless(1, 'noscript fast', multi),
   exec: keyless(1, 'noscript', () => fail('ERR EXEC without MULTI')),
   discard: keyless(1, 'noscript fast', discard),

@@ -1,13 +1,13 @@
 import { byIndex, byLex, byScore, lexBound, scoreBound, type Ranks } from '../data/zset.ts'
-import type { Sorted } from '../data/values.ts'
+import type { SortedSet } from '../data/values.ts'
 import { read } from '../keys/keyspace.ts'
 import type { Call } from '../state.ts'
 import { fail, SYNTAX } from '../wire/reply.ts'
 import { Arguments, int } from './arguments.ts'
 
-export type By = 'index' | 'score' | 'lex'
+export type RangeKind = 'index' | 'score' | 'lex'
 export interface Range {
-  by: By
+  by: RangeKind
   reverse: boolean
   start: string
   stop: string
@@ -19,7 +19,7 @@ const NOT_FLOATS = 'ERR min or max is not a float'
 const NOT_LEX = 'ERR min or max not valid string range item'
 
 /** Parses the bounds first, so that invalid ones are an error even for an empty set. */
-export function checkRange({ by, start, stop }: Range): (zset: Sorted) => Ranks {
+export function checkRange({ by, start, stop }: Range): (zset: SortedSet) => Ranks {
   if (by === 'index') {
     const [from, to] = [int(start), int(stop)]
     return (zset) => byIndex(zset.order.length, from, to)
@@ -36,7 +36,7 @@ export function checkRange({ by, start, stop }: Range): (zset: Sorted) => Ranks 
  * The members in a range, in its direction. For a reversed range by score or lex, the bounds are given in reverse
  * order.
  */
-export function membersOf(at: Call, key: string, range: Range): { zset: Sorted; members: string[] } | null {
+export function selectRangeMembers(at: Call, key: string, range: Range): { zset: SortedSet; members: string[] } | null {
   const swap = range.reverse && range.by !== 'index'
   const ranks = checkRange(swap ? { ...range, start: range.stop, stop: range.start } : range)
   const zset = read(at, key, 'zset')
@@ -58,11 +58,11 @@ const mirrored = ({ from, to }: Ranks, { reverse, by }: Range, length: number): 
 export function rangeOptions(
   at: Call,
   from: number,
-  known: { by?: By; reverse?: boolean; scores: boolean },
-): { by: By; reverse: boolean; offset: number; limit: number; withScores: boolean } {
+  known: { by?: RangeKind; reverse?: boolean; scores: boolean },
+): { by: RangeKind; reverse: boolean; offset: number; limit: number; withScores: boolean } {
   const args = new Arguments(at.args, from)
   const told = {
-    by: known.by ?? (null as By | null),
+    by: known.by ?? (null as RangeKind | null),
     reverse: known.reverse ?? false,
     offset: 0,
     limit: -1,

@@ -1,5 +1,5 @@
 import { UNSIGNED_MAX } from '../wire/numbers.ts'
-import { insert, placeOfId, removeId, withId } from './sorted-array.ts'
+import { insert, lowerBoundById, removeId, findById } from './sorted-array.ts'
 import { PER_ELEMENT } from './sizes.ts'
 
 /** A stream. An id is a single 128-bit number, milliseconds followed by the sequence, so ids compare as numbers. */
@@ -48,11 +48,11 @@ export interface Pending {
   message: number
 }
 
-export const idOf = (ms: bigint, seq: bigint): bigint => (ms << 64n) | seq
-export const msOf = (id: bigint): bigint => id >> 64n
-export const seqOf = (id: bigint): bigint => id & UNSIGNED_MAX
-export const idText = (id: bigint): string => `${msOf(id)}-${seqOf(id)}`
-export const HIGHEST_ID = idOf(UNSIGNED_MAX, UNSIGNED_MAX)
+export const packStreamId = (ms: bigint, seq: bigint): bigint => (ms << 64n) | seq
+export const getIdMs = (id: bigint): bigint => id >> 64n
+export const getIdSeq = (id: bigint): bigint => id & UNSIGNED_MAX
+export const formatStreamId = (id: bigint): string => `${getIdMs(id)}-${getIdSeq(id)}`
+export const MAX_STREAM_ID = packStreamId(UNSIGNED_MAX, UNSIGNED_MAX)
 
 export const newStream = (): Stream => ({
   type: 'stream',
@@ -82,7 +82,7 @@ export function addEntry(stream: Stream, entry: StreamEntry): void {
   stream.bytes += bytesOf(entry)
 }
 
-export const entryOf = ({ entries }: Stream, id: bigint): StreamEntry | undefined => withId(entries, id)
+export const findStreamEntry = ({ entries }: Stream, id: bigint): StreamEntry | undefined => findById(entries, id)
 
 export function removeEntry(stream: Stream, id: bigint): StreamEntry | undefined {
   const entry = removeId(stream.entries, id)
@@ -100,15 +100,15 @@ export function removeFirst(stream: Stream, count: number): StreamEntry[] {
 }
 
 /** Entries between two ids, both included. With `reverse`, the newest comes first. */
-export function entriesIn(
+export function listEntriesBetween(
   { entries }: Stream,
   from: bigint,
   to: bigint,
   count: number,
   reverse = false,
 ): StreamEntry[] {
-  const start = placeOfId(entries, from)
-  const end = placeOfId(entries, to + 1n)
+  const start = lowerBoundById(entries, from)
+  const end = lowerBoundById(entries, to + 1n)
   if (start >= end) return []
   return reverse
     ? entries.slice(Math.max(start, end - count), end).reverse()
@@ -118,10 +118,10 @@ export function entriesIn(
 export const firstId = ({ entries }: Stream): bigint => entries[0]?.id ?? 0n
 
 /** How many entries a group has not read; null if deletions have made that unknown. */
-export function lagOf(stream: Stream, group: Group): number | null {
+export function computeGroupLag(stream: Stream, group: Group): number | null {
   if (stream.added === 0) return 0
   if (group.read !== null && !hasGaps(stream, group.lastId)) return stream.added - group.read
-  const read = readUpTo(stream, group.lastId)
+  const read = countEntriesUpTo(stream, group.lastId)
   return read === null ? null : stream.added - read
 }
 
@@ -132,7 +132,7 @@ function hasGaps(stream: Stream, from: bigint): boolean {
 }
 
 /** How many entries were ever added up to an id; null if that is unknown. */
-export function readUpTo(stream: Stream, id: bigint): number | null {
+export function countEntriesUpTo(stream: Stream, id: bigint): number | null {
   if (stream.added === 0) return 0
   if (stream.entries.length === 0 && id < stream.lastId) return stream.added
   if (id === stream.lastId) return stream.added
@@ -145,7 +145,7 @@ export function readUpTo(stream: Stream, id: bigint): number | null {
 }
 
 /** Returns a consumer and updates when it was last active. Creates it if it is new. */
-export function consumerOf(
+export function touchConsumer(
   group: Group,
   name: string,
   process: string,
@@ -162,6 +162,6 @@ export function consumerOf(
   return { consumer, isNew: true }
 }
 
-export const pendingOf = ({ pending }: Group, id: bigint): Pending | undefined => withId(pending, id)
+export const findPendingEntry = ({ pending }: Group, id: bigint): Pending | undefined => findById(pending, id)
 export const addPending = ({ pending }: Group, one: Pending): void => insert(pending, one)
 export const removePending = ({ pending }: Group, id: bigint): Pending | undefined => removeId(pending, id)

@@ -18,19 +18,19 @@ export interface Hash {
   fields: Map<string, string>
   bytes: number
 }
-export interface Members {
+export interface RedisSet {
   type: 'set'
   members: Set<string>
   bytes: number
 }
 /** `order`: the members by score, then by bytes. */
-export interface Sorted {
+export interface SortedSet {
   type: 'zset'
   scores: Map<string, number>
   order: string[]
   bytes: number
 }
-export type Value = Text | List | Hash | Members | Sorted | Stream
+export type Value = Text | List | Hash | RedisSet | SortedSet | Stream
 export type Kind = Value['type']
 
 /** An element of a list. `message` is its number in the event log, because lists serve as queues (SPEC B3). */

@@ -1,22 +1,22 @@
 import { compareBytes } from '../wire/text.ts'
 import { readDouble } from '../wire/numbers.ts'
 import { PER_ELEMENT } from './sizes.ts'
-import type { Sorted } from './values.ts'
+import type { SortedSet } from './values.ts'
 
-export const newZset = (): Sorted => ({ type: 'zset', scores: new Map(), order: [], bytes: 0 })
+export const newZset = (): SortedSet => ({ type: 'zset', scores: new Map(), order: [], bytes: 0 })
 
-const before = (zset: Sorted, member: string, score: number, other: string): boolean => {
+const before = (zset: SortedSet, member: string, score: number, other: string): boolean => {
   const its = zset.scores.get(other)!
   return its === score ? compareBytes(other, member) < 0 : its < score
 }
 
 /** How many members come before this one, which need not be in the set. */
-function placeOf(zset: Sorted, member: string, score: number): number {
+function placeOf(zset: SortedSet, member: string, score: number): number {
   return firstWhere(zset, (other) => !before(zset, member, score, other))
 }
 
 /** The first rank at which `holds` is true. It has to be true for all later ones as well. */
-function firstWhere({ order }: Sorted, holds: (member: string) => boolean): number {
+function firstWhere({ order }: SortedSet, holds: (member: string) => boolean): number {
   let low = 0
   let high = order.length
   while (low < high) {
@@ -27,7 +27,7 @@ function firstWhere({ order }: Sorted, holds: (member: string) => boolean): numb
   return low
 }
 
-export function setScore(zset: Sorted, member: string, score: number): void {
+export function setScore(zset: SortedSet, member: string, score: number): void {
   const old = zset.scores.get(member)
   if (old === score) return
   if (old !== undefined) zset.order.splice(placeOf(zset, member, old), 1)
@@ -37,7 +37,7 @@ export function setScore(zset: Sorted, member: string, score: number): void {
   zset.scores.set(member, score + 0)
 }
 
-export function removeFrom(zset: Sorted, member: string): boolean {
+export function removeFrom(zset: SortedSet, member: string): boolean {
   const score = zset.scores.get(member)
   if (score === undefined) return false
   zset.order.splice(placeOf(zset, member, score), 1)
@@ -46,7 +46,7 @@ export function removeFrom(zset: Sorted, member: string): boolean {
   return true
 }
 
-export function rankOf(zset: Sorted, member: string): number | null {
+export function findRank(zset: SortedSet, member: string): number | null {
   const score = zset.scores.get(member)
   return score === undefined ? null : placeOf(zset, member, score)
 }
@@ -70,7 +70,7 @@ export const scoreBound = (text: string): Bound<number> | null => {
   return value === null ? null : { value, open }
 }
 
-export function byScore(zset: Sorted, min: Bound<number>, max: Bound<number>): Ranks {
+export function byScore(zset: SortedSet, min: Bound<number>, max: Bound<number>): Ranks {
   const score = (member: string): number => zset.scores.get(member)!
   const from = firstWhere(zset, (member) => (min.open ? score(member) > min.value : score(member) >= min.value))
   const to = firstWhere(zset, (member) => (max.open ? score(member) >= max.value : score(member) > max.value))
@@ -85,7 +85,7 @@ export const lexBound = (text: string): LexBound | null => {
   return text.startsWith('(') || text.startsWith('[') ? { value: text.slice(1), open: text.startsWith('(') } : null
 }
 
-export function byLex(zset: Sorted, min: LexBound, max: LexBound): Ranks {
+export function byLex(zset: SortedSet, min: LexBound, max: LexBound): Ranks {
   const from =
     typeof min === 'string'
       ? min === '-'

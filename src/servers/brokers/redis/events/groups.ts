@@ -1,4 +1,4 @@
-import { idText, type Group, type Pending } from '../data/stream.ts'
+import { formatStreamId, type Group, type Pending } from '../data/stream.ts'
 import type { Broker } from '../state.ts'
 import { emit } from './messages.ts'
 import { toText } from '../wire/text.ts'
@@ -50,7 +50,7 @@ export function emitDelivered(
       message: pending.message,
       channel: toText(key),
       queue: toText(group),
-      offset: idText(pending.id),
+      offset: formatStreamId(pending.id),
       attempt: pending.count,
       ...(fault === undefined ? {} : { fault }),
     },
@@ -66,7 +66,7 @@ export function emitRead(
   fd: number,
 ): void {
   const queue = broker.io.peer(fd)
-  const place = { system: SYSTEM, message, channel: toText(key), queue, offset: idText(id) } as const
+  const place = { system: SYSTEM, message, channel: toText(key), queue, offset: formatStreamId(id) } as const
   emit(broker, { kind: 'bus.deliver', ...place, to: queue, attempt: 1 }, fd)
   emit(broker, { kind: 'bus.ack', ...place, from: queue, outcome: 'ack' }, fd)
 }
@@ -87,7 +87,7 @@ export function emitAcknowledged(
       message,
       channel: toText(key),
       queue: toText(group),
-      offset: idText(id),
+      offset: formatStreamId(id),
       outcome: 'ack',
     },
     fd,
@@ -109,7 +109,7 @@ export function emitRequeued(
       message,
       channel: toText(key),
       queue: toText(group),
-      offset: idText(id),
+      offset: formatStreamId(id),
       reason,
     },
   )

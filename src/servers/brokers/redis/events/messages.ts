@@ -1,11 +1,11 @@
 import type { BusFact } from '../../../../contract/bus.ts'
-import { bodyOf } from '../../../payload.ts'
+import { toLoggedBody } from '../../../payload.ts'
 import type { Broker } from '../state.ts'
 import { toBytes, toText } from '../wire/text.ts'
 
 const SYSTEM = 'redis'
 /** The most characters of a stream's field in an event. Longer ones are cut. */
-const FIELD_MOST = 256
+const MAX_FIELD_LENGTH = 256
 
 export interface Origin {
   fd?: number
@@ -15,7 +15,7 @@ export interface Origin {
 /** Logs an event, with its connection if there is one. */
 export const emit = ({ io }: Pick<Broker, 'io'>, fact: BusFact, fd = -1): void => io.emit(fact, fd < 0 ? undefined : fd)
 
-export const originOf = ({ io }: Broker, fd: number): Origin => ({ fd, from: io.peer(fd) })
+export const toOrigin = ({ io }: Broker, fd: number): Origin => ({ fd, from: io.peer(fd) })
 
 /** Logs a new message and returns its number (SPEC B3). A stream's entry is logged as fields and as their JSON. */
 export function emitProduced(
@@ -40,8 +40,8 @@ export function emitProduced(
       message,
       channel: toText(channel),
       key: null,
-      headers: pairs.map(([name, value]) => [name, value.slice(0, FIELD_MOST)]),
-      body: bodyOf(
+      headers: pairs.map(([name, value]) => [name, value.slice(0, MAX_FIELD_LENGTH)]),
+      body: toLoggedBody(
         text === undefined ? new TextEncoder().encode(JSON.stringify(Object.fromEntries(pairs))) : toBytes(text),
       ),
       ...(id === undefined ? {} : { offset: id }),

@@ -1,4 +1,4 @@
-import { idText, pendingOf, type Stream } from '../data/stream.ts'
+import { formatStreamId, findPendingEntry, type Stream } from '../data/stream.ts'
 import type { Value } from '../data/values.ts'
 import type { Broker, Client } from '../state.ts'
 import { toText } from '../wire/text.ts'
@@ -34,7 +34,7 @@ export function emitSubscription(
 
 /** Whether all groups of a stream have acknowledged an entry. */
 function isSettled({ groups }: Stream, id: bigint): boolean {
-  return groups.size > 0 && [...groups.values()].every((group) => group.lastId >= id && !pendingOf(group, id))
+  return groups.size > 0 && [...groups.values()].every((group) => group.lastId >= id && !findPendingEntry(group, id))
 }
 
 export function emitEntryRemoved(
@@ -51,7 +51,7 @@ export function emitEntryRemoved(
     '',
     message,
     isSettled(stream, id) ? `${reason}, after every group had acknowledged it` : reason,
-    idText(id),
+    formatStreamId(id),
   )
 }
 

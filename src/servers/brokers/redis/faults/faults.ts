@@ -3,7 +3,7 @@ import { publishManually } from '../manual-commands.ts'
 import { evict } from '../keys/keyspace.ts'
 import type { Broker } from '../state.ts'
 import { reportProblem } from '../events/messages.ts'
-import { fits } from '../wire/glob.ts'
+import { matchesGlob } from '../wire/glob.ts'
 import { fromText, toText } from '../wire/text.ts'
 
 /** Bytes that are neither JSON nor UTF-8 text of any kind. */
@@ -39,7 +39,7 @@ function evictSome(broker: Broker, fault: { id: string; spec: Extract<BrokerFaul
   const pattern = fromText(fault.spec.keys ?? '*')
   for (const db of broker.state.dbs) {
     for (const key of [...db.keys.keys()]) {
-      if (fits(pattern, key) && broker.io.strikes(fault, `${toText(key)} is evicted`))
+      if (matchesGlob(pattern, key) && broker.io.strikes(fault, `${toText(key)} is evicted`))
         evict(broker, db, key, 'evicted by a fault')
     }
   }

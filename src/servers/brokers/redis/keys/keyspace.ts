@@ -1,5 +1,5 @@
 import { bytesOfEntry, isEmpty, type Kind, type Value } from '../data/values.ts'
-import { db as dbOf, placeKey, type Broker, type Call, type Db, type Entry } from '../state.ts'
+import { db as dbOf, formatDbKey, type Broker, type Call, type Db, type Entry } from '../state.ts'
 import { fail, WRONG_TYPE } from '../wire/reply.ts'
 import { armExpiry } from './expiry-timer.ts'
 import { notify, type EventClass } from './notify.ts'
@@ -25,7 +25,7 @@ export function peek(broker: Broker, db: Db, key: string): Entry | undefined {
 
 /** Updates the LFU counter. The higher it is, the less likely it rises (log factor 10). */
 function used({ io }: Call, entry: Entry): void {
-  entry.uses = decayed(entry, io.now)
+  entry.uses = decayLfuCounter(entry, io.now)
   entry.usedAt = io.now
   if (entry.uses < 255 && io.dice() < 1 / (Math.max(0, entry.uses - FIRST_USES) * 10 + 1)) entry.uses++
 }
@@ -33,7 +33,7 @@ function used({ io }: Call, entry: Entry): void {
 const FIRST_USES = 5
 const MINUTE = 60e9
 /** The LFU counter, which falls by one each minute. */
-export const decayed = (entry: Entry, now: number): number =>
+export const decayLfuCounter = (entry: Entry, now: number): number =>
   Math.max(0, entry.uses - Math.floor((now - entry.usedAt) / MINUTE))
 
 type Of<K extends Kind> = Extract<Value, { type: K }>
@@ -46,7 +46,7 @@ export function read<K extends Kind>(at: Call, key: string, kind: K): Of<K> | un
 }
 
 /** Like `read`, but creates the value if there is none. */
-export function make<K extends Kind>(at: Call, key: string, kind: K, fresh: () => Of<K>): Of<K> {
+export function readOrCreate<K extends Kind>(at: Call, key: string, kind: K, fresh: () => Of<K>): Of<K> {
   const value = read(at, key, kind)
   if (value !== undefined) return value
   const made = fresh()
@@ -85,9 +85,9 @@ export function take({ state }: Broker, db: Db, key: string): Value | undefined 
  * Handles a key that a command has changed: notifies watchers, blocked clients and subscribers, and removes an empty
  * collection.
  */
-export function changed(at: Call, key: string, kind: EventClass, event: string): void {
+export function notifyKeyChanged(at: Call, key: string, kind: EventClass, event: string): void {
   const db = dbOf(at)
-  touched(at, db, key)
+  signalModifiedKey(at, db, key)
   at.wrote.push(key)
   notify(at, db.index, kind, event, key)
   const value = db.keys.get(key)?.value
@@ -98,10 +98,10 @@ export function changed(at: Call, key: string, kind: EventClass, event: string):
 }
 
 /** Handles a changed key, whatever changed it: for snapshots, WATCH and blocked clients. */
-export function touched({ state }: Broker, db: Db, key: string): void {
+export function signalModifiedKey({ state }: Broker, db: Db, key: string): void {
   state.saving.dirty++
   const place = { db: db.index, key }
-  const name = placeKey(place)
+  const name = formatDbKey(place)
   for (const fd of state.watchers.get(name) ?? []) {
     const watcher = state.clients.get(fd)
     if (watcher) watcher.touched = true
@@ -116,7 +116,7 @@ export function remove(at: Call, key: string, event = 'del', reason = 'deleted')
   const value = take(at, db, key)!
   emitRemoved(at, key, value, reason, at.client.fd)
   at.wrote.push(key)
-  touched(at, db, key)
+  signalModifiedKey(at, db, key)
   notify(at, db.index, 'g', event, key)
   return true
 }
@@ -127,7 +127,7 @@ export function expire(broker: Broker, db: Db, key: string): void {
   if (value === undefined) return
   broker.state.stats.expired++
   emitKeyRemoved(broker, db.index, key, value, 'expired')
-  touched(broker, db, key)
+  signalModifiedKey(broker, db, key)
   notify(broker, db.index, 'x', 'expired', key)
 }
 
@@ -136,7 +136,7 @@ export function evict(broker: Broker, db: Db, key: string, reason: string): void
   if (value === undefined) return
   broker.state.stats.evicted++
   emitKeyRemoved(broker, db.index, key, value, reason)
-  touched(broker, db, key)
+  signalModifiedKey(broker, db, key)
   notify(broker, db.index, 'e', 'evicted', key)
 }
 

@@ -1,5 +1,5 @@
 import type { Call, Redis } from '../state.ts'
-import { fits } from '../wire/glob.ts'
+import { matchesGlob } from '../wire/glob.ts'
 import { readInt } from '../wire/numbers.ts'
 import { fail, NOT_AN_INTEGER, SYNTAX } from '../wire/reply.ts'
 import { compareBytes } from '../wire/text.ts'
@@ -8,7 +8,7 @@ import { compareBytes } from '../wire/text.ts'
  * The position of a key or member in a scan. It is an FNV-1a hash with the server's own seed, so that nobody can rely
  * on the order.
  */
-export const positions =
+export const createScanHasher =
   ({ hashSeed }: Pick<Redis, 'hashSeed'>) =>
   (text: string): number => {
     let hash = hashSeed
@@ -18,7 +18,7 @@ export const positions =
   }
 
 export function inScanOrder(state: Redis, all: Iterable<string>): string[] {
-  const position = positions(state)
+  const position = createScanHasher(state)
   return [...all].sort((a, b) => position(a) - position(b) || compareBytes(a, b))
 }
 
@@ -44,7 +44,7 @@ export function scanOptions({ args }: Call, from: number, withType = false): Sca
 }
 
 /** Parses a cursor as strtoul does: an empty text is 0. */
-export function cursorOf(text: string): number {
+export function parseCursor(text: string): number {
   const word = text.split('\0', 1)[0]!
   return /^(?:[+-]?\d{1,20})?$/.test(word) ? Math.abs(Number(word)) || 0 : fail('ERR invalid cursor')
 }
@@ -59,7 +59,7 @@ export function scan(
   all: Iterable<string>,
   count: number,
 ): { next: number; found: string[] } {
-  const position = positions(state)
+  const position = createScanHasher(state)
   const ahead = [...all]
     .map((text) => ({ text, at: position(text) }))
     .filter(({ at }) => at >= cursor)
@@ -84,5 +84,5 @@ export function scanReply(
   const { next, found } = all.length <= COMPACT ? { next: 0, found: all } : scan(at.state, cursor, all, options.count)
   at.reply.array(2)
   at.reply.bulk(String(next))
-  at.reply.bulks(found.filter((text) => options.match === null || fits(options.match, text)).flatMap(shown))
+  at.reply.bulks(found.filter((text) => options.match === null || matchesGlob(options.match, text)).flatMap(shown))
 }

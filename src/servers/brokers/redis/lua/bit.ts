@@ -1,10 +1,10 @@
-import { numberIn, type HostFunction, type Library, type LuaValue } from './values.ts'
+import { checkNumberArg, type HostFunction, type Library, type LuaValue } from './values.ts'
 
 /** Adding this rounds to the nearest integer, and a tie to the even one, as LuaBitOp does. */
 const ROUNDER = 2 ** 52 + 2 ** 51
 
 const bitsOf = (value: LuaValue | undefined, position: number, name: string): number =>
-  (numberIn(value, position, name) + ROUNDER - ROUNDER) | 0
+  (checkNumberArg(value, position, name) + ROUNDER - ROUNDER) | 0
 
 const OF_ONE: Record<string, (a: number) => number> = {
   tobit: (a) => a,

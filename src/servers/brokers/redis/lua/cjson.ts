@@ -2,18 +2,18 @@ import { fromText } from '../wire/text.ts'
 import {
   badArgument,
   JSON_NULL,
-  listOf,
-  numberText,
+  toLuaList,
+  formatLuaNumber,
   raise,
-  textIn,
-  typeOf,
+  checkStringArg,
+  getLuaTypeName,
   type Library,
   type LuaTable,
   type LuaValue,
   type Spend,
 } from './values.ts'
 
-const DEEPEST = 1000
+const MAX_DEPTH = 1000
 const ESCAPES: Record<string, string> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\', '/': '/' }
 const LETTERS = new Map(Object.entries(ESCAPES).map(([letter, char]) => [char, letter]))
 
@@ -21,23 +21,23 @@ const LETTERS = new Map(Object.entries(ESCAPES).map(([letter, char]) => [char, l
 export const cjson = (spend: Spend): Library => ({
   null: JSON_NULL,
   encode: (...args) => [encode(onlyOf(args, 'encode'), 0, spend)],
-  decode: (...args) => [new Decoder(textIn(onlyOf(args, 'decode'), 1, 'decode')).all()],
+  decode: (...args) => [new Decoder(checkStringArg(onlyOf(args, 'decode'), 1, 'decode')).all()],
 })
 
 const onlyOf = (args: (LuaValue | undefined)[], name: string): LuaValue =>
   args.length === 1 ? args[0]! : badArgument(1, name, 'expected 1 argument')
 
-const refuse = (value: LuaValue, why: string): never => raise(`Cannot serialise ${typeOf(value)}: ${why}`)
+const refuse = (value: LuaValue, why: string): never => raise(`Cannot serialise ${getLuaTypeName(value)}: ${why}`)
 
 function encode(value: LuaValue, depth: number, spend: Spend): string {
   spend(10 + (typeof value === 'string' ? value.length / 8 : 0))
   if (value === null || value === JSON_NULL) return 'null'
   if (typeof value === 'boolean') return String(value)
   if (typeof value === 'number')
-    return Number.isFinite(value) ? numberText(value) : refuse(value, 'must not be NaN or Inf')
+    return Number.isFinite(value) ? formatLuaNumber(value) : refuse(value, 'must not be NaN or Inf')
   if (typeof value === 'string') return `"${value.replace(/[^ -~\x80-\xff]|["\\/]/g, escape)}"`
   if (!(value instanceof Map)) return refuse(value, 'type not supported')
-  if (depth === DEEPEST) raise(`Cannot serialise, excessive nesting (${depth + 1})`)
+  if (depth === MAX_DEPTH) raise(`Cannot serialise, excessive nesting (${depth + 1})`)
   const length = lengthOf(value)
   const inner = (item: LuaValue): string => encode(item, depth + 1, spend)
   if (length > 0) return `[${Array.from({ length }, (_, i) => inner(value.get(i + 1) ?? null)).join()}]`
@@ -100,8 +100,8 @@ class Decoder {
     if (token.value !== undefined) return token.value
     const isList = token.kind === 'T_ARR_BEGIN'
     if (!isList) this.#expect(token, 'T_OBJ_BEGIN', 'value')
-    if (depth > DEEPEST) raise(`Found too many nested data structures (${depth}) at character ${this.#at}`)
-    if (isList) return listOf(this.#items('T_ARR_END', 'array', (first) => this.#value(first, depth + 1)))
+    if (depth > MAX_DEPTH) raise(`Found too many nested data structures (${depth}) at character ${this.#at}`)
+    if (isList) return toLuaList(this.#items('T_ARR_END', 'array', (first) => this.#value(first, depth + 1)))
     return new Map(
       this.#items('T_OBJ_END', 'object', (key) => {
         this.#expect(key, 'T_STRING', 'object key string')

@@ -39,7 +39,7 @@ export interface LuaApi {
   lua_type(state: number, index: number): number
 }
 
-const MOST_MEMORY = 128 * 1024 * 1024
+const MAX_MEMORY_BYTES = 128 * 1024 * 1024
 const PAGE = 65_536
 /** Unwinds the stack for C's longjmp, with which Lua raises errors. */
 const LONGJMP = Symbol('longjmp')
@@ -66,8 +66,8 @@ export function instantiate(module: WebAssembly.Module): LuaApi {
     emscripten_memcpy_js: (to: number, from: number, length: number) =>
       void new Uint8Array(api.memory.buffer).copyWithin(to, from, from + length),
     emscripten_resize_heap(size: number) {
-      if (size >>> 0 > MOST_MEMORY) return 0
-      api.memory.grow(Math.ceil((Math.min(MOST_MEMORY, 2 * size) - api.memory.buffer.byteLength) / PAGE))
+      if (size >>> 0 > MAX_MEMORY_BYTES) return 0
+      api.memory.grow(Math.ceil((Math.min(MAX_MEMORY_BYTES, 2 * size) - api.memory.buffer.byteLength) / PAGE))
       return 1
     },
     environ_sizes_get(count: number, size: number) {
@@ -93,7 +93,12 @@ const I32 = 0x7f
 const section = (id: number, ...content: number[]): number[] => [id, content.length, ...content]
 
 /** Makes a function callable from C, and returns its slot. All of its parameters and results are of the type `int`. */
-export function slotOf(api: LuaApi, parameters: number, results: number, call: (state: number) => unknown): number {
+export function registerCallback(
+  api: LuaApi,
+  parameters: number,
+  results: number,
+  call: (state: number) => unknown,
+): number {
   const types = (count: number): number[] => [count, ...Array<number>(count).fill(I32)]
   // A table takes only functions of WebAssembly, so this module exports the function `f` that it imports from `f`.
   const name = [1, 0x66]

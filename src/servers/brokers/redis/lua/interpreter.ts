@@ -1,4 +1,4 @@
-import { instantiate, slotOf, type LuaApi } from './instance.ts'
+import { instantiate, registerCallback, type LuaApi } from './instance.ts'
 import { PRELUDE } from './prelude.ts'
 import { Stack } from './stack.ts'
 import { LuaError, type HostFunction, type Library, type LuaValue, type Spend } from './values.ts'
@@ -37,11 +37,11 @@ class Interpreter {
   constructor(module: WebAssembly.Module) {
     const api = (this.#api = instantiate(module))
     const state = (this.#state = api.luaL_newstate())
-    this.#slot = slotOf(api, 1, 1, (caller) => this.#call(caller))
+    this.#slot = registerCallback(api, 1, 1, (caller) => this.#call(caller))
     api.luaL_openlibs(state)
     if (this.#load(PRELUDE, '=prelude') !== null || api.lua_pcall(state, 0, 1, 0) !== 0)
       throw new Error('the prelude of scripts has failed')
-    const hook = slotOf(api, 2, 0, () => this.#spend(BEAT))
+    const hook = registerCallback(api, 2, 0, () => this.#spend(BEAT))
     api.lua_sethook(state, hook, ON_COUNT, BEAT)
     const memory = new Uint8Array(api.memory.buffer)
     const words = new Uint32Array(memory.buffer)

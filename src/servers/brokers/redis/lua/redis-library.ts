@@ -2,17 +2,25 @@ import { sha1 } from '@noble/hashes/legacy.js'
 import { toHex } from '../../../../lib/bytes.ts'
 import { VERSION } from '../server/config.ts'
 import type { Call } from '../state.ts'
-import { doubleText } from '../wire/numbers.ts'
+import { formatDouble } from '../wire/numbers.ts'
 import { toBytes, toText } from '../wire/text.ts'
 import { toLua } from './replies.ts'
-import { numberText, raise, tableOf, textIn, type HostFunction, type Library, type LuaValue } from './values.ts'
+import {
+  formatLuaNumber,
+  raise,
+  singleEntryTable,
+  checkStringArg,
+  type HostFunction,
+  type Library,
+  type LuaValue,
+} from './values.ts'
 
-export const shaOf = (text: string): string => toHex(sha1(toBytes(text)))
+export const sha1Hex = (text: string): string => toHex(sha1(toBytes(text)))
 
 /** The marks of the log's levels. The first two are below the server's level. */
 const LEVELS = ['', '', '*', '#']
 
-const errorOf = (words: string): LuaValue => tableOf('err', words)
+const errorOf = (words: string): LuaValue => singleEntryTable('err', words)
 const refuse = (words: string): never => raise(errorOf(`ERR ${words}`))
 const isText = (value: LuaValue | undefined): value is string | number =>
   typeof value === 'string' || typeof value === 'number'
@@ -30,7 +38,7 @@ export function redisLibrary(at: Call, send: (args: string[]) => string): Librar
     if (args.length === 0) return [errorOf('ERR Please specify at least one argument for this redis lib call')]
     if (!args.every(isText)) return [errorOf('ERR Lua redis lib command arguments must be strings or integers')]
     return [
-      toLua(send(args.map((arg) => (typeof arg === 'string' ? arg : Number.isNaN(arg) ? 'nan' : doubleText(arg))))),
+      toLua(send(args.map((arg) => (typeof arg === 'string' ? arg : Number.isNaN(arg) ? 'nan' : formatDouble(arg))))),
     ]
   }
   const [major = 0, minor = 0, patch = 0] = VERSION.split('.').map(Number)
@@ -42,9 +50,9 @@ export function redisLibrary(at: Call, send: (args: string[]) => string): Librar
     },
     sha1hex: (...args) =>
       args.length === 1
-        ? [shaOf(isText(args[0]) ? textIn(args[0], 1, 'sha1hex') : '')]
+        ? [sha1Hex(isText(args[0]) ? checkStringArg(args[0], 1, 'sha1hex') : '')]
         : refuse('wrong number of arguments'),
-    status_reply: replyFrom((text) => tableOf('ok', text)),
+    status_reply: replyFrom((text) => singleEntryTable('ok', text)),
     error_reply: replyFrom((text) => errorOf(`${text.includes(' ') ? '' : 'ERR '}${text.replace(/^-/, '')}`)),
     setresp(version) {
       at.client.resp = version === 2 || version === 3 ? version : refuse('RESP version must be 2 or 3.')
@@ -54,7 +62,9 @@ export function redisLibrary(at: Call, send: (args: string[]) => string): Librar
       if (parts.length === 0) refuse('redis.log() requires two arguments or more.')
       if (typeof level !== 'number') return refuse('First argument must be a number (log level).')
       const mark = LEVELS[level] ?? refuse('Invalid debug level.')
-      const words = parts.filter(isText).map((part) => (typeof part === 'number' ? numberText(part) : toText(part)))
+      const words = parts
+        .filter(isText)
+        .map((part) => (typeof part === 'number' ? formatLuaNumber(part) : toText(part)))
       if (mark) at.io.log(`${mark} ${words.join(' ')}`)
       return []
     },

@@ -1,10 +1,10 @@
 import { readDouble } from '../wire/numbers.ts'
 import type { Reply } from '../wire/reply.ts'
-import { listOf, raise, tableOf, type LuaTable, type LuaValue, type Spend } from './values.ts'
+import { toLuaList, raise, singleEntryTable, type LuaTable, type LuaValue, type Spend } from './values.ts'
 
 /** Conversions between Redis's replies and Lua's values: https://redis.io/docs/latest/develop/programmability/lua-api/ */
 
-const DEEPEST = 1000
+const MAX_DEPTH = 1000
 const LONG_MIN = -(2n ** 63n)
 
 /** Converts the reply of a command. */
@@ -18,23 +18,26 @@ export function toLua(text: string): LuaValue {
     at = end + 2
     switch (kind) {
       case '+':
-        return tableOf('ok', line)
+        return singleEntryTable('ok', line)
       case '-':
-        return tableOf('err', line)
+        return singleEntryTable('err', line)
       case ':':
         return Number(line)
       case '$':
         return line === '-1' ? false : bulk(line)
       case '*':
-        return line === '-1' ? false : listOf(many(line, next))
+        return line === '-1' ? false : toLuaList(many(line, next))
       case '%':
-        return tableOf('map', new Map(many(line, () => [next(), next()] as const)))
+        return singleEntryTable('map', new Map(many(line, () => [next(), next()] as const)))
       case '~':
-        return tableOf('set', new Map(many(line, () => [next(), true] as const)))
+        return singleEntryTable('set', new Map(many(line, () => [next(), true] as const)))
       case ',':
-        return tableOf('double', readDouble(line))
+        return singleEntryTable('double', readDouble(line))
       case '=':
-        return tableOf('verbatim_string', tableOf('format', 'txt').set('string', bulk(line).slice('txt:'.length)))
+        return singleEntryTable(
+          'verbatim_string',
+          singleEntryTable('format', 'txt').set('string', bulk(line).slice('txt:'.length)),
+        )
       default:
         return null
     }
@@ -46,7 +49,7 @@ export function toLua(text: string): LuaValue {
 export function writeResult(reply: Reply, result: LuaValue, resp: 2 | 3, spend: Spend): void {
   function write(value: LuaValue, depth: number): void {
     spend(10 + (typeof value === 'string' ? value.length / 8 : 0))
-    if (depth > DEEPEST) raise('reached lua stack limit')
+    if (depth > MAX_DEPTH) raise('reached lua stack limit')
     if (typeof value === 'string') reply.bulk(value)
     else if (typeof value === 'number') reply.int(Math.abs(value) < 2 ** 63 ? BigInt(Math.trunc(value)) : LONG_MIN)
     else if (typeof value === 'boolean' && resp === 3) reply.boolean(value)

@@ -1,6 +1,6 @@
 import { wrongArity, type LookUp } from '../commands/command.ts'
 import { reportProblem } from '../events/messages.ts'
-import { isFull, isHungry, makeRoom, OUT_OF_MEMORY } from '../server/eviction.ts'
+import { isFull, isDenyOom, makeRoom, OUT_OF_MEMORY } from '../server/eviction.ts'
 import type { Call } from '../state.ts'
 import { Fail, fail, Reply } from '../wire/reply.ts'
 import { bit } from './bit.ts'
@@ -8,13 +8,13 @@ import { cjson } from './cjson.ts'
 import { cmsgpack } from './cmsgpack.ts'
 import { withInterpreter } from './interpreter.ts'
 import { random } from './random.ts'
-import { redisLibrary, shaOf } from './redis-library.ts'
+import { redisLibrary, sha1Hex } from './redis-library.ts'
 import { writeResult } from './replies.ts'
 import { struct } from './struct.ts'
-import { listOf, LuaError, type LuaValue } from './values.ts'
+import { toLuaList, LuaError, type LuaValue } from './values.ts'
 
 /** [B7] The most work of one script. A real server does this much in about half a second. */
-const MOST_INSTRUCTIONS = 50_000_000
+const MAX_INSTRUCTIONS = 50_000_000
 /** What a command counts as. */
 const COMMAND = 200
 const FLAGS = ['no-writes', 'allow-oom', 'allow-stale', 'no-cluster', 'allow-cross-slot-keys']
@@ -56,9 +56,9 @@ function guarded<T>(at: Call, source: string, work: Parameters<typeof withInterp
       throw error
     const why =
       error instanceof Stopped
-        ? `after ${MOST_INSTRUCTIONS / 1e6} million instructions. A real server would answer nobody while it runs. Look for an endless loop, or split the work`
+        ? `after ${MAX_INSTRUCTIONS / 1e6} million instructions. A real server would answer nobody while it runs. Look for an endless loop, or split the work`
         : 'because it ran out of stack or memory. Split the work'
-    const words = `The Lua script ${shaOf(source)} was stopped ${why}`
+    const words = `The Lua script ${sha1Hex(source)} was stopped ${why}`
     reportProblem(at, words)
     return fail(`ERR ${words}`)
   }
@@ -75,7 +75,7 @@ export function checkScript(at: Call, source: string): void {
 export function runScript(at: Call, invocation: Invocation): void {
   const { source, keys, argv } = invocation
   const { body, flags } = readShebang(source)
-  let left = MOST_INSTRUCTIONS
+  let left = MAX_INSTRUCTIONS
   const spend = (instructions: number): void => {
     if ((left -= instructions) < 0) throw new Stopped()
   }
@@ -96,7 +96,7 @@ export function runScript(at: Call, invocation: Invocation): void {
   }
   const error = guarded(at, source, (lua) => {
     lua.compile(body)
-    const outcome = lua.run({ globals: { KEYS: listOf(keys), ARGV: listOf(argv) }, libraries, spend })
+    const outcome = lua.run({ globals: { KEYS: toLuaList(keys), ARGV: toLuaList(argv) }, libraries, spend })
     if ('error' in outcome) return wordsOf(outcome.error, source)
     const returned = outcome.value instanceof Map ? outcome.value.get('err') : null
     if (typeof returned === 'string') return returned
@@ -107,7 +107,7 @@ export function runScript(at: Call, invocation: Invocation): void {
 }
 
 function wordsOf(error: LuaValue, source: string): string {
-  const sha = shaOf(source)
+  const sha = sha1Hex(source)
   if (!(error instanceof Map)) return `ERR Error running script f_${sha}, ${error as string}`
   const place = error.get('place')
   return `${error.get('err') as string}${typeof place === 'string' ? ` script: ${sha}, on ${place}.` : ''}`
@@ -138,7 +138,7 @@ function senderFor(at: Call, { isReadOnly, lookUp }: Invocation, flags: string[]
     const writes = command.flags.includes('write')
     if ((writes || found.name === 'publish') && (isReadOnly || !mayWrite))
       fail('ERR Write commands are not allowed from read-only scripts.')
-    if ((lacksRoom && isHungry(found)) || isFull(call, found)) fail(OUT_OF_MEMORY)
+    if ((lacksRoom && isDenyOom(found)) || isFull(call, found)) fail(OUT_OF_MEMORY)
     if (writes) lacksRoom = false
     at.state.stats.commands++
     command.run(call)

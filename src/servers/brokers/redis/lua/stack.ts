@@ -4,7 +4,7 @@ import { JSON_NULL, raise, type LuaTable, type LuaValue, type Spend } from './va
 
 const TYPES = ['nil', 'boolean', 'userdata', 'number', 'string', 'table', 'function', 'userdata', 'thread']
 /** A little more than cjson's limit, so that cjson reports its own. */
-const DEEPEST = 1100
+const MAX_DEPTH = 1100
 /** What it costs to move a value, in instructions. Each 8 bytes of a string add one. */
 const VALUE = 10
 
@@ -33,7 +33,7 @@ export class Stack {
     const address = api.lua_topointer(state, index)
     const known = seen.get(address)
     if (known) return known
-    if (depth > DEEPEST || !api.lua_checkstack(state, 2)) raise('reached lua stack limit')
+    if (depth > MAX_DEPTH || !api.lua_checkstack(state, 2)) raise('reached lua stack limit')
     const table: LuaTable = new Map()
     seen.set(address, table)
     api.lua_pushnil(state)

@@ -1,9 +1,17 @@
-import { floatBytes, floatOf, integerBytes, integerOf } from './binary.ts'
-import { badArgument, numberIn, raise, textIn, type HostFunction, type Library, type LuaValue } from './values.ts'
+import { encodeFloat, decodeFloat, encodeInteger, decodeInteger } from './binary.ts'
+import {
+  badArgument,
+  checkNumberArg,
+  raise,
+  checkStringArg,
+  type HostFunction,
+  type Library,
+  type LuaValue,
+} from './values.ts'
 
 /** The sizes on a 64-bit machine, by the lower-case letter. */
 const SIZES: Record<string, number> = { b: 1, h: 2, i: 4, l: 8, t: 8, f: 4, d: 8, x: 1, c: 1, s: 0 }
-const MOST_BYTES = 32
+const MAX_INTEGER_BYTES = 32
 
 interface Field {
   letter: string
@@ -14,7 +22,7 @@ interface Field {
 
 function fieldsOf(format: LuaValue | undefined, name: string): Field[] {
   let isBig = false
-  return [...textIn(format, 1, name).matchAll(/[iIc]\d+|[^ ]/g)].flatMap(([option]): Field[] => {
+  return [...checkStringArg(format, 1, name).matchAll(/[iIc]\d+|[^ ]/g)].flatMap(([option]): Field[] => {
     const letter = option[0]!
     if (letter === '<' || letter === '>') {
       isBig = letter === '>'
@@ -23,7 +31,8 @@ function fieldsOf(format: LuaValue | undefined, name: string): Field[] {
     if (letter === '!') raise("a lab's Redis has no alignment (!) in struct: pad with x")
     if (!'bBhHiIlLTfdxcs'.includes(letter)) badArgument(1, name, `invalid format option '${letter}'`)
     const size = option.length > 1 ? Number(option.slice(1)) : SIZES[letter.toLowerCase()]!
-    if (letter !== 'c' && size > MOST_BYTES) raise(`integral size ${size} is larger than limit of ${MOST_BYTES}`)
+    if (letter !== 'c' && size > MAX_INTEGER_BYTES)
+      raise(`integral size ${size} is larger than limit of ${MAX_INTEGER_BYTES}`)
     return [{ letter, size, ordered: isBig ? (bytes) => bytes : (bytes) => bytes.split('').reverse().join('') }]
   })
 }
@@ -34,8 +43,10 @@ const pack: HostFunction = (format, ...values) => {
     if (letter === 'x') return '\0'
     const value = values[used++]
     if (letter !== 'c' && letter !== 's')
-      return ordered(('fd'.includes(letter) ? floatBytes : integerBytes)(numberIn(value, used + 1, 'pack'), size))
-    const text = textIn(value, used + 1, 'pack')
+      return ordered(
+        ('fd'.includes(letter) ? encodeFloat : encodeInteger)(checkNumberArg(value, used + 1, 'pack'), size),
+      )
+    const text = checkStringArg(value, used + 1, 'pack')
     if (text.length < size) badArgument(used + 2, 'pack', 'string too short')
     return letter === 's' ? `${text}\0` : text.slice(0, size || text.length)
   })
@@ -43,8 +54,8 @@ const pack: HostFunction = (format, ...values) => {
 }
 
 const unpack: HostFunction = (format, data, start) => {
-  const text = textIn(data, 2, 'unpack')
-  let at = numberIn(start ?? 1, 3, 'unpack') - 1
+  const text = checkStringArg(data, 2, 'unpack')
+  let at = checkNumberArg(start ?? 1, 3, 'unpack') - 1
   if (!(at >= 0)) badArgument(3, 'unpack', 'offset must be 1 or greater')
   const take = (size: number): string =>
     size >= 0 && at + size <= text.length
@@ -59,8 +70,8 @@ const unpack: HostFunction = (format, data, start) => {
     } else if (letter === 'c') {
       const length = size || values.pop()
       values.push(typeof length === 'number' ? take(length) : raise("format 'c0' needs a previous size"))
-    } else if ('fd'.includes(letter)) values.push(floatOf(ordered(take(size))))
-    else values.push(integerOf(ordered(take(size)), letter === letter.toLowerCase()))
+    } else if ('fd'.includes(letter)) values.push(decodeFloat(ordered(take(size))))
+    else values.push(decodeInteger(ordered(take(size)), letter === letter.toLowerCase()))
   }
   return [...values, at + 1]
 }

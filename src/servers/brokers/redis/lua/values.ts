@@ -35,10 +35,10 @@ export const raise = (value: LuaValue): never => {
   throw new LuaError(value)
 }
 
-export const listOf = (values: readonly LuaValue[]): LuaTable => new Map(values.map((value, i) => [i + 1, value]))
-export const tableOf = (key: string, value: LuaValue): LuaTable => new Map([[key, value]])
+export const toLuaList = (values: readonly LuaValue[]): LuaTable => new Map(values.map((value, i) => [i + 1, value]))
+export const singleEntryTable = (key: string, value: LuaValue): LuaTable => new Map([[key, value]])
 
-export function typeOf(value: LuaValue | undefined): string {
+export function getLuaTypeName(value: LuaValue | undefined): string {
   if (value === undefined) return 'no value'
   if (value === null) return 'nil'
   return value instanceof Map ? 'table' : typeof value === 'object' ? value.type : typeof value
@@ -48,19 +48,23 @@ export const badArgument = (position: number, name: string, why: string): never 
   raise(`bad argument #${position} to '${name}' (${why})`)
 
 /** Reads an argument as `luaL_checknumber` does. */
-export function numberIn(value: LuaValue | undefined, position: number, name: string): number {
+export function checkNumberArg(value: LuaValue | undefined, position: number, name: string): number {
   const number = typeof value === 'string' ? readDouble(value.trim()) : value
-  return typeof number === 'number' ? number : badArgument(position, name, `number expected, got ${typeOf(value)}`)
+  return typeof number === 'number'
+    ? number
+    : badArgument(position, name, `number expected, got ${getLuaTypeName(value)}`)
 }
 
 /** Reads an argument as `luaL_checkstring` does. */
-export function textIn(value: LuaValue | undefined, position: number, name: string): string {
-  if (typeof value === 'number') return numberText(value)
-  return typeof value === 'string' ? value : badArgument(position, name, `string expected, got ${typeOf(value)}`)
+export function checkStringArg(value: LuaValue | undefined, position: number, name: string): string {
+  if (typeof value === 'number') return formatLuaNumber(value)
+  return typeof value === 'string'
+    ? value
+    : badArgument(position, name, `string expected, got ${getLuaTypeName(value)}`)
 }
 
 /** Formats a number as Lua does: %.14g. */
-export function numberText(value: number): string {
+export function formatLuaNumber(value: number): string {
   if (!Number.isFinite(value)) return Number.isNaN(value) ? 'nan' : value > 0 ? 'inf' : '-inf'
   if (Object.is(value, -0)) return '-0'
   const [mantissa = '', exponent = ''] = value.toExponential(13).split('e')

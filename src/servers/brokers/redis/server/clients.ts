@@ -1,5 +1,5 @@
 import { stopWaiting } from '../keys/blocking.ts'
-import { placeKey, type Broker, type Client } from '../state.ts'
+import { formatDbKey, type Broker, type Client } from '../state.ts'
 import { newRequests } from '../wire/requests.ts'
 import { unsubscribe } from './subscriptions.ts'
 import { setting } from './config.ts'
@@ -39,7 +39,7 @@ export function newClient({ io, state }: Broker, fd: number, port: number): Clie
 }
 
 /** Removes all traces of a connection: its subscriptions, the keys that it waits for and those that it watches. */
-export function forget(broker: Broker, client: Client): void {
+export function removeClient(broker: Broker, client: Client): void {
   broker.state.clients.delete(client.fd)
   stopWaiting(broker, client)
   unwatch(broker, client)
@@ -49,9 +49,9 @@ export function forget(broker: Broker, client: Client): void {
 
 export function unwatch({ state }: Broker, client: Client): void {
   for (const place of client.watched) {
-    const watchers = state.watchers.get(placeKey(place))
+    const watchers = state.watchers.get(formatDbKey(place))
     watchers?.delete(client.fd)
-    if (watchers?.size === 0) state.watchers.delete(placeKey(place))
+    if (watchers?.size === 0) state.watchers.delete(formatDbKey(place))
   }
   client.watched = []
   client.touched = false

@@ -1,4 +1,4 @@
-import { bytesOf } from '../../../../contract/files.ts'
+import { toFileBytes } from '../../../../contract/files.ts'
 import type { ProcessSpec } from '../../../../contract/process.ts'
 import { ServerExit } from '../../../server.ts'
 import { fromText } from '../wire/text.ts'
@@ -137,7 +137,7 @@ function readSavePoints(text: string): SavePoint[] | null {
   }))
 }
 
-export const has = (name: string): boolean => name in SETTINGS
+export const isKnownSetting = (name: string): boolean => name in SETTINGS
 export const isFixed = (name: string): boolean => SETTINGS[name]?.fixed === true
 export const settingNames = (): string[] => Object.keys(SETTINGS)
 export const setting = (config: Config, name: string): string => config.get(name) ?? SETTINGS[name]!.default
@@ -220,7 +220,7 @@ function takeFile(config: Config, spec: ProcessSpec, path: string): void {
     throw new ServerExit(
       `*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***\nCan't open config file '${path}': No such file or directory`,
     )
-  const text = new TextDecoder().decode(bytesOf(content))
+  const text = new TextDecoder().decode(toFileBytes(content))
   let saves = 0
   for (const [number, line] of text.split('\n').entries()) {
     const [key = '', ...values] = line.trim().split(/\s+/)
@@ -237,7 +237,7 @@ function takeFile(config: Config, spec: ProcessSpec, path: string): void {
 }
 
 function takeSetting(config: Config, name: string, value: string, line: string): void {
-  const problem = !has(name)
+  const problem = !isKnownSetting(name)
     ? 'Bad directive or wrong number of arguments'
     : setSetting(config, name, fromText(value))
       ? null

@@ -1,10 +1,10 @@
-import { idText } from '../data/stream.ts'
+import { formatStreamId } from '../data/stream.ts'
 import type { Snapshot, Value } from '../data/values.ts'
 import { put, setExpiry } from '../keys/keyspace.ts'
 import type { Broker, Redis } from '../state.ts'
 import { emitDropped } from '../events/messages.ts'
 import { isOn, setting } from './config.ts'
-import { snapshotOf } from './saving.ts'
+import { takeSnapshot } from './saving.ts'
 
 /**
  * [B2] The data that the next start finds. The append-only file has every answered command, because it is written
@@ -24,7 +24,7 @@ interface Lost {
 }
 
 export function toDisk(state: Redis, orderly: boolean): Disk {
-  const now = snapshotOf(state)
+  const now = takeSnapshot(state)
   const savesAtEnd = orderly && setting(state.config, 'save') !== ''
   const snapshot = savesAtEnd ? now : state.saving.snapshot
   const appended = isOn(state.config, 'appendonly') ? now : null
@@ -41,7 +41,9 @@ function lostSince(now: Snapshot, kept: Snapshot | null): Lost[] {
 
 function messagesIn(channel: string, value: Value): Lost[] {
   if (value.type === 'list') return value.items.map(({ message }) => ({ channel, message, id: null }))
-  return value.type === 'stream' ? value.entries.map(({ message, id }) => ({ channel, message, id: idText(id) })) : []
+  return value.type === 'stream'
+    ? value.entries.map(({ message, id }) => ({ channel, message, id: formatStreamId(id) }))
+    : []
 }
 
 /** Loads the append-only file if that is on, otherwise the snapshot without the keys that have expired since. */

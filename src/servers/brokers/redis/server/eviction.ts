@@ -1,5 +1,5 @@
-import { keysOf, type Found } from '../commands/command.ts'
-import { decayed, evict } from '../keys/keyspace.ts'
+import { extractKeys, type ResolvedCommand } from '../commands/command.ts'
+import { decayLfuCounter, evict } from '../keys/keyspace.ts'
 import type { Broker, Call, Db, Entry } from '../state.ts'
 import { toText } from '../wire/text.ts'
 import { setting, settingNumber } from './config.ts'
@@ -9,7 +9,8 @@ const EMPTY_SERVER = 860_000
 const PER_CLIENT = 2000
 
 /** used_memory as maxmemory counts it, without pending output. */
-export const memoryOf = ({ state }: Broker): number => EMPTY_SERVER + state.used + PER_CLIENT * state.clients.size
+export const computeUsedMemory = ({ state }: Broker): number =>
+  EMPTY_SERVER + state.used + PER_CLIENT * state.clients.size
 
 interface Candidate {
   db: Db
@@ -24,13 +25,13 @@ interface Candidate {
 export function makeRoom(broker: Broker): boolean {
   const { state } = broker
   const most = settingNumber(state.config, 'maxmemory')
-  if (most === 0 || memoryOf(broker) <= most) return true
+  if (most === 0 || computeUsedMemory(broker) <= most) return true
   const policy = setting(state.config, 'maxmemory-policy')
   if (policy === 'noeviction') return false
   const ranked = candidates(broker, policy).sort((a, b) => a.rank - b.rank)
   for (const { db, key } of ranked) {
     evict(broker, db, key, `evicted: memory is used up (${policy})`)
-    if (memoryOf(broker) <= most) return true
+    if (computeUsedMemory(broker) <= most) return true
   }
   return false
 }
@@ -51,22 +52,22 @@ function candidates(broker: Broker, policy: string): Candidate[] {
 function rankOf({ io }: Broker, policy: string, entry: Entry, expireAt: number): number {
   if (policy.endsWith('random')) return io.dice()
   if (policy.endsWith('ttl')) return expireAt
-  return policy.endsWith('lfu') ? decayed(entry, io.now) : entry.usedAt
+  return policy.endsWith('lfu') ? decayLfuCounter(entry, io.now) : entry.usedAt
 }
 
 export const OUT_OF_MEMORY = "OOM command not allowed when used memory > 'maxmemory'."
 
-export const isHungry = (found: Found | string): boolean =>
+export const isDenyOom = (found: ResolvedCommand | string): boolean =>
   typeof found !== 'string' && found.command.flags.includes('denyoom')
 
 /** [F32] Whether a fault has filled the memory, for this key or for all. */
-export function isFull({ io, args, client }: Call, found: Found): boolean {
+export function isFull({ io, args, client }: Call, found: ResolvedCommand): boolean {
   const [fault] = io
     .faults('full_queue')
     .filter(
       ({ spec }) =>
-        isHungry(found) &&
-        (spec.channel === undefined || keysOf(found.command, args).some((key) => toText(key) === spec.channel)),
+        isDenyOom(found) &&
+        (spec.channel === undefined || extractKeys(found.command, args).some((key) => toText(key) === spec.channel)),
     )
   if (fault) io.hit(fault.id, `${found.name} is refused: no memory is left`, client.fd)
   return fault !== undefined

@@ -1,12 +1,12 @@
-import type { Found } from '../commands/command.ts'
-import { lookUp } from '../commands/table.ts'
+import type { ResolvedCommand } from '../commands/command.ts'
+import { lookUpCommand } from '../commands/table.ts'
 import { peek } from '../keys/keyspace.ts'
 import type { Broker, Call, Client } from '../state.ts'
 import { emitError } from '../events/messages.ts'
 import { Fail, fail, Reply } from '../wire/reply.ts'
 import { toText } from '../wire/text.ts'
 import { endTransaction } from './clients.ts'
-import { isFull, isHungry, makeRoom, OUT_OF_MEMORY } from './eviction.ts'
+import { isFull, isDenyOom, makeRoom, OUT_OF_MEMORY } from './eviction.ts'
 import { drop, write } from './output.ts'
 
 /** The commands that a RESP2 subscriber may send. */
@@ -30,8 +30,8 @@ export function execute(broker: Broker, client: Client, args: string[]): void {
     emitError(broker, client.fd, 'CLOSED this is HTTP: the connection was closed')
     return drop(broker, client, 'close')
   }
-  const call = callOf(broker, client, args)
-  const found = lookUp(args)
+  const call = createCall(broker, client, args)
+  const found = lookUpCommand(args)
   const refusal = typeof found === 'string' ? found : refusalOf(call, found)
   if (typeof found === 'string' || refusal !== null) {
     if (client.queued !== null) client.spoiled = true
@@ -46,7 +46,7 @@ export function execute(broker: Broker, client: Client, args: string[]): void {
   finish(call)
 }
 
-export const callOf = (broker: Broker, client: Client, args: string[]): Call => ({
+export const createCall = (broker: Broker, client: Client, args: string[]): Call => ({
   ...broker,
   client,
   args,
@@ -57,13 +57,13 @@ export const callOf = (broker: Broker, client: Client, args: string[]): Call => 
 })
 
 /** Why a valid command may not run now. */
-function refusalOf(call: Call, found: Found): string | null {
+function refusalOf(call: Call, found: ResolvedCommand): string | null {
   const { client } = call
   const name = found.name.split('|', 1)[0]!
   if (!client.authenticated && !found.command.flags.includes('noauth')) return 'NOAUTH Authentication required.'
   const needsMemory =
-    isHungry(found) ||
-    (name === 'exec' && client.queued !== null && client.queued.some((args) => isHungry(lookUp(args)))) ||
+    isDenyOom(found) ||
+    (name === 'exec' && client.queued !== null && client.queued.some((args) => isDenyOom(lookUpCommand(args)))) ||
     (client.queued !== null && !NOT_QUEUED.has(name))
   if (!makeRoom(call) && needsMemory) return OUT_OF_MEMORY
   if (isFull(call, found)) return OUT_OF_MEMORY
@@ -84,7 +84,7 @@ function answerError(call: Call, words: string): void {
 }
 
 /** Runs a command. A failure becomes an error in the answer. */
-function run(call: Call, { command }: Found): void {
+function run(call: Call, { command }: ResolvedCommand): void {
   try {
     command.run(call)
   } catch (error) {
@@ -111,8 +111,8 @@ function exec(call: Call): void {
   if (touched) return reply.nullArray()
   reply.array(queued.length)
   for (const args of queued) {
-    const inner: Call = { ...callOf(call, client, args), canWait: false, wrote: call.wrote }
-    run(inner, lookUp(args) as Found)
+    const inner: Call = { ...createCall(call, client, args), canWait: false, wrote: call.wrote }
+    run(inner, lookUpCommand(args) as ResolvedCommand)
     reply.text += inner.reply.text
     reply.resp = client.resp
   }

@@ -1,5 +1,5 @@
 import { setting, settingNumber, VERSION } from './config.ts'
-import { memoryOf } from './eviction.ts'
+import { computeUsedMemory } from './eviction.ts'
 import type { Broker, Db } from '../state.ts'
 
 type Section = (broker: Broker) => Record<string, string | number>
@@ -35,7 +35,7 @@ const clients: Section = ({ state }) => ({
 })
 
 const memory: Section = (broker) => {
-  const used = memoryOf(broker)
+  const used = computeUsedMemory(broker)
   const most = settingNumber(broker.state.config, 'maxmemory')
   return {
     used_memory: used,

@@ -2,7 +2,7 @@ import { SECOND } from '../../../../lib/time.ts'
 import type { Broker, Client } from '../state.ts'
 import { emitError } from '../events/messages.ts'
 import { toBytes } from '../wire/text.ts'
-import { forget } from './clients.ts'
+import { removeClient } from './clients.ts'
 import { outputLimit } from './config.ts'
 
 /** The most bytes given to the link at once. The link reports when it has accepted them. */
@@ -75,13 +75,13 @@ function checkLimit(broker: Broker, client: Client): void {
   }
 }
 
-export function softLimitOver(broker: Broker, fd: number): void {
+export function onSoftLimitTimer(broker: Broker, fd: number): void {
   const client = broker.state.clients.get(fd)
   if (client) checkLimit(broker, client)
 }
 
 /** Ends a connection and drops its pending output. */
 export function drop(broker: Broker, client: Client, how: 'close' | 'abort'): void {
-  forget(broker, client)
+  removeClient(broker, client)
   broker.io[how](client.fd)
 }

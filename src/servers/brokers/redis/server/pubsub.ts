@@ -1,6 +1,6 @@
 import type { Broker, Client } from '../state.ts'
 import { emit, emitProduced } from '../events/messages.ts'
-import { fits } from '../wire/glob.ts'
+import { matchesGlob } from '../wire/glob.ts'
 import { Reply } from '../wire/reply.ts'
 import { write } from './output.ts'
 
@@ -45,7 +45,7 @@ function listenersOf({ state }: Broker, channel: string): Listener[] {
     }
   }
   add(state.channels.get(channel) ?? [], null)
-  for (const [pattern, fds] of state.patterns) if (fits(pattern, channel)) add(fds, pattern)
+  for (const [pattern, fds] of state.patterns) if (matchesGlob(pattern, channel)) add(fds, pattern)
   return found
 }
 

@@ -6,7 +6,7 @@ import { savePoints, setting } from './config.ts'
 /** How long a child process takes to write a snapshot. The server continues meanwhile. */
 const WRITING = 20 * MS
 
-export const snapshotOf = (state: Pick<Redis, 'dbs' | 'messages'>): Snapshot => ({
+export const takeSnapshot = (state: Pick<Redis, 'dbs' | 'messages'>): Snapshot => ({
   keys: state.dbs.flatMap(keysIn),
   messages: state.messages,
 })
@@ -18,7 +18,7 @@ const keysIn = (db: Db): Snapshot['keys'] =>
 export function startSave(broker: Broker, background: boolean): void {
   const { io, state } = broker
   const { saving } = state
-  saving.writing = structuredClone(snapshotOf(state))
+  saving.writing = structuredClone(takeSnapshot(state))
   saving.dirty = 0
   if (background) io.at(io.now + WRITING, { saved: true })
   else saveDone(broker)

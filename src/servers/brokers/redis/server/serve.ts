@@ -1,12 +1,12 @@
-import type { Found } from '../commands/command.ts'
-import { lookUp } from '../commands/table.ts'
-import { stopWaiting, waitersFor } from '../keys/blocking.ts'
-import type { Broker, Call, Client, Place } from '../state.ts'
+import type { ResolvedCommand } from '../commands/command.ts'
+import { lookUpCommand } from '../commands/table.ts'
+import { stopWaiting, listBlockedClients } from '../keys/blocking.ts'
+import type { Broker, Call, Client, DbKey } from '../state.ts'
 import { emitError } from '../events/messages.ts'
 import { Fail, Reply, WRONG_TYPE } from '../wire/reply.ts'
-import { nextCommand, ProtocolError, waiting } from '../wire/requests.ts'
+import { nextCommand, ProtocolError, countBufferedBytes } from '../wire/requests.ts'
 import { settingNumber } from './config.ts'
-import { callOf, execute, finish } from './execute.ts'
+import { createCall, execute, finish } from './execute.ts'
 import { drop, flushAll, write } from './output.ts'
 import { considerSave } from './saving.ts'
 
@@ -44,7 +44,7 @@ function next(broker: Broker, client: Client): string[] | null {
 
 /** Closes a connection with too many bytes of unread commands. */
 export function checkQuery(broker: Broker, client: Client): void {
-  if (waiting(client.requests) <= settingNumber(broker.state.config, 'client-query-buffer-limit')) return
+  if (countBufferedBytes(client.requests) <= settingNumber(broker.state.config, 'client-query-buffer-limit')) return
   emitError(broker, client.fd, 'CLOSED the query buffer limit is reached')
   drop(broker, client, 'close')
 }
@@ -55,16 +55,16 @@ function serveReady(broker: Broker): void {
   for (;;) {
     const place = state.ready.shift()
     if (place === undefined) return unblockAll(broker)
-    for (const client of waitersFor(broker, place)) lookAgain(broker, client, place)
+    for (const client of listBlockedClients(broker, place)) lookAgain(broker, client, place)
   }
 }
 
 /** Runs the command of a waiting client again. It gets its answer or continues to wait. */
-function lookAgain(broker: Broker, client: Client, place: Place): void {
+function lookAgain(broker: Broker, client: Client, place: DbKey): void {
   const waited = client.waiting
   if (waited === null) return
-  const call: Call = callOf(broker, client, waited.args)
-  const found = lookUp(waited.args) as Found
+  const call: Call = createCall(broker, client, waited.args)
+  const found = lookUpCommand(waited.args) as ResolvedCommand
   try {
     found.command.run(call)
   } catch (error) {
@@ -84,7 +84,7 @@ function lookAgain(broker: Broker, client: Client, place: Place): void {
  * Why a client cannot wait any longer; null if it can. A client that reads a group gets an error when the stream or
  * group is deleted. One that waits for a list continues to wait, whatever the key contains now.
  */
-function whyOver({ state, client }: Call, { name }: Found, words: string, { key }: Place): string | null {
+function whyOver({ state, client }: Call, { name }: ResolvedCommand, words: string, { key }: DbKey): string | null {
   if (name !== 'xreadgroup') return null
   if (words === WRONG_TYPE) return words
   return state.dbs[client.db]!.keys.has(key)
@@ -125,7 +125,7 @@ function unblockAll(broker: Broker): void {
  * Finishes a step: clients that have waited continue with the commands that they sent meanwhile, and all answers are
  * sent.
  */
-export function settle(broker: Broker): void {
+export function finishStep(broker: Broker): void {
   const { state } = broker
   serveReady(broker)
   for (let fd = state.awake.shift(); fd !== undefined; fd = state.awake.shift()) {

@@ -2,7 +2,7 @@
  * Whether a text matches a pattern of KEYS, SCAN, PSUBSCRIBE or CONFIG GET: * ? [a-c] [^a], and \ to escape any of
  * these.
  */
-export function fits(pattern: string, text: string): boolean {
+export function matchesGlob(pattern: string, text: string): boolean {
   let p = 0
   let t = 0
   // The position of the last star, and of the end of the text that it has matched.

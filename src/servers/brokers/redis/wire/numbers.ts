@@ -35,7 +35,7 @@ export function readDouble(text: string): number | null {
 const finite = (value: number): number | null => (Number.isFinite(value) ? value : null)
 
 /** Formats a score as Redis 7.0 does: %.17g. */
-export function doubleText(value: number): string {
+export function formatDouble(value: number): string {
   if (value === Infinity) return 'inf'
   if (value === -Infinity) return '-inf'
   if (Number.isSafeInteger(value)) return Object.is(value, -0) ? '-0' : String(value)

@@ -1,4 +1,4 @@
-import { doubleText } from './numbers.ts'
+import { formatDouble } from './numbers.ts'
 
 /** Builds an answer in RESP2, or in RESP3 once a client has asked for it. */
 export class Reply {
@@ -47,7 +47,7 @@ export class Reply {
     this.text += this.resp === 3 ? `>${length}\r\n` : `*${length}\r\n`
   }
   double(value: number): void {
-    this.resp === 3 ? (this.text += `,${doubleText(value)}\r\n`) : this.bulk(doubleText(value))
+    this.resp === 3 ? (this.text += `,${formatDouble(value)}\r\n`) : this.bulk(formatDouble(value))
   }
   boolean(value: boolean): void {
     this.resp === 3 ? (this.text += value ? '#t\r\n' : '#f\r\n') : this.int(Number(value))

@@ -19,16 +19,16 @@ export interface Requests {
 /** Thrown for bytes that are not valid RESP. The connection ends after the error is sent. */
 export class ProtocolError extends Error {}
 
-const INLINE_MOST = 64 * 1024
+const MAX_INLINE_BYTES = 64 * 1024
 const INT_MAX = 2 ** 31 - 1
 const [CR, LF, STAR, DOLLAR] = [13, 10, 42, 36]
 
 export const newRequests = (): Requests => ({ bytes: new Uint8Array(0), start: 0, end: 0, left: 0, args: [], bulk: -1 })
 
-export const waiting = ({ start, end }: Requests): number => end - start
+export const countBufferedBytes = ({ start, end }: Requests): number => end - start
 
 /** Adds received bytes. The buffer doubles when it is full, so that a long argument is not copied often. */
-export function take(requests: Requests, more: Uint8Array): void {
+export function appendChunk(requests: Requests, more: Uint8Array): void {
   const { start, end, bytes } = requests
   if (start === end && requests.left === 0 && requests.bulk < 0) {
     Object.assign(requests, { bytes: more, start: 0, end: more.length })
@@ -101,7 +101,7 @@ function findEnd({ bytes, start, end }: Requests, tooLong: string): number {
   const found = bytes.indexOf(CR, start)
   const isThere = found >= 0 && found < end
   if (isThere && found + 1 < end) return found
-  if (!isThere && end - start > INLINE_MOST) throw new ProtocolError(tooLong)
+  if (!isThere && end - start > MAX_INLINE_BYTES) throw new ProtocolError(tooLong)
   return -1
 }
 
@@ -109,7 +109,7 @@ function inline(requests: Requests): string[] | null {
   const { bytes, start, end } = requests
   const found = bytes.subarray(start, end).indexOf(LF)
   if (found < 0) {
-    if (end - start > INLINE_MOST) throw new ProtocolError('too big inline request')
+    if (end - start > MAX_INLINE_BYTES) throw new ProtocolError('too big inline request')
     return null
   }
   const stop = start + found

@@ -1,4 +1,4 @@
-import { textOf } from '../../../payload.ts'
+import { decodeUtf8 } from '../../../payload.ts'
 
 /**
  * Values are byte strings with one character, 0 to 255, for each byte. They compare like bytes, can be keys of maps and
@@ -41,7 +41,7 @@ const encoder = new TextEncoder()
 /** Converts text to its UTF-8 bytes. */
 export const fromText = (text: string): string => (isAscii(text) ? text : fromBytes(encoder.encode(text)))
 /** Converts bytes to readable text. */
-export const toText = (bytes: string): string => (isAscii(bytes) ? bytes : textOf(toBytes(bytes)))
+export const toText = (bytes: string): string => (isAscii(bytes) ? bytes : decodeUtf8(toBytes(bytes)))
 
 const isAscii = (text: string): boolean => /^[\0-\x7f]*$/.test(text)
 

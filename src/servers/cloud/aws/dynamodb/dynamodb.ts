@@ -20,11 +20,11 @@ import { commit } from './calls/write.ts'
 import { writeUsage } from './data/capacity.ts'
 import { find } from './data/sorted.ts'
 import { indexChanges } from './data/table.ts'
-import { expired, nextDeletion } from './data/time-to-live.ts'
+import { listExpiredKeys, nextDeletion } from './data/time-to-live.ts'
 import { DynamoError } from './error.ts'
-import type { DynamoState, Surroundings } from './state.ts'
+import type { DynamoState, CallContext } from './state.ts'
 
-type Operation = (state: DynamoState, input: Input, around: Surroundings) => object
+type Operation = (state: DynamoState, input: Input, around: CallContext) => object
 
 /** The calls of the targets DynamoDB_20120810 and DynamoDBStreams_20120810. */
 const OPERATIONS: Readonly<Record<string, Operation>> = {
@@ -60,7 +60,7 @@ export const operationNames: readonly string[] = Object.keys(OPERATIONS)
 const hasOperation = (name: string): boolean => Object.hasOwn(OPERATIONS, name)
 
 /** Answers a call: `input` is the decoded JSON of its body, the result that of the answer. Throws DynamoError. */
-export function dynamodb(state: DynamoState, operation: string, input: unknown, around: Surroundings): object {
+export function dynamodb(state: DynamoState, operation: string, input: unknown, around: CallContext): object {
   if (!hasOperation(operation))
     throw new DynamoError('UnknownOperationException', `A lab's DynamoDB does not have the call ${operation}.`)
   return OPERATIONS[operation]!(state, new Input(input), { ...around, now: Math.floor(around.now) })
@@ -75,7 +75,7 @@ export function nextExpiry(state: DynamoState): number | null {
 /** Deletes the items whose time to live is over. */
 export function deleteExpired(state: DynamoState, now: number): void {
   for (const table of state.tables.values()) {
-    for (const key of expired(table, now)) {
+    for (const key of listExpiredKeys(table, now)) {
       const old = find(table.rows, key)
       const changes = indexChanges(table, old, undefined)
       commit(state, { table, old, changes, usage: writeUsage(old, undefined, changes) }, now, true)

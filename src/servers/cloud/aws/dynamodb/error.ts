@@ -16,7 +16,7 @@ export const malformed = (message: string): DynamoError => new DynamoError('Seri
 const ENVELOPE = '1 validation error detected: '
 
 /** Calls that write one item word their complaints about the request itself in this way. The others do not. */
-export function enveloped<T>(read: () => T): T {
+export function wrapValidationErrors<T>(read: () => T): T {
   try {
     return read()
   } catch (error) {

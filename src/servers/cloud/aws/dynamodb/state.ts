@@ -12,7 +12,7 @@ export interface DynamoState {
 }
 
 /** What a call needs besides its parameters. */
-export interface Surroundings {
+export interface CallContext {
   /** In ms since 1970. */
   now: number
   region: string
@@ -23,7 +23,7 @@ export interface Surroundings {
 
 export const newState = (): DynamoState => ({ tables: new Map(), streams: new Map(), transactions: new Map() })
 
-export function tableOf(state: DynamoState, name: string): Table {
+export function requireTable(state: DynamoState, name: string): Table {
   const table = state.tables.get(nameIn(name))
   if (!table) throw new DynamoError('ResourceNotFoundException', 'Requested resource not found')
   return table

@@ -1,17 +1,17 @@
-import { jsonOf } from '../protocol/json.ts'
+import { toAwsJson } from '../protocol/json.ts'
 import { call, type Outcome } from '../../../http/call.ts'
-import { bytesOf } from '../../../payload.ts'
-import { AwsError, LATER, type Answered, type At, type Input } from '../service.ts'
-import { functionIn } from './invoke.ts'
+import { encodeUtf8 } from '../../../payload.ts'
+import { AwsError, LATER, type DeferredAnswer, type OperationContext, type Input } from '../service.ts'
+import { requireFunctionName } from './invoke.ts'
 
 /**
  * Reserves concurrency for a function while the lab runs; null removes the reservation. The function's platform has to
  * know as well.
  */
-function change(at: At, name: string, reserved: number | null): typeof LATER {
+function change(at: OperationContext, name: string, reserved: number | null): typeof LATER {
   const { reserved: _, ...settings } = at.state.functions[name]!
   at.state.functions = { ...at.state.functions, [name]: { ...settings, ...(reserved === null ? {} : { reserved }) } }
-  const body = bytesOf(jsonOf({ ReservedConcurrentExecutions: reserved }))
+  const body = encodeUtf8(toAwsJson({ ReservedConcurrentExecutions: reserved }))
   const url = `http://${name}:8080/2017-10-31/functions/${name}/concurrency`
   call(
     at.io,
@@ -30,10 +30,10 @@ function change(at: At, name: string, reserved: number | null): typeof LATER {
 
 /** Source: https://docs.aws.amazon.com/lambda/latest/api/API_PutFunctionConcurrency.html */
 export function putConcurrency(
-  at: At,
+  at: OperationContext,
   { FunctionName: given, ReservedConcurrentExecutions: reserved }: Input,
 ): typeof LATER {
-  const name = functionIn(at, given)
+  const name = requireFunctionName(at, given)
   if (typeof reserved !== 'number' || !Number.isInteger(reserved) || reserved < 0)
     throw new AwsError('InvalidParameterValueException', 'ReservedConcurrentExecutions must be 0 or more')
   const others = Object.entries(at.state.functions).reduce(
@@ -49,10 +49,10 @@ export function putConcurrency(
   return change(at, name, reserved)
 }
 
-export const deleteConcurrency = (at: At, { FunctionName: given }: Input): typeof LATER =>
-  change(at, functionIn(at, given), null)
+export const deleteConcurrency = (at: OperationContext, { FunctionName: given }: Input): typeof LATER =>
+  change(at, requireFunctionName(at, given), null)
 
-export const concurrencyChanged = (fd: number | null, reserved: number | null, outcome: Outcome): Answered =>
+export const concurrencyChanged = (fd: number | null, reserved: number | null, outcome: Outcome): DeferredAnswer =>
   'status' in outcome && outcome.status < 300
     ? { fd, result: reserved === null ? {} : { ReservedConcurrentExecutions: reserved } }
     : { fd, result: new AwsError('ServiceException', 'The function is not running.', { status: 500 }) }

@@ -1,35 +1,38 @@
 import { toBase64 } from '../../../../lib/base64.ts'
-import { headerOf } from '../../../../protocols/http/header.ts'
+import { getHeader } from '../../../../protocols/http/header.ts'
 import { call, type Outcome } from '../../../http/call.ts'
-import { bytesOf } from '../../../payload.ts'
-import { arnOf } from '../ids.ts'
-import { isStopped, lineageHeaders, lineageOf } from '../lineage.ts'
-import { AwsError, LATER, type Answered, type At, type Input, type Output } from '../service.ts'
+import { encodeUtf8 } from '../../../payload.ts'
+import { formatArn } from '../ids.ts'
+import { isStopped, lineageHeaders, readLineage } from '../lineage.ts'
+import { AwsError, LATER, type DeferredAnswer, type OperationContext, type Input, type Output } from '../service.ts'
 
 /** A function of the lab takes requests at its own address. */
 export const invocationUrl = (name: string): string => `http://${name}:8080/2015-03-31/functions/${name}/invocations`
 /** Longer than any function may run. */
 export const TIMEOUT = 960_000
 /** Source: https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html */
-const MOST_BODY = 6 * 1024 * 1024
+const MAX_BODY_BYTES = 6 * 1024 * 1024
 
 /** The function's name in what callers may give: a name, an ARN or a part of one, with or without a version. */
 export const functionName = (given: string): string =>
   /^(?:arn:[\w-]+:lambda:[\w-]+:)?(?:\d+:)?(?:function:)?([\w-]+)(?::[\w$-]+)?$/.exec(given)?.[1] ?? given
 
 /** The same for a function of the lab. */
-export function functionIn({ state, region }: Pick<At, 'state' | 'region'>, given: unknown): string {
+export function requireFunctionName(
+  { state, region }: Pick<OperationContext, 'state' | 'region'>,
+  given: unknown,
+): string {
   const name = functionName(String(given))
   if (Object.hasOwn(state.functions, name)) return name
   throw new AwsError(
     'ResourceNotFoundException',
-    `Function not found: ${arnOf('lambda', region, state.account, `function:${name}`)}`,
+    `Function not found: ${formatArn('lambda', region, state.account, `function:${name}`)}`,
     { status: 404 },
   )
 }
 
 export function invoke(
-  at: At,
+  at: OperationContext,
   {
     FunctionName: given,
     InvocationType: type = 'RequestResponse',
@@ -38,7 +41,7 @@ export function invoke(
     Payload: payload,
   }: Input,
 ): Output | typeof LATER {
-  const [name, lineage] = [functionIn(at, given), lineageOf(at)]
+  const [name, lineage] = [requireFunctionName(at, given), readLineage(at)]
   if (isStopped(at, name, lineage)) {
     if (type === 'Event') return { StatusCode: 202 }
     throw new AwsError(
@@ -54,27 +57,27 @@ export function invoke(
     ...(log === 'Tail' ? { 'X-Amz-Log-Type': log } : {}),
     ...lineageHeaders(at, name, [lineage]),
   }
-  const body = payload instanceof Uint8Array ? payload : bytesOf(String(payload ?? ''))
+  const body = payload instanceof Uint8Array ? payload : encodeUtf8(String(payload ?? ''))
   call(
     at.io,
     at.state.calls,
-    { method: 'POST', url, headers, body, timeout: TIMEOUT, mostBody: MOST_BODY },
+    { method: 'POST', url, headers, body, timeout: TIMEOUT, mostBody: MAX_BODY_BYTES },
     { kind: 'invoke', fd: at.fd },
   )
   return LATER
 }
 
 /** Hands on what the function's platform says. */
-export function invoked(fd: number | null, outcome: Outcome): Answered {
+export function toInvokeAnswer(fd: number | null, outcome: Outcome): DeferredAnswer {
   if ('error' in outcome)
     return {
       fd,
       result: new AwsError('ServiceException', `The function is not running: ${outcome.error}`, { status: 500 }),
     }
   const { status, headers, body } = outcome
-  if (status >= 300) return { fd, result: refusal(status, headerOf(outcome, 'x-amzn-errortype'), body) }
-  const error = headerOf({ headers }, 'x-amz-function-error')
-  const log = headerOf({ headers }, 'x-amz-log-result')
+  if (status >= 300) return { fd, result: refusal(status, getHeader(outcome, 'x-amzn-errortype'), body) }
+  const error = getHeader({ headers }, 'x-amz-function-error')
+  const log = getHeader({ headers }, 'x-amz-log-result')
   return {
     fd,
     result: {
@@ -94,6 +97,6 @@ function refusal(status: number, code: string | undefined, body: string): AwsErr
       more,
     })
   } catch {
-    return new AwsError('ServiceException', `${status} ${toBase64(bytesOf(body.slice(0, 100)))}`, { status: 502 })
+    return new AwsError('ServiceException', `${status} ${toBase64(encodeUtf8(body.slice(0, 100)))}`, { status: 502 })
   }
 }

@@ -1,8 +1,14 @@
-import { arnOf, uuid } from '../ids.ts'
-import { AwsError, type At, type Input, type Output } from '../service.ts'
-import { numberOf, queueOf } from '../sqs/queue.ts'
-import { changeReading, filtersOf, shownReading, sourceStream, startReading } from '../streams/mapping.ts'
-import { functionIn } from './invoke.ts'
+import { formatArn, uuid } from '../ids.ts'
+import { AwsError, type OperationContext, type Input, type Output } from '../service.ts'
+import { getNumericAttribute, requireQueue } from '../sqs/queue.ts'
+import {
+  updateReaderSettings,
+  parseFilterCriteria,
+  describeReaderSettings,
+  sourceStream,
+  startStreamReader,
+} from '../streams/mapping.ts'
+import { requireFunctionName } from './invoke.ts'
 import type { Mapping } from './types.ts'
 
 const invalid = (message: string): AwsError => new AwsError('InvalidParameterValueException', message)
@@ -18,10 +24,10 @@ interface Settings {
   FilterCriteria?: { Filters?: { Pattern?: string }[] }
 }
 
-export function createMapping(at: At, input: Input): Output {
+export function createMapping(at: OperationContext, input: Input): Output {
   const { FunctionName: given, EventSourceArn: arn = '' } = input as Settings
   const { io, state } = at
-  const name = functionIn(at, given)
+  const name = requireFunctionName(at, given)
   const kind = arn.split(':')[2] || 'source'
   if (kind !== 'sqs' && kind !== 'dynamodb')
     throw new AwsError(
@@ -53,35 +59,35 @@ export function createMapping(at: At, input: Input): Output {
     running: 0,
     busySince: null,
     window: null,
-    ...(kind === 'dynamodb' ? { stream: startReading(at, source, input) } : {}),
+    ...(kind === 'dynamodb' ? { stream: startStreamReader(at, source, input) } : {}),
   }
   change(at, mapping, input as Settings)
   state.mappings.set(mapping.id, mapping)
-  return shown(at, mapping, 'Creating')
+  return describeMapping(at, mapping, 'Creating')
 }
 
 /** Source: https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html */
-function checkQueue(at: At, name: string, source: string): void {
+function checkQueue(at: OperationContext, name: string, source: string): void {
   const timeout = at.state.functions[name]!.timeoutMs / 1000
-  const visibility = numberOf(queueOf(at, source), 'VisibilityTimeout')
+  const visibility = getNumericAttribute(requireQueue(at, source), 'VisibilityTimeout')
   if (visibility < timeout)
     throw invalid(`Queue visibility timeout: ${visibility} seconds is less than Function timeout: ${timeout} seconds`)
 }
 
-export function updateMapping(at: At, input: Input): Output {
-  const mapping = mappingOf(at, input)
+export function updateMapping(at: OperationContext, input: Input): Output {
+  const mapping = requireMapping(at, input)
   if (mapping.isDeleted)
     throw new AwsError('ResourceInUseException', 'Cannot update the event source mapping because it is in use.')
-  if (input['FunctionName'] !== undefined) mapping.function = functionIn(at, input['FunctionName'])
+  if (input['FunctionName'] !== undefined) mapping.function = requireFunctionName(at, input['FunctionName'])
   change(at, mapping, input as Settings)
-  return shown(at, mapping, 'Updating')
+  return describeMapping(at, mapping, 'Updating')
 }
 
 /** Source of the limits: https://docs.aws.amazon.com/lambda/latest/api/API_CreateEventSourceMapping.html */
-function change(at: At, mapping: Mapping, settings: Settings): void {
+function change(at: OperationContext, mapping: Mapping, settings: Settings): void {
   const { Enabled, BatchSize, MaximumBatchingWindowInSeconds: window, ScalingConfig, FunctionResponseTypes } = settings
   if (mapping.stream) {
-    changeReading(at, mapping.source, mapping.stream, settings)
+    updateReaderSettings(at, mapping.source, mapping.stream, settings)
     // It may have been disabled before it had read all that it has seen.
     mapping.stream.seen = -1
     Object.assign(mapping, { isEnabled: Enabled ?? mapping.isEnabled, modified: at.io.wall })
@@ -101,7 +107,7 @@ function change(at: At, mapping: Mapping, settings: Settings): void {
     throw invalid('Maximum batch window in seconds must be greater than 0 if maximum batch size is greater than 10')
   if (concurrency !== undefined && (concurrency < 2 || concurrency > 1000))
     throw invalid('Maximum concurrency must be between 2 and 1000')
-  if (settings.FilterCriteria) mapping.filters = filtersOf(settings)
+  if (settings.FilterCriteria) mapping.filters = parseFilterCriteria(settings)
   Object.assign(mapping, {
     batchSize: size,
     windowS,
@@ -114,19 +120,23 @@ function change(at: At, mapping: Mapping, settings: Settings): void {
   })
 }
 
-export function mappingOf({ state }: Pick<At, 'state'>, { UUID: id }: Input): Mapping {
+export function requireMapping({ state }: Pick<OperationContext, 'state'>, { UUID: id }: Input): Mapping {
   const mapping = state.mappings.get(String(id))
   if (!mapping)
     throw new AwsError('ResourceNotFoundException', 'The resource you requested does not exist.', { status: 404 })
   return mapping
 }
 
-export const shown = ({ state, region }: Pick<At, 'state' | 'region'>, mapping: Mapping, phase?: string): Output => ({
+export const describeMapping = (
+  { state, region }: Pick<OperationContext, 'state' | 'region'>,
+  mapping: Mapping,
+  phase?: string,
+): Output => ({
   UUID: mapping.id,
   BatchSize: mapping.batchSize,
   MaximumBatchingWindowInSeconds: mapping.windowS,
   EventSourceArn: mapping.source,
-  FunctionArn: arnOf('lambda', region, state.account, `function:${mapping.function}`),
+  FunctionArn: formatArn('lambda', region, state.account, `function:${mapping.function}`),
   LastModified: Math.floor(mapping.modified / 1000),
   State: phase ?? (mapping.isDeleted ? 'Deleting' : mapping.isEnabled ? 'Enabled' : 'Disabled'),
   StateTransitionReason: 'USER_INITIATED',
@@ -135,5 +145,5 @@ export const shown = ({ state, region }: Pick<At, 'state' | 'region'>, mapping: 
   ...(mapping.filters.length > 0
     ? { FilterCriteria: { Filters: mapping.filters.map((Pattern) => ({ Pattern })) } }
     : {}),
-  ...(mapping.stream ? shownReading(mapping.stream) : {}),
+  ...(mapping.stream ? describeReaderSettings(mapping.stream) : {}),
 })

@@ -1,14 +1,14 @@
 import { SOURCE_HEADER } from '../../../../contract/functions.ts'
 import { SECOND, type Ns } from '../../../../lib/time.ts'
-import { headerOf } from '../../../../protocols/http/header.ts'
+import { getHeader } from '../../../../protocols/http/header.ts'
 import { call, type Outcome } from '../../../http/call.ts'
-import { bytesOf } from '../../../payload.ts'
-import { lastName } from '../ids.ts'
+import { encodeUtf8 } from '../../../payload.ts'
+import { extractResourceName } from '../ids.ts'
 import { isStopped, lineageHeaders } from '../lineage.ts'
-import type { At } from '../service.ts'
+import type { OperationContext } from '../service.ts'
 import { matches, type Policy } from '../sns/filter.ts'
-import { settle, take, takeBack } from '../sqs/messages.ts'
-import { md5Of, numberOf } from '../sqs/queue.ts'
+import { settle, take, undoReceive } from '../sqs/messages.ts'
+import { md5Hex, getNumericAttribute } from '../sqs/queue.ts'
 import type { Message, Queue } from '../sqs/types.ts'
 import { systemAttributes } from '../sqs/receive.ts'
 import { invocationUrl, TIMEOUT } from './invoke.ts'
@@ -23,20 +23,20 @@ export interface PauseDue {
   paused: string
 }
 
-type Inside = Pick<At, 'io' | 'state'>
+type Inside = Pick<OperationContext, 'io' | 'state'>
 
 /**
  * How many calls a mapping makes at a time. Source:
  * https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-scaling.html ("starts with five concurrent batches", "up to
  * 300 more concurrent invocations per minute", "1,250")
  */
-const [FIRST, PER_SECOND, MOST] = [5, 5, 1250]
+const [FIRST, PER_SECOND, MAX_CONCURRENCY] = [5, 5, 1250]
 
 /**
  * How large the event of a function can be. Source:
  * https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html
  */
-const MOST_BYTES = 6 * 1024 * 1024
+const MAX_EVENT_BYTES = 6 * 1024 * 1024
 /**
  * By how much a message's record grows when the message is handed over: it gets a receipt handle, and the time of its
  * first delivery.
@@ -46,7 +46,7 @@ const GROWTH = 128
 /** Calls functions with the messages that wait for them. */
 export function poll(at: Inside): void {
   for (const mapping of at.state.mappings.values()) {
-    const queue = at.state.queues.get(lastName(mapping.source))
+    const queue = at.state.queues.get(extractResourceName(mapping.source))
     if (queue && mapping.isEnabled && mapping.platform !== 'paused') read(at, mapping, queue)
   }
 }
@@ -61,7 +61,14 @@ function read(at: Inside, mapping: Mapping, queue: Queue): void {
     closeWindow(at, mapping)
     const to = mapping.function
     const by = { ...at, fd: null, from: to, region: '', host: '' }
-    const found = take(by, queue, mapping.batchSize, numberOf(queue, 'VisibilityTimeout'), to, room(at, queue))
+    const found = take(
+      by,
+      queue,
+      mapping.batchSize,
+      getNumericAttribute(queue, 'VisibilityTimeout'),
+      to,
+      room(at, queue),
+    )
     // The others of a FIFO queue wait for earlier ones of their groups.
     if (found.length === 0) return
     const batch = found.filter((message) => isWanted(mapping, recordOf(at, queue, message)))
@@ -78,7 +85,7 @@ function read(at: Inside, mapping: Mapping, queue: Queue): void {
 function hasVisible({ messages }: Queue, count: number, now: Ns): boolean {
   let [left, size] = [count, 0]
   return messages.some(
-    ({ visibleAt, body }) => visibleAt <= now && (--left === 0 || (size += body.length) >= MOST_BYTES),
+    ({ visibleAt, body }) => visibleAt <= now && (--left === 0 || (size += body.length) >= MAX_EVENT_BYTES),
   )
 }
 
@@ -87,8 +94,8 @@ function room(at: Inside, queue: Queue): (message: Message) => boolean {
   let size = 0
   return (message) => {
     const isFirst = size === 0
-    size += bytesOf(JSON.stringify(recordOf(at, queue, message))).length + GROWTH
-    return isFirst || size <= MOST_BYTES
+    size += encodeUtf8(JSON.stringify(recordOf(at, queue, message))).length + GROWTH
+    return isFirst || size <= MAX_EVENT_BYTES
   }
 }
 
@@ -114,19 +121,19 @@ function fieldsIn(body: string): unknown {
   }
 }
 
-function limitOf({ io }: Pick<At, 'io'>, mapping: Mapping): number {
+function limitOf({ io }: Pick<OperationContext, 'io'>, mapping: Mapping): number {
   mapping.busySince ??= io.now
   const grown = FIRST + PER_SECOND * Math.floor((io.now - mapping.busySince) / SECOND)
-  return Math.min(MOST, grown, mapping.maximumConcurrency ?? Infinity)
+  return Math.min(MAX_CONCURRENCY, grown, mapping.maximumConcurrency ?? Infinity)
 }
 
 /** -1 stands for a window that is over: the next batch takes what is there. */
-export function windowOver(at: Inside, { window }: WindowDue): void {
+export function onBatchWindowEnd(at: Inside, { window }: WindowDue): void {
   const mapping = at.state.mappings.get(window)
   if (mapping) mapping.window = -1
 }
 
-export function pauseOver(at: Inside, { paused }: PauseDue): void {
+export function onPauseEnd(at: Inside, { paused }: PauseDue): void {
   const mapping = at.state.mappings.get(paused)
   if (mapping?.platform === 'paused') delete mapping.platform
 }
@@ -136,16 +143,16 @@ export function pauseOver(at: Inside, { paused }: PauseDue): void {
  * that.
  */
 function pause(at: Inside, mapping: Mapping, receipts: Readonly<Record<string, string>>): void {
-  const queue = at.state.queues.get(lastName(mapping.source))
+  const queue = at.state.queues.get(extractResourceName(mapping.source))
   if (queue)
     for (const receipt of Object.values(receipts))
-      takeBack(at, queue, receipt, `${mapping.function} has not started yet`)
+      undoReceive(at, queue, receipt, `${mapping.function} has not started yet`)
   if (mapping.platform === 'paused') return
   mapping.platform = 'paused'
   at.io.at(at.io.now + SECOND, { paused: mapping.id } satisfies PauseDue)
 }
 
-function closeWindow({ io }: Pick<At, 'io'>, mapping: Mapping): void {
+function closeWindow({ io }: Pick<OperationContext, 'io'>, mapping: Mapping): void {
   if (mapping.window !== null && mapping.window !== -1) io.cancel(mapping.window)
   mapping.window = null
 }
@@ -161,12 +168,19 @@ function invoke(at: Inside, mapping: Mapping, queue: Queue, batch: readonly Mess
       batch.map(({ lineage }) => lineage),
     ),
   }
-  const body = bytesOf(JSON.stringify({ Records: batch.map((message) => recordOf(at, queue, message)) }))
+  const body = encodeUtf8(JSON.stringify({ Records: batch.map((message) => recordOf(at, queue, message)) }))
   const receipts = Object.fromEntries(batch.map(({ id, receipt }) => [id, receipt!]))
   call(
     at.io,
     at.state.calls,
-    { method: 'POST', url: invocationUrl(mapping.function), headers, body, timeout: TIMEOUT, mostBody: MOST_BYTES },
+    {
+      method: 'POST',
+      url: invocationUrl(mapping.function),
+      headers,
+      body,
+      timeout: TIMEOUT,
+      mostBody: MAX_EVENT_BYTES,
+    },
     { kind: 'batch', mapping: mapping.id, receipts },
   )
 }
@@ -191,7 +205,7 @@ const recordOf = (at: Inside, queue: Queue, message: Message): SqsRecord => ({
       },
     ]),
   ),
-  md5OfBody: md5Of(message.body),
+  md5OfBody: md5Hex(message.body),
   eventSource: 'aws:sqs',
   eventSourceARN: queue.arn,
   awsRegion: queue.arn.split(':')[3],
@@ -205,8 +219,8 @@ export function batchEnded(at: Inside, id: string, receipts: Readonly<Record<str
   if (mapping.isDeleted && mapping.running === 0) at.state.mappings.delete(id)
   if ('error' in outcome && outcome.isRefused && mapping.platform !== 'met') return pause(at, mapping, receipts)
   mapping.platform = 'met'
-  const queue = at.state.queues.get(lastName(mapping.source))
-  if (!queue || 'error' in outcome || outcome.status >= 300 || headerOf(outcome, 'x-amz-function-error') !== undefined)
+  const queue = at.state.queues.get(extractResourceName(mapping.source))
+  if (!queue || 'error' in outcome || outcome.status >= 300 || getHeader(outcome, 'x-amz-function-error') !== undefined)
     return
   const failed = mapping.reportsFailures ? failuresIn(outcome.body, receipts) : []
   for (const [message, receipt] of Object.entries(receipts)) {

@@ -1,5 +1,5 @@
 import type { Ns } from '../../../../lib/time.ts'
-import type { Reading } from '../streams/reader.ts'
+import type { StreamReaderState } from '../streams/reader.ts'
 
 /** An event source mapping: Lambda reads a queue or a stream, and calls a function with what it finds. Plain data. */
 export interface Mapping {
@@ -28,5 +28,5 @@ export interface Mapping {
    */
   platform?: 'met' | 'paused'
   /** How it reads its source, if that is a stream. */
-  stream?: Reading
+  stream?: StreamReaderState
 }

@@ -13,7 +13,7 @@ export function readJson(text: string): Input {
 }
 
 /** Maps are objects, and bytes are in base64. */
-export const jsonOf = (value: unknown): string =>
+export const toAwsJson = (value: unknown): string =>
   JSON.stringify(value, (_key, part: unknown) =>
     part instanceof Map
       ? Object.fromEntries(part as Map<string, unknown>)

@@ -1,11 +1,11 @@
 import { awsServices, type AwsService } from '../../../../contract/aws.ts'
-import { headerOf } from '../../../../protocols/http/header.ts'
+import { getHeader } from '../../../../protocols/http/header.ts'
 import type { ServedRequest } from '../../../http/serve.ts'
-import { textOf } from '../../../payload.ts'
+import { decodeUtf8 } from '../../../payload.ts'
 import { AwsError, type Input } from '../service.ts'
 import { readJson } from './json.ts'
 import { readForm } from './query.ts'
-import { routeOf } from './rest.ts'
+import { matchRestRoute } from './rest.ts'
 import type { Request } from './types.ts'
 
 /** The names before the dot of `X-Amz-Target`. Source: `targetPrefix` of botocore's service descriptions. */
@@ -20,23 +20,23 @@ const REGION = 'us-east-1'
 
 /** Finds out which operation a request calls. Throws an AwsError for one that the lab does not have. */
 export function readRequest(request: ServedRequest, port: number): { call: Request; input: Input } {
-  const scope = SCOPE.exec(headerOf(request, 'authorization') ?? '')?.groups
-  const place = { region: scope?.['region'] ?? REGION, host: headerOf(request, 'host') ?? `aws:${port}` }
-  const [prefix = '', action = ''] = (headerOf(request, 'x-amz-target') ?? '').split('.')
+  const scope = SCOPE.exec(getHeader(request, 'authorization') ?? '')?.groups
+  const place = { region: scope?.['region'] ?? REGION, host: getHeader(request, 'host') ?? `aws:${port}` }
+  const [prefix = '', action = ''] = (getHeader(request, 'x-amz-target') ?? '').split('.')
   const target = TARGETS[prefix]
   if (target)
-    return { call: { service: target, action, protocol: 'json', ...place }, input: readJson(textOf(request.body)) }
-  const rest = routeOf(request)
+    return { call: { service: target, action, protocol: 'json', ...place }, input: readJson(decodeUtf8(request.body)) }
+  const rest = matchRestRoute(request)
   if (rest) return { call: { service: 'lambda', action: rest.action, protocol: 'rest', ...place }, input: rest.input }
-  const form = new URLSearchParams(request.method === 'GET' ? request.search : textOf(request.body))
+  const form = new URLSearchParams(request.method === 'GET' ? request.search : decodeUtf8(request.body))
   const named = scope?.['service'] ?? (form.has('Action') ? 'sns' : `${request.method} ${request.path}`)
   if (form.has('Action') && named === 'sns')
     return { call: { service: 'sns', action: form.get('Action')!, protocol: 'query', ...place }, input: readForm(form) }
-  throw absent(prefix || named, form.get('Action') ?? action)
+  throw unsupportedActionError(prefix || named, form.get('Action') ?? action)
 }
 
 /** What a lab does not have is no failure of the program, so the message names the lab. */
-export function absent(service: string, action: string, known: readonly string[] = []): AwsError {
+export function unsupportedActionError(service: string, action: string, known: readonly string[] = []): AwsError {
   const there =
     known.length > 0 ? `Of this service it has ${[...known].sort().join(', ')}.` : `It has ${awsServices.join(', ')}.`
   return new AwsError(

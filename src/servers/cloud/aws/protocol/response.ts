@@ -1,6 +1,6 @@
 import type { ServedResponse } from '../../../http/serve.ts'
 import { AwsError, type Output } from '../service.ts'
-import { jsonOf } from './json.ts'
+import { toAwsJson } from './json.ts'
 import { errorXml, writeXml } from './query.ts'
 import type { Request } from './types.ts'
 import { restResponse } from './rest.ts'
@@ -35,12 +35,12 @@ export function responseTo(
     return {
       status,
       type: typeOf(protocol),
-      body: jsonOf(body),
+      body: toAwsJson(body),
       headers: { ...headers, 'x-amzn-ErrorType': type, ...older },
     }
   }
   if (protocol === 'rest') return restResponse(action, result, headers)
-  return { status: 200, type: typeOf(protocol), body: jsonOf(result), headers }
+  return { status: 200, type: typeOf(protocol), body: toAwsJson(result), headers }
 }
 
 const typeOf = (protocol: Request['protocol']): string =>

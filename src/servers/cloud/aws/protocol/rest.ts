@@ -1,8 +1,8 @@
 import { percentDecode } from '../../../../lib/percent-decode.ts'
 import type { ServedRequest, ServedResponse } from '../../../http/serve.ts'
-import { textOf } from '../../../payload.ts'
+import { decodeUtf8 } from '../../../payload.ts'
 import type { Input, Output } from '../service.ts'
-import { jsonOf, readJson } from './json.ts'
+import { toAwsJson, readJson } from './json.ts'
 
 /**
  * Lambda's API: each operation has a method and a path. Source: `http` in botocore's description of the service,
@@ -36,7 +36,7 @@ const HEADERS = {
   'x-amz-tenant-id': 'TenantId',
 } as const
 
-export function routeOf(request: ServedRequest): { action: string; input: Input } | null {
+export function matchRestRoute(request: ServedRequest): { action: string; input: Input } | null {
   const names = request.path.replace(/\/$/, '').split('/')
   if (!/^20\d\d-\d\d-\d\d$/.test(names[1] ?? '')) return null
   for (const [action, method, path] of ROUTES) {
@@ -58,7 +58,7 @@ function namesIn(path: readonly string[], names: readonly string[]): Record<stri
 }
 
 function contentOf(action: string, { headers, body }: ServedRequest): Input {
-  if (!action.startsWith('Invoke')) return readJson(textOf(body))
+  if (!action.startsWith('Invoke')) return readJson(decodeUtf8(body))
   const given = headers.flatMap(([name, value]) => {
     const key = HEADERS[name.toLowerCase() as keyof typeof HEADERS]
     return key ? [[key, value] as const] : []
@@ -83,5 +83,5 @@ export function restResponse(action: string, output: Output, headers: Record<str
     return { status, type: 'application/json', body: payload ?? '', headers: { ...headers, ...more } }
   }
   const status = ROUTES.find(([name]) => name === action)?.[3] ?? 200
-  return { status, type: 'application/json', body: status === 204 ? '' : jsonOf(output), headers }
+  return { status, type: 'application/json', body: status === 204 ? '' : toAwsJson(output), headers }
 }

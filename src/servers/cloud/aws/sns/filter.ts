@@ -110,14 +110,14 @@ function inRange(value: number, range: readonly unknown[]): boolean {
 }
 
 /** What is wrong with a policy; null if nothing is. The texts are AWS's. */
-export function problemIn(policy: unknown, scope: string): string | null {
+export function validateFilterPolicy(policy: unknown, scope: string): string | null {
   if (!isRecord(policy)) return 'FilterPolicy: Filter must be an object'
   if (Object.keys(policy).length > 5) return 'FilterPolicy: Filter policy can not have more than 5 keys'
   for (const [key, wanted] of Object.entries(policy)) {
     if (key === '$or' && Array.isArray(wanted)) continue
     if (isRecord(wanted)) {
       if (scope !== 'MessageBody') return 'Filter policy scope MessageAttributes does not support nested filter policy'
-      const inner = problemIn(wanted, scope)
+      const inner = validateFilterPolicy(wanted, scope)
       if (inner !== null) return inner
     } else if (!Array.isArray(wanted)) return `FilterPolicy: "${key}" must be an object or an array`
     else {

@@ -1,9 +1,9 @@
 import { isoMillisecond } from '../../../../lib/calendar.ts'
-import type { At } from '../service.ts'
+import type { OperationContext } from '../service.ts'
 import type { Attributes } from '../sqs/types.ts'
 import type { Subscription, Topic } from './types.ts'
 
-export interface Published {
+export interface PublishedMessage {
   id: string
   number: number
   subject: string | undefined
@@ -18,12 +18,12 @@ const SIGNATURE = 'RkFVTFRMSU5F'
 /**
  * A message as endpoints get it. Source: https://docs.aws.amazon.com/sns/latest/dg/sns-message-and-json-formats.html
  */
-export function notificationOf(
-  { io, state }: Pick<At, 'io' | 'state'>,
+export function buildNotification(
+  { io, state }: Pick<OperationContext, 'io' | 'state'>,
   topic: Topic,
   { arn }: Subscription,
   message: string,
-  { id, subject, attributes, sequence }: Published,
+  { id, subject, attributes, sequence }: PublishedMessage,
 ): Record<string, unknown> {
   return {
     Type: 'Notification',

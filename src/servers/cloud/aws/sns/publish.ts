@@ -1,16 +1,16 @@
-import { lastName, uuid } from '../ids.ts'
+import { extractResourceName, uuid } from '../ids.ts'
 import { functionName } from '../lambda-api/invoke.ts'
-import { isStopped, lineageHeaders, lineageOf } from '../lineage.ts'
-import { AwsError, type At, type Output } from '../service.ts'
-import { tellSent } from '../sqs/events.ts'
-import { DEDUPLICATION_MS, earlier, isFull, put } from '../sqs/messages.ts'
-import { numberOf } from '../sqs/queue.ts'
+import { isStopped, lineageHeaders, readLineage } from '../lineage.ts'
+import { AwsError, type OperationContext, type Output } from '../service.ts'
+import { emitSent } from '../sqs/events.ts'
+import { DEDUPLICATION_MS, findDuplicate, isFull, put } from '../sqs/messages.ts'
+import { getNumericAttribute } from '../sqs/queue.ts'
 import type { Attributes } from '../sqs/types.ts'
-import { checkAttributes, contentId, sizeOf } from '../sqs/send.ts'
+import { checkAttributes, contentId, computeMessageSize } from '../sqs/send.ts'
 import { matches, type Policy } from './filter.ts'
-import { functionEvent, notificationOf, type Published } from './notification.ts'
+import { functionEvent, buildNotification, type PublishedMessage } from './notification.ts'
 import { send } from './send.ts'
-import { invalid, laneOf } from './topic.ts'
+import { invalid, getSubscriberLabel } from './topic.ts'
 import type { Subscription, Topic } from './types.ts'
 
 export interface Publication {
@@ -22,10 +22,10 @@ export interface Publication {
   MessageDeduplicationId?: string
 }
 
-const MOST_BYTES = 262_144
+const MAX_MESSAGE_BYTES = 262_144
 
 /** Source: https://docs.aws.amazon.com/sns/latest/api/API_Publish.html */
-export function publish(at: At, topic: Topic, publication: Publication, fault?: string): Output {
+export function publish(at: OperationContext, topic: Topic, publication: Publication, fault?: string): Output {
   const {
     Message: message = '',
     Subject: subject,
@@ -35,19 +35,19 @@ export function publish(at: At, topic: Topic, publication: Publication, fault?: 
   check(topic, publication)
   const deduplication = topic.isFifo ? publication.MessageDeduplicationId || contentId(topic, message) : undefined
   const key = topic.attributes['FifoThroughputScope'] === 'MessageGroup' ? `${group}\n${deduplication}` : deduplication
-  const known = key === undefined ? null : earlier(topic.recent, key, at.io.wall)
+  const known = key === undefined ? null : findDuplicate(topic.recent, key, at.io.wall)
   if (known) return { MessageId: known.id, SequenceNumber: known.sequence }
   const sequence = topic.isFifo ? `1${String(topic.sequence++).padStart(19, '0')}` : undefined
-  const published: Published = { id: uuid(at.io), number: ++at.state.messages, subject, attributes, sequence }
+  const published: PublishedMessage = { id: uuid(at.io), number: ++at.state.messages, subject, attributes, sequence }
   if (key !== undefined)
     topic.recent.set(key, { id: published.id, sequence: sequence!, until: at.io.wall + DEDUPLICATION_MS })
   const readers = topic.subscriptions.filter(
     (subscription) => subscription.token === null && isWanted(subscription, message, attributes),
   )
-  tellSent(
+  emitSent(
     at,
     { number: published.number, channel: topic.name, body: message, group, attributes },
-    readers.map(laneOf),
+    readers.map(getSubscriberLabel),
     fault,
   )
   for (const subscription of readers)
@@ -75,7 +75,8 @@ function check(
   } catch (error) {
     throw error instanceof AwsError ? new AwsError('ParameterValueInvalid', error.message) : error
   }
-  if (sizeOf({ MessageBody: message, MessageAttributes: attributes }) > MOST_BYTES) throw invalid('Message too long')
+  if (computeMessageSize({ MessageBody: message, MessageAttributes: attributes }) > MAX_MESSAGE_BYTES)
+    throw invalid('Message too long')
   if (topic.isFifo && !group) throw invalid('The MessageGroupId parameter is required for FIFO topics')
   if (topic.isFifo && !deduplication && topic.attributes['ContentBasedDeduplication'] !== 'true')
     throw invalid(
@@ -146,10 +147,10 @@ interface Content {
 }
 
 function deliver(
-  at: At,
+  at: OperationContext,
   topic: Topic,
   subscription: Subscription,
-  published: Published,
+  published: PublishedMessage,
   { message, group, deduplication }: Content,
 ): void {
   const {
@@ -157,18 +158,18 @@ function deliver(
     endpoint,
     attributes: { RawMessageDelivery: raw },
   } = subscription
-  const notification = notificationOf(at, topic, subscription, message, published)
+  const notification = buildNotification(at, topic, subscription, message, published)
   const drop = (reason: string): void =>
     at.io.emit({
       kind: 'bus.drop',
       system: 'aws',
       message: published.number,
       channel: topic.name,
-      queue: laneOf(subscription),
+      queue: getSubscriberLabel(subscription),
       reason,
     })
   if (protocol === 'sqs') {
-    const queue = at.state.queues.get(lastName(endpoint))
+    const queue = at.state.queues.get(extractResourceName(endpoint))
     if (!queue) return
     const body = raw === 'true' ? message : JSON.stringify(notification, null, 2)
     if (isFull(at, body)) return drop('the queues are full')
@@ -180,10 +181,10 @@ function deliver(
       trace: undefined,
       group: group ?? (queue.isFifo ? published.id : undefined),
       deduplication: queue.isFifo ? deduplication : undefined,
-      delay: numberOf(queue, 'DelaySeconds'),
+      delay: getNumericAttribute(queue, 'DelaySeconds'),
     })
   } else if (protocol === 'lambda') {
-    const [name, lineage] = [functionName(endpoint), lineageOf(at)]
+    const [name, lineage] = [functionName(endpoint), readLineage(at)]
     if (isStopped(at, name, lineage)) return drop('a recursive loop')
     send(at, subscription, published.number, {
       body: JSON.stringify(functionEvent(subscription, notification)),

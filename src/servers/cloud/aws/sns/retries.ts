@@ -1,6 +1,6 @@
 import { isRecord } from '../../../../lib/is-record.ts'
 import { explainOnce } from '../../../explain-once.ts'
-import type { At } from '../service.ts'
+import type { OperationContext } from '../service.ts'
 import { invalid } from './topic.ts'
 import type { Subscription, Topic } from './types.ts'
 
@@ -38,7 +38,11 @@ const withDefaults = (given: unknown): RetryPolicy => ({
 })
 
 /** The pause after a failed attempt, which counts from 1; undefined if it was the last. */
-export function pauseAfter(attempt: number, topic: Topic, { protocol, attributes }: Subscription): number | undefined {
+export function computeRetryDelay(
+  attempt: number,
+  topic: Topic,
+  { protocol, attributes }: Subscription,
+): number | undefined {
   if (protocol === 'lambda')
     return attempt < FUNCTION.attempts ? (FUNCTION.first[attempt - 1] ?? FUNCTION.later) : undefined
   const shared = recordOf(parsed(topic.attributes['DeliveryPolicy'])['http'])
@@ -54,7 +58,7 @@ export function pauseAfter(attempt: number, topic: Topic, { protocol, attributes
 }
 
 /** Throws if the DeliveryPolicy of a topic or a subscription is invalid, and reports the parts that a lab ignores. */
-export function checkDeliveryPolicy({ io, state }: At, text: string | undefined): void {
+export function checkDeliveryPolicy({ io, state }: OperationContext, text: string | undefined): void {
   let given: Record<string, unknown>
   try {
     given = parsed(text)

@@ -1,14 +1,14 @@
 import { SECOND } from '../../../../lib/time.ts'
 import { call, type Outcome } from '../../../http/call.ts'
-import { bytesOf } from '../../../payload.ts'
-import { lastName } from '../ids.ts'
+import { encodeUtf8 } from '../../../payload.ts'
+import { extractResourceName } from '../ids.ts'
 import { functionName, invocationUrl } from '../lambda-api/invoke.ts'
 import type { Delivery } from '../outgoing.ts'
-import type { At } from '../service.ts'
+import type { OperationContext } from '../service.ts'
 import { isFull, put } from '../sqs/messages.ts'
-import { numberOf } from '../sqs/queue.ts'
-import { pauseAfter } from './retries.ts'
-import { laneOf, subscriptionOf } from './topic.ts'
+import { getNumericAttribute } from '../sqs/queue.ts'
+import { computeRetryDelay } from './retries.ts'
+import { getSubscriberLabel, requireSubscription } from './topic.ts'
 import type { Subscription } from './types.ts'
 
 /** A delivery that failed is due again. */
@@ -16,7 +16,7 @@ export interface DeliveryDue {
   again: Delivery
 }
 
-type Inside = Pick<At, 'io' | 'state'>
+type Inside = Pick<OperationContext, 'io' | 'state'>
 
 /**
  * How long an endpoint has to respond, in ms. Source:
@@ -69,19 +69,19 @@ export function attempt({ io, state }: Inside, delivery: Delivery): void {
   call(
     io,
     state.calls,
-    { method: 'POST', url: delivery.url, headers: delivery.headers, body: bytesOf(delivery.body), timeout: TIMEOUT },
+    { method: 'POST', url: delivery.url, headers: delivery.headers, body: encodeUtf8(delivery.body), timeout: TIMEOUT },
     { kind: 'notification', delivery },
   )
 }
 
 /** An endpoint has answered, or not: then the message is sent again, and at last becomes a dead letter. */
-export function delivered(at: Inside, delivery: Delivery, outcome: Outcome): void {
+export function onDeliveryResult(at: Inside, delivery: Delivery, outcome: Outcome): void {
   const found = placeOf(at, delivery)
   if (!found || delivery.message === 0) return
   const status = 'status' in outcome ? outcome.status : 0
   if (status >= 200 && status < 300) return at.io.emit({ kind: 'bus.ack', ...found, from: found.queue, outcome: 'ack' })
-  const { topic, subscription } = subscriptionOf(at, delivery.subscription)
-  const pause = pauseAfter(delivery.attempt, topic, subscription)
+  const { topic, subscription } = requireSubscription(at, delivery.subscription)
+  const pause = computeRetryDelay(delivery.attempt, topic, subscription)
   const isLasting = status >= 400 && status < 500 && status !== 429
   const reason = status === 0 ? 'no response' : `status ${status}`
   if (pause !== undefined && !isLasting) {
@@ -91,7 +91,7 @@ export function delivered(at: Inside, delivery: Delivery, outcome: Outcome): voi
     } satisfies DeliveryDue)
     return
   }
-  const target = lastName(
+  const target = extractResourceName(
     (JSON.parse(subscription.attributes['RedrivePolicy'] || '{}') as { deadLetterTargetArn?: string })
       .deadLetterTargetArn ?? '',
   )
@@ -105,15 +105,16 @@ export function delivered(at: Inside, delivery: Delivery, outcome: Outcome): voi
     trace: undefined,
     group: undefined,
     deduplication: undefined,
-    delay: numberOf(queue, 'DelaySeconds'),
+    delay: getNumericAttribute(queue, 'DelaySeconds'),
   })
 }
 
 /** Where the event log has the message; null if the subscription is gone. */
-function placeOf({ state }: Pick<At, 'state'>, { subscription: arn, message }: Delivery) {
+function placeOf({ state }: Pick<OperationContext, 'state'>, { subscription: arn, message }: Delivery) {
   for (const topic of state.topics.values()) {
     const subscription = topic.subscriptions.find((one) => one.arn === arn)
-    if (subscription) return { system: 'aws', message, channel: topic.name, queue: laneOf(subscription) } as const
+    if (subscription)
+      return { system: 'aws', message, channel: topic.name, queue: getSubscriberLabel(subscription) } as const
   }
   return null
 }

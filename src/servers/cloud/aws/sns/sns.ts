@@ -1,11 +1,11 @@
 import { toHex } from '../../../../lib/bytes.ts'
-import { arnOf, lastName, uuid } from '../ids.ts'
-import { AwsError, type At, type Input, type Output, type Service } from '../service.ts'
-import { problemIn } from './filter.ts'
+import { formatArn, extractResourceName, uuid } from '../ids.ts'
+import { AwsError, type OperationContext, type Input, type Output, type Service } from '../service.ts'
+import { validateFilterPolicy } from './filter.ts'
 import { publish, type Publication } from './publish.ts'
 import { checkDeliveryPolicy } from './retries.ts'
 import { send } from './send.ts'
-import { invalid, notFound, subscriptionOf, topicOf } from './topic.ts'
+import { invalid, notFound, requireSubscription, requireTopic } from './topic.ts'
 import type { Subscription, Topic } from './types.ts'
 
 type Texts = Record<string, string>
@@ -14,7 +14,7 @@ interface Tag {
   Value: string
 }
 
-function createTopic(at: At, input: Input): Output {
+function createTopic(at: OperationContext, input: Input): Output {
   const {
     Name: name = '',
     Attributes: attributes = {},
@@ -23,7 +23,7 @@ function createTopic(at: At, input: Input): Output {
   const isFifo = attributes['FifoTopic'] === 'true'
   if (!(isFifo ? /^[\w-]{1,251}\.fifo$/ : /^[\w-]{1,256}$/).test(name)) throw invalid('Topic Name')
   checkDeliveryPolicy(at, attributes['DeliveryPolicy'])
-  const arn = arnOf('sns', at.region, at.state.account, name)
+  const arn = formatArn('sns', at.region, at.state.account, name)
   if (!at.state.topics.has(arn)) {
     at.state.topics.set(arn, {
       name,
@@ -42,14 +42,14 @@ function createTopic(at: At, input: Input): Output {
 }
 
 const tell = (
-  { io, fd, from }: At,
+  { io, fd, from }: OperationContext,
   what: 'topic' | 'subscription',
   name: string,
   change: 'created' | 'deleted',
   detail: Texts,
 ): void => io.emit({ kind: 'bus.channel', system: 'aws', what, name, change, by: from, detail }, fd ?? undefined)
 
-function deleteTopic(at: At, { TopicArn: arn }: Input): Output {
+function deleteTopic(at: OperationContext, { TopicArn: arn }: Input): Output {
   const topic = at.state.topics.get(String(arn))
   if (topic) tell(at, 'topic', topic.name, 'deleted', {})
   at.state.topics.delete(String(arn))
@@ -58,8 +58,8 @@ function deleteTopic(at: At, { TopicArn: arn }: Input): Output {
 
 const count = (topic: Topic, isPending: boolean): string =>
   String(topic.subscriptions.filter(({ token }) => (token !== null) === isPending).length)
-const topicAttributes = (at: At, { TopicArn: arn }: Input): Output => {
-  const topic = topicOf(at, arn)
+const topicAttributes = (at: OperationContext, { TopicArn: arn }: Input): Output => {
+  const topic = requireTopic(at, arn)
   const counts = {
     SubscriptionsPending: count(topic, true),
     SubscriptionsConfirmed: count(topic, false),
@@ -76,13 +76,13 @@ const FUNCTION_ARN = /^arn:[\w-]+:lambda:[\w-]+:\d*:function:[\w-]+(:[\w$-]+)?$/
 const PROTOCOLS = ['http', 'https', 'email', 'email-json', 'sms', 'sqs', 'application', 'lambda', 'firehose']
 
 /** Source: https://docs.aws.amazon.com/sns/latest/api/API_Subscribe.html */
-function subscribe(at: At, input: Input): Output {
+function subscribe(at: OperationContext, input: Input): Output {
   const {
     Protocol: protocol = '',
     Endpoint: endpoint = '',
     Attributes: attributes = {},
   } = input as { Protocol?: string; Endpoint?: string; Attributes?: Texts }
-  const topic = topicOf(at, input['TopicArn'])
+  const topic = requireTopic(at, input['TopicArn'])
   if (!PROTOCOLS.includes(protocol)) throw invalid(`Amazon SNS does not support this protocol string: ${protocol}`)
   if (topic.isFifo && protocol !== 'sqs') throw invalid(`Invalid protocol type: ${protocol}`)
   if (protocol === 'sqs' && !endpoint.startsWith('arn:')) throw invalid('SQS endpoint ARN')
@@ -106,7 +106,7 @@ function subscribe(at: At, input: Input): Output {
   ))
     set(at, subscription, name, attributes[name]!)
   topic.subscriptions.push(subscription)
-  tell(at, 'subscription', `${topic.name} to ${lastName(endpoint)}`, 'created', {
+  tell(at, 'subscription', `${topic.name} to ${extractResourceName(endpoint)}`, 'created', {
     topic: topic.name,
     protocol,
     endpoint,
@@ -120,7 +120,7 @@ function subscribe(at: At, input: Input): Output {
 }
 
 /** Source: https://docs.aws.amazon.com/sns/latest/dg/http-subscription-confirmation-json.html */
-function askToConfirm(at: At, topic: Topic, subscription: Subscription): void {
+function askToConfirm(at: OperationContext, topic: Topic, subscription: Subscription): void {
   const id = uuid(at.io)
   const body = {
     Type: 'SubscriptionConfirmation',
@@ -138,14 +138,14 @@ function askToConfirm(at: At, topic: Topic, subscription: Subscription): void {
   })
 }
 
-function confirm(at: At, { TopicArn: arn, Token: token }: Input): Output {
-  const subscription = topicOf(at, arn).subscriptions.find((one) => one.token === token)
+function confirm(at: OperationContext, { TopicArn: arn, Token: token }: Input): Output {
+  const subscription = requireTopic(at, arn).subscriptions.find((one) => one.token === token)
   if (!subscription) throw invalid('Token')
   subscription.token = null
   return { SubscriptionArn: subscription.arn }
 }
 
-function set(at: At, subscription: Subscription, name: string, value: string): void {
+function set(at: OperationContext, subscription: Subscription, name: string, value: string): void {
   if (
     ![
       'RawMessageDelivery',
@@ -158,7 +158,7 @@ function set(at: At, subscription: Subscription, name: string, value: string): v
   )
     throw invalid('AttributeName')
   if (name === 'FilterPolicy' && value !== '') {
-    const problem = problemIn(
+    const problem = validateFilterPolicy(
       policyIn(name, value),
       subscription.attributes['FilterPolicyScope'] ?? 'MessageAttributes',
     )
@@ -181,11 +181,11 @@ function policyIn(name: string, value: string): unknown {
   }
 }
 
-function subscriptionAttributes(at: At, { SubscriptionArn: arn }: Input): Output {
+function subscriptionAttributes(at: OperationContext, { SubscriptionArn: arn }: Input): Output {
   const {
     topic,
     subscription: { protocol, endpoint, token, attributes },
-  } = subscriptionOf(at, arn)
+  } = requireSubscription(at, arn)
   const { FilterPolicy: policy = '', FilterPolicyScope: scope = 'MessageAttributes', ...rest } = attributes
   return {
     Attributes: new Map(
@@ -205,7 +205,7 @@ function subscriptionAttributes(at: At, { SubscriptionArn: arn }: Input): Output
   }
 }
 
-function unsubscribe(at: At, { SubscriptionArn: arn }: Input): Output {
+function unsubscribe(at: OperationContext, { SubscriptionArn: arn }: Input): Output {
   for (const topic of at.state.topics.values()) {
     const left = topic.subscriptions.filter((one) => one.arn !== arn)
     topic.deleted += topic.subscriptions.length - left.length
@@ -214,7 +214,7 @@ function unsubscribe(at: At, { SubscriptionArn: arn }: Input): Output {
   return {}
 }
 
-const listed = ({ state }: At, topics: Iterable<Topic>): Output => ({
+const listed = ({ state }: OperationContext, topics: Iterable<Topic>): Output => ({
   Subscriptions: [...topics].flatMap((topic) =>
     topic.subscriptions.map(({ arn, protocol, endpoint, token }) => ({
       SubscriptionArn: token === null ? arn : 'PendingConfirmation',
@@ -226,8 +226,8 @@ const listed = ({ state }: At, topics: Iterable<Topic>): Output => ({
   ),
 })
 
-function publishBatch(at: At, input: Input): Output {
-  const topic = topicOf(at, input['TopicArn'])
+function publishBatch(at: OperationContext, input: Input): Output {
+  const topic = requireTopic(at, input['TopicArn'])
   const entries = (input['PublishBatchRequestEntries'] ?? []) as (Publication & { Id: string })[]
   const ids = new Set(entries.map(({ Id }) => Id))
   if (entries.length === 0) throw new AwsError('EmptyBatchRequest', "The batch request doesn't contain any entries.")
@@ -258,7 +258,7 @@ export const sns: Service = {
     ListTopics: ({ state }) => ({ Topics: [...state.topics.keys()].map((TopicArn) => ({ TopicArn })) }),
     SetTopicAttributes: (at, { TopicArn: arn, AttributeName: name, AttributeValue: value = '' }) => {
       if (name === 'DeliveryPolicy') checkDeliveryPolicy(at, String(value))
-      topicOf(at, arn).attributes[String(name)] = String(value)
+      requireTopic(at, arn).attributes[String(name)] = String(value)
       return {}
     },
     Subscribe: subscribe,
@@ -266,15 +266,15 @@ export const sns: Service = {
     Unsubscribe: unsubscribe,
     GetSubscriptionAttributes: subscriptionAttributes,
     SetSubscriptionAttributes(at, { SubscriptionArn: arn, AttributeName: name, AttributeValue: value = '' }) {
-      set(at, subscriptionOf(at, arn).subscription, String(name), String(value))
+      set(at, requireSubscription(at, arn).subscription, String(name), String(value))
       return {}
     },
     ListSubscriptions: (at) => listed(at, at.state.topics.values()),
-    ListSubscriptionsByTopic: (at, { TopicArn: arn }) => listed(at, [topicOf(at, arn)]),
+    ListSubscriptionsByTopic: (at, { TopicArn: arn }) => listed(at, [requireTopic(at, arn)]),
     Publish(at, input) {
       if (input['PhoneNumber'] !== undefined)
         throw new AwsError('NotImplemented', 'The AWS of this lab sends no text messages.', { status: 501 })
-      return publish(at, topicOf(at, input['TopicArn'] ?? input['TargetArn']), input as Publication)
+      return publish(at, requireTopic(at, input['TopicArn'] ?? input['TargetArn']), input as Publication)
     },
     PublishBatch: publishBatch,
     TagResource: (at, { ResourceArn: arn, Tags: tags }) => {
@@ -292,7 +292,7 @@ export const sns: Service = {
   },
 }
 
-function tagged({ state }: At, arn: unknown): Topic {
+function tagged({ state }: OperationContext, arn: unknown): Topic {
   const topic = state.topics.get(String(arn))
   if (!topic) throw Object.assign(notFound('Resource'), { code: 'ResourceNotFound' })
   return topic

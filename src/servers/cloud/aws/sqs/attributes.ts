@@ -1,6 +1,6 @@
-import { lastName } from '../ids.ts'
-import { AwsError, type At } from '../service.ts'
-import { missing, numberOf } from './queue.ts'
+import { extractResourceName } from '../ids.ts'
+import { AwsError, type OperationContext } from '../service.ts'
+import { queueNotFoundError, getNumericAttribute } from './queue.ts'
 import type { Queue } from './types.ts'
 
 /**
@@ -52,7 +52,11 @@ export const defaults = (isFifo: boolean): Record<string, string> => ({
 const invalid = (message: string): AwsError => new AwsError('InvalidParameterValue', message)
 
 /** Checks new settings, and returns them as the queue keeps them. */
-export function checked(at: At, given: Readonly<Record<string, string>>, isFifo: boolean): Record<string, string> {
+export function validateQueueAttributes(
+  at: OperationContext,
+  given: Readonly<Record<string, string>>,
+  isFifo: boolean,
+): Record<string, string> {
   return Object.fromEntries(
     Object.entries(given).map(([name, value]) => {
       if (!SETTABLE.has(name) || (!isFifo && Object.hasOwn(FIFO_ONLY, name)))
@@ -65,7 +69,7 @@ export function checked(at: At, given: Readonly<Record<string, string>>, isFifo:
   )
 }
 
-function redrivePolicy({ state }: At, text: string, isFifo: boolean): string {
+function redrivePolicy({ state }: OperationContext, text: string, isFifo: boolean): string {
   let policy: { deadLetterTargetArn?: unknown; maxReceiveCount?: unknown } | null
   try {
     policy = JSON.parse(text) as typeof policy
@@ -81,8 +85,8 @@ function redrivePolicy({ state }: At, text: string, isFifo: boolean): string {
     throw invalid(
       `Value ${text} for parameter RedrivePolicy is invalid. Reason: Invalid value for maxReceiveCount: ${String(maxReceiveCount)}, valid values are from 1 to 1000 both inclusive.`,
     )
-  const target = state.queues.get(lastName(String(arn)))
-  if (!target) throw Object.assign(missing(), { message: `Could not find DLQ for ${String(arn)}` })
+  const target = state.queues.get(extractResourceName(String(arn)))
+  if (!target) throw Object.assign(queueNotFoundError(), { message: `Could not find DLQ for ${String(arn)}` })
   if (target.isFifo !== isFifo)
     throw new AwsError(
       'InvalidParameterCombination',
@@ -94,7 +98,7 @@ function redrivePolicy({ state }: At, text: string, isFifo: boolean): string {
 }
 
 /** Where a queue's dead letters go, and after how many deliveries. */
-export function redriveOf({
+export function parseRedrivePolicy({
   attributes: { RedrivePolicy: text = '' },
 }: Queue): { target: string; most: number } | null {
   if (text === '') return null
@@ -102,11 +106,15 @@ export function redriveOf({
     deadLetterTargetArn: string
     maxReceiveCount: number
   }
-  return { target: lastName(arn), most }
+  return { target: extractResourceName(arn), most }
 }
 
 /** The attributes that a caller asked for. */
-export function attributesOf({ io }: At, queue: Queue, names: readonly string[]): Record<string, string> {
+export function selectQueueAttributes(
+  { io }: OperationContext,
+  queue: Queue,
+  names: readonly string[],
+): Record<string, string> {
   const unknown = names.find((name) => !READABLE.has(name))
   if (unknown !== undefined) throw new AwsError('InvalidAttributeName', `Unknown Attribute ${unknown}.`)
   const count = (is: (message: Queue['messages'][number]) => boolean): string =>
@@ -126,4 +134,4 @@ export function attributesOf({ io }: At, queue: Queue, names: readonly string[])
 }
 
 const seconds = (ms: number): string => String(Math.floor(ms / 1000))
-export const retention = (queue: Queue): number => 1000 * numberOf(queue, 'MessageRetentionPeriod')
+export const retention = (queue: Queue): number => 1000 * getNumericAttribute(queue, 'MessageRetentionPeriod')

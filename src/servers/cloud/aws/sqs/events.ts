@@ -1,15 +1,15 @@
-import { bodyOf, bytesOf } from '../../../payload.ts'
-import type { At } from '../service.ts'
+import { toLoggedBody, encodeUtf8 } from '../../../payload.ts'
+import type { OperationContext } from '../service.ts'
 import type { Message, Queue } from './types.ts'
 
 /** What the event log is told of queues and their messages. */
 const system = 'aws'
 const placed = (queue: Queue, { number, channel }: Message) =>
   ({ system, message: number, channel, queue: queue.name }) as const
-const fdOf = ({ fd }: Pick<At, 'fd'>): number | undefined => fd ?? undefined
+const fdOf = ({ fd }: Pick<OperationContext, 'fd'>): number | undefined => fd ?? undefined
 
-export function tellSent(
-  at: At,
+export function emitSent(
+  at: OperationContext,
   message: Pick<Message, 'number' | 'channel' | 'body' | 'group' | 'attributes'>,
   queues: readonly string[],
   fault?: string,
@@ -27,39 +27,49 @@ export function tellSent(
       queues: [...queues],
       key: message.group ?? null,
       headers,
-      body: bodyOf(bytesOf(message.body)),
+      body: toLoggedBody(encodeUtf8(message.body)),
       ...(fault === undefined ? {} : { fault }),
     },
     fdOf(at),
   )
 }
 
-export const tellDelivered = (at: At, queue: Queue, message: Message, to: string): void =>
+export const emitDelivered = (at: OperationContext, queue: Queue, message: Message, to: string): void =>
   at.io.emit({ kind: 'bus.deliver', ...placed(queue, message), to, attempt: message.received }, fdOf(at))
 
-export const tellSettled = (
-  at: At,
+export const emitSettled = (
+  at: OperationContext,
   queue: Queue,
   message: Message,
   from: string,
   outcome: 'ack' | 'nack' | 'progress',
 ): void => at.io.emit({ kind: 'bus.ack', ...placed(queue, message), from, outcome }, fdOf(at))
 
-export const tellReturned = (
-  { io }: Pick<At, 'io'>,
+export const emitRequeued = (
+  { io }: Pick<OperationContext, 'io'>,
   queue: Queue,
   message: Message,
   reason = 'the visibility timeout is over',
 ): void => io.emit({ kind: 'bus.requeue', ...placed(queue, message), reason })
 
-export const tellDead = ({ io }: Pick<At, 'io'>, queue: Queue, message: Message, target: string, as: number): void =>
+export const emitDeadLettered = (
+  { io }: Pick<OperationContext, 'io'>,
+  queue: Queue,
+  message: Message,
+  target: string,
+  as: number,
+): void =>
   io.emit({ kind: 'bus.dead', ...placed(queue, message), target, as, reason: `received ${message.received} times` })
 
-export const tellDropped = ({ io }: Pick<At, 'io'>, queue: Queue, message: Message, reason: string): void =>
-  io.emit({ kind: 'bus.drop', ...placed(queue, message), reason })
+export const emitDropped = (
+  { io }: Pick<OperationContext, 'io'>,
+  queue: Queue,
+  message: Message,
+  reason: string,
+): void => io.emit({ kind: 'bus.drop', ...placed(queue, message), reason })
 
-export function tellQueue(
-  at: At,
+export function emitQueue(
+  at: OperationContext,
   { name, isFifo, attributes }: Queue,
   change: 'created' | 'changed' | 'deleted',
 ): void {

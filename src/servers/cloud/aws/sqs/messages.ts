@@ -3,10 +3,10 @@ import { msToNs, nsToMs, SECOND } from '../../../../lib/time.ts'
 import { explainOnce } from '../../../explain-once.ts'
 import { hasRoomFor, QUEUES_FULL } from '../../queue-limit.ts'
 import { uuid } from '../ids.ts'
-import { lineageOf } from '../lineage.ts'
-import { AwsError, type At } from '../service.ts'
-import { redriveOf, retention } from './attributes.ts'
-import { tellDead, tellDelivered, tellDropped, tellReturned, tellSent, tellSettled } from './events.ts'
+import { readLineage } from '../lineage.ts'
+import { AwsError, type OperationContext } from '../service.ts'
+import { parseRedrivePolicy, retention } from './attributes.ts'
+import { emitDeadLettered, emitDelivered, emitDropped, emitRequeued, emitSent, emitSettled } from './events.ts'
 import type { Message, Queue } from './types.ts'
 
 /** A message's visibility timeout or delay is over. */
@@ -25,13 +25,14 @@ export type NewMessage = Pick<Message, 'channel' | 'body' | 'attributes' | 'trac
  * was sent already.
  */
 export function put(
-  at: At,
+  at: OperationContext,
   queue: Queue,
   { delay, number, ...content }: NewMessage,
   fault?: string,
 ): Pick<Message, 'id' | 'sequence'> {
   const { io, state } = at
-  const known = content.deduplication === undefined ? undefined : earlier(queue.recent, keyOf(queue, content), io.wall)
+  const known =
+    content.deduplication === undefined ? undefined : findDuplicate(queue.recent, keyOf(queue, content), io.wall)
   if (known) return known
   const sequence = queue.isFifo ? String(queue.sequence++).padStart(20, '1') : undefined
   const message: Message = {
@@ -46,11 +47,11 @@ export function put(
     receipt: null,
     timer: null,
     source: undefined,
-    lineage: lineageOf(at),
+    lineage: readLineage(at),
   }
   if (message.deduplication !== undefined)
     queue.recent.set(keyOf(queue, content), { id: message.id, sequence: sequence!, until: io.wall + DEDUPLICATION_MS })
-  if (number === undefined) tellSent(at, message, [queue.name], fault)
+  if (number === undefined) emitSent(at, message, [queue.name], fault)
   queue.messages.push(message)
   count(at, message, 1)
   if (delay > 0) wakeAt(at, queue, message)
@@ -65,7 +66,11 @@ const keyOf = ({ attributes }: Queue, { group, deduplication }: Pick<Message, 'g
 export const DEDUPLICATION_MS = 300_000
 
 /** The message that was sent with the same deduplication id. Forgets those that are too old. */
-export function earlier(recent: Queue['recent'], key: string, now: number): Pick<Message, 'id' | 'sequence'> | null {
+export function findDuplicate(
+  recent: Queue['recent'],
+  key: string,
+  now: number,
+): Pick<Message, 'id' | 'sequence'> | null {
   for (const [id, { until }] of recent) {
     if (until > now) break
     recent.delete(id)
@@ -73,29 +78,29 @@ export function earlier(recent: Queue['recent'], key: string, now: number): Pick
   return recent.get(key) ?? null
 }
 
-function count({ state: { queued } }: Pick<At, 'state'>, { body }: Message, change: 1 | -1): void {
+function count({ state: { queued } }: Pick<OperationContext, 'state'>, { body }: Message, change: 1 | -1): void {
   queued.messages += change
   queued.characters += change * body.length
 }
 
 /** Whether a further message would exceed the lab's limit. If so, the lab says that. */
-export function isFull({ io, state }: Pick<At, 'io' | 'state'>, body: string): boolean {
+export function isFull({ io, state }: Pick<OperationContext, 'io' | 'state'>, body: string): boolean {
   if (hasRoomFor(state.queued, body)) return false
   explainOnce(io, state, 'limit', QUEUES_FULL)
   return true
 }
 
-function wakeAt({ io }: Pick<At, 'io'>, queue: Queue, message: Message): void {
+function wakeAt({ io }: Pick<OperationContext, 'io'>, queue: Queue, message: Message): void {
   if (message.timer !== null) io.cancel(message.timer)
   message.timer = io.at(message.visibleAt, { visible: message.id, queue: queue.name } satisfies VisibleDue)
 }
 
-export function becameVisible(at: Pick<At, 'io' | 'state'>, { visible, queue: name }: VisibleDue): void {
+export function becameVisible(at: Pick<OperationContext, 'io' | 'state'>, { visible, queue: name }: VisibleDue): void {
   const queue = at.state.queues.get(name)
   const message = queue?.messages.find(({ id }) => id === visible)
   if (!queue || !message) return
   message.timer = null
-  if (message.receipt !== null) tellReturned(at, queue, message)
+  if (message.receipt !== null) emitRequeued(at, queue, message)
 }
 
 /**
@@ -104,7 +109,7 @@ export function becameVisible(at: Pick<At, 'io' | 'state'>, { visible, queue: na
  * taker has room for one more.
  */
 export function take(
-  at: At,
+  at: OperationContext,
   queue: Queue,
   most: number,
   hidden: number,
@@ -113,7 +118,7 @@ export function take(
 ): Message[] {
   expire(at, queue)
   const held = new Set<string>()
-  const redrive = redriveOf(queue)
+  const redrive = parseRedrivePolicy(queue)
   const taken: Message[] = []
   for (let i = 0; i < queue.messages.length && taken.length < most; i++) {
     const message = queue.messages[i]!
@@ -130,24 +135,24 @@ export function take(
   return taken
 }
 
-function handOver(at: At, queue: Queue, message: Message, hidden: number, to: string): Message {
+function handOver(at: OperationContext, queue: Queue, message: Message, hidden: number, to: string): Message {
   message.received++
   message.firstReceived ??= at.io.wall
   message.receipt = btoa(`${message.id} ${message.received} ${toHex(at.io.random(16))}`)
   message.visibleAt = at.io.now + hidden * SECOND
-  tellDelivered(at, queue, message, to)
+  emitDelivered(at, queue, message, to)
   if (hidden > 0) wakeAt(at, queue, message)
-  else tellReturned(at, queue, message)
+  else emitRequeued(at, queue, message)
   return message
 }
 
-function bury(at: At, queue: Queue, message: Message, target: string): void {
+function bury(at: OperationContext, queue: Queue, message: Message, target: string): void {
   remove(at, queue, message)
   const grave = at.state.queues.get(target)
   if (!grave)
-    return tellDropped(at, queue, message, `received ${message.received} times, and there is no queue ${target}`)
+    return emitDropped(at, queue, message, `received ${message.received} times, and there is no queue ${target}`)
   const number = ++at.state.messages
-  tellDead(at, queue, message, target, number)
+  emitDeadLettered(at, queue, message, target, number)
   const letter: Message = {
     ...message,
     number,
@@ -159,7 +164,7 @@ function bury(at: At, queue: Queue, message: Message, target: string): void {
     timer: null,
     source: queue.arn,
   }
-  tellSent({ ...at, fd: null, from: '' }, letter, [target])
+  emitSent({ ...at, fd: null, from: '' }, letter, [target])
   grave.messages.push(letter)
   count(at, letter, 1)
 }
@@ -168,27 +173,27 @@ function bury(at: At, queue: Queue, message: Message, target: string): void {
  * A dead letter keeps the time at which it was first sent. Source:
  * https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide/sqs-dead-letter-queues.html
  */
-function expire(at: At, queue: Queue): void {
+function expire(at: OperationContext, queue: Queue): void {
   // No message is older than the run.
   if (nsToMs(at.io.now) < retention(queue)) return
   const oldest = at.io.wall - retention(queue)
   for (const message of queue.messages.filter(({ sent }) => sent <= oldest)) {
     remove(at, queue, message)
-    tellDropped(at, queue, message, 'older than the retention period')
+    emitDropped(at, queue, message, 'older than the retention period')
   }
 }
 
-function remove(at: Pick<At, 'io' | 'state'>, queue: Queue, message: Message): void {
+function remove(at: Pick<OperationContext, 'io' | 'state'>, queue: Queue, message: Message): void {
   if (message.timer !== null) at.io.cancel(message.timer)
   count(at, message, -1)
   message.timer = null
   queue.messages.splice(queue.messages.indexOf(message), 1)
 }
 
-export function purge(at: At, queue: Queue): void {
+export function purge(at: OperationContext, queue: Queue): void {
   for (const message of [...queue.messages]) {
     remove(at, queue, message)
-    tellDropped(at, queue, message, 'purged')
+    emitDropped(at, queue, message, 'purged')
   }
 }
 
@@ -216,7 +221,7 @@ function latestOf(queue: Queue, receipt: string): Message | undefined {
 }
 
 /** DeleteMessage. A FIFO queue refuses a handle whose visibility timeout is over. */
-export function deleteMessage(at: At, queue: Queue, receipt: string): void {
+export function deleteMessage(at: OperationContext, queue: Queue, receipt: string): void {
   const message = queue.isFifo ? latestOf(queue, receipt) : undefined
   if (message && (message.receipt !== receipt || message.visibleAt <= at.io.now))
     throw new AwsError(
@@ -226,16 +231,16 @@ export function deleteMessage(at: At, queue: Queue, receipt: string): void {
   settle(at, queue, receipt)
 }
 
-export function settle(at: At, queue: Queue, receipt: string, by = at.from): void {
+export function settle(at: OperationContext, queue: Queue, receipt: string, by = at.from): void {
   const message = messageOf(queue, receipt)
   if (!message) return
   remove(at, queue, message)
-  tellSettled(at, queue, message, by, 'ack')
+  emitSettled(at, queue, message, by, 'ack')
   deliverAgain(at, queue, message)
 }
 
 /** [F29] A message that was deleted comes back once, as it can on AWS if one of its servers was not reached. */
-function deliverAgain(at: At, queue: Queue, message: Message): void {
+function deliverAgain(at: OperationContext, queue: Queue, message: Message): void {
   if (message.received !== 1) return
   for (const fault of at.io.faults('redelivery')) {
     const { channel, queue: name, delay = 1000 } = fault.spec
@@ -244,7 +249,7 @@ function deliverAgain(at: At, queue: Queue, message: Message): void {
     const again: Message = { ...message, receipt: null, timer: null, visibleAt: at.io.now + msToNs(delay) }
     queue.messages.unshift(again)
     count(at, again, 1)
-    tellReturned(at, queue, again, 'delivered again by a fault')
+    emitRequeued(at, queue, again, 'delivered again by a fault')
     if (delay > 0) wakeAt(at, queue, again)
     return
   }
@@ -254,16 +259,16 @@ function deliverAgain(at: At, queue: Queue, message: Message): void {
  * A message has not reached the consumer that it was for. That does not count as a delivery, and it can be received at
  * once.
  */
-export function takeBack(at: Pick<At, 'io'>, queue: Queue, receipt: string, why: string): void {
+export function undoReceive(at: Pick<OperationContext, 'io'>, queue: Queue, receipt: string, why: string): void {
   const message = messageOf(queue, receipt)
   if (!message) return
   if (message.timer !== null) at.io.cancel(message.timer)
   if (--message.received === 0) message.firstReceived = null
   Object.assign(message, { receipt: null, timer: null, visibleAt: at.io.now })
-  tellReturned(at, queue, message, why)
+  emitRequeued(at, queue, message, why)
 }
 
-export function hide(at: At, queue: Queue, receipt: string, seconds: number): void {
+export function changeVisibility(at: OperationContext, queue: Queue, receipt: string, seconds: number): void {
   const message = messageOf(queue, receipt)
   const refuse = (parameter: string, value: unknown, reason: string): AwsError =>
     new AwsError(
@@ -279,7 +284,7 @@ export function hide(at: At, queue: Queue, receipt: string, seconds: number): vo
       'Total VisibilityTimeout for the message is beyond the limit [43200 seconds]',
     )
   message.visibleAt = at.io.now + seconds * SECOND
-  tellSettled(at, queue, message, at.from, seconds === 0 ? 'nack' : 'progress')
+  emitSettled(at, queue, message, at.from, seconds === 0 ? 'nack' : 'progress')
   if (message.timer !== null) at.io.cancel(message.timer)
   message.timer = null
   if (seconds > 0) wakeAt(at, queue, message)

@@ -1,26 +1,26 @@
 import { md5 } from '@noble/hashes/legacy.js'
 import { toHex } from '../../../../lib/bytes.ts'
-import { lastName } from '../ids.ts'
-import { AwsError, type At } from '../service.ts'
+import { extractResourceName } from '../ids.ts'
+import { AwsError, type OperationContext } from '../service.ts'
 import type { Attributes, Queue } from './types.ts'
 
-export const missing = (): AwsError =>
+export const queueNotFoundError = (): AwsError =>
   new AwsError('AWS.SimpleQueueService.NonExistentQueue', 'The specified queue does not exist.', {
     type: 'QueueDoesNotExist',
   })
 
 /** The queue of a URL, or of a name, which AWS takes as well. */
-export function queueOf({ state }: Pick<At, 'state'>, url: unknown): Queue {
-  const queue = state.queues.get(lastName(String(url ?? '')))
-  if (!queue) throw missing()
+export function requireQueue({ state }: Pick<OperationContext, 'state'>, url: unknown): Queue {
+  const queue = state.queues.get(extractResourceName(String(url ?? '')))
+  if (!queue) throw queueNotFoundError()
   return queue
 }
 
 /** A setting of a queue that is a number. */
-export const numberOf = ({ attributes }: Queue, name: string): number => Number(attributes[name])
+export const getNumericAttribute = ({ attributes }: Queue, name: string): number => Number(attributes[name])
 
 const encoder = new TextEncoder()
-export const md5Of = (text: string): string => toHex(md5(encoder.encode(text)))
+export const md5Hex = (text: string): string => toHex(md5(encoder.encode(text)))
 
 /**
  * Source:

@@ -1,7 +1,7 @@
 import { SECOND } from '../../../../lib/time.ts'
-import { AwsError, LATER, type Answered, type At, type Input, type Output } from '../service.ts'
+import { AwsError, LATER, type DeferredAnswer, type OperationContext, type Input, type Output } from '../service.ts'
 import { take } from './messages.ts'
-import { md5Of, md5OfAttributes, missing, numberOf, queueOf } from './queue.ts'
+import { md5Hex, md5OfAttributes, queueNotFoundError, getNumericAttribute, requireQueue } from './queue.ts'
 import type { Message, Queue } from './types.ts'
 
 /** A call has waited for messages as long as it wanted. */
@@ -15,8 +15,8 @@ function limited(name: string, value: number, least: number, most: number, reaso
   return value
 }
 
-export function receiveMessage(at: At, input: Input): Output | typeof LATER {
-  const queue = queueOf(at, input['QueueUrl'])
+export function receiveMessage(at: OperationContext, input: Input): Output | typeof LATER {
+  const queue = requireQueue(at, input['QueueUrl'])
   limited(
     'MaxNumberOfMessages',
     Number(input['MaxNumberOfMessages'] ?? 1),
@@ -33,7 +33,7 @@ export function receiveMessage(at: At, input: Input): Output | typeof LATER {
   )
   const wait = limited(
     'WaitTimeSeconds',
-    Number(input['WaitTimeSeconds'] ?? numberOf(queue, 'ReceiveMessageWaitTimeSeconds')),
+    Number(input['WaitTimeSeconds'] ?? getNumericAttribute(queue, 'ReceiveMessageWaitTimeSeconds')),
     0,
     20,
     'Must be >= 0 and <= 20, if provided.',
@@ -49,40 +49,43 @@ export function receiveMessage(at: At, input: Input): Output | typeof LATER {
   return LATER
 }
 
-const receive = (at: At, queue: Queue, input: Input): Output[] =>
+const receive = (at: OperationContext, queue: Queue, input: Input): Output[] =>
   take(
     at,
     queue,
     Number(input['MaxNumberOfMessages'] ?? 1),
-    Number(input['VisibilityTimeout'] ?? numberOf(queue, 'VisibilityTimeout')),
+    Number(input['VisibilityTimeout'] ?? getNumericAttribute(queue, 'VisibilityTimeout')),
     at.from,
   ).map((message) => shown(at, message, input))
 
 const outputOf = (messages: readonly Output[]): Output => (messages.length > 0 ? { Messages: messages } : {})
 
 /** Answers the calls that wait, if there are messages for them now. */
-export const serveReceivers = (at: Pick<At, 'io' | 'state'>): Answered[] =>
+export const serveReceivers = (at: Pick<OperationContext, 'io' | 'state'>): DeferredAnswer[] =>
   [...at.state.receivers].flatMap(({ queue: name, fd, input }) => {
     const queue = at.state.queues.get(name)
     const found = queue ? receive({ ...at, fd, from: at.io.peer(fd), region: '', host: '' }, queue, input) : []
     if (queue && found.length === 0) return []
-    leave(at, fd)
-    return [{ fd, result: queue ? outputOf(found) : missing() }]
+    removeReceiver(at, fd)
+    return [{ fd, result: queue ? outputOf(found) : queueNotFoundError() }]
   })
 
-export function waitedInVain(at: Pick<At, 'io' | 'state'>, { waited }: WaitDue): Answered {
-  leave(at, waited)
+export function onLongPollTimeout(at: Pick<OperationContext, 'io' | 'state'>, { waited }: WaitDue): DeferredAnswer {
+  removeReceiver(at, waited)
   return { fd: waited, result: {} }
 }
 
 /** Forgets a call that waits. */
-export function leave({ io, state }: Pick<At, 'io' | 'state'>, fd: number): void {
+export function removeReceiver({ io, state }: Pick<OperationContext, 'io' | 'state'>, fd: number): void {
   for (const receiver of state.receivers) if (receiver.fd === fd) io.cancel(receiver.timer)
   state.receivers = state.receivers.filter((receiver) => receiver.fd !== fd)
 }
 
 /** What AWS tells of a message besides its content. */
-export const systemAttributes = ({ state }: Pick<At, 'state'>, message: Message): Record<string, string> =>
+export const systemAttributes = (
+  { state }: Pick<OperationContext, 'state'>,
+  message: Message,
+): Record<string, string> =>
   Object.fromEntries(
     Object.entries({
       SenderId: state.account,
@@ -98,7 +101,7 @@ export const systemAttributes = ({ state }: Pick<At, 'state'>, message: Message)
   )
 
 /** A message with the attributes that the caller asked for. */
-function shown(at: At, message: Message, input: Input): Output {
+function shown(at: OperationContext, message: Message, input: Input): Output {
   const names = [input['AttributeNames'], input['MessageSystemAttributeNames']].flatMap(
     (list) => (list ?? []) as string[],
   )
@@ -114,7 +117,7 @@ function shown(at: At, message: Message, input: Input): Output {
   return {
     MessageId: message.id,
     ReceiptHandle: message.receipt,
-    MD5OfBody: md5Of(message.body),
+    MD5OfBody: md5Hex(message.body),
     Body: message.body,
     ...(system.length > 0 ? { Attributes: Object.fromEntries(system) } : {}),
     ...(Object.keys(attributes).length > 0

@@ -1,13 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { toHex } from '../../../../lib/bytes.ts'
-import { bytesOf } from '../../../payload.ts'
-import { AwsError, type At, type Input, type Output } from '../service.ts'
+import { encodeUtf8 } from '../../../payload.ts'
+import { AwsError, type OperationContext, type Input, type Output } from '../service.ts'
 import { isFull, put } from './messages.ts'
-import { md5Of, md5OfAttributes, numberOf, queueOf } from './queue.ts'
+import { md5Hex, md5OfAttributes, getNumericAttribute, requireQueue } from './queue.ts'
 import type { Attributes, Queue } from './types.ts'
 
 const invalid = (message: string): AwsError => new AwsError('InvalidParameterValue', message)
-export const lacks = (name: string): AwsError =>
+export const missingParameterError = (name: string): AwsError =>
   new AwsError('MissingParameter', `The request must contain the parameter ${name}.`)
 
 /**
@@ -46,7 +46,7 @@ export interface Entry {
 
 const INVALID_CHARACTER = /[^\t\n\r\x20-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/u
 
-export function sendOne(at: At, queue: Queue, entry: Entry, fault?: string): Output {
+export function sendOne(at: OperationContext, queue: Queue, entry: Entry, fault?: string): Output {
   const {
     MessageBody: body = '',
     DelaySeconds: delay,
@@ -55,7 +55,7 @@ export function sendOne(at: At, queue: Queue, entry: Entry, fault?: string): Out
     MessageGroupId: group,
     MessageDeduplicationId: given,
   } = entry
-  if (body === '') throw lacks('MessageBody')
+  if (body === '') throw missingParameterError('MessageBody')
   // A poison message has to get in, whatever it holds.
   if (fault === undefined && INVALID_CHARACTER.test(body))
     throw new AwsError(
@@ -63,13 +63,13 @@ export function sendOne(at: At, queue: Queue, entry: Entry, fault?: string): Out
       'Invalid characters found. Valid unicode characters are #x9 | #xA | #xD | #x20 to #xD7FF | #xE000 to #xFFFD | #x10000 to #x10FFFF',
     )
   checkAttributes(attributes)
-  const most = numberOf(queue, 'MaximumMessageSize')
-  if (sizeOf(entry) > most)
+  const most = getNumericAttribute(queue, 'MaximumMessageSize')
+  if (computeMessageSize(entry) > most)
     throw invalid(`One or more parameters are invalid. Reason: Message must be shorter than ${most} bytes.`)
   if (delay !== undefined && (delay < 0 || delay > 900))
     throw invalid(`Value ${delay} for parameter DelaySeconds is invalid. Reason: DelaySeconds must be >= 0 and <= 900.`)
   if (queue.isFifo) {
-    if (!group) throw lacks('MessageGroupId')
+    if (!group) throw missingParameterError('MessageGroupId')
     if (delay)
       throw invalid(
         `Value ${delay} for parameter DelaySeconds is invalid. Reason: The request include parameter that is not valid for this queue type.`,
@@ -90,13 +90,13 @@ export function sendOne(at: At, queue: Queue, entry: Entry, fault?: string): Out
       trace: system?.['AWSTraceHeader']?.StringValue,
       group,
       deduplication,
-      delay: (queue.isFifo ? undefined : delay) ?? numberOf(queue, 'DelaySeconds'),
+      delay: (queue.isFifo ? undefined : delay) ?? getNumericAttribute(queue, 'DelaySeconds'),
     },
     fault,
   )
   return {
     MessageId: id,
-    MD5OfMessageBody: md5Of(body),
+    MD5OfMessageBody: md5Hex(body),
     ...(Object.keys(attributes).length > 0 ? { MD5OfMessageAttributes: md5OfAttributes(attributes) } : {}),
     ...(sequence === undefined ? {} : { SequenceNumber: sequence }),
   }
@@ -107,11 +107,14 @@ export function contentId({ attributes }: Pick<Queue, 'attributes'>, body: strin
     throw invalid(
       'The queue should either have ContentBasedDeduplication enabled or MessageDeduplicationId provided explicitly',
     )
-  return toHex(sha256(bytesOf(body)))
+  return toHex(sha256(encodeUtf8(body)))
 }
 
 /** Attributes count as well. */
-export const sizeOf = ({ MessageBody: body = '', MessageAttributes: attributes = {} }: Partial<Entry>): number =>
+export const computeMessageSize = ({
+  MessageBody: body = '',
+  MessageAttributes: attributes = {},
+}: Partial<Entry>): number =>
   [
     body,
     ...Object.entries(attributes).flatMap(
@@ -122,16 +125,16 @@ export const sizeOf = ({ MessageBody: body = '', MessageAttributes: attributes =
         atob(binary),
       ],
     ),
-  ].reduce((sum, text) => sum + bytesOf(text).length, 0)
+  ].reduce((sum, text) => sum + encodeUtf8(text).length, 0)
 
 /** Does the same for each entry of a batch. An error in one of them is no error of the others. */
 export function batch<T extends { Id: string }>(
-  at: At,
+  at: OperationContext,
   { QueueUrl: url, Entries }: Input,
   of: string,
   act: (queue: Queue, entry: T) => Output,
 ): Output {
-  const queue = queueOf(at, url)
+  const queue = requireQueue(at, url)
   const entries = (Entries ?? []) as T[]
   const refuse = (type: string, message: string): AwsError =>
     new AwsError(`AWS.SimpleQueueService.${type}`, message, { type })
@@ -150,7 +153,7 @@ export function batch<T extends { Id: string }>(
       'TooManyEntriesInBatchRequest',
       `Maximum number of entries per request are 10. You have sent ${entries.length}.`,
     )
-  const size = entries.reduce((sum, entry) => sum + sizeOf(entry as Entry), 0)
+  const size = entries.reduce((sum, entry) => sum + computeMessageSize(entry as Entry), 0)
   if (size > 1_048_576)
     throw refuse(
       'BatchRequestTooLong',

@@ -1,24 +1,25 @@
-import { arnOf, lastName } from '../ids.ts'
-import { AwsError, type At, type Input, type Output, type Service } from '../service.ts'
-import { attributesOf, checked, defaults, redriveOf } from './attributes.ts'
-import { tellQueue } from './events.ts'
-import { deleteMessage, hide, purge } from './messages.ts'
-import { queueOf } from './queue.ts'
+import { formatArn, extractResourceName } from '../ids.ts'
+import { AwsError, type OperationContext, type Input, type Output, type Service } from '../service.ts'
+import { selectQueueAttributes, validateQueueAttributes, defaults, parseRedrivePolicy } from './attributes.ts'
+import { emitQueue } from './events.ts'
+import { deleteMessage, changeVisibility, purge } from './messages.ts'
+import { requireQueue } from './queue.ts'
 import type { Queue } from './types.ts'
 import { receiveMessage } from './receive.ts'
-import { batch, lacks, sendOne, type Entry } from './send.ts'
+import { batch, missingParameterError, sendOne, type Entry } from './send.ts'
 
 type Texts = Record<string, string>
 
-const urlOf = ({ host, state }: At, { name }: Pick<Queue, 'name'>): string => `http://${host}/${state.account}/${name}`
+const urlOf = ({ host, state }: OperationContext, { name }: Pick<Queue, 'name'>): string =>
+  `http://${host}/${state.account}/${name}`
 
-function createQueue(at: At, input: Input): Output {
+function createQueue(at: OperationContext, input: Input): Output {
   const {
     QueueName: name,
     Attributes: given = {},
     tags = {},
   } = input as { QueueName?: string; Attributes?: Texts; tags?: Texts }
-  if (name === undefined) throw lacks('QueueName')
+  if (name === undefined) throw missingParameterError('QueueName')
   const { io, state } = at
   const { FifoQueue: fifo, ...rest } = given
   const isFifo = fifo?.toLowerCase() === 'true'
@@ -30,7 +31,7 @@ function createQueue(at: At, input: Input): Output {
   }
   if (isFifo && !name.endsWith('.fifo'))
     throw new AwsError('InvalidParameterValue', 'Queue name must end in .fifo for FIFO queues')
-  const attributes = checked(at, rest, isFifo)
+  const attributes = validateQueueAttributes(at, rest, isFifo)
   const known = state.queues.get(name)
   if (known) {
     const other = Object.entries(attributes).find(([key, value]) => (known.attributes[key] ?? '') !== value)
@@ -44,7 +45,7 @@ function createQueue(at: At, input: Input): Output {
   }
   const queue: Queue = {
     name,
-    arn: arnOf('sqs', at.region, state.account, name),
+    arn: formatArn('sqs', at.region, state.account, name),
     isFifo,
     created: io.wall,
     modified: io.wall,
@@ -56,19 +57,22 @@ function createQueue(at: At, input: Input): Output {
     sequence: 1,
   }
   state.queues.set(name, queue)
-  tellQueue(at, queue, 'created')
+  emitQueue(at, queue, 'created')
   return { QueueUrl: urlOf(at, queue) }
 }
 
-function deleteQueue(at: At, { QueueUrl: url }: Input): Output {
-  const queue = queueOf(at, url)
+function deleteQueue(at: OperationContext, { QueueUrl: url }: Input): Output {
+  const queue = requireQueue(at, url)
   purge(at, queue)
   at.state.queues.delete(queue.name)
-  tellQueue(at, queue, 'deleted')
+  emitQueue(at, queue, 'deleted')
   return {}
 }
 
-function listQueues(at: At, { QueueNamePrefix: prefix = '', MaxResults: most, NextToken: token }: Input): Output {
+function listQueues(
+  at: OperationContext,
+  { QueueNamePrefix: prefix = '', MaxResults: most, NextToken: token }: Input,
+): Output {
   const urls = [...at.state.queues.values()]
     .filter(({ name }) => name.startsWith(String(prefix)))
     .map((queue) => urlOf(at, queue))
@@ -82,17 +86,17 @@ function listQueues(at: At, { QueueNamePrefix: prefix = '', MaxResults: most, Ne
   }
 }
 
-function setAttributes(at: At, { QueueUrl: url, Attributes: given = {} }: Input): Output {
-  const queue = queueOf(at, url)
-  const attributes = checked(at, given as Texts, queue.isFifo)
+function setAttributes(at: OperationContext, { QueueUrl: url, Attributes: given = {} }: Input): Output {
+  const queue = requireQueue(at, url)
+  const attributes = validateQueueAttributes(at, given as Texts, queue.isFifo)
   Object.assign(queue, { attributes: { ...queue.attributes, ...attributes }, modified: at.io.wall })
-  tellQueue(at, queue, 'changed')
+  emitQueue(at, queue, 'changed')
   return {}
 }
 
 /** Source: https://docs.aws.amazon.com/AWSSimpleQueueService/latest/APIReference/API_PurgeQueue.html */
-function purgeQueue(at: At, { QueueUrl: url }: Input): Output {
-  const queue = queueOf(at, url)
+function purgeQueue(at: OperationContext, { QueueUrl: url }: Input): Output {
+  const queue = requireQueue(at, url)
   if (queue.purged !== null && at.io.wall - queue.purged < 60_000) {
     throw new AwsError(
       'AWS.SimpleQueueService.PurgeQueueInProgress',
@@ -121,17 +125,17 @@ export const sqs: Service = {
     ListQueues: listQueues,
     SetQueueAttributes: setAttributes,
     PurgeQueue: purgeQueue,
-    GetQueueUrl: (at, { QueueName: name }) => ({ QueueUrl: urlOf(at, queueOf(at, name)) }),
+    GetQueueUrl: (at, { QueueName: name }) => ({ QueueUrl: urlOf(at, requireQueue(at, name)) }),
     GetQueueAttributes(at, { QueueUrl: url, AttributeNames: names = [] }) {
-      const attributes = attributesOf(at, queueOf(at, url), names as string[])
+      const attributes = selectQueueAttributes(at, requireQueue(at, url), names as string[])
       return Object.keys(attributes).length > 0 ? { Attributes: attributes } : {}
     },
-    SendMessage: (at, input) => sendOne(at, queueOf(at, input['QueueUrl']), input as Entry),
+    SendMessage: (at, input) => sendOne(at, requireQueue(at, input['QueueUrl']), input as Entry),
     SendMessageBatch: (at, input) =>
       batch<Entry & { Id: string }>(at, input, 'SendMessageBatch', (queue, entry) => sendOne(at, queue, entry)),
     ReceiveMessage: receiveMessage,
     DeleteMessage: (at, { QueueUrl: url, ReceiptHandle: receipt }) => {
-      deleteMessage(at, queueOf(at, url), String(receipt))
+      deleteMessage(at, requireQueue(at, url), String(receipt))
       return {}
     },
     DeleteMessageBatch: (at, input) =>
@@ -140,7 +144,7 @@ export const sqs: Service = {
         return {}
       }),
     ChangeMessageVisibility: (at, { QueueUrl: url, ReceiptHandle: receipt, VisibilityTimeout: seconds }) => {
-      hide(at, queueOf(at, url), String(receipt), Number(seconds))
+      changeVisibility(at, requireQueue(at, url), String(receipt), Number(seconds))
       return {}
     },
     ChangeMessageVisibilityBatch: (at, input) =>
@@ -149,29 +153,29 @@ export const sqs: Service = {
         input,
         'ChangeMessageVisibilityBatch',
         (queue, { ReceiptHandle: receipt, VisibilityTimeout: seconds }) => {
-          hide(at, queue, receipt, seconds)
+          changeVisibility(at, queue, receipt, seconds)
           return {}
         },
       ),
     ListDeadLetterSourceQueues(at, { QueueUrl: url }) {
-      const { name } = queueOf(at, url)
+      const { name } = requireQueue(at, url)
       return {
         queueUrls: [...at.state.queues.values()]
-          .filter((queue) => redriveOf(queue)?.target === lastName(name))
+          .filter((queue) => parseRedrivePolicy(queue)?.target === extractResourceName(name))
           .map((queue) => urlOf(at, queue)),
       }
     },
     TagQueue: (at, { QueueUrl: url, Tags: tags }) => {
-      Object.assign(queueOf(at, url).tags, tags)
+      Object.assign(requireQueue(at, url).tags, tags)
       return {}
     },
     UntagQueue: (at, { QueueUrl: url, TagKeys: keys }) => {
-      const { tags } = queueOf(at, url)
+      const { tags } = requireQueue(at, url)
       for (const key of keys as string[]) delete tags[key]
       return {}
     },
     ListQueueTags: (at, { QueueUrl: url }) => {
-      const { tags } = queueOf(at, url)
+      const { tags } = requireQueue(at, url)
       return Object.keys(tags).length > 0 ? { Tags: tags } : {}
     },
   },

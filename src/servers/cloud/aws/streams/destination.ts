@@ -1,6 +1,6 @@
 import { isoMillisecond, isoSecond } from '../../../../lib/calendar.ts'
-import { sequenceNumber, type Stream } from '../dynamodb/data/stream.ts'
-import type { Given } from './reader.ts'
+import { formatSequenceNumber, type Stream } from '../dynamodb/data/stream.ts'
+import type { DiscardedBatch } from './reader.ts'
 
 interface LastCall {
   functionArn: string
@@ -14,7 +14,7 @@ interface LastCall {
  */
 export function failureMessage(
   { arn, shard }: Stream,
-  { records, condition, calls }: Given,
+  { records, condition, calls }: DiscardedBatch,
   { functionArn, requestId, now }: LastCall,
 ): Record<string, unknown> {
   const [first, last] = [records[0]!, records.at(-1)!]
@@ -25,8 +25,8 @@ export function failureMessage(
     timestamp: isoMillisecond(now),
     DDBStreamBatchInfo: {
       shardId: shard,
-      startSequenceNumber: sequenceNumber(first.number),
-      endSequenceNumber: sequenceNumber(last.number),
+      startSequenceNumber: formatSequenceNumber(first.number),
+      endSequenceNumber: formatSequenceNumber(last.number),
       approximateArrivalOfFirstRecord: isoSecond(first.at),
       approximateArrivalOfLastRecord: isoSecond(last.at),
       batchSize: records.length,

@@ -1,9 +1,9 @@
-import { streamOf } from '../dynamodb/calls/streams.ts'
+import { requireStream } from '../dynamodb/calls/streams.ts'
 import { DynamoError } from '../dynamodb/error.ts'
 import type { Stream } from '../dynamodb/data/stream.ts'
-import { AwsError, type At, type Output } from '../service.ts'
-import { problemIn } from '../sns/filter.ts'
-import { startLanes, type Reading, type StreamRules } from './reader.ts'
+import { AwsError, type OperationContext, type Output } from '../service.ts'
+import { validateFilterPolicy } from '../sns/filter.ts'
+import { startLanes, type StreamReaderState, type StreamRules } from './reader.ts'
 
 export interface StreamSettings {
   BatchSize?: number
@@ -22,15 +22,15 @@ export interface StreamSettings {
 const invalid = (message: string): AwsError => new AwsError('InvalidParameterValueException', message)
 
 /** The stream that a mapping reads. It is gone a day after its table. */
-export function sourceStream({ state }: Pick<At, 'state'>, arn: string): Stream {
+export function sourceStream({ state }: Pick<OperationContext, 'state'>, arn: string): Stream {
   try {
-    return streamOf(state.tables, arn)
+    return requireStream(state.tables, arn)
   } catch (error) {
     throw error instanceof DynamoError ? invalid(`Stream not found: ${arn}`) : error
   }
 }
 
-export function startReading(at: At, source: string, settings: StreamSettings): Reading {
+export function startStreamReader(at: OperationContext, source: string, settings: StreamSettings): StreamReaderState {
   const stream = sourceStream(at, source)
   const { StartingPosition: position } = settings
   if (position !== 'TRIM_HORIZON' && position !== 'LATEST') {
@@ -52,13 +52,18 @@ export function startReading(at: At, source: string, settings: StreamSettings): 
     position,
     lanes: startLanes(stream, rules, position === 'LATEST'),
     onFailure: destinationOf(settings),
-    filters: filtersOf(settings),
+    filters: parseFilterCriteria(settings),
     timer: null,
     seen: -1,
   }
 }
 
-export function changeReading(at: At, source: string, reading: Reading, settings: StreamSettings): void {
+export function updateReaderSettings(
+  at: OperationContext,
+  source: string,
+  reading: StreamReaderState,
+  settings: StreamSettings,
+): void {
   const rules = rulesOf(settings, reading.rules)
   // Other lanes begin where the last one of the old ones was.
   if (rules.lanes !== reading.rules.lanes) {
@@ -66,7 +71,7 @@ export function changeReading(at: At, source: string, reading: Reading, settings
     reading.lanes = startLanes(sourceStream(at, source), rules, true).map((lane) => ({ ...lane, next }))
   }
   reading.rules = rules
-  if (settings.FilterCriteria) reading.filters = filtersOf(settings)
+  if (settings.FilterCriteria) reading.filters = parseFilterCriteria(settings)
   if (settings.DestinationConfig) reading.onFailure = destinationOf(settings)
 }
 
@@ -80,10 +85,10 @@ function destinationOf({ DestinationConfig: config }: StreamSettings): string | 
   return arn
 }
 
-export function filtersOf({ FilterCriteria: criteria }: StreamSettings): string[] {
+export function parseFilterCriteria({ FilterCriteria: criteria }: StreamSettings): string[] {
   return (criteria?.Filters ?? []).map(({ Pattern: pattern = '{}' }) => {
     try {
-      if (problemIn(JSON.parse(pattern), 'MessageBody') === null) return pattern
+      if (validateFilterPolicy(JSON.parse(pattern), 'MessageBody') === null) return pattern
     } catch {
       // The error below says so.
     }
@@ -120,7 +125,7 @@ const endless = (value: number | undefined): number | undefined => (Number(value
 const shownEnd = (value: number): number => (value === Infinity ? -1 : value)
 
 /** The settings as the API shows them. */
-export const shownReading = ({ rules, position, onFailure, filters }: Reading): Output => ({
+export const describeReaderSettings = ({ rules, position, onFailure, filters }: StreamReaderState): Output => ({
   StartingPosition: position,
   BatchSize: rules.batchSize,
   MaximumBatchingWindowInSeconds: rules.windowMs / 1000,

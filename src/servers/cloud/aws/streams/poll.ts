@@ -1,26 +1,26 @@
 import { SOURCE_HEADER } from '../../../../contract/functions.ts'
 import { msToNs } from '../../../../lib/time.ts'
-import { headerOf } from '../../../../protocols/http/header.ts'
+import { getHeader } from '../../../../protocols/http/header.ts'
 import { call, type Outcome } from '../../../http/call.ts'
-import { bytesOf } from '../../../payload.ts'
+import { encodeUtf8 } from '../../../payload.ts'
 import { jsonRecord, nextNumber, type Stream, type StreamRecord } from '../dynamodb/data/stream.ts'
-import { arnOf, lastName, uuid } from '../ids.ts'
+import { formatArn, extractResourceName, uuid } from '../ids.ts'
 import { invocationUrl, TIMEOUT } from '../lambda-api/invoke.ts'
 import type { Mapping } from '../lambda-api/types.ts'
-import type { At } from '../service.ts'
+import type { OperationContext } from '../service.ts'
 import { matches, type Policy } from '../sns/filter.ts'
 import { publish } from '../sns/publish.ts'
 import { sendOne } from '../sqs/send.ts'
 import { failureMessage } from './destination.ts'
-import { advance, ended, type Given, type Reading, type Result } from './reader.ts'
+import { advance, ended, type DiscardedBatch, type StreamReaderState, type Result } from './reader.ts'
 
 /** A mapping's turn to look into its stream has come. */
 export interface ReadDue {
   reads: string
 }
 
-type Inside = Pick<At, 'io' | 'state'>
-type StreamMapping = Mapping & { stream: Reading }
+type Inside = Pick<OperationContext, 'io' | 'state'>
+type StreamMapping = Mapping & { stream: StreamReaderState }
 
 /**
  * "four times per second": https://docs.aws.amazon.com/lambda/latest/dg/with-ddb.html. Nobody looks where nothing is
@@ -29,7 +29,7 @@ type StreamMapping = Mapping & { stream: Reading }
 const POLL_MS = 250
 
 /** Plans a look into each stream that has new records. */
-export function notice(at: Inside): void {
+export function scheduleStreamReads(at: Inside): void {
   for (const mapping of at.state.mappings.values()) {
     const stream = mapping.stream && mapping.isEnabled ? at.state.tables.streams.get(mapping.source) : undefined
     if (!stream || mapping.stream!.seen === nextNumber(stream)) continue
@@ -76,7 +76,7 @@ function invoke(
   records: readonly StreamRecord[],
 ): void {
   const headers = { 'Content-Type': 'application/json', [SOURCE_HEADER]: stream.table }
-  const body = bytesOf(
+  const body = encodeUtf8(
     JSON.stringify({
       Records: records.map((record) => ({ ...jsonRecord(stream, record), eventSourceARN: stream.arn })),
     }),
@@ -109,14 +109,14 @@ export function recordsEnded(at: Inside, id: string, index: number, outcome: Out
       mapping,
       stream,
       given,
-      'error' in outcome ? uuid(at.io) : (headerOf(outcome, 'x-amzn-requestid') ?? uuid(at.io)),
+      'error' in outcome ? uuid(at.io) : (getHeader(outcome, 'x-amzn-requestid') ?? uuid(at.io)),
     )
   read(at, mapping)
 }
 
 function resultOf(outcome: Outcome): Result {
   if ('error' in outcome || outcome.status >= 300) return { kind: 'not-called' }
-  if (headerOf(outcome, 'x-amz-function-error') !== undefined) return { kind: 'failed' }
+  if (getHeader(outcome, 'x-amz-function-error') !== undefined) return { kind: 'failed' }
   try {
     return { kind: 'returned', response: JSON.parse(outcome.body === '' ? 'null' : outcome.body) as unknown }
   } catch {
@@ -125,18 +125,18 @@ function resultOf(outcome: Outcome): Result {
 }
 
 /** Tells the destination, if there is one, which records no function has done. */
-function giveUp(at: Inside, mapping: StreamMapping, stream: Stream, given: Given, requestId: string): void {
+function giveUp(at: Inside, mapping: StreamMapping, stream: Stream, given: DiscardedBatch, requestId: string): void {
   const { io, state } = at
   const region = stream.arn.split(':')[3]!
-  const functionArn = arnOf('lambda', region, state.account, `function:${mapping.function}`)
+  const functionArn = formatArn('lambda', region, state.account, `function:${mapping.function}`)
   const text = JSON.stringify(failureMessage(stream, given, { functionArn, requestId, now: io.wall }))
   const target = mapping.stream.onFailure
   const count = given.records.length
   io.log(
     `Gave up ${count === 1 ? 'one record' : `${count} records`} of the table ${stream.table} for ${mapping.function}: ${given.condition}`,
   )
-  const own: At = { ...at, fd: null, from: mapping.function, region, host: '' }
-  const queue = target === null ? undefined : state.queues.get(lastName(target))
+  const own: OperationContext = { ...at, fd: null, from: mapping.function, region, host: '' }
+  const queue = target === null ? undefined : state.queues.get(extractResourceName(target))
   const topic = target === null ? undefined : state.topics.get(target)
   if (topic) publish(own, topic, { Message: text })
   else if (queue) sendOne(own, queue, { MessageBody: text })

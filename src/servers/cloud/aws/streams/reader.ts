@@ -1,5 +1,5 @@
-import { hashOf, partOf, scalarOf } from '../dynamodb/data/key.ts'
-import { nextNumber, numberOf, trim, type Stream, type StreamRecord } from '../dynamodb/data/stream.ts'
+import { hashKey, encodeKeyPart, getKeyValue } from '../dynamodb/data/key.ts'
+import { nextNumber, parseSequenceNumber, trim, type Stream, type StreamRecord } from '../dynamodb/data/stream.ts'
 
 /** How an event source mapping reads a stream. https://docs.aws.amazon.com/lambda/latest/dg/services-ddb-params.html */
 export interface StreamRules {
@@ -38,12 +38,12 @@ interface Batch {
 
 export type Step =
   | { kind: 'send'; records: StreamRecord[] }
-  | { kind: 'drop'; given: Given }
+  | { kind: 'drop'; given: DiscardedBatch }
   /** Nothing to do before this time (ms), or before there is another record. */
   | { kind: 'wait'; until: number | null }
 
 /** A batch that is given up. */
-export interface Given {
+export interface DiscardedBatch {
   records: StreamRecord[]
   condition: 'RetryAttemptsExhausted' | 'RecordAgeExceeded'
   calls: number
@@ -53,7 +53,7 @@ export interface Given {
  * What an event source mapping keeps about its stream. `onFailure`: the ARN of a queue or topic. `seen`: how far the
  * stream was at the last look.
  */
-export interface Reading {
+export interface StreamReaderState {
   rules: StreamRules
   position: 'TRIM_HORIZON' | 'LATEST'
   lanes: Lane[]
@@ -64,10 +64,10 @@ export interface Reading {
   seen: number
 }
 
-const MOST_BYTES = 6 * 1024 * 1024
+const MAX_BATCH_BYTES = 6 * 1024 * 1024
 /** AWS does not say how long it waits before it tries a batch again. A lab waits twice as long each time. */
 const FIRST_PAUSE = 1000
-const LONGEST_PAUSE = 60_000
+const MAX_PAUSE_MS = 60_000
 
 export const startLanes = (stream: Stream, { lanes }: StreamRules, isLatest: boolean): Lane[] =>
   Array.from({ length: lanes }, (_, index) => ({
@@ -120,14 +120,14 @@ function gather(
     const record = stream.records[at - stream.first]!
     if (!isIn(lane, record, stream, rules) || !isWanted(record)) continue
     bytes += record.bytes
-    if (bytes > MOST_BYTES && found.length > 0) break
+    if (bytes > MAX_BATCH_BYTES && found.length > 0) break
     found.push(at)
   }
   if (found.length === 0) {
     lane.next = at
     return null
   }
-  const isFull = found.length === rules.batchSize || bytes > MOST_BYTES
+  const isFull = found.length === rules.batchSize || bytes > MAX_BATCH_BYTES
   lane.gatherUntil ??= now + rules.windowMs
   if (!isFull && lane.gatherUntil > now) return lane.gatherUntil
   lane.gatherUntil = null
@@ -137,10 +137,10 @@ function gather(
 }
 
 const isIn = ({ index }: Lane, { keys }: StreamRecord, stream: Stream, { lanes }: StreamRules): boolean =>
-  lanes === 1 || hashOf(partOf(scalarOf(keys, stream.keys[0]))) % lanes === index
+  lanes === 1 || hashKey(encodeKeyPart(getKeyValue(keys, stream.keys[0]))) % lanes === index
 
 /** Records that are too old leave the batch whose turn it is. */
-function dropOld(lane: Lane, stream: Stream, { maxAgeMs }: StreamRules, now: number): Given | null {
+function dropOld(lane: Lane, stream: Stream, { maxAgeMs }: StreamRules, now: number): DiscardedBatch | null {
   const [batch] = lane.batches
   if (!batch) return null
   const old = recordsOf(stream, batch.records).filter(({ at }) => at + maxAgeMs < now)
@@ -159,7 +159,13 @@ function dropOld(lane: Lane, stream: Stream, { maxAgeMs }: StreamRules, now: num
 export type Result = { kind: 'returned'; response: unknown } | { kind: 'failed' } | { kind: 'not-called' }
 
 /** Takes note of the end of a call. Returns the batch if it is given up. */
-export function ended(lane: Lane, stream: Stream, rules: StreamRules, result: Result, now: number): Given | null {
+export function ended(
+  lane: Lane,
+  stream: Stream,
+  rules: StreamRules,
+  result: Result,
+  now: number,
+): DiscardedBatch | null {
   lane.isBusy = false
   const batch = lane.batches[0]!
   const failed = result.kind === 'returned' ? (rules.reportsFailures ? firstFailed(batch, result.response) : null) : 0
@@ -188,7 +194,7 @@ export function ended(lane: Lane, stream: Stream, rules: StreamRules, result: Re
 }
 
 function pause(lane: Lane, times: number, now: number): null {
-  lane.pauseUntil = now + Math.min(FIRST_PAUSE * 2 ** Math.min(times - 1, 10), LONGEST_PAUSE)
+  lane.pauseUntil = now + Math.min(FIRST_PAUSE * 2 ** Math.min(times - 1, 10), MAX_PAUSE_MS)
   return null
 }
 
@@ -205,7 +211,7 @@ function firstFailed({ records }: Batch, response: unknown): number | null {
   if (!Array.isArray(failures)) return 0
   const indexes = failures.map((failure) => {
     const { itemIdentifier: id } = (failure ?? {}) as { itemIdentifier?: unknown }
-    return typeof id === 'string' ? records.indexOf(numberOf(id)) : -1
+    return typeof id === 'string' ? records.indexOf(parseSequenceNumber(id)) : -1
   })
   return Math.max(0, Math.min(...indexes))
 }

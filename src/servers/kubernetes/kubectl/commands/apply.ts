@@ -1,8 +1,8 @@
-import { matches } from '../../../../contract/kubernetes.ts'
+import { matchesLabelSelector } from '../../../../contract/kubernetes.ts'
 import { apply } from '../../api-server.ts'
 import { FILES, SELECTOR, type Command } from '../command.ts'
 import { Failure } from '../failure.ts'
-import { namesFiles, readFileArguments } from '../manifest-files.ts'
+import { hasFileArguments, readFileArguments } from '../manifest-files.ts'
 import { fullName } from '../resources.ts'
 import { parseSelector } from '../selector.ts'
 
@@ -23,13 +23,13 @@ export const applyCommand: Command = {
     { name: 'prune', type: 'switch', lacking: true, help: 'Remove objects with "kubectl delete".' },
   ],
   run(session, args) {
-    if (!namesFiles(args)) throw new Failure('must specify one of -f and -k')
+    if (!hasFileArguments(args)) throw new Failure('must specify one of -f and -k')
     if (args.words.length > 0)
       throw new Failure(`Unexpected args: [${args.words.join(' ')}]\nSee 'kubectl apply -h' for help and examples`)
     const selector = parseSelector(args.text('selector') ?? '')
     const { objects, notes } = readFileArguments(session, args)
     for (const note of notes) session.warn(`Warning: ${note}`)
-    const chosen = objects.filter(({ object }) => matches(selector, object.metadata.labels))
+    const chosen = objects.filter(({ object }) => matchesLabelSelector(selector, object.metadata.labels))
     if (chosen.length + notes.length + session.failures.length === 0) throw new Failure('no objects passed to apply')
     session.each(chosen, ({ object, given }) =>
       session.print(`${fullName(object)} ${apply(session.cluster, object, given)}`),

@@ -1,4 +1,4 @@
-import { bytesOf } from '../../../../contract/files.ts'
+import { toFileBytes } from '../../../../contract/files.ts'
 import type { KubeObject } from '../../../../contract/kubernetes.ts'
 import { resolvePath } from '../../../../lab/paths.ts'
 import { toBase64 } from '../../../../lib/base64.ts'
@@ -8,7 +8,7 @@ import { get } from '../../store.ts'
 import { splitAt, type Arguments, type Flag } from '../arguments.ts'
 import { FILES, type Command } from '../command.ts'
 import { Failure, quoted } from '../failure.ts'
-import { decoded, namesFiles, readFileArguments } from '../manifest-files.ts'
+import { decodeObject, hasFileArguments, readFileArguments } from '../manifest-files.ts'
 import { fullName } from '../resources.ts'
 import type { Session } from '../session.ts'
 import { chosenItems } from '../targets.ts'
@@ -18,7 +18,7 @@ function created(session: Session, object: KubeObject, word = 'created'): void {
 }
 
 function createData(session: Session, kind: 'ConfigMap' | 'Secret', name: string, data: object): void {
-  const object = decoded(session, { apiVersion: 'v1', kind, metadata: { name }, data })
+  const object = decodeObject(session, { apiVersion: 'v1', kind, metadata: { name }, data })
   const failed = kind === 'Secret' ? 'failed to create secret secrets' : 'failed to create configmap: configmaps'
   if (get(session.cluster, kind, name)) throw new Failure(`${failed} ${quoted(name)} already exists`)
   created(session, object)
@@ -44,14 +44,14 @@ function dataIn({ cluster: { host } }: Session, args: Arguments, encode: (bytes:
   const literals = args.all('from-literal').map((source): [string, string] => {
     const [key, value] = splitAt(source, '=')
     if (key === '' || value === undefined) throw new Failure(`invalid literal source ${source}, expected key=value`)
-    return [key, encode(bytesOf(value))]
+    return [key, encode(toFileBytes(value))]
   })
   const files = args.all('from-file').map((source): [string, string] => {
     const [key, file = key] = splitAt(source, '=')
     const path = resolvePath('', file)
     if (path === null || !Object.hasOwn(host.files, path))
       throw new Failure(`error reading ${file}: the project has no such file`)
-    return [key.split('/').at(-1)!, encode(bytesOf(host.files[path]!))]
+    return [key.split('/').at(-1)!, encode(toFileBytes(host.files[path]!))]
   })
   const entries = [...literals, ...files]
   const twice = entries.find(([key], at) => entries.findIndex(([other]) => other === key) < at)
@@ -112,7 +112,7 @@ export const createCommands: Command[] = [
     flags: FILES,
     refuses: (word) => `a lab's kubectl has no "create ${word}". Write a manifest, and run "kubectl apply -f FILE".`,
     run(session, args) {
-      if (!namesFiles(args)) throw new Failure('must specify one of -f and -k')
+      if (!hasFileArguments(args)) throw new Failure('must specify one of -f and -k')
       const { objects, notes } = readFileArguments(session, args)
       for (const note of notes) session.warn(`Warning: ${note}`)
       session.each(objects, ({ object, file }) =>
@@ -153,7 +153,7 @@ export const autoscaleCommand: Command = {
         metrics,
       }
       const scaler = { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name }, spec }
-      created(session, decoded(session, scaler), 'autoscaled')
+      created(session, decodeObject(session, scaler), 'autoscaled')
     })
   },
 }

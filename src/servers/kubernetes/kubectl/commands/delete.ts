@@ -2,9 +2,9 @@ import { remove } from '../../api-server.ts'
 import { list } from '../../store.ts'
 import { ALL, FILES, SELECTOR, timeoutFlag, type Command } from '../command.ts'
 import { Failure, quoted } from '../failure.ts'
-import { NAMESPACE, stored, typeName } from '../resources.ts'
+import { NAMESPACE, requireStoredObject, typeName } from '../resources.ts'
 import { chosenItems } from '../targets.ts'
-import { deadlineIn, goalFor } from '../waits.ts'
+import { computeDeadline, createGoal } from '../waits.ts'
 
 export const deleteCommand: Command = {
   name: 'delete',
@@ -30,7 +30,7 @@ export const deleteCommand: Command = {
     const force = args.on('force')
     if (force && given > 0) throw new Failure('--force and --grace-period greater than 0 cannot be specified together')
     const grace = force ? 0 : args.on('now') || given === 0 ? 1 : given < 0 ? undefined : given
-    const objects = chosenItems(session, args).map(stored)
+    const objects = chosenItems(session, args).map(requireStoredObject)
     if (force)
       session.warn(
         'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.',
@@ -46,7 +46,7 @@ export const deleteCommand: Command = {
       )
     })
     if (!args.on('wait', true)) return
-    const goals = objects.map((object) => goalFor(object, { type: 'deletion', silent: true }))
-    return { goals, deadline: deadlineIn(c, args.duration('timeout') || null) }
+    const goals = objects.map((object) => createGoal(object, { type: 'deletion', silent: true }))
+    return { goals, deadline: computeDeadline(c, args.duration('timeout') || null) }
   },
 }

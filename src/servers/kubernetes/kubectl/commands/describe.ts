@@ -1,8 +1,8 @@
 import { FILES, SELECTOR, type Command } from '../command.ts'
-import { description } from '../describe/index.ts'
+import { describeObject } from '../describe/index.ts'
 import { Failure } from '../failure.ts'
-import { itemNamed, itemsOf, NAMESPACE, resourceOf } from '../resources.ts'
-import { findItems, targetsOf } from '../targets.ts'
+import { itemNamed, listItems, NAMESPACE, getResource } from '../resources.ts'
+import { findItems, parseTargets } from '../targets.ts'
 
 export const describeCommand: Command = {
   name: 'describe',
@@ -16,15 +16,15 @@ export const describeCommand: Command = {
       throw new Failure(
         'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
       )
-    const targets = targetsOf(session, args).flatMap(({ kind, name }) => {
+    const targets = parseTargets(session, args).flatMap(({ kind, name }) => {
       if (name === undefined || args.words.length !== 2 || itemNamed(c, kind, name)) return [{ kind, name }]
-      const names = itemsOf(c, kind).map(({ metadata }) => metadata.name)
+      const names = listItems(c, kind).map(({ metadata }) => metadata.name)
       const longer = names.filter((one) => one.startsWith(name))
       return (longer.length > 0 ? longer : [name]).map((one) => ({ kind, name: one }))
     })
     const texts = findItems(session, args, targets).map((item) => {
-      if (item.kind !== 'Endpoints' && item.kind !== 'Event') return description(c, item)
-      const { plural } = resourceOf(item.kind)
+      if (item.kind !== 'Endpoints' && item.kind !== 'Event') return describeObject(c, item)
+      const { plural } = getResource(item.kind)
       throw new Failure(`a lab's kubectl cannot describe ${plural}. Use "kubectl get ${plural} -o yaml".`)
     })
     session.stdout += texts.join('\n\n')

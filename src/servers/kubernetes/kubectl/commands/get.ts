@@ -3,13 +3,13 @@ import type { Cluster } from '../../state.ts'
 import type { Arguments } from '../arguments.ts'
 import { ALL_NAMESPACES, FILES, NO_HEADERS, SELECTOR, WATCH, type Command } from '../command.ts'
 import { Failure, quoted } from '../failure.ts'
-import { cellsOf } from '../output/columns.ts'
-import { printerFor } from '../output/formats.ts'
-import { evaluate, parseRelaxedPath, textOf } from '../output/jsonpath.ts'
+import { buildRowCells } from '../output/columns.ts'
+import { createPrinter } from '../output/formats.ts'
+import { evaluate, parseRelaxedPath, formatJsonValue } from '../output/jsonpath.ts'
 import { table } from '../output/layout.ts'
 import { compare, fullName, NAMESPACE, type Item } from '../resources.ts'
 import { formatLabels } from '../selector.ts'
-import { findItems, targetsOf } from '../targets.ts'
+import { findItems, parseTargets } from '../targets.ts'
 
 export const getCommand: Command = {
   name: 'get',
@@ -42,8 +42,8 @@ export const getCommand: Command = {
       throw new Failure("Required resource not specified.\nSee 'kubectl get -h' for help and examples")
     }
     const output = args.text('output') ?? ''
-    const printer = output === '' || output === 'wide' ? null : printerFor(output, !args.on('no-headers'))
-    const targets = targetsOf(session, args)
+    const printer = output === '' || output === 'wide' ? null : createPrinter(output, !args.on('no-headers'))
+    const targets = parseTargets(session, args)
     const items = sortedBy(args.text('sort-by'), findItems(session, args, targets))
     if (items.some(({ kind }) => kind === 'Endpoints'))
       session.warn('Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice')
@@ -67,7 +67,7 @@ function tableOf(c: Cluster, items: Item[], args: Arguments, withKind: boolean):
     const { name, labels = {} } = item.metadata
     return [
       ...(args.on('all-namespaces') ? [['NAMESPACE', NAMESPACE]] : []),
-      ...Object.entries(cellsOf(c, item, withKind ? fullName(item) : name, args.text('output') === 'wide')),
+      ...Object.entries(buildRowCells(c, item, withKind ? fullName(item) : name, args.text('output') === 'wide')),
       ...shown.map((key) => [key.split('/').at(-1)!.toUpperCase(), Object.hasOwn(labels, key) ? labels[key] : '']),
       ...(args.on('show-labels') ? [['LABELS', formatLabels(labels)]] : []),
     ]
@@ -82,6 +82,6 @@ function sortedBy(field: string | undefined, items: Item[]): Item[] {
   const keyed = items.map((item) => ({ item, key: evaluate(path, item)[0] }))
   if (keyed.every(({ key }) => key === undefined))
     throw new Failure(`couldn't find any field with path ${quoted(field)} in the list of objects`)
-  const keyOf = (key: unknown): string | number => (typeof key === 'number' ? key : textOf(key ?? ''))
+  const keyOf = (key: unknown): string | number => (typeof key === 'number' ? key : formatJsonValue(key ?? ''))
   return keyed.sort((a, b) => compare(keyOf(a.key), keyOf(b.key))).map(({ item }) => item)
 }

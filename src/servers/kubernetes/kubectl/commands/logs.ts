@@ -1,4 +1,4 @@
-import { matches, type Pod } from '../../../../contract/kubernetes.ts'
+import { matchesLabelSelector, type Pod } from '../../../../contract/kubernetes.ts'
 import { isReady } from '../../controllers/pods.ts'
 import type { Cluster } from '../../state.ts'
 import { list } from '../../store.ts'
@@ -7,7 +7,7 @@ import { SELECTOR, type Command } from '../command.ts'
 import { Failure, quoted, serverFailure } from '../failure.ts'
 import { compare, fullName, itemNamed, NAMESPACE, notFound, type Item } from '../resources.ts'
 import type { Session } from '../session.ts'
-import { findItems, targetsOf } from '../targets.ts'
+import { findItems, parseTargets } from '../targets.ts'
 
 const USAGE = 'POD | TYPE/NAME [CONTAINER] | -l SELECTOR'
 const NO_TIMES = 'Use --tail.'
@@ -67,7 +67,7 @@ function podsFor(session: Session, args: Arguments): Pod[] {
     throw misuse(
       "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command",
     )
-  const { kind, name = '' } = targetsOf(session, args, word.includes('/') ? [word] : ['pod', word])[0]!
+  const { kind, name = '' } = parseTargets(session, args, word.includes('/') ? [word] : ['pod', word])[0]!
   const item = itemNamed(session.cluster, kind, name)
   if (!item)
     throw new Failure(`${notFound(kind, name).message.replace(/^Error/, 'error')} in namespace ${quoted(NAMESPACE)}`)
@@ -89,7 +89,7 @@ function podsOf(c: Cluster, item: Item): Pod[] {
   const isRunning = ({ status }: Pod): number => Number(status?.phase === 'Running')
   const restarts = ({ status }: Pod): number => status?.containerStatuses?.[0]?.restartCount ?? 0
   return list(c, 'Pod')
-    .filter(({ metadata }) => matches(selector, metadata.labels))
+    .filter(({ metadata }) => matchesLabelSelector(selector, metadata.labels))
     .sort(
       (a, b) =>
         isRunning(b) - isRunning(a) || Number(isReady(b)) - Number(isReady(a)) || compare(restarts(b), restarts(a)),

@@ -3,7 +3,7 @@ import { lastSeen } from '../describe/parts.ts'
 import { Failure } from '../failure.ts'
 import { table } from '../output/layout.ts'
 import { compare, NAMESPACE, RESOURCES } from '../resources.ts'
-import { targetsOf } from '../targets.ts'
+import { parseTargets } from '../targets.ts'
 
 export const eventsCommand: Command = {
   name: 'events',
@@ -20,7 +20,7 @@ export const eventsCommand: Command = {
     const object = args.text('for')
     if (args.words.length > 0 || (object && !object.includes('/')))
       throw new Failure('--for must be in resource/name form')
-    const target = object ? targetsOf(session, args, [object])[0] : undefined
+    const target = object ? parseTargets(session, args, [object])[0] : undefined
     const types = args.text('types')?.toLowerCase().split(',') ?? ['normal', 'warning']
     if (types.some((type) => type !== 'normal' && type !== 'warning'))
       throw new Failure('valid --types are Normal or Warning')

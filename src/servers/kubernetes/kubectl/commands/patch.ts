@@ -5,8 +5,8 @@ import { update } from '../../api-server.ts'
 import { threeWayMerge } from '../../three-way-merge.ts'
 import { FILES, type Command } from '../command.ts'
 import { Failure, quoted } from '../failure.ts'
-import { decoded } from '../manifest-files.ts'
-import { fullName, stored } from '../resources.ts'
+import { decodeObject } from '../manifest-files.ts'
+import { fullName, requireStoredObject } from '../resources.ts'
 import { chosenItems } from '../targets.ts'
 
 const PATCHERS = new Map<string, (live: unknown, patch: unknown) => unknown>([
@@ -35,8 +35,12 @@ export const patchCommand: Command = {
     if (yaml.mistakes[0]) throw new Failure(`unable to parse ${quoted(text)}: ${yaml.mistakes[0].message}`)
     session.each(chosenItems(session, args), (item) => {
       const { name, labels, annotations } = item.metadata
-      const live = JSON.stringify({ ...stored(item), metadata: { name, labels, annotations }, status: undefined })
-      const next = decoded(session, patcher(JSON.parse(live), patch))
+      const live = JSON.stringify({
+        ...requireStoredObject(item),
+        metadata: { name, labels, annotations },
+        status: undefined,
+      })
+      const next = decodeObject(session, patcher(JSON.parse(live), patch))
       if (next.kind !== item.kind || next.metadata.name !== name)
         throw new Failure('a patch cannot change the kind or the name of an object')
       session.print(`${fullName(item)} patched${update(session.cluster, next) ? '' : ' (no change)'}`)

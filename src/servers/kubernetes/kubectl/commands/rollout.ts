@@ -1,18 +1,18 @@
 import type { Deployment, StatefulSet } from '../../../../contract/kubernetes.ts'
-import { revisionOf } from '../../controllers/deployment-revisions.ts'
+import { getRevision } from '../../controllers/deployment-revisions.ts'
 import { timestamp } from '../../state.ts'
 import type { Arguments } from '../arguments.ts'
-import { change } from '../change.ts'
+import { editObject } from '../change.ts'
 import { FILES, SELECTOR, timeoutFlag, type Command } from '../command.ts'
 import { Failure, quoted } from '../failure.ts'
-import { namesFiles } from '../manifest-files.ts'
-import { textOf } from '../output/jsonpath.ts'
+import { hasFileArguments } from '../manifest-files.ts'
+import { formatJsonValue } from '../output/jsonpath.ts'
 import { align } from '../output/layout.ts'
-import { fullName, NAMESPACE, resourceOf, type Item } from '../resources.ts'
-import { CHANGE_CAUSE, historyOf } from '../revisions.ts'
+import { fullName, NAMESPACE, getResource, type Item } from '../resources.ts'
+import { CHANGE_CAUSE, listRevisions } from '../revisions.ts'
 import type { Session } from '../session.ts'
-import { findItems, targetsOf } from '../targets.ts'
-import { deadlineIn, goalFor } from '../waits.ts'
+import { findItems, parseTargets } from '../targets.ts'
+import { computeDeadline, createGoal } from '../waits.ts'
 
 /** Sources: kubectl/pkg/cmd/rollout and kubectl/pkg/polymorphichelpers. */
 
@@ -20,13 +20,13 @@ const common = { usage: 'deployment/NAME', examples: ['deployment/orders'], flag
 
 /** Such as: deployments.apps "orders". */
 function subject({ kind, metadata }: Item): string {
-  const { plural, apiVersion } = resourceOf(kind)
+  const { plural, apiVersion } = getResource(kind)
   return `${[plural, ...apiVersion.split('/').slice(0, -1)].join('.')} ${quoted(metadata.name)}`
 }
 
 function workloadsOf(session: Session, args: Arguments): (Deployment | StatefulSet)[] {
-  if (args.words.length === 0 && !namesFiles(args)) throw new Failure('required resource not specified')
-  const items = findItems(session, args, targetsOf(session, args))
+  if (args.words.length === 0 && !hasFileArguments(args)) throw new Failure('required resource not specified')
+  const items = findItems(session, args, parseTargets(session, args))
   if (items.length === 0 && session.failures.length === 0) session.warn(`No resources found in ${NAMESPACE} namespace.`)
   for (const item of items.filter(({ kind }) => kind !== 'Deployment' && kind !== 'StatefulSet'))
     session.failures.push(new Failure(`${subject(item)} has no rollouts. Name a Deployment: deployment/NAME`))
@@ -57,8 +57,8 @@ const status: Command = {
   ],
   run(session, args) {
     const until = { type: 'rollout', revision: args.integer('revision') ?? 0, once: !args.on('watch', true) } as const
-    const goals = workloadsOf(session, args).map((workload) => goalFor(workload, { ...until, said: '' }))
-    return { goals, deadline: deadlineIn(session.cluster, args.duration('timeout') || null) }
+    const goals = workloadsOf(session, args).map((workload) => createGoal(workload, { ...until, said: '' }))
+    return { goals, deadline: computeDeadline(session.cluster, args.duration('timeout') || null) }
   },
 }
 
@@ -70,7 +70,7 @@ const restart: Command = {
     session.each(workloadsOf(session, args), (deployment) => {
       if (deployment.kind === 'Deployment' && deployment.spec.paused)
         throw new Failure(`${subject(deployment)} can't restart paused deployment (run rollout resume first)`)
-      const changed = change(session.cluster, deployment, ({ spec: { template } }) => {
+      const changed = editObject(session.cluster, deployment, ({ spec: { template } }) => {
         const metadata = (template.metadata ??= {})
         metadata.annotations = {
           ...metadata.annotations,
@@ -93,7 +93,7 @@ const pausing = (verb: string, paused: boolean, summary: string): Command => ({
     session.each(deploymentsOf(session, args), (deployment) => {
       if ((deployment.spec.paused ?? false) === paused)
         throw new Failure(`${subject(deployment)} is ${paused ? 'already' : 'not'} paused`)
-      change(session.cluster, deployment, ({ spec }) => (paused ? (spec.paused = true) : delete spec.paused))
+      editObject(session.cluster, deployment, ({ spec }) => (paused ? (spec.paused = true) : delete spec.paused))
       session.print(`${fullName(deployment)} ${verb}d`)
     }),
 })
@@ -111,8 +111,8 @@ const undo: Command = {
   run: (session, args) =>
     session.each(deploymentsOf(session, args), (deployment) => {
       const wanted = args.integer('to-revision') ?? 0
-      const history = historyOf(session.cluster, deployment)
-      const set = wanted === 0 ? history.at(-2) : history.find((one) => revisionOf(one) === wanted)
+      const history = listRevisions(session.cluster, deployment)
+      const set = wanted === 0 ? history.at(-2) : history.find((one) => getRevision(one) === wanted)
       if (!set && wanted !== 0) throw new Failure(`unable to find specified revision ${wanted} in history`)
       if (!set) throw new Failure(`no rollout history found for deployment ${quoted(deployment.metadata.name)}`)
       if (deployment.spec.paused)
@@ -121,11 +121,11 @@ const undo: Command = {
         )
       const template = structuredClone(set.spec.template)
       delete template.metadata?.labels?.['pod-template-hash']
-      if (textOf(template) === textOf(deployment.spec.template))
+      if (formatJsonValue(template) === formatJsonValue(deployment.spec.template))
         return session.print(
           `${fullName(deployment)} skipped rollback (current template already matches revision ${wanted})`,
         )
-      change(session.cluster, deployment, ({ spec, metadata }) => {
+      editObject(session.cluster, deployment, ({ spec, metadata }) => {
         spec.template = template
         metadata.annotations = Object.fromEntries([
           ...Object.entries(metadata.annotations ?? {}).filter(isOwn),
@@ -142,8 +142,8 @@ const history: Command = {
   summary: 'List the revisions of a Deployment',
   run: (session, args) =>
     session.each(deploymentsOf(session, args), (deployment) => {
-      const sets = historyOf(session.cluster, deployment)
-      const rows = sets.map((set) => [String(revisionOf(set)), set.metadata.annotations?.[CHANGE_CAUSE] ?? '<none>'])
+      const sets = listRevisions(session.cluster, deployment)
+      const rows = sets.map((set) => [String(getRevision(set)), set.metadata.annotations?.[CHANGE_CAUSE] ?? '<none>'])
       session.print(`${fullName(deployment)} `)
       session.print(sets.length > 0 ? align([['REVISION', 'CHANGE-CAUSE'], ...rows], 2) : 'No rollout history found.')
     }),

@@ -1,4 +1,4 @@
-import { change } from '../change.ts'
+import { editObject } from '../change.ts'
 import { ALL, FILES, SELECTOR, type Command } from '../command.ts'
 import { Failure, serverFailure } from '../failure.ts'
 import { fullName } from '../resources.ts'
@@ -34,7 +34,7 @@ export const scaleCommand: Command = {
         throw serverFailure('NotFound', 'the server could not find the requested resource')
       if (expected >= 0 && expected !== item.spec.replicas)
         throw new Failure(`Expected replicas to be ${expected}, was ${item.spec.replicas}`)
-      change(session.cluster, item, ({ spec }) => (spec.replicas = replicas))
+      editObject(session.cluster, item, ({ spec }) => (spec.replicas = replicas))
       session.print(`${fullName(item)} scaled`)
     })
   },

@@ -1,10 +1,10 @@
 import type { Container, KubeObject } from '../../../../contract/kubernetes.ts'
-import { podsOf } from '../../../../lab/kubernetes/pods.ts'
+import { getPodTemplate } from '../../../../lab/kubernetes/pods.ts'
 import { splitAt } from '../arguments.ts'
-import { change } from '../change.ts'
+import { editObject } from '../change.ts'
 import { ALL, FILES, SELECTOR, type Command } from '../command.ts'
 import { Failure, quoted } from '../failure.ts'
-import { fullName, stored } from '../resources.ts'
+import { fullName, requireStoredObject } from '../resources.ts'
 import { chosenItems } from '../targets.ts'
 
 /** Separates the objects from the KEY=VALUE and KEY- words that follow them. */
@@ -17,7 +17,7 @@ export function splitPairs(words: string[], what: string): { names: string[]; pa
 }
 
 function podSpecOf(object: KubeObject): { containers: Container[]; initContainers?: Container[] } {
-  const pods = podsOf(object)
+  const pods = getPodTemplate(object)
   if (pods) return pods.spec
   throw new Failure(`the object is not a pod or does not have a pod template: *${object.apiVersion}.${object.kind}`)
 }
@@ -34,7 +34,7 @@ export const setImageCommand: Command = {
     const invalid = pairs.filter((pair) => !splitAt(pair, '=')[1])
     if (invalid.length > 0) throw new Failure(`invalid image format: ${invalid.join(', ')}`)
     session.each(chosenItems(session, args, names), (item) => {
-      const changed = change(session.cluster, stored(item), (copy) => {
+      const changed = editObject(session.cluster, requireStoredObject(item), (copy) => {
         const { initContainers = [], containers } = podSpecOf(copy)
         for (const [name, image] of pairs.map((pair) => splitAt(pair, '='))) {
           const named = [...initContainers, ...containers].filter((one) => name === '*' || one.name === name)
@@ -57,7 +57,7 @@ export const setEnvCommand: Command = {
     const { names, pairs } = splitPairs(args.words, 'environment')
     if (pairs.length === 0) throw new Failure('at least one environment variable must be provided')
     session.each(chosenItems(session, args, names), (item) => {
-      const changed = change(session.cluster, stored(item), (copy) => {
+      const changed = editObject(session.cluster, requireStoredObject(item), (copy) => {
         const { initContainers = [], containers } = podSpecOf(copy)
         for (const container of [...initContainers, ...containers])
           for (const pair of pairs) setVariable(container, pair)

@@ -1,8 +1,8 @@
 import { splitAt } from '../arguments.ts'
-import { change } from '../change.ts'
+import { editObject } from '../change.ts'
 import { ALL, FILES, SELECTOR, type Command } from '../command.ts'
 import { Failure } from '../failure.ts'
-import { fullName, stored } from '../resources.ts'
+import { fullName, requireStoredObject } from '../resources.ts'
 import { CHANGE_CAUSE } from '../revisions.ts'
 import { chosenItems } from '../targets.ts'
 import { splitPairs } from './set.ts'
@@ -30,7 +30,7 @@ const tagging = (name: 'label' | 'annotate', noun: 'label' | 'annotation', examp
         if (value === undefined) tags.delete(key.slice(0, -1))
         else tags.set(key, value)
       }
-      const changed = change(session.cluster, stored(item), ({ metadata }) => {
+      const changed = editObject(session.cluster, requireStoredObject(item), ({ metadata }) => {
         metadata[`${noun}s`] = tags.size > 0 ? Object.fromEntries(tags) : undefined
       })
       const labelled = !changed ? 'not labeled' : tags.size < Object.keys(before).length ? 'unlabeled' : 'labeled'

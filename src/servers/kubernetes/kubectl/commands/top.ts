@@ -1,19 +1,19 @@
 import type { Pod } from '../../../../contract/kubernetes.ts'
 import { SECOND } from '../../../../lib/time.ts'
 import { sample, usageBetween, type Sample } from '../../controllers/autoscaler-metrics.ts'
-import { memoryOf, type Cluster } from '../../state.ts'
+import { getComponentState, type Cluster } from '../../state.ts'
 import { list } from '../../store.ts'
 import { NO_HEADERS, SELECTOR, type Command } from '../command.ts'
 import { Failure } from '../failure.ts'
 import { table } from '../output/layout.ts'
 import { NAMESPACE } from '../resources.ts'
-import { findItems, targetsOf } from '../targets.ts'
+import { findItems, parseTargets } from '../targets.ts'
 
 /** That of metrics-server. */
 const WINDOW = 15 * SECOND
 
 const samplesIn = (c: Cluster): [Sample, Sample] =>
-  memoryOf(c, 'kubectl top', () => [sample(c, []), sample(c, [])] as [Sample, Sample])
+  getComponentState(c, 'kubectl top', () => [sample(c, []), sample(c, [])] as [Sample, Sample])
 
 /** Samples only when the cluster is awake anyway, so in a quiet one the window is longer. */
 export function sampleForTop(c: Cluster): void {
@@ -30,7 +30,7 @@ export const topCommand: Command = {
   run(session, args) {
     const c = session.cluster
     if (!/^po(ds?)?$/.test(args.words[0] ?? '')) throw new Failure('a lab measures only pods. Use "kubectl top pods".')
-    const pods = findItems(session, args, targetsOf(session, args)) as Pod[]
+    const pods = findItems(session, args, parseTargets(session, args)) as Pod[]
     if (session.failures.length > 0) return
     if (pods.length === 0) return session.warn(`No resources found in ${NAMESPACE} namespace.`)
     const usage = [...usageBetween(c, pods, samplesIn(c)[0], sample(c, pods))]

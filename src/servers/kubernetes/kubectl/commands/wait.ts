@@ -3,8 +3,8 @@ import { splitAt } from '../arguments.ts'
 import { ALL, FILES, SELECTOR, timeoutFlag, type Command } from '../command.ts'
 import { Failure, quoted } from '../failure.ts'
 import { parseRelaxedPath } from '../output/jsonpath.ts'
-import { chosenItems, targetsOf } from '../targets.ts'
-import { deadlineIn, goalFor, type Until } from '../waits.ts'
+import { chosenItems, parseTargets } from '../targets.ts'
+import { computeDeadline, createGoal, type WaitCondition } from '../waits.ts'
 
 export const waitCommand: Command = {
   name: 'wait',
@@ -21,9 +21,9 @@ export const waitCommand: Command = {
   run(session, args) {
     const until = untilOf(args.text('for') ?? '')
     const timeout = args.duration('timeout') ?? 30 * SECOND
-    const deadline = deadlineIn(session.cluster, timeout < 0 ? null : timeout)
+    const deadline = computeDeadline(session.cluster, timeout < 0 ? null : timeout)
     if (until.type === 'creation') {
-      const goals = targetsOf(session, args).map(({ kind, name }) => {
+      const goals = parseTargets(session, args).map(({ kind, name }) => {
         if (name === undefined) throw new Failure('in a lab, --for=create needs the name of the object')
         return { kind, name, until }
       })
@@ -33,11 +33,11 @@ export const waitCommand: Command = {
     const items = chosenItems(session, args)
     if (items.length === 0 && session.failures.length === 0 && until.type !== 'deletion')
       throw new Failure('no matching resources found')
-    return { goals: items.map((item) => goalFor(item, until)), deadline }
+    return { goals: items.map((item) => createGoal(item, until)), deadline }
   },
 }
 
-function untilOf(text: string): Until {
+function untilOf(text: string): WaitCondition {
   const [type, rest] = splitAt(text, '=')
   if (text.toLowerCase() === 'delete') return { type: 'deletion', silent: false }
   if (text.toLowerCase() === 'create') return { type: 'creation' }

@@ -1,9 +1,9 @@
 import type { Ingress, IngressBackend, KubeObject, Secret, Service } from '../../../../contract/kubernetes.ts'
 import { fromBase64 } from '../../../../lib/base64.ts'
-import { routesIn } from '../../../../lab/kubernetes/ingress.ts'
-import { addressesOf } from '../../ingress-controller.ts'
+import { listIngressRoutes } from '../../../../lab/kubernetes/ingress.ts'
+import { listBackendAddresses } from '../../ingress-controller.ts'
 import type { Cluster } from '../../state.ts'
-import { subsetsOf } from '../derived.ts'
+import { deriveSubsets } from '../derived.ts'
 import { firstThree } from '../output/columns.ts'
 import { align } from '../output/layout.ts'
 import { compare } from '../resources.ts'
@@ -19,7 +19,7 @@ import {
   statefulSetLines,
 } from './workloads.ts'
 
-export function description(c: Cluster, object: KubeObject): string {
+export function describeObject(c: Cluster, object: KubeObject): string {
   const events = object.kind === 'Secret' ? [] : eventLines(c, object.metadata)
   // A table of events is aligned by itself.
   const blocks = events.length > 1 ? [linesOf(c, object), events] : [[...linesOf(c, object), ...events]]
@@ -78,7 +78,7 @@ function ingressLines(ingress: Ingress, c: Cluster): Lines {
   const { metadata, spec } = ingress
   const shown = (backend: IngressBackend): string => {
     const { name, port } = backend.service
-    return `${name}:${port.name ?? port.number} (${firstThree(addressesOf(c, backend))})`
+    return `${name}:${port.name ?? port.number} (${firstThree(listBackendAddresses(c, backend))})`
   }
   return [
     ...nameLines(metadata),
@@ -87,14 +87,14 @@ function ingressLines(ingress: Ingress, c: Cluster): Lines {
     `Ingress Class:\t${spec.ingressClassName ?? '<none>'}`,
     `Default backend:\t${spec.defaultBackend ? shown(spec.defaultBackend) : '<default>'}`,
     'Rules:\n  Host\tPath\tBackends\n  ----\t----\t--------',
-    ...routesIn(ingress).map(({ host, path, backend }) => `  ${host || '*'}\t${path}\t${shown(backend)}`),
+    ...listIngressRoutes(ingress).map(({ host, path, backend }) => `  ${host || '*'}\t${path}\t${shown(backend)}`),
   ]
 }
 
 function serviceLines(service: Service, c: Cluster): Lines {
   const { metadata, spec } = service
   const endpointsAt = (name: string | undefined): string[] =>
-    subsetsOf(c, service).flatMap(({ addresses = [], ports }) =>
+    deriveSubsets(c, service).flatMap(({ addresses = [], ports }) =>
       ports.filter((one) => one.name === name).flatMap(({ port }) => addresses.map(({ ip }) => `${ip}:${port}`)),
     )
   return [

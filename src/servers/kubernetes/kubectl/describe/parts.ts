@@ -4,7 +4,7 @@ import { LAST_APPLIED } from '../../api-server.ts'
 import type { Cluster } from '../../state.ts'
 import { humanDuration } from '../output/layout.ts'
 import { NAMESPACE } from '../resources.ts'
-import { pairsOf } from '../selector.ts'
+import { listLabelPairs } from '../selector.ts'
 
 /** Lines whose cells are separated by tabs. Source of all layouts here: kubectl/pkg/describe/describe.go. */
 export type Lines = string[]
@@ -22,11 +22,11 @@ const listed = (title: string, [first = '<none>', ...rest]: string[]): Lines => 
   ...rest.map((value) => `\t${value}`),
 ]
 
-export const dateOf = (stamp = ''): string => httpDate(Date.parse(stamp)).replace('GMT', '+0000')
+export const formatDescribeDate = (stamp = ''): string => httpDate(Date.parse(stamp)).replace('GMT', '+0000')
 
 export const nameLines = ({ name }: ObjectMeta): Lines => [`Name:\t${name}`, `Namespace:\t${NAMESPACE}`]
 
-export const labelLines = (labels?: Labels): Lines => listed('Labels', pairsOf(labels))
+export const labelLines = (labels?: Labels): Lines => listed('Labels', listLabelPairs(labels))
 
 export function annotationLines(annotations: Labels = {}): Lines {
   const keys = Object.keys(annotations).filter((key) => key !== LAST_APPLIED)

@@ -9,13 +9,13 @@ import type {
   PodTemplate,
   PodVolume,
 } from '../../../../contract/kubernetes.ts'
-import { amountOf } from '../../../../lab/kubernetes/pods.ts'
+import { resolveResourceFieldRef } from '../../../../lab/kubernetes/pods.ts'
 import { NODE } from '../output/columns.ts'
-import { pairsOf } from '../selector.ts'
+import { listLabelPairs } from '../selector.ts'
 import {
   annotationLines,
   controllerLines,
-  dateOf,
+  formatDescribeDate,
   indented,
   labelLines,
   nameLines,
@@ -32,7 +32,7 @@ export function podLines({ metadata, spec, status }: Pod): Lines {
   return [
     ...nameLines(metadata),
     `Node:\t${NODE}`,
-    ...optional('Start Time', status?.startTime && dateOf(status.startTime)),
+    ...optional('Start Time', status?.startTime && formatDescribeDate(status.startTime)),
     ...tagLines(metadata),
     `Status:\t${deletionTimestamp ? 'Terminating' : (status?.phase ?? 'Pending')}`,
     ...optional('Termination Grace Period', deletionTimestamp && `${deletionGracePeriodSeconds}s`),
@@ -51,7 +51,7 @@ export function templateLines({ metadata, spec }: PodTemplate): Lines {
   return [
     'Pod Template:',
     ...own(labelLines(metadata?.labels)),
-    ...(pairsOf(metadata?.annotations).length > 0 ? own(annotationLines(metadata?.annotations)) : []),
+    ...(listLabelPairs(metadata?.annotations).length > 0 ? own(annotationLines(metadata?.annotations)) : []),
     ...containersLines(spec, '   ', []).map((line) => (line.startsWith(' ') ? line : `  ${line}`)),
     ...(volumes.length > 0 ? ['  Volumes:', ...indented(volumes)] : ['  Volumes:\t<none>']),
     '  Node-Selectors:\t<none>',
@@ -85,7 +85,7 @@ function containersLines(
 function containerLines(container: Container, status: ContainerStatus | undefined): Lines {
   const { image, ports = [], command = [], args = [], resources, envFrom = [], env = [], volumeMounts = [] } = container
   const unlessEmpty = (title: string, lines: Lines): Lines => (lines.length > 0 ? section(title, lines) : [])
-  const amounts = (given = {}): Lines => pairsOf(given).map((pair) => pair.replace('=', ':\t'))
+  const amounts = (given = {}): Lines => listLabelPairs(given).map((pair) => pair.replace('=', ':\t'))
   const portLine = (title: string, numberOf: (port: number) => number): string =>
     `${title}${ports.length > 1 ? 's' : ''}:\t${ports.map(({ containerPort, name }) => `${numberOf(containerPort)}/TCP${name ? ` (${name})` : ''}`).join(', ') || '<none>'}`
   const sources = envFrom.map(({ configMapRef, secretRef, prefix }) => {
@@ -131,14 +131,14 @@ const statusLines = ({ state, lastState, ready, restartCount }: ContainerStatus)
 ]
 
 function stateLines(title: string, { running, waiting, terminated }: ContainerState): Lines {
-  if (running) return [`${title}:\tRunning`, `  Started:\t${dateOf(running.startedAt)}`]
+  if (running) return [`${title}:\tRunning`, `  Started:\t${formatDescribeDate(running.startedAt)}`]
   if (!terminated) return [`${title}:\tWaiting`, ...optional('  Reason', waiting?.reason)]
   return [
     `${title}:\tTerminated`,
     `  Reason:\t${terminated.reason}`,
     `  Exit Code:\t${terminated.exitCode}`,
-    `  Started:\t${dateOf(terminated.startedAt)}`,
-    `  Finished:\t${dateOf(terminated.finishedAt)}`,
+    `  Started:\t${formatDescribeDate(terminated.startedAt)}`,
+    `  Finished:\t${formatDescribeDate(terminated.finishedAt)}`,
   ]
 }
 
@@ -160,7 +160,8 @@ function variableLine(
   container: Container,
   { name, value = '', valueFrom: { fieldRef, resourceFieldRef, secretKeyRef, configMapKeyRef } = {} }: EnvVar,
 ): string {
-  if (resourceFieldRef) return `${name}:\t${amountOf(container, resourceFieldRef)} (${resourceFieldRef.resource})`
+  if (resourceFieldRef)
+    return `${name}:\t${resolveResourceFieldRef(container, resourceFieldRef)} (${resourceFieldRef.resource})`
   if (fieldRef) return `${name}:\t (${fieldRef.apiVersion ?? 'v1'}:${fieldRef.fieldPath})`
   const source = secretKeyRef ?? configMapKeyRef
   if (!source) return `${name}:\t${value.replaceAll('\n', '\n      \t')}`

@@ -7,13 +7,21 @@ import type {
   ReplicaSet,
   StatefulSet,
 } from '../../../../contract/kubernetes.ts'
-import { revisionOf } from '../../controllers/deployment-revisions.ts'
+import { getRevision } from '../../controllers/deployment-revisions.ts'
 import type { Cluster } from '../../state.ts'
 import { list } from '../../store.ts'
-import { durationOf } from '../output/columns.ts'
-import { historyOf } from '../revisions.ts'
+import { formatJobDuration } from '../output/columns.ts'
+import { listRevisions } from '../revisions.ts'
 import { formatLabels, formatSelector } from '../selector.ts'
-import { conditionLines, controllerLines, dateOf, nameLines, optional, tagLines, type Lines } from './parts.ts'
+import {
+  conditionLines,
+  controllerLines,
+  formatDescribeDate,
+  nameLines,
+  optional,
+  tagLines,
+  type Lines,
+} from './parts.ts'
 import { templateLines } from './pod.ts'
 
 export function deploymentLines(deployment: Deployment, c: Cluster): Lines {
@@ -21,13 +29,13 @@ export function deploymentLines(deployment: Deployment, c: Cluster): Lines {
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0, unavailableReplicas = 0 } = status
   const { rollingUpdate } = spec.strategy
   const sets = (latest: boolean): string =>
-    historyOf(c, deployment)
-      .filter((set) => (revisionOf(set) === revisionOf(deployment)) === latest)
+    listRevisions(c, deployment)
+      .filter((set) => (getRevision(set) === getRevision(deployment)) === latest)
       .map((set) => `${set.metadata.name} (${set.status?.replicas ?? 0}/${set.spec.replicas} replicas created)`)
       .join(', ') || '<none>'
   return [
     ...nameLines(metadata),
-    `CreationTimestamp:\t${dateOf(metadata.creationTimestamp)}`,
+    `CreationTimestamp:\t${formatDescribeDate(metadata.creationTimestamp)}`,
     ...tagLines(metadata),
     `Selector:\t${formatSelector(spec.selector)}`,
     `Replicas:\t${spec.replicas} desired | ${updatedReplicas} updated | ${replicas} total | ${availableReplicas} available | ${unavailableReplicas} unavailable`,
@@ -73,7 +81,7 @@ export function statefulSetLines({ metadata, spec, status }: StatefulSet, c: Clu
   ])
   return [
     ...nameLines(metadata),
-    `CreationTimestamp:\t${dateOf(metadata.creationTimestamp)}`,
+    `CreationTimestamp:\t${formatDescribeDate(metadata.creationTimestamp)}`,
     `Selector:\t${formatSelector(spec.selector)}`,
     ...tagLines(metadata),
     `Replicas:\t${spec.replicas} desired | ${status?.replicas ?? 0} total`,
@@ -102,7 +110,7 @@ export function cronJobLines({ metadata, spec, status = {} }: CronJob): Lines {
     `Completions:\t${completions}`,
     ...optional('Active Deadline Seconds', activeDeadlineSeconds && `${activeDeadlineSeconds}s`),
     ...templateLines(template),
-    `Last Schedule Time:\t${status.lastScheduleTime ? dateOf(status.lastScheduleTime) : '<unset>'}`,
+    `Last Schedule Time:\t${status.lastScheduleTime ? formatDescribeDate(status.lastScheduleTime) : '<unset>'}`,
     `Active Jobs:\t${status.active?.map(({ name }) => name).join(', ') ?? '<none>'}`,
   ]
 }
@@ -121,9 +129,9 @@ export function jobLines(job: Job, c: Cluster): Lines {
     'Suspend:\tfalse',
     `Backoff Limit:\t${spec.backoffLimit}`,
     ...optional('TTL Seconds After Finished', spec.ttlSecondsAfterFinished),
-    ...optional('Start Time', startTime && dateOf(startTime)),
-    ...optional('Completed At', completionTime && dateOf(completionTime)),
-    ...optional('Duration', completionTime && durationOf(c, job)),
+    ...optional('Start Time', startTime && formatDescribeDate(startTime)),
+    ...optional('Completed At', completionTime && formatDescribeDate(completionTime)),
+    ...optional('Duration', completionTime && formatJobDuration(c, job)),
     ...optional('Active Deadline Seconds', spec.activeDeadlineSeconds && `${spec.activeDeadlineSeconds}s`),
     `Pods Statuses:\t${active} Active (${ready} Ready) / ${succeeded} Succeeded / ${failed} Failed`,
     ...templateLines(spec.template),
@@ -141,7 +149,7 @@ export function autoscalerLines({ metadata, spec, status }: HorizontalPodAutosca
   return [
     ...nameLines(metadata),
     ...tagLines(metadata),
-    `CreationTimestamp:\t${dateOf(metadata.creationTimestamp)}`,
+    `CreationTimestamp:\t${formatDescribeDate(metadata.creationTimestamp)}`,
     `Reference:\tDeployment/${spec.scaleTargetRef.name}`,
     'Metrics:\t( current / target )',
     ...metrics,

@@ -1,6 +1,6 @@
 import type { HorizontalPodAutoscaler, Job, LabelSelector, Pod, PodTemplate } from '../../../../contract/kubernetes.ts'
 import { podStatus } from '../../pod-status.ts'
-import { timeOf, type Cluster } from '../../state.ts'
+import { toVirtualTime, type Cluster } from '../../state.ts'
 import type { Endpoints } from '../derived.ts'
 import type { Item, ItemOf } from '../resources.ts'
 import { formatLabels, formatSelector } from '../selector.ts'
@@ -82,7 +82,7 @@ const COLUMNS: { [K in Item['kind']]: (item: ItemOf<K>, c: Cluster, wide: boolea
   Job: (job, c, wide) => ({
     STATUS: jobStatus(job),
     COMPLETIONS: completionsOf(job),
-    DURATION: durationOf(c, job),
+    DURATION: formatJobDuration(c, job),
     AGE: ageOf(c, job),
     ...(wide && templateCells(job.spec)),
   }),
@@ -107,7 +107,7 @@ const COLUMNS: { [K in Item['kind']]: (item: ItemOf<K>, c: Cluster, wide: boolea
   }),
 }
 
-export function cellsOf(c: Cluster, item: Item, name: string, wide: boolean): Cells {
+export function buildRowCells(c: Cluster, item: Item, name: string, wide: boolean): Cells {
   const cells = COLUMNS[item.kind](item as never, c, wide)
   return item.kind === 'Event' ? cells : { NAME: name, ...cells }
 }
@@ -142,10 +142,10 @@ function completionsOf({ spec, status }: Job): string {
   return `${status?.succeeded ?? 0}/${spec.completions ?? 1}${parallel}`
 }
 
-export function durationOf(c: Cluster, { status }: Job): string {
+export function formatJobDuration(c: Cluster, { status }: Job): string {
   if (!status?.startTime) return ''
   return humanDuration(
-    (status.completionTime ? timeOf(c, status.completionTime) : c.host.now) - timeOf(c, status.startTime),
+    (status.completionTime ? toVirtualTime(c, status.completionTime) : c.host.now) - toVirtualTime(c, status.startTime),
   )
 }
 

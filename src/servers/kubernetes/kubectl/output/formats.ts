@@ -2,20 +2,20 @@ import { stringify } from 'yaml'
 import { splitAt } from '../arguments.ts'
 import { Failure, quoted } from '../failure.ts'
 import { fullName, type Item } from '../resources.ts'
-import { evaluate, parseRelaxedPath, parseTemplate, render, sorted, textOf } from './jsonpath.ts'
+import { evaluate, parseRelaxedPath, parseTemplate, render, sortKeysDeep, formatJsonValue } from './jsonpath.ts'
 import { table } from './layout.ts'
 
 /** `single`: the command named one object, which is then printed without a List around it. */
 type Printer = (items: Item[], single: boolean) => string
 
 const whole = (items: Item[], single: boolean): unknown =>
-  sorted(single ? items[0] : { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } })
+  sortKeysDeep(single ? items[0] : { apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } })
 
 /** YAML 1.1 quotes what Go's library does, such as times and "yes". */
 export const asYaml = (value: unknown): string => stringify(value, { version: '1.1', indentSeq: false, lineWidth: 0 })
 
 /** The printer for a value of --output other than a table. */
-export function printerFor(output: string, headers = true): Printer {
+export function createPrinter(output: string, headers = true): Printer {
   const [format, template] = splitAt(output, '=')
   if (output === 'name') return (items) => items.map((item) => `${fullName(item)}\n`).join('')
   if (output === 'json') return (items, single) => `${JSON.stringify(whole(items, single), null, 4)}\n`
@@ -41,6 +41,8 @@ function customColumns(spec: string | undefined, headers: boolean): Printer {
   return (items) =>
     table([
       ...(headers ? [columns.map(({ title }) => title)] : []),
-      ...items.map((item) => columns.map(({ path }) => evaluate(path, item).map(textOf).join(',') || '<none>')),
+      ...items.map((item) =>
+        columns.map(({ path }) => evaluate(path, item).map(formatJsonValue).join(',') || '<none>'),
+      ),
     ])
 }

@@ -55,16 +55,17 @@ export const render = (nodes: Node[], value: unknown): string =>
       if ('text' in node) return node.text
       const { path, body } = node
       const found = evaluate(path, value)
-      return body ? found.map((one) => render(body, one)).join('') : found.map(textOf).join(' ')
+      return body ? found.map((one) => render(body, one)).join('') : found.map(formatJsonValue).join(' ')
     })
     .join('')
 
-export const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(sorted(value)))
+export const formatJsonValue = (value: unknown): string =>
+  typeof value === 'string' ? value : JSON.stringify(sortKeysDeep(value))
 
 /** A copy with its keys in the order in which Go writes those of a map. */
-export function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted)
+export function sortKeysDeep(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeysDeep)
   if (!isRecord(value)) return value
   const keys = Object.keys(value).filter((key) => value[key] !== undefined)
-  return Object.fromEntries(keys.sort().map((key) => [key, sorted(value[key])]))
+  return Object.fromEntries(keys.sort().map((key) => [key, sortKeysDeep(value[key])]))
 }

@@ -1,5 +1,5 @@
 import { SECOND, type Ns } from '../../../../lib/time.ts'
-import { timeOf, type Cluster } from '../../state.ts'
+import { toVirtualTime, type Cluster } from '../../state.ts'
 
 /**
  * Aligns cells as Go's text/tabwriter does: a column is as wide as the widest cell among neighbouring lines that have
@@ -37,4 +37,4 @@ export function humanDuration(ns: Ns): string {
 }
 
 export const age = (c: Cluster, stamp: string | undefined): string =>
-  stamp === undefined ? '<unknown>' : humanDuration(c.host.now - timeOf(c, stamp))
+  stamp === undefined ? '<unknown>' : humanDuration(c.host.now - toVirtualTime(c, stamp))

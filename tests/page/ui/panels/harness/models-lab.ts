@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../../../../src/contract/events.ts'
 import type { FileContent } from '../../../../../src/contract/files.ts'
 import type { Lab } from '../../../../../src/contract/lab.ts'
-import { modelOf, samplesOf, type ModelFact } from '../../../../../src/contract/models.ts'
+import { parseModelPath, sampleTensors, type ModelFact } from '../../../../../src/contract/models.ts'
 import { MS, SECOND } from '../../../../../src/lib/time.ts'
 import { readLab } from '../../../../../src/lab/read-lab.ts'
 import type { World } from '../../../../../src/kernel/index.ts'
@@ -42,12 +42,12 @@ interface Order {
 }
 
 const factOf = (version: Version, { distance_km: km, waiting }: Order, hash: string): ModelFact => ({
-  ...modelOf(`/app/models/delivery-time/${version}/model.onnx`),
+  ...parseModelPath(`/app/models/delivery-time/${version}/model.onnx`),
   hash,
   rows: 1,
   durationMs: 6,
-  inputs: samplesOf({ features: { type: 'float32', shape: [1, 2], data: Float32Array.of(km, waiting) } }),
-  outputs: samplesOf({
+  inputs: sampleTensors({ features: { type: 'float32', shape: [1, 2], data: Float32Array.of(km, waiting) } }),
+  outputs: sampleTensors({
     output: { type: 'float32', shape: [1], data: Float32Array.of(MODELS[version].predict(km, waiting)) },
   }),
 })

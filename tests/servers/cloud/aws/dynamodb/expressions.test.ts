@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Value } from '../../../../../src/servers/cloud/aws/dynamodb/data/value.ts'
 import { readItem } from '../../../../../src/servers/cloud/aws/dynamodb/data/value.ts'
 import { DynamoError } from '../../../../../src/servers/cloud/aws/dynamodb/error.ts'
-import { holds } from '../../../../../src/servers/cloud/aws/dynamodb/expressions/condition.ts'
+import { evaluateCondition } from '../../../../../src/servers/cloud/aws/dynamodb/expressions/condition.ts'
 import { Placeholders } from '../../../../../src/servers/cloud/aws/dynamodb/expressions/placeholders.ts'
 import { ConditionReader } from '../../../../../src/servers/cloud/aws/dynamodb/expressions/read-condition.ts'
 import { UpdateReader } from '../../../../../src/servers/cloud/aws/dynamodb/expressions/read-update.ts'
@@ -234,7 +234,7 @@ describe('the grammar', () => {
   it('[Q4] reads what it means', () => {
     fc.assert(
       fc.property(known, ({ text, isTrue }) => {
-        expect(holds(read(text), item)).toBe(isTrue)
+        expect(evaluateCondition(read(text), item)).toBe(isTrue)
       }),
       { seed: 4740, numRuns: 500 },
     )

@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { before, find, from, put, remove, sorted } from '../../../../../src/servers/cloud/aws/dynamodb/data/sorted.ts'
+import {
+  entriesBefore,
+  find,
+  entriesFrom,
+  put,
+  remove,
+  newSortedMap,
+} from '../../../../../src/servers/cloud/aws/dynamodb/data/sorted.ts'
 import { database, N, S } from './database.ts'
 
 /** Orders of two customers; the numbers are out of order, and some are below 0. */
@@ -195,7 +202,7 @@ describe('queries', () => {
 
 describe('sorted entries', () => {
   it('[Q4] find, add and take away among 50,000 by looking at few', () => {
-    const all = sorted<number>()
+    const all = newSortedMap<number>()
     // 7919 is prime to 50,000: each number comes once, in no order.
     for (let n = 0; n < 50_000; n++) put(all, String((n * 7919) % 50_000).padStart(5, '0'), n)
     let looks = 0
@@ -213,11 +220,11 @@ describe('sorted entries', () => {
     }
     expect(find(watched, '25000')).toBeDefined()
     expect(find(watched, '2500x')).toBeUndefined()
-    expect([...from(watched, '49998')].map(({ key }) => key)).toEqual(['49998', '49999'])
-    expect(before(watched, '00002').next().value).toMatchObject({ key: '00001' })
+    expect([...entriesFrom(watched, '49998')].map(({ key }) => key)).toEqual(['49998', '49999'])
+    expect(entriesBefore(watched, '00002').next().value).toMatchObject({ key: '00001' })
     expect(looks).toBeLessThan(300)
     remove(all, '25000')
-    expect([find(all, '25000'), all.size, [...from(all, '')].length]).toEqual([undefined, 49_999, 49_999])
+    expect([find(all, '25000'), all.size, [...entriesFrom(all, '')].length]).toEqual([undefined, 49_999, 49_999])
     expect(Math.max(...all.blocks.map((block) => block.length))).toBeLessThanOrEqual(512)
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { joined } from '../../../../../src/lib/bytes.ts'
+import { concatOrReuse } from '../../../../../src/lib/bytes.ts'
 import type { Process, ProcessInput } from '../../../../../src/contract/process.ts'
 import { SECOND, type Ns } from '../../../../../src/lib/time.ts'
 import { serverAlone } from '../../../http-server.ts'
@@ -41,7 +41,7 @@ async function aws(handler: Handler) {
         if (output.kind !== 'send') return []
         const parts = [...(heard.get(output.fd) ?? []), output.bytes]
         heard.set(output.fd, parts)
-        const [head, body = ''] = new TextDecoder().decode(joined(parts)).split('\r\n\r\n')
+        const [head, body = ''] = new TextDecoder().decode(concatOrReuse(parts)).split('\r\n\r\n')
         if (body.length < Number(/Content-Length: (\d+)/.exec(head!)?.[1] ?? 0)) return []
         events.push({ at: now, event: JSON.parse(body) })
         const { status = 200, error, body: answer = null } = handler(JSON.parse(body), events.length)

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { record, sequenceNumber, type Stream } from '../../../../../src/servers/cloud/aws/dynamodb/data/stream.ts'
-import { rowOf } from '../../../../../src/servers/cloud/aws/dynamodb/data/table.ts'
+import {
+  recordChange,
+  formatSequenceNumber,
+  type Stream,
+} from '../../../../../src/servers/cloud/aws/dynamodb/data/stream.ts'
+import { toRow } from '../../../../../src/servers/cloud/aws/dynamodb/data/table.ts'
 import { readItem } from '../../../../../src/servers/cloud/aws/dynamodb/data/value.ts'
 import { failureMessage } from '../../../../../src/servers/cloud/aws/streams/destination.ts'
 import {
   advance,
   ended,
   startLanes,
-  type Given,
+  type DiscardedBatch,
   type Result,
   type StreamRules,
 } from '../../../../../src/servers/cloud/aws/streams/reader.ts'
@@ -41,13 +45,14 @@ function reading(
     records: [],
     first: 0,
   }
-  const write = (id: string, now: number) => record(stream, undefined, rowOf(readItem({ id: { S: id } })), now, false)
+  const write = (id: string, now: number) =>
+    recordChange(stream, undefined, toRow(readItem({ id: { S: id } })), now, false)
   for (const id of ids) write(id, START)
   const all = { ...RULES, ...rules }
   const lanes = startLanes(stream, all, false)
   const calls: { at: number; ids: string[] }[] = []
   const done: { id: string; number: number }[] = []
-  const given: Given[] = []
+  const given: DiscardedBatch[] = []
   let now = START
   const idOf = ({ keys }: { keys: Map<string, any> }): string => keys.get('id').value
   const run = (until = START + 48 * 3600 * 1000) => {
@@ -74,7 +79,7 @@ function reading(
 const failed: Result = { kind: 'failed' }
 const failuresOf = (...numbers: (number | string | null)[]) => ({
   batchItemFailures: numbers.map((number) => ({
-    itemIdentifier: typeof number === 'number' ? sequenceNumber(number) : number,
+    itemIdentifier: typeof number === 'number' ? formatSequenceNumber(number) : number,
   })),
 })
 
@@ -112,8 +117,8 @@ describe('a stream read by a function', () => {
     expect(failureMessage(stream, given[0]!, { functionArn: 'f', requestId: 'r', now: START })).toMatchObject({
       requestContext: { condition: 'RetryAttemptsExhausted', approximateInvokeCount: 3 },
       DDBStreamBatchInfo: {
-        startSequenceNumber: sequenceNumber(0),
-        endSequenceNumber: sequenceNumber(1),
+        startSequenceNumber: formatSequenceNumber(0),
+        endSequenceNumber: formatSequenceNumber(1),
         batchSize: 2,
         approximateArrivalOfFirstRecord: '2026-01-01T00:00:00Z',
       },
@@ -148,7 +153,7 @@ describe('a stream read by a function', () => {
     ['no answer', null, true],
     ['an empty id', failuresOf(''), false],
     ['no id', failuresOf(null), false],
-    ['a wrong key', { batchItemFailures: [{ id: sequenceNumber(1) }] }, false],
+    ['a wrong key', { batchItemFailures: [{ id: formatSequenceNumber(1) }] }, false],
   ])('[Q4] takes %s for a batch that went well: %s', (_name, response, isGood) => {
     expect(
       reading([...'ab'], { reportsFailures: true }, (_ids, call) => (call === 1 ? response : null)).batches(),

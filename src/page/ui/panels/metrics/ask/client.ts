@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../../../../contract/events.ts'
-import type { Answer, Failure, News, Question, Questions } from '../../../../../views/metrics/questions.ts'
-import { samplesIn } from '../../../../../views/metrics/samples-in.ts'
+import type { Answer, Failure, MetricsUpdate, Question, Questions } from '../../../../../views/metrics/questions.ts'
+import { extractPrometheusSamples } from '../../../../../views/metrics/samples-in.ts'
 import { seenRequests } from '../../../../../views/metrics/seen-requests.ts'
 import type { TracesView } from '../../../../../views/reducers/index.ts'
 import type { FromMetrics, ToMetrics } from './metrics.worker.ts'
@@ -63,9 +63,13 @@ export class MetricsClient {
     if (events !== this.#log || this.#worker === null) this.#begin(events)
     const epoch = events[0]?.kind === 'run.start' ? events[0].epoch : 0
     while (this.#told.events < events.length || this.#told.requests < view.ended.length) {
-      const [samples, requests] = [samplesIn(events, this.#told.events), seenRequests(view, this.#told.requests, PIECE)]
+      const [samples, requests] = [
+        extractPrometheusSamples(events, this.#told.events),
+        seenRequests(view, this.#told.requests, PIECE),
+      ]
       this.#told = { events: events.length, requests: Math.min(view.ended.length, this.#told.requests + PIECE) }
-      if (samples.length > 0 || requests.length > 0) this.#post({ news: { epoch, samples, requests } satisfies News })
+      if (samples.length > 0 || requests.length > 0)
+        this.#post({ news: { epoch, samples, requests } satisfies MetricsUpdate })
       if (this.#told.requests < view.ended.length)
         await new Promise((resolve) => {
           setTimeout(resolve, 0)

@@ -1,8 +1,8 @@
 import { Metrics } from '../../../../../views/metrics/answers.ts'
-import { type News, type Question, type Questions } from '../../../../../views/metrics/questions.ts'
+import { type MetricsUpdate, type Question, type Questions } from '../../../../../views/metrics/questions.ts'
 
 /** Evaluates PromQL apart from the page: an expression may take long. */
-export type ToMetrics = { news: News } | { id: number; question: Question | Questions }
+export type ToMetrics = { news: MetricsUpdate } | { id: number; question: Question | Questions }
 export interface FromMetrics {
   id: number
   answer: unknown

@@ -7,7 +7,7 @@ import { MetricsClient, type Log } from './client.ts'
 const ClientContext = createContext<MetricsClient | null>(null)
 
 /** Whoever asks below it shares one worker, which ends with the panel. */
-export function Answers({ children }: { children: ReactNode }) {
+export function MetricsClientProvider({ children }: { children: ReactNode }) {
   const client = useMemo(() => new MetricsClient(), [])
   useEffect(() => () => client.end(), [client])
   return <ClientContext value={client}>{children}</ClientContext>
@@ -17,7 +17,7 @@ export function Answers({ children }: { children: ReactNode }) {
 const PAUSE = 400
 
 /** The latest answer to a question, null before the first; and whether it is that of an earlier question. */
-export function useAnswer<Q extends Question | Questions>(
+export function useMetricsQuery<Q extends Question | Questions>(
   question: Q | null,
   moment: Moment,
 ): { answer: Answer<Q> | null; isEarlier: boolean } {

@@ -2,29 +2,29 @@ import { ChevronDown, ChevronRight, LayoutDashboard } from 'lucide-react'
 import { useCallback, useMemo, useState } from 'react'
 import type { GrafanaDashboard } from '../../../../../contract/grafana.ts'
 import { readDashboard } from '../../../../../views/metrics/grafana/dashboard.ts'
-import type { Chosen } from '../../../../../views/metrics/grafana/interpolate.ts'
+import type { VariableSelection } from '../../../../../views/metrics/grafana/interpolate.ts'
 import type { Panel } from '../../../../../views/metrics/grafana/panel.ts'
 import { useRun } from '../../../../stores/index.ts'
 import { Button, EmptyState } from '../../../design/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'
 import { SelectField } from '../../parts/fields.tsx'
-import { useMemory } from '../memory.ts'
-import { configsOf, dashboardsOf, type Shown } from './context.ts'
+import { useMetricsPanelState } from '../memory.ts'
+import { listGrafanaConfigs, listDashboards, type DashboardScope } from './context.ts'
 import styles from './dashboards.module.css'
 import { PanelFrame } from './PanelFrame.tsx'
 import { useDashboardRange } from './RangePicker.tsx'
 import { VariableField } from './VariableField.tsx'
 
-export const useHasGrafana = (): boolean => configsOf(useRun((run) => run.lab)).length > 0
+export const useHasGrafana = (): boolean => listGrafanaConfigs(useRun((run) => run.lab)).length > 0
 
 /** The lab whose files Grafana has. It takes edits at once, unlike the rest of a running lab. */
-const useProvisioned = () => useRun(({ lab, edited }) => (configsOf(edited).length > 0 ? edited : lab))
+const useProvisioned = () => useRun(({ lab, edited }) => (listGrafanaConfigs(edited).length > 0 ? edited : lab))
 
 /** The dashboards that the lab's Grafana is provisioned with. */
 export function DashboardsView({ moment }: { moment: Moment }) {
   const lab = useProvisioned()
-  const all = useMemo(() => dashboardsOf(lab), [lab])
-  const [{ dashboard: wanted }, remember] = useMemory()
+  const all = useMemo(() => listDashboards(lab), [lab])
+  const [{ dashboard: wanted }, remember] = useMetricsPanelState()
   const chosen = all.find(({ file }) => file === wanted) ?? all[0]
   if (!chosen)
     return (
@@ -54,16 +54,16 @@ function DashboardView({ given, moment }: { given: GrafanaDashboard; moment: Mom
   const range = useDashboardRange(moment)
   const { title, variables, panels, missing } = useMemo(() => readDashboard(given), [given])
   const [own, setOwn] = useState<Readonly<Record<string, string[]>>>({})
-  const [resolved, setResolved] = useState<ReadonlyMap<string, Chosen>>(new Map())
+  const [resolved, setResolved] = useState<ReadonlyMap<string, VariableSelection>>(new Map())
   const [turned, setTurned] = useState<ReadonlySet<string>>(new Set())
   const onResolved = useCallback(
-    (name: string, chosen: Chosen) => setResolved((before) => new Map(before).set(name, chosen)),
+    (name: string, chosen: VariableSelection) => setResolved((before) => new Map(before).set(name, chosen)),
     [],
   )
   const first = moment.events[0]
-  const shown: Shown = {
+  const shown: DashboardScope = {
     lab,
-    sources: configsOf(provisioned).flatMap(({ sources }) => sources),
+    sources: listGrafanaConfigs(provisioned).flatMap(({ sources }) => sources),
     variables: resolved,
     range,
     moment,

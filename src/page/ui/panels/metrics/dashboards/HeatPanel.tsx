@@ -1,14 +1,14 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
-import { heatOf } from '../../../../../views/metrics/grafana/heat.ts'
+import { buildHeatmap } from '../../../../../views/metrics/grafana/heat.ts'
 import { plainText } from '../../../../../views/metrics/units.ts'
 import type { TimeRange } from '../../../../../views/reducers/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'
-import { cleared } from '../../parts/canvas.ts'
+import { prepareCanvas } from '../../parts/canvas.ts'
 import { useColours } from '../../parts/colours.ts'
 import { useSize } from '../../parts/use-size.ts'
 import { tickText } from '../../timebar/draw.ts'
 import { ticks } from '../../timebar/scale.ts'
-import { useTimeKeys, placeAt } from '../../charts/crosshair.tsx'
+import { useTimeKeys, findTimeIndex } from '../../charts/crosshair.tsx'
 import { NoData } from '../../charts/NoData.tsx'
 import { TimeTable } from '../../charts/TimeTable.tsx'
 import { CHART_COLOURS } from '../../charts/plot.ts'
@@ -28,7 +28,7 @@ const FOOT = 16
 
 /** How many values fell where over time: the more, the darker. */
 export function HeatPanel(props: HeatProps) {
-  const heat = useMemo(() => heatOf(props.series), [props.series])
+  const heat = useMemo(() => buildHeatmap(props.series), [props.series])
   if (heat.most > 0) return <Heatmap {...props} {...heat} />
   return <NoData>Nothing was counted in this time range. Send some requests, or zoom out on the time bar.</NoData>
 }
@@ -43,14 +43,14 @@ function Heatmap({
   buckets,
   counts,
   most,
-}: HeatProps & ReturnType<typeof heatOf>) {
+}: HeatProps & ReturnType<typeof buildHeatmap>) {
   const frame = useRef<HTMLDivElement>(null)
   const canvas = useRef<HTMLCanvasElement>(null)
   const { width } = useSize(frame)
   const colours = useColours(CHART_COLOURS)
   const times = series[0]?.times ?? []
   useLayoutEffect(() => {
-    const ctx = width === 0 || canvas.current === null ? null : cleared(canvas.current, width, height)
+    const ctx = width === 0 || canvas.current === null ? null : prepareCanvas(canvas.current, width, height)
     if (ctx === null) return
     ctx.font = `${FONT_PX}px ${colours.font}`
     ctx.textBaseline = 'middle'
@@ -86,8 +86,8 @@ function Heatmap({
     read: (t) =>
       buckets
         .flatMap((name, i) =>
-          (counts[i]![placeAt(times, t)] ?? 0) > 0
-            ? [`${plainText(counts[i]![placeAt(times, t)]!)} up to ${name}`]
+          (counts[i]![findTimeIndex(times, t)] ?? 0) > 0
+            ? [`${plainText(counts[i]![findTimeIndex(times, t)]!)} up to ${name}`]
             : [],
         )
         .join(', ') || 'nothing',

@@ -1,21 +1,21 @@
-import { reduced } from '../../../../../views/metrics/grafana/reduce.ts'
-import { shown } from '../../../../../views/metrics/grafana/field.ts'
+import { reduceValues } from '../../../../../views/metrics/grafana/reduce.ts'
+import { displayFieldValue } from '../../../../../views/metrics/grafana/field.ts'
 import type { Panel } from '../../../../../views/metrics/grafana/panel.ts'
 import { classes, Mark } from '../../../design/index.ts'
-import { meaningOf } from './colours.ts'
+import { thresholdColourToMeaning } from './colours.ts'
 import styles from './dashboards.module.css'
 import type { PanelSeries } from './use-panel-data.ts'
 
 /** A number for each series: as text, on a dial, or as a bar. */
 export function Numbers({ panel, series }: { panel: Panel; series: readonly PanelSeries[] }) {
   const hasNames = series.length > 1 || /name/.test(String(panel.options['textMode'] ?? ''))
-  const values = series.map((one) => ({ one, value: reduced(panel.calc, one.values) }))
+  const values = series.map((one) => ({ one, value: reduceValues(panel.calc, one.values) }))
   const top = Math.max(1e-9, ...values.map(({ value }) => value ?? 0))
   return (
     <ul className={classes(styles.numbers, panel.kind === 'bargauge' && styles.bars)}>
       {values.map(({ one, value }, i) => {
-        const { text, colour } = shown(one.field, value)
-        const meaning = meaningOf(colour)
+        const { text, colour } = displayFieldValue(one.field, value)
+        const meaning = thresholdColourToMeaning(colour)
         const { min = 0, max = panel.kind === 'gauge' ? 100 : top } = one.field
         const share = value === null ? 0 : Math.max(0, Math.min(1, (value - min) / (max - min || 1)))
         return (

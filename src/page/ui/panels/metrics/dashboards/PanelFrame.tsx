@@ -1,13 +1,13 @@
 import { CircleAlert, Table2 } from 'lucide-react'
 import { useEffect, useRef, useState, type RefObject } from 'react'
 import { interpolate } from '../../../../../views/metrics/grafana/interpolate.ts'
-import { textOf } from '../../../../../views/metrics/grafana/json.ts'
+import { coerceText } from '../../../../../views/metrics/grafana/json.ts'
 import type { Panel } from '../../../../../views/metrics/grafana/panel.ts'
 import { whyNoValues } from '../../../../../views/metrics/no-values.ts'
 import { IconButton, Skeleton } from '../../../design/index.ts'
 import { NoData } from '../../charts/NoData.tsx'
 import { Problem } from '../explore/Problem.tsx'
-import type { Shown } from './context.ts'
+import type { DashboardScope } from './context.ts'
 import styles from './dashboards.module.css'
 import { HeatPanel } from './HeatPanel.tsx'
 import { Numbers } from './Numbers.tsx'
@@ -20,7 +20,7 @@ const ROW = 30
 const AROUND = 66
 
 /** A panel of a dashboard, with the names of what it has and the lab does not draw. */
-export function PanelFrame({ panel, shown }: { panel: Panel; shown: Shown }) {
+export function PanelFrame({ panel, shown }: { panel: Panel; shown: DashboardScope }) {
   const frame = useRef<HTMLElement>(null)
   const isVisible = useIsVisible(frame)
   const data = usePanelData(panel, shown, isVisible)
@@ -79,10 +79,10 @@ function Content({
   panel: Panel
   title: string
   data: PanelData
-  shown: Shown
+  shown: DashboardScope
   isTable: boolean
 }) {
-  if (panel.kind === 'text') return <p className={styles.text}>{textOf(panel.options['content'])}</p>
+  if (panel.kind === 'text') return <p className={styles.text}>{coerceText(panel.options['content'])}</p>
   if (series.length === 0) {
     if (isWaiting) return <Skeleton label={`${title} is loading`} />
     return failures.length > 0 ? null : <NoData>{emptyText(panel, hint)}</NoData>

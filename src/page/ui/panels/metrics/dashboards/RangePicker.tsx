@@ -3,7 +3,7 @@ import type { TimeRange } from '../../../../../views/reducers/index.ts'
 import { useUi } from '../../../../stores/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'
 import { SelectField } from '../../parts/fields.tsx'
-import { useMemory } from '../memory.ts'
+import { useMetricsPanelState } from '../memory.ts'
 import styles from '../services/services.module.css'
 import { dashboardRange, type DashboardRange } from './range.ts'
 
@@ -19,7 +19,7 @@ const RANGES: readonly { range: DashboardRange; title: string }[] = [
 
 /** The range that the learner has chosen, in the menu or by zooming the time bar. */
 function useChoice() {
-  const [{ dashboardRange: last }, remember] = useMemory()
+  const [{ dashboardRange: last }, remember] = useMetricsPanelState()
   const zoom = useUi((state) => state.range)
   const chosen: DashboardRange = zoom !== null && zoom !== last.zoom ? 'zoom' : last.chosen
   return { chosen, zoom, choose: (chosen: DashboardRange) => remember({ dashboardRange: { chosen, zoom } }) }

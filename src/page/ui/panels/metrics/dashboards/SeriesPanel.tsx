@@ -1,12 +1,12 @@
 import { useMemo } from 'react'
-import { mapAt, textOf } from '../../../../../views/metrics/grafana/json.ts'
+import { mapAt, coerceText } from '../../../../../views/metrics/grafana/json.ts'
 import type { Panel } from '../../../../../views/metrics/grafana/panel.ts'
 import type { TimeRange } from '../../../../../views/reducers/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'
 import { useColours } from '../../parts/colours.ts'
 import { RangeChart } from '../../charts/RangeChart.tsx'
 import type { Line } from '../../charts/TimeChart.tsx'
-import { meaningOf } from './colours.ts'
+import { thresholdColourToMeaning } from './colours.ts'
 import type { PanelSeries } from './use-panel-data.ts'
 import { useKeyedMemo } from '../../../common/use-keyed-memo.ts'
 
@@ -32,13 +32,13 @@ export function SeriesPanel({ panel, series, range, moment, height, isTable }: S
   const colours = useColours(MEANING_COLOURS)
   const { times, lines } = useMemo(() => joined(series, panel.isStacked), [series, panel.isStacked])
   const { format, steps, min, max } = series[0]!.field
-  const drawn = textOf(mapAt(panel.defaults, 'custom', 'thresholdsStyle')['mode'], 'off') !== 'off'
+  const drawn = coerceText(mapAt(panel.defaults, 'custom', 'thresholdsStyle')['mode'], 'off') !== 'off'
   const limits = useKeyedMemo(
     () =>
       drawn
         ? steps
             .filter(({ value }) => Number.isFinite(value))
-            .map(({ value, colour }) => ({ value, colour: colours[meaningOf(colour) ?? 'other'] }))
+            .map(({ value, colour }) => ({ value, colour: colours[thresholdColourToMeaning(colour) ?? 'other'] }))
         : [],
     [drawn, panel, colours],
   )

@@ -1,18 +1,18 @@
-import { reduced } from '../../../../../views/metrics/grafana/reduce.ts'
-import { shown } from '../../../../../views/metrics/grafana/field.ts'
+import { reduceValues } from '../../../../../views/metrics/grafana/reduce.ts'
+import { displayFieldValue } from '../../../../../views/metrics/grafana/field.ts'
 import type { Panel } from '../../../../../views/metrics/grafana/panel.ts'
-import { tableOf } from '../../../../../views/metrics/grafana/table.ts'
+import { buildPanelTable } from '../../../../../views/metrics/grafana/table.ts'
 import { classes, Mark } from '../../../design/index.ts'
 import chart from '../../charts/chart.module.css'
-import { meaningOf } from './colours.ts'
+import { thresholdColourToMeaning } from './colours.ts'
 import styles from './dashboards.module.css'
 import type { PanelSeries } from './use-panel-data.ts'
 
-const MOST = 200
+const MAX_ROWS = 200
 
 export function TablePanel({ panel, series }: { panel: Panel; series: readonly PanelSeries[] }) {
-  const { labels, queries, rows } = tableOf(
-    series.map((one) => ({ ...one, value: reduced(panel.calc, one.values) })),
+  const { labels, queries, rows } = buildPanelTable(
+    series.map((one) => ({ ...one, value: reduceValues(panel.calc, one.values) })),
     panel.transformations,
   )
   const fieldOf = (query: string) => series.find((one) => one.query === query)!.field
@@ -29,15 +29,15 @@ export function TablePanel({ panel, series }: { panel: Panel; series: readonly P
           </tr>
         </thead>
         <tbody>
-          {rows.slice(0, MOST).map((row, i) => (
+          {rows.slice(0, MAX_ROWS).map((row, i) => (
             <tr key={i}>
               {labels.map(({ name }) => (
                 <td key={name}>{row.labels[name] ?? ''}</td>
               ))}
               {queries.map(({ name }) => {
                 const { text, colour } =
-                  name in row.values ? shown(fieldOf(name), row.values[name]!) : { text: '', colour: null }
-                const meaning = meaningOf(colour)
+                  name in row.values ? displayFieldValue(fieldOf(name), row.values[name]!) : { text: '', colour: null }
+                const meaning = thresholdColourToMeaning(colour)
                 return (
                   <td key={name} data-meaning={meaning ?? undefined}>
                     {meaning !== null && <Mark meaning={meaning} />} {text}

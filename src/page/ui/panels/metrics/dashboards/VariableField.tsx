@@ -1,30 +1,30 @@
 import { useEffect } from 'react'
 import { hasFailed } from '../../../../../views/metrics/questions.ts'
-import { sourceOf } from '../../../../../views/metrics/grafana/dashboard.ts'
-import { interpolate, type Chosen } from '../../../../../views/metrics/grafana/interpolate.ts'
+import { resolveDataSource } from '../../../../../views/metrics/grafana/dashboard.ts'
+import { interpolate, type VariableSelection } from '../../../../../views/metrics/grafana/interpolate.ts'
 import {
   ALL,
-  choose,
-  filtered,
+  resolveSelection,
+  filterByRegex,
   fixedOptions,
   readQuery,
   type Option,
   type Variable,
 } from '../../../../../views/metrics/grafana/variables.ts'
 import { SelectField, TextField } from '../../parts/fields.tsx'
-import { useAnswer } from '../ask/use-answer.tsx'
-import { prometheusOf, type Shown } from './context.ts'
+import { useMetricsQuery } from '../ask/use-answer.tsx'
+import { findPrometheus, type DashboardScope } from './context.ts'
 import { useKeyedMemo } from '../../../common/use-keyed-memo.ts'
 
 /** The options of a variable: from its own list, or from the labels of a Prometheus, which come later (null). */
-function useOptions(variable: Variable, shown: Shown): Option[] | null {
+function useOptions(variable: Variable, shown: DashboardScope): Option[] | null {
   const { sources, variables, moment, lab } = shown
   const text = (from: string): string =>
     interpolate(from, variables, { interval: 0, scrape: 0, from: 0, to: moment.now, epoch: shown.epoch })
   const query = variable.kind === 'query' ? readQuery(text(variable.query)) : null
-  const source = query && sourceOf(variable.source, sources, text)
-  const server = source && prometheusOf(source, lab)
-  const { answer } = useAnswer(
+  const source = query && resolveDataSource(variable.source, sources, text)
+  const server = source && findPrometheus(source, lab)
+  const { answer } = useMetricsQuery(
     query && server
       ? { kind: 'values', source: server.process, selector: query.selector, label: query.label, at: 0 }
       : null,
@@ -33,7 +33,8 @@ function useOptions(variable: Variable, shown: Shown): Option[] | null {
   return useKeyedMemo(() => {
     if (variable.kind !== 'query') return fixedOptions(variable, sources)
     if (server && answer === null) return null
-    const values = answer && !hasFailed(answer) ? filtered(filtered(answer, query?.pattern ?? ''), variable.regex) : []
+    const values =
+      answer && !hasFailed(answer) ? filterByRegex(filterByRegex(answer, query?.pattern ?? ''), variable.regex) : []
     return (variable.descends ? values.toReversed() : values).map((value) => ({ value, title: value }))
   }, [variable, sources, answer, query?.pattern, server === null])
 }
@@ -43,7 +44,7 @@ function chosenOf(
   { isMulti, hasAll, allValue }: Variable,
   values: readonly string[],
   options: readonly Option[],
-): Chosen {
+): VariableSelection {
   if (!values.includes(ALL)) return { values, isPattern: isMulti || hasAll }
   return allValue === null
     ? { values: options.map(({ value }) => value), isPattern: true }
@@ -52,9 +53,9 @@ function chosenOf(
 
 interface EntryProps {
   variable: Variable
-  shown: Shown
+  shown: DashboardScope
   own: readonly string[] | undefined
-  onResolved(name: string, chosen: Chosen): void
+  onResolved(name: string, chosen: VariableSelection): void
   onChange(values: string[]): void
 }
 
@@ -62,11 +63,11 @@ interface EntryProps {
 export function VariableField({ variable, shown, own, onResolved, onChange }: EntryProps) {
   const found = useOptions(variable, shown)
   const options = found ?? []
-  const values = choose(variable, options, own)
+  const values = resolveSelection(variable, options, own)
   const chosen = JSON.stringify(chosenOf(variable, values, options))
   const isResolved = found !== null
   useEffect(() => {
-    if (isResolved) onResolved(variable.name, JSON.parse(chosen) as Chosen)
+    if (isResolved) onResolved(variable.name, JSON.parse(chosen) as VariableSelection)
   }, [variable.name, chosen, isResolved, onResolved])
   if (variable.isHidden) return null
   if (variable.kind === 'textbox')

@@ -4,7 +4,7 @@ import type { Meaning } from '../../../design/index.ts'
  * Grafana's colours of thresholds as the page's meanings, which have a shape each. Blue and others mean nothing by
  * themselves.
  */
-export function meaningOf(colour: string | null): Meaning | null {
+export function thresholdColourToMeaning(colour: string | null): Meaning | null {
   if (colour === null) return null
   const name = colour.toLowerCase()
   const named = MEANINGS.find(([pattern]) => pattern.test(name))?.[1]

@@ -1,13 +1,13 @@
 import type { Ns } from '../../../../../lib/time.ts'
 import { hasFailed, type Failure, type LabelSet, type Question } from '../../../../../views/metrics/questions.ts'
-import { legendText, sourceOf } from '../../../../../views/metrics/grafana/dashboard.ts'
+import { legendText, resolveDataSource } from '../../../../../views/metrics/grafana/dashboard.ts'
 import { readField, withOverrides, type Field } from '../../../../../views/metrics/grafana/field.ts'
 import { interpolate } from '../../../../../views/metrics/grafana/interpolate.ts'
-import { timeIn, type Panel, type Target } from '../../../../../views/metrics/grafana/panel.ts'
-import { tellingNames } from '../../../../../views/metrics/series-names.ts'
+import { parseGrafanaTime, type Panel, type Target } from '../../../../../views/metrics/grafana/panel.ts'
+import { distinctSeriesNames } from '../../../../../views/metrics/series-names.ts'
 import { ticks } from '../../timebar/scale.ts'
-import { useAnswer } from '../ask/use-answer.tsx'
-import { prometheusOf, type Shown } from './context.ts'
+import { useMetricsQuery } from '../ask/use-answer.tsx'
+import { findPrometheus, type DashboardScope } from './context.ts'
 import { useKeyedMemo } from '../../../common/use-keyed-memo.ts'
 
 /** One series of a panel. `times`: the same for all series of a query. */
@@ -33,7 +33,7 @@ const POINTS = 150
 const NO_DATA: readonly Question[] = []
 
 /** Asks the queries of a panel. `isVisible`: those out of sight can wait. */
-export function usePanelData(panel: Panel, shown: Shown, isVisible: boolean): PanelData {
+export function usePanelData(panel: Panel, shown: DashboardScope, isVisible: boolean): PanelData {
   const { range, moment, lab, sources, variables, epoch } = shown
   const isTimeSeries = panel.kind === 'timeseries' || panel.kind === 'heatmap'
   const end = isTimeSeries ? Math.min(range.to, moment.end) : moment.now
@@ -42,7 +42,7 @@ export function usePanelData(panel: Panel, shown: Shown, isVisible: boolean): Pa
     interpolate(text, variables, { interval: 0, scrape: 0, from, to: end, epoch })
   const asked = panel.targets.filter(({ isHidden }) => !isHidden).map((target) => ask(target))
   const questions = asked.flatMap(({ question }) => (question ? [question] : []))
-  const { answer } = useAnswer(isVisible && questions.length > 0 ? { kind: 'all', questions } : null, moment)
+  const { answer } = useMetricsQuery(isVisible && questions.length > 0 ? { kind: 'all', questions } : null, moment)
 
   const answered = useKeyedMemo(() => {
     const answers = [...(answer ?? NO_DATA)] as NonNullable<typeof answer>
@@ -69,8 +69,8 @@ export function usePanelData(panel: Panel, shown: Shown, isVisible: boolean): Pa
     failure: Failure | null
     expression: string
   } {
-    const source = sourceOf(target.source ?? panel.source, sources, choose)
-    const server = source && prometheusOf(source, lab)
+    const source = resolveDataSource(target.source ?? panel.source, sources, choose)
+    const server = source && findPrometheus(source, lab)
     if (!server)
       return {
         target,
@@ -85,7 +85,7 @@ export function usePanelData(panel: Panel, shown: Shown, isVisible: boolean): Pa
           help: '',
         },
       }
-    const least = Math.max(server.scrape, timeIn(choose(target.interval)) ?? 0)
+    const least = Math.max(server.scrape, parseGrafanaTime(choose(target.interval)) ?? 0)
     const step = Math.max(least, ticks({ from, to: Math.max(from + 1, end) }, POINTS).step)
     const expression = interpolate(target.expression, variables, {
       interval: step,
@@ -120,7 +120,7 @@ export function usePanelData(panel: Panel, shown: Shown, isVisible: boolean): Pa
             values: [Number(value)],
             times: [moment.now],
           }))
-    const names = tellingNames(found.map(({ labels }) => labels))
+    const names = distinctSeriesNames(found.map(({ labels }) => labels))
     return found
       .map(({ labels, times, values }, i) => {
         const name =

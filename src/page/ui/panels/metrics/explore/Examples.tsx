@@ -1,5 +1,5 @@
 import { isAlerting } from '../../../../../contract/rules.ts'
-import { processesOf } from '../../../../../contract/lab.ts'
+import { listProcessNames } from '../../../../../contract/lab.ts'
 import { useRun } from '../../../../stores/index.ts'
 import styles from './explore.module.css'
 
@@ -22,7 +22,7 @@ const OF_PROMETHEUS: readonly [string, string][] = [
 
 /** Where nothing has been asked yet. */
 export function Examples({ source, onChoose }: { source: string; onChoose(expression: string): void }) {
-  const server = useRun((run) => run.lab)?.services.find((service) => processesOf(service).includes(source))
+  const server = useRun((run) => run.lab)?.services.find((service) => listProcessNames(service).includes(source))
   const rules = server?.prometheus?.groups.flatMap((group) => group.rules) ?? []
   const recorded = [...new Set(rules.flatMap((rule) => (isAlerting(rule) ? [] : [rule.record])))]
   const examples =

@@ -1,17 +1,17 @@
 import { useId, useMemo } from 'react'
 import { SECOND, type Ns } from '../../../../../lib/time.ts'
 import { hasFailed, type Question, type RangeAnswer } from '../../../../../views/metrics/questions.ts'
-import { tellingNames } from '../../../../../views/metrics/series-names.ts'
+import { distinctSeriesNames } from '../../../../../views/metrics/series-names.ts'
 import { plainText } from '../../../../../views/metrics/units.ts'
 import { clockText, countText, type TimeRange } from '../../../../../views/reducers/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'
 import { Chips, SelectField } from '../../parts/fields.tsx'
 import { ticks } from '../../timebar/scale.ts'
-import { useAnswer } from '../ask/use-answer.tsx'
+import { useMetricsQuery } from '../ask/use-answer.tsx'
 import { NoData } from '../../charts/NoData.tsx'
 import { RangeChart } from '../../charts/RangeChart.tsx'
 import type { Line } from '../../charts/TimeChart.tsx'
-import { useMemory } from '../memory.ts'
+import { useMetricsPanelState } from '../memory.ts'
 import type { ViewProps } from '../view.ts'
 import { useShownRange } from '../../charts/shown-range.ts'
 import { Examples } from './Examples.tsx'
@@ -19,26 +19,26 @@ import styles from './explore.module.css'
 import { InstantTable } from './InstantTable.tsx'
 import { Problem } from './Problem.tsx'
 import { QueryField } from './QueryField.tsx'
-import { chosenOf, isExperimental, useSources } from './sources.ts'
+import { resolveSourceId, isExperimental, useSources } from './sources.ts'
 
 /** What the query and the legend take, in px. */
 const AROUND = 92
 /** More lines nobody tells apart. */
-const MOST = 40
+const MAX_SERIES = 40
 
 /** The distance of the values in a range: about two hundred of them, and a second at least. */
 const stepOf = ({ from, to }: TimeRange): Ns => Math.max(SECOND, ticks({ from, to }, 200).step)
 
 /** PromQL over what the lab's Prometheus has written down, or over the requests as the network saw them. */
 export function ExploreView({ moment, height }: ViewProps) {
-  const [{ expression, isTable, source: wanted }, remember] = useMemory()
+  const [{ expression, isTable, source: wanted }, remember] = useMetricsPanelState()
   const sources = useSources(moment)
-  const source = chosenOf(sources, wanted)
+  const source = resolveSourceId(sources, wanted)
   const range = useShownRange(moment.end)
   const problem = useId()
   const step = stepOf(range)
   const about = { source, expression, experimental: isExperimental(sources, source) }
-  const graph = useAnswer(
+  const graph = useMetricsQuery(
     expression === '' || isTable
       ? null
       : ({
@@ -50,7 +50,7 @@ export function ExploreView({ moment, height }: ViewProps) {
         } satisfies Question),
     moment,
   )
-  const table = useAnswer(
+  const table = useMetricsQuery(
     expression === '' || !isTable ? null : ({ kind: 'instant', ...about, at: moment.now } satisfies Question),
     moment,
   )
@@ -93,7 +93,7 @@ export function ExploreView({ moment, height }: ViewProps) {
 
 /** What to ask, and how to show it. */
 export function ExploreBar({ moment }: { moment: Moment }) {
-  const [{ isTable, source }, remember] = useMemory()
+  const [{ isTable, source }, remember] = useMetricsPanelState()
   const sources = useSources(moment)
   return (
     <div className={styles.bar}>
@@ -102,7 +102,7 @@ export function ExploreBar({ moment }: { moment: Moment }) {
           label="Source"
           hideLabel
           choices={sources}
-          value={chosenOf(sources, source)}
+          value={resolveSourceId(sources, source)}
           onChange={(source) => remember({ source })}
         />
       )}
@@ -128,8 +128,8 @@ function Graph({
   height,
 }: ViewProps & { answer: RangeAnswer; range: TimeRange }) {
   const lines = useMemo((): Line[] => {
-    const names = tellingNames(series.map(({ labels }) => labels))
-    return series.slice(0, MOST).map(({ values }, i) => ({ name: names[i]!, values }))
+    const names = distinctSeriesNames(series.map(({ labels }) => labels))
+    return series.slice(0, MAX_SERIES).map(({ values }, i) => ({ name: names[i]!, values }))
   }, [series])
   return (
     <>
@@ -143,10 +143,10 @@ function Graph({
         format={plainText}
         height={Math.max(100, Math.min(400, height - AROUND))}
       />
-      {series.length > MOST && (
+      {series.length > MAX_SERIES && (
         <p
           className={styles.remark}
-        >{`The first ${MOST} of ${countText(series.length, 'series', 'series')}: aggregate them with sum by (...).`}</p>
+        >{`The first ${MAX_SERIES} of ${countText(series.length, 'series', 'series')}: aggregate them with sum by (...).`}</p>
       )}
     </>
   )

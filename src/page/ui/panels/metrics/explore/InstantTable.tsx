@@ -4,7 +4,7 @@ import { plainText } from '../../../../../views/metrics/units.ts'
 import { clockText, countText } from '../../../../../views/reducers/index.ts'
 import chart from '../../charts/chart.module.css'
 
-const MOST = 200
+const MAX_ROWS = 200
 
 /** What an expression gives at one moment, a row for each series, a column for each label. */
 export function InstantTable({ answer: { kind, rows } }: { answer: InstantAnswer }) {
@@ -23,7 +23,7 @@ export function InstantTable({ answer: { kind, rows } }: { answer: InstantAnswer
           </tr>
         </thead>
         <tbody>
-          {rows.slice(0, MOST).map((row) => (
+          {rows.slice(0, MAX_ROWS).map((row) => (
             <tr key={fullName(row.labels)}>
               {labels.map((label) => (
                 <td key={label}>{row.labels[label] ?? ''}</td>
@@ -43,7 +43,7 @@ export function InstantTable({ answer: { kind, rows } }: { answer: InstantAnswer
           ))}
         </tbody>
       </table>
-      {rows.length > MOST && <p>{`The first ${MOST} of ${countText(rows.length, 'series', 'series')}.`}</p>}
+      {rows.length > MAX_ROWS && <p>{`The first ${MAX_ROWS} of ${countText(rows.length, 'series', 'series')}.`}</p>}
     </div>
   )
 }

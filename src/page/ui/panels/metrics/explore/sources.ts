@@ -1,4 +1,4 @@
-import { processesOf, serverOf } from '../../../../../contract/lab.ts'
+import { listProcessNames, getServerSystem } from '../../../../../contract/lab.ts'
 import { useRun, presentServices, withPods } from '../../../../stores/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'
 import { useKeyedMemo } from '../../../common/use-keyed-memo.ts'
@@ -16,10 +16,10 @@ const NETWORK: Source = { id: '', title: 'Requests on the network', experimental
 export function useSources({ source }: Moment): readonly Source[] {
   const lab = useRun((run) => withPods(run.lab, run.events))
   return useKeyedMemo(() => {
-    const servers = presentServices(lab).filter((service) => serverOf(service) === 'prometheus')
+    const servers = presentServices(lab).filter((service) => getServerSystem(service) === 'prometheus')
     return [
       ...servers.flatMap((service) =>
-        processesOf(service).map((id): Source => ({
+        listProcessNames(service).map((id): Source => ({
           id,
           title: id,
           experimental: service.prometheus?.experimental ?? false,
@@ -31,7 +31,7 @@ export function useSources({ source }: Moment): readonly Source[] {
 }
 
 /** The one that was chosen, or else the first. */
-export const chosenOf = (sources: readonly Source[], wanted: string | null): string =>
+export const resolveSourceId = (sources: readonly Source[], wanted: string | null): string =>
   (sources.find(({ id }) => id === wanted) ?? sources[0]!).id
 
 export const isExperimental = (sources: readonly Source[], id: string): boolean =>

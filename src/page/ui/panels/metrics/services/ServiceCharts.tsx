@@ -3,12 +3,12 @@ import { useState } from 'react'
 import { useStore } from 'zustand/react'
 import { MS, type Ns } from '../../../../../lib/time.ts'
 import type { ServiceCalls } from '../../../../../views/metrics/service-calls.ts'
-import { PERCENTILES, ratesOf } from '../../../../../views/metrics/service-rates.ts'
+import { PERCENTILES, computeServiceRates } from '../../../../../views/metrics/service-rates.ts'
 import { durationText, type TimeRange } from '../../../../../views/reducers/index.ts'
 import { IconButton } from '../../../design/index.ts'
-import { placeAt, useCrosshair, useTimeKeys } from '../../charts/crosshair.tsx'
+import { findTimeIndex, useCrosshair, useTimeKeys } from '../../charts/crosshair.tsx'
 import { Swatch, valueText } from '../../charts/Legend.tsx'
-import { windowOf } from '../../charts/shown-range.ts'
+import { chooseWindowSize } from '../../charts/shown-range.ts'
 import { TimeChart, type ChartProps, type Line } from '../../charts/TimeChart.tsx'
 import { TimeTable } from '../../charts/TimeTable.tsx'
 import type { Moment } from '../../../workbench/time/moment.ts'
@@ -33,9 +33,9 @@ interface ServiceChartsProps {
 /** Rate, errors and duration of one service over time. It must have had a request in the range. */
 export function ServiceCharts({ calls, range, moment, height }: ServiceChartsProps) {
   const [isTable, setTable] = useState(false)
-  const window = windowOf(range)
+  const window = chooseWindowSize(range)
   const { times, charts, hasErrors } = useKeyedMemo(() => {
-    const { times, rate, errors, took } = ratesOf(calls, range, window)
+    const { times, rate, errors, took } = computeServiceRates(calls, range, window)
     const durations = PERCENTILES.map((percent, i) => ({ name: `p${percent}`, values: took[i]! }))
     const charts: Chart[] = [
       { title: 'rate', lines: [{ name: 'requests', values: rate }], format: rateText, least: 1 },
@@ -48,7 +48,7 @@ export function ServiceCharts({ calls, range, moment, height }: ServiceChartsPro
   const read = (t: Ns): string =>
     charts
       .flatMap(({ lines, format }) =>
-        lines.map(({ name, values }) => `${name} ${valueText(values[placeAt(times, t)], format)}`),
+        lines.map(({ name, values }) => `${name} ${valueText(values[findTimeIndex(times, t)], format)}`),
       )
       .join(', ')
   const label = `Requests to ${calls.service}`
@@ -108,7 +108,7 @@ function TitledChart({ title, ...chart }: ChartProps & { title: string }) {
                 <Swatch of={i} width={12} /> {name}
               </>
             )}
-            {pointed !== null && <b>{valueText(values[placeAt(times, pointed)], format)}</b>}
+            {pointed !== null && <b>{valueText(values[findTimeIndex(times, pointed)], format)}</b>}
           </span>
         ))}
       </div>

@@ -2,7 +2,7 @@ import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-react'
 import { sortRows, type Column, type Order, type ServiceRow } from '../../../../../views/metrics/service-table.ts'
 import { durationText, numberText } from '../../../../../views/reducers/index.ts'
 import { valueText } from '../../charts/Legend.tsx'
-import { useMemory } from '../memory.ts'
+import { useMetricsPanelState } from '../memory.ts'
 import { errorsText, rateText } from './formats.ts'
 import styles from './services.module.css'
 
@@ -25,7 +25,7 @@ interface ServiceTableProps {
 
 /** A row for each service. A heading sorts by its column, and a row selects the service for the charts. */
 export function ServiceTable({ caption, rows, inside, selected }: ServiceTableProps) {
-  const [{ order }, remember] = useMemory()
+  const [{ order }, remember] = useMetricsPanelState()
   return (
     <div className={styles.scroll}>
       <table className={styles.table}>
@@ -62,7 +62,7 @@ export function ServiceTable({ caption, rows, inside, selected }: ServiceTablePr
 }
 
 function Heading({ id, title, help }: { id: Order['by']; title: string; help: string }) {
-  const [{ order }, remember] = useMemory()
+  const [{ order }, remember] = useMetricsPanelState()
   const own = order?.by === id ? order : null
   const Arrow = own === null ? ChevronsUpDown : own.descending ? ArrowDown : ArrowUp
   // The largest figure is the interesting one, so numbers start in descending order.

@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
-import { callsOf } from '../../../../../views/metrics/service-calls.ts'
-import { figuresIn } from '../../../../../views/metrics/service-rates.ts'
+import { collectServiceCalls } from '../../../../../views/metrics/service-calls.ts'
+import { computeCallStats } from '../../../../../views/metrics/service-rates.ts'
 import { serviceRows, type ServiceRow } from '../../../../../views/metrics/service-table.ts'
 import { traces } from '../../../../../views/reducers/index.ts'
 import { NoData } from '../../charts/NoData.tsx'
 import { useWholeView } from '../../../workbench/time/moment.ts'
-import { useMemory } from '../memory.ts'
+import { useMetricsPanelState } from '../memory.ts'
 import type { ViewProps } from '../view.ts'
 import { rangeText, useChosenRange } from './range.ts'
 import { ServiceCharts } from './ServiceCharts.tsx'
@@ -19,7 +19,7 @@ const AROUND = 26
 /** Rate, errors and duration of all services, from what the network saw, and the charts of one of them. */
 export function ServicesView({ moment, height }: ViewProps) {
   const view = useWholeView(traces, moment)
-  const [{ service: wanted }] = useMemory()
+  const [{ service: wanted }] = useMetricsPanelState()
   const { range, drawn } = useChosenRange(moment)
   const rows = useMemo(
     () => serviceRows(view, range ?? { from: 0, to: 0 }, moment.past ? null : moment.end),
@@ -37,7 +37,7 @@ export function ServicesView({ moment, height }: ViewProps) {
       <NoData title="No request had ended by this moment">Move the time bar forward, or choose “Whole run”.</NoData>
     )
   const { service, values } = rows.find((row) => row.service === wanted) ?? firstBusy(rows)
-  const calls = callsOf(view).services.find((one) => one.service === service)
+  const calls = collectServiceCalls(view).services.find((one) => one.service === service)
   const inside = new Set(view.services.values())
   const silent = [...view.services]
     .filter(([process, name]) => !view.servers.has(process) && !rows.some((row) => row.service === name))
@@ -53,7 +53,7 @@ export function ServicesView({ moment, height }: ViewProps) {
       {calls && range && values.requests! > 0 ? (
         <ServiceCharts
           calls={calls}
-          range={drawn && figuresIn(calls, drawn).requests > 0 ? drawn : range}
+          range={drawn && computeCallStats(calls, drawn).requests > 0 ? drawn : range}
           moment={moment}
           height={Math.max(84, Math.min(240, height - (rows.length + 1) * ROW - AROUND))}
         />

@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
 import { MS, SECOND, type Ns } from '../../../../../lib/time.ts'
 import { latestTraffic } from '../../../../../views/metrics/latest-traffic.ts'
-import { callsOf } from '../../../../../views/metrics/service-calls.ts'
+import { collectServiceCalls } from '../../../../../views/metrics/service-calls.ts'
 import { clockText, traces, type TimeRange } from '../../../../../views/reducers/index.ts'
 import { useUi } from '../../../../stores/index.ts'
 import { useWholeView, type Moment } from '../../../workbench/time/moment.ts'
-import { useMemory, type RangeName } from '../memory.ts'
+import { useMetricsPanelState, type RangeName } from '../memory.ts'
 
 interface ChosenRange {
   name: RangeName
@@ -19,15 +19,15 @@ interface ChosenRange {
 
 /** The range that the learner has chosen, in the menu or by zooming the time bar. */
 export function useChosenRange(moment: Moment): ChosenRange {
-  const [{ range: chosen }, remember] = useMemory()
+  const [{ range: chosen }, remember] = useMetricsPanelState()
   const zoom = useUi((state) => state.range)
   const view = useWholeView(traces, moment)
   const name = zoom !== null && zoom !== chosen.zoom ? 'zoom' : chosen.name
   const ranges = useMemo(() => {
     const { now, end } = moment
     if (name === 'latest') {
-      const range = latestTraffic(callsOf(view), now)
-      const last = now < end ? latestTraffic(callsOf(view), end) : range
+      const range = latestTraffic(collectServiceCalls(view), now)
+      const last = now < end ? latestTraffic(collectServiceCalls(view), end) : range
       return { range, drawn: last !== null && last.from <= now ? last : range }
     }
     const [from, to] = name === 'zoom' && zoom !== null ? zoom : [0, end]

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { nonsenseIn, type ClassPolicies } from '../../../../../contract/school-teach.ts'
+import { validatePolicy, type ClassPolicies } from '../../../../../contract/school-teach.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Button } from '../../../design/index.ts'
 import { Problem } from '../../parts.tsx'
@@ -13,7 +13,7 @@ import { useClass } from '../use-class.ts'
 import { useParts } from '../use-parts.ts'
 import { useView } from '../view.ts'
 import styles from './dates.module.css'
-import { edited, rowOf, withTyped, type Row } from './edits.ts'
+import { applyPolicyEdit, policyToRow, withTyped, type Row } from './edits.ts'
 import { SaveDialog } from './SaveDialog.tsx'
 import { TermTable } from './TermTable.tsx'
 import { FillColumn, MoveDates, TakeRules } from './Tools.tsx'
@@ -32,7 +32,7 @@ export function Dates() {
   const tools = {
     // A lesson that has left the course changes only by its own fields.
     parts: parts.filter(({ lessons }) => lessons.some(({ isRetired }) => !isRetired)),
-    rowAt: (lesson: string): Row => ({ ...rowOf(policies[lesson]!), ...edits[lesson]?.typed }),
+    rowAt: (lesson: string): Row => ({ ...policyToRow(policies[lesson]!), ...edits[lesson]?.typed }),
     onType: (changes: Record<string, Partial<Row>>) => setEdits(withTyped(edits, policies, changes)),
   }
   const count = Object.keys(edits).length
@@ -40,7 +40,7 @@ export function Dates() {
     .flatMap(({ lessons }) => lessons)
     .map(({ lesson, title }) => {
       const typed = edits[lesson]?.typed
-      return typed ? nonsenseIn(edited(policies[lesson]!, typed), title) : ''
+      return typed ? validatePolicy(applyPolicyEdit(policies[lesson]!, typed), title) : ''
     })
     .find((text) => text !== '')
   const saved = () => {

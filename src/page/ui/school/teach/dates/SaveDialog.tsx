@@ -10,7 +10,7 @@ import styles from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import { useView } from '../view.ts'
 import { policyText } from '../words.ts'
-import { edited } from './edits.ts'
+import { applyPolicyEdit } from './edits.ts'
 
 interface SaveDialogProps {
   policies: ClassPolicies
@@ -29,7 +29,7 @@ export function SaveDialog({ policies, onConflict, onSaved, onClose }: SaveDialo
   const changes = overview.lessons.flatMap(({ lesson, title, grades }) => {
     const [edit, before] = [edits[lesson], policies[lesson]]
     if (edit === undefined || before === undefined) return []
-    const policy = edit.typed && edited(before, edit.typed)
+    const policy = edit.typed && applyPolicyEdit(before, edit.typed)
     return [{ lesson, title, before, policy, isOvertaken: edit.follows !== before.revision, graded: grades.count }]
   })
   const graded = changes.reduce((sum, change) => sum + change.graded, 0)

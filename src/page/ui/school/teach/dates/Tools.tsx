@@ -7,7 +7,7 @@ import { Select } from '../controls.tsx'
 import styles from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import type { Part } from '../use-parts.ts'
-import { COLUMNS, moved, rowOf, type Row } from './edits.ts'
+import { COLUMNS, shiftDateField, policyToRow, type Row } from './edits.ts'
 
 /** Each tool only types into the table, so its result can be corrected before it is saved. */
 export interface ToolProps {
@@ -41,7 +41,7 @@ export function FillColumn({ parts, onType }: ToolProps) {
     const chosen = parts.filter(({ id }) => part === '' || id === part)
     const groups = step === 'part' ? chosen.map((one) => lessonsIn([one])) : lessonsIn(chosen).map((one) => [one])
     const filled = groups.flatMap((lessons, i) =>
-      lessons.map((lesson) => [lesson, { [key]: isDate ? moved(value, i * Number(days)) : value }]),
+      lessons.map((lesson) => [lesson, { [key]: isDate ? shiftDateField(value, i * Number(days)) : value }]),
     )
     onType(Object.fromEntries(filled))
   }
@@ -73,8 +73,8 @@ export function FillColumn({ parts, onType }: ToolProps) {
 }
 
 const withDatesMoved = ({ opens, due }: Row, days: string | undefined) => ({
-  opens: moved(opens, Number(days)),
-  due: moved(due, Number(days)),
+  opens: shiftDateField(opens, Number(days)),
+  due: shiftDateField(due, Number(days)),
 })
 
 export function MoveDates({ parts, rowAt, onType }: ToolProps) {
@@ -102,7 +102,7 @@ export function TakeRules({ parts, onType }: ToolProps) {
   const others = useAccount()?.classes.filter(({ id, role }) => id !== own && role !== 'learner') ?? []
   const take = async ({ from, days }: Record<string, string>) => {
     const theirs = await school.request<ClassPolicies>('GET', `/api/classes/${from}/policies`)
-    const rows = lessonsIn(parts).map((lesson) => [lesson, rowOf(theirs[lesson]!)] as const)
+    const rows = lessonsIn(parts).map((lesson) => [lesson, policyToRow(theirs[lesson]!)] as const)
     onType(Object.fromEntries(rows.map(([lesson, row]) => [lesson, { ...row, ...withDatesMoved(row, days) }])))
   }
   if (others.length === 0) return null

@@ -25,7 +25,7 @@ export type Row = Record<Column, string>
  */
 export type Edits = Record<string, { typed: Partial<Row> | null; follows: number }>
 
-export const rowOf = ({ opens, due, penaltyPerDay, late, attempts }: Policy): Row => ({
+export const policyToRow = ({ opens, due, penaltyPerDay, late, attempts }: Policy): Row => ({
   opens: toField(opens),
   due: toField(due),
   penaltyPerDay: String(percent(penaltyPerDay)),
@@ -34,7 +34,7 @@ export const rowOf = ({ opens, due, penaltyPerDay, late, attempts }: Policy): Ro
 })
 
 /** The rules that an edit leads to. A deadline that is typed here is in the browser's time zone. */
-export function edited(policy: Policy, { opens, due, penaltyPerDay, late, attempts }: Partial<Row>): Policy {
+export function applyPolicyEdit(policy: Policy, { opens, due, penaltyPerDay, late, attempts }: Partial<Row>): Policy {
   return {
     opens: opens === undefined ? policy.opens : fromField(opens),
     due: due === undefined ? policy.due : fromField(due),
@@ -52,7 +52,7 @@ export function withTyped(edits: Edits, policies: ClassPolicies, changes: Record
   for (const [lesson, change] of Object.entries(changes)) {
     if (Object.keys(change).length === 0) continue
     const policy = policies[lesson]!
-    const saved = rowOf(policy)
+    const saved = policyToRow(policy)
     const differing = Object.entries({ ...edits[lesson]?.typed, ...change }).filter(
       ([key, text]) => text !== saved[key as Column],
     )
@@ -63,5 +63,5 @@ export function withTyped(edits: Edits, policies: ClassPolicies, changes: Record
 }
 
 /** A date's field so many days later, at the same time of day. An empty one stays empty. */
-export const moved = (field: string, days: number): string =>
+export const shiftDateField = (field: string, days: number): string =>
   field === '' ? '' : toField(addDays(fromField(field)!, days, TIME_ZONE))

@@ -7,7 +7,7 @@ import { ReasonField, Select, Tick } from '../controls.tsx'
 import styles from '../teach.module.css'
 import { fromField, TIME_FIELD, TIME_ZONE, timeText, toField } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { rounded } from '../words.ts'
+import { roundToHundredths } from '../words.ts'
 
 interface DecisionFormProps {
   path: string
@@ -76,7 +76,7 @@ export function DecisionForm({
     <Form button="Save" isPrimary onSubmit={save}>
       <div className={styles.fields}>
         <Field
-          label={`Points by hand, out of ${rounded(standing.pointsMax)}`}
+          label={`Points by hand, out of ${roundToHundredths(standing.pointsMax)}`}
           type="number"
           min={0}
           max={standing.pointsMax}

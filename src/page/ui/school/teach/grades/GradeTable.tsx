@@ -3,7 +3,7 @@ import { useState, type KeyboardEvent } from 'react'
 import type { Cell, GradePage, LessonSummary, Person } from '../../../../../contract/school-teach.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Badge, Mark } from '../../../design/index.ts'
-import { listed, rounded } from '../words.ts'
+import { joinWithDots, roundToHundredths } from '../words.ts'
 import styles from './grades.module.css'
 
 interface GradeTableProps extends Pick<GradePage, 'rows'> {
@@ -55,7 +55,9 @@ export function GradeTable({ rows, lessons, onOpen }: GradeTableProps) {
               <th key={lesson} scope="col">
                 <button type="button" {...buttonAt(0, column)} onClick={() => onOpen(lesson)}>
                   {title}
-                  <small>{listed(plural(rounded(pointsMax), 'point'), isRetired && 'left the course')}</small>
+                  <small>
+                    {joinWithDots(plural(roundToHundredths(pointsMax), 'point'), isRetired && 'left the course')}
+                  </small>
                 </button>
               </th>
             ))}
@@ -103,12 +105,16 @@ function CellText({ cell }: { cell: Cell | undefined }) {
         <small>{waiting > 0 ? 'Waiting' : passes ? 'Not handed in' : 'Checks fail'}</small>
       </>
     )
-  const notes = [`of ${rounded(pointsMax)}`, isOverridden ? 'by hand' : isLate && 'late', waiting > 0 && 'more waiting']
+  const notes = [
+    `of ${roundToHundredths(pointsMax)}`,
+    isOverridden ? 'by hand' : isLate && 'late',
+    waiting > 0 && 'more waiting',
+  ]
   return (
     <>
       {hourglass || <Mark meaning={points >= pointsMax ? 'healthy' : 'degraded'} />}
       <span>
-        {rounded(points)} <small>{notes.filter(Boolean).join(', ')}</small>
+        {roundToHundredths(points)} <small>{notes.filter(Boolean).join(', ')}</small>
       </span>
     </>
   )

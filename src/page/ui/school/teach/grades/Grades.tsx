@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { useEffect, useState } from 'react'
-import { ROWS_IN_A_PAGE, type GradePage, type Person } from '../../../../../contract/school-teach.ts'
+import { GRADES_PAGE_SIZE, type GradePage, type Person } from '../../../../../contract/school-teach.ts'
 import { Button } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
 import { useResource } from '../../use-school.ts'
@@ -89,7 +89,7 @@ export function Grades() {
           )}
           <Pager
             from={from}
-            size={ROWS_IN_A_PAGE}
+            size={GRADES_PAGE_SIZE}
             shown={page.rows.length}
             total={page.found}
             onChange={(next) => setView({ ...view, from: next })}

@@ -4,7 +4,7 @@ import { plural } from '../../../../../lib/plural.ts'
 import { useAppStores } from '../../../../stores/index.ts'
 import { Dialog } from '../../../design/Dialog.tsx'
 import { Badge, InlineCode } from '../../../design/index.ts'
-import { explanationOf, gradeText, pointsText } from '../../learner/grade-text.ts'
+import { explainGrade, gradeText, pointsText } from '../../learner/grade-text.ts'
 import { useResource } from '../../use-school.ts'
 import { lessonPath, replayAddress } from '../addresses.ts'
 import { closeDialog } from '../close-dialog.ts'
@@ -13,7 +13,7 @@ import { History } from '../History.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass, useLessonTitle } from '../use-class.ts'
-import { decisionText, listed } from '../words.ts'
+import { decisionText, joinWithDots } from '../words.ts'
 import { DecisionForm } from './DecisionForm.tsx'
 import styles from './grades.module.css'
 
@@ -60,13 +60,13 @@ export function LearnerDialog({ learner, lesson, onChange, onClose }: LearnerDia
 
 function Grade({ standing, written }: LearnerInLesson) {
   const { due, attempts, attemptsAllowed } = standing
-  const [explanation, inFile] = [explanationOf(standing), decisionText(written)]
+  const [explanation, inFile] = [explainGrade(standing), decisionText(written)]
   return (
     <div className={styles.grade}>
       <b>{gradeText(standing)}</b>
       {explanation !== '' && <p>{explanation}</p>}
       <p className={common.soft}>
-        {listed(
+        {joinWithDots(
           due === null ? 'No deadline' : `Due ${timeText(due)}`,
           attemptsAllowed === null
             ? `${plural(attempts, 'attempt')} used`

@@ -8,7 +8,7 @@ import { Histogram } from '../Histogram.tsx'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import { FIRST_VIEW } from '../view.ts'
-import { rounded, shareText } from '../words.ts'
+import { roundToHundredths, shareText } from '../words.ts'
 import styles from './lesson.module.css'
 import { Regrading } from './Regrading.tsx'
 import { Similar } from './Similar.tsx'
@@ -33,7 +33,7 @@ export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; on
         <div className={styles.summary}>
           <Figures
             figures={{
-              Points: rounded(pointsMax),
+              Points: roundToHundredths(pointsMax),
               Graded: `${grades.count} of ${overview.learners}`,
               Median: shareText(grades.median),
             }}

@@ -4,7 +4,7 @@ import type { Replay, SimilarPair } from '../../../../../contract/school-teach.t
 import { listChanges } from '../../../../../course/diff/line-diff.ts'
 import { escapeBidi } from '../../../../../lib/escape-bidi.ts'
 import { useAppStores } from '../../../../stores/index.ts'
-import { linkTo } from '../../../../stores/school/open-replay.ts'
+import { toReplayLink } from '../../../../stores/school/open-replay.ts'
 import { useLoaded } from '../../../common/use-loaded.ts'
 import { useSchool } from '../../use-school.ts'
 import { lessonPath, replayAddress } from '../addresses.ts'
@@ -15,7 +15,7 @@ import { useClass } from '../use-class.ts'
 import styles from './lesson.module.css'
 
 /** Of one file. A learner can hand in many more than a page can draw. */
-const MOST_LINES = 600
+const MAX_FILE_LINES = 600
 
 /** What a submission has changed in the starter's Python files, which is what is compared. */
 export function Program({ lesson, learner, submission }: { lesson: string } & SimilarPair['works'][number]) {
@@ -26,7 +26,7 @@ export function Program({ lesson, learner, submission }: { lesson: string } & Si
   const { data, problem } = useLoaded(
     useCallback(async () => {
       const replay = await school.request<Replay>('GET', path)
-      const starter = new Map(Object.entries((await app.loadLesson(lesson, linkTo(lesson, replay))).start))
+      const starter = new Map(Object.entries((await app.loadLesson(lesson, toReplayLink(lesson, replay))).start))
       const changed = Object.entries(replay.code.edits).filter(([name]) => name.endsWith('.py'))
       const files = changed.map(([name, file]) => ({ name, lines: listChanges(starter.get(name) ?? null, file) }))
       return { at: replay.at, files }
@@ -44,12 +44,12 @@ export function Program({ lesson, learner, submission }: { lesson: string } & Si
         <figure key={name} className={styles.file}>
           <figcaption>{escapeBidi(name)}</figcaption>
           <pre>
-            {lines.slice(0, MOST_LINES).map(({ sign, text }, i) => (
+            {lines.slice(0, MAX_FILE_LINES).map(({ sign, text }, i) => (
               <span key={i} data-sign={sign}>
                 {sign} {escapeBidi(text)}
               </span>
             ))}
-            {lines.length > MOST_LINES && <span>⋯ and {lines.length - MOST_LINES} more lines</span>}
+            {lines.length > MAX_FILE_LINES && <span>⋯ and {lines.length - MAX_FILE_LINES} more lines</span>}
           </pre>
         </figure>
       ))}

@@ -7,7 +7,7 @@ import { useAction, useResource, useSchool } from '../../use-school.ts'
 import { Loading, ReasonField, Stale, Topic, Warning } from '../controls.tsx'
 import common from '../teach.module.css'
 import { useRefresh } from '../use-refresh.ts'
-import { rounded } from '../words.ts'
+import { roundToHundredths } from '../words.ts'
 import styles from './lesson.module.css'
 
 const POLL_MS = 1500
@@ -94,7 +94,7 @@ function stateOf({ done, total, changes }: Regrade): string {
   return `${plural(total, 'submission')} regraded. ${outcome}${changes.length > 0 ? `: ${changes.length - lower} up, ${lower} down` : ''}.`
 }
 
-const pointsOrNone = (points: number | null) => (points === null ? 'No grade' : rounded(points))
+const pointsOrNone = (points: number | null) => (points === null ? 'No grade' : roundToHundredths(points))
 
 function Preview({ regrade: { changes, kept, problem, pointsMax } }: { regrade: Regrade }) {
   return (
@@ -111,7 +111,7 @@ function Preview({ regrade: { changes, kept, problem, pointsMax } }: { regrade: 
             <thead>
               <tr>
                 <th scope="col">Learner</th>
-                <th scope="col">Now, of {rounded(pointsMax)}</th>
+                <th scope="col">Now, of {roundToHundredths(pointsMax)}</th>
                 <th scope="col">Afterwards</th>
               </tr>
             </thead>

@@ -8,7 +8,7 @@ import { Loading, ReasonField } from '../controls.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { listed } from '../words.ts'
+import { joinWithDots } from '../words.ts'
 import { ChangePreview } from './ChangePreview.tsx'
 import { Outcome } from './Outcome.tsx'
 
@@ -62,7 +62,7 @@ export function EditionsDialog({ lesson, onChange, onClose }: DialogProps) {
           <Loading what="the editions" problem={problem} />
         ) : (
           <ol className={`${common.list} ${common.inset} ${common.scrolls}`} aria-label="Editions" tabIndex={0}>
-            {editions.map(({ edition, by, at, note }) => row(edition, listed(by ?? false, timeText(at)), note))}
+            {editions.map(({ edition, by, at, note }) => row(edition, joinWithDots(by ?? false, timeText(at)), note))}
             {!lesson.isAdded && row(0, 'As the school’s other classes have it')}
           </ol>
         )}

@@ -10,9 +10,9 @@ import { ReasonField } from '../controls.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { listed } from '../words.ts'
+import { joinWithDots } from '../words.ts'
 import { EditionsDialog } from './EditionsDialog.tsx'
-import { PlaceField, placeIn } from './PlaceField.tsx'
+import { PlaceField, parsePlaceField } from './PlaceField.tsx'
 
 interface RowProps {
   lesson: ListedLesson
@@ -35,7 +35,7 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
       <div>
         <b>{title}</b> {edition > 0 && <Badge>{isAdded ? 'Added' : 'Corrected'}</Badge>}{' '}
         {isWithdrawn && <Badge meaning="degraded">Withdrawn</Badge>}
-        {changed && <p className={common.soft}>{listed(which, changed.by ?? false, timeText(changed.at))}</p>}
+        {changed && <p className={common.soft}>{joinWithDots(which, changed.by ?? false, timeText(changed.at))}</p>}
         <Problem text={problem} />
       </div>
       <div className={common.end}>
@@ -57,7 +57,7 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
               title={`Move “${title}”`}
               button="Move it"
               fields={<PlaceField list={list} moved={lesson} />}
-              onConfirm={(values) => change('PUT', 'place', placeIn(values))}
+              onConfirm={(values) => change('PUT', 'place', parsePlaceField(values))}
             >
               {isAdded ? 'It can go into any part.' : 'A lesson of the course stays in its part.'} Its dates do not
               change.

@@ -11,7 +11,7 @@ import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { listed } from '../words.ts'
+import { joinWithDots } from '../words.ts'
 import { LessonRow } from './LessonRow.tsx'
 import { Publishing } from './Publishing.tsx'
 
@@ -61,7 +61,7 @@ export function Lessons() {
               <li key={upload.id}>
                 <div>
                   <b>{titleOf(upload)}</b> {STATES[upload.state]}
-                  <p className={common.soft}>{listed(upload.by ?? false, timeText(upload.at))}</p>
+                  <p className={common.soft}>{joinWithDots(upload.by ?? false, timeText(upload.at))}</p>
                 </div>
                 <Button size="sm" aria-label={`Open the upload of ${titleOf(upload)}`} onPress={() => setShown(upload)}>
                   Open

@@ -4,7 +4,7 @@ import styles from './lessons.module.css'
 
 const valueOf = (place: Place): string => JSON.stringify(place)
 
-export const placeIn = ({ place }: Record<string, string>): Place | undefined =>
+export const parsePlaceField = ({ place }: Record<string, string>): Place | undefined =>
   place === undefined ? undefined : (JSON.parse(place) as Place)
 
 /** [SC106] Where a lesson goes: a new one, or the one that is `moved`. The course's own stay in their parts. */

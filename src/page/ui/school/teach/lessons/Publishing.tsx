@@ -12,7 +12,7 @@ import { useRefresh } from '../use-refresh.ts'
 import { ChangePreview } from './ChangePreview.tsx'
 import { Conflict } from './Conflict.tsx'
 import { Outcome } from './Outcome.tsx'
-import { PlaceField, placeIn } from './PlaceField.tsx'
+import { PlaceField, parsePlaceField } from './PlaceField.tsx'
 import { Proof } from './Proof.tsx'
 
 const POLL_MS = 1000
@@ -92,7 +92,11 @@ function Confirmation(props: { classId: string; upload: Upload; onPublished(publ
     )
   const publish = (values: Record<string, string>) =>
     school
-      .request<Publication>('POST', `${path}/publication`, { basedOn, note: values['note'], place: placeIn(values) })
+      .request<Publication>('POST', `${path}/publication`, {
+        basedOn,
+        note: values['note'],
+        place: parsePlaceField(values),
+      })
       .then(onPublished, (error: unknown) => {
         if (error instanceof SchoolError && error.status === 409) for (const { reload } of [list, change]) reload()
         throw error

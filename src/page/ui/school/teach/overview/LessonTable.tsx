@@ -7,7 +7,7 @@ import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
 import { useParts } from '../use-parts.ts'
-import { listed, rounded, shareText } from '../words.ts'
+import { joinWithDots, roundToHundredths, shareText } from '../words.ts'
 import type { Open } from './Attention.tsx'
 import styles from './overview.module.css'
 
@@ -61,8 +61,8 @@ function Row({ summary, onOpen }: { summary: LessonSummary; onOpen: Open }) {
         {waiting > 0 && <Badge>{waiting} waiting</Badge>}{' '}
         {outdated > 0 && <Badge meaning="degraded">{outdated} to regrade</Badge>}
         <p className={common.soft}>
-          {listed(
-            plural(rounded(pointsMax), 'point'),
+          {joinWithDots(
+            plural(roundToHundredths(pointsMax), 'point'),
             opens !== null && grades.count === 0 && `opens ${timeText(opens)}`,
             due !== null && `due ${timeText(due)}`,
           )}

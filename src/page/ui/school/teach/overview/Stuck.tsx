@@ -6,7 +6,7 @@ import { Card } from '../controls.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass, useLessonTitle } from '../use-class.ts'
-import { listed } from '../words.ts'
+import { joinWithDots } from '../words.ts'
 import type { Open } from './Attention.tsx'
 import styles from './overview.module.css'
 import { ShortList } from './ShortList.tsx'
@@ -30,7 +30,7 @@ export function StuckLearners({ onOpen }: { onOpen: Open }) {
               </button>
               : <InlineCode text={check.title} />
               <p className={common.soft}>
-                {listed(titleOf(lesson), timeText(at), runs > 1 && `${runs} failed runs in a row`)}
+                {joinWithDots(titleOf(lesson), timeText(at), runs > 1 && `${runs} failed runs in a row`)}
               </p>
             </div>
             <Link href={replayAddress(id, learner.id, lesson, work)}>Replay</Link>
@@ -53,7 +53,7 @@ export function Mistakes() {
             <details className={styles.mistake}>
               <summary>
                 <InlineCode text={title} />
-                <span className={common.soft}>{listed(plural(count, 'learner'), titleOf(lesson))}</span>
+                <span className={common.soft}>{joinWithDots(plural(count, 'learner'), titleOf(lesson))}</span>
               </summary>
               {hint !== '' && (
                 <p>

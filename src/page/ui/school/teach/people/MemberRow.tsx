@@ -9,9 +9,9 @@ import { Select } from '../controls.tsx'
 import common from '../teach.module.css'
 import { dayText } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { listed } from '../words.ts'
+import { joinWithDots } from '../words.ts'
 import styles from './people.module.css'
-import { idsOf, type RosterProps } from './roster.ts'
+import { formatRosterIds, type RosterProps } from './roster.ts'
 
 const ROLES: Record<Role, string> = { learner: 'Learner', assistant: 'Assistant', instructor: 'Instructor' }
 
@@ -36,9 +36,9 @@ export function MemberRow(props: MemberProps) {
         {role === 'learner' && hasRoster && entry === null && <Badge meaning="degraded">Not on the roster</Badge>}{' '}
         {deleted !== null && <Badge>Account deleted on {dayText(deleted)}</Badge>}
         <p className={common.soft}>
-          {listed(
+          {joinWithDots(
             entry !== null && entry.name !== name && `On the roster as ${entry.name}`,
-            entry !== null && idsOf(entry),
+            entry !== null && formatRosterIds(entry),
             `Joined ${dayText(joined)}`,
           )}
         </p>
@@ -138,7 +138,7 @@ function PlaceField({ roster: { members, notJoined }, member }: Pick<MemberProps
             <optgroup key={label} label={label}>
               {entries.map((entry) => (
                 <option key={entry.id} value={entry.id}>
-                  {listed(entry.name, entry.studentNumber || entry.email)}
+                  {joinWithDots(entry.name, entry.studentNumber || entry.email)}
                 </option>
               ))}
             </optgroup>

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { ROWS_IN_A_PAGE, type Member, type Roster, type RosterEntry } from '../../../../../contract/school-teach.ts'
+import { GRADES_PAGE_SIZE, type Member, type Roster, type RosterEntry } from '../../../../../contract/school-teach.ts'
 import { Badge } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
 import { Card, Pager, Select } from '../controls.tsx'
@@ -7,7 +7,7 @@ import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import { useView, type View } from '../view.ts'
 import { MemberRow } from './MemberRow.tsx'
-import { idsOf, placesOn, type RosterProps } from './roster.ts'
+import { formatRosterIds, countRosterPlaces, type RosterProps } from './roster.ts'
 
 const TITLES: Record<View['people'], string> = {
   everybody: 'Everybody',
@@ -24,7 +24,7 @@ function groupsOf(roster: Roster): Record<View['people'], (Member | RosterEntry)
     everybody: [...staff, ...learners, ...roster.notJoined],
     staff,
     'not-joined': roster.notJoined,
-    'not-on-roster': placesOn(roster) === 0 ? [] : learners.filter(({ entry }) => entry === null),
+    'not-on-roster': countRosterPlaces(roster) === 0 ? [] : learners.filter(({ entry }) => entry === null),
     deleted: learners.filter(({ deleted }) => deleted !== null),
   }
 }
@@ -34,7 +34,7 @@ const plain = (text: string): string => text.normalize('NFKD').replaceAll(/\p{M}
 
 function matches(person: Member | RosterEntry, sought: string): boolean {
   const entry = 'role' in person ? person.entry : person
-  const text = plain(`${person.name} ${entry ? `${entry.name} ${idsOf(entry)}` : ''}`)
+  const text = plain(`${person.name} ${entry ? `${entry.name} ${formatRosterIds(entry)}` : ''}`)
   return plain(sought)
     .split(' ')
     .every((word) => text.includes(word))
@@ -46,8 +46,8 @@ export function Members({ roster, onChange }: RosterProps) {
   const [{ sought, from }, setPage] = useState({ sought: '', from: 0 })
   const groups = groupsOf(roster)
   const found = groups[group].filter((person) => matches(person, sought))
-  const shown = found.slice(from, from + ROWS_IN_A_PAGE)
-  const hasRoster = placesOn(roster) > 0
+  const shown = found.slice(from, from + GRADES_PAGE_SIZE)
+  const hasRoster = countRosterPlaces(roster) > 0
   return (
     <Card title="Members">
       <div className={common.row}>
@@ -84,7 +84,7 @@ export function Members({ roster, onChange }: RosterProps) {
             <li key={person.id}>
               <div>
                 <b>{person.name}</b> <Badge meaning="degraded">Not joined</Badge>
-                <p className={common.soft}>{idsOf(person)}</p>
+                <p className={common.soft}>{formatRosterIds(person)}</p>
               </div>
             </li>
           ),
@@ -92,7 +92,7 @@ export function Members({ roster, onChange }: RosterProps) {
       </ul>
       <Pager
         from={from}
-        size={ROWS_IN_A_PAGE}
+        size={GRADES_PAGE_SIZE}
         shown={shown.length}
         total={found.length}
         onChange={(next) => setPage({ sought, from: next })}

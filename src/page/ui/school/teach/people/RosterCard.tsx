@@ -13,7 +13,7 @@ import { Figures } from '../Figures.tsx'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import styles from './people.module.css'
-import { placesOn, type RosterProps } from './roster.ts'
+import { countRosterPlaces, type RosterProps } from './roster.ts'
 
 /** As many characters as the school allows in a name. */
 const FILE_NAME = 100
@@ -31,7 +31,7 @@ export function RosterCard({ roster, onChange }: RosterProps) {
     const file = { name: chosen.name.slice(-FILE_NAME), base64: toBase64(new Uint8Array(await chosen.arrayBuffer())) }
     setRead({ file, preview: await send(file, true) })
   }
-  const places = placesOn(roster)
+  const places = countRosterPlaces(roster)
   const joined = places - roster.notJoined.length
   return (
     <Card title="Roster">

@@ -1,12 +1,12 @@
 import type { Roster, RosterEntry } from '../../../../../contract/school-teach.ts'
-import { listed } from '../words.ts'
+import { joinWithDots } from '../words.ts'
 
 export interface RosterProps {
   roster: Roster
   onChange(): void
 }
 
-export const placesOn = ({ members, notJoined }: Roster): number =>
+export const countRosterPlaces = ({ members, notJoined }: Roster): number =>
   notJoined.length + members.filter(({ entry }) => entry !== null && !entry.isFromPlatform).length
 
-export const idsOf = ({ studentNumber, email }: RosterEntry): string => listed(studentNumber, email)
+export const formatRosterIds = ({ studentNumber, email }: RosterEntry): string => joinWithDots(studentNumber, email)

@@ -1,19 +1,19 @@
 import type { Table } from '../data/types.ts'
-import { consumedByTable, use, type Usage } from '../data/capacity.ts'
+import { consumedByTable, consumeCapacity, type Usage } from '../data/capacity.ts'
 import { checkKey, checkNotEmpty } from '../data/check.ts'
 import { rowKey } from '../data/key.ts'
 import { jsonItem, readItem, type Item } from '../data/value.ts'
 import { DynamoError, invalid } from '../error.ts'
 import type { Path } from '../expressions/path.ts'
 import { readExpressions } from '../expressions/read.ts'
-import { tableOf, type DynamoState, type Surroundings } from '../state.ts'
+import { requireTable, type DynamoState, type CallContext } from '../state.ts'
 import type { Input } from './input.ts'
 import { collectionMetrics, readDetail, readOne } from './items.ts'
 import { commit, plan, type Write } from './write.ts'
 
-const MOST_WRITES = 25
-const MOST_READS = 100
-const MOST_READ_BYTES = 16 * 1024 * 1024
+const MAX_BATCH_WRITES = 25
+const MAX_BATCH_READS = 100
+const MAX_READ_BYTES = 16 * 1024 * 1024
 
 const readRequests = (input: Input): Input => {
   const requests = input.neededStructure('RequestItems')
@@ -27,19 +27,19 @@ const readRequests = (input: Input): Input => {
  * Does each write by itself, unless one of them is invalid: then it does none. Those for which a table has no capacity
  * left come back as unprocessed.
  */
-export function batchWriteItem(state: DynamoState, input: Input, { now }: Surroundings): object {
+export function batchWriteItem(state: DynamoState, input: Input, { now }: CallContext): object {
   const requests = readRequests(input)
   const detail = readDetail(input)
   const writes = requests.names.flatMap((name) => readWrites(requests, name))
-  if (writes.length > MOST_WRITES) throw invalid('Too many items requested for the BatchWriteItem call')
-  const tables = new Map(requests.names.map((name) => [name, tableOf(state, name)]))
+  if (writes.length > MAX_BATCH_WRITES) throw invalid('Too many items requested for the BatchWriteItem call')
+  const tables = new Map(requests.names.map((name) => [name, requireTable(state, name)]))
   checkDuplicates(writes.map(({ write }) => keyOf(tables.get(write.table)!, write.item, write.kind === 'Put')))
   const usage: [Table, Usage][] = []
   const metrics: Record<string, object[]> = {}
   const plans = writes.map((one) => ({ ...one, planned: plan(tables.get(one.write.table)!, one.write, now) }))
   const left = attempt(plans, ({ write, planned }) => {
     const { table, usage: units } = planned
-    use(table, 'write', units, now)
+    consumeCapacity(table, 'write', units, now)
     commit(state, planned, now)
     usage.push([table, units])
     const metric =
@@ -58,10 +58,10 @@ export function batchWriteItem(state: DynamoState, input: Input, { now }: Surrou
 function readWrites(requests: Input, table: string): { write: Write; raw: unknown }[] {
   const list = requests.raw(table)
   const given = requests.structures(table) ?? []
-  if (given.length < 1 || given.length > MOST_WRITES) {
+  if (given.length < 1 || given.length > MAX_BATCH_WRITES) {
     throw invalid(
       `1 validation error detected: Value '{${table}=[${given.length === 0 ? '' : '...'}]}' at 'requestItems' failed to satisfy constraint: ` +
-        `Map value must satisfy constraint: [Member must have length less than or equal to ${MOST_WRITES}, Member must have length greater than or equal to 1]`,
+        `Map value must satisfy constraint: [Member must have length less than or equal to ${MAX_BATCH_WRITES}, Member must have length greater than or equal to 1]`,
     )
   }
   return given.map((request, index) => {
@@ -123,12 +123,12 @@ interface Read {
 /**
  * Reads each item by itself. Those for which there is no capacity or no room in the answer come back as unprocessed.
  */
-export function batchGetItem(state: DynamoState, input: Input, { now }: Surroundings): object {
+export function batchGetItem(state: DynamoState, input: Input, { now }: CallContext): object {
   const requests = readRequests(input)
   const detail = readDetail(input)
   const reads = requests.names.flatMap((name) => readReads(requests, name))
-  if (reads.length > MOST_READS) throw invalid('Too many items requested for the BatchGetItem call')
-  const tables = new Map(requests.names.map((name) => [name, tableOf(state, name)]))
+  if (reads.length > MAX_BATCH_READS) throw invalid('Too many items requested for the BatchGetItem call')
+  const tables = new Map(requests.names.map((name) => [name, requireTable(state, name)]))
   checkDuplicates(reads.map(({ table, key }) => keyOf(tables.get(table)!, key, false)))
   const found = new Map<string, object[]>(requests.names.map((name) => [name, []]))
   const usage: [Table, Usage][] = []
@@ -137,8 +137,8 @@ export function batchGetItem(state: DynamoState, input: Input, { now }: Surround
   const left = attempt(reads, (read) => {
     const table = tables.get(read.table)!
     const one = readOne(table, read.key, read.paths, read.isConsistent)
-    if (bytes + one.bytes > MOST_READ_BYTES) return void late.push(read)
-    use(table, 'read', one.usage, now)
+    if (bytes + one.bytes > MAX_READ_BYTES) return void late.push(read)
+    consumeCapacity(table, 'read', one.usage, now)
     usage.push([table, one.usage])
     bytes += one.bytes
     if (one.found) found.get(read.table)!.push(jsonItem(one.found))

@@ -12,7 +12,7 @@ export function describe(state: DynamoState, table: Table, status = 'ACTIVE'): R
   return {
     AttributeDefinitions: table.attributes.map(({ name, type }) => ({ AttributeName: name, AttributeType: type })),
     TableName: table.name,
-    KeySchema: schemaOf(table.keys),
+    KeySchema: toKeySchema(table.keys),
     TableStatus: status,
     CreationDateTime: table.created / 1000,
     ProvisionedThroughput: throughputOf(table.capacity),
@@ -44,7 +44,7 @@ function describeIndex(
 ): Record<string, unknown> {
   return {
     IndexName: name,
-    KeySchema: schemaOf(keys),
+    KeySchema: toKeySchema(keys),
     Projection: {
       ProjectionType: projection.type,
       ...(projection.type === 'INCLUDE' ? { NonKeyAttributes: projection.attributes } : {}),
@@ -56,7 +56,7 @@ function describeIndex(
   }
 }
 
-export const schemaOf = ([hash, range]: Keys): Record<string, string>[] => [
+export const toKeySchema = ([hash, range]: Keys): Record<string, string>[] => [
   { AttributeName: hash.name, KeyType: 'HASH' },
   ...(range ? [{ AttributeName: range.name, KeyType: 'RANGE' }] : []),
 ]

@@ -1,13 +1,13 @@
 import type { Table } from '../data/types.ts'
-import { consumed, readUnits, use, type Usage } from '../data/capacity.ts'
+import { formatConsumedCapacity, readUnits, consumeCapacity, type Usage } from '../data/capacity.ts'
 import { checkKey, checkKeyPaths, checkNotEmpty } from '../data/check.ts'
 import { findRow } from '../data/table.ts'
 import { jsonItem, type Item } from '../data/value.ts'
-import { enveloped, invalid } from '../error.ts'
+import { wrapValidationErrors, invalid } from '../error.ts'
 import type { Path } from '../expressions/path.ts'
 import { project } from '../expressions/projection.ts'
 import { readExpressions } from '../expressions/read.ts'
-import { tableOf, type DynamoState, type Surroundings } from '../state.ts'
+import { requireTable, type DynamoState, type CallContext } from '../state.ts'
 import { readTableName, type Input } from './input.ts'
 import { commit, plan, readWrite, type Plan, type Write, type WriteKind } from './write.ts'
 
@@ -20,8 +20,8 @@ type Returned = (typeof RETURNED)[number]
 /** PutItem, UpdateItem and DeleteItem. */
 export const writeItem =
   (kind: WriteKind) =>
-  (state: DynamoState, input: Input, { now }: Surroundings): object => {
-    const { write, returned, detail, metrics } = enveloped(() => ({
+  (state: DynamoState, input: Input, { now }: CallContext): object => {
+    const { write, returned, detail, metrics } = wrapValidationErrors(() => ({
       table: readTableName(input),
       returned: input.choice('ReturnValues', RETURNED),
       detail: readDetail(input),
@@ -30,14 +30,14 @@ export const writeItem =
     }))
     if (kind !== 'Update' && returned !== undefined && returned !== 'ALL_OLD' && returned !== 'NONE')
       throw invalid('Return values set to invalid value')
-    const table = tableOf(state, write.table)
+    const table = requireTable(state, write.table)
     const planned = plan(table, write, now)
-    use(table, 'write', planned.usage, now)
+    consumeCapacity(table, 'write', planned.usage, now)
     commit(state, planned, now)
     const attributes = attributesOf(planned, write, returned)
     return {
       ...(attributes && attributes.size > 0 ? { Attributes: jsonItem(attributes) } : {}),
-      ConsumedCapacity: consumed(table, planned.usage, detail),
+      ConsumedCapacity: formatConsumedCapacity(table, planned.usage, detail),
       ItemCollectionMetrics: metrics === 'SIZE' ? collectionMetrics(table, write.item) : undefined,
     }
   }
@@ -64,15 +64,15 @@ export function collectionMetrics({ keys: [hash], indexes }: Table, item: Item):
   return { ItemCollectionKey: jsonItem(new Map([[hash.name, item.get(hash.name)!]])), SizeEstimateRangeGB: [0, 1] }
 }
 
-export function getItem(state: DynamoState, input: Input, { now }: Surroundings): object {
+export function getItem(state: DynamoState, input: Input, { now }: CallContext): object {
   const name = readTableName(input)
   const detail = readDetail(input)
   const key = input.neededItem('Key')
   const { ProjectionExpression: paths } = readExpressions(input, ['ProjectionExpression'])
-  const table = tableOf(state, name)
+  const table = requireTable(state, name)
   const { found, usage } = readOne(table, key, paths, input.flag('ConsistentRead'))
-  use(table, 'read', usage, now)
-  return { ...(found ? { Item: jsonItem(found) } : {}), ConsumedCapacity: consumed(table, usage, detail) }
+  consumeCapacity(table, 'read', usage, now)
+  return { ...(found ? { Item: jsonItem(found) } : {}), ConsumedCapacity: formatConsumedCapacity(table, usage, detail) }
 }
 
 /** One item by its key, or the part of it that is wanted. */

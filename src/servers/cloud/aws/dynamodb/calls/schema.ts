@@ -1,8 +1,8 @@
 import { projectionTypes, type Capacity, type Index } from '../data/types.ts'
 import { allowance } from '../data/capacity.ts'
-import { sorted } from '../data/sorted.ts'
+import { newSortedMap } from '../data/sorted.ts'
 import type { KeyAttribute, Keys } from '../data/key.ts'
-import { namesOf } from '../data/table.ts'
+import { listKeyNames } from '../data/table.ts'
 import { invalid } from '../error.ts'
 import type { Input } from './input.ts'
 
@@ -102,7 +102,7 @@ function readIndex(input: Input, attributes: readonly KeyAttribute[], isLocal: b
     isLocal,
     keys,
     projection: { type, attributes: included ?? [] },
-    rows: sorted(),
+    rows: newSortedMap(),
     bytes: 0,
     capacity: null,
   }
@@ -117,7 +117,7 @@ export function readThroughput(input: Input, now: number): Capacity {
 /** Each attribute that is defined must be a key of the table or of an index. */
 export function checkAttributesUsed(attributes: readonly KeyAttribute[], table: Keys, indexes: readonly Index[]): void {
   const defined = attributes.map(({ name }) => name)
-  const used = [...new Set([table, ...indexes.map(({ keys }) => keys)].flatMap(namesOf))]
+  const used = [...new Set([table, ...indexes.map(({ keys }) => keys)].flatMap(listKeyNames))]
   if (defined.every((name) => used.includes(name))) return
   if (indexes.length === 0)
     throw wrong(

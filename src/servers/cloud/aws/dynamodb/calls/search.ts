@@ -1,17 +1,17 @@
 import type { Index, Row, Table } from '../data/types.ts'
-import { consumed, readUnits, use } from '../data/capacity.ts'
+import { formatConsumedCapacity, readUnits, consumeCapacity } from '../data/capacity.ts'
 import { checkKey, checkKeyPaths } from '../data/check.ts'
 import { AFTER, rowKey, segmentStart } from '../data/key.ts'
-import { before, from, type Entry } from '../data/sorted.ts'
-import { findRow, indexKey, indexKeyNames, namesOf } from '../data/table.ts'
+import { entriesBefore, entriesFrom, type Entry } from '../data/sorted.ts'
+import { findRow, indexKey, indexKeyNames, listKeyNames } from '../data/table.ts'
 import { jsonItem, type Item } from '../data/value.ts'
 import { invalid } from '../error.ts'
-import { holds, pathsOf, type Condition } from '../expressions/condition.ts'
-import { rangeOf, readKeyParts, type Range } from '../expressions/key-condition.ts'
+import { evaluateCondition, listConditionPaths, type Condition } from '../expressions/condition.ts'
+import { computeKeyRange, readKeyParts, type Range } from '../expressions/key-condition.ts'
 import type { Path } from '../expressions/path.ts'
 import { project } from '../expressions/projection.ts'
 import { readExpressions } from '../expressions/read.ts'
-import { tableOf, type DynamoState, type Surroundings } from '../state.ts'
+import { requireTable, type DynamoState, type CallContext } from '../state.ts'
 import { readTableName, type Input } from './input.ts'
 import { readDetail } from './items.ts'
 
@@ -29,7 +29,7 @@ interface Search {
 }
 
 /** Reads one partition: no more than the items between the two ends of its key condition. */
-export function query(state: DynamoState, input: Input, { now }: Surroundings): object {
+export function query(state: DynamoState, input: Input, { now }: CallContext): object {
   const name = readTableName(input)
   checkLimits(input)
   if (!input.has('KeyConditionExpression') && !input.has('KeyConditions')) {
@@ -37,10 +37,16 @@ export function query(state: DynamoState, input: Input, { now }: Surroundings): 
   }
   const expressions = readExpressions(input, ['KeyConditionExpression', 'FilterExpression', 'ProjectionExpression'])
   const parts = readKeyParts(expressions.KeyConditionExpression!)
-  const search = readSearch(tableOf(state, name), input, expressions.FilterExpression, expressions.ProjectionExpression)
+  const search = readSearch(
+    requireTable(state, name),
+    input,
+    expressions.FilterExpression,
+    expressions.ProjectionExpression,
+  )
   const keys = (search.index ?? search.table).keys
-  const range = rangeOf(parts, keys)
-  const filtered = search.filter && pathsOf(search.filter).find(([attribute]) => namesOf(keys).includes(attribute))
+  const range = computeKeyRange(parts, keys)
+  const filtered =
+    search.filter && listConditionPaths(search.filter).find(([attribute]) => listKeyNames(keys).includes(attribute))
   if (filtered)
     throw invalid(
       `Filter Expression can only contain non-primary key attributes: Primary key attribute: ${filtered[0]}`,
@@ -48,13 +54,13 @@ export function query(state: DynamoState, input: Input, { now }: Surroundings): 
   return page(search, input, range, input.flag('ScanIndexForward') === false, now)
 }
 
-export function scan(state: DynamoState, input: Input, { now }: Surroundings): object {
+export function scan(state: DynamoState, input: Input, { now }: CallContext): object {
   const name = readTableName(input)
   checkLimits(input)
   const range = readSegment(input)
   const expressions = readExpressions(input, ['FilterExpression', 'ProjectionExpression'])
   return page(
-    readSearch(tableOf(state, name), input, expressions.FilterExpression, expressions.ProjectionExpression),
+    readSearch(requireTable(state, name), input, expressions.FilterExpression, expressions.ProjectionExpression),
     input,
     range,
     false,
@@ -104,7 +110,7 @@ function readSearch(table: Table, input: Input, filter: Condition | undefined, p
   }
   if (select === 'ALL_PROJECTED_ATTRIBUTES' && !index)
     throw invalid('ALL_PROJECTED_ATTRIBUTES can be used only when Querying using an IndexName')
-  checkKeyPaths(table, [...(paths ?? []), ...(filter ? pathsOf(filter) : [])])
+  checkKeyPaths(table, [...(paths ?? []), ...(filter ? listConditionPaths(filter) : [])])
   if (index && !index.isLocal) checkProjected(table, index, select, paths)
   return { table, index, select, paths, filter, isConsistent }
 }
@@ -136,8 +142,8 @@ function page(search: Search, input: Input, { start, end }: Range, isBackwards: 
   const last = input.item('ExclusiveStartKey')
   const after = last && startKey(search, last, { start, end }, input.has('KeyConditionExpression'))
   const entries: Iterable<Entry<Row>> = isBackwards
-    ? before(rows, after ?? end)
-    : from(rows, after === undefined ? start : after + AFTER)
+    ? entriesBefore(rows, after ?? end)
+    : entriesFrom(rows, after === undefined ? start : after + AFTER)
   const most = input.number('Limit') ?? Infinity
   const fetches =
     index?.isLocal === true &&
@@ -152,14 +158,14 @@ function page(search: Search, input: Input, { start, end }: Range, isBackwards: 
     count++
     bytes += value.bytes
     fetched += fetches ? readUnits(row.bytes, search.isConsistent) : 0
-    if (!filter || holds(filter, row.item)) found.push(row.item)
+    if (!filter || evaluateCondition(filter, row.item)) found.push(row.item)
     if (count < most && bytes < PAGE_BYTES) continue
     reached = value.item
     break
   }
   const units = readUnits(bytes, search.isConsistent)
   const usage = { table: index ? fetched : units, indexes: new Map(index ? [[index.name, units]] : []) }
-  use(table, 'read', usage, now)
+  consumeCapacity(table, 'read', usage, now)
   return {
     ...(select === 'COUNT' ? {} : { Items: found.map((item) => jsonItem(paths ? project(item, paths) : item)) }),
     Count: found.length,
@@ -167,11 +173,12 @@ function page(search: Search, input: Input, { start, end }: Range, isBackwards: 
     ...(reached
       ? { LastEvaluatedKey: jsonItem(new Map(keyNames(search).map((name) => [name, reached.get(name)!]))) }
       : {}),
-    ConsumedCapacity: consumed(table, usage, readDetail(input)),
+    ConsumedCapacity: formatConsumedCapacity(table, usage, readDetail(input)),
   }
 }
 
-const keyNames = ({ table, index }: Search): string[] => (index ? indexKeyNames(table, index) : namesOf(table.keys))
+const keyNames = ({ table, index }: Search): string[] =>
+  index ? indexKeyNames(table, index) : listKeyNames(table.keys)
 
 /** Where the previous page ended. The item itself may be gone. */
 function startKey(search: Search, last: Item, { start, end }: Range, isQuery: boolean): string {
@@ -182,7 +189,7 @@ function startKey(search: Search, last: Item, { start, end }: Range, isQuery: bo
     )
   }
   try {
-    checkKey(table.keys, new Map(namesOf(table.keys).map((name) => [name, last.get(name)!])))
+    checkKey(table.keys, new Map(listKeyNames(table.keys).map((name) => [name, last.get(name)!])))
   } catch (error) {
     throw invalid(`The provided starting key is invalid: ${(error as Error).message}`)
   }

@@ -1,16 +1,24 @@
 import { isoMillisecond } from '../../../../../lib/calendar.ts'
 import type { Table } from '../data/types.ts'
-import { jsonRecord, nextNumber, numberOf, sequenceNumber, trim, viewTypes, type Stream } from '../data/stream.ts'
+import {
+  jsonRecord,
+  nextNumber,
+  parseSequenceNumber,
+  formatSequenceNumber,
+  trim,
+  viewTypes,
+  type Stream,
+} from '../data/stream.ts'
 import { DynamoError, invalid } from '../error.ts'
-import type { DynamoState, Surroundings } from '../state.ts'
-import { schemaOf } from './describe.ts'
+import type { DynamoState, CallContext } from '../state.ts'
+import { toKeySchema } from './describe.ts'
 import type { Input } from './input.ts'
 
 const ITERATOR_KEPT = 15 * 60 * 1000
-const MOST_RECORDS = 1000
+const MAX_RECORDS = 1000
 
 /** Starts a stream for a table, if the call asks for one. */
-export function startStream(state: DynamoState, table: Table, input: Input, { now }: Surroundings): void {
+export function startStream(state: DynamoState, table: Table, input: Input, { now }: CallContext): void {
   const wanted = input.structure('StreamSpecification')
   if (!wanted?.flag('StreamEnabled')) return
   const view = wanted.choice('StreamViewType', viewTypes)
@@ -43,7 +51,7 @@ export function stopStream(state: DynamoState, table: Table): void {
 }
 
 /** A template cannot know the time in a stream's name, so `stream/1` stands for the newest one of a table. */
-export function streamOf(state: DynamoState, arn: string): Stream {
+export function requireStream(state: DynamoState, arn: string): Stream {
   const table = state.tables.get(/:table\/([^/]+)\/stream\/1$/.exec(arn)?.[1] ?? '')
   const stream = state.streams.get(table?.stream?.arn ?? arn)
   if (!stream)
@@ -64,10 +72,10 @@ export function listStreams(state: DynamoState, input: Input): object {
 }
 
 export function describeStream(state: DynamoState, input: Input): object {
-  const stream = streamOf(state, input.neededText('StreamArn'))
+  const stream = requireStream(state, input.neededText('StreamArn'))
   const range = {
-    StartingSequenceNumber: sequenceNumber(0),
-    ...(stream.isOn ? {} : { EndingSequenceNumber: sequenceNumber(Math.max(nextNumber(stream) - 1, 0)) }),
+    StartingSequenceNumber: formatSequenceNumber(0),
+    ...(stream.isOn ? {} : { EndingSequenceNumber: formatSequenceNumber(Math.max(nextNumber(stream) - 1, 0)) }),
   }
   return {
     StreamDescription: {
@@ -77,7 +85,7 @@ export function describeStream(state: DynamoState, input: Input): object {
       StreamViewType: stream.view,
       CreationRequestDateTime: stream.created / 1000,
       TableName: stream.table,
-      KeySchema: schemaOf(stream.keys),
+      KeySchema: toKeySchema(stream.keys),
       Shards: [{ ShardId: stream.shard, SequenceNumberRange: range }],
     },
   }
@@ -85,8 +93,8 @@ export function describeStream(state: DynamoState, input: Input): object {
 
 const POSITIONS = ['TRIM_HORIZON', 'LATEST', 'AT_SEQUENCE_NUMBER', 'AFTER_SEQUENCE_NUMBER', 'AT_TIMESTAMP'] as const
 
-export function getShardIterator(state: DynamoState, input: Input, { now }: Surroundings): object {
-  const stream = streamOf(state, input.neededText('StreamArn'))
+export function getShardIterator(state: DynamoState, input: Input, { now }: CallContext): object {
+  const stream = requireStream(state, input.neededText('StreamArn'))
   if (input.neededText('ShardId') !== stream.shard)
     throw new DynamoError('ResourceNotFoundException', 'Requested resource not found: Shard does not exist')
   trim(stream, now)
@@ -102,7 +110,7 @@ function startOf(stream: Stream, input: Input): number {
     const found = stream.records.find((record) => record.at >= at)
     return found?.number ?? nextNumber(stream)
   }
-  const number = numberOf(input.neededText('SequenceNumber')) + (type === 'AFTER_SEQUENCE_NUMBER' ? 1 : 0)
+  const number = parseSequenceNumber(input.neededText('SequenceNumber')) + (type === 'AFTER_SEQUENCE_NUMBER' ? 1 : 0)
   if (number < stream.first)
     throw new DynamoError(
       'TrimmedDataAccessException',
@@ -114,7 +122,7 @@ function startOf(stream: Stream, input: Input): number {
 /** An iterator says all by itself: the stream, the next record, and when it was made. */
 const iterator = ({ arn }: Stream, number: number, now: number): string => `${arn}|${number}|${now}`
 
-export function getRecords(state: DynamoState, input: Input, { now }: Surroundings): object {
+export function getRecords(state: DynamoState, input: Input, { now }: CallContext): object {
   const [, arn = '', number, made] = /^(.*)\|(\d+)\|(\d+)$/.exec(input.neededText('ShardIterator')) ?? []
   if (number === undefined) throw invalid('Invalid ShardIterator')
   if (Number(made) + ITERATOR_KEPT < now)
@@ -122,8 +130,8 @@ export function getRecords(state: DynamoState, input: Input, { now }: Surroundin
       'ExpiredIteratorException',
       'The shard iterator has expired and can no longer be used to retrieve stream records.',
     )
-  const limit = input.number('Limit', { least: 1, most: MOST_RECORDS }) ?? MOST_RECORDS
-  const stream = streamOf(state, arn)
+  const limit = input.number('Limit', { least: 1, most: MAX_RECORDS }) ?? MAX_RECORDS
+  const stream = requireStream(state, arn)
   trim(stream, now)
   if (Number(number) < stream.first)
     throw new DynamoError(

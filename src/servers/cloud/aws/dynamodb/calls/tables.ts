@@ -1,8 +1,8 @@
 import type { Table } from '../data/types.ts'
 import { startTimeToLive } from '../data/time-to-live.ts'
-import { sorted } from '../data/sorted.ts'
+import { newSortedMap } from '../data/sorted.ts'
 import { DynamoError, invalid } from '../error.ts'
-import { tableOf, type DynamoState, type Surroundings } from '../state.ts'
+import { requireTable, type DynamoState, type CallContext } from '../state.ts'
 import { describe } from './describe.ts'
 import { readTableName, TABLE_NAME, type Input } from './input.ts'
 import { checkAttributesUsed, readAttributes, readIndexes, readKeys, readThroughput } from './schema.ts'
@@ -11,7 +11,7 @@ import { startStream } from './streams.ts'
 export const BILLING_MODES = ['PROVISIONED', 'PAY_PER_REQUEST'] as const
 
 /** A table can be used at once: it is never CREATING. */
-export function createTable(state: DynamoState, input: Input, around: Surroundings): object {
+export function createTable(state: DynamoState, input: Input, around: CallContext): object {
   const name = input.neededText('TableName', TABLE_NAME)
   const attributes = readAttributes(input)
   const isOnDemand = readBilling(input)
@@ -27,7 +27,7 @@ export function createTable(state: DynamoState, input: Input, around: Surroundin
     created: around.now,
     id: around.newId(),
     arn: `arn:aws:dynamodb:${around.region}:${around.account}:table/${name}`,
-    rows: sorted(),
+    rows: newSortedMap(),
     bytes: 0,
     capacity: isOnDemand ? null : readThroughput(input, around.now),
     timeToLive: null,
@@ -58,7 +58,7 @@ function readBilling(input: Input): boolean {
 export function namedTable(state: DynamoState, input: Input): Table {
   const name = readTableName(input)
   try {
-    return tableOf(state, name)
+    return requireTable(state, name)
   } catch {
     throw new DynamoError('ResourceNotFoundException', `Requested resource not found: Table: ${name} not found`)
   }
@@ -92,7 +92,7 @@ export function listTables(state: DynamoState, input: Input): object {
   }
 }
 
-export function updateTimeToLive(state: DynamoState, input: Input, { now }: Surroundings): object {
+export function updateTimeToLive(state: DynamoState, input: Input, { now }: CallContext): object {
   const table = namedTable(state, input)
   const wanted = input.neededStructure('TimeToLiveSpecification')
   const attribute = wanted.neededText('AttributeName', { least: 1, most: 255 })
@@ -122,7 +122,7 @@ const readTags = (input: Input): Map<string, string> =>
 function taggedTable(state: DynamoState, input: Input): Table {
   const arn = input.neededText('ResourceArn')
   if (!arn.startsWith('arn:')) throw invalid(`Invalid TableArn: Invalid ResourceArn provided as input ${arn}`)
-  return tableOf(state, arn)
+  return requireTable(state, arn)
 }
 
 export function tagResource(state: DynamoState, input: Input): object {

@@ -1,34 +1,35 @@
 import type { Table } from '../data/types.ts'
-import { consumedByTable, times, use } from '../data/capacity.ts'
+import { consumedByTable, scaleUsage, consumeCapacity } from '../data/capacity.ts'
 import { checkNotEmpty } from '../data/check.ts'
-import { hashOf, rowKey } from '../data/key.ts'
+import { hashKey, rowKey } from '../data/key.ts'
 import { jsonItem, type Item } from '../data/value.ts'
 import { DynamoError, invalid } from '../error.ts'
 import { readExpressions } from '../expressions/read.ts'
-import { tableOf, type DynamoState, type Surroundings } from '../state.ts'
+import { requireTable, type DynamoState, type CallContext } from '../state.ts'
 import type { Input } from './input.ts'
 import { readDetail, readOne } from './items.ts'
 import { commit, plan, readWrite, type Write, type WriteKind } from './write.ts'
 
 const KINDS: readonly WriteKind[] = ['ConditionCheck', 'Put', 'Delete', 'Update']
 const TOKEN_KEPT = 10 * 60 * 1000
-const MOST = 100
-const MOST_BYTES = 4 * 1024 * 1024
+const MAX_TRANSACTION_ITEMS = 100
+const MAX_TRANSACTION_BYTES = 4 * 1024 * 1024
 
 /** Does all writes, or none if one of them cannot be done. */
-export function transactWriteItems(state: DynamoState, input: Input, { now }: Surroundings): object {
-  const actions = input.neededStructures('TransactItems', { least: 1, most: MOST })
+export function transactWriteItems(state: DynamoState, input: Input, { now }: CallContext): object {
+  const actions = input.neededStructures('TransactItems', { least: 1, most: MAX_TRANSACTION_ITEMS })
   const detail = readDetail(input)
   const writes = actions.map(readAction)
-  const tables = writes.map(({ table }) => tableOf(state, table))
+  const tables = writes.map(({ table }) => requireTable(state, table))
   if (isRepeated(state, input, now)) return {}
   writes.forEach((write, at) => checkNotEmpty(tables[at]!.keys, write.item))
   checkDistinctItems(writes, tables)
   const plans = together(writes, (write, at) => plan(tables[at]!, write, now))
   const bytes = plans.reduce((sum, { old, row }) => sum + (row ?? old ?? { bytes: 0 }).bytes, 0)
-  if (bytes > MOST_BYTES) throw invalid('The aggregate size of the items in the transaction cannot exceed 4 MB')
-  const usage = plans.map((one) => times(one.usage, 2))
-  together(plans, ({ table }, at) => use(table, 'write', usage[at]!, now))
+  if (bytes > MAX_TRANSACTION_BYTES)
+    throw invalid('The aggregate size of the items in the transaction cannot exceed 4 MB')
+  const usage = plans.map((one) => scaleUsage(one.usage, 2))
+  together(plans, ({ table }, at) => consumeCapacity(table, 'write', usage[at]!, now))
   for (const one of plans) if (one.row !== one.old) commit(state, one, now)
   rememberToken(state, input, now)
   return {
@@ -103,11 +104,11 @@ function rememberToken(state: DynamoState, input: Input, now: number): void {
 
 function digest(input: Input): string {
   const request = JSON.stringify(input.raw('TransactItems'))
-  return `${request.length} ${hashOf(request)}`
+  return `${request.length} ${hashKey(request)}`
 }
 
-export function transactGetItems(state: DynamoState, input: Input, { now }: Surroundings): object {
-  const actions = input.neededStructures('TransactItems', { least: 1, most: MOST })
+export function transactGetItems(state: DynamoState, input: Input, { now }: CallContext): object {
+  const actions = input.neededStructures('TransactItems', { least: 1, most: MAX_TRANSACTION_ITEMS })
   const detail = readDetail(input)
   const reads = actions.map((action) => {
     const get = action.neededStructure('Get')
@@ -117,11 +118,11 @@ export function transactGetItems(state: DynamoState, input: Input, { now }: Surr
       paths: readExpressions(get, ['ProjectionExpression']).ProjectionExpression,
     }
   })
-  const tables = reads.map(({ name }) => tableOf(state, name))
+  const tables = reads.map(({ name }) => requireTable(state, name))
   checkDistinctItems(reads, tables)
   const found = together(reads, ({ item, paths }, at) => readOne(tables[at]!, item, paths, true))
-  const usage = found.map((one) => times(one.usage, 2))
-  together(reads, (_read, at) => use(tables[at]!, 'read', usage[at]!, now))
+  const usage = found.map((one) => scaleUsage(one.usage, 2))
+  together(reads, (_read, at) => consumeCapacity(tables[at]!, 'read', usage[at]!, now))
   return {
     Responses: found.map((one) => (one.found ? { Item: jsonItem(one.found) } : {})),
     ConsumedCapacity: consumedByTable(

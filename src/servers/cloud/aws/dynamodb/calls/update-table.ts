@@ -1,9 +1,9 @@
 import type { Capacity, Index, Table } from '../data/types.ts'
 import { allowance } from '../data/capacity.ts'
 import type { KeyAttribute } from '../data/key.ts'
-import { fill, namesOf } from '../data/table.ts'
+import { backfillIndex, listKeyNames } from '../data/table.ts'
 import { DynamoError, invalid } from '../error.ts'
-import type { DynamoState, Surroundings } from '../state.ts'
+import type { DynamoState, CallContext } from '../state.ts'
 import { describe } from './describe.ts'
 import type { Input } from './input.ts'
 import { readAttributes, readGlobalIndex, readThroughput } from './schema.ts'
@@ -19,7 +19,7 @@ const SETTINGS = [
 ]
 
 /** Changes a table. All changes are done when it answers. */
-export function updateTable(state: DynamoState, input: Input, around: Surroundings): object {
+export function updateTable(state: DynamoState, input: Input, around: CallContext): object {
   const table = namedTable(state, input)
   if (!SETTINGS.some((name) => input.has(name))) {
     throw invalid(
@@ -102,7 +102,7 @@ function createIndex(table: Table, create: Input, given: KeyAttribute[], now: nu
     throw invalid(`Attempting to create an index which already exists: ${index.name}`)
   table.attributes = attributes
   table.indexes.push(index)
-  fill(table, index)
+  backfillIndex(table, index)
   keepUsedAttributes(table)
 }
 
@@ -114,11 +114,11 @@ function indexOf(table: Table, input: Input): Index {
 }
 
 function keepUsedAttributes(table: Table): void {
-  const used = [table.keys, ...table.indexes.map(({ keys }) => keys)].flatMap(namesOf)
+  const used = [table.keys, ...table.indexes.map(({ keys }) => keys)].flatMap(listKeyNames)
   table.attributes = table.attributes.filter(({ name }) => used.includes(name))
 }
 
-function updateStream(state: DynamoState, table: Table, input: Input, around: Surroundings): void {
+function updateStream(state: DynamoState, table: Table, input: Input, around: CallContext): void {
   const wanted = input.structure('StreamSpecification')?.flag('StreamEnabled')
   if (wanted === undefined) return
   if (wanted && table.stream?.isOn) throw invalid(`Table already has an enabled stream: TableName: ${table.name}`)

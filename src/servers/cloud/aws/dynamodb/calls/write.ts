@@ -1,15 +1,15 @@
 import type { Row, Table } from '../data/types.ts'
-import { use, writeUsage, type Usage } from '../data/capacity.ts'
-import { checkItem, checkKey, checkKeyPaths, checkNotEmpty, MOST_ITEM_BYTES } from '../data/check.ts'
+import { consumeCapacity, writeUsage, type Usage } from '../data/capacity.ts'
+import { checkItem, checkKey, checkKeyPaths, checkNotEmpty, MAX_ITEM_BYTES } from '../data/check.ts'
 import { equal } from '../data/compare.ts'
-import { record } from '../data/stream.ts'
-import { findRow, indexChanges, replace, rowOf, type IndexChange } from '../data/table.ts'
-import { follow } from '../data/time-to-live.ts'
+import { recordChange } from '../data/stream.ts'
+import { findRow, indexChanges, replace, toRow, type IndexChange } from '../data/table.ts'
+import { trackItemExpiry } from '../data/time-to-live.ts'
 import { jsonItem, type Item } from '../data/value.ts'
 import { DynamoError, invalid } from '../error.ts'
-import { holds, pathsOf, type Condition } from '../expressions/condition.ts'
+import { evaluateCondition, listConditionPaths, type Condition } from '../expressions/condition.ts'
 import { readExpressions } from '../expressions/read.ts'
-import { updated, type Action } from '../expressions/update.ts'
+import { applyUpdate, type Action } from '../expressions/update.ts'
 import type { DynamoState } from '../state.ts'
 import { readTableName, type Input } from './input.ts'
 
@@ -54,12 +54,12 @@ export function plan(table: Table, write: Write, now: number): Plan {
   if (kind === 'Put') checkItem(table, item)
   else checkKey(table.keys, item)
   checkUpdated(table, actions)
-  if (condition) checkKeyPaths(table, pathsOf(condition))
-  if (kind === 'Put' && rowOf(item).bytes > MOST_ITEM_BYTES)
+  if (condition) checkKeyPaths(table, listConditionPaths(condition))
+  if (kind === 'Put' && toRow(item).bytes > MAX_ITEM_BYTES)
     throw invalid('Item size has exceeded the maximum allowed size')
   const old = findRow(table, item)
-  if (condition && !holds(condition, old?.item)) {
-    use(table, 'write', writeUsage(old, old, []), now)
+  if (condition && !evaluateCondition(condition, old?.item)) {
+    consumeCapacity(table, 'write', writeUsage(old, old, []), now)
     throw new DynamoError(
       'ConditionalCheckFailedException',
       'The conditional request failed',
@@ -71,7 +71,7 @@ export function plan(table: Table, write: Write, now: number): Plan {
       ? old
       : kind === 'Delete'
         ? undefined
-        : rowOf(kind === 'Put' ? item : updated(old?.item ?? item, actions))
+        : toRow(kind === 'Put' ? item : applyUpdate(old?.item ?? item, actions))
   if (kind === 'Update') checkResult(table, row!)
   const changes = indexChanges(table, old, row)
   return { table, old, row, changes, usage: writeUsage(old, row, changes) }
@@ -93,7 +93,7 @@ function checkUpdated(table: Table, actions: readonly Action[]): void {
 }
 
 function checkResult(table: Table, row: Row): void {
-  if (row.bytes > MOST_ITEM_BYTES) throw invalid('Item size to update has exceeded the maximum allowed size')
+  if (row.bytes > MAX_ITEM_BYTES) throw invalid('Item size to update has exceeded the maximum allowed size')
   for (const key of table.indexes.flatMap(({ keys }) => keys)) {
     const value = key && row.item.get(key.name)
     if (value && value.type !== key.type)
@@ -111,8 +111,8 @@ function checkResult(table: Table, row: Row): void {
 export function commit(state: DynamoState, { table, old, row, changes }: Plan, now: number, isExpiry = false): void {
   if (!old && !row) return
   replace(table, old, row, changes)
-  follow(table, old, row, now)
+  trackItemExpiry(table, old, row, now)
   const stream = table.stream?.isOn ? state.streams.get(table.stream.arn) : undefined
   if (stream && !(old && row && equal({ type: 'M', value: old.item }, { type: 'M', value: row.item })))
-    record(stream, old, row, now, isExpiry)
+    recordChange(stream, old, row, now, isExpiry)
 }

@@ -33,7 +33,7 @@ export const readUnits = (bytes: number, isConsistent = false): number =>
   Math.max(1, Math.ceil(bytes / 4096)) * (isConsistent ? 1 : 0.5)
 
 const total = ({ table, indexes }: Usage): number => [...indexes.values()].reduce((sum, units) => sum + units, table)
-export const times = ({ table, indexes }: Usage, factor: number): Usage => ({
+export const scaleUsage = ({ table, indexes }: Usage, factor: number): Usage => ({
   table: table * factor,
   indexes: new Map([...indexes].map(([name, units]) => [name, units * factor])),
 })
@@ -42,7 +42,7 @@ export const times = ({ table, indexes }: Usage, factor: number): Usage => ({
  * Takes the units from what the table and its indexes have left. One large call may take more than there is; then the
  * next ones wait. Throws if a table or index has nothing left.
  */
-export function use(table: Table, kind: keyof Capacity, usage: Usage, now: number): void {
+export function consumeCapacity(table: Table, kind: keyof Capacity, usage: Usage, now: number): void {
   const taken: [Allowance, number][] = []
   const of = (capacity: Capacity | null, units: number, name: string): void => {
     if (!capacity || units === 0) return
@@ -67,7 +67,7 @@ const throttled = (what: string): DynamoError =>
   )
 
 /** The part ConsumedCapacity of an answer. */
-export function consumed(
+export function formatConsumedCapacity(
   table: Table,
   usage: Usage,
   detail: string | undefined,
@@ -108,5 +108,5 @@ export function consumedByTable(
     for (const [name, units] of usage.indexes) sum.indexes.set(name, (sum.indexes.get(name) ?? 0) + units)
     sums.set(table, sum)
   }
-  return [...sums].map(([table, usage]) => consumed(table, usage, detail, kind))
+  return [...sums].map(([table, usage]) => formatConsumedCapacity(table, usage, detail, kind))
 }

@@ -2,15 +2,15 @@ import type { Table } from './types.ts'
 import { invalid } from '../error.ts'
 import type { Path } from '../expressions/path.ts'
 import type { KeyAttribute, Keys } from './key.ts'
-import { namesOf } from './table.ts'
+import { listKeyNames } from './table.ts'
 import { itemBytes, type Item, type Value } from './value.ts'
 
 const wrong = (what: string): Error => invalid(`One or more parameter values were invalid: ${what}`)
 const NO_MATCH = 'The provided key element does not match the schema'
 
-export const MOST_ITEM_BYTES = 400 * 1024
-const MOST_HASH_BYTES = 2048
-const MOST_RANGE_BYTES = 1024
+export const MAX_ITEM_BYTES = 400 * 1024
+const MAX_HASH_KEY_BYTES = 2048
+const MAX_RANGE_KEY_BYTES = 1024
 
 /** Checks the keys of an item that is to be stored. */
 export function checkItem(table: Table, item: Item): void {
@@ -41,7 +41,7 @@ export function checkItem(table: Table, item: Item): void {
 
 /** Checks a key by which an item is looked up: it has the key attributes and no others. */
 export function checkKey(keys: Keys, key: Item): void {
-  if (key.size !== namesOf(keys).length || keys.some((one) => one && key.get(one.name)?.type !== one.type))
+  if (key.size !== listKeyNames(keys).length || keys.some((one) => one && key.get(one.name)?.type !== one.type))
     throw invalid(NO_MATCH)
   checkSizes(keys, key)
 }
@@ -64,16 +64,16 @@ const kindOf = ({ type }: { type: Value['type'] }): string => (type === 'B' ? 'b
 function checkSizes([hash, range]: Keys, item: Item): void {
   const bytes = ({ name, type }: KeyAttribute): number =>
     type === 'N' ? 0 : itemBytes(new Map([['', item.get(name)!]]))
-  if (bytes(hash) > MOST_HASH_BYTES)
-    throw wrong(`Size of hashkey has exceeded the maximum size limit of${MOST_HASH_BYTES} bytes`)
-  if (range && bytes(range) > MOST_RANGE_BYTES)
-    throw wrong(`Aggregated size of all range keys has exceeded the size limit of ${MOST_RANGE_BYTES} bytes`)
+  if (bytes(hash) > MAX_HASH_KEY_BYTES)
+    throw wrong(`Size of hashkey has exceeded the maximum size limit of${MAX_HASH_KEY_BYTES} bytes`)
+  if (range && bytes(range) > MAX_RANGE_KEY_BYTES)
+    throw wrong(`Aggregated size of all range keys has exceeded the size limit of ${MAX_RANGE_KEY_BYTES} bytes`)
 }
 
 /** Keys have no parts that an expression could look into. */
 export function checkKeyPaths(table: Table, paths: readonly Path[]): void {
   const nested = new Set(paths.filter((path) => path.length > 1).map(([attribute]) => attribute))
-  const found = (keys: Keys): string | undefined => namesOf(keys).find((name) => nested.has(name))
+  const found = (keys: Keys): string | undefined => listKeyNames(keys).find((name) => nested.has(name))
   const [own, ofIndex] = [
     found(table.keys),
     table.indexes.map(({ keys }) => found(keys)).find((name) => name !== undefined),

@@ -1,4 +1,4 @@
-import { bytesOf } from '../../../../payload.ts'
+import { encodeUtf8 } from '../../../../payload.ts'
 import { sortableNumber } from './number.ts'
 import type { Value } from './value.ts'
 
@@ -9,16 +9,18 @@ export const isScalar = (value: Value): value is Scalar =>
   value.type === 'S' || value.type === 'N' || value.type === 'B'
 
 /** A text of one character a byte that sorts as DynamoDB sorts the value: by its bytes, or as a number. */
-export function sortable({ type, value }: Scalar): string {
+export function toSortableString({ type, value }: Scalar): string {
   if (type === 'N') return sortableNumber(value)
   if (type === 'B') return atob(value)
-  return /[^\x00-\x7f]/.test(value) ? Array.from(bytesOf(value), (byte) => String.fromCharCode(byte)).join('') : value
+  return /[^\x00-\x7f]/.test(value)
+    ? Array.from(encodeUtf8(value), (byte) => String.fromCharCode(byte)).join('')
+    : value
 }
 
 /** Below 0, 0 or above 0; null for values that have no order. */
-export function order(a: Value, b: Value): number | null {
+export function compareValues(a: Value, b: Value): number | null {
   if (a.type !== b.type || !isScalar(a) || !isScalar(b)) return null
-  const [left, right] = [sortable(a), sortable(b)]
+  const [left, right] = [toSortableString(a), toSortableString(b)]
   return left < right ? -1 : left > right ? 1 : 0
 }
 
@@ -53,7 +55,12 @@ export function contains(whole: Value, part: Value): boolean {
   if (!isScalar(part)) return false
   if (whole.type === 'SS' || whole.type === 'NS' || whole.type === 'BS')
     return whole.type === `${part.type}S` && whole.value.includes(part.value)
-  return isScalar(whole) && whole.type === part.type && whole.type !== 'N' && sortable(whole).includes(sortable(part))
+  return (
+    isScalar(whole) &&
+    whole.type === part.type &&
+    whole.type !== 'N' &&
+    toSortableString(whole).includes(toSortableString(part))
+  )
 }
 
 export const beginsWith = (whole: Value, start: Value): boolean =>
@@ -61,4 +68,4 @@ export const beginsWith = (whole: Value, start: Value): boolean =>
   isScalar(start) &&
   whole.type === start.type &&
   whole.type !== 'N' &&
-  sortable(whole).startsWith(sortable(start))
+  toSortableString(whole).startsWith(toSortableString(start))

@@ -1,4 +1,4 @@
-import { sortable, type Scalar } from './compare.ts'
+import { toSortableString, type Scalar } from './compare.ts'
 import type { Item } from './value.ts'
 
 export interface KeyAttribute {
@@ -9,28 +9,28 @@ export interface KeyAttribute {
 export type Keys = [hash: KeyAttribute, range?: KeyAttribute]
 
 /** The value of a key attribute, for an item that was checked. */
-export const scalarOf = (item: Item, { name }: KeyAttribute): Scalar => item.get(name) as Scalar
+export const getKeyValue = (item: Item, { name }: KeyAttribute): Scalar => item.get(name) as Scalar
 
 /** The end of one part of a key. It sorts below all that the part could go on with. */
 export const END = '\x00\x01'
 /** Greater than each character of a key. */
 export const AFTER = '\u0100'
-export const partOf = (value: Scalar): string => sortable(value).replaceAll('\x00', '\x00\xff')
+export const encodeKeyPart = (value: Scalar): string => toSortableString(value).replaceAll('\x00', '\x00\xff')
 
 /**
  * Items are in the order of these texts. Partitions are in the order of a hash, as in DynamoDB, so that a scan does not
  * return them in the order in which they were written or named.
  */
-export function partitionOf(value: Scalar): string {
-  const part = partOf(value)
-  return hashOf(part).toString(16).padStart(8, '0') + part + END
+export function encodePartitionKey(value: Scalar): string {
+  const part = encodeKeyPart(value)
+  return hashKey(part).toString(16).padStart(8, '0') + part + END
 }
 
 export const rowKey = (item: Item, [hash, range]: Keys): string =>
-  partitionOf(scalarOf(item, hash)) + (range ? partOf(scalarOf(item, range)) + END : '')
+  encodePartitionKey(getKeyValue(item, hash)) + (range ? encodeKeyPart(getKeyValue(item, range)) + END : '')
 
 /** FNV-1a, with its bits mixed once more at the end. */
-export function hashOf(text: string): number {
+export function hashKey(text: string): number {
   let hash = 0x811c9dc5
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193)
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)

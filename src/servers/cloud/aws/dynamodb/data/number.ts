@@ -34,7 +34,7 @@ function plain({ negative, digits, point }: Decimal): string {
  * A number as DynamoDB keeps it: without an exponent, leading or trailing zeros. Throws for one beyond 38 digits or its
  * range.
  */
-export function normalNumber(text: string): string {
+export function normalizeNumber(text: string): string {
   const number = parse(text)
   if (number.digits !== '' && number.point > 126)
     throw invalid('Number overflow. Attempting to store a number with magnitude larger than supported range')
@@ -51,10 +51,10 @@ export function add(a: string, b: string): string {
     const [whole, fraction = ''] = number.split('.')
     return BigInt(whole + fraction.padEnd(places, '0'))
   })
-  return normalNumber(`${left! + right!}e-${places}`)
+  return normalizeNumber(`${left! + right!}e-${places}`)
 }
 
-export const negated = (number: string): string =>
+export const negateNumber = (number: string): string =>
   number === '0' ? number : number.startsWith('-') ? number.slice(1) : `-${number}`
 
 /** A text that sorts as the normal number does. */

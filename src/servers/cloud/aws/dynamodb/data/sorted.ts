@@ -2,7 +2,7 @@
  * Entries in the order of their keys. They are in blocks, so that adding one moves a few hundred others at most,
  * however many there are. Plain data, as all state of a simulated server.
  */
-export interface Sorted<T> {
+export interface SortedMap<T> {
   blocks: Entry<T>[][]
   size: number
 }
@@ -13,7 +13,7 @@ export interface Entry<T> {
 
 const FULL = 512
 
-export const sorted = <T>(): Sorted<T> => ({ blocks: [], size: 0 })
+export const newSortedMap = <T>(): SortedMap<T> => ({ blocks: [], size: 0 })
 
 /** The first index from 0 to `length` at which `isAfter` is true; it is true from there on. */
 function firstIndex(length: number, isAfter: (index: number) => boolean): number {
@@ -27,19 +27,19 @@ function firstIndex(length: number, isAfter: (index: number) => boolean): number
 }
 
 /** The place of the first entry whose key is not below this one. */
-function seek<T>({ blocks }: Sorted<T>, key: string): [block: number, index: number] {
+function seek<T>({ blocks }: SortedMap<T>, key: string): [block: number, index: number] {
   const block = firstIndex(blocks.length, (at) => blocks[at]!.at(-1)!.key >= key)
   const entries = blocks[block] ?? []
   return [block, firstIndex(entries.length, (at) => entries[at]!.key >= key)]
 }
 
-export function find<T>(all: Sorted<T>, key: string): T | undefined {
+export function find<T>(all: SortedMap<T>, key: string): T | undefined {
   const [block, index] = seek(all, key)
   const entry = all.blocks[block]?.[index]
   return entry?.key === key ? entry.value : undefined
 }
 
-export function put<T>(all: Sorted<T>, key: string, value: T): void {
+export function put<T>(all: SortedMap<T>, key: string, value: T): void {
   const [found, index] = seek(all, key)
   // A key above all others goes to the end of the last block.
   const block = Math.min(found, Math.max(all.blocks.length - 1, 0))
@@ -54,7 +54,7 @@ export function put<T>(all: Sorted<T>, key: string, value: T): void {
   if (entries.length > FULL) all.blocks.splice(block + 1, 0, entries.splice(FULL / 2))
 }
 
-export function remove<T>(all: Sorted<T>, key: string): void {
+export function remove<T>(all: SortedMap<T>, key: string): void {
   const [block, index] = seek(all, key)
   const entries = all.blocks[block]
   if (entries?.[index]?.key !== key) return
@@ -64,7 +64,7 @@ export function remove<T>(all: Sorted<T>, key: string): void {
 }
 
 /** The entries from this key on. */
-export function* from<T>(all: Sorted<T>, key: string): Generator<Entry<T>> {
+export function* entriesFrom<T>(all: SortedMap<T>, key: string): Generator<Entry<T>> {
   let [block, index] = seek(all, key)
   for (; block < all.blocks.length; block++, index = 0) {
     for (const entries = all.blocks[block]!; index < entries.length; index++) yield entries[index]!
@@ -72,7 +72,7 @@ export function* from<T>(all: Sorted<T>, key: string): Generator<Entry<T>> {
 }
 
 /** The entries below this key, the last one first. */
-export function* before<T>(all: Sorted<T>, key: string): Generator<Entry<T>> {
+export function* entriesBefore<T>(all: SortedMap<T>, key: string): Generator<Entry<T>> {
   let [block, index] = seek(all, key)
   for (; block >= 0; block--, index = all.blocks[block]?.length ?? 0) {
     for (const entries = all.blocks[block] ?? []; index > 0; index--) yield entries[index - 1]!

@@ -1,5 +1,5 @@
 import type { Row, Table } from './types.ts'
-import { namesOf } from './table.ts'
+import { listKeyNames } from './table.ts'
 import { jsonItem, type Item } from './value.ts'
 
 export const viewTypes = ['NEW_IMAGE', 'OLD_IMAGE', 'NEW_AND_OLD_IMAGES', 'KEYS_ONLY'] as const
@@ -34,7 +34,7 @@ export interface StreamRecord {
 const KEPT = 24 * 3600 * 1000
 
 /** Adds a change. Writing an item as it was before is none. */
-export function record(
+export function recordChange(
   stream: Stream,
   old: Row | undefined,
   row: Row | undefined,
@@ -50,7 +50,7 @@ export function record(
     event: !old ? 'INSERT' : row ? 'MODIFY' : 'REMOVE',
     bytes: (old?.bytes ?? 0) + (row?.bytes ?? 0),
     isExpiry,
-    keys: new Map(namesOf(stream.keys).map((name) => [name, item.get(name)!])),
+    keys: new Map(listKeyNames(stream.keys).map((name) => [name, item.get(name)!])),
     ...(old && (view === 'OLD_IMAGE' || view === 'NEW_AND_OLD_IMAGES') ? { old: old.item } : {}),
     ...(row && (view === 'NEW_IMAGE' || view === 'NEW_AND_OLD_IMAGES') ? { new: row.item } : {}),
   })
@@ -68,8 +68,8 @@ export function trim(stream: Stream, now: number): void {
 }
 
 /** A record's number as the API has it: 21 digits that grow. */
-export const sequenceNumber = (number: number): string => `1${String(number + 1).padStart(20, '0')}`
-export const numberOf = (sequence: string): number => Number(sequence.slice(1)) - 1
+export const formatSequenceNumber = (number: number): string => `1${String(number + 1).padStart(20, '0')}`
+export const parseSequenceNumber = (sequence: string): number => Number(sequence.slice(1)) - 1
 
 /** A record as GetRecords returns it and as functions get it. */
 export function jsonRecord({ arn, view }: Stream, one: StreamRecord): Record<string, unknown> {
@@ -84,7 +84,7 @@ export function jsonRecord({ arn, view }: Stream, one: StreamRecord): Record<str
       Keys: jsonItem(one.keys),
       ...(one.new ? { NewImage: jsonItem(one.new) } : {}),
       ...(one.old ? { OldImage: jsonItem(one.old) } : {}),
-      SequenceNumber: sequenceNumber(one.number),
+      SequenceNumber: formatSequenceNumber(one.number),
       SizeBytes: one.bytes,
       StreamViewType: view,
     },

@@ -1,16 +1,16 @@
 import type { Index, Row, Table } from './types.ts'
 import { equal } from './compare.ts'
 import { rowKey, type Keys } from './key.ts'
-import { find, put, remove, sorted } from './sorted.ts'
+import { find, put, remove, newSortedMap } from './sorted.ts'
 import { itemBytes, type Item } from './value.ts'
 
-export const rowOf = (item: Item): Row => ({ item, bytes: itemBytes(item) })
+export const toRow = (item: Item): Row => ({ item, bytes: itemBytes(item) })
 export const findRow = (table: Table, key: Item): Row | undefined => find(table.rows, rowKey(key, table.keys))
 
-export const namesOf = (keys: Keys): string[] => keys.flatMap((key) => (key ? [key.name] : []))
+export const listKeyNames = (keys: Keys): string[] => keys.flatMap((key) => (key ? [key.name] : []))
 /** The keys that identify an item in an index: its own, and those of the table. */
 export const indexKeyNames = (table: Table, index: Index): string[] => [
-  ...new Set([...namesOf(index.keys), ...namesOf(table.keys)]),
+  ...new Set([...listKeyNames(index.keys), ...listKeyNames(table.keys)]),
 ]
 
 /** Where an index has an item; undefined if the item lacks one of its keys. */
@@ -22,7 +22,7 @@ export const indexKey = (table: Table, index: Index, item: Item): string | undef
 function projected(table: Table, index: Index, row: Row): Row {
   if (index.projection.type === 'ALL') return row
   const names = new Set([...indexKeyNames(table, index), ...index.projection.attributes])
-  return rowOf(new Map([...row.item].filter(([name]) => names.has(name))))
+  return toRow(new Map([...row.item].filter(([name]) => names.has(name))))
 }
 
 /** How an index changes with an item. Its old entry goes if its key changes. */
@@ -59,8 +59,8 @@ export function replace(table: Table, old: Row | undefined, row: Row | undefined
 }
 
 /** Fills a new index with the items that are there already. */
-export function fill(table: Table, index: Index): void {
-  index.rows = sorted()
+export function backfillIndex(table: Table, index: Index): void {
+  index.rows = newSortedMap()
   index.bytes = 0
   for (const { value: row } of table.rows.blocks.flat()) {
     const key = indexKey(table, index, row.item)

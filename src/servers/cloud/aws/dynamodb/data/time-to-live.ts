@@ -1,5 +1,5 @@
 import type { Row, Table } from './types.ts'
-import { from, put, remove, sorted } from './sorted.ts'
+import { entriesFrom, put, remove, newSortedMap } from './sorted.ts'
 import { rowKey } from './key.ts'
 import { sortableNumber } from './number.ts'
 import type { Item } from './value.ts'
@@ -12,12 +12,12 @@ const STAYS = 10 * 60 * 1000
 const OLDEST = 5 * 365 * 24 * 3600 * 1000
 
 export function startTimeToLive(table: Table, attribute: string, now: number): void {
-  table.timeToLive = { attribute, ends: sorted() }
-  for (const { value: row } of table.rows.blocks.flat()) follow(table, undefined, row, now)
+  table.timeToLive = { attribute, ends: newSortedMap() }
+  for (const { value: row } of table.rows.blocks.flat()) trackItemExpiry(table, undefined, row, now)
 }
 
 /** Keeps the order of ends as an item changes. */
-export function follow(table: Table, old: Row | undefined, row: Row | undefined, now: number): void {
+export function trackItemExpiry(table: Table, old: Row | undefined, row: Row | undefined, now: number): void {
   const { timeToLive } = table
   if (!timeToLive) return
   const [before, after] = [old, row].map((one) => one && endOf(one.item, timeToLive.attribute))
@@ -43,9 +43,9 @@ export function nextDeletion({ timeToLive }: Table): number | null {
 }
 
 /** The keys of the items whose time has come. */
-export function expired({ timeToLive }: Table, now: number): string[] {
+export function listExpiredKeys({ timeToLive }: Table, now: number): string[] {
   const keys: string[] = []
-  for (const { value } of timeToLive ? from(timeToLive.ends, '') : []) {
+  for (const { value } of timeToLive ? entriesFrom(timeToLive.ends, '') : []) {
     if (value.end + STAYS > now) break
     keys.push(value.key)
   }

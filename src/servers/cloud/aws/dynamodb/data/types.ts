@@ -1,5 +1,5 @@
 import type { KeyAttribute, Keys } from './key.ts'
-import type { Sorted } from './sorted.ts'
+import type { SortedMap } from './sorted.ts'
 import type { Item } from './value.ts'
 
 /** What a table or an index may use each second. `left`: what it may still use, at the time `at` (ms). */
@@ -16,7 +16,7 @@ export interface Allowance {
 /** Which attribute says when an item expires, and the keys of the items that do, in the order of their ends. */
 interface TimeToLive {
   attribute: string
-  ends: Sorted<{ key: string; end: number }>
+  ends: SortedMap<{ key: string; end: number }>
 }
 
 export interface Row {
@@ -37,7 +37,7 @@ export interface Index {
   keys: Keys
   projection: Projection
   /** The items that have all of its keys, with the attributes that it projects. */
-  rows: Sorted<Row>
+  rows: SortedMap<Row>
   bytes: number
   /** Null: on demand, or that of the table. */
   capacity: Capacity | null
@@ -52,7 +52,7 @@ export interface Table {
   attributes: KeyAttribute[]
   keys: Keys
   indexes: Index[]
-  rows: Sorted<Row>
+  rows: SortedMap<Row>
   bytes: number
   /** Null: on demand. */
   capacity: Capacity | null

@@ -1,8 +1,8 @@
 import { fromBase64, isBase64, toBase64 } from '../../../../../lib/base64.ts'
 import { isRecord } from '../../../../../lib/is-record.ts'
-import { bytesOf } from '../../../../payload.ts'
+import { encodeUtf8 } from '../../../../payload.ts'
 import { invalid, malformed } from '../error.ts'
-import { normalNumber, numberBytes } from './number.ts'
+import { normalizeNumber, numberBytes } from './number.ts'
 
 /** Attributes by their names. A map, because a learner may call one `__proto__`. */
 export type Item = Map<string, Value>
@@ -17,14 +17,14 @@ export type Value =
   | { type: 'M'; value: Item }
 export type ValueType = Value['type']
 
-const DEEPEST = 32
+const MAX_DEPTH = 32
 
 const PARAMETERS = 'One or more parameter values were invalid: '
 
 /** Reads a value as calls send it: {"S": "text"}. */
 function readValue(raw: unknown, depth = 0): Value {
   if (!isRecord(raw)) throw malformed('Unexpected value type in payload')
-  if (depth > DEEPEST) throw invalid('Nesting Levels have exceeded supported limits')
+  if (depth > MAX_DEPTH) throw invalid('Nesting Levels have exceeded supported limits')
   const given = Object.entries(raw).filter(([type, content]) => Object.hasOwn(READERS, type) && content != null)
   if (given.length === 0)
     throw invalid('Supplied AttributeValue is empty, must contain exactly one of the supported datatypes')
@@ -43,7 +43,7 @@ export function readItem(raw: unknown, depth = 0): Item {
 
 const READERS: { [T in ValueType]: (content: unknown, depth: number) => Value } = {
   S: (content) => ({ type: 'S', value: text(content) }),
-  N: (content) => ({ type: 'N', value: normalNumber(text(content)) }),
+  N: (content) => ({ type: 'N', value: normalizeNumber(text(content)) }),
   B: (content) => ({ type: 'B', value: binary(content) }),
   BOOL(content) {
     if (typeof content !== 'boolean') throw malformed('Unexpected token received from parser')
@@ -60,7 +60,7 @@ const READERS: { [T in ValueType]: (content: unknown, depth: number) => Value } 
   NS: (content) => ({
     type: 'NS',
     value: set(
-      list(content).map((one) => normalNumber(text(one))),
+      list(content).map((one) => normalizeNumber(text(one))),
       'An number set  may not be empty',
       () => '',
     ),
@@ -117,7 +117,7 @@ export const jsonItem = (item: Item): Record<string, unknown> =>
 export const itemBytes = (item: Item): number =>
   [...item].reduce((sum, [name, value]) => sum + textBytes(name) + valueBytes(value), 0)
 
-const textBytes = (value: string): number => bytesOf(value).length
+const textBytes = (value: string): number => encodeUtf8(value).length
 const binaryBytes = (value: string): number =>
   (value.length / 4) * 3 - (value.endsWith('==') ? 2 : value.endsWith('=') ? 1 : 0)
 const total = <T>(members: readonly T[], bytes: (member: T) => number): number =>

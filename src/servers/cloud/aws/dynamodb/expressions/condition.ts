@@ -1,4 +1,4 @@
-import { beginsWith, contains, equal, order } from '../data/compare.ts'
+import { beginsWith, contains, equal, compareValues } from '../data/compare.ts'
 import type { Item, Value } from '../data/value.ts'
 import { valueAt, type Path } from './path.ts'
 
@@ -24,14 +24,14 @@ export type Condition =
   | { kind: 'function'; name: Exclude<FunctionName, 'size'>; operands: Operand[] }
 
 /** Whether a condition is true of an item, or of none. */
-export function holds(condition: Condition, item: Item | undefined): boolean {
+export function evaluateCondition(condition: Condition, item: Item | undefined): boolean {
   switch (condition.kind) {
     case 'and':
-      return condition.all.every((one) => holds(one, item))
+      return condition.all.every((one) => evaluateCondition(one, item))
     case 'or':
-      return condition.all.some((one) => holds(one, item))
+      return condition.all.some((one) => evaluateCondition(one, item))
     case 'not':
-      return !holds(condition.condition, item)
+      return !evaluateCondition(condition.condition, item)
     case 'function':
       if (condition.name === 'attribute_exists') return resolve(condition.operands[0]!, item) !== undefined
       if (condition.name === 'attribute_not_exists') return resolve(condition.operands[0]!, item) === undefined
@@ -51,7 +51,7 @@ function compares(comparator: Comparator, a: Value | undefined, b: Value | undef
   if (comparator === '<>') return !(a && b && equal(a, b))
   if (!a || !b) return false
   if (comparator === '=') return equal(a, b)
-  const difference = order(a, b)
+  const difference = compareValues(a, b)
   if (difference === null) return false
   switch (comparator) {
     case '<':
@@ -91,9 +91,9 @@ function sizeOf(value: Value): number | undefined {
 }
 
 /** The attributes that a condition looks at, each with the whole path. */
-export function pathsOf(condition: Condition): Path[] {
-  if (condition.kind === 'and' || condition.kind === 'or') return condition.all.flatMap(pathsOf)
-  return condition.kind === 'not' ? pathsOf(condition.condition) : condition.operands.flatMap(pathsIn)
+export function listConditionPaths(condition: Condition): Path[] {
+  if (condition.kind === 'and' || condition.kind === 'or') return condition.all.flatMap(listConditionPaths)
+  return condition.kind === 'not' ? listConditionPaths(condition.condition) : condition.operands.flatMap(pathsIn)
 }
 
 const pathsIn = (operand: Operand): Path[] =>

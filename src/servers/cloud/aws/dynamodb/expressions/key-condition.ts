@@ -1,6 +1,6 @@
 import { isScalar, type Scalar } from '../data/compare.ts'
-import { AFTER, END, partitionOf, partOf, type Keys } from '../data/key.ts'
-import { namesOf } from '../data/table.ts'
+import { AFTER, END, encodePartitionKey, encodeKeyPart, type Keys } from '../data/key.ts'
+import { listKeyNames } from '../data/table.ts'
 import { invalid } from '../error.ts'
 import type { Comparator, Condition, Operand } from './condition.ts'
 
@@ -73,8 +73,8 @@ function partsOf(condition: Condition): KeyPart[] {
 }
 
 /** Where the items of a key condition are, in a table or an index with these keys. */
-export function rangeOf(parts: readonly KeyPart[], keys: Keys): Range {
-  const names = namesOf(keys)
+export function computeKeyRange(parts: readonly KeyPart[], keys: Keys): Range {
+  const names = listKeyNames(keys)
   if (parts.length > names.length)
     throw invalid(
       `The number of query conditions (${parts.length}) exceeds the number of key attributes defined in the schema (${names.length})`,
@@ -84,7 +84,7 @@ export function rangeOf(parts: readonly KeyPart[], keys: Keys): Range {
   if (parts.length > 1 && !range) throw invalid(`Query condition missed key schema element: ${names[1]}`)
   const [partition] = valuesOf(hash, keys[0].type)
   if (hash.operator !== '=') throw invalid('Query key condition not supported')
-  const start = partitionOf(partition!)
+  const start = encodePartitionKey(partition!)
   return range ? within(start, range.operator, valuesOf(range, keys[1]!.type)) : { start, end: start + AFTER }
 }
 
@@ -96,7 +96,7 @@ function valuesOf({ values }: KeyPart, type: Scalar['type']): Scalar[] {
 }
 
 function within(partition: string, operator: Operator, [first, second]: Scalar[]): Range {
-  const at = partition + partOf(first!)
+  const at = partition + encodeKeyPart(first!)
   switch (operator) {
     case '=':
       return { start: at + END, end: at + END + AFTER }
@@ -109,7 +109,7 @@ function within(partition: string, operator: Operator, [first, second]: Scalar[]
     case '>=':
       return { start: at + END, end: partition + AFTER }
     case 'between':
-      return { start: at + END, end: partition + partOf(second!) + END + AFTER }
+      return { start: at + END, end: partition + encodeKeyPart(second!) + END + AFTER }
     case 'begins_with':
       return { start: at, end: at + AFTER }
   }

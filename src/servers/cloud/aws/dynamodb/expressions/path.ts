@@ -8,7 +8,7 @@ import type { Tokens } from './tokens.ts'
 /** The way to a value in an item: an attribute's name, then keys of maps and indexes of lists. */
 export type Path = [attribute: string, ...steps: (string | number)[]]
 
-const MOST_INDEX = 2 ** 31 - 1
+const MAX_LIST_INDEX = 2 ** 31 - 1
 
 /** Reads `a.#b[2]`. */
 export function readPath(tokens: Tokens, placeholders: Placeholders, problems: Problems): Path {
@@ -17,7 +17,8 @@ export function readPath(tokens: Tokens, placeholders: Placeholders, problems: P
     if (tokens.takeIf('.')) path.push(readName(tokens, placeholders, problems))
     else if (tokens.takeIf('[')) {
       const index = tokens.takeKind('number')
-      if (Number(index) > MOST_INDEX) throw invalid(`List index is not within the allowable range; index: [${index}]`)
+      if (Number(index) > MAX_LIST_INDEX)
+        throw invalid(`List index is not within the allowable range; index: [${index}]`)
       path.push(Number(index))
       tokens.expect(']')
     } else return path
@@ -63,11 +64,11 @@ function checkTwo(one: Path, other: Path, problems: Problems): void {
 
 export function valueAt(item: Item | undefined, [attribute, ...steps]: Path): Value | undefined {
   let value = item?.get(attribute)
-  for (const step of steps) value = value && childOf(value, step)
+  for (const step of steps) value = value && getChildValue(value, step)
   return value
 }
 
-export function childOf(value: Value, step: string | number): Value | undefined {
+export function getChildValue(value: Value, step: string | number): Value | undefined {
   if (typeof step === 'number') return value.type === 'L' ? value.value[step] : undefined
   return value.type === 'M' ? value.value.get(step) : undefined
 }

@@ -1,5 +1,5 @@
 import type { Item, Value } from '../data/value.ts'
-import { checkNoOverlap, childOf, readPath, type Path } from './path.ts'
+import { checkNoOverlap, getChildValue, readPath, type Path } from './path.ts'
 import type { Placeholders } from './placeholders.ts'
 import { Problems } from './problems.ts'
 import type { Tokens } from './tokens.ts'
@@ -23,7 +23,7 @@ function pick(value: Value, paths: readonly (string | number)[][]): Value | unde
   if (paths.some((path) => path.length === 0)) return value
   const steps = [...new Set(paths.map((path) => path[0]!))]
   const found = steps.flatMap((step): [string | number, Value][] => {
-    const child = childOf(value, step)
+    const child = getChildValue(value, step)
     const picked =
       child &&
       pick(

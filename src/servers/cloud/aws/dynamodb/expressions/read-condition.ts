@@ -1,4 +1,4 @@
-import { isScalar, order } from '../data/compare.ts'
+import { isScalar, compareValues } from '../data/compare.ts'
 import type { Value, ValueType } from '../data/value.ts'
 import { invalid } from '../error.ts'
 import type { Comparator, Condition, FunctionName, Operand } from './condition.ts'
@@ -26,8 +26,8 @@ const OPERANDS: Readonly<Record<FunctionName, number>> = {
 }
 const TYPES: readonly string[] = ['B', 'NULL', 'SS', 'BOOL', 'L', 'BS', 'N', 'NS', 'S', 'M'] satisfies ValueType[]
 
-const MOST_OPERATORS = 300
-const MOST_MEMBERS = 100
+const MAX_OPERATORS = 300
+const MAX_IN_OPERANDS = 100
 
 /** Stands where something is missing that has been noted as a problem. */
 const UNKNOWN: Operand = { kind: 'path', path: [''] }
@@ -111,7 +111,7 @@ export class ConditionReader {
     this.#tokens.take()
     this.#count()
     const members = this.#arguments()
-    if (members.length > MOST_MEMBERS)
+    if (members.length > MAX_IN_OPERANDS)
       this.#problems.note(
         'operands',
         `The IN operator is provided with too many operands; number of operands: ${members.length}`,
@@ -131,7 +131,7 @@ export class ConditionReader {
   #parentheses(): Part {
     this.#tokens.take()
     // Each pair that has a purpose belongs to an operator.
-    if (++this.#depth > MOST_OPERATORS) throw invalid(REDUNDANT)
+    if (++this.#depth > MAX_OPERATORS) throw invalid(REDUNDANT)
     const inner = this.#or()
     this.#tokens.expect(')')
     this.#depth--
@@ -221,7 +221,7 @@ export class ConditionReader {
   }
 
   #checkBounds(lower: Value, upper: Value): void {
-    const difference = order(lower, upper)
+    const difference = compareValues(lower, upper)
     if (!isScalar(lower) || !isScalar(upper) || (difference !== null && difference <= 0)) return
     const rule =
       difference === null
@@ -253,7 +253,7 @@ export class ConditionReader {
   }
 
   #count(): void {
-    if (++this.#operators > MOST_OPERATORS)
+    if (++this.#operators > MAX_OPERATORS)
       throw invalid(`The expression contains too many operators; operator count: ${this.#operators}`)
   }
 }

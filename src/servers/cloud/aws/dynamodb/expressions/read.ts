@@ -1,4 +1,4 @@
-import { bytesOf } from '../../../../payload.ts'
+import { encodeUtf8 } from '../../../../payload.ts'
 import { readItem } from '../data/value.ts'
 import { DynamoError, invalid } from '../error.ts'
 import type { Input } from '../calls/input.ts'
@@ -20,7 +20,7 @@ export interface Expressions {
 }
 type Parameter = keyof Expressions
 
-const MOST_BYTES = 4096
+const MAX_EXPRESSION_BYTES = 4096
 
 /** The parameters from before there were expressions. A lab does not have them. */
 const OLD = [
@@ -90,8 +90,8 @@ function checkPlaceholders(parameter: string, given: Input | undefined, form: Re
 function read(expressions: Expressions, parameter: Parameter, text: string, placeholders: Placeholders): void {
   try {
     if (text === '') throw invalid('The expression can not be empty;')
-    const size = bytesOf(text).length
-    if (size > MOST_BYTES)
+    const size = encodeUtf8(text).length
+    if (size > MAX_EXPRESSION_BYTES)
       throw invalid(`Expression size has exceeded the maximum allowed size; expression size: ${size}`)
     const tokens = new Tokens(text)
     if (parameter === 'UpdateExpression') expressions[parameter] = new UpdateReader(tokens, placeholders).read()

@@ -1,7 +1,7 @@
-import { add, negated } from '../data/number.ts'
+import { add, negateNumber } from '../data/number.ts'
 import type { Item, Value } from '../data/value.ts'
 import { invalid } from '../error.ts'
-import { childOf, valueAt, type Path } from './path.ts'
+import { getChildValue, valueAt, type Path } from './path.ts'
 
 /** What SET can assign. */
 export type Source =
@@ -25,7 +25,7 @@ export type Action =
 const WRONG_TYPE = 'An operand in the update expression has an incorrect data type'
 
 /** The item after an update. All values come from the item as it was. */
-export function updated(item: Item, actions: readonly Action[]): Item {
+export function applyUpdate(item: Item, actions: readonly Action[]): Item {
   const changes = actions.map((action): [Path, Value | undefined] => [action.path, newValue(item, action)])
   const document = new Changing(item)
   for (const [path, value] of changes) document.place(path, value)
@@ -63,7 +63,7 @@ function evaluate(item: Item, source: Source): Value {
     return { type: 'L', value: [...left.value, ...right.value] }
   }
   if (left.type !== 'N' || right.type !== 'N') throw invalid(WRONG_TYPE)
-  return { type: 'N', value: add(left.value, source.kind === '+' ? right.value : negated(right.value)) }
+  return { type: 'N', value: add(left.value, source.kind === '+' ? right.value : negateNumber(right.value)) }
 }
 
 function added(old: Value | undefined, value: NumberValue | SetValue): Value {
@@ -119,7 +119,7 @@ class Changing {
   }
 
   #copyOf(parent: Document, step: string | number): Document {
-    const child = childOf(parent, step)
+    const child = getChildValue(parent, step)
     if (child?.type !== 'M' && child?.type !== 'L') throw invalid(NO_PLACE)
     if (this.#copies.has(child)) return child
     const copy: Document =
