@@ -1,4 +1,4 @@
-import type { ExportInput } from '../../src/lab/export/exported.ts'
+import type { ExportInput } from '../../src/lab/export/export-input.ts'
 import { Servers } from '../../tools/conformance/servers/pool.ts'
 import { runNative, whyNotNative } from '../../tools/native/run.ts'
 import { now } from '../kit/clock.ts'

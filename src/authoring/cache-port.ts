@@ -1,4 +1,4 @@
-import type { OutsideWorld } from '../contract/world.ts'
+import type { OutsideWorld } from '../contract/outside-world.ts'
 
 export interface CacheResult<T> {
   value: T

@@ -1,4 +1,4 @@
-import { buildExplainOption } from '../contract/explained.ts'
+import { buildExplainOption } from '../contract/explain-option.ts'
 import type { Verdict } from '../contract/grade.ts'
 import { withGuards } from '../contract/guards.ts'
 import type { Lesson, LoadedLesson } from '../contract/lesson.ts'

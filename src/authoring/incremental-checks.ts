@@ -5,7 +5,7 @@ import { isMachineFailure } from '../contract/machine-failure.ts'
 import { toHex } from '../lib/bytes.ts'
 import { getCheckName } from './results.ts'
 import { logKey, runChecks, type VerdictWithLogs, type RunChecks } from './run-checks.ts'
-import { splitTestFile } from './tests-in.ts'
+import { splitTestFile } from './split-test-file.ts'
 
 const IS_TESTS = /(^|\/)(test_[^/]*|[^/]*_test)\.py$/
 /** The number of results to keep, the latest ones. An author who undoes a change finds the earlier results here. */

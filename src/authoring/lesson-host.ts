@@ -2,7 +2,7 @@ import type { Files } from '../contract/files.ts'
 import type { Lab } from '../contract/lab.ts'
 import type { LoadedLesson } from '../contract/lesson.ts'
 import type { SandboxRuntime } from '../contract/runtime.ts'
-import type { OutsideWorld } from '../contract/world.ts'
+import type { OutsideWorld } from '../contract/outside-world.ts'
 
 /** The files of a lesson, wherever they are kept. */
 export interface LessonFiles {

@@ -1,6 +1,6 @@
 import type { CheckRequest, CheckResult, Verdict } from '../contract/grade.ts'
 import type { CheckListener, SandboxRuntime } from '../contract/runtime.ts'
-import type { OutsideWorld } from '../contract/world.ts'
+import type { OutsideWorld } from '../contract/outside-world.ts'
 import { failingServiceLog } from './service-log.ts'
 
 /** The checks' verdict, and the last output of failing services (by check and seed). */

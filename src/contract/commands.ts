@@ -63,7 +63,7 @@ export const worldCommandSchema = z.discriminatedUnion('type', [
   /** Makes a broker's group or durable consumer read again from an offset. */
   z.object({ type: z.literal('replay'), process: z.string(), from: busReplaySchema }),
   /**
-   * Sends a query to a database, in the learner's own session there (queries.ts). The sender chooses `id`; the answer
+   * Sends a query to a database, in the learner's own session there (database-queries.ts). The sender chooses `id`; the answer
    * carries it. Without `database`, it goes to the one that the server's variables name.
    */
   z.object({

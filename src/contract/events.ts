@@ -1,13 +1,13 @@
 import * as z from 'zod/mini'
 import { alertShape } from './alerts.ts'
 import { clusterShapes } from './cluster-events.ts'
-import { databaseShapes } from './database.ts'
+import { databaseShapes } from './database-events.ts'
 import { busShapes } from './bus.ts'
 import { faultScopeSchema, faultSpecSchema } from './faults.ts'
 import { worldCommandSchema } from './commands.ts'
 import { functionShapes } from './functions.ts'
-import { answerShape } from './queries.ts'
-import { modelRunShape } from './models.ts'
+import { answerShape } from './database-queries.ts'
+import { modelRunShape } from './model-events.ts'
 
 /**
  * The event log: the single source of truth of a run (SPEC L1). Everything that happens is one of these events; panels,

@@ -8,7 +8,7 @@ import type { InferenceTime } from './inference.ts'
 import type { ModelCard } from './model-card.ts'
 import { PACKAGE_LOCK } from './packages.ts'
 import type { PrometheusConfig } from './prometheus.ts'
-import type { FunctionSchedule } from './schedule.ts'
+import type { FunctionSchedule } from './function-schedule.ts'
 import { isBus, type ServerSystem } from './servers.ts'
 
 /** A lab, ready to run: what src/lab reads from a Compose file. Plain data. */

@@ -3,7 +3,7 @@ import type { Files } from './files.ts'
 import type { Review } from './review.ts'
 import type { SavedFault, SavedRequest } from './saved-actions.ts'
 import type { SittingRules, WrongRepair } from './sitting.ts'
-import type { LessonStep, Prediction } from './steps.ts'
+import type { LessonStep, Prediction } from './lesson-steps.ts'
 import type { AdvancedControl, Layout } from './workbench.ts'
 
 export type { SavedFault, SavedRequest }

@@ -1,4 +1,4 @@
-import type { RelabelRule, RuleGroup } from './rules.ts'
+import type { RelabelRule, RuleGroup } from './prometheus-rules.ts'
 
 /** The configuration of a lab's Prometheus. All times are in ms. */
 export interface PrometheusConfig {

@@ -11,7 +11,7 @@ import {
   type PlannedCheck,
   type Verdict,
 } from './grade.ts'
-import { inspectionSchema, tableChoiceSchema, type Inspection, type TableChoice } from './inspection.ts'
+import { inspectionSchema, tableChoiceSchema, type Inspection, type TableChoice } from './table-inspection.ts'
 import { pytestRequestSchema, type PytestListener, type PytestRequest } from './pytest.ts'
 import { runRequestSchema, type RunRequest } from './run.ts'
 import { refusalSchema, type KeepPart, type Refusal, type SavedRun, type StoredRun } from './saved-run.ts'
@@ -26,7 +26,7 @@ import {
   type PointOfNoReturn,
 } from './point-of-no-return.ts'
 import { swarmNewsSchema, swarmRequestSchema, type SwarmNews, type SwarmRequest } from './swarm.ts'
-import type { OutsideWorld } from './world.ts'
+import type { OutsideWorld } from './outside-world.ts'
 import {
   probeResultSchema,
   probeSchema,

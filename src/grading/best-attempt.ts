@@ -1,8 +1,8 @@
 import type { Grade } from './grader.ts'
 import { creditAfterPenalty } from './lateness/penalty.ts'
-import type { Timing } from './lateness/timing.ts'
+import type { Timing } from './lateness/attempt-timing.ts'
 import type { LessonPolicy } from './grading-yaml.ts'
-import type { ReplayedSitting } from './sitting.ts'
+import type { ReplayedSitting } from './replay-sitting.ts'
 
 /** An attempt with its grade and the points that count. */
 export interface GradedAttempt extends Timing {

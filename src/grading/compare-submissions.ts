@@ -3,7 +3,7 @@ import { selectTextFiles, type Files } from '../contract/files.ts'
 import { getErrorMessage } from '../lib/error-message.ts'
 import { readKit } from '../node/python-sources.ts'
 import type { GradedLesson } from './grader.ts'
-import { listHandedOutFiles, selectLearnerFiles } from './own-files.ts'
+import { listHandedOutFiles, selectLearnerFiles } from './learner-files.ts'
 import type { Standing } from './results.ts'
 import type { LessonPrograms, SimilarityMatch } from './similarity.ts'
 

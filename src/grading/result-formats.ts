@@ -1,6 +1,6 @@
 import { escapeHtml } from '../lib/escape-html.ts'
 import { csvText, type Cell } from './csv.ts'
-import { hasTime } from './lateness/timing.ts'
+import { hasTime } from './lateness/attempt-timing.ts'
 import { commonMistakes, summariseGradedChecks, type Results } from './results.ts'
 
 /** The results for other programs. Grading the same submissions again writes the same bytes. */

@@ -1,6 +1,6 @@
 import type { GradedAttempt } from './best-attempt.ts'
 import type { GradedCheck } from './grader.ts'
-import type { UnusedInput } from './intake/unused.ts'
+import type { UnusedInput } from './intake/unused-inputs.ts'
 import type { SimilarityMatch } from './similarity.ts'
 
 /** A learner's grade in a lesson. */

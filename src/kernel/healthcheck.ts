@@ -4,7 +4,7 @@ import { msToNs } from '../lib/time.ts'
 import { enqueueInput } from './inbox.ts'
 import { emit, processAt, schedule, getProcessService, unschedule, type Kernel } from './kernel.ts'
 import type { CallOutcome, ProcessState } from './state.ts'
-import { startProbe } from './net/client.ts'
+import { startProbe } from './net/http-client.ts'
 
 const START_INTERVAL = 5000
 

@@ -5,7 +5,7 @@ import type { ObservedOutput, Process, ProcessFactory } from '../contract/proces
 import type { RunRequest } from '../contract/run.ts'
 import type { SocketNews } from '../contract/sockets.ts'
 import type { Ns } from '../lib/time.ts'
-import type { OutsideWorld } from '../contract/world.ts'
+import type { OutsideWorld } from '../contract/outside-world.ts'
 import type { Log } from './log.ts'
 import { push, remove } from '../lib/priority-queue.ts'
 import { nextFloat, seedStream } from '../lib/random.ts'

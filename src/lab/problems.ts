@@ -1,7 +1,7 @@
 import type { SourceProblem } from '../contract/lab.ts'
 import type { Build } from './dockerfile/image.ts'
 
-export { findClosestName } from '../lib/spelling.ts'
+export { findClosestName } from '../lib/closest-name.ts'
 
 /** A source file of a lab, and the folder to which its paths are relative ('' is the project's root). */
 export interface Source {

@@ -1,7 +1,7 @@
 import { CLUSTER_FILE, findClusterFile, hasWorkload } from '../contract/cluster-files.ts'
 import type { Files } from '../contract/files.ts'
 import { hasLabFile, type LabFiles } from './compose/compose-files.ts'
-import { findHelmTemplateFolders } from './kubernetes/first-manifests.ts'
+import { findHelmTemplateFolders } from './kubernetes/initial-manifests.ts'
 import { readCluster } from './kubernetes/lab.ts'
 import { hasServices, readServices, withoutPartial, type LabReading } from './read-services.ts'
 

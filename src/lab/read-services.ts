@@ -16,7 +16,7 @@ import { unreadNotes } from './yaml/unread.ts'
 import { asFlag, asMap, asText, knownFields, note, ownFields, reportField, type Field } from './yaml/fields.ts'
 import { readStore } from './compose/secrets.ts'
 import { readSam, findSamTemplate } from './sam/lab.ts'
-import { diagnoseMissingFunction } from './sam/without-function.ts'
+import { diagnoseMissingFunction } from './sam/missing-function.ts'
 import { readService, type ReadService } from './compose/service.ts'
 import {
   COMPOSE_FILES,

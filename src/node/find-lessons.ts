@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import type { SourceProblem } from '../contract/lab.ts'
-import type { OutsideWorld } from '../contract/world.ts'
+import type { OutsideWorld } from '../contract/outside-world.ts'
 import { buildCatalogue, type CataloguePart } from '../course/lesson/catalogue.ts'
 import { BUILT_IN_LESSONS, readCourse, type Course, type CourseLesson } from '../course/lesson/course.ts'
 import { isFile, isFolder, misplacedLessons } from '../course/lesson/lesson-folders.ts'

@@ -9,7 +9,7 @@ import {
   type ModelValue,
   type Tensor,
 } from '../contract/inference.ts'
-import { parseModelPath, sampleTensors, type ModelFact } from '../contract/models.ts'
+import { parseModelPath, sampleTensors, type ModelFact } from '../contract/model-events.ts'
 import { msToNs, type Ns } from '../lib/time.ts'
 import type { EmscriptenModule } from './image.ts'
 import { consumeBytesProxy, type BytesProxy } from './key-derivation.ts'

@@ -26,7 +26,7 @@ import {
   type OwnState,
   type SerializedCheckpoint,
 } from './process-checkpoint.ts'
-import { ignoredSignalText, overMemoryText, explainFailure } from './process-messages.ts'
+import { ignoredSignalText, overMemoryText, explainFailure } from './error-messages.ts'
 import { passToPython } from './python-input.ts'
 import { toOutput } from './python-output.ts'
 import type { Platform } from './virtual-clocks.ts'

@@ -46,7 +46,7 @@ const FLAGS = 3
 
 /**
  * Sorts the ring of frozen objects by address. The collector leaves them in any order and never visits them again. When
- * sorted, each object points to its neighbours, and near-pointers.ts makes such pointers small.
+ * sorted, each object points to its neighbours, and pointer-compression.ts makes such pointers small.
  */
 function sortFrozen({ py, module }: Instance): void {
   const words = new Uint32Array(module.HEAPU8.buffer)

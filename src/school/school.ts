@@ -8,7 +8,7 @@ import { waitForEarlierVersion } from './ops/earlier-version.ts'
 import { openQueue, type Queue } from './pg-boss.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { unprovedSyllabus, type Syllabus } from './course/syllabus.ts'
-import { summariseOldResults } from './grades/summary.ts'
+import { summariseOldResults } from './grades/result-summary.ts'
 import type { SchoolCourse } from './course/school-course.ts'
 
 /** What the server's routes and the workers' jobs work with. */

@@ -4,7 +4,7 @@ import type { Ns } from '../lib/time.ts'
 import { pop } from '../lib/priority-queue.ts'
 import { nextUint32 } from '../lib/random.ts'
 import { ProcessIo } from './server-io.ts'
-import type { ServerState } from './memory.ts'
+import type { ServerState } from './server-state.ts'
 import { isMessageBroker, type BrokerIo, type MessageBroker } from './message-broker.ts'
 import { ServerExit, type SimulatedServer } from './server.ts'
 

@@ -1,7 +1,7 @@
 import type { AlertFact, AlertState } from '../contract/alerts.ts'
 import type { FunctionFact } from '../contract/functions.ts'
 import type { Inference } from '../contract/inference.ts'
-import type { ModelFact } from '../contract/models.ts'
+import type { ModelFact } from '../contract/model-events.ts'
 import type { Address, EnvironmentStart, Errno, ProcessSpec, Work } from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
 
@@ -103,7 +103,7 @@ export interface ServerIo {
   tellEnvironment(name: string, act: 'freeze' | 'thaw' | 'end'): void
   /** Writes a line to the log of an environment. */
   logOf(environment: string, line: string): void
-  /** Adds stored values to the event log, as lines of contract/samples.ts. Changes nothing in the run. */
+  /** Adds stored values to the event log, as lines of contract/prometheus-samples.ts. Changes nothing in the run. */
   recorded(text: string): void
   /** Reports a problem to the learner, such as an API that the server does not support. */
   problem(code: string, message: string): void

@@ -1,11 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { editsAfterReport, uncollectedChecks, withoutRemovedChecks } from '../../src/authoring/editing/bookkeeping.ts'
+import {
+  editsAfterReport,
+  uncollectedChecks,
+  withoutRemovedChecks,
+} from '../../src/authoring/editing/sync-with-checks.ts'
 import { continueEdition, folderToDraft, draftToFolder, readDraftNote } from '../../src/authoring/editing/draft.ts'
 import { findBodyStart, withBlock, withEntry, withInline, withPoints } from '../../src/authoring/editing/edit-text.ts'
 import { copyDraft, exampleDraft, projectDraft } from '../../src/authoring/editing/new-drafts.ts'
 import { suggestionsAfter, type LinkableNames } from '../../src/authoring/editing/suggestions.ts'
-import { buildEditorFiles, toDraftEdits, type Focus } from '../../src/authoring/editing/view.ts'
+import { buildEditorFiles, toDraftEdits, type Focus } from '../../src/authoring/editing/editor-files.ts'
 import type { VariantReport } from '../../src/authoring/variant-report.ts'
 import { applyEdits, getFileText, type FileEdits, type Files } from '../../src/contract/files.ts'
 import { scaffold } from '../../src/lab/scaffold/index.ts'

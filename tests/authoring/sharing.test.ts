@@ -12,7 +12,7 @@ import {
   isOfLesson,
   extractLessonFolder,
   findLessonFolders,
-} from '../../src/authoring/sharing/on-disk.ts'
+} from '../../src/authoring/sharing/import-export-folder.ts'
 import { LIBRARY_FILE } from '../../src/contract/authoring-library.ts'
 import { selectTextFiles } from '../../src/contract/files.ts'
 import { loadLesson } from '../../src/course/lesson/load.ts'

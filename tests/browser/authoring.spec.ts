@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { unzipSync } from 'fflate'
-import { wrapInCourse } from '../../src/authoring/sharing/on-disk.ts'
+import { wrapInCourse } from '../../src/authoring/sharing/import-export-folder.ts'
 import { listFiles } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { createProjectZip } from '../../src/page/ui/workbench/zip.ts'

@@ -1,5 +1,5 @@
 import type { EventOf, LabEvent } from '../../src/contract/events.ts'
-import type { TensorSample } from '../../src/contract/models.ts'
+import type { TensorSample } from '../../src/contract/model-events.ts'
 import type { LessonStores } from '../../src/page/stores/index.ts'
 import { serveHarness } from '../page/ui/panels/harness/built.ts'
 import { axeOn } from './axe.ts'

@@ -5,7 +5,7 @@ import { collectAutograderContents } from '../../src/publish/autograder/contents
 import { resolveLessonOption } from '../../src/publish/autograder/options.ts'
 import { archiveEditions, loadSittingEditions } from '../../src/grading/editions/course.ts'
 import { findEdition } from '../../src/grading/editions/find.ts'
-import { findSittingRecord } from '../../src/grading/sitting.ts'
+import { findSittingRecord } from '../../src/grading/replay-sitting.ts'
 import { buildCourseOutline } from '../../src/publish/lms/outline.ts'
 import { siteCourse } from '../../src/publish/site/course.ts'
 import { listFiles } from '../../src/node/system/files.ts'

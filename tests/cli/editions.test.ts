@@ -1,7 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { splitsSince } from '../../src/cli/new/second-halves.ts'
+import { splitsSince } from '../../src/cli/new/split-lessons.ts'
 import { getFileText, selectTextFiles } from '../../src/contract/files.ts'
 import { readCourse } from '../../src/course/lesson/course.ts'
 import { shortName } from '../../src/course/lesson/lesson-names.ts'

@@ -19,7 +19,7 @@ import { computeFilesDigest, LINK_PATH, readLink, writeLink } from '../../src/co
 import { toHostSchema } from '../../src/contract/remote-messages.ts'
 import { DEFAULT_LIMITS } from '../../src/contract/run.ts'
 import { hostMessageSchema } from '../../src/contract/runtime.ts'
-import { diffDrafts } from '../../src/page/stores/persist/steps.ts'
+import { diffDrafts } from '../../src/page/stores/persist/journal-steps.ts'
 import { createLocalJournal, localFolderJournal } from '../../src/page/stores/persist/local.ts'
 import { readText, toWire } from '../../src/runtime/remote/wire.ts'
 

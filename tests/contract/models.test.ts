@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Tensor } from '../../src/contract/inference.ts'
-import { isModelFact, parseModelPath, sampleTensors } from '../../src/contract/models.ts'
+import { isModelFact, parseModelPath, sampleTensors } from '../../src/contract/model-events.ts'
 
 const valuesOf = (tensor: Tensor) => sampleTensors({ x: tensor })[0]!.values
 

@@ -6,7 +6,7 @@ import { rankAttempts, type GradedAttempt } from '../../src/grading/best-attempt
 import { csvCell } from '../../src/grading/csv.ts'
 import type { Grade } from '../../src/grading/grader.ts'
 import { NO_POLICY, type LessonPolicy } from '../../src/grading/grading-yaml.ts'
-import { buildCodeListings } from '../../src/grading/report/code.ts'
+import { buildCodeListings } from '../../src/grading/report/code-listing.ts'
 import { reportPages } from '../../src/grading/report/pages.ts'
 import { commonMistakes, type Results, type Standing } from '../../src/grading/results.ts'
 import { escapeMarkup, resultsCsv, resultsJunit } from '../../src/grading/result-formats.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ModelFact } from '../../src/contract/models.ts'
+import type { ModelFact } from '../../src/contract/model-events.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { booted, events, get, text, type Script } from './fake-process.ts'
 import { http } from './scripts.ts'

@@ -1,5 +1,5 @@
 import { getResponse } from 'msw'
-import type { OutsideWorld } from '../../src/contract/world.ts'
+import type { OutsideWorld } from '../../src/contract/outside-world.ts'
 
 /** Uses real MSW handlers as an outside world, as src/course/lesson does with a lesson's world.ts. */
 export const mswWorld =

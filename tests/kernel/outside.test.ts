@@ -1,6 +1,6 @@
 import { HttpResponse, delay, http as mock } from 'msw'
 import { describe, expect, it } from 'vitest'
-import type { OutsideWorld } from '../../src/contract/world.ts'
+import type { OutsideWorld } from '../../src/contract/outside-world.ts'
 import { booted, events, get } from './fake-process.ts'
 import { mswWorld } from './outside-world.ts'
 import { echoServer } from './scripts.ts'

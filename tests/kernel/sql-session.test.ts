@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { concat } from '../../src/lib/bytes.ts'
-import type { QueryAnswer } from '../../src/contract/queries.ts'
+import type { QueryAnswer } from '../../src/contract/database-queries.ts'
 import { booted, events, lab, service, str, text, type Script } from './fake-process.ts'
 
 const int = (value: number, size = 4): Uint8Array => new Uint8Array(size).map((_, i) => value >>> ((size - 1 - i) * 8))

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { inferRunEffects } from '../../src/lab/dockerfile/run-lines.ts'
+import { inferRunEffects } from '../../src/lab/dockerfile/run-effects.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { only, orders, problem, read } from './helpers.ts'
 

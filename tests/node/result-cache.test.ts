@@ -3,7 +3,7 @@ import path from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { resultCache, trimCache } from '../../src/node/authoring/result-cache.ts'
 import type { Cache } from '../../src/authoring/cache-port.ts'
-import type { OutsideWorld } from '../../src/contract/world.ts'
+import type { OutsideWorld } from '../../src/contract/outside-world.ts'
 import { folder } from '../cli/faultline.ts'
 
 let place: ReturnType<typeof folder>

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { createEmptyDeclared, type DeclaredPackages } from '../../src/lab/packages/declared.ts'
+import { createEmptyDeclared, type DeclaredPackages } from '../../src/lab/packages/declared-packages.ts'
 import { readProject } from '../../src/lab/packages/project-file.ts'
 import { readRequirements } from '../../src/lab/packages/requirements-file.ts'
 import { double, plainWords, single, type Quote, type Reading, type TextParser } from './kit.ts'

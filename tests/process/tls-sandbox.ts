@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect } from 'vitest'
 import type { Files } from '../../src/contract/files.ts'
-import type { OutsideWorld } from '../../src/contract/world.ts'
+import type { OutsideWorld } from '../../src/contract/outside-world.ts'
 import type { World } from '../../src/kernel/index.ts'
 import { newWorld } from '../../src/runtime/engine/new-world.ts'
 import { runRequest } from '../runtime/labs.ts'

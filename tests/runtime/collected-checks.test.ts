@@ -4,7 +4,7 @@ import { judgeSpec } from '../../src/checks/grade/judge-process.ts'
 import { installPlatform } from '../../src/process/virtual-clocks.ts'
 import { MachinePool } from '../../src/process/pool.ts'
 import { readImage } from '../../src/process/read-image.ts'
-import { Judges } from '../../src/runtime/engine/collected-checks.ts'
+import { Judges } from '../../src/runtime/engine/judge-cache.ts'
 
 vi.setConfig({ testTimeout: 90_000 })
 

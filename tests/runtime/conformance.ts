@@ -1,6 +1,6 @@
 import type { SandboxRuntime } from '../../src/contract/runtime.ts'
 import type { SocketAct } from '../../src/contract/sockets.ts'
-import type { OutsideWorld } from '../../src/contract/world.ts'
+import type { OutsideWorld } from '../../src/contract/outside-world.ts'
 import { at, get, PAIR, runRequest, SINGLE } from './labs.ts'
 import { expect, fresh, Watched } from './watched.ts'
 

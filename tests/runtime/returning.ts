@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../src/contract/events.ts'
 import type { TravelTarget } from '../../src/contract/runtime.ts'
-import type { OutsideWorld } from '../../src/contract/world.ts'
+import type { OutsideWorld } from '../../src/contract/outside-world.ts'
 import { Log } from '../../src/kernel/log.ts'
 import type { Case } from './conformance.ts'
 import { get, PAIR, runRequest } from './labs.ts'

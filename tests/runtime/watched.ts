@@ -2,7 +2,7 @@ import type { EventKind, EventOf, LabEvent } from '../../src/contract/events.ts'
 import type { ClockState, Run, RunListener, RunSummary, SandboxRuntime } from '../../src/contract/runtime.ts'
 import type { RunRequest } from '../../src/contract/run.ts'
 import type { SocketNews } from '../../src/contract/sockets.ts'
-import type { OutsideWorld } from '../../src/contract/world.ts'
+import type { OutsideWorld } from '../../src/contract/outside-world.ts'
 
 let runs = 0
 /** Returns a run id that no other run of this page has. */

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it, onTestFinished } from 'vitest'
-import type { ReplayedSitting } from '../../src/grading/sitting.ts'
+import type { ReplayedSitting } from '../../src/grading/replay-sitting.ts'
 import { enrol } from '../../src/school/classes/invitations.ts'
 import { createApp } from '../../src/school/http/app.ts'
 import { ROUTES } from '../../src/school/routes.ts'

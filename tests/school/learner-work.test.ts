@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { WORK_LIMITS, type SaveResponse } from '../../src/contract/school-learner.ts'
-import { Exchange } from '../../src/page/app/school/exchange.ts'
+import { Exchange } from '../../src/page/app/school/work-exchange.ts'
 import { Follower } from '../../src/page/app/school/sync-work.ts'
 import { WorkSync } from '../../src/page/app/lms/work-sync.ts'
 import { replaceDraft } from '../../src/page/stores/persist/replace-draft.ts'

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { withPackages } from '../../src/node/packages/provide.ts'
+import { withPackages } from '../../src/node/packages/provide-packages.ts'
 import { LOCK, ROOT } from '../../src/node/system/paths.ts'
 import { pinned, pythonWith, type CPython } from '../parity/cpython.ts'
 import { labOf } from '../parity/lab.ts'

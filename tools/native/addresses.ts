@@ -1,5 +1,5 @@
 import { listProcessNames, type Lab } from '../../src/contract/lab.ts'
-import { listProjectLinks, type ProjectLink } from '../../src/lab/export/links.ts'
+import { listProjectLinks, type ProjectLink } from '../../src/lab/export/proxy-links.ts'
 
 /**
  * Loopback addresses that represent a project's machines (Linux provides all of 127.0.0.0/8). Each program has one, and

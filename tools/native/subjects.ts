@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { readExported } from '../../src/cli/commands/export.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
-import type { ExportInput } from '../../src/lab/export/exported.ts'
+import type { ExportInput } from '../../src/lab/export/export-input.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { isLessonName, runnableLesson } from '../../src/node/find-lessons.ts'
 import { hasDriver, prepare } from '../conformance/servers/pool.ts'

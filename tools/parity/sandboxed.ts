@@ -1,4 +1,4 @@
-import { providePackages } from '../../src/node/packages/provide.ts'
+import { providePackages } from '../../src/node/packages/provide-packages.ts'
 import type { Packages } from '../../src/contract/lab.ts'
 import { readFolderRequirements, TEST_GROUPS } from '../../src/lab/packages/service-requirements.ts'
 import { DEFAULT_EPOCH, DEFAULT_LIMITS } from '../../src/contract/run.ts'

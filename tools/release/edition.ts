@@ -3,7 +3,7 @@ import path from 'node:path'
 import { NumberedEditions, PUBLISHED_EDITIONS_FILE } from '../../src/course/lesson/archive/numbered-editions.ts'
 import { digestOfFiles } from '../../src/course/lesson/archive/source-folders.ts'
 import { readCourse } from '../../src/course/lesson/course.ts'
-import { formatUpdateCommands } from '../../src/grading/editions/advice.ts'
+import { formatUpdateCommands } from '../../src/grading/editions/update-commands.ts'
 import { planUpdates } from '../../src/grading/editions/update.ts'
 import { writeAtomic } from '../../src/node/system/files.ts'
 

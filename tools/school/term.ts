@@ -2,7 +2,7 @@ import { sql } from 'kysely'
 import type { Lesson } from '../../src/contract/lesson.ts'
 import type { Grade, GradedCheck } from '../../src/grading/grader.ts'
 import type { Db } from '../../src/school/database/tables.ts'
-import { toResultColumns } from '../../src/school/grades/summary.ts'
+import { toResultColumns } from '../../src/school/grades/result-summary.ts'
 import { DAY } from '../../src/school/limits.ts'
 
 const CHECKS = 10

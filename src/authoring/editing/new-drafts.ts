@@ -3,12 +3,12 @@ import { selectPytestFiles, selectServiceFiles } from '../../contract/folder.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
-import { withRequest } from '../recording/into-text.ts'
+import { withRequest } from '../recording/insert-recording.ts'
 import { newLessonFiles } from '../skeleton.ts'
 import { folderToDraft, prefixPaths } from './draft.ts'
 import { withEntry, withoutKeys } from './edit-text.ts'
 import { pendingMutantYaml, MUTANT_YAML, mutantEdits, applyMutantFiles } from './mutant-files.ts'
-import { pickPackageLock } from './view.ts'
+import { pickPackageLock } from './editor-files.ts'
 
 const asDraft = (files: Files): Files => folderToDraft({ files, withheld: {} })
 

@@ -1,5 +1,5 @@
 import { isRecord } from '../../lib/is-record.ts'
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 import { parseJsonContainer, parseRequestJson, type Act } from './acts.ts'
 
 /** A value of the author's that a check could draw instead. A number is recognised only under its `key`. */

@@ -1,4 +1,4 @@
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 
 /** Python's keywords, and the names that a written check uses itself. */
 const TAKEN =

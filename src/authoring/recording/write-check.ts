@@ -1,6 +1,6 @@
 import { kubectlLine } from '../../contract/kubectl.ts'
 import { isRecord } from '../../lib/is-record.ts'
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { isJsonType, parseJsonContainer, parseRequestJson, requestLine, type Act, type ActOfType } from './acts.ts'
 import type { DrawableValue } from './drawn-values.ts'

@@ -1,6 +1,6 @@
 import { type Activity, type Experiment, type Provider } from './experiment.ts'
 import { ActivityFailed, FUNCTIONS } from './built-in-functions.ts'
-import { runHttpProvider } from './http.ts'
+import { runHttpProvider } from './http-provider.ts'
 import { CHAOSLIB_VERSION, isoTime, toTotalSeconds, type HypothesisState, type Journal, type Run } from './journal.ts'
 import type { ChaosLab } from './lab-port.ts'
 import { substitute } from './substitute.ts'

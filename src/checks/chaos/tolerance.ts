@@ -1,6 +1,6 @@
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJsonPath, selectJsonPath, type Step } from '../../lib/jsonpath.ts'
-import { compilePythonRegex } from './pattern.ts'
+import { compilePythonRegex } from './python-regex.ts'
 import { isEqual, parsePythonNumber } from './python-values.ts'
 
 /**

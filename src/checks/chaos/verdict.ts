@@ -1,4 +1,4 @@
-import type { Deviation, ExperimentVerdict } from '../../contract/experiment.ts'
+import type { Deviation, ExperimentVerdict } from '../../contract/chaos-experiment.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { parseIsoTime, type HypothesisState, type Journal, type Run } from './journal.ts'
 

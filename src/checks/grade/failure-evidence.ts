@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { CheckResult } from '../../contract/grade.ts'
 import type { GradeWorld } from './advance-time.ts'
-import { findFailingRequest, type Failure } from './named-request.ts'
+import { findFailingRequest, type Failure } from './failing-request.ts'
 
 /** The most events for one failing check. */
 const MAX_EVENTS = 24

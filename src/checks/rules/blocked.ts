@@ -1,6 +1,6 @@
 import type { EventOf } from '../../contract/events.ts'
 import type { Trial } from '../../contract/swarm.ts'
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 import { MS, SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { eventsFor, ofKind, type Run } from './trial-runner.ts'

@@ -4,7 +4,7 @@ import type { Finding } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
 import { ofKind as observed, readObservation, type Observation } from '../grade/cause/observations.ts'
 import { extractTracebacks } from '../grade/cause/printed-tracebacks.ts'
-import { Sources, type Line } from '../grade/cause/sources.ts'
+import { Sources, type Line } from '../grade/cause/learner-sources.ts'
 import { eventsFor, type TrialRunner, type Run } from './trial-runner.ts'
 import type { RuleViolation, Clue } from './rule.ts'
 

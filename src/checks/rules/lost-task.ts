@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 import { MS, SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { succeeded } from '../explore/sent-requests.ts'

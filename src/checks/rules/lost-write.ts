@@ -1,5 +1,5 @@
 import { hasProgram } from '../../contract/lab.ts'
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { getResponseStatus, succeeded } from '../explore/sent-requests.ts'

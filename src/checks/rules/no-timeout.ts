@@ -1,5 +1,5 @@
 import { hasProgram } from '../../contract/lab.ts'
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
 import { endOfFaults, eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { getFaultedLink, Plan } from './plan.ts'

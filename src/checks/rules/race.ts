@@ -1,7 +1,7 @@
 import type { Trial } from '../../contract/swarm.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { getResponseBody, getResponseStatus, succeeded, type SentRequest } from '../explore/sent-requests.ts'

@@ -1,6 +1,6 @@
 import { getServerSystem } from '../../contract/lab.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { drawSchedule } from '../explore/random-faults.ts'

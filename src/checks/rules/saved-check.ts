@@ -1,6 +1,6 @@
 import type { Injected } from '../../contract/swarm.ts'
 import type { Step, Yield } from '../../contract/workload.ts'
-import { formatLabCall, quotePython } from '../../lib/python-text.ts'
+import { formatLabCall, quotePython } from '../../lib/python-codegen.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
 import { getInjectionDuration } from '../explore/random-faults.ts'
 import { extractSentRequests, getResponseStatus, succeeded, type SentRequest } from '../explore/sent-requests.ts'

@@ -1,7 +1,7 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
-import { quotePython } from '../../lib/python-text.ts'
+import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
 import { labelOf } from '../search/finding-text.ts'
 import { eventsFor, ofKind, type Run } from './trial-runner.ts'

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isNumbered } from '../../course/lesson/archive/numbered-editions.ts'
-import { formatUpdateCommands, formatUpdateFolder, shownPath } from '../../grading/editions/advice.ts'
+import { formatUpdateCommands, formatUpdateFolder, shownPath } from '../../grading/editions/update-commands.ts'
 import { applyUpdates, planUpdates, type Update } from '../../grading/editions/update.ts'
 import type { Course } from '../../course/lesson/course.ts'
 import { FAILED, OK } from '../../node/errors.ts'

@@ -14,7 +14,7 @@ import {
   type AutograderOptions,
 } from '../../publish/autograder/options.ts'
 import { TRAITS } from '../../publish/autograder/platforms.ts'
-import { verifySolutionPasses } from '../../publish/autograder/rehearsal.ts'
+import { verifySolutionPasses } from '../../publish/autograder/verify-solution.ts'
 import { OK } from '../../node/errors.ts'
 import { printLine } from '../output/print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'

@@ -10,16 +10,16 @@ import {
   listMissingLessons,
   type Learner,
 } from '../../grading/certify/awards.ts'
-import { decideBadgeAction, type Candidate, type BadgeDecision } from '../../grading/certify/decide-who-passes.ts'
+import { decideBadgeAction, type Candidate, type BadgeDecision } from '../../grading/certify/badge-decision.ts'
 import {
   listFinishedAchievements,
   listOfferedAchievements,
   type OfferedAchievements,
-} from '../../grading/certify/editions.ts'
-import { matchBadgeHistories } from '../../grading/certify/history.ts'
+} from '../../grading/certify/achievements-by-edition.ts'
+import { matchBadgeHistories } from '../../grading/certify/badge-history.ts'
 import { signAndRegisterBadge, writeBadge } from '../../grading/certify/issue.ts'
 import { IssuerFolder } from '../../grading/certify/issuer-folder.ts'
-import { holderName, nameKey } from '../../grading/certify/names.ts'
+import { holderName, nameKey } from '../../grading/certify/holder-names.ts'
 import {
   describeLaterLessons,
   describeNearMisses,

@@ -8,7 +8,7 @@ import { plural } from '../../lib/plural.ts'
 import { OK } from '../../node/errors.ts'
 import { courseAt } from '../../node/find-lessons.ts'
 import { editCourseFile } from '../new/course-list.ts'
-import { placeSecondHalves, splitsSince, type Split } from '../new/second-halves.ts'
+import { placeSecondHalves, splitsSince, type Split } from '../new/split-lessons.ts'
 import { dim, printLine, strong } from '../output/print.ts'
 
 export interface EditionsCommand {

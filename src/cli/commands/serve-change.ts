@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises'
 import { UsageError } from '../../contract/usage-error.ts'
 import { planChange, type ChangeOptions, type CourseChange } from '../../school/course/change.ts'
-import { formatCourseChange } from '../../school/course/report.ts'
+import { formatCourseChange } from '../../school/course/change-report.ts'
 import type { School } from '../../school/school.ts'
 
 /** [SC8] Says what serving the present course does to the school. In a terminal, it asks before any grade changes. */

@@ -6,7 +6,7 @@ import { defaultJobs } from '../../grading/grade-in-parallel.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 import { backUpDaily } from '../../school/backup/daily.ts'
 import { ownerLink } from '../../school/classes/invitations.ts'
-import { settleAllSittings } from '../../school/exams/end.ts'
+import { settleAllSittings } from '../../school/exams/end-sitting.ts'
 import { MINUTE } from '../../school/limits.ts'
 import { startPassback } from '../../school/lti/passback.ts'
 import {
@@ -24,7 +24,7 @@ import { buildSchoolSite } from '../../school/site.ts'
 import { startGrading } from '../../school/submissions/grading.ts'
 import { requeueOrphans } from '../../school/submissions/orphans.ts'
 import { applyChange } from '../../school/course/change.ts'
-import { warmGradeCache } from '../../school/teaching/prepare.ts'
+import { warmGradeCache } from '../../school/teaching/warm-grade-cache.ts'
 import { announceChange } from './serve-change.ts'
 
 export interface WorkerCommand {

@@ -7,8 +7,8 @@ import { findWorkloadRoutes, type Route } from '../../lab/doctor/cluster.ts'
 import { noteToFindings, endSentence } from '../../lab/doctor/examine.ts'
 import { formatCodeList } from '../../lab/problems.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { detectMigrationCommand, NO_TABLE } from '../output/migrations.ts'
-import { suggestServiceHost, findWrongPorts } from './addresses.ts'
+import { detectMigrationCommand, NO_TABLE } from '../output/migration-hint.ts'
+import { suggestServiceHost, findWrongPorts } from './wrong-ports.ts'
 import type { Probe } from './probes.ts'
 
 export interface Trial {

@@ -8,7 +8,7 @@ import {
   asSpeed,
   collectRepeated,
   KUBECTL_OPTION,
-} from '../input/options.ts'
+} from '../input/option-parsers.ts'
 import { CLUSTER_OPTION } from '../program/shared.ts'
 
 /** The interval (ms) at which a host that nobody watches checks its clock. */

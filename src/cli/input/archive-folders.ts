@@ -5,7 +5,7 @@ import { isInstalled } from '../../course/lesson/built-in.ts'
 import { lessonsFolder, type Course } from '../../course/lesson/course.ts'
 import { listSubfolders, isFile, isFolder } from '../../course/lesson/lesson-folders.ts'
 import { openCourse } from '../../node/find-lessons.ts'
-import { resolveLessons } from '../../node/lessons-in.ts'
+import { resolveLessons } from '../../node/resolve-lessons.ts'
 
 /** `lessons`: the course's lessons/. Without `folders`, the whole course is meant. */
 interface Named {

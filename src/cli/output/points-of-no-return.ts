@@ -1,7 +1,7 @@
 import type { CheckRequest, CheckResult } from '../../contract/grade.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
-import type { OutsideWorld } from '../../contract/world.ts'
+import type { OutsideWorld } from '../../contract/outside-world.ts'
 import { plural } from '../../lib/plural.ts'
 import { pointOfNoReturnText } from '../../views/reducers/point-of-no-return.ts'
 import { dim, printLine, strong } from './print.ts'

@@ -4,7 +4,7 @@ import type { Reach } from '../../contract/workload.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { plural } from '../../lib/plural.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
-import { detectMigrationCommand, NO_TABLE } from './migrations.ts'
+import { detectMigrationCommand, NO_TABLE } from './migration-hint.ts'
 import { dim, mark, printLine, strong } from './print.ts'
 
 type Project = { lab: Lab; files: Files }

@@ -5,7 +5,7 @@ import type { CheckCommand } from '../commands/check.ts'
 import type { LessonsCommand } from '../commands/lessons.ts'
 import type { MutateCommand } from '../commands/mutate.ts'
 import { createHelpFooter } from './help-examples.ts'
-import { asCount, asPort, asSeeds } from '../input/options.ts'
+import { asCount, asPort, asSeeds } from '../input/option-parsers.ts'
 import { JSON_OPTION, type Done } from './shared.ts'
 import type { EditionsCommand } from '../commands/editions.ts'
 

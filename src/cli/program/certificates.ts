@@ -3,7 +3,7 @@ import type { CertifyCommand } from '../commands/certify.ts'
 import type { NewIssuer } from '../commands/issuer.ts'
 import type { VerifyCommand } from '../commands/verify.ts'
 import { createHelpFooter } from './help-examples.ts'
-import { asPercent, collectRepeated } from '../input/options.ts'
+import { asPercent, collectRepeated } from '../input/option-parsers.ts'
 import type { Done } from './shared.ts'
 
 /** Commands that issue and verify badges. */

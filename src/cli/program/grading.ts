@@ -3,7 +3,7 @@ import type { GradeCommand } from '../commands/grade.ts'
 import type { TestCommand } from '../commands/test.ts'
 import { GRADED_RUNS } from '../../contract/grade.ts'
 import { createHelpFooter } from './help-examples.ts'
-import { asCount, asPoints, asSeeds, asShard, collectRepeated } from '../input/options.ts'
+import { asCount, asPoints, asSeeds, asShard, collectRepeated } from '../input/option-parsers.ts'
 import { CLUSTER_OPTION, JSON_OPTION, type Done } from './shared.ts'
 import { BEFORE } from './projects.ts'
 

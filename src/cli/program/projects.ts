@@ -20,7 +20,7 @@ import {
   asSeedRanges,
   collectRepeated,
   KUBECTL_OPTION,
-} from '../input/options.ts'
+} from '../input/option-parsers.ts'
 import { KEPT } from '../../node/sandbox/places.ts'
 import { CLUSTER_OPTION, JSON_OPTION, type Done } from './shared.ts'
 

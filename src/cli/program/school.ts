@@ -3,7 +3,7 @@ import { GRADED_RUNS } from '../../contract/grade.ts'
 import type { BackupCommand } from '../commands/backup.ts'
 import type { ServeCommand, WorkerCommand } from '../commands/serve.ts'
 import { createHelpFooter } from './help-examples.ts'
-import { asAmount, asCount, asPort } from '../input/options.ts'
+import { asAmount, asCount, asPort } from '../input/option-parsers.ts'
 import type { Done } from './shared.ts'
 
 /** Browsers allow passkeys only for a host name, over HTTPS or on localhost. */

@@ -4,7 +4,7 @@ import { overlay } from '../../course/lesson/overlay.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isLessonName, runnableLesson } from '../../node/find-lessons.ts'
 import { LESSON_DECIDES, readProject, type Project, type ReadProjectOptions } from '../../node/read-folder.ts'
-import { withPackagesOrWarn } from '../../node/packages/provide.ts'
+import { withPackagesOrWarn } from '../../node/packages/provide-packages.ts'
 
 export interface Target extends Project {
   /** The lesson whose solution is searched; null for a project. */

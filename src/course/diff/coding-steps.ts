@@ -1,7 +1,7 @@
 import { computeFileEdits, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
-import type { LessonStep } from '../../contract/steps.ts'
+import type { LessonStep } from '../../contract/lesson-steps.ts'
 import { applyHunks } from './apply-diff.ts'
 
 /** [D40] An exercise that waits for checks, or that has a solution of its own. */

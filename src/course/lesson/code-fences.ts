@@ -1,6 +1,6 @@
 import type { MarkdownIt, Token } from 'markdown-it'
 import { renderDiagram } from './diagrams.ts'
-import type { MarkdownExtras } from './extras.ts'
+import type { MarkdownExtras } from './markdown-extras.ts'
 import { highlight } from './highlight.ts'
 
 /** Parses the line that opens a fence: ```python orders/main.py */

@@ -1,5 +1,5 @@
 import type { Token } from 'markdown-it'
-import type { MarkdownExtras } from './extras.ts'
+import type { MarkdownExtras } from './markdown-extras.ts'
 
 /** The width of a lesson's text on a laptop, in px. */
 const COLUMN = 352

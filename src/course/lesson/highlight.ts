@@ -8,7 +8,7 @@ import toml from 'shiki/langs/toml.mjs'
 import yaml from 'shiki/langs/yaml.mjs'
 import dark from 'shiki/themes/github-dark-default.mjs'
 import light from 'shiki/themes/github-light-default.mjs'
-import { memoize } from '../../lib/remember.ts'
+import { memoize } from '../../lib/memoize.ts'
 
 const NAMES: Record<string, string> = {
   python: 'python',

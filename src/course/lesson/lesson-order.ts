@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { memoize } from '../../lib/remember.ts'
+import { memoize } from '../../lib/memoize.ts'
 import { listSubfolders, isFile } from './lesson-folders.ts'
 import { readYaml } from './yaml.ts'
 

@@ -1,4 +1,4 @@
-/** Types for the parts of the libraries in extras.ts that are used here. */
+/** Types for the parts of the libraries in markdown-extras.ts that are used here. */
 declare module 'markdown-it-footnote' {
   import type { MarkdownIt } from 'markdown-it'
   const footnotes: (md: MarkdownIt) => void

@@ -5,7 +5,7 @@ import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson, SavedFault, SavedRequest } from '../../contract/lesson.ts'
 import { isCluster, readLab } from '../../lab/read-lab.ts'
 import { formatCodeList, findClosestName } from '../../lab/problems.ts'
-import type { MarkdownExtras } from './extras.ts'
+import type { MarkdownExtras } from './markdown-extras.ts'
 import { readFrontmatter, type ParsedFrontmatter } from './frontmatter.ts'
 import { readEarlierEditions } from './earlier-editions.ts'
 import { pickImages } from './images.ts'
@@ -32,7 +32,7 @@ export interface ParseOptions extends LessonTargets {
   part: { id: string; title: string; order: number }
   /** The base projects by name: the folders of sandbox-templates/. */
   templates: Record<string, Files>
-  /** The libraries that this text needs: see extras.ts. */
+  /** The libraries that this text needs: see markdown-extras.ts. */
   extras: MarkdownExtras
   /** The milestones that the lesson continues, in their order. */
   continued?: readonly EarlierMilestone[]

@@ -1,6 +1,6 @@
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { ProseSection } from '../../contract/lesson.ts'
-import { loadMarkdownExtras } from './extras.ts'
+import { loadMarkdownExtras } from './markdown-extras.ts'
 import type { LessonTargets } from './links.ts'
 import { renderProse } from './markdown.ts'
 

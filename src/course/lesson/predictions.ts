@@ -1,5 +1,5 @@
 import type { Token } from 'markdown-it'
-import type { Prediction } from '../../contract/steps.ts'
+import type { Prediction } from '../../contract/lesson-steps.ts'
 import { getQuizChoices } from './quiz-options.ts'
 import { findNamed, WrongCondition } from './step-conditions.ts'
 import { readContainerTitle } from './markdown-containers.ts'

@@ -1,7 +1,7 @@
 import type { Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { ConditionTargets } from './step-conditions.ts'
-import type { MarkdownExtras } from './extras.ts'
+import type { MarkdownExtras } from './markdown-extras.ts'
 import type { LinkTargets } from './links.ts'
 
 /** The options for reading a lesson's text. */

@@ -1,6 +1,6 @@
 import { KUBECTL_VERBS } from '../../contract/kubectl.ts'
 import type { SavedFault, SavedRequest } from '../../contract/lesson.ts'
-import type { CallPattern, Condition, ConditionOf, FaultPattern, Outcome } from '../../contract/steps.ts'
+import type { CallPattern, Condition, ConditionOf, FaultPattern, Outcome } from '../../contract/lesson-steps.ts'
 import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import { slug } from './slug.ts'
 

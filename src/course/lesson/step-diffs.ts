@@ -1,6 +1,6 @@
 import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import type { LessonStep } from '../../contract/steps.ts'
+import type { LessonStep } from '../../contract/lesson-steps.ts'
 import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import { applyHunks, PatchError } from '../diff/apply-diff.ts'
 import { lineOfHunk, readDiff } from '../diff/parse-diff.ts'

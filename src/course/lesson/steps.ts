@@ -1,6 +1,6 @@
 import type { Token } from 'markdown-it'
 import type { SourceProblem } from '../../contract/lab.ts'
-import type { Condition, LessonStep } from '../../contract/steps.ts'
+import type { Condition, LessonStep } from '../../contract/lesson-steps.ts'
 import type { SavedRequest } from '../../contract/lesson.ts'
 import { LAYOUTS } from '../../contract/workbench.ts'
 import { readCondition, WrongCondition, type ConditionTargets } from './step-conditions.ts'

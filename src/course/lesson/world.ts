@@ -1,5 +1,11 @@
 import { getResponse, type RequestHandler } from 'msw'
-import type { OutsideRequest, OutsideResponse, OutsideRun, OutsideStream, OutsideWorld } from '../../contract/world.ts'
+import type {
+  OutsideRequest,
+  OutsideResponse,
+  OutsideRun,
+  OutsideStream,
+  OutsideWorld,
+} from '../../contract/outside-world.ts'
 import { concatOrReuse } from '../../lib/bytes.ts'
 import { HandlerClock } from './handler-clock.ts'
 

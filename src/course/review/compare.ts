@@ -1,4 +1,4 @@
-import { RESPONSE, TIME, type Observation } from './observe.ts'
+import { RESPONSE, TIME, type Observation } from './summarise-effects.ts'
 import type { Outcome } from './trial.ts'
 
 /** One thing that an action has brought about, without the change and with it. */

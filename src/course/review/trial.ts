@@ -2,8 +2,8 @@ import type { LabEvent } from '../../contract/events.ts'
 import type { Action } from '../../contract/review.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
-import type { OutsideWorld } from '../../contract/world.ts'
-import { summariseEffects, type Observation } from './observe.ts'
+import type { OutsideWorld } from '../../contract/outside-world.ts'
+import { summariseEffects, type Observation } from './summarise-effects.ts'
 
 /** A trial is a check that fails, because the log of a failed check is kept, and every runtime can run checks. */
 const CHECK = String.raw`import contextlib

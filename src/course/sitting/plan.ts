@@ -3,7 +3,7 @@ import { computeFileEdits, type FileEdits, type Files } from '../../contract/fil
 import type { Lesson } from '../../contract/lesson.ts'
 import type { ServiceFolder, SittingRules, Task } from '../../contract/sitting.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
-import { fillDrawnValues } from '../../contract/drawn-values.ts'
+import { fillDrawnValues } from '../../contract/lesson-variants.ts'
 import { clusterDeployment, rolloutRestart } from './cluster.ts'
 import { seededRandom, drawTasks, filterActiveTasks, shuffleTasks } from './draw-tasks.ts'
 import { applyHunks } from '../diff/apply-diff.ts'

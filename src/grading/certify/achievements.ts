@@ -1,6 +1,12 @@
 import { selectCoreLessons, listCourseEditions } from '../../contract/course-editions.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { findBuiltInTitle, examTitle, pickSkills, skillsOfCourse, WHOLE_COURSE } from '../../course/certify/subjects.ts'
+import {
+  findBuiltInTitle,
+  examTitle,
+  pickSkills,
+  skillsOfCourse,
+  WHOLE_COURSE,
+} from '../../course/certify/titles-and-skills.ts'
 import { slug } from '../../course/lesson/slug.ts'
 
 /** What a badge is awarded for: a part, the whole course, its core path, or an exam. */

@@ -2,7 +2,7 @@ import { computeCertificateNumber, parseNumber } from '../../course/certify/cert
 import { UsageError } from '../../contract/usage-error.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
 import type { IssuerFolder } from './issuer-folder.ts'
-import { nameKey } from './names.ts'
+import { nameKey } from './holder-names.ts'
 import { readRegisteredBadge, hasRevokedKey, withBadges, type RegisterEntry } from './register.ts'
 
 /** One line for a badge: its number, date, holder, title and state. */

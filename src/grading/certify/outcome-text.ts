@@ -2,7 +2,7 @@ import { computeCertificateNumber } from '../../course/certify/certificate-numbe
 import { plural } from '../../lib/plural.ts'
 import type { Achievement } from './achievements.ts'
 import { listMissingLessons, type Learner } from './awards.ts'
-import type { BadgeDecision } from './decide-who-passes.ts'
+import type { BadgeDecision } from './badge-decision.ts'
 import type { ClassResults } from './results-file.ts'
 
 /** What `certify` tells the instructor about badges that it did not sign. */

@@ -2,7 +2,7 @@ import { Archive } from '../../course/lesson/archive/archive.ts'
 import { listCurrentEditions, lessonEntry } from '../../course/lesson/archive/lesson-entries.ts'
 import type { LessonOnDisk } from '../../course/lesson/load.ts'
 import { isSitting, type SittingLesson } from '../../course/sitting/plan.ts'
-import { shownPath } from './advice.ts'
+import { shownPath } from './update-commands.ts'
 import { getCourseArchivePath } from './archive.ts'
 import { loadSittingEditions } from './course.ts'
 

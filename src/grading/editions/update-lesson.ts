@@ -6,7 +6,7 @@ import type { LessonOnDisk } from '../../course/lesson/load.ts'
 import { isSitting } from '../../course/sitting/plan.ts'
 import { currentEdition } from './edition.ts'
 import { sittingEntry, type ArchivedEdition } from './sitting-entries.ts'
-import { createUnstagedFilter } from './staged.ts'
+import { createUnstagedFilter } from './unstaged-entries.ts'
 
 export type Versions = Pick<ArchivedEdition, 'course' | 'faultline'>
 

@@ -16,7 +16,7 @@ import { getCourseArchivePath, readArchive, writeArchive } from './archive.ts'
 import { saveArchive } from './save.ts'
 import { sittingEntry, listArchivedEditions, type ArchivedEdition } from './sitting-entries.ts'
 import { addDrafts, currentEntries, type Versions } from './update-lesson.ts'
-import { listUnreleasedNotes, recordEdit } from './update-numbered.ts'
+import { listUnreleasedNotes, recordEdit } from './edition-notes.ts'
 
 /** An archive that is out of date, and what it becomes. */
 export interface Update {

@@ -1,6 +1,6 @@
 import { roundPoints } from '../best-attempt.ts'
 import type { Cell, Row } from '../csv.ts'
-import { formatTruncatedList } from '../intake/unused.ts'
+import { formatTruncatedList } from '../intake/unused-inputs.ts'
 import type { Results } from '../results.ts'
 import { detectTableLayout, participantNumber } from '../roster/layout.ts'
 import type { Learner } from '../roster/match-uploads.ts'

@@ -3,8 +3,8 @@ import type { Files } from '../../contract/files.ts'
 import type { Bundle } from './bundles.ts'
 import { LessonNames } from './lesson-names.ts'
 import { stripFileExtension } from './owner-from-file-name.ts'
-import { filesToEdit, createLessonRecogniser, type LessonFiles } from './resemblance.ts'
-import { formatTruncatedList } from './unused.ts'
+import { filesToEdit, createLessonRecogniser, type LessonFiles } from './recognise-lesson.ts'
+import { formatTruncatedList } from './unused-inputs.ts'
 
 /** The lessons of a course, for finding out which one a submission is for. */
 export class Catalogue {

@@ -6,7 +6,7 @@ import { tooLarge, type Selection } from '../../node/archive/entries.ts'
 import { unpack } from '../../node/archive/unpack.ts'
 import { unzip } from '../../node/archive/zip.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import type { UnusedInput } from './unused.ts'
+import type { UnusedInput } from './unused-inputs.ts'
 
 const MAX_BYTES = 2000 * 1024 * 1024
 const MAX_FILES = 200_000

@@ -5,8 +5,14 @@ import { readLab } from '../../lab/read-lab.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
 import { withoutCopyMark } from './lesson-names.ts'
-import { filesToEdit, countCommonLines, isSameText, collectDistinctiveLines, type LessonFiles } from './resemblance.ts'
-import { isDocument, formatTruncatedList } from './unused.ts'
+import {
+  filesToEdit,
+  countCommonLines,
+  isSameText,
+  collectDistinctiveLines,
+  type LessonFiles,
+} from './recognise-lesson.ts'
+import { isDocument, formatTruncatedList } from './unused-inputs.ts'
 
 /** Where a submission's files go in the lesson's project: each project path with the submitted path. */
 export type Placement = Map<string, string>

@@ -8,7 +8,7 @@ import { openNestedArchive, type Bundle } from './bundles.ts'
 import type { Catalogue } from './catalogue.ts'
 import { getLessonFolderName } from './lesson-names.ts'
 import { matchFilesToLesson } from './match-files-to-lesson.ts'
-import { isDocument, NOT_IN_PROJECT, formatTruncatedList, type UnusedInput } from './unused.ts'
+import { isDocument, NOT_IN_PROJECT, formatTruncatedList, type UnusedInput } from './unused-inputs.ts'
 
 /** A lesson's files in a bundle. `sources`: for each path in the project, the bundle's file. */
 export interface SubmittedProject {

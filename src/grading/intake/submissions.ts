@@ -2,9 +2,9 @@ import path from 'node:path'
 import { readBundles } from './bundles.ts'
 import type { Catalogue } from './catalogue.ts'
 import { formatOwnerLabel, stripFileExtension } from './owner-from-file-name.ts'
-import { filesToEdit } from './resemblance.ts'
+import { filesToEdit } from './recognise-lesson.ts'
 import { sortBundle, type SubmittedProject, type RejectedSubmission } from './sorting.ts'
-import { NOT_IN_PROJECT, formatTruncatedList, type UnusedInput } from './unused.ts'
+import { NOT_IN_PROJECT, formatTruncatedList, type UnusedInput } from './unused-inputs.ts'
 import { findUploads, type Search, type Upload } from './uploads.ts'
 
 /** Everything that one owner has in one download. */

@@ -13,7 +13,7 @@ import {
   stripFileExtension,
   type ParsedUploadName,
 } from './owner-from-file-name.ts'
-import type { UnusedInput } from './unused.ts'
+import type { UnusedInput } from './unused-inputs.ts'
 
 /** A folder with the uploads of many learners: the class itself, or a platform's download of one assignment in it. */
 interface Download {

@@ -1,5 +1,5 @@
 import type { LessonPolicy } from '../grading-yaml.ts'
-import type { Timing } from './timing.ts'
+import type { Timing } from './attempt-timing.ts'
 
 /** The share of its points that an attempt keeps. */
 export function creditAfterPenalty(

@@ -1,6 +1,6 @@
 import type { SimilarityMatch } from '../similarity.ts'
 import { classPage } from './class.ts'
-import { renderCodeListing, normaliseCodeLine } from './code.ts'
+import { renderCodeListing, normaliseCodeLine } from './code-listing.ts'
 import { html, page } from './html.ts'
 import { learnerPage } from './learner.ts'
 import { byLearner, learnerFile, pairFile, getLessonTitle, type Report } from './report.ts'

@@ -2,7 +2,7 @@ import { slug } from '../../course/lesson/slug.ts'
 import { roundPoints } from '../best-attempt.ts'
 import { digest } from '../grader.ts'
 import type { Results } from '../results.ts'
-import type { Listing } from './code.ts'
+import type { Listing } from './code-listing.ts'
 import type { ReportBranding } from './html.ts'
 
 /** What the pages are made of. */

@@ -2,7 +2,7 @@ import type { ClusterHost, ContainerAction, PodContainer } from '../../contract/
 import { nsToMs, type Ns } from '../../lib/time.ts'
 import { emit, processAt, drawRandom, schedule, unschedule, type Kernel } from '../kernel.ts'
 import { exit, newProcess, stop } from '../lifecycle.ts'
-import { startPodRequest } from '../net/client.ts'
+import { startPodRequest } from '../net/http-client.ts'
 import { replaceVolume } from '../volumes.ts'
 import { runCommand } from './containers.ts'
 import { notify } from './notify.ts'

@@ -18,7 +18,7 @@ import {
 import { decodeHeaders, headerTable, type Headers } from '../../protocols/http2/hpack.ts'
 import { admit } from '../faults/throttle.ts'
 import { schedule, type Kernel } from '../kernel.ts'
-import { workSentAt } from '../worked-on.ts'
+import { workSentAt } from '../work-attribution.ts'
 import type { Conn, GrpcCall, Http2State, Segment } from './connection-state.ts'
 import {
   carriesSpans,

@@ -3,9 +3,9 @@ import type { Aside } from '../../contract/events.ts'
 import { msToNs, type Ns } from '../../lib/time.ts'
 import { buildAbortResponse, isProxied, decideHttpFault } from '../faults/http.ts'
 import { admit } from '../faults/throttle.ts'
-import { toAside, workSentAt } from '../worked-on.ts'
+import { toAside, workSentAt } from '../work-attribution.ts'
 import { emit, schedule, type Kernel } from '../kernel.ts'
-import { MAX_EXPORT_BYTES } from '../../protocols/otlp/unpack.ts'
+import { MAX_EXPORT_BYTES } from '../../protocols/otlp/decompress.ts'
 import {
   MAX_LOGGED_BODY_BYTES,
   advance,

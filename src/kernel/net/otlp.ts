@@ -1,6 +1,6 @@
 import type { ExportedSpan } from '../../contract/events.ts'
 import { readExport } from '../../protocols/otlp/telemetry.ts'
-import { decompressExport } from '../../protocols/otlp/unpack.ts'
+import { decompressExport } from '../../protocols/otlp/decompress.ts'
 import { Malformed } from '../../protocols/protobuf/wire.ts'
 import type { Head } from '../../protocols/http/decoder.ts'
 import { getHeader } from '../../protocols/http/header.ts'

@@ -1,10 +1,10 @@
-import type { OutsideResponse, OutsideRun, OutsideStream } from '../../contract/world.ts'
+import type { OutsideResponse, OutsideRun, OutsideStream } from '../../contract/outside-world.ts'
 import { concatOrReuse } from '../../lib/bytes.ts'
 import { msToNs, nsToMs } from '../../lib/time.ts'
 import { emit, schedule, type Kernel } from '../kernel.ts'
 import type { KernelEvent } from '../state.ts'
 import type { Conn } from './connection-state.ts'
-import { buildOutsideUrl } from './outside-reach.ts'
+import { buildOutsideUrl } from './outside-reachability.ts'
 
 type Ask = Extract<KernelEvent, { kind: 'outside.ask' }>
 

@@ -1,4 +1,4 @@
-import { STATEMENT_LENGTH } from '../../contract/database.ts'
+import { STATEMENT_LENGTH } from '../../contract/database-events.ts'
 import type { TripNote, WorkedOn } from '../../contract/events.ts'
 import { getServerSystem } from '../../contract/lab.ts'
 import { postgres } from '../../protocols/statements/postgres.ts'

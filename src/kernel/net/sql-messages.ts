@@ -1,5 +1,10 @@
 import { concatOrReuse } from '../../lib/bytes.ts'
-import { MAX_LOGGED_ROWS, MAX_LOGGED_VALUE_LENGTH, type QueryAnswer, type QueryResult } from '../../contract/queries.ts'
+import {
+  MAX_LOGGED_ROWS,
+  MAX_LOGGED_VALUE_LENGTH,
+  type QueryAnswer,
+  type QueryResult,
+} from '../../contract/database-queries.ts'
 
 /**
  * The part of PostgreSQL's protocol that a client with simple queries needs

@@ -16,7 +16,7 @@ import {
 } from './sql-messages.ts'
 import { close, dial, ephemeralPort } from './tcp-connection.ts'
 import { send } from './tcp-transmission.ts'
-import { CONNECT_ERRORS } from './socket-news.ts'
+import { CONNECT_ERRORS } from './socket-events.ts'
 
 /**
  * The learner's session at a database of the lab (SPEC J40). It is a client of its own, inside the server's container

@@ -9,7 +9,7 @@ import { emit, schedule, type Kernel } from '../kernel.ts'
 import { otherSide, type Conn, type Pipe, type Segment, type Side } from './connection-state.ts'
 import { getLink } from './link.ts'
 import { onHangUp } from './outside-world.ts'
-import { reportSocketInput } from './socket-news.ts'
+import { reportSocketInput } from './socket-events.ts'
 
 /** How many bytes one direction holds before its sender has to wait, and the level at which `drained` is sent. */
 const PIPE_BYTES = 64 * 1024

@@ -1,4 +1,4 @@
-import type { CollectorConfig, CollectorPipeline, CollectorSignal } from '../../contract/collector.ts'
+import type { CollectorConfig, CollectorPipeline, CollectorSignal } from '../../contract/otel-collector.ts'
 import { asItems, asMap, asText, createField, note, ownFields, reportField, type Field } from '../yaml/fields.ts'
 import { findClosestName } from '../problems.ts'
 import { fileAt, getCommandOption, readSettings, readServerSettings, type Container } from '../images/settings-file.ts'

@@ -1,4 +1,4 @@
-import type { CollectorSignal, Comparison, Condition, Literal, Operand } from '../../contract/collector.ts'
+import type { CollectorSignal, Comparison, Condition, Literal, Operand } from '../../contract/otel-collector.ts'
 import { patternProblem } from '../../protocols/re2/regexp.ts'
 
 /** A condition that a lab cannot read; the message says why. */

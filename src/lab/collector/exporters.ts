@@ -1,4 +1,4 @@
-import type { Backoff, CollectorExporter, CollectorSignal, SendingQueue } from '../../contract/collector.ts'
+import type { Backoff, CollectorExporter, CollectorSignal, SendingQueue } from '../../contract/otel-collector.ts'
 import { readDuration } from '../yaml/duration-field.ts'
 import { asFlag, asInteger, asText, ownFields, reportField, type Field } from '../yaml/fields.ts'
 import { readNumber, readComponentSettings } from './settings.ts'

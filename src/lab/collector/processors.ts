@@ -4,7 +4,7 @@ import type {
   CollectorSignal,
   Condition,
   Literal,
-} from '../../contract/collector.ts'
+} from '../../contract/otel-collector.ts'
 import { readDuration } from '../yaml/duration-field.ts'
 import { asItems, asText, reportField, type Field } from '../yaml/fields.ts'
 import { ConditionError, readCondition } from './condition.ts'

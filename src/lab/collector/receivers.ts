@@ -1,4 +1,4 @@
-import type { CollectorConfig } from '../../contract/collector.ts'
+import type { CollectorConfig } from '../../contract/otel-collector.ts'
 import { asText, reportField, type Field } from '../yaml/fields.ts'
 import { readComponentSettings } from './settings.ts'
 

@@ -1,4 +1,4 @@
-import type { SamplingPolicy } from '../../contract/collector.ts'
+import type { SamplingPolicy } from '../../contract/otel-collector.ts'
 import { patternProblem } from '../../protocols/re2/regexp.ts'
 import { asFlag, asItems, asText, reportField, type Field } from '../yaml/fields.ts'
 import { readNumber, readComponentSettings } from './settings.ts'

@@ -5,7 +5,7 @@ import { joinContainerPath } from '../paths.ts'
 import { filesCopied, splitAtPivot, type CopyLine } from './copy-line.ts'
 import type { Stage } from './image.ts'
 import { pathsAt, type Tree } from './layer-files.ts'
-import { mayCopyPackages } from './package-places.ts'
+import { mayCopyPackages } from './install-locations.ts'
 
 /** The build context: its folder in the workspace, and the files that Docker gets from it. */
 export interface Context {

@@ -4,7 +4,7 @@ import { matchesPatterns } from './dockerignore.ts'
 import { splitFlags, listFlagValues, type Instruction } from './instructions.ts'
 import { copiedFrom, type Tree } from './layer-files.ts'
 import type { Scope } from './scope.ts'
-import { expandDocument, WordProblem } from './words.ts'
+import { expandDocument, WordProblem } from './word-expansion.ts'
 
 /** [P33] A COPY or an ADD, with its variables replaced. Source: BuildKit's dockerfile2llb/convert_copy.go */
 export interface CopyLine {

@@ -8,10 +8,10 @@ import { imageProblem } from '../images/supported.ts'
 import { copyFiles, hasFolder, type Context } from './copy-files.ts'
 import { readCopyLine } from './copy-line.ts'
 import { contextTree } from './layer-files.ts'
-import { isSystemWide } from './package-places.ts'
-import { inferRunEffects } from './run-lines.ts'
+import { isSystemWide } from './install-locations.ts'
+import { inferRunEffects } from './run-effects.ts'
 import { Scope } from './scope.ts'
-import { WordProblem } from './words.ts'
+import { WordProblem } from './word-expansion.ts'
 
 interface BuildChoice {
   args: Variables

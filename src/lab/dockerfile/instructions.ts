@@ -1,4 +1,4 @@
-import { rawWords } from './words.ts'
+import { rawWords } from './word-expansion.ts'
 
 /** An instruction of a Dockerfile. `rest` has no comments, and no backslashes of continued lines. */
 export interface Instruction {

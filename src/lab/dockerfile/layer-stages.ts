@@ -1,14 +1,14 @@
 import type { Files } from '../../contract/files.ts'
-import type { BuildStep, Layer } from '../../contract/image.ts'
+import type { BuildStep, Layer } from '../../contract/container-image.ts'
 import { joinContainerPath } from '../paths.ts'
 import { filesCopied, readCopyLine } from './copy-line.ts'
 import { readFrom, SHELL } from './dockerfile.ts'
 import { splitFlags, listFlagValues, parseCommandForm, type Instruction } from './instructions.ts'
 import { digestTreeFiles, copiedFrom, computeLayerKey, pathsAt, type Tree } from './layer-files.ts'
-import { inferRunEffects } from './run-lines.ts'
+import { inferRunEffects } from './run-effects.ts'
 import { parseRunPipelines } from './run-commands.ts'
 import { Scope } from './scope.ts'
-import { WordProblem } from './words.ts'
+import { WordProblem } from './word-expansion.ts'
 
 /** A stage of a Dockerfile, after the instructions so far. */
 export interface BuildStage {

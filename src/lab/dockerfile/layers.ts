@@ -1,5 +1,5 @@
 import type { Files } from '../../contract/files.ts'
-import type { BuiltImage } from '../../contract/image.ts'
+import type { BuiltImage } from '../../contract/container-image.ts'
 import { resolvePath } from '../paths.ts'
 import { createProblems } from '../problems.ts'
 import { readText } from '../read-text.ts'

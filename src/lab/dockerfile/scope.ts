@@ -1,7 +1,7 @@
 import { interpolate, createVariableLookup, type Variables } from '../compose/interpolate.ts'
 import { shellQuote } from '../../lib/shell-quote.ts'
 import { jsonWords, extractRunScript, splitFlags, type Instruction } from './instructions.ts'
-import { expandWord, rawWords, WordProblem } from './words.ts'
+import { expandWord, rawWords, WordProblem } from './word-expansion.ts'
 
 export const PATH = '/usr/local/bin:/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin'
 /** What BuildKit declares before the first line. A lab counts as this platform. */

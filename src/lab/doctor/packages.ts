@@ -1,5 +1,5 @@
 import type { Finding } from '../../contract/doctor.ts'
-import type { DeclaredPackages } from '../packages/declared.ts'
+import type { DeclaredPackages } from '../packages/declared-packages.ts'
 import { NOT_INSTALLED, listSubstitutedPackages } from '../packages/package-notes.ts'
 import type { Distribution, Resolution } from '../packages/resolve.ts'
 import { cryptographyFindings } from './cryptography.ts'

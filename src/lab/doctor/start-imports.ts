@@ -1,7 +1,7 @@
 import { containerPath } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
 import type { CopyRule } from '../../contract/lab.ts'
-import type { DeclaredPackages } from '../packages/declared.ts'
+import type { DeclaredPackages } from '../packages/declared-packages.ts'
 import { listProjectScripts } from '../packages/own-project.ts'
 import { getParentFolder, joinContainerPath } from '../paths.ts'
 import { stripStringsAndComments } from '../python-source.ts'

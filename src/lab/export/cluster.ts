@@ -13,7 +13,7 @@ import { getParentFolder, resolvePath } from '../paths.ts'
 import { formatCodeList } from '../problems.ts'
 import { builtName, buildVolumeClaims, serviceToKubeObjects } from './cluster-additions.ts'
 import { generateImageFiles } from './dockerfile.ts'
-import type { ExportInput } from './exported.ts'
+import type { ExportInput } from './export-input.ts'
 
 const ADDITIONS = 'faultline/additions.yaml'
 

@@ -2,7 +2,13 @@ import { Document, Scalar, isMap, type YAMLMap } from 'yaml'
 import type { Files } from '../../contract/files.ts'
 import { listProcessNames, getServerSystem, type Lab, type LabService, type NetworkProbe } from '../../contract/lab.ts'
 import { lacksProbe } from './dockerfile.ts'
-import { getDirectHostname, toProjectProcess, listProjectLinks, getProcessNetwork, type ProjectLink } from './links.ts'
+import {
+  getDirectHostname,
+  toProjectProcess,
+  listProjectLinks,
+  getProcessNetwork,
+  type ProjectLink,
+} from './proxy-links.ts'
 
 const API = 8474
 const TAP_CONTROL = 8475

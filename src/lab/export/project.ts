@@ -3,13 +3,13 @@ import { asContainer } from '../functions/cloud-function.ts'
 import { clusterFiles } from './cluster.ts'
 import { planComposeFiles } from './compose-files.ts'
 import { generateImageFiles, parsePinnedVersions } from './dockerfile.ts'
-import type { ExportInput } from './exported.ts'
+import type { ExportInput } from './export-input.ts'
 import { MANIFEST, buildExportManifest } from './manifest.ts'
-import { findProxyObstacle } from './obstacles.ts'
+import { findProxyObstacle } from './proxy-obstacles.ts'
 import { unwiredOverride, wireThroughToxiproxy } from './override.ts'
 import { withPortsInUse } from './ports-in-use.ts'
 import { renderExportReadme } from './readme.ts'
-import { appendFileAttribution } from './whose-files.ts'
+import { appendFileAttribution } from './file-attribution.ts'
 
 /**
  * The files that every project includes: the pytest plugin and the tap (python/native and the fixture of

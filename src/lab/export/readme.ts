@@ -1,6 +1,6 @@
 import type { ComposeFiles } from './compose-files.ts'
-import type { ExportInput } from './exported.ts'
-import type { ProxyObstacle } from './obstacles.ts'
+import type { ExportInput } from './export-input.ts'
+import type { ProxyObstacle } from './proxy-obstacles.ts'
 
 /** The checks and their fixture run on the learner's own Python, so they must be written for this one. */
 export const MIN_PYTHON_VERSION = '3.11'

@@ -1,6 +1,6 @@
 import { isAzureImage } from '../functions/azure-image.ts'
 import { isLambdaImage } from '../functions/lambda-image.ts'
-import { otherPublisher, type OtherPublisher } from './other-publishers.ts'
+import { otherPublisher, type OtherPublisher } from './third-party-images.ts'
 import { SERVER_IMAGE_NAMES, serverImageNamed, type ServerImage } from './server-images.ts'
 
 /** The images that a lab can replace, and suggestions for all others. */

@@ -2,7 +2,7 @@ import { parseQuantity } from '../../contract/kubernetes.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { formatCodeList, findClosestName } from '../problems.ts'
 import { joinFieldPath } from './documents.ts'
-import type { Primitive, Shape, Struct } from './shapes.ts'
+import type { Primitive, Shape, Struct } from './schema-builders.ts'
 
 /** Something wrong with a field, and the way out. */
 export interface Finding {

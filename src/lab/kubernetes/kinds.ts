@@ -2,7 +2,7 @@ import { formatCodeList, findClosestName } from '../problems.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import type { Finding } from './decode.ts'
 import { SCHEMAS } from './schema.ts'
-import type { Struct } from './shapes.ts'
+import type { Struct } from './schema-builders.ts'
 
 /** Kinds without which the others still run, and why each has no effect. */
 const WITHOUT_EFFECT: [kinds: string, because: string][] = [

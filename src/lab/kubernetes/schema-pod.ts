@@ -1,4 +1,4 @@
-import { ASSIGNED, each, list, map, noEffect, refused, struct, type Shape } from './shapes.ts'
+import { ASSIGNED, each, list, map, noEffect, refused, struct, type Shape } from './schema-builders.ts'
 
 /** Every field of a pod. Source: kubernetes/kubernetes, staging/src/k8s.io/api/core/v1/types.go */
 

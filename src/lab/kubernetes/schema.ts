@@ -1,6 +1,6 @@
 import type { Kind } from '../../contract/kubernetes.ts'
 import { METADATA, POD_SPEC, POD_TEMPLATE } from './schema-pod.ts'
-import { ASSIGNED, each, list, map, noEffect, refused, struct, type Shape, type Struct } from './shapes.ts'
+import { ASSIGNED, each, list, map, noEffect, refused, struct, type Shape, type Struct } from './schema-builders.ts'
 
 /** Every field of the kinds that a lab runs. Source: kubernetes/kubernetes, staging/src/k8s.io/api/GROUP/VERSION/types.go */
 

@@ -1,6 +1,6 @@
 import type { Ingress, IngressBackend } from '../../contract/kubernetes.ts'
 import { forEach, invalid, oneOf, required, when, type FieldError } from './field-errors.ts'
-import { validateFormat, portName, validateRequiredName, serviceName, subdomain, validatePort } from './names.ts'
+import { validateFormat, portName, validateRequiredName, serviceName, subdomain, validatePort } from './name-formats.ts'
 
 /** Source: ValidateIngressSpec in kubernetes/kubernetes, pkg/apis/networking/validation/validation.go */
 export function validateIngress({ spec: { defaultBackend, rules = [] } }: Ingress): FieldError[] {

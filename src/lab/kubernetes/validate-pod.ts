@@ -33,7 +33,7 @@ import {
   validateLabels,
   validatePort,
   variableName,
-} from './names.ts'
+} from './name-formats.ts'
 
 /** In the order and the words of kubernetes/kubernetes, pkg/apis/core/validation/validation.go. */
 

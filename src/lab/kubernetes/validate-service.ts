@@ -1,6 +1,6 @@
 import type { Service } from '../../contract/kubernetes.ts'
 import { duplicate, forbidden, forEach, invalid, oneOf, required, when, type FieldError } from './field-errors.ts'
-import { dnsLabel, validateFormat, validateLabels, validatePort } from './names.ts'
+import { dnsLabel, validateFormat, validateLabels, validatePort } from './name-formats.ts'
 import { PROTOCOLS } from './validate-pod.ts'
 
 /** In the order and the words of ValidateService in kubernetes/kubernetes, pkg/apis/core/validation/validation.go. */

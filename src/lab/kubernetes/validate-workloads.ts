@@ -11,7 +11,7 @@ import {
 import { isTimeZone } from '../../lib/time-zone.ts'
 import { readSchedule } from './cron-schedule.ts'
 import { forbidden, invalid, nonNegative, oneOf, required, when, withHelp, type FieldError } from './field-errors.ts'
-import { validateFormat, percentage, validateLabels, validateSelector } from './names.ts'
+import { validateFormat, percentage, validateLabels, validateSelector } from './name-formats.ts'
 import { buildStatefulPodTemplate } from './stateful-set.ts'
 import { validateTemplate } from './validate-pod.ts'
 

@@ -1,7 +1,14 @@
 import type { KubeObject, ObjectOf, PodSpec } from '../../contract/kubernetes.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { forbidden, invalid, required, when, type FieldError } from './field-errors.ts'
-import { configKey, validateFormat, serviceName, subdomain, validateAnnotations, validateLabels } from './names.ts'
+import {
+  configKey,
+  validateFormat,
+  serviceName,
+  subdomain,
+  validateAnnotations,
+  validateLabels,
+} from './name-formats.ts'
 import { validateAutoscaler } from './validate-autoscaler.ts'
 import { validateIngress } from './validate-ingress.ts'
 import { validatePodSpec } from './validate-pod.ts'

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { toFileBytes, computeBinarySize, type FileContent } from '../../contract/files.ts'
 import type { ModelCard } from '../../contract/model-card.ts'
-import { parseModelPath } from '../../contract/models.ts'
+import { parseModelPath } from '../../contract/model-events.ts'
 import { toHex } from '../../lib/bytes.ts'
 import { getParentFolder } from '../paths.ts'
 import { createProblems } from '../problems.ts'

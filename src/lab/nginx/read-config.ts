@@ -16,8 +16,8 @@ import {
   type VariableMap,
   type VirtualServer,
 } from './config.ts'
-import { isRealDirective, REAL_DIRECTIVES } from './real-directives.ts'
-import { readRegexPattern, readStep, type ConfigReadState, type Remark } from './script.ts'
+import { isRealDirective, REAL_DIRECTIVES } from './directive-names.ts'
+import { readRegexPattern, readStep, type ConfigReadState, type Remark } from './rewrite-directives.ts'
 import { isNoOpDirective, SETTINGS } from './settings.ts'
 import { ConfigError, MAX_NESTING_DEPTH, parseDirectives, type Directive, type Place } from './syntax.ts'
 import { readProxyPass, readUpstream } from './upstreams.ts'

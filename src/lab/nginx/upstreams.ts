@@ -1,5 +1,5 @@
 import { plainPeer, splitUrl, type Location, type Peer, type ProxyPass, type Upstream } from './config.ts'
-import type { ConfigReadState } from './script.ts'
+import type { ConfigReadState } from './rewrite-directives.ts'
 import { ConfigError, type Directive } from './syntax.ts'
 import { requireArgs, requireBlock, readCountArg, readTimeArg } from './values.ts'
 

@@ -1,5 +1,5 @@
 import { ONLY_IF_NAMED, UNNEEDED_PACKAGES, TOOLS } from './alternatives.ts'
-import type { DeclaredPackages } from './declared.ts'
+import type { DeclaredPackages } from './declared-packages.ts'
 import { evaluateMarker } from './markers.ts'
 import { readRequirement, type RequirementLocation, type Requirement } from './requirement.ts'
 import { combineSpecifiers, repairSpecifier } from './versions.ts'

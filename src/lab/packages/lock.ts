@@ -1,7 +1,7 @@
 import { compare, valid } from '@renovatebot/pep440'
 import { sha256 as hash } from '@noble/hashes/sha2.js'
 import { toHex } from '../../lib/bytes.ts'
-import { computeRequirementsKey, type DeclaredPackages } from './declared.ts'
+import { computeRequirementsKey, type DeclaredPackages } from './declared-packages.ts'
 
 /** A wheel of the package index. Its hash identifies it on every machine. */
 export interface Pin {

@@ -1,5 +1,5 @@
 import { compare, valid } from '@renovatebot/pep440'
-import type { DeclaredPackages } from './declared.ts'
+import type { DeclaredPackages } from './declared-packages.ts'
 import { evaluateMarker } from './markers.ts'
 import { readRequirement } from './requirement.ts'
 import type { Resolution, Distribution } from './resolve.ts'

@@ -1,8 +1,8 @@
 import { containerPath, getCopyRules, listMountRules } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
 import type { CopyRule, LabService } from '../../contract/lab.ts'
-import type { DeclaredPackages } from './declared.ts'
-import { decodePackageList } from './decode.ts'
+import type { DeclaredPackages } from './declared-packages.ts'
+import { decodePackageList } from './decode-package-list.ts'
 import { joinPathParts, readOwnProject } from './own-project.ts'
 
 /** How a project of the workspace is installed. */

@@ -1,7 +1,7 @@
 import type { PackageProblem, SubstitutedPackage } from '../../contract/packages.ts'
 import { groupBy } from '../../lib/group-by.ts'
-import { USE_SANDBOX, type DeclaredPackages } from './declared.ts'
-import { isCompatible } from './known-versions.ts'
+import { USE_SANDBOX, type DeclaredPackages } from './declared-packages.ts'
+import { isCompatible } from './version-compatibility.ts'
 import type { Distribution, Resolution, Substitution } from './resolve.ts'
 
 /** The most versions that one line names. */

@@ -1,6 +1,6 @@
 import type { Files } from '../../contract/files.ts'
-import { readComments, type DeclaredPackages } from './declared.ts'
-import { decodePackageList } from './decode.ts'
+import { readComments, type DeclaredPackages } from './declared-packages.ts'
+import { decodePackageList } from './decode-package-list.ts'
 import { evaluateMarker } from './markers.ts'
 import { readProject } from './project-file.ts'
 import { readRequirement } from './requirement.ts'

@@ -1,5 +1,5 @@
 import { ResolutionCache, type Source } from './resolution-cache.ts'
-import type { DeclaredPackages } from './declared.ts'
+import type { DeclaredPackages } from './declared-packages.ts'
 import type { Distribution } from './demands.ts'
 import type { Lock } from './lock.ts'
 import type { Resolution } from './resolution.ts'

@@ -1,5 +1,5 @@
 import type { AlertmanagerAddress, PrometheusConfig, ScrapeTarget } from '../../contract/prometheus.ts'
-import type { RuleGroup } from '../../contract/rules.ts'
+import type { RuleGroup } from '../../contract/prometheus-rules.ts'
 import { asItems, asText, note, reportField, type Field } from '../yaml/fields.ts'
 import { getParentFolder, joinContainerPath } from '../paths.ts'
 import { fileAt, getCommandOption, readSettings, type Container, type SettingsFile } from '../images/settings-file.ts'

@@ -1,4 +1,4 @@
-import type { RelabelRule } from '../../contract/rules.ts'
+import type { RelabelRule } from '../../contract/prometheus-rules.ts'
 import { PromqlError } from '../../protocols/promql/errors.ts'
 import { compileLabelPattern } from '../../protocols/promql/patterns.ts'
 import { asItems, asText, reportField, type Field } from '../yaml/fields.ts'

@@ -1,4 +1,4 @@
-import type { Rule, RuleGroup } from '../../contract/rules.ts'
+import type { Rule, RuleGroup } from '../../contract/prometheus-rules.ts'
 import { PromqlError } from '../../protocols/promql/errors.ts'
 import { NAME } from '../../protocols/promql/labels.ts'
 import { parse } from '../../protocols/promql/parse.ts'

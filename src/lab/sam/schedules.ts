@@ -1,5 +1,5 @@
 import type { LabService } from '../../contract/lab.ts'
-import type { FunctionSchedule } from '../../contract/schedule.ts'
+import type { FunctionSchedule } from '../../contract/function-schedule.ts'
 import { asText, reportField, type Field } from '../yaml/fields.ts'
 import type { FunctionEvent } from './events.ts'
 import { getScalarText } from './intrinsics.ts'

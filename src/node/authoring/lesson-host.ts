@@ -1,11 +1,11 @@
 import fs from 'node:fs/promises'
 import path from 'node:path'
 import type { LessonFiles, LessonHost } from '../../authoring/lesson-host.ts'
-import type { OutsideWorld } from '../../contract/world.ts'
+import type { OutsideWorld } from '../../contract/outside-world.ts'
 import { BUILT_IN_LESSONS } from '../../course/lesson/course.ts'
 import { loadLesson, readFiles } from '../../course/lesson/load.ts'
 import type { LessonLocation } from '../find-lessons.ts'
-import { withPackagesOrWarn } from '../packages/provide.ts'
+import { withPackagesOrWarn } from '../packages/provide-packages.ts'
 import type { SandboxPool } from '../sandbox/pool.ts'
 
 const lessonFilesOnDisk = ({ folder, chosenBy }: LessonLocation): LessonFiles => ({

@@ -6,7 +6,7 @@ import { overlay } from '../../course/lesson/overlay.ts'
 import type { ServedPackage } from '../../lab/packages/site.ts'
 import { readArchiveMetadata } from '../../lab/packages/wheel.ts'
 import { sha256 } from '../system/files.ts'
-import { withPackagesOrWarn } from './provide.ts'
+import { withPackagesOrWarn } from './provide-packages.ts'
 
 /**
  * Returns the Python packages that a course's lessons need in addition to the sandbox's: those of each starter and

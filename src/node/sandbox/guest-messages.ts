@@ -1,4 +1,4 @@
-import { isModelFact } from '../../contract/models.ts'
+import { isModelFact } from '../../contract/model-events.ts'
 import type { Clock, ProcessInput, ProcessOutput, ProcessSpec, StepResult, Work } from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { ProcessLimits } from '../../process/pyodide-process.ts'

@@ -1,4 +1,4 @@
-import { detectVariant } from '../../contract/drawn-values.ts'
+import { detectVariant } from '../../contract/lesson-variants.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { Draft } from '../stores/persist/types.ts'

@@ -14,6 +14,6 @@ export function folderPicker(page: Window, newId: () => string): FolderPicker {
         : null,
     last: async () =>
       'showDirectoryPicker' in page ? (await import('../folder/folder-picker.ts')).lastFolder() : null,
-    firstFiles: async () => (await import('./first-files.ts')).loadDefaultTemplate(),
+    firstFiles: async () => (await import('./default-template.ts')).loadDefaultTemplate(),
   }
 }

@@ -1,6 +1,6 @@
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { createLocalRuntime } from '../../runtime/local/index.ts'
-import { isLowMemoryMode } from '../stores/frugal.ts'
+import { isLowMemoryMode } from '../stores/low-memory-mode.ts'
 import { setMemoryShortage } from '../stores/persist/out-of-memory.ts'
 import { isPageOutdated } from '../ui/common/page-version.ts'
 import { watchTab } from './killed-tab.ts'

@@ -1,6 +1,6 @@
 import { openDB, type IDBPDatabase } from 'idb'
 import type { Folder } from '../../contract/folder.ts'
-import { createHandleFolder } from './handle.ts'
+import { createHandleFolder } from './handle-folder.ts'
 
 /** The last open folder, by the handle that the browser lets a page keep. */
 interface Kept {

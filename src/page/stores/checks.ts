@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { buildExplainOption } from '../../contract/explained.ts'
+import { buildExplainOption } from '../../contract/explain-option.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import {
@@ -18,7 +18,7 @@ import type { StorePorts } from './ports.ts'
 import { readValidLab, buildRunRequest } from './run/request.ts'
 import { toUnreachableFailure, type Failure } from './run/failures.ts'
 import { createPointsOfNoReturn, type PointOfNoReturnSearch } from './points-of-no-return.ts'
-import { INITIAL_CHECKS_STATE } from './unchecked.ts'
+import { INITIAL_CHECKS_STATE } from './initial-checks-state.ts'
 import { isMachineFailure } from '../../contract/machine-failure.ts'
 
 /** [U70] A coding step, with the names of its checks. */

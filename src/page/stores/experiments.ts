@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { ExperimentChange, ExperimentVerdict } from '../../contract/experiment.ts'
+import type { ExperimentChange, ExperimentVerdict } from '../../contract/chaos-experiment.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { getFileText } from './contract.ts'
 import type { ProjectFiles } from './files.ts'

@@ -32,7 +32,7 @@ export type {
 } from './persist/types.ts'
 export { PANELS, PANEL_KEYS, PANEL_TITLES, type PanelId } from './contract.ts'
 export { countPastEvents, commonPrefixLength, pastMoment } from './run/time-travel.ts'
-export type { AbandonedRun } from './run/left-run.ts'
+export type { AbandonedRun } from './run/abandoned-run.ts'
 export { type Enlargeable, type LogSource, type Sheet, type UiState } from './ui.ts'
 export { resolveRuntimeChoice, type RuntimeChoice } from './runtime-choice.ts'
 

@@ -4,7 +4,7 @@ import type { Lab, LabEvent, Ns, SandboxRuntime, SavedRequest } from './contract
 import type { LessonStores } from './lesson-stores.ts'
 import { createRun } from './run/index.ts'
 import { createUi } from './ui.ts'
-import { INITIAL_CHECKS_STATE } from './unchecked.ts'
+import { INITIAL_CHECKS_STATE } from './initial-checks-state.ts'
 
 /** A recorded run. */
 export interface Recording {

@@ -1,4 +1,4 @@
-import type { ExperimentChange, ExperimentForm, ExperimentVerdict } from '../../contract/experiment.ts'
+import type { ExperimentChange, ExperimentForm, ExperimentVerdict } from '../../contract/chaos-experiment.ts'
 import type { Scaffold } from '../../contract/scaffold.ts'
 import type { PackageInstaller } from '../../contract/packages.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'

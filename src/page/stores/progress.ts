@@ -5,7 +5,7 @@ import type { ChecksState } from './checks.ts'
 import type { LessonCard, Verdict } from './contract.ts'
 import { supersedesScore, rescoreProgress } from './earlier-scores.ts'
 import type { LessonProgress, PassedWork, ProgressStorage } from './ports.ts'
-import { deriveSplitPasses } from './second-halves.ts'
+import { deriveSplitPasses } from './split-lesson-passes.ts'
 
 export interface ProgressState {
   /** False until the stored progress has been read. Until then, show nothing about progress. */

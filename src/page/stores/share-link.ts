@@ -1,4 +1,4 @@
-import { listSetUpCommands } from '../../contract/set-up.ts'
+import { listSetUpCommands } from '../../contract/set-up-commands.ts'
 import { DEFAULT_EPOCH, type LabEvent, type Lesson, type LinkMoment, type RunLink } from './contract.ts'
 import { computeFileEdits } from './files.ts'
 import { extractCommands } from './run/past-run.ts'

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Layout } from '../../contract/workbench.ts'
 import type { LabEvent, Ns, PanelId, RunLink } from './contract.ts'
-import type { AbandonedRun } from './run/left-run.ts'
+import type { AbandonedRun } from './run/abandoned-run.ts'
 import type { SourceLine } from '../../contract/process.ts'
 
 /**

@@ -13,7 +13,7 @@ import type {
   Selector,
   Subquery,
 } from './expression.ts'
-import { FUNCTIONS } from './functions/table.ts'
+import { FUNCTIONS } from './functions/registry.ts'
 import { NAME } from './labels.ts'
 import { parsePromDuration, parseNumberLiteral, parseStringLiteral } from './literals.ts'
 import { matcher, type Matcher, type MatchOperator } from './matchers.ts'

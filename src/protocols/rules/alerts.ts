@@ -1,7 +1,7 @@
 import { Labels, NAME } from '../promql/labels.ts'
 import type { Sample } from '../promql/series.ts'
 import { query, RuleError, type RuleContext } from './context.ts'
-import type { AlertingRule, RuleGroup } from '../../contract/rules.ts'
+import type { AlertingRule, RuleGroup } from '../../contract/prometheus-rules.ts'
 import type { ActiveAlert, RuleState } from './state.ts'
 import { expandText } from './template/expand.ts'
 

@@ -4,7 +4,7 @@ import { evaluateAt, type Options } from '../promql/evaluate.ts'
 import { Labels } from '../promql/labels.ts'
 import type { Sample } from '../promql/series.ts'
 import type { Store } from '../promql/store.ts'
-import type { AlertingRule, Rule } from '../../contract/rules.ts'
+import type { AlertingRule, Rule } from '../../contract/prometheus-rules.ts'
 import type { ActiveAlert } from './state.ts'
 
 /** What rules need to know of the Prometheus that they belong to. */

@@ -5,7 +5,7 @@ import type { Sample } from '../promql/series.ts'
 import { evaluateAlerts } from './alerts.ts'
 import { query, RuleError, TOO_MANY_SERIES, type RuleContext } from './context.ts'
 import { restoreAlerts } from './restore.ts'
-import { isAlerting, type RecordingRule, type RuleGroup } from '../../contract/rules.ts'
+import { isAlerting, type RecordingRule, type RuleGroup } from '../../contract/prometheus-rules.ts'
 import type { GroupState } from './state.ts'
 
 /** Evaluates all rules of a group at `time` (ms) and stores their series. Source: Eval of Prometheus' rules/group.go */

@@ -1,4 +1,4 @@
-import type { RelabelRule } from '../../contract/rules.ts'
+import type { RelabelRule } from '../../contract/prometheus-rules.ts'
 import { Labels } from '../promql/labels.ts'
 import { compileLabelPattern } from '../promql/patterns.ts'
 

@@ -1,7 +1,7 @@
 import { Labels, NAME } from '../promql/labels.ts'
 import { countUntil } from '../promql/series.ts'
 import type { Store } from '../promql/store.ts'
-import { isAlerting, type RuleGroup } from '../../contract/rules.ts'
+import { isAlerting, type RuleGroup } from '../../contract/prometheus-rules.ts'
 import type { ActiveAlert, GroupState } from './state.ts'
 
 /** An outage that was longer than this (ms) is not taken into account. */

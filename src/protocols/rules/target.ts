@@ -1,5 +1,5 @@
 import type { ScrapeJob, ScrapeTarget } from '../../contract/prometheus.ts'
-import type { RelabelRule } from '../../contract/rules.ts'
+import type { RelabelRule } from '../../contract/prometheus-rules.ts'
 import { Labels } from '../promql/labels.ts'
 import { relabel } from './relabel.ts'
 

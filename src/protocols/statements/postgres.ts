@@ -1,4 +1,4 @@
-import { STATEMENT_LENGTH } from '../../contract/database.ts'
+import { STATEMENT_LENGTH } from '../../contract/database-events.ts'
 import type { Question, StatementReader } from './reader.ts'
 
 /** Clients keep 100 prepared statements by default. */

@@ -1,6 +1,6 @@
 import { escapeMarkup } from '../../grading/result-formats.ts'
 import { deriveUuidUrn } from '../../node/uuid.ts'
-import { launchPage } from './launch.ts'
+import { launchPage } from './lesson-redirect-page.ts'
 import type { Entry, Outline, OutlineLesson, OutlinePart } from './outline.ts'
 
 /**

@@ -5,7 +5,7 @@ import { listFiles } from '../../node/system/files.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { PlatformOfPage } from '../site/page.ts'
 import { courseStructure } from './cmi5.ts'
-import { launchPage, launchText } from './launch.ts'
+import { launchPage, launchText } from './lesson-redirect-page.ts'
 import type { Outline } from './outline.ts'
 import { imsManifest, extractScoIds } from './scorm.ts'
 

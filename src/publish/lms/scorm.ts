@@ -1,5 +1,5 @@
 import { escapeMarkup } from '../../grading/result-formats.ts'
-import { launchPage } from './launch.ts'
+import { launchPage } from './lesson-redirect-page.ts'
 import type { Outline, OutlineLesson, OutlinePart } from './outline.ts'
 
 /** The longest title that the schema of IMS Content Packaging 1.1.2 takes. */

@@ -9,7 +9,7 @@ import {
   type ImageManifest,
   type PackedFiles,
 } from '../../process/image.ts'
-import { swapNearPointers } from '../../process/near-pointers.ts'
+import { swapNearPointers } from '../../process/pointer-compression.ts'
 import { listFiles, sha256File, writeAtomic } from '../../node/system/files.ts'
 import { findOptionalPart } from './optional-parts.ts'
 import type { Packing } from './packing.ts'

@@ -1,5 +1,5 @@
 import { engineMessageSchema, type BootProgress, type EngineMessage, type HostMessage } from '../../contract/runtime.ts'
-import type { OutsideWorld } from '../../contract/world.ts'
+import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { Channel, OpenChannel } from './channel.ts'
 import { Watchdog } from './watchdog.ts'
 

@@ -1,4 +1,4 @@
-import type { Inspection, TableChoice } from '../../contract/inspection.ts'
+import type { Inspection, TableChoice } from '../../contract/table-inspection.ts'
 import type { EngineMessage, HostMessage } from '../../contract/runtime.ts'
 
 const ENDED = { error: 'The lab is not running.' }

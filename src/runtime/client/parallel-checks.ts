@@ -1,7 +1,7 @@
 import { isSameContent as isSameFile } from '../../contract/files.ts'
 import type { CheckRequest, Verdict } from '../../contract/grade.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
-import type { OutsideWorld } from '../../contract/world.ts'
+import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { EnginePool } from './engine-pool.ts'
 import type { Engine, Job } from './engine.ts'
 import { SharedCheck, type Judge } from './shared-check.ts'

@@ -1,7 +1,7 @@
 import type { RunRequest } from '../../contract/run.ts'
 import type { Run, RunListener, RunSummary } from '../../contract/runtime.ts'
 import type { StoredRun } from '../../contract/saved-run.ts'
-import type { OutsideWorld } from '../../contract/world.ts'
+import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { EnginePool } from './engine-pool.ts'
 import { Inspections } from './inspections.ts'
 import { CheckpointWriter, type CheckpointWriterOptions } from './save-checkpoints.ts'

@@ -1,7 +1,7 @@
 import type { CheckRequest, CheckResult, Verdict } from '../../contract/grade.ts'
 import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
 import type { CheckListener, ExecResult, SandboxRuntime } from '../../contract/runtime.ts'
-import type { OutsideWorld } from '../../contract/world.ts'
+import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { OpenChannel } from './channel.ts'
 import { EnginePool } from './engine-pool.ts'
 import { ParallelChecks } from './parallel-checks.ts'

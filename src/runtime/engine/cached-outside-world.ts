@@ -1,4 +1,4 @@
-import type { OutsideResponse, OutsideWorld } from '../../contract/world.ts'
+import type { OutsideResponse, OutsideWorld } from '../../contract/outside-world.ts'
 
 /**
  * An outside world that repeats its earlier answers when a part of a run is replayed, because its handlers may count

@@ -1,4 +1,4 @@
-import { inspectionSchema, type Inspection, type TableChoice } from '../../contract/inspection.ts'
+import { inspectionSchema, type Inspection, type TableChoice } from '../../contract/table-inspection.ts'
 import type { World } from '../../kernel/index.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 

@@ -1,6 +1,6 @@
 import type { Pace, WorldCommand } from '../../contract/commands.ts'
 import type { LabEvent } from '../../contract/events.ts'
-import type { TableChoice } from '../../contract/inspection.ts'
+import type { TableChoice } from '../../contract/table-inspection.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import { isConnectionEvent, matchesBreakpoint, type Stop } from '../../contract/breakpoint.ts'
 import type { ClockState, TravelTarget, RunSummary } from '../../contract/runtime.ts'

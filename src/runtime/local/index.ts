@@ -13,7 +13,7 @@ import type { Download } from './download.ts'
 import { openFrame } from './frame.ts'
 import { judgeCount } from './judge-count.ts'
 import { cacheSnapshot } from './snapshot-cache.ts'
-import { abortChecksOnUpdate } from './until-updated.ts'
+import { abortChecksOnUpdate } from './abort-on-update.ts'
 import { hasLittleMemory } from '../../lib/device.ts'
 
 /** [K26] What the page remembers about this browser's memory. */

@@ -2,7 +2,7 @@ import { XzReadableStream } from 'xz-decompress'
 import { releaseDecoder } from '../../lib/decompress.ts'
 import type { ImageManifest } from '../../process/image.ts'
 import { lengthBeforePages, SNAPSHOT_HEADER_BYTES } from '../../process/memory-image.ts'
-import { swapNearPointers } from '../../process/near-pointers.ts'
+import { swapNearPointers } from '../../process/pointer-compression.ts'
 
 type Take = (name: string, bytes: Uint8Array<ArrayBuffer>) => void
 

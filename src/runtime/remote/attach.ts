@@ -2,7 +2,7 @@ import { fromHostSchema, type FromHost, type ToHost } from '../../contract/remot
 import type { JoinedRun, RunListener, RunSummary } from '../../contract/runtime.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import { Inspections } from '../client/inspections.ts'
-import type { HostConnection, OpenHostConnection } from './line.ts'
+import type { HostConnection, OpenHostConnection } from './host-connection.ts'
 import { readText, toWire } from './wire.ts'
 
 /** Joins the run of a host over a separate connection, which ends with the run. */

@@ -2,10 +2,10 @@ import type { JoinedRun, RunListener, SandboxRuntime } from '../../contract/runt
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
 import { attachOver } from './attach.ts'
-import type { OpenHostConnection } from './line.ts'
+import type { OpenHostConnection } from './host-connection.ts'
 import { readText, toWire } from './wire.ts'
 
-export { createWebSocketOpener, type OpenHostConnection } from './line.ts'
+export { createWebSocketOpener, type OpenHostConnection } from './host-connection.ts'
 
 export interface HostRuntime extends SandboxRuntime {
   /** Joins the host's current run. The whole log so far arrives first. Resolves to null if nothing is running. */

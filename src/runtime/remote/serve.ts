@@ -9,7 +9,7 @@ import {
   type SandboxRuntime,
 } from '../../contract/runtime.ts'
 import type { RunRequest } from '../../contract/run.ts'
-import type { OutsideResponse, OutsideWorld } from '../../contract/world.ts'
+import type { OutsideResponse, OutsideWorld } from '../../contract/outside-world.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 
 /** A runtime whose run others can join. */

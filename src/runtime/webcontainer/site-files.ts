@@ -2,7 +2,7 @@ import { tabManifest } from '../../lib/site-download.ts'
 import type { SiteFile } from '../../lib/site-file.ts'
 import type { ImageManifest } from '../../process/image.ts'
 import { download, get } from '../local/assets.ts'
-import { downloadImage } from '../local/whole-image.ts'
+import { downloadImage } from '../local/download-image.ts'
 import type { HostFiles } from './project.ts'
 
 /** The Node project for every WebContainer: it runs the host, which receives each lab from the page. */

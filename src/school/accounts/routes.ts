@@ -16,7 +16,7 @@ import {
 import { PASSWORD_ROUTES } from './passwords/routes.ts'
 import { newRecoveryCodes, redeemRecoveryCode } from './recovery-codes.ts'
 import { loadAccount, isShortField, signIn } from './sessions.ts'
-import { SIGN_IN_METHOD_ROUTES } from './ways-in.ts'
+import { SIGN_IN_METHOD_ROUTES } from './sign-in-methods.ts'
 
 /** The WebAuthn library checks the rest. */
 const credential = z.looseObject({ id: z.string().check(z.regex(/^[\w-]+$/)), response: z.looseObject({}) })

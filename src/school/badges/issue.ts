@@ -8,7 +8,7 @@ import { deriveUuidUrn } from '../../node/uuid.ts'
 import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { notFound, HttpError, type Call } from '../http/route.ts'
-import { listSchoolAchievements, conflictingBadge, loadAwardHolds, loadCallerResults, TERMS } from './earned.ts'
+import { listSchoolAchievements, conflictingBadge, loadAwardHolds, loadCallerResults, TERMS } from './eligibility.ts'
 import { getOrCreateSigningKey, buildIssuerProfile } from './issuer.ts'
 import { listIssuedBadges } from './register.ts'
 

@@ -1,6 +1,6 @@
 import { addDays } from '../../lib/time-zone.ts'
 import type { Db } from '../database/tables.ts'
-import { loadClassPolicies } from '../grades/rules.ts'
+import { loadClassPolicies } from '../grades/class-policies.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
 import { copyLessons } from '../lessons/copy.ts'
 import type { School } from '../school.ts'

@@ -1,7 +1,7 @@
 import type { Member, Person } from '../../contract/school-teach.ts'
 import type { Role } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
-import { fetchRowsAsJson } from '../database/all-at-once.ts'
+import { fetchRowsAsJson } from '../database/rows-as-json.ts'
 
 /** A member of a class. The revisions are those of the table `members`. */
 export interface Learner extends Member {

@@ -7,14 +7,14 @@ import { recordEvents, type ClassEvent } from '../grades/events.ts'
 import { loadClassMaxPoints } from '../lessons/class-view.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import type { School } from '../school.ts'
-import { describeChange, guessRenamedLesson, UNUSED, countLessonUsage } from './describe.ts'
+import { describeChange, guessRenamedLesson, UNUSED, countLessonUsage } from './describe-change.ts'
 import { computeGradeChanges, changeText, type GradeChange } from './grade-changes.ts'
 import { proveSyllabusEntries } from './prove.ts'
-import { findLegacyGradeCorrections, noteChecksOfOldResults } from './released-grades.ts'
+import { findLegacyGradeCorrections, noteChecksOfOldResults } from './legacy-grade-corrections.ts'
 import { moveRecords, readRenamed } from './rename.ts'
 import { describeSplit, gradesFromWhole, newSecondHalves, passSecondHalf } from './split-lessons.ts'
 import { recordedSyllabus, createSyllabus } from './syllabus.ts'
-import type { SyllabusEntry } from './entry.ts'
+import type { SyllabusEntry } from './syllabus-entry.ts'
 
 /** What it does to a school to serve its present course. Nothing has been written yet. */
 export interface CourseChange {

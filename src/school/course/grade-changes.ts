@@ -2,7 +2,7 @@ import type { Person } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
-import type { SyllabusEntry } from './entry.ts'
+import type { SyllabusEntry } from './syllabus-entry.ts'
 
 type Figure = Pick<LessonStanding, 'points' | 'pointsMax' | 'isExcused'>
 

@@ -2,7 +2,7 @@ import { Grader, type GradeLimits } from '../../grading/grader.ts'
 import { hasWithheldChecks, proveWithheld, type Proof } from '../../grading/withheld-proof.ts'
 import type { SchoolCourse } from './school-course.ts'
 import { buildSyllabusEntry } from './syllabus.ts'
-import type { SyllabusEntry } from './entry.ts'
+import type { SyllabusEntry } from './syllabus-entry.ts'
 
 /**
  * [SC6] Returns the entries of a course's lessons. It grades the solution of each one with withheld checks, which gives

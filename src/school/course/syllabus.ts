@@ -2,7 +2,7 @@ import { digest, type GradedLesson } from '../../grading/grader.ts'
 import type { LessonPolicy } from '../../grading/grading-yaml.ts'
 import type { Proof } from '../../grading/withheld-proof.ts'
 import type { Db } from '../database/tables.ts'
-import type { YamlDecision, SyllabusEntry } from './entry.ts'
+import type { YamlDecision, SyllabusEntry } from './syllabus-entry.ts'
 import type { SchoolCourse } from './school-course.ts'
 
 /** By id: the course's lessons in their order, and then those that have left it. */

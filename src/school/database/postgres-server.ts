@@ -5,7 +5,7 @@ import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { Database } from './database.ts'
 import type { Tables } from './tables.ts'
-import { watchConnections } from './watched-client.ts'
+import { watchConnections } from './connection-watchdog.ts'
 
 const FORM =
   'Write it as postgres://USER:PASSWORD@HOST:5432/DATABASE, and percent-encode any / ? # @ or % in the parts.'

@@ -4,11 +4,11 @@ import type { Policy } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import { roundPoints } from '../../grading/best-attempt.ts'
 import { listClassLearners, type Learner } from '../classes/learners.ts'
-import type { SyllabusEntry } from '../course/entry.ts'
+import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import type { Db } from '../database/tables.ts'
 import { NO_FACTS, readFacts, type LearnerFacts } from './facts.ts'
 import { cachePerLearner } from './learner-cache.ts'
-import { loadClassPolicies, matchYamlDecisions, type YamlDecisions } from './rules.ts'
+import { loadClassPolicies, matchYamlDecisions, type YamlDecisions } from './class-policies.ts'
 import { computeStanding } from './standing.ts'
 
 /** The grades of a whole class. Each row has a standing for each lesson, in the same order. */

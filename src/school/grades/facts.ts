@@ -2,7 +2,7 @@ import { sql, type Selectable } from 'kysely'
 import type { Decision, FailedCheck } from '../../contract/school-teach.ts'
 import type { Db, Tables } from '../database/tables.ts'
 import type { Summary } from './tables.ts'
-import { fetchRowsAsJson } from '../database/all-at-once.ts'
+import { fetchRowsAsJson } from '../database/rows-as-json.ts'
 
 export interface HandIn {
   id: string

@@ -1,10 +1,10 @@
 import type { LessonStanding } from '../../contract/school.ts'
 import { listClassLearners } from '../classes/learners.ts'
-import type { SyllabusEntry, YamlDecision } from '../course/entry.ts'
+import type { SyllabusEntry, YamlDecision } from '../course/syllabus-entry.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
 import { NO_FACTS, readFacts, type Facts } from './facts.ts'
-import { loadClassPolicies, matchYamlDecisions } from './rules.ts'
+import { loadClassPolicies, matchYamlDecisions } from './class-policies.ts'
 import { computeStanding } from './standing.ts'
 
 /** One member's grade in one lesson, with the facts from which it follows. */

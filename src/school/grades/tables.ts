@@ -1,7 +1,7 @@
 import type { ColumnType, Generated } from 'kysely'
 import type { EventKind, FailedCheck } from '../../contract/school-teach.ts'
 import type { Grade } from '../../grading/grader.ts'
-import type { SyllabusEntry } from '../course/entry.ts'
+import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import type { Json } from '../database/json.ts'
 
 /** All that a grade needs from a submission's result, which is many times larger. */

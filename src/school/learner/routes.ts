@@ -9,7 +9,7 @@ import {
   type WorkKinds,
 } from '../../contract/school-learner.ts'
 import { notFound, route, type Call } from '../http/route.ts'
-import { hasClassEdition } from '../lessons/for-learners.ts'
+import { hasClassEdition } from '../lessons/learner-routes.ts'
 import { toLearnerSubmission } from '../submissions/result-for-learner.ts'
 import { DELETION_ROUTES } from './deletion.ts'
 import { personalData } from './personal-data.ts'

@@ -1,6 +1,6 @@
 import { sql } from 'kysely'
 import type { GradedLesson } from '../../grading/grader.ts'
-import type { SyllabusEntry } from '../course/entry.ts'
+import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import { createSyllabus } from '../course/syllabus.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'

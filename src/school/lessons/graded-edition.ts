@@ -1,6 +1,6 @@
 import type { Lesson } from '../../contract/lesson.ts'
 import { digest, type GradedLesson } from '../../grading/grader.ts'
-import type { SyllabusEntry } from '../course/entry.ts'
+import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import { resolveLessonId, buildSyllabusEntry } from '../course/syllabus.ts'
 import { courseDigest } from '../ops/served-course.ts'
 import type { School } from '../school.ts'

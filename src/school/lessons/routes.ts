@@ -14,7 +14,7 @@ import {
 } from './change.ts'
 import { lessonsOfClass, getBaseSchool, type ClassLesson } from './class-view.ts'
 import { folderInCourse } from './course-folder.ts'
-import { ROUTES_FOR_LEARNERS } from './for-learners.ts'
+import { ROUTES_FOR_LEARNERS } from './learner-routes.ts'
 import { editionField, placeSchema, UPLOAD_ROUTES, listUnpublishedUploads } from './uploads.ts'
 
 type OfStaff = Pick<Call<'staff'>, 'school' | 'inClass' | 'params'>

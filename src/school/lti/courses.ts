@@ -9,7 +9,7 @@ import { DAY } from '../limits.ts'
 import type { School } from '../school.ts'
 import { sanitiseName } from '../http/fields.ts'
 import { lock } from '../database/lock.ts'
-import type { Message } from './message.ts'
+import type { Message } from './launch-message.ts'
 
 /** The custom parameters that a platform fills in, so that the school can recognise a copy of a course. */
 export const COURSE_PARAMETERS = {

@@ -5,7 +5,7 @@ import { MINUTE } from '../limits.ts'
 import { hashOf, newSecret } from '../secrets.ts'
 import { offerLessons } from './deep-linking.ts'
 import { signInFromLaunch } from './sign-in.ts'
-import { refusedLaunch, verifyLaunchToken } from './message.ts'
+import { refusedLaunch, verifyLaunchToken } from './launch-message.ts'
 import { loadPlatform } from './platforms.ts'
 
 const SECRET = /^[\w-]{43}$/

@@ -5,7 +5,7 @@ import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
 import type { School } from '../school.ts'
 import { resolvePlatformAccount, type PlatformUser } from './match-users.ts'
-import { dropRosterEntry, assignRosterEntry } from './places.ts'
+import { dropRosterEntry, assignRosterEntry } from './roster-entries.ts'
 import { queueScores } from './score-queue.ts'
 
 const RANKS: readonly (Role | undefined)[] = [undefined, 'learner', 'assistant', 'instructor']

@@ -5,7 +5,7 @@ import type { Jobs } from '../pg-boss.ts'
 import type { School } from '../school.ts'
 import { readColumns } from './columns.ts'
 import { loadPlatform } from './platforms.ts'
-import { SCORE_ADVICE, PlatformError, describeLtiError } from './problems.ts'
+import { SCORE_ADVICE, PlatformError, describeLtiError } from './platform-errors.ts'
 import { buildScorePayload, standingToScore, type Score } from './score.ts'
 import { callService, SCOPES } from './services.ts'
 

@@ -3,7 +3,7 @@ import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { signJwt } from './key.ts'
 import { splitSiteList } from './platforms.ts'
-import { SERVICE_ADVICE, TOKEN_ADVICE, responseToPlatformError, type Advice } from './problems.ts'
+import { SERVICE_ADVICE, TOKEN_ADVICE, responseToPlatformError, type Advice } from './platform-errors.ts'
 import type { Platform } from './tables.ts'
 
 export const SCOPES = {

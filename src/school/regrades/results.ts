@@ -1,6 +1,6 @@
 import type { Grade } from '../../grading/grader.ts'
 import type { Db } from '../database/tables.ts'
-import { toResultColumns } from '../grades/summary.ts'
+import { toResultColumns } from '../grades/result-summary.ts'
 import type { Summary } from '../grades/tables.ts'
 
 export async function awaitsRegrade(db: Db, regrade_id: string, submission_id: string): Promise<boolean> {

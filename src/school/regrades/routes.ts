@@ -8,7 +8,7 @@ import { recordEvents } from '../grades/events.ts'
 import { reasonField } from '../http/fields.ts'
 import { HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
-import { requireLessonParam } from '../teaching/lookup.ts'
+import { requireLessonParam } from '../teaching/path-params.ts'
 import { buildRegradePreview } from './preview.ts'
 
 /** [SC7] Grades every submission of a lesson again. Nothing changes until an instructor applies the result. */

@@ -5,7 +5,7 @@ import { HttpError } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import type { School } from '../school.ts'
 import { factsChanged } from '../grades/changes.ts'
-import { fingerprintFiles } from '../grades/summary.ts'
+import { fingerprintFiles } from '../grades/result-summary.ts'
 
 export interface NewSubmission {
   /** Chosen by the sender, so that a request can be repeated after its response was lost. */

@@ -1,7 +1,7 @@
 import type { Grade } from '../../grading/grader.ts'
 import type { School } from '../school.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { toResultColumns } from '../grades/summary.ts'
+import { toResultColumns } from '../grades/result-summary.ts'
 
 export const ungraded = (problem: string): Grade => ({ points: 0, pointsMax: 0, problem, isUngraded: true, checks: [] })
 

@@ -9,7 +9,7 @@ import { toLearnerSubmission } from './result-for-learner.ts'
 import { loadExplainedStanding } from '../grades/standings.ts'
 import { enqueueSubmission } from './enqueue.ts'
 import { ownStandings } from './own-standing.ts'
-import { findSittingRecord } from '../../grading/sitting.ts'
+import { findSittingRecord } from '../../grading/replay-sitting.ts'
 
 const ownSubmissions = ({ school, inClass, caller }: Call<'member'>) =>
   school.db

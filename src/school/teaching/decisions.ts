@@ -8,7 +8,7 @@ import { loadExplainedStanding, type ExplainedStanding } from '../grades/standin
 import { toNullableDate, extraMinutesField, reasonField, textField, timeField } from '../http/fields.ts'
 import { HttpError, route } from '../http/route.ts'
 import { listLearnerWork } from './learner-work.ts'
-import { requireSyllabusEntryParam, requireLearnerParam } from './lookup.ts'
+import { requireSyllabusEntryParam, requireLearnerParam } from './path-params.ts'
 
 const ATTEMPTS = 'Give from 0 to 1000 extra attempts.'
 

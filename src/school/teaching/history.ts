@@ -1,7 +1,7 @@
 import { HISTORY_PAGE_SIZE, type HistoryEntry } from '../../contract/school-teach.ts'
 import type { Db } from '../database/tables.ts'
 import { rowToDecision } from '../grades/facts.ts'
-import { rowToPolicy } from '../grades/rules.ts'
+import { rowToPolicy } from '../grades/class-policies.ts'
 import type { Summary } from '../grades/tables.ts'
 import { parseListOffset, getQueryParam } from '../http/fields.ts'
 import { requireUuid, route } from '../http/route.ts'

@@ -13,7 +13,7 @@ import { computeClassGrades, type ClassGrades } from '../grades/class-grades.ts'
 import type { Facts } from '../grades/facts.ts'
 import { cachePerLearner } from '../grades/learner-cache.ts'
 import type { School } from '../school.ts'
-import { fetchRowsAsJson } from '../database/all-at-once.ts'
+import { fetchRowsAsJson } from '../database/rows-as-json.ts'
 
 const MAX_MISTAKES = 10
 

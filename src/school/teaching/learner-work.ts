@@ -5,9 +5,9 @@ import { LATEST_RUN, type Replay, type Work } from '../../contract/school-teach.
 import { selectLessonVariant, type Grade } from '../../grading/grader.ts'
 import type { Tables } from '../database/tables.ts'
 import { requireUuid, notFound, HttpError, route, type Call } from '../http/route.ts'
-import { filesToGrade } from '../lessons/earlier.ts'
-import { requireLearnerParam, requireLessonParam } from './lookup.ts'
-import { listFailedChecks } from '../grades/summary.ts'
+import { filesToGrade } from '../lessons/earlier-editions.ts'
+import { requireLearnerParam, requireLessonParam } from './path-params.ts'
+import { listFailedChecks } from '../grades/result-summary.ts'
 
 /** The columns of a run without its code, which is much larger. */
 const OF_RUN = ['at', 'points', 'points_max', 'failed'] as const

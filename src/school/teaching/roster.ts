@@ -10,8 +10,8 @@ import { recordEvents } from '../grades/events.ts'
 import { nameField } from '../http/fields.ts'
 import { HttpError, route } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
-import { dropRosterEntry } from '../lti/places.ts'
-import { requireLearnerParam } from './lookup.ts'
+import { dropRosterEntry } from '../lti/roster-entries.ts'
+import { requireLearnerParam } from './path-params.ts'
 
 /** [SC63] The registrar's list of a class, and who is who on it. */
 export const ROSTER_ROUTES = [

@@ -1,4 +1,4 @@
-import { ALL_WORK_ROUTE } from './all-work.ts'
+import { ALL_WORK_ROUTE } from './download-submissions.ts'
 import { CHECK_RUN_ROUTE } from './check-runs.ts'
 import { DECISION_ROUTES } from './decisions.ts'
 import { GRADEBOOK_ROUTE } from './gradebook.ts'

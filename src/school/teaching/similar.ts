@@ -4,7 +4,7 @@ import { findSimilarInThread, listLessonPrograms, extractLearnerProgram } from '
 import { toPerson } from '../classes/learners.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import { HttpError, route } from '../http/route.ts'
-import { requireLessonParam } from './lookup.ts'
+import { requireLessonParam } from './path-params.ts'
 
 /** A row can hold megabytes. */
 const AT_A_TIME = 20

@@ -2,7 +2,7 @@ import * as z from 'zod/mini'
 import type { StepTime } from '../../contract/school-teach.ts'
 import { median } from '../../lib/median.ts'
 import { HttpError, route } from '../http/route.ts'
-import { requireLessonParam } from './lookup.ts'
+import { requireLessonParam } from './path-params.ts'
 
 /** In ms. Whoever has reported nothing for this long has left the lesson. */
 const ABSENCE = 3_600_000

@@ -8,7 +8,7 @@ import { nextSync, onExit, onOutcome, onRestart, onStart, syncPods } from './kub
 import { logPods } from './pod-events.ts'
 import { listPublishedPorts, resolve, route, syncRules, watchEndpoints } from './proxy.ts'
 import { newClusterState, type Cluster, type ClusterState } from './state.ts'
-import { findRolloutBlocker } from './unsettled.ts'
+import { findRolloutBlocker } from './rollout-blockers.ts'
 
 /** No real change needs as many rounds. Two controllers that fight over the same pods would never end. */
 const ROUNDS = 1000

@@ -1,5 +1,5 @@
 import { ModelError, type Inference, type ModelSession, type Tensor } from '../../contract/inference.ts'
-import { sampleTensors, type ModelFact } from '../../contract/models.ts'
+import { sampleTensors, type ModelFact } from '../../contract/model-events.ts'
 import { msToNs, type Ns } from '../../lib/time.ts'
 import type { ServerIo } from '../server.ts'
 import { joinPath } from './files.ts'

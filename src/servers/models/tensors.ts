@@ -52,7 +52,7 @@ export function asTensor(value: ModelValue): Tensor {
 
 const HALF = new DataView(new ArrayBuffer(4))
 
-export { fromHalf } from '../../contract/models.ts'
+export { fromHalf } from '../../contract/model-events.ts'
 
 /** The 16-bit pattern of a number, rounded to the nearest even one. */
 export function toHalf(value: number): number {

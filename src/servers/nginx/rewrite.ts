@@ -1,5 +1,5 @@
 import type { Condition, Step } from '../../lab/nginx/config.ts'
-import { isAbsoluteUrl } from '../../lab/nginx/script.ts'
+import { isAbsoluteUrl } from '../../lab/nginx/rewrite-directives.ts'
 import { bytesOfByteString } from '../../lib/bytes.ts'
 import type { Outcome, RequestContext } from './state.ts'
 import { resolveContentType, kindAt } from './static-files.ts'

@@ -2,7 +2,7 @@ import { getHeader } from '../../protocols/http/header.ts'
 import type { ServedRequest, ServedResponse } from '../http/serve.ts'
 import { encode, type Message } from '../../protocols/otlp/codec.ts'
 import { readExport, signals, type Item, type Signal } from '../../protocols/otlp/telemetry.ts'
-import { MAX_EXPORT_BYTES, TOO_LARGE, decompressExport } from '../../protocols/otlp/unpack.ts'
+import { MAX_EXPORT_BYTES, TOO_LARGE, decompressExport } from '../../protocols/otlp/decompress.ts'
 import { jsonReplacer } from '../../protocols/otlp/scalars.ts'
 import { Malformed } from '../../protocols/protobuf/wire.ts'
 

@@ -1,6 +1,6 @@
-import { HAS_PGVECTOR, STATEMENT_LENGTH, type DatabaseFact } from '../../contract/database.ts'
+import { HAS_PGVECTOR, STATEMENT_LENGTH, type DatabaseFact } from '../../contract/database-events.ts'
 import { toFileBytes } from '../../contract/files.ts'
-import type { DatabaseContents, TableChoice } from '../../contract/inspection.ts'
+import type { DatabaseContents, TableChoice } from '../../contract/table-inspection.ts'
 import type {
   Address,
   Clock,

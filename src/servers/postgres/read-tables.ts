@@ -5,8 +5,8 @@ import {
   type Row,
   type Table,
   type TableChoice,
-} from '../../contract/inspection.ts'
-import { MAX_LOGGED_VALUE_LENGTH } from '../../contract/queries.ts'
+} from '../../contract/table-inspection.ts'
+import { MAX_LOGGED_VALUE_LENGTH } from '../../contract/database-queries.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { quoteIdentifier } from './entry-point.ts'
 import type { LocalSession } from './local-session.ts'

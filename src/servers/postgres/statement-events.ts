@@ -1,4 +1,4 @@
-import { STATEMENT_LENGTH, type DatabaseFact } from '../../contract/database.ts'
+import { STATEMENT_LENGTH, type DatabaseFact } from '../../contract/database-events.ts'
 import { parseErrorFields, Frames, type FramesState } from './frames.ts'
 
 /** A statement whose result has not arrived yet; null: the end of a batch (Sync). */

@@ -2,7 +2,7 @@ import { searchPath } from '../interpreter/state.ts'
 import type { Call } from '../system/call.ts'
 import { toAbsolutePath } from '../system/disk.ts'
 import { Unsupported } from '../system/errors.ts'
-import { getMissingCommandAdvice } from './lacking.ts'
+import { getMissingCommandAdvice } from './missing-commands.ts'
 
 export interface ScriptFile {
   path: string

@@ -1,6 +1,6 @@
 import type { EventOf } from '../../contract/events.ts'
 import { SOURCE_HEADER } from '../../contract/functions.ts'
-import type { Rate } from './price.ts'
+import type { Rate } from './price-model.ts'
 import { MESSAGE_PRICES } from './prices.ts'
 
 export interface BilledUsage {

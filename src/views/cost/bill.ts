@@ -2,7 +2,7 @@ import { type Ns } from '../../lib/time.ts'
 import { createCostComparison, findBreakEven, type Comparison } from './compare.ts'
 import { MONTH_SECONDS } from './containers.ts'
 import type { Cause, Ledger } from './ledger.ts'
-import { listPrice, computeMonthlyPrice } from './lines.ts'
+import { listPrice, computeMonthlyPrice } from './bill-lines.ts'
 import { extrapolateMonth, type Month } from './month.ts'
 import { totalAt } from './series.ts'
 

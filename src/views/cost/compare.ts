@@ -1,6 +1,6 @@
 import { findPeakConcurrency, findCheapestContainers, type Containers } from './containers.ts'
 import type { Ledger } from './ledger.ts'
-import { computeMonthlyPrice } from './lines.ts'
+import { computeMonthlyPrice } from './bill-lines.ts'
 import type { Month } from './month.ts'
 
 /**

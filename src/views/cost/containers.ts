@@ -1,7 +1,7 @@
 import type { Ns } from '../../lib/time.ts'
 import type { FunctionAccount } from './ledger.ts'
-import { listPrice, type Line } from './lines.ts'
-import { computeVcpus, type Rate } from './price.ts'
+import { listPrice, type Line } from './bill-lines.ts'
+import { computeVcpus, type Rate } from './price-model.ts'
 import { CONTAINER_PRICES } from './prices.ts'
 
 /** An average month, as the providers' calculators count it. */

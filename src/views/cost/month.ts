@@ -2,7 +2,7 @@ import { SECOND, type Ns } from '../../lib/time.ts'
 import { firstAfter } from '../reducers/binary-search.ts'
 import { MONTH_SECONDS } from './containers.ts'
 import type { Ledger } from './ledger.ts'
-import { listBillLines, type Line } from './lines.ts'
+import { listBillLines, type Line } from './bill-lines.ts'
 
 /** What a month uses if all of it is like a period of the run. */
 export interface Month {

@@ -1,5 +1,5 @@
 import { GOOGLE_VCPUS, type Cloud, type Plan } from '../../contract/functions.ts'
-import type { ContainerPrices, FreeTier, FunctionPrices, Rate } from './price.ts'
+import type { ContainerPrices, FreeTier, FunctionPrices, Rate } from './price-model.ts'
 
 /**
  * What functions, queues, tables and containers cost: on-demand prices in US dollars, in US East (N. Virginia), Iowa

@@ -1,6 +1,6 @@
 import { findCheapestContainers } from './containers.ts'
 import type { Ledger } from './ledger.ts'
-import type { Rate } from './price.ts'
+import type { Rate } from './price-model.ts'
 
 /** The rates that a run was billed by, and those of the containers that it is compared with. */
 export function billedRates({ accounts, standing, functions }: Ledger): { owner: string; rate: Rate }[] {

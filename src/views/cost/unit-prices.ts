@@ -1,6 +1,6 @@
 import type { Ns } from '../../lib/time.ts'
 import type { Ledger } from './ledger.ts'
-import { listPrice } from './lines.ts'
+import { listPrice } from './bill-lines.ts'
 import { standingAt } from './month.ts'
 import { totalsAt, type Totals } from './tally.ts'
 

@@ -1,5 +1,5 @@
-import { findClosestName } from '../../lib/spelling.ts'
-import { FUNCTIONS } from '../../protocols/promql/functions/table.ts'
+import { findClosestName } from '../../lib/closest-name.ts'
+import { FUNCTIONS } from '../../protocols/promql/functions/registry.ts'
 
 /** What to write instead, for mistakes that many make; '' where the message says it all. */
 export function suggestQueryFix(message: string, text: string): string {

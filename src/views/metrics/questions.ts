@@ -1,6 +1,6 @@
 import type { Ns } from '../../lib/time.ts'
 import type { SourceRange } from '../../protocols/promql/errors.ts'
-import type { Completion } from './complete.ts'
+import type { Completion } from './complete-promql.ts'
 import type { SeenRequest } from './seen-requests.ts'
 
 /** What a run's log has brought since the last time. `epoch`: ms since 1970 at its start. */

@@ -1,4 +1,4 @@
-import { readSamples, type SampleLabels } from '../../contract/samples.ts'
+import { readSamples, type SampleLabels } from '../../contract/prometheus-samples.ts'
 import { Labels } from '../../protocols/promql/labels.ts'
 import { isSelected, type Matcher } from '../../protocols/promql/matchers.ts'
 import type { Point, Series, SeriesSource } from '../../protocols/promql/series.ts'

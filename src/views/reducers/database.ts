@@ -1,5 +1,5 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
-import type { QueryAnswer } from '../../contract/queries.ts'
+import type { QueryAnswer } from '../../contract/database-queries.ts'
 import type { Ns } from '../../lib/time.ts'
 import { reducer, type View } from './reducer.ts'
 

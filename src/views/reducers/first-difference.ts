@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import type { Ns } from '../../lib/time.ts'
-import { responseText } from './status.ts'
+import { responseText } from './response-status.ts'
 
 /** The first result that differs between two runs with the same beginning. */
 export interface Difference {

@@ -2,7 +2,7 @@ export * from './reducer.ts'
 export * from './binary-search.ts'
 export * from './point-of-no-return.ts'
 export * from './units.ts'
-export { responseText, statusText } from './status.ts'
+export { responseText, statusText } from './response-status.ts'
 export * from './describe.ts'
 export * from './traffic.ts'
 export * from './topology.ts'
@@ -52,10 +52,10 @@ export {
   workedUntil,
   type PathSegment,
   type Stretch,
-} from './traces/time.ts'
+} from './traces/span-timing.ts'
 export { explainRootCause } from './traces/root-cause.ts'
 export { fingerprintStatement } from './traces/statement-summary.ts'
-export type { SentencePart } from './traces/word.ts'
+export type { SentencePart } from './traces/sentence-part.ts'
 export { readFilter } from './traces/filter.ts'
 export { classifyDrift, DRIFT, DRIFT_VALUES, computePsi, type DriftBand } from './models/drift.ts'
 export { buildModelViews, type ModelView, type VersionView } from './models/models.ts'

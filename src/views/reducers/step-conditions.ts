@@ -1,6 +1,6 @@
 import type { HttpRequest } from '../../contract/commands.ts'
 import type { EventOf } from '../../contract/events.ts'
-import type { CallPattern, Condition, ConditionOf, FaultPattern, Outcome } from '../../contract/steps.ts'
+import type { CallPattern, Condition, ConditionOf, FaultPattern, Outcome } from '../../contract/lesson-steps.ts'
 import { MS, type Ns } from '../../lib/time.ts'
 import { faults, type FaultsView, type FaultView } from './faults.ts'
 import { reducer, type View } from './reducer.ts'

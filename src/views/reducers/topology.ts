@@ -1,5 +1,5 @@
 import type { EventOf, LabEvent } from '../../contract/events.ts'
-import { statusWord } from './status.ts'
+import { statusWord } from './response-status.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
 import { snapshotCluster, emptyCluster, applyPodEvent, type ClusterView } from './pods.ts'
 import { reducer, type View } from './reducer.ts'

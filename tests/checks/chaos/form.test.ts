@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { readForm } from '../../../src/checks/chaos/form/read.ts'
 import { applyExperimentChange, NEW_EXPERIMENT } from '../../../src/checks/chaos/form/write.ts'
 import { readExperiment } from '../../../src/checks/chaos/read.ts'
-import type { ExperimentChange, ExperimentForm, ExperimentStep } from '../../../src/contract/experiment.ts'
+import type { ExperimentChange, ExperimentForm, ExperimentStep } from '../../../src/contract/chaos-experiment.ts'
 import { parseYaml, plainValue } from '../../../src/lab/yaml/parse.ts'
 
 const FILE = `# Written by hand.

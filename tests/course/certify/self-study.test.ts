@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { deriveBrandColours } from '../../../src/grading/certify/issuer-settings.ts'
 import { EvidenceError, withFingerprint, type Evidence } from '../../../src/course/certify/self-study/evidence.ts'
-import { COLOURS } from '../../../src/course/certify/self-study/face.ts'
+import { COLOURS } from '../../../src/course/certify/self-study/certificate-sheet.ts'
 import {
   MAX_CERTIFICATE_BYTES,
   readCertificate,

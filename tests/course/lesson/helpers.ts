@@ -1,4 +1,4 @@
-import { loadMarkdownExtras } from '../../../src/course/lesson/extras.ts'
+import { loadMarkdownExtras } from '../../../src/course/lesson/markdown-extras.ts'
 import { parseLesson, type ParseOptions } from '../../../src/course/lesson/parse.ts'
 
 export const FRONT = `title: A lesson

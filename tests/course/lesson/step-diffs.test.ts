@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { SourceProblem } from '../../../src/contract/lab.ts'
-import type { LessonStep } from '../../../src/contract/steps.ts'
+import type { LessonStep } from '../../../src/contract/lesson-steps.ts'
 import { codingSteps } from '../../../src/course/diff/coding-steps.ts'
 import { withoutSolution } from '../../../src/course/lesson/hide-solutions.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'

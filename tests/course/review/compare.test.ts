@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { compareOutcomes } from '../../../src/course/review/compare.ts'
-import { summariseEffects } from '../../../src/course/review/observe.ts'
+import { summariseEffects } from '../../../src/course/review/summarise-effects.ts'
 
 const event = (fields: object): LabEvent => ({ seq: 0, t: 0, process: '', ...fields }) as LabEvent
 

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import fc from 'fast-check'
 import { afterAll, expect, it } from 'vitest'
-import { logNote, readSitting } from '../../../src/grading/sitting.ts'
+import { logNote, readSitting } from '../../../src/grading/replay-sitting.ts'
 import { NO_REPORT } from '../../../src/contract/sitting.ts'
 import { planSitting } from '../../../src/course/sitting/plan.ts'
 import { faultline, folder } from '../../cli/faultline.ts'

@@ -1,7 +1,7 @@
 import type { Files } from '../../../src/contract/files.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import { NO_REPORT, type SittingRecord } from '../../../src/contract/sitting.ts'
-import { loadMarkdownExtras } from '../../../src/course/lesson/extras.ts'
+import { loadMarkdownExtras } from '../../../src/course/lesson/markdown-extras.ts'
 import { parseLesson } from '../../../src/course/lesson/parse.ts'
 import type { Plan, SittingLesson } from '../../../src/course/sitting/plan.ts'
 import { computeSittingEdition } from '../../../src/course/sitting/rules.ts'

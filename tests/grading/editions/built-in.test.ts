@@ -6,7 +6,7 @@ import { hashContent } from '../../../src/course/lesson/archive/contents.ts'
 import { archivedEditions } from '../../../src/course/lesson/archive/lesson-entries.ts'
 import { BUILT_IN_LESSONS, readCourse } from '../../../src/course/lesson/course.ts'
 import { builtInEditions } from '../../../src/course/lesson/edition-folders.ts'
-import { formatUpdateCommands } from '../../../src/grading/editions/advice.ts'
+import { formatUpdateCommands } from '../../../src/grading/editions/update-commands.ts'
 import { listArchivedEditions } from '../../../src/grading/editions/sitting-entries.ts'
 import { planUpdates } from '../../../src/grading/editions/update.ts'
 

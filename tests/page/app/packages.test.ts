@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { withPackages as onNode } from '../../../src/node/packages/provide.ts'
+import { withPackages as onNode } from '../../../src/node/packages/provide-packages.ts'
 import { preinstalledPackages } from '../../../src/node/packages/preinstalled.ts'
 import { withPackages } from '../../../src/page/app/packages.ts'
 

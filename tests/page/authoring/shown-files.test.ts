@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { exampleDraft } from '../../../src/authoring/editing/new-drafts.ts'
-import type { Focus } from '../../../src/authoring/editing/view.ts'
+import type { Focus } from '../../../src/authoring/editing/editor-files.ts'
 import { applyEdits, getFileText } from '../../../src/contract/files.ts'
 import { pickVersionedFiles } from '../../../src/page/authoring/stores/history.ts'
 import { showFiles } from '../../../src/page/authoring/stores/shown-files.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { LessonStep } from '../../../src/contract/steps.ts'
+import type { LessonStep } from '../../../src/contract/lesson-steps.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
 import { followSteps } from '../../../src/page/stores/steps.ts'
 import { checkResult, fakeRuntime } from '../ui/fake-runtime.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { applyJournalSteps, diffDrafts } from '../../../src/page/stores/persist/steps.ts'
+import { applyJournalSteps, diffDrafts } from '../../../src/page/stores/persist/journal-steps.ts'
 import type { Draft, Step } from '../../../src/page/stores/index.ts'
 
 const path = fc.constantFrom('a.py', 'b.py', 'c/d.txt', '__proto__')

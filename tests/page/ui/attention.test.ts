@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { watchAttention } from '../../../src/page/ui/common/attention.ts'
+import { watchAttention } from '../../../src/page/ui/common/detect-unattended.ts'
 import { fakeBrowser } from '../stores/fakes.ts'
 import { fakeRuntime } from './fake-runtime.ts'
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { LessonCard } from '../../../src/contract/lesson.ts'
 import { createUi } from '../../../src/page/stores/ui.ts'
 import { countFixedTabs } from '../../../src/page/ui/design/fitting-tabs.ts'
-import { isIntroduced } from '../../../src/page/ui/workbench/introduced.ts'
+import { isIntroduced } from '../../../src/page/ui/workbench/introduced-controls.ts'
 import { chosenShare, textShare } from '../../../src/page/ui/workbench/layout.ts'
 
 describe('[U9] the text', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { evaluateAt, evaluateRange } from '../../../src/protocols/promql/evaluate.ts'
 import { isSelected } from '../../../src/protocols/promql/matchers.ts'
-import { parseSeriesNotation } from '../../../src/protocols/promql/notation.ts'
+import { parseSeriesNotation } from '../../../src/protocols/promql/series-notation.ts'
 import type { Sample, Series, SeriesSource } from '../../../src/protocols/promql/series.ts'
 
 const MINUTE = 60_000

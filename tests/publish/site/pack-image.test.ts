@@ -12,7 +12,7 @@ import type { ImageManifest } from '../../../src/process/image.ts'
 import { packSnapshot, PAGE, readSnapshot, type MemoryImage } from '../../../src/process/memory-image.ts'
 import { download } from '../../../src/runtime/local/assets.ts'
 import { unpack } from '../../../src/runtime/local/unpack.ts'
-import { downloadImage } from '../../../src/runtime/local/whole-image.ts'
+import { downloadImage } from '../../../src/runtime/local/download-image.ts'
 import { tempFolder } from '../../tools/temp.ts'
 
 const bytes = (length: number, seed: number) => Uint8Array.from({ length }, (_, i) => (i * i + seed) >> 3)

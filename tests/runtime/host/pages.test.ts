@@ -5,7 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { openControl, type Control } from '../../../src/runtime/host/control.ts'
-import { servicePages } from '../../../src/runtime/host/pages.ts'
+import { servicePages } from '../../../src/runtime/host/service-pages.ts'
 import type { JoinableRuntime } from '../../../src/runtime/remote/serve.ts'
 
 const CDN = 'https://cdn.jsdelivr.net/npm/swagger-ui-dist@5/swagger-ui-bundle.js'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { FunctionSchedule } from '../../../src/contract/schedule.ts'
+import type { FunctionSchedule } from '../../../src/contract/function-schedule.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import { nextTime, readTimes } from '../../../src/lab/sam/schedule-times.ts'
 import { booted, events, lab, service } from '../../kernel/fake-process.ts'

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import type { DatabaseContents, TableChoice } from '../../../src/contract/inspection.ts'
+import type { DatabaseContents, TableChoice } from '../../../src/contract/table-inspection.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
 import { runRequest } from '../../runtime/labs.ts'
 import { fresh, Watched } from '../../runtime/watched.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { HAS_PGVECTOR } from '../../../src/contract/database.ts'
+import { HAS_PGVECTOR } from '../../../src/contract/database-events.ts'
 import type { Process, ProcessInput } from '../../../src/contract/process.ts'
 import { queryMessage, startupMessage } from '../../../src/servers/postgres/frames.ts'
 import { withPostgres } from '../../../src/servers/postgres/process.ts'

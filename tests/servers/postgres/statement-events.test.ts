@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { DatabaseFact } from '../../../src/contract/database.ts'
+import type { DatabaseFact } from '../../../src/contract/database-events.ts'
 import { Conversation } from '../../../src/servers/postgres/statement-events.ts'
 import { queryMessage, startupMessage } from '../../../src/servers/postgres/frames.ts'
 

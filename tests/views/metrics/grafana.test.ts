@@ -4,7 +4,7 @@ import { Metrics } from '../../../src/views/metrics/answers.ts'
 import { hasFailed } from '../../../src/views/metrics/questions.ts'
 import { legendText, readDashboard, resolveDataSource } from '../../../src/views/metrics/grafana/dashboard.ts'
 import { readField, displayFieldValue, withOverrides } from '../../../src/views/metrics/grafana/field.ts'
-import { buildHeatmap } from '../../../src/views/metrics/grafana/heat.ts'
+import { buildHeatmap } from '../../../src/views/metrics/grafana/heatmap.ts'
 import { interpolate, type VariableSelection } from '../../../src/views/metrics/grafana/interpolate.ts'
 import { reduceValues } from '../../../src/views/metrics/grafana/reduce.ts'
 import {
@@ -14,7 +14,7 @@ import {
   readQuery,
   readVariables,
 } from '../../../src/views/metrics/grafana/variables.ts'
-import { extractPrometheusSamples } from '../../../src/views/metrics/samples-in.ts'
+import { extractPrometheusSamples } from '../../../src/views/metrics/prometheus-samples.ts'
 import { createValueFormatter } from '../../../src/views/metrics/units.ts'
 import { metricsWorld } from '../../page/ui/panels/harness/metrics-lab.ts'
 import shop from '../../page/ui/panels/harness/shop-dashboard.json'

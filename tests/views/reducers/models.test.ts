@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import type { ModelCard, GroundTruth } from '../../../src/contract/model-card.ts'
-import type { ModelFact } from '../../../src/contract/models.ts'
+import type { ModelFact } from '../../../src/contract/model-events.ts'
 import { SECOND } from '../../../src/lib/time.ts'
 import {
   classifyDrift,

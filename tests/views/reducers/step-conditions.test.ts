@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Condition } from '../../../src/contract/steps.ts'
+import type { Condition } from '../../../src/contract/lesson-steps.ts'
 import { metConditions } from '../../../src/views/reducers/index.ts'
 import { script } from './events.ts'
 

@@ -3,7 +3,11 @@ import { evaluateAt, evaluateRange } from '../../../src/protocols/promql/evaluat
 import type { Value } from '../../../src/protocols/promql/functions/function.ts'
 import type { Labels } from '../../../src/protocols/promql/labels.ts'
 import { parseStringLiteral } from '../../../src/protocols/promql/literals.ts'
-import { parseSeriesNotation, parseValueNotation, type NotationValue } from '../../../src/protocols/promql/notation.ts'
+import {
+  parseSeriesNotation,
+  parseValueNotation,
+  type NotationValue,
+} from '../../../src/protocols/promql/series-notation.ts'
 import type { Sample, Series } from '../../../src/protocols/promql/series.ts'
 import { NativeHistograms, type Loaded } from './loaded.ts'
 import type { EvalCommand, Expectation } from './test-file.ts'

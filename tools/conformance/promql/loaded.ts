@@ -1,6 +1,6 @@
 import { NAME, type Labels } from '../../../src/protocols/promql/labels.ts'
 import { isSelected, type Matcher } from '../../../src/protocols/promql/matchers.ts'
-import { parseSeriesNotation } from '../../../src/protocols/promql/notation.ts'
+import { parseSeriesNotation } from '../../../src/protocols/promql/series-notation.ts'
 import type { Point, Series, SeriesSource } from '../../../src/protocols/promql/series.ts'
 import type { LoadCommand } from './test-file.ts'
 

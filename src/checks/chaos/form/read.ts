@@ -1,4 +1,4 @@
-import type { Expectation, ExperimentForm, ExperimentStep, StepKind } from '../../../contract/experiment.ts'
+import type { Expectation, ExperimentForm, ExperimentStep, StepKind } from '../../../contract/chaos-experiment.ts'
 import { faultScopeSchema, faultSpecSchema } from '../../../contract/faults.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { readFaultArguments } from '../built-in-functions.ts'

@@ -1,5 +1,10 @@
 import { isMap, isScalar, isSeq, type Document } from 'yaml'
-import type { Expectation, ExperimentChange, ExperimentList, ExperimentStep } from '../../../contract/experiment.ts'
+import type {
+  Expectation,
+  ExperimentChange,
+  ExperimentList,
+  ExperimentStep,
+} from '../../../contract/chaos-experiment.ts'
 import { parseYaml } from '../../../lab/yaml/parse.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import type { Path } from '../parse-source.ts'

@@ -1,8 +1,8 @@
 import type { LabEvent } from '../../../contract/events.ts'
 import { MS, SECOND } from '../../../lib/time.ts'
 import { ofKind } from './observations.ts'
-import { createFinding, type CauseFinding, type FailureContext } from './scene.ts'
-import { placeText, type Line } from './sources.ts'
+import { createFinding, type CauseFinding, type FailureContext } from './failure-context.ts'
+import { placeText, type Line } from './learner-sources.ts'
 
 const LOOP = /^\s*(while|(async )?for) /
 const NEVER_AWAITED = /^(\S+):(\d+): RuntimeWarning: coroutine '(?:[\w.<>]*\.)?(\w+)' was never awaited/m

@@ -10,8 +10,8 @@ import {
   type CauseFinding,
   type Origin,
   type FailureContext,
-} from './scene.ts'
-import { placeText, type Line } from './sources.ts'
+} from './failure-context.ts'
+import { placeText, type Line } from './learner-sources.ts'
 import { groupBy } from '../../../lib/group-by.ts'
 
 interface Raised extends Origin {

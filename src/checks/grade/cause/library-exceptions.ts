@@ -8,8 +8,8 @@ import {
   getCallStatus,
   type CauseFinding,
   type FailureContext,
-} from './scene.ts'
-import { placeText, type Line } from './sources.ts'
+} from './failure-context.ts'
+import { placeText, type Line } from './learner-sources.ts'
 
 const MAX_QUOTE_LENGTH = 300
 /** These may come from a slow or failing service, which is what many lessons are about. */

@@ -9,8 +9,8 @@ import {
   type Call,
   type CauseFinding,
   type FailureContext,
-} from './scene.ts'
-import { placeText, type Line } from './sources.ts'
+} from './failure-context.ts'
+import { placeText, type Line } from './learner-sources.ts'
 
 /** The most lines of a listing: with the check's title and message, they fill the first screen. */
 const LINES = 7

@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../../contract/events.ts'
 import type { RunRequest } from '../../../contract/run.ts'
 import { extractTracebacks } from './printed-tracebacks.ts'
-import { placeText, Sources } from './sources.ts'
+import { placeText, Sources } from './learner-sources.ts'
 
 /** Finds the first exception that is printed among some events of a log, and its innermost line in the project. */
 export const createCauseFinder =

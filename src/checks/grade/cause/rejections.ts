@@ -1,4 +1,4 @@
-import { findClosestName } from '../../../lib/spelling.ts'
+import { findClosestName } from '../../../lib/closest-name.ts'
 import { ofKind, type ObservationOf } from './observations.ts'
 import {
   createFinding,
@@ -7,8 +7,8 @@ import {
   type Call,
   type CauseFinding,
   type FailureContext,
-} from './scene.ts'
-import { placeText, type Line, type Sources } from './sources.ts'
+} from './failure-context.ts'
+import { placeText, type Line, type Sources } from './learner-sources.ts'
 
 const ROUTES = 8
 const DECORATOR = /^\s*(@?)([\w.]+)\.(get|post|put|patch|delete)\(["']([^"']*)["']/

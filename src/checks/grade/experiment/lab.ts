@@ -4,7 +4,7 @@ import type { Lab } from '../../../contract/lab.ts'
 import { LabApi } from '../lab-api.ts'
 import { CheckMistake, WorldEnded } from '../judge-protocol.ts'
 import type { LabWorld } from '../advance-time.ts'
-import { TaskScheduler } from './turns.ts'
+import { TaskScheduler } from './task-scheduler.ts'
 
 type Asked = Parameters<LabApi['serve']>[0]
 

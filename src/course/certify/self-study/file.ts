@@ -1,7 +1,7 @@
 import { escapeUntrusted, singleFilePage } from '../html-page.ts'
 import { SHEET_SCRIPT, sheetHtml } from '../sheet.ts'
 import { damagedEvidenceError, EvidenceError, FORMAT, parseEvidence, type Evidence } from './evidence.ts'
-import { COLOURS, buildSelfStudySheet, verifierAddress } from './face.ts'
+import { COLOURS, buildSelfStudySheet, verifierAddress } from './certificate-sheet.ts'
 
 /** In bytes. The solutions of a course of fifty lessons take less than one megabyte. */
 export const MAX_CERTIFICATE_BYTES = 20_000_000

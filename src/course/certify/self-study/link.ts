@@ -1,7 +1,7 @@
 import { deflateSync, strToU8 } from 'fflate'
 import { MAX_UNPACKED_BYTES, MAX_LINK_LENGTH, toBase64Url, unpack } from '../../../contract/link-encoding.ts'
 import { damagedEvidenceError, parseEvidence, type Evidence } from './evidence.ts'
-import { VERIFY_PATH } from './face.ts'
+import { VERIFY_PATH } from './certificate-sheet.ts'
 
 /** Tells a link with evidence from one with a fingerprint. The evidence has a version of its own. */
 const PREFIX = 'evidence.'

@@ -2,7 +2,7 @@ import { isSameContent, getFileText, type Files } from '../../../contract/files.
 import type { SourceProblem } from '../../../contract/lab.ts'
 import type { LessonFolder } from '../../../contract/lesson-folder.ts'
 import type { Lesson, LoadedLesson } from '../../../contract/lesson.ts'
-import { loadMarkdownExtras } from '../extras.ts'
+import { loadMarkdownExtras } from '../markdown-extras.ts'
 import { followMilestones } from '../follow-milestones.ts'
 import { readFrontmatter } from '../frontmatter.ts'
 import { applyGuardSetting } from '../guards.ts'

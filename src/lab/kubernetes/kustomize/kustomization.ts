@@ -4,7 +4,7 @@ import type { Problems } from '../../problems.ts'
 import { readText } from '../../read-text.ts'
 import { decode } from '../decode.ts'
 import { readDocuments, type Place } from '../documents.ts'
-import { each, list, map, noEffect, refused, struct, type Shape } from '../shapes.ts'
+import { each, list, map, noEffect, refused, struct, type Shape } from '../schema-builders.ts'
 import type { Fields } from './resource.ts'
 
 /** Reads a kustomization.yaml. Source: https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/ */

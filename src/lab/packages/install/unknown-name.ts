@@ -1,4 +1,4 @@
-import { findClosestName } from '../../../lib/spelling.ts'
+import { findClosestName } from '../../../lib/closest-name.ts'
 
 /** Modules whose package has another name. */
 const PACKAGE_OF: ReadonlyMap<string, string> = new Map([

@@ -6,7 +6,7 @@ import { IN_MEMORY, KEEP, listRoute, SOURCE_VARIABLE, type Handler } from '../it
 import { PACKAGES } from '../packages.ts'
 import { addPythonService, HEALTH_ROUTE } from '../python-service.ts'
 import type { Broker } from './brokers.ts'
-import { connectObservability } from './observe.ts'
+import { connectObservability } from './observability.ts'
 
 const STANDARD = ['import asyncio', 'import json', 'import logging', 'import os']
 

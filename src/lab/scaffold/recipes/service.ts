@@ -10,7 +10,7 @@ import {
 import { createRoute, IN_MEMORY, ITEM_MODEL, listRoute, postItem } from '../items.ts'
 import { PACKAGES } from '../packages.ts'
 import { addPythonService, HEALTH_ROUTE } from '../python-service.ts'
-import { connectObservability } from './observe.ts'
+import { connectObservability } from './observability.ts'
 
 const main = (name: string): string => `"""The ${name} service creates and lists items."""
 

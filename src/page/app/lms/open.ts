@@ -7,7 +7,7 @@ import type { ProgressStore } from '../../stores/progress.ts'
 import { syncProgressToPlatform, toPlatformProblem, type Follower, type FollowPorts } from './report-progress.ts'
 import { memoryDatabase } from './hosted/memory-database.ts'
 import { remoteSession } from './hosted/remote-session.ts'
-import { startDirectSession } from './own-session.ts'
+import { startDirectSession } from './direct-session.ts'
 import type { Session } from './session.ts'
 
 /** `tabs` must be a channel of its own: a channel does not hear its own messages, such as that a draft was saved. */

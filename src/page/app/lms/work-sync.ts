@@ -1,7 +1,7 @@
 import * as z from 'zod/mini'
 import { applyEdits, computeFileEdits, type FileEdits, type Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { detectVariant } from '../../../contract/drawn-values.ts'
+import { detectVariant } from '../../../contract/lesson-variants.ts'
 import { loadDraft } from '../../stores/persist/autosave.ts'
 import { replaceDraft } from '../../stores/persist/replace-draft.ts'
 import type { Draft } from '../../stores/persist/types.ts'

@@ -23,6 +23,6 @@ async function install(): Promise<void> {
   const isReturning = serviceWorker.controller !== null
   await serviceWorker.register('./service-worker.js')
   const { active } = await serviceWorker.ready
-  const { cacheLoadedFiles } = await import('./keep-loaded.ts')
+  const { cacheLoadedFiles } = await import('./cache-loaded-files.ts')
   cacheLoadedFiles(active, isReturning)
 }

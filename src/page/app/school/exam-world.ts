@@ -1,5 +1,5 @@
 import type { RequestHandler } from 'msw'
-import type { OutsideWorld } from '../../../contract/world.ts'
+import type { OutsideWorld } from '../../../contract/outside-world.ts'
 import * as faultlineWorld from '../../../course/lesson/world-kit.ts'
 import { outsideWorld } from '../../../course/lesson/world.ts'
 

@@ -6,7 +6,7 @@ import type { StorePorts } from '../../stores/ports.ts'
 import type { ProgressStore } from '../../stores/progress.ts'
 import { SchoolError } from '../../stores/school/client.ts'
 import type { SchoolWorkState } from '../../stores/school/work.ts'
-import type { Exchange } from './exchange.ts'
+import type { Exchange } from './work-exchange.ts'
 
 /** In ms: how long a change waits for more, and the least time from one round of saves to the next. */
 const PAUSE = 2000

@@ -1,4 +1,4 @@
-import { detectVariant } from '../../../contract/drawn-values.ts'
+import { detectVariant } from '../../../contract/lesson-variants.ts'
 import type { VariantStorage } from '../../stores/persist/types.ts'
 import type { WorkPorts, WorkSync } from '../lms/work-sync.ts'
 

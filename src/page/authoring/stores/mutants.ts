@@ -1,5 +1,5 @@
 import { pendingMutantYaml, freeMutantName, MUTANT_YAML, mutantEdits } from '../../../authoring/editing/mutant-files.ts'
-import { getFirstCheckName } from '../../../authoring/editing/view.ts'
+import { getFirstCheckName } from '../../../authoring/editing/editor-files.ts'
 import type { Survivor } from './mutations.ts'
 import { focusOn } from './navigate.ts'
 import type { OpenDraft } from './open-draft.ts'

@@ -9,7 +9,7 @@ import { buildStarterFiles } from '../../../contract/milestones.ts'
 import { overlay } from '../../../course/lesson/overlay.ts'
 import { listErrorMessages } from './proof.ts'
 import type { Prover } from './prover.ts'
-import type { ParsedDraft } from './reading.ts'
+import type { ParsedDraft } from './read-draft.ts'
 
 const MUTATOR = {
   '.mutator/error_paths.py': errorPaths,

@@ -1,4 +1,4 @@
-import { isSameFocus, placeInView, type Focus } from '../../../authoring/editing/view.ts'
+import { isSameFocus, placeInView, type Focus } from '../../../authoring/editing/editor-files.ts'
 import { filesUnder } from '../../../course/lesson/overlay.ts'
 import type { OpenDraft } from './open-draft.ts'
 

@@ -1,4 +1,4 @@
-import { pickPackageLock } from '../../../authoring/editing/view.ts'
+import { pickPackageLock } from '../../../authoring/editing/editor-files.ts'
 import type { Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../../contract/packages.ts'

@@ -1,6 +1,12 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { prefixPaths } from '../../../authoring/editing/draft.ts'
-import { applyFirstDraw, isSameFocus, placeInView, buildRunFiles, type Focus } from '../../../authoring/editing/view.ts'
+import {
+  applyFirstDraw,
+  isSameFocus,
+  placeInView,
+  buildRunFiles,
+  type Focus,
+} from '../../../authoring/editing/editor-files.ts'
 import { applyEdits, computeFileEdits, selectTextFiles, type FileEdits, type Files } from '../../../contract/files.ts'
 import { selectPytestFiles } from '../../../contract/folder.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
@@ -21,7 +27,7 @@ import type { Library } from './library.ts'
 import { createMutations } from './mutations.ts'
 import { createProof, type Proof } from './proof.ts'
 import { Prover } from './prover.ts'
-import { readDraft, type ParsedDraft } from './reading.ts'
+import { readDraft, type ParsedDraft } from './read-draft.ts'
 import { showFiles } from './shown-files.ts'
 
 export interface DraftState {

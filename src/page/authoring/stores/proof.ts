@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { checkLesson, type CheckOptions } from '../../../authoring/check-lesson.ts'
-import { editsAfterReport, withoutRemovedChecks } from '../../../authoring/editing/bookkeeping.ts'
+import { editsAfterReport, withoutRemovedChecks } from '../../../authoring/editing/sync-with-checks.ts'
 import { draftToFolder } from '../../../authoring/editing/draft.ts'
 import { followsResults } from '../../../authoring/editing/mutant-files.ts'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
@@ -15,7 +15,7 @@ import { prepareWithheldChecks } from '../../../course/lesson/untrusted/withheld
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { Timers } from '../../stores/ports.ts'
 import type { Prover } from './prover.ts'
-import type { ParsedDraft } from './reading.ts'
+import type { ParsedDraft } from './read-draft.ts'
 
 /** A line of the table of `faultline check`. A lesson with several draws has one for each. */
 export type Row = Omit<VariantReport, 'kind'> & { kind: VariantReport['kind'] | 'withheld' }

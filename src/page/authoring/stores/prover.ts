@@ -1,10 +1,10 @@
-import { pickPackageLock } from '../../../authoring/editing/view.ts'
+import { pickPackageLock } from '../../../authoring/editing/editor-files.ts'
 import { CheckMemory } from '../../../authoring/incremental-checks.ts'
 import type { LessonHost } from '../../../authoring/lesson-host.ts'
 import { getFileText, type FileEdits } from '../../../contract/files.ts'
 import type { SandboxRuntime } from '../../../contract/runtime.ts'
 import type { StorePorts } from '../../stores/index.ts'
-import type { ParsedDraft } from './reading.ts'
+import type { ParsedDraft } from './read-draft.ts'
 
 /** A sandbox that has had nothing to do for this long (ms) gives its memory back. */
 const IDLE_MS = 120_000

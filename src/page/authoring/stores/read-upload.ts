@@ -1,4 +1,4 @@
-import { isOfLesson, extractLessonFolder } from '../../../authoring/sharing/on-disk.ts'
+import { isOfLesson, extractLessonFolder } from '../../../authoring/sharing/import-export-folder.ts'
 import { toFileContent, type Files } from '../../../contract/files.ts'
 import { LESSON_LIMITS, type LessonFolder } from '../../../contract/lesson-folder.ts'
 import { plural } from '../../../lib/plural.ts'

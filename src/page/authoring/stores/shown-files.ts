@@ -5,7 +5,7 @@ import {
   toDraftEdits,
   type Focus,
   type BaseLayers,
-} from '../../../authoring/editing/view.ts'
+} from '../../../authoring/editing/editor-files.ts'
 import { computeFileEdits, type FileEdits, type Files } from '../../../contract/files.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
 import { createWorkspace, type Loss, type WorkspaceStore } from '../../stores/workspace.ts'

@@ -27,7 +27,7 @@ export function EditorPage() {
   // The panels offer the saved requests and faults, so they are drawn again when the frontmatter changes.
   useDraftState(({ reading }) => JSON.stringify(reading.settled))
   useEffect(() => {
-    const helping = import('./help-editor.ts').then(
+    const helping = import('./editor-help.ts').then(
       ({ attachEditorHelp }) => attachEditorHelp(draft, cards, toast),
       // The editor itself says that it did not load.
       () => () => {},

@@ -1,7 +1,7 @@
 import { ChevronDown, Plus, Trash2 } from 'lucide-react'
 import { useState } from 'react'
 import { useStore } from 'zustand/react'
-import { toLessonPath, type Focus } from '../../../authoring/editing/view.ts'
+import { toLessonPath, type Focus } from '../../../authoring/editing/editor-files.ts'
 import { foldersUnder } from '../../../course/lesson/overlay.ts'
 import { canEdit, useWorkspace } from '../../stores/index.ts'
 import { Button, IconButton, Menu, plainToast, type MenuEntry } from '../../ui/design/index.ts'

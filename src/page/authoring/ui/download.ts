@@ -1,5 +1,5 @@
 import { draftToFolder } from '../../../authoring/editing/draft.ts'
-import { wrapInCourse } from '../../../authoring/sharing/on-disk.ts'
+import { wrapInCourse } from '../../../authoring/sharing/import-export-folder.ts'
 import type { Files } from '../../../contract/files.ts'
 import { shortName } from '../../../course/lesson/lesson-names.ts'
 import { saveAs } from '../../ui/design/index.ts'

@@ -1,5 +1,5 @@
 import { hasProgram } from '../../../contract/lab.ts'
-import { formatLabCall, quotePython } from '../../../lib/python-text.ts'
+import { formatLabCall, quotePython } from '../../../lib/python-codegen.ts'
 import { getFileText, type Files, type Lab, type LabService } from '../contract.ts'
 import type { SentRequest } from './sent-requests.ts'
 

@@ -14,11 +14,11 @@ import {
   pickSkills,
   skillsOfCourse,
   WHOLE_COURSE,
-} from '../../../course/certify/subjects.ts'
+} from '../../../course/certify/titles-and-skills.ts'
 import type { LessonCard } from '../contract.ts'
 import type { LessonProgress, StorePorts } from '../ports.ts'
 import { isComplete, isPassedBefore } from '../progress.ts'
-import { isInherited } from '../second-halves.ts'
+import { isInherited } from '../split-lesson-passes.ts'
 
 /** A certificate that this course offers, and the lessons that it takes. */
 export interface Award extends Pick<Evidence, 'kind' | 'course' | 'title' | 'skills' | 'covers'> {

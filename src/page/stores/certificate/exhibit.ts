@@ -1,7 +1,7 @@
 import { getFileText } from '../../../contract/files.ts'
 import { gradedFiles } from '../../../contract/learner-files.ts'
 import { SITTING_FILE, sittingRecordSchema, type SittingRecord } from '../../../contract/sitting.ts'
-import { detectVariant } from '../../../contract/drawn-values.ts'
+import { detectVariant } from '../../../contract/lesson-variants.ts'
 import type { Work } from '../../../course/certify/self-study/evidence.ts'
 import { getDeployTarget } from '../../../course/sitting/action-text.ts'
 import { isSitting, type Plan } from '../../../course/sitting/plan.ts'

@@ -2,7 +2,7 @@ import { computeFileEdits } from '../files.ts'
 import type { Lesson } from '../contract.ts'
 import type { StorePorts } from '../ports.ts'
 import { getInitialContent, computeLoss, type WorkspaceState, type WorkspaceStore } from '../workspace.ts'
-import { applyJournalSteps, diffDrafts } from './steps.ts'
+import { applyJournalSteps, diffDrafts } from './journal-steps.ts'
 import type { Draft, JournalContent, TabMessage } from './types.ts'
 
 /** How long (ms) an edit waits for the next one before it is saved, and how long at most during steady typing. */

@@ -1,6 +1,6 @@
 import type { LabEvent, Ns, RunRequest, TimedCommand } from '../contract.ts'
 import { applyEdits, type ProjectFiles } from '../files.ts'
-import type { AbandonedRun } from './left-run.ts'
+import type { AbandonedRun } from './abandoned-run.ts'
 
 /** A run and everything that was done to it. Playing it again gives the same log. */
 export interface PastRun {

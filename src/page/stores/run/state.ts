@@ -16,7 +16,7 @@ import type {
 } from '../contract.ts'
 import type { Dial } from '../browse/sockets.ts'
 import type { PastMoment } from './time-travel.ts'
-import type { AbandonedRun } from './left-run.ts'
+import type { AbandonedRun } from './abandoned-run.ts'
 import type { PastRun } from './past-run.ts'
 import type { Fallback, StorePorts } from '../ports.ts'
 import type { BlockedReload, Reload } from './reload-plan.ts'

@@ -1,6 +1,6 @@
 import { countAt } from '../../../views/reducers/binary-search.ts'
 import type { LabEvent, Ns, TravelTarget } from '../contract.ts'
-import type { AbandonedRun } from './left-run.ts'
+import type { AbandonedRun } from './abandoned-run.ts'
 import { extractCommands } from './past-run.ts'
 import type { UiState } from '../ui.ts'
 

@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Lesson, LessonCard } from '../../../contract/lesson.ts'
 import type { ShownLesson } from '../../../contract/school-lessons.ts'
 import type { Account, ErrorResponseBody, SignInResponse } from '../../../contract/school.ts'
-import type { OutsideWorld } from '../../../contract/world.ts'
+import type { OutsideWorld } from '../../../contract/outside-world.ts'
 
 /** A request that failed, in words for the user. `status` is 0 if the school could not be reached. */
 export class SchoolError extends Error {

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react'
 import { Link } from 'wouter'
 import { MAX_HOLDER_NAME_LENGTH } from '../../../course/certify/self-study/evidence.ts'
-import { VERIFY_PATH, type CertificateFields } from '../../../course/certify/self-study/face.ts'
+import { VERIFY_PATH, type CertificateFields } from '../../../course/certify/self-study/certificate-sheet.ts'
 import {
   formatLocalDay,
   chooseAwardEdition,

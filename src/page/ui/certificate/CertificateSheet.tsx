@@ -1,7 +1,11 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
 import css from '../../../course/certify/certificate.css?inline'
 import { formatColourVariables } from '../../../course/certify/html-page.ts'
-import { COLOURS, buildSelfStudySheet, type CertificateFields } from '../../../course/certify/self-study/face.ts'
+import {
+  COLOURS,
+  buildSelfStudySheet,
+  type CertificateFields,
+} from '../../../course/certify/self-study/certificate-sheet.ts'
 import { fitText, sheetHtml } from '../../../course/certify/sheet.ts'
 import styles from './CertificateSheet.module.css'
 

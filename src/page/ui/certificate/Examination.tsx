@@ -1,6 +1,6 @@
 import { useStore } from 'zustand/react'
 import type { Evidence } from '../../../course/certify/self-study/evidence.ts'
-import { estimateText, pointsText } from '../../../course/certify/self-study/face.ts'
+import { estimateText, pointsText } from '../../../course/certify/self-study/certificate-sheet.ts'
 import { longDate } from '../../../course/certify/wording.ts'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
 import { countText } from '../../../views/reducers/units.ts'

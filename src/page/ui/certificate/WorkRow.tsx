@@ -1,6 +1,6 @@
 import { Loader } from 'lucide-react'
 import { useState } from 'react'
-import { pointsText } from '../../../course/certify/self-study/face.ts'
+import { pointsText } from '../../../course/certify/self-study/certificate-sheet.ts'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
 import type { RegradeResult } from '../../stores/certificate/regrade.ts'
 import type { Row } from '../../stores/certificate/verification.ts'

@@ -1,5 +1,5 @@
 import { Crosshair } from 'lucide-react'
-import type { Prediction } from '../../../contract/steps.ts'
+import type { Prediction } from '../../../contract/lesson-steps.ts'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
 import { logKey, useLessonStores } from '../../stores/index.ts'
 import type { TrialLog } from '../../stores/trial-run.ts'

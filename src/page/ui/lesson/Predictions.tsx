@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type RefObject } from 'react'
 import { createPortal } from 'react-dom'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useLesson, useLessonStores, type LessonStores } from '../../stores/index.ts'
-import type { Prediction } from '../../../contract/steps.ts'
+import type { Prediction } from '../../../contract/lesson-steps.ts'
 import { metConditions } from '../../../views/reducers/index.ts'
 import { PredictionResult, type Result } from './PredictionResult.tsx'
 

@@ -9,7 +9,7 @@ import { LessonText } from './LessonText.tsx'
 import { PANE_ATTRIBUTE } from '../workbench/panes.ts'
 import type { Guess } from './Predictions.tsx'
 import { followProseLink } from './prose-links.ts'
-import { followStep } from '../workbench/write-or-watch.ts'
+import { followStep } from '../workbench/layout-mode.ts'
 
 const StepTicks = lazy(() => import('./StepTicks.tsx'))
 const ShowCodeButtons = lazy(() => import('./ShowCodeButtons.tsx'))
@@ -50,7 +50,9 @@ export function Prose() {
     // Only the first answer to a question counts. The click has not opened it yet.
     const wrong = event.target.closest('.callout:not(:has(> .choice[open])) > .choice:not([data-right]) > summary')
     if (wrong !== null)
-      void import('./questions.ts').then(({ recordMissedQuestion }) => recordMissedQuestion(app, lesson.id, wrong))
+      void import('./missed-questions.ts').then(({ recordMissedQuestion }) =>
+        recordMissedQuestion(app, lesson.id, wrong),
+      )
     const link = event.target.closest('a')
     const { predict, choice } = link?.dataset ?? {}
     if (link?.matches('[data-request], [data-fault], [data-panel], [data-kubectl]')) followStep(link, app, stores)

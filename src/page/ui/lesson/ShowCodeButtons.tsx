@@ -1,7 +1,7 @@
 import { useEffect, useState, type RefObject } from 'react'
 import { createPortal } from 'react-dom'
 import { useLesson, useUi } from '../../stores/index.ts'
-import { layoutOfStep, useLayout } from '../workbench/write-or-watch.ts'
+import { layoutOfStep, useLayout } from '../workbench/layout-mode.ts'
 import styles from './ShowCodeButtons.module.css'
 
 /** [U25] While the code is hidden, each exercise that is about writing has a button that shows it. */

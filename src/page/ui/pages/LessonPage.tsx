@@ -1,6 +1,6 @@
 import { lazy, Suspense, useEffect, type ReactNode } from 'react'
 import { pageTimers, useLesson, useLessonStores } from '../../stores/index.ts'
-import { watchAttention } from '../common/attention.ts'
+import { watchAttention } from '../common/detect-unattended.ts'
 import { useNoteWork } from '../backup/use-note-work.ts'
 import { LessonCommands } from '../lab-page/commands/LessonCommands.tsx'
 import { useHeadingOfAddress } from '../early/use-heading-of-address.ts'

@@ -17,7 +17,7 @@ import { Mark, isTabKeyboardFocused, Tabs, type Meaning, type TabItem } from '..
 import { sentRequests } from './http/history.ts'
 import { whenIdle } from '../common/idle.ts'
 import { EnlargeButton } from '../workbench/EnlargeButton.tsx'
-import { useIsIntroduced } from '../workbench/introduced.ts'
+import { useIsIntroduced } from '../workbench/introduced-controls.ts'
 import { useIsTouch } from '../common/use-media-query.ts'
 import { HttpPanel } from './http/HttpPanel.tsx'
 import { InTurn } from '../workbench/time/InTurn.tsx'

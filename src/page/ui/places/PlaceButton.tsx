@@ -2,7 +2,7 @@ import { Server } from 'lucide-react'
 import { useLessonStores, useRun } from '../../stores/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Tooltip } from '../design/index.ts'
-import { useIsIntroduced } from '../workbench/introduced.ts'
+import { useIsIntroduced } from '../workbench/introduced-controls.ts'
 import { placeText, usePlace } from './use-place.ts'
 import styles from './PlaceButton.module.css'
 

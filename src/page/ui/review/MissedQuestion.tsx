@@ -3,7 +3,7 @@ import { useAppStores } from '../../stores/index.ts'
 import type { Grade, Item } from '../../stores/review/history.ts'
 import { Sections } from '../lesson/LessonText.tsx'
 import prose from '../lesson/Prose.module.css'
-import { extractQuestionHtml } from '../lesson/questions.ts'
+import { extractQuestionHtml } from '../lesson/missed-questions.ts'
 import { Loaded } from './Loaded.tsx'
 import styles from './Review.module.css'
 

@@ -9,7 +9,7 @@ import { DAILY_MINUTES, MINUTES, type Plan } from '../../stores/review/schedule.
 import { useTitle } from '../common/use-title.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Button } from '../design/Button.tsx'
-import { extractQuestionHtml } from '../lesson/questions.ts'
+import { extractQuestionHtml } from '../lesson/missed-questions.ts'
 import { Loaded } from './Loaded.tsx'
 import { MissedQuestion } from './MissedQuestion.tsx'
 import { PullRequest } from './PullRequest.tsx'

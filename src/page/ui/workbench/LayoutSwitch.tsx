@@ -1,7 +1,7 @@
 import { Pin } from 'lucide-react'
 import { useAppStores, useLessonStores, useSettings } from '../../stores/index.ts'
 import { IconButton, Tooltip } from '../design/index.ts'
-import { chooseLayout, releaseLayout, useLayout } from './write-or-watch.ts'
+import { chooseLayout, releaseLayout, useLayout } from './layout-mode.ts'
 import styles from './LayoutSwitch.module.css'
 
 const CHOICES = [

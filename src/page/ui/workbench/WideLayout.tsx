@@ -19,7 +19,7 @@ import { fitsInStrip, mapSize } from './map-size.ts'
 import { PANE_ATTRIBUTE } from './panes.ts'
 import { Split, type Side } from './Split.tsx'
 import { useWindowSize } from '../common/use-window-size.ts'
-import { chooseLayout, useLayout } from './write-or-watch.ts'
+import { chooseLayout, useLayout } from './layout-mode.ts'
 import styles from './WideLayout.module.css'
 import { useParts } from './parts.ts'
 

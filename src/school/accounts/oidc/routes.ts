@@ -7,7 +7,7 @@ import { MINUTE } from '../../limits.ts'
 import type { School } from '../../school.ts'
 import { hashOf, newSecret } from '../../secrets.ts'
 import { isShortField, signIn } from '../sessions.ts'
-import { removeSignInMethod } from '../ways-in.ts'
+import { removeSignInMethod } from '../sign-in-methods.ts'
 import { authorisationUrl, CALLBACK, exchangeCodeForIdentity, describeOidcError, type Identity } from './client.ts'
 import { accountLinkedTo, joinWithIdentity, linkIdentity } from './identities.ts'
 

@@ -28,7 +28,7 @@ import { armCleaning, clean } from './log/cleaning.ts'
 import { handleForwarded, handleFrame } from './routes.ts'
 import type { Broker, Kafka } from './state.ts'
 import { transactionTimedOut } from './txn/end.ts'
-import { onMarkerRequest, onMarkersWritten, retryTxnMarkers } from './txn/marking.ts'
+import { onMarkerRequest, onMarkersWritten, retryTxnMarkers } from './txn/markers.ts'
 import type { BusMessage } from '../../../contract/bus.ts'
 
 /** The purposes of the broker's timers. */

@@ -10,7 +10,7 @@ import {
 } from '../../http/call.ts'
 import { openRequests, serve } from '../../http/serve.ts'
 import type { MessageBroker } from '../../message-broker.ts'
-import { answer, answerLater, callOperation } from './answer.ts'
+import { answer, answerLater, callOperation } from './dispatch.ts'
 import { newState } from './dynamodb/state.ts'
 import { warnIneffectiveFault } from './faults.ts'
 import { parseInitCalls } from './init-scripts.ts'
@@ -26,7 +26,7 @@ import { becameVisible, type VisibleDue } from './sqs/messages.ts'
 import { removeReceiver, serveReceivers, onLongPollTimeout, type WaitDue } from './sqs/receive.ts'
 import type { Aws } from './state.ts'
 import { scheduleStreamReads, readDue, recordsEnded, type ReadDue } from './streams/poll.ts'
-import { expire, planExpiry, type ExpiryDue } from './tables.ts'
+import { expire, planExpiry, type ExpiryDue } from './dynamodb-service.ts'
 
 type Due = VisibleDue | WaitDue | WindowDue | PauseDue | ReadDue | ExpiryDue | DeliveryDue | CallTimeout
 

@@ -1,5 +1,5 @@
 import { awsServices, type AwsCall, type AwsService } from '../../../contract/aws.ts'
-import { dryRunCommand } from '../../../shell/rehearsal.ts'
+import { dryRunCommand } from '../../../shell/dry-run.ts'
 import { Disk } from '../../../shell/system/disk.ts'
 import { readShorthand } from './shorthand.ts'
 import { limitationText } from '../../../shell/system/errors.ts'

@@ -15,7 +15,7 @@ import { randomUuid } from '../../uuid.ts'
 import { takeToken } from './token-bucket.ts'
 import { changeConcurrency } from './concurrency.ts'
 import { onDeliveryResult } from './destinations.ts'
-import { selectEnvironments } from './environments-of.ts'
+import { selectEnvironments } from './select-environments.ts'
 import {
   eventDue,
   eventEnded,
@@ -27,13 +27,13 @@ import {
   type EventDue,
 } from './events.ts'
 import { emptyFleet, FULL, type Throttled } from './fleet.ts'
-import { onModelledTimer, type ModelledDue } from './modelled.ts'
+import { onModelledTimer, type ModelledDue } from './modelled-environments.ts'
 import { acceptedResponse, invokeResponse, MAX_BODY_BYTES, readInvoke, throttledResponse } from './requests.ts'
 import { onRuntimeData, onRuntimeConnected, newRuntimes } from './runtime-api.ts'
 import { toExitUpdate } from './runtime.ts'
 import type { Delivery, Disk, Invocation, State } from './state.ts'
 import { logThrottled } from './log-throttled.ts'
-import { buildUrlResponse, isFunctionUrlRequest, getOriginHeader, readUrl } from './url.ts'
+import { buildUrlResponse, isFunctionUrlRequest, getOriginHeader, readUrl } from './function-url.ts'
 import {
   assign,
   onEnvironmentUpdate,

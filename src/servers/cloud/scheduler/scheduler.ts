@@ -1,5 +1,5 @@
 import { SOURCE_HEADER } from '../../../contract/functions.ts'
-import type { FunctionSchedule } from '../../../contract/schedule.ts'
+import type { FunctionSchedule } from '../../../contract/function-schedule.ts'
 import { nextTime, readTimes } from '../../../lab/sam/schedule-times.ts'
 import { msToNs } from '../../../lib/time.ts'
 import { isoSecond } from '../../../lib/calendar.ts'

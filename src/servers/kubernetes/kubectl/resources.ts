@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../contract/kubernetes.ts'
 import type { Cluster } from '../state.ts'
 import { list } from '../store.ts'
-import { deriveEndpoints, deriveEvents, type Endpoints, type EventObject } from './derived.ts'
+import { deriveEndpoints, deriveEvents, type Endpoints, type EventObject } from './derived-objects.ts'
 import { Failure, quoted, serverFailure } from './failure.ts'
 
 /** Whatever `kubectl get` can show. */

@@ -10,7 +10,7 @@ import {
   type CompletedCall,
 } from '../../http/call.ts'
 import { openRequests, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
-import { readServerConfig } from '../../own-config.ts'
+import { readServerConfig } from '../../read-config.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
 import { answerApi } from './api.ts'
 import { onDeliveryResult, retry, type RetryDue } from './deliver.ts'

@@ -1,5 +1,5 @@
 import { collectorPorts, readCollector } from '../../../lab/collector/collector.ts'
-import { MAX_EXPORT_BYTES } from '../../../protocols/otlp/unpack.ts'
+import { MAX_EXPORT_BYTES } from '../../../protocols/otlp/decompress.ts'
 import {
   callAnswered,
   callClosed,
@@ -11,7 +11,7 @@ import {
 import { openRequests, respondLater, serve, type ServedRequest, type ServedResponse } from '../../http/serve.ts'
 import { respondGrpcLater, serveGrpc } from '../otlp-grpc.ts'
 import { receive, receiveGrpc, type ExportHandler } from '../otlp-receiver.ts'
-import { readServerConfig } from '../../own-config.ts'
+import { readServerConfig } from '../../read-config.ts'
 import { ServerExit, type ServerIo, type SimulatedServer } from '../../server.ts'
 import { resumeExports, send, onExportResult, renderScrapePage, storedExports } from './exporters.ts'
 import { log } from './log.ts'

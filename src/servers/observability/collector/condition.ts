@@ -1,4 +1,4 @@
-import type { Comparison, Condition, Literal, Operand } from '../../../contract/collector.ts'
+import type { Comparison, Condition, Literal, Operand } from '../../../contract/otel-collector.ts'
 import { ENUMERATIONS } from '../../../protocols/otlp/messages.ts'
 import {
   findAttribute,

@@ -1,5 +1,5 @@
 import { gzipSync } from 'fflate'
-import type { CollectorExporter } from '../../../contract/collector.ts'
+import type { CollectorExporter } from '../../../contract/otel-collector.ts'
 import { SERVER_LIMITS } from '../../../contract/limits.ts'
 import { MS, msToNs, SECOND } from '../../../lib/time.ts'
 import { formatExposition, toPrometheusSeries, type Translation } from '../../../protocols/otlp/prometheus.ts'

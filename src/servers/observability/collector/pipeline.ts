@@ -1,4 +1,4 @@
-import type { CollectorProcessor } from '../../../contract/collector.ts'
+import type { CollectorProcessor } from '../../../contract/otel-collector.ts'
 import { msToNs } from '../../../lib/time.ts'
 import { groupBy } from '../../../lib/group-by.ts'
 import { countRecords, type Item, type Signal } from '../../../protocols/otlp/telemetry.ts'

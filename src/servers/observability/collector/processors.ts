@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js'
-import type { AttributeAction, CollectorProcessor, Literal } from '../../../contract/collector.ts'
+import type { AttributeAction, CollectorProcessor, Literal } from '../../../contract/otel-collector.ts'
 import { toHex } from '../../../lib/bytes.ts'
 import {
   findAttribute,

@@ -1,4 +1,4 @@
-import type { CollectorConfig } from '../../../contract/collector.ts'
+import type { CollectorConfig } from '../../../contract/otel-collector.ts'
 import type { Item, Signal } from '../../../protocols/otlp/telemetry.ts'
 import type { Series } from '../../../protocols/otlp/prometheus.ts'
 import type { Explained } from '../../explain-once.ts'

@@ -1,4 +1,4 @@
-import type { SamplingPolicy } from '../../../contract/collector.ts'
+import type { SamplingPolicy } from '../../../contract/otel-collector.ts'
 import { findAttribute, formatAnyValue, type Item } from '../../../protocols/otlp/telemetry.ts'
 import { compile } from '../../../protocols/re2/regexp.ts'
 import { isSampled } from './processors.ts'

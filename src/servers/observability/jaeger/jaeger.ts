@@ -6,7 +6,7 @@ import {
   type ServedRequest,
   type ServedResponse,
 } from '../../http/serve.ts'
-import { MAX_EXPORT_BYTES } from '../../../protocols/otlp/unpack.ts'
+import { MAX_EXPORT_BYTES } from '../../../protocols/otlp/decompress.ts'
 import { serveGrpc } from '../otlp-grpc.ts'
 import { GRPC_PORT, OTLP_PORT, receive, receiveGrpc } from '../otlp-receiver.ts'
 import type { ServerIo, SimulatedServer } from '../../server.ts'

@@ -1,4 +1,4 @@
-import { isAlerting, getRuleName, type Rule } from '../../../contract/rules.ts'
+import { isAlerting, getRuleName, type Rule } from '../../../contract/prometheus-rules.ts'
 import { formatFloat } from '../../../protocols/rules/template/floats.ts'
 import {
   listActiveAlerts,

@@ -1,5 +1,5 @@
 import type { PrometheusConfig } from '../../../contract/prometheus.ts'
-import { getRuleGroupKey, getRuleName, type Rule, type RuleGroup } from '../../../contract/rules.ts'
+import { getRuleGroupKey, getRuleName, type Rule, type RuleGroup } from '../../../contract/prometheus-rules.ts'
 import { Store } from '../../../protocols/promql/store.ts'
 import { newGroupState, newRuleState, type GroupState } from '../../../protocols/rules/state.ts'
 import type { ServerIo } from '../../server.ts'

@@ -1,5 +1,5 @@
 import { formatThousands, SERVER_LIMITS } from '../../../contract/limits.ts'
-import { seriesLine, timeLine, valueLine } from '../../../contract/samples.ts'
+import { seriesLine, timeLine, valueLine } from '../../../contract/prometheus-samples.ts'
 import { isEnd, Store } from '../../../protocols/promql/store.ts'
 import { explainOnce } from '../../explain-once.ts'
 import type { ServerIo } from '../../server.ts'

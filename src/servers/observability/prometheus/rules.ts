@@ -1,4 +1,4 @@
-import { getRuleName } from '../../../contract/rules.ts'
+import { getRuleName } from '../../../contract/prometheus-rules.ts'
 import { msToNs } from '../../../lib/time.ts'
 import { formatDecimal } from '../../../protocols/promql/literals.ts'
 import { Store } from '../../../protocols/promql/store.ts'

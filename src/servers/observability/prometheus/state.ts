@@ -4,7 +4,7 @@ import type {
   ScrapeTarget,
   TargetDiscovery,
 } from '../../../contract/prometheus.ts'
-import type { RuleGroup } from '../../../contract/rules.ts'
+import type { RuleGroup } from '../../../contract/prometheus-rules.ts'
 import type { StoredSeries } from '../../../protocols/promql/store.ts'
 import type { GroupState } from '../../../protocols/rules/state.ts'
 import type { HttpDecoder } from '../../../protocols/http/decoder.ts'

@@ -1,5 +1,5 @@
 import type { ModelField } from '../../../contract/model-card.ts'
-import type { TensorSample } from '../../../contract/models.ts'
+import type { TensorSample } from '../../../contract/model-events.ts'
 import { countTensorColumns } from './predictions.ts'
 
 /** What one row of a run has under one name: a field of the model's card, or else a tensor. */

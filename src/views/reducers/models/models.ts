@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../../contract/events.ts'
 import type { ModelCard, ModelField } from '../../../contract/model-card.ts'
-import type { TensorSample } from '../../../contract/models.ts'
+import type { TensorSample } from '../../../contract/model-events.ts'
 import type { Ns } from '../../../lib/time.ts'
 import { firstFrom } from '../binary-search.ts'
 import type { TracesView } from '../traces/model.ts'

@@ -1,5 +1,5 @@
 import type { LabEvent, WorkedOn } from '../../../contract/events.ts'
-import type { TensorSample } from '../../../contract/models.ts'
+import type { TensorSample } from '../../../contract/model-events.ts'
 import { findWorkedOnExchange } from '../parent-request.ts'
 import type { Span, TracesView } from '../traces/model.ts'
 import type { ModelRun } from './runs.ts'

@@ -2,13 +2,13 @@ import { isBrokerFault, isProcessFault } from '../../../contract/fault-targets.t
 import { MS, type Ns } from '../../../lib/time.ts'
 import { faultText } from '../describe.ts'
 import { affectsProcess, affectsLink, type FaultsView } from '../faults.ts'
-import { statusText } from '../status.ts'
+import { statusText } from '../response-status.ts'
 import { blockedAt, type TimelineView } from '../timeline.ts'
 import { clockText, durationText, whoText } from '../units.ts'
 import { isOver, outcomeAt, type Span, type TracesView } from './model.ts'
 import { explainLockWait, explainStatementTime } from './statement-cause.ts'
-import { listChildSpans, criticalPath, lockWait, workedUntil, type PathSegment, type Stretch } from './time.ts'
-import type { SentencePart } from './word.ts'
+import { listChildSpans, criticalPath, lockWait, workedUntil, type PathSegment, type Stretch } from './span-timing.ts'
+import type { SentencePart } from './sentence-part.ts'
 
 /** The data from which an explanation is made. */
 export interface RootCauseContext {

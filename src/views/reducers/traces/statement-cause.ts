@@ -3,8 +3,8 @@ import type { Ns } from '../../../lib/time.ts'
 import { countText, durationText } from '../units.ts'
 import { isOver, type Span, type TracesView } from './model.ts'
 import { fingerprintStatement } from './statement-summary.ts'
-import { listChildSpans, lockWait, type PathSegment } from './time.ts'
-import type { SentencePart } from './word.ts'
+import { listChildSpans, lockWait, type PathSegment } from './span-timing.ts'
+import type { SentencePart } from './sentence-part.ts'
 
 /** From this many reads of one shape in a request on, a loop is the likely reason. */
 const REPEATS = 5

@@ -4,7 +4,7 @@ import { recordConnectionExchange, closeAllInbound, parseTraceId } from '../pare
 import { reducer } from '../reducer.ts'
 import { describeAbandonedConnect } from '../topology.ts'
 import { withSeconds } from '../units.ts'
-import { addExportedSpans } from './exported.ts'
+import { addExportedSpans } from './exported-spans.ts'
 import { applyBusEvent } from './messages.ts'
 import type { Span, TracesView } from './model.ts'
 import { reviseAssumed, applyDatabaseEvent, applyRoundTrips } from './statements.ts'

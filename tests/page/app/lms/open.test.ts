@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { openPlatform as open } from '../../../../src/page/app/lms/open.ts'
-import { startDirectSession } from '../../../../src/page/app/lms/own-session.ts'
+import { startDirectSession } from '../../../../src/page/app/lms/direct-session.ts'
 
 const openPlatform = (kind: string, course: string) => open(() => startDirectSession(kind), course)
 

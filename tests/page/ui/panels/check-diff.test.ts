@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseComparison } from '../../../../src/page/ui/panels/checks/comparison.ts'
 import { jsonDiff } from '../../../../src/page/ui/panels/checks/json-diff.ts'
-import { formatJsonLine, readLiteral } from '../../../../src/page/ui/panels/checks/literals.ts'
+import { formatJsonLine, readLiteral } from '../../../../src/page/ui/panels/checks/parse-literals.ts'
 
 /** Returns the shortened message, then the lines that differ. */
 function shown(message: string, body = ''): string[] | null {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { summariseChecks } from '../../../../src/page/stores/index.ts'
-import { groupFailuresByReason } from '../../../../src/page/ui/panels/checks/by-reason.ts'
+import { groupFailuresByReason } from '../../../../src/page/ui/panels/checks/group-failures.ts'
 import { findCodeReferences } from '../../../../src/page/ui/panels/parts/code-references.ts'
 import { checkResult } from '../fake-runtime.ts'
 

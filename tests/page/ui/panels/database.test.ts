@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import type { DatabaseContents, Row, Table } from '../../../../src/contract/inspection.ts'
+import type { DatabaseContents, Row, Table } from '../../../../src/contract/table-inspection.ts'
 import { runPsqlCommands, withHint } from '../../../../src/page/ui/panels/database/psql.ts'
 import { nextReading, NO_READING, rowKey, tableKey } from '../../../../src/page/ui/panels/database/readings.ts'
 

@@ -25,7 +25,7 @@ import {
   withContentType,
 } from '../../../../src/page/ui/panels/http/headers.ts'
 import { getRequestOutcome, sentRequests } from '../../../../src/page/ui/panels/http/history.ts'
-import { prettyPrintJson } from '../../../../src/page/ui/panels/http/pretty.ts'
+import { prettyPrintJson } from '../../../../src/page/ui/panels/http/pretty-json.ts'
 import { whyRefused } from '../../../../src/page/ui/panels/http/why-refused.ts'
 import { script } from '../../../views/reducers/events.ts'
 

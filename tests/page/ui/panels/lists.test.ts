@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { growingFilter, logs, settledEntries } from '../../../../src/views/reducers/index.ts'
-import { isPlain, countWrappedLines, wrapLine } from '../../../../src/page/ui/panels/logs/ruler.tsx'
+import { isPlain, countWrappedLines, wrapLine } from '../../../../src/page/ui/panels/logs/line-wrapping.tsx'
 import { rowsInTurn } from '../../../../src/page/ui/panels/parts/RecycledRows.tsx'
 import { createRowOffsets } from '../../../../src/page/ui/panels/parts/row-offsets.ts'
 import { script } from '../../../views/reducers/events.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { labUrl, explainMissingPort } from '../../../../src/page/ui/panels/preview/address.ts'
-import { rewriteLocationAccess } from '../../../../src/page/ui/panels/preview/location.ts'
+import { rewriteLocationAccess } from '../../../../src/page/ui/panels/preview/rewrite-location.ts'
 import { moduleGraph } from '../../../../src/page/ui/panels/preview/modules.ts'
 import { lab } from './harness/lesson.ts'
 

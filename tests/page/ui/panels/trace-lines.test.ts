@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listChildSpans, isOver, traces, type Span } from '../../../../src/views/reducers/index.ts'
-import { LATEST, flattenSpans, selectVisibleLines } from '../../../../src/page/ui/panels/traces/lines.ts'
+import { LATEST, flattenSpans, selectVisibleLines } from '../../../../src/page/ui/panels/traces/span-lines.ts'
 import { rowAt } from '../../../../src/page/ui/panels/traces/rows.ts'
 import { generateLog } from '../../../views/reducers/generate.ts'
 

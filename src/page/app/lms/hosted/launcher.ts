@@ -1,4 +1,4 @@
-import { startDirectSession } from '../own-session.ts'
+import { startDirectSession } from '../direct-session.ts'
 import { HELLO, WELCOME } from './protocol.ts'
 import { PLATFORM_PAGE, type LauncherSettings } from '../../../../contract/lms-launcher.ts'
 import { SessionServer } from './session-server.ts'

@@ -1,4 +1,4 @@
-import { findClosestName } from '../../../../lib/spelling.ts'
+import { findClosestName } from '../../../../lib/closest-name.ts'
 import type { LessonSearchText } from '../../../stores/contract.ts'
 
 /** A section that contains all words of a search. */

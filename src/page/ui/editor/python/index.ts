@@ -13,7 +13,7 @@ import { computeSessionKey, openSession, type Session } from './session.ts'
 import { yieldingToCheck } from './when-idle.ts'
 import { isHelpful } from './filter-diagnostics.ts'
 import { pauseForChecks } from './pause-for-checks.ts'
-import { isLowMemoryMode } from '../../../stores/frugal.ts'
+import { isLowMemoryMode } from '../../../stores/low-memory-mode.ts'
 
 /** Adds the help of Pyright and Ruff to the editor. Returns a function that removes it. */
 export const startPython = (editor: EditorHandle, stores: LessonStores): (() => void) =>

@@ -1,4 +1,4 @@
-import { findClosestName } from '../../../../lib/spelling.ts'
+import { findClosestName } from '../../../../lib/closest-name.ts'
 import { importEdit, formatImportStatement } from './import-edit.ts'
 import type { Importable } from './importable.ts'
 import type { Diagnostic, Position, TextEdit } from './protocol.ts'

@@ -4,7 +4,7 @@ import { useIsPhone } from '../../common/use-media-query.ts'
 import type { EditorHandle } from '../editor.ts'
 import { diagnosticsStore } from './diagnostics-store.ts'
 import { whenQuiet } from './when-idle.ts'
-import { isLowMemoryMode } from '../../../stores/frugal.ts'
+import { isLowMemoryMode } from '../../../stores/low-memory-mode.ts'
 
 /**
  * How long (ms) after opening a lesson the help loads on its own. Learners who run the lab at once need the whole

@@ -10,7 +10,7 @@ import {
   type Step,
 } from '../../../../views/reducers/index.ts'
 import { Button, IconButton } from '../../design/index.ts'
-import { prettyPrintJson } from '../http/pretty.ts'
+import { prettyPrintJson } from '../http/pretty-json.ts'
 import { formatMessageLocation, MESSAGE_STATE_LABELS } from './broker-terms.ts'
 import styles from './BusPanel.module.css'
 import { DebugButton } from '../parts/DebugButton.tsx'

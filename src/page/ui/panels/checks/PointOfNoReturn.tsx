@@ -3,7 +3,7 @@ import type { CheckResult } from '../../../../contract/grade.ts'
 import { logKey, useChecks, useLessonStores } from '../../../stores/index.ts'
 import { clockText, countText, pointOfNoReturnText } from '../../../../views/reducers/index.ts'
 import { Button, InlineCode } from '../../design/index.ts'
-import { useIsIntroduced } from '../../workbench/introduced.ts'
+import { useIsIntroduced } from '../../workbench/introduced-controls.ts'
 import styles from './PointOfNoReturn.module.css'
 
 /** The button that starts the search. It disappears once the search has begun. */

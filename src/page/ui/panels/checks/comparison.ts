@@ -1,4 +1,4 @@
-import { isEqual, readLiteral, type Value } from './literals.ts'
+import { isEqual, readLiteral, type Value } from './parse-literals.ts'
 
 /** The two values that a check's message compares. */
 export interface Comparison {

@@ -1,5 +1,5 @@
 import { diffArrays } from 'diff'
-import { isEqual, formatJsonLine, type Value } from './literals.ts'
+import { isEqual, formatJsonLine, type Value } from './parse-literals.ts'
 
 export interface DiffLine {
   side: 'both' | 'expected' | 'actual'

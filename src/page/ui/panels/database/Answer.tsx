@@ -1,4 +1,4 @@
-import type { QueryAnswer, QueryError, QueryResult } from '../../../../contract/queries.ts'
+import type { QueryAnswer, QueryError, QueryResult } from '../../../../contract/database-queries.ts'
 import type { Ns } from '../../../../lib/time.ts'
 import { countText, durationText } from '../../../../views/reducers/index.ts'
 import { classes, Mark } from '../../design/index.ts'

@@ -1,6 +1,6 @@
 import { Database, RefreshCw } from 'lucide-react'
 import { useState } from 'react'
-import type { TableChoice } from '../../../../contract/inspection.ts'
+import type { TableChoice } from '../../../../contract/table-inspection.ts'
 import { getServerSystem } from '../../../../contract/lab.ts'
 import { useRun, presentServices, withPods } from '../../../stores/index.ts'
 import { clockText, databases, listWaitingSessions, type ServerView } from '../../../../views/reducers/index.ts'

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { DatabaseContents } from '../../../../contract/inspection.ts'
+import type { DatabaseContents } from '../../../../contract/table-inspection.ts'
 import { countText } from '../../../../views/reducers/index.ts'
 import { Cell } from './Answer.tsx'
 import { rowKey, tableLabel } from './readings.ts'

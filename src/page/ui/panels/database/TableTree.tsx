@@ -1,6 +1,6 @@
 import { Database, Eye, Server, Table2, type LucideIcon } from 'lucide-react'
 import { useState } from 'react'
-import type { Table, TableChoice } from '../../../../contract/inspection.ts'
+import type { Table, TableChoice } from '../../../../contract/table-inspection.ts'
 import { countText, numberText } from '../../../../views/reducers/index.ts'
 import { Tree, type TreeRow } from '../../design/Tree.tsx'
 import { tableKey, tableLabel, type Reading } from './readings.ts'

@@ -1,5 +1,5 @@
-import type { DatabaseContents, Table } from '../../../../contract/inspection.ts'
-import type { QueryAnswer } from '../../../../contract/queries.ts'
+import type { DatabaseContents, Table } from '../../../../contract/table-inspection.ts'
+import type { QueryAnswer } from '../../../../contract/database-queries.ts'
 import { tableLabel } from './readings.ts'
 
 type Databases = DatabaseContents['databases']

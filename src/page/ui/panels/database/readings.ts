@@ -6,7 +6,7 @@ import {
   type Row,
   type TableChoice,
   type TableName,
-} from '../../../../contract/inspection.ts'
+} from '../../../../contract/table-inspection.ts'
 
 /** What the panel knows about the tables of a server. */
 export interface Reading {

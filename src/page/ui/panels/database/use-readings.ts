@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
-import type { TableChoice } from '../../../../contract/inspection.ts'
+import type { TableChoice } from '../../../../contract/table-inspection.ts'
 import { databaseWrites } from '../../../../views/reducers/index.ts'
 import { isSkipping, useLessonStores, useRun, isLive } from '../../../stores/index.ts'
 import { useWholeView, type Moment } from '../../workbench/time/moment.ts'

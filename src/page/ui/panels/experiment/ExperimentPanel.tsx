@@ -1,7 +1,7 @@
 import { FilePlus2, FlaskConical, Play } from 'lucide-react'
 import { use } from 'react'
 import { useStore } from 'zustand/react'
-import type { ExperimentChange, ExperimentForm } from '../../../../contract/experiment.ts'
+import type { ExperimentChange, ExperimentForm } from '../../../../contract/chaos-experiment.ts'
 import { canEdit, useLessonStores, useWorkspace, type ExperimentsStore } from '../../../stores/index.ts'
 import { Button, EmptyState } from '../../design/index.ts'
 import { SelectField, SentenceField, TextField } from '../parts/fields.tsx'

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { Expectation, ExperimentStep } from '../../../../contract/experiment.ts'
+import type { Expectation, ExperimentStep } from '../../../../contract/chaos-experiment.ts'
 import { getDefaultUrl } from '../../../stores/addresses.ts'
 import { useRun } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'

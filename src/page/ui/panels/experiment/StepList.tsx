@@ -5,7 +5,7 @@ import type {
   ExperimentForm,
   ExperimentList,
   ExperimentStep,
-} from '../../../../contract/experiment.ts'
+} from '../../../../contract/chaos-experiment.ts'
 import { Button, IconButton } from '../../design/index.ts'
 import { StepForm } from './StepForm.tsx'
 import { suggestStepName, stepText } from './step-text.ts'

@@ -1,5 +1,5 @@
 import { Download, History } from 'lucide-react'
-import type { Deviation } from '../../../../contract/experiment.ts'
+import type { Deviation } from '../../../../contract/chaos-experiment.ts'
 import { useLessonStores, useRun, type ExperimentsState } from '../../../stores/index.ts'
 import { clockText, withSeconds } from '../../../../views/reducers/index.ts'
 import { Button, Mark, saveAs } from '../../design/index.ts'

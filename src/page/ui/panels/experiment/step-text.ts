@@ -1,5 +1,5 @@
 import type { LabEvent } from '../../../../contract/events.ts'
-import type { Deviation, Expectation, ExperimentStep } from '../../../../contract/experiment.ts'
+import type { Deviation, Expectation, ExperimentStep } from '../../../../contract/chaos-experiment.ts'
 import { countText, faultText, msText, scopeNote, scopeText } from '../../../../views/reducers/index.ts'
 
 const secondsText = (seconds: number): string => msText(seconds * 1000)

@@ -5,7 +5,7 @@ import { PlaceLink } from '../parts/TextWithLinks.tsx'
 import type { CodeReference } from '../parts/code-references.ts'
 import { LEVEL_CHARS, LEVEL_WORDS, LevelMark } from './levels.tsx'
 import styles from './LogsPanel.module.css'
-import { isPlain, wrapLine } from './ruler.tsx'
+import { isPlain, wrapLine } from './line-wrapping.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import { manualReferences } from '../../../../lib/manual.ts'
 

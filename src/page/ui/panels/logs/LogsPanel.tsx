@@ -20,13 +20,13 @@ import { useLogName, useMoment, useWholeView, wholeView, type Moment } from '../
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { useCodeReferences } from '../parts/code-references.ts'
 import { VirtualList } from '../parts/VirtualList.tsx'
-import { copyAsWritten } from './copying.ts'
+import { copyAsWritten } from './copy-entries.ts'
 import { EntryDetails } from './EntryDetails.tsx'
 import { FilterBar } from './FilterBar.tsx'
 import { foldedText } from './folded.ts'
 import { Histogram } from './Histogram.tsx'
 import { LogRow, countPrefixChars } from './LogRow.tsx'
-import { isPlain, countWrappedLines, useRuler } from './ruler.tsx'
+import { isPlain, countWrappedLines, useRuler } from './line-wrapping.tsx'
 import styles from './LogsPanel.module.css'
 
 /** Heights of a line, and of the space around a traceback. They must match the style sheet. */

@@ -1,6 +1,6 @@
 import type { Edge, Graph } from './boxes.ts'
 import { withDetour } from './detour.ts'
-import { fitLinkIntoLayout } from './fit.ts'
+import { fitLinkIntoLayout } from './fit-link.ts'
 import type { Size } from './geometry.ts'
 import { layOutGraph, layOutWithStates } from './layout.ts'
 import { hasAllLabels, type Placement } from './placement.ts'

@@ -11,7 +11,7 @@ import { Button, EmptyState, IconButton, Skeleton } from '../../design/index.ts'
 import { NothingYet } from '../parts/NothingYet.tsx'
 import { listDocsUrls, suggestUrls } from './address.ts'
 import { createBrowser, type BrowserState, type PreviewContent } from './browser.ts'
-import { serveFrame } from './wire.ts'
+import { serveFrame } from './serve-frame.ts'
 import styles from './PreviewPanel.module.css'
 
 /** Each lesson has its own browser, so that a reopened panel shows the same page. */

@@ -1,5 +1,5 @@
 import type { BufferedResponse } from '../../../stores/index.ts'
-import { rewriteLocationAccess } from './location.ts'
+import { rewriteLocationAccess } from './rewrite-location.ts'
 import { moduleGraph } from './modules.ts'
 import { shimStorage, type SiteStorage } from './shim-storage.ts'
 import { shimLocation } from './shim-location.ts'

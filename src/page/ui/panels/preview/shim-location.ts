@@ -9,7 +9,7 @@ export function shimLocation({ post, absolute }: ShimContext, address: string, m
   const go = (url: string | URL, request: object = {}) =>
     post({ type: 'go', method: 'GET', url: absolute(url), headers: [], body: new Uint8Array(0), ...request })
 
-  // The lab's scripts use this object as `location` (see location.ts), because the real one can be neither replaced nor
+  // The lab's scripts use this object as `location` (see rewrite-location.ts), because the real one can be neither replaced nor
   // observed.
   const place = {
     get href() {

@@ -1,6 +1,6 @@
 import type { Ns } from '../../../../lib/time.ts'
 import { wholeExtent, type Span, type TimeRange } from '../../../../views/reducers/index.ts'
-import { flattenSpans, selectVisibleLines, type Lines, type LineFilter } from './lines.ts'
+import { flattenSpans, selectVisibleLines, type Lines, type LineFilter } from './span-lines.ts'
 
 /** A line of the list: a request, indented if another one caused it. */
 export interface Row {

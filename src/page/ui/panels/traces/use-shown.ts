@@ -2,7 +2,14 @@ import { useMemo } from 'react'
 import type { Ns } from '../../../../lib/time.ts'
 import { isOver, readFilter, type Span, type TracesView } from '../../../../views/reducers/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
-import { LATEST, flattenSpans, selectVisibleLines, type Lines, type LineFilter, type VisibleLines } from './lines.ts'
+import {
+  LATEST,
+  flattenSpans,
+  selectVisibleLines,
+  type Lines,
+  type LineFilter,
+  type VisibleLines,
+} from './span-lines.ts'
 import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 interface Wanted {

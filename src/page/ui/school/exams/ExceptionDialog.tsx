@@ -7,7 +7,7 @@ import { Dialog } from '../../design/Dialog.tsx'
 import { Field, Form } from '../parts.tsx'
 import { useSchool } from '../use-school.ts'
 import styles from './exams.module.css'
-import { formatCandidateName } from './words.ts'
+import { formatCandidateName } from './exam-text.ts'
 
 export type Exception = { kind: 'time-for-all' } | { kind: 'time' | 'attempts' | 'reopen'; candidate: Candidate }
 

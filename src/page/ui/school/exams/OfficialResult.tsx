@@ -12,7 +12,7 @@ import { Problem, Section } from '../parts.tsx'
 import { timeText } from '../teach/times.ts'
 import { useResource } from '../use-school.ts'
 import styles from './exams.module.css'
-import { ENDINGS, outcomeText } from './words.ts'
+import { ENDINGS, outcomeText } from './exam-text.ts'
 
 interface Props {
   classId: string

@@ -8,7 +8,7 @@ import { timeText } from '../teach/times.ts'
 import { ExceptionDialog, type Exception } from './ExceptionDialog.tsx'
 import styles from './exams.module.css'
 import { SittingDialog } from './SittingDialog.tsx'
-import { formatCandidateName, scoreText } from './words.ts'
+import { formatCandidateName, scoreText } from './exam-text.ts'
 
 const ROWS = 50
 

@@ -13,7 +13,7 @@ import { useResource } from '../use-school.ts'
 import styles from './exams.module.css'
 import { Marks } from './OfficialResult.tsx'
 import { usePolling } from './use-polling.ts'
-import { formatCandidateName, outcomeText, scoreText } from './words.ts'
+import { formatCandidateName, outcomeText, scoreText } from './exam-text.ts'
 
 /** Milliseconds between two requests, until the sitting has its result. */
 const POLL = 5000

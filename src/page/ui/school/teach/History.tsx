@@ -9,7 +9,7 @@ import common from './teach.module.css'
 import { timeText } from './times.ts'
 import { useClass, useLessonTitle } from './use-class.ts'
 import { useView, type View } from './view.ts'
-import { decisionText, nameAndNumber, policyText } from './words.ts'
+import { decisionText, nameAndNumber, policyText } from './format-text.ts'
 
 const KINDS: Record<HistoryEntry['kind'], string> = {
   policy: 'Rules',

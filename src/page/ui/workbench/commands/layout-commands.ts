@@ -1,6 +1,6 @@
 import type { AppStores, LessonStores } from '../../../stores/index.ts'
 import { BOUNDARIES, CODE_SHARE, ENLARGE_KEYS, isTextFolded } from '../layout.ts'
-import { releaseLayout, switchLayout } from '../write-or-watch.ts'
+import { releaseLayout, switchLayout } from '../layout-mode.ts'
 import type { Command } from './command.ts'
 
 /** The commands that divide the room between the text, the code and the lab. */

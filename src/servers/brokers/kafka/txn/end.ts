@@ -6,8 +6,8 @@ import { emitError } from '../events.ts'
 import { ERRORS } from '../wire/errors.ts'
 import { END_TXN } from '../wire/txn-apis.ts'
 import type { Answer, RequestOf } from '../wire/api.ts'
-import { writeTxnMarkers } from './marking.ts'
-import { resolveTransaction } from './ongoing.ts'
+import { writeTxnMarkers } from './markers.ts'
+import { resolveTransaction } from './add-to-transaction.ts'
 import { listTxnAckTargets, writeTransaction } from './transaction-log.ts'
 
 /** How long the replicas of a transaction's partition may take to write its decision. */

@@ -1,5 +1,5 @@
 import { publishActionAdvisory } from './advisories.ts'
-import { endConsumer } from '../consumer/end.ts'
+import { endConsumer } from '../consumer/delete.ts'
 import { dropUnwanted } from '../consumer/retention.ts'
 import type { Broker, Stream } from '../state.ts'
 import { checkUpdate, readStreamConfig, type StreamConfig } from '../stream/config.ts'

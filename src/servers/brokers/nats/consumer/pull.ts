@@ -4,7 +4,7 @@ import { hasInterest } from '../core/interest.ts'
 import type { Broker, Consumer, PullRequest, Stream } from '../state.ts'
 import { encodeHeaderBlock } from '../wire/headers.ts'
 import { isPush, markReady } from './consumer.ts'
-import { sendIdleHeartbeat } from './flow.ts'
+import { sendIdleHeartbeat } from './flow-control.ts'
 
 const NOTHING = new Uint8Array(0)
 

@@ -1,7 +1,7 @@
 import { encodeUtf8 } from '../../../payload.ts'
 import { handleApiRequest } from '../api/api.ts'
 import { acknowledge } from '../consumer/ack.ts'
-import { flowAnswered } from '../consumer/flow.ts'
+import { flowAnswered } from '../consumer/flow-control.ts'
 import type { Broker, Message, Origin } from '../state.ts'
 import { answerPublish, storeMessage } from '../stream/store-message.ts'
 import { isLogged, emitDropped, emitProduced } from '../events.ts'

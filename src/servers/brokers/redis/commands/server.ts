@@ -1,4 +1,4 @@
-import { startSave } from '../server/saving.ts'
+import { startSave } from '../server/snapshots.ts'
 import { isKnownSetting, isFixed, setSetting, setting, settingNames } from '../server/config.ts'
 import { infoText } from '../server/info.ts'
 import type { Call } from '../state.ts'

@@ -4,7 +4,7 @@ import { put, setExpiry } from '../keys/keyspace.ts'
 import type { Broker, Redis } from '../state.ts'
 import { emitDropped } from '../events/messages.ts'
 import { isOn, setting } from './config.ts'
-import { takeSnapshot } from './saving.ts'
+import { takeSnapshot } from './snapshots.ts'
 
 /**
  * [B2] The data that the next start finds. The append-only file has every answered command, because it is written

@@ -8,7 +8,7 @@ import { nextCommand, ProtocolError, countBufferedBytes } from '../wire/requests
 import { settingNumber } from './config.ts'
 import { createCall, execute, finish } from './execute.ts'
 import { drop, flushAll, write } from './output.ts'
-import { considerSave } from './saving.ts'
+import { considerSave } from './snapshots.ts'
 
 /** Runs a client's complete commands until it waits for a key or has no more. */
 export function serve(broker: Broker, client: Client): void {

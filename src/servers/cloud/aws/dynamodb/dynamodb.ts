@@ -1,7 +1,7 @@
 import { batchGetItem, batchWriteItem } from './calls/batch.ts'
 import { Input } from './calls/input.ts'
 import { getItem, writeItem } from './calls/items.ts'
-import { query, scan } from './calls/search.ts'
+import { query, scan } from './calls/query-scan.ts'
 import { describeStream, getRecords, getShardIterator, listStreams } from './calls/streams.ts'
 import {
   createTable,
@@ -18,7 +18,7 @@ import { transactGetItems, transactWriteItems } from './calls/transactions.ts'
 import { updateTable } from './calls/update-table.ts'
 import { commit } from './calls/write.ts'
 import { writeUsage } from './data/capacity.ts'
-import { find } from './data/sorted.ts'
+import { find } from './data/sorted-map.ts'
 import { indexChanges } from './data/table.ts'
 import { listExpiredKeys, nextDeletion } from './data/time-to-live.ts'
 import { DynamoError } from './error.ts'

@@ -3,7 +3,7 @@ import { getHeader } from '../../../../protocols/http/header.ts'
 import { call, type Outcome } from '../../../http/call.ts'
 import { encodeUtf8 } from '../../../payload.ts'
 import { formatArn } from '../ids.ts'
-import { isStopped, lineageHeaders, readLineage } from '../lineage.ts'
+import { isStopped, lineageHeaders, readLineage } from '../recursion-detection.ts'
 import { AwsError, LATER, type DeferredAnswer, type OperationContext, type Input, type Output } from '../service.ts'
 
 /** A function of the lab takes requests at its own address. */

@@ -1,6 +1,6 @@
 import { extractResourceName, uuid } from '../ids.ts'
 import { functionName } from '../lambda-api/invoke.ts'
-import { isStopped, lineageHeaders, readLineage } from '../lineage.ts'
+import { isStopped, lineageHeaders, readLineage } from '../recursion-detection.ts'
 import { AwsError, type OperationContext, type Output } from '../service.ts'
 import { emitSent } from '../sqs/events.ts'
 import { DEDUPLICATION_MS, findDuplicate, isFull, put } from '../sqs/messages.ts'

@@ -2,7 +2,7 @@ import type { Deployment, StatefulSet } from '../../../../contract/kubernetes.ts
 import { getRevision } from '../../controllers/deployment-revisions.ts'
 import { timestamp } from '../../state.ts'
 import type { Arguments } from '../arguments.ts'
-import { editObject } from '../change.ts'
+import { editObject } from '../edit-object.ts'
 import { FILES, SELECTOR, timeoutFlag, type Command } from '../command.ts'
 import { Failure, quoted } from '../failure.ts'
 import { hasFileArguments } from '../manifest-files.ts'

@@ -1,4 +1,4 @@
-import { editObject } from '../change.ts'
+import { editObject } from '../edit-object.ts'
 import { ALL, FILES, SELECTOR, type Command } from '../command.ts'
 import { Failure, serverFailure } from '../failure.ts'
 import { fullName } from '../resources.ts'

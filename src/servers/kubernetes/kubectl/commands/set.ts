@@ -1,7 +1,7 @@
 import type { Container, KubeObject } from '../../../../contract/kubernetes.ts'
 import { getPodTemplate } from '../../../../lab/kubernetes/pods.ts'
 import { splitAt } from '../arguments.ts'
-import { editObject } from '../change.ts'
+import { editObject } from '../edit-object.ts'
 import { ALL, FILES, SELECTOR, type Command } from '../command.ts'
 import { Failure, quoted } from '../failure.ts'
 import { fullName, requireStoredObject } from '../resources.ts'

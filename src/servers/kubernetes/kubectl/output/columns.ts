@@ -1,7 +1,7 @@
 import type { HorizontalPodAutoscaler, Job, LabelSelector, Pod, PodTemplate } from '../../../../contract/kubernetes.ts'
 import { podStatus } from '../../pod-status.ts'
 import { toVirtualTime, type Cluster } from '../../state.ts'
-import type { Endpoints } from '../derived.ts'
+import type { Endpoints } from '../derived-objects.ts'
 import type { Item, ItemOf } from '../resources.ts'
 import { formatLabels, formatSelector } from '../selector.ts'
 import { age, humanDuration } from './layout.ts'

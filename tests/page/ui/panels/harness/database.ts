@@ -1,8 +1,8 @@
 import type { WorldCommand } from '../../../../../src/contract/commands.ts'
 import type { LabEvent } from '../../../../../src/contract/events.ts'
-import type { Inspection, Table, TableChoice } from '../../../../../src/contract/inspection.ts'
+import type { Inspection, Table, TableChoice } from '../../../../../src/contract/table-inspection.ts'
 import type { Lab } from '../../../../../src/contract/lab.ts'
-import type { QueryAnswer } from '../../../../../src/contract/queries.ts'
+import type { QueryAnswer } from '../../../../../src/contract/database-queries.ts'
 import { script } from '../../../../views/reducers/events.ts'
 import { lab as lessonLab } from './lesson.ts'
 

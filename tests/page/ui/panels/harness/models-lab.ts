@@ -1,7 +1,7 @@
 import type { LabEvent } from '../../../../../src/contract/events.ts'
 import type { FileContent } from '../../../../../src/contract/files.ts'
 import type { Lab } from '../../../../../src/contract/lab.ts'
-import { parseModelPath, sampleTensors, type ModelFact } from '../../../../../src/contract/models.ts'
+import { parseModelPath, sampleTensors, type ModelFact } from '../../../../../src/contract/model-events.ts'
 import { MS, SECOND } from '../../../../../src/lib/time.ts'
 import { readLab } from '../../../../../src/lab/read-lab.ts'
 import type { World } from '../../../../../src/kernel/index.ts'

@@ -6,7 +6,7 @@ import {
   put,
   remove,
   newSortedMap,
-} from '../../../../../src/servers/cloud/aws/dynamodb/data/sorted.ts'
+} from '../../../../../src/servers/cloud/aws/dynamodb/data/sorted-map.ts'
 import { database, N, S } from './database.ts'
 
 /** Orders of two customers; the numbers are out of order, and some are below 0. */

@@ -1,4 +1,4 @@
-import { isAlerting } from '../../../../../contract/rules.ts'
+import { isAlerting } from '../../../../../contract/prometheus-rules.ts'
 import type { AlertState } from '../../../../../contract/alerts.ts'
 import type { Ns } from '../../../../../lib/time.ts'
 import { useLessonStores, useRun } from '../../../../stores/index.ts'

@@ -1,6 +1,6 @@
 import type { LabEvent } from '../../../../../contract/events.ts'
 import type { Answer, Failure, MetricsUpdate, Question, Questions } from '../../../../../views/metrics/questions.ts'
-import { extractPrometheusSamples } from '../../../../../views/metrics/samples-in.ts'
+import { extractPrometheusSamples } from '../../../../../views/metrics/prometheus-samples.ts'
 import { seenRequests } from '../../../../../views/metrics/seen-requests.ts'
 import type { TracesView } from '../../../../../views/reducers/index.ts'
 import type { FromMetrics, ToMetrics } from './metrics.worker.ts'

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
-import { buildHeatmap } from '../../../../../views/metrics/grafana/heat.ts'
+import { buildHeatmap } from '../../../../../views/metrics/grafana/heatmap.ts'
 import { plainText } from '../../../../../views/metrics/units.ts'
 import type { TimeRange } from '../../../../../views/reducers/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'

@@ -3,7 +3,7 @@ import type { TimeRange } from '../../../../../views/reducers/index.ts'
 import { useUi } from '../../../../stores/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'
 import { SelectField } from '../../parts/fields.tsx'
-import { useMetricsPanelState } from '../memory.ts'
+import { useMetricsPanelState } from '../panel-state.ts'
 import styles from '../services/services.module.css'
 import { dashboardRange, type DashboardRange } from './range.ts'
 

@@ -1,4 +1,4 @@
-import { isAlerting } from '../../../../../contract/rules.ts'
+import { isAlerting } from '../../../../../contract/prometheus-rules.ts'
 import { listProcessNames } from '../../../../../contract/lab.ts'
 import { useRun } from '../../../../stores/index.ts'
 import styles from './explore.module.css'

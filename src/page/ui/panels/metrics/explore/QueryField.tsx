@@ -1,6 +1,6 @@
 import { useId, useRef, useState, type KeyboardEvent } from 'react'
 import { hasFailed } from '../../../../../views/metrics/questions.ts'
-import type { Completion, Suggestion } from '../../../../../views/metrics/complete.ts'
+import type { Completion, Suggestion } from '../../../../../views/metrics/complete-promql.ts'
 import { classes } from '../../../design/index.ts'
 import type { Moment } from '../../../workbench/time/moment.ts'
 import { fieldStyles } from '../../parts/fields.tsx'

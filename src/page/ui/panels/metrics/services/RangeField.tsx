@@ -1,6 +1,6 @@
 import { SelectField } from '../../parts/fields.tsx'
 import type { Moment } from '../../../workbench/time/moment.ts'
-import type { RangeName } from '../memory.ts'
+import type { RangeName } from '../panel-state.ts'
 import { rangeText, useChosenRange } from './range.ts'
 import styles from './services.module.css'
 

@@ -2,7 +2,7 @@ import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-react'
 import { sortRows, type Column, type Order, type ServiceRow } from '../../../../../views/metrics/service-table.ts'
 import { durationText, numberText } from '../../../../../views/reducers/index.ts'
 import { valueText } from '../../charts/Legend.tsx'
-import { useMetricsPanelState } from '../memory.ts'
+import { useMetricsPanelState } from '../panel-state.ts'
 import { errorsText, rateText } from './formats.ts'
 import styles from './services.module.css'
 

@@ -5,7 +5,7 @@ import { serviceRows, type ServiceRow } from '../../../../../views/metrics/servi
 import { traces } from '../../../../../views/reducers/index.ts'
 import { NoData } from '../../charts/NoData.tsx'
 import { useWholeView } from '../../../workbench/time/moment.ts'
-import { useMetricsPanelState } from '../memory.ts'
+import { useMetricsPanelState } from '../panel-state.ts'
 import type { ViewProps } from '../view.ts'
 import { rangeText, useChosenRange } from './range.ts'
 import { ServiceCharts } from './ServiceCharts.tsx'

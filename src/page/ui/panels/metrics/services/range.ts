@@ -5,7 +5,7 @@ import { collectServiceCalls } from '../../../../../views/metrics/service-calls.
 import { clockText, traces, type TimeRange } from '../../../../../views/reducers/index.ts'
 import { useUi } from '../../../../stores/index.ts'
 import { useWholeView, type Moment } from '../../../workbench/time/moment.ts'
-import { useMetricsPanelState, type RangeName } from '../memory.ts'
+import { useMetricsPanelState, type RangeName } from '../panel-state.ts'
 
 interface ChosenRange {
   name: RangeName

@@ -9,7 +9,7 @@ import { ReasonField, Warning } from '../controls.tsx'
 import styles from '../teach.module.css'
 import { useClass } from '../use-class.ts'
 import { useView } from '../view.ts'
-import { policyText } from '../words.ts'
+import { policyText } from '../format-text.ts'
 import { applyPolicyEdit } from './edits.ts'
 
 interface SaveDialogProps {

@@ -7,7 +7,7 @@ import { ReasonField, Select, Tick } from '../controls.tsx'
 import styles from '../teach.module.css'
 import { fromField, TIME_FIELD, TIME_ZONE, timeText, toField } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { roundToHundredths } from '../words.ts'
+import { roundToHundredths } from '../format-text.ts'
 
 interface DecisionFormProps {
   path: string

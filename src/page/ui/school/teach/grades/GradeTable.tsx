@@ -3,7 +3,7 @@ import { useState, type KeyboardEvent } from 'react'
 import type { Cell, GradePage, LessonSummary, Person } from '../../../../../contract/school-teach.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Badge, Mark } from '../../../design/index.ts'
-import { joinWithDots, roundToHundredths } from '../words.ts'
+import { joinWithDots, roundToHundredths } from '../format-text.ts'
 import styles from './grades.module.css'
 
 interface GradeTableProps extends Pick<GradePage, 'rows'> {

@@ -13,7 +13,7 @@ import { History } from '../History.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass, useLessonTitle } from '../use-class.ts'
-import { decisionText, joinWithDots } from '../words.ts'
+import { decisionText, joinWithDots } from '../format-text.ts'
 import { DecisionForm } from './DecisionForm.tsx'
 import styles from './grades.module.css'
 

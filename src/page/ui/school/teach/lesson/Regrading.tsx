@@ -7,7 +7,7 @@ import { useAction, useResource, useSchool } from '../../use-school.ts'
 import { Loading, ReasonField, Stale, Topic, Warning } from '../controls.tsx'
 import common from '../teach.module.css'
 import { useRefresh } from '../use-refresh.ts'
-import { roundToHundredths } from '../words.ts'
+import { roundToHundredths } from '../format-text.ts'
 import styles from './lesson.module.css'
 
 const POLL_MS = 1500

@@ -8,7 +8,7 @@ import { Loading, ReasonField } from '../controls.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { joinWithDots } from '../words.ts'
+import { joinWithDots } from '../format-text.ts'
 import { ChangePreview } from './ChangePreview.tsx'
 import { Outcome } from './Outcome.tsx'
 

@@ -10,7 +10,7 @@ import { ReasonField } from '../controls.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { joinWithDots } from '../words.ts'
+import { joinWithDots } from '../format-text.ts'
 import { EditionsDialog } from './EditionsDialog.tsx'
 import { PlaceField, parsePlaceField } from './PlaceField.tsx'
 

@@ -11,7 +11,7 @@ import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
 import { useRefresh } from '../use-refresh.ts'
-import { joinWithDots } from '../words.ts'
+import { joinWithDots } from '../format-text.ts'
 import { LessonRow } from './LessonRow.tsx'
 import { Publishing } from './Publishing.tsx'
 

@@ -7,7 +7,7 @@ import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
 import { useParts } from '../use-parts.ts'
-import { joinWithDots, roundToHundredths, shareText } from '../words.ts'
+import { joinWithDots, roundToHundredths, shareText } from '../format-text.ts'
 import type { Open } from './Attention.tsx'
 import styles from './overview.module.css'
 

@@ -9,7 +9,7 @@ import { Select } from '../controls.tsx'
 import common from '../teach.module.css'
 import { dayText } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { joinWithDots } from '../words.ts'
+import { joinWithDots } from '../format-text.ts'
 import styles from './people.module.css'
 import { formatRosterIds, type RosterProps } from './roster.ts'
 

@@ -1,5 +1,5 @@
 import type { Roster, RosterEntry } from '../../../../../contract/school-teach.ts'
-import { joinWithDots } from '../words.ts'
+import { joinWithDots } from '../format-text.ts'
 
 export interface RosterProps {
   roster: Roster

@@ -1,6 +1,6 @@
 import { projectionTypes, type Capacity, type Index } from '../data/types.ts'
 import { allowance } from '../data/capacity.ts'
-import { newSortedMap } from '../data/sorted.ts'
+import { newSortedMap } from '../data/sorted-map.ts'
 import type { KeyAttribute, Keys } from '../data/key.ts'
 import { listKeyNames } from '../data/table.ts'
 import { invalid } from '../error.ts'

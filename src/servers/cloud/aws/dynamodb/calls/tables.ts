@@ -1,6 +1,6 @@
 import type { Table } from '../data/types.ts'
 import { startTimeToLive } from '../data/time-to-live.ts'
-import { newSortedMap } from '../data/sorted.ts'
+import { newSortedMap } from '../data/sorted-map.ts'
 import { DynamoError, invalid } from '../error.ts'
 import { requireTable, type DynamoState, type CallContext } from '../state.ts'
 import { describe } from './describe.ts'

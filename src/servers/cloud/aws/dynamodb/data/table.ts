@@ -1,7 +1,7 @@
 import type { Index, Row, Table } from './types.ts'
 import { equal } from './compare.ts'
 import { rowKey, type Keys } from './key.ts'
-import { find, put, remove, newSortedMap } from './sorted.ts'
+import { find, put, remove, newSortedMap } from './sorted-map.ts'
 import { itemBytes, type Item } from './value.ts'
 
 export const toRow = (item: Item): Row => ({ item, bytes: itemBytes(item) })

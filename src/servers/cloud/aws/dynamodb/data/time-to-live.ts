@@ -1,5 +1,5 @@
 import type { Row, Table } from './types.ts'
-import { entriesFrom, put, remove, newSortedMap } from './sorted.ts'
+import { entriesFrom, put, remove, newSortedMap } from './sorted-map.ts'
 import { rowKey } from './key.ts'
 import { sortableNumber } from './number.ts'
 import type { Item } from './value.ts'

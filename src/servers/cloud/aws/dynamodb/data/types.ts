@@ -1,5 +1,5 @@
 import type { KeyAttribute, Keys } from './key.ts'
-import type { SortedMap } from './sorted.ts'
+import type { SortedMap } from './sorted-map.ts'
 import type { Item } from './value.ts'
 
 /** What a table or an index may use each second. `left`: what it may still use, at the time `at` (ms). */

@@ -1,0 +1,151 @@
+import { toFileBytes, type Files } from '../contract/files.ts'
+import type { SandboxRuntime } from '../contract/runtime.ts'
+import { SITTING_FILE, type SittingRecord, type SittingResult } from '../contract/sitting.ts'
+import { plural } from '../lib/plural.ts'
+import type { Ns } from '../lib/time.ts'
+import type { OutsideWorld } from '../contract/outside-world.ts'
+import { readLab } from '../lab/read-lab.ts'
+import { Log } from '../kernel/log.ts'
+import { MINUTE, type SittingLesson } from '../course/sitting/plan.ts'
+import { playSitting } from '../course/sitting/play.ts'
+import { computeMaxPoints, pointsToPass, scoreSitting } from '../course/sitting/score.ts'
+import { computeSittingEnd } from '../course/sitting/ending.ts'
+import { withExtraTime } from '../course/sitting/extra-time.ts'
+import { findSittingFlaw } from '../course/sitting/rules.ts'
+import type { Editions } from './editions/course.ts'
+import { findEdition, importEditionWorld, type EditionMatch } from './editions/find.ts'
+import { UsageError } from '../contract/usage-error.ts'
+import { withPackages } from '../node/packages/provide-packages.ts'
+import { newRunId } from '../runtime/run-request.ts'
+import { faultlineVersion } from '../node/versions.ts'
+import { readSitting } from './sitting-file.ts'
+
+export { readSitting }
+
+/** The result of a sitting that was played again. */
+export interface ReplayedSitting extends SittingResult {
+  seed: number
+  /** The points that pass. */
+  needed: number
+  handedIn: Ns
+  hash: string
+  /** The candidate's page had the same log. If not, this one counts all the same. */
+  isSameLog: boolean
+  /** The conditions of the edition under which it was taken, in minutes. They may differ from today's. */
+  minutes: number
+  pause: number | null
+  /** The versions that the candidate's file names; null if it names none. */
+  versions: NonNullable<SittingRecord['versions']> | null
+  /** Sentences for the examiner: that an earlier edition counted, or why the log differs. */
+  notes: string[]
+}
+
+/** The sitting among these files; null if there is none that can be read. */
+export function findSittingRecord(files: Files): SittingRecord | null {
+  const read = readSitting(toFileBytes(files[SITTING_FILE] ?? ''))
+  return 'record' in read ? read.record : null
+}
+
+/**
+ * An examiner who hands out seeds keeps candidates from drawing until they like their tasks. Returns why this attempt
+ * does not count, or ''.
+ */
+export function explainWrongSeed(
+  { learner, files }: { learner: string; files: Files },
+  seeds: Record<string, number> | undefined,
+): string {
+  const seed = findSittingRecord(files)?.seed
+  if (seeds === undefined || seed === undefined) return ''
+  if (!Object.hasOwn(seeds, learner))
+    return `grading.yaml has no seed for ${learner}. Add the name under \`seeds\`, as the folder is called.`
+  return seeds[learner] === seed ? '' : `the sitting has the seed ${seed}, and ${learner} was given ${seeds[learner]}.`
+}
+
+function recordIn(files: Files): SittingRecord {
+  const file = files[SITTING_FILE]
+  if (file === undefined) {
+    throw new UsageError(
+      `${SITTING_FILE} is missing. The page saves it at the end of a sitting: press "Save the sitting".`,
+    )
+  }
+  const read = readSitting(toFileBytes(file))
+  if ('problem' in read) throw new UsageError(`${SITTING_FILE} cannot be graded: ${read.problem}.`)
+  return read.record
+}
+
+/** Returns a function that plays a candidate's sitting again. Throws a UsageError if it cannot count. */
+export async function prepareSittingReplay(
+  lesson: SittingLesson,
+  files: Files,
+  world: OutsideWorld | null,
+  editions: Editions = { current: '', archived: [] },
+  extraMinutes = 0,
+): Promise<(runtime: SandboxRuntime) => Promise<ReplayedSitting>> {
+  const record = recordIn(files)
+  if (record.lesson !== lesson.id) throw new UsageError(`this is a sitting of ${record.lesson}, not of ${lesson.id}.`)
+  if (record.day !== undefined)
+    throw new UsageError(
+      'this is an incident of the day, which is the same for everybody. Only a sitting of the lesson itself counts.',
+    )
+  const found = findEdition(record, lesson, editions)
+  const flaw = findSittingFlaw(record, found.plan, extraMinutes)
+  if (flaw !== '') throw new UsageError(`${flaw}.`)
+  const [plan, { earlier }] = [withExtraTime(found.plan, extraMinutes), found]
+  const handedIn = record.handedIn!
+  const lab = await withPackages(null, plan.files, readLab(plan.files).lab!)
+  const outside = (earlier ? await importEditionWorld(earlier) : world) ?? undefined
+  const faultline = await faultlineVersion()
+  return async (runtime) => {
+    const log = new Log()
+    const observations = await playSitting(
+      plan,
+      record.commands,
+      computeSittingEnd(handedIn),
+      { runtime, lab, world: outside, newId: newRunId, isIsolated: true },
+      (event) => {
+        log.append(event)
+        log.letGo(event.seq)
+      },
+    )
+    const hash = log.hash()
+    const isSameLog = hash === record.hash
+    return {
+      ...scoreSitting(plan, observations, { handedIn, report: record.report }),
+      seed: record.seed,
+      needed: pointsToPass(plan.rules),
+      handedIn,
+      hash,
+      isSameLog,
+      minutes: plan.limit / MINUTE,
+      pause: plan.rules.pause,
+      versions: record.versions ?? null,
+      notes: [...editionNotes(record, found, editions.file), ...(isSameLog ? [] : [logNote(record, faultline)])],
+    }
+  }
+}
+
+function editionNotes(
+  { versions }: SittingRecord,
+  { id, plan: { limit, rules }, earlier }: EditionMatch,
+  archive = 'lessons/editions.json',
+): string[] {
+  const terms = `${plural(limit / MINUTE, 'minute')}, ${pointsToPass(rules)} of ${computeMaxPoints(rules)} points to pass`
+  const counted = earlier
+    ? `It was graded under the earlier edition ${id} of the lesson, from version ${earlier.course} of the course: ${terms}.`
+    : `It was graded under the current edition, which draws the same tasks and files: ${terms}.`
+  if (versions === undefined || versions.edition === id) return earlier ? [counted] : []
+  const named = `The sitting names edition ${versions.edition}, from version ${versions.course} of the course`
+  return [`${named}, which ${archive} does not have. ${counted}`]
+}
+
+/** [Z9] Why the log of the replay is not the one that the candidate's page had. */
+export function logNote({ hash, versions }: Pick<SittingRecord, 'hash' | 'versions'>, faultline: string): string {
+  if (hash === '')
+    return 'The file was saved before the page had a result, so it has no log to compare. This result counts.'
+  const why =
+    versions?.faultline === faultline
+      ? `although both ran on Faultline ${faultline}. The file may have been edited`
+      : `which ran on ${versions ? `Faultline ${versions.faultline}` : 'a version of Faultline that it did not record'}; ` +
+        `this is Faultline ${faultline}`
+  return `The log differs from that of the candidate's page, ${why}. This result counts.`
+}

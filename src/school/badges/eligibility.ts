@@ -1,0 +1,87 @@
+import { selectRequiredLessons } from '../../contract/course-editions.ts'
+import { listAchievements, getCourseTitle, isWithin, type Achievement } from '../../grading/certify/achievements.ts'
+import type { Learner } from '../../grading/certify/awards.ts'
+import type { Terms } from '../../grading/certify/conditions.ts'
+import { shortId } from '../../grading/certify/register.ts'
+import type { Call } from '../http/route.ts'
+import { listMemberStandings } from '../grades/standings.ts'
+import { getBaseSchool } from '../lessons/class-view.ts'
+import { buildIssuerProfile } from './issuer.ts'
+import type { RegisteredBadge } from './register.ts'
+import type { Offer } from '../../contract/school-teach.ts'
+import { loadClassSettings } from '../classes/settings.ts'
+import { loadClassPolicies } from '../grades/class-policies.ts'
+
+/** The defaults of `faultline certify`. */
+export const TERMS: Terms = { pass: 1, conditions: undefined }
+
+export function listSchoolAchievements({ school, origin }: Pick<Call, 'school' | 'origin'>): Achievement[] {
+  const lessons = [...getBaseSchool(school).course.lessons.values()].map(({ lesson }) => lesson)
+  return listAchievements(getCourseTitle(lessons), selectRequiredLessons(lessons), buildIssuerProfile(origin).url)
+}
+
+/** [SC27] The caller's official grades in a class, as `faultline certify` reads them from a file of results. */
+export async function loadCallerResults({ school, inClass, caller }: Call<'member'>): Promise<Learner> {
+  // [SC103] Badges are the course's, whatever a class has added or withdrawn.
+  const { lessons } = getBaseSchool(school).course
+  const standings = (await listMemberStandings(school, inClass.id, caller.id)).filter(({ lesson }) =>
+    lessons.has(lesson),
+  )
+  const isSitting = (id: string): boolean => lessons.get(id)!.lesson.sitting !== undefined
+  const bestSittings = standings.flatMap(({ lesson, best }) => (best !== null && isSitting(lesson) ? [best] : []))
+  const sittings =
+    bestSittings.length === 0
+      ? []
+      : await school.db.selectFrom('submissions').select(['id', 'grade']).where('id', 'in', bestSittings).execute()
+  const rows = standings.flatMap(({ lesson, points, pointsMax, best, attempts, isOverridden }) => {
+    if (points === null) return []
+    const sitting = sittings.find(({ id }) => id === best)?.grade?.sitting
+    return {
+      learner: caller.id,
+      lesson,
+      points,
+      pointsMax,
+      evidence: '',
+      attempts: Array.from({ length: attempts }, () => ({})),
+      best: best === null ? null : { grade: { sitting } },
+      override: isOverridden ? {} : null,
+    }
+  })
+  return { learner: caller.id, rows }
+}
+
+/**
+ * [SC27] Returns a function that says why an achievement is not awarded yet, whatever the grades. The course has to be
+ * complete for the certificate that covers all of it, and no lesson counts before it opens.
+ */
+export async function loadAwardHolds({ school, inClass }: Call<'member'>, all: readonly Achievement[]) {
+  const { holdsCertificate } = await loadClassSettings(school.db, inClass.id)
+  const policyFor = await loadClassPolicies(school.db, inClass.id)
+  const most = Math.max(...all.map(({ lessons }) => lessons.length))
+  return ({ name, lessons, isExam, isCorePath }: Achievement): Offer['missing'] => [
+    ...lessons
+      .filter(({ id }) => (policyFor(school.syllabus.get(id)!).opens ?? 0) > school.now())
+      .map(({ title }) => ({ title, reason: 'it has not opened yet' })),
+    ...(holdsCertificate && !isExam && (lessons.length === most || isCorePath)
+      ? [{ title: name, reason: 'your instructor releases this certificate when the course is complete' }]
+      : []),
+  ]
+}
+
+/**
+ * [SC29] Returns the badge that rules out a new one: a valid one for the same achievement, or a revoked one for anything
+ * within it. Badges from all classes count, so that joining another class does not undo a revocation.
+ */
+export function conflictingBadge(
+  wanted: Achievement,
+  all: readonly Achievement[],
+  held: readonly RegisteredBadge[],
+): RegisteredBadge | undefined {
+  const within = all.filter((other) => isWithin(other, wanted)).map((other) => shortId(other.id))
+  return (
+    held.find(
+      ({ achievement, revoked, links }) => achievement === shortId(wanted.id) && revoked === null && links !== null,
+    ) ??
+    held.find(({ achievement, revoked, isReplaceable }) => within.includes(achievement) && revoked && !isReplaceable)
+  )
+}

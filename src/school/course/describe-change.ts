@@ -1,0 +1,78 @@
+import { isDeepStrictEqual } from 'node:util'
+import { sql } from 'kysely'
+import { plural } from '../../lib/plural.ts'
+import type { Db } from '../database/tables.ts'
+import type { SyllabusEntry } from './syllabus-entry.ts'
+
+/** How much the school has stored for a lesson. `running`: sittings that have not ended. */
+export type Usage = Record<'submissions' | 'decisions' | 'drafts' | 'running', number>
+
+/** In the whole school, or in one class. */
+export async function countLessonUsage(db: Db, classId?: string): Promise<Map<string, Usage>> {
+  const isInClass = classId === undefined ? sql<boolean>`true` : sql<boolean>`class_id = ${classId}`
+  const isOfMember =
+    classId === undefined ? isInClass : sql<boolean>`user_id in (select user_id from members where ${isInClass})`
+  const sources = {
+    submissions: db.selectFrom('submissions').select('lesson').where(isInClass),
+    decisions: db.selectFrom('decisions').select('lesson').where(isInClass),
+    drafts: db.selectFrom('saved_work').select('lesson').where('kind', '=', 'drafts').where(isOfMember),
+    running: db.selectFrom('sittings').select('lesson').where('ending', 'is', null).where(isInClass),
+  }
+  const usage = new Map<string, Usage>()
+  for (const what of Object.keys(sources) as (keyof Usage)[]) {
+    const counts = await db
+      .selectFrom(sources[what].as('one'))
+      .select(({ fn }) => ['lesson', fn.countAll().as('count')])
+      .groupBy('lesson')
+      .execute()
+    for (const { lesson, count } of counts)
+      usage.set(lesson, { ...UNUSED, ...usage.get(lesson), [what]: Number(count) })
+  }
+  return usage
+}
+
+export const UNUSED: Usage = { submissions: 0, decisions: 0, drafts: 0, running: 0 }
+
+const ifAny = (count: number, what: string, outcome: string): string[] =>
+  count === 0 ? [] : [`${outcome} (${plural(count, what)}).`]
+
+/** [SC8] Says what has changed in a lesson, and what that does to the work that the school has. */
+export function describeChange(old: SyllabusEntry, next: SyllabusEntry, usage: Usage): string[] {
+  const { submissions, drafts, running } = usage
+  const differs = (key: keyof SyllabusEntry): boolean => !isDeepStrictEqual(old[key], next[key])
+  const sittings = ifAny(running, 'sitting', 'Whoever is sitting it goes on with the edition that they began')
+  if (next.isRetired)
+    return old.isRetired
+      ? []
+      : [
+          'It has left the course. Its grades stay in the gradebook, and nothing more can be handed in.',
+          ...ifAny(drafts, 'draft', 'Learners cannot open their work until it returns'),
+          ...sittings,
+        ]
+  return [
+    ...(differs('id') ? [`It was called ${old.id}. Its grades, rules and drafts move with it.`] : []),
+    ...(old.isRetired && !differs('id') ? ['It is back in the course.'] : []),
+    ...(differs('checks')
+      ? [
+          'Its checks have changed.',
+          ...ifAny(submissions, 'submission', 'Results stay as they are until an instructor regrades it'),
+        ]
+      : []),
+    ...(differs('pointsMax')
+      ? [`Its maximum goes from ${old.pointsMax} to ${next.pointsMax} points, and every grade keeps its share.`]
+      : []),
+    ...(differs('starter') && drafts > 0
+      ? [
+          'Its starter has changed.',
+          ...ifAny(drafts, 'draft', 'Learners keep their edits, and get any that no longer fit in a separate file'),
+        ]
+      : []),
+    ...(differs('policy') ? ['Its rules in grading.yaml have changed.'] : []),
+    ...(differs('named') ? ['Its extensions, overrides or seeds in grading.yaml have changed.'] : []),
+    ...(differs('digest') ? sittings : []),
+  ]
+}
+
+/** Returns a new lesson that is probably this one under another name. */
+export const guessRenamedLesson = (old: SyllabusEntry, added: readonly SyllabusEntry[]): SyllabusEntry | undefined =>
+  added.find(({ title }) => title === old.title) ?? added.find(({ checks }) => checks === old.checks)

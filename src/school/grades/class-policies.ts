@@ -1,0 +1,63 @@
+import type { Selectable } from 'kysely'
+import type { ClassPolicies, Policy } from '../../contract/school-teach.ts'
+import { createPersonLookup } from '../../grading/roster/match-names.ts'
+import type { Learner } from '../classes/learners.ts'
+import type { SyllabusEntry, YamlDecision } from '../course/syllabus-entry.ts'
+import type { Db, Tables } from '../database/tables.ts'
+
+export const rowToPolicy = (row: Selectable<Tables['policies']>): Policy => ({
+  opens: row.opens?.getTime() ?? null,
+  due: row.due?.getTime() ?? null,
+  timeZone: row.time_zone,
+  late: row.late,
+  penaltyPerDay: row.penalty_per_day,
+  attempts: row.attempts,
+  extraMinutes: row.extra_minutes,
+})
+
+export type PolicyLookup = (lesson: SyllabusEntry) => ClassPolicies[string]
+
+/** Returns a class's rules by lesson. Where its instructors have set none, those of grading.yaml apply. */
+export async function loadClassPolicies(db: Db, classId: string): Promise<PolicyLookup> {
+  const all = db.selectFrom('policies').distinctOn('lesson').selectAll().where('class_id', '=', classId)
+  const latest = new Map((await all.orderBy('lesson').orderBy('id', 'desc').execute()).map((row) => [row.lesson, row]))
+  return ({ id, policy }) => {
+    const row = latest.get(id)
+    const isOwn = row !== undefined && !row.is_withdrawn
+    return { ...(isOwn ? rowToPolicy(row) : policy), isOwn, revision: row?.id ?? 0 }
+  }
+}
+
+export interface YamlDecisions {
+  about(user: string, lesson: string): YamlDecision
+  /** The lines that have no effect in this class. */
+  unused: { lesson: string; name: string; why: string }[]
+}
+
+const NOTHING: YamlDecision = {}
+
+/** [SC4] Finds the learners whom grading.yaml names, in the way that `faultline grade` does. */
+export function matchYamlDecisions(lessons: readonly SyllabusEntry[], learners: readonly Learner[]): YamlDecisions {
+  const [byCell, unused] = [new Map<string, YamlDecision>(), [] as YamlDecisions['unused']]
+  const naming = lessons.filter(({ named }) => named.length > 0)
+  // Learners choose the names of their accounts, so the roster's name goes first.
+  const people = (naming.length === 0 ? [] : learners).map(({ id, name, entry }) => ({
+    id,
+    name: entry?.name ?? name,
+    ids: [id, entry?.studentNumber ?? '', entry?.email ?? ''],
+  }))
+  const find = createPersonLookup(people)
+  for (const { id: lesson, named } of naming)
+    for (const [name, written] of named) {
+      const found = find(name)
+      const cell = `${found[0]?.id} ${lesson}`
+      const before = byCell.get(cell) ?? NOTHING
+      if (found.length === 0)
+        unused.push({ lesson, name, why: 'nobody in this class has that name, number or address' })
+      else if (found.length > 1) unused.push({ lesson, name, why: `it could mean ${found.length} learners` })
+      else if (Object.keys(written).some((key) => key in before))
+        unused.push({ lesson, name, why: 'that learner is listed twice' })
+      else byCell.set(cell, { ...before, ...written })
+    }
+  return { about: (user, lesson) => (byCell.size > 0 && byCell.get(`${user} ${lesson}`)) || NOTHING, unused }
+}
