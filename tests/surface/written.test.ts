@@ -35,7 +35,7 @@ beforeAll(() => {
     tables: ['src/page/stores/persist/database.ts', 'Tables'],
     grades: ['src/grading/result-formats.ts', 'all'],
     attempt: ['src/grading/best-attempt.ts', 'GradedAttempt'],
-    downloaded: ['src/lab/packages/site.ts', 'Downloaded'],
+    downloaded: ['src/lab/packages/site.ts', 'DownloadedPackage'],
     lab: ['src/contract/lab.ts', 'Lab'],
   })
 })
