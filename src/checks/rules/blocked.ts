@@ -2,8 +2,8 @@ import type { EventOf } from '../../contract/events.ts'
 import type { Trial } from '../../contract/swarm.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
 import { MS, SECOND } from '../../lib/time.ts'
-import { labelOf } from '../search/finding-text.ts'
-import { eventsFor, ofKind, type Run } from './trial-runner.ts'
+import { formatRequestLabel } from '../search/finding-text.ts'
+import { sliceTrialEvents, ofKind, type Run } from './trial-runner.ts'
 import { getFaultedLink, Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
 import type { Action, Link } from './action.ts'
@@ -56,7 +56,7 @@ export const blocked: Rule = {
         ? `while it waits for ${getFaultedLink(run.trial).to}`
         : `for ${Math.round((block.t - block.since) / MS)} ms`
     return {
-      title: `${labelOf(sent)} blocks the event loop ${how}, so ${service} can serve nobody else`,
+      title: `${formatRequestLabel(sent)} blocks the event loop ${how}, so ${service} can serve nobody else`,
       cure: 'blocking',
       event: block,
       request,
@@ -73,7 +73,7 @@ const isNoticeable = ({ t, since, file }: Block): boolean => Boolean(file) && t 
 
 /** Adds a request that needs no work, and arrives during the first block of the trial's last request. */
 function withBystander(run: Run): Trial | null {
-  const block = ofKind(eventsFor(run, run.sent.length - 1), 'process.blocked').find(isNoticeable)
+  const block = ofKind(sliceTrialEvents(run, run.sent.length - 1), 'process.blocked').find(isNoticeable)
   const port = ofKind(run.log, 'process.ready').findLast(({ process }) => process === block?.process)?.port
   if (!block || !port) return null
   const { ip, service } = ofKind(run.log, 'process.start').findLast(({ process }) => process === block.process)!

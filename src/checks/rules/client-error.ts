@@ -1,4 +1,4 @@
-import { labelOf } from '../search/finding-text.ts'
+import { formatRequestLabel } from '../search/finding-text.ts'
 import { getResponseStatus, succeeded } from '../explore/sent-requests.ts'
 import { duringFault, getFaultedLink } from './plan.ts'
 import type { Rule } from './rule.ts'
@@ -33,7 +33,7 @@ export const clientError: Rule = {
     if (!usual || !succeeded(usual)) return null
     const { from, to } = getFaultedLink(run.trial)
     return {
-      title: `${labelOf(sent)} blames the client with status ${status} when ${to} is unavailable`,
+      title: `${formatRequestLabel(sent)} blames the client with status ${status} when ${to} is unavailable`,
       cure: 'client-error',
       event: sent.outcome!,
       request,

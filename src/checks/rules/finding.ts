@@ -1,6 +1,6 @@
 import type { Finding, Recording } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
-import { storyOf } from '../search/finding-text.ts'
+import { narrateTrial } from '../search/finding-text.ts'
 import { FIX_ADVICE } from './cures.ts'
 import { locate, type Project } from './locate.ts'
 import type { Rule, RuleViolation } from './rule.ts'
@@ -34,7 +34,7 @@ export async function describeViolation(
     cause,
     rule: rule.name,
     title: violation.title,
-    story: storyOf({ faults: trial.faults, requests }, trial.requests[shown ?? -1]?.at),
+    story: narrateTrial({ faults: trial.faults, requests }, trial.requests[shown ?? -1]?.at),
     seed: TRIAL_SEED,
     drawn: trial.faults,
     trial,

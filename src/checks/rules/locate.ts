@@ -5,7 +5,7 @@ import { SECOND } from '../../lib/time.ts'
 import { ofKind as observed, readObservation, type Observation } from '../grade/cause/observations.ts'
 import { extractTracebacks } from '../grade/cause/printed-tracebacks.ts'
 import { Sources, type Line } from '../grade/cause/learner-sources.ts'
-import { eventsFor, type TrialRunner, type Run } from './trial-runner.ts'
+import { sliceTrialEvents, type TrialRunner, type Run } from './trial-runner.ts'
 import type { RuleViolation, Clue } from './rule.ts'
 
 export type Project = Pick<RunRequest, 'files' | 'lab'>
@@ -53,7 +53,7 @@ export async function locate(
     return placeOf(lines.length === 1 ? lines[0] : undefined)
   }
   const isOfService = ({ process }: { process: string }) => !clue.service || run.serviceOf(process) === clue.service
-  const during = (one: Run) => (clue.request === undefined ? one.events : eventsFor(one, clue.request))
+  const during = (one: Run) => (clue.request === undefined ? one.events : sliceTrialEvents(one, clue.request))
   const printed = clue.line === 'traceback' ? locatePrinted(project, run.log, during(run).filter(isOfService)) : {}
   if (printed.code) return printed
 

@@ -2,9 +2,9 @@ import type { LabEvent } from '../../contract/events.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
 import { MS, SECOND } from '../../lib/time.ts'
-import { labelOf } from '../search/finding-text.ts'
+import { formatRequestLabel } from '../search/finding-text.ts'
 import { succeeded } from '../explore/sent-requests.ts'
-import { eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
+import { sliceTrialEvents, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { extractSideEffects } from './effects.ts'
 import { findJobFunction, extractJobs, findJobSuccess, type Job } from './messages.ts'
 import { createCrashInjection, Plan } from './plan.ts'
@@ -42,9 +42,9 @@ export const lostTask: Rule = {
     const worker = run.serviceOf(exit.process)
     // Nothing can be said of a worker that has not come back.
     if (!run.running.some((process) => run.serviceOf(process) === worker)) return null
-    const jobs = extractJobs(eventsFor(run, write))
+    const jobs = extractJobs(sliceTrialEvents(run, write))
     const spared = await untilDone({ ...run.trial, faults: run.trial.faults.filter(isLatency) }, runner)
-    const usual = extractJobs(eventsFor(spared, write))
+    const usual = extractJobs(sliceTrialEvents(spared, write))
     for (const [nth, job] of jobs.entries()) {
       const end = usual[nth] && endOf(usual[nth], spared)
       if (!end || job.delivery.to !== exit.process || job.delivery.seq > exit.seq) continue
@@ -55,7 +55,7 @@ export const lostTask: Rule = {
         (one) => one.channel === channel && one.queue === job.delivery.queue,
       ).length
       return {
-        title: `${labelOf(sent)} is accepted, but ${job.name} is never finished if ${worker} is killed while working on it`,
+        title: `${formatRequestLabel(sent)} is accepted, but ${job.name} is never finished if ${worker} is killed while working on it`,
         cure: job.kind === 'message' ? 'early-ack' : job.kind,
         event: job.delivery,
         write,
@@ -76,7 +76,9 @@ const isLatency = (fault: Injected): boolean => fault.kind === 'fault' && fault.
 /** Runs a trial until the jobs of its last request have ended. An idle worker is slow to simulate, so it tries briefly first. */
 async function untilDone(trial: Trial, runner: TrialRunner): Promise<Run> {
   const brief = await runner.run({ ...trial, rest: 3 * SECOND })
-  const isDone = extractJobs(eventsFor(brief, brief.sent.length - 1)).every((job) => findJobSuccess(job, brief.events))
+  const isDone = extractJobs(sliceTrialEvents(brief, brief.sent.length - 1)).every((job) =>
+    findJobSuccess(job, brief.events),
+  )
   return isDone ? brief : runner.run({ ...trial, rest: MAX_TASK_NS })
 }
 
@@ -86,7 +88,7 @@ async function killedAtWork(action: Action, nth: number, worker: string, runner:
     const plan = new Plan().prepare(action)
     if (isSlowed) plan.inject({ type: 'latency', latency: LATENCY }, { from: worker }, 10 * SECOND)
     const watched = await untilDone(plan.send(action).trial(0), runner)
-    const job = extractJobs(eventsFor(watched, watched.sent.length - 1))[nth]
+    const job = extractJobs(sliceTrialEvents(watched, watched.sent.length - 1))[nth]
     const end = job && endOf(job, watched)
     if (!job || !end) return null
     const takes = end.event.t - job.delivery.t

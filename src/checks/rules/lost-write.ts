@@ -1,9 +1,9 @@
 import { hasProgram } from '../../contract/lab.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
-import { labelOf } from '../search/finding-text.ts'
+import { formatRequestLabel } from '../search/finding-text.ts'
 import { getResponseStatus, succeeded } from '../explore/sent-requests.ts'
-import { eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
+import { sliceTrialEvents, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
 import { extractJobs } from './messages.ts'
 import { createCrashInjection, duringFault, getFaultedLink, Plan } from './plan.ts'
@@ -80,7 +80,7 @@ function unread(write: number, run: Run, control: Run): RuleViolation | null {
   const { from, to } = getFaultedLink(run.trial)
   const isCrash = run.trial.faults[0]?.kind === 'crash'
   const sent = run.sent[write]!
-  const accepted = `${labelOf(sent)} gets status ${getResponseStatus(sent)}`
+  const accepted = `${formatRequestLabel(sent)} gets status ${getResponseStatus(sent)}`
   return {
     title: isCrash
       ? `${accepted}, but what it wrote is lost when ${to} is killed and restarted`
@@ -103,7 +103,7 @@ function unread(write: number, run: Run, control: Run): RuleViolation | null {
 function unsent(write: number, run: Run, control: Run): RuleViolation | null {
   const { from, to } = getFaultedLink(run.trial)
   const [effects, usual] = [extractSideEffects(run), extractSideEffects(control)]
-  const job = extractJobs(eventsFor(control, write)).find(({ produce }) => {
+  const job = extractJobs(sliceTrialEvents(control, write)).find(({ produce }) => {
     const effect = usual.find(({ event }) => event === produce)
     return (
       effect?.service === from &&
@@ -118,7 +118,7 @@ function unsent(write: number, run: Run, control: Run): RuleViolation | null {
   const { channel } = job.produce
   const expected = ofKind(control.events, 'bus.produce').filter((one) => one.process === to && one.channel === channel)
   return {
-    title: `${labelOf(sent)} gets status ${getResponseStatus(sent)} while ${to} is unavailable, but ${job.name} for ${consumer} is never sent`,
+    title: `${formatRequestLabel(sent)} gets status ${getResponseStatus(sent)} while ${to} is unavailable, but ${job.name} for ${consumer} is never sent`,
     cure: 'swallowed',
     event: sent.outcome!,
     write,

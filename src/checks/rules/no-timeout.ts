@@ -1,7 +1,7 @@
 import { hasProgram } from '../../contract/lab.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
-import { endOfFaults, eventsFor, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
+import { endOfFaults, sliceTrialEvents, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { getFaultedLink, Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
 import { callsOn, interleaveLists, linkName } from './survey.ts'
@@ -57,7 +57,7 @@ export const noTimeout: Rule = {
 /** The first call of one of the project's programs for the trial's last request, unless that has given it up. */
 function openCall(run: Run, to: string, { lab }: TrialRunner) {
   const over = run.from + (run.trial.faults.length > 0 ? endOfFaults(run.trial) : Infinity)
-  const events = eventsFor(run, run.sent.length - 1).filter(({ t }) => t < over)
+  const events = sliceTrialEvents(run, run.sent.length - 1).filter(({ t }) => t < over)
   const [call, ...retries] = lab.services
     .filter(hasProgram)
     .flatMap(({ name }) => callsOn({ from: name, to }, events, run))

@@ -3,7 +3,7 @@ import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
-import { labelOf } from '../search/finding-text.ts'
+import { formatRequestLabel } from '../search/finding-text.ts'
 import { getResponseBody, getResponseStatus, succeeded, type SentRequest } from '../explore/sent-requests.ts'
 import type { Run } from './trial-runner.ts'
 import { countMatchingEffects, extractSideEffects } from './effects.ts'
@@ -39,7 +39,7 @@ export const race: Rule = {
     const control = await runner.run(oneAfterTheOther(run.trial, both[0]))
     const inOrder = pairOf(control.sent)
     if (!inOrder || !succeeded(inOrder[0])) return null
-    const label = `Two requests ${labelOf(both[0])} at once`
+    const label = `Two requests ${formatRequestLabel(both[0])} at once`
     const second = getResponseStatus(inOrder[1])
     const common = {
       cure: 'race',

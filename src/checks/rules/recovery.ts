@@ -2,7 +2,7 @@ import { getServerSystem } from '../../contract/lab.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { labelOf } from '../search/finding-text.ts'
+import { formatRequestLabel } from '../search/finding-text.ts'
 import { drawSchedule } from '../explore/random-faults.ts'
 import { getResponseStatus, type SentRequest } from '../explore/sent-requests.ts'
 import { endOfFaults, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
@@ -113,8 +113,8 @@ async function failing(run: Run, runner: TrialRunner): Promise<RuleViolation | n
   const isPool = !isLasting && runner.lab.services.some((one) => one.name === to && getServerSystem(one) === 'postgres')
   return {
     title: isLasting
-      ? `${from} does not recover from an outage of ${to}: ${seconds} s later, ${labelOf(sent)} still gets ${got}`
-      : `${labelOf(sent)} gets ${got} although ${to} has been back for ${seconds} s${isPool ? `, because ${from} uses a dead connection` : ''}`,
+      ? `${from} does not recover from an outage of ${to}: ${seconds} s later, ${formatRequestLabel(sent)} still gets ${got}`
+      : `${formatRequestLabel(sent)} gets ${got} although ${to} has been back for ${seconds} s${isPool ? `, because ${from} uses a dead connection` : ''}`,
     cure: isPool ? 'stale-pool' : 'reconnect',
     event: sent.outcome ?? run.log.at(-1)!,
     request,

@@ -1,7 +1,7 @@
-import { labelOf } from '../search/finding-text.ts'
+import { formatRequestLabel } from '../search/finding-text.ts'
 import { getResponseBody, getResponseStatus, succeeded } from '../explore/sent-requests.ts'
 import { extractTracebacks } from '../grade/cause/printed-tracebacks.ts'
-import { eventsFor, ofKind, type Run } from './trial-runner.ts'
+import { sliceTrialEvents, ofKind, type Run } from './trial-runner.ts'
 import { duringFault, getFaultedLink, Plan } from './plan.ts'
 import type { RuleViolation, Rule } from './rule.ts'
 import { pickSampleActions } from './survey.ts'
@@ -15,7 +15,7 @@ const OF_THE_SURROUNDINGS =
  * lacks, such as a host on the internet.
  */
 export function findPrintedException(run: Run, request: number): string | null {
-  const events = eventsFor(run, request)
+  const events = sliceTrialEvents(run, request)
   const isCutOff =
     ofKind(events, 'dns').some(({ ok }) => !ok) || ofKind(events, 'net.refused', 'world.missing', 'problem').length > 0
   const exception = extractTracebacks(events)[0]?.exception ?? ''
@@ -58,9 +58,9 @@ export const serverError: Rule = {
 export function describeServerError(run: Run): RuleViolation {
   const request = run.sent.length - 1
   const [sent, before] = [run.sent[request]!, run.sent[request - 1]]
-  const isRepeat = before !== undefined && succeeded(before) && labelOf(before) === labelOf(sent)
+  const isRepeat = before !== undefined && succeeded(before) && formatRequestLabel(before) === formatRequestLabel(sent)
   return {
-    title: `${labelOf(sent)} gets status 500 ${isRepeat ? 'if it is sent a second time' : 'although nothing is down'}`,
+    title: `${formatRequestLabel(sent)} gets status 500 ${isRepeat ? 'if it is sent a second time' : 'although nothing is down'}`,
     cure: 'exception',
     event: sent.outcome!,
     request,
@@ -86,7 +86,7 @@ export const unhandled: Rule = {
     const sent = run.sent[request]
     if (!sent || getResponseStatus(sent) !== 500) return null
     return {
-      title: `${labelOf(sent)} got 500 Internal Server Error`,
+      title: `${formatRequestLabel(sent)} got 500 Internal Server Error`,
       cure: 'outage',
       event: sent.outcome!,
       request,

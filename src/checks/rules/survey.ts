@@ -13,7 +13,7 @@ import {
   type SentRequest,
 } from '../explore/sent-requests.ts'
 import type { Action, Link } from './action.ts'
-import { eventsFor, ofKind, stepsOf, type TrialRunner, type Run } from './trial-runner.ts'
+import { sliceTrialEvents, ofKind, listScenarioSteps, type TrialRunner, type Run } from './trial-runner.ts'
 import { isHousekeeping } from './messages.ts'
 import { Plan } from './plan.ts'
 
@@ -42,7 +42,7 @@ export async function surveyRequests(runner: TrialRunner, baseline: ScenarioResu
   for (const [i, action] of all.entries()) {
     const sent = run.sent[i]
     action.status = sent ? getResponseStatus(sent) : 0
-    action.events = eventsFor(run, i)
+    action.events = sliceTrialEvents(run, i)
     action.links = linksIn(action.events, run, runner.lab)
     const earlier = all.slice(0, i).filter((other) => other.isWrite && other.status > 0 && other.status < 400)
     action.needs = earlier.filter((other) => {
@@ -54,7 +54,7 @@ export async function surveyRequests(runner: TrialRunner, baseline: ScenarioResu
     })
   }
   const actions = all.filter((_, i) => run.sent[i] !== undefined && succeeded(run.sent[i]))
-  const steps = stepsOf(runner.scenario)
+  const steps = listScenarioSteps(runner.scenario)
   for (const write of actions.filter(({ isWrite }) => isWrite)) {
     const names = write.of && steps[write.of.step]!.readBy.map(({ endpoint }) => endpoint)
     write.reads = actions.filter((read) => !read.isWrite && (names?.includes(read.name) ?? read.of === undefined))
@@ -70,7 +70,7 @@ const usesOf = (sent: SentRequest): SentRequest[] => (sent.of?.uses ?? []).flatM
 
 /** The requests of a round, the writes that only the set-up has, such as signing up, and the aimed steps. */
 function actionsOf({ scenario }: TrialRunner, baseline: ScenarioResult, setUp: SentRequest[]): Action[] {
-  const steps = stepsOf(scenario)
+  const steps = listScenarioSteps(scenario)
   const inRound = scenario.workload?.steps.length ?? 0
   const firstAimed = inRound + (scenario.workload?.setup.length ?? 0)
   const written = dedupeRequests(scenario.requests.filter(({ of }) => of === undefined).map(({ request }) => request))

@@ -74,7 +74,7 @@ export class TrialRunner {
         else {
           const id = `request-${act.i + 1}`
           sent[act.i] = act.of
-            ? (flow.send(client, id, stepsOf(this.scenario)[act.of.step]!, act.of.round) ?? undefined)
+            ? (flow.send(client, id, listScenarioSteps(this.scenario)[act.of.step]!, act.of.round) ?? undefined)
             : client.send(id, numberRequest(act.request, act.i + 1))
         }
       }
@@ -95,7 +95,7 @@ export class TrialRunner {
 }
 
 /** What `of.step` counts in a trial: the steps of a round, then those of the set-up, then the aimed ones. */
-export const stepsOf = ({ workload }: Scenario): Step[] => [
+export const listScenarioSteps = ({ workload }: Scenario): Step[] => [
   ...(workload?.steps ?? []),
   ...(workload?.setup ?? []),
   ...(workload?.aimed ?? []),
@@ -108,7 +108,7 @@ export const endOfFaults = ({ faults }: Trial): Ns =>
 const endOf = (trial: Trial): Ns => Math.max(endOfFaults(trial), ...trial.requests.map(({ at }) => at))
 
 /** The events from one of a trial's requests until a later one is sent. */
-export function eventsFor({ sent, log }: Run, index: number): LabEvent[] {
+export function sliceTrialEvents({ sent, log }: Run, index: number): LabEvent[] {
   const own = sent[index]
   return own ? log.slice(own.seq, sent.find((other) => other && other.at > own.at)?.seq) : []
 }

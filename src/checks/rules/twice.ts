@@ -3,8 +3,8 @@ import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
-import { labelOf } from '../search/finding-text.ts'
-import { eventsFor, ofKind, type Run } from './trial-runner.ts'
+import { formatRequestLabel } from '../search/finding-text.ts'
+import { sliceTrialEvents, ofKind, type Run } from './trial-runner.ts'
 import { countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
 import { extractJobs, type Job } from './messages.ts'
 import { getFaultedLink, Plan } from './plan.ts'
@@ -27,7 +27,8 @@ export const twice: Rule = {
     if (!sent) return null
     const link = getFaultedLink(run.trial)
     const again = ofKind(run.events, 'bus.deliver').find(({ fault, attempt }) => fault !== undefined || attempt > 1)
-    const posts = (one: Run) => callsOn(link, eventsFor(one, write), one).filter(({ method }) => method !== 'GET')
+    const posts = (one: Run) =>
+      callsOn(link, sliceTrialEvents(one, write), one).filter(({ method }) => method !== 'GET')
     const isRetry = link.from !== ''
     if (isRetry ? posts(run).length < 2 : !again) return null
     const control = await runner.control(run)
@@ -40,8 +41,8 @@ export const twice: Rule = {
     const service = isRetry ? link.from : run.serviceOf(again!.to)
     return {
       title: isRetry
-        ? `${labelOf(sent)} takes effect twice if a response from ${link.to} is lost, because ${service} repeats its call`
-        : `${labelOf(sent)} takes effect twice if ${link.to} delivers its message to ${service} again`,
+        ? `${formatRequestLabel(sent)} takes effect twice if a response from ${link.to} is lost, because ${service} repeats its call`
+        : `${formatRequestLabel(sent)} takes effect twice if ${link.to} delivers its message to ${service} again`,
       cure: isRetry ? 'unsafe-retry' : 'redelivery',
       clue: { service, request: write, line: isRetry ? 'call' : 'task' },
       ...proof,

@@ -16,16 +16,16 @@ const duration = (ns: Ns): string =>
 export const withoutHosts = (text: string): string => text.replaceAll(/\b([A-Z]+) https?:\/\/[^\s/]+\/?/g, '$1 /')
 
 /** Names a request in a sentence: GET /items/{id} */
-export const labelOf = (sent: SentRequest): string => withoutHosts(getEndpointName(sent))
+export const formatRequestLabel = (sent: SentRequest): string => withoutHosts(getEndpointName(sent))
 
 /** What went wrong, as a heading. */
-export const titleOf = ({ message }: Violation): string => withoutHosts(message.split('\n')[0]!)
+export const formatFindingTitle = ({ message }: Violation): string => withoutHosts(message.split('\n')[0]!)
 
 /**
  * What was done to the lab: "kafka crashed and was restarted after 200 ms. POST /items was sent 120 ms after the
  * crash." `sentAt`: when the request was sent that shows the failure, if it is one of the trial's.
  */
-export function storyOf({ faults, requests }: Trial, sentAt?: Ns): string {
+export function narrateTrial({ faults, requests }: Trial, sentAt?: Ns): string {
   const [first] = faults
   if (first === undefined) return 'This happens without any fault.'
   const sentences = faults.map((fault, i) => {

@@ -6,7 +6,7 @@ import type { Scenario } from '../explore/scenario.ts'
 import { removeParts } from '../explore/shrink.ts'
 import type { Swarm } from '../explore/swarm.ts'
 import { nameCause, type Violation } from '../explore/violation.ts'
-import { storyOf, titleOf } from './finding-text.ts'
+import { narrateTrial, formatFindingTitle } from './finding-text.ts'
 
 /** What is searched. */
 export interface Subject {
@@ -80,8 +80,8 @@ export class Reproducer {
       ...(isOfStart ? { drawn: [] } : {}),
       cause: nameCause(violation),
       rule: violation.rule,
-      title: titleOf(violation),
-      story: storyOf(isOfStart ? { faults: [], requests: [] } : trial, sent?.at),
+      title: formatFindingTitle(violation),
+      story: narrateTrial(isOfStart ? { faults: [], requests: [] } : trial, sent?.at),
       trial,
       ...(request === undefined ? {} : { request }),
       recording: this.#recording(trial, moment, violation.seq === null),

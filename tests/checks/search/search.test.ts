@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { aimCrash } from '../../../src/checks/search/aim-crash.ts'
-import { storyOf } from '../../../src/checks/search/finding-text.ts'
+import { narrateTrial } from '../../../src/checks/search/finding-text.ts'
 import type { ScenarioResult } from '../../../src/checks/explore/play-scenario.ts'
 import type { Injected } from '../../../src/contract/swarm.ts'
 import { MS } from '../../../src/lib/time.ts'
@@ -16,10 +16,10 @@ it('[PG19] a failing run is told in plain words', () => {
     scope: { from: 'api', to: 'db', duration: 80 },
   } as const
   const requests = [{ at: 620 * MS, request: { method: 'POST', url: `${ORIGIN}/items`, headers: [], body: '' } }]
-  expect(storyOf({ faults: [crash], requests })).toBe(
+  expect(narrateTrial({ faults: [crash], requests })).toBe(
     'kafka crashed and was restarted after 1.5 s. POST /items was sent 120 ms after the crash.',
   )
-  expect(storyOf({ faults: [crash, { at: 700 * MS, kind: 'fault', id: 'b', command }], requests: [] })).toBe(
+  expect(narrateTrial({ faults: [crash, { at: 700 * MS, kind: 'fault', id: 'b', command }], requests: [] })).toBe(
     'kafka crashed and was restarted after 1.5 s. 200 ms later, connections from api to db were reset for 80 ms.',
   )
 })
