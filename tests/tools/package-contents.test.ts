@@ -55,7 +55,7 @@ describe.each([
     })
     const page = path.join('node_modules', name, 'docs/projects/COMPOSE.md')
     expect(stderr).toContain(`Write one (${page})`)
-    expect(read(path.join(dir, page))).toContain('# The Compose file')
+    expect(read(path.join(dir, page))).toContain('# Compose files and Dockerfiles')
   })
 
   it('has the licence notices of its libraries and of the sandbox', () => {
