@@ -65,7 +65,7 @@ describe('the manual of a site', () => {
   it('has no dead link', () => {
     const html = pages.flatMap(({ sections }) => sections.map((section) => section.html)).join('')
     const links = html.match(/(?<=href=")(?!https?:|mailto:)[^"]*/g)!
-    expect(links.length).toBeGreaterThan(5 * pages.length)
+    expect(links.length).toBeGreaterThan(270)
     expect(links.filter((link) => !routes.has(decodeURI(link.slice(1))))).toEqual([])
   })
 

@@ -59,6 +59,18 @@ it('an edit to the school or to a server runs no lesson that lacks it', () => {
   expect(['04-outbox', '01-timeouts'].map((lesson) => uses(lesson, kafka))).toEqual([true, false])
 })
 
+it('an edit to the school runs only the benchmarks and the installation that have one', () => {
+  const names = affectedBy('src/school/grades/changes.ts').map(({ name }) => name)
+  expect(names.filter((name) => /^(bench\/short|cli\/installed)\//.test(name)).sort()).toEqual([
+    'bench/short/class-embedded',
+    'bench/short/class-postgres',
+    'bench/short/school-embedded',
+    'bench/short/school-postgres',
+    'cli/installed/school',
+  ])
+  expect(['limits-line', 'idle'].map((name) => uses(`short/${name}`, 'bench/cases/limits.ts'))).toEqual([true, false])
+})
+
 it('the files that a command opens are traced', () => {
   const log = path.join(tempFolder({}), 'reads')
   const script = "import { readFile } from 'node:fs/promises'; await readFile('README.md'); await readFile('LICENSE')"
