@@ -6,6 +6,7 @@ import { NumberedEditions } from './archive/numbered-editions.ts'
 import { digestOfFiles } from './archive/source-folders.ts'
 import { BUILT_IN } from './built-in.ts'
 import { isFile, isFolder } from './lesson-folders.ts'
+import { renameWithRetry } from './rename-with-retry.ts'
 import { userCache } from './user-cache.ts'
 
 let builtIn: NumberedEditions | undefined
@@ -60,7 +61,7 @@ const isIntact = (folder: string, files: Files): boolean =>
 /** Another process may have been faster. */
 function moveIntoPlace(folder: string, target: string): void {
   try {
-    fs.renameSync(folder, target)
+    renameWithRetry(folder, target)
   } catch (error) {
     fs.rmSync(folder, { recursive: true, force: true })
     if (!isFolder(target)) throw error

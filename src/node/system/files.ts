@@ -1,28 +1,11 @@
 import { createHash, randomBytes } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
+import { renameWithRetry } from '../../course/lesson/rename-with-retry.ts'
 
 export const sha256 = (data: string | Uint8Array): string => createHash('sha256').update(data).digest('hex')
 
 export const sha256File = (file: string): string => sha256(fs.readFileSync(file))
-
-/** How Windows refuses to move a file that another program has open, or the folder that contains it. */
-const IN_USE = ['EPERM', 'EACCES', 'EBUSY']
-const ATTEMPTS = 50
-const PAUSE_MS = 100
-
-/** Renames something that was just written. On Windows, it waits for virus scanners and indexers to close it. */
-export function renameWithRetry(from: string, to: string): void {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return fs.renameSync(from, to)
-    } catch (error) {
-      const isInUse = process.platform === 'win32' && IN_USE.includes((error as NodeJS.ErrnoException).code ?? '')
-      if (!isInUse || attempt === ATTEMPTS) throw error
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE_MS)
-    }
-  }
-}
 
 /** Writes to a temporary name and renames it, so that a stopped set-up never leaves half a file. */
 export function writeAtomic(file: string, data: string | Uint8Array, mode = 0o666): void {

@@ -4,7 +4,7 @@ import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
 import { sql, type RawBuilder } from 'kysely'
 import { UsageError } from '../../contract/usage-error.ts'
-import { renameWithRetry } from '../../node/system/files.ts'
+import { renameWithRetry } from '../../course/lesson/rename-with-retry.ts'
 import type { Db } from '../database/tables.ts'
 import { listSchoolTables, type Header, type Part, type PendingJob } from './schema.ts'
 

@@ -7,7 +7,8 @@ import { getErrorMessage } from '../../../lib/error-message.ts'
 import { swapNearPointers } from '../../../process/pointer-compression.ts'
 import { UsageError } from '../../../contract/usage-error.ts'
 import { joinSources } from '../../../publish/site/split-sources.ts'
-import { renameWithRetry, sha256 } from '../../../node/system/files.ts'
+import { renameWithRetry } from '../../../course/lesson/rename-with-retry.ts'
+import { sha256 } from '../../../node/system/files.ts'
 import { INCOMPLETE, isUnpacked, type PackedFile } from './contents.ts'
 
 /**
