@@ -30,6 +30,7 @@ import {
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { HostRuntime } from '../../runtime/remote/index.ts'
 import type { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
+import { watchBackgroundWork } from './background-work.ts'
 import { findBuiltLab, cacheBuiltLab } from './built-labs.ts'
 import { chosenRuntime } from './chosen-runtime.ts'
 import { chosenVariant, linkedVariant } from './chosen-variant.ts'
@@ -195,6 +196,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     tabs: openTabChannel(owner),
     platform: platform?.store,
     school,
+    backgroundWork: watchBackgroundWork(),
     timers: pageTimers,
     now: () => Date.now(),
     newId,

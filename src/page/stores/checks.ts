@@ -1,6 +1,8 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { buildExplainOption } from '../../contract/explain-option.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
+import type { CheckOrder } from '../../contract/grade.ts'
+import type { Preparation } from '../../contract/runtime.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import {
   gradedFiles,
@@ -13,6 +15,7 @@ import {
   type PlannedCheck,
   type Verdict,
 } from './contract.ts'
+import { orderChecks } from './check-order.ts'
 import type { ProjectFiles } from './files.ts'
 import type { StorePorts } from './ports.ts'
 import { readValidLab, buildRunRequest } from './run/request.ts'
@@ -73,6 +76,10 @@ export interface ChecksInputs {
   checks(): ProjectFiles
   /** Adds a project's set-up commands to its lab. */
   setUp?(lab: Lab, files: ProjectFiles): Promise<Lab>
+  /** The ids of the steps that are ticked. */
+  doneSteps?(): readonly string[]
+  /** What the runtime may do before the learner asks. Without it, nothing is prepared. */
+  preparation?(): Preparation
   /** Called once for every verdict, with the learner's files that were checked. */
   onVerdict(verdict: Verdict, files: ProjectFiles): void
   /** Called at the end of every run of all checks. `verdict` is null if there is none, or if the lesson has been closed. */
@@ -81,9 +88,10 @@ export interface ChecksInputs {
 
 export interface ChecksControl {
   store: ChecksStore
-  /** Prepares the first check, which no edit may precede. `isEdited`: the learner has returned to earlier work. */
-  sandboxLoaded(isEdited: boolean): void
+  /** Prepares the first check, which no edit may precede. */
+  sandboxLoaded(hasEarlierWork: boolean): void
   filesChanged(): void
+  preparationChanged(this: void): void
   dispose(): void
 }
 
@@ -100,6 +108,11 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   let current = ''
   let cancelPreparing = (): void => {}
   let hasScheduled = false
+  /** Nobody waits for the checks of a starter, so they are not run ahead. */
+  let isEdited = false
+  let isDisposed = false
+  /** The request that the runtime is preparing. */
+  let prepared: CheckRequest | null = null
   const pointsOfNoReturn = createPointsOfNoReturn(ports, ({ id, seed }, search) => {
     const next = new Map(store.getState().pointsOfNoReturn)
     if (search === null) next.delete(logKey(id, seed))
@@ -107,22 +120,25 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
     store.setState({ pointsOfNoReturn: next })
   })
 
-  /** Checks that failed last time run first. */
-  const requestFor = (
-    runId: string,
-    files: ProjectFiles,
-    lab: Lab,
-    first: string[],
-    step: CheckedStep | null,
-  ): CheckRequest => {
-    return {
-      run: buildRunRequest(runId, files, lab, lesson.seeds[0] ?? 1),
-      checks: { ...inputs.checks() },
-      seeds: lesson.seeds,
-      ...buildExplainOption(buildStarterFiles(lesson)),
-      ...(first.length > 0 ? { first } : {}),
-      ...(step && { names: step.names }),
-    }
+  function chooseOrder(asked: CheckedStep | null): CheckOrder {
+    const { results, step } = store.getState()
+    // A step that has failed is likely to be checked again.
+    const likely = asked ?? (results.some(({ outcome }) => outcome !== 'passed') ? step : null)
+    return orderChecks(lesson, { results, asked: likely?.names, done: inputs.doneSteps?.() ?? [] })
+  }
+
+  const buildRequest = (runId: string, files: ProjectFiles, lab: Lab, order: CheckOrder): CheckRequest => ({
+    run: buildRunRequest(runId, files, lab, lesson.seeds[0] ?? 1),
+    checks: { ...inputs.checks() },
+    seeds: lesson.seeds,
+    ...buildExplainOption(buildStarterFiles(lesson)),
+    ...order,
+  })
+
+  function announce(request: CheckRequest | null): void {
+    prepared = request
+    const allowed = inputs.preparation?.() ?? 'none'
+    ports.runtime.prepareCheck?.(request, allowed === 'run' && !isEdited ? 'boot' : allowed)
   }
 
   async function labToGrade(own: ProjectFiles): Promise<Lab | null> {
@@ -137,13 +153,9 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
     const lab = await labToGrade(own)
     // A lesson's outside world gets no requests before the learner presses Check.
     if (lab === null || (await ports.loadWorld(lesson.id)) !== undefined) return
-    if (own !== inputs.files() || store.getState().status === 'running' || Object.keys(inputs.checks()).length === 0)
-      return
-    const { results, step } = store.getState()
-    const first = failedIn(results)
-    // A step that has failed is likely to be checked again.
-    const likely = first.length > 0 ? step : null
-    ports.runtime.prepareCheck?.(requestFor(ports.newId(), gradedFiles(lesson, own).files, lab, first, likely))
+    if (isDisposed || own !== inputs.files() || store.getState().status === 'running') return
+    if (Object.keys(inputs.checks()).length > 0)
+      announce(buildRequest(ports.newId(), gradedFiles(lesson, own).files, lab, chooseOrder(null)))
   }
 
   function prepareAfter(ms: number): void {
@@ -167,7 +179,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
       cancelPreparing()
       const own = inputs.files()
       const { files, putBack } = gradedFiles(lesson, own)
-      const first = failedIn(get().results)
+      const order = chooseOrder(step)
       const runId = ports.newId()
       current = runId
       const ifCurrent = (change: () => Partial<ChecksState>) => {
@@ -191,7 +203,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         if (lab === null) return ifCurrent(() => ({ status: 'blocked' }))
         const world = await ports.loadWorld(lesson.id)
         const scoring = lesson.guards && (await import('../../contract/guards.ts'))
-        const request = requestFor(runId, files, lab, first, step)
+        const request = { ...buildRequest(runId, files, lab, order), ...(step && { names: step.names }) }
         ifCurrent(() => ({ request }))
         const given = await ports.runtime.check(
           request,
@@ -217,34 +229,40 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         ifCurrent(() => (away === null ? failed(getErrorMessage(error)) : { status: 'failed', failure: away }))
       } finally {
         if (!step) inputs.onChecked?.(own, get().status === 'done' ? get().verdict : null)
+        // The queue goes on with the other steps, or with what was edited meanwhile.
+        const goesOn = get().stale || (step !== null && get().status === 'done')
+        if (!goesOn) prepared = null
+        else if (current === runId && inputs.preparation) prepareAfter(get().stale ? PREPARE_AFTER_MS : 0)
       }
     },
   }))
 
   return {
     store,
-    sandboxLoaded(isEdited) {
+    sandboxLoaded(hasEarlierWork) {
+      isEdited ||= hasEarlierWork
       if (!hasScheduled && store.getState().status === 'idle') prepareAfter(isEdited ? PREPARE_AFTER_MS : READING_MS)
     },
     filesChanged() {
-      ports.runtime.prepareCheck?.(null)
+      isEdited = true
+      announce(null)
       prepareAfter(PREPARE_AFTER_MS)
       const { status, stale } = store.getState()
       if (status === 'blocked') store.setState({ status: 'idle' })
       else if (status !== 'idle' && !stale) store.setState({ stale: true })
     },
+    preparationChanged() {
+      if (prepared !== null) announce(prepared)
+    },
     dispose() {
       current = ''
+      isDisposed = true
       pointsOfNoReturn.cancelAll()
       cancelPreparing()
-      ports.runtime.prepareCheck?.(null)
+      announce(null)
     },
   }
 }
-
-const failedIn = (results: readonly CheckResult[]): string[] => [
-  ...new Set(results.filter(({ outcome }) => outcome === 'failed' || outcome === 'error').map(({ id }) => id)),
-]
 
 export const CHECKS_BROKEN = 'The checks could not run'
 
