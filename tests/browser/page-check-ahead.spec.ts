@@ -35,7 +35,7 @@ test('[G4] checks run during a pause, an edit interrupts them, and nothing shows
   await openFile(page, FILE)
   await replaceFile(page, `${read('start')}\n# not solved\n`)
   await expect.poll(async () => (await sent()).next, SLOW).toBeGreaterThan(2)
-  await expect(page.getByText(/failed|failing/)).toHaveCount(0)
+  await expect(page.getByText(/\d+ fail(ed|ing)/).or(page.locator('li[data-outcome]'))).toHaveCount(0)
 
   await replaceFile(page, read('solution'))
   const before = await sent()
