@@ -1,6 +1,9 @@
+import { readFile } from 'node:fs/promises'
+import path from 'node:path'
 import type { SourceProblem } from '../contract/lab.ts'
 import type { LoadedLesson } from '../contract/lesson.ts'
 import { selectTextFiles, type Files } from '../contract/files.ts'
+import { PACKAGE_LOCK } from '../contract/packages.ts'
 import { lessonsFolder } from '../course/lesson/course.ts'
 import { substituteDrawnValues } from '../course/lesson/draw-variants.ts'
 import { loadLessons, loadWorld, readFiles } from '../course/lesson/load.ts'
@@ -10,6 +13,7 @@ import { UsageError } from '../contract/usage-error.ts'
 import { loadNamed, openCourse, prefixProblemPaths, dedupeProblems } from '../node/find-lessons.ts'
 import { escapeControlChars } from '../lib/terminal-text.ts'
 import { formatFolderProblem } from '../node/errors.ts'
+import { withPackages } from '../node/packages/provide-packages.ts'
 import { warnOnce } from '../node/warnings.ts'
 import { readLock } from '../node/python-sources.ts'
 import { faultlineVersion } from '../node/versions.ts'
@@ -62,8 +66,11 @@ export async function loadGradedLessons(
     const { id, start, solution, points, guards, sitting, minutes } = lesson
     const scripts = world && (await scriptsIn(folderOf(id)))
     const sat = isSitting(lesson) ? { editions: await loadSittingEditions(lesson, chosenBy ?? folderOf(id)) } : {}
+    const lock = await readFile(path.join(folderOf(id), PACKAGE_LOCK), 'utf8').catch(() => null)
     return {
       ...sat,
+      // The learner's Check has used the locked versions, so a grade must not depend on newer ones.
+      ...(lock !== null && { withPackages: (files, lab) => withPackages({ text: lock }, files, lab) }),
       lesson: { ...lesson, checks },
       seeds,
       world,
@@ -80,6 +87,7 @@ export async function loadGradedLessons(
         guards,
         scripts,
         sitting && [sitting, minutes, sat],
+        ...(lock === null ? [] : [lock]),
       ]),
     }
   }

@@ -71,7 +71,7 @@ export interface GradedLesson extends Pick<LoadedLesson, 'earlier'> {
   extraMinutes?: number
   /** All variants of the lesson, if it has several. */
   variants?: GradedLesson[]
-  /** Finds the packages of a lesson for which none may be fetched. */
+  /** Finds the packages of a lesson that has a lock, or for which none may be fetched. */
   withPackages?: (files: Files, lab: Lab) => Promise<Lab>
   /** A digest of everything that a grade depends on, except the submitted files. */
   digest: string

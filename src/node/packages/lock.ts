@@ -5,6 +5,12 @@ import { isInstalled } from '../../course/lesson/built-in.ts'
 import { Lock } from '../../lab/packages/lock.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 
+/**
+ * The folder in which a lock is read and written, or the text of one that must not change. Without either, packages are
+ * chosen again each time.
+ */
+export type LockSource = string | { text: string } | null
+
 /** The lock of a project on this machine. */
 export class ProjectLock extends Lock {
   readonly #file: string | null
@@ -14,10 +20,10 @@ export class ProjectLock extends Lock {
     this.#file = file
   }
 
-  /** `dir` is null for a project without a folder. Its packages are chosen again each time. */
-  static async read(dir: string | null): Promise<ProjectLock> {
-    const file = dir === null ? null : path.join(dir, PACKAGE_LOCK)
-    return new ProjectLock(file, file === null ? '' : await readFile(file, 'utf8').catch(() => ''))
+  static async read(source: LockSource): Promise<ProjectLock> {
+    if (typeof source !== 'string') return new ProjectLock(null, source?.text ?? '')
+    const file = path.join(source, PACKAGE_LOCK)
+    return new ProjectLock(file, await readFile(file, 'utf8').catch(() => ''))
   }
 
   /** Returns an error message if the folder cannot be written. */

@@ -9,22 +9,24 @@ import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { warnOnce } from '../warnings.ts'
 import { PACKAGES } from '../sandbox/places.ts'
 import { IndexSource } from './index-source.ts'
-import { ProjectLock } from './lock.ts'
+import { ProjectLock, type LockSource } from './lock.ts'
 import { preinstalledPackages } from './preinstalled.ts'
 import { PackageStore, type StoredPackage } from './store.ts'
 
 let sandbox: Promise<ReadonlyMap<string, Distribution>> | null = null
 
-/**
- * Adds the packages that the services' files ask for to a lab. `dir`: the project's folder, where the lock is written;
- * null if it has none. Only a project may replace the sandbox's versions.
- */
-export async function withPackages(dir: string | null, files: Files, lab: Lab, use: PackUse = 'lesson'): Promise<Lab> {
+/** Adds the packages that the services' files ask for to a lab. Only a project may replace the sandbox's versions. */
+export async function withPackages(
+  lockSource: LockSource,
+  files: Files,
+  lab: Lab,
+  use: PackUse = 'lesson',
+): Promise<Lab> {
   const declared = servicesAndImages(lab).map((service) =>
     hasProgram(service) ? readServiceRequirements(service, files) : null,
   )
   const provided = await providePackages(
-    dir,
+    lockSource,
     declared.filter((one) => one !== null),
     use,
   )
@@ -36,12 +38,12 @@ export async function withPackages(dir: string | null, files: Files, lab: Lab, u
 
 /** Does the same for commands that do not show a lab's events. Prints the notes on stderr. */
 export async function withPackagesOrWarn(
-  dir: string | null,
+  lockSource: LockSource,
   files: Files,
   lab: Lab,
   use: PackUse = 'lesson',
 ): Promise<Lab> {
-  const provided = await withPackages(dir, files, lab, use)
+  const provided = await withPackages(lockSource, files, lab, use)
   for (const note of (provided.notes ?? []).slice(lab.notes?.length ?? 0)) warnOnce(escapeControlChars(note))
   return provided
 }
@@ -51,12 +53,12 @@ export async function withPackagesOrWarn(
  * previous one has locked.
  */
 export function providePackages(
-  dir: string | null,
+  lockSource: LockSource,
   lists: readonly DeclaredPackages[],
   use: PackUse,
 ): Promise<Map<DeclaredPackages, ProvidedPackages>> {
   if (lists.every(declaresNothing)) return Promise.resolve(new Map())
-  const provided = last.then(() => provideNow(dir, lists, use))
+  const provided = last.then(() => provideNow(lockSource, lists, use))
   last = provided.catch(() => {})
   return provided
 }
@@ -64,13 +66,13 @@ export function providePackages(
 let last: Promise<unknown> = Promise.resolve()
 
 async function provideNow(
-  dir: string | null,
+  lockSource: LockSource,
   lists: readonly DeclaredPackages[],
   use: PackUse,
 ): Promise<Map<DeclaredPackages, ProvidedPackages>> {
   const provided = new Map<DeclaredPackages, ProvidedPackages>()
   const here = await (sandbox ??= preinstalledPackages())
-  const lock = await ProjectLock.read(dir)
+  const lock = await ProjectLock.read(lockSource)
   const source =
     PACKAGES === null
       ? NO_SOURCE

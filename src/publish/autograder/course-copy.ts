@@ -19,7 +19,7 @@ import { inFolder } from './folders.ts'
 
 /** Matches a file of the solution or of a variant's solution, and captures its path in the project. */
 const SOLUTION = /^(?:drawn\/[^/]+\/)?solution\/(.+)$/
-const NEEDED = /^(start|checks|drawn)\//
+const NEEDED = /^(start|checks|drawn)\/|^faultline\.lock$/
 /** A world.ts, and what it may import. */
 const OF_THE_WORLD = /^(?!mutants\/|reviews\/).*\.(m?[jt]s|json)$/
 const WRONG_REPAIR = /^tasks\/[^/]+\/wrong\//
