@@ -35,7 +35,7 @@ test('[G4] checks run during a pause, an edit interrupts them, and nothing shows
   await openFile(page, FILE)
   await replaceFile(page, `${read('start')}\n# not solved\n`)
   await expect.poll(async () => (await sent()).next, SLOW).toBeGreaterThan(2)
-  await expect(page.getByText(/\d+ fail(ed|ing)/).or(page.locator('li[data-outcome]'))).toHaveCount(0)
+  await expect(page.getByText(/\d+\sfail(ed|ing)/).or(page.locator('li[data-outcome]'))).toHaveCount(0)
 
   await replaceFile(page, read('solution'))
   const before = await sent()
@@ -59,6 +59,6 @@ test('[G4] the palette turns it off, and a failure is counted before the verdict
     .poll(() => page.evaluate(() => localStorage.getItem('faultline:settings')))
     .toContain('"checksAhead":false')
   await page.getByRole('button', { name: 'Check', exact: true }).click()
-  await expect(page.getByText(/runs done \(\d+ failing so far\)/)).toBeVisible(SLOW)
+  await expect(page.getByText(/runs done \(\d+\sfailing\)/)).toBeVisible(SLOW)
   await page.screenshot({ path: info.outputPath('failing-so-far.png') })
 })

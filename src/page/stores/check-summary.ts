@@ -48,7 +48,7 @@ export function checksUnderWay(planned: readonly PlannedCheck[], results: readon
 /** [G48] Tells of failures while the other checks still run; '' if there are none. */
 export function describeEarlyFailures(results: readonly CheckResult[]): string {
   const { length } = summariseChecks(results).filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
-  return length === 0 ? '' : ` (${length} failing so far)`
+  return length === 0 ? '' : ` (${length}\u00a0failing)`
 }
 
 function summaryOf(results: CheckResult[]): CheckSummary {
