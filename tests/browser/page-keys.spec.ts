@@ -1,7 +1,10 @@
 import { expect, test } from './test.ts'
-import { codeArea, holdSandbox, LESSON, openLesson, replaceFile, typeAtStart } from './page.ts'
+import { codeArea, holdSandbox, LESSON, openLesson, replaceFile, SLOW, typeAtStart } from './page.ts'
 
-test.beforeEach(({ context }) => holdSandbox(context))
+let releaseSandbox: () => void
+test.beforeEach(async ({ context }) => {
+  releaseSandbox = await holdSandbox(context)
+})
 
 test('? lists every key, and typing a question mark into the code does not', async ({ page }) => {
   await openLesson(page)
@@ -82,11 +85,13 @@ test('[U3] Tab goes from the heading through text, code and lab, and types nothi
 test('[U3] Tab indents what is being written, and leaves the editor after Escape, as the line under it says', async ({
   page,
 }) => {
+  // While the sandbox loads, the line reports that instead.
+  releaseSandbox()
   await openLesson(page)
   const words = page.getByText('Esc, then Tab leaves the editor')
   await expect(words).toBeHidden()
   await typeAtStart(page, '#')
-  await expect(words).toBeVisible()
+  await expect(words).toBeVisible(SLOW)
   await page.keyboard.press('Tab')
   const first = page.locator('.view-line').first()
   await expect(first).toHaveText(/^#\s+"""/)

@@ -5,6 +5,10 @@ test.describe.configure({ timeout: 150_000 })
 
 const banner = (page: Page) => page.getByRole('region', { name: 'Shared run' })
 const answered = (page: Page, status: RegExp) => expect(page.getByText(status).first()).toBeVisible(SLOW)
+async function readClock(page: Page): Promise<number> {
+  const text = await page.getByRole('region', { name: 'Virtual time' }).locator('time').innerText()
+  return text.split(':').reduce((seconds, part) => 60 * seconds + Number(part), 0)
+}
 const details = (page: Page) => page.getByRole('region', { name: /^Event \d+$/ })
 
 /**
@@ -19,6 +23,9 @@ async function makeRun(page: Page): Promise<void> {
   const ask = page.locator('article a[data-request="Show an order"]').first()
   await ask.click()
   await answered(page, /^200 OK/)
+  // Payments closes an idle connection after 5 s. A request that crosses that would fail with another error.
+  const answeredAt = await readClock(page)
+  await expect.poll(() => readClock(page), SLOW).toBeGreaterThan(answeredAt + 5.5)
   const slow = page.locator('article a[data-fault="Slow payments"]').first()
   await slow.click()
   await expect(slow).toHaveAttribute('data-armed', '', SLOW)
