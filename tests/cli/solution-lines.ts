@@ -7,17 +7,30 @@ import { listFiles } from '../../src/node/system/files.ts'
 /** Searches a site for the lines of solutions. It reads the lessons' files itself, without the loader's help. */
 const IS_SECRET = /(^|\/)(solution\/|reviews\/|mutants\/.*\.(py|diff)$|solution\.diff$|wrong\/)/
 
+/** The earlier starters and checks in an archive, which learners have had. It also holds solutions. */
+function readPublished(archive: string): string {
+  const entries = archive
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+  const objects = new Map<string, unknown>(entries.filter((entry) => Array.isArray(entry)))
+  return entries
+    .flatMap(({ type, start, checks }) => (type === 'lesson' ? [start, checks] : []))
+    .flatMap((folder) => Object.values(objects.get(folder) ?? {}).map((file) => objects.get(file)))
+    .filter((file) => typeof file === 'string')
+    .join('\n')
+}
+
 /**
  * The lines that only the solutions, mutants, reviews and repairs of these lessons have. Of each, it returns the longest piece
  * that JSON leaves as it is.
  */
 export function secretLines(folders: readonly string[]): string[] {
   const files = [...folders, 'sandbox-templates'].flatMap((folder) =>
-    // An archive repeats the solutions, which would then count as open.
-    listFiles(folder, (name) => name.endsWith('editions.jsonl')).map((name) => ({
-      name,
-      text: fs.readFileSync(path.join(folder, name), 'utf8'),
-    })),
+    listFiles(folder).map((name) => {
+      const text = fs.readFileSync(path.join(folder, name), 'utf8')
+      return { name, text: name.endsWith('editions.jsonl') ? readPublished(text) : text }
+    }),
   )
   const open = files.flatMap(({ name, text }) => (IS_SECRET.test(name) ? [] : [text])).join('\n')
   const pieces = files
