@@ -1,5 +1,4 @@
 import type { CheckOrder } from '../../contract/grade.ts'
-import { codingSteps } from '../../course/diff/coding-steps.ts'
 import type { CheckResult, Lesson } from './contract.ts'
 
 interface Situation {
@@ -15,7 +14,10 @@ interface Situation {
 export function orderChecks(lesson: Lesson, { results, asked, done }: Situation): CheckOrder {
   const failures = results.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
   const firstSeed = lesson.seeds.find((seed) => failures.some((failure) => failure.seed === seed))
-  const early = asked ?? codingSteps(lesson).find(({ id, checks }) => checks?.length && !done.includes(id))?.checks
+  // `codingSteps` would bring the code that applies diffs into the first page.
+  const open = lesson.steps?.filter(({ id }) => !done.includes(id))
+  const names = open?.map(({ when }) => when.flatMap((one) => (one.on === 'check' && one.name) || []))
+  const early = asked ?? names?.find(({ length }) => length > 0)
   return {
     ...(failures.length > 0 && { first: [...new Set(failures.map(({ id }) => id))] }),
     ...(firstSeed !== undefined && { firstSeed }),
