@@ -1,4 +1,3 @@
-import { createStore } from 'zustand/vanilla'
 import type { BackgroundWork } from '../stores/ports.ts'
 
 /** Only Chromium has the Battery Status API. */
@@ -11,8 +10,8 @@ interface Battery extends EventTarget {
 const LOW_BATTERY = 0.2
 
 /** [G4] Follows whether the tab is hidden and whether the battery is low. */
-export function watchBackgroundWork(): BackgroundWork {
-  const store: BackgroundWork = createStore(() => ({ isHidden: document.hidden, isBatteryLow: false as boolean }))
+export function watchBackgroundWork(store: BackgroundWork): void {
+  store.setState({ isHidden: document.hidden })
   document.addEventListener('visibilitychange', () => store.setState({ isHidden: document.hidden }))
   void (navigator as { getBattery?(): Promise<Battery> }).getBattery?.().then(
     (battery) => {
@@ -24,5 +23,4 @@ export function watchBackgroundWork(): BackgroundWork {
       /* A frame may not be allowed to ask. */
     },
   )
-  return store
 }

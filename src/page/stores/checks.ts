@@ -20,7 +20,7 @@ import type { ProjectFiles } from './files.ts'
 import type { StorePorts } from './ports.ts'
 import { readValidLab, buildRunRequest } from './run/request.ts'
 import { toUnreachableFailure, type Failure } from './run/failures.ts'
-import { createPointsOfNoReturn, type PointOfNoReturnSearch } from './points-of-no-return.ts'
+import type { PointOfNoReturnSearch, PointsOfNoReturn } from './points-of-no-return.ts'
 import { INITIAL_CHECKS_STATE } from './initial-checks-state.ts'
 import { isMachineFailure } from '../../contract/machine-failure.ts'
 
@@ -113,12 +113,15 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   let isDisposed = false
   /** The request that the runtime is preparing. */
   let prepared: CheckRequest | null = null
-  const pointsOfNoReturn = createPointsOfNoReturn(ports, ({ id, seed }, search) => {
+  /** Loaded when first used. */
+  let pointsOfNoReturn: PointsOfNoReturn | undefined
+
+  function showSearch({ id, seed }: Pick<CheckResult, 'id' | 'seed'>, search: PointOfNoReturnSearch | null): void {
     const next = new Map(store.getState().pointsOfNoReturn)
     if (search === null) next.delete(logKey(id, seed))
     else next.set(logKey(id, seed), search)
     store.setState({ pointsOfNoReturn: next })
-  })
+  }
 
   function chooseOrder(asked: CheckedStep | null): CheckOrder {
     const { results, step } = store.getState()
@@ -169,9 +172,12 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
 
     findPointOfNoReturn: async (check) => {
       const { request } = get()
-      if (request !== null) await pointsOfNoReturn.find(check, { request, lessonId: lesson.id })
+      const runId = current
+      const { createPointsOfNoReturn } = await import('./points-of-no-return.ts')
+      pointsOfNoReturn ??= createPointsOfNoReturn(ports, showSearch)
+      if (request !== null && current === runId) await pointsOfNoReturn.find(check, { request, lessonId: lesson.id })
     },
-    cancelPointOfNoReturn: pointsOfNoReturn.cancel,
+    cancelPointOfNoReturn: (check) => pointsOfNoReturn?.cancel(check),
 
     async run(asked) {
       const step = asked ?? null
@@ -197,7 +203,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         logs: new Map(),
         pointsOfNoReturn: new Map(),
       })
-      pointsOfNoReturn.cancelAll()
+      pointsOfNoReturn?.cancelAll()
       try {
         const lab = await labToGrade(own)
         if (lab === null) return ifCurrent(() => ({ status: 'blocked' }))
@@ -257,7 +263,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
     dispose() {
       current = ''
       isDisposed = true
-      pointsOfNoReturn.cancelAll()
+      pointsOfNoReturn?.cancelAll()
       cancelPreparing()
       announce(null)
     },

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 import type { BisectListener } from '../../../src/contract/runtime.ts'
 import type { PointOfNoReturn } from '../../../src/contract/point-of-no-return.ts'
@@ -281,6 +281,7 @@ describe('[G5] the point of no return of a failed check', () => {
     await state().run()
     files.edit('orders/main.py', 'edited since')
     const done = state().findPointOfNoReturn(a)
+    await vi.dynamicImportSettled()
     await settle()
     expect(asked).toMatchObject([{ id: 'a', files: 'checked' }])
     asked[0]!.listener.tried?.(3)
@@ -296,6 +297,7 @@ describe('[G5] the point of no return of a failed check', () => {
     await state().run()
     void state().findPointOfNoReturn(a)
     void state().findPointOfNoReturn(b)
+    await vi.dynamicImportSettled()
     await settle()
     expect(asked.map(({ id }) => id)).toEqual(['a'])
     state().cancelPointOfNoReturn(a)
