@@ -49,7 +49,7 @@ test('[G4] checks run during a pause, an edit interrupts them, and nothing shows
   expect((await sent()).next).toBe(next)
 })
 
-test('[G4] the palette turns it off, and a failure is counted before the verdict', async ({ page }, info) => {
+test('[G4] the palette turns it off', async ({ page }) => {
   await chargeBattery(page)
   await openLesson(page)
   await page.keyboard.press('ControlOrMeta+k')
@@ -58,7 +58,4 @@ test('[G4] the palette turns it off, and a failure is counted before the verdict
   await expect
     .poll(() => page.evaluate(() => localStorage.getItem('faultline:settings')))
     .toContain('"checksAhead":false')
-  await page.getByRole('button', { name: 'Check', exact: true }).click()
-  await expect(page.getByText(/runs done \(\d+\sfailing\)/)).toBeVisible(SLOW)
-  await page.screenshot({ path: info.outputPath('failing-so-far.png') })
 })

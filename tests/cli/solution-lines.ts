@@ -13,7 +13,7 @@ function readPublished(archive: string): string {
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line))
-  const objects = new Map<string, unknown>(entries.filter((entry) => Array.isArray(entry)))
+  const objects = new Map(entries.filter((entry) => Array.isArray(entry)) as [string, unknown][])
   return entries
     .flatMap(({ type, start, checks }) => (type === 'lesson' ? [start, checks] : []))
     .flatMap((folder) => Object.values(objects.get(folder) ?? {}).map((file) => objects.get(file)))

@@ -52,12 +52,6 @@ export function checksUnderWay(planned: readonly PlannedCheck[], results: readon
   })
 }
 
-/** [G48] Tells of failures while the other checks still run; '' if there are none. */
-export function describeEarlyFailures(results: readonly CheckResult[]): string {
-  const { length } = summariseChecks(results).filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
-  return length === 0 ? '' : ` (${length}\u00a0failing)`
-}
-
 function summaryOf(results: CheckResult[]): CheckSummary {
   const shown = (results.find((r) => r.outcome === 'error') ??
     results.find((r) => r.outcome === 'failed') ??

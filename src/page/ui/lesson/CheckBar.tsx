@@ -1,6 +1,5 @@
 import { lazy, Suspense } from 'react'
 import {
-  describeEarlyFailures,
   isOwnProject,
   summariseChecks,
   HOSTED_LESSON_ID,
@@ -73,9 +72,7 @@ function Outcome() {
   const step = useChecks((checks) => checks.step)
   if (status === 'idle' || step) return null
   if (status === 'running') {
-    return expected === null
-      ? 'Starting the lab for the checks…'
-      : `${results.length} of ${expected} runs done${describeEarlyFailures(results)}`
+    return expected === null ? 'Starting the lab for the checks…' : `${results.length} of ${expected} runs done`
   }
   if (status === 'blocked')
     return (
