@@ -72,21 +72,6 @@ describe('[G3] the engines of the checks', () => {
     expect(engines.map((engine) => engine.received)).toEqual(received)
   })
 
-  it('[G4] are replaced if earlier files have hung them, and the new files are not blamed', async () => {
-    const { engines, runtime } = recorded(1)
-    await runtime.start(runRequest(PAIR), LISTENER)
-    runtime.prepareCheck!({ ...CHECK, seeds: [2] }, 'run')
-    await vi.advanceTimersByTimeAsync(1)
-    runtime.prepareCheck!(null)
-    const answered = vi.fn<(verdict: unknown) => void>()
-    void runtime.check(CHECK, LISTENER).then(answered)
-    await vi.advanceTimersByTimeAsync(1)
-    expect(engines[1]!.received).toEqual(['check', 'cancel', 'check'])
-    engines[1]!.handlers.failed('hung')
-    await vi.advanceTimersByTimeAsync(1)
-    expect([engines[0]!.received, answered.mock.calls]).toEqual([['start', 'check'], []])
-  })
-
   it('follow the cores, and the size of the lab', () => {
     const { lab } = runRequest(PAIR)
     const withReplicas = (replicas: number): Lab => ({ ...lab, services: [{ ...lab.services[0]!, replicas }] })

@@ -9,7 +9,6 @@ import { answerImageRequest } from './image.ts'
 import { judgeSpec, type JudgeRequest as SessionRequest, type JudgeSpec } from './judge-process.ts'
 import { toTestsAnswer, FirstFailure, type TestsAnswer } from './learner-tests.ts'
 import {
-  answerWhenInterrupted,
   CheckMistake,
   readRequest,
   WorldEnded,
@@ -45,10 +44,10 @@ export interface CheckDeps extends FreshWorldsDeps {
   /** Set if the caller steers the worlds (E9), so that none can be left undisturbed. */
   isSteered?: true
   /**
-   * Set if several judges share the checks: the seed with which to boot the lab before the first check, a function that
-   * returns the next check, and one that tells whether this judge has been dismissed.
+   * Set if several judges share the checks: the seed with which to boot the lab before the first check, and a function
+   * that returns the next check.
    */
-  shared?: { seed: number; next(): Promise<number | null>; isInterrupted?(): boolean }
+  shared?: { seed: number; next(): Promise<number | null> }
 }
 
 /** Runs the checks of a lesson against the learner's files. Rejects only if the grader itself fails. */
@@ -133,11 +132,8 @@ class Session {
 
   async #answer(text: string): Promise<string> {
     await this.#yieldNow()
-    const isInterrupted = (): boolean => this.#deps.shared?.isInterrupted?.() === true
-    if (isInterrupted()) return JSON.stringify(answerWhenInterrupted(text))
     return JSON.stringify(
       await this.#serve(text).catch((error: unknown): Answer => {
-        if (isInterrupted()) return answerWhenInterrupted(text)
         if (error instanceof CheckMistake) return { error: error.message }
         if (error instanceof WorldEnded) return { ended: error.message }
         this.#failure ??= error

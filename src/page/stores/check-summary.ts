@@ -1,4 +1,3 @@
-import { nameOfCheck } from '../../contract/check-names.ts'
 import type { CheckResult, PlannedCheck } from './contract.ts'
 
 /** The results of one check over all the seeds that it ran with. */
@@ -20,12 +19,6 @@ export function summariseChecks(results: readonly CheckResult[]): CheckSummary[]
   const byId = new Map<string, CheckResult[]>()
   for (const result of results) byId.set(result.id, [...(byId.get(result.id) ?? []), result])
   return [...byId.values()].map(summaryOf)
-}
-
-/** A parametrised check has passed only if each of its cases has. */
-export function hasNamedPassed(summaries: readonly CheckSummary[], name: string): boolean {
-  const cases = summaries.filter(({ id }) => nameOfCheck(id) === name)
-  return cases.length > 0 && cases.every(({ outcome }) => outcome === 'passed')
 }
 
 /** A check that is still running. Each check has its place in the list from the start, whichever result comes first. */

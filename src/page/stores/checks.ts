@@ -1,8 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { buildExplainOption } from '../../contract/explain-option.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
-import type { CheckOrder } from '../../contract/grade.ts'
-import type { Preparation } from '../../contract/runtime.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import {
   gradedFiles,
@@ -15,12 +13,11 @@ import {
   type PlannedCheck,
   type Verdict,
 } from './contract.ts'
-import { orderChecks } from './check-order.ts'
 import type { ProjectFiles } from './files.ts'
 import type { StorePorts } from './ports.ts'
 import { readValidLab, buildRunRequest } from './run/request.ts'
 import { toUnreachableFailure, type Failure } from './run/failures.ts'
-import type { PointOfNoReturnSearch, PointsOfNoReturn } from './points-of-no-return.ts'
+import { createPointsOfNoReturn, type PointOfNoReturnSearch } from './points-of-no-return.ts'
 import { INITIAL_CHECKS_STATE } from './initial-checks-state.ts'
 import { isMachineFailure } from '../../contract/machine-failure.ts'
 
@@ -76,10 +73,6 @@ export interface ChecksInputs {
   checks(): ProjectFiles
   /** Adds a project's set-up commands to its lab. */
   setUp?(lab: Lab, files: ProjectFiles): Promise<Lab>
-  /** The ids of the steps that are ticked. */
-  doneSteps?(): readonly string[]
-  /** What the runtime may do before the learner asks. Without it, nothing is prepared. */
-  preparation?(): Preparation
   /** Called once for every verdict, with the learner's files that were checked. */
   onVerdict(verdict: Verdict, files: ProjectFiles): void
   /** Called at the end of every run of all checks. `verdict` is null if there is none, or if the lesson has been closed. */
@@ -88,10 +81,9 @@ export interface ChecksInputs {
 
 export interface ChecksControl {
   store: ChecksStore
-  /** Prepares the first check, which no edit may precede. */
-  sandboxLoaded(hasEarlierWork: boolean): void
+  /** Prepares the first check, which no edit may precede. `isEdited`: the learner has returned to earlier work. */
+  sandboxLoaded(isEdited: boolean): void
   filesChanged(): void
-  preparationChanged(this: void): void
   dispose(): void
 }
 
@@ -108,40 +100,29 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   let current = ''
   let cancelPreparing = (): void => {}
   let hasScheduled = false
-  /** Nobody waits for the checks of a starter, so they are not run ahead. */
-  let isEdited = false
-  let isDisposed = false
-  /** The request that the runtime is preparing. */
-  let prepared: CheckRequest | null = null
-  /** Loaded when first used. */
-  let pointsOfNoReturn: PointsOfNoReturn | undefined
-
-  function showSearch({ id, seed }: Pick<CheckResult, 'id' | 'seed'>, search: PointOfNoReturnSearch | null): void {
+  const pointsOfNoReturn = createPointsOfNoReturn(ports, ({ id, seed }, search) => {
     const next = new Map(store.getState().pointsOfNoReturn)
     if (search === null) next.delete(logKey(id, seed))
     else next.set(logKey(id, seed), search)
     store.setState({ pointsOfNoReturn: next })
-  }
-
-  function chooseOrder(asked: CheckedStep | null): CheckOrder {
-    const { results, step } = store.getState()
-    // A step that has failed is likely to be checked again.
-    const likely = asked ?? (results.some(({ outcome }) => outcome !== 'passed') ? step : null)
-    return orderChecks(lesson, { results, asked: likely?.names, done: inputs.doneSteps?.() ?? [] })
-  }
-
-  const buildRequest = (runId: string, files: ProjectFiles, lab: Lab, order: CheckOrder): CheckRequest => ({
-    run: buildRunRequest(runId, files, lab, lesson.seeds[0] ?? 1),
-    checks: { ...inputs.checks() },
-    seeds: lesson.seeds,
-    ...buildExplainOption(buildStarterFiles(lesson)),
-    ...order,
   })
 
-  function announce(request: CheckRequest | null): void {
-    prepared = request
-    const allowed = inputs.preparation?.() ?? 'none'
-    ports.runtime.prepareCheck?.(request, allowed === 'run' && !isEdited ? 'boot' : allowed)
+  /** Checks that failed last time run first. */
+  const requestFor = (
+    runId: string,
+    files: ProjectFiles,
+    lab: Lab,
+    first: string[],
+    step: CheckedStep | null,
+  ): CheckRequest => {
+    return {
+      run: buildRunRequest(runId, files, lab, lesson.seeds[0] ?? 1),
+      checks: { ...inputs.checks() },
+      seeds: lesson.seeds,
+      ...buildExplainOption(buildStarterFiles(lesson)),
+      ...(first.length > 0 ? { first } : {}),
+      ...(step && { names: step.names }),
+    }
   }
 
   async function labToGrade(own: ProjectFiles): Promise<Lab | null> {
@@ -156,9 +137,13 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
     const lab = await labToGrade(own)
     // A lesson's outside world gets no requests before the learner presses Check.
     if (lab === null || (await ports.loadWorld(lesson.id)) !== undefined) return
-    if (isDisposed || own !== inputs.files() || store.getState().status === 'running') return
-    if (Object.keys(inputs.checks()).length > 0)
-      announce(buildRequest(ports.newId(), gradedFiles(lesson, own).files, lab, chooseOrder(null)))
+    if (own !== inputs.files() || store.getState().status === 'running' || Object.keys(inputs.checks()).length === 0)
+      return
+    const { results, step } = store.getState()
+    const first = failedIn(results)
+    // A step that has failed is likely to be checked again.
+    const likely = first.length > 0 ? step : null
+    ports.runtime.prepareCheck?.(requestFor(ports.newId(), gradedFiles(lesson, own).files, lab, first, likely))
   }
 
   function prepareAfter(ms: number): void {
@@ -172,12 +157,9 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
 
     findPointOfNoReturn: async (check) => {
       const { request } = get()
-      const runId = current
-      const { createPointsOfNoReturn } = await import('./points-of-no-return.ts')
-      pointsOfNoReturn ??= createPointsOfNoReturn(ports, showSearch)
-      if (request !== null && current === runId) await pointsOfNoReturn.find(check, { request, lessonId: lesson.id })
+      if (request !== null) await pointsOfNoReturn.find(check, { request, lessonId: lesson.id })
     },
-    cancelPointOfNoReturn: (check) => pointsOfNoReturn?.cancel(check),
+    cancelPointOfNoReturn: pointsOfNoReturn.cancel,
 
     async run(asked) {
       const step = asked ?? null
@@ -185,7 +167,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
       cancelPreparing()
       const own = inputs.files()
       const { files, putBack } = gradedFiles(lesson, own)
-      const order = chooseOrder(step)
+      const first = failedIn(get().results)
       const runId = ports.newId()
       current = runId
       const ifCurrent = (change: () => Partial<ChecksState>) => {
@@ -203,13 +185,13 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         logs: new Map(),
         pointsOfNoReturn: new Map(),
       })
-      pointsOfNoReturn?.cancelAll()
+      pointsOfNoReturn.cancelAll()
       try {
         const lab = await labToGrade(own)
         if (lab === null) return ifCurrent(() => ({ status: 'blocked' }))
         const world = await ports.loadWorld(lesson.id)
         const scoring = lesson.guards && (await import('../../contract/guards.ts'))
-        const request = { ...buildRequest(runId, files, lab, order), ...(step && { names: step.names }) }
+        const request = requestFor(runId, files, lab, first, step)
         ifCurrent(() => ({ request }))
         const given = await ports.runtime.check(
           request,
@@ -235,40 +217,34 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         ifCurrent(() => (away === null ? failed(getErrorMessage(error)) : { status: 'failed', failure: away }))
       } finally {
         if (!step) inputs.onChecked?.(own, get().status === 'done' ? get().verdict : null)
-        // The queue goes on with the other steps, or with what was edited meanwhile.
-        const goesOn = get().stale || (step !== null && get().status === 'done')
-        if (!goesOn) prepared = null
-        else if (current === runId && inputs.preparation) prepareAfter(get().stale ? PREPARE_AFTER_MS : 0)
       }
     },
   }))
 
   return {
     store,
-    sandboxLoaded(hasEarlierWork) {
-      isEdited ||= hasEarlierWork
+    sandboxLoaded(isEdited) {
       if (!hasScheduled && store.getState().status === 'idle') prepareAfter(isEdited ? PREPARE_AFTER_MS : READING_MS)
     },
     filesChanged() {
-      isEdited = true
-      announce(null)
+      ports.runtime.prepareCheck?.(null)
       prepareAfter(PREPARE_AFTER_MS)
       const { status, stale } = store.getState()
       if (status === 'blocked') store.setState({ status: 'idle' })
       else if (status !== 'idle' && !stale) store.setState({ stale: true })
     },
-    preparationChanged() {
-      if (prepared !== null) announce(prepared)
-    },
     dispose() {
       current = ''
-      isDisposed = true
-      pointsOfNoReturn?.cancelAll()
+      pointsOfNoReturn.cancelAll()
       cancelPreparing()
-      announce(null)
+      ports.runtime.prepareCheck?.(null)
     },
   }
 }
+
+const failedIn = (results: readonly CheckResult[]): string[] => [
+  ...new Set(results.filter(({ outcome }) => outcome === 'failed' || outcome === 'error').map(({ id }) => id)),
+]
 
 export const CHECKS_BROKEN = 'The checks could not run'
 

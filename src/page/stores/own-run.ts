@@ -1,4 +1,3 @@
-import type { Preparation } from '../../contract/runtime.ts'
 import type { BreaksStore } from './breaks/state.ts'
 import { createChecks, type ChecksControl, type ChecksInputs } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
@@ -53,13 +52,7 @@ export function openOwnRun(
     },
     own,
   )
-  const { backgroundWork } = ports
-  const preparation = (): Preparation => {
-    const { isHidden, isBatteryLow } = backgroundWork?.getState() ?? {}
-    if (isHidden) return 'none'
-    return settings.getState().checksAhead && !isBatteryLow ? 'run' : 'boot'
-  }
-  const checks = createChecks({ ...inputs, preparation }, own)
+  const checks = createChecks(inputs, own)
   const ui = createUi()
   const closing = new AbortController()
   let breaks: Promise<BreaksStore> | undefined
@@ -80,8 +73,6 @@ export function openOwnRun(
         if (isLoaded) checks.sandboxLoaded(Object.keys(computeFileEdits(lesson.start, files())).length > 0)
       },
     ),
-    onChange(settings, (state) => state.checksAhead, checks.preparationChanged),
-    ...(backgroundWork ? [backgroundWork.subscribe(checks.preparationChanged)] : []),
     ...followRuns(run.store, checks.store, ui),
     ...followBreakpoints(run.store, ui, files),
     onChange(

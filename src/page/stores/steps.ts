@@ -1,5 +1,6 @@
 import { metConditions, fold } from '../../views/reducers/index.ts'
-import { hasNamedPassed, summariseChecks } from './check-summary.ts'
+import { summariseChecks } from './check-summary.ts'
+import { hasNamedPassed } from './step-results.ts'
 import type { Condition } from '../../contract/lesson-steps.ts'
 import { onChange } from './follow-runs.ts'
 import type { LessonStores } from './lesson-stores.ts'

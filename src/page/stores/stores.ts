@@ -293,10 +293,9 @@ async function openLesson(
         /* The page itself reports code that it cannot load. */
       },
     )
-  const doneSteps = () => progress.getState().byLesson[lesson.id]?.steps ?? []
   const own = openOwnRun(
     workspace,
-    { lesson, files, checks: () => lesson.checks, doneSteps, onVerdict, onChecked },
+    { lesson, files, checks: () => lesson.checks, onVerdict, onChecked },
     settings,
     ports,
   )

@@ -19,7 +19,6 @@ import { newWorld, type NewWorldOptions } from './new-world.ts'
 import { IsolatedServices, type Guests } from './isolated-services.ts'
 import type { EngineHost } from './host.ts'
 import { Judges } from './judge-cache.ts'
-import { InterruptibleWorlds } from './interruptible-worlds.ts'
 import { LazyControlPlane } from './lazy-control-plane.ts'
 import { LiveRun } from './live-run.ts'
 import { bisectCheck } from './bisect-check.ts'
@@ -67,7 +66,7 @@ export class Engine {
   #runDone: Promise<void> = Promise.resolve()
   /** Judges that wait for their next check, by run id. */
   readonly #nexts = new Map<string, (place: number | null) => void>()
-  /** Run ids of searches and judges that were cancelled. */
+  /** Run ids of searches that were cancelled. */
   readonly #cancelled = new Set<string>()
   readonly #outside = new Map<number, (response: OutsideResponse | null, error?: string) => void>()
   #outsideIds = 0
@@ -178,7 +177,6 @@ export class Engine {
         break
       case 'cancel':
         this.#cancelled.add(message.runId)
-        this.#nexts.get(message.runId)?.(null)
         break
       case 'pytest':
         this.#guard(message.runId, () => this.#pytest(message))
@@ -296,19 +294,18 @@ export class Engine {
     const outside = message.hasWorld ? this.#outsideOf(runId) : undefined
     await this.#pool.rest
     const post = this.#host.post
-    const isInterrupted = (): boolean => this.#cancelled.has(runId)
-    const worlds = new InterruptibleWorlds(isInterrupted)
-    const createWorld = (run: RunRequest, onEvents: (event: LabEvent) => void, wrap?: NewWorldOptions['wrap']) => {
-      const create = (): World => this.#patient(this.#checkedWorld(runId, run, isolated, onEvents, outside, wrap))
-      return shared ? worlds.add(create) : create()
-    }
     const verdict = await runChecks(
       request,
       {
         ...this.#judging(isolated),
-        createWorld,
-        searches: createSearches({ createWorld, realNow: this.#platform.realNow, turn: () => this.#turn() }),
-        ...(shared ? { shared: { ...shared, next: () => this.#next(runId), isInterrupted } } : {}),
+        createWorld: (run, onEvents) => this.#patient(this.#checkedWorld(runId, run, isolated, onEvents, outside)),
+        searches: createSearches({
+          createWorld: (run, onEvents, wrap) =>
+            this.#patient(this.#checkedWorld(runId, run, isolated, onEvents, outside, wrap)),
+          realNow: this.#platform.realNow,
+          turn: () => this.#turn(),
+        }),
+        ...(shared ? { shared: { ...shared, next: () => this.#next(runId) } } : {}),
       },
       {
         collected: (count, planned) => post({ type: 'collected', runId, count, planned }),
@@ -318,10 +315,7 @@ export class Engine {
         },
         log: (id, seed, events) => post({ type: 'log', runId, id, seed, events }),
       },
-    ).finally(() => {
-      worlds.dispose()
-      this.#cancelled.delete(runId)
-    })
+    )
     const { points, pointsMax, error } = verdict
     post({ type: 'verdict', runId, points, pointsMax, error })
   }

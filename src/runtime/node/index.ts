@@ -17,11 +17,8 @@ interface NodeOptions {
   worker?: URL
 }
 
-/** Opens engines in worker threads. `close` ends those that are still starting. */
-export function openWorkers(options: Pick<NodeOptions, 'folder' | 'worker'> = {}): {
-  open: OpenChannel
-  close(): void
-} {
+/** The sandbox in worker threads of this Node process, for the command line and tests. */
+export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
   const folder = options.folder ?? IMAGE
   const starting = new Set<Worker>()
   const open: OpenChannel = (handlers, onProgress) =>
@@ -57,14 +54,7 @@ export function openWorkers(options: Pick<NodeOptions, 'folder' | 'worker'> = {}
       worker.on('error', (error) => gone(getErrorMessage(error)))
       worker.on('exit', (code) => gone(`the sandbox's thread ended with code ${code}`))
     })
-  // A worker may spend seconds on a snapshot of its own, which nobody needs any longer.
-  return { open, close: () => starting.forEach((worker) => void worker.terminate()) }
-}
-
-/** The sandbox in worker threads of this Node process, for the command line and tests. */
-export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
-  const workers = openWorkers(options)
-  const runtime = createRemoteRuntime(workers.open, {
+  const runtime = createRemoteRuntime(open, {
     spare: options.spare ?? false,
     returns: options.returns ?? false,
     ...(options.saving ? { saving: options.saving } : {}),
@@ -72,7 +62,8 @@ export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
   })
   const dispose = (): void => {
     runtime.dispose()
-    workers.close()
+    // A worker may spend seconds on a snapshot of its own, which nobody needs any longer.
+    for (const worker of starting) void worker.terminate()
   }
   return { ...runtime, dispose }
 }

@@ -8,7 +8,6 @@ import type {
   BootProgress,
   CheckListener,
   ExecRequest,
-  Preparation,
   TravelTarget,
   RunListener,
   RunSummary,
@@ -39,8 +38,6 @@ export interface FakeRuntime extends SandboxRuntime {
   checks: CheckRequest[]
   /** The prepared checks; null if one was discarded. */
   prepared: (CheckRequest | null)[]
-  /** What it may do for the latest of them. */
-  preparation(): Preparation | undefined
   /** Returns the last run that was started. */
   last(): FakeRun
 }
@@ -63,16 +60,11 @@ export function fakeRuntime(options: FakeOptions = {}): FakeRuntime {
   const runs: FakeRun[] = []
   const checks: CheckRequest[] = []
   const prepared: (CheckRequest | null)[] = []
-  let latest: Preparation | undefined
   return {
     runs,
     checks,
     prepared,
-    preparation: () => latest,
-    prepareCheck(request, preparation) {
-      prepared.push(request)
-      latest = request ? preparation : undefined
-    },
+    prepareCheck: (request) => void prepared.push(request),
     last: () => runs.at(-1)!,
     warm: (onProgress) => options.warm?.(onProgress) ?? Promise.resolve(),
     async start(request, listener) {

@@ -1,15 +1,23 @@
-import { lazy, Suspense } from 'react'
-import { useRun } from '../../stores/index.ts'
+import { useRun, useUi, useWorkspace } from '../../stores/index.ts'
+import { heldBackText } from './held-back-text.ts'
 import styles from './HeldBack.module.css'
 
-const HeldBackLink = lazy(() => import('./HeldBackLink.tsx'))
-
-/** Says under the code that a service is still running its last working version. */
+/**
+ * Says under the code that a service is still running its last working version, and links to the line that has to be
+ * corrected.
+ */
 export function HeldBack() {
-  const isHeld = useRun((run) => run.held.length > 0)
+  const held = useRun((run) => run.held)
+  const active = useWorkspace((workspace) => workspace.active)
+  const revealCode = useUi((ui) => ui.revealCode)
+  const first = held[0]
   return (
     <span className={styles.held} role="status">
-      <Suspense>{isHeld && <HeldBackLink />}</Suspense>
+      {first !== undefined && (
+        <button type="button" title={first.message} onClick={() => revealCode(first.path, first.line)}>
+          {heldBackText(held, active)}
+        </button>
+      )}
     </span>
   )
 }
