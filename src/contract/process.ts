@@ -40,6 +40,8 @@ export interface ProcessSpec {
   epoch: number
   /** The process's volumes. Their files arrive as inputs before the start. */
   volumes?: Mount[]
+  /** The Python files and `.env` files among those, by their absolute paths. They only help to predict its imports. */
+  mountedCode?: Record<string, string>
   /** Names that may appear in the process's error messages ("no module x: available are ..."). */
   hostname: string
   /** Whether the command has an init or a shell above it. Otherwise it is process 1 (SPEC P31). */
@@ -276,6 +278,8 @@ export interface StepResult {
   deadline: Ns | null
   /** Processor time of the step in ticks, if the interpreter counts it. */
   ticks?: number
+  /** The part of that which was only charged, for a run of a model or for imports that an image has saved. */
+  chargedTicks?: number
   /** Whether the step has written or removed a file; only with `sharesFiles`. */
   wrote?: true
   /**

@@ -5,6 +5,7 @@ import { getServerSystem, type LabService } from '../contract/lab.ts'
 import type { ProcessSpec } from '../contract/process.ts'
 import { getProcessService, type Kernel } from './kernel.ts'
 import type { ProcessState } from './state.ts'
+import { readMountedCode } from './volumes.ts'
 
 /**
  * Everything from which a process is created: the lab's command and environment, and the current workspace. `left`: the
@@ -24,6 +25,7 @@ export function processSpec(
   const server = execution ? undefined : getServerSystem(service)
   // The files of a function are for its environments.
   const isPlatform = server !== undefined && service.function !== undefined
+  const mountedCode = server === undefined ? readMountedCode(k, service) : undefined
   return {
     name: process.name,
     ip: process.ip,
@@ -69,6 +71,7 @@ export function processSpec(
       : {}),
     ...(process.disk === undefined ? {} : { disk: process.disk }),
     ...(left === undefined ? {} : { left }),
+    ...(mountedCode && { mountedCode }),
     ...(service.volumes
       ? {
           volumes: service.volumes.map(({ target, readOnly, file }) => ({

@@ -47,6 +47,22 @@ export function sendVolumes(k: Kernel, p: number): void {
   }
 }
 
+const CODE = /\.py$|\.env(\.\w+)?$/
+const decoder = new TextDecoder()
+
+/** The code that a service gets from the workspace's mounted folders; undefined if there is none. */
+export function readMountedCode(k: Kernel, { volumes = [] }: LabService): Record<string, string> | undefined {
+  const code = volumes
+    .filter(({ name }) => name.startsWith('./'))
+    .flatMap((volume) =>
+      Object.entries(k.state.volumes[volume.name] ?? {})
+        .map(([inside, bytes]) => [pathIn(volume, inside), bytes] as const)
+        .filter(([path]) => CODE.test(path))
+        .map(([path, bytes]) => [path, decoder.decode(bytes)] as const),
+    )
+  return code.length === 0 ? undefined : Object.fromEntries(code)
+}
+
 /** Handles a file of a volume that a process has written or removed (null). */
 export function onFile(k: Kernel, p: number, { path, bytes }: FileOutput): void {
   const mounts = volumesOf(k, p).filter(({ target, file }) => (file ? path === target : path.startsWith(`${target}/`)))

@@ -24,6 +24,8 @@ export class CpuMeter {
   /** Ticks since the program last returned to its event loop, and ticks of this step. */
   ticks = 0
   stepTicks = 0
+  /** The part of `stepTicks` that came from `compute`. */
+  chargedTicks = 0
   /** Reads of a clock in this step, since Python last asked for them. */
   stepReads = 0
   /** Work since the program last returned, in units of about one tick of the eval loop. */
@@ -97,6 +99,7 @@ export class CpuMeter {
   /** Counts the time of a call that computes, such as a run of a model. */
   compute(time: Ns): void {
     this.stepTicks += Math.round(time / TICK)
+    this.chargedTicks += Math.round(time / TICK)
     this.total += time
   }
 

@@ -3,48 +3,30 @@ import { needsShell } from '../shell/execute.ts'
 import { ContainerProcess } from './container/container-process.ts'
 import type { PersistedFiles } from './filesystem.ts'
 import { mayFork, ProcessTree } from './fork/process-tree.ts'
-import { ReplayingProcess, type PythonProcess } from './replay-on-missing-files.ts'
+import { ImportImages } from './import-images.ts'
+import { ReplayingProcess } from './replay-on-missing-files.ts'
 import type { Platform } from './virtual-clocks.ts'
 import type { MachinePool } from './pool.ts'
-import { chooseMemoryImage } from './preloaded.ts'
 import { PyodideProcess, type ProcessOptions } from './pyodide-process.ts'
 
 /** Creates processes on machines of the pool, synchronously if one is idle. */
 export function createProcessFactory(pool: MachinePool, platform: Platform, options: ProcessOptions): ProcessFactory {
   const interpret = (spec: ProcessSpec, own: ProcessOptions): PyodideProcess | Promise<PyodideProcess> => {
-    const machine = pool.takeWith(chooseMemoryImage(spec))
+    const machine = ImportImages.of(pool).take(spec)
     return machine instanceof Promise
       ? machine.then((made) => new PyodideProcess(made, pool, platform, spec, own))
       : new PyodideProcess(machine, pool, platform, spec, own)
   }
-  const make = (spec: ProcessSpec): PythonProcess | Promise<PythonProcess> =>
-    mayFork(spec)
-      ? ProcessTree.create((processes) => interpret(spec, { ...options, processes }))
-      : interpret(spec, options)
-  const patient = (spec: ProcessSpec, first: PythonProcess): Process =>
-    pool.rest
-      ? new ReplayingProcess(
-          first,
-          () => pool.rest !== null,
-          async () => {
-            await pool.rest
-            return make(spec)
-          },
-        )
-      : first
+  const createTree = async (spec: ProcessSpec): Promise<Process> => {
+    // Forked processes cannot be replayed one by one.
+    await pool.pieces?.fetchAll()
+    return ProcessTree.create((processes) => interpret(spec, { ...options, processes }))
+  }
   const program = (spec: ProcessSpec): Process | Promise<Process> => {
-    const { rest } = pool
-    // Setting a process up can already read a file that has not arrived, as for an older version of Python.
-    const later = (error: unknown): Promise<Process> => {
-      if (rest === null) throw error
-      return rest.then(() => make(spec))
-    }
-    try {
-      const first = make(spec)
-      return first instanceof Promise ? first.then((made) => patient(spec, made), later) : patient(spec, first)
-    } catch (error) {
-      return later(error)
-    }
+    if (mayFork(spec)) return createTree(spec)
+    const { pieces } = pool
+    if (pieces === null || pieces.isComplete) return interpret(spec, options)
+    return ReplayingProcess.create(pieces, (call) => interpret(spec, { ...options, call }), options.call)
   }
   return {
     inference: pool.inference,

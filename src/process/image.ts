@@ -1,4 +1,5 @@
 import type { SiteFile } from '../lib/site-file.ts'
+import type { Archive, ArchivePiece, ArchivePieces } from './archive-pieces.ts'
 
 /**
  * The sandbox image, from which every interpreter is made. Set-up writes it to public/sandbox. The runtime adapters
@@ -23,6 +24,8 @@ export interface ImageManifest {
 
 export interface ImageFile extends SiteFile {
   name?: string
+  /** Set if a site has these pieces instead of the file. */
+  pieces?: ArchivePiece[]
 }
 
 /** `parts`: the names of the files and of the snapshot, in order. */
@@ -31,12 +34,6 @@ export interface PackedFiles {
   size: number
   sha256: string
   parts: string[]
-}
-
-/** What the interpreter's file system needs of a file that it only reads. */
-export interface Archive {
-  length: number
-  subarray(from: number, to: number): Uint8Array
 }
 
 export interface SandboxImage {
@@ -65,8 +62,8 @@ export interface SandboxImage {
    * made when a program needs them.
    */
   more: Promise<Uint8Array | null> | null
-  /** Resolves when `stdlib` and `site` have arrived, which are empty until then; null if they are here. */
-  rest: Promise<void> | null
+  /** Set where `stdlib` and `site` arrive later. */
+  pieces: ArchivePieces | null
   /** Zip archives of rarely imported packages; each is null until `fetchRare` has loaded it. */
   rare: Record<LazyArchive, Uint8Array | null>
   fetchRare(archive: LazyArchive): Promise<void>

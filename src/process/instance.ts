@@ -1,6 +1,7 @@
 import { FileGuard } from './file-guard.ts'
 import { watchLocks, type LockHook } from './fork/record-locks.ts'
 import { Heap } from './memory-limit.ts'
+import type { ArchivePieces, Archive, SplitArchive } from './archive-pieces.ts'
 import {
   FAULTLINE_ZIP,
   NATIVE_ROOT,
@@ -8,8 +9,8 @@ import {
   rareZip,
   SITE_ZIP,
   STDLIB_ZIP,
-  type Archive,
   type EmscriptenModule,
+  type FsNode,
   type Pyodide,
   type SandboxImage,
 } from './image.ts'
@@ -49,7 +50,7 @@ export interface Instance {
   random: RandomDevice
   /** The image from which the instance was made. */
   image: SandboxImage
-  /** Whether the program tried to read a file that has not arrived yet (SandboxImage.rest). */
+  /** Whether the program tried to read a piece of an archive that has not arrived yet. */
   missed: boolean
 }
 
@@ -287,29 +288,30 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
   }
   // Replaces the interpreter's own file with the shared one.
   shareArchive(module, STDLIB_ZIP, () => image.stdlib, sizeOf(image, 'stdlib.zip'))
-  if (image.rest) awaitRest(instance, image)
+  if (image.pieces) watchPieces(instance, image.pieces)
   heap.bound(module)
   connectStreams(instance)
   connectTicks(instance, options.onWork)
   return instance
 }
 
-/** Until the missing files have arrived, reading them fails. */
-function awaitRest(instance: Instance, image: { rest: Promise<void> | null }): void {
+/** Reading a piece of an archive fails until it has arrived. */
+function watchPieces(instance: Instance, pieces: ArchivePieces): void {
   const { FS } = instance.module
   const EIO = 29
-  const nodes = [SITE_ZIP, STDLIB_ZIP].map((path) => FS.lookupPath(path).node)
-  const operations = nodes[0]!.stream_ops
-  const { read } = operations
-  operations.read = (stream, ...args) => {
-    // A process that has waited for the files may start here before the callback below has run.
-    if (image.rest === null || !nodes.includes(stream.node)) return read(stream, ...args)
+  const site = FS.lookupPath(SITE_ZIP).node
+  const names = new Map<FsNode, SplitArchive>([
+    [site, 'site.zip'],
+    [FS.lookupPath(STDLIB_ZIP).node, 'stdlib.zip'],
+  ])
+  const { read } = site.stream_ops
+  site.stream_ops.read = (stream, buffer, offset, length, position) => {
+    const name = pieces.isComplete ? undefined : names.get(stream.node)
+    const readable = name === undefined ? length : pieces.countReadable(name, position, length)
+    if (readable !== null) return read(stream, buffer, offset, readable, position)
     instance.missed = true
     throw new FS.ErrnoError(EIO)
   }
-  void image.rest?.then(() => {
-    operations.read = read
-  })
 }
 
 function connectStreams(instance: Instance): void {

@@ -4,6 +4,7 @@ import type { PyCallable } from './image.ts'
 import type { Instance } from './instance.ts'
 import type { MemoryImage } from './memory-image.ts'
 import type { Packs } from './packs.ts'
+import type { Imported } from './snapshot-extension.ts'
 
 /** The entry points of python/faultline/program/entry_points.py. */
 export interface EntryPoints {
@@ -42,6 +43,8 @@ export interface Machine {
   files: FilesCheckpoint
   /** The image from which its memory was restored for the current program; null if it started without one. */
   memory: MemoryImage | null
+  /** Set if that is an import image. */
+  imported?: Imported | undefined
   /** A program has run on the machine, and its memory has not been cleared. */
   isUsed: boolean
 }

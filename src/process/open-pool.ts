@@ -14,6 +14,7 @@ interface OpenOptions {
   /** Called again and again while an interpreter works, so that nobody takes the thread for hung. */
   onWork?: () => void
   collectGarbage?: () => void
+  importBytes?: number
   /** Whether somebody is waiting for the pool, so that the warm-up should be skipped. Called more than once. */
   hurried?: () => Promise<boolean>
 }
@@ -30,7 +31,7 @@ export async function openPool(image: SandboxImage, options: OpenOptions): Promi
   await image.arriving
   options.onColdBoot()
   // Starting without a snapshot reads all files.
-  await image.rest
+  await image.pieces?.fetchAll()
   image.snapshot = await makeSnapshot(image, options.base).catch(() => null)
   image.more = null
   const own = image.snapshot && (await provenPool(image, options))
@@ -41,10 +42,10 @@ export async function openPool(image: SandboxImage, options: OpenOptions): Promi
 
 async function provenPool(
   image: SandboxImage,
-  { base, onWork, collectGarbage, hurried = async () => false }: OpenOptions,
+  { base, onWork, collectGarbage, importBytes, hurried = async () => false }: OpenOptions,
 ): Promise<MachinePool | null> {
   try {
-    const pool = new MachinePool(image, { base, onWork, collectGarbage })
+    const pool = new MachinePool(image, { base, onWork, collectGarbage, importBytes })
     // Checked as late as possible, because the user may press Run while the memory is still being loaded.
     const { arriving } = image
     image.arriving = Promise.resolve(arriving).then(async () => {

@@ -1,5 +1,6 @@
 import type { Inference } from '../contract/inference.ts'
 import { AbandonedStacks } from './abandoned-stacks.ts'
+import type { ArchivePieces } from './archive-pieces.ts'
 import { createInference } from './inference/inference.ts'
 import { DATABASE_FILE, SERVICE_FILE, type OptionalFiles, type SandboxImage } from './image.ts'
 import { captureFiles, restoreFiles } from './filesystem.ts'
@@ -47,6 +48,9 @@ const ENTRY_NAMES = [
 /** How many discarded machines may wait for a garbage collection when a new one is made. */
 const MAX_DISCARDED_MACHINES = 2
 
+/** Room for the import images of a lab with eight different services. */
+const DEFAULT_IMPORT_BYTES = 200e6
+
 interface PoolOptions {
   /** The folder (Node) or URL prefix from which the interpreter's loader reads; see instance.ts. */
   base: string
@@ -54,6 +58,8 @@ interface PoolOptions {
   onWork?: () => void
   /** Frees the memory of discarded interpreters, in a host that may otherwise keep it for minutes. */
   collectGarbage?: () => void
+  /** The most bytes of import images to keep. */
+  importBytes?: number
 }
 
 interface Waiting {
@@ -75,12 +81,13 @@ export class MachinePool {
   readonly snapshot: MemoryImage | null
   /** The runtime of models, for all processes. */
   readonly inference: Inference
+  readonly importBytes: number
   private readonly idle: Machine[] = []
   /**
-   * Idle machines whose memory has grown for a larger image (preloaded.ts). They serve only programs with the same
-   * image.
+   * Idle machines whose memory has grown for a larger image (preloaded.ts). They serve only programs whose image has
+   * the same size.
    */
-  private readonly grown = new Map<MemoryImage, Machine[]>()
+  private readonly grown = new Map<number, Machine[]>()
   /** Starts that wait for a machine, in order. */
   private readonly waiting: Waiting[] = []
   private baseline: SavedMemory | null = null
@@ -100,15 +107,15 @@ export class MachinePool {
     this.options = options
     this.snapshot = image.snapshot && readSnapshot(image.snapshot)
     this.inference = createInference(image.optional)
+    this.importBytes = options.importBytes ?? DEFAULT_IMPORT_BYTES
   }
 
   get optional(): OptionalFiles {
     return this.image.optional
   }
 
-  /** Resolves when the image's missing files have arrived; null if none are missing. */
-  get rest(): Promise<void> | null {
-    return this.image.rest
+  get pieces(): ArchivePieces | null {
+    return this.image.pieces
   }
 
   /**
@@ -122,15 +129,23 @@ export class MachinePool {
   /** Takes a machine with this memory. Synchronous if a machine is idle and the image has been used before. */
   takeWith(memory: Preloaded): Machine | Promise<Machine> {
     const larger = this.larger.get(memory)
-    const grown = larger && this.grown.get(larger.image)?.pop()
-    if (grown) return enlarge(grown, larger)
+    if (larger) return this.takeExtended(larger)
     const first = this.snapshot
     if (!first || memory === 'first') return this.take()
-    const machine = this.next()
-    if (larger && !(machine instanceof Promise)) return enlarge(machine, larger)
-    return Promise.resolve(machine).then(async (made) =>
-      enlarge(made, larger ?? (await this.findLarger(memory, this.cleared(made), first))),
-    )
+    return Promise.resolve(this.next()).then(async (made) => {
+      try {
+        return enlarge(made, await this.findLarger(memory, this.cleared(made), first))
+      } catch (error) {
+        this.discard(made)
+        throw error
+      }
+    })
+  }
+
+  /** Synchronous if a machine is idle. */
+  takeExtended(extension: SnapshotExtension): Machine | Promise<Machine> {
+    const machine = this.grown.get(extension.image.size)?.pop() ?? this.next()
+    return machine instanceof Promise ? machine.then((made) => enlarge(made, extension)) : enlarge(machine, extension)
   }
 
   private async findLarger(memory: Preloaded, machine: Machine, first: MemoryImage): Promise<SnapshotExtension> {
@@ -138,6 +153,8 @@ export class MachinePool {
       this.finding.get(memory) ??
       (memory === 'database' ? this.findDatabase(machine, first) : this.findOverFirst(memory, machine, first))
     this.finding.set(memory, finding)
+    // A download that has failed is tried again for the next program.
+    finding.catch(() => this.finding.delete(memory))
     const larger = await finding
     this.larger.set(memory, larger)
     return larger
@@ -151,7 +168,7 @@ export class MachinePool {
     const found = shipped && readExtension(shipped, base, first)
     if (found) return found
     // Making it imports modules from the archives.
-    await this.image.rest
+    await this.image.pieces?.fetchAll()
     return readExtension(
       makeExtension(machine.instance, first, isService ? SERVICE_MODULES : EXTRA_MODULES, base),
       base,
@@ -171,7 +188,7 @@ export class MachinePool {
     const found = pages && readExtension(pages, base, more.image)
     if (found) return found
     enlarge(machine, more)
-    await this.image.rest
+    await this.image.pieces?.fetchAll()
     return readExtension(makeExtension(machine.instance, more.image, DATABASE_MODULES, base), base, more.image)!
   }
 
@@ -214,6 +231,7 @@ export class MachinePool {
     if (machine.isUsed) this.baseline!.putBack(machine.instance)
     machine.isUsed = false
     machine.memory = this.snapshot
+    machine.imported = undefined
     return machine
   }
 
@@ -259,7 +277,7 @@ export class MachinePool {
       return
     }
     restoreFiles(instance.module.FS, files)
-    this.grown.set(memory, [...(this.grown.get(memory) ?? []), machine])
+    this.grown.set(memory.size, [...(this.grown.get(memory.size) ?? []), machine])
   }
 
   private offer(machine: Machine): void {
@@ -320,7 +338,10 @@ function entryPoints(instance: Instance): EntryPoints {
 }
 
 function enlarge(machine: Machine, larger: SnapshotExtension): Machine {
+  // Linking a pack writes to the memory, so it comes first.
+  if (larger.imported) machine.packs.restore(larger.imported.packs)
   applyExtension(machine.instance, larger)
+  machine.imported = larger.imported
   machine.memory = larger.image
   machine.isUsed = false
   return machine

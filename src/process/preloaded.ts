@@ -1,7 +1,6 @@
-import { selectTextFiles } from '../contract/files.ts'
 import type { ProcessSpec } from '../contract/process.ts'
 import { toPythonCommand } from './command-line.ts'
-import type { PersistedFiles } from './filesystem.ts'
+import { getTopLevelName, listOwnNames, listSources } from './program-sources.ts'
 
 /**
  * The modules imported before a program starts, so that no process spends time on them. Each interpreter holds its own
@@ -52,9 +51,8 @@ function words(text: string): string[] {
   return text.trim().split(/\s+/)
 }
 
-const topOf = (module: string): string => module.split('.')[0]!
 const MORE_NAMES = new Set(EXTRA_MODULES)
-const KNOWN = new Set(['__future__', 'builtins', ...BASE_MODULES.map(topOf)])
+const KNOWN = new Set(['__future__', 'builtins', ...BASE_MODULES.map(getTopLevelName)])
 
 /**
  * Chooses the memory image with which a program starts. The choice depends only on the process's spec, so it is the
@@ -68,17 +66,15 @@ export function chooseMemoryImage({
   env = {},
 }: Pick<ProcessSpec, 'argv' | 'files' | 'left'> & Partial<Pick<ProcessSpec, 'env'>>): Preloaded {
   const [program = '', ...args] = toPythonCommand(argv)
-  const sources = Object.entries(selectTextFiles(files)).filter(isPython)
-  for (const [path, bytes] of (left as PersistedFiles | undefined) ?? [])
-    if (bytes && isPython([path])) sources.push([path, decoder.decode(bytes)])
+  const sources = listSources({ files, left })
   if ([...Object.keys(env), ...sources.map(([, text]) => text)].some((text) => READ_ON_IMPORT.test(text)))
     return 'first'
-  const own = new Set(sources.flatMap(([path]) => path.replace(/\.py$/, '').split('/')))
+  const own = listOwnNames(sources)
   const isHere = (module: string): boolean =>
-    !MORE_NAMES.has(module) && (KNOWN.has(topOf(module)) || own.has(topOf(module)))
+    !MORE_NAMES.has(module) && (KNOWN.has(getTopLevelName(module)) || own.has(getTopLevelName(module)))
   const asked = args.includes('-m') ? [`import ${args[args.indexOf('-m') + 1]}`] : []
   const imported = [...sources.map(([, text]) => text), ...args, ...asked].flatMap(importsOf)
-  const missing = imported.filter((module) => !isHere(module)).map(topOf)
+  const missing = imported.filter((module) => !isHere(module)).map(getTopLevelName)
   if (/(^|\/)(uvicorn|fastapi|python[\d.]*)$/.test(program)) {
     const wanted = missing.filter((name) => !IN_NO_IMAGE.has(name))
     if (wanted.length === 0) return 'first'
@@ -93,9 +89,6 @@ const READ_ON_IMPORT = /PROMETHEUS_(MULTIPROC_DIR|DISABLE_CREATED_SERIES)/i
 /** Packages that are imported from the archive in any case, and gain next to nothing from a larger image. */
 const IN_NO_IMAGE = new Set(['aiokafka'])
 const DATABASES = new Set(['sqlalchemy', 'sqlmodel', 'psycopg', 'psycopg_pool', 'psycopg2', 'asyncpg'])
-
-const decoder = new TextDecoder()
-const isPython = ([path]: readonly [string, ...unknown[]]): boolean => path.endsWith('.py')
 
 /** The names after `import` and `from` at the start of a line or statement. */
 function importsOf(source: string): string[] {

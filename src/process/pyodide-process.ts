@@ -1,4 +1,13 @@
-import type { Clock, Process, ProcessInput, ProcessOutput, ProcessSpec, StepResult, Work } from '../contract/process.ts'
+import {
+  TICK,
+  type Clock,
+  type Process,
+  type ProcessInput,
+  type ProcessOutput,
+  type ProcessSpec,
+  type StepResult,
+  type Work,
+} from '../contract/process.ts'
 import { SIGNALS, type Signal } from '../contract/signals.ts'
 import type { Ns } from '../lib/time.ts'
 import { removeFunctions } from './abandoned-stacks.ts'
@@ -124,7 +133,7 @@ export class PyodideProcess implements Process {
     this.options = options
     this.entropy = [...spec.entropy]
     const { instance } = machine
-    machine.packs.restore(NO_PACKS)
+    if (!machine.imported) machine.packs.restore(NO_PACKS)
     this.forgetProxies = instance.proxyIndex.mark()
     this.limit(null, null)
     instance.files.umask = 0o022
@@ -190,7 +199,7 @@ export class PyodideProcess implements Process {
 
   step(now: Ns, inputs: ProcessInput[], clock?: Clock): StepResult | Promise<StepResult> {
     if (this.exited) return { outputs: [], deadline: null }
-    this.processor.stepTicks = this.processor.stepReads = 0
+    this.processor.stepTicks = this.processor.chargedTicks = this.processor.stepReads = 0
     this.volumes.hasChanged = false
     this.wallOffset = clock?.wall ?? 0
     this.enter(now)
@@ -222,6 +231,8 @@ export class PyodideProcess implements Process {
   }
 
   private launch(): void {
+    // [P36] Imports that an image has saved still take their processor time.
+    this.processor.compute((this.machine.imported?.ticks ?? 0) * TICK)
     const argv = toPythonCommand(this.spec.argv, this.spec)
     this.machine.entry.launch(argv, isServed(argv))
   }
@@ -238,7 +249,7 @@ export class PyodideProcess implements Process {
     }
   }
 
-  /** Whether the process has read a file of the image that has not arrived yet. Its results since then are invalid. */
+  /** Whether the process has read a piece of an archive that has not arrived yet. Its results since then are invalid. */
   get missed(): boolean {
     return this.machine.instance.missed
   }
@@ -418,7 +429,9 @@ export class PyodideProcess implements Process {
     this.platform.rest()
     // Each request renews the program's budget, so a program that ignores everything could go on for ever.
     if (++this.calls > (this.options.limits.calls ?? Infinity)) this.trap()
-    return await this.options.call!(request)
+    // Nobody may hear of what follows from a missing file. The process is replayed instead.
+    if (this.missed) this.trap()
+    return this.missed ? '' : await this.options.call!(request)
   }
 
   // -- crossing into Python
@@ -545,6 +558,7 @@ export class PyodideProcess implements Process {
       outputs,
       deadline: this.exited || deadline < 0 ? null : deadline,
       ticks: this.processor.stepTicks,
+      ...(this.processor.chargedTicks > 0 && { chargedTicks: this.processor.chargedTicks }),
       ...(this.spec.sharesFiles && this.volumes.hasChanged ? { wrote: true } : {}),
       ...(isByChance ? {} : { leavesNothingToChance: true }),
     }

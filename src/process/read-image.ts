@@ -50,7 +50,7 @@ export async function readImage(
     rare: { 'rare.zip': null, 'cloud.zip': null, 'grpc.zip': null },
     more: null,
     arriving: null,
-    rest: null,
+    pieces: null,
     fetchRare: () => Promise.resolve(),
     optional: {
       bytes: async (name) => bytes(optional(name)),

@@ -25,17 +25,21 @@ export interface SavedInterpreter {
 
 const NO_IMAGE: MemoryImage = { size: 0, tablePlaces: 0, head: new Uint8Array(), runs: [] }
 
+/** Another engine makes its own import images, whose unused bytes may differ. So they count as changes. */
+const baseOf = ({ imported, memory }: Machine): MemoryImage => imported?.base ?? memory ?? NO_IMAGE
+
 /** The result has views of the live memory, so it is valid only until the interpreter runs again. */
-export function saveInterpreter({ instance: { module, image }, memory, packs }: Machine): SavedInterpreter {
+export function saveInterpreter(machine: Machine): SavedInterpreter {
+  const { module, image } = machine.instance
   const heap = module.HEAPU8
   return {
-    image: hashOf(memory ?? NO_IMAGE),
+    image: hashOf(baseOf(machine)),
     size: heap.length,
-    changed: changedRuns(memory ?? NO_IMAGE, heap).map(({ begin, end }) => [begin, heap.subarray(begin, end)]),
+    changed: changedRuns(baseOf(machine), heap).map(({ begin, end }) => [begin, heap.subarray(begin, end)]),
     references: proxyTableLength(module),
     functions: usedPlaces(module),
     rare: LAZY_ARCHIVES.filter((archive) => image.rare[archive] !== null),
-    packs: packs.state,
+    packs: machine.packs.state,
     files: captureFiles(module.FS),
   }
 }
@@ -46,20 +50,20 @@ export async function prefetchInterpreterFiles(
   saved: SavedInterpreter,
 ): Promise<void> {
   const { rare } = saved
-  await image.rest
   await Promise.all(saved.packs.installed.map((name) => packs.fetch(name)))
   await Promise.all(rare.filter((archive) => image.rare[archive] === null).map((archive) => image.fetchRare(archive)))
 }
 
 /** Throws if the machine cannot take the state. */
-export function loadInterpreter({ instance: { module }, memory, packs }: Machine, saved: SavedInterpreter): void {
-  if (saved.image !== hashOf(memory ?? NO_IMAGE)) throw new Error('the interpreter started from another image')
+export function loadInterpreter(machine: Machine, saved: SavedInterpreter): void {
+  const { module } = machine.instance
+  if (saved.image !== hashOf(baseOf(machine))) throw new Error('the interpreter started from another image')
   if (saved.functions > usedPlaces(module)) throw new Error('the interpreter has linked further code')
   growProxyTable(module, saved.references)
   if (saved.size > module.HEAPU8.length) module.growMemory(saved.size)
-  packs.restore(saved.packs)
+  machine.packs.restore(saved.packs)
   const heap = module.HEAPU8
-  writeMemory(memory ?? NO_IMAGE, heap)
+  writeMemory(baseOf(machine), heap)
   for (const [offset, bytes] of saved.changed) heap.set(bytes, offset)
   restoreFiles(module.FS, saved.files)
 }

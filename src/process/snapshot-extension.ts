@@ -9,6 +9,7 @@ import {
   type MemoryImage,
 } from './memory-image.ts'
 import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
+import type { PacksState } from './packs.ts'
 import { DATABASE_MODULES } from './preloaded.ts'
 
 /**
@@ -22,6 +23,16 @@ export interface SnapshotExtension {
   image: MemoryImage
   /** The number of JavaScript values to which it refers. */
   references: number
+  /** Only for an import image (import-images.ts): the size of its own pages, and what its imports took. */
+  ownBytes?: number
+  imported?: Imported
+}
+
+export interface Imported {
+  /** The shipped image that it extends. */
+  base: MemoryImage
+  ticks: number
+  packs: PacksState
 }
 
 /** The words of the header. `BASE`: the fingerprint of the memory on which the extension is based. */
@@ -46,13 +57,28 @@ export function makeExtension(
   return packImage({ size: heap.length, tablePlaces: first.tablePlaces, head, runs })
 }
 
-/** The least unused memory (bytes) of the image for databases, which the modules nearly fill. Pages cost nothing until they are written. */
+/** The least unused memory (bytes) of an image that its modules nearly fill. Pages cost nothing until they are written. */
 const ROOM = 24 * 1024 * 1024
 
 /** An interpreter whose memory grows cannot be reset, so a usual service has to fit into what it starts with. */
-function leaveRoom({ module }: Instance): void {
+function leaveRoom({ module }: Instance, step = 2 ** 20): void {
   const end = (module['_sbrk'] as (bytes: number) => number)(0)
-  if (end + ROOM > module.HEAPU8.length) module.growMemory(Math.ceil((end + ROOM) / 2 ** 20) * 2 ** 20)
+  if (end + ROOM > module.HEAPU8.length) module.growMemory(Math.ceil((end + ROOM) / step) * step)
+}
+
+/** Images of the same size share their interpreters, so there should be few sizes. */
+const SIZE_STEP = 32 * 2 ** 20
+
+/** Captures an interpreter's memory as an extension of `base`, for this engine alone. */
+export function captureExtension(instance: Instance, base: MemoryImage): SnapshotExtension {
+  leaveRoom(instance, SIZE_STEP)
+  const heap = instance.module.HEAPU8
+  const runs = changedPages(base, heap).map(([begin, bytes]) => ({ begin, end: begin + bytes.length, bytes }))
+  return {
+    image: overlayImage(base, { ...base, size: heap.length, runs }),
+    references: proxyTableLength(instance.module),
+    ownBytes: runs.reduce((sum, { bytes }) => sum + bytes.length, 0),
+  }
 }
 
 /**

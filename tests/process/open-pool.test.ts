@@ -4,6 +4,7 @@ import { readSnapshot } from '../../src/process/memory-image.ts'
 import { MachinePool } from '../../src/process/pool.ts'
 import { readImage } from '../../src/process/read-image.ts'
 import { fileURLToPath } from 'node:url'
+import { withholdPieces } from './withhold-pieces.ts'
 
 const folder = fileURLToPath(new URL('../../public/sandbox', import.meta.url))
 
@@ -30,7 +31,7 @@ it('a snapshot of another build is noticed, and this engine makes its own', asyn
 
 it('a snapshot is warmed up before the archives are here: they come when the engine is ready', async () => {
   const image = await readImage(folder)
-  image.rest = new Promise(() => {})
+  withholdPieces(image, { neverArrive: true })
   expect((await openPool(image, { base: `${folder}/`, onColdBoot() {} })).fit).toBe('fits')
 }, 60_000)
 

@@ -5,6 +5,7 @@ import { MachinePool } from '../../src/process/pool.ts'
 import { chooseMemoryImage } from '../../src/process/preloaded.ts'
 import { runProgram } from '../../src/runtime/engine/run-program.ts'
 import { exec, image, LIMITS, platform } from './sandbox.ts'
+import { withholdPieces } from './withhold-pieces.ts'
 
 const base = fileURLToPath(new URL('../../public/sandbox/', import.meta.url))
 const UVICORN = ['uvicorn', 'main:app']
@@ -79,7 +80,9 @@ describe('what a program has imported before it starts', () => {
         return text
       }
       // The archives never arrive, so nothing can be imported from them.
-      const shipped = await run(new MachinePool({ ...image, rest: new Promise(() => {}) }, { base }))
+      const without = { ...image }
+      withholdPieces(without, { neverArrive: true })
+      const shipped = await run(new MachinePool(without, { base }))
       expect(shipped).toMatch(new RegExp(String.raw`^\d+ \d+ \d+ \d+ <module '${other}' from`))
       const optional = { ...image.optional, bytes: () => Promise.reject(new Error('not shipped')) }
       const bare = new MachinePool({ ...image, more: null, optional }, { base })

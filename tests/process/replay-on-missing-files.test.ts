@@ -1,14 +1,21 @@
+import { setImmediate } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
+import type { CheckRequest, Verdict } from '../../src/contract/grade.ts'
+import { loadLesson } from '../../src/course/lesson/load.ts'
 import { createProcessFactory } from '../../src/process/factory.ts'
-import { STDLIB_ZIP, type SandboxImage } from '../../src/process/image.ts'
+import type { SandboxImage } from '../../src/process/image.ts'
 import { openPool } from '../../src/process/open-pool.ts'
 import { installPlatform } from '../../src/process/virtual-clocks.ts'
-import type { Machine } from '../../src/process/machine.ts'
-import type { MachinePool } from '../../src/process/pool.ts'
+import { MachinePool } from '../../src/process/pool.ts'
 import { readImage } from '../../src/process/read-image.ts'
+import type { OpenChannel } from '../../src/runtime/client/channel.ts'
+import { createRemoteRuntime } from '../../src/runtime/client/remote-runtime.ts'
+import { Engine } from '../../src/runtime/engine/engine.ts'
+import { interruptibleSleep } from '../../src/runtime/engine/sleep.ts'
 import { newWorld } from '../../src/runtime/engine/new-world.ts'
 import { get, runRequest } from '../runtime/labs.ts'
+import { withholdPieces } from './withhold-pieces.ts'
 
 const folder = fileURLToPath(new URL('../../public/sandbox', import.meta.url))
 
@@ -72,12 +79,12 @@ it.each([
     const whole = await openPool(image, { base: `${folder}/`, onColdBoot() {} })
     const expected = await run(whole.pool, files)
 
-    const arrive = withhold(image)
+    const requested = withholdPieces(image)
     const { pool, fit } = await openPool(image, { base: `${folder}/`, onColdBoot() {}, hurried: async () => true })
     expect(fit).toBe('fits')
-    const found = await run(pool, files, () => {
-      void missed(pool).then(arrive)
-    })
+    const found = await run(pool, files)
+    expect(requested).toContainEqual(expect.stringMatching(/-redis\.bin$/))
+    expect(requested).not.toContainEqual(expect.stringMatching(/-sqlalchemy\.bin$/))
     expect(found.answers.map((answer) => answer.replaceAll('"', '').split(' ')[0])).toEqual([
       expect.stringMatching(/^8\./),
       'wave',
@@ -87,51 +94,65 @@ it.each([
   60_000,
 )
 
-it('[P5] a process that has waited for the files can read them on a machine that was made meanwhile', async () => {
+/** Checks a lab in an engine of this thread. */
+async function check(image: SandboxImage, request: CheckRequest): Promise<Verdict> {
+  const pool = new MachinePool(image, { base: `${folder}/` })
+  const open: OpenChannel = async ({ message }) => {
+    const engine = new Engine(pool, installPlatform(), {
+      post: message,
+      turn: () => setImmediate(),
+      sleep: interruptibleSleep,
+      controlPlane: () => Promise.reject(new Error('no cluster')),
+    })
+    return { post: (sent) => engine.receive(sent), close() {} }
+  }
+  return createRemoteRuntime(open, { spare: false }).check(request, { result() {}, log() {} })
+}
+
+it('[P5] a judge and a restored service that miss a piece give the same verdict, and repeat no request', async () => {
+  const checks = `
+def test_early(lab):
+    assert lab.get('http://early:8001/').status == 200
+
+def test_late(lab):
+    assert lab.get('http://late:8002/').json() == 'wave 1'
+    import mailbox
+    assert lab.get('http://late:8002/').json() == 'wave 2'
+`
+  const request = { run: runRequest(LAB), checks: { 'checks/test_it.py': checks }, seeds: [1] }
   const image = await readImage(folder)
-  const size = image.stdlib.length
-  const arrive = withhold(image)
-  const read = image.rest!.then(() => machine.instance.module.FS.readFile(STDLIB_ZIP).length)
-  const { pool } = await openPool(image, { base: `${folder}/`, onColdBoot() {}, hurried: async () => true })
-  const machine: Machine = await pool.take()
-  arrive()
-  expect(await read).toBe(size)
+  const expected = await check(image, request)
+  expect(expected).toMatchObject({ points: 2, error: '' })
+  const requested = withholdPieces(image)
+  expect(await check(image, request)).toEqual(expected)
+  expect(requested.filter((path) => path.includes('stdlib')).length).toBeGreaterThan(1)
+}, 120_000)
+
+it('[K33] the first lesson is checked and explained with the common pieces alone', async () => {
+  const { lesson } = await loadLesson(
+    fileURLToPath(new URL('../../lessons/01-rest-apis/01-first-endpoint', import.meta.url)),
+  )
+  const image = await readImage(folder)
+  const requested = withholdPieces(image)
+  const points: number[] = []
+  for (const files of [lesson.start, { ...lesson.start, ...lesson.solution }]) {
+    const request = { run: runRequest(files), checks: lesson.checks, seeds: [1], explain: { starter: {} } }
+    points.push((await check(image, request)).points)
+  }
+  expect(points[0]).toBeLessThan(lesson.points)
+  expect(points[1]).toBe(lesson.points)
+  expect(requested).toEqual([])
+}, 120_000)
+
+it('[P5] [G37] a piece that cannot be fetched ends the run as a failure of the machine', async () => {
+  const image = await readImage(folder)
+  withholdPieces(image, { fails: true })
+  await expect(run(new MachinePool(image, { base: `${folder}/` }), LAB)).rejects.toThrow('not caused by your code')
 })
 
-/** Takes the archives out of an image, and returns the function that delivers them. */
-function withhold(image: SandboxImage): () => void {
-  const { stdlib, site } = image
-  const { promise, resolve } = Promise.withResolvers<void>()
-  Object.assign(image, { stdlib: new Uint8Array(), site: new Uint8Array() })
-  image.rest = promise.then(() => {
-    Object.assign(image, { stdlib, site, rest: null })
-  })
-  return resolve
-}
-
-/** Resolves when a process has read a missing file. */
-async function missed(pool: MachinePool): Promise<void> {
-  const machines: Machine[] = []
-  const take = pool.takeWith.bind(pool)
-  pool.takeWith = (memory) => {
-    const machine = take(memory)
-    void Promise.resolve(machine).then((made) => machines.push(made))
-    return machine
-  }
-  while (!machines.some((machine) => machine.instance.missed))
-    await new Promise((resolve) => {
-      setImmediate(resolve)
-    })
-}
-
-async function run(
-  pool: MachinePool,
-  files: Record<string, string>,
-  begin = () => {},
-): Promise<{ answers: string[]; hash: string }> {
+async function run(pool: MachinePool, files: Record<string, string>): Promise<{ answers: string[]; hash: string }> {
   const factory = createProcessFactory(pool, installPlatform(), { limits: { memory: 1e9, ticks: 600_000 } })
   const world = newWorld({ request: runRequest(files), factory })
-  begin()
   await world.boot()
   await world.runUntil(2e9)
   world.apply(get('late', 'http://late:8002/'))

@@ -9,6 +9,7 @@ import { savingRuntime, SavingRun, SERVE_MAIN } from './saved.ts'
 /** Prints, once a second, everything that lives outside the interpreter's memory. */
 const PROGRAM = `
 import asyncio, hashlib, os, random, tempfile, threading, time
+import redis  # from an import image, which each engine makes for itself
 
 log = open('log.txt', 'a+b', buffering=0)
 twin = os.dup(log.fileno())

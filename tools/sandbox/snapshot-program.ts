@@ -34,7 +34,7 @@ async function readImage(): Promise<SandboxImage> {
     snapshot: null,
     arriving: null,
     more: null,
-    rest: null,
+    pieces: null,
     rare: { 'rare.zip': null, 'cloud.zip': null, 'grpc.zip': null },
     fetchRare: () => Promise.reject(new Error('a snapshot holds none of these')),
     optional: {

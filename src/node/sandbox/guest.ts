@@ -34,7 +34,6 @@ const withLeft = (spec: ProcessSpec): ProcessSpec =>
 
 async function doIt(call: Exclude<GuestCall, { do: 'answer' }>): Promise<unknown> {
   if (call.do === 'create') {
-    await pool.rest
     const ask = (request: string): Promise<string> =>
       new Promise((resolve) => {
         asked.set(call.process, resolve)

@@ -79,7 +79,7 @@ export class ContainerProcess implements Process {
     if (this.#own.check && this.#own.check.deadline <= now) this.#endCheck()
     for (const input of inputs) this.#take(input)
     const stepped = new Set<Program>()
-    let ticks = 0
+    const work = { ticks: 0, chargedTicks: 0 }
     while (!this.#isOver) {
       const due = [...this.#sessions].find(([, { events, deadline }]) => events.length > 0 || deadline <= now)
       // A program that wants to go on at this instant lets the kernel's other events come first.
@@ -90,7 +90,9 @@ export class ContainerProcess implements Process {
       else if (!program) break
       else {
         stepped.add(program)
-        ticks += await this.#run(program, clock)
+        const { ticks = 0, chargedTicks = 0 } = await this.#run(program, clock)
+        work.ticks += ticks
+        work.chargedTicks += chargedTicks
       }
     }
     const waiting = [...this.#sessions.values(), ...this.#programs.map(({ state }) => state), this.#own.check]
@@ -98,7 +100,7 @@ export class ContainerProcess implements Process {
     return {
       outputs: this.#outputs.splice(0),
       deadline: this.#isOver || deadline === Infinity ? null : deadline,
-      ticks,
+      ...work,
     }
   }
 
@@ -220,10 +222,10 @@ export class ContainerProcess implements Process {
   }
 
   /** Runs one step of a program, and returns its processor time. */
-  async #run(program: Program, clock: Clock | undefined): Promise<number> {
+  async #run(program: Program, clock: Clock | undefined): Promise<Pick<StepResult, 'ticks' | 'chargedTicks'>> {
     this.#flush(false, program)
     program.refresh(this.#disk)
-    const { outputs, ticks = 0 } = await program.step(this.#now, clock, (own) =>
+    const { outputs, ticks, chargedTicks } = await program.step(this.#now, clock, (own) =>
       this.#create({ ...this.#spec, files: {}, sharesFiles: true, ...own }),
     )
     const { session, pid, routes } = program.state
@@ -246,7 +248,7 @@ export class ContainerProcess implements Process {
       } else if (output.kind !== 'problem' || output.code !== 'exception' || routes.stderr !== 'null')
         this.#emit(session, program.owner, output)
     }
-    return ticks
+    return { ticks, chargedTicks }
   }
 
   #end(program: Program, code: number): void {

@@ -17,6 +17,7 @@ interface Step {
   clock: Clock | undefined
   outputs: ProcessOutput[]
   ticks: number
+  chargedTicks: number
   wrote?: true
 }
 
@@ -43,7 +44,7 @@ export class ProcessTree implements Process {
   }
 
   step(now: Ns, inputs: ProcessInput[], clock?: Clock): StepResult | Promise<StepResult> {
-    const step: Step = { now, clock, outputs: [], ticks: 0 }
+    const step: Step = { now, clock, outputs: [], ticks: 0, chargedTicks: 0 }
     const table = this.#table
     if (table.isUsed) {
       for (const input of inputs) {
@@ -77,8 +78,14 @@ export class ProcessTree implements Process {
     }
     const deadlines = [...table.members].flatMap(({ deadline }) => deadline ?? [])
     const isOver = table.first.status !== null || deadlines.length === 0
-    const { outputs, ticks, wrote } = step
-    return { outputs, deadline: isOver ? null : Math.min(...deadlines), ticks, ...(wrote ? { wrote } : {}) }
+    const { outputs, ticks, chargedTicks, wrote } = step
+    return {
+      outputs,
+      deadline: isOver ? null : Math.min(...deadlines),
+      ticks,
+      chargedTicks,
+      ...(wrote ? { wrote } : {}),
+    }
   }
 
   async #run(member: ProcessEntry, step: Step): Promise<void> {
@@ -86,11 +93,12 @@ export class ProcessTree implements Process {
     this.#take(member, await member.interpreter!.step(step.now, member.inputs.splice(0), step.clock), step)
   }
 
-  #take(member: ProcessEntry, { outputs, deadline, ticks = 0, wrote }: StepResult, step: Step): void {
+  #take(member: ProcessEntry, { outputs, deadline, ticks = 0, chargedTicks = 0, wrote }: StepResult, step: Step): void {
     const { first, sockets, warnings } = this.#table
     for (const text of warnings.splice(0)) step.outputs.push({ kind: 'stderr', text })
     member.deadline = deadline
     step.ticks += ticks
+    step.chargedTicks += chargedTicks
     // The files are those of the first interpreter, which therefore notices what its children write.
     const files = member === first ? { outputs: [], wrote } : this.#first.changesOfOthers()
     step.outputs.push(...files.outputs)
@@ -145,10 +153,6 @@ export class ProcessTree implements Process {
       if (member !== first) member.interpreter?.kill()
     }
     for (const spare of this.#spare.splice(0)) spare.kill()
-  }
-
-  get missed(): boolean {
-    return this.#first.missed
   }
 
   /** A worker always has parked stacks, so nothing is lost by having no checkpoints of children. */
