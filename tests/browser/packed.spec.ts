@@ -58,13 +58,13 @@ test('[L1] a sandbox that came packed over a network: a run hashes as on Node, a
     expect(hashes).toEqual(expected)
     expect(fetched.slice(0, 3).sort()).toEqual(['first.xz', 'manifest.json', 'worker.js'])
     await expect.poll(() => fetched.length).toBe(6)
-    expect([fetched[3], ...fetched.slice(4).sort()]).toEqual(['more.bin.gz', 'site.zip.gz', 'stdlib.zip.gz'])
+    expect([fetched[3], ...fetched.slice(4).sort()]).toEqual(['more.bin.xz', 'common.bin.gz', 'common.bin.gz'])
     const rare = await page.evaluate(
       (request) => (globalThis as unknown as { sandboxTests: SandboxTests }).sandboxTests.hashesOf([request]),
       RARE,
     )
     expect(rare).toEqual(await hashesOfRunsInFreshThread([RARE]))
-    expect(fetched.slice(6)).toEqual(['rare.zip.gz', 'cloud.zip.gz'])
+    expect(fetched.slice(6).filter((name) => !name.endsWith('.bin.gz'))).toEqual(['rare.zip.gz', 'cloud.zip.gz'])
   } finally {
     await server.close()
     fs.rmSync(root, { recursive: true, force: true })

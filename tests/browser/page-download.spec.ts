@@ -148,24 +148,24 @@ test('[K25] a download resumes after every kind of interruption, and can be remo
   const row = offlineRow(page, COURSE)
   await page.goto(`${site.url}#/offline`)
   const whole = await megabytesOf(page, COURSE)
-  site.instead['sandbox/site.zip.gz'] = (response) => response.write(Buffer.alloc(3e6))
+  site.instead['sandbox/pieces/site/common.bin.gz'] = (response) => response.write(Buffer.alloc(3e6))
   await press(page, COURSE, 'Download')
-  await expect.poll(() => site.asked, SLOW).toContain('sandbox/site.zip.gz')
+  await expect.poll(() => site.asked, SLOW).toContain('sandbox/pieces/site/common.bin.gz')
   await expect(row.getByRole('progressbar')).toHaveAttribute('value', /^\d{7,}$/)
   await shot(page, 'progress')
   await press(page, COURSE, 'Cancel')
   await expect(row).toContainText('You cancelled the download')
   expect(await megabytesOf(page, COURSE)).toBeLessThan(whole)
 
-  site.instead['sandbox/site.zip.gz'] = (response) => response.write('part', () => response.destroy())
+  site.instead['sandbox/pieces/site/common.bin.gz'] = (response) => response.write('part', () => response.destroy())
   await press(page, COURSE, 'Resume')
   await expect(row).toContainText('The connection failed')
 
-  site.instead['sandbox/site.zip.gz'] = (response) => response.end(gzipSync('another file'))
+  site.instead['sandbox/pieces/site/common.bin.gz'] = (response) => response.end(gzipSync('another file'))
   await press(page, COURSE, 'Resume')
-  await expect(row).toContainText('sandbox/site.zip.gz arrived damaged')
+  await expect(row).toContainText('sandbox/pieces/site/common.bin.gz arrived damaged')
 
-  delete site.instead['sandbox/site.zip.gz']
+  delete site.instead['sandbox/pieces/site/common.bin.gz']
   const session = await page.context().newCDPSession(page)
   const { origin } = new URL(site.url)
   await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1e6 })
@@ -178,7 +178,7 @@ test('[K25] a download resumes after every kind of interruption, and can be remo
   await session.send('Storage.overrideQuotaForOrigin', { origin })
   await press(page, COURSE, 'Resume')
   await expect(row).toContainText('Available offline', SLOW)
-  expect(site.asked.filter((name) => name === 'sandbox/stdlib.zip.gz')).toHaveLength(1)
+  expect(site.asked.filter((name) => name === 'sandbox/pieces/stdlib/common.bin.gz')).toHaveLength(1)
 
   const ofOtherSite = `${origin}/other/sandbox/site.zip`
   await page.evaluate(async (url) => (await caches.open('faultline-labs')).put(url, new Response()), ofOtherSite)

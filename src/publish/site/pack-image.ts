@@ -1,5 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { SPLIT_ARCHIVES } from '../../process/archive-pieces.ts'
 import {
   MORE_FILE,
   LAZY_ARCHIVES,
@@ -13,6 +14,7 @@ import { swapNearPointers } from '../../process/pointer-compression.ts'
 import { listFiles, sha256File, writeAtomic } from '../../node/system/files.ts'
 import { findOptionalPart } from './optional-parts.ts'
 import type { Packing } from './packing.ts'
+import { splitArchive } from './split-archive.ts'
 import { storeAs, storeGzipped } from './store-file.ts'
 import type { XzJob } from './xz.ts'
 
@@ -43,17 +45,26 @@ export async function packImage(image: string, folder: string, packing: Packing)
   fs.mkdirSync(folder, { recursive: true })
   if (packed !== null) fs.copyFileSync(packed, path.join(folder, FIRST))
   const first = packed === null ? undefined : describeFirst(packed, manifest)
-  const isForXz = ({ path: name }: ImageFile): boolean =>
-    target === 'platform' ? first !== undefined : SELDOM_USED.some((start) => name.startsWith(start))
+  const isForXz = ({ path: name }: ImageFile): boolean => {
+    // The first Check waits for MORE_FILE.
+    if (target === 'platform' || name === MORE_FILE) return first !== undefined
+    return SELDOM_USED.some((start) => name.startsWith(start))
+  }
+  const storeBytes = async <File extends ImageFile>(file: File, bytes: Uint8Array): Promise<File> => {
+    const isMemory = file.path === MORE_FILE || file.path.includes('/memory/')
+    const xz = isForXz(file) && (await xzOf({ name: file.path, bytes, isMemory }))
+    return xz ? storeAs('xz', xz, folder, file) : storeGzipped(bytes, folder, file, target)
+  }
 
   const store = async (file: ImageFile): Promise<ImageFile> => {
     if (first?.parts.includes(file.name ?? file.path)) return file
     const part = findOptionalPart(file.path, leftOut)
     if (part) return { ...file, leftOut: part.name }
-    const bytes = read(file)
-    const isMemory = file.path === MORE_FILE || file.path.includes('/memory/')
-    const xz = isForXz(file) && (await xzOf({ name: file.path, bytes, isMemory }))
-    return xz ? storeAs('xz', xz, folder, file) : storeGzipped(bytes, folder, file, target)
+    // A platform limits the size of an upload, and an archive is smaller in one piece.
+    if (target === 'platform' || !(SPLIT_ARCHIVES as readonly string[]).includes(file.path))
+      return storeBytes(file, read(file))
+    const pieces = splitArchive(file.path, read(file)).map(({ piece, bytes }) => storeBytes(piece, bytes))
+    return { ...file, pieces: await Promise.all(pieces) }
   }
   const storeAll = (files: ImageFile[]): Promise<ImageFile[]> => Promise.all(files.map(store))
   const [files, libs, optional, snapshot] = await Promise.all([
@@ -70,9 +81,7 @@ export async function packImage(image: string, folder: string, packing: Packing)
 
 /** Returns the files of the image that an engine needs to start: first those that it compiles, last the memory. */
 function firstFiles({ files, libs, snapshot }: ImageManifest): ImageFile[] {
-  const first = files.filter(
-    ({ path: name }) => !['site.zip', 'stdlib.zip', ...LAZY_ARCHIVES, MORE_FILE].includes(name),
-  )
+  const first = files.filter(({ path: name }) => ![...SPLIT_ARCHIVES, ...LAZY_ARCHIVES, MORE_FILE].includes(name))
   const compiled = [...first, ...libs].filter(({ path: name }) => /\.(wasm|so)$/.test(name))
   return [...new Set([...compiled, ...first, ...libs, ...(snapshot ? [snapshot] : [])])]
 }

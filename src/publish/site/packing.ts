@@ -5,7 +5,7 @@ import type { XzSource } from './xz.ts'
 export interface Packing {
   /**
    * - `local`: gzip, which is quick to make, and xz for a few large files that few labs need.
-   * - `host`: also xz for what a first visit waits for. The rest is gzip, which decompresses three times as fast.
+   * - `host`: also xz for most of what a first visit and its first Check wait for. The rest is gzip, which decompresses three times as fast.
    * - `platform`: xz for everything, because learning platforms limit the size of an upload.
    */
   target: 'local' | 'host' | 'platform'

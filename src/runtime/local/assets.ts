@@ -3,8 +3,10 @@ import { decompressSiteFile } from '../../lib/decompress.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { isManifestOutdated, retryUnlessUpdated, tabManifest, verifyHash } from '../../lib/site-download.ts'
 import { buildVersionedUrl, leftOutMessage } from '../../lib/site-file.ts'
+import { SPLIT_ARCHIVES } from '../../process/archive-pieces.ts'
 import { MORE_FILE, LAZY_ARCHIVES, type ImageFile, type ImageManifest, type PackedFiles } from '../../process/image.ts'
 import { Download } from './download.ts'
+import { PieceDownloads } from './piece-downloads.ts'
 import { loadCachedSnapshot } from './snapshot-cache.ts'
 
 /** All files for the frame's worker. They are Blobs, so that sending them copies nothing on the page's thread. */
@@ -13,8 +15,9 @@ export interface SandboxAssets {
   manifest: Promise<ImageManifest>
   /** The files that an engine needs first: some or all one by one, and the others packed together. */
   first: Promise<{ parts: Part[]; packed?: Download }>
-  /** Files that most labs never read. They are fetched on the first call and kept. */
-  rest(): Promise<Part[]>
+  /** The memory image for programs that need more, such as pytest. It is fetched on the first call and kept. */
+  more(): Promise<Part[]>
+  pieces: Promise<PieceDownloads>
   /** A file that few labs need, by its path. A failed download is repeated on the next call. */
   rare(path: string): Promise<Part>
 }
@@ -25,7 +28,7 @@ export interface Part {
 }
 
 /** Archives of libraries. The parts that every start imports are in the snapshot, so they can arrive later. */
-const ARCHIVES = new Set(['site.zip', 'stdlib.zip'])
+const ARCHIVES = new Set<string>(SPLIT_ARCHIVES)
 
 /** Downloads the sandbox image from `base`. */
 export function downloadAssets(base: string, onProgress: (progress: BootProgress) => void): SandboxAssets {
@@ -48,28 +51,30 @@ export function downloadAssets(base: string, onProgress: (progress: BootProgress
     const parts = fetchAll(base, kept || !known.snapshot ? files : [known.snapshot, ...files], onProgress)
     return { parts: [...parts, ...own] }
   })
+  const pieces = manifest.then(
+    (known) =>
+      new PieceDownloads(known, (piece) =>
+        piece.isCommon ? fetchAll(base, [piece], () => {})[0]!.blob : download(base, piece),
+      ),
+  )
   // Errors are reported to those who await a part. Without this line, the failure of a part that nobody awaits would be
   // an unhandled rejection.
-  for (const part of [worker, manifest, first]) part.catch(() => {})
-  let rest: Promise<Part[]> | null = null
+  for (const part of [worker, manifest, first, pieces]) part.catch(() => {})
+  let more: Promise<Part[]> | null = null
   const rare = new Map<string, Promise<Part>>()
   return {
     worker,
     manifest,
     first,
-    rest: () =>
-      (rest ??= manifest.then(async (known) => {
-        const fetchThose = (wanted: (path: string) => boolean): Part[] =>
-          fetchAll(
-            base,
-            known.files.filter((file) => wanted(file.path)),
-            () => {},
-          )
-        // More programs need this file than the archives, and it has only a quarter of their size.
-        const more = fetchThose((path) => path === MORE_FILE)
-        await Promise.all(more.map((part) => part.blob))
-        return [...more, ...fetchThose((path) => ARCHIVES.has(path))]
-      })),
+    pieces,
+    more: () =>
+      (more ??= manifest.then(({ files }) =>
+        fetchAll(
+          base,
+          files.filter(({ path }) => path === MORE_FILE),
+          () => {},
+        ),
+      )),
     rare(path) {
       const fetched =
         rare.get(path) ??

@@ -1,4 +1,4 @@
-import type { Archive } from '../../process/image.ts'
+import type { Archive } from '../../process/archive-pieces.ts'
 
 /**
  * A read from a blob costs a message to the browser. The modules of a package lie side by side, so a block serves
@@ -7,17 +7,21 @@ import type { Archive } from '../../process/image.ts'
 const BLOCK = 128 * 1024
 const KEPT_BLOCKS = 32
 
+/** The blocks of all archives in this thread. The most recently used one is last. */
+const blocks = new Map<string, Uint8Array>()
+let archives = 0
+
 /**
  * An archive that stays in its blob. The browser has those bytes anyway, and a lab reads few of them. `read` must
  * return at once.
  */
 export function blobArchive(size: number, read: (from: number, to: number) => Uint8Array): Archive {
-  /** The most recently used block is last. */
-  const blocks = new Map<number, Uint8Array>()
+  const number = ++archives
   const blockAt = (start: number): Uint8Array => {
-    const block = blocks.get(start) ?? read(start, Math.min(size, start + BLOCK))
-    blocks.delete(start)
-    blocks.set(start, block)
+    const key = `${number} ${start}`
+    const block = blocks.get(key) ?? read(start, Math.min(size, start + BLOCK))
+    blocks.delete(key)
+    blocks.set(key, block)
     if (blocks.size > KEPT_BLOCKS) blocks.delete(blocks.keys().next().value!)
     return block
   }

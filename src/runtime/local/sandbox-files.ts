@@ -1,4 +1,5 @@
-import type { Archive, ImageManifest } from '../../process/image.ts'
+import type { Archive } from '../../process/archive-pieces.ts'
+import type { ImageManifest } from '../../process/image.ts'
 import { blobArchive } from './blob-archive.ts'
 import { unpack } from './unpack.ts'
 import { machineFailure } from '../../contract/machine-failure.ts'

@@ -8,8 +8,9 @@ import {
   type LoadPyodide,
   type SandboxImage,
 } from '../../process/image.ts'
+import { ArchivePieces } from '../../process/archive-pieces.ts'
 import { installPlatform } from '../../process/virtual-clocks.ts'
-import { STDLIB_PLACEHOLDER, precompile } from '../../process/instance.ts'
+import { STDLIB_PLACEHOLDER, compiledLibraries, precompile } from '../../process/instance.ts'
 import { openPool } from '../../process/open-pool.ts'
 import { Engine } from '../engine/engine.ts'
 import { silenceInterpreter } from '../engine/silence-console.ts'
@@ -48,17 +49,18 @@ async function imageOf(parts: SandboxFileStore, askForRare: (path: string) => vo
   ])
   const hasMore = manifest.files.some((file) => file.path === MORE_FILE)
   let more: SandboxImage['more'] | undefined
+  const pieces = new ArchivePieces(manifest, { receive: (path) => parts.archive(path), request: askForRare })
   const image: SandboxImage = {
     manifest,
     loadPyodide: loader['loadPyodide'] as LoadPyodide,
     createPyodideModule: asm['default'] as CreateModule,
     wasm,
-    stdlib: new Uint8Array(),
-    site: new Uint8Array(),
+    stdlib: pieces.open('stdlib.zip'),
+    site: pieces.open('site.zip'),
     faultline,
     libs: new Map(native),
     snapshot: snapshot && snapshot.bytes,
-    rest: null,
+    pieces,
     rare: { 'rare.zip': null, 'cloud.zip': null, 'grpc.zip': null },
     arriving: snapshot && snapshot.arriving,
     // Read only when a program needs it, because this thread then keeps a copy of 23 MB.
@@ -84,17 +86,14 @@ async function imageOf(parts: SandboxFileStore, askForRare: (path: string) => vo
       },
     },
   }
-  image.rest = Promise.all([parts.archive('stdlib.zip'), parts.archive('site.zip')]).then(([stdlib, site]) => {
-    Object.assign(image, { stdlib, site, rest: null })
-  })
   return image
 }
 
 /** Answers the requests of Pyodide's loader, which fetches its two files by name. Both are already here. */
-function answerFetches(parts: SandboxFileStore): void {
+function answerFetches({ stdlib }: SandboxImage): void {
   self.fetch = async (input) => {
     const url = typeof input === 'string' ? input : input instanceof URL ? input.href : input.url
-    if (url === `${NOWHERE}stdlib.zip`) return new Response(await parts.bytes('stdlib.zip'))
+    if (url === `${NOWHERE}stdlib.zip`) return new Response(stdlib.subarray(0, Infinity) as Uint8Array<ArrayBuffer>)
     if (url === NOWHERE + STDLIB_PLACEHOLDER) return new Response()
     // The program is already compiled, so instance.ts never reads these bytes.
     if (url === `${NOWHERE}pyodide.asm.wasm`)
@@ -127,7 +126,10 @@ async function boot(port: MessagePort): Promise<void> {
   silenceInterpreter()
   progress('compile')
   const image = await imageOf(parts, (archive) => port.postMessage({ type: 'rare', runId: '', archive }))
-  answerFetches(parts)
+  // No program has run yet, so the frame can trust this message.
+  postMessage([image.wasm, ...compiledLibraries.values()])
+  answerFetches(image)
+  const settings = parts.isFrugal ? LOW_MEMORY_SETTINGS : DEFAULT_MEMORY_SETTINGS
   const platform = installPlatform()
   progress('restore')
   const { pool, fit } = await openPool(image, {
@@ -135,12 +137,12 @@ async function boot(port: MessagePort): Promise<void> {
     onColdBoot: () => progress('cold-boot'),
     onWork: () => engine?.showLife(),
     collectGarbage,
+    importBytes: settings.importBytes,
     hurried: async () => {
       await turn()
       return parts.hurried
     },
   })
-  const settings = parts.isFrugal ? LOW_MEMORY_SETTINGS : DEFAULT_MEMORY_SETTINGS
   engine = new Engine(pool, platform, {
     memory: settings,
     post: (message) => port.postMessage(message),

@@ -69,7 +69,12 @@ export const handlers = [http.get('http://outside.example/', async () => { await
   expect(built).toMatchObject({ status: 0, stdout: expect.stringContaining('REST APIs, 1 lesson: site') })
   expect(built.stderr).not.toContain('warning')
   expect(listFiles(at('site'))).toEqual(
-    expect.arrayContaining(['index.html', 'sandbox/site.zip.gz', 'sandbox/worker.js', 'editor/sources.zip']),
+    expect.arrayContaining([
+      'index.html',
+      'sandbox/pieces/site/common.bin.gz',
+      'sandbox/worker.js',
+      'editor/sources.zip',
+    ]),
   )
 
   expect(before).toContain('lessons/08-capstone/04-exam/lesson.md')

@@ -133,10 +133,11 @@ const hashOf = async (blob: Promise<Blob>): Promise<string> => sha256(new Uint8A
 
 describe('[K13] a site has each file of the sandbox once', () => {
   const LATER = ['more.bin', 'optional/postgres/program.wasm', 'site.zip', 'stdlib.zip']
+  const inPieces = (name: string): string => name.replace(/(.*)\.zip/, 'pieces/$1/common.bin')
 
   it.each([
-    ['local', Object.keys(CONTENT).map((name) => `${name}.gz`)],
-    ['host', ['first.xz', ...LATER.map((name) => `${name}.gz`)]],
+    ['local', Object.keys(CONTENT).map((name) => `${inPieces(name)}.gz`)],
+    ['host', ['first.xz', ...LATER.map((name) => `${inPieces(name)}.${name === 'more.bin' ? 'xz' : 'gz'}`)]],
     ['platform', ['first.xz', ...LATER.map((name) => `${name}.xz`)]],
   ] as const)('for the target %s, and the service worker knows them all', async (target, names) => {
     const folder = await site(target)

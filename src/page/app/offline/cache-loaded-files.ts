@@ -8,8 +8,8 @@ export function cacheLoadedFiles(worker: ServiceWorker | null, isReturning: bool
       .map(({ name }) => name)
       .filter((url) => /\/(sandbox|packages)\//.test(url) && !url.endsWith(DOWNLOAD_MARKER))
     if (keep.length > 0) worker?.postMessage({ keep })
-    // This archive is the last file that every lab loads. A first visit fetches only what it uses.
-    if (isReturning && keep.some((url) => url.includes('/site.zip')))
+    // The packages are the last file that every lab loads. A first visit fetches only what it uses.
+    if (isReturning && keep.some((url) => /\/site(\.zip|\/common)/.test(url)))
       import('./store-rest.ts').then(({ storeRest }) => storeRest()).catch(() => {})
   }).observe({ type: 'resource', buffered: true })
 }

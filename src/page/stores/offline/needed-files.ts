@@ -10,7 +10,7 @@ export interface Manifest {
   first?: SiteFile & { parts: string[] }
 }
 
-type Listed = SiteFile & { name?: string }
+type Listed = SiteFile & { name?: string; pieces?: SiteFile[] }
 
 export interface Site {
   manifests: Record<'sandbox' | 'editor', Manifest>
@@ -34,7 +34,7 @@ export function listManifestFiles({ files, libs = [], optional = [], snapshot, f
   const single = [...files, ...libs, ...optional, ...(snapshot ? [snapshot] : [])].filter(
     (file) => file.leftOut === undefined && !first?.parts.includes(file.name ?? file.path),
   )
-  return [...(first ? [first] : []), ...single]
+  return [...(first ? [first] : []), ...single.flatMap((file) => file.pieces ?? file)]
 }
 
 /** [K25] Returns what the labs and the editor need in these parts of the course, besides the page and the manifests. */
