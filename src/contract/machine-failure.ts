@@ -11,6 +11,9 @@ export const machineFailure = (reason: string): Error => new Error(PREFIX + reas
 export const outOfMemory = (): Error =>
   new Error(`${PREFIX}This computer has no memory left for the lab. Close other tabs and programs.`)
 
+/** [K32] */
+export const TOO_BUSY = `${PREFIX}This computer is too busy to run the lab. Close other programs, and try again.`
+
 /** Returns the error to end the run with, if this one is the machine's; otherwise null. */
 export function toMachineFailure(error: unknown): Error | null {
   if (!(error instanceof Error)) return null

@@ -1,4 +1,4 @@
-import type { Frame } from '@playwright/test'
+import type { Browser, Frame } from '@playwright/test'
 import { violations } from './axe.ts'
 import { code, editorReady, LAPTOP, openLesson, PHONE, servicesReady, SLOW, typeAtStart } from './page.ts'
 import { expect, test, type Page } from './test.ts'
@@ -136,6 +136,39 @@ test('[K26] a killed sandbox is reported, and a new one takes its place', async 
   await expect.poll(text).toContain('The lab stopped: This is not caused by your code.')
   await check()
   await expect.poll(text, SLOW).toMatch(/of \d+ checks pass/)
+})
+
+/** A trace names the process of each mark. */
+async function findSandboxProcess(page: Page, browser: Browser): Promise<number> {
+  await browser.startTracing(page, { categories: ['blink.user_timing'] })
+  await page
+    .mainFrame()
+    .childFrames()[0]!
+    .evaluate(() => void performance.mark('in the sandbox'))
+  const { traceEvents } = JSON.parse(String(await browser.stopTracing())) as {
+    traceEvents: { name: string; pid: number }[]
+  }
+  return traceEvents.find(({ name }) => name === 'in the sandbox')!.pid
+}
+
+test('[K32] a sandbox whose process gets no time is waited for, and the page says so', async ({ page, browser }) => {
+  test.skip(process.platform === 'win32', 'Windows has no SIGSTOP')
+  await openLesson(page, LESSON)
+  await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
+  await servicesReady(page, 'orders')
+  const id = await findSandboxProcess(page, browser)
+  const session = await page.context().newCDPSession(page)
+  const text = async (): Promise<unknown> =>
+    (await session.send('Runtime.evaluate', { expression: 'document.body.innerText' })).result.value
+  process.kill(id, 'SIGSTOP')
+  try {
+    await expect.poll(text, SLOW).toContain('This computer is busy.')
+  } finally {
+    process.kill(id, 'SIGCONT')
+  }
+  await expect(page.getByRole('region', { name: 'Busy' })).toBeHidden(SLOW)
+  expect(await shortage(page)).toBeNull()
+  await expect(page.getByRole('button', { name: 'Stop the lab' })).toBeVisible()
 })
 
 test('[K26] [G37] a check in a killed sandbox costs nothing', async ({ page }) => {

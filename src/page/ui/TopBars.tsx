@@ -2,6 +2,7 @@ import { lazy, Suspense, useEffect, useSyncExternalStore } from 'react'
 import { useRoute } from 'wouter'
 import { reportUpdate, siteUpdate, UPDATED } from '../../lib/site-update.ts'
 import { useAppStores } from '../stores/index.ts'
+import { computerBusy } from '../stores/computer-busy.ts'
 import { isInForeignFrame, isWebKit } from '../stores/persist/environment.ts'
 import { memoryShortage } from '../stores/persist/out-of-memory.ts'
 import { Button } from './design/Button.tsx'
@@ -20,9 +21,17 @@ export function TopBars() {
   const { platform, schoolWork } = useAppStores()
   const [isEmbedded] = useRoute('/embed/*')
   const loss = useSyncExternalStore(memoryShortage.subscribe, memoryShortage.getState)
+  const isBusy = useSyncExternalStore(computerBusy.subscribe, computerBusy.getState)
   return (
     <div ref={reserveHeight}>
       <Updated />
+      {isBusy && (
+        <TopBar
+          label="Busy"
+          title="This computer is busy."
+          text="The lab will continue when it can. Closing other programs helps."
+        />
+      )}
       {loss !== null && loss !== 'told' && !isEmbedded && (
         <Guard instead={() => null}>
           <Suspense>

@@ -5,6 +5,10 @@ export interface Channel {
   post(message: HostMessage): void
   /** Ends the thread, whatever it is doing. */
   close(): void
+  /** Whether the engine's whole process has stopped responding, which no code in it can cause. */
+  isStalled?(): boolean
+  /** Told when the engine falls silent on a busy computer, and when that is over. */
+  busy?(isBusy: boolean): void
 }
 
 export interface ChannelHandlers {

@@ -1,7 +1,11 @@
 import { engineMessageSchema, type BootProgress, type EngineMessage, type HostMessage } from '../../contract/runtime.ts'
+import { TOO_BUSY } from '../../contract/machine-failure.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { Channel, OpenChannel } from './channel.ts'
+import { measureProcessorShare } from './processor-share.ts'
 import { Watchdog } from './watchdog.ts'
+
+const HUNG = 'the sandbox stopped responding and was terminated: something ran without ever returning'
 
 /** A task of the engine, identified by its run id. */
 export interface Job {
@@ -32,13 +36,15 @@ interface CallOptions {
 export class Engine {
   readonly #jobs = new Map<string, Job>()
   readonly #hooks: EngineHooks
-  readonly #watchdog = new Watchdog(
-    () => this.post({ type: 'ping', runId: '', nonce: ++this.#pings }),
-    () => {
+  readonly #watchdog = new Watchdog({
+    ping: () => this.post({ type: 'ping', runId: '', nonce: ++this.#pings }),
+    measureShare: () => (this.#channel.isStalled?.() ? 0 : measureProcessorShare()),
+    busy: (isBusy) => this.#channel.busy?.(isBusy),
+    gone: (cause) => {
       this.#channel.close()
-      this.#fail('the sandbox stopped responding and was terminated: something ran without ever returning')
+      this.#fail(cause === 'busy' ? TOO_BUSY : HUNG)
     },
-  )
+  })
   #channel!: Channel
   #pings = 0
   #hasWorked = false

@@ -1,4 +1,4 @@
-import { Watchdog } from '../client/watchdog.ts'
+import { FramePulse } from './frame-pulse.ts'
 
 /**
  * The policy of the frame in which learner code runs. The frame has an opaque origin without network, storage or
@@ -9,7 +9,7 @@ const POLICY = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval
 
 /**
  * The frame's script. It starts the worker and forwards the port. The worker is a classic one, because a module worker
- * cannot be loaded from a blob of an opaque origin.
+ * cannot be loaded from a blob of an opaque origin. Its first message has its compiled code, which the frame keeps.
  */
 const BOOTSTRAP = `
 addEventListener('message', function once(event) {
@@ -18,23 +18,60 @@ addEventListener('message', function once(event) {
   var worker = new Worker(URL.createObjectURL(source));
   var port = event.ports[0];
   var pulse = event.ports[1];
-  pulse.onmessage = function () { pulse.postMessage(null); };
+  pulse.onmessage = function (ping) { if (ping.data === 'end') worker.terminate(); else pulse.postMessage(null); };
+  worker.onmessage = function (first) { self.compiled = first.data; worker.onmessage = null; };
   worker.onerror = function (error) { worker.terminate(); parent.postMessage({ sandbox: event.data.token, error: error.message || 'the worker failed' }, '*'); };
   worker.postMessage(null, [port]);
 });`
 
 interface SandboxFrame {
   port: MessagePort
-  remove(): void
+  isStalled(this: void): boolean
+  remove(this: void): void
+  /** Ends the worker, but keeps its compiled code for a while. */
+  retire(this: void): void
+}
+
+/** [K31] How many milliseconds a retired frame is kept: enough to go from one lesson to the next. */
+const RETIRED_TTL_MS = 60_000
+
+let tokens = 0
+let retired: HTMLIFrameElement | null = null
+
+function createFrame(title: string, script: string): HTMLIFrameElement {
+  const frame = document.createElement('iframe')
+  frame.setAttribute('sandbox', 'allow-scripts')
+  frame.setAttribute('aria-hidden', 'true')
+  frame.title = title
+  frame.tabIndex = -1
+  frame.style.display = 'none'
+  frame.srcdoc = `<!doctype html><meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>${script}</script>`
+  return frame
+}
+
+function openProbe(onResponse: () => void): () => void {
+  const frame = createFrame('probe', `parent.postMessage(null, '*')`)
+  const listen = ({ source }: MessageEvent): void => {
+    if (source === frame.contentWindow) onResponse()
+  }
+  addEventListener('message', listen)
+  document.body.append(frame)
+  return () => {
+    removeEventListener('message', listen)
+    frame.remove()
+  }
 }
 
 /**
- * [K26] How many pings the frame may miss. Chromium gives it a process of its own, and tells the page nothing when that
- * is killed. The frame's thread has no other work, so it responds even while the worker hangs.
+ * Compiling and optimising the interpreter takes seconds. Code cannot be passed between opaque origins, but Chromium
+ * reuses a module for the same bytes as long as any frame of the process holds it.
  */
-const MISSES = 6
-
-let tokens = 0
+function keepCompiledCode(frame: HTMLIFrameElement): void {
+  retired?.remove()
+  retired = frame
+  frame.title = 'compiled interpreter'
+  setTimeout(() => frame.remove(), RETIRED_TTL_MS)
+}
 
 /** Opens the frame. `worker` is the source of its worker's script. */
 export async function openFrame(
@@ -42,13 +79,7 @@ export async function openFrame(
   onError: (message: string) => void,
   onKilled: () => void,
 ): Promise<SandboxFrame> {
-  const frame = document.createElement('iframe')
-  frame.setAttribute('sandbox', 'allow-scripts')
-  frame.setAttribute('aria-hidden', 'true')
-  frame.title = 'sandbox'
-  frame.tabIndex = -1
-  frame.style.display = 'none'
-  frame.srcdoc = `<!doctype html><meta http-equiv="Content-Security-Policy" content="${POLICY}"><script>${BOOTSTRAP}</script>`
+  const frame = createFrame('sandbox', BOOTSTRAP)
   const loaded = new Promise((resolve) => {
     frame.addEventListener('load', resolve, { once: true })
   })
@@ -60,20 +91,28 @@ export async function openFrame(
     if (event.source === frame.contentWindow && event.data?.sandbox === token) onError(String(event.data.error))
   }
   addEventListener('message', listen)
-  const pulse = new MessageChannel()
-  const watchdog = new Watchdog(() => pulse.port1.postMessage(null), onKilled, MISSES)
-  pulse.port1.onmessage = () => watchdog.heard()
-  port1.addEventListener('message', () => watchdog.heard())
-  watchdog.watch(true)
-  frame.contentWindow!.postMessage({ worker, token }, '*', [port2, pulse.port2])
+  const pings = new MessageChannel()
+  const pulse = new FramePulse({ ping: () => pings.port1.postMessage(null), openProbe, killed: onKilled })
+  pings.port1.onmessage = () => pulse.heard()
+  port1.addEventListener('message', () => pulse.heard())
+  frame.contentWindow!.postMessage({ worker, token }, '*', [port2, pings.port2])
+  const disconnect = (): void => {
+    removeEventListener('message', listen)
+    pulse.stop()
+    pings.port1.postMessage('end')
+    pings.port1.close()
+    port1.close()
+  }
   return {
     port: port1,
+    isStalled: () => pulse.isStalled,
     remove() {
-      removeEventListener('message', listen)
-      watchdog.watch(false)
-      pulse.port1.close()
-      port1.close()
+      disconnect()
       frame.remove()
+    },
+    retire() {
+      disconnect()
+      keepCompiledCode(frame)
     },
   }
 }
