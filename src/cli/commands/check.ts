@@ -6,6 +6,7 @@ import { BUILT_IN_PREFIX } from '../../course/lesson/lesson-names.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
 import type { CheckOptions, LessonReport } from '../../authoring/check-lesson.ts'
+import { rankByCost } from '../../authoring/check-budget.ts'
 import { proveLesson } from '../../authoring/prove-lesson.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
 import { resolveLessons } from '../../node/resolve-lessons.ts'
@@ -204,6 +205,7 @@ const jsonOf = ({ id, title, ok, broken, wants, notes, variants }: LessonReport)
   variants: variants.map(({ results, broken: _broken, cached = false, ...rest }) => ({
     ...rest,
     cached,
+    ...(rest.kind === 'solution' && { costs: rankByCost(results) }),
     checks: results.map(({ id: check, seed, outcome, message, hint, hash }) => ({
       id: check,
       seed,

@@ -1,6 +1,7 @@
 import { bad, dim, mark, printLine, seconds, strong } from './print.ts'
 import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
+import { describeLongestCheck } from '../../authoring/check-budget.ts'
 import { formatVariantLabel } from '../../authoring/variants.ts'
 import { listLearnerFeedback } from '../../authoring/learner-feedback.ts'
 
@@ -19,11 +20,13 @@ export function variantReporter(): (report: VariantReport) => void {
   }
 }
 
-function sayVariant({ kind, name, ok, summary, problems, wallMs, cached }: VariantReport): void {
+function sayVariant({ kind, name, ok, summary, problems, wallMs, cached, results }: VariantReport): void {
   const label = formatVariantLabel({ kind, name })
   printLine(
     `  ${mark(ok)} ${label.padEnd(36)} ${escapeControlChars(summary)}  ${dim(cached ? 'cached' : seconds(wallMs))}`,
   )
+  const longest = ok ? describeLongestCheck(results) : ''
+  if (longest !== '') printLine(dim(`      ${escapeControlChars(longest)}`))
   for (const problem of problems) {
     const [first = '', ...more] = escapeControlChars(problem).split('\n')
     printLine(`      ${bad(first)}`)

@@ -84,8 +84,10 @@ def test_releases_api(lab):
     old = api_pods(lab)
     open_sales(lab, seats=10_000)
     lab.hint(READY)
+    # A terminating pod gets connections for as little as 0.5 s, so that takes frequent requests. A slow start does not.
+    lab.deploy("rollout restart deployment/api", load=f"{API}/concerts/jazz", every=0.1, after=2).assert_no_failures()
     with lab.fault("cold_start", to="api", startupDelay=SLOW_START):
-        release = lab.deploy("rollout restart deployment/api", load=f"{API}/concerts/jazz", every=0.1, within=180)
+        release = lab.deploy("rollout restart deployment/api", load=f"{API}/concerts/jazz", every=2, within=180)
     release.assert_no_failures()
     lab.hint("Let a startup probe, or the liveness probe's initial delay, allow for a start of 20 s.")
     assert release.settled, f"the release had not ended after 180 s: {release.problem}"
