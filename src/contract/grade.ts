@@ -21,6 +21,11 @@ export const checkRequestSchema = z.object({
   untilFailed: z.optional(z.boolean()),
   /** Ids of checks to run first, such as those that failed last time. The verdict keeps its usual order. */
   first: z.optional(z.array(z.string())),
+  /** The seed to begin with. */
+  firstSeed: z.optional(z.int()),
+  /** Names of the checks to run after `first`, such as those of the current step, and of those to run last. */
+  early: z.optional(z.array(z.string())),
+  late: z.optional(z.array(z.string())),
   /** How many runs with random faults a check makes that judges services by its objectives; RANDOM_RUNS by default. */
   randomRuns: z.optional(z.int().check(z.minimum(1))),
   /**
@@ -28,6 +33,8 @@ export const checkRequestSchema = z.object({
    * own lines from the lesson's.
    */
   explain: z.optional(z.object({ starter: z.record(z.string(), z.string()) })),
+  /** [G49] Asks for the `instructions` of each result. */
+  countInstructions: z.optional(z.boolean()),
   /** Untrusted services: where the runtime can, it runs them in another thread than the kernel and the grader. */
   apart: z.optional(z.array(z.string())),
 })
@@ -35,6 +42,8 @@ export const checkRequestSchema = z.object({
 export const RANDOM_RUNS = 20
 export const GRADED_RUNS = 1000
 export type CheckRequest = z.infer<typeof checkRequestSchema>
+/** The parts of a request that never change its verdict. A runtime may ignore them. */
+export type CheckOrder = Pick<CheckRequest, 'first' | 'firstSeed' | 'early' | 'late'>
 
 /** [G23] A guard has 0 `points`, and takes `cost` off the score if it fails. Runtimes set neither: see guards.ts. */
 const guarding = { guard: z.optional(z.literal(true)), cost: z.optional(z.number()) }
@@ -107,6 +116,8 @@ export const checkResultSchema = z.object({
   notStarted: z.optional(startFailureSchema),
   /** [G39] Set if the request asks to `explain`, and the lab knows more than the check has said. */
   cause: z.optional(causeSchema),
+  /** [G49] The work of the services during the check, if the request asks for it. */
+  instructions: z.optional(z.number()),
 })
 export type CheckResult = z.infer<typeof checkResultSchema>
 

@@ -55,10 +55,10 @@ export interface SandboxRuntime {
    */
   check(request: CheckRequest, listener: CheckListener, world?: OutsideWorld): Promise<Verdict>
   /**
-   * Announces the checks that will probably run next, so that the runtime can start ahead of time what they need. null
-   * cancels this. A runtime without this function starts everything on request.
+   * Announces the checks that will probably be asked for next, so that the runtime can begin ahead of time. null
+   * interrupts that work and discards its results. A runtime without this function starts everything on request.
    */
-  prepareCheck?(request: CheckRequest | null): void
+  prepareCheck?(request: CheckRequest | null, preparation?: Preparation, world?: OutsideWorld): void
   /**
    * Repeats a failed check to find the last moment from which it could still have passed (SPEC E9). Resolves to null if
    * it was cancelled.
@@ -83,6 +83,12 @@ export interface SandboxRuntime {
   release?(): void
   dispose(): void
 }
+
+/**
+ * What a runtime may do before a verdict is asked for: run the checks, only start pytest and the lab (the default), or
+ * nothing but keep the results that it has.
+ */
+export type Preparation = 'run' | 'boot' | 'none'
 
 export interface BootProgress {
   phase: 'download' | 'compile' | 'restore' | 'cold-boot' | 'ready'
@@ -208,6 +214,8 @@ const runSummarySchema = z.object({
 export type RunSummary = z.infer<typeof runSummarySchema>
 
 export interface CheckListener {
+  /** Tells the runtime that nobody wants the verdict any more. Whatever the call then returns has no meaning. */
+  signal?: AbortSignal
   starting?(starting: StartCounts): void
   result(result: CheckResult): void
   /** The log of one check's world, for the timeline. */
@@ -310,7 +318,7 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
   }),
   /** The debugger has closed, so no probe will follow. */
   z.object({ type: z.literal('dropRecording'), runId: z.string() }),
-  /** Cancels a `bisect`, a `swarm` or a `record`. */
+  /** Cancels a `bisect`, a `swarm`, a `record` or a shared `check`. */
   z.object({ type: z.literal('cancel'), runId: z.string() }),
   /** Answered like `exec`, and can be cancelled. */
   z.extend(pytestRequestSchema, { type: z.literal('pytest'), runId: z.string(), hasWorld: z.boolean() }),

@@ -14,3 +14,7 @@ const PHONE = /Android|iPhone|Mobile/
 /** [K30] Whether a device needs the frugal settings. One that does not report its memory may have little. */
 export const hasLittleMemory = ({ deviceMemory = 0, userAgent }: Device): boolean =>
   deviceMemory <= LITTLE || PHONE.test(userAgent)
+
+/** Whether this is a computer that does not report its memory. */
+export const isMemoryUnknown = ({ deviceMemory, userAgent }: Device): boolean =>
+  deviceMemory === undefined && !PHONE.test(userAgent)

@@ -1,3 +1,4 @@
+import { chargeBattery } from './battery.ts'
 import { codeArea, openLesson, servicesReady, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
@@ -9,6 +10,7 @@ const check = (page: Page) => page.getByRole('button', { name: 'Check', exact: t
 const lab = (page: Page) => page.getByRole('group', { name: 'Lab' })
 
 test('the starter fails with a reason and a hint, the solution passes, also while the lab runs', async ({ page }) => {
+  await chargeBattery(page)
   await openLesson(page, FIRST)
   await lab(page).getByRole('button', { name: 'Run', exact: true }).click()
   await servicesReady(page, 'orders')

@@ -74,6 +74,7 @@ test.describe('on a phone without JSPI', () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(PHONE.width)
     expect(await violations(page)).toEqual([])
     await page.emulateMedia({ colorScheme: 'dark' })
+    await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
     expect(await violations(page, { onlyColours: true })).toEqual([])
 
     await page.getByRole('link', { name: 'Repeat the self-test on the isolated page' }).click()

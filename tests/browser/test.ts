@@ -1,4 +1,5 @@
 import { test as base, type BrowserContext, type Page } from '@playwright/test'
+import { drainBattery } from './battery.ts'
 import { withholdPythonHelp } from './python-help.ts'
 import { SiteServers } from './site-servers.ts'
 
@@ -10,14 +11,16 @@ export interface Slowness {
 }
 
 /**
- * Playwright's `test`, on the site that sites.ts gives the spec, and without the editor's help for Python. It can
- * also imitate a slow machine, where keys that are pressed before the page can handle them are lost.
+ * Playwright's `test`, on the site that sites.ts gives the spec, without the editor's help for Python, and on a
+ * low battery. It can also imitate a slow machine, where keys that are pressed before the page can handle them are lost.
  */
 export const test = base.extend<Slowness, { siteServers: SiteServers }>({
   browser: [
     async ({ browser }, use) => {
       // This also reaches the contexts that a test makes itself.
-      browser.on('context', (context) => void withholdPythonHelp(context).catch(() => {}))
+      browser.on('context', (context) => {
+        for (const prepare of [withholdPythonHelp, drainBattery]) prepare(context).catch(() => {})
+      })
       await use(browser)
     },
     { scope: 'worker' },

@@ -4,7 +4,7 @@ import type { HostMessage } from '../../src/contract/runtime.ts'
 import type { ChannelHandlers } from '../../src/runtime/client/channel.ts'
 import { UNUSED_ENGINE_TTL_MS } from '../../src/runtime/client/engine-pool.ts'
 import { createRemoteRuntime } from '../../src/runtime/client/remote-runtime.ts'
-import { judgeCount } from '../../src/runtime/local/judge-count.ts'
+import { canLabEngineJudge, judgeCount } from '../../src/runtime/local/judge-count.ts'
 import { PAIR, runRequest } from './labs.ts'
 
 interface Opened {
@@ -72,10 +72,32 @@ describe('[G3] the engines of the checks', () => {
     expect(engines.map((engine) => engine.received)).toEqual(received)
   })
 
+  it('[G4] are replaced if earlier files have hung them, and the new files are not blamed', async () => {
+    const { engines, runtime } = recorded(1)
+    await runtime.start(runRequest(PAIR), LISTENER)
+    runtime.prepareCheck!({ ...CHECK, seeds: [2] }, 'run')
+    await vi.advanceTimersByTimeAsync(1)
+    runtime.prepareCheck!(null)
+    const answered = vi.fn<(verdict: unknown) => void>()
+    void runtime.check(CHECK, LISTENER).then(answered)
+    await vi.advanceTimersByTimeAsync(1)
+    expect(engines[1]!.received).toEqual(['check', 'cancel', 'check'])
+    engines[1]!.handlers.failed('hung')
+    await vi.advanceTimersByTimeAsync(1)
+    expect([engines[0]!.received, answered.mock.calls]).toEqual([['start', 'check'], []])
+  })
+
   it('follow the cores, and the size of the lab', () => {
     const { lab } = runRequest(PAIR)
     const withReplicas = (replicas: number): Lab => ({ ...lab, services: [{ ...lab.services[0]!, replicas }] })
-    expect([1, 2, 16].map((cores) => judgeCount(withReplicas(1), cores))).toEqual([1, 2, 3])
-    expect([2, 5, 12].map((replicas) => judgeCount(withReplicas(replicas), 16))).toEqual([2, 1, 0])
+    const count = (replicas: number, hardwareConcurrency: number, deviceMemory = 8): number =>
+      judgeCount(withReplicas(replicas), { hardwareConcurrency, deviceMemory })
+    expect([1, 2, 16].map((cores) => count(1, cores))).toEqual([1, 1, 2])
+    expect([1, 2, 5, 6].map((replicas) => count(replicas, 16))).toEqual([2, 1, 1, 0])
+    expect(count(6, 16, 16)).toBe(2)
+    const joins = (replicas: number, isRunning: boolean, hardwareConcurrency = 2): boolean =>
+      canLabEngineJudge(withReplicas(replicas), { hardwareConcurrency, deviceMemory: 8 }, isRunning)
+    expect([joins(2, true), joins(3, true), joins(3, false), joins(1, true, 1)]).toEqual([true, false, true, false])
+    expect([joins(13, true), joins(13, false)]).toEqual([false, true])
   })
 })

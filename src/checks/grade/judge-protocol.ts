@@ -170,3 +170,13 @@ export function readRequest(text: string): JudgeRequest {
   const [issue] = parsed.error.issues
   throw new CheckMistake(`${issue?.path.join('.') || 'the call'}: ${issue?.message ?? 'not a request'}`)
 }
+
+/** These report the judge's progress, and are not about a world. */
+const PROGRESS = new Set(['alive', 'ready', 'collected', 'broken', 'started', 'finished'])
+
+/** [G4] Ends the current check at its next call, and pytest after it, so that the interpreter can be used again. */
+export function answerWhenInterrupted(text: string): Answer {
+  const { op } = JSON.parse(text) as { op: string }
+  if (op === 'next') return { place: null }
+  return PROGRESS.has(op) ? {} : { ended: 'the check was interrupted' }
+}

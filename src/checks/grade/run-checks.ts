@@ -9,6 +9,7 @@ import { answerImageRequest } from './image.ts'
 import { judgeSpec, type JudgeRequest as SessionRequest, type JudgeSpec } from './judge-process.ts'
 import { toTestsAnswer, FirstFailure, type TestsAnswer } from './learner-tests.ts'
 import {
+  answerWhenInterrupted,
   CheckMistake,
   readRequest,
   WorldEnded,
@@ -48,6 +49,10 @@ export interface CheckDeps extends FreshWorldsDeps {
    * that returns the next check.
    */
   shared?: { seed: number; next(): Promise<number | null> }
+  /** Whether the judge has been dismissed. */
+  isInterrupted?: () => boolean
+  /** [G49] The work of all services so far, if the request asks for it. */
+  instructions?: () => number
 }
 
 /** Runs the checks of a lesson against the learner's files. Rejects only if the grader itself fails. */
@@ -95,6 +100,8 @@ class Session {
   readonly #search: SearchInCheck
   /** The current check. */
   #check: Check | null = null
+  /** The count of instructions at which its own work began. */
+  #instructionsBefore = 0
   #broken = ''
   #hasCollected = false
   #output = ''
@@ -132,8 +139,11 @@ class Session {
 
   async #answer(text: string): Promise<string> {
     await this.#yieldNow()
+    const isInterrupted = (): boolean => this.#deps.isInterrupted?.() === true
+    if (isInterrupted()) return JSON.stringify(answerWhenInterrupted(text))
     return JSON.stringify(
       await this.#serve(text).catch((error: unknown): Answer => {
+        if (isInterrupted()) return answerWhenInterrupted(text)
         if (error instanceof CheckMistake) return { error: error.message }
         if (error instanceof WorldEnded) return { ended: error.message }
         this.#failure ??= error
@@ -212,6 +222,7 @@ class Session {
 
   #begin(check: Check): void {
     this.#check = check
+    this.#instructionsBefore = this.#deps.instructions?.() ?? 0
     this.#labApi = null
     this.#world = null
     this.#notStarted = null
@@ -221,6 +232,7 @@ class Session {
 
   async #open(seed: number): Promise<Answer> {
     const { world, notStarted } = await this.#worlds.fresh(seed)
+    this.#instructionsBefore = this.#deps.instructions?.() ?? 0
     const labApi = new LabApi(world, this.#request.run.lab)
     this.#worlds.onEvent = (event) => labApi.onEvent(event)
     this.#labApi = labApi
@@ -333,6 +345,7 @@ class Session {
       ...(shown?.request === undefined ? {} : { request: shown.request }),
       at: shown?.at ?? world?.now ?? 0,
       hash: shown?.hash ?? world?.log.hash() ?? '',
+      ...(this.#deps.instructions && { instructions: this.#deps.instructions() - this.#instructionsBefore }),
     }
     const isOwnWorld = this.#shown === null && world === this.#opened?.world && !this.#deps.isSteered
     await this.#search.close()

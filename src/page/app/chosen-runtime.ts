@@ -13,6 +13,7 @@ export function chosenRuntime(
   tell: (fallback: Fallback) => void,
 ): SandboxRuntime {
   const used = new Set<SandboxRuntime>()
+  let preparing: SandboxRuntime | undefined
   async function either<T>(work: (runtime: SandboxRuntime) => Promise<T>): Promise<T> {
     const place = choice()
     used.add(runtimeAt(place))
@@ -28,7 +29,12 @@ export function chosenRuntime(
     warm: (onProgress) => either((runtime) => runtime.warm(onProgress)),
     start: (...given) => either((runtime) => runtime.start(...given)),
     check: (request, listener, world) => either((runtime) => runtime.check(request, listener, world)),
-    prepareCheck: (request) => runtimeAt(choice()).prepareCheck?.(request),
+    prepareCheck(...given) {
+      // The learner may have chosen another place since the last call.
+      if (preparing !== runtimeAt(choice())) preparing?.prepareCheck?.(null)
+      preparing = runtimeAt(choice())
+      preparing.prepareCheck?.(...given)
+    },
     // A search gives the same result in every place. This one needs no start of its own.
     bisect: (request, listener, world) => runtimeAt('local').bisect(request, listener, world),
     swarm: (...given) => runtimeAt('local').swarm!(...given),

@@ -1,3 +1,4 @@
+import { createStore } from 'zustand/vanilla'
 import { audience, cards as ofSite, loadLesson as inSite, summary, title, versions, worlds } from 'virtual:lessons'
 import lessonsWithPackages from 'virtual:lessons-with-packages'
 import type { FileContent, Files } from '../../contract/files.ts'
@@ -38,6 +39,9 @@ import { hostAddress } from './host-address.ts'
 import { lazyRuntime } from './lazy-runtime.ts'
 import type { ClassCourse, SchoolClient } from '../stores/school/client.ts'
 import type { Platform } from './lms/open.ts'
+
+/** Only the page's own sandbox runs checks ahead, so this is kept up to date once that has loaded. */
+const backgroundWork = createStore(() => ({ isHidden: false, isBatteryLow: false }))
 
 /** In a school, a class's lessons lie over the site's. */
 let ofClass: ClassCourse | undefined
@@ -195,6 +199,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     tabs: openTabChannel(owner),
     platform: platform?.store,
     school,
+    backgroundWork,
     timers: pageTimers,
     now: () => Date.now(),
     newId,
@@ -216,7 +221,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
 /** Returns the page's own sandbox, or the host on this machine that the page's address names. */
 async function ownRuntime(host: string | null): Promise<SandboxRuntime> {
   if (host !== null) return hostRuntime(host)
-  return (await import('./local-runtime.ts')).localRuntime()
+  return (await import('./local-runtime.ts')).localRuntime(backgroundWork)
 }
 
 const webContainer = async () => (await import('./web-container.ts')).pageWebContainer()

@@ -19,7 +19,7 @@ export function lazyRuntime(load: () => Promise<SandboxRuntime>): SandboxRuntime
     warm: async (onProgress) => (await runtime()).warm(onProgress),
     start: async (...given) => (await runtime()).start(...given),
     check: async (request, listener, world) => (await runtime()).check(request, listener, world),
-    prepareCheck: (request) => ifLoaded((loaded) => loaded.prepareCheck?.(request)),
+    prepareCheck: (...given) => ifLoaded((loaded) => loaded.prepareCheck?.(...given)),
     bisect: async (request, listener, world) => (await runtime()).bisect(request, listener, world),
     swarm: async (...given) => (await runtime()).swarm!(...given),
     record: async (...given) => (await runtime()).record!(...given),

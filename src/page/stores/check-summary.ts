@@ -1,3 +1,4 @@
+import { nameOfCheck } from '../../contract/check-names.ts'
 import type { CheckResult, PlannedCheck } from './contract.ts'
 
 /** The results of one check over all the seeds that it ran with. */
@@ -19,6 +20,12 @@ export function summariseChecks(results: readonly CheckResult[]): CheckSummary[]
   const byId = new Map<string, CheckResult[]>()
   for (const result of results) byId.set(result.id, [...(byId.get(result.id) ?? []), result])
   return [...byId.values()].map(summaryOf)
+}
+
+/** A parametrised check has passed only if each of its cases has. */
+export function hasNamedPassed(summaries: readonly CheckSummary[], name: string): boolean {
+  const cases = summaries.filter(({ id }) => nameOfCheck(id) === name)
+  return cases.length > 0 && cases.every(({ outcome }) => outcome === 'passed')
 }
 
 /** A check that is still running. Each check has its place in the list from the start, whichever result comes first. */
@@ -44,6 +51,16 @@ export function checksUnderWay(planned: readonly PlannedCheck[], results: readon
     }
   })
 }
+
+/** [G48] Tells of failures while the other checks still run; '' if there are none. */
+export function describeEarlyFailures(results: readonly CheckResult[]): string {
+  const { length } = summariseChecks(results).filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
+  return length === 0 ? '' : ` (${length}\u00a0failing)`
+}
+
+/** [G48] The failure to explain while the other checks still run. A hidden check has no explanation. */
+export const findFirstFailure = (results: readonly CheckResult[]): CheckResult | undefined =>
+  results.find(({ outcome, hidden }) => !hidden && (outcome === 'failed' || outcome === 'error'))
 
 function summaryOf(results: CheckResult[]): CheckSummary {
   const shown = (results.find((r) => r.outcome === 'error') ??

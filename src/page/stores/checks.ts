@@ -1,6 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { buildExplainOption } from '../../contract/explain-option.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
+import type { CheckOrder } from '../../contract/grade.ts'
+import type { OutsideWorld } from '../../contract/outside-world.ts'
+import type { Preparation } from '../../contract/runtime.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import {
   gradedFiles,
@@ -13,11 +16,12 @@ import {
   type PlannedCheck,
   type Verdict,
 } from './contract.ts'
+import { orderChecks } from './check-order.ts'
 import type { ProjectFiles } from './files.ts'
 import type { StorePorts } from './ports.ts'
 import { readValidLab, buildRunRequest } from './run/request.ts'
 import { toUnreachableFailure, type Failure } from './run/failures.ts'
-import { createPointsOfNoReturn, type PointOfNoReturnSearch } from './points-of-no-return.ts'
+import type { PointOfNoReturnSearch, PointsOfNoReturn } from './points-of-no-return.ts'
 import { INITIAL_CHECKS_STATE } from './initial-checks-state.ts'
 import { isMachineFailure } from '../../contract/machine-failure.ts'
 
@@ -28,8 +32,9 @@ interface CheckedStep {
 }
 
 export interface ChecksState {
-  /** `blocked`: compose.yaml has problems, so there is no lab to check; the run store lists them. */
-  status: 'idle' | 'running' | 'done' | 'blocked' | 'failed'
+  /** `blocked`: compose.yaml has problems, so there is no lab to check; the run store lists them. `interrupted`: an
+   * edit has ended the run, and `results` has what was known by then. */
+  status: 'idle' | 'running' | 'interrupted' | 'done' | 'blocked' | 'failed'
   /** The number of results to expect (checks times seeds); null until pytest has collected the checks. */
   expected: number | null
   /** The checks in the order of the verdict, if the runtime reports them. */
@@ -73,17 +78,22 @@ export interface ChecksInputs {
   checks(): ProjectFiles
   /** Adds a project's set-up commands to its lab. */
   setUp?(lab: Lab, files: ProjectFiles): Promise<Lab>
+  /** The ids of the steps that are ticked. */
+  doneSteps?(): readonly string[]
+  /** What the runtime may do before the learner asks. Without it, nothing is prepared. */
+  preparation?(): Preparation
   /** Called once for every verdict, with the learner's files that were checked. */
   onVerdict(verdict: Verdict, files: ProjectFiles): void
-  /** Called at the end of every run of all checks. `verdict` is null if there is none, or if the lesson has been closed. */
+  /** Called at the end of every run of all checks. `verdict` is null if there is none, or if the run was interrupted. */
   onChecked?(files: ProjectFiles, verdict: Verdict | null): void
 }
 
 export interface ChecksControl {
   store: ChecksStore
-  /** Prepares the first check, which no edit may precede. `isEdited`: the learner has returned to earlier work. */
-  sandboxLoaded(isEdited: boolean): void
+  /** Prepares the first check, which no edit may precede. */
+  sandboxLoaded(hasEarlierWork: boolean): void
   filesChanged(): void
+  preparationChanged(this: void): void
   dispose(): void
 }
 
@@ -100,29 +110,43 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   let current = ''
   let cancelPreparing = (): void => {}
   let hasScheduled = false
-  const pointsOfNoReturn = createPointsOfNoReturn(ports, ({ id, seed }, search) => {
+  /** Nobody waits for the checks of a starter, so they are not run ahead. */
+  let isEdited = false
+  let isDisposed = false
+  /** The request that the runtime is preparing. */
+  let prepared: CheckRequest | null = null
+  let world: OutsideWorld | undefined
+  /** Interrupts the run that the learner has asked for. */
+  let interruption: AbortController | undefined
+  /** Loaded when first used. */
+  let pointsOfNoReturn: PointsOfNoReturn | undefined
+
+  function showSearch({ id, seed }: Pick<CheckResult, 'id' | 'seed'>, search: PointOfNoReturnSearch | null): void {
     const next = new Map(store.getState().pointsOfNoReturn)
     if (search === null) next.delete(logKey(id, seed))
     else next.set(logKey(id, seed), search)
     store.setState({ pointsOfNoReturn: next })
+  }
+
+  function chooseOrder(asked: CheckedStep | null): CheckOrder {
+    const { results, step } = store.getState()
+    // A step that has failed is likely to be checked again.
+    const likely = asked ?? (results.some(({ outcome }) => outcome !== 'passed') ? step : null)
+    return orderChecks(lesson, { results, asked: likely?.names, done: inputs.doneSteps?.() ?? [] })
+  }
+
+  const buildRequest = (runId: string, files: ProjectFiles, lab: Lab, order: CheckOrder): CheckRequest => ({
+    run: buildRunRequest(runId, files, lab, lesson.seeds[0] ?? 1),
+    checks: { ...inputs.checks() },
+    seeds: lesson.seeds,
+    ...buildExplainOption(buildStarterFiles(lesson)),
+    ...order,
   })
 
-  /** Checks that failed last time run first. */
-  const requestFor = (
-    runId: string,
-    files: ProjectFiles,
-    lab: Lab,
-    first: string[],
-    step: CheckedStep | null,
-  ): CheckRequest => {
-    return {
-      run: buildRunRequest(runId, files, lab, lesson.seeds[0] ?? 1),
-      checks: { ...inputs.checks() },
-      seeds: lesson.seeds,
-      ...buildExplainOption(buildStarterFiles(lesson)),
-      ...(first.length > 0 ? { first } : {}),
-      ...(step && { names: step.names }),
-    }
+  function announce(request: CheckRequest | null): void {
+    prepared = request
+    const allowed = inputs.preparation?.() ?? 'none'
+    ports.runtime.prepareCheck?.(request, allowed === 'run' && !isEdited ? 'boot' : allowed, world)
   }
 
   async function labToGrade(own: ProjectFiles): Promise<Lab | null> {
@@ -135,15 +159,10 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   async function prepare(): Promise<void> {
     const own = inputs.files()
     const lab = await labToGrade(own)
-    // A lesson's outside world gets no requests before the learner presses Check.
-    if (lab === null || (await ports.loadWorld(lesson.id)) !== undefined) return
-    if (own !== inputs.files() || store.getState().status === 'running' || Object.keys(inputs.checks()).length === 0)
-      return
-    const { results, step } = store.getState()
-    const first = failedIn(results)
-    // A step that has failed is likely to be checked again.
-    const likely = first.length > 0 ? step : null
-    ports.runtime.prepareCheck?.(requestFor(ports.newId(), gradedFiles(lesson, own).files, lab, first, likely))
+    world = await ports.loadWorld(lesson.id)
+    if (lab === null || isDisposed || own !== inputs.files() || store.getState().status === 'running') return
+    if (Object.keys(inputs.checks()).length > 0)
+      announce(buildRequest(ports.newId(), gradedFiles(lesson, own).files, lab, chooseOrder(null)))
   }
 
   function prepareAfter(ms: number): void {
@@ -157,9 +176,12 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
 
     findPointOfNoReturn: async (check) => {
       const { request } = get()
-      if (request !== null) await pointsOfNoReturn.find(check, { request, lessonId: lesson.id })
+      const { createPointsOfNoReturn } = await import('./points-of-no-return.ts')
+      pointsOfNoReturn ??= createPointsOfNoReturn(ports, showSearch)
+      if (request !== null && request === get().request)
+        await pointsOfNoReturn.find(check, { request, lessonId: lesson.id })
     },
-    cancelPointOfNoReturn: pointsOfNoReturn.cancel,
+    cancelPointOfNoReturn: (check) => pointsOfNoReturn?.cancel(check),
 
     async run(asked) {
       const step = asked ?? null
@@ -167,9 +189,10 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
       cancelPreparing()
       const own = inputs.files()
       const { files, putBack } = gradedFiles(lesson, own)
-      const first = failedIn(get().results)
+      const order = chooseOrder(step)
       const runId = ports.newId()
       current = runId
+      const { signal } = (interruption = new AbortController())
       const ifCurrent = (change: () => Partial<ChecksState>) => {
         if (current === runId) set(change())
       }
@@ -185,17 +208,18 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         logs: new Map(),
         pointsOfNoReturn: new Map(),
       })
-      pointsOfNoReturn.cancelAll()
+      pointsOfNoReturn?.cancelAll()
       try {
         const lab = await labToGrade(own)
         if (lab === null) return ifCurrent(() => ({ status: 'blocked' }))
-        const world = await ports.loadWorld(lesson.id)
+        world = await ports.loadWorld(lesson.id)
         const scoring = lesson.guards && (await import('../../contract/guards.ts'))
-        const request = requestFor(runId, files, lab, first, step)
+        const request = { ...buildRequest(runId, files, lab, order), ...(step && { names: step.names }) }
         ifCurrent(() => ({ request }))
         const given = await ports.runtime.check(
           request,
           {
+            signal,
             collected: (expected, planned = []) =>
               ifCurrent(() => ({ expected, planned: scoring?.plannedWithGuards(planned, lesson.guards) ?? planned })),
             result: (result) => ifCurrent(() => ({ results: [...get().results, result] })),
@@ -216,35 +240,46 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         const away = toUnreachableFailure(error)
         ifCurrent(() => (away === null ? failed(getErrorMessage(error)) : { status: 'failed', failure: away }))
       } finally {
-        if (!step) inputs.onChecked?.(own, get().status === 'done' ? get().verdict : null)
+        const isDone = current === runId && get().status === 'done'
+        if (!step) inputs.onChecked?.(own, isDone ? get().verdict : null)
+        // After a step, the queue goes on with the others.
+        if (isDone && step && inputs.preparation) prepareAfter(0)
+        else if (current === runId) prepared = null
       }
     },
   }))
 
   return {
     store,
-    sandboxLoaded(isEdited) {
+    sandboxLoaded(hasEarlierWork) {
+      isEdited ||= hasEarlierWork
       if (!hasScheduled && store.getState().status === 'idle') prepareAfter(isEdited ? PREPARE_AFTER_MS : READING_MS)
     },
     filesChanged() {
-      ports.runtime.prepareCheck?.(null)
+      isEdited = true
+      announce(null)
       prepareAfter(PREPARE_AFTER_MS)
       const { status, stale } = store.getState()
-      if (status === 'blocked') store.setState({ status: 'idle' })
+      if (status === 'running') {
+        current = ''
+        interruption?.abort()
+        store.setState({ status: 'interrupted', stale: true })
+      } else if (status === 'blocked') store.setState({ status: 'idle' })
       else if (status !== 'idle' && !stale) store.setState({ stale: true })
+    },
+    preparationChanged() {
+      if (prepared !== null) announce(prepared)
     },
     dispose() {
       current = ''
-      pointsOfNoReturn.cancelAll()
+      isDisposed = true
+      interruption?.abort()
+      pointsOfNoReturn?.cancelAll()
       cancelPreparing()
-      ports.runtime.prepareCheck?.(null)
+      announce(null)
     },
   }
 }
-
-const failedIn = (results: readonly CheckResult[]): string[] => [
-  ...new Set(results.filter(({ outcome }) => outcome === 'failed' || outcome === 'error').map(({ id }) => id)),
-]
 
 export const CHECKS_BROKEN = 'The checks could not run'
 

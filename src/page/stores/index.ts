@@ -63,7 +63,13 @@ export type { ReplayStatus } from './replay.ts'
 export type { TerminalLine, TerminalStore } from './terminal/terminal.ts'
 export { CHECKS_BROKEN, logKey } from './checks.ts'
 
-export { checksUnderWay, summariseChecks, type CheckSummary, type CheckUnderWay } from './check-summary.ts'
+export {
+  checksUnderWay,
+  describeEarlyFailures,
+  summariseChecks,
+  type CheckSummary,
+  type CheckUnderWay,
+} from './check-summary.ts'
 export { passedEarlier } from './passed-earlier.ts'
 export { finishedWith, hasPassed, isComplete } from './progress.ts'
 export type { RestoreResult } from './backup/types.ts'

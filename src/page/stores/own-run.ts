@@ -1,3 +1,4 @@
+import type { Preparation } from '../../contract/runtime.ts'
 import type { BreaksStore } from './breaks/state.ts'
 import { createChecks, type ChecksControl, type ChecksInputs } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
@@ -49,10 +50,20 @@ export function openOwnRun(
       files,
       breakpoints: () => collectBreakpoints(ui, files()),
       past: () => pastMoment(ui.getState(), run.store.getState()),
+      isAwaitingCheck() {
+        const { status, results } = checks.store.getState()
+        return status === 'running' && results.length === 0
+      },
     },
     own,
   )
-  const checks = createChecks(inputs, own)
+  const { backgroundWork } = ports
+  const preparation = (): Preparation => {
+    const { isHidden, isBatteryLow } = backgroundWork?.getState() ?? {}
+    if (isHidden) return 'none'
+    return settings.getState().checksAhead && !isBatteryLow ? 'run' : 'boot'
+  }
+  const checks: ChecksControl = createChecks({ ...inputs, preparation }, own)
   const ui = createUi()
   const closing = new AbortController()
   let breaks: Promise<BreaksStore> | undefined
@@ -73,6 +84,8 @@ export function openOwnRun(
         if (isLoaded) checks.sandboxLoaded(Object.keys(computeFileEdits(lesson.start, files())).length > 0)
       },
     ),
+    onChange(settings, (state) => state.checksAhead, checks.preparationChanged),
+    ...(backgroundWork ? [backgroundWork.subscribe(checks.preparationChanged)] : []),
     ...followRuns(run.store, checks.store, ui),
     ...followBreakpoints(run.store, ui, files),
     onChange(

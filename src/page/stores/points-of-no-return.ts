@@ -16,7 +16,7 @@ interface Checked {
   lessonId: string
 }
 
-interface PointsOfNoReturn {
+export interface PointsOfNoReturn {
   find(check: Check, checked: Checked): Promise<void>
   cancel(check: Check): void
   cancelAll(): void

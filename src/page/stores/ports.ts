@@ -1,3 +1,4 @@
+import type { StoreApi } from 'zustand/vanilla'
 import type { ExperimentChange, ExperimentForm, ExperimentVerdict } from '../../contract/chaos-experiment.ts'
 import type { Scaffold } from '../../contract/scaffold.ts'
 import type { PackageInstaller } from '../../contract/packages.ts'
@@ -114,6 +115,8 @@ export interface StorePorts {
   backups?(): Promise<BackupStorage>
   /** What the site was built from. */
   versions?: SiteVersions | undefined
+  /** Without it, the tab counts as visible and the battery as full. */
+  backgroundWork?: BackgroundWork
   timers: Timers
   /** The wall clock, in ms since 1970. */
   now(): number
@@ -228,6 +231,9 @@ export interface RunLinks {
   /** The log's hash (SPEC L1) over the first `count` events. */
   hashLog(events: readonly LabEvent[], count: number): Promise<string>
 }
+
+/** What speaks against work that the learner has not asked for. */
+export type BackgroundWork = StoreApi<{ isHidden: boolean; isBatteryLow: boolean }>
 
 export interface Timers {
   /** Calls `action` after `ms` of wall time. Returns a function that cancels it. */

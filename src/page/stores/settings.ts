@@ -43,6 +43,8 @@ export const settingsSchema = z.object({
   singleKeys: z.boolean(),
   /** The editor gives its text to screen readers. A page cannot detect whether one is in use. */
   screenReader: z.boolean(),
+  /** The checks run during pauses in typing, before the learner asks for them. */
+  checksAhead: z.boolean(),
 })
 export type Settings = z.infer<typeof settingsSchema>
 export type Theme = Settings['theme']
@@ -69,6 +71,7 @@ export interface SettingsState extends Settings {
   setFileTree(fileTree: Settings['fileTree']): void
   setSingleKeys(singleKeys: boolean): void
   setScreenReader(screenReader: boolean): void
+  setChecksAhead(checksAhead: boolean): void
 }
 
 export type SettingsStore = StoreApi<SettingsState>
@@ -92,6 +95,7 @@ export const DEFAULT_SETTINGS: Settings = {
   fileTree: 'auto',
   singleKeys: true,
   screenReader: false,
+  checksAhead: true,
 }
 
 /** The number of addresses to keep. A host has a new one each time it starts. */
@@ -125,6 +129,7 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
     setWraps: (wraps) => set({ wraps }),
     setSingleKeys: (singleKeys) => set({ singleKeys }),
     setScreenReader: (screenReader) => set({ screenReader }),
+    setChecksAhead: (checksAhead) => set({ checksAhead }),
     setFileTree: (fileTree) => set({ fileTree }),
     allowHost: (address) =>
       set({ hosts: [...get().hosts.filter((other) => other !== address), address].slice(-KEPT_HOSTS) }),

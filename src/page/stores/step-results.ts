@@ -1,13 +1,7 @@
 import { nameOfCheck } from '../../contract/check-names.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { codingSteps, type CodingStep } from '../../course/diff/coding-steps.ts'
-import type { CheckSummary } from './check-summary.ts'
-
-/** A parametrised check has passed only if each of its cases has. */
-export function hasNamedPassed(summaries: readonly CheckSummary[], name: string): boolean {
-  const cases = summaries.filter(({ id }) => nameOfCheck(id) === name)
-  return cases.length > 0 && cases.every(({ outcome }) => outcome === 'passed')
-}
+import { hasNamedPassed, type CheckSummary } from './check-summary.ts'
 
 /** How far a run of all checks shows the learner to have come. */
 export interface Frontier {

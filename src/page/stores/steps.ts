@@ -1,6 +1,5 @@
 import { metConditions, fold } from '../../views/reducers/index.ts'
-import { summariseChecks } from './check-summary.ts'
-import { hasNamedPassed } from './step-results.ts'
+import { hasNamedPassed, summariseChecks } from './check-summary.ts'
 import type { Condition } from '../../contract/lesson-steps.ts'
 import { onChange } from './follow-runs.ts'
 import type { LessonStores } from './lesson-stores.ts'

@@ -293,9 +293,10 @@ async function openLesson(
         /* The page itself reports code that it cannot load. */
       },
     )
+  const doneSteps = () => progress.getState().byLesson[lesson.id]?.steps ?? []
   const own = openOwnRun(
     workspace,
-    { lesson, files, checks: () => lesson.checks, onVerdict, onChecked },
+    { lesson, files, checks: () => lesson.checks, doneSteps, onVerdict, onChecked },
     settings,
     ports,
   )

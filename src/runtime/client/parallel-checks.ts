@@ -1,91 +1,178 @@
 import { isSameContent as isSameFile } from '../../contract/files.ts'
 import type { CheckRequest, Verdict } from '../../contract/grade.ts'
-import type { CheckListener } from '../../contract/runtime.ts'
+import type { Lab } from '../../contract/lab.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
+import type { CheckListener, Preparation } from '../../contract/runtime.ts'
+import { CheckQueue } from './check-queue.ts'
 import type { EnginePool } from './engine-pool.ts'
 import type { Engine, Job } from './engine.ts'
-import { SharedCheck, type Judge } from './shared-check.ts'
-import type { Lab } from '../../contract/lab.ts'
 
-/** Runs a lesson's checks in several engines at once. A running lab has its engine to itself, if memory allows. */
+/** [G3] What a device's memory and cores allow. */
+export interface JudgeLimits {
+  /** How many engines may share the checks of a lab, in addition to the first one, which runs the visible lab. */
+  judges: (lab: Lab) => number
+  /** Whether the first engine may have a judge too. If there are no others, it has one on request in any case. */
+  canLabEngineJudge?: (lab: Lab, isRunning: boolean) => boolean
+}
+
+/** Runs a lesson's checks in several engines at once. */
 export class ParallelChecks {
   readonly #pool: EnginePool
-  readonly #judges: (lab: Lab) => number
-  /** Checks that were started ahead of time and are ready to run. */
-  #prepared: SharedCheck | null = null
+  readonly #limits: JudgeLimits
+  /** The queue of the latest files, until they change or have had their whole verdict. */
+  #queue: CheckQueue | null = null
+  /** The queue for which each engine works. */
+  readonly #employers = new WeakMap<Engine, { queue: CheckQueue; runId: string }>()
+  /** The run ids of each engine's dismissed judges that have not ended yet. */
+  readonly #dismissed = new WeakMap<Engine, Set<string>>()
   #lastId = 0
 
-  constructor(pool: EnginePool, judges: (lab: Lab) => number) {
+  constructor(pool: EnginePool, limits: JudgeLimits) {
     this.#pool = pool
-    this.#judges = judges
+    this.#limits = limits
   }
 
-  /** Starts what a check needs, and keeps it until the next call. */
-  readonly prepare = (request: CheckRequest | null): void => {
-    this.#takePrepared()?.cancel()
-    // A cluster's pods leave no memory for judges that merely wait.
-    if (request === null || this.#pool.isDisposed || request.run.lab.cluster) return
-    const judges = this.#judges(request.run.lab)
-    // Without an engine of their own, the checks would take the lab's thread while nobody has asked for them.
-    if (judges === 0) return
-    this.#prepared = new SharedCheck(`check-${++this.#lastId}`, request, { hasWorld: false, isAwaited: false })
-    for (const joining of this.#invite(this.#prepared, 1, judges)) joining.catch(() => {})
+  readonly prepare = (request: CheckRequest | null, preparation: Preparation = 'boot', world?: OutsideWorld): void => {
+    if (request === null || this.#pool.isDisposed) return this.#drop()
+    const queue = this.#openQueue(request)
+    const further = this.#listFurtherEngines(request, world)
+    const engines = further.length === 0 && this.#canLabEngineJudge(request) ? [0] : further
+    if (preparation === 'none' || engines.length === 0) return queue.setIdleJudges(null)
+    queue.setIdleJudges(preparation === 'run' ? engines.length : 0)
+    if (!queue.needsJudge) return
+    for (const index of engines) this.#invite(queue, index, { isAwaited: false, world }).catch(() => {})
   }
 
   readonly check = async (request: CheckRequest, listener: CheckListener, world?: OutsideWorld): Promise<Verdict> => {
-    const ready = this.#pool.isDisposed ? null : this.#takePrepared()
-    if (ready?.hasJudges && isSameRequest(ready.request, request)) return ready.go(listener)
-    ready?.cancel()
-    const shared = new SharedCheck(`check-${++this.#lastId}`, request, {
-      hasWorld: world !== undefined,
-      isAwaited: true,
-    })
-    // If no other engine is open yet, the lab's own is better than none.
-    const judges = this.#judges(request.run.lab)
-    const from = judges > 0 && this.#pool.hasLiveRun && this.#pool.isReady(1) ? 1 : 0
-    // The handlers of an outside world may remember earlier requests, so a single judge runs the checks in pytest's
-    // order.
-    const joining = this.#invite(shared, from, world === undefined ? Math.max(1, judges) : 1, world)
-    await Promise.any(joining).catch((error: AggregateError) => {
-      throw error.errors[0]
-    })
-    return shared.go(listener)
+    if (this.#pool.isDisposed) this.#drop()
+    const queue = this.#openQueue(request)
+    const findJudges = async (): Promise<void> => {
+      if (world && queue.judgeCount > 0) return
+      const further = this.#listFurtherEngines(request, world)
+      // While no other engine is open, the lab's own is better than none.
+      const engines = further.length > 0 && this.#pool.isReady(1) ? further : [0, ...further]
+      const joining = engines.map((index) => this.#invite(queue, index, { isAwaited: true, world }))
+      await Promise.any(joining).catch((error: AggregateError) => {
+        throw error.errors[0]
+      })
+    }
+    // The lab's engine helps only after the first result, which its start would delay on a computer with few cores.
+    let mayBorrow = world === undefined
+    const result: CheckListener['result'] = (one) => {
+      listener.result(one)
+      if (mayBorrow && this.#canLabEngineJudge(request)) void this.#borrowLabEngine(queue)
+      mayBorrow = false
+    }
+    const verdict = await queue.wait({ names: request.names, listener: { ...listener, result }, findJudges })
+    // Whoever asks again without an edit wants the checks to run again.
+    if (queue === this.#queue && (verdict.error !== '' || !request.names)) this.#drop()
+    return verdict
   }
 
-  #takePrepared(): SharedCheck | null {
-    const prepared = this.#prepared
-    this.#prepared = null
-    return prepared
+  /** A lab that starts in the first engine gets its thread and its memory back from a judge that nobody waits for. */
+  makeRoomForRun(): void {
+    const queue = this.#queue
+    if (queue && this.#limits.judges(queue.request.run.lab) === 0) queue.setIdleJudges(null)
   }
 
-  /** Lets `count` engines, beginning at `from`, share the checks. Each joins as soon as it is open. */
-  #invite(shared: SharedCheck, from: number, count: number, world?: OutsideWorld): Promise<void>[] {
-    return Array.from({ length: count }, async (_one, i) =>
-      join(shared, await this.#pool.engine(from + i, shared.isAwaited), world),
-    )
+  /** The handlers of an outside world may remember earlier requests, so they serve one judge at a time. */
+  #listFurtherEngines({ run }: CheckRequest, world: OutsideWorld | undefined): number[] {
+    const length = Math.min(this.#limits.judges(run.lab), world ? 1 : Infinity)
+    return Array.from({ length }, (_one, i) => i + 1)
   }
-}
 
-function join(shared: SharedCheck, engine: Engine, world: OutsideWorld | undefined): void {
-  if (!shared.isWorthJoining) return
-  const judge: Judge = {
-    post: engine.post,
-    rest(isResting) {
+  #canLabEngineJudge({ run }: CheckRequest): boolean {
+    return this.#limits.canLabEngineJudge?.(run.lab, this.#pool.hasLiveRun) ?? false
+  }
+
+  #openQueue(request: CheckRequest): CheckQueue {
+    if (this.#queue && !isSameWork(this.#queue.request, request)) this.#drop()
+    this.#queue ??= new CheckQueue(request)
+    this.#queue.reorder(request)
+    return this.#queue
+  }
+
+  /** If somebody is waiting for the queue, it runs on until they have their verdict. */
+  #drop(): void {
+    this.#queue?.setIdleJudges(null)
+    this.#queue = null
+  }
+
+  async #borrowLabEngine(queue: CheckQueue): Promise<void> {
+    // The results that were already known are told first.
+    await Promise.resolve()
+    if (queue.isWorthHelping) await this.#invite(queue, 0, { isAwaited: true, world: undefined }).catch(() => {})
+  }
+
+  /** Lets an engine share the checks as soon as it is open. */
+  async #invite(
+    queue: CheckQueue,
+    index: number,
+    { isAwaited, world }: { isAwaited: boolean; world: OutsideWorld | undefined },
+  ): Promise<void> {
+    const engine = await this.#pool.engine(index, isAwaited)
+    if (!queue.needsJudge || this.#employers.get(engine)?.queue === queue || (world && queue.judgeCount > 0)) return
+    this.#join(queue, engine, world, index === 0 && this.#limits.judges(queue.request.run.lab) > 0)
+  }
+
+  #join(queue: CheckQueue, engine: Engine, world: OutsideWorld | undefined, isOnLoan: boolean): void {
+    // The id is new each time, because a dismissed judge may still be ending in the same engine.
+    const runId = `check-${++this.#lastId}`
+    this.#employers.set(engine, { queue, runId })
+    const dismissed = this.#dismissed.get(engine) ?? new Set()
+    this.#dismissed.set(engine, dismissed)
+    const leave = (): void => {
+      if (this.#employers.get(engine)?.runId === runId) this.#employers.delete(engine)
+    }
+    const rest = (isResting: boolean): void => {
       job.isResting = isResting
       engine.updateWatchdog()
-    },
-    done: () => engine.end(shared.id),
+    }
+    const handlers = queue.join({
+      start: (request, seed) =>
+        engine.post({ type: 'check', runId, request, hasWorld: world !== undefined, shared: { seed } }),
+      assign(place) {
+        rest(false)
+        engine.post({ type: 'next', runId, place })
+      },
+      isOnLoan,
+      isBehindAnother: () => dismissed.size > 0,
+      dismiss: () => {
+        dismissed.add(runId)
+        leave()
+        rest(false)
+        engine.post({ type: 'cancel', runId })
+      },
+    })
+    const job: Job = {
+      world,
+      message: (message) => {
+        if (message.type === 'next' && !dismissed.has(runId)) rest(true)
+        if (message.type === 'verdict' || message.type === 'failed') {
+          leave()
+          dismissed.delete(runId)
+          engine.end(runId)
+        }
+        handlers.message(message)
+      },
+      failed: handlers.failed,
+    }
+    engine.begin(runId, job)
   }
-  const job: Job = { world, ...shared.join(judge) }
-  engine.begin(shared.id, job)
 }
 
-/** Compares requests without their run id. */
-function isSameRequest(one: CheckRequest, other: CheckRequest): boolean {
-  const rest = (request: CheckRequest): string =>
-    JSON.stringify({ ...request, run: { ...request.run, runId: '', files: Object.keys(request.run.files) } })
+/** Whether two requests have the same results, whichever of them they ask for and in whatever order. */
+function isSameWork(one: CheckRequest, other: CheckRequest): boolean {
+  const ignored = { names: null, first: null, firstSeed: null, early: null, late: null }
+  const describe = ({ run, ...request }: CheckRequest): string =>
+    JSON.stringify([
+      { ...ignored, ...request, ...ignored },
+      { ...run, runId: '', files: Object.keys(run.files), lab: { ...run.lab, packages: null } },
+      // A package's name identifies its content, which may have many megabytes.
+      Object.keys(run.lab.packages ?? {}),
+    ])
   return (
-    rest(one) === rest(other) &&
+    describe(one) === describe(other) &&
     Object.entries(one.run.files).every(([path, content]) => isSameFile(content, other.run.files[path]))
   )
 }

@@ -4,34 +4,32 @@ import type { CheckListener, ExecResult, SandboxRuntime } from '../../contract/r
 import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { OpenChannel } from './channel.ts'
 import { EnginePool } from './engine-pool.ts'
-import { ParallelChecks } from './parallel-checks.ts'
+import { ParallelChecks, type JudgeLimits } from './parallel-checks.ts'
 import { startRemoteRun, type RunOptions } from './remote-run.ts'
 import type { ProbeResult, Recording } from '../../contract/recording.ts'
-import type { Lab } from '../../contract/lab.ts'
 import type { RunRequest } from '../../contract/run.ts'
 
-interface RemoteOptions extends RunOptions {
-  /**
-   * How many engines may share the checks of a lab, in addition to one with a lab that is being watched. With none,
-   * that one runs them too. If absent, the checks run in a single engine, in pytest's order.
-   */
-  judges?: (lab: Lab) => number
+/** Without `judges`, the checks run in a single engine, in pytest's order. */
+interface RemoteOptions extends RunOptions, Partial<JudgeLimits> {
   /** Called with a snapshot that the engine made for itself, to be stored for the next start. */
   onSnapshot?: (bytes: Uint8Array) => void
 }
 
 /** Implements the sandbox port over engines in threads or processes of their own. */
 export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): SandboxRuntime {
-  const { judges } = options
+  const { judges, canLabEngineJudge } = options
   const pool = new EnginePool(open, options.onSnapshot)
-  const parallel = judges === undefined ? null : new ParallelChecks(pool, judges)
+  const parallel = judges === undefined ? null : new ParallelChecks(pool, { judges, canLabEngineJudge })
   /** A running lab has its engine to itself, if there can be another one. */
   const engineFor = ({ lab }: RunRequest) => pool.engine(pool.hasLiveRun && judges?.(lab) ? 1 : 0)
   const lastId = { search: 0, exec: 0 }
 
   return {
     warm: (onProgress) => pool.warm(onProgress),
-    start: (...args) => startRemoteRun(pool, options, ...args),
+    start(...args) {
+      parallel?.makeRoomForRun()
+      return startRemoteRun(pool, options, ...args)
+    },
     check: parallel?.check ?? ((...args) => checkInOrder(pool, ...args)),
     ...(parallel ? { prepareCheck: parallel.prepare } : {}),
 
@@ -125,6 +123,7 @@ async function checkInOrder(
   world?: OutsideWorld,
 ): Promise<Verdict> {
   const engine = await pool.engine()
+  listener.signal?.throwIfAborted()
   const results: CheckResult[] = []
   return engine.call<Verdict>(
     { type: 'check', runId: request.run.runId, request, hasWorld: world !== undefined },
@@ -138,6 +137,6 @@ async function checkInOrder(
       else if (message.type === 'verdict')
         finish({ results, points: message.points, pointsMax: message.pointsMax, error: message.error })
     },
-    { world },
+    { world, signal: listener.signal },
   )
 }

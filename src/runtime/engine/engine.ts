@@ -19,6 +19,8 @@ import { newWorld, type NewWorldOptions } from './new-world.ts'
 import { IsolatedServices, type Guests } from './isolated-services.ts'
 import type { EngineHost } from './host.ts'
 import { Judges } from './judge-cache.ts'
+import { InstructionCounter } from './instruction-counter.ts'
+import { InterruptibleWorlds } from './interruptible-worlds.ts'
 import { LazyControlPlane } from './lazy-control-plane.ts'
 import { LiveRun } from './live-run.ts'
 import { bisectCheck } from './bisect-check.ts'
@@ -66,7 +68,7 @@ export class Engine {
   #runDone: Promise<void> = Promise.resolve()
   /** Judges that wait for their next check, by run id. */
   readonly #nexts = new Map<string, (place: number | null) => void>()
-  /** Run ids of searches that were cancelled. */
+  /** Run ids of searches and judges that were cancelled. */
   readonly #cancelled = new Set<string>()
   readonly #outside = new Map<number, (response: OutsideResponse | null, error?: string) => void>()
   #outsideIds = 0
@@ -177,6 +179,7 @@ export class Engine {
         break
       case 'cancel':
         this.#cancelled.add(message.runId)
+        this.#nexts.get(message.runId)?.(null)
         break
       case 'pytest':
         this.#guard(message.runId, () => this.#pytest(message))
@@ -292,20 +295,22 @@ export class Engine {
     this.#recorded = null
     if (this.#run?.makeRoom(this.#host.memory?.largestBesideCheck ?? Infinity)) await this.#runDone
     const outside = message.hasWorld ? this.#outsideOf(runId) : undefined
-    await this.#pool.rest
+    await this.#pool.pieces?.waitForCommon()
     const post = this.#host.post
+    const isInterrupted = (): boolean => this.#cancelled.has(runId)
+    const worlds = new InterruptibleWorlds(isInterrupted)
+    const counter = request.countInstructions ? new InstructionCounter() : undefined
+    const createWorld = (run: RunRequest, onEvents: (event: LabEvent) => void, wrap?: NewWorldOptions['wrap']) =>
+      worlds.add(() => this.#patient(this.#checkedWorld(runId, run, isolated, onEvents, outside, wrap, counter)))
     const verdict = await runChecks(
       request,
       {
         ...this.#judging(isolated),
-        createWorld: (run, onEvents) => this.#patient(this.#checkedWorld(runId, run, isolated, onEvents, outside)),
-        searches: createSearches({
-          createWorld: (run, onEvents, wrap) =>
-            this.#patient(this.#checkedWorld(runId, run, isolated, onEvents, outside, wrap)),
-          realNow: this.#platform.realNow,
-          turn: () => this.#turn(),
-        }),
-        ...(shared ? { shared: { ...shared, next: () => this.#next(runId) } } : {}),
+        createWorld,
+        searches: createSearches({ createWorld, realNow: this.#platform.realNow, turn: () => this.#turn() }),
+        isInterrupted,
+        ...(counter && { instructions: () => counter.total }),
+        ...(shared && { shared: { ...shared, next: () => this.#next(runId) } }),
       },
       {
         collected: (count, planned) => post({ type: 'collected', runId, count, planned }),
@@ -315,7 +320,10 @@ export class Engine {
         },
         log: (id, seed, events) => post({ type: 'log', runId, id, seed, events }),
       },
-    )
+    ).finally(() => {
+      worlds.dispose()
+      this.#cancelled.delete(runId)
+    })
     const { points, pointsMax, error } = verdict
     post({ type: 'verdict', runId, points, pointsMax, error })
   }
@@ -329,7 +337,7 @@ export class Engine {
     { runId, request, id, seed, hasWorld }: Extract<HostMessage, { type: 'bisect' }>,
   ): Promise<void> {
     const outside = hasWorld ? this.#outsideOf(runId) : undefined
-    await this.#pool.rest
+    await this.#pool.pieces?.waitForCommon()
     const until = this.#platform.realNow() + BISECT.ms
     const found = await bisectCheck(
       { request, id, seed },
@@ -349,7 +357,7 @@ export class Engine {
 
   async #swarm({ runId, run, task, hasWorld }: Extract<HostMessage, { type: 'swarm' }>): Promise<void> {
     const outside = hasWorld ? this.#outsideOf(runId) : undefined
-    await this.#pool.rest
+    await this.#pool.pieces?.waitForCommon()
     await this.#controlPlane.prepare(run.lab)
     await runSwarm(
       { run, task },
@@ -368,7 +376,7 @@ export class Engine {
 
   async #record(message: Extract<HostMessage, { type: 'record' }>): Promise<void> {
     const { runId, run, probe, hasWorld } = message
-    await this.#pool.rest
+    await this.#pool.pieces?.waitForCommon()
     await this.#controlPlane.prepare(run.lab)
     const outside = hasWorld ? this.#outsideOf(runId) : undefined
     const deps: ReplayDeps = {
@@ -411,8 +419,10 @@ export class Engine {
     onEvents: (event: LabEvent) => void,
     outside: OutsideWorld | undefined,
     wrap?: NewWorldOptions['wrap'],
+    counter?: InstructionCounter,
   ): World {
-    const own = this.#factory(run, this.#steps)
+    const cached = this.#factory(run, this.#steps)
+    const own = counter?.watch(cached) ?? cached
     return this.#world(runId, run, isolated?.beside(own, limitsOf(run)) ?? own, onEvents, outside, wrap ? { wrap } : {})
   }
 
@@ -449,7 +459,7 @@ export class Engine {
 
   async #pytest({ runId, hasWorld, ...request }: Extract<HostMessage, { type: 'pytest' }>): Promise<void> {
     const outside = hasWorld ? this.#outsideOf(runId) : undefined
-    await this.#pool.rest
+    await this.#pool.pieces?.waitForCommon()
     await this.#controlPlane.prepare(request.run.lab)
     const { realNow } = this.#platform
     const output = (stream: 'stdout' | 'stderr', text: string) =>
@@ -469,7 +479,7 @@ export class Engine {
 
   async #exec(message: Extract<HostMessage, { type: 'exec' }>): Promise<void> {
     const { runId, argv, files, env, seed, epoch, packages, older, pins } = message
-    await this.#pool.rest
+    await this.#pool.pieces?.waitForCommon()
     const program = {
       name: 'exec',
       argv,

@@ -4,6 +4,8 @@ export interface MemorySettings {
   checkpointBytes: number
   /** The most bytes of the steps that checks reuse. */
   stepBytes: number
+  /** The most bytes of import images. */
+  importBytes: number
   /** How many unused interpreters are kept for good, and how many milliseconds the others are. */
   spareInterpreters: number
   keepMs: number
@@ -15,15 +17,17 @@ export interface MemorySettings {
 
 export const DEFAULT_MEMORY_SETTINGS: MemorySettings = {
   checkpointBytes: 400e6,
-  stepBytes: 200e6,
+  stepBytes: 100e6,
+  importBytes: 120e6,
   spareInterpreters: 3,
   keepMs: 30_000,
-  largestBesideCheck: 600,
+  largestBesideCheck: 400,
   collectEveryMs: 6000,
 }
 export const LOW_MEMORY_SETTINGS: MemorySettings = {
   checkpointBytes: 60e6,
   stepBytes: 64e6,
+  importBytes: 60e6,
   spareInterpreters: 0,
   keepMs: 500,
   largestBesideCheck: 330,

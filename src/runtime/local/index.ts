@@ -11,22 +11,35 @@ import { downloadAssets, type Part, type SandboxAssets } from './assets.ts'
 import { compressor } from './compress.ts'
 import type { Download } from './download.ts'
 import { openFrame } from './frame.ts'
-import { judgeCount } from './judge-count.ts'
+import { canLabEngineJudge, judgeCount } from './judge-count.ts'
 import { cacheSnapshot } from './snapshot-cache.ts'
 import { abortChecksOnUpdate } from './abort-on-update.ts'
-import { hasLittleMemory } from '../../lib/device.ts'
+import { hasLittleMemory, isMemoryUnknown } from '../../lib/device.ts'
+import { LOW_MEMORY_SETTINGS } from '../engine/memory-settings.ts'
+import { labMemory } from '../lab-memory.ts'
 
-/** [K26] What the page remembers about this browser's memory. */
-interface MemoryRecord {
+/** [K26] What the page knows about this computer's memory and load. */
+interface DeviceRecord {
   /** [K30] Whether to save memory at the cost of time. */
   isFrugal: () => boolean
+  hasRunOut(): boolean
   ranOut(loss: MemoryLoss): void
+  /** [K32] Whether a sandbox is silent because the computer is busy. */
+  busy(isBusy: boolean): void
 }
+
+/** Until then, or until the first Check has ended, the connection is left to what the learner is waiting for. */
+const REST_AFTER_MS = 30_000
 
 const KILLED = machineFailure('The browser ended the sandbox. Close other tabs and programs to free memory.').message
 const REFUSED = outOfMemory().message
 
-const NO_RECORD: MemoryRecord = { isFrugal: () => hasLittleMemory(navigator), ranOut() {} }
+const NO_RECORD: DeviceRecord = {
+  isFrugal: () => hasLittleMemory(navigator),
+  hasRunOut: () => false,
+  ranOut() {},
+  busy() {},
+}
 
 /**
  * The embedded sandbox of the page. It works offline once its files are cached, and needs no account and no special
@@ -42,11 +55,17 @@ export function createLocalRuntime(
   if (lacking !== null) throw lacking
   const { isFrugal } = memory
   let downloading: SandboxAssets | null = null
+  let busyEngines = 0
   /** [K20] Ends all engines for good, once the site no longer has this tab's version. */
   const updated = new AbortController()
 
   const confirmVersion = async (...outdated: Promise<boolean>[]): Promise<void> => {
     if ((await Promise.all(outdated)).includes(true)) updated.abort(reportUpdate())
+  }
+
+  /** [K33] Fetches the remaining libraries, so that later labs need no connection. */
+  const fetchRest = (): void => {
+    if (!isSavingData()) downloading?.pieces.then((pieces) => pieces.fetchRest()).catch(() => {})
   }
 
   const open: OpenChannel = (handlers, onProgress, awaited) =>
@@ -84,15 +103,25 @@ export function createLocalRuntime(
       const begin = async (): Promise<void> => {
         // If the manifest is missing, there is no sandbox at all.
         const manifest = await assets.manifest
-        const { port, remove } = await openFrame(await assets.worker, fail, killed)
+        const pieces = await assets.pieces
+        const frame = await openFrame(await assets.worker, fail, killed)
+        const { port, isStalled } = frame
+        const unsubscribe = pieces.subscribe((name, blob) => port.postMessage({ type: 'part', name, blob }))
+        const remove = (keepsCode = false): void => {
+          unsubscribe()
+          if (keepsCode) frame.retire()
+          else frame.remove()
+        }
         removeFrame = remove
         if (updated.signal.aborted) return remove()
         let restSent = false
         const sendRest = (): void => {
           if (!restSent)
             void assets
-              .rest()
+              .more()
               .then((parts) => sendParts(port, parts))
+              .then(() => pieces.fetchCommon())
+              .then(() => void setTimeout(fetchRest, REST_AFTER_MS))
               .then(() => (isFirst ? confirmVersion(isManifestOutdated(base)) : undefined))
               .catch(failDownload)
           restSent = true
@@ -107,19 +136,24 @@ export function createLocalRuntime(
             if (message.phase !== 'ready') return
             ready = true
             sendRest()
-            resolve({ post: (sent) => port.postMessage(sent), close: remove })
+            resolve({
+              post: (sent) => port.postMessage(sent),
+              close: () => remove(!isFrugal()),
+              isStalled,
+              busy: (isBusy) => memory.busy((busyEngines += isBusy ? 1 : -1) > 0),
+            })
           } else if (message.type === 'failed' && !ready) {
             remove()
             fail(message.message)
           } else if (message.type === 'rare') {
             const { archive } = message
-            assets
-              .rare(archive)
-              .then((part) => sendParts(port, [part]))
-              .catch((error: unknown) => {
-                if (error instanceof SiteUpdated) updated.abort(error)
-                else port.postMessage({ type: 'lost', name: archive, reason: getErrorMessage(error) })
-              })
+            const sending = pieces.has(archive)
+              ? pieces.fetchMissed(archive)
+              : assets.rare(archive).then((part) => sendParts(port, [part]))
+            sending.catch((error: unknown) => {
+              if (error instanceof SiteUpdated) updated.abort(error)
+              else port.postMessage({ type: 'lost', name: archive, reason: getErrorMessage(error) })
+            })
           } else handlers.message(message)
         }
         void awaited.then(() => {
@@ -144,13 +178,21 @@ export function createLocalRuntime(
     },
     returns: true,
     rests: true,
-    judges: (lab) => (isFrugal() ? 0 : judgeCount(lab, navigator.hardwareConcurrency)),
+    judges: (lab) => (isFrugal() ? 0 : judgeCount(lab, navigator)),
+    // [G4] Firefox and Safari get the frugal settings only because they do not report their memory.
+    canLabEngineJudge: (lab, isRunning) =>
+      isFrugal()
+        ? isMemoryUnknown(navigator) && !memory.hasRunOut() && labMemory(lab) <= LOW_MEMORY_SETTINGS.largestBesideCheck
+        : canLabEngineJudge(lab, navigator, isRunning),
     onSnapshot: (bytes) => {
       void downloading?.manifest.then((manifest) => cacheSnapshot(manifest, bytes))
     },
   })
-  return abortChecksOnUpdate(runtime, updated.signal)
+  const check: SandboxRuntime['check'] = (...given) => runtime.check(...given).finally(fetchRest)
+  return abortChecksOnUpdate({ ...runtime, check }, updated.signal)
 }
+
+const isSavingData = (): boolean => (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true
 
 /** Why a task of the engine has ended, if the message says so. It is not validated yet. */
 function failureIn(message: EngineMessage): unknown {

@@ -17,8 +17,11 @@ interface NodeOptions {
   worker?: URL
 }
 
-/** The sandbox in worker threads of this Node process, for the command line and tests. */
-export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
+/** Opens engines in worker threads. `close` ends those that are still starting. */
+export function openWorkers(options: Pick<NodeOptions, 'folder' | 'worker'> = {}): {
+  open: OpenChannel
+  close(): void
+} {
   const folder = options.folder ?? IMAGE
   const starting = new Set<Worker>()
   const open: OpenChannel = (handlers, onProgress) =>
@@ -54,7 +57,14 @@ export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
       worker.on('error', (error) => gone(getErrorMessage(error)))
       worker.on('exit', (code) => gone(`the sandbox's thread ended with code ${code}`))
     })
-  const runtime = createRemoteRuntime(open, {
+  // A worker may spend seconds on a snapshot of its own, which nobody needs any longer.
+  return { open, close: () => starting.forEach((worker) => void worker.terminate()) }
+}
+
+/** The sandbox in worker threads of this Node process, for the command line and tests. */
+export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
+  const workers = openWorkers(options)
+  const runtime = createRemoteRuntime(workers.open, {
     spare: options.spare ?? false,
     returns: options.returns ?? false,
     ...(options.saving ? { saving: options.saving } : {}),
@@ -62,8 +72,7 @@ export function createNodeRuntime(options: NodeOptions = {}): SandboxRuntime {
   })
   const dispose = (): void => {
     runtime.dispose()
-    // A worker may spend seconds on a snapshot of its own, which nobody needs any longer.
-    for (const worker of starting) void worker.terminate()
+    workers.close()
   }
   return { ...runtime, dispose }
 }

@@ -112,10 +112,13 @@ export function serveHostConnection(runtime: JoinableRuntime, post: (message: Fr
   }
 
   function check(runId: string, request: CheckRequest, hasWorld: boolean): void {
+    const cancelling = new AbortController()
+    searches.set(runId, cancelling)
     runtime
       .check(
         request,
         {
+          signal: cancelling.signal,
           starting: (starting) => say({ type: 'starting', runId, starting }),
           collected: (count, planned) => say({ type: 'collected', runId, count, planned }),
           result: (result) => say({ type: 'result', runId, result }),
@@ -124,6 +127,7 @@ export function serveHostConnection(runtime: JoinableRuntime, post: (message: Fr
         hasWorld ? worldOf(runId) : undefined,
       )
       .then(({ points, pointsMax, error }) => say({ type: 'verdict', runId, points, pointsMax, error }), failed(runId))
+      .finally(() => searches.delete(runId))
   }
 
   function bisect({ runId, request, id, seed, hasWorld }: Extract<HostMessage, { type: 'bisect' }>): void {

@@ -1,16 +1,19 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
+import { createStore } from 'zustand/vanilla'
 import type { BisectListener } from '../../../src/contract/runtime.ts'
 import type { PointOfNoReturn } from '../../../src/contract/point-of-no-return.ts'
+import { orderChecks } from '../../../src/page/stores/check-order.ts'
 import { checksUnderWay, countChecks } from '../../../src/page/stores/check-summary.ts'
 import { createStores, summariseChecks } from '../../../src/page/stores/index.ts'
+import type { StorePorts } from '../../../src/page/stores/ports.ts'
 import { checkResult, fakeRuntime, type FakeOptions } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
 
-const open = async (options: FakeOptions = {}, solution = lesson.solution) => {
+const open = async (options: FakeOptions = {}, solution = lesson.solution, more: Partial<StorePorts> = {}) => {
   const browser = fakeBrowser()
   const runtime = fakeRuntime(options)
   const { ports, timers } = browser.tab(runtime)
-  const app = createStores({ cards: [], loadLesson: async () => lesson }, ports)
+  const app = createStores({ cards: [], loadLesson: async () => lesson }, { ...ports, ...more })
   const stores = await app.openLesson({ ...lesson, solution })
   return {
     ...stores,
@@ -62,6 +65,28 @@ describe('checking', () => {
     expect(state().stale).toBe(true)
     await state().run()
     expect(state().stale).toBe(false)
+  })
+
+  it('[G4] is interrupted by an edit, keeps what was known, and counts nothing', async () => {
+    const ended = Promise.withResolvers<void>()
+    let signal: AbortSignal | undefined
+    const { state, files, app } = await open({
+      async check(_request, listener) {
+        signal = listener.signal
+        listener.result(checkResult('a', 'failed'))
+        await ended.promise
+        listener.result(checkResult('b', 'passed'))
+        return verdictOf({ a: 'failed', b: 'passed' }, 2)
+      },
+    })
+    const running = state().run()
+    await vi.waitFor(() => expect(state().results).toHaveLength(1))
+    files.edit('orders/main.py', 'new')
+    expect(signal?.aborted).toBe(true)
+    ended.resolve()
+    await running
+    expect(state()).toMatchObject({ status: 'interrupted', stale: true, verdict: null, results: [{ id: 'a' }] })
+    expect(app.progress.getState().byLesson[lesson.id]?.passed ?? []).toEqual([])
   })
 
   it('[G1] takes what the lesson does not ask to change from the lesson, and says so', async () => {
@@ -162,11 +187,61 @@ describe('[G4] a check is made ready', () => {
     expect(runtime.prepared.at(-1)?.run.files['orders/main.py']).toBe('earlier work')
   })
 
+  it('and runs after an edit, unless the learner or the device forbids it', async () => {
+    const backgroundWork = createStore(() => ({ isHidden: false, isBatteryLow: false }))
+    const { app, runtime, run, files, timers } = await open(LOADS, lesson.solution, { backgroundWork })
+    const after = async (ms: number) => {
+      timers.pass(ms)
+      await settle()
+      return runtime.preparation()
+    }
+    await run.getState().warm()
+    expect(await after(8000)).toBe('boot')
+    files.edit('orders/main.py', 'one')
+    expect([await after(999), await after(1)]).toEqual([undefined, 'run'])
+    backgroundWork.setState({ isHidden: true })
+    expect(runtime.preparation()).toBe('none')
+    backgroundWork.setState({ isHidden: false, isBatteryLow: true })
+    expect(runtime.preparation()).toBe('boot')
+    backgroundWork.setState({ isBatteryLow: false })
+    expect(runtime.preparation()).toBe('run')
+    app.settings.getState().setChecksAhead(false)
+    expect(runtime.preparation()).toBe('boot')
+  })
+
+  it('again after a step, but not after a whole verdict', async () => {
+    const { runtime, files, timers, state } = await open({ check: async () => verdictOf({ a: 'failed' }, 0) })
+    const preparedAfter = async (step?: { id: string; names: string[] }) => {
+      files.edit('orders/main.py', step?.id ?? 'all')
+      await state().run(step)
+      timers.pass(60_000)
+      await settle()
+      return runtime.prepared.at(-1)
+    }
+    const next = await preparedAfter({ id: 'first', names: ['a'] })
+    expect(next).toMatchObject({ first: ['a'], early: ['a'] })
+    expect(next).not.toHaveProperty('names')
+    expect(await preparedAfter()).toBeNull()
+  })
+
   it('with what failed last time to come first', async () => {
     const { runtime, state } = await open({ check: async () => verdictOf({ a: 'passed', b: 'failed' }, 2) })
     await state().run()
     await state().run()
     expect(runtime.checks.map(({ first }) => first)).toEqual([undefined, ['b']])
+  })
+})
+
+it('[G48] the first open step comes early, inherited checks late, and the seed of a failure first', () => {
+  const step = (id: string) => ({ id, title: id, when: [{ on: 'check' as const, name: `test_${id}` }] })
+  const milestone = { earlier: [], model: {}, inherited: ['test_old'] }
+  const project = { ...lesson, seeds: [1, 2, 3], steps: [step('one'), step('two')], milestone }
+  const results = [checkResult('a', 'passed', 1), checkResult('a', 'failed', 3), checkResult('a', 'failed', 2)]
+  expect(orderChecks(project, { results, asked: undefined, done: ['one'] })).toEqual({
+    first: ['a'],
+    firstSeed: 2,
+    early: ['test_two'],
+    late: ['test_old'],
   })
 })
 
@@ -228,6 +303,7 @@ describe('[G5] the point of no return of a failed check', () => {
     await state().run()
     files.edit('orders/main.py', 'edited since')
     const done = state().findPointOfNoReturn(a)
+    await vi.dynamicImportSettled()
     await settle()
     expect(asked).toMatchObject([{ id: 'a', files: 'checked' }])
     asked[0]!.listener.tried?.(3)
@@ -243,6 +319,7 @@ describe('[G5] the point of no return of a failed check', () => {
     await state().run()
     void state().findPointOfNoReturn(a)
     void state().findPointOfNoReturn(b)
+    await vi.dynamicImportSettled()
     await settle()
     expect(asked.map(({ id }) => id)).toEqual(['a'])
     state().cancelPointOfNoReturn(a)

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import type { CheckResult } from '../../../src/contract/grade.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
-import { summariseChecks } from '../../../src/page/stores/check-summary.ts'
-import { findStepFrontier, hasNamedPassed } from '../../../src/page/stores/step-results.ts'
+import { hasNamedPassed, summariseChecks } from '../../../src/page/stores/check-summary.ts'
+import { findStepFrontier } from '../../../src/page/stores/step-results.ts'
 
 const lesson = {
   start: {},

@@ -8,6 +8,7 @@ import type {
   BootProgress,
   CheckListener,
   ExecRequest,
+  Preparation,
   TravelTarget,
   RunListener,
   RunSummary,
@@ -38,6 +39,8 @@ export interface FakeRuntime extends SandboxRuntime {
   checks: CheckRequest[]
   /** The prepared checks; null if one was discarded. */
   prepared: (CheckRequest | null)[]
+  /** What it may do for the latest of them. */
+  preparation(): Preparation | undefined
   /** Returns the last run that was started. */
   last(): FakeRun
 }
@@ -60,11 +63,16 @@ export function fakeRuntime(options: FakeOptions = {}): FakeRuntime {
   const runs: FakeRun[] = []
   const checks: CheckRequest[] = []
   const prepared: (CheckRequest | null)[] = []
+  let latest: Preparation | undefined
   return {
     runs,
     checks,
     prepared,
-    prepareCheck: (request) => void prepared.push(request),
+    preparation: () => latest,
+    prepareCheck(request, preparation) {
+      prepared.push(request)
+      latest = request ? preparation : undefined
+    },
     last: () => runs.at(-1)!,
     warm: (onProgress) => options.warm?.(onProgress) ?? Promise.resolve(),
     async start(request, listener) {

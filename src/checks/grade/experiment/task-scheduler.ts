@@ -6,6 +6,7 @@ interface Waiting {
   until: Ns
   stop: () => boolean
   wake: (why: Ended) => void
+  fail: (error: unknown) => void
 }
 type Ended = Awaited<ReturnType<LabWorld['runUntil']>>
 
@@ -30,7 +31,10 @@ export class TaskScheduler {
   /** Starts work in parallel to the caller. */
   start(work: () => Promise<void>): void {
     this.#active++
-    this.#beside.push(work().finally(() => this.#leave()))
+    const ended = work().finally(() => this.#leave())
+    // `all` reports the error, unless the caller has failed before it gets there.
+    ended.catch(() => {})
+    this.#beside.push(ended)
   }
 
   /** Waits for all started work. */
@@ -50,14 +54,17 @@ export class TaskScheduler {
 
   #runUntil(until: Ns, stop: () => boolean): Promise<Ended> {
     if (this.#active === 1) return this.#real.runUntil(until, { stop })
-    return new Promise((resolve) => {
-      this.#waiting.push({ until, stop, wake: resolve })
+    return new Promise((resolve, reject) => {
+      this.#waiting.push({ until, stop, wake: resolve, fail: reject })
       this.#passIfAllWait()
     })
   }
 
   #passIfAllWait(): void {
-    if (this.#waiting.length > 0 && this.#waiting.length === this.#active) void this.#pass()
+    if (this.#waiting.length === 0 || this.#waiting.length !== this.#active) return
+    this.#pass().catch((error: unknown) => {
+      for (const { fail } of this.#waiting.splice(0)) fail(error)
+    })
   }
 
   async #pass(): Promise<void> {

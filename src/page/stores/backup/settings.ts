@@ -19,6 +19,8 @@ const IN_BACKUP = {
   // These depend on the screen.
   layout: false,
   folded: false,
+  // This depends on the processor and the battery.
+  checksAhead: false,
   // These decide where code runs, and which programs the page trusts.
   runtime: false,
   hosts: false,

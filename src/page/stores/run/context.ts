@@ -9,6 +9,8 @@ import type { PastMoment } from './time-travel.ts'
 import type { SourceLine } from '../../../contract/process.ts'
 
 export interface RunInputs {
+  /** Whether the learner is waiting for the first result of a check, which a reload would delay. */
+  isAwaitingCheck?(): boolean
   lessonId: string
   seed: number
   /** Real time, unless given. */

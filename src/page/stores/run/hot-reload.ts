@@ -1,19 +1,19 @@
 import type { KubectlCommand } from '../../../contract/cluster.ts'
 import { definesLab, isSameContent } from '../contract.ts'
-import { applyEdits, computeFileEdits, type ProjectFiles } from '../files.ts'
-import { editsForCluster, servicesTouchedBy } from './affected-services.ts'
+import { applyEdits, type ProjectFiles } from '../files.ts'
+import { editsForCluster } from './affected-services.ts'
 import type { RunContext } from './context.ts'
-import { goBack, momentInView } from './go-back.ts'
-import { filesAfter } from './past-run.ts'
-import { isProcessDown, prepareReload, createReload } from './reload-plan.ts'
+import { createReload } from './reload-progress.ts'
 import { readValidLab } from './request.ts'
-import { countPastEvents, toTravelTarget } from './time-travel.ts'
 
 /** How long (ms) after the last edit the affected services restart. */
 const RELOAD_AFTER_MS = 400
 
 /** An edit leads to `debouncing` from any phase. A plan is carried out only if its own phase has lasted until then. */
 type Phase = { name: 'idle' } | { name: 'debouncing'; cancel(): void } | { name: 'planning' }
+
+/** It is not among a lesson's first scripts. */
+const loadRestart = () => import('./restart-edited.ts')
 
 /** Brings the learner's edits into a running lab, as `uvicorn --reload` would, but not code that does not parse. */
 export class HotReload {
@@ -25,7 +25,7 @@ export class HotReload {
   }
 
   filesChanged(): void {
-    const { current, inputs, ports, get, set } = this.#context
+    const { current, inputs, get, set } = this.#context
     // If the code that reads compose.yaml cannot be loaded, Run reports it.
     void this.readLab().catch(() => {})
     if (current.run === null) return
@@ -33,8 +33,15 @@ export class HotReload {
     // A cluster can take its manifests and Dockerfiles without a new run.
     const reachable = lab?.cluster ? applyEdits(deployed, editsForCluster(lab, deployed, files)) : deployed
     this.cancel()
-    this.#phase = { name: 'debouncing', cancel: ports.timers.after(RELOAD_AFTER_MS, () => void this.applyEdits()) }
+    loadRestart().catch(() => {})
+    this.#reloadLater()
     set({ stale: !defineSameLab(reachable, files), reload: 'pending' })
+  }
+
+  #reloadLater(): void {
+    const { inputs, ports } = this.#context
+    const reload = (): void => (inputs.isAwaitingCheck?.() ? this.#reloadLater() : void this.applyEdits())
+    this.#phase = { name: 'debouncing', cancel: ports.timers.after(RELOAD_AFTER_MS, reload) }
   }
 
   /** Drops a reload that is still waiting for the learner to stop typing. */
@@ -60,7 +67,8 @@ export class HotReload {
     const planning: Phase = (this.#phase = { name: 'planning' })
     let restarted: readonly string[] = []
     try {
-      return (restarted = await this.#restart(() => this.#phase === planning))
+      const { restartEditedServices } = await loadRestart()
+      return (restarted = await restartEditedServices(this.#context, () => this.#phase === planning))
     } finally {
       if (this.#phase === planning) {
         this.#phase = { name: 'idle' }
@@ -68,36 +76,6 @@ export class HotReload {
         if (reload === 'pending') set({ reload: createReload(restarted, events, clock.now) })
       }
     }
-  }
-
-  async #restart(isWanted: () => boolean): Promise<readonly string[]> {
-    const { current, inputs, ports, get, set } = this.#context
-    const { lab, pace, held, began } = get()
-    // A replay contains the edits that were made then.
-    if (current.run === null || lab === null || pace.mode === 'until') return []
-    const files = inputs.files()
-    const edited = Object.keys(computeFileEdits(current.deployed, files))
-    if (held.length === 0 && edited.length === 0) return []
-    // If a service uses the edited file and the learner is looking at the past, the edit applies at that moment.
-    const isUsed = current.phase === 'live' && servicesTouchedBy(edited, lab, current.deployed, files).length > 0
-    const past = isUsed ? momentInView(this.#context) : null
-    const running = past && began ? filesAfter(began.files, toTravelTarget(past).commands) : current.deployed
-    const then = past ?? current.goal
-    const events = then === null ? get().events : then.log.slice(0, countPastEvents(then))
-    const plan = await prepareReload(
-      { lab, running, files, isDown: (name) => isProcessDown(events, name) },
-      ports.runtime,
-    )
-    if (!isWanted() || current.run === null) return []
-    if (past !== null && plan.restart.length === 0) {
-      set({ held: plan.held })
-      return []
-    }
-    if (past !== null) goBack(this.#context, past)
-    current.deployed = plan.running
-    set({ held: plan.held, earlier: [] })
-    for (const process of plan.restart) get().send({ type: 'restart', process, files: plan.files })
-    return plan.restart
   }
 
   /** kubectl reads the editor's manifests, and each container that starts after it has the editor's code. */

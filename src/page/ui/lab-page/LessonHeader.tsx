@@ -102,7 +102,7 @@ function ChecksPassed() {
   const lesson = useLesson()
   const results = useChecks((checks) => checks.results)
   const best = useProgress((progress) => progress.byLesson[lesson.id])
-  const planned = useChecks((checks) => (checks.status === 'running' ? checks.planned : null))
+  const planned = useChecks((checks) => (checks.status === 'done' ? null : checks.planned))
   const isStale = useChecks((checks) => checks.stale)
   const isAsPassed = useWorkspace((workspace) => passedEarlier(best, workspace))
   const latest = useChecks((checks) => checks.step) ? [] : summariseChecks(results)

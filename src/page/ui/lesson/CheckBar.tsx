@@ -1,5 +1,6 @@
 import { lazy, Suspense } from 'react'
 import {
+  describeEarlyFailures,
   isOwnProject,
   summariseChecks,
   HOSTED_LESSON_ID,
@@ -72,8 +73,11 @@ function Outcome() {
   const step = useChecks((checks) => checks.step)
   if (status === 'idle' || step) return null
   if (status === 'running') {
-    return expected === null ? 'Starting the lab for the checks…' : `${results.length} of ${expected} runs done`
+    return expected === null
+      ? 'Starting the lab for the checks…'
+      : `${results.length} of ${expected} runs done${describeEarlyFailures(results)}`
   }
+  if (status === 'interrupted') return 'Your edit stopped the checks.'
   if (status === 'blocked')
     return (
       <>

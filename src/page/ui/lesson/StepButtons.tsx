@@ -2,7 +2,7 @@ import { CircleCheckBig, Scale } from 'lucide-react'
 import { lazy, Suspense, useEffect, useMemo, useState, type RefObject } from 'react'
 import { createPortal } from 'react-dom'
 import { codingSteps, type CodingStep } from '../../../course/diff/coding-steps.ts'
-import { summariseChecks, useChecks, useLessonStores } from '../../stores/index.ts'
+import { describeEarlyFailures, summariseChecks, useChecks, useLessonStores } from '../../stores/index.ts'
 import { Button, Mark } from '../design/index.ts'
 import { useHasSolution } from '../workbench/SolutionButton.tsx'
 import styles from './StepButtons.module.css'
@@ -60,7 +60,7 @@ function Buttons({ step }: { step: CodingStep }) {
 function Outcome({ id }: { id: string }) {
   const { status, results, step, stale } = useChecks((state) => state)
   if (step?.id !== id || stale) return null
-  if (status === 'running') return <span className={styles.outcome}>Checking…</span>
+  if (status === 'running') return <span className={styles.outcome}>Checking…{describeEarlyFailures(results)}</span>
   const isDone = status === 'done' && summariseChecks(results).every(({ outcome }) => outcome === 'passed')
   return (
     <span className={styles.outcome}>

@@ -187,8 +187,9 @@ function useHasModels(): boolean {
 function CheckCount() {
   const results = useChecks((state) => state.results)
   const checks = summariseChecks(results)
-  if (checks.length === 0) return null
   const passed = checks.filter((c) => c.outcome === 'passed').length
+  const isInterrupted = useChecks((state) => state.status === 'interrupted')
+  if (checks.length === 0 || (isInterrupted && passed === checks.length)) return null
   return <Dot meaning={passed === checks.length ? 'healthy' : 'failed'} words={`${passed}/${checks.length} passed`} />
 }
 

@@ -1,5 +1,6 @@
 import { MINUTE } from '../../../course/sitting/plan.ts'
 import { countText } from '../../../views/reducers/units.ts'
+import { findFirstFailure } from '../../stores/check-summary.ts'
 import { onChange } from '../../stores/follow-runs.ts'
 import { isOwnProject, type LessonStores } from '../../stores/index.ts'
 import { isStarting, type RunState, type RunStore } from '../../stores/run/state.ts'
@@ -41,6 +42,11 @@ export function announceLab(stores: LessonStores): () => void {
       checks,
       ({ status }) => status,
       () => say(checkNews({ ...checks.getState(), ...(isOwnProject(stores) ? { verdict: null } : {}) })),
+    ),
+    onChange(
+      checks,
+      ({ status, results }) => status === 'running' && findFirstFailure(results),
+      (failure) => say(failure ? `Failed: ${failure.title}.` : ''),
     ),
     // A sitting's lab starts and stops by the rules of the sitting, which its own pane explains.
     sitting === undefined

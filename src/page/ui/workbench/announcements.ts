@@ -110,6 +110,7 @@ function outcomeText({ name, outcomes }: Sent): string {
 export function checkNews({ status, results, verdict }: Pick<ChecksState, 'status' | 'results' | 'verdict'>): string {
   if (status === 'idle') return ''
   if (status === 'running') return 'Checking your code.'
+  if (status === 'interrupted') return 'Your edit stopped the checks.'
   if (status !== 'done' || results.length === 0) return 'No check result. The Checks panel says why.'
   const checks = summariseChecks(results)
   const passed = checks.filter(({ outcome }) => outcome === 'passed').length

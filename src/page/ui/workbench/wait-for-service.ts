@@ -1,6 +1,6 @@
 import { ENDPOINTS_LAG } from '../../../contract/cluster.ts'
 import { SECOND } from '../../../lib/time.ts'
-import { isReloading } from '../../stores/run/reload-plan.ts'
+import { isReloading } from '../../stores/run/reload-progress.ts'
 import { isStarting, isLive, type LessonStores, type RunState } from '../../stores/index.ts'
 
 const MAX_START_NS = 30 * SECOND

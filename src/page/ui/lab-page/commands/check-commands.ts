@@ -26,7 +26,15 @@ export function checkCommands(
     enabled: checks.getState().status !== 'running',
     run: check,
   }
-  if (!isPassed) return [{ ...command, keys: 'Ctrl+Enter' }]
+  const { checksAhead, setChecksAhead } = app.settings.getState()
+  const ahead: Command = {
+    id: 'checks-ahead',
+    title: checksAhead ? 'Do not run checks in the background' : 'Run checks in the background',
+    group: 'Lab',
+    paletteOnly: true,
+    run: () => setChecksAhead(!checksAhead),
+  }
+  if (!isPassed) return [{ ...command, keys: 'Ctrl+Enter' }, ahead]
   const { byLesson } = app.progress.getState()
   const next = findNextDestination(
     getLearnerPath(app.cards, byLesson, app.settings.getState().corePath, lesson.id),
@@ -37,10 +45,7 @@ export function checkCommands(
     button: `Go on: ${next.title}`,
     run: () => page.goTo(next.path),
   }
-  return [
-    { ...command, paletteOnly: true },
-    { id: 'go-on', title, group: 'Lab', keys: 'Ctrl+Enter', run },
-  ]
+  return [{ ...command, paletteOnly: true }, { id: 'go-on', title, group: 'Lab', keys: 'Ctrl+Enter', run }, ahead]
 }
 
 /** The learner's own tests, and the versions that Check has kept. */

@@ -19,6 +19,7 @@ import { countText } from '../../../../views/reducers/index.ts'
 import { useSchoolSlots } from '../../common/school-slots.ts'
 import { useHasInstructor } from '../../common/use-has-instructor.ts'
 import { Button, EmptyState, Kbd, Mark, Skeleton, InlineCode } from '../../design/index.ts'
+import { FirstFailure } from './FirstFailure.tsx'
 import { groupFailuresByReason } from './group-failures.ts'
 import { CheckItem, CheckItemUnderWay, SameFailure } from './CheckItem.tsx'
 import { TextWithLinks } from '../parts/TextWithLinks.tsx'
@@ -89,10 +90,12 @@ export function ChecksPanel() {
   const failing = summaries.filter((s) => s.outcome !== 'passed' && s.outcome !== 'skipped')
   const frontier = status === 'done' && !step ? findStepFrontier(lesson, summaries) : null
   const later = frontier?.later ?? []
+  // After an interruption, a check that has passed on one seed may still fail on another.
+  const unfinished = status === 'interrupted' ? checksUnderWay(planned, results).filter(({ isDone }) => !isDone) : []
   // Hidden checks do not say why they failed, so they come after those that do.
   const order = [
     ...failing.filter((s) => !later.includes(s)).toSorted((a, b) => Number(a.hidden) - Number(b.hidden)),
-    ...summaries.filter((s) => !failing.includes(s)),
+    ...summaries.filter((s) => !failing.includes(s) && !unfinished.some(({ id }) => id === s.id)),
   ]
   const list = <CheckList summaries={order} />
   if (status === 'failed' && failure) {
@@ -137,7 +140,12 @@ export function ChecksPanel() {
     <div className={styles.panel}>
       <header ref={top} className={styles.head}>
         {status === 'running' ? (
-          <Progress done={results.length} expected={expected} />
+          <>
+            <Progress done={results.length} expected={expected} />
+            <FirstFailure />
+          </>
+        ) : status === 'interrupted' ? (
+          <p className={styles.stale}>Your edit stopped the checks. {check('Check again')}</p>
         ) : (
           <p className={styles.total} role="status" aria-live="off">
             <b>

@@ -2,7 +2,7 @@ import type { LessonStores } from '../../../stores/index.ts'
 import type { Command, PageActions } from './command.ts'
 
 /** A drill or an exam has neither checks nor a solution to look at. */
-const OF_LESSONS = /^(check|go-on|solution|panel-checks)$/
+const OF_LESSONS = /^(check|checks-ahead|go-on|solution|panel-checks)$/
 /** In a sitting, the rules decide how the lab runs. */
 const OF_FREE_LABS = /^(run|stop|places|pause|step|speed-.*|report|panel-experiment)$/
 /** These would give the candidate a copy of the platform to try things on. */
