@@ -3,7 +3,7 @@ import fs from 'node:fs'
 /** Milliseconds between two samples. Each walks the page tables of all processes, so more would slow the browser. */
 const EVERY = 1000
 
-const read = (file: string): string => {
+export const read = (file: string): string => {
   try {
     return fs.readFileSync(file, 'utf8')
   } catch {
@@ -12,7 +12,7 @@ const read = (file: string): string => {
   }
 }
 
-function withDescendants(pid: number): number[] {
+export function withDescendants(pid: number): number[] {
   const threads = fs.existsSync(`/proc/${pid}`) ? fs.readdirSync(`/proc/${pid}/task`) : []
   const children = threads.flatMap((thread) => read(`/proc/${pid}/task/${thread}/children`).match(/\d+/g) ?? [])
   return [pid, ...children.flatMap((child) => withDescendants(Number(child)))]

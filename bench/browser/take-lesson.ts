@@ -32,7 +32,7 @@ export interface TakenLesson {
 }
 
 /** What `install` leaves in the page. */
-interface Helpers {
+export interface Helpers {
   until<T>(found: () => T): Promise<NonNullable<T>>
   button(name: RegExp): HTMLButtonElement | undefined
   stores(): LessonStores | undefined
@@ -58,6 +58,12 @@ export async function withDevice<T>(
 
 export const leaveLessons = (tab: BareTab): Promise<void> => tab.evaluate(() => void (location.hash = '#/progress'))
 
+let typedLines = 0
+
+/** Each line is new, so that no result of earlier files applies. JSON has no comments. */
+export const typeLine = (tab: BareTab, path: string): Promise<void> =>
+  tab.type(path.endsWith('.json') ? '\n'.repeat(++typedLines) : `# edit ${++typedLines}\n`)
+
 /** Opens a lesson, runs it, puts in its solution, types a line and presses Check, which has to pass. */
 export async function takeLesson(tab: BareTab, id: string, pace: Pace): Promise<TakenLesson> {
   const stopWatching = watchPeak(tab.pid)
@@ -65,8 +71,8 @@ export async function takeLesson(tab: BareTab, id: string, pace: Pace): Promise<
   await sleep(pace.readingMs)
   await tab.evaluate(run)
   const edited = await tab.evaluate(solve)
-  // JSON has no comments.
-  await tab.type(edited.endsWith('.json') ? '\n' : '# solved\n')
+  await tab.evaluate(focusEditor, edited)
+  await typeLine(tab, edited)
   await sleep(pace.watchingMs)
   await tab.evaluate(run)
   await sleep(pace.pauseMs)
@@ -110,16 +116,17 @@ function install(): void {
       return fiber?.memoizedProps?.stores
     },
   }
+  performance.setResourceTimingBufferSize(10_000)
   Object.assign(globalThis, { bench: helpers })
 }
 
-async function open(id: string): Promise<void> {
+export async function open(id: string): Promise<void> {
   location.hash = `#/lesson/${id}`
   await bench.until(() => bench.stores()?.lesson.id === id)
 }
 
 /** Presses Run, and waits until the lab has logged something. A starter that has no lab yet is left alone. */
-async function run(): Promise<void> {
+export async function run(): Promise<void> {
   const { run: store } = bench.stores()!
   const before = store.getState().runId
   ;(await bench.until(() => bench.button(/^Run( again)?$/))).click()
@@ -130,14 +137,18 @@ async function run(): Promise<void> {
   })
 }
 
-/** Puts in the solution, and the cursor at the start of the file that it returns: a service's code, if it has any. */
-async function solve(): Promise<string> {
+/** Puts in the solution, and opens the file that it returns: a service's code, if it has any. */
+export function solve(): string {
   const { lesson, workspace } = bench.stores()!
   const paths = Object.keys(lesson.solution)
   const path = paths.find((one) => one.endsWith('.py')) ?? paths.find((one) => /\.ya?ml$|Dockerfile$/.test(one))
   workspace.getState().applyEdits(lesson.solution, path)
   bench.button(/^Write$/)?.click()
-  const edited = path ?? workspace.getState().active!
+  return path ?? workspace.getState().active!
+}
+
+/** Puts the cursor at the start of the open file. */
+export async function focusEditor(edited: string): Promise<void> {
   const input = await bench.until(() =>
     document.querySelector<HTMLElement>(
       `[data-testid=editor] [data-uri$="/${edited}"] :is(.native-edit-context, .inputarea)`,
@@ -145,7 +156,6 @@ async function solve(): Promise<string> {
   )
   input.focus()
   input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Home', keyCode: 36, ctrlKey: true, bubbles: true }))
-  return edited
 }
 
 async function check(): Promise<{ first: number; all: number }> {

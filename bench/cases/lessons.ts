@@ -1,15 +1,42 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { ROOT } from '../../src/node/system/paths.ts'
-import { HURRIED, takeLesson, withDevice, type Device, type Pace, type TakenLesson } from '../browser/take-lesson.ts'
+import { DIST, ROOT } from '../../src/node/system/paths.ts'
+import { measureWaits, type LessonWaits } from '../browser/lesson-waits.ts'
+import { withDevice, type Device } from '../browser/take-lesson.ts'
 import type { Bench } from '../kit/bench.ts'
 import { median, rounded } from '../kit/line.ts'
 
-const LARGEST_LESSON_ID = '09-ship-it/20-project-6'
+const PROJECTS = { project_5_s: '05-observability/20-project-5', project_6_s: '09-ship-it/20-project-6' }
 
-interface Sizes extends Device, Pace {
+/** Each wait has a median, and a figure that nine lessons in ten stay within. */
+const WAITS = {
+  first_result: 'firstResult',
+  step: 'step',
+  paused_step: 'pausedStep',
+  verdict: 'verdict',
+  lab_start: 'labStart',
+  first_check: 'firstCheck',
+} as const
+
+const GOALS = {
+  first_result_s: 0.5,
+  first_result_p90_s: 1.5,
+  step_s: 1,
+  step_p90_s: 3,
+  paused_step_s: 0.1,
+  paused_step_p90_s: 0.5,
+  verdict_s: 4,
+  verdict_p90_s: 12,
+  project_5_s: 60,
+  project_6_s: 60,
+  peak_mb: 2000,
+  download_mb: 20,
+}
+
+interface Sizes extends Device {
   /** A regular expression for the ids of the lessons to take. */
   only: string
+  pauseMs: number
 }
 
 /** The lessons that have a solution to check, which leaves out drills and exams. */
@@ -25,45 +52,58 @@ const lessonsMatching = (only: string): string[] =>
 
 export const bench: Bench<Sizes> = {
   name: 'lessons',
-  measures:
-    'every lesson in one tab of Chromium: the median time of its first Check, and the peak memory of the browser',
+  measures: 'every lesson in one tab of Chromium: the waits for its checks after an edit, start-up, and peak memory',
   against: 'nothing',
   unit: 's',
   better: 'less',
   budget: {
-    text: '2 s, nine in ten 6 s, 2,000 MB; Project 6: 5 s, 45 s, 1,500 MB',
-    met: ({ ours, ...extra }) =>
-      ours <= 2 &&
-      Object.entries({ p90_s: 6, peak_mb: 2000, project_6_first_s: 5, project_6_s: 45, project_6_mb: 1500 }).every(
-        ([name, most]) => Number(extra[name]) <= most,
-      ),
+    text: 'first result 0.5 s (nine in ten 1.5 s), step 1 (3), after a pause 0.1 (0.5), verdict 4 (12); projects 60 s; 2,000 MB; download 20 MB',
+    met: (line) => Object.entries(GOALS).every(([name, most]) => Number(line[name]) <= most),
   },
   rounds: 1,
-  full: { gigabytes: 8, only: '', readingMs: 1000, watchingMs: 2000, pauseMs: 4000, verdictMs: 0 },
-  short: { gigabytes: 8, only: '01-first-endpoint', ...HURRIED },
+  full: { gigabytes: 8, only: '', pauseMs: 5000 },
+  short: { gigabytes: 8, only: '01-first-endpoint', pauseMs: 0 },
   browser: true,
+  forHosts: true,
   async measure(plan) {
-    const taken: TakenLesson[] = []
+    const taken: LessonWaits[] = []
     await withDevice(plan, async (tab) => {
-      for (const id of lessonsMatching(plan.only)) taken.push(await takeLesson(tab, id, plan))
+      for (const id of lessonsMatching(plan.only)) {
+        taken.push(await measureWaits(tab, id, plan.pauseMs))
+        process.stderr.write(`  ${id}: ${describe(taken.at(-1)!)}\n`)
+      }
     })
-    const largest = taken.find(({ id }) => id === LARGEST_LESSON_ID)
-    const others = taken.length > 1 ? taken.filter((one) => one !== largest) : taken
-    const times = others.map(({ all }) => all).sort((a, b) => a - b)
+    const sizes = taken[0]!.downloads.map((file) => fs.statSync(path.join(plan.site ?? DIST, file)).size)
+    const projects = Object.entries(PROJECTS).flatMap(([name, project]) =>
+      taken.filter(({ id }) => id === project).map(({ verdict }) => [name, rounded(verdict)] as const),
+    )
     return {
-      ours: times,
+      ours: taken.map(({ verdict }) => verdict),
       peer: [],
       extra: {
         gigabytes: plan.gigabytes,
-        p90_s: rounded(times[Math.ceil(0.9 * times.length) - 1]!),
-        first_result_s: rounded(median(others.map(({ first }) => first))),
+        lessons: taken.length,
+        ...summarise(taken),
+        ...Object.fromEntries(projects),
         peak_mb: rounded(Math.max(...taken.map(({ peak }) => peak))),
-        ...(largest && {
-          project_6_first_s: rounded(largest.first),
-          project_6_s: rounded(largest.all),
-          project_6_mb: rounded(largest.peak),
-        }),
+        download_mb: rounded(sizes.reduce((sum, size) => sum + size, 0) / 1e6),
       },
     }
   },
+}
+
+function summarise(taken: LessonWaits[]): Record<string, number> {
+  const figures: Record<string, number> = {}
+  for (const [name, field] of Object.entries(WAITS)) {
+    const times = taken.flatMap((one) => one[field] ?? []).sort((a, b) => a - b)
+    if (times.length === 0) continue
+    figures[`${name}_s`] = rounded(median(times))
+    figures[`${name}_p90_s`] = rounded(times[Math.ceil(0.9 * times.length) - 1]!)
+  }
+  return figures
+}
+
+function describe(waits: LessonWaits): string {
+  const times = Object.entries(WAITS).map(([name, field]) => `${name} ${waits[field]?.toFixed(2) ?? 'none'}`)
+  return `${times.join(', ')}, peak ${waits.peak.toFixed(0)} MB`
 }

@@ -78,6 +78,8 @@ async function inPage(solution: string, { rounds, readingMs, pauseMs }: Turns & 
   const browser = await launch()
   try {
     const page = await openPage(browser, { baseURL: server.url })
+    // This measures the checks themselves. In `lessons`, they may run during the pause.
+    await page.addInitScript(() => localStorage.setItem('faultline:settings', '{"checksAhead":false}'))
     const editAndCheck = async (name: string): Promise<Shown> => {
       await replaceFile(page, `${solution}\n# ${name}\n`)
       await page.waitForTimeout(pauseMs)

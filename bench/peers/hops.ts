@@ -26,7 +26,9 @@ export async function startHopsPeer(python: Python, agent = eachAnew(REQUESTS_AT
     fs.mkdirSync(path.join(FOLDER, name), { recursive: true })
     fs.writeFileSync(path.join(FOLDER, name, 'main.py'), HOPS[`${name}/main.py`]!)
   }
-  const args = ['--http', 'h11']
+  // uvicorn and HTTPX2 both keep an idle connection for 5 s, which is about as long as our side's turn takes. A request
+  // that is sent just as the server closes its connection fails, and orders then responds with 500.
+  const args = ['--http', 'h11', '--timeout-keep-alive', '600']
   const payments = startUvicorn(python, path.join(FOLDER, 'payments'), await freePort(), { args })
   const orders = startUvicorn(python, path.join(FOLDER, 'orders'), await freePort(), {
     args,
