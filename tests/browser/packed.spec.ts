@@ -47,7 +47,9 @@ test('[L1] a sandbox that came packed over a network: a run hashes as on Node, a
       const name = path.basename(new URL(request.url()).pathname)
       // The manifest is fetched again, to confirm that the site has not changed.
       const isAgain = name === 'manifest.json' && fetched.includes(name)
-      if (request.url().includes('/sandbox/') && !isAgain) fetched.push(name)
+      // The other pieces of the archives follow in the background, at a time of their own.
+      const isLaterPiece = /^\d+-/.test(name)
+      if (request.url().includes('/sandbox/') && !isAgain && !isLaterPiece) fetched.push(name)
     })
     await page.goto(`${server.url}#/glossary`)
     await page.addScriptTag({ content: await bundleWorker('tests/runtime/browser-entry.ts') })
@@ -64,7 +66,7 @@ test('[L1] a sandbox that came packed over a network: a run hashes as on Node, a
       RARE,
     )
     expect(rare).toEqual(await hashesOfRunsInFreshThread([RARE]))
-    expect(fetched.slice(6).filter((name) => !name.endsWith('.bin.gz'))).toEqual(['rare.zip.gz', 'cloud.zip.gz'])
+    expect(fetched.slice(6)).toEqual(['rare.zip.gz', 'cloud.zip.gz'])
   } finally {
     await server.close()
     fs.rmSync(root, { recursive: true, force: true })
