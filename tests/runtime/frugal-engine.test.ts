@@ -4,8 +4,6 @@ import type { EngineMessage } from '../../src/contract/runtime.ts'
 import { IMAGE } from '../../src/node/system/paths.ts'
 import { MachinePool } from '../../src/process/pool.ts'
 import { Engine } from '../../src/runtime/engine/engine.ts'
-import type { EngineHost } from '../../src/runtime/engine/host.ts'
-import { Housekeeping } from '../../src/runtime/engine/idle-cleanup.ts'
 import { LOW_MEMORY_SETTINGS, type MemorySettings } from '../../src/runtime/engine/memory-settings.ts'
 import { interruptibleSleep } from '../../src/runtime/engine/sleep.ts'
 import { image, platform } from '../process/sandbox.ts'
@@ -55,7 +53,7 @@ async function checkBesideLab(memory: MemorySettings) {
 
 describe('[K30] a frugal engine', { timeout: 120_000 }, () => {
   it('keeps a small lab running during a check, and discards the interpreters of the check afterwards', async () => {
-    expect(await checkBesideLab({ ...LOW_MEMORY_SETTINGS, keepMs: 12_345, collectEveryMs: Infinity })).toEqual({
+    expect(await checkBesideLab({ ...LOW_MEMORY_SETTINGS, keepMs: 12_345 })).toEqual({
       ended: undefined,
       discarded: 3,
     })
@@ -66,7 +64,6 @@ describe('[K30] a frugal engine', { timeout: 120_000 }, () => {
       await checkBesideLab({
         ...LOW_MEMORY_SETTINGS,
         keepMs: 12_345,
-        collectEveryMs: Infinity,
         largestBesideCheck: 100,
       }),
     ).toMatchObject({
@@ -75,15 +72,4 @@ describe('[K30] a frugal engine', { timeout: 120_000 }, () => {
       discarded: 3,
     })
   })
-})
-
-it('[K30] garbage is collected at intervals while checks run', () => {
-  const collectGarbage = vi.fn()
-  const pool = new MachinePool(image, { base: `${IMAGE}/`, collectGarbage })
-  const housekeeping = new Housekeeping(pool, { memory: LOW_MEMORY_SETTINGS } as EngineHost)
-  const callsAt = (ms: number): number => {
-    housekeeping.collectIfDue(ms)
-    return collectGarbage.mock.calls.length
-  }
-  expect([50_000, 53_000, 54_000, 57_000, 58_000].map(callsAt)).toEqual([0, 0, 1, 1, 2])
 })

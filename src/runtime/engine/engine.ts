@@ -314,10 +314,7 @@ export class Engine {
       },
       {
         collected: (count, planned) => post({ type: 'collected', runId, count, planned }),
-        result: (result) => {
-          post({ type: 'result', runId, result })
-          this.#housekeeping.collectIfDue(this.#platform.realNow())
-        },
+        result: (result) => post({ type: 'result', runId, result }),
         log: (id, seed, events) => post({ type: 'log', runId, id, seed, events }),
       },
     ).finally(() => {

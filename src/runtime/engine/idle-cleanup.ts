@@ -10,22 +10,10 @@ export class Housekeeping {
   readonly #host: EngineHost
   /** Counts the calls of `trimLater`, of which only the last one takes effect. */
   #trims = 0
-  #collectedAt: number | undefined
 
   constructor(pool: MachinePool, host: EngineHost) {
     this.#pool = pool
     this.#host = host
-  }
-
-  /**
-   * Called between two checks. A browser does not count all the garbage that starts leave, and would let a gigabyte of
-   * it pile up.
-   */
-  collectIfDue(now: number): void {
-    this.#collectedAt ??= now
-    if (now - this.#collectedAt < (this.#host.memory?.collectEveryMs ?? Infinity)) return
-    this.#collectedAt = now
-    this.#pool.collect(0)
   }
 
   /** Prepares used interpreters for the next start. */
@@ -41,7 +29,6 @@ export class Housekeeping {
     const own = ++this.#trims
     await this.#host.sleep(memory.keepMs).done
     if (own !== this.#trims) return
-    this.#collectedAt = undefined
     this.#pool.trim(memory.spareInterpreters)
     // Their abandoned stacks end first.
     await this.#host.turn()

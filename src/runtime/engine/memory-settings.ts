@@ -11,25 +11,21 @@ export interface MemorySettings {
   keepMs: number
   /** A check stops a running lab in its own engine if that takes more than this many MB. */
   largestBesideCheck: number
-  /** The least milliseconds between two garbage collections while checks run. */
-  collectEveryMs: number
 }
 
 export const DEFAULT_MEMORY_SETTINGS: MemorySettings = {
   checkpointBytes: 400e6,
-  stepBytes: 100e6,
+  stepBytes: 110e6,
   importBytes: 120e6,
   spareInterpreters: 3,
   keepMs: 30_000,
   largestBesideCheck: 400,
-  collectEveryMs: 6000,
 }
 export const LOW_MEMORY_SETTINGS: MemorySettings = {
   checkpointBytes: 60e6,
-  stepBytes: 64e6,
+  stepBytes: 80e6,
   importBytes: 60e6,
   spareInterpreters: 0,
   keepMs: 500,
   largestBesideCheck: 330,
-  collectEveryMs: 4000,
 }

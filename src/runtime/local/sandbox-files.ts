@@ -75,14 +75,11 @@ export class SandboxFileStore {
     return bytes
   }
 
-  /** Like `bytes`, but without a copy in this thread. */
+  /** Like `bytes`, but this thread gets its copy only when the file is read. */
   async archive(name: string): Promise<Archive> {
     const part = await this.#part(name).promise
     return part instanceof Blob
-      ? blobArchive(
-          part.size,
-          (from, to) => new Uint8Array(new FileReaderSync().readAsArrayBuffer(part.slice(from, to))),
-        )
+      ? blobArchive(part.size, () => new Uint8Array(new FileReaderSync().readAsArrayBuffer(part)))
       : part
   }
 
