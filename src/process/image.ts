@@ -157,6 +157,8 @@ export interface EmscriptenModule {
   memory: WebAssembly.Memory
   onRuntimeInitialized?: (() => void) | undefined
   growMemory(size: number): void
+  /** Moves the end of C's heap, and returns where it was. */
+  _sbrk(increment: number): number
   loadDynamicLibrary(path: string, flags: object, scope: object, handle: number): void
   [key: string]: unknown
 }

@@ -119,18 +119,24 @@ export function readSnapshot(packed: Uint8Array): MemoryImage {
  * not read either.
  */
 export function writeMemory(image: MemoryImage, heap: Uint8Array, used = heap.length): void {
+  const isZero = zeroIn(heap)
+  const clear = (from: number, to: number): void => eachOther(from, to, isZero, (at) => heap.fill(0, at, at + PAGE))
   let zero = 0
   for (const { begin, end, bytes } of image.runs) {
-    clear(heap, zero, Math.min(begin, used))
+    clear(zero, Math.min(begin, used))
     heap.set(bytes, begin)
     zero = end
   }
-  clear(heap, zero, used)
+  clear(zero, used)
 }
 
-/** Returns the parts of `heap` that differ from the image, as runs of whole pages. */
-export function changedPages(image: MemoryImage, heap: Uint8Array): [offset: number, bytes: Uint8Array][] {
-  return changedRuns(image, heap).map(({ begin, end }) => [begin, heap.slice(begin, end)])
+/** Returns the parts of `heap` that differ from the image, as runs of whole pages. `used`: as for `writeMemory`. */
+export function changedPages(
+  image: MemoryImage,
+  heap: Uint8Array,
+  used?: number,
+): [offset: number, bytes: Uint8Array][] {
+  return changedRuns(image, heap, used).map(({ begin, end }) => [begin, heap.slice(begin, end)])
 }
 
 /**
@@ -140,9 +146,10 @@ export function sharedPages(
   image: MemoryImage | null,
   heap: Uint8Array,
   earlier: ReadonlyMap<number, Uint8Array>,
+  used: number,
 ): Map<number, Uint8Array> {
   const pages = new Map<number, Uint8Array>()
-  for (const { begin, end } of changedRuns(image ?? { runs: [] }, heap)) {
+  for (const { begin, end } of changedRuns(image ?? { runs: [] }, heap, used)) {
     for (let at = begin; at < end; at += PAGE) {
       const before = earlier.get(at)
       const isSame = before !== undefined && sameIn(heap.subarray(at, at + PAGE), before)(0, PAGE)
@@ -153,7 +160,7 @@ export function sharedPages(
 }
 
 /** Like `changedPages`, but returns only where they are. */
-export function changedRuns(image: Pick<MemoryImage, 'runs'>, heap: Uint8Array): Pages[] {
+export function changedRuns(image: Pick<MemoryImage, 'runs'>, heap: Uint8Array, used = heap.length): Pages[] {
   const isZero = zeroIn(heap)
   const changed: Pages[] = []
   const add = (at: number): void => addPage(changed, at)
@@ -163,7 +170,7 @@ export function changedRuns(image: Pick<MemoryImage, 'runs'>, heap: Uint8Array):
     eachOther(0, end - begin, sameIn(heap.subarray(begin, end), bytes), (at) => add(begin + at))
     zero = end
   }
-  eachOther(zero, heap.length, isZero, add)
+  eachOther(zero, used, isZero, add)
   return changed
 }
 
@@ -183,10 +190,6 @@ function addPage(runs: Pages[], at: number): void {
   const last = runs.at(-1)
   if (last?.end === at) last.end += PAGE
   else runs.push({ begin: at, end: at + PAGE })
-}
-
-function clear(heap: Uint8Array, from: number, to: number): void {
-  eachOther(from, to, zeroIn(heap), (at) => heap.fill(0, at, at + PAGE))
 }
 
 /** Whether the bytes between two offsets are unchanged. */

@@ -1,5 +1,6 @@
 import type { Instance } from './instance.ts'
 import { changedPages, sharedPages, writeMemory, type MemoryImage } from './memory-image.ts'
+import { findEndOfUsed } from './used-memory.ts'
 
 /**
  * The memory of an interpreter at one moment: the snapshot from which it was restored, and the pages that had changed.
@@ -12,13 +13,14 @@ export class SavedMemory {
   readonly #size: number
 
   /** `earlier`: the previous one of several saved memories that share equal pages; null for the first. */
-  constructor({ module }: Instance, image: MemoryImage | null, earlier?: SavedMemory | null) {
-    const heap = module.HEAPU8
+  constructor(instance: Instance, image: MemoryImage | null, earlier?: SavedMemory | null) {
+    const heap = instance.module.HEAPU8
+    const used = findEndOfUsed(instance)
     this.#image = image
     if (earlier !== undefined) {
       const before = earlier && earlier.#changed
-      this.#changed = sharedPages(image, heap, before instanceof Map ? before : new Map())
-    } else this.#changed = image ? changedPages(image, heap) : [[0, heap.slice()]]
+      this.#changed = sharedPages(image, heap, before instanceof Map ? before : new Map(), used)
+    } else this.#changed = image ? changedPages(image, heap, used) : [[0, heap.slice()]]
     this.#size = heap.length
   }
 
@@ -35,11 +37,12 @@ export class SavedMemory {
    * Restores the memory and zeroes any part that has grown since. Pages that were never used still take no memory of
    * the system.
    */
-  putBack({ module }: Instance): void {
+  putBack(instance: Instance): void {
+    const { module } = instance
     // A process that has ended is restored in another interpreter, whose memory may be smaller.
     if (this.#size > module.HEAPU8.length) module.growMemory(this.#size)
     const heap = module.HEAPU8
-    if (this.#image) writeMemory(this.#image, heap)
+    if (this.#image) writeMemory(this.#image, heap, findEndOfUsed(instance))
     for (const [offset, bytes] of this.#changed) heap.set(bytes, offset)
     if (!this.#image) heap.fill(0, this.#size)
   }

@@ -11,6 +11,7 @@ import {
 import { growProxyTable, proxyTableLength } from './js-proxy-table.ts'
 import type { PacksState } from './packs.ts'
 import { DATABASE_MODULES } from './preloaded.ts'
+import { findEndOfUsed } from './used-memory.ts'
 
 /**
  * A larger initial memory for programs (preloaded.ts), stored as pages that replace some of the first one. It is the
@@ -62,7 +63,7 @@ const ROOM = 24 * 1024 * 1024
 
 /** An interpreter whose memory grows cannot be reset, so a usual service has to fit into what it starts with. */
 function leaveRoom({ module }: Instance, step = 2 ** 20): void {
-  const end = (module['_sbrk'] as (bytes: number) => number)(0)
+  const end = module._sbrk(0)
   if (end + ROOM > module.HEAPU8.length) module.growMemory(Math.ceil((end + ROOM) / step) * step)
 }
 
@@ -73,7 +74,11 @@ const SIZE_STEP = 32 * 2 ** 20
 export function captureExtension(instance: Instance, base: MemoryImage): SnapshotExtension {
   leaveRoom(instance, SIZE_STEP)
   const heap = instance.module.HEAPU8
-  const runs = changedPages(base, heap).map(([begin, bytes]) => ({ begin, end: begin + bytes.length, bytes }))
+  const runs = changedPages(base, heap, findEndOfUsed(instance)).map(([begin, bytes]) => ({
+    begin,
+    end: begin + bytes.length,
+    bytes,
+  }))
   return {
     image: overlayImage(base, { ...base, size: heap.length, runs }),
     references: proxyTableLength(instance.module),
@@ -94,10 +99,11 @@ export function readExtension(packed: Uint8Array, base: number, first: MemoryIma
   return { image: overlayImage(first, over), references: head[REFERENCES]! }
 }
 
-export function applyExtension({ module }: Instance, { image, references }: SnapshotExtension): void {
+export function applyExtension(instance: Instance, { image, references }: SnapshotExtension): void {
+  const { module } = instance
   growProxyTable(module, references)
   if (image.size > module.HEAPU8.length) module.growMemory(image.size)
-  writeMemory(image, module.HEAPU8)
+  writeMemory(image, module.HEAPU8, findEndOfUsed(instance))
 }
 
 /** A fingerprint of the changes in an interpreter since it was restored. Equal fingerprints mean equal memory. */

@@ -11,7 +11,7 @@ import type { PythonStack, StackPart } from './python-stack.ts'
 import { toMachineFailure } from '../contract/machine-failure.ts'
 
 /** The parts of Pyodide's module for stack switching (JSPI), as of version 314.0.7. */
-interface StackModule {
+interface StackModule extends Pick<EmscriptenModule, '_sbrk'> {
   jspiSupported: boolean
   enterTask(): void
   promisingApply(
@@ -24,7 +24,6 @@ interface StackModule {
   ): Promise<unknown>
   PyProxy_getPtr(proxy: unknown): number
   _malloc(size: number): number
-  _sbrk(increment: number): number
   StackState: new () => { stop: number; restore(): number }
 }
 

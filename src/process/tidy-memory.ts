@@ -8,18 +8,18 @@ export function tidyMemory(instance: Instance): void {
   sortFrozen(instance)
 }
 
-/** C's own allocator. sbrk moves the end of its memory. */
+/** C's own allocator. */
 interface Allocator {
   _malloc(size: number): number
   _free(address: number): void
-  _sbrk(bytes: number): number
 }
 
 const MAX_BLOCK_BYTES = 8 * 1024 * 1024
 
 /** Zeroes freed memory, which still has its old content: allocates all of it and frees it again. */
 function clearFreeMemory({ module, heap }: Instance): void {
-  const { _malloc: allocate, _free: free, _sbrk: moveEnd } = module as unknown as Allocator
+  const { _malloc: allocate, _free: free } = module as unknown as Allocator
+  const moveEnd = (bytes: number): number => module._sbrk(bytes)
   const { limit } = heap
   const beyond = module.HEAPU8.length - moveEnd(0)
   // Reserves the memory after the used part, so that the allocator cannot extend into it.

@@ -3,8 +3,10 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
 import type { ProcessSpec } from '../../src/contract/process.ts'
+import { sha256 } from '../../src/node/system/files.ts'
 import { PyodideProcess } from '../../src/process/pyodide-process.ts'
 import { fingerprint } from '../../src/process/snapshot-extension.ts'
+import { findEndOfUsed } from '../../src/process/used-memory.ts'
 import { factory, LIMITS, platform, pool, python } from './sandbox.ts'
 
 it('[P5] a start takes an interpreter that needs no reset, and the used one is reset ahead of the next start', async () => {
@@ -19,6 +21,19 @@ it('[P5] a start takes an interpreter that needs no reset, and the used one is r
   expect([pool.resetOne(), pool.resetOne()]).toEqual([true, false])
   expect(fingerprint(used.instance, pool.snapshot!)).toBe(clean)
   expect((await pool.take()) === used).toBe(true)
+})
+
+it('[P5] a reset reaches all that a program has written, also in memory that it has freed', async () => {
+  const machine = await pool.take()
+  const { module, py } = machine.instance
+  const clean = sha256(module.HEAPU8)
+  const end = findEndOfUsed(machine.instance)
+  py.runPython("secrets = [b'secret' * 100_000 for _ in range(10)]; del secrets")
+  expect(findEndOfUsed(machine.instance)).toBeGreaterThan(end)
+  expect(findEndOfUsed(machine.instance)).toBeLessThan(module.HEAPU8.length)
+  pool.give(machine)
+  while (pool.resetOne());
+  expect(sha256(module.HEAPU8)).toBe(clean)
 })
 
 const LOOK = `

@@ -15,12 +15,13 @@ const IMAGE: MemoryImage = {
 function fresh(pages: number): { instance: Instance; heap(): Uint8Array } {
   const module = {
     HEAPU8: new Uint8Array(pages * PAGE),
+    _sbrk: () => module.HEAPU8.length,
     growMemory(size: number) {
       module.HEAPU8 = new Uint8Array(size)
     },
   }
   module.HEAPU8.fill(7, PAGE, 3 * PAGE)
-  return { instance: { module } as unknown as Instance, heap: () => module.HEAPU8 }
+  return { instance: { module, linker: { libraries: [] } } as unknown as Instance, heap: () => module.HEAPU8 }
 }
 
 /** Writes a byte into each of these pages. */
