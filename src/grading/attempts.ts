@@ -39,6 +39,7 @@ export interface Attempt extends Timing {
 
 export interface GradingRules {
   catalogue: Catalogue
+  /** Only those that somebody has submitted. */
   lessons: ReadonlyMap<string, GradedLesson>
   withheld: Withheld
   decisions: Decisions

@@ -1,12 +1,19 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { SourceProblem } from '../contract/lab.ts'
-import type { LoadedLesson } from '../contract/lesson.ts'
+import type { Lesson, LoadedLesson } from '../contract/lesson.ts'
 import { selectTextFiles, type Files } from '../contract/files.ts'
 import { PACKAGE_LOCK } from '../contract/packages.ts'
-import { lessonsFolder } from '../course/lesson/course.ts'
+import { lessonsFolder, readCourse } from '../course/lesson/course.ts'
 import { substituteDrawnValues } from '../course/lesson/draw-variants.ts'
-import { loadLessons, loadWorld, readFiles } from '../course/lesson/load.ts'
+import {
+  loadBareLessons,
+  loadLesson,
+  loadLessons,
+  loadWorld,
+  readFiles,
+  type LessonOnDisk,
+} from '../course/lesson/load.ts'
 import { isSitting } from '../course/sitting/plan.ts'
 import { loadSittingEditions } from './editions/course.ts'
 import { UsageError } from '../contract/usage-error.ts'
@@ -31,6 +38,40 @@ export interface GradedLessons {
   with(withheld: Withheld): Promise<Map<string, GradedLesson>>
 }
 
+/** What it takes to tell which lesson a submission is for. */
+interface CourseOutline {
+  title: string
+  folder: string
+  lessons: Lesson[]
+  /** Loads the rest of these lessons. */
+  load(ids: readonly string[]): Promise<GradedLessons>
+}
+
+const USAGE = '--course COURSE'
+
+/** Like `loadGradedLessons` in two stages. Most of a course's loading time goes on lessons that nobody has submitted. */
+export async function loadCourseOutline(course: string, only: string | undefined): Promise<CourseOutline> {
+  const loaded = only === undefined ? await loadBareCourse(openCourse(course).folder) : [await loadNamed(only, course)]
+  refuseUnusable(loaded, course, USAGE)
+  const loadWhole = async (one: LessonOnDisk): Promise<LessonOnDisk> =>
+    only === undefined ? loadLesson(one.folder, one.chosenBy) : one
+  const place = describeCourse(loaded)
+  return {
+    ...place,
+    lessons: loaded.map(({ lesson }) => lesson),
+    async load(ids) {
+      const whole = await Promise.all(loaded.filter(({ lesson }) => ids.includes(lesson.id)).map(loadWhole))
+      refuseBroken(whole)
+      return { ...place, ...(await prepareLessons(whole)) }
+    },
+  }
+}
+
+export function loadBareCourse(folder: string): Promise<LessonOnDisk[]> {
+  const course = readCourse(folder)
+  return loadBareLessons(course, course.lessons)
+}
+
 /**
  * Loads the lessons to grade: all of a course, or one. Checks the withheld parts against the lessons' names, then adds
  * them. `usage`: how the command is given a course.
@@ -38,14 +79,31 @@ export interface GradedLessons {
 export async function loadGradedLessons(
   course: string,
   only: string | undefined,
-  usage = '--course COURSE',
+  usage = USAGE,
 ): Promise<GradedLessons> {
   const loaded = only === undefined ? await loadLessons(openCourse(course).folder) : [await loadNamed(only, course)]
+  refuseUnusable(loaded, course, usage)
+  return { ...describeCourse(loaded), ...(await prepareLessons(loaded)) }
+}
+
+function refuseUnusable(loaded: LessonOnDisk[], course: string, usage: string): void {
   if (loaded.length === 0)
     throw new UsageError(`${course} holds no lessons. Give the folder that has lessons/ in it: ${usage}.`)
-  const folderOf = (id: string): string => loaded.find(({ lesson }) => lesson.id === id)!.folder
+  refuseBroken(loaded)
+}
+
+function refuseBroken(loaded: LessonOnDisk[]): void {
   for (const { lesson, folder, fatal } of loaded)
     if (fatal.length > 0) throw new UsageError(`the lesson ${lesson.id} is broken:`, prefixProblemPaths(folder, fatal))
+}
+
+const describeCourse = ([first]: LessonOnDisk[]): Pick<GradedLessons, 'title' | 'folder'> => ({
+  title: first!.lesson.course ?? '',
+  folder: first!.chosenBy ?? lessonsFolder(first!.folder),
+})
+
+async function prepareLessons(loaded: LessonOnDisk[]): Promise<Omit<GradedLessons, 'title' | 'folder'>> {
+  const folderOf = (id: string): string => loaded.find(({ lesson }) => lesson.id === id)!.folder
   const grader = [await faultlineVersion(), await readLock()]
   const graded = async (loaded: LoadedLesson, withheld: Withheld): Promise<[string, GradedLesson]> => {
     const { variants } = loaded
@@ -92,8 +150,6 @@ export async function loadGradedLessons(
     }
   }
   return {
-    title: loaded[0]!.lesson.course ?? '',
-    folder: loaded[0]!.chosenBy ?? lessonsFolder(loaded[0]!.folder),
     harmless: dedupeProblems(loaded.flatMap(({ folder, problems }) => prefixProblemPaths(folder, problems))),
     ids: loaded.map(({ lesson }) => lesson.id),
     with: async (withheld) => new Map(await Promise.all(loaded.map((one) => graded(one, withheld)))),

@@ -1,9 +1,8 @@
 import path from 'node:path'
 import type { Lesson } from '../contract/lesson.ts'
-import { loadLessons } from '../course/lesson/load.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { prepareAttempts, type Attempt, type GradingRules } from './attempts.ts'
-import { loadGradedLessons, warnOfCourseProblems } from './course.ts'
+import { loadBareCourse, loadCourseOutline, warnOfCourseProblems } from './course.ts'
 import { Decisions } from './instructor-decisions.ts'
 import { Catalogue } from './intake/catalogue.ts'
 import { readSubmissions } from './intake/submissions.ts'
@@ -34,6 +33,8 @@ export interface Class {
   title: string
   /** The course's lessons/. */
   course: string
+  /** The lessons that could have been submitted. `rules` has those that were. */
+  offered: Lesson[]
   learners: Learner[]
   attempts: Attempt[]
   rules: GradingRules
@@ -49,15 +50,14 @@ export interface Class {
  */
 export async function readClass(place: string, inputs: ClassInputs, scratch: string): Promise<Class> {
   const { gradebook, rosters, timetables } = await readTables(inputs)
-  const course = await loadGradedLessons(inputs.course, inputs.lesson)
-  warnOfCourseProblems(course)
+  const course = await loadCourseOutline(inputs.course, inputs.lesson)
+  const given = course.lessons
+  const givenIds = given.map(({ id }) => id)
   const beside = inputs.lesson === undefined ? [] : await lessonsBeside(course.folder)
-  const others = beside.filter(({ id }) => !course.ids.includes(id))
-  const ids = [...course.ids, ...others.map(({ id }) => id)]
+  const others = beside.filter(({ id }) => !givenIds.includes(id))
+  const ids = [...givenIds, ...others.map(({ id }) => id)]
   const withheld = inputs.withheld === undefined ? NOTHING_WITHHELD : await readWithheld(inputs.withheld, ids)
-  const lessons = await course.with(withheld)
 
-  const given = [...lessons.values()].map(({ lesson }) => lesson)
   const catalogue = new Catalogue(given, others, (id) => withheld.policy(id).column)
   const projectFolders = new Set(
     given.flatMap(({ start }) =>
@@ -82,11 +82,13 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
 
   const roster = new Roster(rosters)
   const learners = new Learners(submissions, roster)
-  const decisions = new Decisions(submittedLessons(learners.all, course.ids), withheld, learners)
-  const deadline = course.ids.map((id) => withheld.policy(id).due?.at).find((at) => at !== undefined)
+  const submitted = await course.load(submittedLessons(learners.all, givenIds))
+  warnOfCourseProblems(submitted)
+  const decisions = new Decisions(submitted.ids, withheld, learners)
+  const deadline = givenIds.map((id) => withheld.policy(id).due?.at).find((at) => at !== undefined)
   const times = new SubmissionTimes(timetables, learners, catalogue.names, deadline)
   const rules: GradingRules = {
-    lessons,
+    lessons: await submitted.with(withheld),
     catalogue,
     withheld,
     decisions,
@@ -100,6 +102,7 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
   return {
     title: course.title,
     course: course.folder,
+    offered: given,
     learners: learners.all,
     attempts,
     rules,
@@ -147,5 +150,5 @@ async function readTables({
 /** All lessons of the course that a lesson belongs to. They are not graded, so their problems do not matter. */
 async function lessonsBeside(folder: string): Promise<Lesson[]> {
   const isCourse = path.basename(path.resolve(folder)) === 'lessons'
-  return isCourse ? (await loadLessons(folder)).map((loaded) => loaded.lesson) : []
+  return isCourse ? (await loadBareCourse(folder)).map((loaded) => loaded.lesson) : []
 }

@@ -28,15 +28,21 @@ export function computeStandings(
   rules: GradingRules,
   solutions: readonly Pick<Attempt, 'lesson' | 'key'>[] = [],
 ): Outcomes {
-  const lessons = submittedLessons(learners, [...rules.lessons.keys()]).map((id) => {
-    const { title, points } = rules.lessons.get(id)!.lesson
-    // [GR8] Withheld checks add to a lesson's points.
-    const maxima = [...solutions, ...attempts]
-      .filter(({ lesson }) => lesson === id)
-      .map(({ key }) => grades.get(key)!)
-      .filter(({ checks }) => checks.length > 0)
-    return { id, title, pointsMax: maxima.reduce((most, { pointsMax }) => Math.max(most, pointsMax), 0) || points }
-  })
+  const lessons = [...rules.lessons].map(
+    ([
+      id,
+      {
+        lesson: { title, points },
+      },
+    ]) => {
+      // [GR8] Withheld checks add to a lesson's points.
+      const maxima = [...solutions, ...attempts]
+        .filter(({ lesson }) => lesson === id)
+        .map(({ key }) => grades.get(key)!)
+        .filter(({ checks }) => checks.length > 0)
+      return { id, title, pointsMax: maxima.reduce((most, { pointsMax }) => Math.max(most, pointsMax), 0) || points }
+    },
+  )
   const outcomes: Outcomes = { lessons, standings: [], ungraded: [], missing: [], excused: [] }
   const byLearner = Map.groupBy(attempts, ({ learner }) => learner)
   for (const learner of learners) {

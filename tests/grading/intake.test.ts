@@ -8,7 +8,7 @@ import { parseUploadName } from '../../src/grading/intake/owner-from-file-name.t
 import { matchFilesToLesson } from '../../src/grading/intake/match-files-to-lesson.ts'
 import { filesToEdit, createLessonRecogniser } from '../../src/grading/intake/recognise-lesson.ts'
 import { computeStandings } from '../../src/grading/standings.ts'
-import { loadLessons } from '../../src/course/lesson/load.ts'
+import { loadLesson, loadLessons } from '../../src/course/lesson/load.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { classOf, HELLO } from './made-up.ts'
@@ -267,4 +267,30 @@ describe('[GR2] in the lessons of our course', async () => {
       }
     }
   })
+})
+
+it('loads all of a lesson only if somebody has submitted it', async () => {
+  const broken = "throw new Error('not for this class')"
+  const goodbye = 'lessons/01-part/02-goodbye'
+  const submitted = under('class/Ada/01-hello/', projectOf(MAIN))
+  const mutant = under(`${HELLO}/mutants/no-body/`, {
+    'mutant.yaml': 'fails: [test_body]\nhint: world\n',
+    'greeter/main.py': mainOf('01-hello', 'status'),
+  })
+  const { offered, rules } = await classOf({ ...submitted, ...mutant, [`${goodbye}/world.ts`]: broken })
+  expect(offered.map(({ id }) => id)).toEqual(['01-part/01-hello', '01-part/02-goodbye'])
+  expect([...rules.lessons].map(([id, { mistakes }]) => [id, mistakes.length])).toEqual([['01-part/01-hello', 1]])
+  await expect(classOf({ ...submitted, [`${HELLO}/world.ts`]: broken })).rejects.toThrow('not for this class')
+})
+
+it('gives a chosen lesson its own template, even if the course has one of that name', async () => {
+  const id = '01-rest-apis/01-first-endpoint'
+  const { lesson } = await loadLesson(path.join(ROOT, 'lessons', id))
+  const { offered } = await classOf({
+    'lessons/course.yaml':
+      'title: Mixed\nparts:\n  - part: 01-part\n    lessons: [01-hello, faultline/first-endpoint]\n',
+    'sandbox-templates/fastapi-service/compose.yaml': 'services: {}\n',
+    ...under('class/Ada/01-hello/', projectOf(MAIN)),
+  })
+  expect(offered.find((one) => one.id === id)?.start).toEqual(lesson.start)
 })

@@ -61,7 +61,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   const gradebooks = gradebook && filled ? await gradebookFiles(gradebook, filled.rows) : {}
   const unmatched = filled?.unmatched ?? []
   const { course } = group
-  const [edition] = listCourseEditions([...rules.lessons.values()].map(({ lesson }) => lesson))
+  const [edition] = listCourseEditions(group.offered)
   const results: Results = {
     ...outcomes,
     course: { title: group.title, version: await courseVersion(course) },
@@ -140,11 +140,11 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
 }
 
 function fillGradebook(
-  { gradebook, rules, learners }: Class,
+  { gradebook, rules, learners, offered }: Class,
   outcomes: Pick<Results, 'lessons' | 'standings' | 'excused'>,
   { column, outOf }: GradeCommand,
 ): FilledGradebook | undefined {
-  const titles = Map.groupBy(rules.lessons.values(), ({ lesson }) => lesson.title)
+  const titles = Map.groupBy(offered, ({ title }) => title)
   const assignments = outcomes.lessons.map(({ id, title, pointsMax }) => {
     const policy = rules.withheld.policy(id)
     return {

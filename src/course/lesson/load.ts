@@ -57,10 +57,18 @@ export async function loadLesson(dir: string, chosenBy?: string): Promise<Lesson
  */
 export async function loadBareLessons(course: Course, places: readonly CourseLesson[]): Promise<LessonOnDisk[]> {
   const loaded: LessonOnDisk[] = []
-  const templates = await readTemplates([BUILT_IN, join(course.folder, '..')])
-  for (const place of places) loaded.push(await load(place, course, { read: readBareFiles, templates }))
+  const byRoot = new Map<string, Record<string, Files>>()
+  for (const place of places) {
+    const root = findTemplateRoot(place, course)
+    if (!byRoot.has(root)) byRoot.set(root, await readTemplates([BUILT_IN, root]))
+    loaded.push(await load(place, course, { read: readBareFiles, templates: byRoot.get(root)! }))
+  }
   return loaded
 }
+
+/** A course's template must not change a built-in lesson that uses one of the same name. */
+const findTemplateRoot = ({ folder, isBuiltIn }: CourseLesson, course: Course): string =>
+  isBuiltIn ? join(folder, '..', '..', '..') : join(course.folder, '..')
 
 async function readBareFiles(folder: string, problems: SourceProblem[]): Promise<Files> {
   const files = await readFiles(folder, problems, ['steps', 'mutants', 'reviews'])
@@ -87,10 +95,7 @@ async function load(
     order,
     title,
     part,
-    // A course's template must not change a built-in lesson that uses one of the same name.
-    templates:
-      templates ??
-      (await readTemplates([BUILT_IN, isBuiltIn ? join(folder, '..', '..', '..') : join(course.folder, '..')])),
+    templates: templates ?? (await readTemplates([BUILT_IN, findTemplateRoot(place, course)])),
     ...collectLinkTargets(course, id, isBuiltIn),
     unlinked,
     continued: await earlierMilestones(folder, files, course, (other) => read(other, []), unreadable),
