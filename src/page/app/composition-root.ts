@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla'
 import { audience, cards as ofSite, loadLesson as inSite, summary, title, versions, worlds } from 'virtual:lessons'
 import lessonsWithPackages from 'virtual:lessons-with-packages'
-import type { FileContent, Files } from '../../contract/files.ts'
+import { computeFileEdits, type FileContent, type Files } from '../../contract/files.ts'
 import { PACKAGE_LIST, type Lab } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { RunLink } from '../../contract/link.ts'
@@ -87,9 +87,18 @@ const loadTexts = async () => (await import('virtual:lesson-search')).default
  */
 async function readLab(files: Files, use: PackUse): Promise<LabReading> {
   const built = findBuiltLab(files)
-  const reading = built ? { lab: built, problems: [] } : await readFiles(files)
+  const reading = built ? { lab: built, problems: [] } : await readFilesOnce(files)
   if (!reading.lab || listsIn(files).every((list) => fulfilled.has(list))) return reading
   return { ...reading, lab: await (await import('./packages.ts')).withPackages(files, reading.lab, use) }
+}
+
+let lastRead: { files: Files; reading: LabReading } | undefined
+
+/** An edit and the Check after it ask for the same files. */
+async function readFilesOnce(files: Files): Promise<LabReading> {
+  if (!lastRead || Object.keys(computeFileEdits(lastRead.files, files)).length > 0)
+    lastRead = { files: { ...files }, reading: await readFiles(files) }
+  return lastRead.reading
 }
 
 /** Only a project with manifests loads their reader. */

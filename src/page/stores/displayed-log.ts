@@ -32,6 +32,8 @@ const WHILE_SKIPPING = 3000
  * unattended run, so that none of them has to wait.
  */
 const WHILE_UNATTENDED = 900
+/** The same while the learner waits for checks, which need the processor more than the panels do. */
+const WHILE_CHECKING = 250
 /**
  * The most that one frame passes on, in characters of output: some thousands of lines, which the panels process in a
  * few ms. A long log comes in many pieces (SPEC L2), so it is spread over several frames and delays none.
@@ -49,6 +51,7 @@ type RunLog = Pick<RunState, 'events' | 'clock'>
 export function createDisplayedLog(
   run: StoreApi<RunState>,
   frames: Frames,
+  isChecking = (): boolean => false,
 ): { store: StoreApi<DisplayedLog>; connect(): () => void } {
   let source: readonly LabEvent[] = []
   let taken: LabEvent[] = []
@@ -90,7 +93,8 @@ export function createDisplayedLog(
     // No frame is needed to end this wait: a lab that skips ahead keeps sending news.
     if (isSkipping(run.getState()) && frames.now() < drawnAt + WHILE_SKIPPING) return
     if (events === source && events.length === taken.length && clock.now === store.getState().now) return
-    const wait = isUnattended ? drawnAt + WHILE_UNATTENDED - frames.now() : 0
+    const pause = isUnattended ? WHILE_UNATTENDED : isChecking() ? WHILE_CHECKING : 0
+    const wait = drawnAt + pause - frames.now()
     if (wait <= 0) return schedule()
     cancelWait ??= frames.after(wait, () => {
       cancelWait = null

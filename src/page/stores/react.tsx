@@ -46,7 +46,10 @@ export function AppStoresProvider({ stores, children }: { stores: AppStores; chi
 }
 
 export function LessonStoresProvider({ stores, children }: { stores: LessonStores; children: ReactNode }) {
-  const displayed = useMemo(() => createDisplayedLog(stores.run, pageFrames), [stores])
+  const displayed = useMemo(
+    () => createDisplayedLog(stores.run, pageFrames, () => stores.checks.getState().status === 'running'),
+    [stores],
+  )
   useEffect(() => displayed.connect(), [displayed])
   return (
     <LessonContext value={stores}>

@@ -37,14 +37,14 @@ function page(cost: number) {
   return frames
 }
 
-function watched(cost: number) {
+function watched(cost: number, isChecking?: () => boolean) {
   const events: LabEvent[] = []
   const run = createStore<RunState>()(
     () =>
       ({ events, version: 0, clock: { now: 0, steps: 0, pace: { mode: 'max' }, idle: false } }) as unknown as RunState,
   )
   const frames = page(cost)
-  const pulse = createDisplayedLog(run, frames)
+  const pulse = createDisplayedLog(run, frames, isChecking)
   const disconnect = pulse.connect()
   let beats = 0
   pulse.store.subscribe(() => {
@@ -107,6 +107,22 @@ it('an event that is longer than a piece is one by itself; another run starts an
   frames.frame()
   expect(pulse.store.getState().events).toEqual([])
   expect(before).toHaveLength(1)
+})
+
+it('draws four times a second while the learner waits for checks, and every frame again afterwards', () => {
+  let isChecking = true
+  const { frames, batch, beats } = watched(0, () => isChecking)
+  const countBeatsInASecond = () => {
+    const before = beats()
+    for (let i = 0; i < 62; i++) {
+      batch()
+      frames.frame()
+    }
+    return beats() - before
+  }
+  expect(countBeatsInASecond()).toBe(4)
+  isChecking = false
+  expect(countBeatsInASecond()).toBe(62)
 })
 
 it('says nothing more once nobody looks', () => {

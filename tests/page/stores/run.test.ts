@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
+import type { CheckListener } from '../../../src/contract/runtime.ts'
 import { createStores, isStarting } from '../../../src/page/stores/index.ts'
 import { servicesTouchedBy } from '../../../src/page/stores/run/affected-services.ts'
-import { fakeRuntime, type FakeOptions } from '../ui/fake-runtime.ts'
+import { checkResult, fakeRuntime, type FakeOptions } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lab, lesson, settle } from './fakes.ts'
 
 const open = async (options: FakeOptions = {}) => {
@@ -223,6 +224,24 @@ describe('an edit while the lab runs', () => {
     expect(runtime.last().commands).toEqual([
       { type: 'restart', process: 'orders', files: { 'orders/main.py': 'second' } },
     ])
+  })
+
+  it('waits for the first result of a Check, which needs the processor', async () => {
+    const asked = Promise.withResolvers<CheckListener>()
+    const { state, runtime, files, timers, checks } = await open({
+      check: (_request, listener) => (asked.resolve(listener), new Promise(() => {})),
+    })
+    await state().start()
+    files.edit('orders/main.py', 'mine')
+    void checks.getState().run()
+    const listener = await asked.promise
+    timers.pass(RELOAD)
+    await settle()
+    expect(runtime.last().commands).toEqual([])
+    listener.result(checkResult('first', 'passed'))
+    timers.pass(RELOAD)
+    await settle()
+    expect(runtime.last().commands).toMatchObject([{ type: 'restart', process: 'orders' }])
   })
 
   it('tells of deleted and new files', async () => {

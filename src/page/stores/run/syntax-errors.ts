@@ -26,8 +26,8 @@ for path in sys.argv[1:]:
         pass
 `
 
-/** Folders for the two versions of the files. */
-const [NOW, BEFORE] = ['now/', 'before/']
+/** Endings for the two versions of a file. With `.py`, the sandbox would first load the libraries that they import. */
+const [NOW, BEFORE] = ['.now', '.before']
 
 /**
  * Returns the edited files that no longer parse because of the edit, according to the lab's own interpreter. Leaves out
@@ -44,8 +44,8 @@ export async function findSyntaxErrors(
   if (edited.length === 0) return []
   const files: Files = {}
   for (const [path, file] of edited) {
-    files[NOW + path] = file
-    if (running[path] !== undefined) files[BEFORE + path] = running[path]
+    files[path + NOW] = file
+    if (running[path] !== undefined) files[path + BEFORE] = running[path]
   }
   let printed = ''
   try {
@@ -73,7 +73,7 @@ export async function findSyntaxErrors(
       }),
   )
   return edited.flatMap(([path]) => {
-    const now = found.get(NOW + path)
-    return now === undefined || found.has(BEFORE + path) ? [] : [{ path, ...now }]
+    const now = found.get(path + NOW)
+    return now === undefined || found.has(path + BEFORE) ? [] : [{ path, ...now }]
   })
 }
