@@ -32,6 +32,7 @@ export async function measureWaits(tab: BareTab, id: string, pauseMs: number): P
   const labStart = (performance.now() - begun) / 1000
   const stepId = await tab.evaluate(chooseStep)
   const checkAfterEdit = async (step: string | null, pause = 0): Promise<Times> => {
+    if (step !== null) await tab.evaluate(makeCurrent, step)
     await tab.evaluate(focusEditor, edited)
     await typeLine(tab, edited)
     await sleep(pause)
@@ -63,6 +64,15 @@ function chooseStep(): string | null {
     [...step.querySelectorAll('button')].some((button) => button.textContent.trim() === 'Check this step'),
   )
   return steps[Math.floor((steps.length - 1) / 2)]?.dataset['step'] ?? null
+}
+
+/** Ticks the earlier steps, and no others. */
+function makeCurrent(step: string): void {
+  const { lesson } = bench.stores()!
+  const ids = lesson.steps!.map(({ id }) => id)
+  const nothing = { lessonId: lesson.id, passed: [], total: 0, points: 0, pointsMax: 0 }
+  const steps = ids.slice(0, ids.indexOf(step))
+  bench.app()!.progress.setState(({ byLesson }) => ({ byLesson: { ...byLesson, [lesson.id]: { ...nothing, steps } } }))
 }
 
 /** Seconds from the click to the first result, to the last one on the first seed, and to the end. */

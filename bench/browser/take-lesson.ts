@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { DIST } from '../../src/node/system/paths.ts'
-import type { LessonStores } from '../../src/page/stores/index.ts'
+import type { AppStores, LessonStores } from '../../src/page/stores/index.ts'
 import { serve } from '../../src/publish/site/serve.ts'
 import { BareTab } from './bare-tab.ts'
 import { processMemory, totalMemory, watchPeak } from './browser-memory.ts'
@@ -36,6 +36,7 @@ export interface Helpers {
   until<T>(found: () => T): Promise<NonNullable<T>>
   button(name: RegExp): HTMLButtonElement | undefined
   stores(): LessonStores | undefined
+  app(): AppStores | undefined
 }
 declare const bench: Helpers
 
@@ -92,7 +93,14 @@ export async function takeLesson(tab: BareTab, id: string, pace: Pace): Promise<
 function install(): void {
   interface Fiber {
     return: Fiber | null
-    memoizedProps: { stores?: LessonStores } | null
+    memoizedProps: { stores?: object } | null
+  }
+  // The page exposes nothing for benchmarks, so the stores are found among the props of a button's React ancestors.
+  const findStores = (member: string): object | undefined => {
+    const controls = document.querySelector('[role=group][aria-label=Lab]') ?? {}
+    let fiber = Object.entries(controls).find(([key]) => key.startsWith('__reactFiber'))?.[1] as Fiber | null
+    while (fiber && !(member in (fiber.memoizedProps?.stores ?? {}))) fiber = fiber.return
+    return fiber?.memoizedProps?.stores
   }
   const helpers: Helpers = {
     async until(found) {
@@ -108,13 +116,8 @@ function install(): void {
       [...document.querySelectorAll('button')].find(
         (one) => name.test(one.textContent.trim()) && !one.disabled && one.checkVisibility(),
       ),
-    // The page exposes nothing for benchmarks, so the stores are found among the props of a button's React ancestors.
-    stores() {
-      const controls = document.querySelector('[role=group][aria-label=Lab]') ?? {}
-      let fiber = Object.entries(controls).find(([key]) => key.startsWith('__reactFiber'))?.[1] as Fiber | null
-      while (fiber && fiber.memoizedProps?.stores?.run === undefined) fiber = fiber.return
-      return fiber?.memoizedProps?.stores
-    },
+    stores: () => findStores('run') as LessonStores | undefined,
+    app: () => findStores('progress') as AppStores | undefined,
   }
   performance.setResourceTimingBufferSize(10_000)
   Object.assign(globalThis, { bench: helpers })
