@@ -357,3 +357,9 @@ export interface ProcessFactory {
   /** The runtime of models, for the servers that serve them. */
   inference?: Inference
 }
+
+export const isMeasurable = (image: unknown): image is MeasurableCheckpoint =>
+  typeof image === 'object' && image !== null && 'parts' in image
+
+/** The files that decide what a program imports, and with which variables. */
+export const CODE_FILE = /\.py$|\.env(\.\w+)?$/

@@ -1,6 +1,6 @@
 import { toFileBytes, type FileContent } from '../contract/files.ts'
 import { getServerSystem, type LabService } from '../contract/lab.ts'
-import type { ProcessOutput } from '../contract/process.ts'
+import { CODE_FILE, type ProcessOutput } from '../contract/process.ts'
 import { enqueueInput } from './inbox.ts'
 import { processAt, getProcessService, type Kernel } from './kernel.ts'
 import type { Volumes } from './state.ts'
@@ -47,7 +47,6 @@ export function sendVolumes(k: Kernel, p: number): void {
   }
 }
 
-const CODE = /\.py$|\.env(\.\w+)?$/
 const decoder = new TextDecoder()
 
 /** The code that a service gets from the workspace's mounted folders; undefined if there is none. */
@@ -57,7 +56,7 @@ export function readMountedCode(k: Kernel, { volumes = [] }: LabService): Record
     .flatMap((volume) =>
       Object.entries(k.state.volumes[volume.name] ?? {})
         .map(([inside, bytes]) => [pathIn(volume, inside), bytes] as const)
-        .filter(([path]) => CODE.test(path))
+        .filter(([path]) => CODE_FILE.test(path))
         .map(([path, bytes]) => [path, decoder.decode(bytes)] as const),
     )
   return code.length === 0 ? undefined : Object.fromEntries(code)

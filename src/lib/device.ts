@@ -4,6 +4,7 @@ export interface Device {
   /** In GB, rounded. Only in Chromium. */
   deviceMemory?: number
   userAgent: string
+  connection?: { saveData?: boolean }
 }
 
 /** The most memory (GB) of a device that gets the frugal settings. */
@@ -18,3 +19,6 @@ export const hasLittleMemory = ({ deviceMemory = 0, userAgent }: Device): boolea
 /** Whether this is a computer that does not report its memory. */
 export const isMemoryUnknown = ({ deviceMemory, userAgent }: Device): boolean =>
   deviceMemory === undefined && !PHONE.test(userAgent)
+
+/** Whether the user has asked the browser to save data. */
+export const isSavingData = (device: Device): boolean => device.connection?.saveData === true

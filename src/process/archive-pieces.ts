@@ -7,8 +7,10 @@ export interface Archive {
 }
 
 /** The archives that a site may split by package. */
-export const SPLIT_ARCHIVES = ['site.zip', 'stdlib.zip'] as const
+const SPLIT_ARCHIVES = ['site.zip', 'stdlib.zip'] as const
 export type SplitArchive = (typeof SPLIT_ARCHIVES)[number]
+
+export const isSplitArchive = (path: string): boolean => SPLIT_ARCHIVES.some((name) => name === path)
 
 /** Some ranges of an archive's bytes, one after the other. */
 export interface ArchivePiece extends SiteFile {

@@ -1,17 +1,15 @@
 import { outOfMemory, rethrowMachineFailure } from '../contract/machine-failure.ts'
-import type { ProcessSpec } from '../contract/process.ts'
+import { CODE_FILE, type ProcessSpec } from '../contract/process.ts'
 import { mayFork } from './fork/process-tree.ts'
 import type { Machine } from './machine.ts'
 import { makeImportImage, type ImportImage, type ImportRequest } from './make-import-image.ts'
 import type { MachinePool } from './pool.ts'
 import { chooseMemoryImage, type Preloaded } from './preloaded.ts'
-import { getTopLevelName, listOwnNames, listSources } from './program-sources.ts'
-import { findSlowImports, SLOW_LIBRARIES } from './slow-imports.ts'
+import { getTopLevelName, listSources } from './program-sources.ts'
+import { findSlowImports, listShadowingNames, SLOW_LIBRARIES } from './slow-imports.ts'
 
 /** Every container has these, and many libraries read them. */
 const USUAL_VARIABLES = ['HOME', 'LANG']
-/** The files in which a program may set a variable before it imports a library. */
-const MAY_SET_VARIABLES = /\.py$|\.env(\.\w+)?$/
 
 /**
  * [P36] Gives each program a machine on which its slow libraries are already imported (decision 24). An image is made
@@ -115,8 +113,6 @@ const sizeOf = ({ extension }: ImportImage): number => extension?.ownBytes ?? 0
 function buildImportRequest(spec: ProcessSpec): ImportRequest | null {
   const { older = [], pins, packages = {} } = spec
   if (older.length > 0 || pins || mayFork(spec)) return null
-  // This launcher sets variables for the libraries before it runs the program.
-  if (spec.argv.some((word) => word.endsWith('opentelemetry-instrument'))) return null
   const modules = findSlowImports(spec)
   if (modules.length === 0) return null
   const libraries = [...new Set(modules.map(getTopLevelName))].map((name) => SLOW_LIBRARIES[name]!)
@@ -135,7 +131,7 @@ const pickVariables = ({ env }: ProcessSpec, names: readonly string[]): Record<s
 
 /** Whether the program has a module of the same name as an imported one, or may set a variable that the imports read. */
 function mayInterfere(spec: ProcessSpec, { variables, modules }: ImportImage): boolean {
-  const own = listOwnNames(listSources(spec))
-  if (modules.some((name) => name !== 'alembic' && own.has(name))) return true
-  return listSources(spec, MAY_SET_VARIABLES).some(([, text]) => variables.some((name) => text.includes(name)))
+  const own = listShadowingNames(listSources(spec))
+  if (modules.some((name) => own.has(name))) return true
+  return listSources(spec, CODE_FILE).some(([, text]) => variables.some((name) => text.includes(name)))
 }

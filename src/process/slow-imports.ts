@@ -45,13 +45,21 @@ const IMPLIED: Readonly<Record<string, string[]>> = {
   'functions-framework': ['main'],
 }
 
+/** Commands that set variables for the libraries before they run the program, so nothing may be imported earlier. */
+const LAUNCHERS = ['opentelemetry-instrument']
+
+/** The program's own modules, which hide libraries of the same name. A folder called alembic holds only migrations. */
+export const listShadowingNames = (sources: readonly Source[]): Set<string> =>
+  new Set([...listOwnNames(sources)].filter((name) => name !== 'alembic'))
+
 /**
  * The modules of slow libraries that a program is certain to import when it starts: those named by unindented imports,
  * in the files that its command reaches. The result depends only on the spec, so a run is the same everywhere.
  */
 export function findSlowImports(spec: Pick<ProcessSpec, 'argv' | 'env' | 'files' | 'left' | 'mountedCode'>): string[] {
+  if (spec.argv.some((word) => LAUNCHERS.some((launcher) => word.endsWith(launcher)))) return []
   const sources = listSources(spec)
-  const own = listOwnNames(sources)
+  const own = listShadowingNames(sources)
   const imported = new Set(listEntryNames(spec))
   const read = new Set<Source>()
   // A set's iterator also visits what is added meanwhile.
@@ -62,9 +70,7 @@ export function findSlowImports(spec: Pick<ProcessSpec, 'argv' | 'env' | 'files'
     }
     for (const [prefix, module] of BRINGS) if (name.startsWith(prefix)) imported.add(module)
   }
-  // Alembic's folder of migrations is often called alembic, but it is not a package.
-  const isOwn = (name: string): boolean => name !== 'alembic' && own.has(name)
-  const isSlow = (name: string): boolean => Object.hasOwn(SLOW_LIBRARIES, name) && !isOwn(name)
+  const isSlow = (name: string): boolean => Object.hasOwn(SLOW_LIBRARIES, name) && !own.has(name)
   return [...imported].filter((module) => isSlow(getTopLevelName(module))).sort()
 }
 

@@ -1,4 +1,12 @@
-import type { Clock, Process, ProcessFactory, ProcessInput, ProcessSpec, StepResult } from '../contract/process.ts'
+import {
+  isMeasurable,
+  type Clock,
+  type Process,
+  type ProcessFactory,
+  type ProcessInput,
+  type ProcessSpec,
+  type StepResult,
+} from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
 import { historyKey, specKey, estimateStepBytes } from './history-key.ts'
 
@@ -38,8 +46,11 @@ interface Life {
   weight: number
 }
 
-/** The size of a checkpoint in bytes: the pages in which a started service differs from the snapshot. */
+/** The usual size in bytes of a checkpoint that another thread keeps. */
 const IMAGE = 8 * 1024 * 1024
+
+const sizeOf = (image: unknown): number =>
+  isMeasurable(image) ? [...image.parts()].reduce((sum, { byteLength }) => sum + byteLength, 0) : IMAGE
 
 const newMoment = (step: Moment['step']): Moment => ({ step, next: new Map(), image: null, wanted: false })
 
@@ -98,7 +109,7 @@ export class StepCache {
 
   addImage(life: Life, moment: Moment, image: unknown): void {
     moment.image = image
-    this.#makeRoom(life, IMAGE)
+    this.#makeRoom(life, sizeOf(image))
   }
 
   #lifeOf(key: string): Life {

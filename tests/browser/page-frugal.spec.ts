@@ -41,3 +41,18 @@ test('[K30] [K31] a small laptop has one sandbox, no Pyright during a check, and
   await expect(sandboxes(page)).toHaveCount(0, SLOW)
   await expect.poll(() => page.workers().length, SLOW).toBe(0)
 })
+
+test('[K31] a larger computer keeps the compiled interpreter for the next lesson, and no worker', async ({ page }) => {
+  test.slow()
+  await page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'deviceMemory', { get: () => 8 }))
+  await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
+  await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
+  await servicesReady(page, 'orders')
+  await page.evaluate(() => (location.hash = '#/progress'))
+  await expect(sandboxes(page)).toHaveCount(0, SLOW)
+  const kept = page.frameLocator('iframe[title="compiled interpreter"]').locator('html')
+  expect(
+    await kept.evaluate(() => (self as { compiled?: unknown[] }).compiled?.[0] instanceof WebAssembly.Module),
+  ).toBe(true)
+  await expect.poll(() => page.workers().length, SLOW).toBe(0)
+})

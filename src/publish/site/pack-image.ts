@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { SPLIT_ARCHIVES } from '../../process/archive-pieces.ts'
+import { isSplitArchive } from '../../process/archive-pieces.ts'
 import {
   MORE_FILE,
   LAZY_ARCHIVES,
@@ -61,8 +61,7 @@ export async function packImage(image: string, folder: string, packing: Packing)
     const part = findOptionalPart(file.path, leftOut)
     if (part) return { ...file, leftOut: part.name }
     // A platform limits the size of an upload, and an archive is smaller in one piece.
-    if (target === 'platform' || !(SPLIT_ARCHIVES as readonly string[]).includes(file.path))
-      return storeBytes(file, read(file))
+    if (target === 'platform' || !isSplitArchive(file.path)) return storeBytes(file, read(file))
     const pieces = splitArchive(file.path, read(file)).map(({ piece, bytes }) => storeBytes(piece, bytes))
     return { ...file, pieces: await Promise.all(pieces) }
   }
@@ -81,7 +80,7 @@ export async function packImage(image: string, folder: string, packing: Packing)
 
 /** Returns the files of the image that an engine needs to start: first those that it compiles, last the memory. */
 function firstFiles({ files, libs, snapshot }: ImageManifest): ImageFile[] {
-  const first = files.filter(({ path: name }) => ![...SPLIT_ARCHIVES, ...LAZY_ARCHIVES, MORE_FILE].includes(name))
+  const first = files.filter(({ path: name }) => !isSplitArchive(name) && ![...LAZY_ARCHIVES, MORE_FILE].includes(name))
   const compiled = [...first, ...libs].filter(({ path: name }) => /\.(wasm|so)$/.test(name))
   return [...new Set([...compiled, ...first, ...libs, ...(snapshot ? [snapshot] : [])])]
 }

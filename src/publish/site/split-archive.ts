@@ -1,10 +1,7 @@
 import { sha256 } from '../../node/system/files.ts'
 import type { ArchivePiece } from '../../process/archive-pieces.ts'
 
-/**
- * A piece has at least this many bytes in a row, which is more than Python reads ahead. So a program's buffers hold the
- * same, whichever pieces have arrived.
- */
+/** A piece has at least this many bytes in a row, which is more than Python reads ahead. */
 const MIN_RANGE = 160 * 1024
 
 /** What pytest reads when it runs and explains checks, besides every package's metadata. */

@@ -1,8 +1,8 @@
 import { isSameContent as isSameFile } from '../../contract/files.ts'
 import type { CheckRequest, Verdict } from '../../contract/grade.ts'
-import type { Lab } from '../../contract/lab.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { CheckListener, Preparation } from '../../contract/runtime.ts'
+import type { LabWithFiles } from '../lab-memory.ts'
 import { CheckQueue } from './check-queue.ts'
 import type { EnginePool } from './engine-pool.ts'
 import type { Engine, Job } from './engine.ts'
@@ -10,9 +10,9 @@ import type { Engine, Job } from './engine.ts'
 /** [G3] What a device's memory and cores allow. */
 export interface JudgeLimits {
   /** How many engines may share the checks of a lab, in addition to the first one, which runs the visible lab. */
-  judges: (lab: Lab) => number
-  /** Whether the first engine may have a judge too. If there are no others, it has one on request in any case. */
-  canLabEngineJudge?: (lab: Lab, isRunning: boolean) => boolean
+  judges: (lab: LabWithFiles) => number
+  /** Whether the first engine may have a judge too. It has one on request if there are no others or, by default, while none is open. */
+  canLabEngineJudge?: (lab: LabWithFiles, isRunning: boolean) => boolean
 }
 
 /** Runs a lesson's checks in several engines at once. */
@@ -49,11 +49,12 @@ export class ParallelChecks {
     const findJudges = async (): Promise<void> => {
       if (world && queue.judgeCount > 0) return
       const further = this.#listFurtherEngines(request, world)
-      // While no other engine is open, the lab's own is better than none.
-      const engines = further.length > 0 && this.#pool.isReady(1) ? further : [0, ...further]
-      const joining = engines.map((index) => this.#invite(queue, index, { isAwaited: true, world }))
-      await Promise.any(joining).catch((error: AggregateError) => {
-        throw error.errors[0]
+      const invite = (index: number): Promise<void> => this.#invite(queue, index, { isAwaited: true, world })
+      // While no other engine is open, the lab's own stands in if the device allows it.
+      const standsIn = further.length === 0 || (!this.#pool.isReady(1) && this.#canLabEngineJudge(request, true))
+      await Promise.any((standsIn ? [0, ...further] : further).map(invite)).catch((error: AggregateError) => {
+        if (standsIn) throw error.errors[0]
+        return invite(0)
       })
     }
     // The lab's engine helps only after the first result, which its start would delay on a computer with few cores.
@@ -72,17 +73,17 @@ export class ParallelChecks {
   /** A lab that starts in the first engine gets its thread and its memory back from a judge that nobody waits for. */
   makeRoomForRun(): void {
     const queue = this.#queue
-    if (queue && this.#limits.judges(queue.request.run.lab) === 0) queue.setIdleJudges(null)
+    if (queue && this.#limits.judges(queue.request.run) === 0) queue.setIdleJudges(null)
   }
 
   /** The handlers of an outside world may remember earlier requests, so they serve one judge at a time. */
   #listFurtherEngines({ run }: CheckRequest, world: OutsideWorld | undefined): number[] {
-    const length = Math.min(this.#limits.judges(run.lab), world ? 1 : Infinity)
+    const length = Math.min(this.#limits.judges(run), world ? 1 : Infinity)
     return Array.from({ length }, (_one, i) => i + 1)
   }
 
-  #canLabEngineJudge({ run }: CheckRequest): boolean {
-    return this.#limits.canLabEngineJudge?.(run.lab, this.#pool.hasLiveRun) ?? false
+  #canLabEngineJudge({ run }: CheckRequest, byDefault = false): boolean {
+    return this.#limits.canLabEngineJudge?.(run, this.#pool.hasLiveRun) ?? byDefault
   }
 
   #openQueue(request: CheckRequest): CheckQueue {
@@ -112,7 +113,7 @@ export class ParallelChecks {
   ): Promise<void> {
     const engine = await this.#pool.engine(index, isAwaited)
     if (!queue.needsJudge || this.#employers.get(engine)?.queue === queue || (world && queue.judgeCount > 0)) return
-    this.#join(queue, engine, world, index === 0 && this.#limits.judges(queue.request.run.lab) > 0)
+    this.#join(queue, engine, world, index === 0 && this.#limits.judges(queue.request.run) > 0)
   }
 
   #join(queue: CheckQueue, engine: Engine, world: OutsideWorld | undefined, isOnLoan: boolean): void {

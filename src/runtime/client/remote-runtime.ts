@@ -21,7 +21,7 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
   const pool = new EnginePool(open, options.onSnapshot)
   const parallel = judges === undefined ? null : new ParallelChecks(pool, { judges, canLabEngineJudge })
   /** A running lab has its engine to itself, if there can be another one. */
-  const engineFor = ({ lab }: RunRequest) => pool.engine(pool.hasLiveRun && judges?.(lab) ? 1 : 0)
+  const engineFor = (run: RunRequest) => pool.engine(pool.hasLiveRun && judges?.(run) ? 1 : 0)
   const lastId = { search: 0, exec: 0 }
 
   return {

@@ -1,5 +1,5 @@
 import type { TimedCommand } from '../../contract/commands.ts'
-import type { MeasurableCheckpoint } from '../../contract/process.ts'
+import { isMeasurable } from '../../contract/process.ts'
 import type { TravelTarget } from '../../contract/runtime.ts'
 import type { Checkpoint, World } from '../../kernel/index.ts'
 import { estimateSize } from './estimate-size.ts'
@@ -161,15 +161,12 @@ function keyOf(command: TimedCommand): string {
   return key
 }
 
-const isWeighed = (image: unknown): image is MeasurableCheckpoint =>
-  typeof image === 'object' && image !== null && 'parts' in image
-
 function* partsOf({ state, processes }: Checkpoint): Iterable<Uint8Array> {
-  for (const saved of processes) if (isWeighed(saved?.image)) yield* saved.image.parts()
+  for (const saved of processes) if (isMeasurable(saved?.image)) yield* saved.image.parts()
   for (const files of Object.values(state.volumes)) yield* Object.values(files)
 }
 
 function ownBytes({ state, processes }: Checkpoint): number {
-  const images = processes.map((saved) => (isWeighed(saved?.image) ? null : saved?.image))
+  const images = processes.map((saved) => (isMeasurable(saved?.image) ? null : saved?.image))
   return estimateSize([images, state.queue, state.conns, state.processes.map(({ left, disk }) => [left, disk])])
 }

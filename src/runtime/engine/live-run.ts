@@ -12,7 +12,6 @@ import { resume, type Parts } from './saved/resume.ts'
 import { Saver } from './saved/saver.ts'
 import { TimeTravel } from './time-travel.ts'
 import { DEFAULT_MEMORY_SETTINGS } from './memory-settings.ts'
-import type { Lab } from '../../contract/lab.ts'
 import { labMemory } from '../lab-memory.ts'
 
 /** Part of the summary of a run that was stopped because a check needed its memory. */
@@ -81,7 +80,6 @@ export class LiveRun {
   #lastTelling = -1
   #stopping = false
   #makesRoom = false
-  readonly #lab: Lab
   #events: LabEvent[] = []
   #clockSent = ''
   #clockSentAt = -Infinity
@@ -103,7 +101,6 @@ export class LiveRun {
     this.#request = request
     this.#host = host
     this.#realNow = realNow
-    this.#lab = request.lab
     this.#startedAt = realNow()
     this.#limit = request.limits.virtualTime
     this.#collects = request.forwardOnly === true
@@ -192,7 +189,7 @@ export class LiveRun {
 
   /** [K30] Stops the lab if it is too large to run beside a check, but never a sitting's. Returns whether it does. */
   makeRoom(mostMb: number): boolean {
-    this.#makesRoom = !this.#collects && labMemory(this.#lab) > mostMb
+    this.#makesRoom = !this.#collects && labMemory(this.#request) > mostMb
     if (this.#makesRoom) this.stop()
     return this.#makesRoom
   }

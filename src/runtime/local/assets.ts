@@ -3,7 +3,7 @@ import { decompressSiteFile } from '../../lib/decompress.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { isManifestOutdated, retryUnlessUpdated, tabManifest, verifyHash } from '../../lib/site-download.ts'
 import { buildVersionedUrl, leftOutMessage } from '../../lib/site-file.ts'
-import { SPLIT_ARCHIVES } from '../../process/archive-pieces.ts'
+import { isSplitArchive } from '../../process/archive-pieces.ts'
 import { MORE_FILE, LAZY_ARCHIVES, type ImageFile, type ImageManifest, type PackedFiles } from '../../process/image.ts'
 import { Download } from './download.ts'
 import { PieceDownloads } from './piece-downloads.ts'
@@ -27,9 +27,6 @@ export interface Part {
   blob: Promise<Blob>
 }
 
-/** Archives of libraries. The parts that every start imports are in the snapshot, so they can arrive later. */
-const ARCHIVES = new Set<string>(SPLIT_ARCHIVES)
-
 /** Downloads the sandbox image from `base`. */
 export function downloadAssets(base: string, onProgress: (progress: BootProgress) => void): SandboxAssets {
   const worker = get(`${base}worker.js`, { cache: 'no-cache' }).then((response) => response.text())
@@ -41,7 +38,7 @@ export function downloadAssets(base: string, onProgress: (progress: BootProgress
     const files = [
       ...known.files.filter(
         (file) =>
-          !ARCHIVES.has(file.path) &&
+          !isSplitArchive(file.path) &&
           !(LAZY_ARCHIVES as readonly string[]).includes(file.path) &&
           file.path !== MORE_FILE,
       ),

@@ -14,7 +14,7 @@ import { openFrame } from './frame.ts'
 import { canLabEngineJudge, judgeCount } from './judge-count.ts'
 import { cacheSnapshot } from './snapshot-cache.ts'
 import { abortChecksOnUpdate } from './abort-on-update.ts'
-import { hasLittleMemory, isMemoryUnknown } from '../../lib/device.ts'
+import { hasLittleMemory, isMemoryUnknown, isSavingData } from '../../lib/device.ts'
 import { LOW_MEMORY_SETTINGS } from '../engine/memory-settings.ts'
 import { labMemory } from '../lab-memory.ts'
 
@@ -65,7 +65,7 @@ export function createLocalRuntime(
 
   /** [K33] Fetches the remaining libraries, so that later labs need no connection. */
   const fetchRest = (): void => {
-    if (!isSavingData()) downloading?.pieces.then((pieces) => pieces.fetchRest()).catch(() => {})
+    if (!isSavingData(navigator)) downloading?.pieces.then((pieces) => pieces.fetchRest()).catch(() => {})
   }
 
   const open: OpenChannel = (handlers, onProgress, awaited) =>
@@ -191,8 +191,6 @@ export function createLocalRuntime(
   const check: SandboxRuntime['check'] = (...given) => runtime.check(...given).finally(fetchRest)
   return abortChecksOnUpdate({ ...runtime, check }, updated.signal)
 }
-
-const isSavingData = (): boolean => (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true
 
 /** Why a task of the engine has ended, if the message says so. It is not validated yet. */
 function failureIn(message: EngineMessage): unknown {

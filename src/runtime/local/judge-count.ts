@@ -1,7 +1,6 @@
-import type { Lab } from '../../contract/lab.ts'
 import type { Device } from '../../lib/device.ts'
 import { DEFAULT_MEMORY_SETTINGS } from '../engine/memory-settings.ts'
-import { labMemory } from '../lab-memory.ts'
+import { labMemory, type LabWithFiles } from '../lab-memory.ts'
 
 /** The memory (MB) of all engines together. With the browser, the page and the editor, a tab then stays under 2 GB. */
 const BUDGET = 1000
@@ -17,7 +16,7 @@ type Hardware = Pick<Device, 'hardwareConcurrency' | 'deviceMemory'>
 const getBudget = ({ deviceMemory = 0 }: Hardware): number => (deviceMemory > 8 ? LARGE_BUDGET : BUDGET)
 
 /** [G3] How many engines may share the checks of a lab, beside the one that runs it. */
-export function judgeCount(lab: Lab, device: Hardware): number {
+export function judgeCount(lab: LabWithFiles, device: Hardware): number {
   const size = labMemory(lab)
   const affordable = Math.floor((getBudget(device) - (ENGINE + size)) / (ENGINE + PYTEST + size))
   const spareCores = Math.max(1, (device.hardwareConcurrency ?? 1) - 1)
@@ -25,7 +24,7 @@ export function judgeCount(lab: Lab, device: Hardware): number {
 }
 
 /** [G3] Whether the lab's own engine has the memory and a core for a judge as well. */
-export function canLabEngineJudge(lab: Lab, device: Hardware, isRunning: boolean): boolean {
+export function canLabEngineJudge(lab: LabWithFiles, device: Hardware, isRunning: boolean): boolean {
   const size = labMemory(lab)
   // The engine would stop the lab to make room.
   if (isRunning && size > DEFAULT_MEMORY_SETTINGS.largestBesideCheck) return false

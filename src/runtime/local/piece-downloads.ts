@@ -1,4 +1,4 @@
-import { listPieces, SPLIT_ARCHIVES, type ArchivePiece } from '../../process/archive-pieces.ts'
+import { isSplitArchive, listPieces, type ArchivePiece } from '../../process/archive-pieces.ts'
 import type { ImageManifest } from '../../process/image.ts'
 
 /** Few enough that a piece which a program waits for gets much of the connection. */
@@ -16,7 +16,7 @@ export class PieceDownloads {
   #isFetchingRest = false
 
   constructor({ files }: ImageManifest, download: (piece: ArchivePiece) => Promise<Blob>) {
-    const archives = files.filter(({ path }) => (SPLIT_ARCHIVES as readonly string[]).includes(path))
+    const archives = files.filter(({ path }) => isSplitArchive(path))
     this.#pieces = new Map(archives.flatMap(listPieces).map((piece) => [piece.path, piece]))
     this.#download = download
   }

@@ -158,9 +158,9 @@ async function boot(port: MessagePort): Promise<void> {
       setTimeout(resolve, UNDISTURBED)
     })
   pool.inHurry = false
-  // Most labs have a few services, so their interpreters are made before anybody presses Run. A large lab that already
-  // runs needs the memory more.
-  await pool.prepare(settings.spareInterpreters, 5)
+  // Most labs have a few services, so their interpreters are made before anybody presses Run. Those that a lab already
+  // uses count too.
+  await pool.prepare(settings.spareInterpreters, settings.spareInterpreters)
 }
 
 addEventListener(

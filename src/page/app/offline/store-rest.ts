@@ -1,3 +1,4 @@
+import { isSavingData } from '../../../lib/device.ts'
 import { neededFiles } from '../../stores/offline/needed-files.ts'
 import { readChoice } from '../../stores/offline/offline-copy.ts'
 import { readSite, resolveSiteUrl } from '../../stores/offline/site.ts'
@@ -8,7 +9,7 @@ import { readSite, resolveSiteUrl } from '../../stores/offline/site.ts'
  * which parts to have offline, it keeps only those up to date.
  */
 export async function storeRest(): Promise<void> {
-  if ((navigator as { connection?: { saveData?: boolean } }).connection?.saveData) return
+  if (isSavingData(navigator)) return
   const [site, choice] = await Promise.all([readSite(), readChoice()])
   const files = neededFiles(site, choice ?? Object.keys(site.needs.unneeded))
   const addresses = ['editor/manifest.json', ...files.map(({ address }) => address)]
