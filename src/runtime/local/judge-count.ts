@@ -2,7 +2,7 @@ import type { Device } from '../../lib/device.ts'
 import { DEFAULT_MEMORY_SETTINGS } from '../engine/memory-settings.ts'
 import { labMemory, type LabWithFiles } from '../lab-memory.ts'
 
-/** The memory (MB) of all engines together. With the browser, the page and the editor, a tab then stays under 2 GB. */
+/** The memory (MB) of all engines together. With the browser, the page and the editor, a tab then takes about 2 GB. */
 const BUDGET = 1000
 /** The same on a device that reports more than 8 GB. */
 const LARGE_BUDGET = 2500
