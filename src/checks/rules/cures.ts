@@ -19,6 +19,10 @@ const cure = (lesson: keyof typeof LESSONS, advice: string) => ({ advice, lesson
 export const FIX_ADVICE = {
   'client-error': cure('client', 'Respond with 502 or 503 when a dependency fails, so that clients know to retry.'),
   swallowed: cure('outbox', 'Report the failure to the client, or store the work and retry it until it succeeds.'),
+  'late-commit': cure(
+    'postgres',
+    'Commit before you respond. FastAPI runs background tasks, and what follows a dependency’s yield, after the response.',
+  ),
   'in-memory': cure('database', 'Store it in a database, or in a file on a volume, before you respond.'),
   celery: cure(
     'queues',
@@ -35,6 +39,11 @@ export const FIX_ADVICE = {
   exit: cure('retries', 'Catch the error and connect again, or give the service a restart policy.'),
   race: cure('postgres', 'Make the check and the write one step, with a lock or a constraint whose error you handle.'),
   exception: cure('errors', 'Check for this case, and respond with a 4xx status that says what is wrong.'),
+  error: cure('errors', 'Correct the line that fails. If the request is at fault, respond with a 4xx status instead.'),
+  'failed-task': cure(
+    'outbox',
+    'Correct the line that fails. If it looks for a new row, send the task only after the commit.',
+  ),
   outage: cure('client', 'This is no bug in itself, but 503 would tell clients that a retry may help.'),
 } satisfies Record<string, Pick<Finding, 'advice' | 'lesson'>>
 

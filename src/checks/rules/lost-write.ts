@@ -1,18 +1,21 @@
 import { hasProgram } from '../../contract/lab.ts'
+import type { Trial } from '../../contract/swarm.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
-import { SECOND } from '../../lib/time.ts'
+import { MS, SECOND } from '../../lib/time.ts'
 import { formatRequestLabel } from '../search/finding-text.ts'
 import { getResponseStatus, succeeded } from '../explore/sent-requests.ts'
 import { sliceTrialEvents, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
 import { extractJobs } from './messages.ts'
-import { createCrashInjection, duringFault, getFaultedLink, Plan } from './plan.ts'
+import { createCrashInjection, duringFault, getFaultedLink, OUTAGE, Plan } from './plan.ts'
 import type { Aim, RuleViolation, Rule } from './rule.ts'
-import type { Action } from './action.ts'
+import type { Action, Link } from './action.ts'
 import { interleaveLists, linkName, type Survey } from './survey.ts'
 
 /** The time in which a retry, a relay or a consumer can catch up. */
 const CATCH_UP = 90 * SECOND
+/** Keeps a commit on its way until well after a response that was sent with it has arrived. In ms. */
+const LATENCY = 50
 
 /** [E35] A write that was acknowledged is not lost. */
 export const lostWrite: Rule = {
@@ -21,6 +24,7 @@ export const lostWrite: Rule = {
   aims: (survey, runner) =>
     interleaveLists([
       crashes(survey, runner),
+      lateCommits(survey, runner),
       ...survey.links.map((link) =>
         link.actions
           .filter((action) => action.isWrite && (action.reads.length > 0 || extractJobs(action.events).length > 0))
@@ -73,6 +77,32 @@ function crashes({ actions, run }: Survey, { lab, scenario }: TrialRunner): Aim[
     )
 }
 
+/** Cuts the link to a database between a response and the commit that follows it. */
+function lateCommits({ links, run }: Survey, runner: TrialRunner): Aim[] {
+  return links.flatMap((link) =>
+    link.actions
+      .filter(({ reads, events }) => reads.length > 0 && listCommits(link, { ...run, events }).length > 0)
+      .map((action) => ({ subject: `${linkName(link)} commit`, trial: () => cutAfterResponse(action, link, runner) })),
+  )
+}
+
+const listCommits = ({ from, to }: Link, run: Run) =>
+  extractSideEffects(run).flatMap(({ service, event }) =>
+    service === from && event.kind === 'db.statement' && run.serviceOf(event.process) === to ? [event] : [],
+  )
+
+async function cutAfterResponse(action: Action, link: Link, runner: TrialRunner): Promise<Trial | null> {
+  const slow = { type: 'latency', latency: LATENCY, direction: 'upstream' } as const
+  const plan = new Plan()
+    .prepare(action)
+    .inject(slow, link, OUTAGE + action.takes)
+    .send(action)
+  const watched = await runner.run(plan.trial(0))
+  const response = watched.sent.at(-1)?.outcome
+  if (!response || !listCommits(link, watched).some(({ t }) => t > response.t + MS)) return null
+  return readBack(plan.inject({ type: 'down' }, link, OUTAGE, response.t - watched.from + MS), action)
+}
+
 function unread(write: number, run: Run, control: Run): RuleViolation | null {
   const lost = compareReadsAfterWrite(write, run, control).find(({ times, expected }) => times < expected)
   if (!lost) return null
@@ -81,11 +111,15 @@ function unread(write: number, run: Run, control: Run): RuleViolation | null {
   const isCrash = run.trial.faults[0]?.kind === 'crash'
   const sent = run.sent[write]!
   const accepted = `${formatRequestLabel(sent)} gets status ${getResponseStatus(sent)}`
+  const isCutLater = run.from + run.trial.faults.at(-1)!.at > sent.outcome!.t
+  const [cure, what] = isCrash
+    ? (['in-memory', `, but what it wrote is lost when ${to} is killed and restarted`] as const)
+    : isCutLater
+      ? (['late-commit', ` before its commit, so what it wrote is lost if ${to} then becomes unavailable`] as const)
+      : (['swallowed', ` while ${to} is unavailable, but what it wrote is lost`] as const)
   return {
-    title: isCrash
-      ? `${accepted}, but what it wrote is lost when ${to} is killed and restarted`
-      : `${accepted} while ${to} is unavailable, but what it wrote is lost`,
-    cure: isCrash ? 'in-memory' : 'swallowed',
+    title: accepted + what,
+    cure,
     event: run.sent[request]!.outcome!,
     request,
     write,

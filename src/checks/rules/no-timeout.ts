@@ -1,6 +1,8 @@
 import { hasProgram } from '../../contract/lab.ts'
+import type { Trial } from '../../contract/swarm.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
 import { SECOND } from '../../lib/time.ts'
+import type { Action, Link } from './action.ts'
 import { endOfFaults, sliceTrialEvents, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { getFaultedLink, Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
@@ -25,11 +27,7 @@ export const noTimeout: Rule = {
           .filter((action) => callsOn(link, action.events, run).length > 0)
           .map((action) => ({
             subject: linkName(link),
-            async trial() {
-              const held = (time: number) =>
-                new Plan().prepare(action).inject({ type: 'hang' }, { to: link.to }, time).send(action).trial(0)
-              return openCall(await runner.run(held(FIRST_LOOK)), link.to, runner) ? held(PATIENCE) : null
-            },
+            trial: () => hangDuring(action, link, runner),
           })),
       ),
     ),
@@ -52,6 +50,25 @@ export const noTimeout: Rule = {
       ],
     }
   },
+}
+
+async function hangDuring(action: Action, link: Link, runner: TrialRunner): Promise<Trial | null> {
+  for (const isOpen of [false, true]) {
+    const held = (time: number): Trial => {
+      const plan = isOpen ? new Plan().prepare(action).send(action).nextRound() : new Plan()
+      return plan.prepare(action).inject({ type: 'hang' }, { to: link.to }, time).send(action).trial(0)
+    }
+    const look = await runner.run(held(FIRST_LOOK))
+    if (openCall(look, link.to, runner)) return held(PATIENCE)
+    // gRPC and TLS make no call until a handshake has ended, so they have to be tried on an open connection.
+    if (
+      callsOn(link, sliceTrialEvents(look, look.sent.length - 1), look).some(
+        ({ t }) => t < look.from + endOfFaults(look.trial),
+      )
+    )
+      break
+  }
+  return null
 }
 
 /** The first call of one of the project's programs for the trial's last request, unless that has given it up. */

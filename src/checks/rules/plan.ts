@@ -39,10 +39,10 @@ export class Plan {
     return this
   }
 
-  inject(spec: FaultSpec, { from, to }: Pick<FaultScope, 'from' | 'to'>, time: Ns): this {
+  inject(spec: FaultSpec, { from, to }: Pick<FaultScope, 'from' | 'to'>, time: Ns, at = this.#now): this {
     const id = `fault-${this.#faults.length + 1}`
     const scope = { ...(from && { from }), ...(to && { to }), duration: time / MS }
-    this.#faults.push({ at: this.#now, kind: 'fault', id, command: { type: 'arm', id, spec, scope } })
+    this.#faults.push({ at, kind: 'fault', id, command: { type: 'arm', id, spec, scope } })
     return this
   }
 

@@ -9,7 +9,7 @@ import type { Run } from './trial-runner.ts'
 import { countMatchingEffects, extractSideEffects } from './effects.ts'
 import { Plan } from './plan.ts'
 import type { Rule } from './rule.ts'
-import { findPrintedException } from './server-error.ts'
+import { findPrintedException } from './printed-exception.ts'
 import type { Action } from './action.ts'
 import { linkName } from './survey.ts'
 

@@ -1,41 +1,27 @@
 import { formatRequestLabel } from '../search/finding-text.ts'
 import { getResponseBody, getResponseStatus, succeeded } from '../explore/sent-requests.ts'
-import { extractTracebacks } from '../grade/cause/printed-tracebacks.ts'
-import { sliceTrialEvents, ofKind, type Run } from './trial-runner.ts'
+import type { Run } from './trial-runner.ts'
+import { aimAtFailedTasks, judgeTasks } from './failed-task.ts'
+import { findPrintedException, OF_THE_SURROUNDINGS } from './printed-exception.ts'
 import { duringFault, getFaultedLink, Plan } from './plan.ts'
 import type { RuleViolation, Rule } from './rule.ts'
 import { pickSampleActions } from './survey.ts'
 
-/** What a missing set-up step, a missing setting or a gap in the lab raises. The code is not to blame for these. */
-const OF_THE_SURROUNDINGS =
-  /Undefined(Table|Column|Function)|no such (table|column)|(relation|column|database|function|type|role|schema|bucket|queue)\b.* does not exist|NotImplemented|Import|ModuleNotFound|FileNotFound|TemplateNotFound|Permission|Connect|Timeout|gaierror|Credentials|Authentication|api[_ ]key|API[_ ](key|KEY)|not (set|configured)|Improperly|SMTP|Memory|Recursion|\blab\b|sandbox|Faultline/
-
-/**
- * The exception that was printed for a request; '' if none was. Null if the request has met something that the lab
- * lacks, such as a host on the internet.
- */
-export function findPrintedException(run: Run, request: number): string | null {
-  const events = sliceTrialEvents(run, request)
-  const isCutOff =
-    ofKind(events, 'dns').some(({ ok }) => !ok) || ofKind(events, 'net.refused', 'world.missing', 'problem').length > 0
-  const exception = extractTracebacks(events)[0]?.exception ?? ''
-  return isCutOff || OF_THE_SURROUNDINGS.test(exception) ? null : exception
-}
-
-/** [E39] While everything is healthy, no request ends in an unhandled exception, even if a client repeats it. */
+/** [E39] While everything is healthy, no request or task ends in an unhandled exception, even if a client repeats it. */
 export const serverError: Rule = {
   name: 'exception',
 
-  aims: ({ actions, failing }, { scenario }) => [
+  aims: (survey, { scenario }) => [
     // With `unhandled`, those of a round have been reported already.
-    ...failing
+    ...survey.failing
       .filter((action) => !scenario.unhandled || (action.of?.step ?? -1) >= (scenario.workload?.steps.length ?? 0))
       .map((action) => ({
         subject: action.name,
         isSure: true as const,
         trial: () => new Plan().prepare(action).send(action).trial(0),
       })),
-    ...actions
+    ...aimAtFailedTasks(survey),
+    ...survey.actions
       .filter(({ request }) => request.method === 'POST' || request.method === 'DELETE')
       .map((action) => ({
         subject: action.name,
@@ -44,6 +30,8 @@ export const serverError: Rule = {
   ],
 
   async judge(run) {
+    // Only the trials for tasks go on after their last response.
+    if (run.trial.rest) return judgeTasks(run)
     const request = run.sent.length - 1
     const sent = run.sent[request]
     if (!sent || getResponseStatus(sent) !== 500) return null
@@ -61,7 +49,7 @@ export function describeServerError(run: Run): RuleViolation {
   const isRepeat = before !== undefined && succeeded(before) && formatRequestLabel(before) === formatRequestLabel(sent)
   return {
     title: `${formatRequestLabel(sent)} gets status 500 ${isRepeat ? 'if it is sent a second time' : 'although nothing is down'}`,
-    cure: 'exception',
+    cure: isRepeat ? 'exception' : 'error',
     event: sent.outcome!,
     request,
     clue: { request, line: findPrintedException(run, request) === '' ? 'reply' : 'traceback' },

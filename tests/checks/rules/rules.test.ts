@@ -9,7 +9,7 @@ import { withPackages } from '../../../src/node/packages/provide-packages.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
 import { runRequest } from '../../../src/runtime/run-request.ts'
 import { textsIn } from '../../../tools/parity/program.ts'
-import { OVER_HTTP, WITH_POSTGRES, WITH_RABBITMQ, WITH_WORKERS, type Twins } from './twins.ts'
+import { OVER_GRPC, OVER_HTTP, TOO_EARLY, WITH_POSTGRES, WITH_RABBITMQ, WITH_WORKERS, type Twins } from './twins.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 
@@ -101,6 +101,12 @@ const CASES: [string, Twins, Record<string, string>][] = [
       'twice: billing bills': 'def bill(',
     },
   ],
+  [
+    '[E35] [E39] a response before its commit, and a consumer that raises',
+    TOO_EARLY,
+    { 'lost-write: api → db commit': 'db.commit()', 'exception: printer a message on labels': '["title"]' },
+  ],
+  ['[E32] a gRPC call on an open channel', OVER_GRPC, { 'no-timeout: shop → stock': 'return count(' }],
   [
     '[E36] workers of Celery and RQ',
     WITH_WORKERS,

@@ -305,3 +305,94 @@ def thumbnail():
     return {"job": Queue(connection=Redis("redis")).enqueue(tasks.thumbnail, retry=Retry(max=2)).id}  # cure
 `,
 })
+
+export const TOO_EARLY = twins(
+  ['POST http://api:8000/plants {"name": "fern"}', 'GET http://api:8000/plants', 'POST http://api:8000/labels {}'],
+  {
+    'compose.yaml': `services:
+  rabbitmq:
+    image: rabbitmq:4
+${POSTGRES}${web('api', AFTER_DB)}  printer:
+    build: ./printer
+    command: python main.py
+    restart: always
+`,
+    'api/main.py': `import aio_pika
+import psycopg
+from fastapi import Depends, FastAPI
+
+app = FastAPI()
+
+
+def transaction():
+    with psycopg.connect("postgresql://postgres:secret@db/postgres") as db:
+        db.execute("CREATE TABLE IF NOT EXISTS plants (name text)")
+        yield db
+        db.commit()
+
+
+@app.post("/plants", status_code=201)
+def add(plant: dict, db=Depends(transaction)):  # bug
+def add(plant: dict, db=Depends(transaction, scope="function")):  # cure
+    db.execute("INSERT INTO plants VALUES (%(name)s)", plant)
+
+
+@app.get("/plants")
+def plants(db=Depends(transaction)):
+    return db.execute("SELECT name FROM plants").fetchall()
+
+
+@app.post("/labels", status_code=202)
+async def label():
+    async with await aio_pika.connect("amqp://rabbitmq") as connection:
+        await (await connection.channel()).default_exchange.publish(aio_pika.Message(b'{"name": "fern"}'), "labels")
+`,
+    'printer/main.py': `import asyncio
+import json
+
+import aio_pika
+
+
+async def print_label(message):
+    async with message.process():
+        print(json.loads(message.body)["title"], flush=True)  # bug
+        print(json.loads(message.body)["name"], flush=True)  # cure
+
+
+async def main():
+    connection = await aio_pika.connect_robust("amqp://rabbitmq")
+    queue = await (await connection.channel()).declare_queue("labels", durable=True)
+    await queue.consume(print_label)
+    await asyncio.Future()
+
+
+asyncio.run(main())
+`,
+  },
+)
+
+export const OVER_GRPC = twins(['GET http://shop:8000/stock'], {
+  'compose.yaml': `services:\n${web('shop')}  stock:\n    build: ./stock\n    command: python main.py\n`,
+  'shop/main.py': `import grpc
+from fastapi import FastAPI
+
+app = FastAPI()
+count = grpc.insecure_channel("stock:50051").unary_unary("/Stock/Count")
+
+
+@app.get("/stock")
+def stock():
+    return count(b"tea", wait_for_ready=True).decode()  # bug
+    return count(b"tea", wait_for_ready=True, timeout=2).decode()  # cure
+`,
+  'stock/main.py': `from concurrent.futures import ThreadPoolExecutor
+
+import grpc
+
+count = grpc.unary_unary_rpc_method_handler(lambda request, context: b"3")
+server = grpc.server(ThreadPoolExecutor(2), [grpc.method_handlers_generic_handler("Stock", {"Count": count})])
+server.add_insecure_port("[::]:50051")
+server.start()
+server.wait_for_termination()
+`,
+})

@@ -52,7 +52,10 @@ export async function gatherTraffic(
   for (const origin of origins) {
     const one = await findOperations(trials, origin, files)
     if (one) found.push(one)
-    else notes.push(`${origin.service.name} gets no requests from the search: ${origin.origin} does not respond.`)
+    else
+      notes.push(
+        `${origin.service.name} gets no requests from the search: ${origin.origin} does not respond to HTTP/1.1.`,
+      )
   }
   const hasMore = requests.length > 0 || found.some(({ source }) => source !== 'root')
   // A worker or a dashboard has the same code as the API beside it, but does not serve its routes.
