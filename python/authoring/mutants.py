@@ -1,15 +1,17 @@
 """Derives wrong programs from a right one: `python mutants.py FILE...` prints each as a line of JSON.
 
-Each has a single mistake: one on the error path, or one of the usual small changes. The rest of the text is unchanged.
+Each has a single mistake: on the error path, in its structure, or a small slip. The rest of the text is unchanged.
 """
 
 import ast
 import json
 import sys
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
 import error_paths
+import structure
 from program import OUTPUT, Edit, Mistake, Program, is_call_of, name_of
 
 CLOCKS = {"time", "monotonic", "perf_counter", "now"}
@@ -98,23 +100,26 @@ def slips_in(program: Program) -> Iterator[Mistake]:
 def main(files: list[str]) -> None:
     """Prints every wrong program that is still valid Python, each once."""
     seen: set[str] = set()
+    names: Counter[str] = Counter()
     for file in files:
         program = Program(Path(file).read_text(encoding="utf-8"))
-        mistakes = [(one, True) for one in error_paths.mistakes_in(program)] + [
-            (one, False) for one in slips_in(program)
-        ]
+        mistakes = [(one, True) for one in error_paths.mistakes_in(program)]
+        mistakes += [(one, False) for one in (*slips_in(program), *structure.mistakes_in(program))]
         for (what, line, edits), is_error_path in sorted(mistakes, key=lambda pair: pair[0].line):
             source = program.edited(edits)
             if source in seen or source == program.source.decode():
                 continue
             seen.add(source)
             try:
-                ast.parse(source)
+                compile(source, file, "exec", dont_inherit=True)
             except SyntaxError:
                 continue
-            print(
-                json.dumps({"file": file, "line": line, "what": what, "isErrorPath": is_error_path, "source": source})
-            )
+            # A name has no line number, so that it outlasts edits elsewhere in the file.
+            name = f"{file} {program.scope_at(line)} | {program.code_at(line)} | {what}"
+            names[name] += 1
+            name += f" ({names[name]})" if names[name] > 1 else ""
+            place = {"name": name, "file": file, "line": line}
+            print(json.dumps({**place, "what": what, "isErrorPath": is_error_path, "source": source}))
 
 
 if __name__ == "__main__":

@@ -30,6 +30,11 @@ class Program:
     def __init__(self, source: str) -> None:
         self.source = source.encode()
         self.tree = ast.parse(source)
+        self._scopes = [
+            node
+            for node in ast.walk(self.tree)
+            if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef)
+        ]
         self._lines = [0]
         for line in self.source.splitlines(keepends=True):
             self._lines.append(self._lines[-1] + len(line))
@@ -56,6 +61,19 @@ class Program:
         """Returns the offset and line of the keyword that opens the block of a statement, such as `finally`."""
         *_, found = re.finditer(rb"(?m)^[ \t]*(%b)\s*:" % keyword.encode(), self.source[: self.place(first)[0]])
         return found.start(1), self.source.count(b"\n", 0, found.start(1)) + 1
+
+    def code_at(self, line: int) -> str:
+        """Returns a line without its indentation."""
+        return self.source[self._lines[line - 1] : self._lines[line]].decode().strip()
+
+    def scope_at(self, line: int) -> str:
+        """Returns the name of the innermost function or class around a line, decorators included."""
+        names = [
+            node.name
+            for node in self._scopes
+            if min(one.lineno for one in (node, *node.decorator_list)) <= line <= (node.end_lineno or 0)
+        ]
+        return names[-1] if names else "<module>"
 
     def edited(self, edits: list[Edit]) -> str:
         """Returns the whole source with these edits."""

@@ -46,6 +46,12 @@ def draw(request: pytest.FixtureRequest) -> Draw:
     return Draw(int(os.environ.get('FAULTLINE_SEED', '1')), checks.name_of(request.node))
 
 
+@pytest.fixture
+def traffic() -> None:
+    """Skips the check."""
+    pytest.skip('generated traffic needs the simulation: run this check with `faultline test`')
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item, call):
     """Adds the hint to a failed check, as in the lesson."""

@@ -29,3 +29,7 @@ export const describeOverBudget = (results: readonly CheckResult[]): string[] =>
         `${name} takes ${formatMillions(instructions)} instructions, and a check's budget is ${formatMillions(CHECK_BUDGET)}. ` +
         'Learners wait for it at every Check: send fewer requests, restart less or let less time pass.',
     )
+
+/** [G51] What each check's generated traffic has left out. */
+export const describeTraffic = (results: readonly CheckResult[]): string[] =>
+  results.flatMap((result) => (result.notes ?? []).map((note) => `in ${getCheckName(result)}, ${note}.`))

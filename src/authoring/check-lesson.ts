@@ -7,7 +7,7 @@ import { missingBeforeMerge } from '../course/lesson/publish-requirements.ts'
 import { isSitting } from '../course/sitting/plan.ts'
 import { getErrorMessage } from '../lib/error-message.ts'
 import { runRequest } from '../runtime/run-request.ts'
-import { describeOverBudget } from './check-budget.ts'
+import { describeOverBudget, describeTraffic } from './check-budget.ts'
 import { checkSitting } from './check-sitting.ts'
 import { fixMutant } from './fix-mutant.ts'
 import { checkGuards, starterNote } from './guards.ts'
@@ -102,7 +102,7 @@ export async function checkLesson(
   const starter =
     whole && !lesson.guards && !lesson.sitting ? report.variants.find(({ kind }) => kind === 'starter') : undefined
   const notes = starter?.ok && starter.points > 0 ? [starterNote(starter)] : []
-  notes.push(...report.variants.flatMap(({ results }) => describeOverBudget(results)))
+  notes.push(...report.variants.flatMap(({ results }) => [...describeOverBudget(results), ...describeTraffic(results)]))
   return {
     ...report,
     ok,

@@ -1,7 +1,7 @@
 import { parseDocument } from 'yaml'
 import type { Verdict } from '../contract/grade.ts'
 import { isNotStarted } from './service-log.ts'
-import { filterFailed, getCheckName } from './results.ts'
+import { filterFailed, getCheckName, isByPromise } from './results.ts'
 import type { Variant } from './variants.ts'
 import type { LessonFiles } from './lesson-host.ts'
 
@@ -13,8 +13,11 @@ export const TO_FILL_IN = 'TODO'
  * there is none yet. Returns the variant as the file now describes it.
  */
 export async function fixMutant(files: LessonFiles, variant: Variant, { results }: Verdict): Promise<Variant> {
-  const bySeed = [...Map.groupBy(results, (result) => result.seed).values()].map((ofSeed) => [
-    ...new Set(filterFailed(ofSeed).map(getCheckName)),
+  const failed = filterFailed(results)
+  const named = failed.filter((result) => !isByPromise(result) || variant.fails.includes(getCheckName(result)))
+  const counted = named.length > 0 ? named : failed
+  const bySeed = [...new Set(results.map(({ seed }) => seed))].map((seed) => [
+    ...new Set(counted.filter((result) => result.seed === seed || result.isGenerated).map(getCheckName)),
   ])
   const [names = [], ...others] = bySeed
   if (
@@ -27,7 +30,7 @@ export async function fixMutant(files: LessonFiles, variant: Variant, { results 
   const fails = isSameSet(names, variant.fails) ? variant.fails : names
   const hint =
     variant.hint === TO_FILL_IN
-      ? firstSentence(filterFailed(results).find((result) => result.hint !== '')?.hint ?? '') || TO_FILL_IN
+      ? firstSentence(counted.find((result) => result.hint !== '')?.hint ?? '') || TO_FILL_IN
       : variant.hint
   if (fails === variant.fails && hint === variant.hint) return variant
   const document = parseDocument(await files.read(variant.source))

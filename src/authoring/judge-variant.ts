@@ -1,7 +1,7 @@
 import type { CheckResult, Verdict } from '../contract/grade.ts'
 import { isNotStarted } from './service-log.ts'
 import { mutantAdvice } from './mutant-advice.ts'
-import { filterFailed, getCheckName } from './results.ts'
+import { filterFailed, getCheckName, isByPromise } from './results.ts'
 import type { Variant } from './variants.ts'
 import { plural } from '../lib/plural.ts'
 
@@ -31,7 +31,11 @@ export function judgeVariant(variant: Variant, verdict: Verdict, logOf: ServiceL
   const broken = verdict.results
     .filter((result) => result.outcome === 'error')
     .map((result) => finding(`${getCheckName(result)} is broken`, result, logOf))
-  const findings = seeds.flatMap(([seed, results]) => findingsOn(seed, results, variant, logOf))
+  // Generated traffic runs on one seed, and speaks for all.
+  const generated = verdict.results.filter(({ isGenerated }) => isGenerated && variant.kind !== 'solution')
+  const findings = seeds.flatMap(([seed, results]) =>
+    findingsOn(seed, [...new Set([...results, ...generated])], variant, logOf),
+  )
   const problems = [
     ...told([...broken, ...findings]),
     ...(findings.length > 0
@@ -107,7 +111,7 @@ function wrongFailures(seed: number, failed: CheckResult[], { fails }: Variant, 
     .filter((name) => !names.has(name))
     .map((name) => ({ what: `${name} should fail but passes`, seed, why: '', more: '' }))
   const extra = failed
-    .filter((r) => !fails.includes(getCheckName(r)))
+    .filter((r) => !fails.includes(getCheckName(r)) && !isByPromise(r))
     .map((r) => finding(`${getCheckName(r)} should pass but fails`, r, logOf))
   return [...missed, ...extra]
 }

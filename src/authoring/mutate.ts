@@ -1,17 +1,22 @@
+import { diffLines } from 'diff'
 import { HOME } from '../contract/container.ts'
 import { getFileText, selectTextFiles, type Files } from '../contract/files.ts'
-import type { Lesson } from '../contract/lesson.ts'
+import type { CheckRequest, CheckResult, Verdict } from '../contract/grade.ts'
+import type { HarmlessMutation, Lesson, LoadedLesson } from '../contract/lesson.ts'
 import { buildStarterFiles } from '../contract/milestones.ts'
 import { DEFAULT_EPOCH } from '../contract/run.ts'
 import type { SandboxRuntime } from '../contract/runtime.ts'
-import { UsageError } from '../contract/usage-error.ts'
+import { formatProblem, UsageError } from '../contract/usage-error.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import { readLab } from '../lab/read-lab.ts'
 import { runRequest } from '../runtime/run-request.ts'
+import { KillOrder } from './kill-order.ts'
 import type { LessonHost } from './lesson-host.ts'
 
 /** A solution with one mistake, as printed by python/authoring/mutants.py. */
 export interface Mutation {
+  /** Its file, function, line of code and change. */
+  name: string
   file: string
   line: number
   what: string
@@ -25,30 +30,75 @@ export interface MutationOptions {
   /** The maximum number of mutations to try. */
   most: number
   errorPathOnly: boolean
+  /** Try only the mutations whose names contain one of these, even if they are recorded as harmless. */
+  only?: string[] | undefined
+  onTried?: (mutation: Mutation, killer: CheckResult | undefined) => void
 }
 
 export interface MutationReport {
+  /** How many there are to try. */
   generated: number
   tried: number
   /** The mutations that pass every check on the lesson's first seed. */
   survivors: Mutation[]
+  /** How many were left out because the lesson records them as harmless. */
+  harmless: number
+  /** Such records for which the solution has no mutation. */
+  stale: HarmlessMutation[]
 }
 
-/** Mutation testing: finds wrong solutions that a lesson's checks accept. */
+/** [G6] Mutation testing: finds wrong solutions that a lesson's checks accept. */
 export async function testMutations(
   host: LessonHost,
-  lesson: Lesson,
-  { mutator, most, errorPathOnly }: MutationOptions,
+  { lesson, harmless = [] }: Pick<LoadedLesson, 'lesson' | 'harmless'>,
+  { mutator, most, errorPathOnly, only, onTried }: MutationOptions,
 ): Promise<MutationReport> {
-  const all = (await host.inSandbox((runtime) => generateMutations(lesson, mutator, runtime))).filter(
-    (mutation) => isInLearnersCode(lesson, mutation) && (mutation.isErrorPath || !errorPathOnly),
+  const generated = await host.inSandbox((runtime) => generateMutations(lesson, mutator, runtime))
+  const own = generated.filter((mutation) => isInLearnersCode(lesson, mutation))
+  const unknown = only?.find((text) => !own.some(({ name }) => name.includes(text)))
+  if (unknown !== undefined)
+    throw new UsageError(`No wrong solution has "${unknown}" in its name. Name a file, a function or part of a line.`)
+  const chosen = own.filter(({ isErrorPath }) => isErrorPath || !errorPathOnly)
+  const open = chosen.filter(({ name }) =>
+    only ? only.some((text) => name.includes(text)) : !harmless.some((record) => record.name === name),
   )
-  const tried = sample(all, most)
-  const survived = await Promise.all(
-    tried.map((mutation) => host.inSandbox((runtime) => survives(host, lesson, mutation, runtime))),
-  )
-  return { generated: all.length, tried: tried.length, survivors: tried.filter((_, i) => survived[i]) }
+  const tried = sample(open, most)
+  return {
+    generated: open.length,
+    tried: tried.length,
+    survivors: tried.length === 0 ? [] : await findSurvivors(host, lesson, tried, onTried),
+    harmless: only ? 0 : chosen.length - open.length,
+    stale: harmless.filter((record) => !own.some(({ name }) => name === record.name)),
+  }
 }
+
+async function findSurvivors(
+  host: LessonHost,
+  lesson: Lesson,
+  mutations: Mutation[],
+  onTried: MutationOptions['onTried'],
+): Promise<Mutation[]> {
+  const solved = await host.inSandbox((runtime) => check(host, lesson, {}, { countInstructions: true }, runtime))
+  const problem = solved.error || findFailure(solved)?.message
+  if (problem !== undefined)
+    throw new UsageError(
+      `The solution must pass its checks first, or every mistake would seem to be caught: ${problem}`,
+    )
+  const order = new KillOrder(solved.results)
+  const survives = async (mutation: Mutation, runtime: SandboxRuntime): Promise<boolean> => {
+    const changed = { [mutation.file]: mutation.source }
+    const verdict = await check(host, lesson, changed, { first: order.for(mutation) }, runtime)
+    const killer = findFailure(verdict)
+    if (killer && !killer.notStarted) order.record(killer.id, mutation)
+    onTried?.(mutation, killer)
+    return verdict.error === '' && !killer
+  }
+  const survived = await Promise.all(mutations.map((one) => host.inSandbox((runtime) => survives(one, runtime))))
+  return mutations.filter((_, i) => survived[i])
+}
+
+const findFailure = ({ results }: Verdict): CheckResult | undefined =>
+  results.find(({ outcome }) => outcome === 'failed' || outcome === 'error')
 
 async function generateMutations({ solution }: Lesson, mutator: Files, runtime: SandboxRuntime): Promise<Mutation[]> {
   const programs = Object.fromEntries(
@@ -78,7 +128,19 @@ async function generateMutations({ solution }: Lesson, mutator: Files, runtime: 
     .map((line) => JSON.parse(line) as Mutation)
 }
 
-export const readMutatedLine = (files: Files, { file, line }: Mutation): string =>
+/** The changed lines and those between them, each after `-`, `+` or a space. Common indentation is removed. */
+export function diffMutation(files: Files, { file, source }: Mutation): string[] {
+  const parts = diffLines(getFileText(files, file) ?? '', source)
+  const lines = parts
+    .filter(({ added, removed }, i) => added || removed || (i > 0 && i < parts.length - 1))
+    .flatMap(({ added, removed, value }) =>
+      (value.match(/.*\S.*/g) ?? []).map((text) => ({ sign: added ? '+' : removed ? '-' : ' ', text })),
+    )
+  const indent = Math.min(...lines.map(({ text }) => text.search(/\S/)))
+  return lines.map(({ sign, text }) => `${sign} ${text.slice(indent)}`)
+}
+
+const readMutatedLine = (files: Files, { file, line }: Mutation): string =>
   (getFileText(files, file) ?? '').split('\n')[line - 1] ?? ''
 
 /**
@@ -115,21 +177,22 @@ function sample(all: Mutation[], most: number): Mutation[] {
 const spread = <T>(all: T[], most: number): T[] =>
   all.length <= most ? all : Array.from({ length: most }, (_, i) => all[Math.floor((i * all.length) / most)]!)
 
-async function survives(
+async function check(
   host: LessonHost,
   { start, solution, checks, seeds }: Lesson,
-  { file, source }: Mutation,
+  changed: Files,
+  options: Pick<CheckRequest, 'first' | 'countInstructions'>,
   runtime: SandboxRuntime,
-): Promise<boolean> {
-  const files = overlay(start, solution, { [file]: source })
-  const { lab } = readLab(files)
-  if (lab === null) return false
+): Promise<Verdict> {
+  const files = overlay(start, solution, changed)
+  const { lab, problems } = readLab(files)
+  if (lab === null) return { results: [], points: 0, pointsMax: 0, error: problems.map(formatProblem).join('\n') }
   const request = {
     run: runRequest(files, await host.withPackages(files, lab), seeds[0]!),
     checks,
     seeds: seeds.slice(0, 1),
     untilFailed: true,
+    ...options,
   }
-  const { error, results } = await runtime.check(request, { result: () => {}, log: () => {} }, host.world ?? undefined)
-  return error === '' && results.every(({ outcome }) => outcome === 'passed' || outcome === 'skipped')
+  return runtime.check(request, { result: () => {}, log: () => {} }, host.world ?? undefined)
 }

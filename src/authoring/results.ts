@@ -5,3 +5,6 @@ import { nameOfCheck } from '../contract/check-names.ts'
 export const getCheckName = (result: CheckResult): string => nameOfCheck(result.id)
 
 export const filterFailed = (results: CheckResult[]): CheckResult[] => results.filter((r) => r.outcome === 'failed')
+
+/** [G50] A promise may catch a mutant in any check, so a mutant need not name such failures. */
+export const isByPromise = ({ promise, isGenerated }: CheckResult): boolean => promise !== undefined || !!isGenerated

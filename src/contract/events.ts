@@ -4,6 +4,7 @@ import { clusterShapes } from './cluster-events.ts'
 import { databaseShapes } from './database-events.ts'
 import { busShapes } from './bus.ts'
 import { faultScopeSchema, faultSpecSchema } from './faults.ts'
+import { fallibleCallSchema } from './faults-process.ts'
 import { worldCommandSchema } from './commands.ts'
 import { functionShapes } from './functions.ts'
 import { answerShape } from './database-queries.ts'
@@ -151,6 +152,7 @@ export const labEventSchema = z.discriminatedUnion('kind', [
     /** FILE:LINE that another thread reached meanwhile; '' if none ran the project's code. */
     other: z.string(),
   }),
+  event('process.fallible', fallibleCallSchema.shape),
   /** [DB6] A program has run a line with a breakpoint in this step. `file` is its path in the container. */
   event('process.breakpoint', { file: z.string(), line: z.number() }),
   /**

@@ -15,6 +15,7 @@ const OF_PROCESSES: Record<ProcessFault['type'], true> = {
   disk_full: true,
   cold_start: true,
   thread_switches: true,
+  call_error: true,
 }
 
 const OF_BROKERS: Record<BrokerFault['type'], true> = {

@@ -42,9 +42,12 @@ const saysWhich = z.refine<{ at?: unknown; nth?: unknown; side?: unknown }>(
 
 const scheduleRule = 'must be 0 for a switch at every point, or the number of a random schedule'
 const placeRule = 'must be a list of lines, such as main.py:12'
+const callRule = 'must be a list of calls, such as sqlite, file.write or MODULE.FUNCTION'
+const lineRule = 'must be a line, such as main.py:12'
+const STORAGE_ERRORS = ['SQLITE_IOERR', 'SQLITE_BUSY', 'SQLITE_FULL', 'EIO', 'EMFILE', 'ENOSPC']
 const offset = between(-3.2e11, 3.2e11, 'a number of milliseconds')
 
-/** Faults of a process itself, which the scope's `to` names (SPEC F17 to F25, F35). */
+/** Faults of a process itself, which the scope's `to` names (SPEC F17 to F25, F35, F36). */
 export const processFaults = [
   /** SIGKILL. */
   z.object({ type: z.literal('crash'), ...trigger }).check(saysWhich),
@@ -91,5 +94,36 @@ export const processFaults = [
     pause: z.optional(ms),
     at: z.optional(z.array(z.string(placeRule).check(z.regex(SWITCH_PLACE, placeRule)), placeRule)),
   }),
+  /** Fallible calls raise an error. With `times` 0, they are only logged. */
+  z
+    .object({
+      type: z.literal('call_error'),
+      calls: z.optional(z.array(z.string(callRule).check(z.regex(/^(sqlite|file|\w+(\.\w+)+)$/, callRule)), callRule)),
+      line: z.optional(z.string(lineRule).check(z.regex(/^.+:\d+$/, lineRule))),
+      statement: z.optional(z.string()),
+      error: z.optional(z.string()),
+      times: z.optional(whole(0, 1e9, 'calls')),
+    })
+    .check(
+      z.refine(
+        ({ calls = [], error }) =>
+          error === undefined || STORAGE_ERRORS.includes(error) || calls.some((call) => !/^(sqlite|file)\b/.test(call)),
+        { message: `must be one of ${STORAGE_ERRORS.join(', ')}, unless \`calls\` names a function`, path: ['error'] },
+      ),
+    ),
 ] as const
 export type ProcessFault = z.infer<(typeof processFaults)[number]>
+export type CallErrorSpec = Extract<ProcessFault, { type: 'call_error' }>
+
+/** [F36] A call that `call_error` has met. `file` is '' if the project's code was not on the stack. */
+export const fallibleCallSchema = z.strictObject({
+  call: z.string(),
+  file: z.string(),
+  line: z.number(),
+  /** The first words of an SQL statement that writes. */
+  statement: z.string(),
+  /** What it raised, or '', and what it can raise. */
+  error: z.string(),
+  errors: z.array(z.string()),
+})
+export type FallibleCall = z.infer<typeof fallibleCallSchema>

@@ -48,6 +48,9 @@ export type CheckOrder = Pick<CheckRequest, 'first' | 'firstSeed' | 'early' | 'l
 /** [G23] A guard has 0 `points`, and takes `cost` off the score if it fails. Runtimes set neither: see guards.ts. */
 const guarding = { guard: z.optional(z.literal(true)), cost: z.optional(z.number()) }
 
+/** [G51] Set for a check that generates traffic. It runs last, and only on the first seed. */
+const isGenerated = z.optional(z.literal(true))
+
 /** A check that is going to run on one seed. */
 export const plannedCheckSchema = z.object({
   id: z.string(),
@@ -55,6 +58,7 @@ export const plannedCheckSchema = z.object({
   seed: z.int(),
   points: z.number(),
   hidden: z.boolean(),
+  isGenerated,
   ...guarding,
 })
 export type PlannedCheck = z.infer<typeof plannedCheckSchema>
@@ -99,6 +103,9 @@ export const checkResultSchema = z.object({
   points: z.number(),
   ...guarding,
   hidden: z.boolean(),
+  isGenerated,
+  /** [G50] Set if the check's own assertions passed, but its world broke the promise with this title. */
+  promise: z.optional(z.string()),
   /** The observed and the expected result, in a line. */
   message: z.string(),
   /** pytest's full explanation. */
@@ -118,6 +125,8 @@ export const checkResultSchema = z.object({
   cause: z.optional(causeSchema),
   /** [G49] The work of the services during the check, if the request asks for it. */
   instructions: z.optional(z.number()),
+  /** [G51] What the author should know about generated traffic. It comes with `instructions`. */
+  notes: z.optional(z.array(z.string())),
 })
 export type CheckResult = z.infer<typeof checkResultSchema>
 

@@ -149,6 +149,7 @@ export interface EarlierEdition extends Required<Pick<Lesson, 'start' | 'checks'
 export interface LoadedLesson {
   lesson: Lesson
   mutants: Mutant[]
+  harmless?: HarmlessMutation[]
   /** What mutants are to other lessons, these are to a sitting. */
   wrongRepairs?: WrongRepair[]
   /** Pull requests against its solution. */
@@ -175,3 +176,9 @@ export interface LoadedLesson {
 
 /** A lesson as a site has it. `lab` is the lab in the files that the learner starts with. */
 export type LessonInPage = Lesson & { lab: Lab; variants?: (Lesson & { lab: Lab })[] }
+
+/** [G6] A generated mutant that may pass the checks, and the line of mutants/harmless.yaml that says so. */
+export interface HarmlessMutation {
+  name: string
+  line: number
+}

@@ -1,5 +1,6 @@
 import type { AlertFact, AlertState } from './alerts.ts'
 import type { BrokerFault } from './faults-broker.ts'
+import type { CallErrorSpec, FallibleCall } from './faults-process.ts'
 import type { BusFact, BusMessage, BusReplay } from './bus.ts'
 import type { DatabaseFact } from './database-events.ts'
 import type { Files } from './files.ts'
@@ -38,6 +39,8 @@ export interface ProcessSpec {
   entropy: [number, number, number, number]
   /** Wall-clock milliseconds since 1970 at virtual time 0. */
   epoch: number
+  /** [T7] Set if its hashes, addresses and uptime come from that stream, too. */
+  differs?: true
   /** The process's volumes. Their files arrive as inputs before the start. */
   volumes?: Mount[]
   /** The Python files and `.env` files among those, by their absolute paths. They only help to predict its imports. */
@@ -148,6 +151,8 @@ export type ProcessInput =
   | { kind: 'limit'; memory: number | null; disk: number | null; container?: number }
   /** [F35] From now on, switch threads by this plan; null: only where they block. */
   | { kind: 'switches'; plan: SwitchPlan | null }
+  /** [F36] From now on, fail these calls; null: none. */
+  | { kind: 'call_errors'; spec: CallErrorSpec | null }
   /** [DB6] From now on, report these lines and every `breakpoint()`. */
   | { kind: 'breakpoints'; places: SourceLine[] }
   /**
@@ -197,6 +202,7 @@ export type ProcessOutput =
   | { kind: 'blocked'; since: Ns; what: string; file?: string; line?: number }
   /** [F35] See the event `thread.switch`. */
   | { kind: 'switched'; file: string; line: number; visit: number; other: string }
+  | { kind: 'fallible'; fact: FallibleCall }
   /** [G40] Something that the program's own code did, as JSON. It is not logged. */
   | { kind: 'observed'; text: string; work?: Work }
   | { kind: 'breakpoint'; file: string; line: number }

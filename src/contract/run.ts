@@ -26,6 +26,8 @@ export const runRequestSchema = z.object({
   lab: z.custom<Lab>((v) => typeof v === 'object' && v !== null && Array.isArray((v as Lab).services)),
   seed: z.int(),
   epoch: z.number(),
+  /** [T7] Whether each process has its own hash seed, uptime and so on. Whatever stores a run has to store this. */
+  machinesDiffer: z.optional(z.boolean()),
   /** Recorded commands to replay. */
   commands: z.array(timedCommandSchema),
   limits: limitsSchema,

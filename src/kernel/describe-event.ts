@@ -136,6 +136,8 @@ function input(input: ProcessInput): string {
       return 'is observed'
     case 'breakpoints':
       return 'gets new breakpoints'
+    case 'call_errors':
+      return input.spec ? 'starts to fail calls' : 'no longer fails calls'
     case 'switches':
       return input.plan ? 'starts to switch threads' : 'no longer switches threads'
     case 'publish':

@@ -12,7 +12,10 @@ import { nextFloat, seedStream } from '../lib/random.ts'
 import { takeTripNotes } from './net/trip-notes.ts'
 import type { KernelEventBody, ProcessState, State } from './state.ts'
 
-export type WorldRequest = Pick<RunRequest, 'lab' | 'seed' | 'epoch' | 'limits' | 'files' | 'commands'>
+export type WorldRequest = Pick<
+  RunRequest,
+  'lab' | 'seed' | 'epoch' | 'machinesDiffer' | 'limits' | 'files' | 'commands'
+>
 
 /** What every part of the kernel works on: the state, and the few things that are not data. */
 export interface Kernel {

@@ -20,6 +20,7 @@ import { processSpec } from './process-spec.ts'
 import { sendVolumes } from './volumes.ts'
 import type { ProcessState, State } from './state.ts'
 import type { EventOf } from '../contract/events.ts'
+import { sendCallErrors } from './faults/call-errors.ts'
 import { sendSwitchPlan } from './faults/thread-switches.ts'
 import { rethrowMachineFailure } from '../contract/machine-failure.ts'
 import { sendBreakpoints } from './breakpoints.ts'
@@ -173,6 +174,7 @@ function begin(k: Kernel, p: number): void {
   if (!k.handles[p]) return
   sendInitialLimits(k, p)
   sendSwitchPlan(k, p)
+  sendCallErrors(k, p)
   sendBreakpoints(k, p)
   sendVolumes(k, p)
   enqueueInput(k, p, { kind: 'start' })

@@ -46,6 +46,7 @@ export function processSpec(
     entropy,
     epoch: k.request.epoch,
     hostname,
+    ...(k.request.machinesDiffer && server === undefined ? { differs: true } : {}),
     ...(server === undefined ? {} : { server }),
     ...(server !== undefined && service.image ? { image: service.image } : {}),
     // The platform of a function stops its environments itself.

@@ -22,6 +22,7 @@ import { onFile } from './volumes.ts'
 import type { ProcessState } from './state.ts'
 import { warnLoopbackOnly } from './loopback-only.ts'
 import { write } from './output-rate-limit.ts'
+import { onFallibleCall } from './faults/call-errors.ts'
 import { onSwitched, runsPython } from './faults/thread-switches.ts'
 import { rethrowMachineFailure } from '../contract/machine-failure.ts'
 
@@ -199,6 +200,9 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
       emit(k, 'process.blocked', process.name, { since, what, file, line })
       return
     }
+    case 'fallible':
+      onFallibleCall(k, process, output)
+      return
     case 'switched':
       onSwitched(k, process, output)
       return

@@ -14,6 +14,7 @@ const SHARED = [
   'searches.py',
   'bill.py',
   'failures.py',
+  'failure_points.py',
   'invariants.py',
   'bad_inputs.py',
   'cluster.py',

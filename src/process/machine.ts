@@ -21,6 +21,7 @@ export interface EntryPoints {
   on_resolved: PyCallable
   on_signal: PyCallable
   on_eval: PyCallable
+  on_call_errors: PyCallable
   on_switches: PyCallable
   on_observe: PyCallable
   on_breakpoints: PyCallable

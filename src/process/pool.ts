@@ -33,6 +33,7 @@ const ENTRY_NAMES = [
   'on_resolved',
   'on_signal',
   'on_eval',
+  'on_call_errors',
   'on_switches',
   'on_observe',
   'on_breakpoints',

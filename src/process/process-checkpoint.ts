@@ -29,6 +29,7 @@ export interface OwnState {
   /** See RandomDevice. */
   unread: Uint8Array
   steps: number
+  uptime: number
   processorTime: Ns
   exited: boolean
   limits: { memory: number; allowed: number | null; disk: number; umask: number }

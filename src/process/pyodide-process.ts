@@ -47,6 +47,7 @@ import { canReopenFiles } from './open-files.ts'
 import { loadInterpreter, prefetchInterpreterFiles, saveInterpreter } from './saved-interpreter.ts'
 import { SavedMemory } from './saved-memory.ts'
 import { Stacks } from './stacks.ts'
+import { drawUptime } from './uptime.ts'
 import { VolumeCopy } from './volumes.ts'
 import { isSameWork, WorkReader } from './work.ts'
 import { toMachineFailure, outOfMemory } from '../contract/machine-failure.ts'
@@ -119,6 +120,8 @@ export class PyodideProcess implements Process {
   private readonly processor = new CpuMeter(() => this.workReader?.rounds ?? 0)
   /** The error of the wall clock in ms. */
   private wallOffset = 0
+  /** What the monotonic clock shows at virtual time 0, in seconds. */
+  private uptime: number
   /**
    * The memory limit in bytes, as its author wrote it, beyond which the process is killed; null: it gets a MemoryError
    * instead.
@@ -132,6 +135,7 @@ export class PyodideProcess implements Process {
     this.spec = spec
     this.options = options
     this.entropy = [...spec.entropy]
+    this.uptime = drawUptime(spec)
     const { instance } = machine
     if (!machine.imported) machine.packs.restore(NO_PACKS)
     this.forgetProxies = instance.proxyIndex.mark()
@@ -185,6 +189,7 @@ export class PyodideProcess implements Process {
       epochNs: spec.epoch * 1e6,
       packages,
       older: spec.older ?? [],
+      ...(spec.differs ? { uptime: this.uptime } : {}),
       ...(spec.protoc ? { protoc: spec.protoc } : {}),
       ...(spec.pins ? { pins: spec.pins } : {}),
       ...(spec.stdin ? { stdin: spec.stdin } : {}),
@@ -192,6 +197,7 @@ export class PyodideProcess implements Process {
       ...(spec.recorder ? { recorder: JSON.stringify(spec.recorder) } : {}),
     }) as number
     this.chance = new RandomState(this.entropy, instance.module.HEAPU8, generator)
+    this.chance.isUsed ||= this.uptime > 0
     this.workReader = new WorkReader(instance.module, machine.entry.work_address() as number)
     this.inbox = machine.entry.inbox_address() as number
     platform.rest()
@@ -293,6 +299,7 @@ export class PyodideProcess implements Process {
       entropy: [...this.entropy],
       unread: instance.random.unread,
       steps: this.steps,
+      uptime: this.uptime,
       processorTime: this.processor.total,
       exited: this.exited,
       isByChance: this.chance.look(this.entropy, instance.module.HEAPU8),
@@ -337,6 +344,7 @@ export class PyodideProcess implements Process {
     this.models.restore(saved.models)
     instance.files.watch(this.readOnly, this.synced)
     this.steps = saved.steps
+    this.uptime = saved.uptime
     this.processor.total = saved.processorTime
     this.exited = saved.exited
     this.outputs = []
@@ -439,7 +447,7 @@ export class PyodideProcess implements Process {
   private enter(now: Ns): void {
     this.now = now
     this.processor.renew()
-    this.platform.set(this.spec.epoch + now / 1e6 + this.wallOffset, now / 1e6)
+    this.platform.set(this.spec.epoch + now / 1e6 + this.wallOffset, now / 1e6 + this.uptime * 1000)
     this.platform.entropy((bytes) => fillEntropy(this.entropy, bytes))
   }
 

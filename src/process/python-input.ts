@@ -28,6 +28,9 @@ export function passToPython(entry: Machine['entry'], input: ForPython): void {
     case 'resolved':
       entry.on_resolved(input.id, input.addresses.join(','), input.error ?? '')
       break
+    case 'call_errors':
+      entry.on_call_errors(JSON.stringify(input.spec))
+      break
     case 'switches':
       entry.on_switches(JSON.stringify(input.plan))
       break

@@ -37,6 +37,10 @@ export function toOutput(kind: string, number: number, payload: unknown): Proces
       const [visit, file, other] = (payload as string).split('\n')
       return { kind, file: file!, line: number, visit: Number(visit), other: other! }
     }
+    case 'fallible': {
+      const [call = '', file = '', statement = '', error = '', ...errors] = (payload as string).split('\n')
+      return { kind, fact: { call, file, line: number, statement, error, errors } }
+    }
     case 'breakpoint':
       return { kind, file: payload as string, line: number }
     case 'eval': {

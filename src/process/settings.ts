@@ -1,6 +1,6 @@
 import type { ProcessInput } from '../contract/process.ts'
 
-const KINDS = ['limit', 'switches', 'observe', 'breakpoints'] as const
+const KINDS = ['limit', 'switches', 'call_errors', 'observe', 'breakpoints'] as const
 
 /** An input that concerns every program of a container, and every child of a fork. */
 export type Setting = Extract<ProcessInput, { kind: (typeof KINDS)[number] }>

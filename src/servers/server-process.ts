@@ -169,6 +169,7 @@ function take<S>(
       return
     }
     case 'limit':
+    case 'call_errors':
     case 'switches':
     case 'observe':
     case 'breakpoints':

@@ -46,6 +46,11 @@ const wanderer: Script<{ dice: RngState; fd: number; next: number; pausing: numb
           } else out({ kind: roll() < 0.9 ? 'close' : 'abort', fd: i.fd })
         }
       }
+      if (i.kind === 'call_errors' && i.spec)
+        out({
+          kind: 'fallible',
+          fact: { call: 'file.read', file: 'a.py', line: 1, statement: '', error: 'EIO', errors: [] },
+        })
       if (i.kind === 'switches' && i.plan) out({ kind: 'switched', file: 'main.py', line: 1, visit: 1, other: '' })
       if (i.kind === 'eof') out({ kind: roll() < 0.8 ? 'close' : 'shutdown', fd: i.fd })
       if (i.kind === 'signal') out({ kind: 'exit', code: 0, cause: 'exit', detail: '' })
@@ -155,6 +160,7 @@ const SPECS: { [T in FaultType]: fc.Arbitrary<FaultSpec & { type: T }> } = {
   }),
   clock_jump: fc.record({ type: is('clock_jump'), offset: fc.integer({ min: -9e7, max: 9e7 }) }),
   memory_limit: fc.record({ type: is('memory_limit'), limit: fc.nat(100) }),
+  call_error: fc.record({ type: is('call_error'), times: some(fc.nat(3)) }),
   disk_full: fc.record({ type: is('disk_full'), free: some(fc.nat(100)) }),
   thread_switches: fc.record({ type: is('thread_switches'), schedule: some(fc.nat(5)) }),
   leader_election: fc.record({ type: is('leader_election'), downtime: some(fc.nat(100)) }),

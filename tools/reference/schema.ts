@@ -8,6 +8,7 @@ import {
   courseSchema,
   frontmatterSchema,
   partSchema,
+  harmlessSchema,
   mutantSchema,
   taskSchema,
 } from '../../src/course/lesson/schema.ts'
@@ -34,6 +35,7 @@ export interface Schema {
 export const FILES: Record<string, { file: string; schema: z.ZodType }> = {
   lesson: { file: 'lesson.md, between the two lines ---', schema: frontmatterSchema },
   mutant: { file: 'mutants/NAME/mutant.yaml', schema: mutantSchema },
+  harmless: { file: 'mutants/harmless.yaml', schema: harmlessSchema },
   review: { file: 'reviews/NAME/review.yaml', schema: reviewSchema },
   task: { file: 'tasks/NAME/task.yaml', schema: taskSchema },
   part: { file: 'lessons/NN-part/module.yaml', schema: partSchema },

@@ -37,7 +37,7 @@ class ClockPolling:
         caller = sys._getframe(1)
         if not is_of_the_machine(caller) and not caller.f_globals.get("__name__", "").startswith("asyncio."):
             self._has_read_loop_time = True
-        return machine.now / 1e9
+        return (machine.now + machine.uptime) / 1e9
 
     def pauses(self) -> bool:
         """Called at the end of a window. Returns whether the program has to wait for a later instant."""

@@ -13,6 +13,7 @@ class Machine:
     def __init__(self) -> None:
         self.now = 0  # virtual nanoseconds
         self.epoch_ns = 0
+        self.uptime = 0  # what the monotonic clock shows at virtual time 0, in nanoseconds
         self.name = ''
         self.ip = ''
         self.emit: Any = None  # emit(kind, number, payload): one output of this step

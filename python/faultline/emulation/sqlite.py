@@ -12,6 +12,8 @@ from ..core.strands import park
 DELAYS = (1, 2, 5, 10, 15, 20, 25, 25, 25, 50, 50, 100)
 _BUSY_TIMEOUT = re.compile(r'\s*pragma\s+busy_timeout\s*[=(]\s*(\d+)', re.IGNORECASE)
 rewrites = []
+# Called with the connection, the method's name and its statement (call_errors.py).
+before_call = []
 
 
 def _guarded(name, base):
@@ -24,6 +26,8 @@ def _guarded(name, base):
             args = (connection._keep_timeout(args[0]), *args[1:])
             for rewrite in rewrites:
                 args = (rewrite(args[0]), *args[1:])
+        for hook in before_call:
+            hook(connection, name, args[0] if args and isinstance(args[0], str) else '')
         return connection._patiently(original, self, *args, **kwargs)
     method.__name__ = name
     method.__doc__ = original.__doc__

@@ -22,6 +22,7 @@ from ..core.errors import is_own_file, report, user_frame
 from ..core.machine import machine
 from ..core.strands import Strand, park, scheduler
 from .sqlite import Connection
+from .variety import reorder
 
 # Python reserves the tools 0, 1, 2 and 5, for debuggers, coverage, profilers and optimisers.
 TOOL = 4
@@ -253,6 +254,8 @@ def _on_c_return(_code: CodeType, offset: int, _called: object, _argument: objec
 def _on_call(_code: CodeType, offset: int, called: object, _argument: object) -> object:
     """Switches at the call of a library's Python function. The project's own functions report their start themselves."""
     function = called.__func__ if type(called) is MethodType else called
+    if function is reorder:
+        return None
     if _switcher is None or type(function) is not FunctionType or id(function.__code__) in _watched:
         return sys.monitoring.DISABLE if _switcher and _switcher.is_hot(sys._getframe(1), offset) else None
     return _switcher.reach(sys._getframe(1), offset)

@@ -47,7 +47,7 @@ class SimLoop(SocketCallbacks, Connections, base_events.BaseEventLoop):
 
     # -- time --------------------------------------------------------------------------------------------------------
     def time(self):
-        return machine.now / 1e9
+        return (machine.now + machine.uptime) / 1e9
 
     def call_soon(self, callback, *args, context=None):
         if self._closed:
@@ -96,7 +96,7 @@ class SimLoop(SocketCallbacks, Connections, base_events.BaseEventLoop):
         if self._debug:
             self._check_thread()
             self._check_callback(callback, 'call_at')
-        timer = events.TimerHandle(when / 1e9, callback, args, self, context)
+        timer = events.TimerHandle((when + machine.uptime) / 1e9, callback, args, self, context)
         self._timer_sequence += 1
         heapq.heappush(self._timers, (when, self._timer_sequence, timer))
         timer._scheduled = True
@@ -336,4 +336,4 @@ def _ns_from(when):
     ns = round(when * 1e9)
     if ns / 1e9 < when:
         ns += 1
-    return max(ns, machine.now + 1)
+    return max(ns - machine.uptime, machine.now + 1)

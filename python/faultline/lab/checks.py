@@ -10,6 +10,7 @@ MARKERS = (
     'hint(text): what to show a learner whose code fails it',
     'seeds(a, b, ...): the seeds on which it runs, instead of the lesson\'s',
     'races(schedules=16): also runs it with threads that interrupt each other, in this many ways',
+    'promise(within=None, except_in=[]): not a check, but a property that must hold in every check',
     'hidden: learners do not see its title or its explanation',
 )
 
@@ -23,7 +24,8 @@ class Unseen(int):
 def seeds_of(definition):
     marker = definition.get_closest_marker('seeds')
     if marker is None:
-        return [int(seed) for seed in os.environ.get('FAULTLINE_SEEDS', '1').split(',')]
+        seeds = [int(seed) for seed in os.environ.get('FAULTLINE_SEEDS', '1').split(',')]
+        return seeds[:1] if is_generated(definition) else seeds
     if not marker.args or any(type(seed) is not int for seed in marker.args):
         _wrong(definition, f'seeds{marker.args!r} must name whole numbers, such as seeds(1, 2, 3)')
     return list(dict.fromkeys(marker.args))
@@ -101,6 +103,11 @@ def schedules_of(item: pytest.Item) -> int:
     return given[0]
 
 
+def is_generated(item: pytest.Item) -> bool:
+    """Whether a check uses the `traffic` fixture."""
+    return '_generated' in getattr(item, 'fixturenames', ())
+
+
 def is_hidden(item):
     return item.get_closest_marker('hidden') is not None
 
@@ -109,7 +116,7 @@ def describe(item):
     """Describes one check on one seed as plain data."""
     return {
         'id': id_of(item), 'title': title_of(item), 'seed': seed_of(item), 'points': points_of(item), 'hidden': is_hidden(item),
-        'hint': hint_of(item), 'unseen': isinstance(seed_of(item), Unseen),
+        'hint': hint_of(item), 'unseen': isinstance(seed_of(item), Unseen), **({'isGenerated': True} if is_generated(item) else {}),
     }
 
 

@@ -48,22 +48,26 @@ def assert_no_leak(lab: Any, secrets: Sequence[str], since: float) -> None:
     requests = {event.exchange: event for event in lab.events("http.request", from_="client")}
     for response in lab.events("http.response", from_="client", since=since):
         request = requests[response.exchange]
-        for what, excerpt in _leaks(request, response, secrets):
-            raise AssertionError(
-                f"{request.method} {request.path} got {response.status}, and the response reveals {what} "
-                f"({excerpt!r}), expected no internal details"
-            )
+        sent = [request.path, request.body.text, *(value for _, value in request.headers)]
+        received = [response.body.text, *(value for _, value in response.headers)]
+        assert_no_leak_in(f"{request.method} {request.path}", sent, response.status, received, secrets)
 
 
-def _leaks(request: Any, response: Any, secrets: Sequence[str]) -> Iterator[tuple[str, str]]:
-    text = "\n".join([response.body.text, *(value for _, value in response.headers)])
-    # A response may repeat whatever the caller has sent.
-    sent = "\n".join([request.path, request.body.text, *(value for _, value in request.headers)])
-    patterns = {"a traceback": TRACEBACK, **(INTERNALS if response.status >= 400 else {})}
+def assert_no_leak_in(request: str, sent: list[str], status: int, received: list[str], secrets: Sequence[str]) -> None:
+    """The same for one response, which may repeat whatever the caller has sent."""
+    __tracebackhide__ = True
+    for what, excerpt in _leaks("\n".join(sent), status, "\n".join(received), secrets):
+        raise AssertionError(
+            f"{request} got {status}, and the response reveals {what} ({excerpt!r}), expected no internal details"
+        )
+
+
+def _leaks(sent: str, status: int, text: str, secrets: Sequence[str]) -> Iterator[tuple[str, str]]:
+    patterns = {"a traceback": TRACEBACK, **(INTERNALS if status >= 400 else {})}
     for what, pattern in patterns.items():
         if (found := pattern.search(text)) and found[0] not in sent:
             yield what, text[found.start() : found.start() + EXCERPT].split("\n")[0]
-    if response.status >= 400:
+    if status >= 400:
         # Only names inside a lab have no dot.
         for found in re.finditer(r"\w+://(?:[^\s/@\"]+@)?([\w-]+:\d+)", text):
             if found[1] not in sent:

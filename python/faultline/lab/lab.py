@@ -16,6 +16,7 @@ from .wire import LabError, ask
 if TYPE_CHECKING:
     from .bad_inputs import BadInput
     from .cluster import Deployed, KubectlResult
+    from .failure_points import FailurePoint, Functions
     from .failures import Failure
     from .images import Image
     from .model import Model
@@ -299,6 +300,18 @@ class Lab:
         __tracebackhide__ = True
         from .failures import sweep
         return sweep(self, service, to, ways)
+
+    def failure_points(self, service: str, calls: Sequence[str] = ('sqlite', 'file'), functions: Functions | None = None) -> Iterator[FailurePoint]:
+        """Yields a round without a failure, and then one for each error of each fallible call that the service made in it.
+
+            for point in lab.failure_points('orders', functions={'printer.print_label': ['OSError']}):
+                with point:                     # one call of SQLite, on a file or of print_label fails here,
+                    lab.put(f'{ORDERS}/o-{point.number}', json=...)
+                ...                             # and works again here
+        """
+        __tracebackhide__ = True
+        from .failure_points import sweep
+        return sweep(self, service, calls, functions or {})
 
     def assert_exactly_once(self, accepted: Iterable[Hashable], done: Iterable[Hashable], *, maybe: Iterable[Hashable] = (), what: str = 'result') -> None:
         """Fails unless `done` has each key of `accepted` once, each key of `maybe` at most once, and nothing else. `what` names one item of `done`."""

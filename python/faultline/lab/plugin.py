@@ -1,8 +1,9 @@
-"""The judge's pytest plugin: the fixtures `lab` and `draw`, the markers, a run of each check on each of its seeds, and the results.
+"""The judge's pytest plugin: the fixtures `lab`, `draw` and `traffic`, the markers, a run of each check on each of its seeds, and the results.
 
 It is loaded by name (`-p faultline.lab.plugin`). PYTEST_DONT_REWRITE: this file has no assertions.
 """
 
+import functools
 import os
 
 import pytest
@@ -10,12 +11,13 @@ import pytest
 from ..core import signals
 from ..core.machine import machine
 from ..patches import pytest_fixtures
-from . import checks, failure_message, racing_checks, resumed_session
+from . import checks, failure_message, promises, racing_checks, resumed_session
 from .draw import Draw
-from .lab import Lab
-from .wire import LabDidNotStart, ask
+from .traffic import Traffic
+from .wire import LabDidNotStart, LabError, ask
 
 _RESULT = pytest.StashKey[dict]()
+_PROMISES = pytest.StashKey[list[promises.Promise]]()
 _SCHEDULES = pytest.StashKey[int]()
 # How often a check may be interrupted before it gets no more time to end.
 _PATIENCE = 3
@@ -42,9 +44,9 @@ def pytest_generate_tests(metafunc):
 
 
 def pytest_collection_modifyitems(items):
-    """Sorts the checks by seed, so that a world is booted once for all checks on its seed."""
+    """Sorts the checks by seed, so that a world is booted once for all checks on its seed. Generated traffic comes last."""
     order = list(dict.fromkeys(checks.seed_of(item) for item in items))
-    items.sort(key=lambda item: order.index(checks.seed_of(item)))
+    items.sort(key=lambda item: (order.index(checks.seed_of(item)), checks.is_generated(item)))
 
 
 def pytest_collection_finish(session):
@@ -52,10 +54,23 @@ def pytest_collection_finish(session):
         described = [checks.describe(item) for item in session.items]
         for item in session.items:
             item.stash[_SCHEDULES] = checks.schedules_of(item)
+        _assign_promises(session)
     except pytest.UsageError as error:
         ask('broken', message=str(error))
         raise
     ask('collected', checks=described)
+
+
+def _assign_promises(session: pytest.Session) -> None:
+    """A promise applies to the checks in its folder and below, so a withheld one never shows in a public check."""
+    root = session.config.rootpath
+    find = functools.cache(promises.find)
+    for item in session.items:
+        try:
+            found = [one for folder in item.path.parents if folder.is_relative_to(root) for one in find(folder, root)]
+        except Exception as error:
+            raise pytest.UsageError(failure_message.collection_message(item, error)) from error
+        item.stash[_PROMISES] = [one for one in found if item.name.partition('[')[0] not in one.except_in]
 
 
 def pytest_exception_interact(node, call):
@@ -115,9 +130,34 @@ def lab(request, lab_seed):
     answer = ask('open', seed=lab_seed)
     if answer['problem']:
         raise LabDidNotStart('\n'.join([answer['problem'], *answer['log']]), pytrace=False)
-    world = Lab(int(lab_seed), answer['now'])
+    world = promises.WatchedLab(int(lab_seed), answer['now'], request.node.stash[_PROMISES])
     racing_checks.prepare(request.node, world, answer.get('steered', False))
     return world
+
+
+@pytest.fixture
+def _generated(lab: promises.WatchedLab) -> Traffic:
+    """Marks the checks that generate traffic, even in a course that has a fixture of its own called `traffic`."""
+    return Traffic(lab)
+
+
+@pytest.fixture
+def traffic(_generated: Traffic) -> Traffic:
+    """Returns a generator of traffic, in which the lab watches the promises."""
+    return _generated
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item):
+    """Watches the promises once the check's own assertions have passed."""
+    __tracebackhide__ = True
+    result = yield
+    fixtures = getattr(item, 'funcargs', {})
+    if checks.is_generated(item) and not fixtures['_generated']._has_run:
+        raise LabError(f'{item.originalname} describes its traffic, but never sends it: end it with traffic.run()')
+    if isinstance(world := fixtures.get('lab'), promises.WatchedLab):
+        world._watch()
+    return result
 
 
 # -- results ---------------------------------------------------------------------------------------------------------
@@ -164,7 +204,9 @@ def _failure(item, call, report):
     broke = failure_message.is_mistake(error) or (call.when != 'call' and started)
     world = getattr(item, 'funcargs', {}).get('lab')
     hint = world._hint if world is not None and world._hint is not None else checks.hint_of(item)
+    promise = getattr(world, '_broken', None)
     return {
+        **({'promise': promise.title} if promise else {}),
         'outcome': 'error' if broke else 'failed',
         'message': failure_message.message_of(item, error) + _when(world, broke),
         # There is no traceback, and pytest would add a line on how to see one.

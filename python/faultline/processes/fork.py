@@ -10,6 +10,7 @@ from collections.abc import Callable
 
 from ..core.machine import machine
 from ..core.strands import Identity, scheduler
+from ..emulation import variety
 from . import at_fork, child, notices
 
 TOO_MANY = "a service may have {} child processes at a time. Start fewer, or give the service more replicas"
@@ -25,6 +26,7 @@ _results: dict[int, int] = {}
 
 def fork(run: Callable[[], int]) -> int:
     """Returns the pid of a new child, which calls `run` and exits with its result."""
+    variety.before_fork()
     at_fork.call("before")
     try:
         pid = machine.host.processes.fork(os.getpid())

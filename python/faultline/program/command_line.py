@@ -11,6 +11,7 @@ import types
 from importlib.machinery import PathFinder
 
 from ..core.machine import machine
+from ..emulation import variety
 from ..packages import rare
 from . import build_steps, own_modules
 
@@ -140,7 +141,7 @@ def _run_file(path):
     main.__file__ = path
     main.__builtins__ = __builtins__
     with open(path, 'rb') as file:
-        code = compile(file.read(), path, 'exec', optimize=machine.optimize)
+        code = compile(variety.prepare(file.read(), path), path, 'exec', optimize=machine.optimize)
     exec(code, main.__dict__)
 
 

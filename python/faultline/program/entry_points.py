@@ -16,7 +16,7 @@ from ..core.errors import Stuck, report, user_frame
 from ..core.machine import machine
 from ..core.strands import begin, deadline, next_segment, run
 from ..core.work import address as work_address
-from ..emulation import chance, linux
+from ..emulation import chance, linux, variety
 from ..net.error_numbers import os_error
 from ..packages import packs
 from ..patches import older_versions
@@ -50,6 +50,9 @@ def attach(emit, host, spec):
     os.environ.clear()
     os.environ.update(values['env'])
     os.chdir(values['cwd'])
+    if 'uptime' in values:
+        machine.uptime = values['uptime'] * 1_000_000_000
+        variety.install()
     sys.path.extend(values['packages'])
     packs.forget_users()
     if 'pins' in values:
@@ -183,6 +186,14 @@ def on_switches(plan: str) -> None:
 
     from ..emulation import thread_switches
     thread_switches.configure(json.loads(plan))
+
+
+def on_call_errors(spec: str) -> None:
+    """`spec`: a fault `call_error` or null, as JSON."""
+    import json
+
+    from ..emulation import call_errors
+    call_errors.configure(json.loads(spec))
 
 
 def on_observe() -> None:

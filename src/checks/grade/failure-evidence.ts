@@ -62,6 +62,7 @@ function meanwhile(events: readonly LabEvent[], from: number, to: number): numbe
 
 const isBreakage = (event: LabEvent): boolean =>
   event.kind === 'problem' ||
+  (event.kind === 'process.fallible' && event.error !== '') ||
   event.kind === 'process.unhealthy' ||
   (event.kind === 'process.exit' && event.cause !== 'stop')
 

@@ -47,7 +47,8 @@ export function judgeSpec(request: JudgeRequest, isShared = false): JudgeSpec {
       'pytest',
       ...OPTIONS,
       ...(only ? ['-k', only] : []),
-      ...(untilFailed ? ['-x'] : []),
+      // Nobody reads the traceback then, and formatting it takes longer than most checks.
+      ...(untilFailed ? ['--tb=native'] : []),
       ...(names ? nodeIds(checks, names) : ['checks']),
     ],
     // In checks/, so that node ids and tracebacks name the files as the lesson does.
@@ -57,7 +58,7 @@ export function judgeSpec(request: JudgeRequest, isShared = false): JudgeSpec {
       FAULTLINE_SEEDS: (seeds.length > 0 ? seeds : [run.seed]).join(','),
       // The judge asks for the seed itself, so that one judge can serve every submission.
       ...(unseenSeed === undefined ? {} : { FAULTLINE_UNSEEN: '1' }),
-      ...(isShared ? { FAULTLINE_SHARED: '1' } : {}),
+      ...(isShared || untilFailed ? { FAULTLINE_SHARED: '1' } : {}),
     },
     seed: run.seed,
     epoch: run.epoch,

@@ -14,6 +14,7 @@ const checkSchema = z.object({
   hint: z.string(),
   /** The run whose data comes from the request's `unseenSeed`. `seed` is that of its world. */
   unseen: z.optional(z.boolean()),
+  isGenerated: z.optional(z.literal(true)),
 })
 export type Check = z.infer<typeof checkSchema>
 
@@ -51,6 +52,7 @@ const judgeRequestSchema = z.discriminatedUnion('op', [
     outcome: z.enum(['passed', 'failed', 'error', 'skipped']),
     message: z.string(),
     explanation: z.string(),
+    promise: z.optional(z.string()),
     /** `seq` of the answers that the failing check was examining. */
     looked_at: z.array(z.int()),
   }),
@@ -117,6 +119,14 @@ const judgeRequestSchema = z.discriminatedUnion('op', [
     seconds,
   }),
   z.object({ op: z.literal('at_once'), requests: z.array(z.object(httpShape)) }),
+  /** Generated traffic begins. Its requests are sent without waiting, until `drain` waits for those that are awaited. */
+  z.object({ op: z.literal('generate') }),
+  z.object({ op: z.literal('dispatch'), ...httpShape, isAwaited: z.boolean() }),
+  z.object({ op: z.literal('drain'), within: seconds }),
+  z.object({ op: z.literal('note'), text: z.string() }),
+  /** `route`: a regular expression for METHOD PATH. */
+  z.object({ op: z.literal('exchanges'), from: z.nullable(name), route: z.string() }),
+  z.object({ op: z.literal('disturbances') }),
   /** A fault draws its random numbers by its `id`, which is otherwise made up. */
   z.object({
     op: z.literal('arm'),

@@ -5,6 +5,7 @@ import { SECOND } from '../../lib/time.ts'
 import { billSince } from './bill.ts'
 import { ClusterControl } from './cluster.ts'
 import { queryEvents } from './event-query.ts'
+import { History } from './history.ts'
 import { readFault } from './read-fault.ts'
 import { CheckMistake, WorldEnded, type JudgeRequest, type RequestOf } from './judge-protocol.ts'
 import { collectProcessOutput } from './wait-until-ready.ts'
@@ -35,6 +36,8 @@ type WorldRequest = Exclude<
       | 'test_rules'
       | 'image'
       | 'next'
+      | 'generate'
+      | 'note'
   }
 >
 
@@ -46,6 +49,7 @@ export class LabApi {
   readonly world: LabWorld
   readonly #lab: Lab
   readonly #requests: RequestSender
+  readonly #history: History
   readonly #cluster: ClusterControl
   /** Prefix for the names of its faults and requests, in case others use the same world. */
   readonly #prefix: string
@@ -56,6 +60,7 @@ export class LabApi {
     this.#lab = lab
     this.#prefix = prefix
     this.#requests = new RequestSender(world, `${prefix}check`)
+    this.#history = new History(world)
     this.#cluster = new ClusterControl(world, lab, `${prefix}kubectl`)
   }
 
@@ -80,6 +85,15 @@ export class LabApi {
         return { responses: await this.#requests.send(request) }
       case 'at_once':
         return { responses: await this.#requests.sendAtOnce(request.requests) }
+      case 'dispatch':
+        this.#requests.sendAndForget(request)
+        return {}
+      case 'drain':
+        return { isDrained: await this.#requests.drain(request.within) }
+      case 'exchanges':
+        return { exchanges: this.#history.exchanges(request) }
+      case 'disturbances':
+        return { disturbances: this.#history.disturbances() }
       case 'kubectl':
         return { result: await this.#cluster.kubectl(request) }
       case 'deploy':

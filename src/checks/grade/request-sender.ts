@@ -30,6 +30,8 @@ export class RequestSender {
   readonly #name: string
   readonly #outcomes = new Map<string, Outcome>()
   #next = 1
+  /** The requests for which `drain` waits. */
+  readonly #awaited = new Set<string>()
 
   /** Complete answers whose text is cut in the log. They are kept until the check has them. */
   readonly #whole = new Map<string, string>()
@@ -50,6 +52,7 @@ export class RequestSender {
   onEvent(event: LabEvent): void {
     if (!isOutcome(event) || event.request === undefined) return
     this.#outcomes.set(event.request, event)
+    this.#awaited.delete(event.request)
     if (event.kind === 'http.response' && !this.#whole.has(event.request)) this.#size += event.body.text.length
   }
 
@@ -73,6 +76,20 @@ export class RequestSender {
     this.#size = 0
     const sent = requests.map((request) => this.#dispatch(request))
     return this.#answers(sent, { timeout: Math.max(0, ...requests.map(({ timeout }) => timeout)) })
+  }
+
+  /** Sends a request whose outcome the check reads from the log. */
+  sendAndForget(request: RequestOf<'dispatch'>): void {
+    const { id } = this.#dispatch(request)
+    if (request.isAwaited) this.#awaited.add(id)
+  }
+
+  /** Waits for those requests, and returns whether all have an outcome. */
+  async drain(seconds: number): Promise<boolean> {
+    const limit = this.#world.now + Math.round(seconds * SECOND)
+    const isDrained = await runWorld(this.#world, limit, () => this.#awaited.size === 0)
+    this.#whole.clear()
+    return isDrained
   }
 
   /** Sends a request at a steady rate, for as long as `goesOn` says so before each. */

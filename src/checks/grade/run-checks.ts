@@ -1,4 +1,5 @@
 import type { CheckRequest, CheckResult, Verdict } from '../../contract/grade.ts'
+import { runOfChecks } from '../../contract/promises.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
 import { testRules } from '../../lab/prometheus/unit-tests.ts'
 import { Causes } from './cause/causes.ts'
@@ -22,6 +23,7 @@ import { SearchInCheck } from './search-in-check.ts'
 import type { Searches } from './search-port.ts'
 import { StartUpCrashes } from './start-up-crash.ts'
 import { yieldRegularly } from './yield-to-event-loop.ts'
+import { describeUnvisitedRoutes } from './unvisited-routes.ts'
 import { computeVerdict } from './verdict.ts'
 import type { NotStarted } from './wait-until-ready.ts'
 import type { GradeWorld } from './advance-time.ts'
@@ -57,7 +59,7 @@ export interface CheckDeps extends FreshWorldsDeps {
 
 /** Runs the checks of a lesson against the learner's files. Rejects only if the grader itself fails. */
 export function runChecks(request: CheckRequest, deps: CheckDeps, listener: CheckListener): Promise<Verdict> {
-  return runSession(request, deps, listener)
+  return runSession({ ...request, run: runOfChecks(request) }, deps, listener)
 }
 
 async function runSession(request: SessionRequest, deps: CheckDeps, listener: CheckListener): Promise<Verdict> {
@@ -73,6 +75,13 @@ async function runSession(request: SessionRequest, deps: CheckDeps, listener: Ch
 const TESTS_FAILED = 1
 const NOTHING_COLLECTED = 5
 const OUTPUT_LINES = 8
+
+/** Keeps the checks of each seed together, because another seed needs another boot. */
+function orderUntilFailed(checks: Check[], first: string[] = []): number[] {
+  const rank = (place: number): number => [...first, checks[place]!.id].indexOf(checks[place]!.id)
+  const bySeed = Map.groupBy(checks.keys(), (place) => checks[place]!.seed)
+  return [...bySeed.values()].flatMap((places) => places.sort((a, b) => rank(a) - rank(b)))
+}
 
 /** One run of the judge, from its first request to its end. */
 class Session {
@@ -102,6 +111,10 @@ class Session {
   #check: Check | null = null
   /** The count of instructions at which its own work began. */
   #instructionsBefore = 0
+  /** With `untilFailed`: the places of the checks that are still to run. */
+  #untried: number[] = []
+  /** [G51] What its generated traffic has sent and noticed; null until that begins. */
+  #generated: { sent: RequestOf<'dispatch' | 'send'>[]; notes: string[] } | null = null
   #broken = ''
   #hasCollected = false
   #output = ''
@@ -163,7 +176,7 @@ class Session {
       case 'collected':
         return this.#collected(request.checks)
       case 'next':
-        return { place: (await this.#deps.shared?.next()) ?? null }
+        return { place: await this.#next() }
       case 'broken':
         this.#broken ||= request.message
         return {}
@@ -197,7 +210,14 @@ class Session {
         return this.#testRules(request)
       case 'image':
         return answerImageRequest(this.#request.run.files, request)
+      case 'generate':
+        this.#generated = { sent: [], notes: [] }
+        return { isSteered: this.#deps.isSteered === true, shrinks: !this.#request.untilFailed }
+      case 'note':
+        this.#generated?.notes.push(request.text)
+        return {}
       default:
+        if (request.op === 'dispatch' || request.op === 'send') this.#generated?.sent.push(request)
         // The check looks at its own world again.
         this.#shown = null
         return this.#labApiFor(request).serve(request)
@@ -207,13 +227,20 @@ class Session {
   async #collected(checks: Check[]): Promise<Answer> {
     this.#hasCollected = true
     const planned = checks.map((check) => {
-      const { id, title, points, hidden } = check
-      return { id, title, seed: this.#reportedSeed(check), points, hidden }
+      const { id, title, points, hidden, isGenerated } = check
+      return { id, title, seed: this.#reportedSeed(check), points, hidden, ...(isGenerated && { isGenerated }) }
     })
+    this.#untried = orderUntilFailed(checks, this.#request.first)
     this.#listener.collected?.(checks.length, planned)
     if (this.#deps.shared && checks.length > 0 && this.#broken === '')
       await this.#worlds.prepare(this.#deps.shared.seed)
     return {}
+  }
+
+  async #next(): Promise<number | null> {
+    const hasFailed = this.#results.some(({ outcome }) => outcome === 'failed' || outcome === 'error')
+    if (this.#deps.shared) return this.#deps.shared.next()
+    return hasFailed ? null : (this.#untried.shift() ?? null)
   }
 
   #reportedSeed({ seed, unseen }: Pick<Check, 'seed' | 'unseen'>): number {
@@ -228,11 +255,12 @@ class Session {
     this.#notStarted = null
     this.#shown = null
     this.#opened = null
+    this.#generated = null
   }
 
   async #open(seed: number): Promise<Answer> {
     const { world, notStarted } = await this.#worlds.fresh(seed)
-    this.#instructionsBefore = this.#deps.instructions?.() ?? 0
+    if (!this.#generated) this.#instructionsBefore = this.#deps.instructions?.() ?? 0
     const labApi = new LabApi(world, this.#request.run.lab)
     this.#worlds.onEvent = (event) => labApi.onEvent(event)
     this.#labApi = labApi
@@ -346,6 +374,10 @@ class Session {
       at: shown?.at ?? world?.now ?? 0,
       hash: shown?.hash ?? world?.log.hash() ?? '',
       ...(this.#deps.instructions && { instructions: this.#deps.instructions() - this.#instructionsBefore }),
+      ...(this.#deps.instructions &&
+        this.#generated && {
+          notes: [...this.#generated.notes, ...describeUnvisitedRoutes(this.#request.run, this.#generated.sent)],
+        }),
     }
     const isOwnWorld = this.#shown === null && world === this.#opened?.world && !this.#deps.isSteered
     await this.#search.close()

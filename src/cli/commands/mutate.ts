@@ -1,12 +1,13 @@
 import { availableParallelism } from 'node:os'
-import { readMutatedLine, testMutations, type MutationReport } from '../../authoring/mutate.ts'
+import { diffMutation, testMutations, type MutationReport } from '../../authoring/mutate.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { UsageError } from '../../contract/usage-error.ts'
+import { formatProblem, UsageError } from '../../contract/usage-error.ts'
+import { HARMLESS_FILE } from '../../course/lesson/harmless-mutations.ts'
 import { loadWorld } from '../../course/lesson/load.ts'
 import { plural } from '../../lib/plural.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
-import { OK } from '../../node/errors.ts'
+import { FAILED, OK } from '../../node/errors.ts'
 import { runnableLesson } from '../../node/find-lessons.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
 import { readMutator } from '../../node/python-sources.ts'
@@ -14,14 +15,20 @@ import { SandboxPool } from '../../node/sandbox/pool.ts'
 import { dim, printLine, printJson } from '../output/print.ts'
 
 export interface MutateCommand {
-  most: number
+  most?: number
   /** Only mistakes on the error path. */
   errors?: boolean
+  only?: string[]
+  /** Fail unless every survivor is explained. */
+  check?: boolean
   jobs?: number
   json?: boolean
 }
 
 const MAX_JOBS = 4
+const DEFAULT_MOST = 100
+/** All mutants of a lesson share a sandbox's caches, so replacing it early would cost more than it saves. */
+const SANDBOX_MEGABYTES = 2000
 
 /**
  * `faultline mutate LESSON`: finds wrong solutions that the lesson's checks accept. Some of them may be correct after
@@ -29,43 +36,66 @@ const MAX_JOBS = 4
  */
 export async function mutateCommand(
   given: string,
-  { most, errors = false, jobs = Math.min(MAX_JOBS, availableParallelism()), json }: MutateCommand,
+  {
+    check,
+    most = check ? Infinity : DEFAULT_MOST,
+    only,
+    errors = false,
+    jobs = Math.min(MAX_JOBS, availableParallelism()),
+    json,
+  }: MutateCommand,
 ): Promise<number> {
-  const { lesson, folder: dir } = await runnableLesson(given)
+  const loaded = await runnableLesson(given)
+  const { lesson, folder: dir } = loaded
+  const unreadable = loaded.problems.filter(({ file }) => file === HARMLESS_FILE)
+  if (unreadable.length > 0) throw new UsageError(unreadable.map(formatProblem).join('\n'))
   if (lesson.sitting)
     throw new UsageError(
       `${dir} is a sitting, which has no solution/ to change. Write wrong repairs in tasks/NAME/wrong: docs/teaching/SITTINGS.md.`,
     )
   const world = await loadWorld(dir)
-  const pool = new SandboxPool(jobs)
+  const pool = new SandboxPool(jobs, undefined, SANDBOX_MEGABYTES)
   const release = onInterrupt(() => pool.dispose())
   try {
     const host = lessonHostOnDisk({ folder: dir }, world, pool)
-    const report = await testMutations(host, lesson, { mutator: await readMutator(), most, errorPathOnly: errors })
+    const report = await testMutations(host, loaded, {
+      mutator: await readMutator(),
+      most,
+      only,
+      errorPathOnly: errors,
+    })
     if (json)
       printJson({
         tried: report.tried,
         of: report.generated,
-        passed: report.survivors.map(({ file, line, what }) => ({ file, line, what })),
+        passed: report.survivors.map(({ file, line, what, name }) => ({ file, line, what, name })),
+        harmless: report.harmless,
+        stale: report.stale,
       })
     else saySurvivors(lesson, report)
-    return OK
+    return check && report.survivors.length + report.stale.length > 0 ? FAILED : OK
   } finally {
     release()
     pool.dispose()
   }
 }
 
-function saySurvivors(lesson: Lesson, { survivors: found, tried, generated: all }: MutationReport): void {
+function saySurvivors(
+  lesson: Lesson,
+  { survivors: found, tried, generated: all, harmless, stale }: MutationReport,
+): void {
   for (const mistake of found) {
-    const wrong = mistake.source.split('\n')[mistake.line - 1] ?? ''
-    printLine(
-      `${escapeControlChars(mistake.file)}:${mistake.line}  ${escapeControlChars(mistake.what)}\n${dim(`    - ${escapeControlChars(readMutatedLine(lesson.solution, mistake).trim())}\n    + ${escapeControlChars(wrong.trim())}`)}`,
-    )
+    printLine(escapeControlChars(`${mistake.file}:${mistake.line}  ${mistake.what}`))
+    for (const line of [...diffMutation(lesson.solution, mistake), `name: '${mistake.name.replaceAll("'", "''")}'`])
+      printLine(dim(`    ${escapeControlChars(line)}`))
   }
+  for (const { line } of stale)
+    printLine(`${HARMLESS_FILE}:${line}: the solution has no mutant of this name. Correct the entry, or remove it.`)
   const rest = tried < all ? `, of ${all} in all (--most ${all} tries them all)` : ''
   printLine(
     `${plural(tried, 'wrong solution')} tried${rest}: ${found.length} ${found.length === 1 ? 'passes' : 'pass'} every check on one seed.`,
   )
-  if (found.length > 0) printLine('Where one is really wrong, write a check that it fails: npx faultline new mutant.')
+  if (harmless > 0) printLine(`${plural(harmless, 'other')} ${harmless === 1 ? 'is' : 'are'} recorded as harmless.`)
+  if (found.length > 0)
+    printLine(`Catch each with a promise or a check, or list its name in ${HARMLESS_FILE} with the reason.`)
 }

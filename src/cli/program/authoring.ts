@@ -190,7 +190,9 @@ export function addAuthoringCommands(program: Command, done: Done): void {
       'Derives wrong solutions from the right one of a lesson (a dropped timeout, a swallowed exception, an inverted condition, ...) and lists those that pass all checks.',
     )
     .argument('<lesson>', 'the folder or the name of the lesson')
-    .option('--most <n>', 'how many wrong solutions to try', asCount, 100)
+    .option('--most <n>', 'how many wrong solutions to try (default: 100, or all with --check)', asCount)
+    .option('--only <text...>', 'try only those whose names contain one of these, such as a file or a function')
+    .option('--check', 'fail if one passes that mutants/harmless.yaml does not explain')
     .option('--errors', 'try only mistakes on the error path')
     .option('--jobs <n>', 'how many sandboxes run at a time (default: one per core, at most 4)', asCount)
     .option(...JSON_OPTION)

@@ -8,6 +8,7 @@ import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import type { MarkdownExtras } from './markdown-extras.ts'
 import { readFrontmatter, type ParsedFrontmatter } from './frontmatter.ts'
 import { readEarlierEditions } from './earlier-editions.ts'
+import { readHarmlessMutations } from './harmless-mutations.ts'
 import { pickImages } from './images.ts'
 import { inheritMilestoneFiles, type EarlierMilestone } from './inherit-files.ts'
 import type { LessonTargets } from './links.ts'
@@ -112,6 +113,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
   const inMutants: SourceProblem[] = []
   const solved = overlay(buildStarterFiles({ start, milestone }), solution)
   const mutants = readMutants(files, { solved, checkNames: conditions.checks }, inMutants)
+  const harmless = readHarmlessMutations(files, inMutants)
   const reviews = front.data && template ? readReviews(files, { solved, requests, faults }, inMutants) : []
   problems.push(...inMutants)
   following.push(...labProblems.map((p) => ({ ...p, file: sourceOf(p.file, files, data.template) })))
@@ -154,6 +156,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     lab,
     problems,
     fatal: problems.filter((problem) => !inText.includes(problem) && !inMutants.includes(problem)),
+    ...(harmless.length === 0 ? {} : { harmless }),
     ...(wrongRepairs ? { wrongRepairs } : {}),
     ...(reviews.length === 0 ? {} : { reviews }),
     ...(Object.keys(images).length === 0 ? {} : { images }),

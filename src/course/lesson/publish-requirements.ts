@@ -20,10 +20,12 @@ export function missingBeforeMerge({
   ]
 }
 
-/** The checks that no mutant fails. */
+/** The checks that no mutant fails. Generated traffic is for the mistakes that nobody has written down. */
 export function untestedChecks({ lesson, mutants }: Pick<LoadedLesson, 'lesson' | 'mutants'>): string[] {
   const covered = [...mutants.flatMap((mutant) => mutant.fails), ...(lesson.milestone?.inherited ?? [])]
-  return namesOfChecks(lesson.checks).filter((name) => !covered.includes(name))
+  const isGenerated = (name: string): boolean =>
+    Object.values(lesson.checks).some((text) => text.includes(`def ${name}(traffic`))
+  return namesOfChecks(lesson.checks).filter((name) => !covered.includes(name) && !isGenerated(name))
 }
 
 /** Links to other sites that `sources` does not list. The part of a page to which they lead does not matter. */

@@ -274,6 +274,17 @@ export const mutantSchema = z.strictObject({
   hint: text.describe('A text that the shown hint must contain'),
 })
 
+export const harmlessSchema = z.strictObject({
+  harmless: z
+    .array(
+      z.strictObject({
+        why: text.describe('Why these changes break nothing that the lesson asks for'),
+        mutants: z.array(text).min(1).describe('Their names, as `faultline mutate` prints them, in quotes'),
+      }),
+    )
+    .describe('The generated mutants that may pass the checks'),
+})
+
 export const partSchema = z.strictObject({
   title: text.describe('The title of the part, such as "REST APIs with FastAPI"'),
   topics: z

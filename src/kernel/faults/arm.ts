@@ -13,6 +13,7 @@ import { broadcastLimits } from './resource-limits.ts'
 import { chooseTargets } from './scope.ts'
 import { armTrigger } from './fault-triggers.ts'
 import { isTriggered } from './process-faults.ts'
+import { broadcastCallErrors } from './call-errors.ts'
 import { broadcastSwitchPlans } from './thread-switches.ts'
 
 /** Arms a fault, last in the order. It replaces a fault with the same id. */
@@ -54,6 +55,7 @@ function takeEffect(k: Kernel, fault: FaultState): void {
   else if (isBrokerFault(fault.spec.type)) notifyBrokers(k, fault, false)
   else if (fault.spec.type === 'memory_limit' || fault.spec.type === 'disk_full') broadcastLimits(k, fault)
   else if (fault.spec.type === 'thread_switches') broadcastSwitchPlans(k, fault)
+  else if (fault.spec.type === 'call_error') broadcastCallErrors(k, fault)
 }
 
 export function clear(k: Kernel, id: string, reason: 'command' | 'duration'): void {

@@ -8,6 +8,7 @@ import { applyClockFaults } from './clock-skew.ts'
 import { isHung } from './hang.ts'
 import { broadcastLimits } from './resource-limits.ts'
 import { onLink } from './scope.ts'
+import { broadcastCallErrors } from './call-errors.ts'
 import { broadcastSwitchPlans } from './thread-switches.ts'
 
 /** Undoes a fault: everything that it held back continues, in its original order. */
@@ -33,6 +34,9 @@ export function undoFault(k: Kernel, fault: FaultState): void {
     case 'memory_limit':
     case 'disk_full':
       broadcastLimits(k, fault)
+      return
+    case 'call_error':
+      broadcastCallErrors(k, fault)
       return
     case 'thread_switches':
       broadcastSwitchPlans(k, fault)

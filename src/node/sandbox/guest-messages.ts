@@ -1,3 +1,4 @@
+import { fallibleCallSchema } from '../../contract/faults-process.ts'
 import { isModelFact } from '../../contract/model-events.ts'
 import type { Clock, ProcessInput, ProcessOutput, ProcessSpec, StepResult, Work } from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
@@ -50,6 +51,7 @@ const FIELDS: Record<Exclude<ProcessOutput['kind'], OfServers>, Record<string, K
   recorded: { interpreter: 'number', note: 'string' },
   breakpoint: { file: 'string', line: 'number' },
   switched: { file: 'string', line: 'number', visit: 'number', other: 'string' },
+  fallible: {},
   model: {},
   eval: { id: 'string', outcome: 'string', text: 'string' },
   checked: { code: 'number', output: 'string' },
@@ -74,6 +76,7 @@ function isOutput(output: unknown): output is ProcessOutput {
   if (typeof kind !== 'string' || !Object.hasOwn(FIELDS, kind)) return false
   if (work !== undefined && !(isOf('number', work?.fd) && isOf('number', work?.at))) return false
   if (kind === 'model' && !isModelFact(fact)) return false
+  if (kind === 'fallible' && !fallibleCallSchema.safeParse(fact).success) return false
   if (kind === 'file' && bytes !== null && !(bytes instanceof Uint8Array)) return false
   return Object.entries(FIELDS[kind as keyof typeof FIELDS]).every(([name, wanted]) =>
     isOf(wanted, (output as Record<string, unknown>)[name]),

@@ -5,8 +5,10 @@ import type { CheckOrder, PlannedCheck } from '../../contract/grade.ts'
 const BOOT_IN_CHECKS = 3
 
 /** Lower ranks run first. */
-function rankCheck(id: string, { first = [], early = [], late = [] }: CheckOrder): number {
+function rankCheck({ id, isGenerated }: PlannedCheck, { first = [], early = [], late = [] }: CheckOrder): number {
   const isEarly = early.includes(nameOfCheck(id))
+  // It fails whenever anything is still missing, and a hand-written check says sooner what that is.
+  if (isGenerated && !isEarly) return 5
   if (first.includes(id)) return isEarly ? 0 : 1
   if (isEarly) return 2
   return late.includes(nameOfCheck(id)) ? 4 : 3
@@ -36,7 +38,7 @@ export class CheckAssignment {
 
   reorder(order: CheckOrder): void {
     this.#order = order
-    const rank = (place: number): number => rankCheck(this.#planned[place]!.id, order)
+    const rank = (place: number): number => rankCheck(this.#planned[place]!, order)
     this.#left.sort((a, b) => rank(a) - rank(b) || a - b)
   }
 

@@ -70,6 +70,8 @@ export function faultText(spec: FaultSpec): string {
       return `${spec.limit} MiB of memory`
     case 'disk_full':
       return spec.free ? `${spec.free} KiB of disk left` : 'disk full'
+    case 'call_error':
+      return `${spec.times === 0 ? 'watching calls' : (spec.error ?? 'errors')} in ${spec.calls?.join(', ') ?? 'SQLite and files'}${spec.line ? ` at ${spec.line}` : ''}`
     case 'thread_switches':
       return `thread switches${spec.at ? ` at ${spec.at.join(', ')}` : ''}${spec.schedule ? `, schedule ${spec.schedule}` : ''}`
     case 'leader_election':
@@ -226,6 +228,8 @@ function wordsOf(event: LabEvent): string {
       return `${KIND_PREFIXES[event.kind]}for ${durationText(event.t - event.since)} by ${event.what}${event.file ? ` (${event.file}${event.line ? `:${event.line}` : ''})` : ''}`
     case 'process.breakpoint':
       return `reached a breakpoint at ${event.file}:${event.line}`
+    case 'process.fallible':
+      return `${event.call}${event.file && ` at ${event.file}:${event.line}`} ${event.error ? `raised ${event.error}` : 'could have failed'}`
     case 'thread.switch':
       return `a thread was interrupted at ${event.file}:${event.line}${event.other && `, while another ran ${event.other}`}`
     case 'net.listen':

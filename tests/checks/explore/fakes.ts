@@ -57,6 +57,7 @@ export function front(
           i.kind === 'fault' ||
           i.kind === 'fault_over' ||
           i.kind === 'switches' ||
+          i.kind === 'call_errors' ||
           i.kind === 'observe' ||
           i.kind === 'breakpoints' ||
           i.kind === 'environment_gone'

@@ -2,8 +2,8 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import errorPaths from '../../../../python/authoring/error_paths.py?raw'
 import mutants from '../../../../python/authoring/mutants.py?raw'
 import program from '../../../../python/authoring/program.py?raw'
-import type { LessonHost } from '../../../authoring/lesson-host.ts'
-import { readMutatedLine, testMutations, type Mutation } from '../../../authoring/mutate.ts'
+import structure from '../../../../python/authoring/structure.py?raw'
+import { diffMutation, testMutations, type Mutation } from '../../../authoring/mutate.ts'
 import type { Files } from '../../../contract/files.ts'
 import { buildStarterFiles } from '../../../contract/milestones.ts'
 import { overlay } from '../../../course/lesson/overlay.ts'
@@ -15,12 +15,13 @@ const MUTATOR = {
   '.mutator/error_paths.py': errorPaths,
   '.mutator/mutants.py': mutants,
   '.mutator/program.py': program,
+  '.mutator/structure.py': structure,
 }
 /** Fewer than `faultline mutate` tries, because the page has one sandbox for them. */
 const MAX_MUTATIONS = 50
 
-/** A wrong solution that passes, with its line before and after the mistake, and the solution from which it was made. */
-export type Survivor = Mutation & { right: string; wrong: string; solved: Files }
+/** A wrong solution that passes, with its changed lines, and the solution from which it was made. */
+export type Survivor = Mutation & { diff: string[]; solved: Files }
 
 export interface MutationsState {
   status: 'idle' | 'running' | 'done'
@@ -51,16 +52,18 @@ export function createMutations(prover: Prover): StoreApi<MutationsState> {
       const { lesson } = reading.loaded
       try {
         const host = await prover.hostFor(reading, signal)
-        // The first task derives the wrong solutions.
-        let done = -1
-        const inSandbox: LessonHost['inSandbox'] = (task) => host.inSandbox(task).finally(() => tell({ tried: ++done }))
-        const options = { mutator: MUTATOR, most: MAX_MUTATIONS, errorPathOnly: false }
-        const { tried, survivors } = await testMutations({ ...host, inSandbox }, lesson, options)
+        let done = 0
+        const options = {
+          mutator: MUTATOR,
+          most: MAX_MUTATIONS,
+          errorPathOnly: false,
+          onTried: () => tell({ tried: ++done }),
+        }
+        const { tried, survivors } = await testMutations(host, reading.loaded, options)
         const shown = survivors.map((one) => ({
           ...one,
           solved: overlay(buildStarterFiles(lesson), lesson.solution),
-          right: readMutatedLine(lesson.solution, one).trim(),
-          wrong: readMutatedLine({ [one.file]: one.source }, one).trim(),
+          diff: diffMutation(lesson.solution, one),
         }))
         tell({ status: 'done', tried, survivors: shown })
       } catch (error) {

@@ -45,8 +45,10 @@ export function Mutations() {
             <InlineCode text={`${one.file}:${one.line}: ${one.what}`} />
           </h3>
           <div className={styles.change}>
-            <del>- {one.right}</del>
-            <ins>+ {one.wrong}</ins>
+            {one.diff.map((line, place) => {
+              const Line = line.startsWith('-') ? 'del' : line.startsWith('+') ? 'ins' : 'span'
+              return <Line key={place}>{line}</Line>
+            })}
           </div>
           <div className={section.actions}>
             <Button size="sm" isDisabled={!isEditable} aria-description={one.what} onPress={() => keep(one)}>

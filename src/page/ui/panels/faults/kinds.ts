@@ -324,6 +324,17 @@ export const FAULT_KINDS: readonly FaultKind[] = [
     numbers: [ms('pause', 'Each pause', '1')],
     texts: [{ key: 'at', label: 'Only at', placeholder: 'main.py:12', list: true }],
   },
+  {
+    type: 'call_error',
+    title: 'Failing calls',
+    says: 'SQLite, files or a function raise errors.',
+    numbers: [count('times', 'Only the first', 'calls')],
+    texts: [
+      { key: 'calls', label: 'Calls', placeholder: 'sqlite, file', list: true },
+      { key: 'line', label: 'Only at', placeholder: 'main.py:12' },
+      { key: 'error', label: 'Error', placeholder: 'SQLITE_FULL' },
+    ],
+  },
   // in a broker
   {
     type: 'leader_election',

@@ -28,6 +28,7 @@ const SHORT = {
   reorder: 'reordered',
   memory_limit: 'memory limit',
   disk_full: 'disk full',
+  call_error: 'errors',
   thread_switches: 'races',
   leader_election: 'no leader',
   rebalance: 'rebalance',

@@ -1,0 +1,119 @@
+"""Finds the functions that are marked `promise`, and watches them in a check's worlds (SPEC G50)."""
+
+import inspect
+import math
+import re
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from _pytest.pathlib import import_path
+
+from .history import History
+from .lab import Lab
+from .wire import LabError
+
+MARKED = re.compile(r"^@pytest\.mark\.promise\b", re.MULTILINE)
+FIRST_PAUSE = 0.2
+
+
+class Promise:
+    """A property of every world. With `within`, it may use the lab, and has that long to come true."""
+
+    def __init__(self, function: Callable[..., None], place: str, checks: set[str]) -> None:
+        marks = {mark.name: mark for mark in function.pytestmark}  # pyright: ignore[reportFunctionMemberAccess]
+        options = dict(marks["promise"].kwargs)
+        self.function = function
+        self.title = (function.__doc__ or function.__name__).strip().splitlines()[0]
+        self.hint: str = marks["hint"].args[0] if "hint" in marks else ""
+        self.within: float | None = options.pop("within", None)
+        self.except_in: list[str] = options.pop("except_in", [])
+        wanted = ["history"] if self.within is None else ["history", "lab"]
+        if options or marks["promise"].args or not isinstance(self.within, int | float | None):
+            problem = "takes only within=SECONDS and except_in=[CHECKS]"
+        elif not isinstance(self.except_in, list | tuple):
+            problem = 'needs a list for except_in, such as ["test_outage"]'
+        elif unknown := [name for name in self.except_in if name not in checks]:
+            problem = f"names {unknown[0]} in except_in, but there is no such check"
+        elif others := sorted(marks.keys() - {"promise", "hint"}):
+            problem = f"cannot be combined with `{others[0]}`: a broken promise fails the check in which it happens"
+        elif list(inspect.signature(function).parameters) != wanted or inspect.iscoroutinefunction(function):
+            problem = f"needs `def {function.__name__}({', '.join(wanted)})`. Only a promise with within= gets the lab"
+        else:
+            return
+        raise pytest.UsageError(f"{place}:{function.__code__.co_firstlineno}: @pytest.mark.promise {problem}")
+
+
+def find(folder: Path, root: Path) -> list[Promise]:
+    """Returns the promises of one folder's files, whether or not pytest has collected them."""
+    sources = {path: path.read_text("utf-8", "replace") for path in sorted(folder.glob("*.py"))}
+    checks = {name for text in sources.values() for name in re.findall(r"def (test\w*)", text)}
+    promises = []
+    for path in (path for path, text in sources.items() if MARKED.search(text)):
+        module = import_path(path, root=root, consider_namespace_packages=False)
+        for name, function in vars(module).items():
+            is_own = inspect.isfunction(function) and function.__module__ == module.__name__
+            if is_own and not name.startswith("test"):
+                if any(mark.name == "promise" for mark in getattr(function, "pytestmark", [])):
+                    promises.append(Promise(function, path.relative_to(root).as_posix(), checks))
+    return promises
+
+
+class WatchedLab(Lab):
+    """A lab whose worlds have to keep promises."""
+
+    def __init__(self, seed: int, now: int, promises: list[Promise]) -> None:
+        super().__init__(seed, now)
+        self._promises = promises
+        self._broken: Promise | None = None
+
+    def every_order(self, *requests: Any, **options: Any) -> Iterator[Any]:  # pyright: ignore[reportIncompatibleMethodOverride]
+        return self._watch_each(super().every_order(*requests, **options))
+
+    def random_faults(self, *arguments: Any, **options: Any) -> Iterator[Any]:  # pyright: ignore[reportIncompatibleMethodOverride]
+        return self._watch_each(super().random_faults(*arguments, **options))
+
+    def experiment(self, file: str, on: str | None = None) -> Any:
+        __tracebackhide__ = True
+        if on is not None:
+            # From here on, the services are not the learner's.
+            self._promises = []
+        return super().experiment(file, on)
+
+    def _watch_each(self, worlds: Iterator[Any]) -> Iterator[Any]:
+        __tracebackhide__ = True
+        for world in worlds:
+            yield world
+            self._watch()
+
+    def _watch(self) -> None:
+        """Fails if the present world has broken a promise."""
+        __tracebackhide__ = True
+        history = History(self)
+        for promise in sorted(self._promises, key=lambda one: one.within is not None):
+            self._broken, hint, self._hint = promise, self._hint, promise.hint
+            if promise.within is None:
+                _expect_none(promise, promise.function(history))
+            # Nothing has to come true while a fault is active or a service is stopped.
+            elif all(fault.end < math.inf for fault in history.faults):
+                self._await(promise, self.now + promise.within)
+            self._broken, self._hint = None, hint
+
+    def _await(self, promise: Promise, deadline: float) -> None:
+        __tracebackhide__ = True
+        pause = FIRST_PAUSE
+        while True:
+            is_last = deadline - self.now < 1e-6
+            try:
+                return _expect_none(promise, promise.function(History(self), self))
+            except AssertionError:
+                if is_last:
+                    raise
+            self.sleep(max(0, min(pause, deadline - self.now)))
+            pause *= 2
+
+
+def _expect_none(promise: Promise, result: object) -> None:
+    if result is not None:
+        raise LabError(f"the promise {promise.function.__name__} returned {result!r}; use `assert` instead")

@@ -1,0 +1,203 @@
+"""The `traffic` fixture: an author names the routes, limits and faults, and the lab combines them (SPEC G51)."""
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+
+from . import failure_points, failures
+from .draw import Draw
+from .failure_message import is_mistake
+from .lab import Lab
+from .playback import Playback, Probe
+from .promises import WatchedLab
+from .scenarios import Planner, Route, Scenario, Send, Trouble, Wait, shrink
+from .wire import LabError, ask
+
+NO_BISECTION = "this check generates its traffic, and has already shrunk it to the steps in its message"
+READY_WITHIN = 60
+
+
+class Traffic:
+    """Describe the traffic, and then call `run`. Where a method takes routes, the default is all of them."""
+
+    def __init__(self, lab: WatchedLab) -> None:
+        self._lab = lab
+        self._setup: Callable[[Lab], Any] = lambda _lab: None
+        self._routes: list[Route] = []
+        self._probes: list[Probe] = []
+        self._crowds: list[tuple[int, Sequence[Route]]] = []
+        self._limits: list[tuple[int, Sequence[Route]]] = []
+        self._windows: list[float] = []
+        self._troubles: list[Trouble] = []
+        self._fallible: list[tuple[str, Sequence[str], failure_points.Functions, float, Sequence[Route]]] = []
+        self._timeout = 0.0
+        self._has_run = False
+
+    def __repr__(self) -> str:
+        return "<traffic>"
+
+    def setup(self, prepare: Callable[[Lab], Any]) -> None:
+        """Calls `prepare(lab)` at the start of each world. Routes get its result as `turn.given`."""
+        self._setup = prepare
+
+    def route(
+        self, method: str | Route, url: str = "", json: object = None, headers: dict[str, str] | None = None
+    ) -> Route:
+        """Adds a request, or a function that makes one for each `turn`. List writes before the reads that show them."""
+        __tracebackhide__ = True
+        if not callable(method) and not url:
+            raise LabError('traffic.route(): give a method and a URL, as in route("GET", url), or a function')
+        self._routes.append(method if callable(method) else lambda _turn: (method, url, json, headers))
+        return self._routes[-1]
+
+    def probe(self, url: str, every: float = 0.5, headers: dict[str, str] | None = None) -> None:
+        """Sends a GET at a steady rate, whatever else is happening."""
+        self._probes.append(Probe(url, headers, _positive("probe", every)))
+
+    def crowd(self, size: int, routes: Sequence[Route] = ()) -> None:
+        """Sends this many requests at once to each route. Choose more than a pool or a queue holds."""
+        self._crowds.append((int(_positive("crowd", size)), _listed(routes)))
+
+    def limit(self, count: int, routes: Sequence[Route] = ()) -> None:
+        """Reaches and exceeds this number of requests, such as a page, a batch or a quota, also during each fault."""
+        self._limits.append((int(_positive("limit", count)), _listed(routes)))
+
+    def window(self, seconds: float) -> None:
+        """Sends requests shortly before and after this much time has passed, such as a cache's lifetime."""
+        self._windows.append(_positive("window", seconds))
+
+    def outage(
+        self,
+        service: str,
+        to: str,
+        ways: Sequence[failures.Way] = ("refused", "lost-response"),
+        for_: float = 0,
+        routes: Sequence[Route] = (),
+    ) -> None:
+        """Makes a dependency fail in each of the `ways` of `lab.every_failure`, and stay so `for_` more seconds."""
+        for way in [ways] if isinstance(ways, str | int) else ways:
+
+            def during(way: failures.Way = way) -> failures.Failure:
+                is_http = way == "slow" and failures.dependencies_of(self._lab, service).get(to, False)
+                return failures.Failure(self._lab, 0, service, to, way, is_http)
+
+            words = f"{to} {failures.effect_of(way)[0].format(caller=service)}"
+            self._troubles.append(Trouble(words, during, for_, _listed(routes)))
+
+    def fault(self, words: str, type: str, *, for_: float = 0, routes: Sequence[Route] = (), **parameters: Any) -> None:
+        """Injects a fault of `lab.fault`. `words` describe it in a failure: "the database slowed down"."""
+        self._troubles.append(Trouble(words, lambda: self._lab.fault(type, **parameters), for_, _listed(routes)))
+
+    def trouble(
+        self, words: str, cause: Callable[[Lab], Iterator[None]], for_: float = 0, routes: Sequence[Route] = ()
+    ) -> None:
+        """Causes any other trouble. `cause(lab)` begins it, yields, and ends it."""
+        self._troubles.append(Trouble(words, lambda: contextmanager(cause)(self._lab), for_, _listed(routes)))
+
+    def restart(self, *services: str, for_: float = 0, routes: Sequence[Route] = ()) -> None:
+        """Crashes these services together while requests are under way, and restarts them."""
+
+        @contextmanager
+        def during() -> Iterator[None]:
+            for service in services:
+                self._lab.crash(service)
+            yield
+            for service in services:
+                self._lab.restart(service)
+            for service in services:
+                self._lab.wait_ready(service, within=READY_WITHIN)
+
+        self._troubles.append(Trouble(f"{' and '.join(services)} crashed", during, for_, _listed(routes), True))
+
+    def failure_points(
+        self,
+        service: str,
+        calls: Sequence[str] = ("sqlite", "file"),
+        functions: failure_points.Functions | None = None,
+        for_: float = 0.5,
+        routes: Sequence[Route] = (),
+    ) -> None:
+        """Tries each of `lab.failure_points` that the routes reach, or that the service reaches within `for_` seconds."""
+        self._fallible.append((service, calls, functions or {}, for_, _listed(routes)))
+
+    def run(self, rounds: int = 3, recovery: float = 0, timeout: float = 10) -> None:
+        """Plays each scenario in a fresh world, and fails at the first that breaks a promise.
+
+        `rounds`: how often each route occurs in the random sequence. `recovery`: the pause after a fault.
+        """
+        __tracebackhide__ = True
+        if not self._routes or not self._lab._promises:
+            raise LabError("traffic.run() needs a traffic.route(...), and a function marked @pytest.mark.promise")
+        self._timeout, self._has_run = _positive("run", timeout), True
+        mode = ask("generate")
+        if mode["isSteered"]:
+            raise LabError(NO_BISECTION)
+        for planned in self._scenarios(rounds, recovery):
+            scenario = [step for step in planned if step not in (Wait(0), Send(()))]
+            if error := self._play(scenario):
+                raise self._shrunk(scenario, error) if mode["shrinks"] else error
+        self._lab._happened, self._lab._promises = None, []
+
+    def _scenarios(self, rounds: int, recovery: float) -> Iterator[Scenario]:
+        plan = Planner(self._routes, self._windows, Draw(self._lab.seed, "traffic"))
+        yield plan.mixed(rounds)
+        for count, routes in self._limits:
+            yield plan.across_limit(count, routes)
+        for size, routes in self._crowds:
+            yield plan.crowds(size, routes)
+        for trouble in self._troubles:
+            yield plan.troubled(trouble, max((count for count, _ in self._limits), default=0), recovery)
+        for service, calls, functions, lasts, routes in self._fallible:
+            survey, tour = failure_points.survey(self._lab, service, calls, functions), plan.tour(routes)
+            yield [Trouble(str(survey), lambda survey=survey: survey), tour, Wait(lasts)]
+            points = failure_points.points_after_survey(self._lab, service, calls, functions, 0)
+            unseen = [name for name in functions if all(point.call != name for point in points)]
+            if unseen or not points:
+                ask("note", text=f"the traffic reaches no call of {' or '.join(unseen or calls)} in {service}")
+            for point in points:
+                yield plan.briefly_troubled(Trouble(str(point), lambda p=point: p, lasts, routes), tour, recovery)
+
+    def _play(self, scenario: Scenario) -> Exception | None:
+        """Returns how the scenario failed, if it did. The lab is left in its world."""
+        __tracebackhide__ = True
+        lab = self._lab
+        lab._ask("open", seed=lab.seed)
+        lab._broken = lab._hint = lab._happened = None
+        playback = Playback(lab, self._setup, self._probes, self._timeout)
+        try:
+            playback.play(scenario)
+            lab._watch()
+        except Exception as error:
+            if is_mistake(error):
+                raise
+            return error
+        finally:
+            lab._happened = f"What happened: {playback.story}" if playback.story else None
+        return None
+
+    def _shrunk(self, scenario: Scenario, error: Exception) -> Exception:
+        __tracebackhide__ = True
+        broken, latest = self._lab._broken, error
+
+        def fails(candidate: Scenario) -> bool:
+            nonlocal latest
+            found = self._play(candidate)
+            latest = found if type(found) is type(error) and self._lab._broken is broken else None
+            return latest is not None
+
+        smallest = shrink(scenario, fails)
+        return latest or self._play(smallest) or LabError("the traffic does not repeat: take its data from `turn`")
+
+
+def _positive(method: str, number: float) -> float:
+    __tracebackhide__ = True
+    if not isinstance(number, int | float) or number <= 0:
+        raise LabError(f"traffic.{method}(): {number!r} must be a number above 0")
+    return number
+
+
+def _listed(routes: Sequence[Route]) -> Sequence[Route]:
+    __tracebackhide__ = True
+    if not isinstance(routes, list | tuple) or not all(map(callable, routes)):
+        raise LabError(f"traffic: `routes` must be a list of what traffic.route() has returned, not {routes!r}")
+    return routes
