@@ -42,6 +42,16 @@ it.each([
   TIMEOUT,
 )
 
+it(
+  '[P11] a worker can fork after it has looked for a library in vain',
+  async () => {
+    const search = "import contextlib, ctypes\nwith contextlib.suppress(OSError): ctypes.CDLL('libabsent.so')"
+    const { outcomes, stderr } = await twice('--concurrency 1', `${search}\n@app.task\ndef work(): return 1`)
+    expect(outcomes, stderr).toEqual(succeeded(1, 1))
+  },
+  TIMEOUT,
+)
+
 const counts = (mode: string): string => `
 first = sqlite3.connect('count.db')
 first.executescript('pragma journal_mode=${mode}; create table calls (n)')

@@ -217,16 +217,19 @@ export class Swarm {
   /** Boots the same world again, because a process cannot be checkpointed or no checkpoint should be used. */
   async #bootAnew(booted: Booted): Promise<void> {
     booted.world.dispose()
-    const { world } = await this.#boot(booted.seed)
+    const { world, problem } = await this.#boot(booted.seed)
     world.log.hash()
     booted.world = world
     booted.ready = null
+    // Trials on a lab that lacks a service would all seem to pass.
+    if (problem !== null && booted.problem === null) throw new Error(`the lab started once, but not again: ${problem}`)
   }
 }
 
 const scheduleOf = ({ seed, world }: Booted): Schedule => ({
   format: 'faultline-schedule/1',
   seed,
+  machinesDiffer: world.machinesDiffer,
   until: world.now,
   commands: world.recorded(),
 })

@@ -2,7 +2,8 @@ import type { EmscriptenModule } from '../image.ts'
 
 interface Library {
   name: string
-  exports: Record<string, unknown>
+  /** Emscripten keeps a library that it could not find as 'loading', even for the interpreter's later programs. */
+  exports: Record<string, unknown> | 'loading'
 }
 
 type Exported = (() => unknown) & { sig?: string }
@@ -29,14 +30,15 @@ export function copyLinks(
 ): 'copied' | 'taken' | 'lacking' {
   const [parent, child] = [parentModule, childModule] as unknown as [Linker, Linker]
   const libraries = child.LDSO.loadedLibsByName
-  if (Object.keys(parent.LDSO.loadedLibsByName).some((name) => !libraries[name])) return 'lacking'
+  const loaded = Object.values(parent.LDSO.loadedLibsByName).filter(({ exports }) => exports !== 'loading')
+  if (loaded.some(({ name }) => !libraries[name])) return 'lacking'
   for (const [handle, { name }] of Object.entries(parent.LDSO.loadedLibsByHandle))
-    child.LDSO.loadedLibsByHandle[Number(handle)] = libraries[name]!
+    if (libraries[name]) child.LDSO.loadedLibsByHandle[Number(handle)] = libraries[name]
   const wanted = new Map<number, Exported>()
-  for (const { name, exports } of parent.wasmTable.length > from ? Object.values(parent.LDSO.loadedLibsByName) : []) {
+  for (const { name, exports } of parent.wasmTable.length > from ? loaded : []) {
     for (const [symbol, exported] of Object.entries(exports)) {
       const place = typeof exported === 'function' ? parent.getFunctionAddress(exported as Exported) : 0
-      if (place >= from) wanted.set(place, libraries[name]!.exports[symbol] as Exported)
+      if (place >= from) wanted.set(place, (libraries[name]!.exports as Record<string, Exported>)[symbol]!)
     }
   }
   for (const [place, exported] of [...wanted].sort(([a], [b]) => a - b)) {
