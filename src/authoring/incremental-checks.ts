@@ -2,6 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import type { CheckRequest, CheckResult } from '../contract/grade.ts'
 import { computeVerdict } from '../checks/grade/verdict.ts'
 import { isMachineFailure } from '../contract/machine-failure.ts'
+import { hasPromise } from '../contract/promises.ts'
 import { toHex } from '../lib/bytes.ts'
 import { getCheckName } from './results.ts'
 import { logKey, runChecks, type VerdictWithLogs, type RunChecks } from './run-checks.ts'
@@ -118,7 +119,7 @@ function testsOf(request: CheckRequest, world: string): Known[] {
     )
   const base = digest([
     baseOf(request, world),
-    files.filter(([file]) => !IS_TESTS.test(file) || isImported(file)),
+    files.filter(([file, source]) => !IS_TESTS.test(file) || isImported(file) || hasPromise(source)),
     // Only a run of everything shows what these have: a mistake, or tests in a class.
     parsed
       .filter(({ tests, rest }) => tests.size === 0 || /^class\s/m.test(rest))

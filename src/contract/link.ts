@@ -61,6 +61,8 @@ export const runLinkSchema = z.object({
   seed: z.int(),
   /** If absent: the default epoch of every run. */
   epoch: z.optional(z.number()),
+  /** As in a RunRequest. */
+  machinesDiffer: z.optional(z.boolean()),
   /**
    * Digest of the sandbox's packages in the page that made the link. Links from before these packages first changed
    * have none.

@@ -120,6 +120,8 @@ export type Trial = z.infer<typeof trialSchema>
 /** A run that the workbench can replay, and the event at which to open it. */
 const recordingSchema = z.object({
   seed: z.int(),
+  /** As in a RunRequest. */
+  machinesDiffer: z.optional(z.boolean()),
   commands: z.array(timedCommandSchema),
   until: z.number(),
   moment: z.object({ seq: z.int(), t: z.number() }),

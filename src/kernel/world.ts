@@ -112,6 +112,10 @@ export class World {
     return this.#createFrom(0)
   }
 
+  get machinesDiffer(): boolean | undefined {
+    return this.#k.request.machinesDiffer
+  }
+
   /** When the next event happens; null if nothing will happen without a command. */
   nextTime(): Ns | null {
     const queued = this.#nextQueued()

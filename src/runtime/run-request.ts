@@ -7,5 +7,14 @@ export const newRunId = (): string => `cli-${++runs}`
 
 /** Returns the request for a new run of a lab. */
 export function runRequest(files: Files, lab: Lab, seed: number): RunRequest {
-  return { runId: newRunId(), files, lab, seed, epoch: DEFAULT_EPOCH, commands: [], limits: DEFAULT_LIMITS }
+  return {
+    runId: newRunId(),
+    files,
+    lab,
+    seed,
+    epoch: DEFAULT_EPOCH,
+    machinesDiffer: true,
+    commands: [],
+    limits: DEFAULT_LIMITS,
+  }
 }

@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest'
+import { HARMLESS_FILE, withHarmlessEntry } from '../../src/course/lesson/harmless-mutations.ts'
 import { app, course, lesson } from './course.ts'
 import { faultline, folder } from './faultline.ts'
 
@@ -57,4 +58,47 @@ it('[G6] tries only mistakes on the error path with --errors', { timeout: 180_00
     '11 shows the traceback to the caller',
     '12 cleans up only after a success',
   ])
+})
+
+const STRUCTURED = `${app('', '{"hello": "world"}')}
+
+async def sell(shop, item):
+    price = shop.price(item, taxed=True)
+    async with shop.lock(item):
+        await shop.load()
+        shop.sold += 1
+    shop.income += price
+`
+
+it('[G6] --check fails until each survivor is explained, and only those', { timeout: 300_000 }, async () => {
+  const mutate = async (names: string[]) => {
+    const harmless = names.reduce((text, name) => withHarmlessEntry(text, name), '').replaceAll('why: ', 'why: Unused.')
+    made?.remove()
+    made = folder(
+      course(lesson({ 'solution/greeter/main.py': STRUCTURED, ...(harmless && { [HARMLESS_FILE]: harmless }) })),
+    )
+    const { code, stdout } = await faultline(
+      made.dir,
+      'mutate',
+      'lessons/01-part/01-hello',
+      '--check',
+      '--jobs=1',
+      '--json',
+    )
+    return { code, ...(JSON.parse(stdout) as { passed: { name: string }[] }) }
+  }
+  const { code, passed } = await mutate([])
+  const names = passed.map(({ name }) => name)
+  expect(code).toBe(1)
+  expect(names.map((name) => name.replace('greeter/main.py sell | ', ''))).toEqual(
+    expect.arrayContaining([
+      'price = shop.price(item, taxed=True) | shared by all calls',
+      'price = shop.price(item, taxed=True) | without taxed',
+      'await shop.load() | before the with block',
+      'shop.sold += 1 | after the with block',
+      'shop.sold += 1 | moved up by one statement',
+    ]),
+  )
+  expect(await mutate(names)).toMatchObject({ code: 0, passed: [], harmless: names.length })
+  expect(await mutate(["it's gone", ...names])).toMatchObject({ code: 1, stale: [{ name: "it's gone", line: 4 }] })
 })

@@ -2,6 +2,7 @@ import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../src/contract/events.ts'
 import { buildStarterFiles } from '../../src/contract/milestones.ts'
+import { runOfChecks } from '../../src/contract/promises.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { isSitting } from '../../src/course/sitting/plan.ts'
 import { loadGradedLessons } from '../../src/grading/course.ts'
@@ -23,7 +24,7 @@ import pytest
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items):
     import inspect
-    searches = ("every_order", "random_faults", "run_tests", "experiment", "lab.image", "test_rules")
+    searches = ("every_order", "random_faults", "run_tests", "experiment", "lab.image", "test_rules", "traffic.run")
     plain = [item for item in items if not any(word in inspect.getsource(item.function) for word in searches)]
     items[:] = plain[:1] + plain[1:][-1:]
 
@@ -55,7 +56,8 @@ describe('[DB1] with the recorder, a solution does what it does without', () => 
     const graded = (await course.with(NOTHING_WITHHELD)).get(id)!
     const { lesson } = graded
     const world = graded.world ?? undefined
-    const { run, seeds } = await buildCheckRequest(graded, overlay(buildStarterFiles(lesson), lesson.solution))
+    const request = await buildCheckRequest(graded, overlay(buildStarterFiles(lesson), lesson.solution))
+    const [run, { seeds }] = [runOfChecks(request), request]
     const logs: LabEvent[][] = []
     if (!isSitting(lesson)) {
       const checks = { ...lesson.checks, [CONFTEST]: `${lesson.checks[CONFTEST] ?? ''}${KEEP_LOGS}` }

@@ -65,6 +65,7 @@ const eachLesson = (defers: boolean): Batch[] =>
 /** The test files that are split into several jobs, by a word in the names of their tests. */
 export const BATCHES: Record<string, Batch[]> = {
   'lessons/check': eachLesson(true),
+  'lessons/survivors': eachLesson(true),
   'lessons/recordings': eachLesson(false),
   'lessons/exercises': eachLesson(false),
   'lessons/exam-tasks': EXAM_BATCHES.map((own) => ({ own, lesson: '08-capstone/04-exam' })),

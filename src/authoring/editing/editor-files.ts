@@ -2,6 +2,7 @@ import { namesOfChecks } from '../../contract/check-names.ts'
 import { applyEdits, isSameContent, selectTextFiles, type FileEdits, type Files } from '../../contract/files.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { readDraw, substituteDrawnValues, listVariantValues } from '../../course/lesson/draw-variants.ts'
+import { HARMLESS_FILE } from '../../course/lesson/harmless-mutations.ts'
 import { MUTANT_DIFF } from '../../course/lesson/mutants.ts'
 import { filesUnder, overlay } from '../../course/lesson/overlay.ts'
 import { normaliseLessonFiles } from '../../course/lesson/untrusted/read-folder.ts'
@@ -56,6 +57,7 @@ export const pickPackageLock = ({ [PACKAGE_LOCK]: lock }: Files): Files =>
 /** Returns where the editor shows a file of the folder, and the focus that it takes to see it. */
 export function placeInView(path: string): { path: string; focus?: Focus } {
   const [layer, name = '', ...rest] = path.split('/')
+  if (path === HARMLESS_FILE) return { path: `${REST}/${path}` }
   if (layer === 'mutants') return { path: rest.join('/'), focus: { kind: 'mutant', name } }
   if (LAYERS.test(path))
     return { path: [name, ...rest].join('/'), focus: { kind: layer === 'start' ? 'starter' : 'solution' } }

@@ -190,6 +190,7 @@ class Explorer {
       schedule: {
         format: 'faultline-schedule/1',
         seed: world.state.seed,
+        machinesDiffer: world.machinesDiffer,
         until: world.now,
         commands: world.recorded(),
       },

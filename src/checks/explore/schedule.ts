@@ -12,6 +12,8 @@ export const scheduleSchema = z.object({
   seed: z.int(),
   /** Wall-clock ms of virtual time 0; by default the same as for every run. */
   epoch: z.optional(z.number()),
+  /** As in a RunRequest. */
+  machinesDiffer: z.optional(z.boolean()),
   /** Virtual ns at which the run ends. */
   until: z.number(),
   /** If it was stopped by hand: the events that it had logged, without its end. */

@@ -37,6 +37,7 @@ export const FIX_ADVICE = {
   'stale-pool': cure('postgres', 'Test a pooled connection before you use it. In SQLAlchemy, set pool_pre_ping=True.'),
   reconnect: cure('retries', 'Connect again when the connection is lost, with a pause between attempts.'),
   exit: cure('retries', 'Catch the error and connect again, or give the service a restart policy.'),
+  'clean-up': cure('outbox', 'After an error, roll back, release any lock, and keep background loops running.'),
   race: cure('postgres', 'Make the check and the write one step, with a lock or a constraint whose error you handle.'),
   exception: cure('errors', 'Check for this case, and respond with a 4xx status that says what is wrong.'),
   error: cure('errors', 'Correct the line that fails. If the request is at fault, respond with a 4xx status instead.'),

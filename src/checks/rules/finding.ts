@@ -52,6 +52,7 @@ export function recordRun({ schedule }: Run, { seq, t, kind }: RuleViolation['ev
   const until = kind === 'http.response' ? Math.min(schedule.until, t + SECOND / 2) : schedule.until
   return {
     seed: schedule.seed,
+    machinesDiffer: schedule.machinesDiffer,
     commands: schedule.commands.filter((command) => command.t <= until),
     until,
     moment: { seq, t },

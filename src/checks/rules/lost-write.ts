@@ -7,7 +7,7 @@ import { getResponseStatus, succeeded } from '../explore/sent-requests.ts'
 import { sliceTrialEvents, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { countMatchingEffects, extractSideEffects, compareReadsAfterWrite } from './effects.ts'
 import { extractJobs } from './messages.ts'
-import { createCrashInjection, duringFault, getFaultedLink, OUTAGE, Plan } from './plan.ts'
+import { createCrashInjection, DISK, duringFault, getFaultedLink, OUTAGE, Plan } from './plan.ts'
 import type { Aim, RuleViolation, Rule } from './rule.ts'
 import type { Action, Link } from './action.ts'
 import { interleaveLists, linkName, type Survey } from './survey.ts'
@@ -26,17 +26,14 @@ export const lostWrite: Rule = {
       crashes(survey, runner),
       lateCommits(survey, runner),
       ...survey.links.map((link) =>
-        link.actions
-          .filter((action) => action.isWrite && (action.reads.length > 0 || extractJobs(action.events).length > 0))
-          .map((action) => ({
-            subject: linkName(link),
-            async trial() {
-              const plan = duringFault(action, link)
-              const sent = (await runner.run(plan.trial(0))).sent.at(-1)
-              return sent && succeeded(sent) ? readBack(plan, action) : null
-            },
-          })),
+        link.actions.flatMap((action) => aimAtWrite(linkName(link), action, duringFault(action, link), runner)),
       ),
+      // If a caller hides another service's error, the aim at their link shows that.
+      survey.points
+        .filter(({ service, action }) => !action.links.some(({ to }) => to === service))
+        .flatMap(({ service, spec, action }) =>
+          aimAtWrite(`${service} disk`, action, duringFault(action, { to: service }, spec), runner),
+        ),
     ]),
 
   async judge(run, runner) {
@@ -48,6 +45,16 @@ export const lostWrite: Rule = {
     if (!control.sent[write] || getResponseStatus(control.sent[write]) !== getResponseStatus(sent)) return null
     return unread(write, run, control) ?? unsent(write, run, control)
   },
+}
+
+/** Looks for the effect of a write that is acknowledged despite the plan's fault. */
+function aimAtWrite(subject: string, action: Action, plan: Plan, runner: TrialRunner): Aim[] {
+  if (!action.isWrite || (action.reads.length === 0 && extractJobs(action.events).length === 0)) return []
+  const trial = async () => {
+    const sent = (await runner.run(plan.trial(0))).sent.at(-1)
+    return sent && succeeded(sent) ? readBack(plan, action) : null
+  }
+  return [{ subject, trial }]
 }
 
 function readBack(plan: Plan, { reads }: Action) {
@@ -141,7 +148,7 @@ function unsent(write: number, run: Run, control: Run): RuleViolation | null {
     const effect = usual.find(({ event }) => event === produce)
     return (
       effect?.service === from &&
-      produce.process === to &&
+      (to === DISK || produce.process === to) &&
       countMatchingEffects(effects, effect) < countMatchingEffects(usual, effect)
     )
   })
@@ -149,8 +156,10 @@ function unsent(write: number, run: Run, control: Run): RuleViolation | null {
   if (!job || effects.some((effect) => countMatchingEffects(usual, effect) === 0)) return null
   const consumer = control.serviceOf(job.delivery.to)
   const sent = run.sent[write]!
-  const { channel } = job.produce
-  const expected = ofKind(control.events, 'bus.produce').filter((one) => one.process === to && one.channel === channel)
+  const { channel, process: broker } = job.produce
+  const expected = ofKind(control.events, 'bus.produce').filter(
+    (one) => one.process === broker && one.channel === channel,
+  )
   return {
     title: `${formatRequestLabel(sent)} gets status ${getResponseStatus(sent)} while ${to} is unavailable, but ${job.name} for ${consumer} is never sent`,
     cure: 'swallowed',
@@ -158,7 +167,7 @@ function unsent(write: number, run: Run, control: Run): RuleViolation | null {
     write,
     clue: { service: from, request: write, line: 'raised' },
     assertions: [
-      `assert len(lab.messages(${quotePython(to)}, ${quotePython(channel)}, since=started)) >= ${expected.length}, "the message is lost"`,
+      `assert len(lab.messages(${quotePython(broker)}, ${quotePython(channel)}, since=started)) >= ${expected.length}, "the message is lost"`,
     ],
   }
 }

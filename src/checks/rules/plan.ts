@@ -68,14 +68,17 @@ export const createCrashInjection = (process: string, at: Ns, isPod: boolean): I
 })
 
 /** An action while one link has a fault. */
-export const duringFault = (action: Action, link: Link, spec: FaultSpec = { type: 'down' }): Plan =>
+export const duringFault = (action: Action, link: Partial<Link>, spec: FaultSpec = { type: 'down' }): Plan =>
   new Plan()
     .prepare(action)
     .inject(spec, link, OUTAGE + action.takes)
     .send(action)
 
+/** What a service loses at a failure point. */
+export const DISK = 'the disk'
+
 /** The scope of a trial's first fault. */
 export function getFaultedLink({ faults: [first] }: Trial): Link {
   const { from = '', to = '' } = first?.kind === 'fault' ? first.command.scope : { to: first?.process }
-  return { from, to }
+  return first?.kind === 'fault' && first.command.spec.type === 'call_error' ? { from: to, to: DISK } : { from, to }
 }

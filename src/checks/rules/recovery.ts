@@ -1,3 +1,4 @@
+import type { FaultSpec } from '../../contract/faults.ts'
 import { getServerSystem } from '../../contract/lab.ts'
 import type { Injected, Trial } from '../../contract/swarm.ts'
 import { quotePython } from '../../lib/python-codegen.ts'
@@ -7,7 +8,7 @@ import { drawSchedule } from '../explore/random-faults.ts'
 import { getResponseStatus, type SentRequest } from '../explore/sent-requests.ts'
 import { endOfFaults, ofKind, type TrialRunner, type Run } from './trial-runner.ts'
 import { isHousekeeping } from './messages.ts'
-import { getFaultedLink, OUTAGE, Plan } from './plan.ts'
+import { DISK, getFaultedLink, OUTAGE, Plan } from './plan.ts'
 import type { RuleViolation, Rule } from './rule.ts'
 import type { Action, Link } from './action.ts'
 import { interleaveLists, linkName, pickSampleActions, type Survey } from './survey.ts'
@@ -21,9 +22,9 @@ const LONG_QUIET = 70 * SECOND
 export const recovery: Rule = {
   name: 'recovery',
 
-  aims: ({ links }) =>
-    interleaveLists(
-      links.map((link) => {
+  aims: ({ links, points }) =>
+    interleaveLists([
+      ...links.map((link) => {
         const samples = pickSampleActions(link.actions)
         const trials =
           samples.length === 0
@@ -31,7 +32,11 @@ export const recovery: Rule = {
             : [...samples.map((one) => afterOutage(one, link, false)), afterOutage(samples.at(-1)!, link, true)]
         return trials.map((trial) => ({ subject: linkName(link), trial: () => trial }))
       }),
-    ),
+      points.map(({ service, spec, action }) => ({
+        subject: `${service} disk`,
+        trial: () => afterOutage(action, { to: service }, true, spec),
+      })),
+    ]),
 
   judge: async (run, runner) =>
     (await exited(run, runner)) ?? (await failing(run, runner)) ?? (await deaf(run, runner)),
@@ -40,14 +45,14 @@ export const recovery: Rule = {
 }
 
 /** Uses a link, closes its connections as a restart of the other end would, and uses it again much later. */
-function afterOutage(action: Action, link: Link, isBusy: boolean): Trial {
+function afterOutage(action: Action, link: Partial<Link>, isBusy: boolean, spec: FaultSpec = { type: 'down' }): Trial {
   const plan = new Plan()
     .prepare(action)
     .send(action)
     .nextRound()
     .wait(2 * SECOND)
   if (isBusy) plan.prepare(action)
-  plan.inject({ type: 'down' }, link, OUTAGE)
+  plan.inject(spec, link, OUTAGE)
   if (isBusy) plan.send(action).nextRound()
   plan.wait(OUTAGE + (isBusy ? LONG_QUIET : QUIET))
   return plan
@@ -78,9 +83,10 @@ async function exited(run: Run, runner: TrialRunner): Promise<RuleViolation | nu
   const exit = ofKind(run.events, 'process.exit').findLast(({ process }) => !run.running.includes(process))
   if (!exit || exit.cause === 'limit' || !(await runner.run(idle(run))).running.includes(exit.process)) return null
   const service = run.serviceOf(exit.process)
+  const { to } = getFaultedLink(run.trial)
   return {
-    title: `${service} exits when it loses its connection to ${getFaultedLink(run.trial).to}, and nothing restarts it`,
-    cure: 'exit',
+    title: `${service} exits when ${to === DISK ? `${DISK} fails` : `it loses its connection to ${to}`}, and nothing restarts it`,
+    cure: to === DISK ? 'clean-up' : 'exit',
     event: exit,
     clue: { service, line: 'traceback' },
     assertions: [`assert lab.running(${quotePython(service)}), lab.logs(${quotePython(service)})[-500:]`],
@@ -115,7 +121,7 @@ async function failing(run: Run, runner: TrialRunner): Promise<RuleViolation | n
     title: isLasting
       ? `${from} does not recover from an outage of ${to}: ${seconds} s later, ${formatRequestLabel(sent)} still gets ${got}`
       : `${formatRequestLabel(sent)} gets ${got} although ${to} has been back for ${seconds} s${isPool ? `, because ${from} uses a dead connection` : ''}`,
-    cure: isPool ? 'stale-pool' : 'reconnect',
+    cure: isPool ? 'stale-pool' : to === DISK ? 'clean-up' : 'reconnect',
     event: sent.outcome ?? run.log.at(-1)!,
     request,
     clue: { service: from, request, line: 'traceback' },

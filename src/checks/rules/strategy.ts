@@ -45,7 +45,7 @@ export function aimByRules(subject: Subject, project: Project, firstSeed: number
     yield* outcomes
     if (baseline === null) return
     const runner = new TrialRunner(subject.swarm, project.lab, subject.scenario)
-    const survey = await surveyRequests(runner, baseline)
+    const survey = await surveyRequests(runner, baseline, project)
     const aims = interleaveLists(RULES.map((rule) => rule.aims(survey, runner).map((aim) => ({ rule, ...aim })))).sort(
       (a, b) => Number(b.isSure ?? false) - Number(a.isSure ?? false),
     )

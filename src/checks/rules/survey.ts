@@ -14,6 +14,8 @@ import {
 } from '../explore/sent-requests.ts'
 import type { Action, Link } from './action.ts'
 import { sliceTrialEvents, ofKind, listScenarioSteps, type TrialRunner, type Run } from './trial-runner.ts'
+import { findFailurePoints, type FailurePoint } from './failure-points.ts'
+import type { Project } from './locate.ts'
 import { isHousekeeping } from './messages.ts'
 import { Plan } from './plan.ts'
 
@@ -24,6 +26,7 @@ export interface Survey {
   failing: Action[]
   /** Each link, with the actions that use it. A worker's link may have none. */
   links: (Link & { actions: Action[] })[]
+  points: FailurePoint[]
 }
 
 /** A request that takes longer is a stream or a long poll, and tells nothing about faults. */
@@ -34,7 +37,7 @@ const TELEMETRY = /^(prometheus|alertmanager|jaeger|grafana|otel-.*)$/
 export const linkName = ({ from, to }: Link): string => `${from} → ${to}`
 
 /** [E30] Sends each kind of request once, on its own, and notes which links it uses. */
-export async function surveyRequests(runner: TrialRunner, baseline: ScenarioResult): Promise<Survey> {
+export async function surveyRequests(runner: TrialRunner, baseline: ScenarioResult, project: Project): Promise<Survey> {
   const all = actionsOf(runner, baseline, extractSentRequests((await runner.run(new Plan().trial(0))).log))
   const plan = new Plan()
   for (const action of all) plan.send(action).wait(SECOND)
@@ -63,7 +66,8 @@ export async function surveyRequests(runner: TrialRunner, baseline: ScenarioResu
     ...link,
     actions: actions.filter((action) => action.links.some((one) => linkName(one) === linkName(link))),
   }))
-  return { run, actions, failing: all.filter(({ status }) => status === 500), links }
+  const points = await findFailurePoints(actions, runner, project)
+  return { run, actions, points, failing: all.filter(({ status }) => status === 500), links }
 }
 
 const usesOf = (sent: SentRequest): SentRequest[] => (sent.of?.uses ?? []).flatMap((used) => [used, ...usesOf(used)])

@@ -106,6 +106,8 @@ function effectOf(spec: FaultSpec, from: string, to: string): string {
       return `The clock on ${to} was wrong`
     case 'thread_switches':
       return 'Threads interrupted each other'
+    case 'call_error':
+      return `The call${spec.line ? ` at ${spec.line}` : ''} in ${to} raised ${spec.error ?? 'an error'}`
     case 'disk_full':
       return `The disk on ${to} was full`
     default:

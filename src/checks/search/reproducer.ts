@@ -98,12 +98,18 @@ export class Reproducer {
 
   /** The last run up to `moment` and the end of its faults. `isWhole`: the failure shows only in what comes after. */
   #recording({ faults }: Trial, { seq, t }: LabEvent, isWhole: boolean): Recording {
-    const { seed, commands, until: end } = this.#swarm.last()!.schedule
+    const { seed, machinesDiffer, commands, until: end } = this.#swarm.last()!.schedule
     // The commands for faults come in the order of the faults, so the first one dates all of them.
     const began = commands.find(({ command }) => command.type !== 'http' && command.type !== 'kubectl')?.t ?? 0
     const over = Math.max(t, ...faults.map((fault) => began + fault.at - faults[0]!.at + getInjectionDuration(fault)))
     const until = isWhole ? end : Math.min(end, over + MARGIN)
-    return { seed, commands: commands.filter((command) => command.t <= until), until, moment: { seq, t } }
+    return {
+      seed,
+      machinesDiffer,
+      commands: commands.filter((command) => command.t <= until),
+      until,
+      moment: { seq, t },
+    }
   }
 }
 

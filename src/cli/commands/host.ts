@@ -122,9 +122,19 @@ async function hostProject(dir: string, project: Project, options: HostCommand, 
   const seed = schedule?.seed ?? options.seed
   const epoch =
     options.epoch ?? (schedule ? (schedule.epoch ?? DEFAULT_EPOCH) : options.speed === 'max' ? DEFAULT_EPOCH : 'now')
+  const machinesDiffer = schedule === null || schedule.machinesDiffer === true
   const lab = new HostedLab(
     session,
-    { seed, epoch, speed: options.speed, length: schedule?.until ?? options.for, commands, world: place.world, log },
+    {
+      seed,
+      epoch,
+      machinesDiffer,
+      speed: options.speed,
+      length: schedule?.until ?? options.for,
+      commands,
+      world: place.world,
+      log,
+    },
     hosting.addresses,
   )
   const started = await Promise.race([lab.start(project).then(() => true), interrupted.then(() => false)])
@@ -138,7 +148,7 @@ async function hostProject(dir: string, project: Project, options: HostCommand, 
   const summary = await lab.stop()
   if (log) await closeLog(log)
   if (options.record !== undefined && summary && summary.hash !== '')
-    await writeFile(options.record, `${JSON.stringify(scheduleOf(summary, seed, lab.epoch))}\n`)
+    await writeFile(options.record, `${JSON.stringify({ ...scheduleOf(summary, seed, lab.epoch), machinesDiffer })}\n`)
   if (summary) printRunEnd(summary)
   return summary && hasEndedNormally(summary) ? OK : FAILED
 }

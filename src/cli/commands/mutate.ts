@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { diffMutation, testMutations, type MutationReport } from '../../authoring/mutate.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { formatProblem, UsageError } from '../../contract/usage-error.ts'
-import { HARMLESS_FILE } from '../../course/lesson/harmless-mutations.ts'
+import { HARMLESS_FILE, quoteMutationName } from '../../course/lesson/harmless-mutations.ts'
 import { loadWorld } from '../../course/lesson/load.ts'
 import { plural } from '../../lib/plural.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
@@ -86,7 +86,7 @@ function saySurvivors(
 ): void {
   for (const mistake of found) {
     printLine(escapeControlChars(`${mistake.file}:${mistake.line}  ${mistake.what}`))
-    for (const line of [...diffMutation(lesson.solution, mistake), `name: '${mistake.name.replaceAll("'", "''")}'`])
+    for (const line of [...diffMutation(lesson.solution, mistake), `name: ${quoteMutationName(mistake.name)}`])
       printLine(dim(`    ${escapeControlChars(line)}`))
   }
   for (const { line } of stale)

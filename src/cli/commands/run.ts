@@ -43,6 +43,7 @@ export async function runCommand(dir: string, options: RunCommand): Promise<numb
   const request = runRequest(files, lab, schedule?.seed ?? options.seed)
   request.commands = commands
   request.epoch = schedule?.epoch ?? request.epoch
+  if (schedule) request.machinesDiffer = schedule.machinesDiffer
   request.limits = { ...request.limits, virtualTime: until }
   if (schedule?.stoppedAfter !== undefined) request.limits.stoppedAfter = schedule.stoppedAfter
   const runtime = createProcessRuntime()

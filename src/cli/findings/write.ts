@@ -40,8 +40,8 @@ export async function saveFinding(
   { out, cluster }: Outputs,
 ): Promise<ReportedFinding> {
   if (out === undefined) return finding
-  const { seed, until, commands } = finding.recording
-  const saved: Schedule & SavedFinding = { format: 'faultline-schedule/1', seed, until, commands, finding, before }
+  const { moment: _moment, ...run } = finding.recording
+  const saved: Schedule & SavedFinding = { format: 'faultline-schedule/1', ...run, finding, before }
   const file = await write('--out', path.join(out, `${name}.json`), `${JSON.stringify(saved, null, 1)}\n`)
   if (finding.check) await write('--out', path.join(out, `test_${name}.py`), finding.check.text)
   return {

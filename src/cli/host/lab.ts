@@ -28,6 +28,7 @@ export interface LabOptions {
    * both sides of a port.
    */
   epoch: number | 'now'
+  machinesDiffer: boolean
   speed: number | 'max'
   /** Virtual ns. Without it, the lab runs until it is stopped. */
   length: number | undefined
@@ -85,6 +86,7 @@ export class HostedLab {
     await this.#session.warm().catch(asUsage)
     const request = runRequest(project.files, project.lab, seed)
     request.commands = commands
+    request.machinesDiffer = this.#options.machinesDiffer
     request.epoch = this.#epoch = epoch === 'now' ? Date.now() : epoch
     request.limits = { ...request.limits, virtualTime: length ?? AS_LONG_AS_TIME_GOES }
     this.#project = project

@@ -43,7 +43,7 @@ export async function writeOut(folder: string, found: NamedSchedule[], { lesson,
 
 /** Returns the part of a link that follows the page's address; null if the run is too long for a link. */
 function pageLinkOf(
-  { seed, until, commands }: Schedule,
+  { seed, machinesDiffer, until, commands }: Schedule,
   moment: LinkMoment | null,
   lesson: Lesson,
   files: Files,
@@ -54,6 +54,7 @@ function pageLinkOf(
     start: computeFilesDigest(lesson.start),
     edits: computeFileEdits(lesson.start, files),
     seed,
+    machinesDiffer,
     sandbox,
     commands,
     until,

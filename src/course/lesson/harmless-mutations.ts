@@ -15,3 +15,13 @@ export function readHarmlessMutations(files: Files, problems: SourceProblem[]): 
     mutants.map((name, i) => ({ name, line: lineOf('harmless', group, 'mutants', i) })),
   )
 }
+
+/** A mutant's name as YAML. */
+export const quoteMutationName = (name: string): string => `'${name.replaceAll("'", "''")}'`
+
+/** Appends an entry without a reason, which the lesson's problems then ask for. */
+export function withHarmlessEntry(text = '', name: string): string {
+  const indent = /^( *)- /m.exec(text)?.[1] ?? '  '
+  const entry = ['- why: ', '  mutants:', `    - ${quoteMutationName(name)}`].map((line) => `${indent}${line}\n`)
+  return `${text.trimEnd() || 'harmless:'}\n${entry.join('')}`
+}

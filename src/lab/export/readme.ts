@@ -1,6 +1,7 @@
 import type { ComposeFiles } from './compose-files.ts'
 import type { ExportInput } from './export-input.ts'
 import type { ProxyObstacle } from './proxy-obstacles.ts'
+import { describeSimulatedChecks } from './simulated-checks.ts'
 
 /** The checks and their fixture run on the learner's own Python, so they must be written for this one. */
 export const MIN_PYTHON_VERSION = '3.11'
@@ -64,6 +65,7 @@ faults, and a tap, which records it (\`${compose.wiring}\`, \`faultline/\`). To 
     hasWorld && 'The simulated outside world is not included: requests to internet hosts go to the real internet.',
     isWired && first !== undefined && faultsSection(first.name),
     hasChecks && checksSection,
+    hasChecks && describeSimulatedChecks(checks),
   ]
   return `${sections.filter(Boolean).join('\n\n')}\n`
 }

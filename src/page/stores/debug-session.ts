@@ -1,3 +1,4 @@
+import { runOfChecks } from '../../contract/promises.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Probe, ProbeResult, RecordRequest } from '../../contract/recording.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
@@ -38,7 +39,8 @@ function runOf({ run, checks }: LessonStores, source: LogSource, seq: number) {
   const { began, events, clock } = run.getState()
   if (source.kind === 'check') {
     const log = checks.getState().logs.get(logKey(source.id, source.seed)) ?? []
-    return { request: checks.getState().request?.run, events: log, end: log.at(-1)?.t ?? 0 }
+    const { request } = checks.getState()
+    return { request: request && runOfChecks(request), events: log, end: log.at(-1)?.t ?? 0 }
   }
   if (source.kind === 'left') return { request: began, events: source.run.events, end: source.run.now }
   const isStopped = clock.stoppedAt === seq && !began?.forwardOnly

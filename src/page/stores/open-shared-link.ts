@@ -49,7 +49,13 @@ export async function openShared(
   const all = () => workspace.getState().files
   // A project's checks are among its files, but its services do not get them.
   const files = link.project === undefined ? all : () => selectServiceFiles(all())
-  const replay = { files: began, epoch: link.epoch ?? DEFAULT_EPOCH, commands: link.commands, until: link.until }
+  const replay = {
+    files: began,
+    epoch: link.epoch ?? DEFAULT_EPOCH,
+    machinesDiffer: link.machinesDiffer,
+    commands: link.commands,
+    until: link.until,
+  }
   // If the link does not pin its packages, the receiver's choice of versions applies to the replay.
   let lock: ProjectFiles = {}
   const hasInit = link.processOne !== true && link.commands.some(({ command }) => command.type === 'stop')

@@ -39,6 +39,7 @@ export async function buildRunLink(
     edits: computeFileEdits(lesson.start, began.files),
     seed: began.seed,
     ...(began.epoch === DEFAULT_EPOCH ? {} : { epoch: began.epoch }),
+    ...(began.machinesDiffer && { machinesDiffer: true }),
     sandbox: links.sandbox,
     commands,
     ...(before.length > 0 && { before }),

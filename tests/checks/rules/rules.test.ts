@@ -9,7 +9,16 @@ import { withPackages } from '../../../src/node/packages/provide-packages.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
 import { runRequest } from '../../../src/runtime/run-request.ts'
 import { textsIn } from '../../../tools/parity/program.ts'
-import { OVER_GRPC, OVER_HTTP, TOO_EARLY, WITH_POSTGRES, WITH_RABBITMQ, WITH_WORKERS, type Twins } from './twins.ts'
+import {
+  ON_DISK,
+  OVER_GRPC,
+  OVER_HTTP,
+  TOO_EARLY,
+  WITH_POSTGRES,
+  WITH_RABBITMQ,
+  WITH_WORKERS,
+  type Twins,
+} from './twins.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 
@@ -105,6 +114,11 @@ const CASES: [string, Twins, Record<string, string>][] = [
     '[E35] [E39] a response before its commit, and a consumer that raises',
     TOO_EARLY,
     { 'lost-write: api → db commit': 'db.commit()', 'exception: printer a message on labels': '["title"]' },
+  ],
+  [
+    '[E44] errors of SQLite and files',
+    ON_DISK,
+    { 'lost-write: api disk': 'INSERT INTO notes', 'recovery: api disk': 'assert not busy' },
   ],
   ['[E32] a gRPC call on an open channel', OVER_GRPC, { 'no-timeout: shop → stock': 'return count(' }],
   [

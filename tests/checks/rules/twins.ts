@@ -396,3 +396,35 @@ server.start()
 server.wait_for_termination()
 `,
 })
+
+export const ON_DISK = twins(['POST http://api:8000/notes {"text": "oolong"}', 'GET http://api:8000/notes'], {
+  'compose.yaml': `services:\n${web('api', '    volumes: ["data:/data"]\n')}volumes:\n  data:\n`,
+  'api/main.py': `import sqlite3
+from pathlib import Path
+
+from fastapi import FastAPI, HTTPException
+
+app = FastAPI()
+db = sqlite3.connect("/data/notes.db", autocommit=True)
+db.execute("CREATE TABLE IF NOT EXISTS notes (text)")
+busy = []
+
+
+@app.post("/notes", status_code=201)
+async def add(body: dict):
+    assert not busy
+    busy.append(True)  # bug
+    Path("/data/latest").write_text(body["text"])
+    busy.clear()
+    try:
+        db.execute("INSERT INTO notes VALUES (?)", [body["text"]])
+    except sqlite3.Error:
+        pass  # bug
+        raise HTTPException(503)  # cure
+
+
+@app.get("/notes")
+async def notes():
+    return db.execute("SELECT text FROM notes").fetchall()
+`,
+})

@@ -1,7 +1,9 @@
 import { pendingMutantYaml, freeMutantName, MUTANT_YAML, mutantEdits } from '../../../authoring/editing/mutant-files.ts'
 import { getFirstCheckName } from '../../../authoring/editing/editor-files.ts'
+import { getFileText } from '../../../contract/files.ts'
+import { HARMLESS_FILE, withHarmlessEntry } from '../../../course/lesson/harmless-mutations.ts'
 import type { Survivor } from './mutations.ts'
-import { focusOn } from './navigate.ts'
+import { focusOn, reveal } from './navigate.ts'
 import type { OpenDraft } from './open-draft.ts'
 
 /** Shows the solution under a new name. The first edit makes it a wrong solution. */
@@ -15,6 +17,13 @@ export async function keepMutation(draft: OpenDraft, { file, source, what, line,
   draft.write(mutantEdits(files, name, solved, { ...solved, [file]: source }, getFirstCheckName(files)))
   draft.state.setState({ focus: { kind: 'mutant', name } })
   draft.ui.getState().revealCode(file, line)
+}
+
+/** Records a survivor as harmless, and shows the line on which the author has to say why. */
+export function excuseMutation(draft: OpenDraft, { name }: Survivor): void {
+  const text = withHarmlessEntry(getFileText(draft.files.getState().files, HARMLESS_FILE), name)
+  draft.write({ [HARMLESS_FILE]: text })
+  reveal(draft, HARMLESS_FILE, text.split('\n').findLastIndex((line) => line.includes('- why:')) + 1)
 }
 
 /** Deletes a wrong solution, and returns a function that brings it back. */

@@ -13,6 +13,7 @@ import { useDraft } from './context.ts'
 import { FilePicker } from './FilePicker.tsx'
 import { Mutations } from './Mutations.tsx'
 import { Preview } from './Preview.tsx'
+import { Promises } from './Promises.tsx'
 import { ProofTable } from './ProofTable.tsx'
 import { RecordDialog } from './RecordDialog.tsx'
 import prose from '../../ui/lesson/Prose.module.css'
@@ -34,6 +35,7 @@ export function DraftPane() {
   const tools = (
     <article className={prose.prose} onClick={onClick} aria-label="Tools">
       <Mutations />
+      <Promises />
       <Suspense>
         <ProjectChecks />
       </Suspense>

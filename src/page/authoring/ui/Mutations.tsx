@@ -2,7 +2,7 @@ import { useStore } from 'zustand/react'
 import { plural } from '../../../lib/plural.ts'
 import { canEdit, useWorkspace } from '../../stores/index.ts'
 import { Button, InlineCode } from '../../ui/design/index.ts'
-import { keepMutation } from '../stores/mutants.ts'
+import { excuseMutation, keepMutation } from '../stores/mutants.ts'
 import type { Survivor } from '../stores/mutations.ts'
 import { useDraft } from './context.ts'
 import section from '../../ui/breaks/Breaks.module.css'
@@ -15,9 +15,9 @@ export function Mutations() {
   const isEditable = useWorkspace(({ hold }) => canEdit(hold))
   // If the solution fails a check, every mistake would seem to be caught.
   const isSolved = useStore(draft.proof, ({ rows }) => rows.some(({ kind, ok }) => kind === 'solution' && ok))
-  const keep = (kept: Survivor) => {
-    void keepMutation(draft, kept)
-    draft.mutations.setState({ survivors: survivors.filter((one) => one !== kept) })
+  const settle = (settled: Survivor, how: typeof excuseMutation) => {
+    how(draft, settled)
+    draft.mutations.setState({ survivors: survivors.filter((one) => one !== settled) })
   }
   return (
     <section className={section.section} aria-labelledby="mutations">
@@ -51,8 +51,21 @@ export function Mutations() {
             })}
           </div>
           <div className={section.actions}>
-            <Button size="sm" isDisabled={!isEditable} aria-description={one.what} onPress={() => keep(one)}>
+            <Button
+              size="sm"
+              isDisabled={!isEditable}
+              aria-description={one.what}
+              onPress={() => settle(one, keepMutation)}
+            >
               Keep as a wrong solution
+            </Button>
+            <Button
+              size="sm"
+              isDisabled={!isEditable}
+              aria-description={one.what}
+              onPress={() => settle(one, excuseMutation)}
+            >
+              Record as harmless
             </Button>
           </div>
         </div>

@@ -6,13 +6,13 @@ import type { UiStore } from '../ui.ts'
 
 /** Replays a recording as the learner's own run, and then shows its moment in the panel that explains it best. Resolves to that event. */
 export async function showRecording(
-  { seed, commands, until, moment }: Recording,
+  { seed, machinesDiffer, commands, until, moment }: Recording,
   request: RunRequest,
   { store, replay }: Pick<RunControl, 'store' | 'replay'>,
   ui: UiStore,
 ): Promise<LabEvent | undefined> {
   await waitFor(store, ({ status }) => status !== 'starting')
-  const replaying = replay({ request: { ...request, seed }, commands, until, left: [] })
+  const replaying = replay({ request: { ...request, seed, machinesDiffer }, commands, until, left: [] })
   const { runId } = store.getState()
   await replaying
   await waitFor(store, (run) => run.runId !== runId || run.status !== 'running' || run.pace.mode !== 'until')

@@ -6,6 +6,7 @@ import type { StorePorts } from '../ports.ts'
 export interface Replay {
   files: ProjectFiles
   epoch: number
+  machinesDiffer?: boolean | undefined
   commands: TimedCommand[]
   until: Ns
   forwardOnly?: boolean
@@ -18,13 +19,14 @@ export function buildRunRequest(
   seed: number,
   replay?: Replay,
 ): RunRequest {
-  const { epoch, commands } = replay ?? { epoch: DEFAULT_EPOCH, commands: [] }
+  const { epoch, machinesDiffer, commands } = replay ?? { epoch: DEFAULT_EPOCH, machinesDiffer: true, commands: [] }
   return {
     runId,
     files: { ...files },
     lab,
     seed,
     epoch,
+    ...(machinesDiffer && { machinesDiffer }),
     commands,
     limits: DEFAULT_LIMITS,
     ...(replay?.forwardOnly ? { forwardOnly: true } : {}),

@@ -1,0 +1,17 @@
+import path from 'node:path'
+import { expect, it } from 'vitest'
+import { loadLesson } from '../../src/course/lesson/load.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
+import { LESSONS } from '../../tools/testing/course.ts'
+import { IS_BRIEF } from '../brief.ts'
+import { faultline } from '../cli/faultline.ts'
+import { LONG } from './suite.ts'
+
+it.each(LESSONS)('[G6] %s catches each generated mutant, or says why it is harmless', LONG, async (id) => {
+  const { lesson } = await loadLesson(path.join(ROOT, 'lessons', id))
+  const options = ['--check', '--json', '--jobs=1', ...(IS_BRIEF ? ['--most=1'] : [])]
+  const { code, stdout, stderr } = await faultline(ROOT, 'mutate', `lessons/${id}`, ...options)
+  if (lesson.sitting) return expect(stdout + stderr).toContain('is a sitting')
+  expect(JSON.parse(stdout), stderr).toMatchObject({ passed: [], stale: [] })
+  expect(code).toBe(0)
+})
