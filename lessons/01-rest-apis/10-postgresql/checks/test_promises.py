@@ -1,0 +1,115 @@
+"""What must hold in every check, and the traffic that tries to break it."""
+
+import pytest
+from test_storage import AT_START, ONE_COMMIT, ORDERS, OWN_SESSION, SHOP, body_of, essence, totals
+
+CUSTOMERS = ["Mia", "mia", "Zoë O'Neil-Smith Jr.", " ".join(["Long"] * 60)]
+BASKETS = [
+    [("cup", 1), ("cup", 1)],
+    [("teapot", 45), ("kettle", 1), ("cup", 7)],
+    [("cup", 250), ("teapot", 1), ("cup", 251)],
+    [("cup", 2), ("tea", 1), ("teapot", 1)],
+    [("kettle", 1)] * 3,
+]
+
+
+@pytest.mark.promise
+@pytest.mark.hint("Use a session only in a plain `def`, and keep `health` an `async def` without one.")
+def health_responds(history):
+    """Waiting for the database never holds up /health"""
+    history.assert_within(0.1, "GET /health")
+
+
+@pytest.mark.promise
+@pytest.mark.hint(f"{OWN_SESSION} If your code raised an exception, the traceback is in the logs.")
+def serves_everybody(history):
+    """While the database works, every request is served"""
+    for request in history.requests():
+        has_failed = request.status >= 500 or (request.status == 0 and request.elapsed >= 10)
+        assert not has_failed or request.faults(before=history.now), f"{outcome(request)}, expected it to be served"
+
+
+@pytest.mark.promise
+@pytest.mark.hint("Write your own error message. The exception's text belongs in the log.")
+def reveals_no_exception(history):
+    """No error reveals an exception or an SQL statement"""
+    history.assert_no_leak("psycopg")
+
+
+@pytest.mark.promise
+@pytest.mark.hint(f"Check and reduce the stock for every line, and name the item in an error. {ONE_COMMIT}")
+def stock_matches_the_orders(history):
+    """An order is accepted exactly if its items are in stock, and only then reduces the stock"""
+    history.assert_consistent(shop, AT_START, history.requests("POST /orders", "GET /stock"))
+
+
+@pytest.mark.promise
+@pytest.mark.hint("Store each order with its customer and all its lines, and let the database assign its ID.")
+def orders_are_stored(history):
+    """Every accepted order can be read as it was placed, and no rejected one can"""
+    posts, accepted = history.requests("POST /orders"), {}
+    for post in (post for post in posts if post.ok):
+        order = post.json()
+        assert contents(order) == contents(post.request_json), f"{outcome(post)}, expected the order that was sent"
+        assert accepted.setdefault(order.get("id"), post) is post, f"{outcome(post)}, expected a new ID"
+    maybe = [contents(post.request_json) for post in posts if post.is_uncertain]
+    for get in history.requests("GET /orders/{id}"):
+        if not get.is_uncertain:
+            expect_order(get, accepted.get(int(get.segments[1])), maybe)
+
+
+@pytest.mark.points(1)
+def test_promises(traffic):
+    """The promises hold in generated traffic"""
+
+    @traffic.route
+    def place(turn):
+        """an order"""
+        # Concurrent orders are left to the next lesson, so this route waits for its response.
+        count = len(turn.history.requests("POST /orders"))
+        turn.lab.post(ORDERS, json=body_of(BASKETS[count % len(BASKETS)], turn.choice(CUSTOMERS)))
+
+    traffic.route(lambda turn: ("GET", f"{ORDERS}/{turn.choice([1, 2, 2, 3, 2**31 - 1])}"))
+    traffic.route("GET", f"{SHOP}/stock")
+    traffic.probe(f"{SHOP}/health")
+    traffic.run(rounds=2)
+
+
+def shop(stock, request):
+    if request.method == "GET":
+        assert request.json() == stock, f"{request}: the body was {request.text}, expected {stock}"
+        return
+    wanted = totals(request.request_json)
+    errors = {item: 409 if item in stock else 422 for item in wanted if wanted[item] > stock.get(item, 0)}
+    if not request.is_uncertain:
+        expect_judged(request, stock, errors)
+    if not errors:
+        stock.update({item: stock[item] - quantity for item, quantity in wanted.items()})
+
+
+def expect_judged(post, stock, errors):
+    """If several lines are wrong, the response may report any of them."""
+    what = f"the stock was {stock}, and {outcome(post)}"
+    if errors:
+        expected = " or ".join(f"a {status} that names the {item}" for item, status in errors.items())
+        is_reported = any(post.status == status and item in post.text for item, status in errors.items())
+        assert is_reported, f"{what}, expected {expected}"
+    else:
+        assert post.status == 201, f"{what}, expected 201"
+
+
+def expect_order(get, post, maybe):
+    if post is None:
+        is_explained = get.status == 404 or (get.ok and contents(get.json()) in maybe)
+        assert is_explained, f"no such order had been accepted, and {outcome(get)}, expected 404"
+    elif get.status != 404 or post.ended <= get.sent:
+        assert get.ok and essence(get.json()) == essence(post.json()), f"{outcome(get)}, expected {post.text}"
+
+
+def contents(order):
+    return order.get("customer"), totals(order)
+
+
+def outcome(request):
+    body = f" with {request.request_text[:200]}" if request.request_text else ""
+    return f"{request}{body} got {request.summary}"
