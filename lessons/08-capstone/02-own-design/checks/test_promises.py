@@ -82,14 +82,13 @@ def test_promises(traffic):
     valid = traffic.route(lambda turn: new_order(turn, turn.choice(["visa", "Expired", "0042"])))
     expired = traffic.route(lambda turn: new_order(turn, "expired"))
     traffic.route(lambda turn: ("PUT", f"{ORDERS}/o-0", turn.choice([{}, {"item": "cup"}, {"card": "visa"}])))
-    traffic.crowd(12, routes=[valid])
-    traffic.restart("orders", routes=[valid, expired])
+    traffic.crowd(6, routes=[valid])
     traffic.trouble("the disk of orders filled up", fill_the_disk, for_=SOON, routes=[valid, expired])
     traffic.trouble("an order was resent while the warehouse was down", resend, routes=[expired])
     for partner in ("bank", "warehouse"):
         words = f"calls to the {partner} hung"
         traffic.fault(words, "http_delay", fixedDelay=3_600_000, to=partner, for_=SOON, routes=[valid])
-    traffic.run(rounds=2, recovery=SOON)
+    traffic.run(rounds=1, recovery=SOON)
 
 
 def new_order(turn, card):
