@@ -52,26 +52,6 @@ def publishes_by_the_contract(history):
             )
 
 
-@pytest.mark.promise(except_in=SCRIPTED)
-@pytest.mark.hint("Mark each published event. Pause between attempts at an email, and commit its offset afterwards.")
-def repeats_only_what_it_must(history):
-    """Finished work is not repeated, and there is a pause between attempts at an email"""
-    messages = messages_by_key(history)
-    calm_until = min((fault.start for fault in history.faults), default=history.now)
-    for name in books_of(history).orders:
-        count = sum(message.t < calm_until for message in messages.get(name, []))
-        assert count <= 1, f"nothing had failed, and order {name} was published {count} times, expected once"
-    for name, calls in attempts_to_mail(history).items():
-        assert all(later.sent - call.sent > 1 for call, later in zip(calls, calls[FLOOD:])), (
-            f"the email for {name} was attempted over {FLOOD} times in a second, expected a pause between attempts"
-        )
-        if len(messages.get(name, [])) == 1 and calls[0].ok and calls[0].ended + COMMITTED < calm_until:
-            assert calls[-1].sent < calm_until, (
-                f"the email for {name} was requested again {calls[-1].sent - calls[0].ended:.0f} s after the provider "
-                "had confirmed it, expected its offset to have been committed"
-            )
-
-
 @pytest.mark.promise(within=CATCH_UP, except_in=SCRIPTED)
 @pytest.mark.hint(f"{CONSUME} Give each call a timeout, and retry it. {DUPLICATE}")
 def sends_all_tickets(history, lab):
@@ -87,3 +67,24 @@ def sends_all_tickets(history, lab):
         expect_fields(email, expected, f"the email for {email['order']}")
     for name, order in books_of(history).stored(lab).items():
         assert order.get("status") != "paid" or name in messages, f"the paid order {name} had no message, expected one"
+
+
+# With `within`, this runs after the promise above, when the consumer has caught up.
+@pytest.mark.promise(within=0, except_in=SCRIPTED)
+@pytest.mark.hint("Mark each published event. Pause between attempts at an email, and commit its offset afterwards.")
+def repeats_only_what_it_must(history, lab):
+    """Finished work is not repeated, and there is a pause between attempts at an email"""
+    messages = messages_by_key(history)
+    calm_until = min((fault.start for fault in history.faults), default=history.now)
+    for name in books_of(history).orders:
+        count = sum(message.t < calm_until for message in messages.get(name, []))
+        assert count <= 1, f"nothing had failed, and order {name} was published {count} times, expected once"
+    for name, calls in attempts_to_mail(history).items():
+        assert all(later.sent - call.sent > 1 for call, later in zip(calls, calls[FLOOD:])), (
+            f"the email for {name} was attempted over {FLOOD} times in a second, expected a pause between attempts"
+        )
+        if len(messages.get(name, [])) == 1 and calls[0].ok and calls[0].ended + COMMITTED < calm_until:
+            assert calls[-1].sent < calm_until, (
+                f"the email for {name} was requested again {calls[-1].sent - calls[0].ended:.0f} s after the provider "
+                "had confirmed it, expected its offset to have been committed"
+            )

@@ -85,8 +85,8 @@ def measures_every_request(history, lab):
         )
     waits = [one.elapsed for one in served(history) if one.method == "POST"]
     timed = measured[f"{HISTOGRAM}_sum", "POST", None]
-    assert timed <= sum(waits) + 0.05 * len(waits), (
-        f"{HISTOGRAM} had {timed:.2f} s for all orders, expected at most the {sum(waits):.2f} s that callers waited"
+    assert abs(timed - sum(waits)) <= 0.1 * len(waits), (
+        f"{HISTOGRAM} had {timed:.2f} s for all orders, expected about the {sum(waits):.2f} s that callers waited"
     )
 
 

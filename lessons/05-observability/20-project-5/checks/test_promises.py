@@ -4,7 +4,7 @@ from contextlib import contextmanager
 
 import pytest
 from audience import crash_all, start_again
-from mishaps import behind_api, use_a_bad_card
+from mishaps import LOST, behind_api, use_a_bad_card
 from resending import place_with_a_key
 from test_5_observing import draw_hex
 from visitors import EVERYDAY, TIMEOUT, add, full_disk, visit
@@ -16,9 +16,15 @@ def place_with_ids(turn):
     return *request, headers | {"X-Request-ID": turn.id("R-"), "traceparent": traceparent}
 
 
+def add_later(turn):
+    """Arrives while a slow order is still being timed."""
+    turn.lab.sleep(1)
+    return add(turn)
+
+
 def bad_day_for_api(lab):
     with contextmanager(full_disk)(lab):
-        yield from behind_api(type="down")(lab)
+        yield from behind_api(**LOST)(lab)
 
 
 def crash_during_an_outage(lab):
@@ -33,6 +39,6 @@ def crash_during_an_outage(lab):
 def test_promises(traffic):
     """The promises hold in generated traffic"""
     visit(traffic, place_with_ids, use_a_bad_card, *EVERYDAY)
-    traffic.trouble("api lost SQLite and the selling side", bad_day_for_api, routes=[add, place_with_ids])
+    traffic.trouble("api lost SQLite and the selling side", bad_day_for_api, routes=[place_with_ids, add_later])
     traffic.trouble("the providers failed until your services crashed", crash_during_an_outage, routes=[place_with_ids])
     traffic.run(rounds=1, timeout=TIMEOUT)
