@@ -14,15 +14,17 @@ class Machine:
         self.now = 0  # virtual nanoseconds
         self.epoch_ns = 0
         self.uptime = 0  # what the monotonic clock shows at virtual time 0, in nanoseconds
-        self.name = ''
-        self.ip = ''
+        self.name = ""
+        self.ip = ""
         self.emit: Any = None  # emit(kind, number, payload): one output of this step
         self.host: Any = None  # the JavaScript side of the stacks: park, gate, over, ask (src/process/stacks.ts)
         self.fds = itertools.count(1, 2)  # odd numbers are chosen by the process
         self.resolve_ids = itertools.count(1)
         self.filenos = itertools.count(1)
         self.files: dict[int, Any] = {}  # descriptor -> what a blocking socket holds (net/descriptors.py)
-        self.ends: dict[int, Any] = {}  # fd -> one end of a connection, with receive(bytes or None), reset(error), drained()
+        self.ends: dict[
+            int, Any
+        ] = {}  # fd -> one end of a connection, with receive(bytes or None), reset(error), drained()
         self.connecting: dict[int, Any] = {}  # fd -> called with (error, local, peer)
         self.resolving: dict[int, Any] = {}  # id -> called with a list of addresses
         self.servers: dict[int, Any] = {}  # port -> its listener, with accepted(fd, local, peer)
@@ -46,4 +48,4 @@ _HEAD = bytes.__basicsize__ - 1
 
 def send(fd: int, data: bytes) -> None:
     """Sends data over a connection. The kernel's side reads it from memory, because an object that is passed itself costs far more."""
-    machine.emit('send', fd, id(data) + _HEAD, len(data))
+    machine.emit("send", fd, id(data) + _HEAD, len(data))

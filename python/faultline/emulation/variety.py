@@ -154,13 +154,16 @@ def _with_reordered_sets(source: bytes, path: str) -> bytes | ast.Module:
     except SyntaxError, ValueError:
         return source
     setattr(builtins, REORDER, reorder)
-    for node in list(ast.walk(tree)):
+    nodes = list(ast.walk(tree))
+    # A module may have its own function called `list` or `filter`.
+    ordered = ORDERED - {node.name for node in nodes if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)}
+    for node in nodes:
         match node:
             case ast.For() | ast.comprehension():
                 node.iter = _reordered(node.iter)
             case ast.Starred(ctx=ast.Load()):
                 node.value = _reordered(node.value)
-            case ast.Call(ast.Name(name) | ast.Attribute(ast.Constant(), name)) if name in ORDERED:
+            case ast.Call(ast.Name(name) | ast.Attribute(ast.Constant(), name)) if name in ordered:
                 node.args = [_reordered(argument) for argument in node.args]
     return tree
 

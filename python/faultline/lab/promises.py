@@ -63,6 +63,8 @@ def find(folder: Path, root: Path) -> list[Promise]:
 class WatchedLab(Lab):
     """A lab whose worlds have to keep promises."""
 
+    _happened: str | None
+
     def __init__(self, seed: int, now: int, promises: list[Promise]) -> None:
         super().__init__(seed, now)
         self._promises = promises
