@@ -17,6 +17,7 @@ export const KIT_DIGESTS: Record<string, string[]> = {
     '6b810eaf2e231e93',
     'efbd5c73066db4b9',
     '178c5087c0f2f619',
+    '984e83d2e9a928e8',
   ],
   'clients.py': ['ccc5a04b887fe27e', '9a942bd6dbfb413c', 'e661800ae36dc655'],
   'cluster.py': ['344f456364a161de', '6df7fc980cc2e092'],
@@ -37,6 +38,7 @@ export const KIT_DIGESTS: Record<string, string[]> = {
     '8227fe23f4f4fb77',
     '39fb49ec9140eab1',
   ],
+  'failure_points.py': ['bde256b2d224edd3'],
   'failures.py': ['de1b8fca5ba99b8a', '215886eafe627f03', 'a640d1f9b2b86d80'],
   'faults.py': [
     '5536c244bae49184',
@@ -48,7 +50,7 @@ export const KIT_DIGESTS: Record<string, string[]> = {
     'e51324b2f8e4b1f6',
   ],
   'images.py': ['8737c886c8eb1ed3', '670080d8cb4836b2'],
-  'invariants.py': ['d8acc6c613735c54', '2200a0229c728328'],
+  'invariants.py': ['d8acc6c613735c54', '2200a0229c728328', '130b18603de29345'],
   'kafka.py': ['f8ca7985cfefc87b', 'cda28c8dedc9595d'],
   'lab.py': [
     '33b868a47d06082e',
@@ -72,6 +74,7 @@ export const KIT_DIGESTS: Record<string, string[]> = {
     '770418d15ae8e97a',
     '9ce88998bfaf05b8',
     '20266b1ad7645f4b',
+    'a7344489366a17b5',
   ],
   'lab_api.py': [
     '77e4430975ddf528',
@@ -99,6 +102,7 @@ export const KIT_DIGESTS: Record<string, string[]> = {
     '3fb1f1eeea9afa24',
     '1dd51c0efed9beb8',
     '957f4b86fa7e59bf',
+    'a379711a20ca9688',
   ],
   'rabbitmq.py': ['21bc237b920e2ba3', '41fe3f0f5a842929'],
   'records.py': [
