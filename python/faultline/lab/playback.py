@@ -17,6 +17,8 @@ MAX_CLAUSES = 7
 MAX_BODY = 60
 # Long enough for a request to arrive, and too short for a service to finish one that calls another.
 IN_FLIGHT = 0.002
+# Publishing takes no time, so consumers get this long before the promises are examined.
+CONSUMING = 0.5
 
 
 class Turn(Draw):
@@ -56,6 +58,7 @@ class Playback:
         self._due = [lab.now + probe.every for probe in probes]
         self._requests: dict[tuple[Route, int], Any] = {}
         self._clauses: list[str] = []
+        self._consumed_at = 0.0
 
     @property
     def story(self) -> str:
@@ -83,6 +86,7 @@ class Playback:
                         self._clauses.append("it was restarted" if trouble.interrupts else "the fault was cleared")
                         active.close()
         self._drain()
+        self._wait(self._consumed_at - self._lab.now)
 
     def _send(self, step: Send) -> None:
         __tracebackhide__ = True
@@ -92,10 +96,13 @@ class Playback:
                 self._drain()
             elif place > 0 and step.gap:
                 self._wait(step.gap)
+            began = self._lab.now
             request = self._requests.get((route, number)) or route(Turn(self._lab, number, self._given))
             self._requests[route, number] = request
             if request is not None:
                 self._dispatch(request, is_awaited=True)
+            elif self._lab.now == began:
+                self._consumed_at = began + CONSUMING
             names.append(_name_of(route, request))
         self._clauses.append(_describe(names, step.gap))
         if step.gap == 0 and len(names) > 2:

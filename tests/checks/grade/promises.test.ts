@@ -161,6 +161,22 @@ describe('generated traffic', () => {
     expect(of('test_promises').message).toMatch(message)
   })
 
+  it('[G51] gives consumers time after a route that takes none', async () => {
+    const { of } = await grade(shop(), {
+      'checks/test_promises.py': `${HEAD}published = []
+
+@pytest.mark.promise
+def reports_the_wait(history):
+    assert not published, f"{history.now - published.pop():.1f} s later"
+
+def test_promises(traffic):
+    traffic.route(lambda turn: published.append(turn.lab.now))
+    traffic.run()
+`,
+    })
+    expect(of('test_promises').message).toMatch(/^0\.5 s later/)
+  })
+
   it("[G51] is written by the editor from a lesson's requests and faults", async () => {
     const checks = {
       [PROMISES_FILE]: writeFirstPromises({
