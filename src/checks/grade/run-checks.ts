@@ -2,6 +2,7 @@ import type { CheckRequest, CheckResult, Verdict } from '../../contract/grade.ts
 import { runOfChecks } from '../../contract/promises.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
 import { testRules } from '../../lab/prometheus/unit-tests.ts'
+import { groupBy } from '../../lib/group-by.ts'
 import { Causes } from './cause/causes.ts'
 import { LabApi } from './lab-api.ts'
 import { collectEvidence, type FailureEvidence } from './failure-evidence.ts'
@@ -23,7 +24,7 @@ import { SearchInCheck } from './search-in-check.ts'
 import type { Searches } from './search-port.ts'
 import { StartUpCrashes } from './start-up-crash.ts'
 import { yieldRegularly } from './yield-to-event-loop.ts'
-import { describeUnvisitedRoutes } from './unvisited-routes.ts'
+import { describeUnvisitedRoutes, type RoutesOf } from './unvisited-routes.ts'
 import { computeVerdict } from './verdict.ts'
 import type { NotStarted } from './wait-until-ready.ts'
 import type { GradeWorld } from './advance-time.ts'
@@ -55,6 +56,8 @@ export interface CheckDeps extends FreshWorldsDeps {
   isInterrupted?: () => boolean
   /** [G49] The work of all services so far, if the request asks for it. */
   instructions?: () => number
+  /** [G51] Set for authors, who are told which routes their generated traffic leaves out. */
+  routesOf?: RoutesOf
 }
 
 /** Runs the checks of a lesson against the learner's files. Rejects only if the grader itself fails. */
@@ -79,7 +82,7 @@ const OUTPUT_LINES = 8
 /** Keeps the checks of each seed together, because another seed needs another boot. */
 function orderUntilFailed(checks: Check[], first: string[] = []): number[] {
   const rank = (place: number): number => [...first, checks[place]!.id].indexOf(checks[place]!.id)
-  const bySeed = Map.groupBy(checks.keys(), (place) => checks[place]!.seed)
+  const bySeed = groupBy(checks.keys(), (place) => checks[place]!.seed)
   return [...bySeed.values()].flatMap((places) => places.sort((a, b) => rank(a) - rank(b)))
 }
 
@@ -374,9 +377,12 @@ class Session {
       at: shown?.at ?? world?.now ?? 0,
       hash: shown?.hash ?? world?.log.hash() ?? '',
       ...(this.#deps.instructions && { instructions: this.#deps.instructions() - this.#instructionsBefore }),
-      ...(this.#deps.instructions &&
+      ...(this.#deps.routesOf &&
         this.#generated && {
-          notes: [...this.#generated.notes, ...describeUnvisitedRoutes(this.#request.run, this.#generated.sent)],
+          notes: [
+            ...this.#generated.notes,
+            ...describeUnvisitedRoutes(this.#request.run.lab, this.#deps.routesOf, this.#generated.sent),
+          ],
         }),
     }
     const isOwnWorld = this.#shown === null && world === this.#opened?.world && !this.#deps.isSteered

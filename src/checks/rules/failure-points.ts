@@ -1,9 +1,9 @@
 import type { CallErrorSpec } from '../../contract/faults-process.ts'
 import { hasProgram } from '../../contract/lab.ts'
+import type { RunRequest } from '../../contract/run.ts'
 import { SECOND } from '../../lib/time.ts'
 import { listPythonSources } from '../explore/discover/source-routes.ts'
 import type { Action } from './action.ts'
-import type { Project } from './locate.ts'
 import { Plan } from './plan.ts'
 import { ofKind, sliceTrialEvents, type TrialRunner } from './trial-runner.ts'
 
@@ -22,7 +22,7 @@ const USES_DISK = /sqlite|\bopen\(|\.(read|write)_(text|bytes)\(/
 export async function findFailurePoints(
   actions: Action[],
   runner: TrialRunner,
-  { files, lab }: Project,
+  { files, lab }: Pick<RunRequest, 'files' | 'lab'>,
 ): Promise<FailurePoint[]> {
   const services = lab.services.filter(
     (one) =>

@@ -1,5 +1,6 @@
 import type { LabEvent } from '../../contract/events.ts'
 import { hasProgram, getServerSystem, type Lab } from '../../contract/lab.ts'
+import type { RunRequest } from '../../contract/run.ts'
 import type { PlannedRequest } from '../../contract/swarm.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { MS, SECOND, type Ns } from '../../lib/time.ts'
@@ -15,7 +16,6 @@ import {
 import type { Action, Link } from './action.ts'
 import { sliceTrialEvents, ofKind, listScenarioSteps, type TrialRunner, type Run } from './trial-runner.ts'
 import { findFailurePoints, type FailurePoint } from './failure-points.ts'
-import type { Project } from './locate.ts'
 import { isHousekeeping } from './messages.ts'
 import { Plan } from './plan.ts'
 
@@ -37,7 +37,11 @@ const TELEMETRY = /^(prometheus|alertmanager|jaeger|grafana|otel-.*)$/
 export const linkName = ({ from, to }: Link): string => `${from} → ${to}`
 
 /** [E30] Sends each kind of request once, on its own, and notes which links it uses. */
-export async function surveyRequests(runner: TrialRunner, baseline: ScenarioResult, project: Project): Promise<Survey> {
+export async function surveyRequests(
+  runner: TrialRunner,
+  baseline: ScenarioResult,
+  project: Pick<RunRequest, 'files' | 'lab'>,
+): Promise<Survey> {
   const all = actionsOf(runner, baseline, extractSentRequests((await runner.run(new Plan().trial(0))).log))
   const plan = new Plan()
   for (const action of all) plan.send(action).wait(SECOND)

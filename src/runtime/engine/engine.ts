@@ -6,6 +6,7 @@ import type { ProcessFactory } from '../../contract/process.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import type { SocketNews } from '../../contract/sockets.ts'
 import type { OutsideRequest, OutsideResponse, OutsideWorld } from '../../contract/outside-world.ts'
+import { guessRoutes, listPythonSources } from '../../checks/explore/discover/source-routes.ts'
 import { runChecks, type CheckDeps } from '../../checks/grade/run-checks.ts'
 import { createProcessFactory } from '../../process/factory.ts'
 import { loadLuaModule } from '../../process/lua.ts'
@@ -309,7 +310,10 @@ export class Engine {
         createWorld,
         searches: createSearches({ createWorld, realNow: this.#platform.realNow, turn: () => this.#turn() }),
         isInterrupted,
-        ...(counter && { instructions: () => counter.total }),
+        ...(counter && {
+          instructions: () => counter.total,
+          routesOf: (service) => guessRoutes(listPythonSources(request.run.files, service), ''),
+        }),
         ...(shared && { shared: { ...shared, next: () => this.#next(runId) } }),
       },
       {

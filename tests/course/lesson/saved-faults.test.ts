@@ -30,6 +30,7 @@ const EACH = [
   'type: disk_full',
   'type: cold_start, startupDelay: 100',
   'type: thread_switches, at: ["main.py:12"]',
+  'type: call_error, calls: [sqlite.commit]',
   'type: leader_election, channel: orders, downtime: 100',
   'type: slow_broker, delay: 10',
   'type: rebalance, every: 1000',

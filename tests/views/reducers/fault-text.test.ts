@@ -29,6 +29,10 @@ const TEXTS: [FaultSpec, string][] = [
   [{ type: 'disk_full' }, 'disk full'],
   [{ type: 'cold_start', startupDelay: 4000 }, 'starts 4 s later'],
   [{ type: 'thread_switches', at: ['main.py:12'], schedule: 3 }, 'thread switches at main.py:12, schedule 3'],
+  [
+    { type: 'call_error', calls: ['file.write'], error: 'ENOSPC', line: 'main.py:12' },
+    'ENOSPC in file.write at main.py:12',
+  ],
   [{ type: 'leader_election', channel: 'orders', downtime: 2000 }, 'leader lost on orders for 2 s'],
   [{ type: 'slow_broker', delay: 50 }, 'responds 50 ms later'],
   [{ type: 'rebalance', queue: 'billing', every: 1000 }, 'rebalance of billing every 1 s'],
