@@ -1,10 +1,13 @@
 """What must hold in every check, and the traffic that tries to break it."""
 
+from collections import defaultdict
 from urllib.parse import quote
 
 import pytest
 from test_own_design import (
     API,
+    BACKOFF,
+    CALLS_IN_OUTAGE,
     DEADLINE,
     HANGS,
     KEY,
@@ -62,8 +65,24 @@ def a_final_state_stays(history):
             finished[get.path] = get
 
 
+@pytest.mark.promise(except_in=["test_outage", "test_objectives"])
+@pytest.mark.hint(BACKOFF)
+def spares_the_bank(history):
+    """However the bank fails, it gets at most 20 calls a minute for one order"""
+    times = defaultdict(list)
+    for call in history.requests("POST /charges", from_=None, to="bank"):
+        if not call.ok and call.request_text:
+            times[call.request_text].append(call.sent)
+    for charge, sent in times.items():
+        for first, last in zip(sent, sent[CALLS_IN_OUTAGE:]):
+            assert last - first >= 60, (
+                f"the bank got {CALLS_IN_OUTAGE + 1} calls with {charge} in {last - first:.1f} s, "
+                f"expected at most {CALLS_IN_OUTAGE} a minute"
+            )
+
+
 @pytest.mark.promise(within=DEADLINE, except_in=["test_objectives"])
-@pytest.mark.hint(f"Retry after any error, also of your own storage. {HANGS} Escape the ID in a URL or a header.")
+@pytest.mark.hint(f"Retry after any error, also of your own storage. {HANGS} Escape the ID in a URL.")
 def every_order_is_finished(history, lab):
     """Every accepted or charged order ends up shipped, or declined if its card has expired"""
     paid, shipped = charges(history), parcels(history)
@@ -92,7 +111,8 @@ def test_promises(traffic):
 
 
 def new_order(turn, card):
-    order = turn.choice(["o-{}", "O-{}", "00{}", "o'{}", "o {}", "o#{}", "thé-{}"]).format(turn.number)
+    # The IDs are ASCII, because a hint suggests sending them in a header.
+    order = turn.choice(["o-{}", "O-{}", "00{}", "o'{}", "o {}", "o#{}", "o.{}"]).format(turn.number)
     item = turn.choice([turn.word(), 'Mia\'s "Thé" pot'])
     return "PUT", f"{ORDERS}/{quote(order)}", {"item": item, "card": card}
 
