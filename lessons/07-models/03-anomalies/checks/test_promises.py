@@ -42,9 +42,9 @@ def new_sensor(turn):
     turn.given.append(name)
     # These reach 0 °C, and cross it to the same value with the other sign.
     values = [turn.choice([0, 0.25, -0.25, 0.5, -0.5, 2, -2, -40, 85])]
-    for jump in [0.5] * turn.integer(0, 3) + [turn.choice([0.001, 1.5, 4, 4, 100]), 0.5, 0]:
+    for jump in [0.5] * turn.integer(0, 3) + [turn.choice([0.01, 1.5, 4, 4, 100]), 0.5, 0]:
         values += values[-1:] * turn.choice([0, 0, 1, 4, 5, 6])
-        values.append(round(values[-1] + (jump if values[-1] < 0 else -jump), 3))
+        values.append(round(values[-1] + (jump if values[-1] < 0 else -jump), 2))
     for number, celsius in enumerate(values):
         reading = {"sensor": name, "minute": 10 * number, "celsius": celsius}
         turn.lab.publish("kafka", "temperatures", json=reading, key=name)
