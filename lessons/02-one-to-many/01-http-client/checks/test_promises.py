@@ -60,7 +60,7 @@ def request_for(item):
 
 def try_oddities(lab):
     lab.at_once(*map(request_for, ["cup", "kettle", *ODD_NAMES]))
-    for status, body in [*MISLEADING, (200, '{"pieces": 1}')]:
+    for status, body in [*MISLEADING, (200, '{"item": "blue cup", "pieces": 1}')]:
         with stock_returns(lab, status, body):
             lab.request(*request_for("blue cup"))
     yield

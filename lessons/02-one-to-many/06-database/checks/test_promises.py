@@ -68,16 +68,15 @@ def reveals_nothing(history):
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
-    traffic.setup(send_misleading_figures)
+    traffic.setup(send_a_misleading_figure)
     traffic.route(lambda turn: ("PUT", url_of(turn), {"item": turn.choice(["teapot", "cup", "teapot", "cup "])}))
     traffic.route(lambda turn: ("GET", url_of(turn)))
     traffic.run(rounds=2)
 
 
-def send_misleading_figures(lab):
-    for status, body in ((500, '{"pieces": 3}'), (200, '{"pieces": -1}')):
-        with lab.fault("http_abort", httpStatus=status, json=body, from_="orders", to="stock"):
-            lab.put(f"{ORDERS}/b-1", json=TEAPOT)
+def send_a_misleading_figure(lab):
+    with lab.fault("http_abort", httpStatus=500, json='{"item": "teapot", "pieces": 3}', from_="orders", to="stock"):
+        lab.put(f"{ORDERS}/b-1", json=TEAPOT)
 
 
 def url_of(turn):

@@ -54,7 +54,9 @@ def accepts_only_genuine_webhooks(history):
 
 
 @pytest.mark.promise
-@pytest.mark.hint("Apply each `webhook-id` once, to its own parcel. Sort by `at`, and take the status from the end.")
+@pytest.mark.hint(
+    "Apply each `webhook-id` once, to its own parcel, and return 204. Sort by `at`, and take the status from the end."
+)
 def keeps_each_history(history):
     """A parcel's history has one entry for each of its events, in order, and the last gives the status"""
     # A restart empties the shop's memory.
@@ -167,6 +169,7 @@ def receive(parcels, post):
     elif data["shipment_id"] not in parcels:
         assert post.status == 404, f"{seen}, expected 404 for an unknown parcel"
     else:
-        assert post.ok, f"{seen}, expected 204"
-        entry = datetime.fromisoformat(content["timestamp"]), STATUSES[data["state"]]
-        parcels[data["shipment_id"]][post.request_headers["webhook-id"]] = entry
+        entries, message_id = parcels[data["shipment_id"]], post.request_headers["webhook-id"]
+        # Any 2xx acknowledges a repeat.
+        assert post.status == 204 or (post.ok and message_id in entries), f"{seen}, expected 204"
+        entries[message_id] = datetime.fromisoformat(content["timestamp"]), STATUSES[data["state"]]
