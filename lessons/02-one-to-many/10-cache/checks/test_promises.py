@@ -11,6 +11,8 @@ ODD_NAMES = ["product:cup", "lock:products", "cup:lock", "*", "%20cup"]
 STALE_FOR = 34
 # About ten times what a request sends to Redis while it waits for one lookup.
 POLLING_BYTES = 16_000
+# A blocking pool of 50 connections, each held for 0.2 s, needs over 1.5 s for this many requests.
+CROWD = 355
 
 
 @pytest.mark.promise
@@ -63,7 +65,7 @@ def health_is_unaffected(history):
 
 
 @pytest.mark.points(1)
-def test_promises(traffic):
+def test_promises(traffic, lab):
     """The promises hold in generated traffic"""
     traffic.route(lambda turn: ("PUT", ORDERS + turn.choice(PATHS[:3]), {"price": 100 + turn.number}))
     traffic.route(lambda turn: ("GET", (ONE, TWO)[turn.number // 4 % 2] + PATHS[turn.number % 4]))
@@ -73,6 +75,19 @@ def test_promises(traffic):
     traffic.trouble("two customers asked for the teapot at once", wait_for_a_lock, routes=[health])
     traffic.trouble("every entry was loaded at once, with Redis 0.02 s away", load_together, routes=[health])
     traffic.run(rounds=3)
+    expect_no_long_queue(lab)
+
+
+def expect_no_long_queue(lab):
+    """The catalogue refuses at once, and no two requests share a lock, so any wait is for Redis."""
+    lab.hint("Limit the wait for a free connection too: give a `BlockingConnectionPool` a `timeout` of 0.5 s.")
+    with lab.fault("partition", from_="orders", to="redis"), lab.fault("down", from_="orders", to="catalogue"):
+        responses = lab.at_once(*(("GET", f"{ONE}{LIST}/item-{number}") for number in range(CROWD)))
+    slowest = max(response.elapsed for response in responses)
+    assert slowest <= 1.55, (
+        f"Redis was silent and the catalogue was down, and the last of {CROWD} requests at once took {slowest:.2f} s, "
+        "expected at most 1.5 s"
+    )
 
 
 def wait_for_a_lock(lab):

@@ -10,6 +10,8 @@ LIMITS = {"bot": 5, "tearoom": 5, "hotel": 12}
 WINDOW = 10
 # This close to the end of the window, either response is right.
 EDGE = 0.1
+# A blocking pool of 50 connections, each held for 0.2 s, needs over 1 s for this many requests.
+CROWD = 255
 BEFORE_HEADERS = ["test_quota", "test_each_partner", "test_concurrent"]
 
 
@@ -64,7 +66,7 @@ def follows_the_policy(history):
 
 
 @pytest.mark.points(1)
-def test_promises(traffic):
+def test_promises(traffic, lab):
     """The promises hold in generated traffic"""
     voucher = traffic.route(lambda turn: request_of("bot", f"/vouchers/{turn.choice(['4821', '7305', 'x'])}"))
     traffic.route(lambda turn: request_of(turn.choice(KEYS), f"/products/{turn.choice(['cup', 'kettle', 'Cup'])}"))
@@ -74,6 +76,17 @@ def test_promises(traffic):
     traffic.window(WINDOW)
     traffic.trouble("two partners sent three bursts together, 5.2 s apart", send_bursts, routes=[voucher])
     traffic.run(rounds=2)
+    expect_no_long_queue(lab)
+
+
+def expect_no_long_queue(lab):
+    lab.hint("Limit the wait for a free connection too: give a `BlockingConnectionPool` a `timeout` of 0.5 s.")
+    with lab.fault("partition", from_="orders", to="redis"):
+        responses = lab.burst(REPLICAS[0] + VOUCHER, times=CROWD, headers=headers_of("bot"))
+    slowest = max(response.elapsed for response in responses)
+    assert slowest <= 1, (
+        f"Redis was silent, and the last of {CROWD} requests at once took {slowest:.2f} s, expected at most 1 s"
+    )
 
 
 def request_of(name, path, replica=ORDERS):

@@ -12,3 +12,8 @@ harmless:
   - why: A text message can raise only a `ValidationError`, and the text leaves binary messages open.
     mutants:
       - 'tracking/main.py chat | except ValidationError: | catches every error'
+  - why: >-
+      This is the loop that the text teaches, which has no test for an empty history. That test matters only if the
+      order is unknown, and orders recovers between the dependency's call and the stream's.
+    mutants:
+      - 'tracking/main.py follow | while True: | moved up by one statement'

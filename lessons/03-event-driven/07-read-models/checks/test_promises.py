@@ -6,22 +6,21 @@ from collections import defaultdict
 from urllib.parse import quote
 
 import pytest
-from test_history import AT_ONCE, COMMIT, HONEST, NEWER, RECOVERY, WAIT, order, page_of, parcel, publish, start
+from test_history import (
+    AT_ONCE, COMMIT, HONEST, NEWER, RECOVERY, WAIT, order, page_of, parcel, publish, restart, seen, start,
+)  # fmt: skip
 
 PAGE = "GET /customers/{customer}/orders"
-FIELDS = {"id", "item", "status", "parcel", "courier"}
+FIELD, INDEX = "sqlmodel.Field", "sqlalchemy.Index.__init__"
 CUSTOMERS = ["ben", "Ben", "Zoë O'Neil"]
 BEFORE_THE_COURIER = ["test_page", "test_either_order", "test_duplicates", "test_own_write", "test_outages"]
 
 
 @pytest.mark.promise
-@pytest.mark.hint("Keep the response as it was, apart from the courier. Other columns and tracebacks stay inside.")
+@pytest.mark.hint("Write your own error messages. A traceback belongs in the log.")
 def shows_nothing_internal(history):
-    """A page has only the agreed fields, and an error has no traceback"""
+    """No response reveals a traceback"""
     history.assert_no_leak()
-    for get in (one for one in history.requests(PAGE) if one.ok):
-        extra = sorted({name for entry in get.json()["orders"] for name in entry} - FIELDS)
-        assert not extra, f"the entries of {get} also had {extra}, expected only {sorted(FIELDS)}"
 
 
 @pytest.mark.promise
@@ -52,14 +51,14 @@ def shows_the_newest(history, lab):
     """Each page comes to show the newest version of every order and its parcel"""
     for customer, expected in pages_of(history).items():
         response = lab.get(page_of(quote(customer)))
-        assert response.ok and expected.items() <= response.json().items(), (
+        assert response.ok and seen(response, expected["orders"]) == expected, (
             f"the page of {customer} was {response.text}, expected {expected}"
         )
         assert response.elapsed <= AT_ONCE, f"the page took {response.elapsed:.2f} s, expected at most {AT_ONCE} s"
 
 
 @pytest.mark.points(1)
-def test_promises(traffic):
+def test_promises(traffic, lab):
     """The promises hold in generated traffic"""
     traffic.setup(start)
     events = traffic.route(shuffled_events)
@@ -67,6 +66,17 @@ def test_promises(traffic):
     failing_write = {"to": "history", "calls": ["sqlite.write"], "error": "SQLITE_IOERR", "times": 1}
     traffic.fault("a database write failed", "call_error", **failing_write, routes=[events])
     traffic.run(rounds=0)
+    expect_an_index(lab)
+
+
+def expect_an_index(lab):
+    """So few rows are fast without one, so watch history define its tables. `times=0` only logs the calls."""
+    since = lab.now
+    with lab.fault("call_error", calls=[FIELD, INDEX], times=0, to="history"):
+        restart(lab)
+    calls = {event.call for event in lab.events("process.fallible", process="history", since=since)}
+    lab.hint("Without an index, each page reads the whole table. Declare the customer with `Field(index=True)`.")
+    assert calls != {FIELD}, "history defined its tables without an index, expected one on the customer"
 
 
 def shuffled_events(turn):
