@@ -192,8 +192,10 @@ test('[G6] [G50] an author adds promises, and explains a survivor', async ({ pag
   await change(page, 'lesson/mutants/harmless.yaml', (text) => text.replace('why:', 'why: Nothing reads it.'))
   await works(page)
   await button(page, 'Try them again').click()
-  await page.getByText('There is none that passes every check').waitFor(SLOW)
+  await page.getByText('1 mistake tried. None is left to review.').waitFor(SLOW)
   await page.setViewportSize(PHONE)
+  await page.getByRole('navigation').getByText('Lesson', { exact: true }).click()
+  await button(page, 'Open the promises').hover()
   await shot(page, 'promises-phone')
 })
 

@@ -17,3 +17,8 @@ harmless:
       order is unknown, and orders recovers between the dependency's call and the stream's.
     mutants:
       - 'tracking/main.py follow | while True: | moved up by one statement'
+  - why: >-
+      The text asks for the call, but no caller can tell. Once its queue is unsubscribed, the task gets no message and
+      nothing refers to it, so the garbage collector removes it and logs a warning.
+    mutants:
+      - 'tracking/main.py chat | sender.cancel() | left out'

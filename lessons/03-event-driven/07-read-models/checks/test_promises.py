@@ -11,16 +11,20 @@ from test_history import (
 )  # fmt: skip
 
 PAGE = "GET /customers/{customer}/orders"
+SHOWN = {"id", "item", "status", "parcel", "courier"}
 FIELD, INDEX = "sqlmodel.Field", "sqlalchemy.Index.__init__"
 CUSTOMERS = ["ben", "Ben", "Zoë O'Neil"]
 BEFORE_THE_COURIER = ["test_page", "test_either_order", "test_duplicates", "test_own_write", "test_outages"]
 
 
 @pytest.mark.promise
-@pytest.mark.hint("Write your own error messages. A traceback belongs in the log.")
+@pytest.mark.hint("Keep the response as it was, apart from the courier. Other columns and tracebacks stay inside.")
 def shows_nothing_internal(history):
-    """No response reveals a traceback"""
+    """A page has only the agreed fields, and an error has no traceback"""
     history.assert_no_leak()
+    for get in (one for one in history.requests(PAGE) if one.ok):
+        extra = sorted({name for entry in get.json()["orders"] for name in entry} - SHOWN)
+        assert not extra, f"the entries of {get} also had {extra}, expected only {sorted(SHOWN)}"
 
 
 @pytest.mark.promise

@@ -21,6 +21,3 @@ harmless:
   - why: The default of 10 s only makes the recovery from a crash a little slower, which the checks allow.
     mutants:
       - 'history/projector.py run | session_timeout_ms=6000, | without session_timeout_ms'
-  - why: Every field of the page keeps its name and value. The checks allow an entry to have further fields.
-    mutants:
-      - 'history/model.py page_of | "orders": [entry.model_dump(include=shown) for entry in entries], | without include'

@@ -76,6 +76,6 @@ export function Mutations() {
 
 function outcomeOf(tried: number, passing: number): string {
   if (tried === 0) return 'There was no mistake to try in the lines that the solution adds to the starter.'
-  if (passing === 0) return `${plural(tried, 'mistake')} tried. There is none that passes every check.`
-  return `${plural(tried, 'mistake')} tried, and every check passes with these. Some may be correct after all. Keep those that are not, and add a check for each.`
+  if (passing === 0) return `${plural(tried, 'mistake')} tried. None is left to review.`
+  return `${plural(tried, 'mistake')} tried, and every check passes with these. Some may be correct after all. Record those as harmless, and catch the others with a promise or a check.`
 }
