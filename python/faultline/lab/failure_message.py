@@ -39,7 +39,7 @@ def message_of(item, error):
         return _assertion(str(error)) or f'the assertion at {place_of(error)} failed'
     if isinstance(error, pytest.fail.Exception):
         return one_line(str(error))
-    return one_line(f'{place_of(error)}: {type(error).__name__}: {error}')
+    return one_line(f'{place_of(error) or item.location[0]}: {type(error).__name__}: {error}')
 
 
 def collection_message(node, error):

@@ -96,11 +96,16 @@ class Exchange(Response):
         return f"{self.method} {self.path}{query and '?'}{query}"
 
 
+# Whether `History.requests` has ever found anything, by its routes, `from_` and `to`.
+type Lookups = dict[tuple[tuple[str, ...], str | None, str | None], bool]
+
+
 class History:
     """Everything that has happened in a world, up to `now`."""
 
-    def __init__(self, lab: Lab) -> None:
+    def __init__(self, lab: Lab, lookups: Lookups | None = None) -> None:
         self._lab = lab
+        self._lookups = {} if lookups is None else lookups
         self.now: float = lab.now
         self._known: dict[tuple[str | None, str], list[Exchange]] = {}
 
@@ -114,7 +119,10 @@ class History:
         if key not in self._known:
             found = ask("exchanges", route=key[1], **{"from": from_})["exchanges"]
             self._known[key] = sorted((Exchange(self, one) for one in found), key=lambda one: one.sent)
-        return [one for one in self._known[key] if to in (None, one.to)]
+        requests = [one for one in self._known[key] if to in (None, one.to)]
+        if routes or to:
+            self._lookups[routes, from_, to] = bool(requests) or self._lookups.get((routes, from_, to), False)
+        return requests
 
     @cached_property
     def _calls_by_cause(self) -> dict[int, list[Exchange]]:

@@ -9,7 +9,8 @@ from urllib.parse import urlsplit
 from .draw import Draw
 from .history import History
 from .lab import Lab, _content
-from .scenarios import Recover, Route, Scenario, Send, Trouble, Wait
+from .promises import WatchedLab
+from .scenarios import Examine, Recover, Route, Scenario, Send, Trouble, Wait
 from .wire import LabError
 
 MAX_NAMED_REQUESTS = 3
@@ -52,11 +53,11 @@ class Probe(NamedTuple):
 class Playback:
     """Sends the steps' requests, and meanwhile those of the probes."""
 
-    def __init__(self, lab: Lab, setup: Callable[[Lab], Any], probes: Sequence[Probe], timeout: float) -> None:
+    def __init__(self, lab: WatchedLab, setup: Callable[[Lab], Any], probes: Sequence[Probe], timeout: float) -> None:
         self._lab, self._probes, self._timeout = lab, probes, timeout
         self._given = setup(lab)
         self._due = [lab.now + probe.every for probe in probes]
-        self._requests: dict[tuple[Route, int], Any] = {}
+        self.requests: dict[tuple[Route, int], Any] = {}
         self._clauses: list[str] = []
         self._consumed_at = 0.0
 
@@ -85,6 +86,12 @@ class Playback:
                     case Recover() if trouble is not None:
                         self._clauses.append("it was restarted" if trouble.interrupts else "the fault was cleared")
                         active.close()
+                    case Examine() if any(promise.within is not None for promise in self._lab._promises):
+                        self._settle()
+                        self._lab._watch(eventual_only=True)
+        self._settle()
+
+    def _settle(self) -> None:
         self._drain()
         self._wait(self._consumed_at - self._lab.now)
 
@@ -97,8 +104,8 @@ class Playback:
             elif place > 0 and step.gap:
                 self._wait(step.gap)
             began = self._lab.now
-            request = self._requests.get((route, number)) or route(Turn(self._lab, number, self._given))
-            self._requests[route, number] = request
+            request = self.requests.get((route, number)) or route(Turn(self._lab, number, self._given))
+            self.requests[route, number] = request
             if request is not None:
                 self._dispatch(request, is_awaited=True)
             elif self._lab.now == began:

@@ -154,7 +154,7 @@ def pytest_runtest_call(item):
     result = yield
     fixtures = getattr(item, 'funcargs', {})
     if checks.is_generated(item) and not fixtures['_generated']._has_run:
-        raise LabError(f'{item.originalname} describes its traffic, but never sends it: end it with traffic.run()')
+        raise LabError(f'{item.originalname} describes traffic that it never sends: end it with traffic.run()')
     if isinstance(world := fixtures.get('lab'), promises.WatchedLab):
         world._watch()
     return result

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from _pytest.pathlib import import_path
 
-from .history import History
+from .history import History, Lookups
 from .lab import Lab
 from .wire import LabError
 
@@ -38,7 +38,9 @@ class Promise:
             problem = f"names {unknown[0]} in except_in, but there is no such check"
         elif others := sorted(marks.keys() - {"promise", "hint"}):
             problem = f"cannot be combined with `{others[0]}`: a broken promise fails the check in which it happens"
-        elif list(inspect.signature(function).parameters) != wanted or inspect.iscoroutinefunction(function):
+        elif inspect.iscoroutinefunction(function):
+            problem = "needs a plain `def`, without `async`"
+        elif list(inspect.signature(function).parameters) != wanted:
             problem = f"needs `def {function.__name__}({', '.join(wanted)})`. Only a promise with within= gets the lab"
         else:
             return
@@ -53,11 +55,31 @@ def find(folder: Path, root: Path) -> list[Promise]:
     for path in (path for path, text in sources.items() if MARKED.search(text)):
         module = import_path(path, root=root, consider_namespace_packages=False)
         for name, function in vars(module).items():
-            is_own = inspect.isfunction(function) and function.__module__ == module.__name__
-            if is_own and not name.startswith("test"):
-                if any(mark.name == "promise" for mark in getattr(function, "pytestmark", [])):
-                    promises.append(Promise(function, path.relative_to(root).as_posix(), checks))
+            if inspect.isfunction(function) and function.__module__ == module.__name__:
+                place = path.relative_to(root).as_posix()
+                if problem := _why_unwatched(function, path, sources):
+                    raise pytest.UsageError(f"{place}:{function.__code__.co_firstlineno}: {name} {problem}")
+                if _is_marked(function) and not name.startswith("test"):
+                    promises.append(Promise(function, place, checks))
     return promises
+
+
+def _is_marked(function: Callable[..., None]) -> bool:
+    return any(mark.name == "promise" for mark in getattr(function, "pytestmark", []))
+
+
+def _why_unwatched(function: Callable[..., None], path: Path, sources: dict[Path, str]) -> str:
+    """Says why a function that looks like a promise would never be called."""
+    name = function.__name__
+    if function.__code__.co_varnames[: function.__code__.co_argcount][:1] != ("history",):
+        return ""
+    if name.startswith("test"):
+        return "is a promise, so its name must not begin with `test`" if _is_marked(function) else ""
+    if sources[path].count(f"\ndef {name}(") > 1:
+        return "is defined twice, so the first is never watched. Rename one"
+    if not _is_marked(function) and sum(text.count(name) for text in sources.values()) == 1:
+        return "takes `history`, but nothing calls it. Mark it with @pytest.mark.promise"
+    return ""
 
 
 class WatchedLab(Lab):
@@ -69,6 +91,7 @@ class WatchedLab(Lab):
         super().__init__(seed, now)
         self._promises = promises
         self._broken: Promise | None = None
+        self._lookups: Lookups = {}
 
     def every_order(self, *requests: Any, **options: Any) -> Iterator[Any]:  # pyright: ignore[reportIncompatibleMethodOverride]
         return self._watch_each(super().every_order(*requests, **options))
@@ -89,11 +112,12 @@ class WatchedLab(Lab):
             yield world
             self._watch()
 
-    def _watch(self) -> None:
+    def _watch(self, eventual_only: bool = False) -> None:
         """Fails if the present world has broken a promise."""
         __tracebackhide__ = True
-        history = History(self)
-        for promise in sorted(self._promises, key=lambda one: one.within is not None):
+        history = History(self, self._lookups)
+        watched = [one for one in self._promises if one.within is not None or not eventual_only]
+        for promise in sorted(watched, key=lambda one: one.within is not None):
             self._broken, hint, self._hint = promise, self._hint, promise.hint
             if promise.within is None:
                 _expect_none(promise, promise.function(history))
@@ -108,7 +132,7 @@ class WatchedLab(Lab):
         while True:
             is_last = deadline - self.now < 1e-6
             try:
-                return _expect_none(promise, promise.function(History(self), self))
+                return _expect_none(promise, promise.function(History(self, self._lookups), self))
             except AssertionError:
                 if is_last:
                     raise

@@ -43,7 +43,11 @@ class Recover:
     """Ends the trouble."""
 
 
-type Scenario = list[Send | Wait | Trouble | Recover]
+class Examine:
+    """Awaits the eventual promises before a retry can make up for something that was accepted and then lost."""
+
+
+type Scenario = list[Send | Wait | Trouble | Recover | Examine]
 
 
 class Planner:
@@ -90,12 +94,33 @@ class Planner:
         )
         during = [stream._replace(waits=False), trouble] if trouble.interrupts else [trouble, stream]
         retries = Send(stream.turns[-len(routes) :])
-        after = [*self._across_windows(routes), Wait(recovery), retries, self.tour()]
+        after = [*self._across_windows(routes), Wait(recovery), Examine(), retries, self.tour()]
         return [before, *during, Wait(trouble.lasts), Recover(), *after]
+
+    def in_a_row(self, troubles: Sequence[Trouble], recovery: float) -> Scenario:
+        """Each trouble meets what the earlier ones have left unfinished, because no caller retries. Crashes come last."""
+        steps: Scenario = []
+        for trouble in sorted(troubles, key=lambda one: one.interrupts):
+            steps += [trouble, self.tour(trouble.routes), Recover(), Wait(recovery), self.tour(trouble.routes)]
+        return [*steps, self.tour()]
+
+    def volume(self, count: int, routes: Sequence[Route]) -> Scenario:
+        """Exceeds a limit between two tours, and then asks again for what came before it."""
+        first = Send(tuple(zip(self._routes, itertools.count(1))))
+        return [first, *(self._send([route] * (count + 1)) for route in routes or self._routes), self.tour(), first]
 
     def briefly_troubled(self, trouble: Trouble, tour: Send, recovery: float) -> Scenario:
         """For a failure point, of which there are many. `tour`: the requests with which it was found."""
-        return [trouble, tour, Wait(trouble.lasts), Recover(), Wait(recovery), tour, self.tour(trouble.routes)]
+        return [
+            trouble,
+            tour,
+            Wait(trouble.lasts),
+            Recover(),
+            Wait(recovery),
+            Examine(),
+            tour,
+            self.tour(trouble.routes),
+        ]
 
 
 def shrink(scenario: Scenario, fails: Callable[[Scenario], bool]) -> Scenario:
@@ -114,8 +139,11 @@ def shrink(scenario: Scenario, fails: Callable[[Scenario], bool]) -> Scenario:
 
     while len(scenario) > 1 and adopt(scenario[: len(scenario) // 2]):
         pass
+    is_calm = not any(isinstance(step, Trouble) for step in scenario)
+    while is_calm and len(scenario) > 2 and adopt(scenario[len(scenario) // 2 :]):
+        pass
     for place in reversed(range(len(scenario))):
-        if len(scenario) > 1 and not isinstance(scenario[place], Recover):
+        if len(scenario) > 1 and not isinstance(scenario[place], Recover | Examine):
             adopt(scenario[:place] + scenario[place + 1 :])
     for place in range(len(scenario)):
         while any(adopt([*scenario[:place], part, *scenario[place + 1 :]]) for part in _parts(scenario[place])):

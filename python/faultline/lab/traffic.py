@@ -7,10 +7,13 @@ from typing import Any
 from . import failure_points, failures
 from .draw import Draw
 from .failure_message import is_mistake
+from .history import History
 from .lab import Lab
 from .playback import Playback, Probe
 from .promises import WatchedLab
 from .scenarios import Planner, Route, Scenario, Send, Trouble, Wait, shrink
+from .traffic_notes import note_empty_lookups, note_lost_requests
+from .variations import KINDS, Samples
 from .wire import LabError, ask
 
 NO_BISECTION = "this check generates its traffic, and has already shrunk it to the steps in its message"
@@ -30,8 +33,11 @@ class Traffic:
         self._windows: list[float] = []
         self._troubles: list[Trouble] = []
         self._fallible: list[tuple[str, Sequence[str], failure_points.Functions, float, Sequence[Route]]] = []
+        self._volumes: list[tuple[int, Sequence[Route]]] = []
+        self._edges: list[tuple[Route, str, Sequence[str]]] = []
+        self._sent: dict[tuple[Route, int], Any] = {}
         self._timeout = 0.0
-        self._has_run = False
+        self._parts_run: int | None = None
 
     def __repr__(self) -> str:
         return "<traffic>"
@@ -61,6 +67,23 @@ class Traffic:
     def limit(self, count: int, routes: Sequence[Route] = ()) -> None:
         """Reaches and exceeds this number of requests, such as a page, a batch or a quota, also during each fault."""
         self._limits.append((int(_positive("limit", count)), _listed(routes)))
+
+    def find_limit(self, path: str, above: int = 10, most: int = 500) -> int:
+        """Returns the largest limit in the learner's file or folder, such as a batch's size, or 0 if it has none."""
+        __tracebackhide__ = True
+        return max((limit for limit in ask("limits", path=path)["limits"] if above < limit <= most), default=0)
+
+    def exceed(self, count: int, routes: Sequence[Route] = ()) -> None:
+        """Sends one request more than this to each route, without faults. For 0, it sends none."""
+        if count:
+            self._volumes.append((int(_positive("exceed", count)), _listed(routes)))
+
+    def edges(self, route: Route, field: str, kinds: Sequence[str] = KINDS) -> None:
+        """Gives a JSON field, a query parameter or a header of a route each edge value that fits its type."""
+        __tracebackhide__ = True
+        if not set(kinds) <= set(KINDS):
+            raise LabError(f"traffic.edges(): `kinds` must be a list with some of {', '.join(KINDS)}, not {kinds!r}")
+        self._edges.append((_listed([route])[0], field, kinds))
 
     def window(self, seconds: float) -> None:
         """Sends requests shortly before and after this much time has passed, such as a cache's lifetime."""
@@ -120,33 +143,60 @@ class Traffic:
         """Tries each of `lab.failure_points` that the routes reach, or that the service reaches within `for_` seconds."""
         self._fallible.append((service, calls, functions or {}, for_, _listed(routes)))
 
-    def run(self, rounds: int = 3, recovery: float = 0, timeout: float = 10) -> None:
+    def run(
+        self, rounds: int = 3, recovery: float = 0, timeout: float = 10, *, vary: bool = True, in_a_row: bool = False
+    ) -> None:
         """Plays each scenario in a fresh world, and fails at the first that breaks a promise.
 
         `rounds`: how often each route occurs in the random sequence. `recovery`: the pause after a fault.
+        `vary`: also read resources early, and edit single fields. `in_a_row`: also cause all faults in one world.
         """
         __tracebackhide__ = True
         if not self._routes or not self._lab._promises:
             raise LabError("traffic.run() needs a traffic.route(...), and a function marked @pytest.mark.promise")
-        self._timeout, self._has_run = _positive("run", timeout), True
+        self._timeout, self._parts_run = _positive("run", timeout), self._count_parts()
         mode = ask("generate")
         if mode["isSteered"]:
             raise LabError(NO_BISECTION)
-        for planned in self._scenarios(rounds, recovery):
+        for place, planned in enumerate(self._scenarios(rounds, recovery, vary, in_a_row)):
             scenario = [step for step in planned if step not in (Wait(0), Send(()))]
-            if error := self._play(scenario):
+            error = self._play(scenario)
+            if place == 0 and mode["takesNotes"]:
+                note_lost_requests(History(self._lab))
+            if error:
+                note_empty_lookups(self._lab._lookups)
                 raise self._shrunk(scenario, error) if mode["shrinks"] else error
+        note_empty_lookups(self._lab._lookups)
         self._lab._happened, self._lab._promises = None, []
 
-    def _scenarios(self, rounds: int, recovery: float) -> Iterator[Scenario]:
+    def _count_parts(self) -> int:
+        return sum(len(parts) for parts in vars(self).values() if isinstance(parts, list))
+
+    @property
+    def _has_run(self) -> bool:
+        """False also if something was described after `run`."""
+        return self._parts_run == self._count_parts()
+
+    def _scenarios(self, rounds: int, recovery: float, vary: bool, in_a_row: bool) -> Iterator[Scenario]:
         plan = Planner(self._routes, self._windows, Draw(self._lab.seed, "traffic"))
         yield plan.mixed(rounds)
+        samples = Samples(self._sent)
         for count, routes in self._limits:
             yield plan.across_limit(count, routes)
         for size, routes in self._crowds:
             yield plan.crowds(size, routes)
         for trouble in self._troubles:
             yield plan.troubled(trouble, max((count for count, _ in self._limits), default=0), recovery)
+        yield from self._failing_calls(plan, recovery)
+        edges = [routes for edge in self._edges for routes in samples.edges(*edge)]
+        if varied := [*(samples.life_cycles() if vary else ()), *edges]:
+            yield [plan.tour(routes) for routes in varied if routes]
+        if in_a_row:
+            yield plan.in_a_row(self._troubles, recovery)
+        for count, routes in self._volumes:
+            yield plan.volume(count, routes)
+
+    def _failing_calls(self, plan: Planner, recovery: float) -> Iterator[Scenario]:
         for service, calls, functions, lasts, routes in self._fallible:
             survey, tour = failure_points.survey(self._lab, service, calls, functions), plan.tour(routes)
             yield [Trouble(str(survey), lambda survey=survey: survey), tour, Wait(lasts)]
@@ -164,6 +214,7 @@ class Traffic:
         lab._ask("open", seed=lab.seed)
         lab._broken = lab._hint = lab._happened = None
         playback = Playback(lab, self._setup, self._probes, self._timeout)
+        self._sent = playback.requests
         try:
             playback.play(scenario)
             lab._watch()

@@ -123,6 +123,7 @@ const judgeRequestSchema = z.discriminatedUnion('op', [
   z.object({ op: z.literal('generate') }),
   z.object({ op: z.literal('dispatch'), ...httpShape, isAwaited: z.boolean() }),
   z.object({ op: z.literal('drain'), within: seconds }),
+  z.object({ op: z.literal('limits'), path: z.string() }),
   z.object({ op: z.literal('note'), text: z.string() }),
   /** `route`: a regular expression for METHOD PATH. */
   z.object({ op: z.literal('exchanges'), from: z.nullable(name), route: z.string() }),

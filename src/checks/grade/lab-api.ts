@@ -37,6 +37,7 @@ type WorldRequest = Exclude<
       | 'image'
       | 'next'
       | 'generate'
+      | 'limits'
       | 'note'
   }
 >

@@ -24,6 +24,7 @@ import { SearchInCheck } from './search-in-check.ts'
 import type { Searches } from './search-port.ts'
 import { StartUpCrashes } from './start-up-crash.ts'
 import { yieldRegularly } from './yield-to-event-loop.ts'
+import { findSourceLimits } from './source-limits.ts'
 import { describeUnvisitedRoutes, type RoutesOf } from './unvisited-routes.ts'
 import { computeVerdict } from './verdict.ts'
 import type { NotStarted } from './wait-until-ready.ts'
@@ -215,7 +216,13 @@ class Session {
         return answerImageRequest(this.#request.run.files, request)
       case 'generate':
         this.#generated = { sent: [], notes: [] }
-        return { isSteered: this.#deps.isSteered === true, shrinks: !this.#request.untilFailed }
+        return {
+          isSteered: this.#deps.isSteered === true,
+          shrinks: !this.#request.untilFailed,
+          takesNotes: this.#deps.routesOf !== undefined,
+        }
+      case 'limits':
+        return { limits: findSourceLimits(this.#request.run.files, request.path) }
       case 'note':
         this.#generated?.notes.push(request.text)
         return {}

@@ -47,7 +47,7 @@ export async function mutateCommand(
 ): Promise<number> {
   const loaded = await runnableLesson(given)
   const { lesson, folder: dir } = loaded
-  const unreadable = loaded.problems.filter(({ file }) => file === HARMLESS_FILE)
+  const unreadable = loaded.problems.filter(({ file }) => /^mutants\/harmless\.ya?ml$/.test(file))
   if (unreadable.length > 0) throw new UsageError(unreadable.map(formatProblem).join('\n'))
   if (lesson.sitting)
     throw new UsageError(
@@ -86,7 +86,7 @@ function saySurvivors(
 ): void {
   for (const mistake of found) {
     printLine(escapeControlChars(`${mistake.file}:${mistake.line}  ${mistake.what}`))
-    for (const line of [...diffMutation(lesson.solution, mistake), `name: ${quoteMutationName(mistake.name)}`])
+    for (const line of [...diffMutation(lesson.solution, mistake), `Its name is ${quoteMutationName(mistake.name)}`])
       printLine(dim(`    ${escapeControlChars(line)}`))
   }
   for (const { line } of stale)

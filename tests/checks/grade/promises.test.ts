@@ -121,6 +121,10 @@ def test_stopped(lab):
   it.each([
     ['["test_exempt"]', '["test_gone"]', 'test_promises.py:4: @pytest.mark.promise names test_gone in except_in'],
     ['keeps_orders(history)', 'keeps_orders(history, lab)', 'Only a promise with within= gets the lab'],
+    ['def keeps_orders', 'def test_keeps_orders', 'its name must not begin with `test`'],
+    ['def test_promises', '@pytest.mark.promsie\ndef other(history): ...\ndef test_promises', 'nothing calls it'],
+    ['def test_promises', 'def keeps_orders(history): ...\ndef test_promises', 'keeps_orders is defined twice'],
+    ['traffic.run(rounds=1)', 'traffic.run(rounds=1); traffic.crowd(3)', 'describes traffic that it never sends'],
     ['"/orders*"', 'ORDERS', 'is not a route'],
     ['    traffic.run(rounds=1)\n', '', 'end it with traffic.run()'],
     ['traffic.crowd(12)', 'traffic.crowd(12, routes=[ORDERS])', 'a list of what traffic.route() has returned'],
@@ -159,6 +163,34 @@ describe('generated traffic', () => {
     const { of } = await grade(shop(right, wrong), CHECKS)
     expect(of('test_twice').outcome).toBe('passed')
     expect(of('test_promises').message).toMatch(message)
+  })
+
+  it('[G51] notices a lost write before a retry makes up for it', async () => {
+    const swallows = shop('(409)\n', '(409)\n    except sqlite3.Error:\n        pass\n')
+    const { of } = await grade(swallows, {
+      'checks/test_promises.py': `${HEAD}
+@pytest.mark.promise(within=0)
+def nothing_is_lost(history, lab):
+    assert {put.segments[1] for put in history.requests("PUT /*") if put.ok} <= set(lab.get(ORDERS).json()), "lost"
+
+def test_promises(traffic):
+    traffic.route(lambda turn: ("PUT", f"{ORDERS}/o-{turn.number}"))
+    traffic.failure_points("shop")
+    traffic.run()
+`,
+    })
+    expect(of('test_promises').message).toMatch(/^lost\. What happened: a database write/)
+  })
+
+  it('[G51] tells the author where it tests nothing', async () => {
+    const typos = PROMISES.replace('"/orders*"', '"/order"').replace('"GET", ORDERS', '"GET", ORDERS + "s"')
+    const options = { only: 'test_promises', countInstructions: true }
+    const { of } = await grade(shop(), { ...CHECKS, 'checks/test_promises.py': typos }, options)
+    expect(of('test_promises').notes).toEqual([
+      'GET http://shop:8000/orderss got 404 {"detail":"Not Found"} without any fault, so check its address',
+      'a promise looks for /order, but the traffic has none',
+      'the traffic never sends shop GET /orders',
+    ])
   })
 
   it('[G51] gives consumers time after a route that takes none', async () => {

@@ -86,7 +86,7 @@ def test_edits(lab, draw):
 def test_all_or_nothing(lab, draw):
     """An article and its passages change together, or not at all"""
     slug = draw.choice(list(ARTICLES))
-    draft = {**ARTICLES[slug], "paragraphs": ARTICLES[slug]["paragraphs"][1:]}
+    draft = {**ARTICLES[slug], "paragraphs": ["We are closed on Sundays.", *ARTICLES[slug]["paragraphs"][2:]]}
     before = indexed(lab)
     with lab.fault("http_abort", httpStatus=500, from_="helpdesk", to=HOST):
         response = put(lab, slug, draft)
