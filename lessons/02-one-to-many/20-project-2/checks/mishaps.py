@@ -7,6 +7,9 @@ from money import DECLINED, order_takers
 from visitors import CUSTOMERS, ORDERS, full_disk
 
 LOST = {"type": "timeout", "timeout": 0, "direction": "downstream"}
+BROKEN = {"type": "limit_data", "bytes": 1, "direction": "downstream"}
+# A request that is held stays so after the fault. Only the caller's timeout ends it.
+HELD = {"type": "http_delay", "fixedDelay": 3_600_000}
 
 
 def use_a_bad_card(turn):

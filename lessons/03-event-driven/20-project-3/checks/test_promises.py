@@ -3,10 +3,13 @@
 from itertools import pairwise
 
 import pytest
+from audience import crash_all, order, start_again
 from books import SCRIPTED
-from mishaps import LOST, use_a_bad_card
-from tickets import CATCH_UP, TOPIC
-from visitors import EVERYDAY, TIMEOUT, place, power_cut, visit
+from mishaps import BROKEN, HELD, LOST, use_a_bad_card
+from promises_2 import attempts_to_charge
+from promises_3 import attempts_to_mail, messages_by_key
+from tickets import CATCH_UP, PROMPTLY, TOPIC
+from visitors import EVERYDAY, TIMEOUT, place, power_cut, show_concert, visit
 
 # After this many restarts, Docker waits for a minute before the next.
 RESTARTS = 11
@@ -25,6 +28,22 @@ def keeps_trying(history):
             assert later - earlier <= CATCH_UP, (
                 f"the mail provider was failing, and {later - earlier:.1f} s passed between two attempts, expected a "
                 f"pause well below {CATCH_UP} s"
+            )
+
+
+@pytest.mark.promise(within=0, except_in=SCRIPTED)
+@pytest.mark.hint("Work through everything that is waiting before you pause, and keep the pause short.")
+def is_prompt(history, lab):
+    """On a good day, the event and the email each take at most 15 s"""
+    if history.faults:
+        return
+    charges, emails = attempts_to_charge(history), attempts_to_mail(history)
+    for name, (message, *_) in messages_by_key(history).items():
+        waits = [("event", message.t - call.ended) for call in charges.get(name, [])[:1] if call.ok]
+        waits += [("email", call.sent - message.t) for call in emails.get(name, [])[:1]]
+        for what, seconds in waits:
+            assert round(seconds) <= PROMPTLY, (
+                f"nothing had failed, and the {what} for {name} took {seconds:.0f} s, expected at most {PROMPTLY} s"
             )
 
 
@@ -52,9 +71,41 @@ def bad_day_for_mail(lab):
         outlast_restarts(lab, began)
     with lab.fault("down", to="mail"):
         outlast_restarts(lab, lab.now)
+    for fault in ({"type": "reset_peer"}, BROKEN):
+        with lab.fault(**fault, to="mail"):
+            lab.sleep(3)
     # The end of the connection does not arrive either, so only a timeout ends the call.
     with lab.fault("slow_close", delay=600_000, direction="downstream", to="mail"), lab.fault(**LOST, to="mail"):
         lab.sleep(8)
+
+
+def crash_within_a_batch(lab):
+    """The first email of a backlog is sent, and the next ones hang, so that a later one can overtake them."""
+
+    def publish(*names):
+        for name in names:
+            event = {"order": name, "customer": "mia", "concert": "jazz", "quantity": 2}
+            lab.publish("kafka", TOPIC, json=event, key=name)
+
+    lab.wait(lambda: lab.events("http.request", to="mail"), within=PROMPTLY, every=1)
+    with lab.fault(**LOST, to="kafka"):
+        for _ in range(2):
+            order(lab)
+        lab.sleep(2)
+        publish("box-a", "box-A", "box-b")
+    since = lab.now
+    with lab.fault("http_delay", fixedDelay=600, to="mail"):
+        lab.arm("down", to="kafka").clear()
+        lab.wait(lambda: lab.events("http.request", to="mail", since=since), within=PROMPTLY, every=0.5)
+    with lab.fault(**HELD, to="mail"):
+        publish("box-c")
+        lab.sleep(1.5)
+    publish("box-d")
+    lab.sleep(1)
+    services = crash_all(lab)
+    publish("box-e")
+    start_again(lab, services)
+    yield
 
 
 @pytest.mark.points(1)
@@ -62,6 +113,8 @@ def test_promises(traffic):
     """The promises hold in generated traffic"""
     visit(traffic, sell_at_the_box_office, use_a_bad_card, *EVERYDAY)
     sales = [sell_at_the_box_office, place]
-    traffic.trouble("the mail provider returned 500, went down, and then went silent", bad_day_for_mail, routes=sales)
+    traffic.trouble("the mail provider failed in five ways, from a 500 to silence", bad_day_for_mail, routes=sales)
     traffic.trouble("all your services crashed after the next requests", power_cut, routes=sales)
-    traffic.run(rounds=1, timeout=TIMEOUT)
+    words = "Kafka went silent, an email hung amid the backlog, and all your services crashed"
+    traffic.trouble(words, crash_within_a_batch, routes=[show_concert])
+    traffic.run(rounds=1, timeout=TIMEOUT, vary=False)

@@ -7,10 +7,11 @@ from urllib.parse import unquote
 
 import pytest
 from audience import API, own_services
-from books import SCRIPTED, books_of, customer_of, is_secret
+from books import SCRIPTED, books_of, customer_of, is_secret, key_of
+from money import order_takers
 from promises_2 import attempts_to_charge
 from promises_3 import attempts_to_mail, messages_by_key
-from test_5_observing import COUNTER, ENTRY, HISTOGRAM, MEASURE, ROUTE, SECRET, STORE, samples
+from test_5_observing import COUNTER, ENTRY, HISTOGRAM, MEASURE, PASS_ON, ROUTE, SECRET, STORE, samples
 
 
 def served(history):
@@ -49,6 +50,23 @@ def logs_every_request(history, lab):
     for one in served(history):
         expected = one.headers.get("x-request-id"), one.method, unquote(one.path).partition("?")[0], str(one.status)
         assert expected in logged, f"api logged no complete JSON line for {one}, expected one with {expected}"
+
+
+@pytest.mark.promise(within=3, except_in=SCRIPTED)
+@pytest.mark.hint(PASS_ON)
+def passes_the_request_id_on(history, lab):
+    """The selling side logs each new order's request ID, even one that api has made up"""
+    if history.faults:
+        return
+    books, log = books_of(history), "".join(lab.logs(service) for service in order_takers(lab))
+    lab.hint(PASS_ON)
+    for post in books.orders.values():
+        # api may pass on only one of several copies.
+        copies = [one for one in books.posts if key_of(one) == key_of(post)] if key_of(post) else [post]
+        ids = [one.headers.get("x-request-id", "") for one in copies]
+        assert any(name in log for name in ids), (
+            f"{post} had the ID {ids[0]}, and the selling side did not log it, expected a line with that `request_id`"
+        )
 
 
 @pytest.mark.promise(within=0, except_in=SCRIPTED)
@@ -104,10 +122,13 @@ def keeps_each_purchase_in_its_trace(history, lab):
     """Every charge, message and email carries the trace ID of its order"""
     charges, messages, emails = attempts_to_charge(history), messages_by_key(history), attempts_to_mail(history)
     for name, post in books_of(history).orders.items():
-        if not (trace := post.request_headers.get("traceparent", "")[3:35]):
-            continue
+        trace = post.request_headers.get("traceparent", "")[3:35]
         steps = [(call, call.request_headers.items()) for call in charges.get(name, []) + emails.get(name, [])]
         steps += [("the message in Kafka", message.headers) for message in messages.get(name, [])]
         for what, headers in steps:
             sent = {header.lower(): value for header, value in headers}.get("traceparent", "")
-            assert sent[3:35] == trace, f"{what} for order {name} had the traceparent {sent!r}, expected trace {trace}"
+            # If the caller sent no trace, the first charge shows which one api began.
+            trace = trace or sent[3:35]
+            assert trace and sent[3:35] == trace, (
+                f"{what} for order {name} had the traceparent {sent!r}, expected the trace {trace or 'of the order'}"
+            )
