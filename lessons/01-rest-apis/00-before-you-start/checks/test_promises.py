@@ -74,7 +74,22 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("GET", f"{SHOP}/warehouse?item={turn.choice(PRICES)}&quantity={turn.near(2, 3)}"))
     teas = [*TEAS, "sen", quote('"chai"')]
     traffic.route(lambda turn: (turn.choice(["GET", "GET", "PUT"]), f"{SHOP}/teas/{turn.choice(teas)}"))
+    traffic.edges(place, "customer", kinds=["empty"])
+    if limit := traffic.find_limit("orders/queries.py", above=2, most=200):
+        traffic.crowd(1, routes=[fill_the_tables(limit + 1)])
     traffic.run(rounds=4)
+
+
+def fill_the_tables(count):
+    def route(turn):
+        """a long series of gifts and orders"""
+        for number in range(count):
+            turn.lab.put(f"{SHOP}/items/gift{number}", json={"price": 5})
+            turn.lab.post(f"{SHOP}/orders", json={"customer": "Ben", "item": "cup", "quantity": 1})
+        for path in ("orders", "bill"):
+            turn.lab.get(f"{SHOP}/{path}?customer=Ben")
+
+    return route
 
 
 def shop(tables, request):

@@ -50,7 +50,22 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("GET", some_order(turn)))
     traffic.route("GET", ORDERS)
     traffic.route("GET", f"{SHOP}/stock")
-    traffic.run(rounds=10)
+    send_in_turn(traffic, *life_of("b-2", "kettle"), ("PUT", f"{ORDERS}/o-2", {"item": "cup", "quantity": 44}))
+    # A varied request would change an order's item.
+    traffic.run(rounds=10, vary=False)
+
+
+def life_of(order, item):
+    """Cancelled too early, changed back and forth while the item is sold out, and then cancelled and placed again."""
+    url = f"{ORDERS}/{order}"
+    cancel, show, one = ("DELETE", url), ("GET", url), ("PUT", url, {"item": item})
+    everything, too_many = (("PUT", url, {"item": item, "quantity": STOCK[item] + more}) for more in (0, 1))
+    return show, cancel, everything, too_many, one, show, everything, cancel, too_many, cancel, everything, cancel
+
+
+def send_in_turn(traffic, *requests):
+    """Adds a scenario with exactly this sequence, which a random order would seldom produce."""
+    traffic.crowd(1, routes=[one if callable(one) else lambda _turn, one=one: one for one in requests])
 
 
 def shop(state, request):

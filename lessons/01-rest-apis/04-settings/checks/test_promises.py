@@ -45,7 +45,16 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("GET", f"{some_order(turn)}/bill"))
     traffic.route(lambda turn: ("GET", some_order(turn)))
     traffic.route(lambda turn: ("GET", f"http://{turn.choice(SHOPS)}:8001/{turn.choice(['shop', 'shop', 'health'])}"))
-    traffic.run(rounds=12)
+    order = "http://zurich:8001/orders/z-1"
+    bill, wrap = ("GET", f"{order}/bill"), ("PUT", f"{order}/gift")
+    many, one = ("PUT", order, {"item": "cup", "quantity": 10**6}), ("PUT", order, {"item": "cup"})
+    send_in_turn(traffic, bill, wrap, many, bill, wrap, wrap, bill, one, bill, wrap, ("GET", order))
+    traffic.run(rounds=12, vary=False)
+
+
+def send_in_turn(traffic, *requests):
+    """Adds a scenario with exactly this sequence, which a random order would seldom produce."""
+    traffic.crowd(1, routes=[one if callable(one) else lambda _turn, one=one: one for one in requests])
 
 
 def expect_closed(put):

@@ -1,7 +1,7 @@
 """What must hold in every check, and the traffic that tries to break it."""
 
 from itertools import zip_longest
-from urllib.parse import parse_qsl, urljoin, urlsplit
+from urllib.parse import parse_qsl, quote, urlencode, urljoin, urlsplit
 
 import pytest
 from test_pages import AT_START, FRESH, ITEMS, ORDERS
@@ -44,7 +44,28 @@ def test_promises(traffic):
     traffic.route(lambda turn: follow(turn, latest=1))
     traffic.route(lambda turn: follow(turn, latest=20))
     traffic.route("GET", "http://orders:8001/health")
-    traffic.run(rounds=10)
+    first = "GET", f"{ORDERS}?limit=2"
+    gap = [("DELETE", f"{ORDERS}/o-{number}") for number in range(1243, 1251)]
+    limits = [("GET", f"{ORDERS}?limit={quote(limit)}") for limit in ("", "²", "101", "9" * 400)]
+    cursors = map(with_cursor, ["o-²", "o-12²", "\0", f"o-{'9' * 4400}"])
+    send_in_turn(traffic, first, *gap, lambda turn: follow(turn, latest=1), first, *cursors, *limits)
+    traffic.run(rounds=10, vary=False)
+
+
+def with_cursor(cursor):
+    """The learner chooses the cursor's name, so this route takes it from a link."""
+
+    def route(turn):
+        link = urlsplit(urljoin(ORDERS, next((page["next"] for page in linked_pages(turn)), "")))
+        query = {name: value if name == "limit" else cursor for name, value in parse_qsl(link.query)}
+        return "GET", link._replace(query=urlencode(query)).geturl()
+
+    return route
+
+
+def send_in_turn(traffic, *requests):
+    """Adds a scenario with exactly this sequence, which a random order would seldom produce."""
+    traffic.crowd(1, routes=[one if callable(one) else lambda _turn, one=one: one for one in requests])
 
 
 def linked_pages(turn):
@@ -63,8 +84,9 @@ def shop(state, request):
         items.pop(request.segments[1], None)
     elif target_of(request.url) in links:
         expect_page(request, items, links, *links[target_of(request.url)])
-    elif request.query.keys() <= {"limit"} and limit.isdigit() and 1 <= int(limit) <= 100:
-        expect_page(request, items, links, int(limit), None)
+    elif request.query.keys() <= {"limit"} and limit.isdecimal() and int(limit) >= 1:
+        if int(limit) <= 100 or request.status != 422:
+            expect_page(request, items, links, min(int(limit), 100), None)
 
 
 def expect_page(get, items, links, size, before):

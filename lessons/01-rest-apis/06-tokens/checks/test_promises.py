@@ -37,6 +37,19 @@ def the_token_decides(history):
     history.assert_consistent(shop, AT_START, history.requests("/orders", "/orders/{id}"))
 
 
+@pytest.mark.promise
+@pytest.mark.hint("Raise one and the same 404 for an unknown order and for someone else's.")
+def hides_in_one_way(history):
+    """A 404 does not reveal whether the order exists"""
+    first = {}
+    for request in history.requests("/orders/{id}"):
+        if request.status == 404:
+            earlier = first.setdefault((str(request), request.request_headers.get("authorization")), request)
+            assert request.json().get("detail") == earlier.json().get("detail"), (
+                f"{outcome(request)}, expected {earlier.summary}, as for the same request before"
+            )
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
@@ -64,7 +77,17 @@ def test_promises(traffic):
     traffic.route(lambda turn: anywhere(turn, exp=turn.given + 45))
     traffic.route(lambda turn: ("GET", ORDERS, None, caller(turn)))
     traffic.window(45 + LEEWAY + 5)
-    traffic.run(rounds=10)
+    mia, ben = bearer(signed("mia")), bearer(signed("ben"))
+    prying = [(method, f"{ORDERS}/o-3", None, ben) for method in ("GET", "DELETE")]
+    own = [(method, f"{ORDERS}/o-3", None, mia) for method in ("GET", "DELETE", "GET")]
+    roles = [("GET", ORDERS, None, bearer(signed("sam", role=role))) for role in ("staff", None, "", "Staff", 0)]
+    send_in_turn(traffic, *prying, ("POST", ORDERS, CUP, mia), own[0], *prying, *own[1:], *prying, *roles)
+    traffic.run(rounds=10, vary=False)
+
+
+def send_in_turn(traffic, *requests):
+    """Adds a scenario with exactly this sequence, which a random order would seldom produce."""
+    traffic.crowd(1, routes=[one if callable(one) else lambda _turn, one=one: one for one in requests])
 
 
 def shop(orders, request):

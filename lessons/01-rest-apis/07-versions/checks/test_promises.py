@@ -38,7 +38,16 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("GET", f"{ORDERS}{V1}/{some_id(turn)}"))
     traffic.route(lambda turn: ("GET", f"{ORDERS}{V2}/{some_id(turn)}"))
     traffic.route(lambda turn: ("GET", f"{turn.choice([OLD, NEW])}/screens/o-1"))
-    traffic.run(rounds=8)
+    reads = [("GET", f"{ORDERS}{version}/o-2") for version in (V1, V2)]
+    invalid = [("POST", ORDERS + V1, body) for body in ({}, {"item": None}, {"item": ["cup"]}, [])]
+    kettle = "POST", ORDERS + V2, {"item": "kettle", "phone": PHONES[0]}
+    send_in_turn(traffic, *invalid, ("POST", ORDERS + V2, {"phone": PHONES[0]}), *reads, kettle, *reads)
+    traffic.run(rounds=8, vary=False)
+
+
+def send_in_turn(traffic, *requests):
+    """Adds a scenario with exactly this sequence, which a random order would seldom produce."""
+    traffic.crowd(1, routes=[one if callable(one) else lambda _turn, one=one: one for one in requests])
 
 
 def shop(items, request):

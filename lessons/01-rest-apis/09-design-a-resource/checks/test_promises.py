@@ -59,12 +59,18 @@ def hides_the_purchase_price(history):
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
-    traffic.route("POST", PRODUCTS, {"name": "x", "category": "t", "price": 1, "description": "", "purchase_price": 1})
+    smallest = {"name": "x", "category": "t", "price": 1, "description": "", "purchase_price": 1}
+    plain = traffic.route("POST", PRODUCTS, smallest)
     traffic.route(lambda turn: ("POST", PRODUCTS, new_product(turn)))
     traffic.route(lambda turn: ("POST", PRODUCTS, new_product(turn) | turn.choice(INVALID)))
     traffic.route(lambda turn: ("GET", some_product(turn)))
     traffic.route(lambda turn: ("GET", f"{PRODUCTS}?category={quote(turn.choice(CATEGORIES))}"))
     traffic.route("GET", PRODUCTS)
+    traffic.edges(plain, "category", kinds=["long", "missing"])
+    traffic.edges(plain, "description", kinds=["long", "unicode"])
+    traffic.edges(plain, "price", kinds=["huge"])
+    traffic.edges(plain, "purchase_price", kinds=["negative", "huge"])
+    traffic.exceed(traffic.find_limit("orders", most=150), routes=[plain])
     traffic.run(rounds=10)
 
 

@@ -10,6 +10,7 @@ BASKETS = [
     [("cup", 250), ("teapot", 1), ("cup", 251)],
     [("cup", 2), ("tea", 1), ("teapot", 1)],
     [("kettle", 1)] * 3,
+    [("cup", 1)] * 11 + [("teapot", 45)],
 ]
 
 
@@ -72,6 +73,8 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("GET", f"{ORDERS}/{turn.choice([1, 2, 2, 3, 2**31 - 1])}"))
     traffic.route("GET", f"{SHOP}/stock")
     traffic.probe(f"{SHOP}/health")
+    # The first order is requested before it exists.
+    traffic.setup(lambda lab: lab.get(f"{ORDERS}/1"))
     traffic.run(rounds=2)
 
 

@@ -127,7 +127,28 @@ def test_promises(traffic):
     traffic.route(lambda turn: (turn.choice(["GET", "DELETE"]), f"{ORDERS}/o-{turn.near(2)}", None, caller(turn)))
     traffic.route(lambda turn: ("GET", ORDERS, None, caller(turn)))
     traffic.route("GET", f"{SERVICE}/backup", headers={"X-Backup-Key": BACKUP_KEY})
-    traffic.run(rounds=3)
+    send_in_turn(traffic, *life_of("zoe", f" Café {'x' * 80} "))
+    traffic.run(rounds=3, vary=False)
+
+
+def life_of(name, password):
+    """Signs in too early, with nearly the right password, and with all scopes a while after asking for only one."""
+
+    def sign_in(guess, scope=""):
+        form = {"grant_type": "password", "username": name, "password": guess, "scope": scope}
+        return "POST", TOKEN, urlencode(form).encode(), FORM
+
+    def later(turn):
+        turn.lab.sleep(10)
+        return sign_in(password)
+
+    sign_up = "POST", ACCOUNTS, account(name, password)
+    return sign_in(password), sign_up, sign_in(password, READ), sign_in(password[:-1]), sign_in(password.lower()), later
+
+
+def send_in_turn(traffic, *requests):
+    """Adds a scenario with exactly this sequence, which a random order would seldom produce."""
+    traffic.crowd(1, routes=[one if callable(one) else lambda _turn, one=one: one for one in requests])
 
 
 def accounts(passwords, post):

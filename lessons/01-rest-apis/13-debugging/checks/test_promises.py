@@ -35,13 +35,15 @@ def test_promises(traffic):
     def order(items, voucher=None):
         return "POST", ORDERS, {"items": items, "voucher": voucher}
 
-    traffic.route(lambda turn: order(parcel(turn), voucher(turn)))
+    plain = traffic.route(lambda turn: order(parcel(turn), voucher(turn)))
     traffic.route(lambda turn: order(parcel(turn)))
     # 2,050 g is the lightest parcel above the limit.
     traffic.route(lambda turn: order(turn.shuffled(["teapot", "teapot", "cup"]), voucher(turn)))
     traffic.route(lambda turn: order(parcel(turn), turn.choice(["tea", "WELCOM", "welcome2"])))
     traffic.route(lambda turn: order(turn.choice([[], turn.shuffled([*parcel(turn), "tray"])]), voucher(turn)))
     traffic.route("GET", "http://orders:8001/health")
+    traffic.edges(plain, "items", kinds=["repeated"])
+    traffic.edges(plain, "voucher", kinds=["missing", "unicode", "long"])
     traffic.run(rounds=5)
 
 

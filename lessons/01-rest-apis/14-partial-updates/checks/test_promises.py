@@ -23,6 +23,20 @@ INVALID = [
     {"colour": None},
     {"description": []},
 ]
+# The purchase price is private, so only the next edit shows whether it has been stored.
+EDITS = [
+    {"purchase_price": 30},
+    {"price": 29},
+    {"purchase_price": 2**63, "name": "lost"},
+    {"price": 30},
+    {"price": 2**63, "purchase_price": 2**63},
+    {"price": 1, "purchase_price": 1},
+    {"purchase_price": 0},
+    {"description": ""},
+    {"category": "tea"},
+    {"description": "x" * 1100},
+    {},
+]
 
 
 # This check can pass before PATCH validates its result.
@@ -77,7 +91,21 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("GET", some_product(turn)))
     traffic.route(lambda turn: ("GET", f"{PRODUCTS}?category={quote(turn.choice(CATEGORIES))}"))
     traffic.route("GET", PRODUCTS)
-    traffic.run(rounds=10)
+    teapot, teas = f"{PRODUCTS}/p-1", ("GET", f"{PRODUCTS}?category=tea")
+    edits = [("PATCH", teapot, edit) for edit in EDITS]
+    send_in_turn(traffic, teas, *edits, teas, change_and_delete, ("PATCH", teapot, {}), ("GET", teapot))
+    traffic.run(rounds=10, vary=False)
+
+
+def change_and_delete(turn):
+    """a DELETE among simultaneous changes"""
+    url = f"{PRODUCTS}/p-1"
+    turn.lab.at_once(("PATCH", url, {"name": "pot"}), ("DELETE", url), ("PATCH", url, {"description": "Gone"}))
+
+
+def send_in_turn(traffic, *requests):
+    """Adds a scenario with exactly this sequence, which a random order would seldom produce."""
+    traffic.crowd(1, routes=[one if callable(one) else lambda _turn, one=one: one for one in requests])
 
 
 def new_product(turn):
@@ -109,7 +137,7 @@ def catalogue(state, request):
             expect_product(request.json(), public(products[key]), str(request))
         case method, [key]:
             # A PATCH may have its body judged first.
-            others = {"DELETE": [204], "PATCH": LOSS}.get(method, [])
+            others = {"DELETE": [204], "PATCH": [] if is_harmless(request.request_json) else LOSS}.get(method, [])
             expect_status(request, f"there was no product {key}", 404, *others)
 
 
@@ -150,6 +178,14 @@ def is_valid(product):
         and all(isinstance(product[field], int) and product[field] >= 1 for field in ("price", "purchase_price"))
         and isinstance(product.get("description"), str | None)
     )
+
+
+def is_harmless(changes):
+    """Whether some product would accept these changes."""
+    if not isinstance(changes, dict):
+        return False
+    product = {"name": "x", "category": "x", "price": 2**63, "purchase_price": 1} | changes
+    return is_valid(product) and not is_loss(product)
 
 
 def is_loss(product):

@@ -77,7 +77,13 @@ def test_promises(traffic):
     traffic.probe(f"{SHOP}/health", every=1)
     # More than 40 threads and 15 connections together.
     traffic.crowd(60, routes=[place, show, page, stock])
-    traffic.run(rounds=1, timeout=20)
+    traffic.setup(ask_too_early)
+    traffic.run(rounds=1, timeout=20, vary=False)
+
+
+def ask_too_early(lab):
+    lab.get(ORDERS)
+    lab.get(f"{ORDERS}/1")
 
 
 def expect_page(get, orders):

@@ -63,7 +63,14 @@ def test_promises(traffic):
     # Six of these exhaust the pool if a 404 keeps its connection.
     traffic.route(lambda turn: ("GET", f"{SHOP}/orders/{10000 + turn.number}/tracking"))
     traffic.probe(f"{SHOP}/health", every=1.5)
+    traffic.setup(visit_the_ends)
     traffic.run(rounds=3)
+
+
+def visit_the_ends(lab):
+    """The ends of a year, a month and the table."""
+    for day in ("2024-12-31", "2025-01-31", "2025-07-28"):
+        lab.get(f"{SHOP}/sales/{day}")
 
 
 def expect_latest(get, customer):

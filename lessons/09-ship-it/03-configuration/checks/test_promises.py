@@ -40,5 +40,5 @@ def test_promises(traffic):
     """The promises hold in generated traffic"""
     traffic.setup(wait_for_shop)
     traffic.route("POST", ORDERS)
-    traffic.outage("orders", to="payments", ways=["refused", "lost-response", 401, 500])
-    traffic.run()
+    traffic.outage("orders", to="payments", ways=["refused", "lost-response", "reset", 401, 500])
+    traffic.run(vary=False)

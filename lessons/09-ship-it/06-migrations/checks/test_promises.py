@@ -1,7 +1,7 @@
 """What must hold in every check, and the traffic that tries to break it."""
 
 import pytest
-from test_migrations import BRIDGE, ORDERS, REPORTS, SAME_BODY, Release
+from test_migrations import BACKFILL, BRIDGE, ORDERS, REPORTS, SAME_BODY, Release
 
 CUSTOMERS = [" mia ", "NULL", "0", 'Zoë "%s" \\ 🫖', "Long " * 60]
 
@@ -42,22 +42,29 @@ def columns_agree(history):
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
-    traffic.setup(release_the_bridge)
+    batch = traffic.find_limit("migrations", above=1)
+    traffic.setup(lambda lab: release_the_bridge(lab, batch))
     traffic.route(lambda turn: ("POST", ORDERS, unusual_order(len(turn.history.requests("POST /orders")))))
     traffic.route("GET", ORDERS)
     traffic.route("GET", f"{REPORTS}/rows")
-    traffic.run(rounds=len(CUSTOMERS) - 1)
+    traffic.run(rounds=len(CUSTOMERS) - 1, vary=False)
 
 
 def unusual_order(number):
     return {"customer": CUSTOMERS[number % len(CUSTOMERS)], "item": "cup"}
 
 
-def release_the_bridge(lab):
-    """Has v1 store unusual orders, and then takes the first three steps of the release."""
+def release_the_bridge(lab, batch):
+    """Has v1 store unusual orders and a whole batch more, and then takes the first three steps of the release."""
     release = Release(lab)
     for number in range(len(CUSTOMERS)):
         lab.post(ORDERS, json=unusual_order(number))
+    for _ in range(batch):
+        order = lab.post(ORDERS, json={"customer": "Mia", "item": "cup"}).json()
+        release.orders[order["id"]] = order
     release.expand()
     release.roll_out("v2", BRIDGE)
     release.backfill()
+    lab.hint(BACKFILL)
+    release.expect_new_column_filled("after Job 0003", release.orders)
+    lab.post(ORDERS, json={"customer": "", "item": "cup"})
