@@ -3,7 +3,7 @@
 from collections import Counter
 
 import pytest
-from test_queue import FREED, LIMIT, LOOP, MAILS, ORDERS, QUEUE, STORE, TWICE
+from test_queue import FREED, JOIN, LIMIT, LOOP, MAILS, ORDERS, QUEUE, STORE, TWICE, mails
 
 CAPACITY = 20
 
@@ -58,13 +58,25 @@ def one_email_for_each_order(history, lab):
 
 
 @pytest.mark.points(1)
-def test_promises(traffic):
+def test_promises(traffic, lab):
     """The promises hold in generated traffic"""
+    traffic.setup(lambda lab: lab.post(ORDERS, json={"item": "", "mail": "empty@example.com"}))
     place = traffic.route(new_order)
     traffic.route(lambda turn: ("POST", ORDERS, {"item": turn.word(), "mail": "regular@example.com"}))
     traffic.route(lambda turn: ("POST", ORDERS, {"item": "cup", "mail": turn.choice(["", turn.word()])}))
     traffic.crowd(CAPACITY + 3, routes=[place])
-    traffic.run(rounds=1)
+    traffic.run(rounds=1, vary=False)
+    expect_draining_past_failures(lab)
+
+
+def expect_draining_past_failures(lab):
+    for address in ["first@example.com", *["nowhere"] * 6, "last@example.com"]:
+        lab.post(ORDERS, json={"item": "cup", "mail": address})
+    lab.stop("orders")
+    lab.hint(f"After a failed email, move on to the next order at once. {JOIN}")
+    assert "last" in mails(lab), (
+        "orders was stopped while an email waited behind six bad addresses, and never sent it, expected it to go out"
+    )
 
 
 def new_order(turn):

@@ -5,7 +5,7 @@ from collections import Counter, defaultdict
 from urllib.parse import quote
 
 import pytest
-from test_order import BOARD, KEY, LIFE, ORDERS, TOPIC, listed
+from test_order import BOARD, KEY, LIFE, ORDERS, TOPIC, listed, place
 
 STATUSES = {"": ["placed"], "payment": ["paid"], "parcel": ["shipped"], "express": LIFE}
 BEFORE_THE_KEY = ["test_shows_every_order", "test_shares_the_work", "test_when_a_consumer_dies"]
@@ -50,12 +50,27 @@ def board_follows_the_topic(history, lab):
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
-    # The two consumers need a moment to divide the partitions.
-    traffic.setup(lambda lab: lab.sleep(5))
+    traffic.setup(start)
     traffic.route(step_by_step)
     traffic.route(lambda turn: ("POST", f"{url_of(turn)}/express"))
     traffic.fault("the board slowed down", "latency", latency=200, jitter=200, from_="tracking", to="board", for_=2)
-    traffic.run(rounds=1)
+    if limit := traffic.find_limit("tracking", most=100):
+        traffic.trouble(f"{limit + 5} orders waited for a slow board", lambda lab: backlog(lab, limit + 5))
+    traffic.run(rounds=1, vary=False)
+
+
+def start(lab):
+    """Lets the two consumers divide the partitions, and then sends an order that is paid on delivery."""
+    lab.sleep(5)
+    lab.put(f"{ORDERS}/0")
+    lab.post(f"{ORDERS}/0/parcel")
+    lab.post(f"{ORDERS}/0/payment")
+
+
+def backlog(lab, count):
+    with lab.fault("http_delay", fixedDelay=2900, to="board"):
+        place(lab, count)
+    yield
 
 
 def step_by_step(turn):

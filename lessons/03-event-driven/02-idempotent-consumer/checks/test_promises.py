@@ -48,6 +48,10 @@ def test_promises(traffic):
     traffic.route(similar_events)
     traffic.route("GET", f"{ACCOUNTS}/c-1")
     traffic.restart("billing", routes=[order])
+    # The other checks exceed any smaller limit. After five minutes of retries, billing would lose its partitions.
+    if limit := traffic.find_limit("billing", above=99, most=256):
+        traffic.exceed(limit, routes=[order])
+        traffic.outage("billing", to="prices", ways=["refused"], for_=limit + 5, routes=[order])
     traffic.run(rounds=1)
 
 

@@ -5,7 +5,19 @@ from collections import Counter, defaultdict
 from contextlib import suppress
 
 import pytest
-from test_dead_letters import DROPPED, DURABLE, NO_IS_NO, PERSISTENT, TRY_LATER, dead, mood, publish, published_to
+from test_dead_letters import (
+    ACK_FIRST,
+    DROPPED,
+    DURABLE,
+    NO_IS_NO,
+    PERSISTENT,
+    TRY_LATER,
+    dead,
+    expect_faithful_copies,
+    mood,
+    publish,
+    published_to,
+)
 
 NO_ORDERS = [
     '{"order": 7, "to": "number@example.com"}',
@@ -66,13 +78,38 @@ def parks_only_permanent_failures(history, lab):
         )
 
 
+@pytest.mark.promise(within=0)
+@pytest.mark.hint(ACK_FIRST)
+def parks_safely(history, lab):
+    """A dead letter has its body and a reason, and poison is acknowledged only once it has been copied"""
+    expect_faithful_copies(lab)
+    subjects = {message.message: subject_of(message) for message in published_to(history, "mails")}
+    copied = {subject_of(copy): copy.seq for copy in reversed(published_to(history, "mails.dead"))}
+    for ack in history.events("bus.ack", process="rabbitmq"):
+        if ack.outcome == "ack" and (subject := subjects.get(ack.message, "")).startswith("`"):
+            assert copied.get(subject, 0) < ack.seq, (
+                f"{subject[:100]} was acknowledged before it was in mails.dead, expected the copy first"
+            )
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
+    # `most` leaves out the 200 characters at which the lesson cuts the reason.
+    failures = traffic.find_limit("mailer", above=1, most=100) + 1
+    traffic.setup(lambda lab: awkward_emails(lab, failures))
     traffic.route(unusual_order)
     traffic.route(poison)
     traffic.route(failing_email)
-    traffic.run(rounds=1)
+    traffic.run(rounds=1, vary=False)
+
+
+def awkward_emails(lab, failures):
+    """One has an empty address, and the other outlasts any limit on the attempts."""
+    lab.publish("rabbitmq", "mails", json={"order": "o-1", "to": ""})
+    mood(lab, "patient", status=503, times=failures)
+    publish(lab, "patient")
+    lab.wait(lambda: lab.lag("rabbitmq", "mails") == 0, within=30 * failures, every=1)
 
 
 def failing_email(turn):

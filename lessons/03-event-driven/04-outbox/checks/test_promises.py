@@ -89,7 +89,16 @@ def test_promises(traffic):
     traffic.route("GET", ORDERS)
     traffic.crowd(20, routes=[place])
     traffic.failure_points("orders", calls=["sqlite"], routes=[place])
-    traffic.run(rounds=1)
+    if limit := traffic.find_limit("orders", most=100):
+        traffic.trouble(f"{limit + 5} orders waited for Kafka", lambda lab: backlog(lab, limit + 5), routes=[place])
+    traffic.run(rounds=1, vary=False)
+
+
+def backlog(lab, count):
+    with lab.fault("down", from_="orders", to="kafka"):
+        for number in range(count):
+            lab.put(f"{ORDERS}/waiting-{number}", json={"item": "cup"})
+        yield
 
 
 def new_order(turn):

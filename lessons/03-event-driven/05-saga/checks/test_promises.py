@@ -1,10 +1,11 @@
 """What must hold in every check, and the traffic that tries to break it."""
 
 from collections import defaultdict
+from functools import partial
 from itertools import pairwise
 
 import pytest
-from test_saga import DECIDED, ORDERS, REPEAT, SERVICES, STOP, TOO_EARLY, UNKNOWN
+from test_saga import BERLIN, DECIDED, ORDERS, REPEAT, SERVICES, STOP, TOO_EARLY, UNKNOWN, place
 
 PRICES = {"teapot": 45, "cup": 12, "kettle": 60}
 # These compare the books themselves, in each of their many worlds.
@@ -70,20 +71,27 @@ def test_promises(traffic):
     island = traffic.route(lambda turn: order(turn, "cup", "Heligoland"))
     traffic.route(lambda turn: order(turn, turn.choice(["kettle", turn.word()]), "Köln"))
     traffic.outage("orders", to="stock", ways=[429], routes=[accepted, island])
-    traffic.trouble("delivery was down until orders crashed", crash_with_a_backlog, routes=[accepted, island])
-    traffic.run(rounds=1, timeout=1)
+    crash = partial(crash_with_a_backlog, count=traffic.find_limit("orders", above=3, most=50) + 1)
+    traffic.trouble("orders crashed and restarted while delivery was down", crash, routes=[accepted, island])
+    # In this lesson, a repeated PUT always has the same body.
+    traffic.run(rounds=1, timeout=1, vary=False)
 
 
 def order(turn, item, city):
     return "PUT", f"{ORDERS}/{turn.choice(['o-', 'O-', '00'])}{turn.number}", {"item": item, "city": city}
 
 
-def crash_with_a_backlog(lab):
+def crash_with_a_backlog(lab, count):
+    """One customer repeats the PUT while the resumed saga is still stuck."""
     with lab.fault("down", from_="orders", to="delivery"):
         yield
+        for number in range(count):
+            # Stock has 20 teapots and 40 cups.
+            place(lab, f"waiting-{number}", {**BERLIN, "item": "cup"} if number % 3 else BERLIN, timeout=0.05)
         lab.crash("orders")
-    lab.restart("orders")
-    lab.wait_ready("orders")
+        lab.restart("orders")
+        lab.wait_ready("orders")
+        place(lab, "waiting-0", BERLIN, timeout=0.3)
 
 
 def sagas(history):

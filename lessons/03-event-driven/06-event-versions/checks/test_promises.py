@@ -4,7 +4,9 @@ import json
 from collections import Counter, defaultdict
 
 import pytest
-from test_versions import BOTH, ENVELOPE, IDS, ORDERS, PLACED, TYPE, V2, counted, events, publish, sold, stopped
+from test_versions import (
+    BOTH, ENVELOPE, IDS, ORDERS, PLACED, TYPE, UNSENT, V2, counted, events, publish, sold, stopped,
+)  # fmt: skip
 
 ITEMS = ["cup", "Cup", "tea, green", ' 12" plate', "théière", ""]
 
@@ -52,11 +54,31 @@ def counts_each_item_once(history, lab):
 
 
 @pytest.mark.points(1)
-def test_promises(traffic):
+def test_promises(traffic, lab):
     """The promises hold in generated traffic"""
-    traffic.route(lambda turn: ("POST", ORDERS, {"items": basket(turn)}))
+    place = traffic.route(lambda turn: ("POST", ORDERS, {"items": basket(turn)}))
     traffic.route(other_events)
-    traffic.run(rounds=1)
+    if limit := traffic.find_limit("readers/sales.py", above=5, most=128):
+        traffic.crowd(limit + 5, routes=[place])
+    if size := traffic.find_limit("orders", most=100):
+        traffic.setup(lambda lab: lab.post(ORDERS, json={"items": ["cup"] * (size + 1)}))
+    traffic.run(rounds=1, vary=False)
+    expect_no_partial_success(lab)
+
+
+def expect_no_partial_success(lab):
+    for reader in ("packing", "invoices", "sales"):
+        lab.crash(reader)
+    before = len(events(lab))
+    slow = {"latency": 500, "direction": "downstream", "from_": "orders", "to": "kafka"}
+    # Kafka freezes while its first confirmation is on the way.
+    with lab.fault("latency", **slow), lab.fault("hang", to="kafka", after=250):
+        response = lab.post(ORDERS, json={"items": ["cup", "kettle"]}, timeout=130)
+        count = len(events(lab)) - before
+    lab.hint(UNSENT)
+    assert not response.ok or count >= 3, (
+        f"Kafka froze after {count} of an order's 3 events, and the order got {response.status}, expected an error"
+    )
 
 
 def basket(turn):
@@ -69,7 +91,7 @@ def other_events(turn):
     old, new = f"web-{number}", f"WEB-{number}"
     unknown = turn.choice([f"{PLACED}.v1", f"{V2}.draft", V2.upper(), f"test.{PLACED}"])
     publish(turn.lab, unknown, turn.choice([[], {"order": old, "item": "cup", "items": ["cup"]}]))
-    publish(turn.lab, V2, {"order": new, "items": basket(turn), "gift": {"wrapped": None}})
+    publish(turn.lab, V2, {"order": new, "items": basket(turn), "item": "card", "gift": {"wrapped": None}})
     publish(turn.lab, PLACED, {"order": old, "item": turn.choice(ITEMS), "price": 12})
 
 

@@ -7,7 +7,8 @@ from urllib.parse import quote
 
 import pytest
 from test_history import (
-    AT_ONCE, COMMIT, HONEST, NEWER, RECOVERY, WAIT, order, page_of, parcel, publish, restart, seen, start,
+    AT_ONCE, COMMIT, HONEST, NEWER, RECOVERY, WAIT,
+    entry, expect, order, page_of, parcel, publish, restart, seen, start,
 )  # fmt: skip
 
 PAGE = "GET /customers/{customer}/orders"
@@ -23,7 +24,7 @@ def shows_nothing_internal(history):
     """A page has only the agreed fields, and an error has no traceback"""
     history.assert_no_leak()
     for get in (one for one in history.requests(PAGE) if one.ok):
-        extra = sorted({name for entry in get.json()["orders"] for name in entry} - SHOWN)
+        extra = sorted({name for line in get.json()["orders"] for name in line} - SHOWN)
         assert not extra, f"the entries of {get} also had {extra}, expected only {sorted(SHOWN)}"
 
 
@@ -69,8 +70,28 @@ def test_promises(traffic, lab):
     traffic.route(own_write)
     failing_write = {"to": "history", "calls": ["sqlite.write"], "error": "SQLITE_IOERR", "times": 1}
     traffic.fault("a database write failed", "call_error", **failing_write, routes=[events])
+    limit = traffic.find_limit("history", most=200)
     traffic.run(rounds=0)
+    expect_small_changes(lab)
+    if limit:
+        expect_a_long_page(lab, limit + 1)
     expect_an_index(lab)
+
+
+def expect_small_changes(lab):
+    free = {"teapot": 0}
+    orders = [order("s-1", status="cancelled"), order("s-1", version=2), order("s-1", version=3, prices=free)]
+    publish(lab, *orders, parcel("s-1", "delivered", 1), parcel("s-1", "delivered", 2, "van"), pause=0)
+    story = "s-1 was cancelled, placed again and delivered; then only its price changed, to 0, and only its courier"
+    entries = [entry("s-1", parcel="delivered") | {"courier": "van"}]
+    expect(lab, story, f"{NEWER} Copy all of its fields.", entries, within=RECOVERY, prices=free)
+
+
+def expect_a_long_page(lab, count):
+    names = sorted(f"r-{number}" for number in range(count))
+    publish(lab, *(order(name, customer="regular") for name in names), pause=0)
+    hint = "Apply every event, and show all of the customer's orders."
+    expect(lab, f"one customer placed {count} orders", hint, [entry(name) for name in names], "regular", RECOVERY)
 
 
 def expect_an_index(lab):
@@ -124,8 +145,8 @@ def pages_of(history):
     pages, parcels = defaultdict(lambda: {"orders": [], "spent": 0}), events_by_order(history, "parcels")
     for name, events in sorted(events_by_order(history, "orders").items()):
         ordered, shipped = newest(events), newest(parcels[name])
-        entry = {"id": name, "item": ordered["item"], "status": ordered["status"]}
+        line = {"id": name, "item": ordered["item"], "status": ordered["status"]}
         page = pages[ordered["customer"]]
-        page["orders"].append(entry | {"parcel": shipped.get("status"), "courier": shipped.get("courier")})
+        page["orders"].append(line | {"parcel": shipped.get("status"), "courier": shipped.get("courier")})
         page["spent"] += 0 if ordered["status"] == "cancelled" else ordered["price"]
     return pages

@@ -3,6 +3,7 @@
 import json
 from collections import Counter, defaultdict
 from contextlib import suppress
+from itertools import pairwise
 
 import pytest
 from test_dead_letters import (
@@ -94,6 +95,23 @@ def replays_everything(history, lab):
             assert oldest >= replay.sent, f"{replay} left an earlier message in mails.dead, expected it to move all"
 
 
+@pytest.mark.promise(except_in=["test_killed_while_it_sends"])
+@pytest.mark.hint("After every kind of transient failure, reject with `requeue=False`, so that the message waits.")
+def pauses_before_a_retry(history):
+    """An email is not retried at once, whichever transient status it got"""
+    if any(fault.to != "post" for fault in history.faults):
+        return
+    counts, calls = originals(history), defaultdict(list)
+    for call in history.requests("POST /mails", from_="mailer"):
+        calls[str(call.request_json["to"])].append(call)
+    for address in (one for one in calls if counts[one] == 1):
+        for first, second in pairwise(calls[address][:2]):
+            pause = second.sent - first.sent
+            assert pause >= 0.5 or first.status < 400 or is_permanent(first.status), (
+                f"the email to {address} got {first.status} and was retried after {pause:.1f} s, expected about 1 s"
+            )
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
@@ -102,7 +120,18 @@ def test_promises(traffic):
     traffic.route(failing_email)
     traffic.route(poison)
     traffic.trouble("mails.dead was full until mailer restarted", full_dead_letter_queue, routes=[poison])
-    traffic.run(rounds=1)
+    # `most` leaves out the 200 characters at which the starter cuts the reason.
+    if limit := traffic.find_limit("mailer", most=199):
+        words = f"{limit + 1} dead letters were replayed"
+        traffic.trouble(words, lambda lab: replay_many(lab, limit + 1), routes=[poison])
+    traffic.run(rounds=1, vary=False)
+
+
+def replay_many(lab, count):
+    lab.publish("rabbitmq", "mails", "no json at all", times=count)
+    lab.wait(lambda: lab.lag("rabbitmq", "mails") == 0, within=60, every=1)
+    lab.post(REPLAY, timeout=60)
+    yield
 
 
 def overlapping_replays(turn):

@@ -70,7 +70,7 @@ def test_promises(traffic):
     # Starting a worker is costly, so the fault shares a world with the other traffic.
     traffic.setup(fail_unexpectedly)
     traffic.route(lambda turn: ("POST", REPORTS, {"customer": "Zoë_7" if turn.number % 2 else "archive"}))
-    traffic.run(rounds=0)
+    traffic.run(rounds=0, vary=False)
 
 
 def fail_unexpectedly(lab):

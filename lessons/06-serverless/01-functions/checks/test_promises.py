@@ -7,7 +7,7 @@ import pytest
 from test_orders import COPY, ERRORS, HIDDEN, ORDERS, SHAPE, read
 
 IDS = ["7", "007", "a+b", "thé", "orders", " b-1"]
-ITEMS = ["", " ", "0", "1.50", "null", 'a"\\\n', "🫖", "cup " * 600]
+ITEMS = ["", " ", "0", "1.50", "null", 'a"\\\n', "🫖", "cup " * 3000]
 
 
 @pytest.mark.promise

@@ -70,10 +70,21 @@ def test_promises(traffic):
             turn.lab.sleep(pause)
             turn.lab.at_once(quote(turn), quote(turn))
 
+    traffic.setup(change_back)
     traffic.route(change_and_wait)
     traffic.route(lambda turn: ("PUT", order(turn), {"item": turn.choice(["", "0", "thé", turn.word()])}))
     traffic.route(lambda turn: ("GET", order(turn)))
-    traffic.run(rounds=1)
+    traffic.run(rounds=1, vary=False)
+
+
+def change_back(lab):
+    """An environment stores a price for the second time, after another has replaced it. No float can hold it."""
+    change, quote = ("PUT", f"{SHOP}/delivery", {"cents": 2**53 + 1}), ("GET", f"{SHOP}/delivery/80331")
+    lab.at_once(change, change)
+    lab.put(f"{SHOP}/delivery", json={"cents": 7})
+    lab.at_once(quote, change)
+    lab.sleep(STALE_AFTER + 1)
+    lab.at_once(quote, quote)
 
 
 def recent_prices(changes, get):

@@ -55,7 +55,7 @@ def protects_the_warehouse(history, lab):
 
 
 @pytest.mark.points(1)
-def test_promises(traffic):
+def test_promises(traffic, lab):
     """The promises hold in generated traffic"""
 
     def place(turn):
@@ -67,4 +67,16 @@ def test_promises(traffic):
     traffic.route(place)
     traffic.route(invalid)
     traffic.outage("packing", to="warehouse", ways=["refused"], for_=10, routes=[place] * 4)
-    traffic.run(rounds=5)
+    traffic.run(rounds=5, vary=False)
+    for status in (404, 409, 422):
+        expect_a_retry(lab, status)
+
+
+def expect_a_retry(lab, status):
+    with lab.fault("http_abort", httpStatus=status, from_="packing", to="warehouse"):
+        order = order_in(lab.post(ORDERS, json={"item": "cup"}))
+        lab.sleep(10)
+    lab.hint(RETRY)
+    assert lab.wait(lambda: order in packed(lab), within=900, every=60), (
+        f"the warehouse returned {status} for 10 s, and {named(order)} was not packed, expected it within 15 minutes"
+    )

@@ -5,7 +5,7 @@ from collections import Counter
 from contextlib import suppress
 
 import pytest
-from test_cost import EMPTY, ISOLATE, RECORDS, REPORT, UNSENT, emails, expect_kept
+from test_cost import EMPTY, ISOLATE, RECORDS, REPORT, UNSENT, emails, expect_kept, place
 
 FIELDS = ("email", "item")
 ITEMS = ["0", " Cup ", "null", "{item} %s", "🫖", "cup " * 30]
@@ -73,7 +73,18 @@ def test_promises(traffic):
     traffic.route(malformed)
     traffic.crowd(35, routes=[valid])
     traffic.outage("mails", to="mailserver", ways=[404, "silent"], for_=70)
+    if limit := traffic.find_limit("mails", above=1, most=100):
+        traffic.trouble("the mail server rejected half of the calls in a rush", lambda lab: rushes(lab, limit + 1))
     traffic.run(rounds=8)
+
+
+def rushes(lab, size):
+    """A batch that is cut short loses emails, and one that is sent in parts may repeat some."""
+    with lab.fault("http_abort", httpStatus=503, percentage=50, from_="mails", to="mailserver"):
+        for rush in range(4):
+            place(lab, [(f"{rush}-{number}", "cup") for number in range(size)])
+            lab.sleep(65)
+        yield
 
 
 def order_in(message):

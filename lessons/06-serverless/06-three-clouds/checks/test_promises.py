@@ -46,7 +46,7 @@ def test_promises(traffic):
     """The promises hold in generated traffic"""
     for url in POSTAGE.values():
         traffic.route(lambda turn, url=url: ask(turn, url))
-    traffic.run(rounds=6)
+    traffic.run(rounds=6, vary=False)
 
 
 def ask(turn, url):
