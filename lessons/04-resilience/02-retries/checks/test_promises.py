@@ -1,6 +1,7 @@
 """What must hold in every check, and the traffic that tries to break it."""
 
 from bisect import bisect
+from collections import defaultdict
 from itertools import pairwise
 
 import pytest
@@ -84,14 +85,54 @@ def keeps_to_the_backoff(history):
             )
 
 
+@pytest.mark.promise
+@pytest.mark.hint("An attempt may have no response at all. Whenever `ask` gives up, it must return None.")
+def degrades_without_a_response(history):
+    """If no attempt gets a response, an order is degraded and a payment is a 503"""
+    for request in known(history):
+        if request.status and not any(call.status for call in request.calls):
+            seen = f"payments did not respond, and {request} got {request.summary}"
+            if request.method == "POST":
+                assert request.status == 503, f"{seen}, expected 503"
+            else:
+                assert request.ok and request.json().get("degraded"), f"{seen}, expected a degraded 200"
+
+
+@pytest.mark.promise(except_in=[*BEFORE_THE_KEY, "test_waits_longer_each_time"])
+@pytest.mark.hint("Wait for `random.uniform(0, backoff)` after every kind of failure, for a POST as for a GET.")
+def always_adds_jitter(history):
+    """The waits are random after every kind of failure"""
+    shares = defaultdict(list)
+    for request in visible(history):
+        for number, (failed, retry) in enumerate(pairwise(request.calls)):
+            wait = retry.sent - failed.ended
+            shares[failed.method, failed.status or "no response"].append(wait / (0.1 * 2**number))
+    for (method, result), found in shares.items():
+        # Fewer waits could be alike by chance.
+        assert len(found) < 5 or max(found) - min(found) > 0.02, (
+            f"a {method} got {result} {len(found)} times, and each wait was {found[0]:.0%} of the backoff, "
+            "expected random waits"
+        )
+
+
+@pytest.mark.promise
+@pytest.mark.hint("Wait only if another attempt follows, however this one has failed.")
+def fails_fast(history):
+    """No wait follows the last attempt"""
+    for request in visible(history):
+        if request.calls and not gave_up_early(request):
+            wait = request.ended - request.calls[-1].ended
+            assert wait <= 0.05, f"{story(request)}. The caller waited another {wait:.2f} s, expected no wait"
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
     traffic.route(after_failures(pay))
     traffic.route(after_failures(show))
     traffic.crowd(4)
-    traffic.outage("orders", to="payments", ways=[408, 429, "lost-response"], routes=[pay])
-    traffic.run(rounds=4)
+    traffic.outage("orders", to="payments", ways=[408, 429, "lost-response", 409], routes=[pay, pay])
+    traffic.run(rounds=4, vary=False)
 
 
 def show(turn):

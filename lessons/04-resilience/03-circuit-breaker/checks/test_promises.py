@@ -42,7 +42,7 @@ def opens_only_after_failures(history):
     """A breaker opens only after five calls to its own service have failed"""
     for service, routes in ROUTES.items():
         rejected = next(filter(was_rejected, history.requests(*routes, to="orders")), None)
-        if rejected is None or any(fault.to == service for fault in history.faults):
+        if rejected is None or any(fault.to == service and fault.type != "http_abort" for fault in history.faults):
             continue
         calls = history.requests(from_="orders", to=service)
         failed = sum(call.is_uncertain for call in calls if call.sent < rejected.sent)
@@ -108,6 +108,38 @@ def opens_in_an_outage(history):
             )
 
 
+@pytest.mark.promise
+@pytest.mark.hint("Send the whole seconds until the next trial of the breaker for payments, rounded up.")
+def tells_when_to_come_back(history):
+    """While the breaker is open, Retry-After says when the trial is due"""
+    told, busy_until = [], 0
+    for request in history.requests(*ROUTES["payments"], to="orders"):
+        is_rejected = was_rejected(request)
+        for sent, seconds in told[:1] + told[-1:]:
+            passed = request.sent - sent
+            seen = f"a caller was told Retry-After: {seconds}, and {passed:.1f} s later {request} was"
+            assert not is_rejected or passed <= seconds + 0.05, f"{seen} rejected, expected a trial"
+            assert not request.calls or passed >= seconds - 1.1, f"{seen} let through, expected at most 1 s too much"
+        if not is_rejected:
+            told, busy_until = [], max(busy_until, request.ended)
+        elif request.sent > busy_until and request.headers.get("retry-after", "").isdecimal():
+            told.append((request.sent, int(request.headers["retry-after"])))
+
+
+@pytest.mark.promise
+@pytest.mark.hint("Leave the retry loop and the idempotency key as they are, in every state of the breaker.")
+def retries_as_before(history):
+    """Only a failure is retried, at most three times, and all attempts at a payment share a key"""
+    for request in history.requests("/orders/*"):
+        assert len(request.calls) <= 4, f"{request} made {len(request.calls)} attempts, expected at most 4"
+        for call in request.calls[:-1]:
+            assert call.is_uncertain or call.status in (408, 409, 429) or request.faults(), (
+                f"an attempt for {request} got {call.status} and was retried, expected no retry"
+            )
+        keys = [call.request_headers.get("idempotency-key") for call in request.calls if call.method == "POST"]
+        assert all(keys) and len(set(keys)) <= 1, f"{request} sent the idempotency keys {keys}, expected one key"
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
@@ -115,13 +147,17 @@ def test_promises(traffic):
     pay = traffic.route(lambda turn: ("POST", f"{ORDERS}/{turn.choice(['o-2', 'o-3'])}/payment"))
     delivery = traffic.route("GET", f"{ORDERS}/o-1/delivery")
     traffic.route("GET", "http://orders:8001/health")
+    both = [pay, delivery]
     traffic.limit(10, routes=[pay])
     traffic.window(OPEN_FOR)
     traffic.outage("orders", to="payments", ways=["slow", 503], routes=[show, pay])
     traffic.outage("orders", to="carrier", ways=["slow"], routes=[delivery])
     traffic.outage("orders", to="carrier", ways=[500], routes=[delivery])
-    traffic.trouble("the breaker opened, and its trial took 0.4 s to fail", fail_a_trial, routes=[pay, delivery])
-    traffic.run(rounds=1)
+    traffic.trouble("the breaker opened, and its trial took 0.4 s to fail", fail_a_trial, routes=both)
+    traffic.outage("orders", to="payments", ways=[429, "reset"], routes=[show, pay])
+    traffic.outage("orders", to="carrier", ways=[408], routes=[delivery])
+    traffic.trouble("both breakers opened, the clock went back, and the trials were slow", open_both, routes=both)
+    traffic.run(rounds=1, vary=False)
 
 
 def fail_a_trial(lab):
@@ -130,6 +166,21 @@ def fail_a_trial(lab):
         lab.burst(f"{ORDERS}/o-1", times=12)
     lab.sleep(OPEN_FOR + 0.2)
     with lab.fault("http_delay", fixedDelay=400, to="payments"), lab.fault("http_abort", httpStatus=500, to="payments"):
+        yield
+
+
+def open_both(lab):
+    """The breakers open at different times. Their trials then overlap, and both succeed."""
+    for service, page in (("payments", ""), ("carrier", "/delivery")):
+        with lab.fault("http_abort", httpStatus=502, to=service):
+            lab.burst(f"{ORDERS}/o-1{page}", times=12)
+        lab.sleep(1.5)
+        lab.get(f"{ORDERS}/o-1{page}")
+    lab.arm("clock_jump", offset=-60_000, to="orders").clear()
+    lab.sleep(0.1)
+    lab.post(f"{ORDERS}/o-2/payment")
+    lab.sleep(OPEN_FOR - 1)
+    with lab.fault("http_delay", fixedDelay=300, from_="orders"):
         yield
 
 

@@ -1,6 +1,7 @@
 """What must hold in every check, and the traffic that tries to break it."""
 
 from bisect import bisect
+from functools import partial
 
 import pytest
 
@@ -36,6 +37,7 @@ def waits_only_when_full(history):
             assert request.calls or wait >= 0.24, (
                 f"{request} got {request.summary} after {wait:.2f} s without a call, expected it to wait 0.3 s"
             )
+            assert wait <= 0.4, f"{request} waited {wait:.2f} s for a slot, expected at most 0.3 s"
             taken = bisect(starts, request.sent + 0.1) - bisect(ends, request.sent)
             assert wait <= 0.1 or taken >= SLOTS, (
                 f"{request} waited {wait:.2f} s with {taken} calls to {service} in flight, expected {SLOTS} slots"
@@ -64,6 +66,8 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("GET", f"{ORDERS}/{turn.choice(ITEMS)}"))
     traffic.route(lambda turn: ("GET", f"{ORDERS}/{turn.choice(ITEMS)}/delivery"))
     traffic.trouble("both dependencies became slow, with a crowd for each before and afterwards", slow_down_both)
+    if limit := traffic.find_limit("orders", above=2 * SLOTS, most=150):
+        traffic.trouble("a long queue formed for the slow carrier", partial(form_a_queue, length=limit + 1))
     traffic.run(rounds=1)
 
 
@@ -76,6 +80,13 @@ def slow_down_both(lab):
         yield
         lab.sleep(1)
         lab.at_once(*crowd)
+
+
+def form_a_queue(lab, length):
+    """However many are waiting, each gets its 0.3 s, and none holds up an order."""
+    with lab.fault("http_delay", fixedDelay=600, to="carrier"):
+        lab.at_once(*[("GET", f"{ORDERS}/o-1/delivery")] * (SLOTS + length), ("GET", f"{ORDERS}/o-1"))
+        yield
 
 
 def undisturbed(history, route):

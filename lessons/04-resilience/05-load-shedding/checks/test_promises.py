@@ -75,6 +75,20 @@ def keeps_room_for_payments(history):
             assert busy < 10, f"{request} reached the database with {busy} requests in flight, expected it to be shed"
 
 
+@pytest.mark.promise
+@pytest.mark.hint("Degrade a recommendation only while the database is busy. Decrement the count in `finally`.")
+def recommends_when_quiet(history):
+    """Once the shop is quiet again, recommendations are as before"""
+    starts = sorted(one.sent for caller in ("client", "customers") for one in history.requests(*ROUTES, from_=caller))
+    for request in history.requests(ROUTES[1]):
+        item, recent = request.segments[1], bisect(starts, request.ended) - bisect(starts, request.sent - PATIENCE)
+        if request.ok and item in ITEMS.values() and recent <= ROOM["GET"] + 1:
+            others = [other for other in ITEMS.values() if other != item]
+            assert request.json().get("similar") == others, (
+                f"the shop was quiet, and {request} got {request.summary}, expected {others}"
+            )
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
@@ -85,7 +99,18 @@ def test_promises(traffic):
     traffic.probe(f"{ORDERS}/health", every=0.25)
     traffic.probe(f"{ORDERS}/products/samovar/similar", every=0.17)
     traffic.crowd(28, routes=[browse, pay, browse, pay])
-    traffic.run(rounds=1)
+    traffic.trouble("a crowd asked for recommendations and left, and ten customers paid", browse_and_leave)
+    traffic.run(rounds=1, vary=False)
+
+
+def browse_and_leave(lab):
+    """These requests count although their callers have left, and although their path resembles a health check."""
+    lab.burst(f"{ORDERS}/products/health/similar", times=20, timeout=0.02)
+    lab.burst(f"{ORDERS}/orders/o-2/payment", times=10, method="POST")
+    lab.sleep(1)
+    for item in ITEMS.values():
+        lab.get(f"{ORDERS}/products/{item}/similar")
+    yield
 
 
 def is_rejected(request):

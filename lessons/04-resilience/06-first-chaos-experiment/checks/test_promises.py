@@ -6,6 +6,7 @@ ORDERS = "http://orders:8001/orders"
 ITEMS = {"o-1": "teapot", "o-2": "cup", "o-3": "kettle"}
 PAYMENTS = {"o-1": "paid", "o-2": "open", "o-3": "paid"}
 SHOW = "GET /orders/{id}"
+RECOVERY = 5
 
 
 @pytest.mark.promise
@@ -53,17 +54,28 @@ def waits_while_there_is_time(history):
             )
 
 
+@pytest.mark.promise
+@pytest.mark.hint("Call payments afresh for each request, however the earlier calls have ended.")
+def recovers_by_itself(history):
+    """An order is complete if payments has been healthy for 5 s"""
+    for request in history.requests(SHOW):
+        if request.ok and not request.faults(before=RECOVERY):
+            assert not request.json().get("degraded"), (
+                f"payments was healthy, and {request} returned {request.text}, expected its payment"
+            )
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
     for order in [*ITEMS, "O-1"]:
         traffic.route("GET", f"{ORDERS}/{order}")
-    traffic.probe("http://orders:8001/health")
+    traffic.probe("http://orders:8001/health", every=1)
     traffic.outage("orders", to="payments", ways=["slow"])
     link = {"from_": "orders", "to": "payments", "direction": "downstream"}
     traffic.fault("payments responded a few bytes at a time", "slicer", average_size=20, delay=200_000, **link)
     traffic.fault("payments closed its connections in mid-response", "limit_data", bytes=140, **link)
-    traffic.run(rounds=1)
+    traffic.run(rounds=1, recovery=RECOVERY + 0.1)
 
 
 def wait_for_payment(history, request):

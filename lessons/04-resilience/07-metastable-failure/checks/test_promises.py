@@ -35,7 +35,10 @@ def reports_what_payments_said(history):
 
 
 @pytest.mark.promise(except_in=["test_bad_days", "test_single_failures"])
-@pytest.mark.hint("Limit the retries after every kind of failure. A breaker must learn the result of every trial.")
+@pytest.mark.hint(
+    "Limit the retries after every kind of failure. A breaker must learn the result of every trial, and measure time "
+    "with `time.monotonic()`."
+)
 def recovers_by_itself(history):
     """Every customer is served again 12 s after an outage"""
     first = min((fault.start for fault in history.faults), default=history.now)
@@ -52,8 +55,8 @@ def test_promises(traffic):
     traffic.route("GET", f"{ORDERS}/o-1")
     traffic.route("GET", f"{ORDERS}/O-1")
     traffic.probe(f"{ORDERS}/o-2", every=0.25)
-    traffic.outage("orders", to="payments", ways=["lost-response", "reset"], for_=5)
-    traffic.trouble("payments hung for 3 s, and then returned 404", hang_then_reject, for_=4)
+    traffic.outage("orders", to="payments", ways=["lost-response", "reset", "slow"], for_=5)
+    traffic.trouble("payments hung for 3 s, the clock went back, and payments returned 404", hang_then_reject, for_=4)
     traffic.run(rounds=1, recovery=RECOVERY + 0.1)
 
 
@@ -61,6 +64,7 @@ def hang_then_reject(lab):
     """A breaker's trial then meets another kind of failure than the one that opened it."""
     with lab.fault("hang", to="payments"):
         lab.load(f"{ORDERS}/o-1", every=0.25, for_=3, timeout=0.1)
+    lab.arm("clock_jump", offset=-60_000, to="orders").clear()
     with lab.fault("http_abort", httpStatus=404, from_="orders", to="payments"):
         yield
 

@@ -1,5 +1,6 @@
 """What must hold in every check, and the traffic that tries to break it."""
 
+from collections import defaultdict
 from itertools import pairwise
 
 import pytest
@@ -110,6 +111,48 @@ def keeps_to_the_budget(history):
         assert amount or left < 2, f"{story(request)}. The budget had {left:.1f} retries left, expected another attempt"
 
 
+@pytest.mark.promise
+@pytest.mark.hint("An attempt may have no response at all. Whenever `ask` gives up, it must return None.")
+def degrades_without_a_response(history):
+    """If no attempt gets a response, an order is degraded and a payment is a 503"""
+    for request in known(history):
+        if request.status and not any(call.status for call in request.calls):
+            seen = f"payments did not respond, and {request} got {request.summary}"
+            if request.method == "POST":
+                assert request.status == 503, f"{seen}, expected 503"
+            else:
+                assert request.ok and request.json().get("degraded"), f"{seen}, expected a degraded 200"
+
+
+@pytest.mark.promise
+@pytest.mark.hint("Wait for `random.uniform(0, backoff)` after every kind of failure, for a POST as for a GET.")
+def always_adds_jitter(history):
+    """The waits are random after every kind of failure"""
+    shares = defaultdict(list)
+    for request in visible(history):
+        for number, (failed, retry) in enumerate(pairwise(request.calls)):
+            wait = retry.sent - failed.ended - retry_after(failed)
+            shares[failed.method, failed.status or "no response"].append(wait / (0.1 * 2**number))
+    for (method, result), found in shares.items():
+        # Fewer waits could be alike by chance.
+        assert len(found) < 5 or max(found) - min(found) > 0.02, (
+            f"a {method} got {result} {len(found)} times, and each wait was {found[0]:.0%} of the backoff, "
+            "expected random waits"
+        )
+
+
+@pytest.mark.promise
+@pytest.mark.hint("Give each attempt 0.5 s or the time left, whichever is less.")
+def times_each_attempt(history):
+    """An attempt gets 0.5 s, unless the deadline comes first"""
+    for request in visible(history):
+        for call in request.calls:
+            is_cut_short = not call.status and call.elapsed < 0.45 and call.ended - request.sent < 1.5
+            assert call.elapsed < 0.6 and not is_cut_short, (
+                f"{story(request)}. One ended after {call.elapsed:.2f} s, expected a timeout of 0.5 s"
+            )
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
@@ -119,11 +162,16 @@ def test_promises(traffic):
     traffic.crowd(4)
     traffic.outage("orders", to="payments", ways=["lost-response"], routes=[pay])
     traffic.trouble("thirty cards were declined between two outages", spend_and_earn, routes=[pay, show])
-    traffic.run(rounds=6)
+    traffic.outage("orders", to="payments", ways=["reset", 408], routes=[show, pay])
+    traffic.outage("orders", to="payments", ways=[409], routes=[pay])
+    traffic.run(rounds=6, vary=False)
 
 
 def spend_and_earn(lab):
-    """Even calls that end in a 402 refill the bucket, but time alone does not."""
+    """Even calls that end in a 402 refill the bucket, but time alone does not. Failing fast costs nothing."""
+    for seconds in (2, 100, 86_400):
+        lab.put(MOOD, json={"status": 429, "retry_after": seconds})
+        lab.get(f"{ORDERS}/o-1")
     lab.put(MOOD, json={"status": 500})
     lab.burst(f"{ORDERS}/o-1", times=4)
     lab.put(MOOD, json={})

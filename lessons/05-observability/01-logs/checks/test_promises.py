@@ -123,6 +123,17 @@ def keeps_secrets(history):
             assert not has_card and TOKEN not in line, f"{request} logged {line[:400]}, expected no card or token"
 
 
+@pytest.mark.promise(except_in=BEFORE_CLEANING)
+@pytest.mark.hint(LOG_IT)
+def logs_every_traceback(history):
+    """Whenever payments does not respond, the request's own entries have the traceback"""
+    for request, entries, _ in with_entries(history):
+        if request.status >= 500 and not any(call.status for call in request.calls):
+            assert any("main.py" in json.dumps(entry) for entry in entries), (
+                f"payments did not respond, and no entry of {request} has a traceback, expected one"
+            )
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
@@ -140,7 +151,16 @@ def test_promises(traffic):
     route("OPTIONS", lambda turn: ORDERS)
     traffic.crowd(12, routes=[buy])
     traffic.outage("orders", to="payments", ways=["lost-response", "garbage", 404], routes=[buy, buy, show])
-    traffic.run()
+    traffic.trouble("malformed orders arrived", send_malformed, routes=[show])
+    traffic.run(vary=False)
+
+
+def send_malformed(lab):
+    """Sends bodies that cannot be parsed and unusual IDs."""
+    unfinished = f'{{"item": "cup", "card": "{SHORT_CARD}"'.encode()
+    for own, body in (("~", unfinished), ("null", unfinished + b"\x00}"), ("Z" * 2000, unfinished + b', "item": 0}')):
+        lab.post(ORDERS, body=body, headers={"Content-Type": "application/json", "X-Request-ID": own})
+    yield
 
 
 def valid_order(turn):

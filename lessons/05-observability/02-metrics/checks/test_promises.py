@@ -44,6 +44,7 @@ def times_each_request_once(history, lab):
     """The histogram matches the time that customers waited"""
     samples = scrape(lab)
     count, total = (sum(value for _, value in samples_of(samples, f"{DURATION}_{end}")) for end in ("count", "sum"))
+    expect_same_labels(samples)
     finished, unsure = customer_requests(history)
     assert 0 <= count - len(finished) <= len(unsure), f"{DURATION} has {count:g} values, expected {len(finished)}"
     took, slack = sum(request.elapsed for request in finished), TOLERANCE * count
@@ -64,7 +65,30 @@ def test_promises(traffic):
     traffic.route("GET", f"{SERVICE}/metrics")
     traffic.crowd(len(LOOKALIKES), routes=[show, stray])
     traffic.outage("orders", to="payments", ways=["lost-response", 404], routes=[show, miss, show])
-    traffic.run()
+    traffic.trouble("unusual paths were requested, and payments returned a web page", surprise, routes=[show])
+    traffic.run(vary=False)
+
+
+def surprise(lab):
+    """Requests paths that resemble others, and causes an exception that does not come from HTTPX2."""
+    for path in ("/health?full=1", "/orders/o-2/", "/orders/health", "/orders/metrics", "/orders/%FF", "/metrics.php"):
+        lab.get(SERVICE + path)
+    with lab.fault("http_abort", httpStatus=200, from_="orders", to="payments"):
+        yield
+
+
+def expect_same_labels(samples):
+    """Each request is timed under the method and route with which it is counted."""
+    counted, timed = Counter(), Counter()
+    for totals, metric in ((counted, REQUESTS), (timed, f"{DURATION}_count")):
+        for labels, value in samples_of(samples, metric):
+            totals[labels.get("method"), labels["route"]] += value
+    for key in counted | timed:
+        method, route = key
+        assert route in (ROUTE, "unknown"), f"a series has the route {route}, expected {ROUTE} or unknown"
+        assert timed[key] == counted[key], (
+            f"{DURATION} has {timed[key]:g} values for {method} {route}, expected {counted[key]:g}, as in {REQUESTS}"
+        )
 
 
 def customer_requests(history):

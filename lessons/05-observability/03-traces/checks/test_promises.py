@@ -81,6 +81,17 @@ def one_span_for_each_message(history, lab):
             expect_outcome(story, spans, own, is_valid='"o-' in message.body.text)
 
 
+@pytest.mark.promise
+@pytest.mark.hint(UNCHANGED)
+def keeps_the_body(history):
+    """An order's message has the same body as before, whatever its context is"""
+    first = {message.key: message for message in reversed(history.messages("kafka", TOPIC))}
+    for post in history.requests(PLACE):
+        if post.ok and (message := first.get(post.json()["id"])):
+            text, expected = message.body.text, {"order_id": message.key}
+            assert json.loads(text) == expected, f"{post} published {text}, expected {json.dumps(expected)}"
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
@@ -104,12 +115,16 @@ def test_promises(traffic):
         traffic.route(route)
     traffic.route("GET", "http://orders:8001/health")
     traffic.route("GET", f"{ORDERS}/o-1")
-    traffic.run(rounds=1)
+    traffic.crowd(4, routes=[place])
+    traffic.outage("orders", to="payments", ways=["reset"], routes=[place])
+    traffic.run(rounds=1, vary=False)
 
 
 def context_headers(turn, flags):
     traceparent = f"00-{new_trace_id(turn)}-{SPAN_ID}-{flags}"
-    return {"baggage": "plan=gold", "traceparent": traceparent, "tracestate": "shop=1"}
+    decoy = f"00-{'1' * 32}-{SPAN_ID}-01"
+    context = {"baggage": "plan=gold", "traceparent": traceparent, "tracestate": "shop=1"}
+    return {"old-traceparent": decoy, **context, "traceparent-of-batch": decoy}
 
 
 def context_in(headers):

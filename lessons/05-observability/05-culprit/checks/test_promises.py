@@ -67,11 +67,22 @@ def test_promises(traffic):
     def buy(customers, item):
         return traffic.route(lambda turn: ("POST", PURCHASES, {"customer": turn.choice(customers), "item": item}))
 
-    buy(RETURNING, "cup")
+    returning = buy(RETURNING, "cup")
     traffic.route(lambda turn: ("POST", f"{DISPUTES}?customer={turn.choice(RETURNING)}"))
     buy(list(DISPUTED), "kettle")
     buy(REGULARS + OCCASIONAL[:20] + NEW[:20], "teapot")
-    traffic.run(rounds=2)
+    traffic.trouble("a customer disputed an order between two overlapping purchases", overtake, routes=[returning])
+    traffic.run(rounds=2, vary=False)
+
+
+def overtake(lab):
+    """The page for the first purchase is already out of date when the second begins."""
+    purchase = {"customer": "c-3", "item": "cup"}
+    with lab.fault("latency", latency=700, direction="downstream", from_="fraud", to="history"):
+        lab.post(PURCHASES, json=purchase, timeout=0.4)
+        lab.post(f"{DISPUTES}?customer=c-3")
+        lab.post(PURCHASES, json=purchase)
+    yield
 
 
 def verdicts(history):
