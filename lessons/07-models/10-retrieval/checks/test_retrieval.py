@@ -83,10 +83,12 @@ def test_edits(lab, draw):
 
 @pytest.mark.points(3)
 @pytest.mark.hint(TOGETHER)
-def test_all_or_nothing(lab, draw):
+def test_all_or_nothing(lab):
     """An article and its passages change together, or not at all"""
-    slug = draw.choice(list(ARTICLES))
-    draft = {**ARTICLES[slug], "paragraphs": ["We are closed on Sundays.", *ARTICLES[slug]["paragraphs"][2:]]}
+    slug = "returns"
+    first, _, third = ARTICLES[slug]["paragraphs"]
+    # The provider can embed this paragraph, and the index has no vector of it to reuse.
+    draft = {**ARTICLES[slug], "paragraphs": [first.replace("30 days", "14 days"), third]}
     before = indexed(lab)
     with lab.fault("http_abort", httpStatus=500, from_="helpdesk", to=HOST):
         response = put(lab, slug, draft)
