@@ -47,6 +47,16 @@ def health_responds(history):
     history.assert_within(0.1, "GET /health")
 
 
+@pytest.mark.promise(except_in=["test_minutes", "test_loaded_once", "test_others_do_not_wait", "test_nonsense"])
+@pytest.mark.hint("Validate the whole batch first. Then pass all its orders to one run, however few they are.")
+def one_run_is_enough(history):
+    """A valid request takes at most one run, and an invalid one takes none"""
+    if posts := history.requests(*ROUTES):
+        valid = sum(all(map(is_valid, orders_of(post))) for post in posts)
+        runs = sum(run.t > posts[0].sent for run in history.events("model.run"))
+        assert runs <= valid, f"the model ran {runs} times, expected at most {valid}, once for each valid request"
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
@@ -56,6 +66,8 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("POST", f"{URL}/predictions", turn.shuffled([*valid_batch(turn), invalid_order(turn)])))
     traffic.probe(f"{URL}/health")
     traffic.crowd(10, routes=[single, batch])
+    for name in FEATURES:
+        traffic.edges(single, name, kinds=["zero", "null"])
     traffic.run(rounds=5)
 
 

@@ -14,6 +14,12 @@ FAILURES = [
     *({"minutes": one} for one in (9.99, 180.01, True, False, "", {"minutes": 38})),
     *({"body": one} for one in ("", "null", '"minutes"', '["minutes"]', '{"Minutes": 38}', '{"minutes": 38')),
 ]
+ODDITIES = [
+    # No float can hold the last two.
+    *({"body": f'{{"minutes": {one}}}'} for one in ("0", "1e999", "9" * 400)),
+    *({"status": status, "body": '{"minutes": 38}'} for status in (422, 500)),
+    {"body": '{"minutes": 3.8e1}'},
+]
 
 
 @pytest.mark.promise
@@ -74,6 +80,7 @@ def test_promises(traffic):
     traffic.trouble("the model's responses varied", vary, routes=orders[:1])
     traffic.trouble("the model hung", hang, routes=orders)
     traffic.trouble("the network slowed down", slow_down, routes=orders)
+    traffic.trouble("the model sent odd responses", send_oddities, routes=orders[:1])
     traffic.run(rounds=1)
 
 
@@ -94,6 +101,14 @@ def vary(lab):
 def hang(lab):
     with mood(lab, HANGS):
         yield
+
+
+def send_oddities(lab):
+    for how in ODDITIES:
+        lab.put(MOOD, json=how)
+        lab.get(f"{ORDERS}/o-1/arrival")
+    lab.put(MOOD, json={})
+    yield
 
 
 def slow_down(lab):

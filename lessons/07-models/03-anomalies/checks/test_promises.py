@@ -31,7 +31,13 @@ def alarms_follow_the_readings(history, lab):
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
-    traffic.setup(lambda lab: [])
+    spell = STUCK + max(40, traffic.find_limit("watch/detector.py", most=300))
+
+    def stick(lab):
+        publish(lab, "stuck", [0.5, *[0] * spell, *[1.5] * STUCK])
+        return []
+
+    traffic.setup(stick)
     traffic.route(new_sensor)
     traffic.run(rounds=25)
 
@@ -45,11 +51,15 @@ def new_sensor(turn):
     for jump in [0.5] * turn.integer(0, 3) + [turn.choice([0.01, 1.5, 4, 4, 100]), 0.5, 0]:
         values += values[-1:] * turn.choice([0, 0, 1, 4, 5, 6])
         values.append(round(values[-1] + (jump if values[-1] < 0 else -jump), 2))
+    publish(turn.lab, name, values)
+
+
+def publish(lab, name, values):
     for number, celsius in enumerate(values):
         reading = {"sensor": name, "minute": 10 * number, "celsius": celsius}
-        turn.lab.publish("kafka", "temperatures", json=reading, key=name)
+        lab.publish("kafka", "temperatures", json=reading, key=name)
     # The broker accepts the messages only once time passes.
-    turn.lab.sleep(1)
+    lab.sleep(1)
 
 
 def expected_alarms(values):

@@ -43,7 +43,19 @@ def test_promises(traffic):
     """The promises hold in generated traffic"""
     traffic.route(lambda turn: ("POST", PREDICT, customer(turn)))
     traffic.crowd(10)
+    if limit := traffic.find_limit("orders"):
+        traffic.trouble(f"a customer had {limit + 1} orders", lambda lab: send_long_history(lab, limit + 1))
     traffic.run(rounds=30)
+
+
+def send_long_history(lab, count):
+    """The copy of the first event comes after all the others."""
+    events = [
+        {"id": f"e-{number}", "type": "order", "amount": number, "at": (NOW - timedelta(hours=number)).isoformat()}
+        for number in range(count)
+    ]
+    lab.post(PREDICT, json={"at": NOW.isoformat(), "events": [*events, events[0]]})
+    yield
 
 
 def customer(turn):

@@ -55,6 +55,19 @@ def both_predictions_are_recorded(history, lab):
         )
 
 
+@pytest.mark.promise(within=1, except_in=[*WITHOUT_COMPARISON, "test_both_versions"])
+@pytest.mark.hint("Choose the ID and store the order with no `await` in between. The shadow must not change it.")
+def each_order_is_stored(history, lab):
+    """Every successful order is stored under its own ID"""
+    stored = lab.get(f"{URL}/orders").json()
+    for post in (post for post in history.requests("POST /orders") if post.ok):
+        order_id = post.json()["order_id"]
+        found = stored.pop(order_id, {})
+        assert post.request_json.items() <= found.items(), (
+            f"{post} got the ID {order_id}, which held {found or 'no order of its own'}, expected {post.request_json}"
+        )
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
@@ -64,6 +77,8 @@ def test_promises(traffic):
     anywhere = traffic.route(lambda turn: order(turn, turn.choice(["town", "village"])))
     traffic.crowd(10, routes=[anywhere])
     traffic.fault("version 2 returned 422", "http_abort", httpStatus=422, routes=[town, anywhere], **link_to(2))
+    if limit := traffic.find_limit("orders/main.py", above=5, most=50):
+        traffic.crowd(2 * limit, routes=[anywhere])
     traffic.run(rounds=8)
 
 

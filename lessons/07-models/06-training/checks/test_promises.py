@@ -42,7 +42,7 @@ def test_promises(traffic):
     traffic.route(unusual_quote)
     traffic.route("GET", MODEL)
     traffic.trouble("each model quoted its lightest and heaviest parcels", quote_extremes, routes=[quote])
-    traffic.run(rounds=1)
+    traffic.run(rounds=1, vary=False)
 
 
 def unusual_quote(turn):
@@ -55,6 +55,7 @@ def quote_extremes(lab):
         switch(lab, name)
         for row in (min(rows), max(rows)):
             lab.post(QUOTES, json=parcel_of(row))
+    lab.post(QUOTES, json=parcel_of([1, 1, ""]))
     yield
 
 

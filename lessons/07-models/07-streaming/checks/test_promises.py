@@ -11,6 +11,8 @@ TWISTS = [
     {"trouble": pause(1, 5.5)},
     {"wait": 5500},
     {"status": 401},
+    {"text": ""},
+    {"trouble": pause(0, 5.5)},
     *({"trouble": {"after": after, "kind": kind}} for kind in ("disconnect", "error", "end") for after in (0, 12)),
 ]
 MAX_TOKENS = 500
@@ -64,7 +66,9 @@ def test_promises(traffic):
     """The promises hold in generated traffic"""
     traffic.setup(lambda lab: list(TWISTS))
     traffic.route(next_twist)
-    traffic.run(rounds=len(TWISTS) - 2, timeout=30)
+    traffic.exceed(traffic.find_limit("assistant", most=100))
+    # Varied requests would need another world, and the client's first call in each is costly.
+    traffic.run(rounds=len(TWISTS) - 2, timeout=30, vary=False)
 
 
 def next_twist(turn):
@@ -77,7 +81,8 @@ def question(turn, twist, leave_after):
     # An earlier question must reach the provider before its script changes.
     turn.lab.sleep(0.2)
     script(turn.lab, {"text": "".join(turn.shuffled(TOKENS)), "times": 99, **twist})
-    return "POST", PHONE, {"text": f' Is "Thé" {turn.number} green?\n', "leave_after": leave_after}
+    text = f' Is "Thé" {turn.number} green?\n'.ljust(2000 if "filtered" in twist else 0, "?")
+    return "POST", PHONE, {"text": text, "leave_after": leave_after}
 
 
 def has_left(seen):

@@ -68,12 +68,23 @@ def responses_follow_the_provider(history):
             )
 
 
+@pytest.mark.promise
+@pytest.mark.hint("Call both models through one function, with the whole question and `MAX_OUTPUT`.")
+def both_models_get_the_same_request(history):
+    """The fallback has the same prompt and cap as the first call"""
+    for post in history.requests("POST /answers"):
+        for call in post.calls[1:]:
+            for field in ("messages", "max_completion_tokens"):
+                found, expected = call.request_json.get(field), post.calls[0].request_json.get(field)
+                assert found == expected, f"{post} fell back with {field}={found!r:.200}, expected {expected!r:.200}"
+
+
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
     traffic.setup(misbehave)
     traffic.route(lambda turn: question(turn, turn.choice(["Mia", "mia"]), turn.choice([1, 600, 2000])))
-    traffic.run(rounds=2, timeout=25)
+    traffic.run(rounds=2, timeout=25, vary=False)
 
 
 def misbehave(lab):

@@ -68,7 +68,7 @@ def the_model_is_told_the_truth(history):
     placed, outcomes = placed_orders(history), {}
     messages = history.requests("PUT /messages/{id}")
     for message in messages:
-        for post in refund_calls(message):
+        for post in (post for post in refund_calls(message) if not post.is_uncertain):
             outcomes.setdefault((message.path, post.segments[1]), []).append(post.json() if post.ok else "an error")
     for message in messages:
         for name, arguments, result in results_of(message):
@@ -119,7 +119,7 @@ def test_promises(traffic):
     traffic.setup(misbehave)
     traffic.route(lambda turn: chat(turn, "Mia", f"Refund {turn.integer(1, 99)} cents of o-1."))
     traffic.route(lambda turn: chat(turn, "Ben", f"Refund 1201 cents of o-{turn.integer(1, 2)}."))
-    traffic.run(rounds=0)
+    traffic.run(rounds=0, vary=False)
 
 
 def misbehave(lab):
@@ -132,6 +132,15 @@ def misbehave(lab):
     with lab.fault("down", from_="assistant", to=HOST):
         lab.post(TICKETS, json={"text": "Where is my teapot?"})
     lab.sleep(1)
+    retry_a_failed_refund(lab)
+
+
+def retry_a_failed_refund(lab):
+    message = {"json": {"text": "Refund 5 cents of o-2."}, "headers": {"X-Customer": "Ben"}}
+    with lab.fault("http_abort", httpStatus=503, path="/orders/o-2/refunds", from_="assistant", to="orders"):
+        lab.put(f"{MESSAGES}/m-5", **message)
+    lab.sleep(1)
+    lab.put(f"{MESSAGES}/m-5", **message)
 
 
 def place_orders(lab):

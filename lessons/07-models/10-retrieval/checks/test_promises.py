@@ -72,7 +72,7 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("DELETE", article(turn)))
     traffic.route(lambda turn: ("GET", article(turn)))
     traffic.route(question)
-    traffic.run(rounds=0)
+    traffic.run(rounds=0, vary=False)
 
 
 def question(turn):
@@ -95,7 +95,10 @@ def copy_and_delete(lab):
         lab.delete(f"{HELPDESK}/articles/{slug}")
     put(lab, SLUGS[-1], draft(PARAGRAPHS[::-1]))
     with lab.fault("down", from_="helpdesk", to=HOST):
+        # Either may succeed, if the help desk reuses the vectors that it has.
         put(lab, "new", RETURNS)
+        put(lab, "retried", draft(PARAGRAPHS[:1]))
+    put(lab, "retried", draft(PARAGRAPHS[:1]))
     lab.get(f"{HELPDESK}/articles/new")
     search(lab, ANY_QUESTION, 50)
 

@@ -107,7 +107,12 @@ def test_promises(traffic):
     for partner in ("bank", "warehouse"):
         words = f"calls to the {partner} hung"
         traffic.fault(words, "http_delay", fixedDelay=3_600_000, to=partner, for_=SOON, routes=[valid])
-    traffic.run(rounds=1, recovery=SOON)
+    traffic.fault("the warehouse was down for eleven minutes", "down", to="warehouse", for_=660, routes=[valid])
+    if limit := traffic.find_limit("orders", above=4, most=100):
+        words = f"orders crashed with {limit + 1} unfinished orders"
+        traffic.trouble(words, lambda lab: crash_with_backlog(lab, limit + 1), routes=[expired])
+    # The app never sends two different orders with one ID.
+    traffic.run(rounds=1, recovery=SOON, vary=False)
 
 
 def new_order(turn, card):
@@ -122,7 +127,17 @@ def fill_the_disk(lab):
         yield
 
 
+def crash_with_backlog(lab, count):
+    with lab.fault("down", to="warehouse"):
+        for number in range(count):
+            place(lab, f"waiting-{number}")
+        lab.restart("orders")
+        lab.wait_ready("orders", within=60)
+        yield
+
+
 def resend(lab):
+    lab.get(f"{ORDERS}/o-resent")
     place(lab, "o-resent")
     lab.sleep(SOON)
     lab.get(f"{ORDERS}/o-resent")
