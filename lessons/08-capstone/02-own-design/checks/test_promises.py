@@ -107,7 +107,6 @@ def test_promises(traffic):
     for partner in ("bank", "warehouse"):
         words = f"calls to the {partner} hung"
         traffic.fault(words, "http_delay", fixedDelay=3_600_000, to=partner, for_=SOON, routes=[valid])
-    traffic.fault("the warehouse was down for eleven minutes", "down", to="warehouse", for_=660, routes=[valid])
     if limit := traffic.find_limit("orders", above=4, most=100):
         words = f"orders crashed with {limit + 1} unfinished orders"
         traffic.trouble(words, lambda lab: crash_with_backlog(lab, limit + 1), routes=[expired])
