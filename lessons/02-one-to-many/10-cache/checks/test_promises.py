@@ -13,6 +13,8 @@ STALE_FOR = 34
 POLLING_BYTES = 16_000
 # A blocking pool of 50 connections, each held for 0.2 s, needs over 1.5 s for this many requests.
 CROWD = 355
+# If a slow handshake makes that 0.39 s, it needs over 1 s for this many.
+SMALL_CROWD = 106
 
 
 @pytest.mark.promise
@@ -64,6 +66,18 @@ def health_is_unaffected(history):
     history.assert_within(0.1, "GET /health", to="orders")
 
 
+@pytest.mark.promise
+@pytest.mark.hint("Send every PUT to the catalogue, and return its result, whatever the cache holds or Redis does.")
+def reports_each_write(history):
+    """A PUT succeeds if, and only if, the catalogue has confirmed it"""
+    for put in history.requests(WRITES, to="orders"):
+        results = [call.json() for call in put.calls if call.method == "PUT" and call.ok]
+        if not results:
+            assert not put.ok, f"{put} got {put.summary}, which the catalogue had not confirmed, expected an error"
+        elif put.status:
+            assert put.ok and put.json() == results[-1], f"{put} got {put.summary}, expected {results[-1]}"
+
+
 @pytest.mark.points(1)
 def test_promises(traffic, lab):
     """The promises hold in generated traffic"""
@@ -74,20 +88,33 @@ def test_promises(traffic, lab):
     health = traffic.route("GET", f"{ORDERS}/health")
     traffic.trouble("two customers asked for the teapot at once", wait_for_a_lock, routes=[health])
     traffic.trouble("every entry was loaded at once, with Redis 0.02 s away", load_together, routes=[health])
-    traffic.run(rounds=3)
-    expect_no_long_queue(lab)
+    traffic.run(rounds=3, vary=False)
+    if may_queue(lab):
+        expect_no_long_queue(lab)
+
+
+def may_queue(lab):
+    """Spares most solutions the full crowd, which takes long to simulate."""
+    link = {"from_": "orders", "to": "redis", "direction": "upstream"}
+    with lab.fault("latency", latency=190, **link), lab.fault("timeout", **link):
+        return slowest_of(lab, SMALL_CROWD) > 1
 
 
 def expect_no_long_queue(lab):
-    """The catalogue refuses at once, and no two requests share a lock, so any wait is for Redis."""
     lab.hint("Limit the wait for a free connection too: give a `BlockingConnectionPool` a `timeout` of 0.5 s.")
-    with lab.fault("partition", from_="orders", to="redis"), lab.fault("down", from_="orders", to="catalogue"):
-        responses = lab.at_once(*(("GET", f"{ONE}{LIST}/item-{number}") for number in range(CROWD)))
-    slowest = max(response.elapsed for response in responses)
+    with lab.fault("partition", from_="orders", to="redis"):
+        slowest = slowest_of(lab, CROWD)
     assert slowest <= 1.55, (
         f"Redis was silent and the catalogue was down, and the last of {CROWD} requests at once took {slowest:.2f} s, "
         "expected at most 1.5 s"
     )
+
+
+def slowest_of(lab, crowd):
+    """The catalogue refuses at once, and no two requests share a lock, so any wait is for Redis."""
+    with lab.fault("down", from_="orders", to="catalogue"):
+        responses = lab.at_once(*(("GET", f"{ONE}{LIST}/item-{number}") for number in range(crowd)))
+    return max(response.elapsed for response in responses)
 
 
 def wait_for_a_lock(lab):

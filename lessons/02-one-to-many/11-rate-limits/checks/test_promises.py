@@ -10,8 +10,8 @@ LIMITS = {"bot": 5, "tearoom": 5, "hotel": 12}
 WINDOW = 10
 # This close to the end of the window, either response is right.
 EDGE = 0.1
-# A blocking pool of 50 connections, each held for 0.2 s, needs over 1 s for this many requests.
-CROWD = 255
+# A blocking pool of 50 connections, each held for 0.39 s, needs over 1 s for this many requests, even if some are open.
+CROWD = 115
 BEFORE_HEADERS = ["test_quota", "test_each_partner", "test_concurrent"]
 
 
@@ -80,12 +80,15 @@ def test_promises(traffic, lab):
 
 
 def expect_no_long_queue(lab):
+    """A slow handshake keeps each connection busy for nearly both timeouts, so a smaller crowd is enough."""
     lab.hint("Limit the wait for a free connection too: give a `BlockingConnectionPool` a `timeout` of 0.5 s.")
-    with lab.fault("partition", from_="orders", to="redis"):
+    link = {"from_": "orders", "to": "redis", "direction": "upstream"}
+    with lab.fault("latency", latency=190, **link), lab.fault("timeout", **link):
         responses = lab.burst(REPLICAS[0] + VOUCHER, times=CROWD, headers=headers_of("bot"))
     slowest = max(response.elapsed for response in responses)
     assert slowest <= 1, (
-        f"Redis was silent, and the last of {CROWD} requests at once took {slowest:.2f} s, expected at most 1 s"
+        f"Redis was slow to connect and then silent, and the last of {CROWD} requests at once took {slowest:.2f} s, "
+        "expected at most 1 s"
     )
 
 
