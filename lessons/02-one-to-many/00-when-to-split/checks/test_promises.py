@@ -8,6 +8,11 @@ from test_split import FACADE, INVALID, JOB, NEW, OLD, ROUTES, detail, expect, n
 OF_REVIEWS = ("/reviews", "/reviews/{id}", "/products/{item}/rating")
 OF_SHOP = ["/products/rating", "/products/reviews", "/products/teapot", "/stock", "/trial/products"]
 ITEMS = ["cup", "Cup", "c_p", "reviews"]
+RULES = {
+    "item": lambda item: isinstance(item, str) and item != "",
+    "stars": lambda stars: stars in range(1, 6),
+    "text": lambda text: isinstance(text, str) and len(text) <= 500,
+}
 SETS_SEQUENCE = re.compile(r"\bsetval\b|\brestart\b", re.IGNORECASE)
 INSERTS = re.compile(r"\s*insert\b", re.IGNORECASE)
 
@@ -55,7 +60,7 @@ def works_as_before(history):
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
-    traffic.setup(lambda lab: need(lab, "reviews"))
+    traffic.setup(post_odd_reviews)
     reviews = f"{FACADE}/reviews"
     traffic.route(lambda turn: ("POST", reviews, {**NEW, "item": turn.choice(ITEMS), "stars": turn.integer(1, 5)}))
     traffic.route(lambda turn: ("POST", reviews, turn.choice(INVALID)[1]))
@@ -64,14 +69,20 @@ def test_promises(traffic):
     traffic.route(lambda turn: ("GET", f"{reviews}?item={turn.choice([*ITEMS, 'teapot', ''])}"))
     traffic.route(lambda turn: ("GET", f"{FACADE}/products/{turn.choice(ITEMS)}/rating"))
     traffic.route(lambda turn: ("GET", FACADE + turn.choice(OF_SHOP)))
-    traffic.run(rounds=2)
+    traffic.run(rounds=2, vary=False)
+
+
+def post_odd_reviews(lab):
+    need(lab, "reviews")
+    for body in ({}, {**NEW, "stars": 2**63}, {**NEW, "text": " é☕ "}):
+        lab.post(f"{FACADE}/reviews", json=body)
 
 
 def keep_reviews(stored, request):
     """A model of the module. A deleted review stays in `stored`, as None."""
-    if field := invalid_field(request):
-        assert request.status == 422 and field in detail(request), (
-            f"{request} got {request.summary}, expected 422 with a `detail` string that names `{field}`"
+    if fields := invalid_fields(request):
+        assert request.status == 422 and any(field in detail(request) for field in fields), (
+            f"{request} got {request.summary}, expected 422 with a `detail` string that names `{fields[0]}`"
         )
     elif request.method == "POST":
         number = parsed(request).get("id")
@@ -84,12 +95,13 @@ def keep_reviews(stored, request):
         expect_overview(stored, request)
 
 
-def invalid_field(request):
+def invalid_fields(request):
     if request.method == "POST":
-        return next((field for field, body in INVALID if body == request.request_json), None)
+        body = {"item": None, "stars": None, "text": "", **request.request_json}
+        return [field for field, value in body.items() if field not in RULES or not RULES[field](value)]
     if request.path == "/reviews":
-        return None if "item" in request.query else "item"
-    return "id" if len(request.segments) == 2 and request.segments[1].isalpha() else None
+        return [] if "item" in request.query else ["item"]
+    return ["id"] if len(request.segments) == 2 and request.segments[1].isalpha() else []
 
 
 def expect_review(stored, request, number):

@@ -9,6 +9,8 @@ from test_products import PRODUCTS, STOCKS_ERROR, stock_returns
 ODD_NAMES = ["Teapot", "cup ", " cup", "tea+pot", "thé", "cup;1", "cup&a=b", "100%", "cup%20", "cup\n", "{item}"]
 # A status and a body that contradict each other.
 MISLEADING = [(500, '{"pieces": 3}'), (409, '{"pieces": 0}'), (302, '{"pieces": 3}'), (200, "[]")]
+# An item is withdrawn, comes back, and is oversold.
+CHANGES = [(404, "{}"), (200, '{"item": "blue cup", "pieces": 1}'), (200, '{"item": "blue cup", "pieces": -1}')]
 
 
 @pytest.mark.promise(except_in=["test_connections"])
@@ -51,6 +53,8 @@ def test_promises(traffic):
     traffic.route(lambda turn: request_for(turn.choice(["teapot", "kettle", *ODD_NAMES])))
     health = traffic.route("GET", "http://orders:8001/health")
     traffic.trouble("customers asked for odd names, and stock sent odd responses", try_oddities, routes=[health])
+    if limit := traffic.find_limit("orders", above=2, most=100):
+        traffic.trouble(f"{limit + 1} calls to stock failed", lambda lab: fail_often(lab, limit + 1))
     traffic.run(rounds=1)
 
 
@@ -59,10 +63,19 @@ def request_for(item):
 
 
 def try_oddities(lab):
-    lab.at_once(*map(request_for, ["cup", "kettle", *ODD_NAMES]))
-    for status, body in [*MISLEADING, (200, '{"item": "blue cup", "pieces": 1}')]:
+    lab.at_once(*map(request_for, ["cup", "kettle", "x" * 300, *ODD_NAMES]))
+    for status, body in [*MISLEADING, *CHANGES]:
         with stock_returns(lab, status, body):
             lab.request(*request_for("blue cup"))
+    yield
+
+
+def fail_often(lab, times):
+    """Failures must not use anything up. Once stock is back, the next request has to reach it."""
+    with lab.fault("down", from_="orders", to="stock"):
+        lab.burst(f"{PRODUCTS}/teapot", times=times)
+    response = lab.get(f"{PRODUCTS}/teapot")
+    assert response.ok, f"stock had recovered, and GET /products/teapot got {response.summary}, expected 200"
     yield
 
 

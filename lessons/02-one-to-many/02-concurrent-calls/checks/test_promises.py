@@ -1,5 +1,7 @@
 """What must hold in every check, and the traffic that tries to break it."""
 
+import json
+
 import pytest
 from test_product_page import DEPARTMENTS, PRODUCTS, THEIR_ERROR, is_page
 
@@ -9,6 +11,7 @@ UNUSUAL = [
     ("prices", 200, '{"price": 0}'),
     ("stock", 500, '{"pieces": 9}'),
     ("reviews", 500, '{"reviews": ["Out of date."]}'),
+    ("reviews", 200, json.dumps({"reviews": ["Très bien.", "", "Fine."] * 200})),
 ]
 
 
@@ -61,6 +64,17 @@ def responds_in_time(history):
 def reveals_nothing(history):
     """No response reveals internal details"""
     history.assert_no_leak(THEIR_ERROR, "fault filter abort", ":8002")
+
+
+@pytest.mark.promise
+@pytest.mark.hint("Let the error of a required call leave its task, so that the group cancels the others.")
+def gives_up_promptly(history):
+    """Once prices or stock has returned an error, orders responds within 1 s"""
+    for page in history.requests(PAGES):
+        for call in page.calls:
+            if call.to != "reviews" and call.status and not call.ok:
+                delay = page.ended - call.ended
+                assert delay <= 1, f"{page} ended {delay:.2f} s after {call.to} had failed, expected at most 1 s"
 
 
 @pytest.mark.points(1)

@@ -3,7 +3,7 @@
 from itertools import pairwise
 
 import pytest
-from test_prompt import ORDERS, PARCELS, PROMPT, SAME, printed
+from test_prompt import ORDERS, PARCELS, PICKUP, PROMPT, SAME, keeps_connections, printed
 
 ENDPOINTS = [("POST", "/label"), ("POST", "/pickup"), ("GET", "/delivery"), ("GET", "")]
 
@@ -64,8 +64,20 @@ def prints_each_label_once(history):
         )
 
 
+@pytest.mark.promise
+@pytest.mark.hint("Let a failed call to the carrier end the request. Do not retry it, or make up a result.")
+def stops_at_a_failure(history):
+    """A failed call to the carrier is its request's last, and causes a 5xx"""
+    for request in history.requests("/orders/*"):
+        failed = next((call for call in request.calls if call.is_uncertain), None)
+        if failed and request.status:
+            seen = f"for {request}, {failed} got {failed.summary}"
+            assert failed.seq == request.calls[-1].seq, f"{seen}, and orders called again, expected no retry"
+            assert request.is_server_error, f"{seen}, and the caller got {request.summary}, expected a 5xx"
+
+
 @pytest.mark.points(1)
-def test_promises(traffic):
+def test_promises(traffic, lab):
     """The promises hold in generated traffic"""
     for endpoint in ENDPOINTS:
         traffic.route(lambda turn, endpoint=endpoint: request_for(turn.choice(PARCELS), *endpoint))
@@ -75,7 +87,22 @@ def test_promises(traffic):
     traffic.probe("http://orders:8001/health", every=0.25)
     traffic.crowd(24, routes=[mixed])
     traffic.outage("orders", to="carrier", ways=["refused"])
-    traffic.run(rounds=1)
+    traffic.run(rounds=1, vary=False)
+    if limit := traffic.find_limit("orders/main.py", above=60, most=150):
+        expect_more_polls(lab, limit)
+
+
+def expect_more_polls(lab, limit):
+    lab.hint("The depot may take a long time. Keep polling until it confirms, with no limit on polls.")
+    seconds, waiting = limit // 4, '{"id": "p-1", "status": "requested"}'
+    polls = {"path": "/pickups", "from_": "orders", "to": "carrier"}
+    lab.arm("http_abort", httpStatus=200, json=waiting, duration=seconds * 1000, **polls)
+    with keeps_connections(lab):
+        pickup = lab.post(PICKUP, timeout=seconds + 30)
+    assert pickup.ok and pickup.elapsed >= seconds - 1, (
+        f"the depot took {seconds} s to confirm, and the pickup got {pickup.summary} after {pickup.elapsed:.1f} s, "
+        "expected it to wait for the confirmation"
+    )
 
 
 def request_for(order, method, suffix):

@@ -33,7 +33,8 @@ def follows_stock(history):
     """Every PUT follows what stock says about that exact item"""
     for put in history.requests("PUT /orders/{id}"):
         if not put.calls:
-            assert not put.ok, f"{put} got {put.summary} although no call reached stock, expected orders to ask first"
+            is_guess = put.ok or (put.status == 409 and put.request_json["item"] in ("teapot", "cup", "kettle"))
+            assert not is_guess, f"{put} got {put.summary} although no call reached stock, expected orders to ask first"
             continue
         call, item = put.calls[-1], put.request_json["item"]
         assert call.segments == ["items", item], f"for {put}, orders sent {call}, expected a call about {item!r}"
@@ -71,7 +72,7 @@ def test_promises(traffic):
     traffic.setup(send_a_misleading_figure)
     traffic.route(lambda turn: ("PUT", url_of(turn), {"item": turn.choice(["teapot", "cup", "teapot", "cup "])}))
     traffic.route(lambda turn: ("GET", url_of(turn)))
-    traffic.run(rounds=2)
+    traffic.run(rounds=2, vary=False)
 
 
 def send_a_misleading_figure(lab):

@@ -97,7 +97,7 @@ def test_promises(traffic):
     traffic.route(odd_request)
     traffic.route("GET", f"{GATEWAY}/health")
     traffic.crowd(20, routes=[odd_request])
-    traffic.run(rounds=1)
+    traffic.run(rounds=1, vary=False)
 
 
 def read(turn):

@@ -76,7 +76,9 @@ def test_promises(traffic):
     traffic.route("GET", PAYMENTS)
     traffic.crowd(len(DEFECTS), routes=[forgery])
     traffic.trouble("the key was being rotated", rotate_twice)
-    traffic.run(rounds=1)
+    if limit := traffic.find_limit("payments", above=2, most=20):
+        traffic.trouble(f"payments got {limit} more keys", lambda lab: add_keys(lab, limit))
+    traffic.run(rounds=1, vary=False)
 
 
 def steal_a_token(lab):
@@ -96,6 +98,12 @@ def rotate_twice(lab):
     yield
     for step in (SWITCH, REVOKE):
         tokens.rotate(lab, step)
+
+
+def add_keys(lab, count):
+    for _ in range(count):
+        tokens.rotate(lab, ADD)
+    yield
 
 
 def token_of(request):

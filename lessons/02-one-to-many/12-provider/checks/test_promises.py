@@ -79,12 +79,13 @@ def keeps_its_secrets(history):
 @pytest.mark.points(1)
 def test_promises(traffic):
     """The promises hold in generated traffic"""
-    traffic.setup(book_a_second_parcel)
+    traffic.setup(prepare)
     for route in (booking, update, update, doubtful_update):
         traffic.route(route)
     for order in ("o-1", "o-2"):
         traffic.route("GET", f"{SHOP}/orders/{order}/parcel")
-    traffic.run(rounds=4)
+    traffic.exceed(traffic.find_limit("orders/webhooks.py", most=256), routes=[update])
+    traffic.run(rounds=4, vary=False)
 
 
 def booking(turn):
@@ -112,6 +113,18 @@ def webhook(turn, content, **signing):
     content["timestamp"] = f"2025-06-0{turn.integer(1, 2)}T{turn.integer(10, 23)}:00:00{zone}"
     body, headers = signed(turn.lab, f"msg_{turn.number}", content, **signing)
     return "POST", f"{SHOP}/webhooks/pigeon", body.encode(), as_json(headers)
+
+
+def prepare(lab):
+    send_odd_headers(lab)
+    return book_a_second_parcel(lab)
+
+
+def send_odd_headers(lab):
+    """No float can hold the first timestamp."""
+    body, headers = signed(lab, "msg_0", event("POD", 10))
+    for name, value in [("webhook-timestamp", "9" * 400), ("webhook-timestamp", "inf"), ("webhook-signature", "")]:
+        lab.post(f"{SHOP}/webhooks/pigeon", body=body, headers=as_json({**headers, name: value}))
 
 
 def book_a_second_parcel(lab):

@@ -74,7 +74,10 @@ def test_promises(traffic):
     traffic.setup(begin_after_an_outage)
     for route in (open_the_app, advance, write, resume):
         traffic.route(route)
-    traffic.run(rounds=3)
+    # The 200 characters of a message are no such limit.
+    if limit := traffic.find_limit("tracking", above=4, most=150):
+        traffic.trouble(f"{limit + 1} updates overtook a slow history", lambda lab: build_a_backlog(lab, limit + 1))
+    traffic.run(rounds=3, vary=False)
 
 
 def begin_after_an_outage(lab):
@@ -82,6 +85,20 @@ def begin_after_an_outage(lab):
     with lab.fault("http_abort", httpStatus=503, from_="tracking", to="orders"):
         lab.get(f"{TRACKING}/orders/o-2/events", timeout=3)
     return new_order(lab)
+
+
+def build_a_backlog(lab, count):
+    """Ada's updates wait in her queue, and Tom finds them all in the history."""
+    order = new_order(lab)
+    with lab.fault("latency", latency=1000, direction="downstream", from_="tracking", to="orders"):
+        follow(lab, "Ada", order, wait=0.05)
+        deadline = lab.now + 4
+        while lab.now < deadline and order not in lab.get(f"{TRACKING}/subscribers").text:
+            lab.sleep(0.25)
+        lab.burst(f"{ORDERS}/{order}/updates", times=count, method="POST", json={"status": "delayed"})
+        lab.sleep(2)
+    follow(lab, "Tom", order)
+    yield
 
 
 def open_the_app(turn):

@@ -45,7 +45,7 @@ def test_promises(traffic):
         traffic.route(route)
     traffic.route("PUT", f"{ORDERS}/orders/o-0", {"item": "cup", "quantity": -(2**31) - 1})
     traffic.route(lambda turn: ("GET", f"{TILL}/scan/{turn.choice(UNITS['london'])}"))
-    traffic.run(rounds=5)
+    traffic.run(rounds=5, vary=False)
 
 
 def place(turn):
@@ -130,6 +130,8 @@ def expect(request, codes, result):
         body = {"units": 0, "incoming": 0, "left": 0, **body.get("response", {})}
     else:
         assert request.status in map(STATUSES.get, codes), f"{seen}, expected {STATUSES[codes[0]]}"
+    if request.method == "PUT" and request.ok:
+        result = {"id": request.segments[1], **result}
     for field, value in result.items():
         if (request.to, field) != ("orders", "incoming"):
             assert str(body.get(field)) == str(value), f"{seen}, expected {value} as `{field}`"

@@ -76,7 +76,7 @@ def test_promises(traffic):
     traffic.route(lambda turn: visit(turn, "DELETE", f"/orders/{turn.integer(0, 4)}"))
     traffic.route(lambda turn: visit(turn, "GET", turn.choice(["/orders", "/orders/1", "/orders/2"])))
     traffic.route(compare_totals)
-    traffic.run(rounds=1)
+    traffic.run(rounds=1, vary=False)
 
 
 def visit(turn, method, path):
@@ -90,10 +90,12 @@ def compare_totals(turn):
 
 
 def sign_in(lab):
-    """Returns the cookies of two tenants. Mia's token has expired, and two tabs have failed to refresh it."""
+    """Returns the cookies of two tenants. Mia's token has expired, and two tabs have twice failed to refresh it."""
     mia = Browser(lab, "mia").sign_in()
     lab.sleep(11)
     with lab.fault("http_abort", httpStatus=500, from_="portal", to="id"):
+        lab.burst(f"{PORTAL}/orders", times=2, headers=mia.headers)
+    with lab.fault("timeout", direction="upstream", from_="portal", to="id"):
         lab.burst(f"{PORTAL}/orders", times=2, headers=mia.headers)
     return [mia.headers, Browser(lab, "ben").sign_in().headers]
 
