@@ -1,6 +1,6 @@
 import type { CheckResult, Finding } from './grade.ts'
 
-type Failure = Pick<CheckResult, 'hidden' | 'message' | 'hint' | 'cause'>
+type Failure = Pick<CheckResult, 'hidden' | 'message' | 'hint' | 'cause' | 'promise'>
 
 /**
  * [G46] What a reader of a failed check gets, in this order. A mistake leads, and displaces the hint. Of a hidden check,
@@ -36,10 +36,14 @@ function findingLines(finding: Finding): string[] {
   ]
 }
 
+/** [G50] A promise can fail any check, whose title then does not say what was required. */
+export const nameBrokenPromise = ({ hidden, promise }: Failure): string =>
+  promise && !hidden ? `Broken promise: ${promise}` : ''
+
 /** [G46] A failed check's message with its findings, and the hint if it applies. */
 export function failureText(failure: Failure): { message: string; hint: string } {
   const { lead, message, findings, hint } = partsOfFailure(failure)
-  const lines = [...lead.flatMap(findingLines), message, ...findings.flatMap(findingLines)]
+  const lines = [...lead.flatMap(findingLines), message, nameBrokenPromise(failure), ...findings.flatMap(findingLines)]
   return { message: lines.filter((line) => line !== '').join('\n'), hint }
 }
 

@@ -55,7 +55,7 @@ class Samples:
 
         def write(turn: Any) -> Request:
             nonlocal latest
-            fresh = Request(*(route(turn) or sample))
+            fresh = Request(*made) if (made := route(turn)) else sample
             latest = _variants(fresh, field).get(kind) or _variants(sample, field)[kind]
             return latest
 
@@ -79,9 +79,9 @@ def _segments(request: Request) -> list[str]:
 
 
 def _aimed(read: Request, written: list[str]) -> Request:
-    """After PUT /orders/7, GET /v2/orders/3 becomes GET /v2/orders/7."""
+    """After PUT /orders/7, GET /v2/orders/3 becomes GET /v2/orders/7. What follows an ID is no ID."""
     segments = _segments(read)
-    if len(written) > 1 and segments[-2:-1] == written[-2:-1]:
+    if len(written) > 1 and segments[-2:-1] == written[-2:-1] and written[-2].replace("-", "").isalpha():
         url = urlsplit(read.url)
         return read._replace(url=url._replace(path="/".join(["", *segments[:-1], written[-1]])).geturl())
     return read

@@ -10,7 +10,13 @@ const MISNAMED = 'mutants/harmless.yml'
 /** [G6] Reads the generated mutants that may pass the checks. */
 export function readHarmlessMutations(files: Files, problems: SourceProblem[]): HarmlessMutation[] {
   if (MISNAMED in files)
-    problems.push({ file: MISNAMED, line: 1, message: `this file is not read. Rename it to ${HARMLESS_FILE}.` })
+    problems.push({
+      file: MISNAMED,
+      line: 1,
+      key: '',
+      message: 'this file is not read.',
+      help: `Rename it to ${HARMLESS_FILE}.`,
+    })
   const text = getFileText(files, HARMLESS_FILE)
   if (text === undefined) return []
   const { data, lineOf } = readYaml(text, harmlessSchema, HARMLESS_FILE, problems)

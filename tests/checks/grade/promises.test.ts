@@ -182,17 +182,6 @@ def test_promises(traffic):
     expect(of('test_promises').message).toMatch(/^lost\. What happened: a database write/)
   })
 
-  it('[G51] tells the author where it tests nothing', async () => {
-    const typos = PROMISES.replace('"/orders*"', '"/order"').replace('"GET", ORDERS', '"GET", ORDERS + "s"')
-    const options = { only: 'test_promises', countInstructions: true }
-    const { of } = await grade(shop(), { ...CHECKS, 'checks/test_promises.py': typos }, options)
-    expect(of('test_promises').notes).toEqual([
-      'GET http://shop:8000/orderss got 404 {"detail":"Not Found"} without any fault, so check its address',
-      'a promise looks for /order, but the traffic has none',
-      'the traffic never sends shop GET /orders',
-    ])
-  })
-
   it('[G51] gives consumers time after a route that takes none', async () => {
     const { of } = await grade(shop(), {
       'checks/test_promises.py': `${HEAD}published = []

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
+import { nameBrokenPromise } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { TextWithLinks } from '../parts/TextWithLinks.tsx'
@@ -12,7 +13,7 @@ import styles from './FailureMessage.module.css'
  * differ.
  */
 export function FailureMessage({
-  result: { message, request, events },
+  result,
   log,
   isBrief = false,
 }: {
@@ -20,6 +21,8 @@ export function FailureMessage({
   log: readonly LabEvent[] | undefined
   isBrief?: boolean
 }) {
+  const { message, request, events } = result
+  const promise = isBrief ? '' : nameBrokenPromise(result)
   const outcome = request === undefined ? undefined : log?.[events[0]!]
   const body = outcome?.kind === 'http.response' ? outcome.body.text : ''
   const diff = useMemo(() => {
@@ -32,6 +35,11 @@ export function FailureMessage({
       <p className={styles.message} data-testid="check-message">
         <TextWithLinks text={diff?.message ?? message} />
       </p>
+      {promise && (
+        <p className={styles.promise}>
+          <TextWithLinks text={promise} />
+        </p>
+      )}
       {lines && (
         <ul className={styles.diff} aria-label="Expected and actual">
           {lines.map(({ side, depth, text }, i) => (
