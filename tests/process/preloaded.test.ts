@@ -97,6 +97,8 @@ describe('what a program has imported before it starts', () => {
     const from = new MachinePool(image, { base })
     const [used, other] = [await from.takeWith('database'), await from.takeWith('database')]
     const size = used.instance.module.HEAPU8.length
+    // A program can write only to memory that it has claimed.
+    used.instance.module._sbrk(size - used.instance.module._sbrk(0))
     used.instance.module.HEAPU8.fill(1, size - 100)
     from.give(used)
     other.instance.module.growMemory(size + 2 ** 20)
