@@ -102,5 +102,5 @@ def is_available(call):
     """Returns None if the body has no number in `pieces`."""
     try:
         return json.loads(call.text)["pieces"] > 0
-    except ValueError, KeyError, TypeError:
+    except (ValueError, KeyError, TypeError):
         return None

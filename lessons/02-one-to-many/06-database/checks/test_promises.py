@@ -102,5 +102,5 @@ def statuses_after(call):
         return [409] if call.status == 404 else [503, 502, 504]
     try:
         return [200, *range(500, 600)] if json.loads(call.text)["pieces"] > 0 else [409]
-    except ValueError, KeyError, TypeError:
+    except (ValueError, KeyError, TypeError):
         return [503, *range(500, 600)]

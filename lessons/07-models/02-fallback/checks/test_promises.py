@@ -121,7 +121,7 @@ def prediction_for(get):
     try:
         minutes = json.loads(get.calls[0].text)["minutes"]
         return minutes if get.calls[0].status == 200 and 10 <= minutes <= 180 else None
-    except LookupError, TypeError, ValueError:
+    except (LookupError, TypeError, ValueError):
         return None
 
 
