@@ -33,7 +33,7 @@ test('[U30] a failed check opens the request that it names, with its message and
   // Two correct 409s for the same path come before the request that fails.
   await replaceFile(page, solution.replace('except httpx2.HTTPError', 'except httpx2.HTTPStatusError'))
   await check(page).click()
-  await expect(page.getByText('3 of 4 checks pass').first()).toBeVisible(SLOW)
+  await expect(page.getByText('4 of 5 checks pass').first()).toBeVisible(SLOW)
   const shown = (locator: Locator) => expect(locator.filter({ visible: true })).toBeInViewport({ ratio: 1 })
   const message = page.getByText('PUT /orders/b-5 got 500 Internal Server Error, expected 503').and(page.locator('p'))
   const exception = page.getByText(/^httpx2\.ConnectError/)
@@ -114,13 +114,13 @@ test('[U70] [U71] [U72] a learner checks one step, takes its solution, and goes 
   await step.getByRole('button', { name: 'Check this step' }).click()
   await expect(page.getByText('This step is done')).toBeVisible(SLOW)
   await expect(page.locator('[data-step=load-the-model-at-the-start]')).toHaveAttribute('data-done')
-  await expect(page.getByRole('banner')).toContainText('0 of 5')
+  await expect(page.getByRole('banner')).toContainText('0 of 6')
   await expect(page.getByText(/All passed|All checks pass/)).toHaveCount(0)
 
   await check(page).click()
   await expect(page.getByText('1 of 4 steps done. The next is “Leave the loop alone”.')).toBeVisible(SLOW)
   await expect(results.and(page.locator('[data-outcome="failed"]'))).toHaveCount(1)
-  await expect(page.getByText('2 checks for later')).toBeAttached()
+  await expect(page.getByText('3 checks for later')).toBeAttached()
   await picture('next')
   await page.setViewportSize(PHONE)
   await page

@@ -147,7 +147,7 @@ test('[DB1] opens a failed check at its exception, and loads nothing for that un
   await openFile(page, 'orders/main.py')
   await replaceFile(page, solution.replace('except httpx2.HTTPError', 'except httpx2.HTTPStatusError'))
   await page.getByRole('button', { name: 'Check', exact: true }).click()
-  await expect(page.getByText('3 of 4 checks pass').first()).toBeVisible(SLOW)
+  await expect(page.getByText('4 of 5 checks pass').first()).toBeVisible(SLOW)
   expect(loaded.filter((url) => /Debugger/.test(url))).toEqual([])
   await debug(page).click()
   await expect(place(page)).toContainText('orders/main.py:36', SLOW)

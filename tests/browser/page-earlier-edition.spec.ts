@@ -27,7 +27,7 @@ test('[D14] a learner keeps the pass and the draft, even if the stricter checks 
   await expect(code(page)).toContainText('# My own work')
   await expect(page.getByText('Your work and your points are kept.')).toBeVisible()
   await page.getByRole('button', { name: 'Check', exact: true }).first().click()
-  await expect(page.getByText(/\d+ failed, \d+ of 18 points/)).toBeVisible(SLOW)
+  await expect(page.getByText(/\d+ failed, \d+ of 19 points/)).toBeVisible(SLOW)
 
   await page.goto('./#/progress')
   await page.reload()

@@ -59,7 +59,7 @@ it('[D20] grades a class by the old checks until the course adopts the new ones'
   }
   expect(await points('before')).toMatch(/learner-1.*,12,12\b/)
   expect((await run('editions', 'project-1', '--adopt')).code).toBe(0)
-  expect(await points('after')).toMatch(/learner-1.*,10,12\b/)
+  expect(await points('after')).toMatch(/learner-1.*,10,13\b/)
 })
 
 it('[D20] builds the site and the autograder from the old text, solution and checks', async () => {

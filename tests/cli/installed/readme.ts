@@ -98,7 +98,7 @@ export function followReadme(env: NodeJS.ProcessEnv, folder: string, lessons: 'a
     fs.writeFileSync(path.join(folder, 'submissions.zip'), zipSync(Object.fromEntries(entries)))
     type(commandFor('faultline grade'))
     const results = fs.readFileSync(path.join(folder, 'results/results.csv'), 'utf8')
-    for (const row of [`One,${PROVIDER},18,18,`, `Two,${PROVIDER},0,18,`, `One,${FIRST},11,11,`])
+    for (const row of [`One,${PROVIDER},19,19,`, `Two,${PROVIDER},0,19,`, `One,${FIRST},11,11,`])
       expect(results).toContain(`Learner ${row}`)
   })
 }

@@ -70,5 +70,5 @@ it('[SC50] README: runs a school, which grades a hand-in', LONG, async () => {
   await click(learner, 'Hand in')
   await click(learner, 'Hand in my files')
   await learner.getByRole('dialog').getByText('Passed', { exact: true }).waitFor()
-  expect(await learner.getByRole('dialog').innerText()).toContain('18 of 18')
+  expect(await learner.getByRole('dialog').innerText()).toContain('19 of 19')
 })
