@@ -97,6 +97,11 @@ class Planner:
         after = [*self._across_windows(routes), Wait(recovery), Examine(), retries, self.tour()]
         return [before, *during, Wait(trouble.lasts), Recover(), *after]
 
+    def troubled_crowds(self, trouble: Trouble, size: int, routes: Sequence[Route], recovery: float) -> Scenario:
+        """A pool stays full for long only if what it serves is slow."""
+        *crowds, tour = self.crowds(size, routes)
+        return [trouble, *crowds, Recover(), Wait(recovery), tour]
+
     def in_a_row(self, troubles: Sequence[Trouble], recovery: float) -> Scenario:
         """Each trouble meets what the earlier ones have left unfinished, because no caller retries. Crashes come last."""
         steps: Scenario = []

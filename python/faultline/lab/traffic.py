@@ -29,6 +29,7 @@ class Traffic:
         self._routes: list[Route] = []
         self._probes: list[Probe] = []
         self._crowds: list[tuple[int, Sequence[Route]]] = []
+        self._troubled_crowds: list[tuple[int, Sequence[Route]]] = []
         self._limits: list[tuple[int, Sequence[Route]]] = []
         self._windows: list[float] = []
         self._troubles: list[Trouble] = []
@@ -60,9 +61,10 @@ class Traffic:
         """Sends a GET at a steady rate, whatever else is happening."""
         self._probes.append(Probe(url, headers, _positive("probe", every)))
 
-    def crowd(self, size: int, routes: Sequence[Route] = ()) -> None:
+    def crowd(self, size: int, routes: Sequence[Route] = (), *, during_faults: bool = False) -> None:
         """Sends this many requests at once to each route. Choose more than a pool or a queue holds."""
-        self._crowds.append((int(_positive("crowd", size)), _listed(routes)))
+        crowds = self._troubled_crowds if during_faults else self._crowds
+        crowds.append((int(_positive("crowd", size)), _listed(routes)))
 
     def limit(self, count: int, routes: Sequence[Route] = ()) -> None:
         """Reaches and exceeds this number of requests, such as a page, a batch or a quota, also during each fault."""
@@ -154,6 +156,8 @@ class Traffic:
         __tracebackhide__ = True
         if not self._routes or not self._lab._promises:
             raise LabError("traffic.run() needs a traffic.route(...), and a function marked @pytest.mark.promise")
+        if (in_a_row or self._troubled_crowds) and not self._troubles:
+            raise LabError("traffic: `in_a_row` and `during_faults` need a fault, such as traffic.outage(...)")
         self._timeout, self._parts_run = _positive("run", timeout), self._count_parts()
         mode = ask("generate")
         if mode["isSteered"]:
@@ -191,6 +195,9 @@ class Traffic:
         edges = [routes for edge in self._edges for routes in samples.edges(*edge)]
         if varied := [*(samples.life_cycles() if vary else ()), *edges]:
             yield [plan.tour(routes) for routes in varied if routes]
+        for size, routes in self._troubled_crowds:
+            for trouble in self._troubles:
+                yield plan.troubled_crowds(trouble, size, routes, recovery)
         if in_a_row:
             yield plan.in_a_row(self._troubles, recovery)
         for count, routes in self._volumes:

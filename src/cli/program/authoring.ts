@@ -15,7 +15,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .command('check')
     .summary('prove that lessons work')
     .description(
-      'Proves lessons on every seed: the starter fails, each step and the solution pass, and each mutant fails exactly the checks that it names and shows its hint.',
+      'Proves lessons on every seed: the starter fails, each step and the solution pass, and each mutant fails the checks that it names and shows its hint.',
     )
     .argument('[path...]', 'lessons or parts, by their folders or their names (default: the whole course)')
     .option(...JSON_OPTION)

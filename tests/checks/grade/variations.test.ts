@@ -80,7 +80,16 @@ describe('[G53] variations', () => {
     expect(await messageOf(main, `${troubles.join('')}traffic.run(in_a_row=True)`)).toMatch(/a happened.*b happened/)
   })
 
+  it('find a mistake that needs a crowd during a trouble', async () => {
+    const main = MAIN.replace('notes.get(name)', '0 if "a" in notes and len(notes) > 20 else notes.get(name)')
+    const ending = (isDuring: string): string => `def a(lab): yield lab.put(f"{NOTES}/a", {})
+    traffic.trouble("a happened", a); traffic.crowd(20, [put], during_faults=${isDuring}); traffic.run()`
+    expect(await messageOf(main, ending('False'))).toBe('')
+    expect(await messageOf(main, ending('True'))).toMatch(/a happened; \d+ requests were sent at once/)
+  })
+
   it.each([
+    ['crowd(5, during_faults=True)', 'need a fault'],
     ['edges(put, "txt")', "no JSON field, parameter or header called 'txt'"],
     ['edges(put, "text", ["zero"])', "for 'text', the kinds are empty, blank"],
     ['edges(put, "text", "empty")', '`kinds` must be a list'],

@@ -77,6 +77,8 @@ def test_promises(traffic):
     traffic.probe(f"{SHOP}/health", every=1)
     # More than 40 threads and 15 connections together.
     traffic.crowd(60, routes=[place, show, page, stock])
+    traffic.fault("the database slowed down", "latency", latency=100, from_="orders", to="db", routes=[stock])
+    traffic.crowd(16, routes=[stock], during_faults=True)
     traffic.setup(ask_too_early)
     traffic.run(rounds=1, timeout=20, vary=False)
 
