@@ -81,9 +81,9 @@ describe('[G53] variations', () => {
   })
 
   it('find a mistake that needs a crowd during a trouble', async () => {
-    const main = MAIN.replace('notes.get(name)', '0 if "a" in notes and len(notes) > 20 else notes.get(name)')
+    const main = MAIN.replace('notes.get(name)', '0 if "a" in notes and len(notes) > 5 else notes.get(name)')
     const ending = (isDuring: string): string => `def a(lab): yield lab.put(f"{NOTES}/a", {})
-    traffic.trouble("a happened", a); traffic.crowd(20, [put], during_faults=${isDuring}); traffic.run()`
+    traffic.trouble("a happened", a); traffic.crowd(5, [put], during_faults=${isDuring}); traffic.run()`
     expect(await messageOf(main, ending('False'))).toBe('')
     expect(await messageOf(main, ending('True'))).toMatch(/a happened; \d+ requests were sent at once/)
   })
