@@ -194,7 +194,7 @@ test('[G6] [G50] an author adds promises, and explains a survivor', async ({ pag
   await button(page, 'Try them again').click()
   await page.getByText('1 mistake tried. None is left to review.').waitFor(SLOW)
   await page.setViewportSize(PHONE)
-  await page.getByRole('navigation').getByText('Lesson', { exact: true }).click()
+  await page.getByText('Lesson', { exact: true }).filter({ visible: true }).last().click()
   await button(page, 'Open the promises').hover()
   await shot(page, 'promises-phone')
 })
