@@ -1,9 +1,10 @@
 """Derives requests that no route's author wrote from those that the traffic has sent (SPEC G53)."""
 
 from collections.abc import Iterator, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 from urllib.parse import parse_qsl, quote, urlencode, urlsplit
 
+from .model import Request
 from .scenarios import Route
 from .wire import LabError
 
@@ -11,13 +12,6 @@ MAX_READS = 2
 MAX_EDITS = 3
 KINDS = ("empty", "blank", "case", "unicode", "long", "zero", "negative", "huge", "repeated", "null", "missing")
 MISSING = object()
-
-
-class Request(NamedTuple):
-    method: str
-    url: str
-    body: Any = None
-    headers: dict[str, str] | None = None
 
 
 class Samples:
@@ -89,10 +83,10 @@ def _aimed(read: Request, written: list[str]) -> Request:
 
 def _edits(request: Request, others: list[Request]) -> Iterator[Request]:
     """Changes one field after another to a value that it had in another request of the route."""
-    for field, value in request.body.items() if isinstance(request.body, dict) else ():
-        values = [one.body[field] for one in others if isinstance(one.body, dict) and field in one.body]
+    for field, value in request.json.items() if isinstance(request.json, dict) else ():
+        values = [one.json[field] for one in others if isinstance(one.json, dict) and field in one.json]
         if different := [other for other in values if other != value]:
-            request = request._replace(body={**request.body, field: different[0]})
+            request = request._replace(json={**request.json, field: different[0]})
             yield request
 
 
@@ -100,9 +94,9 @@ def _variants(request: Request, field: str) -> dict[str, Request]:
     """By kind of edge value. Empty if the request has no such field."""
     url = urlsplit(request.url)
     query = dict(parse_qsl(url.query, keep_blank_values=True))
-    if isinstance(request.body, dict) and field in request.body:
-        values = {**_json_edges(request.body[field]), "null": None, "missing": MISSING}
-        return {kind: request._replace(body=_with(request.body, field, value)) for kind, value in values.items()}
+    if isinstance(request.json, dict) and field in request.json:
+        values = {**_json_edges(request.json[field]), "null": None, "missing": MISSING}
+        return {kind: request._replace(json=_with(request.json, field, value)) for kind, value in values.items()}
     if field in query:
         values = {**_json_edges(query[field]), **_text_edges(query[field])}
         queries = {kind: urlencode(_with(query, field, value), quote_via=quote) for kind, value in values.items()}
