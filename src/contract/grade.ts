@@ -19,6 +19,8 @@ export const checkRequestSchema = z.object({
   names: z.optional(z.array(z.string())),
   /** The first check that fails is the last one: for those who ask only whether all pass. */
   untilFailed: z.optional(z.boolean()),
+  /** [G70] Run only these, in this order, and report only their outcomes: no logs, and no shrinking. */
+  plan: z.optional(z.array(z.object({ id: z.string(), seed: z.int() }))),
   /** Ids of checks to run first, such as those that failed last time. The verdict keeps its usual order. */
   first: z.optional(z.array(z.string())),
   /** The seed to begin with. */

@@ -60,6 +60,11 @@ export interface SandboxRuntime {
    */
   prepareCheck?(request: CheckRequest | null, preparation?: Preparation, world?: OutsideWorld): void
   /**
+   * The engines that have the memory and a core for a search, at least one (SPEC G72). Each runs its
+   * tasks by itself, outside the queue of `check`. Missing if the runtime has only one engine.
+   */
+  spareEngines?(run: RunRequest, isAwaited: boolean): Promise<SpareEngine[]>
+  /**
    * Repeats a failed check to find the last moment from which it could still have passed (SPEC E9). Resolves to null if
    * it was cancelled.
    */
@@ -83,6 +88,8 @@ export interface SandboxRuntime {
   release?(): void
   dispose(): void
 }
+
+export type SpareEngine = Pick<SandboxRuntime, 'check' | 'exec'>
 
 /**
  * What a runtime may do before a verdict is asked for: run the checks, only start pytest and the lab (the default), or

@@ -167,7 +167,10 @@ def pytest_runtest_protocol(item):
     _interruptions = 0
     # The same check may run again (SPEC E9).
     _new_result(item)
-    ask('started', **checks.describe(item))
+    if ask('started', **checks.describe(item)).get('isBrief'):
+        # Nobody reads the traceback then, and formatting it takes longer than most checks.
+        item.config.option.tbstyle = 'native'
+        item.stash[racing_checks.IS_BRIEF] = True
     return (yield)
 
 

@@ -40,15 +40,18 @@ class Race:
     words: str
 
 
-def find_race(run: Callable[[Fault | None], Run], schedules: int) -> Race | None:
-    """Returns None if the check always passes, or fails without any switch. The last run is the one to report."""
+def find_race(run: Callable[[Fault | None], Run], schedules: int, shrinks: bool = True) -> Race | None:
+    """Returns None if the check always passes, or fails without any switch. The last run is the one to report.
+
+    Without `shrinks`, the search ends at the first failure and describes nothing.
+    """
     if not run(None).passed:
         return None
     has_switched = False
     for schedule in range(schedules):
         tried = run({"schedule": schedule})
         if not tried.passed:
-            return _Shrinker(run, schedule).shrink(tried)
+            return _Shrinker(run, schedule).shrink(tried) if shrinks else None
         has_switched = has_switched or any(switch.other for switch in tried.switches)
         if not has_switched and schedule + 1 >= WITHOUT_THREADS:
             break

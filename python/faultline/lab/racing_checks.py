@@ -25,6 +25,8 @@ class _Search:
 
 
 _SEARCH = pytest.StashKey[_Search]()
+# Set if only the check's outcome matters.
+IS_BRIEF = pytest.StashKey[bool]()
 
 
 def prepare(item: pytest.Item, lab: Lab, is_steered: bool) -> None:
@@ -59,7 +61,7 @@ def run(
             failures.append((result, reports))
         return Run(result["outcome"] == "passed", [] if fault is None else _switches())
 
-    race = find_race(run_with, schedules)
+    race = find_race(run_with, schedules, shrinks=not item.stash.get(IS_BRIEF, False))
     if failures and result["outcome"] == "passed":
         [(result, reports)] = failures
         # The responses that it has looked at are those of a world that is gone.

@@ -38,7 +38,7 @@ export interface JudgeRequest extends CheckRequest {
 
 /** `isShared`: the judge asks for each check, because others run some of them. */
 export function judgeSpec(request: JudgeRequest, isShared = false): JudgeSpec {
-  const { run, checks, seeds, unseenSeed, only, names, untilFailed, tests } = request
+  const { run, checks, seeds, unseenSeed, only, names, untilFailed, plan, tests } = request
   if (tests !== undefined) return testsSpec(run, tests)
   return {
     argv: [
@@ -47,8 +47,6 @@ export function judgeSpec(request: JudgeRequest, isShared = false): JudgeSpec {
       'pytest',
       ...OPTIONS,
       ...(only ? ['-k', only] : []),
-      // Nobody reads the traceback then, and formatting it takes longer than most checks.
-      ...(untilFailed ? ['--tb=native'] : []),
       ...(names ? nodeIds(checks, names) : ['checks']),
     ],
     // In checks/, so that node ids and tracebacks name the files as the lesson does.
@@ -58,7 +56,7 @@ export function judgeSpec(request: JudgeRequest, isShared = false): JudgeSpec {
       FAULTLINE_SEEDS: (seeds.length > 0 ? seeds : [run.seed]).join(','),
       // The judge asks for the seed itself, so that one judge can serve every submission.
       ...(unseenSeed === undefined ? {} : { FAULTLINE_UNSEEN: '1' }),
-      ...(isShared || untilFailed ? { FAULTLINE_SHARED: '1' } : {}),
+      ...(isShared || untilFailed || plan ? { FAULTLINE_SHARED: '1' } : {}),
     },
     seed: run.seed,
     epoch: run.epoch,

@@ -115,7 +115,7 @@ class Session {
   #check: Check | null = null
   /** The count of instructions at which its own work began. */
   #instructionsBefore = 0
-  /** With `untilFailed`: the places of the checks that are still to run. */
+  /** With `untilFailed` or a `plan`: the places of the checks that are still to run. */
   #untried: number[] = []
   /** [G51] What its generated traffic has sent and noticed; null until that begins. */
   #generated: { sent: RequestOf<'dispatch' | 'send'>[]; notes: string[] } | null = null
@@ -154,6 +154,11 @@ class Session {
     this.#otherWorlds.dispose()
   }
 
+  /** Whether only the outcomes matter, so that nobody reads how a check failed. */
+  get #isBrief(): boolean {
+    return this.#request.untilFailed === true || this.#request.plan !== undefined
+  }
+
   async #answer(text: string): Promise<string> {
     await this.#yieldNow()
     const isInterrupted = (): boolean => this.#deps.isInterrupted?.() === true
@@ -186,7 +191,7 @@ class Session {
         return {}
       case 'started':
         this.#begin(request)
-        return {}
+        return { isBrief: this.#isBrief }
       case 'finished':
         await this.#finish(request)
         return {}
@@ -218,7 +223,7 @@ class Session {
         this.#generated = { sent: [], notes: [] }
         return {
           isSteered: this.#deps.isSteered === true,
-          shrinks: !this.#request.untilFailed,
+          shrinks: !this.#isBrief,
           takesNotes: this.#deps.routesOf !== undefined,
         }
       case 'limits':
@@ -240,7 +245,12 @@ class Session {
       const { id, title, points, hidden, isGenerated } = check
       return { id, title, seed: this.#reportedSeed(check), points, hidden, ...(isGenerated && { isGenerated }) }
     })
-    this.#untried = orderUntilFailed(checks, this.#request.first)
+    const { plan, first } = this.#request
+    this.#untried = plan
+      ? plan
+          .map(({ id, seed }) => planned.findIndex((one) => one.id === id && one.seed === seed))
+          .filter((place) => place >= 0)
+      : orderUntilFailed(checks, first)
     this.#listener.collected?.(checks.length, planned)
     if (this.#deps.shared && checks.length > 0 && this.#broken === '')
       await this.#worlds.prepare(this.#deps.shared.seed)
@@ -250,7 +260,7 @@ class Session {
   async #next(): Promise<number | null> {
     const hasFailed = this.#results.some(({ outcome }) => outcome === 'failed' || outcome === 'error')
     if (this.#deps.shared) return this.#deps.shared.next()
-    return hasFailed ? null : (this.#untried.shift() ?? null)
+    return hasFailed && this.#request.untilFailed ? null : (this.#untried.shift() ?? null)
   }
 
   #reportedSeed({ seed, unseen }: Pick<Check, 'seed' | 'unseen'>): number {
@@ -405,7 +415,7 @@ class Session {
     }
     this.#results.push(reported)
     this.#listener.result(reported)
-    if (final.shown) this.#listener.log(reported.id, reported.seed, final.shown.log)
+    if (final.shown && !this.#request.plan) this.#listener.log(reported.id, reported.seed, final.shown.log)
   }
 
   /** [G21] If a service did not start, that is the result of the check, whatever the check itself has observed. */

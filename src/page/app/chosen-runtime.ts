@@ -37,6 +37,7 @@ export function chosenRuntime(
     },
     // A search gives the same result in every place. This one needs no start of its own.
     bisect: (request, listener, world) => runtimeAt('local').bisect(request, listener, world),
+    spareEngines: (...given) => runtimeAt('local').spareEngines!(...given),
     swarm: (...given) => runtimeAt('local').swarm!(...given),
     record: (...given) => runtimeAt('local').record!(...given),
     probe: (...given) => runtimeAt('local').probe!(...given),

@@ -20,6 +20,7 @@ export function lazyRuntime(load: () => Promise<SandboxRuntime>): SandboxRuntime
     start: async (...given) => (await runtime()).start(...given),
     check: async (request, listener, world) => (await runtime()).check(request, listener, world),
     prepareCheck: (...given) => ifLoaded((loaded) => loaded.prepareCheck?.(...given)),
+    spareEngines: async (...given) => (await runtime()).spareEngines?.(...given) ?? [await runtime()],
     bisect: async (request, listener, world) => (await runtime()).bisect(request, listener, world),
     swarm: async (...given) => (await runtime()).swarm!(...given),
     record: async (...given) => (await runtime()).record!(...given),

@@ -70,6 +70,14 @@ export class ParallelChecks {
     return verdict
   }
 
+  /** The engines that would share a Check. The lab's own is left to a running lab, unless somebody waits or there is no other. */
+  listSpareEngines(run: CheckRequest['run'], isAwaited: boolean): number[] {
+    const further = this.#listFurtherEngines({ run }, undefined)
+    return further.length === 0 || ((isAwaited || !this.#pool.hasLiveRun) && this.#canLabEngineJudge({ run }))
+      ? [...further, 0]
+      : further
+  }
+
   /** A lab that starts in the first engine gets its thread and its memory back from a judge that nobody waits for. */
   makeRoomForRun(): void {
     const queue = this.#queue
@@ -77,12 +85,12 @@ export class ParallelChecks {
   }
 
   /** The handlers of an outside world may remember earlier requests, so they serve one judge at a time. */
-  #listFurtherEngines({ run }: CheckRequest, world: OutsideWorld | undefined): number[] {
+  #listFurtherEngines({ run }: Pick<CheckRequest, 'run'>, world: OutsideWorld | undefined): number[] {
     const length = Math.min(this.#limits.judges(run), world ? 1 : Infinity)
     return Array.from({ length }, (_one, i) => i + 1)
   }
 
-  #canLabEngineJudge({ run }: CheckRequest, byDefault = false): boolean {
+  #canLabEngineJudge({ run }: Pick<CheckRequest, 'run'>, byDefault = false): boolean {
     return this.#limits.canLabEngineJudge?.(run, this.#pool.hasLiveRun) ?? byDefault
   }
 

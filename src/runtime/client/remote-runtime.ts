@@ -1,8 +1,9 @@
 import type { CheckRequest, CheckResult, Verdict } from '../../contract/grade.ts'
 import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
-import type { CheckListener, ExecResult, SandboxRuntime } from '../../contract/runtime.ts'
+import type { CheckListener, ExecResult, SandboxRuntime, SpareEngine } from '../../contract/runtime.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { OpenChannel } from './channel.ts'
+import type { Engine } from './engine.ts'
 import { EnginePool } from './engine-pool.ts'
 import { ParallelChecks, type JudgeLimits } from './parallel-checks.ts'
 import { startRemoteRun, type RunOptions } from './remote-run.ts'
@@ -23,6 +24,19 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
   /** A running lab has its engine to itself, if there can be another one. */
   const engineFor = (run: RunRequest) => pool.engine(pool.hasLiveRun && judges?.(run) ? 1 : 0)
   const lastId = { search: 0, exec: 0 }
+  const engineAt = (index: number): SpareEngine => ({
+    check: async (...args) => checkInOrder(await pool.engine(index), ...args),
+    async exec(request, onOutput) {
+      const engine = await pool.engine(index)
+      return engine.call<ExecResult>(
+        { type: 'exec', runId: `exec-${++lastId.exec}`, ...request },
+        (message, finish) => {
+          if (message.type === 'output') onOutput(message.stream, message.text)
+          else if (message.type === 'exited') finish({ code: message.code, detail: message.detail })
+        },
+      )
+    },
+  })
 
   return {
     warm: (onProgress) => pool.warm(onProgress),
@@ -30,8 +44,11 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
       parallel?.makeRoomForRun()
       return startRemoteRun(pool, options, ...args)
     },
-    check: parallel?.check ?? ((...args) => checkInOrder(pool, ...args)),
-    ...(parallel ? { prepareCheck: parallel.prepare } : {}),
+    check: parallel?.check ?? engineAt(0).check,
+    ...(parallel && {
+      prepareCheck: parallel.prepare,
+      spareEngines: async (run, isAwaited) => parallel.listSpareEngines(run, isAwaited).map(engineAt),
+    }),
 
     async bisect(request, { tried, signal }, world) {
       const runId = `bisect-${++lastId.search}`
@@ -99,30 +116,19 @@ export function createRemoteRuntime(open: OpenChannel, options: RemoteOptions): 
       )
     },
 
-    async exec(request, onOutput) {
-      const engine = await pool.engine()
-      return engine.call<ExecResult>(
-        { type: 'exec', runId: `exec-${++lastId.exec}`, ...request },
-        (message, finish) => {
-          if (message.type === 'output') onOutput(message.stream, message.text)
-          else if (message.type === 'exited') finish({ code: message.code, detail: message.detail })
-        },
-      )
-    },
-
+    exec: engineAt(0).exec,
     release: () => pool.release(),
     dispose: () => pool.dispose(),
   }
 }
 
-/** Runs all checks in the first engine, in pytest's order. */
-async function checkInOrder(
-  pool: EnginePool,
+/** Runs all checks in one engine, in pytest's order. */
+function checkInOrder(
+  engine: Engine,
   request: CheckRequest,
   listener: CheckListener,
   world?: OutsideWorld,
 ): Promise<Verdict> {
-  const engine = await pool.engine()
   listener.signal?.throwIfAborted()
   const results: CheckResult[] = []
   return engine.call<Verdict>(
