@@ -61,6 +61,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'checks/rules': ['checks/explore', 'checks/grade', 'checks/search'],
   'checks/scenario': ['checks/explore', 'course/lesson', 'lab'],
   'checks/chaos': ['lab'],
+  'checks/locate': ['course/diff'],
   'course/lesson': ['lab', 'lab/packages', 'course/diff', 'course/review', 'course/sitting'],
   'course/diff': [],
   'course/review': ['course/diff'],

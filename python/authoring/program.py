@@ -39,7 +39,7 @@ class Program:
         for line in self.source.splitlines(keepends=True):
             self._lines.append(self._lines[-1] + len(line))
 
-    def place(self, node: ast.expr | ast.stmt | ast.keyword | ast.ExceptHandler) -> tuple[int, int]:
+    def place(self, node: ast.expr | ast.stmt | ast.keyword | ast.arg | ast.ExceptHandler) -> tuple[int, int]:
         """Returns the start and end of a node."""
         end_line, end_column = node.end_lineno or node.lineno, node.end_col_offset or node.col_offset
         return self._lines[node.lineno - 1] + node.col_offset, self._lines[end_line - 1] + end_column

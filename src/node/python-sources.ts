@@ -37,6 +37,16 @@ export async function readMutator(): Promise<Record<string, string>> {
   return Object.fromEntries(await Promise.all(names.map(read)))
 }
 
+/** Reads the program that proposes changes to a learner's code, by the names of its files. */
+export async function readLocator(): Promise<Record<string, string>> {
+  const names = (await readdir(`${PYTHON}locate`)).filter((name) => name.endsWith('.py'))
+  const read = async (name: string) => [name, await readText(`locate/${name}`)]
+  return {
+    ...Object.fromEntries(await Promise.all(names.map(read))),
+    'program.py': await readText('authoring/program.py'),
+  }
+}
+
 /** Reads the files that each exported project gets from this repository. */
 export async function readKit(): Promise<Kit> {
   const native = (await readdir(`${PYTHON}native`)).filter((name) => name.endsWith('.py'))

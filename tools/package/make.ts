@@ -22,6 +22,7 @@ const READ = [
   'python/requirements.lock',
   'python/requirements-pip.lock',
   'python/authoring',
+  'python/locate',
   'python/native',
   'python/faultline/lab',
   'lessons',

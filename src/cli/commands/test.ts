@@ -30,6 +30,7 @@ import { runRequest } from '../../runtime/run-request.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
 import { failingServiceLog, isNotStarted } from '../../authoring/service-log.ts'
 import { StartProgressReporter } from '../output/start-progress.ts'
+import { locateFailures } from '../output/location.ts'
 import { bisectFailures, pointOfNoReturnJson } from '../output/points-of-no-return.ts'
 
 export interface TestCommand {
@@ -40,6 +41,7 @@ export interface TestCommand {
   lesson?: string
   checks?: string
   bisect?: boolean
+  locate?: boolean
   cluster?: boolean
   before?: string[]
 }
@@ -54,6 +56,8 @@ interface Checks {
 /** `faultline test DIR`: runs DIR/checks, or those of a lesson, against the services of DIR. */
 export async function testCommand(dir: string, options: TestCommand): Promise<number> {
   const loaded = options.lesson === undefined ? undefined : await runnableLesson(options.lesson)
+  if (loaded?.lesson.sitting && options.locate)
+    throw new UsageError('--locate is not available for a drill or an exam.')
   if (loaded?.lesson.sitting)
     return (await import('./test-sitting.ts')).testSitting(
       dir,
@@ -62,16 +66,16 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
       options.json ?? false,
       loaded.chosenBy ?? loaded.folder,
     )
-  const { lab, files, checks, starter } = await readTested(dir, loaded, options)
+  const { lab, files, checks, lesson } = await readTested(dir, loaded, options)
   const seeds = options.seeds ?? checks.seeds
-  const runtime = createProcessRuntime({ isBrief: true })
+  const runtime = createProcessRuntime({ isBrief: !options.locate })
   const release = onInterrupt(() => runtime.dispose())
   try {
     const request = {
       run: runRequest(files, lab, seeds[0]!),
       checks: checks.files,
       seeds,
-      ...buildExplainOption(starter),
+      ...buildExplainOption(lesson ? buildStarterFiles(lesson) : {}),
       ...(options.only === undefined ? {} : { only: options.only }),
       ...(options.randomRuns === undefined ? {} : { randomRuns: options.randomRuns }),
     }
@@ -81,9 +85,17 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
     const bisected = options.bisect
       ? await bisectFailures(runtime, request, verdict.results, checks.world, options.json ?? false)
       : null
+    const located =
+      options.locate &&
+      (await locateFailures(
+        runtime,
+        { request, results: verdict.results, lesson, world: checks.world ?? undefined },
+        options.json ?? false,
+      ))
     if (options.json)
       printJson({
         ...verdict,
+        ...(located && { located }),
         ...(bisected
           ? {
               turning_points: bisected.map(({ check: { id, seed }, found }) => ({
@@ -105,7 +117,8 @@ interface Tested {
   lab: Lab
   files: Files
   checks: Checks
-  starter: Files
+  /** In the variant that the files belong to. */
+  lesson: Lesson | null
 }
 
 async function readTested(
@@ -122,7 +135,7 @@ async function readTested(
     return {
       lab: await withPackagesOrWarn(dir.endsWith('.zip') ? null : dir, files, lab, 'project'),
       files,
-      starter: {},
+      lesson: null,
       checks: ownChecks(dir, selectCheckFiles(dir, { files, checks }, folder)),
     }
   }
@@ -138,7 +151,7 @@ async function readTested(
     lab: await withPackagesOrWarn(lesson.folder, files, gradedLab(given, lab, readLab(own).lab)),
     files,
     checks,
-    starter: buildStarterFiles(given),
+    lesson: given,
   }
 }
 
