@@ -67,6 +67,7 @@ export function resultsJson({
   warnings,
   notes,
   similar,
+  places,
 }: Results): string {
   const mistakes = commonMistakes(standings)
   const all = {
@@ -84,6 +85,7 @@ export function resultsJson({
     warnings,
     notes,
     mistakes,
+    places,
     similar,
   }
   return `${JSON.stringify(all, null, 2)}\n`

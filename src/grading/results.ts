@@ -1,3 +1,4 @@
+import type { LineRange } from '../contract/location.ts'
 import type { GradedAttempt } from './best-attempt.ts'
 import type { GradedCheck } from './grader.ts'
 import type { UnusedInput } from './intake/unused-inputs.ts'
@@ -61,6 +62,16 @@ export interface Results {
   /** What the instructor should know. */
   notes: string[]
   similar: SimilarityMatch[]
+  /** [G73] Only with `--locate`. The most common comes first. */
+  places?: CommonPlace[]
+}
+
+/** Learners whose failed checks pass after a change in the same part of a lesson. */
+export interface CommonPlace {
+  lesson: string
+  /** Its name in the model solution; '' for code outside any definition, and null if no place was found. */
+  name: string | null
+  learners: { learner: string; located: LineRange[] }[]
 }
 
 /** A check, with its outcome over all seeds. */

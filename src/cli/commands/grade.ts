@@ -16,6 +16,7 @@ import { writeGradesIntoTable, type FilledGradebook } from '../../grading/gradeb
 import { gradebookFiles } from '../../grading/gradebook/write.ts'
 import { staleGradebooks, writeResults } from '../../grading/write-results.ts'
 import { selectLearnerFiles } from '../../grading/learner-files.ts'
+import { locateMistakes } from '../../grading/locate-mistakes.ts'
 import { buildCodeListings } from '../../grading/report/code-listing.ts'
 import { feedbackZips } from '../../grading/report/feedback.ts'
 import { reportPages } from '../../grading/report/pages.ts'
@@ -33,6 +34,7 @@ export interface GradeCommand extends ClassInputs, BatchOptions {
   column?: string
   outOf?: number
   json?: boolean
+  locate?: boolean
   /** false: do not grade the solution with what is withheld. */
   proof?: boolean
 }
@@ -76,6 +78,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
     ],
     ...(warnings.length > 0 && { warnings }),
     notes: [...group.notes, ...(filled?.notes ?? [])],
+    ...(options.locate && { places: await locateMistakes(outcomes.standings, byKey, options) }),
     similar: await findSimilarOrWarn(
       collectProgramsToCompare(outcomes.standings, rules.lessons, (key) => byKey.get(key)!.files),
     ),

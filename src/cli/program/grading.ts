@@ -29,6 +29,7 @@ export function addGradingCommands(program: Command, done: Done): void {
       'how many runs with random faults a check makes that judges objectives (default: 20)',
       asCount,
     )
+    .option('--locate', 'find the function or line in which a change makes the failed checks pass')
     .option(
       '--bisect',
       'find the point of no return of each failed check: the last moment from which it could still have passed',
@@ -92,6 +93,7 @@ export function addGradingCommands(program: Command, done: Done): void {
       'how many submissions are graded at a time (default: one per core, and per 2 GB of memory)',
       asCount,
     )
+    .option('--locate', 'find the function in which each learner went wrong, and group them by it in the report')
     .option('--shard <i/n>', 'grade only this part of them, such as 2/8', asShard)
     .option('--json', 'print {"out","learners","results","unclear","unused","missing","problems"}')
     .addHelpText('after', createHelpFooter('grade'))

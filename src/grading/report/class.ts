@@ -38,7 +38,7 @@ export function classPage({ results, look }: Report): string {
 <dl class="figures">${figures.map(([label, value]) => html`<div class="card"><dt>${label}</dt><dd>${value}</dd></div>`)}</dl>
 ${warningsOf(results)}${attentionOf(results)}
 <div class="columns">${distributionOf(shares)}${lessonsOf(results)}</div>
-${similarOf(results)}${mistakesOf(results)}${gradesOf(results, learners)}${missingOf(results)}${notesOf(results)}
+${similarOf(results)}${placesOf(results)}${mistakesOf(results)}${gradesOf(results, learners)}${missingOf(results)}${notesOf(results)}
 <p></p><small>Graded with Faultline ${results.faultline} and version ${results.course.version} of the course.</small>`,
   )
 }
@@ -132,6 +132,25 @@ function mistakesOf(results: Results): Part {
   const show = (some: readonly Part[]): Html =>
     table('Most common mistakes', [['Learners'], 'Failed check', 'Lesson', 'Who'], some)
   return rows.length > 0 && html`<section><h2>Most common mistakes</h2>${folded(rows, 5, show)}</section>`
+}
+
+function placesOf(results: Results): Part {
+  const rows = (results.places ?? []).map(({ lesson, name, learners }) => {
+    const place =
+      name === null ? 'No place was found' : name === '' ? 'Outside any function' : html`<code>${name}</code>`
+    const who = learners.map(({ learner, located }) => {
+      const lines = located.map(({ file, from }) => `${file}:${from}`).join(', ')
+      return html`${linkTo(learner)}${lines !== '' && html` <span class="soft">(${lines})</span>`}`
+    })
+    return html`<tr><td class="n">${learners.length}</td><td>${place}</td><td>${getLessonTitle(results, lesson)}</td><td>${folded(who, 4, (some) => joinHtml(some, ', '))}</td></tr>`
+  })
+  const show = (some: readonly Part[]): Html =>
+    table('Where learners went wrong', [['Learners'], 'Place', 'Lesson', 'Who'], some)
+  return (
+    rows.length > 0 &&
+    html`<section><h2>Where learners went wrong</h2>
+<p class="soft">With a change in this place, a learner’s failed checks pass. Places have the names of the model solution.</p>${folded(rows, 5, show)}</section>`
+  )
 }
 
 function similarOf(results: Results): Part {
