@@ -45,7 +45,9 @@ async function inputsOf(course: string): Promise<string[]> {
   const modules = new Set(chosen.map(({ part }) => part.module!))
   return [
     ...FOLDERS.map((folder) => hashFolder(path.join(ROOT, folder), (name) => name.endsWith('__pycache__'))),
-    hashFolder(path.join(ROOT, 'python/native'), (name) => !name.endsWith('.py')),
+    ...['native', 'locate', 'authoring'].map((folder) =>
+      hashFolder(path.join(ROOT, 'python', folder), (name) => !name.endsWith('.py')),
+    ),
     ...[...FILES, ...scripts(), ...modules].map((file) => sha256File(path.resolve(ROOT, file))),
     await courseVersion(course),
     // A link may name a lesson that the course leaves out.

@@ -1,5 +1,6 @@
 import type { Lab, SourceProblem } from './lab.ts'
 import type { Files } from './files.ts'
+import type { HelpStep } from './help.ts'
 import type { Review } from './review.ts'
 import type { SavedFault, SavedRequest } from './saved-actions.ts'
 import type { SittingRules, WrongRepair } from './sitting.ts'
@@ -50,6 +51,8 @@ export interface Lesson {
   solution: Files
   /** [D11] Set in a site without solutions. `solution` still names its files, but they are empty. */
   hidesSolution?: true
+  /** [U80] The last step of help, if the course chooses one. */
+  help?: HelpStep
   checks: Record<string, string>
   /** Set if the lesson is a milestone of a project. */
   milestone?: Milestone

@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { expect, test, type Locator, type Page } from './test.ts'
-import { LAPTOP, PHONE, openFile, openLesson, openPanel, replaceFile, SLOW, typeAtStart } from './page.ts'
+import { codeArea, LAPTOP, PHONE, openFile, openLesson, openPanel, replaceFile, SLOW, typeAtStart } from './page.ts'
 
 /** Runs checks in the page, with the real pytest in the real sandbox. */
 test.describe.configure({ timeout: 240_000 })
@@ -98,6 +98,7 @@ test('[U70] [U71] [U72] a learner checks one step, takes its solution, and goes 
   await openLesson(page, './#/lesson/07-models/01-serving')
   const step = page.getByRole('group', { name: 'Step: Load the model at start-up' })
   const results = page.getByTestId('check-result').filter({ visible: true })
+  const solution = page.getByRole('region', { name: 'Solution: Load the model at start-up' })
   const picture = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) })
   await step.getByRole('button', { name: 'Check this step' }).click()
   await expect(step).toContainText('Not yet', SLOW)
@@ -105,9 +106,10 @@ test('[U70] [U71] [U72] a learner checks one step, takes its solution, and goes 
   await picture('not-yet')
 
   await step.getByRole('button', { name: 'Show me how' }).click()
-  await expect(page.getByRole('dialog')).toContainText('InferenceSession', SLOW)
-  await expect(page.getByRole('dialog')).not.toContainText('BaseModel')
+  await expect(solution).toContainText('InferenceSession', SLOW)
+  await expect(solution).not.toContainText('BaseModel')
   await expect(page.locator('.line-insert').first()).toBeVisible()
+  await expect(codeArea(page)).toBeInViewport({ ratio: 1 })
   await picture('solution')
   await page.getByRole('button', { name: 'Use this solution' }).click()
   await expect(page.getByRole('button', { name: 'Undo' })).toBeVisible()
@@ -130,7 +132,7 @@ test('[U70] [U71] [U72] a learner checks one step, takes its solution, and goes 
   await step.getByRole('button', { name: 'Show me how' }).scrollIntoViewIfNeeded()
   await picture('phone')
   await step.getByRole('button', { name: 'Show me how' }).click()
-  await expect(page.getByRole('dialog')).toContainText('InferenceSession', SLOW)
+  await expect(solution).toContainText('InferenceSession', SLOW)
   await expect(page.getByRole('button', { name: 'Use this solution' })).toBeInViewport()
   await picture('phone-solution')
 })

@@ -103,8 +103,12 @@ async function load(
   })
   const ofSplit: SourceProblem[] = []
   const movedCheck = await findMovedCheck(loaded.lesson, files, place, course, (other) => read(other, []), ofSplit)
-  const { title: name, reports, guards = isBuiltIn } = course.settings
-  const about = { ...(name === undefined ? {} : { course: name }), ...(reports === undefined ? {} : { reports }) }
+  const { title: name, reports, help, guards = isBuiltIn } = course.settings
+  const about = {
+    ...(name === undefined ? {} : { course: name }),
+    ...(reports === undefined ? {} : { reports }),
+    ...(help && { help }),
+  }
   const ofCourse = (problem: SourceProblem): SourceProblem => ({
     ...problem,
     file: pathFrom(folder, join(course.folder, problem.file)),

@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { HELP_STEPS } from '../../contract/help.ts'
 import { AUDIENCES } from '../../contract/lesson.ts'
 import { faultScopeSchema, faultSpecSchema } from '../../contract/faults.ts'
 import { ADVANCED_CONTROLS, LAYOUTS } from '../../contract/workbench.ts'
@@ -357,6 +358,12 @@ export const courseSchema = z.strictObject({
     .describe(
       'With true, checks that the starter already passes are regression guards: they can cost points, but earn none. ' +
         'By default, only built-in lessons have guards',
+    ),
+  help: z
+    .enum(HELP_STEPS)
+    .optional()
+    .describe(
+      'The last step of help after a failed check. By default `change`, or `function` in a site without solutions',
     ),
   reports: z
     .string()

@@ -180,6 +180,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
         Object.hasOwn(worlds, ofClass?.worldOf(lesson.id) ?? lesson.id),
       ),
     experiments: async () => (await import('./experiment/tools.ts')).experimentTools,
+    locate: async (request) => (await import('./locator.ts')).locateInPage(request),
     links: () => import('./run-links.ts'),
     drafts: database.drafts,
     progress: database.progress,

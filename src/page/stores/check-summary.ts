@@ -52,6 +52,9 @@ export function checksUnderWay(planned: readonly PlannedCheck[], results: readon
   })
 }
 
+export const hasFailed = ({ results }: { results: readonly CheckResult[] }): boolean =>
+  results.some(({ outcome }) => outcome === 'failed' || outcome === 'error')
+
 /** [G48] Tells of failures while the other checks still run; '' if there are none. */
 export function describeEarlyFailures(results: readonly CheckResult[]): string {
   const { length } = summariseChecks(results).filter(({ outcome }) => outcome === 'failed' || outcome === 'error')

@@ -2,6 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import { buildExplainOption } from '../../contract/explain-option.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
 import type { CheckOrder } from '../../contract/grade.ts'
+import type { Location } from '../../contract/location.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
 import type { Preparation } from '../../contract/runtime.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
@@ -31,6 +32,15 @@ interface CheckedStep {
   names: string[]
 }
 
+/** [G72] The search for the place of a mistake. */
+export interface Locating {
+  /** What it has shown so far. */
+  location: Location | null
+  isOver: boolean
+  /** Why it could not go on. */
+  problem?: string
+}
+
 export interface ChecksState {
   /** `blocked`: compose.yaml has problems, so there is no lab to check; the run store lists them. `interrupted`: an
    * edit has ended the run, and `results` has what was known by then. */
@@ -58,6 +68,8 @@ export interface ChecksState {
   logs: ReadonlyMap<string, readonly LabEvent[]>
   /** Searches for the point of no return of failed checks, by `logKey`. */
   pointsOfNoReturn: ReadonlyMap<string, PointOfNoReturnSearch>
+  /** Null unless checks have failed, and the page may look for the place. */
+  locating: Locating | null
 
   run(step?: CheckedStep): Promise<void>
   /**
@@ -207,6 +219,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
         putBack,
         logs: new Map(),
         pointsOfNoReturn: new Map(),
+        locating: null,
       })
       pointsOfNoReturn?.cancelAll()
       try {
@@ -242,8 +255,8 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
       } finally {
         const isDone = current === runId && get().status === 'done'
         if (!step) inputs.onChecked?.(own, isDone ? get().verdict : null)
-        // After a step, the queue goes on with the others.
-        if (isDone && step && inputs.preparation) prepareAfter(0)
+        // After a step, the queue goes on with the others, unless the engines are needed to locate a mistake.
+        if (isDone && step && inputs.preparation && get().locating === null) prepareAfter(0)
         else if (current === runId) prepared = null
       }
     },

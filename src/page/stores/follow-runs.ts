@@ -28,7 +28,9 @@ export function followRuns(run: RunStore, checks: ChecksStore, ui: UiStore): (()
       (status) => {
         if (status !== 'running') return
         if (ui.getState().source.kind === 'check') ui.getState().backToNow()
-        ui.setState({ debugging: null })
+        // A hint stays open, but a place has to be asked for again.
+        const help = Object.fromEntries(Object.keys(ui.getState().help).map((id) => [id, 'hint' as const]))
+        ui.setState({ debugging: null, comparison: null, help })
       },
     ),
   ]

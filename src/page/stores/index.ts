@@ -66,6 +66,7 @@ export { CHECKS_BROKEN, logKey } from './checks.ts'
 export {
   checksUnderWay,
   describeEarlyFailures,
+  hasFailed,
   summariseChecks,
   type CheckSummary,
   type CheckUnderWay,

@@ -12,4 +12,5 @@ export const INITIAL_CHECKS_STATE = {
   request: null,
   logs: new Map<string, never>(),
   pointsOfNoReturn: new Map<string, never>(),
+  locating: null,
 } as const

@@ -1,6 +1,10 @@
+import { getHelpLimit } from '../../contract/help.ts'
+import type { Lesson } from '../../contract/lesson.ts'
+import { buildStarterFiles } from '../../contract/milestones.ts'
 import type { Preparation } from '../../contract/runtime.ts'
 import type { BreaksStore } from './breaks/state.ts'
-import { createChecks, type ChecksControl, type ChecksInputs } from './checks.ts'
+import { hasFailed } from './check-summary.ts'
+import { createChecks, type ChecksControl, type ChecksInputs, type ChecksState } from './checks.ts'
 import type { ExperimentsStore } from './experiments.ts'
 import { computeFileEdits } from './files.ts'
 import { followRuns, onChange } from './follow-runs.ts'
@@ -25,13 +29,18 @@ interface OwnRun extends Pick<LessonStores, 'experiments'> {
   dispose(): void
 }
 
+interface OwnRunInputs extends ChecksInputs {
+  /** Whose code the files are, if the page may look for mistakes in it. */
+  locatesIn?: 'lesson' | 'project'
+}
+
 /**
  * Creates the run, the checks and the view for files that the learner edits. The learner chooses where they run. Edits
  * reach both the run and the checks.
  */
 export function openOwnRun(
   workspace: WorkspaceStore,
-  inputs: ChecksInputs,
+  inputs: OwnRunInputs,
   settings: SettingsStore,
   ports: StorePorts,
 ): OwnRun {
@@ -67,7 +76,23 @@ export function openOwnRun(
   const ui = createUi()
   const closing = new AbortController()
   let breaks: Promise<BreaksStore> | undefined
+  const locate = async (): Promise<void> => {
+    const { locatesIn } = inputs
+    if (!locatesIn || !ports.locate || !canLocate(lesson, locatesIn, checks.store.getState())) return
+    const { request } = checks.store.getState()
+    checks.store.setState({ locating: { location: null, isOver: false } })
+    const { startLocating } = await import('./locating.ts')
+    const given = { lesson, isProject: locatesIn === 'project', checks: checks.store, ui }
+    if (request === checks.store.getState().request)
+      startLocating({ ...given, mayRunAhead: () => preparation() === 'run' }, own, closing.signal)
+  }
   const unsubscribe = [
+    // The page itself reports code that it cannot load.
+    onChange(
+      checks.store,
+      (state) => state.status,
+      () => void locate().catch(() => checks.store.setState({ locating: null })),
+    ),
     onChange(
       workspace,
       (state) => state.files,
@@ -116,6 +141,17 @@ export function openOwnRun(
       checks.dispose()
     },
   }
+}
+
+/** There has to be Python of the learner's that starts, and fails a check. */
+function canLocate(
+  lesson: Lesson,
+  locatesIn: OwnRunInputs['locatesIn'],
+  { status, results, request }: ChecksState,
+): boolean {
+  if (status !== 'done' || !hasFailed({ results }) || results.some(({ notStarted }) => notStarted)) return false
+  const written = computeFileEdits(locatesIn === 'lesson' ? buildStarterFiles(lesson) : {}, request!.run.files)
+  return getHelpLimit(lesson) !== 'hint' && Object.keys(written).some((path) => path.endsWith('.py'))
 }
 
 /** Loads the code for experiments on first use. If that fails, the next call tries again. */

@@ -1,3 +1,4 @@
+import type { LocateRequest, Location } from '../../contract/location.ts'
 import type { StoreApi } from 'zustand/vanilla'
 import type { ExperimentChange, ExperimentForm, ExperimentVerdict } from '../../contract/chaos-experiment.ts'
 import type { Scaffold } from '../../contract/scaffold.ts'
@@ -75,6 +76,8 @@ export interface StorePorts {
    * used.
    */
   projectOf(lesson: Lesson, files: Files): Promise<Files>
+  /** Finds the place of a mistake by experiment. Loaded when first used. */
+  locate?(request: LocateRequest): Promise<Location | null>
   /** Reads and runs chaos experiments. Loaded when first used. */
   experiments?(): Promise<ExperimentTools>
   /** Writes and reads links to a run. Loaded when first used. */
@@ -254,6 +257,8 @@ export interface LessonProgress {
   steps?: string[]
   /** The attempts of the daily review, sorted: see review/history.ts. */
   reviewed?: string[]
+  /** [U80] The learner has seen a solution, or the last step of help, before passing. */
+  usedSolution?: true
   /** When all checks first passed, in ms since 1970. */
   finished?: number
   /** The edition that the course had then. Absent for the first. */

@@ -20,6 +20,8 @@ export interface ProgressState {
   record(lessonId: string, verdict: Verdict, work?: () => Promise<PassedWork>): Promise<void>
   /** Marks an exercise in the lesson's text as done. */
   tick(lessonId: string, step: string): Promise<void>
+  /** After a pass, a solution is only something to compare with, and nothing is noted. */
+  noteSolutionUsed(lessonId: string): Promise<void>
   /** Takes over results from another browser if they are better. */
   merge(others: readonly LessonProgress[]): Promise<void>
 }
@@ -88,6 +90,9 @@ export function createProgress(
         if (passed !== undefined) await keep({ ...finished, work: passed })
       },
       tick: (lessonId, step) => keep({ ...NOTHING, lessonId, steps: [step] }),
+      async noteSolutionUsed(lessonId) {
+        if (!isComplete(get().byLesson[lessonId])) await keep({ ...NOTHING, lessonId, usedSolution: true })
+      },
       async merge(others) {
         for (const other of others) await keep(rescoreProgress(other, cards))
         await keepSecondHalves(others)
@@ -113,7 +118,7 @@ function progressOf(lessonId: string, verdict: Verdict): LessonProgress {
 
 /**
  * Returns the better of two results of one lesson, or the later if they are equal. Completed exercises, reviews,
- * and the date and edition of the first pass, are kept.
+ * the use of a solution, and the date and edition of the first pass, are kept.
  */
 function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly LessonCard[]): LessonProgress {
   const lead = (has: (result: LessonProgress) => boolean): number => Number(has(before)) - Number(has(now))
@@ -138,6 +143,7 @@ function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly Les
     ...(edition && { edition }),
     ...(steps.length > 0 && { steps }),
     ...(reviewed.length > 0 && { reviewed }),
+    ...(other.usedSolution && { usedSolution: true }),
     ...(Number.isFinite(finished) && { finished }),
     ...(work !== undefined && { work }),
   }

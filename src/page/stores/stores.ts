@@ -296,7 +296,7 @@ async function openLesson(
   const doneSteps = () => progress.getState().byLesson[lesson.id]?.steps ?? []
   const own = openOwnRun(
     workspace,
-    { lesson, files, checks: () => lesson.checks, doneSteps, onVerdict, onChecked },
+    { lesson, files, checks: () => lesson.checks, doneSteps, onVerdict, onChecked, locatesIn: 'lesson' },
     settings,
     ports,
   )

@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { HelpStep } from '../../contract/help.ts'
 import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Layout } from '../../contract/workbench.ts'
 import type { LabEvent, Ns, PanelId, RunLink } from './contract.ts'
@@ -24,6 +25,9 @@ export type Enlargeable = 'code' | 'map' | 'panel'
 
 /** What can be shown beside the editor. */
 export type SidebarView = 'files' | 'search'
+
+/** What stands below the editor: the solution of a step, or the change that the lab has found. */
+type Comparison = { kind: 'step'; id: string } | { kind: 'change' }
 
 /** A request in the panel Traces: its number there, and the name of its log. */
 interface TracedRequest {
@@ -62,8 +66,14 @@ export interface UiState {
   range: readonly [Ns, Ns] | null
   /** The last request that the learner asked to send. `isQueued`: it is waiting for its service to start. */
   sending: { request: SavedRequest; isQueued: boolean } | null
-  /** A place in the code to show; `nonce` distinguishes two equal requests. */
-  reveal: { path: string; line: number; range: readonly [number, number] | undefined; nonce: number } | null
+  /** A place in the code to show; `nonce` distinguishes two equal requests. `isQuiet`: the focus stays where it is. */
+  reveal: {
+    path: string
+    line: number
+    range: readonly [number, number] | undefined
+    nonce: number
+    isQuiet?: true
+  } | null
   /** [U56] The file that stands beside the one in front; '' for none. */
   beside: string
   sidebar: SidebarView
@@ -79,6 +89,9 @@ export interface UiState {
   asked: number
   /** The event whose code the debugger shows, and the log that has it; null while the debugger is closed. */
   debugging: { seq: number; source: LogSource } | null
+  /** [U80] The last step of help that the learner has asked for, by the id of the check. The latest comes last. */
+  help: Readonly<Record<string, HelpStep>>
+  comparison: Comparison | null
   /** By the paths of the workspace. */
   breakpoints: readonly SourceLine[]
   /** Only a school sets it. */
@@ -112,6 +125,10 @@ export interface UiState {
   setSending(request: SavedRequest, isQueued: boolean): void
   /** `range`: the characters of the line to select, counted from 0. */
   revealCode(path: string, line: number, range?: readonly [number, number]): void
+  /** Scrolls to a line, but leaves the focus and a phone's sheet where they are. */
+  showPlace(path: string, line: number): void
+  askForHelp(check: string, step: HelpStep): void
+  compare(comparison: Comparison | null): void
   showBeside(path: string): void
   /** Opens the debugger on an event of the log in view. */
   debug(seq: number): void
@@ -160,6 +177,8 @@ export function createUi(): UiStore {
       isLabRaised: false,
       asked: 0,
       debugging: null,
+      help: {},
+      comparison: null,
       breakpoints: [],
 
       showPanel: (panel) => set({ panel, ...ask('panels') }),
@@ -204,8 +223,23 @@ export function createUi(): UiStore {
           debugging: null,
           ...ask('code'),
         }),
+      showPlace: (path, line) =>
+        set({
+          reveal: { path, line, range: undefined, nonce: (get().reveal?.nonce ?? 0) + 1, isQuiet: true },
+          layout: 'write',
+        }),
+      askForHelp(check, step) {
+        const { [check]: _before, ...others } = get().help
+        set({ help: { ...others, [check]: step } })
+      },
+      compare: (comparison) =>
+        set(
+          comparison
+            ? { comparison, debugging: null, isCodeCovered: false, ...ask('code'), isLabRaised: false }
+            : { comparison },
+        ),
       showBeside: (beside) => set({ beside, ...ask('code') }),
-      debug: (seq) => set({ debugging: { seq, source: get().source }, ...ask('code'), isLabRaised: true }),
+      debug: (seq) => set({ debugging: { seq, source: get().source }, ...ask('code'), isLabRaised: false }),
       showSidebar: (sidebar) => set({ sidebar, isCodeCovered: true, ...ask('code') }),
       closeSidebar: () => set({ sidebar: 'files', isCodeCovered: false }),
       uncoverCode: () => set({ isCodeCovered: false }),

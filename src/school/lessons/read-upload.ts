@@ -101,6 +101,7 @@ async function parsed(
 function shownOf(course: Course, loaded: LoadedLesson): ShownLesson {
   const hidden = withoutSolution(loaded)
   const [{ prose, ofVariants }, { id }] = [textOfCourse(course, [hidden]), hidden.lesson]
-  const variants = hidden.variants?.map(({ lesson }, i) => ({ ...lesson, prose: ofVariants.get(id)![i]! }))
-  return { ...hidden.lesson, prose: prose.get(id)!, ...(variants && { variants }) }
+  const help = course.settings.help && { help: course.settings.help }
+  const variants = hidden.variants?.map(({ lesson }, i) => ({ ...lesson, ...help, prose: ofVariants.get(id)![i]! }))
+  return { ...hidden.lesson, ...help, prose: prose.get(id)!, ...(variants && { variants }) }
 }

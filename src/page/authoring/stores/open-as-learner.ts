@@ -65,6 +65,7 @@ export async function openAsLearner(
       files,
       checks: () => lesson.checks,
       onVerdict: (verdict) => void progress.getState().record(lesson.id, verdict),
+      locatesIn: 'lesson',
     },
     settings,
     ports,

@@ -33,7 +33,12 @@ export async function openFolder(folder: Folder, settings: SettingsStore, ports:
   const files = () => selectServiceFiles(all())
   const checks = () => selectPytestFiles(all())
   const setUp = setUpForChecks(ports)
-  const own = openOwnRun(workspace, { lesson, files, checks, setUp, onVerdict: () => {} }, settings, ports)
+  const own = openOwnRun(
+    workspace,
+    { lesson, files, checks, setUp, onVerdict: () => {}, locatesIn: 'project' },
+    settings,
+    ports,
+  )
   const packages = openPackages({ workspace, run: own.run.store, files, starts: false }, ports)
 
   return {

@@ -66,7 +66,12 @@ export async function openProject(id: string, playground: Playground): Promise<L
   const files = () => selectServiceFiles(workspace.getState().files)
   const checks = () => selectPytestFiles(workspace.getState().files)
   const setUp = setUpForChecks(ports)
-  const own = openOwnRun(workspace, { lesson, files, checks, setUp, onVerdict: () => {} }, settings, ports)
+  const own = openOwnRun(
+    workspace,
+    { lesson, files, checks, setUp, onVerdict: () => {}, locatesIn: 'project' },
+    settings,
+    ports,
+  )
   const card = createStore<ProjectCard>()(() => about)
   const share = async (run: RunLink | { seed: number }) => {
     const links = await ports.links()

@@ -1,11 +1,24 @@
-import { ArrowDownToDot, ArrowUpFromDot, Columns2, CornerLeftUp, Pencil, Play, RedoDot, UndoDot, X } from 'lucide-react'
+import {
+  ArrowDownToDot,
+  ArrowUpFromDot,
+  Columns2,
+  CornerLeftUp,
+  PanelBottom,
+  Pencil,
+  Play,
+  RedoDot,
+  UndoDot,
+  X,
+} from 'lucide-react'
 import { useLayoutEffect } from 'react'
 import { tinykeys } from 'tinykeys'
 import { describeStepEffect, type Timeline } from '../../../views/debugger/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
 import type { DebugSession } from '../../stores/debug-session.ts'
-import { useLessonStores } from '../../stores/index.ts'
+import { useLessonStores, useUi } from '../../stores/index.ts'
+import { useIsPhone, useMediaQuery } from '../common/use-media-query.ts'
 import { IconButton, MODAL_ATTRIBUTE } from '../design/index.ts'
+import { MONITOR_MEDIA_QUERY } from '../workbench/layout.ts'
 import styles from './Debugger.module.css'
 
 const MOVES = [
@@ -33,6 +46,9 @@ export function Toolbar({ session, timeline, step, shown, isComparing, onCompare
   const { call, line, t, result } = steps[shown]!
   const { process, source } = calls[call]!
   const { path, text } = sources[source]!
+  const isLabRaised = useUi((state) => state.isLabRaised)
+  const [isPhone, isMonitor] = [useIsPhone(), useMediaQuery(MONITOR_MEDIA_QUERY)]
+  const isAboveLab = !isPhone && !isMonitor
   useKeys(session, timeline)
   return (
     <div className={styles.toolbar}>
@@ -65,6 +81,16 @@ export function Toolbar({ session, timeline, step, shown, isComparing, onCompare
         <IconButton size="sm" label="Two requests side by side" aria-pressed={isComparing} onPress={onCompare}>
           <Columns2 aria-hidden />
         </IconButton>
+        {isAboveLab && (
+          <IconButton
+            size="sm"
+            label="Show the panels"
+            aria-pressed={isLabRaised}
+            onPress={() => ui.getState().raiseLab(!isLabRaised)}
+          >
+            <PanelBottom aria-hidden />
+          </IconButton>
+        )}
         <IconButton
           size="sm"
           label="Edit this line"

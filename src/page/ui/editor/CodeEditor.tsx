@@ -82,7 +82,8 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
   useEffect(() => {
     if (reveal === null || handle === null || revealed.has(reveal)) return
     revealed.add(reveal)
-    handle.reveal(reveal.path, reveal.line, reveal.range)
+    if (reveal.isQuiet) handle.scrollTo(reveal.path, reveal.line)
+    else handle.reveal(reveal.path, reveal.line, reveal.range)
   }, [handle, reveal])
 
   if (failed) {

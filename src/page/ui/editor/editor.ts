@@ -9,6 +9,7 @@ import {
 } from '../../stores/index.ts'
 import { editorActions } from './actions.ts'
 import { completeCompose } from './complete-compose.ts'
+import { createFailureMarks, type FailureMark } from './failure-marks.ts'
 import { detectLanguage } from './languages.ts'
 import { showDefinitions } from './definitions.ts'
 import type { SettingsStore } from '../../stores/settings.ts'
@@ -37,6 +38,9 @@ export interface EditorHandle {
   mountBeside(host: HTMLElement, path: string): () => void
   /** Shows a line, and selects `range` in it. */
   reveal(path: string, line: number, range?: readonly [number, number]): void
+  /** The same without the selection and the focus. */
+  scrollTo(path: string, line: number): void
+  markFailure(marks: readonly FailureMark[]): void
   focus(): void
   /**
    * Calls back when the code has the focus or the pointer moves over it, but never immediately. Returns a function that
@@ -263,6 +267,12 @@ export function mountEditor(
       editor.render()
       editor.focus()
     },
+    scrollTo(path, line) {
+      library.leave()
+      workspace.getState().show(path)
+      editor.revealLinesInCenterIfOutsideViewport(Math.max(1, line - 3), line + 6, monaco.editor.ScrollType.Immediate)
+    },
+    markFailure: createFailureMarks(modelAt),
     focus: () => editor.focus(),
     whenApproached(action) {
       const [focused, pointed, timer] = [

@@ -15,6 +15,8 @@ export const PARTS: WorkbenchParts = {
   PanelDeck,
   TimeBar,
   Debugger,
+  FailureBar: lazy(() => import('../panels/checks/FailureBar.tsx')),
+  Comparison: lazy(() => import('../lesson/Comparison.tsx')),
   NameDialog,
   RuntimeButton: PlaceButton,
   DeployButton,

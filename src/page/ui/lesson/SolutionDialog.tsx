@@ -1,6 +1,6 @@
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { isSameContent } from '../../../contract/files.ts'
-import { useLesson, useWorkspace } from '../../stores/index.ts'
+import { useAppStores, useLesson, useWorkspace } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, Tabs } from '../design/index.ts'
 import { FileComparison } from '../workbench/FileComparison.tsx'
@@ -25,13 +25,15 @@ export default function SolutionDialog({ onClose }: { onClose(): void }) {
       }
     >
       It shows one way to pass every check, next to your own files, which are not changed. If you only need a nudge, try
-      the hints in the text and in the failed checks first.
+      the hints in the text first, or the help that a failed check offers.
     </Dialog>
   )
 }
 
 function Comparison({ onClose }: { onClose(): void }) {
-  const { solution } = useLesson()
+  const { id: lessonId, solution } = useLesson()
+  const { progress } = useAppStores()
+  useEffect(() => void progress.getState().noteSolutionUsed(lessonId), [progress, lessonId])
   const files = useWorkspace((workspace) => workspace.files)
   const active = useWorkspace((workspace) => workspace.active)
   const paths = Object.keys(solution).sort()

@@ -1,13 +1,11 @@
 import { CircleCheckBig, Scale } from 'lucide-react'
-import { lazy, Suspense, useEffect, useMemo, useState, type RefObject } from 'react'
+import { useEffect, useMemo, useState, type RefObject } from 'react'
 import { createPortal } from 'react-dom'
 import { codingSteps, type CodingStep } from '../../../course/diff/coding-steps.ts'
 import { describeEarlyFailures, summariseChecks, useChecks, useLessonStores } from '../../stores/index.ts'
 import { Button, Mark } from '../design/index.ts'
 import { useHasSolution } from '../workbench/SolutionButton.tsx'
 import styles from './StepButtons.module.css'
-
-const StepSolutionDialog = lazy(() => import('./StepSolutionDialog.tsx'))
 
 /** [U70] Gives each coding step of the text its own Check and Solution. */
 export function StepButtons({ text }: { text: RefObject<HTMLElement | null> }) {
@@ -25,7 +23,6 @@ function Buttons({ step }: { step: CodingStep }) {
   const { checks, ui } = useLessonStores()
   const isRunning = useChecks(({ status }) => status === 'running')
   const hasSolution = useHasSolution() && step.before !== step.after
-  const [isOpen, setOpen] = useState(false)
   const { id, title, checks: names } = step
   // The step that waits for all checks has the Check button below the text.
   const hasChecks = names !== null && names.length > 0
@@ -42,16 +39,16 @@ function Buttons({ step }: { step: CodingStep }) {
         </Button>
       )}
       {hasSolution && (
-        <Button size="sm" variant="quiet" icon={<Scale aria-hidden />} onPress={() => setOpen(true)}>
+        <Button
+          size="sm"
+          variant="quiet"
+          icon={<Scale aria-hidden />}
+          onPress={() => ui.getState().compare({ kind: 'step', id })}
+        >
           Show me how
         </Button>
       )}
       <Outcome id={id} />
-      {isOpen && (
-        <Suspense>
-          <StepSolutionDialog step={step} onClose={() => setOpen(false)} />
-        </Suspense>
-      )}
     </div>
   )
 }

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useState } from 'react'
-import { useLessonStores, useUi } from '../../stores/index.ts'
+import { hasFailed, useChecks, useLessonStores, useUi } from '../../stores/index.ts'
 import type { EditorHandle } from '../editor/editor.ts'
 import { CodeEditor } from '../editor/CodeEditor.tsx'
 import { SidebarButtons, WithSidebar } from './files/Sidebar.tsx'
@@ -16,16 +16,32 @@ import { useParts } from './parts.ts'
 
 const FileBeside = lazy(() => import('./FileBeside.tsx'))
 
-export function EditorPane({ withNotices = true }: { withNotices?: boolean }) {
-  const { Debugger, Notices, RuntimeButton } = useParts()
+/** `withFailure`: the Checks panel is out of view, so the last failure is shown here. */
+export function EditorPane({ withNotices = true, withFailure = true }) {
+  const { Comparison, Debugger, FailureBar, Notices, RuntimeButton } = useParts()
   const isDebugging = useUi((ui) => ui.debugging !== null)
   const { sitting } = useLessonStores()
   const isPhone = useIsPhone()
   const beside = useUi((ui) => ui.beside)
   const [editor, setEditor] = useState<EditorHandle | null>(null)
   const [share, setShare] = useState(55)
+  const isComparing = useUi((ui) => ui.comparison !== null)
+  const [height, setHeight] = useState(45)
+  const hasFailure = useChecks((checks) => checks.status !== 'running' && hasFailed(checks))
   const isSplit = beside !== ''
   const second = <Suspense>{isSplit && editor !== null && <FileBeside editor={editor} path={beside} />}</Suspense>
+  const editors = (
+    <Split
+      orientation={isPhone ? 'vertical' : 'horizontal'}
+      label="Size of the first editor"
+      share={share}
+      onMove={setShare}
+      sides={[
+        { id: 'editor', content: <CodeEditor onMounted={setEditor} />, minSize: 100, isFolded: false },
+        { id: 'beside', content: second, minSize: 100, isFolded: !isSplit },
+      ]}
+    />
+  )
   return (
     <section className={styles.pane} aria-label="Code" tabIndex={-1} {...{ [PANE_ATTRIBUTE]: 'code' }}>
       {isDebugging && <Debugger />}
@@ -43,19 +59,25 @@ export function EditorPane({ withNotices = true }: { withNotices?: boolean }) {
         <WithSidebar>
           <div className={styles.fill}>
             <Split
-              orientation={isPhone ? 'vertical' : 'horizontal'}
-              label="Size of the first editor"
-              share={share}
-              onMove={setShare}
+              orientation="vertical"
+              label="Height of the editor"
+              share={height}
+              onMove={setHeight}
               sides={[
-                { id: 'editor', content: <CodeEditor onMounted={setEditor} />, minSize: 100, isFolded: false },
-                { id: 'beside', content: second, minSize: 100, isFolded: !isSplit },
+                { id: 'editors', content: editors, minSize: 80, isFolded: false },
+                {
+                  id: 'comparison',
+                  content: <Suspense>{isComparing && <Comparison />}</Suspense>,
+                  minSize: 120,
+                  isFolded: !isComparing,
+                },
               ]}
             />
           </div>
           <EditorStatus />
         </WithSidebar>
       </div>
+      <Suspense>{hasFailure && <FailureBar editor={editor} isShown={withFailure} />}</Suspense>
     </section>
   )
 }

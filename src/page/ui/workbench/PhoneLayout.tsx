@@ -14,6 +14,7 @@ import { useCommand } from './commands/use-command.ts'
 import { classes } from '../design/index.ts'
 import { EditorPane } from './EditorPane.tsx'
 import styles from './PhoneLayout.module.css'
+import { useFailureNeedsRoom } from './use-failure-room.ts'
 import { useParts } from './parts.ts'
 
 const SHEETS: { id: Sheet; title: string; Icon: typeof Code }[] = [
@@ -27,6 +28,7 @@ export function PhoneLayout() {
   const { Text, PanelDeck, ServiceMap, TimeBar } = useParts()
   const sheet = useUi((ui) => ui.sheet)
   const isPanelEnlarged = useUi((ui) => ui.enlarged === 'panel')
+  const showsFailure = useFailureNeedsRoom()
   const asked = useUi((ui) => ui.asked)
   const sheets = useRef<HTMLDivElement>(null)
   const deck = useRef<HTMLDivElement>(null)
@@ -51,7 +53,7 @@ export function PhoneLayout() {
         )}
         {sheet === 'panels' && (
           <div className={classes(styles.sheet, styles.over)}>
-            {!isPanelEnlarged && (
+            {!isPanelEnlarged && !showsFailure && (
               <div className={styles.map}>
                 <ServiceMap snug />
               </div>

@@ -21,6 +21,7 @@ import { Split, type Side } from './Split.tsx'
 import { useWindowSize } from '../common/use-window-size.ts'
 import { chooseLayout, useLayout } from './layout-mode.ts'
 import styles from './WideLayout.module.css'
+import { useFailureNeedsRoom } from './use-failure-room.ts'
 import { useParts } from './parts.ts'
 
 /** The height of the header and the time bar together, px. */
@@ -98,12 +99,17 @@ function Work({ width }: { width: number }) {
     if (document.activeElement?.checkVisibility() === false)
       document.querySelector<HTMLElement>(`[${PANE_ATTRIBUTE}="${hasCode ? 'code' : 'panels'}"]`)?.focus()
   }, [hasCode, enlarged])
+  // [U82] The debugger and a comparison have the full height, until the learner turns to the lab.
+  const needsHeight = useUi((ui) => ui.debugging !== null || ui.comparison !== null) && !isMonitor && !isLabRaised
+  const isLabFolded = enlarged === 'code' || (hasCode && needsHeight)
+  const isStrip = hasCode && !isMonitor && chosen === undefined && above.isStrip
+  const showsChecks = useUi((ui) => ui.panel === 'checks') && !isLabFolded && !isStrip
   const lab = (
     <Lab
       map={!hasCode ? 'map-watching' : isMonitor ? 'map-above' : 'map-beside'}
       width={width}
       withNotices={!hasCode}
-      isStrip={hasCode && !isMonitor && chosen === undefined && above.isStrip}
+      isStrip={isStrip}
     />
   )
   return (
@@ -113,8 +119,10 @@ function Work({ width }: { width: number }) {
       share={chosen ?? (isMonitor ? CODE_SHARE : above.share)}
       onMove={move}
       sides={[
-        side('code', <EditorPane withNotices={hasCode} />, !hasCode, () => chooseLayout('watch', app, stores)),
-        side('lab', lab, enlarged === 'code', () => stores.ui.getState().enlarge('code')),
+        side('code', <EditorPane withNotices={hasCode} withFailure={!showsChecks} />, !hasCode, () =>
+          chooseLayout('watch', app, stores),
+        ),
+        side('lab', lab, isLabFolded, () => stores.ui.getState().enlarge('code')),
       ]}
     />
   )
@@ -139,7 +147,8 @@ function Lab({ map, width, withNotices, isStrip }: LabProps) {
   // In a tall window, the map grows along with the panels.
   const room = isBeside ? width : Math.min(height, 640)
   const isCrowded = useRun(({ lab }) => isStrip && !fitsInStrip(lab))
-  const isMapFolded = enlarged === 'panel' || (isBeside && width < ROOM_FOR_BOTH) || isCrowded
+  const showsFailure = useFailureNeedsRoom()
+  const isMapFolded = enlarged === 'panel' || showsFailure || (isBeside && width < ROOM_FOR_BOTH) || isCrowded
   const { chosen, move } = useBoundary(map)
   const drawing = (
     <div className={styles.map}>

@@ -1,4 +1,5 @@
 import { createContext, useContext, type ComponentProps, type ComponentType } from 'react'
+import type { EditorHandle } from '../editor/editor.ts'
 import type { NameDialog } from './NameDialog.tsx'
 
 /** What a page puts into the workbench, which knows no lesson, project or exam. */
@@ -11,6 +12,10 @@ export interface WorkbenchParts {
   TimeBar: ComponentType
   /** Takes the place of the editor while it is open. */
   Debugger: ComponentType
+  /** The last failure, below the editor, in which it also marks the place. */
+  FailureBar: ComponentType<{ editor: EditorHandle | null; isShown: boolean }>
+  /** A solution or a change, below the editor. */
+  Comparison: ComponentType
   /** It loads with the page's other dialogs. */
   NameDialog: ComponentType<ComponentProps<typeof NameDialog>>
   /** Chooses where the lab runs. A phone has no room for it in the header. */

@@ -1,4 +1,5 @@
-import { Crosshair, Lightbulb, MessageCircleQuestion } from 'lucide-react'
+import { MessageCircleQuestion } from 'lucide-react'
+import type { ReactNode } from 'react'
 import { partsOfFailure } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import {
@@ -9,16 +10,18 @@ import {
   type CheckSummary,
   type CheckUnderWay,
 } from '../../../stores/index.ts'
-import { countText, clockText, exchanges } from '../../../../views/reducers/index.ts'
+import { countText, exchanges } from '../../../../views/reducers/index.ts'
 import { Button, InlineCode, Mark } from '../../design/index.ts'
 import { ExceptionNote } from '../http/ExceptionNote.tsx'
 import { wholeView } from '../../workbench/time/moment.ts'
 import { FailureMessage } from './FailureMessage.tsx'
 import { Findings } from './Findings.tsx'
+import { GivenHelp, NextHelp } from './Help.tsx'
+import { useHelp, type Help } from './use-help.ts'
 import { FindPointOfNoReturn, PointOfNoReturn } from './PointOfNoReturn.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './ChecksPanel.module.css'
-import { DebugButton } from '../parts/DebugButton.tsx'
+import { DebugFailure, ShowMoment } from './ShowMoment.tsx'
 
 const WORDS: Record<CheckResult['outcome'], string> = {
   passed: 'passed',
@@ -45,6 +48,7 @@ export function CheckItem({ summary }: { summary: CheckSummary }) {
 export function SameFailure({ summaries }: { summaries: readonly CheckSummary[] }) {
   const first = summaries.find(({ hidden }) => !hidden) ?? summaries[0]!
   const { shown } = first
+  const help = useHelp(shown)
   const sum = (of: (one: CheckSummary) => number): number => summaries.reduce((all, one) => all + of(one), 0)
   const worth = summaries.every(({ cost }) => cost !== undefined)
     ? { points: 0, cost: sum(({ cost }) => cost!) }
@@ -55,13 +59,12 @@ export function SameFailure({ summaries }: { summaries: readonly CheckSummary[] 
         <Line title={`${summaries.length} checks failed for the same reason`} outcome="failed" {...worth} />
       </div>
       <div className={styles.why}>
-        <Reason result={shown} />
-        <div className={styles.actions}>
-          <ShowMoment result={shown} title={titleOf(first)} />
-          <AskAssistant summary={first} />
-        </div>
+        <Reason result={shown} help={help} />
+        <Actions summary={first} help={help}>
+          <DebugFailure result={shown} />
+          <ShowMoment result={shown} />
+        </Actions>
         <Findings findings={partsOfFailure(shown).findings.slice(1)} />
-        <Hint result={shown} />
         <Traceback result={shown} />
         <details>
           <summary>The {summaries.length} checks</summary>
@@ -143,24 +146,24 @@ function Line(line: LineProps) {
 
 function Why({ summary }: { summary: CheckSummary }) {
   const { shown, results } = summary
+  const help = useHelp(shown)
   const failed = results.filter((result) => isBad(result.outcome)).map((result) => result.seed)
   return (
     <div className={styles.why}>
-      {(!summary.hidden || shown.notStarted) && <Reason result={shown} />}
+      {!summary.hidden || shown.notStarted ? <Reason result={shown} help={help} /> : <GivenHelp help={help} />}
       {shown.guard && <p className={styles.seeds}>A guard: this worked before your changes.</p>}
       {failed.length < results.length && (
         <p className={styles.seeds}>
           It fails intermittently: in {failed.length} of {results.length} runs (seed {failed.join(', ')}).
         </p>
       )}
-      <div className={styles.actions}>
-        {!summary.hidden && <ShowMoment result={shown} title={summary.title} />}
+      <Actions summary={summary} help={help}>
+        {!summary.hidden && <DebugFailure result={shown} />}
+        {!summary.hidden && <ShowMoment result={shown} />}
         {!summary.hidden && !shown.notStarted && <FindPointOfNoReturn result={shown} />}
-        <AskAssistant summary={summary} />
-      </div>
+      </Actions>
       <Findings findings={partsOfFailure(shown).findings.slice(1)} />
       {!summary.hidden && <PointOfNoReturn result={shown} title={summary.title} />}
-      <Hint result={shown} />
       <Traceback result={shown} />
       {!summary.hidden && !shown.notStarted && shown.explanation !== '' && (
         <details>
@@ -192,8 +195,8 @@ function AskAssistant({ summary }: { summary: CheckSummary }) {
   )
 }
 
-/** [U47] The message and the first finding. In a search, that is the exception behind the response. */
-function Reason({ result }: { result: CheckResult }) {
+/** [U47] The message, the help so far and the first finding. In a search, that is the exception behind the response. */
+function Reason({ result, help }: { result: CheckResult; help: Help }) {
   const log = useChecks((state) => state.logs.get(logKey(result.id, result.seed)))
   const outcome = result.request === undefined ? undefined : log?.[result.events[0]!]
   const exchange =
@@ -205,34 +208,21 @@ function Reason({ result }: { result: CheckResult }) {
     <>
       <Findings findings={lead} isMistake />
       {result.message !== '' && <FailureMessage result={result} log={log} />}
+      <GivenHelp help={help} />
       <Findings findings={findings.slice(0, 1)} />
       {exchange && !result.cause && <ExceptionNote exchange={exchange} log={log!} />}
     </>
   )
 }
 
-/** After a mistake, the hint is folded away: it is about the lesson's topic, which may be done well. */
-function Hint({ result }: { result: CheckResult }) {
-  const { hint } = result
-  if (hint === '') return null
-  if (partsOfFailure(result).hint === '')
-    return (
-      <details>
-        <summary>The lesson’s hint, which may not apply</summary>
-        <p className={styles.seeds}>
-          <InlineCode text={hint} />
-        </p>
-      </details>
-    )
+/** The buttons stay in view while the reason is longer than the panel. */
+function Actions({ summary, help, children }: { summary: CheckSummary; help: Help; children: ReactNode }) {
   return (
-    <details className={styles.hint} open>
-      <summary>
-        <Lightbulb aria-hidden /> Hint
-      </summary>
-      <p>
-        <InlineCode text={hint} />
-      </p>
-    </details>
+    <div className={styles.actions}>
+      <NextHelp result={summary.shown} help={help} />
+      {children}
+      <AskAssistant summary={summary} />
+    </div>
   )
 }
 
@@ -243,24 +233,4 @@ function Traceback({ result: { notStarted } }: { result: CheckResult }) {
       {withManualLinks(notStarted.traceback)}
     </pre>
   ) : null
-}
-
-/** [U30] Shows the check's run in the panels: at the request that it is about, or else at the most telling event. */
-function ShowMoment({ result, title }: { result: CheckResult; title: string }) {
-  const { ui } = useLessonStores()
-  const log = useChecks((state) => state.logs.get(logKey(result.id, result.seed)))
-  if (log === undefined) return null
-  const first = result.events[0]
-  const event = first === undefined ? undefined : log[first]
-  const at = event?.t ?? result.at
-  const panel = result.request === undefined ? 'events' : 'requests'
-  const show = () => ui.getState().showCheck({ id: result.id, seed: result.seed, title }, at, event?.seq, panel)
-  return (
-    <>
-      <Button size="sm" icon={<Crosshair aria-hidden />} onPress={show}>
-        Show the moment, {clockText(at)}
-      </Button>
-      <DebugButton seq={event?.seq ?? log.length - 1} before={show} />
-    </>
-  )
 }

@@ -1,0 +1,148 @@
+import { X } from 'lucide-react'
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { getFileText, type Files } from '../../../contract/files.ts'
+import { codingSteps } from '../../../course/diff/coding-steps.ts'
+import { computeFileEdits } from '../../stores/files.ts'
+import {
+  canEdit,
+  isOwnProject,
+  useAppStores,
+  useChecks,
+  useLessonStores,
+  useUi,
+  useWorkspace,
+} from '../../stores/index.ts'
+import { Button, IconButton, plainToast } from '../design/index.ts'
+import { editorActions } from '../editor/actions.ts'
+import { offerUndo } from '../workbench/commands/undo.ts'
+import { FileComparison } from '../workbench/FileComparison.tsx'
+import styles from './Comparison.module.css'
+
+/** [U72] [U80] The last step of help. It stands below the editor, so that the learner's own code stays in view. */
+export default function Comparison() {
+  const stores = useLessonStores()
+  const { progress } = useAppStores()
+  const comparison = useUi((ui) => ui.comparison)
+  useEffect(() => {
+    if (!isOwnProject(stores) && stores.shared === null) void progress.getState().noteSolutionUsed(stores.lesson.id)
+  }, [progress, stores])
+  if (comparison === null) return null
+  return comparison.kind === 'step' ? <StepSolution key={comparison.id} id={comparison.id} /> : <Change />
+}
+
+/** What one step changes. A learner who is stuck can go on from there. */
+function StepSolution({ id }: { id: string }) {
+  const { lesson, workspace, versions, ui } = useLessonStores()
+  const { title, before, after } = useMemo(() => codingSteps(lesson).find((step) => step.id === id)!, [lesson, id])
+  const isEditable = useWorkspace(({ hold }) => canEdit(hold))
+  const use = async () => {
+    const store = await versions!()
+    await store.getState().load()
+    const result = store.getState().restore({ edits: computeFileEdits(lesson.start, after) })
+    if (result === 'restored') offerUndo(workspace, `Your files now have the solution of “${title}”.`, plainToast)
+    else
+      plainToast(result === 'same' ? 'Your files already have this solution.' : 'Another tab is editing these files.')
+    ui.getState().compare(null)
+  }
+  return (
+    <Pane
+      title={`Solution: ${title}`}
+      note={`Using it replaces ${lesson.milestone ? 'your whole project' : 'your files'} with the model solution up to this step. Your own work is kept as an earlier version.`}
+      before={before}
+      after={after}
+      labels={['Before this step', 'After this step']}
+    >
+      {versions && (
+        <Button size="sm" isDisabled={!isEditable} onPress={() => void use()}>
+          Use this solution
+        </Button>
+      )}
+    </Pane>
+  )
+}
+
+/** The change with which the failed checks have passed. */
+function Change() {
+  const { workspace, ui } = useLessonStores()
+  const checked = useChecks(({ request }) => request!.run.files)
+  const changed = useChecks(({ locating }) => locating?.location?.changed) ?? {}
+  const canApply = useWorkspace(
+    ({ hold, files }) => canEdit(hold) && Object.keys(changed).every((path) => files[path] === checked[path]),
+  )
+  const withLineEndings = (path: string, text: string): string =>
+    getFileText(checked, path)?.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text
+  const after = Object.fromEntries(Object.entries(changed).map(([path, text]) => [path, withLineEndings(path, text)]))
+  const apply = () => {
+    for (const [path, text] of Object.entries(after)) workspace.getState().edit(path, text)
+    ui.getState().compare(null)
+    editorActions.focus?.()
+  }
+  return (
+    <Pane
+      title="A change that passes the checks"
+      note={`The lab found it by trial, so there may be a better one.${canApply ? '' : ' To apply it, check your edited files first.'}`}
+      before={checked}
+      after={{ ...checked, ...after }}
+      labels={['As checked', 'With the change']}
+    >
+      <Button size="sm" isDisabled={!canApply} onPress={apply}>
+        Apply the change
+      </Button>
+    </Pane>
+  )
+}
+
+interface PaneProps {
+  title: string
+  note: string
+  before: Files
+  after: Files
+  labels: readonly [string, string]
+  /** The button that takes the change over. */
+  children: ReactNode
+}
+
+function Pane({ title, note, before, after, labels, children }: PaneProps) {
+  const { ui, workspace } = useLessonStores()
+  const paths = Object.keys(computeFileEdits(before, after)).sort()
+  const { active } = workspace.getState()
+  const [path, setPath] = useState(paths.includes(active) ? active : (paths[0] ?? ''))
+  const pane = useRef<HTMLElement>(null)
+  useEffect(() => pane.current?.focus(), [])
+  useEffect(() => {
+    if (Object.hasOwn(workspace.getState().files, path)) workspace.getState().show(path)
+  }, [path, workspace])
+  const close = () => {
+    ui.getState().compare(null)
+    editorActions.focus?.()
+  }
+  return (
+    <section ref={pane} className={styles.pane} aria-label={title} tabIndex={-1}>
+      <header className={styles.head}>
+        <h2>{title}</h2>
+        {paths.length > 1 && (
+          <select aria-label="Changed file" value={path} onChange={({ target }) => setPath(target.value)}>
+            {paths.map((one) => (
+              <option key={one}>{one}</option>
+            ))}
+          </select>
+        )}
+        {children}
+        <IconButton label="Close the comparison" size="sm" onPress={close}>
+          <X aria-hidden />
+        </IconButton>
+        <p>{note}</p>
+      </header>
+      <div className={styles.diff}>
+        <FileComparison
+          path={path}
+          mine={before[path] ?? ''}
+          theirs={after[path] ?? ''}
+          whose="The changed"
+          isBrief
+          labels={labels}
+        />
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,119 @@
+import { Crosshair, GitCompareArrows, Lightbulb, LoaderCircle, SquareFunction } from 'lucide-react'
+import { useEffect, useRef, type ReactNode } from 'react'
+import type { CheckResult } from '../../../../contract/grade.ts'
+import type { HelpStep } from '../../../../contract/help.ts'
+import { describePlaces, listLocated, type Place } from '../../../../contract/location.ts'
+import { isOwnProject, useChecks, useLessonStores } from '../../../stores/index.ts'
+import { Button, InlineCode, Tooltip } from '../../design/index.ts'
+import { PlaceLink } from '../parts/TextWithLinks.tsx'
+import type { Help } from './use-help.ts'
+import styles from './Help.module.css'
+
+const STEPS: Record<HelpStep, { label: string; icon: ReactNode }> = {
+  hint: { label: 'Show the hint', icon: <Lightbulb aria-hidden /> },
+  function: { label: 'Show the function', icon: <SquareFunction aria-hidden /> },
+  line: { label: 'Show the line', icon: <Crosshair aria-hidden /> },
+  change: { label: 'Show the change', icon: <GitCompareArrows aria-hidden /> },
+}
+
+/** [U80] Asks for the next step of help. It is one button throughout, so that it keeps the focus. */
+export function NextHelp({ result, help: { next, isWaiting, places } }: { result: CheckResult; help: Help }) {
+  const stores = useLessonStores()
+  const { ui } = stores
+  const isAsking = useRef(false)
+  const [place] = listLocated(places)
+  useEffect(() => {
+    if (!isAsking.current || isWaiting || place === undefined) return
+    isAsking.current = false
+    // Whoever has gone on typing during the search stays where they are.
+    if (document.activeElement?.closest('.monaco-editor')) return
+    ui.getState().showPlace(place.file, place.from)
+  }, [isWaiting, place, ui])
+  if (next === undefined) return null
+  const ask = () => {
+    isAsking.current = next === 'function' || next === 'line'
+    if (next !== 'change') return ui.getState().askForHelp(result.id, next)
+    ui.getState().compare({ kind: 'change' })
+    // The editor has to have its new height first.
+    if (place) requestAnimationFrame(() => requestAnimationFrame(() => ui.getState().showPlace(place.file, place.from)))
+  }
+  const { label, icon } = STEPS[next]
+  const cost =
+    next === 'change' && !isOwnProject(stores)
+      ? 'This counts as using the solution'
+      : 'This does not count as using the solution'
+  return (
+    <Tooltip text={cost}>
+      <Button size="sm" variant="primary" icon={icon} onPress={ask}>
+        {label}
+      </Button>
+    </Tooltip>
+  )
+}
+
+/** The help that the learner has asked for. `isBrief`: only its last step. */
+export function GivenHelp({ help, isBrief = false }: { help: Help; isBrief?: boolean }) {
+  const { hint, search, isWaiting } = help
+  const box = useRef<HTMLDivElement>(null)
+  const given = `${hint} ${search} ${isWaiting}`
+  const shown = useRef(given)
+  useEffect(() => {
+    if (given !== shown.current) box.current?.scrollIntoView({ block: 'nearest' })
+    shown.current = given
+  }, [given])
+  return (
+    <div ref={box} className={styles.help} role="status" data-testid="check-help">
+      {hint !== '' && !(isBrief && search) && (
+        <Step icon={<Lightbulb aria-hidden />}>
+          <b>Hint</b> <InlineCode text={hint} />
+        </Step>
+      )}
+      {search && <Search help={help} isBrief={isBrief} />}
+    </div>
+  )
+}
+
+const Step = ({ icon, children }: { icon: ReactNode; children: ReactNode }) => (
+  <div className={styles.step}>
+    {icon}
+    <div>{children}</div>
+  </div>
+)
+
+function Search({ help: { search, places, isWaiting }, isBrief }: { help: Help; isBrief: boolean }) {
+  const locating = useChecks((checks) => checks.locating)
+  const results = useChecks((checks) => checks.results)
+  const checks = (locating?.location?.checks ?? []).map((id) => results.find((one) => one.id === id)!)
+  const icon = isWaiting ? <LoaderCircle className={styles.waiting} aria-hidden /> : <Crosshair aria-hidden />
+  const problem = locating?.problem === undefined ? '' : `The search could not go on: ${locating.problem}`
+  if (places.length === 0)
+    return (
+      <Step icon={icon}>
+        {isWaiting
+          ? 'Looking for the mistake: the lab is trying changes to a copy of your code…'
+          : problem || 'No place was found: none of the changes that the lab tried makes the checks pass.'}
+      </Step>
+    )
+  const hasNoLine = search === 'line' && !places.some(({ lines }) => lines)
+  return (
+    <Step icon={icon}>
+      <InlineCode text={describePlaces(places, checks.length)} /> <Links places={places} />{' '}
+      {isWaiting ? 'Looking for the line…' : hasNoLine && (problem || 'No smaller change was found.')}
+      {!isBrief && (
+        <p className={styles.checks}>
+          <InlineCode text={checks.map(({ title, hidden }) => (hidden ? 'Hidden check' : title)).join(' · ')} />
+        </p>
+      )}
+    </Step>
+  )
+}
+
+function Links({ places }: { places: Place[] }) {
+  const ranges = listLocated(places)
+  return ranges.map(({ file, from }, i) => (
+    <span key={`${file}:${from}`}>
+      {i === 0 ? '' : ', '}
+      <PlaceLink place={{ path: file, line: from }}>{ranges.length === 1 ? 'Go there' : `${file}:${from}`}</PlaceLink>
+    </span>
+  ))
+}
