@@ -37,6 +37,7 @@ export const CASES: Record<string, () => Promise<Bench>> = {
   'sim-kernel': async () => (await import('./cases/sim-kernel.ts')).bench,
   afternoon: async () => (await import('./cases/afternoon.ts')).bench,
   lessons: async () => (await import('./cases/lessons.ts')).bench,
+  locate: async () => (await import('./cases/locate.ts')).bench,
   drill: async () => (await import('./cases/drill.ts')).bench,
   exam: async () => (await import('./cases/exam.ts')).bench,
   course: async () => (await import('./cases/course.ts')).bench,
@@ -51,7 +52,17 @@ export const CASES: Record<string, () => Promise<Bench>> = {
 }
 
 /** Benchmarks that need a package that set-up does not fetch, or that take longer than all others. */
-const OPTIONAL = new Set(['afternoon', 'lessons', 'drill', 'exam', 'course', 'lighthouse', ...SCHOOL, ...LIMITS])
+const OPTIONAL = new Set([
+  'afternoon',
+  'lessons',
+  'locate',
+  'drill',
+  'exam',
+  'course',
+  'lighthouse',
+  ...SCHOOL,
+  ...LIMITS,
+])
 
 /** Names that stand for several. */
 export const GROUPS: Record<string, string[]> = {

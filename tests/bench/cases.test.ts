@@ -14,7 +14,19 @@ describe('the benchmarks', () => {
       ).toBe(true)
     expect(namesOf(['hops'])).toEqual(['hops-node', 'hops-chromium'])
     expect(
-      namesOf(['all', 'idle', 'afternoon', 'lessons', 'drill', 'exam', 'course', 'lighthouse', 'school', 'limits']),
+      namesOf([
+        'all',
+        'idle',
+        'afternoon',
+        'lessons',
+        'locate',
+        'drill',
+        'exam',
+        'course',
+        'lighthouse',
+        'school',
+        'limits',
+      ]),
     ).toEqual(Object.keys(CASES))
   })
 
