@@ -98,7 +98,8 @@ export interface ProcessSpec {
 
 /** What python/faultline/debugger/recorder.py records. Paths are those in the container. */
 export interface RecorderPlan {
-  files: string[]
+  /** The text of each file to record. */
+  sources: Record<string, string>
   /** The time of the process's own clock from which it records. */
   since: Ns
   /** The most steps in all, and the most visits to one line in one step of the process. */

@@ -37,6 +37,18 @@ const callSchema = z.object({
 })
 export type RecordedCall = z.infer<typeof callSchema>
 
+/** [DB12] One evaluation of the condition of an `if`, `elif` or `while`. */
+export const conditionSchema = z.object({
+  /** Its first and last line. */
+  from: z.int(),
+  to: z.int(),
+  /** What it reads: the line, the expression, and a `Value` as JSON. */
+  values: z.array(z.tuple([z.int(), z.string(), z.string()])),
+  /** Null if it raised an exception, or if its end was not recorded. */
+  outcome: z.nullable(z.boolean()),
+})
+export type RecordedCondition = z.infer<typeof conditionSchema>
+
 const stepSchema = z.object({
   call: z.int(),
   line: z.int(),
@@ -52,6 +64,8 @@ const stepSchema = z.object({
   changes: z.array(z.tuple([z.string(), z.nullable(z.string())])),
   /** What was returned or raised, in the same form. */
   result: z.optional(z.string()),
+  /** The condition that begins at this step. */
+  condition: z.optional(conditionSchema),
   /** What the process was working on: see `WorkedOn`. */
   work: z.optional(z.tuple([z.number(), z.number()])),
   /** The connections on which the line has sent data, with the time of each send. */

@@ -112,6 +112,65 @@ test('[DB4] [DB5] shows a lost update side by side, and in a log line', async ({
   await shot(page, 'log-line')
 })
 
+const BREAKER = `from fastapi import FastAPI
+
+app = FastAPI()
+LIMIT = 3
+
+
+class Breaker:
+    def __init__(self):
+        self.state, self.failures = "open", 3
+
+
+@app.post("/orders/tea")
+async def order():
+    breaker = Breaker()
+    note = "a long note, " * 20 + "and its end"
+    if breaker.state == "closed":
+        return "sent"
+    elif (
+        breaker.failures >= LIMIT
+        and note
+    ):
+        return "rejected"
+`
+
+test('[DB12] shows a condition’s values and outcome, and keeps each line to one row', async ({ page }) => {
+  await withPicker(page, {
+    'compose.yaml': 'services:\n  orders:\n    build: .\n    command: uvicorn main:app --host 0.0.0.0 --port 8000\n',
+    'main.py': BREAKER,
+  })
+  await page.getByRole('button', { name: 'Choose a folder' }).click()
+  await editorReady(page)
+  await page.getByRole('group', { name: 'Lab' }).getByRole('button', { name: 'Run', exact: true }).click()
+  await servicesReady(page, 'orders')
+  await order(page)
+  await expect(page.getByTestId('response-status')).toHaveText('200 OK', SLOW)
+  await debug(page).click()
+  await expect(place(page)).toContainText('main.py:14', SLOW)
+  await press(page, 'F10', 'main.py:15')
+  await press(page, 'F10', 'main.py:16')
+  const row = (text: RegExp) => page.getByTestId('debug-code').locator('.view-line').filter({ hasText: text })
+  await expect(row(/"closed"/)).toHaveText(/:\s+False\s+breaker\.state\s=\s'open'$/)
+  await expect(page.getByRole('heading', { name: 'The condition is False' })).toBeVisible()
+  await expect(page.getByRole('tree', { name: 'Condition' })).toHaveText("breaker.state = 'open'")
+  await expect(row(/\*\s20/)).toContainText(/and\sits\send'$/)
+  await press(page, 'F10', 'main.py:19')
+  await expect(row(/elif/)).toHaveText(/True$/)
+  await expect(row(/>=/)).toHaveText(/breaker\.failures\s=\s3,\sLIMIT\s=\s3$/)
+  await shot(page, 'condition')
+
+  await row(/and\snote/).hover({ position: { x: 250, y: 9 } })
+  const hover = page.locator('.monaco-hover').getByText(/and its end'/)
+  await expect(hover).toBeInViewport({ ratio: 1 })
+  await shot(page, 'hover')
+  await page.mouse.move(0, 0)
+  await page.setViewportSize(PHONE)
+  await expect(variable(page, 'breaker.failures = 3')).toBeVisible()
+  await shot(page, 'condition-phone')
+})
+
 test('[DB6] a breakpoint stops the whole lab, so no timeout fires', async ({ page }) => {
   await openShop(page)
   await openFile(page, 'stock/main.py')

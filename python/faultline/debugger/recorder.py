@@ -10,17 +10,19 @@ import itertools
 import json
 import sys
 from types import CodeType, FrameType, FunctionType, MethodType
-from typing import Any
+from typing import Any, NamedTuple
 
 from ..core import strands
 from ..core.machine import machine
 from ..tracing.introspection import name_of, of_class, read_module_name, shortened
-from ..tracing.tracer import DISABLE, EVENTS, ROUTINE, Tracer
+from ..tracing.tracer import BRANCHES, DISABLE, EVENTS, ROUTINE, Tracer
 from ..tracing.values import MAX_TEXT, Value, describe, is_data, read_globals, read_locals
+from .condition_values import Reading
+from .conditions import Condition, Conditions
 
 # Python reserves this tool for coverage. breakpoints.py has the debugger's.
 TOOL = 1
-OWN_EVENTS = EVENTS.LINE | EVENTS.CALL | EVENTS.PY_RETURN | EVENTS.PY_YIELD
+OWN_EVENTS = EVENTS.LINE | EVENTS.CALL | EVENTS.PY_RETURN | EVENTS.PY_YIELD | BRANCHES
 # Code that Python makes by itself, or that would interrupt its line for each item.
 UNRECORDED = ("<genexpr>", "__annotate__")
 
@@ -36,6 +38,14 @@ PUBLISHERS = frozenset(
 _running: contextvars.ContextVar[int] = contextvars.ContextVar("step", default=-1)
 
 
+class Test(NamedTuple):
+    """A condition that is being evaluated, with the step at which that began."""
+
+    condition: Condition
+    step: int
+    values: list[Reading]
+
+
 class Call:
     """A run of a function. A generator has a new one after each value that it yields."""
 
@@ -44,17 +54,21 @@ class Call:
         self.outer = outer
         self.step = outer
         self.variables: dict[str, Value] = {}
+        self.test: Test | None = None
 
 
 class Recorder:
     def __init__(self, plan: dict[str, Any]) -> None:
-        self._files = frozenset(plan["files"])
+        self._files = frozenset(plan["sources"])
+        self._conditions = Conditions(plan["sources"])
         self._since: int = plan["since"]
         self._left: int = plan["steps"]
         self._tracer = Tracer(TOOL, plan["rounds"], OWN_EVENTS)
         self._probe: dict[str, Any] | None = plan.get("probe")
         self._idents = itertools.count()
         self._calls: dict[int, Call] = {}
+        # Conditions that have held so often in this step of the process that their branches are no longer reported.
+        self._unwatched: set[Condition] = set()
 
     def start(self) -> None:
         """Must precede the program: setting global events walks all frames, and those of parked stacks are elsewhere."""
@@ -66,6 +80,8 @@ class Recorder:
             EVENTS.RAISE: self._on_raise,
             EVENTS.LINE: self._on_line,
             EVENTS.CALL: self._on_call,
+            EVENTS.BRANCH_LEFT: self._on_branch,
+            EVENTS.BRANCH_RIGHT: self._on_branch,
         }
         self._tracer.start("faultline recorder", callbacks, self._on_send)
 
@@ -84,6 +100,7 @@ class Recorder:
 
     def _on_start(self, code: CodeType, _offset: int) -> object:
         if code is strands.begin.__code__:
+            self._unwatched.clear()
             return self._tracer.begin_step()
         if not self._is_own(code):
             return DISABLE
@@ -120,6 +137,18 @@ class Recorder:
         self._step(sys._getframe(1), line, "skip" if is_hot else "line")
         return DISABLE if is_hot else None
 
+    def _on_branch(self, code: CodeType, source: int, target: int) -> object:
+        """Lines alone do not show that a condition held, if its body is on the same line or is no longer recorded."""
+        frame = sys._getframe(1)
+        call = self._calls.get(id(frame))
+        if call and call.test and call.test.condition is self._conditions.entered_by(code, source, target):
+            self._end_test(call, call.test, frame, True)
+        if not self._tracer.is_hot(code, source, target):
+            return None
+        if condition := self._conditions.entered_by(code, source, target):
+            self._unwatched.add(condition)
+        return DISABLE
+
     def _on_call(self, _code: CodeType, _offset: int, called: Any, first: object) -> object:
         """Marks lines whose messages or gRPC calls a library's own task will send."""
         if type(called) is MethodType:
@@ -153,6 +182,35 @@ class Recorder:
         changes |= {name: json.dumps(value) for name, value in call.variables.items() if before.get(name) != value}
         outcome = json.dumps(describe(result)) if kind in ("return", "raise") else None
         self._note("step", call.step, call.ident, line, kind, changes, outcome)
+        self._follow_conditions(call, frame, line, kind)
+
+    def _follow_conditions(self, call: Call, frame: FrameType, line: int, kind: str) -> None:
+        """[DB12] A condition lasts from its first line to the first step beyond it."""
+        if test := call.test:
+            if kind == "line" and line in test.condition.lines:
+                return
+            self._end_test(call, test, frame, self._outcome_of(test.condition, line, kind))
+        if kind == "line" and (condition := self._conditions.at(frame.f_code, line)):
+            call.test = Test(condition, call.step, condition.reader.read_before(frame))
+            self._note_test(call.test, None)
+
+    def _outcome_of(self, condition: Condition, line: int, kind: str) -> bool | None:
+        """Judges by the step after a condition, if no branch has entered its body."""
+        if condition.has_body_line(line):
+            return True
+        is_cut_short = kind == "raise" or (kind == "skip" and line in condition.lines)
+        return None if is_cut_short or condition in self._unwatched else False
+
+    def _end_test(self, call: Call, test: Test, frame: FrameType, outcome: bool | None) -> None:
+        call.test = None
+        if outcome is not None:
+            test.values.extend(test.condition.reader.read_after(frame))
+            self._note_test(test, outcome)
+
+    def _note_test(self, test: Test, outcome: bool | None) -> None:
+        lines = test.condition.lines
+        values = [(line, text, json.dumps(value)) for line, text, value in test.values]
+        self._note("condition", test.step, {"from": lines[0], "to": lines[-1], "values": values, "outcome": outcome})
 
     def _enter(self, frame: FrameType) -> Call:
         call = self._calls[id(frame)] = Call(next(self._idents), _running.get())

@@ -13,6 +13,12 @@ def of_class(kind: type, name: str) -> Any:
     return type.__dict__[name].__get__(kind)
 
 
+def find_in_class(kind: type, name: str, default: object = None) -> object:
+    """Returns what a class or its bases store under a name, without calling a descriptor."""
+    namespaces = (of_class(one, "__dict__") for one in of_class(kind, "__mro__"))
+    return next((namespace[name] for namespace in namespaces if name in namespace), default)
+
+
 def name_of(kind: type) -> str:
     return of_class(kind, "__name__")
 

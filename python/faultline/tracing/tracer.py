@@ -10,6 +10,7 @@ from ..core.machine import machine
 
 EVENTS = sys.monitoring.events
 DISABLE = sys.monitoring.DISABLE
+BRANCHES = EVENTS.BRANCH_LEFT | EVENTS.BRANCH_RIGHT
 # Exceptions with which Python itself ends iterations and generators.
 ROUTINE = (StopIteration, StopAsyncIteration, GeneratorExit)
 
@@ -53,7 +54,7 @@ class Tracer:
 
     def refresh(self, code: CodeType) -> None:
         """Python updates the code of running frames by itself, but cannot see parked ones (src/process/parked-frames.ts)."""
-        sys.monitoring.set_local_events(self._tool, code, self._local_events ^ EVENTS.LINE)
+        sys.monitoring.set_local_events(self._tool, code, (self._local_events ^ EVENTS.LINE) & ~BRANCHES)
         self.watch(code)
 
     def is_hot(self, code: CodeType, *place: object) -> bool:

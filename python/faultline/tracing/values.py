@@ -13,7 +13,16 @@ import types
 from collections.abc import Iterable
 from typing import Any, NotRequired, TypedDict
 
-from .introspection import attributes_of, fields_of, name_of, of_class, read_module_name, scalar_text, shortened
+from .introspection import (
+    attributes_of,
+    fields_of,
+    find_in_class,
+    name_of,
+    of_class,
+    read_module_name,
+    scalar_text,
+    shortened,
+)
 
 # The most characters of a text in a tree, and of a value that is described in one line.
 MAX_TEXT, MAX_LINE = 300, 120
@@ -127,15 +136,10 @@ def _holds_own_object(value: Any, depth: int = 3) -> bool:
     return depth > 0 and any(_holds_own_object(part, depth - 1) for part in parts)
 
 
-def _class_attribute(kind: type, name: str) -> object:
-    namespaces = (of_class(one, "__dict__") for one in of_class(kind, "__mro__"))
-    return next((namespace[name] for namespace in namespaces if name in namespace), None)
-
-
 def _is_record(kind: type) -> bool:
     """Whether a class is made to hold data: a dataclass, a Pydantic model or an exception."""
     marks = ("__dataclass_fields__", "__pydantic_fields__")
-    return issubclass(kind, BaseException) or any(_class_attribute(kind, mark) is not None for mark in marks)
+    return issubclass(kind, BaseException) or any(find_in_class(kind, mark) is not None for mark in marks)
 
 
 class _Tree:
@@ -185,7 +189,7 @@ class _Tree:
 
     def _sequence(self, value: Any, base: Any, depth: int) -> Value:
         kind, size, items = type(value), base.__len__(value), base.__iter__(value)
-        fields = _class_attribute(kind, "_fields")
+        fields = find_in_class(kind, "_fields")
         if type(fields) is tuple and all(type(field) is str for field in fields):
             return self._branch(f"{name_of(kind)}()", "=", zip(fields, items, strict=False), size, depth)
         brackets = BRACKETS.get(id(kind)) if size or kind is not set else None

@@ -1,4 +1,6 @@
 export { causeText, type Cause } from './causes.ts'
+export { conditionAt } from './conditions.ts'
+export { annotateLines, type LineNote } from './line-notes.ts'
 export { Timeline } from './timeline.ts'
 export { describeStepEffect, readValue, variablesAt } from './variables.ts'
 export { windowAround } from './window.ts'

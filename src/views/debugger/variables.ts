@@ -52,9 +52,13 @@ export function variablesAt({ steps }: Recording, at: number): Variable[] {
  * What a step has done, in a line: the variables that differ after it, or what it returned or raised. While a line
  * waits, other requests may change a global, so that counts only if the line names it.
  */
-export function describeStepEffect({ steps, calls, sources }: Recording, at: number): string {
+export const describeStepEffect = (recording: Recording, at: number): string =>
+  listStepEffects(recording, at).join(', ')
+
+/** The parts of `describeStepEffect`. */
+export function listStepEffects({ steps, calls, sources }: Recording, at: number): string[] {
   const { call, kind, result, line } = steps[at]!
-  if (result !== undefined) return `${kind === 'raise' ? 'raises' : 'returns'} ${readValue(result).text}`
+  if (result !== undefined) return [`${kind === 'raise' ? 'raises' : 'returns'} ${readValue(result).text}`]
   let next = at + 1
   while (next < steps.length && steps[next]!.call !== call) next++
   const changes = steps[next]?.changes ?? []
@@ -63,5 +67,4 @@ export function describeStepEffect({ steps, calls, sources }: Recording, at: num
     .flatMap(([key, json]) => (json === null ? [] : variableOf(key, json, true)))
     .filter(({ name, isGlobal }) => !isGlobal || code.includes(name))
     .map(({ name, value }) => `${name} = ${value.text}`)
-    .join(', ')
 }

@@ -1,14 +1,11 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
-import { describeStepEffect, type Timeline } from '../../../views/debugger/index.ts'
+import { annotateLines, type LineNote, type Timeline } from '../../../views/debugger/index.ts'
 import { useLessonStores } from '../../stores/index.ts'
 import { useResolvedTheme } from '../common/theme.ts'
 import { showBreakpoints } from '../editor/breakpoints.ts'
 import { EDITOR_OPTIONS, monaco, NO_BRACKET_COLOURS } from '../editor/monaco.ts'
 import { THEME_NAMES } from '../editor/themes.ts'
 import styles from './Debugger.module.css'
-
-/** The most characters of the values beside a line. */
-const MAX_INLINE_VALUES_LENGTH = 120
 
 /** The file of a step as it was when it ran, with the lines that its call ran and their values. */
 export function CodeView(props: { timeline: Timeline; step: number; onCursor(line: number): void }) {
@@ -32,12 +29,11 @@ export function CodeView(props: { timeline: Timeline; step: number; onCursor(lin
       readOnly: true,
       readOnlyMessage: { value: 'This is the code as it ran. Choose “Edit this line” above to change it.' },
       folding: false,
-      hover: { enabled: 'off' },
       occurrencesHighlight: 'off',
       renderLineHighlight: 'none',
       tabFocusMode: true,
-      wordWrap: 'on',
-      wrappingIndent: 'deepIndent',
+      // Wrapped values would push the code out of view. The rest of a row is in its hover, or to the right.
+      wordWrap: 'off',
     })
     showBreakpoints(created, ui, () => path.current)
     created.onDidChangeCursorPosition(
@@ -67,40 +63,39 @@ export function CodeView(props: { timeline: Timeline; step: number; onCursor(lin
   return <div ref={host} className={`${styles.code} monaco-component`} data-testid="debug-code" />
 }
 
-/** A line shows the values of its latest run up to the step. One that has yet to run shows those of its first, paler. */
 function decorationsOf(timeline: Timeline, at: number, model: monaco.editor.ITextModel) {
-  const { recording } = timeline
-  const byLine = Map.groupBy(timeline.frameOf(at).steps, (step) => recording.steps[step]!.line)
-  const current = recording.steps[at]!
-  return [...byLine].flatMap(([line, runs]): monaco.editor.IModelDeltaDecoration[] => {
-    if (line < 1 || line > model.getLineCount()) return []
-    const step = runs.findLast((one) => one <= at) ?? runs[0]!
-    const next = runs[runs.indexOf(step) + 1]
-    const outcome = next !== undefined && recording.steps[next]!.result !== undefined ? next : step
-    const effect = describeStepEffect(recording, step) || describeStepEffect(recording, outcome)
-    const isDone = step < at || (step === at && current.kind !== 'line')
-    const mark = current.kind === 'raise' ? styles.raised : styles.current
-    return [
-      {
-        range: new monaco.Range(line, 1, line, model.getLineMaxColumn(line)),
-        options: {
-          isWholeLine: true,
-          className: line === current.line ? mark! : null,
-          linesDecorationsClassName: styles.ran!,
-          after:
-            effect === ''
-              ? null
-              : {
-                  content:
-                    `  ${effect.length > MAX_INLINE_VALUES_LENGTH ? `${effect.slice(0, MAX_INLINE_VALUES_LENGTH)}…` : effect}`.replaceAll(
-                      /\s/g,
-                      ' ',
-                    ),
-                  inlineClassName: isDone ? styles.value! : styles.laterValue!,
-                  cursorStops: monaco.editor.InjectedTextCursorStops.None,
-                },
-        },
-      },
-    ]
+  const current = timeline.recording.steps[at]!
+  const mark = current.kind === 'raise' ? styles.raised! : styles.current!
+  return annotateLines(timeline, at)
+    .filter(({ line }) => line >= 1 && line <= model.getLineCount())
+    .flatMap((note): monaco.editor.IModelDeltaDecoration[] => {
+      const range = new monaco.Range(note.line, 1, note.line, model.getLineMaxColumn(note.line))
+      const wholeLine = {
+        isWholeLine: true,
+        className: note.line === current.line ? mark : null,
+        linesDecorationsClassName: styles.ran!,
+        hoverMessage: hoverOf(note),
+      }
+      return [{ range, options: wholeLine }, ...textsAfter(note).map((after) => ({ range, options: { after } }))]
+    })
+}
+
+/** The outcome comes first, because the end of a long line is out of view. */
+function textsAfter({ outcome, values, isDone }: LineNote): monaco.editor.InjectedTextOptions[] {
+  const colour = isDone ? styles.value! : styles.laterValue!
+  const text = (content: string, inlineClassName: string) => ({
+    content: content.replaceAll(/\s/g, '\u00a0'),
+    inlineClassName,
+    cursorStops: monaco.editor.InjectedTextCursorStops.None,
   })
+  return [
+    ...(outcome === '' ? [] : [text(`  ${outcome}`, `${colour} ${styles.outcome}`)]),
+    ...(values.length === 0 ? [] : [text(`  ${values.join(', ')}`, colour)]),
+  ]
+}
+
+/** An indented block is code in Markdown, whatever the values contain. */
+function hoverOf({ outcome, values }: LineNote): monaco.IMarkdownString | null {
+  const rows = [outcome, ...values].filter((row) => row !== '')
+  return rows.length === 0 ? null : { value: rows.map((row) => `    ${row.replaceAll(/\s/g, ' ')}`).join('\n') }
 }

@@ -5,6 +5,7 @@ import { clockText } from '../../../views/reducers/index.ts'
 import type { DebugSession } from '../../stores/debug-session.ts'
 import { CallStack } from './CallStack.tsx'
 import { CodeView } from './CodeView.tsx'
+import { Condition } from './Condition.tsx'
 import { Expressions } from './Expressions.tsx'
 import { SideBySide } from './SideBySide.tsx'
 import { Toolbar } from './Toolbar.tsx'
@@ -53,6 +54,7 @@ export function Stepping({ session, timeline, step }: Props) {
               step={shown}
               line={line ?? recording.steps[shown]!.line}
             />
+            <Condition timeline={timeline} step={shown} />
             <Variables recording={recording} step={shown} />
             <CallStack
               timeline={timeline}

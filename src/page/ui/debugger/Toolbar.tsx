@@ -12,7 +12,7 @@ import {
 } from 'lucide-react'
 import { useLayoutEffect } from 'react'
 import { tinykeys } from 'tinykeys'
-import { describeStepEffect, type Timeline } from '../../../views/debugger/index.ts'
+import { conditionAt, describeStepEffect, type Timeline } from '../../../views/debugger/index.ts'
 import { clockText } from '../../../views/reducers/index.ts'
 import type { DebugSession } from '../../stores/debug-session.ts'
 import { useLessonStores, useUi } from '../../stores/index.ts'
@@ -75,6 +75,7 @@ export function Toolbar({ session, timeline, step, shown, isComparing, onCompare
         <span className={styles.spoken}>
           : {text.split('\n', line)[line - 1]?.trim()}{' '}
           {result !== undefined && describeStepEffect(timeline.recording, shown)}
+          {conditionAt(timeline, shown)?.outcome}
         </span>
       </p>
       <div className={styles.buttons}>

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini'
+import { conditionSchema } from '../../../contract/recording.ts'
 
 const noteSchema = z.union([
   z.tuple([
@@ -11,6 +12,7 @@ const noteSchema = z.union([
     z.nullable(z.string()),
   ]),
   z.tuple([z.literal('call'), z.int(), z.int(), z.string(), z.string()]),
+  z.tuple([z.literal('condition'), z.int(), conditionSchema]),
   z.tuple([z.literal('sends'), z.int()]),
   z.tuple([z.literal('hands'), z.int(), z.enum(['message', 'grpc'])]),
   z.tuple([z.literal('value'), z.int(), z.string(), z.boolean()]),
@@ -21,6 +23,7 @@ const noteSchema = z.union([
  *
  * - `step`: its number, its call, line and kind, the variables that changed, and what it returned or raised;
  * - `call`: its number, the step that caused it, its file and its name;
+ * - `condition`: the step at which a condition began, and its values; a second note adds the outcome;
  * - `sends`: the step that the next `send` output belongs to;
  * - `hands`: a step that has given a library something to send;
  * - `value`: a step, the value of the probe there, and whether that is an error.

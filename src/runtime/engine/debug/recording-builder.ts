@@ -56,6 +56,7 @@ export class RecordingBuilder {
         const { interpreter, work } = output
         if (note[0] === 'sends') sender = steps.get(interpreter, note[1])
         else if (note[0] === 'hands') Object.assign(steps.get(interpreter, note[1]) ?? {}, { hands: note[2] })
+        else if (note[0] === 'condition') Object.assign(steps.get(interpreter, note[1]) ?? {}, { condition: note[2] })
         else if (note[0] === 'call') {
           const [, number, caller, file, name] = note
           const source = life.sources.get(file)

@@ -40,7 +40,7 @@ export async function replayProcess(
   const limits: ProcessLimits = { memory: request.run.limits.memory, ticks: LIMITS.ticks, kills: true }
   const factory = deps.factory(limits)
   const recorder = {
-    files: [...life.sources.keys()],
+    sources: Object.fromEntries([...life.sources].map(([file, { text }]) => [file, text])),
     since: first.given[0],
     ...RECORDING_LIMITS,
     ...(probe && { probe }),
