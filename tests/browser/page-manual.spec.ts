@@ -8,6 +8,7 @@ test.use({ viewport: LAPTOP })
 
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true })
 const searchField = (page: Page) => page.getByRole('searchbox', { name: 'Search the manual' })
+const explanation = (page: Page) => page.getByRole('region', { name: 'Explanation' })
 
 test('[K23] a reader opens the manual, searches it, and comes back to the results', async ({ page }) => {
   await page.goto('./')
@@ -51,6 +52,23 @@ test('the palette hands a search over to the manual', async ({ page }) => {
       .getByRole('link', { name: /^Autograders/ })
       .first(),
   ).toBeVisible()
+})
+
+test('[K39] a pasted error message is explained in a lesson’s palette, without leaving the lesson', async ({
+  page,
+}) => {
+  await openLesson(page)
+  await page.keyboard.press('ControlOrMeta+k')
+  await page.getByRole('searchbox').fill("RuntimeWarning: coroutine 'find_order' was never awaited")
+  await expect(explanation(page)).toContainText(/never awaited.*Usual cause.*missing await.*What to do/)
+  await expect(explanation(page)).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('menuitem', { name: /Search the manual/ })).toBeVisible()
+  expect(await violations(page)).toEqual([])
+  await page.screenshot({ path: test.info().outputPath('palette.png') })
+  await page.setViewportSize(PHONE)
+  await page.getByRole('searchbox').fill('How do I undo my changes')
+  await expect(explanation(page)).toContainText('Reset this file…')
+  await page.screenshot({ path: test.info().outputPath('palette-phone.png') })
 })
 
 test('the manual fits a phone, in the dark theme', async ({ page }) => {
@@ -120,5 +138,26 @@ test.describe('offline', () => {
       .first()
       .click()
     await expect(heading(page, 'Load tests')).toBeInViewport()
+  })
+
+  test('[K39] the course’s search and the manual’s explain an error message', async ({ page }) => {
+    test.slow()
+    const server = await serve({ root: FIXTURE_ROOTS, port: 0 })
+    await page.goto(server.url)
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null).finally(() => server.close())
+    await page.reload()
+    await page.getByRole('button', { name: /^Search/ }).click()
+    await page.getByRole('searchbox').fill("AttributeError: 'NoneType' object has no attribute 'seats'")
+    await expect(explanation(page)).toContainText('A value is None')
+    await page.getByRole('menuitem', { name: /Search the manual/ }).click()
+    await expect(page.getByRole('main').getByRole('status')).toContainText('An explanation for')
+    await searchField(page).fill('sqlite3.IntegrityError: UNIQUE constraint failed: ticket.seat')
+    await expect(explanation(page)).toContainText('session.rollback()')
+    expect(await violations(page)).toEqual([])
+    await page.screenshot({ path: test.info().outputPath('manual.png') })
+    await page.setViewportSize(PHONE)
+    await page.emulateMedia({ colorScheme: 'dark' })
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(PHONE.width)
+    await page.screenshot({ path: test.info().outputPath('manual-phone.png') })
   })
 })

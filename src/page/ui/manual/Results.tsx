@@ -1,6 +1,8 @@
 import { useDeferredValue, useEffect, useMemo } from 'react'
 import manual from 'virtual:manual'
 import { plural } from '../../../lib/plural.ts'
+import { ExplanationCard } from '../course/search/ExplanationCard.tsx'
+import { findExplanation } from '../course/search/explanations/find.ts'
 import { findClosest, findInTexts, isLongEnough, correctSpelling } from '../course/search/search-lesson-text.ts'
 import { useTitle } from '../common/use-title.ts'
 import { atHeading } from '../../../lib/manual.ts'
@@ -34,16 +36,28 @@ function search(texts: ReturnType<typeof searchTexts>, query: string) {
   return { hits: [], summary: `No results for “${query}”. Try fewer words, or other ones.` }
 }
 
+/** [K39] Under an explanation, near misses would only distract. */
+function searchBeside(texts: ReturnType<typeof searchTexts>, query: string) {
+  const hits = findInTexts(texts, query, MAX_RESULTS)
+  const more = hits.length > 0 ? ` and ${plural(hits.length, 'other result')}` : ''
+  return { hits, summary: `An explanation${more} for “${query}”` }
+}
+
 export function Results({ query }: { query: string }) {
   useTitle('Search the manual')
   const texts = useMemo(() => searchTexts(), [])
   const typed = useDeferredValue(query.trim())
-  const { hits, summary } = useMemo(() => search(texts, typed), [texts, typed])
+  const explanation = findExplanation(typed)
+  const { hits, summary } = useMemo(
+    () => (explanation ? searchBeside(texts, typed) : search(texts, typed)),
+    [explanation, texts, typed],
+  )
   useEffect(() => void scrollTo(0, 0), [])
   return (
     <>
       <h1>Search the manual</h1>
       <p role="status">{summary}</p>
+      {explanation && <ExplanationCard explanation={explanation} />}
       <ol className={styles.results}>
         {hits.map(({ lesson: route, section, title, snippet }) => {
           const page = manual.pages.find((one) => one.route === route)!.sections[0]!.title

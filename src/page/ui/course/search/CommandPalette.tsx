@@ -13,6 +13,8 @@ import {
 import { Search } from 'lucide-react'
 import { useLocation } from 'wouter'
 import { Kbd, MODAL_ATTRIBUTE } from '../../design/index.ts'
+import { ExplanationCard } from './ExplanationCard.tsx'
+import { findExplanation } from './explanations/find.ts'
 import { findTerms, useCourseText } from './use-course-text.ts'
 import { rankCommands } from './rank-commands.ts'
 import { findInTexts, correctSpelling } from './search-lesson-text.ts'
@@ -57,7 +59,8 @@ function PaletteList({ commands, onClose }: { commands: Command[]; onClose(): vo
   const { contains } = useFilter({ sensitivity: 'base' })
   const enabled = commands.filter((command) => command.id !== 'palette' && command.enabled !== false)
   const offered = rankCommands(enabled, input, contains)
-  const shown: Entry[] = [...offered, ...useFound(input, offered.length === 0)]
+  const explanation = findExplanation(input)
+  const shown: Entry[] = [...offered, ...useFound(input, offered.length === 0 && !explanation)]
   const choose = (id: unknown) => {
     onClose()
     shown.find((entry) => entry.id === id)?.run()
@@ -96,11 +99,12 @@ function PaletteList({ commands, onClose }: { commands: Command[]; onClose(): vo
         </SearchField>
         {/* The focus stays in the field while arrows move along the list, so scrolling by keyboard needs a stop of its own. */}
         <div className={styles.scroll} tabIndex={0} role="group" aria-label="Found">
+          <div aria-live="polite">{explanation && <ExplanationCard explanation={explanation} />}</div>
           <Menu
             aria-label="Commands"
             items={shown}
             className={styles.menu!}
-            renderEmptyState={() => <p className={styles.none}>No results</p>}
+            renderEmptyState={() => !explanation && <p className={styles.none}>No results</p>}
             onAction={choose}
           >
             {({ id, title, group, note, keys }) => (
