@@ -9,7 +9,9 @@ const page = readFileSync(new URL('../../docs/projects/COMPOSE.md', import.meta.
 
 describe('docs/projects/COMPOSE.md', () => {
   it('lists the very keys that the reader knows', () => {
-    const documented = [...page.matchAll(/^\| `([^`]+)` \|/gm)].map((m) => m[1]!)
+    const withRemarks = [...page.matchAll(/^\| `([^`]+)` \|/gm)]
+    const asInDocker = page.match(/^As in Docker: `[^]*?\n\n/gm)!.flatMap((list) => [...list.matchAll(/`([^`]+)`/g)])
+    const documented = [...withRemarks, ...asInDocker].map((m) => m[1]!)
     expect(documented.toSorted()).toEqual([...SUPPORTED_KEYS].toSorted())
   })
 
