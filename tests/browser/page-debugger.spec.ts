@@ -167,7 +167,10 @@ test('[DB12] shows a condition’s values and outcome, and keeps each line to on
   await shot(page, 'hover')
   await page.mouse.move(0, 0)
   await page.setViewportSize(PHONE)
-  await expect(variable(page, 'breaker.failures = 3')).toBeVisible()
+  // The phone's layout opens the debugger afresh.
+  await expect(place(page)).toContainText('main.py:14', SLOW)
+  for (const line of [15, 16, 19]) await press(page, 'F10', `main.py:${line}`)
+  await expect(variable(page, 'breaker.failures = 3')).toBeInViewport()
   await shot(page, 'condition-phone')
 })
 

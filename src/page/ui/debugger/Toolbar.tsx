@@ -74,8 +74,7 @@ export function Toolbar({ session, timeline, step, shown, isComparing, onCompare
         <b>{process}</b> {path}:{line} <span>at {clockText(t)}</span>
         <span className={styles.spoken}>
           : {text.split('\n', line)[line - 1]?.trim()}{' '}
-          {result !== undefined && describeStepEffect(timeline.recording, shown)}
-          {conditionAt(timeline, shown)?.outcome}
+          {result === undefined ? conditionAt(timeline, shown)?.outcome : describeStepEffect(timeline.recording, shown)}
         </span>
       </p>
       <div className={styles.buttons}>
