@@ -12,6 +12,7 @@ from project import Definition, Patch
 from syntax import (
     Clause,
     Function,
+    Loop,
     Statement,
     bodies_of,
     children_of,
@@ -53,7 +54,8 @@ class Borrowing:
             if bool(bodies_of(theirs)) != bool(bodies_of(mine)):
                 return 0
             return (
-                likeness(bags[theirs], bags[mine])
+                0.4 * (isinstance(theirs, Loop) and isinstance(mine, Loop))
+                + likeness(bags[theirs], bags[mine])
                 + 0.1 * (type(theirs) is type(mine))
                 - 0.1 * abs(places[theirs] - places[mine])
             )
@@ -92,6 +94,12 @@ class Borrowing:
                 yield Change(
                     0.6, span, editor.edit(edit), [one for one in additions if _is_needed(one, edit.text, additions)]
                 )
+        elif isinstance(theirs, ast.For | ast.While | ast.If) and isinstance(mine, ast.For | ast.While | ast.If):
+            head = indented(
+                self._lines[theirs.lineno - 1 : last_line_of_head(theirs)], mine.col_offset - theirs.col_offset
+            )
+            span = (mine.lineno, last_line_of_head(mine))
+            yield Change(0.5, span, editor.splice((*span, head)), additions)
         if not bodies_of(mine):
             lines = self._text(theirs, theirs, mine.col_offset)
             yield Change(0.35, span_of(mine), editor.splice((mine.lineno, last_line(mine), lines)), additions)

@@ -8,6 +8,7 @@ definitions, or in all that the learner has written if the list is empty. src/ch
 import json
 import re
 import sys
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -79,10 +80,19 @@ class Task:
         return {
             "target": describe(own),
             "bypassed": [describe(one) for one in self._orphans(own, change)],
+            "wraps": self._wrapped(own, change),
             "inSolution": self._name_in_solution(own),
             "lines": {"from": first, "to": last, "isAddition": change.is_addition},
             "patches": [patch._asdict() for patch in (*change.additions, own.patch(change.lines))],
         }
+
+    def _wrapped(self, own: Definition, change: Change) -> list[str]:
+        """Returns the names that the changed lines use, if the change only adds to them, as a workaround would."""
+        start, end, new = own.patch(change.lines)[1:]
+        before, after = (
+            Counter(re.findall(r"\w+|\S", "\n".join(lines))) for lines in (own.module.lines[start:end], new)
+        )
+        return [] if change.is_move or before - after else sorted(word for word in before if word.isidentifier())
 
     def _orphans(self, own: Definition, change: Change) -> list[Definition]:
         """Returns the learner's helpers and constants that nothing uses after a change. The mistake may be in them."""

@@ -6,9 +6,19 @@ from collections.abc import Iterator
 from change import Change, Editor, after, before, span_of
 from program import OUTPUT, is_call_of, name_of
 from project import Definition, Patch
-from syntax import Clause, Function, Jump, Statement, bodies_of, first_line, is_docstring, last_line, last_line_of_head
+from syntax import (
+    Clause,
+    Function,
+    Jump,
+    Loop,
+    Statement,
+    bodies_of,
+    first_line,
+    is_docstring,
+    last_line,
+    last_line_of_head,
+)
 
-Loop = ast.For | ast.AsyncFor | ast.While
 #: How many statements one is moved past.
 FARTHEST = 4
 

@@ -172,6 +172,15 @@ class Project:
                 continue
         self.definitions = [one for module in self.modules.values() for one in module.definitions]
         self.methods = [method for one in self.definitions for method in one.methods]
+        decorators = (
+            (one.module, node) for one in self.definitions for node in getattr(one.node, "decorator_list", [])
+        )
+        #: Objects such as `app`, whose methods decorate handlers. To name one is not to run what it was made from.
+        self._applications = {
+            self.resolve(module, ast.unparse(node).partition(".")[0])
+            for module, node in decorators
+            if "." in ast.unparse(node)
+        }
         self._used: dict[Definition, set[Definition]] = {}
 
     def find_module(self, importer: Module, name: str) -> Module | None:
@@ -198,7 +207,7 @@ class Project:
             attributes = {one.attr for one in nodes if isinstance(one, ast.Attribute)}
             methods = {one for one in self.methods if one.name in attributes and one.module.service == module.service}
             named = {one for name in names if (one := self.resolve(module, name))}
-            self._used[definition] = (named | methods | set(definition.methods)) - {definition}
+            self._used[definition] = (named | methods | set(definition.methods)) - {definition} - self._applications
         return self._used[definition]
 
     def reach(self, roots: Iterable[Definition]) -> set[Definition]:

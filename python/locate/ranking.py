@@ -1,4 +1,4 @@
-"""Orders small changes by how likely each is to correct a mistake. The order never decides what is reported."""
+"""Orders small changes by how likely each is to correct a mistake."""
 
 import ast
 from collections import Counter
@@ -9,6 +9,9 @@ from features import Bag, Vocabulary, effects_of, features_of, order_of, total
 from matching import Matching
 from project import Definition
 from syntax import Clause, bodies_of, bound_by, first_line, last_line, parse_lines, statements_in, walk_head
+
+#: A change that leads further than this from the model solution is not tried.
+LEAST_GAIN = -0.6
 
 
 class Head(NamedTuple):
@@ -87,13 +90,18 @@ class Ranking:
             return None
         if self._target is None:
             return change.prior
-        if change.is_move:
-            return change.prior + self._target.gain_of_order(old.order, new.order)
+        gain = self._gain(self._target, old, new, change.is_move)
+        # Code that agrees with the model is innocent, even if a change to it makes up for a mistake elsewhere.
+        return None if gain < LEAST_GAIN and not change.is_move else change.prior + gain
+
+    def _gain(self, target: Target, old: Version, new: Version, is_move: bool) -> float:
+        if is_move:
+            return target.gain_of_order(old.order, new.order)
         added, removed = (
             total(self._heads[text].features for text in heads.elements())
             for heads in (new.heads - old.heads, old.heads - new.heads)
         )
-        return change.prior + self._target.gain(added - removed, removed - added)
+        return target.gain(added - removed, removed - added)
 
     def _read(self, lines: list[str], with_order: bool) -> Version | None:
         root = parse_lines(lines)

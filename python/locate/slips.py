@@ -183,9 +183,8 @@ class Slips:
                 yield from ((prior, [Edit(end - len(name.encode()), end, other)]) for other, prior in others.items())
             case ast.Name(name, ast.Load()):
                 yield from ((prior, [program.replace(node, other)]) for prior, other in self._other_names(name, field))
-        is_bound = name_of(getattr(parent, "func", ast.Constant(0))) in ("range", "limit") or isinstance(
-            parent, ast.Slice
-        )
+        is_index = isinstance(parent, ast.Slice) or field == "slice"
+        is_bound = is_index or isinstance(parent, ast.Call) and name_of(parent.func) in ("range", "limit")
         if is_bound and field != "func" and isinstance(node, ast.Name | ast.Attribute | ast.Call):
             yield from ((0.45, [program.replace(node, f"{program.text(node)} {sign} 1")]) for sign in "+-")
 

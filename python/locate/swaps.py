@@ -80,7 +80,10 @@ def _shape(lines: list[str]) -> list[str]:
 
 def _bypassed(matching: Matching, own: Definition, graft: Graft, written: set[Definition]) -> list[Definition]:
     learner = matching.learner
-    unused = (learner.reach([own]) - learner.reach(graft.used - {own}) - {own, *own.methods}) & written
+    before = learner.reach([own])
+    still_used = learner.reach(graft.used & before - {own})
+    replaced = {matching.counterparts.get(donor) for donor in graft.donors}
+    unused = (before - still_used | before & replaced) & written - {own, *own.methods}
     brought = total(
         features_of(one.node, matching.vocabulary(donor)) for donor in graft.donors for one in donor.statements
     )

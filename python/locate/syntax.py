@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 Function = ast.FunctionDef | ast.AsyncFunctionDef
+Loop = ast.For | ast.AsyncFor | ast.While
 Jump = ast.Return | ast.Raise | ast.Break | ast.Continue
 Clause = ast.stmt | ast.ExceptHandler
 BODIES = ("body", "handlers", "orelse", "finalbody")

@@ -21,10 +21,12 @@ export const changedLinesSchema = z.object({ from: z.int(), to: z.int(), isAddit
 /** One of the places that had to change. */
 export interface Place {
   target: Definition
-  /** The learner's helpers and constants that the changed target no longer uses. The mistake may be in one of them. */
+  /** The learner's helpers and constants that the change does without, or works around. The mistake may be in one of them. */
   bypassed: Definition[]
   /** What the model solution calls the target, so that the places of different learners can be compared. */
   inSolution: string
+  /** A change here does as well as one to the other place. */
+  isAlternative?: true
   /** Set if a change to these lines of the target was enough. */
   lines?: z.infer<typeof changedLinesSchema> | undefined
 }
@@ -72,11 +74,11 @@ export const listLocated = (places: readonly Place[]): LineRange[] =>
     .flatMap(({ target, bypassed, lines }) => [{ ...target, ...lines }, ...bypassed])
     .map(({ file, from, to }) => ({ file, from, to }))
 
-export const withoutLines = (places: readonly Place[]): Place[] => [
-  ...new Map(
-    places.map(({ lines: _lines, ...place }) => [`${place.target.file}:${place.target.from}`, place]),
-  ).values(),
-]
+export const withoutLines = (places: readonly Place[]): Place[] =>
+  [...Map.groupBy(places, ({ target }) => `${target.file}:${target.from}`).values()].map(([first]) => {
+    const { lines: _lines, ...place } = first!
+    return place
+  })
 
 const listed = (words: readonly string[]): string => new Intl.ListFormat('en-GB').format(words)
 const linesText = ({ from, to }: Omit<LineRange, 'file'>): string =>
@@ -93,7 +95,9 @@ function changeText({ target, lines }: Place): string {
 
 /** Says what was shown, and no more. `checks`: how many checks then pass. */
 export function describePlaces(places: readonly Place[], checks: number): string {
-  const shown = `With ${listed(places.map(changeText))}, ${checks === 1 ? 'this check passes' : 'these checks pass'}.`
+  const needed = listed(places.filter(({ isAlternative }) => !isAlternative).map(changeText))
+  const other = places.filter(({ isAlternative }) => isAlternative).map((place) => `, or with ${changeText(place)}`)
+  const shown = `With ${needed}${other.join('')}, ${checks === 1 ? 'this check passes' : 'these checks pass'}.`
   const names = [...new Set(places.flatMap(({ bypassed }) => bypassed.map(({ name }) => `\`${name}\``)))]
-  return names.length === 0 ? shown : `${shown} That change does without your ${listed(names)}, so look there too.`
+  return names.length === 0 ? shown : `${shown} The change works around your ${listed(names)}, so look there too.`
 }

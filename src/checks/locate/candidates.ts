@@ -16,12 +16,15 @@ const candidatesSchema = z.array(
     bypassed: z.array(definitionSchema),
     inSolution: z.string(),
     lines: z.optional(changedLinesSchema),
+    wraps: z.optional(z.array(z.string())),
     patches: z.array(patchSchema),
   }),
 )
 
 /** A change to try: the swap of a definition for the model's, or with `lines` a small edit. */
 export interface Candidate extends Place {
+  /** The names around which an edit only adds something. */
+  wraps?: string[] | undefined
   patches: Patch[]
 }
 

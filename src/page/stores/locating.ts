@@ -32,8 +32,11 @@ export function startLocating(
     checks.setState(({ locating }) => ({ locating: locating && { ...locating, ...change } }))
 
   function isAwaited(): boolean {
-    const next = checks.getState().locating?.location ? 'line' : 'function'
-    return Object.values(ui.getState().help).some((last) => includesStep(last, next))
+    const places = checks.getState().locating?.location?.places
+    const next = places ? 'line' : 'function'
+    return (
+      !places?.every(({ lines }) => lines) && Object.values(ui.getState().help).some((last) => includesStep(last, next))
+    )
   }
 
   async function search(signal: AbortSignal): Promise<void> {

@@ -31,7 +31,7 @@ export function useHelp(result: CheckResult): Help {
   const places = useMemo(() => (search === 'line' ? found : search ? withoutLines(found) : []), [search, found])
   const isSearching = locating !== null && !locating.isOver
   const hasLines = found.some(({ lines }) => lines)
-  const isWaiting = isSearching && search !== null && (search === 'line' || found.length === 0)
+  const isWaiting = isSearching && search !== null && (search === 'line' ? !hasLines : found.length === 0)
   const isOffered: Record<HelpStep, boolean> = {
     hint: hint !== '',
     function: locating !== null,
@@ -47,8 +47,8 @@ function useTrackedPlaces(): Place[] {
   const track = useLineTracker()
   return useMemo(
     () =>
-      (places ?? []).map(({ target, bypassed, lines, inSolution }) => ({
-        inSolution,
+      (places ?? []).map(({ target, bypassed, lines, ...rest }) => ({
+        ...rest,
         target: track(target),
         bypassed: bypassed.map(track),
         lines: lines && track({ ...lines, file: target.file }),
