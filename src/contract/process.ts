@@ -307,6 +307,9 @@ export interface Clock {
   wall: number
 }
 
+/** Files by their absolute paths. The bytes may be live: they must not be changed, and are valid until the next step. */
+export type FileViews = ReadonlyMap<string, Uint8Array>
+
 export interface Process {
   /**
    * Runs the process at `now`, its own monotonic time. This is virtual time unless a fault changes the rate of its
@@ -347,6 +350,8 @@ export interface Process {
   disk?(orderly: boolean): unknown
   /** Returns the process's files, for the next process in the same container. */
   leave?(): unknown
+  /** Shows the process's files, and leaves it exactly as it was (J44). */
+  files?(): FileViews
   /** For a database that is ready: reads its tables, and leaves the process exactly as it was (J43). */
   inspect?(table: TableChoice): Promise<DatabaseContents>
   /** SIGKILL. No code of the process runs again, and its resources return to the pool. */

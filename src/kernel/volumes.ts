@@ -1,6 +1,6 @@
 import { toFileBytes, type FileContent } from '../contract/files.ts'
 import { getServerSystem, type LabService } from '../contract/lab.ts'
-import { CODE_FILE, type ProcessOutput } from '../contract/process.ts'
+import { CODE_FILE, type FileViews, type ProcessOutput } from '../contract/process.ts'
 import { enqueueInput } from './inbox.ts'
 import { processAt, getProcessService, type Kernel } from './kernel.ts'
 import type { Volumes } from './state.ts'
@@ -47,6 +47,21 @@ export function sendVolumes(k: Kernel, p: number): void {
   }
 }
 
+/**
+ * A process's `own` files, with its volumes as the kernel has them: its copy of those may be behind or ahead, and is
+ * gone after a crash.
+ */
+export function withVolumeFiles(k: Kernel, p: number, own: FileViews): FileViews {
+  const files = new Map([...own].filter(([path]) => sharedVolumeAt(k, p, path) === undefined))
+  for (const volume of volumesOf(k, p)) {
+    for (const [inside, bytes] of Object.entries(k.state.volumes[volume.name] ?? {})) {
+      const path = pathIn(volume, inside)
+      if (sharedVolumeAt(k, p, path) === volume) files.set(path, bytes)
+    }
+  }
+  return files
+}
+
 const decoder = new TextDecoder()
 
 /** The code that a service gets from the workspace's mounted folders; undefined if there is none. */
@@ -64,11 +79,17 @@ export function readMountedCode(k: Kernel, { volumes = [] }: LabService): Record
 
 /** Handles a file of a volume that a process has written or removed (null). */
 export function onFile(k: Kernel, p: number, { path, bytes }: FileOutput): void {
+  const mount = sharedVolumeAt(k, p, path)
+  if (mount) keep(k, mount.name, path.slice(mount.target.length + 1), bytes, p)
+}
+
+/** The volume in which the kernel keeps a file of a process, if any. */
+function sharedVolumeAt(k: Kernel, p: number, path: string): Volume | undefined {
   const mounts = volumesOf(k, p).filter(({ target, file }) => (file ? path === target : path.startsWith(`${target}/`)))
   // If one volume is mounted inside another, the inner one contains the file.
   const mount = mounts.toSorted((a, b) => b.target.length - a.target.length)[0]
   // A tmpfs folder belongs to the process alone.
-  if (mount && !mount.name.startsWith('tmpfs:')) keep(k, mount.name, path.slice(mount.target.length + 1), bytes, p)
+  return mount?.name.startsWith('tmpfs:') ? undefined : mount
 }
 
 /** Updates the volumes after an edit of a workspace file, as a bind mount does on a real host. */

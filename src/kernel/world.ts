@@ -2,7 +2,7 @@ import type { ControlPlane, Unsettled } from '../contract/cluster.ts'
 import type { TimedCommand, WorldCommand } from '../contract/commands.ts'
 import { LOG_FORMAT, type LabEvent } from '../contract/events.ts'
 import { formatThousands } from '../contract/limits.ts'
-import type { Process, ProcessFactory } from '../contract/process.ts'
+import type { FileViews, Process, ProcessFactory } from '../contract/process.ts'
 import type { SocketNews } from '../contract/sockets.ts'
 import type { Ns } from '../lib/time.ts'
 import type { OutsideWorld } from '../contract/outside-world.ts'
@@ -18,7 +18,7 @@ import { create, newProcesses } from './lifecycle.ts'
 import { Log, type LogMark } from './log.ts'
 import { flushPendingOutput } from './output-rate-limit.ts'
 import { pop } from '../lib/priority-queue.ts'
-import { createInitialVolumes } from './volumes.ts'
+import { createInitialVolumes, withVolumeFiles } from './volumes.ts'
 import type { KernelEvent, State } from './state.ts'
 import { describeKernelEvent } from './describe-event.ts'
 
@@ -149,6 +149,11 @@ export class World {
   }
   get factory(): ProcessFactory {
     return this.#k.factory
+  }
+
+  /** Joins the `own` files of the process with this index and those of its volumes. */
+  withVolumeFiles(p: number, own: FileViews): FileViews {
+    return withVolumeFiles(this.#k, p, own)
   }
 
   /** Instead of `boot`: continues from a moment that another world has reached with the same request (SPEC C5). */

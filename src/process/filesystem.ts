@@ -1,4 +1,5 @@
 import { toFileBytes, type Files } from '../contract/files.ts'
+import type { FileViews } from '../contract/process.ts'
 import { sameBytes } from '../lib/bytes.ts'
 import type { EmscriptenFS, FsNode } from './image.ts'
 import { listOpenFiles, buildNodePath, reopenFiles, type OpenFile } from './open-files.ts'
@@ -114,6 +115,15 @@ export function collectPersistedFiles(FS: EmscriptenFS, mounts: readonly string[
     else if (FS.isLink(node.mode)) left.push([path, null, { ...details, target: FS.readlink(path) }])
   })
   return left
+}
+
+/** Unlike reading the files, this changes none of their times. */
+export function viewFiles(FS: EmscriptenFS): FileViews {
+  const files = new Map<string, Uint8Array>()
+  walk(FS, FS.lookupPath('/').node, (path, { mode, contents, usedBytes = 0 }) => {
+    if (FS.isFile(mode)) files.set(path, (contents as Uint8Array).subarray(0, usedBytes))
+  })
+  return files
 }
 
 export function writePersistedFiles(FS: EmscriptenFS, left: PersistedFiles): void {

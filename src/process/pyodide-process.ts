@@ -1,6 +1,7 @@
 import {
   TICK,
   type Clock,
+  type FileViews,
   type Process,
   type ProcessInput,
   type ProcessOutput,
@@ -19,6 +20,7 @@ import {
   writePersistedFiles,
   collectPersistedFiles,
   restoreFiles,
+  viewFiles,
   writeFiles,
   type PersistedFiles,
 } from './filesystem.ts'
@@ -389,6 +391,10 @@ export class PyodideProcess implements Process {
       this.machine.instance.module.FS,
       (this.spec.volumes ?? []).map(({ target }) => target),
     )
+  }
+
+  files(): FileViews {
+    return viewFiles(this.machine.instance.module.FS)
   }
 
   kill(): void {

@@ -1,4 +1,4 @@
-import type { Clock, Process, ProcessInput, StepResult } from '../contract/process.ts'
+import type { Clock, FileViews, Process, ProcessInput, StepResult } from '../contract/process.ts'
 import type { Ns } from '../lib/time.ts'
 import type { ArchivePieces } from './archive-pieces.ts'
 import type { ProcessOptions, PyodideProcess } from './pyodide-process.ts'
@@ -129,6 +129,10 @@ export class ReplayingProcess implements Process {
 
   leave(): unknown {
     return this.#process.leave()
+  }
+
+  files(): FileViews {
+    return this.#process.files()
   }
 
   kill(): void {

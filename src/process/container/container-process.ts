@@ -1,5 +1,6 @@
 import type {
   Clock,
+  FileViews,
   Process,
   ProcessInput,
   ProcessOutput,
@@ -13,7 +14,7 @@ import { nsToMs, type Ns } from '../../lib/time.ts'
 import { Disk } from '../../shell/system/disk.ts'
 import type { Event, Launch, Request } from '../../shell/system/messages.ts'
 import type { PersistedFiles } from '../filesystem.ts'
-import { isMounted, toPersistedFiles, buildListing, type Listing } from './file-sync.ts'
+import { isMounted, toPersistedFiles, buildListing, viewListing, type Listing } from './file-sync.ts'
 import { Program, type ProgramCheckpoint } from './program.ts'
 import { Session, type SessionState } from './session.ts'
 import { isNetworkOutput, SocketTable, type SocketTableState } from './socket-table.ts'
@@ -339,6 +340,11 @@ export class ContainerProcess implements Process {
     return toPersistedFiles(this.#disk.entries, this.#spec.volumes).filter(
       ([path]) => !isMounted(path, this.#spec.volumes),
     )
+  }
+
+  /** At most one program is ahead of the disk, because it is flushed before anything else runs. */
+  files(): FileViews {
+    return this.#programs.find(({ state }) => state.since === 'wrote')?.viewFiles() ?? viewListing(this.#disk.entries)
   }
 
   kill(): void {

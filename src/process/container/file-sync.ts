@@ -1,4 +1,4 @@
-import type { Mount, ProcessInput } from '../../contract/process.ts'
+import type { FileViews, Mount, ProcessInput } from '../../contract/process.ts'
 import { sameBytes } from '../../lib/bytes.ts'
 import { isWithin, type Disk, type Entry } from '../../shell/system/disk.ts'
 import { usableMode, type PersistedFiles } from '../filesystem.ts'
@@ -23,6 +23,9 @@ export const toPersistedFiles = (entries: Listing, mounts?: readonly Mount[]): P
       entry.kind === 'file' ? entry.bytes : null,
       { mode: entry.mode, mtime: entry.mtime, ...(entry.kind === 'link' ? { target: entry.target } : {}) },
     ])
+
+export const viewListing = (entries: Listing): FileViews =>
+  new Map([...entries].flatMap(([path, entry]) => (entry.kind === 'file' ? [[path, entry.bytes]] : [])))
 
 /** The listing of a program's files. What is as it is in `before` is the same object. */
 export function buildListing(left: PersistedFiles, before: Listing = new Map()): Listing {

@@ -1,9 +1,9 @@
-import type { Clock, Mount, Process, ProcessInput, ProcessSpec, StepResult } from '../../contract/process.ts'
+import type { Clock, FileViews, Mount, Process, ProcessInput, ProcessSpec, StepResult } from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { Disk } from '../../shell/system/disk.ts'
 import type { Launch } from '../../shell/system/messages.ts'
 import type { PersistedFiles } from '../filesystem.ts'
-import { applyChanges, buildListing, computeFileUpdates, type Listing } from './file-sync.ts'
+import { applyChanges, buildListing, computeFileUpdates, viewListing, type Listing } from './file-sync.ts'
 
 interface ProgramState {
   /** Counts the programs of a container. */
@@ -75,6 +75,10 @@ export class Program {
   #files(): Listing {
     if (!this.#process) return this.#waiting?.files ?? this.state.listing
     return buildListing(this.#process.leave!() as PersistedFiles, this.state.listing)
+  }
+
+  viewFiles(): FileViews {
+    return this.#process?.files?.() ?? viewListing(this.#files())
   }
 
   /** Writes what it has changed to the disk. */

@@ -1,4 +1,12 @@
-import type { Clock, Process, ProcessInput, ProcessOutput, ProcessSpec, StepResult } from '../../contract/process.ts'
+import type {
+  Clock,
+  FileViews,
+  Process,
+  ProcessInput,
+  ProcessOutput,
+  ProcessSpec,
+  StepResult,
+} from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { PyodideProcess } from '../pyodide-process.ts'
 import { notify, ProcessTable, SIGKILL, systemCalls, type ProcessEntry } from './process-table.ts'
@@ -189,6 +197,10 @@ export class ProcessTree implements Process {
 
   leave(): unknown {
     return this.#first.leave()
+  }
+
+  files(): FileViews {
+    return this.#first.files()
   }
 
   kill(): void {
