@@ -24,7 +24,7 @@ const LAYERS = [
   'program',
 ]
 /** Modules that connect the layers. No layer may import them. */
-const ABOVE = ['preload', 'preimport', 'selftest', 'lab', 'plugin']
+const ABOVE = ['preload', 'preimport', 'selftest', 'lab', 'plugin', 'inspection']
 
 const ROOT = path.resolve(import.meta.dirname, '../../python/faultline')
 

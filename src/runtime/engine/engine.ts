@@ -30,6 +30,8 @@ import { runPytest } from './run-pytest.ts'
 import { cachedOutsideWorld } from './cached-outside-world.ts'
 import { createSearches } from './searches.ts'
 import { runSwarm } from './run-swarm.ts'
+import { SqliteInspector } from './sqlite/inspector.ts'
+import { READER_LIMITS } from './sqlite/reader.ts'
 import { trackStartProgress } from './start-progress.ts'
 import { RecordedRun } from './debug/recorded-run.ts'
 import type { ReplayDeps } from './debug/replay-process.ts'
@@ -63,6 +65,7 @@ export class Engine {
   readonly #housekeeping: Housekeeping
   readonly #judges: Judges
   readonly #controlPlane: LazyControlPlane
+  readonly #sqlite: SqliteInspector
   #run: LiveRun | null = null
   /** The latest recording, which the debugger may probe until it closes. A check drops it sooner. */
   #recorded: RecordedRun | null = null
@@ -93,6 +96,7 @@ export class Engine {
     this.#housekeeping = new Housekeeping(pool, host)
     this.#judges = new Judges(pool, platform)
     this.#controlPlane = new LazyControlPlane(() => host.controlPlane())
+    this.#sqlite = new SqliteInspector(createProcessFactory(pool, platform, { limits: READER_LIMITS }))
   }
 
   /** Handles a message from the page. Messages that do not match the schema are dropped with a warning. */
@@ -149,7 +153,7 @@ export class Engine {
         this.#live(message.runId)?.goTo(message.place)
         break
       case 'inspect':
-        this.#live(message.runId)?.inspect(message.id, message.process, message.table)
+        this.#live(message.runId)?.inspect(message.id, message.process, message.table, this.#sqlite)
         break
       case 'save':
         this.#live(message.runId)?.save(message.afresh)
@@ -237,6 +241,7 @@ export class Engine {
     )
     const summary = await work
     if (this.#run === run) this.#run = null
+    this.#sqlite.forget()
     this.#host.post({ type: 'ended', runId: run.id, summary })
     void this.#housekeeping.resetLater()
   }

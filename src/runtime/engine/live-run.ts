@@ -10,6 +10,7 @@ import type { EngineHost } from './host.ts'
 import { inspect } from './inspect.ts'
 import { resume, type Parts } from './saved/resume.ts'
 import { Saver } from './saved/saver.ts'
+import type { SqliteInspector } from './sqlite/inspector.ts'
 import { TimeTravel } from './time-travel.ts'
 import { DEFAULT_MEMORY_SETTINGS } from './memory-settings.ts'
 import { labMemory } from '../lab-memory.ts'
@@ -151,9 +152,9 @@ export class LiveRun {
     this.#act(() => this.#goTo(place))
   }
 
-  inspect(id: number, process: string, table: TableChoice): void {
+  inspect(id: number, process: string, table: TableChoice, sqlite: SqliteInspector): void {
     this.#act(async () => {
-      const inspection = await inspect(this.#world, process, table)
+      const inspection = await inspect(this.#world, sqlite, process, table)
       this.#host.post({ type: 'inspected', runId: this.id, id, inspection })
     })
   }
