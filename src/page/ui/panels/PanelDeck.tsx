@@ -14,6 +14,7 @@ import {
 import { faults, functions, hasBus, hasDatabase, modelRuns } from '../../../views/reducers/index.ts'
 import { bufferTyping } from '../common/early-input.ts'
 import { Mark, isTabKeyboardFocused, Tabs, type Meaning, type TabItem } from '../design/index.ts'
+import { useSqliteServices } from './database/use-sqlite-services.ts'
 import { sentRequests } from './http/history.ts'
 import { whenIdle } from '../common/idle.ts'
 import { EnlargeButton } from '../workbench/EnlargeButton.tsx'
@@ -166,10 +167,11 @@ function useHasBus(): boolean {
   return useViewedLogHas((events) => wholeView(hasBus, events).found) || inLab
 }
 
-/** The same for databases. */
+/** The same for databases, and for services that use SQLite. */
 function useHasDatabase(): boolean {
   const inLab = useRun((run) => run.lab?.services.some((service) => getServerSystem(service) === 'postgres') ?? false)
-  return useViewedLogHas((events) => wholeView(hasDatabase, events).found) || inLab
+  const hasSqlite = useSqliteServices(useRun((run) => run.lab?.services)).length > 0
+  return useViewedLogHas((events) => wholeView(hasDatabase, events).found) || inLab || hasSqlite
 }
 
 /** The same for serverless functions, which are what costs. */

@@ -1,16 +1,18 @@
 import { memo } from 'react'
-import type { DatabaseContents } from '../../../../contract/table-inspection.ts'
+import type { DatabaseContents, Table } from '../../../../contract/table-inspection.ts'
 import { countText } from '../../../../views/reducers/index.ts'
 import { Cell } from './Answer.tsx'
-import { rowKey, tableLabel } from './readings.ts'
+import { rowKey, tableLabel, type Source } from './readings.ts'
 import styles from './DatabasePanel.module.css'
 
 /** The rows of a table, the latest first. `fresh`: the keys of those that are marked as new. */
 export const Rows = memo(function Rows({
   selected: { table, rows, error },
+  system,
   fresh,
 }: {
   selected: NonNullable<DatabaseContents['selected']>
+  system: Source['system']
   fresh: ReadonlySet<string> | undefined
 }) {
   const label = tableLabel(table)
@@ -48,14 +50,17 @@ export const Rows = memo(function Rows({
       ) : rows.length === 0 ? (
         <p className={styles.note}>{`${label} is empty. Rows appear here as soon as they are committed.`}</p>
       ) : (
-        rows.length !== table.count && (
-          <p className={styles.note}>
-            {table.count === null
-              ? `The first ${countText(rows.length, 'row')} of this view.`
-              : `The latest ${rows.length} of ${countText(table.count, 'row')}. Use a query to see the others.`}
-          </p>
-        )
+        rows.length !== table.count && <p className={styles.note}>{extentText(table, rows.length, system)}</p>
       )}
     </div>
   )
 })
+
+/** Says which of a table's rows are shown. SQLite knows only their order by key, not when they were written. */
+function extentText({ isView, count }: Table, shown: number, system: Source['system']): string {
+  if (isView) return `The first ${countText(shown, 'row')} of this view.`
+  if (count === null) return `The last ${countText(shown, 'row')}. The others could not be counted.`
+  return system === 'sqlite'
+    ? `The last ${shown} of ${countText(count, 'row')}.`
+    : `The latest ${shown} of ${countText(count, 'row')}. Use a query to see the others.`
+}

@@ -1,12 +1,12 @@
-import { Database, Eye, Server, Table2, type LucideIcon } from 'lucide-react'
+import { Box, Database, Eye, Server, Table2, type LucideIcon } from 'lucide-react'
 import { useState } from 'react'
-import type { Table, TableChoice } from '../../../../contract/table-inspection.ts'
+import type { DatabaseContents, Table, TableChoice } from '../../../../contract/table-inspection.ts'
 import { countText, numberText } from '../../../../views/reducers/index.ts'
 import { Tree, type TreeRow } from '../../design/Tree.tsx'
-import { tableKey, tableLabel, type Reading } from './readings.ts'
+import { tableKey, tableLabel, type Reading, type Source } from './readings.ts'
 import styles from './TableTree.module.css'
 
-/** A server, one of its databases, or a table. */
+/** A source, one of its databases, or a table. */
 export interface Selection {
   server: string
   choice: TableChoice
@@ -23,14 +23,14 @@ interface TreeNode extends Selection, TreeRow {
 
 const idOf = ({ server, choice }: Selection): string => `${server} ${tableKey(choice)}`
 
-/** The lab's servers, their databases and their tables. It is fully expanded until the learner collapses a part. */
+/** The lab's sources, their databases and their tables. It is fully expanded until the learner collapses a part. */
 export function TableTree({
-  servers,
+  sources,
   readingOf,
   selected,
   onSelect,
 }: {
-  servers: readonly string[]
+  sources: readonly Source[]
   readingOf(server: string): Reading
   selected: Selection
   onSelect(selection: Selection): void
@@ -47,7 +47,7 @@ export function TableTree({
     <Tree
       label="Tables"
       className={styles.tree}
-      rows={servers.flatMap((server) => visible(serverNode(server, readingOf(server))))}
+      rows={sources.flatMap((source) => visible(sourceNode(source, readingOf(source.name))))}
       selected={idOf(selected)}
       labelOf={({ label }) => label}
       opensParents
@@ -69,41 +69,50 @@ export function TableTree({
 
 const treeNode = (node: Omit<TreeNode, 'id'>): TreeNode => ({ ...node, id: idOf(node) })
 
-const serverNode = (server: string, { contents }: Reading): TreeNode =>
-  treeNode({
-    server,
+const withNote = (label: string, note: string): string => (note === '' ? label : `${label}, ${note}`)
+
+function sourceNode(source: Source, { contents }: Reading): TreeNode {
+  const { name, system } = source
+  const note = system === 'sqlite' && contents?.databases.length === 0 ? 'no file' : ''
+  return treeNode({
+    server: name,
     choice: {},
     level: 1,
-    icon: Server,
-    name: server,
-    label: `Server ${server}`,
-    note: '',
-    children: (contents?.databases ?? []).map(({ name, tables, error }) => {
-      const note = error === undefined ? (tables.length === 0 ? 'empty' : '') : 'error'
-      return treeNode({
-        server,
-        choice: { database: name },
-        level: 2,
-        icon: Database,
-        name,
-        label: `Database ${name}${note && `, ${note}`}`,
-        note,
-        children: tables.map((table) => tableNode(server, table)),
-      })
-    }),
+    icon: system === 'sqlite' ? Box : Server,
+    name,
+    label: withNote(system === 'sqlite' ? `SQLite of ${name}` : `Server ${name}`, note),
+    note,
+    children: (contents?.databases ?? []).map((database) => databaseNode(source, database)),
   })
+}
 
-function tableNode(server: string, table: Table): TreeNode {
+function databaseNode(source: Source, { name, tables, error }: DatabaseContents['databases'][number]): TreeNode {
+  const note = error === undefined ? (tables.length === 0 ? 'empty' : '') : 'error'
+  return treeNode({
+    server: source.name,
+    choice: { database: name },
+    level: 2,
+    icon: Database,
+    // A whole path would lose its end, which tells the most.
+    name: source.system === 'sqlite' ? name.slice(name.lastIndexOf('/') + 1) : name,
+    label: withNote(`Database ${name}`, note),
+    note,
+    children: tables.map((table) => tableNode(source, table)),
+  })
+}
+
+function tableNode(source: Source, table: Table): TreeNode {
   const { database, schema, name, isView, count } = table
   const label = tableLabel(table)
+  const uncounted = source.system === 'sqlite' ? 'not counted' : 'locked'
   return treeNode({
-    server,
+    server: source.name,
     choice: { database, schema, name },
     level: 3,
     icon: isView ? Eye : Table2,
     name: label,
-    label: isView ? `View ${label}` : `Table ${label}, ${count === null ? 'locked' : countText(count, 'row')}`,
-    note: isView ? '' : count === null ? 'locked' : numberText(count),
+    label: isView ? `View ${label}` : `Table ${label}, ${count === null ? uncounted : countText(count, 'row')}`,
+    note: isView ? '' : count === null ? uncounted : numberText(count),
     children: [],
   })
 }

@@ -8,7 +8,13 @@ import {
   type TableName,
 } from '../../../../contract/table-inspection.ts'
 
-/** What the panel knows about the tables of a server. */
+/** A process whose tables the panel shows: a PostgreSQL server, or a service with SQLite files. */
+export interface Source {
+  name: string
+  system: 'postgres' | 'sqlite'
+}
+
+/** What the panel knows about the tables of a source. */
 export interface Reading {
   /** From the latest inspection that succeeded. */
   contents: DatabaseContents | null
@@ -30,7 +36,8 @@ export const tableKey = ({ database, schema, name }: TableChoice): string => JSO
 export const rowKey = ({ written, values }: Row): string => JSON.stringify([written, values])
 
 /** A table's name as one writes it in SQL, except for quotes. */
-export const tableLabel = ({ schema, name }: TableName): string => (schema === 'public' ? name : `${schema}.${name}`)
+export const tableLabel = ({ schema, name }: TableName): string =>
+  ['', 'public'].includes(schema) ? name : `${schema}.${name}`
 
 export function nextReading(before: Reading, inspection: Inspection): Reading {
   if ('error' in inspection) return { ...before, error: inspection.error }
@@ -50,7 +57,7 @@ export function nextReading(before: Reading, inspection: Inspection): Reading {
 function freshIn(rows: readonly Row[], before: SeenRows): ReadonlySet<string> {
   const known = new Set(before.rows.map(rowKey))
   // When rows are deleted from a long table, older ones come into view. They are not new.
-  const oldest = before.rows.length < MAX_INSPECTED_ROWS ? -1 : before.rows.at(-1)!.written
+  const oldest = before.rows.length < MAX_INSPECTED_ROWS ? -Infinity : before.rows.at(-1)!.written
   const added = rows.filter((row) => row.written > oldest && !known.has(rowKey(row)))
   return added.length === 0 ? before.fresh : new Set(added.map(rowKey))
 }

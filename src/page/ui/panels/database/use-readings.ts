@@ -4,7 +4,7 @@ import type { TableChoice } from '../../../../contract/table-inspection.ts'
 import { databaseWrites } from '../../../../views/reducers/index.ts'
 import { isSkipping, useLessonStores, useRun, isLive } from '../../../stores/index.ts'
 import { useWholeView, type Moment } from '../../workbench/time/moment.ts'
-import { nextReading, NO_READING, tableKey, type Reading } from './readings.ts'
+import { nextReading, NO_READING, tableKey, type Reading, type Source } from './readings.ts'
 
 /** The lab stands still during an inspection. So the next one waits `factor` times as long, within limits (ms). */
 const REST = { factor: 5, least: 250, most: 3000 }
@@ -13,8 +13,8 @@ const REST = { factor: 5, least: 250, most: 3000 }
 interface Occasion {
   server: string
   runId: string
-  /** The event after which the tables may be different. */
-  write: LabEvent
+  /** The event after which the tables may be different. SQLite logs nothing, so for it this names the latest step. */
+  write: LabEvent | string
   /** What the learner has asked for. */
   wish: string
 }
@@ -22,11 +22,11 @@ interface Occasion {
 type Entry = Occasion & { reading: Reading; endedAt: number }
 
 /**
- * Keeps the tables of the running lab's servers up to date, one inspection at a time. It does so in an effect, so a
+ * Keeps the tables of the running lab's sources up to date, one inspection at a time. It does so in an effect, so a
  * hidden panel does nothing. Changing `refreshes` reads them again.
  */
 export function useReadings(
-  servers: readonly string[],
+  sources: readonly Source[],
   choiceOf: (server: string) => TableChoice,
   refreshes: number,
   moment: Moment,
@@ -34,13 +34,14 @@ export function useReadings(
   const { run } = useLessonStores()
   const runId = useRun((state) => state.runId)
   const live = useRun((state) => isLive(state) && !isSkipping(state))
+  const steps = useRun((state) => state.clock.steps)
   const { latest } = useWholeView(databaseWrites, moment)
   const [entries, setEntries] = useState<ReadonlyMap<string, Entry>>(new Map())
   const entryOf = (server: string) => (entries.get(server)?.runId === runId ? entries.get(server) : undefined)
 
-  const [due] = (live && moment.source.kind === 'run' ? servers : [])
-    .flatMap((server): Occasion[] => {
-      const write = moment.events[latest.get(server) ?? -1]
+  const [due] = (live && moment.source.kind === 'run' ? sources : [])
+    .flatMap(({ name: server, system }): Occasion[] => {
+      const write = system === 'sqlite' ? `${steps} ${moment.events.length}` : moment.events[latest.get(server) ?? -1]
       const wish = `${refreshes} ${tableKey(choiceOf(server))}`
       const last = entryOf(server)
       return write === undefined || (last?.write === write && last.wish === wish)
@@ -59,7 +60,9 @@ export function useReadings(
     const inspection = await run.getState().inspect(due.server, choiceOf(due.server))
     const endedAt = performance.now()
     work.isBusy = false
-    work.restUntil = endedAt + Math.min(REST.most, Math.max(REST.least, (endedAt - began) * REST.factor))
+    // The sources take turns, so they share the least rest.
+    work.restUntil =
+      endedAt + Math.min(REST.most, Math.max(REST.least / sources.length, (endedAt - began) * REST.factor))
     // After Run again, rows count as new if the previous run did not have them.
     const { seen } = entries.get(due.server)?.reading ?? NO_READING
     const reading = nextReading(entryOf(due.server)?.reading ?? { ...NO_READING, seen }, inspection)
