@@ -17,6 +17,7 @@ const SHARED = [
   'failure_points.py',
   'invariants.py',
   'bad_inputs.py',
+  'hints.py',
   'cluster.py',
   'images.py',
   'draw.py',

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import json as _json
+import sys
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from . import crashes, searches
 from .bill import Bill
 from .experiments import CHECKS, Experiment, files_of
+from .hints import Hints
 from .learner_tests import TestRun
 from .records import Event, Response
 from .wire import LabError, ask
@@ -52,7 +54,7 @@ class Lab:
     def __init__(self, seed, now):
         self.seed = seed
         self._now = now
-        self._hint = None
+        self._hints = Hints()
         # How the present world of a search came about.
         self._happened = None
 
@@ -440,9 +442,20 @@ class Lab:
         __tracebackhide__ = True
         return Bill(self._ask('bill', since=round(since * 1e9))['bill'])
 
-    def hint(self, text):
-        """Sets the hint to show if the check fails from here on. It takes precedence over @pytest.mark.hint."""
-        self._hint = text
+    def hint(self, text, *, when=True):
+        """Sets the hint to show if the check fails from here on. It takes precedence over @pytest.mark.hint.
+
+        If `when` is false, the assertions that follow have no hint, not even an earlier one. A hint that a helper sets
+        for its own assertions ends when the helper returns. If no assertion follows in the helper, it is the caller's.
+        """
+        __tracebackhide__ = True
+        if callable(when):
+            raise LabError('lab.hint(): `when` must be a condition, such as when=r.status == 503, not a function')
+        self._hints.add(text if when else '', sys._getframe(1))
+
+    @property
+    def _hint(self):
+        return self._hints.current()
 
 
 def _content(json: object, body: str | bytes | None, headers: dict[str, str] | None) -> dict[str, object]:

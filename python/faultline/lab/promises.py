@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from _pytest.pathlib import import_path
 
+from .hints import Hints
 from .history import History, Lookups
 from .lab import Lab
 from .wire import LabError
@@ -118,19 +119,20 @@ class WatchedLab(Lab):
         history = History(self, self._lookups)
         watched = [one for one in self._promises if one.within is not None or not eventual_only]
         for promise in sorted(watched, key=lambda one: one.within is not None):
-            self._broken, hint, self._hint = promise, self._hint, promise.hint
+            self._broken, hints, self._hints = promise, self._hints, Hints(promise.hint)
             if promise.within is None:
                 _expect_none(promise, promise.function(history))
             # Nothing has to come true while a fault is active or a service is stopped.
             elif all(fault.end < math.inf for fault in history.faults):
                 self._await(promise, self.now + promise.within)
-            self._broken, self._hint = None, hint
+            self._broken, self._hints = None, hints
 
     def _await(self, promise: Promise, deadline: float) -> None:
         __tracebackhide__ = True
         pause = FIRST_PAUSE
         while True:
             is_last = deadline - self.now < 1e-6
+            self._hints = Hints(promise.hint)
             try:
                 return _expect_none(promise, promise.function(History(self, self._lookups), self))
             except AssertionError:

@@ -7,6 +7,7 @@ from typing import Any
 from . import failure_points, failures
 from .draw import Draw
 from .failure_message import is_mistake
+from .hints import Hints
 from .history import History
 from .lab import Lab
 from .playback import Playback, Probe
@@ -219,7 +220,8 @@ class Traffic:
         __tracebackhide__ = True
         lab = self._lab
         lab._ask("open", seed=lab.seed)
-        lab._broken = lab._hint = lab._happened = None
+        lab._broken = lab._happened = None
+        lab._hints = Hints()
         playback = Playback(lab, self._setup, self._probes, self._timeout)
         self._sent = playback.requests
         try:

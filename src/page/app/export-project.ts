@@ -10,7 +10,7 @@ import lock from '../../../python/requirements.lock?raw'
 const own = import.meta.glob<string>(
   [
     '../../../python/native/*.py',
-    '../../../python/faultline/lab/{lab,records,checks,crashes,experiments,learner_tests,searches,bill,failures,failure_points,invariants,bad_inputs,cluster,images,draw,model}.py',
+    '../../../python/faultline/lab/{lab,records,checks,crashes,experiments,learner_tests,searches,bill,failures,failure_points,invariants,bad_inputs,hints,cluster,images,draw,model}.py',
   ],
   { query: '?raw', import: 'default', eager: true },
 )
