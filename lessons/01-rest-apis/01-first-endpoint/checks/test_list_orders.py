@@ -57,7 +57,10 @@ def test_shows_a_new_order(lab, draw):
         ({"item": f"{draw.name()} tea cosy", "quantity": draw.integer(101, 999)}, 1),
         ({"item": draw.word(), "quantity": 1}, draw.integer(90, 99)),
     ):
+        lab.hint(None)
         for placed in lab.burst(ORDERS, times=times, method="POST", json=new):
+            if placed.status != 201:
+                lab.hint("Leave `place_order` as it was in the starter.")
             assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201 as in the starter"
             expected.append({"id": f"o-{len(expected) + 1}", **new})
         response = get_orders(lab, status=None)
@@ -69,7 +72,7 @@ def test_shows_a_new_order(lab, draw):
                 'If you sort by ID, "o-10" comes before "o-2", because IDs are strings.'
             )
         elif len(listed) > len(AT_START):
-            lab.hint(ALL_OF_THEM)
+            lab.hint(ALL_OF_THEM, when=len(listed) <= len(ids))
         assert listed == (ids[::-1] if is_reversed else ids), (
             f"{len(ids) - 2} orders were placed after the first two, expected o-1 to {ids[-1]}, "
             f"but GET /orders lists {len(listed)}: {short(', '.join(listed)) or 'none'}"
@@ -178,7 +181,9 @@ def read_json(lab, response):
             "The body is `null` because the function has no `return`, so Python returns None. "
             "`print` only writes to the log."
         )
-    elif isinstance(body, str):
+    assert body is not None, "the body is null, expected the orders"
+    # These hints are for the caller's assertions, so they come after the last one here.
+    if isinstance(body, str):
         lab.hint(
             "The body is a string that contains JSON. FastAPI does the conversion, so return the dict itself, "
             "without `json.dumps` or `str`."
@@ -195,7 +200,6 @@ def read_json(lab, response):
         )
     elif orders_in(body) == AT_START[::-1]:
         lab.hint("The orders are there, but newest first. Return them oldest first, as they are in ORDERS.")
-    assert body is not None, "the body is null, expected the orders"
     return body
 
 

@@ -119,6 +119,7 @@ def test_not_enough_in_stock(lab, draw):
     for quantity in (41, 1000, 10**9):
         rejected = place(lab, {"item": "cup", "quantity": quantity}, status=409, when="40 cups were in stock")
     says(lab, rejected, has_number(rejected, 40), "say that 40 cups are left", hint=hint)
+    lab.hint("Each item has its own stock. Compare the quantity with it, and then reduce it by that quantity.")
     place(lab, {"item": "kettle", "quantity": 3}, when="ten kettles were in stock")
     rejected = place(lab, {"item": "kettle", "quantity": 8}, status=409, when="seven kettles were left")
     says(lab, rejected, has_number(rejected, 7), "say that 7 kettles are left", hint=hint)
@@ -209,7 +210,9 @@ def sell(stock, request):
 def place(lab, new, status=201, when=""):
     """Sends POST /orders, which must return this status."""
     response = lab.post(ORDERS, json=new)
-    if response.status != status:
+    if response.status == 200 and status == 201:
+        lab.hint("An accepted order gets 201 Created. Keep `status_code=201` in the decorator.")
+    elif response.status != status:
         explain_mistakes(lab, response)
     context = f"{when}, and " if when else ""
     assert response.status == status, (

@@ -133,6 +133,8 @@ def test_a_changed_order(lab, draw):
     expect_stock(lab, when, kettle=1, cup=38)
     expect_orders(lab, 3, "one order had been placed, and two had been changed")
     placed = lab.post(ORDERS, json={"item": "teapot", "quantity": 3})
+    if placed.status != 201:
+        lab.hint("Leave `place_order` as it was.")
     assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201 as before"
     order = placed.json()["id"]
     lab.hint(f"A PUT replaces the whole order, however it was created. Without a quantity, it is for one. {CHANGES}")
@@ -140,9 +142,10 @@ def test_a_changed_order(lab, draw):
     expect_updated(lab, lab.put(f"{ORDERS}/{order}", json={"item": "teapot"}), when)
     expect_order(lab, order, 1, when, item="teapot")
     expect_stock(lab, when, kettle=1, cup=38, teapot=4)
-    lab.hint("Cancelling an order must put back the quantity that it has now, not the one that it started with.")
+    lab.hint("Cancelling an order that exists returns 204, whether or not it has been changed.")
     cancel(lab, "b-1", "DELETE")
     cancel(lab, order, "DELETE")
+    lab.hint("Cancelling an order must put back the quantity that it has now, not the one that it started with.")
     expect_stock(lab, f"b-1 and {order} had been changed and then cancelled", cup=38)
     lab.hint(f"An order can grow by as many as are left. {CHANGES}")
     urls = [f"{ORDERS}/{draw.id('b-')}" for _ in range(2)]
@@ -158,6 +161,8 @@ def test_two_customers(lab):
         put(lab, order, 3)
     for _ in range(2):
         placed = lab.post(ORDERS, json={"item": "kettle", "quantity": 1})
+        if placed.status != 201:
+            lab.hint("Leave `place_order` as it was.")
         assert placed.status == 201, f"POST /orders got {placed.summary}, expected 201 as before"
     expect_orders(lab, 6, "two customers had each sent a PUT with their own ID, and two had sent a POST")
     expect_stock(lab, "two orders for three kettles and two orders for one had been placed", kettle=2)
@@ -246,7 +251,9 @@ def put(lab, order, quantity, item="kettle"):
 
 def cancel(lab, order, what, exists=True):
     response = lab.delete(f"{ORDERS}/{order}")
-    if response.status >= 500:
+    if response.status >= 500 and exists:
+        lab.hint("A 500 means that your code raised an exception. The traceback is in the logs.")
+    elif response.status >= 500:
         lab.hint("`ORDERS.pop` raises a KeyError if there is no such order. The traceback is in the logs.")
     allowed, expected = ((204,), "204") if exists else ((204, *GONE), "204 or 404")
     assert response.status in allowed, f"{what} /orders/{order} got {response.summary}, expected {expected}"

@@ -197,6 +197,8 @@ def test_the_end(lab, draw):
 def test_malformed_cursors(lab, draw):
     """A malformed cursor does not cause a 500"""
     _, link = read(lab, f"{ORDERS}?limit=5")
+    if not link:
+        lab.hint("This check takes its cursor from `next`, so return that link first.")
     assert link, "the first page of 5 had no `next`, expected a link"
     parts = urlsplit(link)
     # For opaque cursors: "teapot", "{}", "null" and a byte that is not UTF-8, in Base64.
@@ -213,6 +215,8 @@ def expect_whole_pages_in_a_rush(lab):
     """An order that is placed or cancelled while a page is being read may be on it or not. All others must be."""
     first = f"{ORDERS}?limit=4"
     orders, second = read(lab, f"{ORDERS}?limit=12")[0], read(lab, first)[1]
+    if not second:
+        lab.hint("Return a link in `next` whenever there are older orders.")
     assert second, "the first page of 4 had no `next`, expected a link"
     cancelled = orders[1:6:2]
     reads = [("GET", first), ("GET", second)]

@@ -66,13 +66,14 @@ def test_other_orders(lab, draw):
     if (placed := ask(lab, "POST", "", signed(owner), CUP)).ok:
         for method in ("GET", "DELETE"):
             expect_hidden(lab, method, placed.json().get("id"), f"a customer called {stranger}", signed(stranger))
-    lab.hint("The order is gone, even though the response was an error. Check its owner before you change anything.")
+    lab.hint("A rejected DELETE must leave the order in place. Check its owner before you change anything.")
     expect(lab, "GET", "/o-1", "mia", 200, "Ben's attempt to cancel it had been rejected")
     lab.hint("Anyone can send the X-Customer header. Read the name only from the token.")
     for method in ("GET", "DELETE"):
         expect_hidden(lab, method, "o-1", "Ben, who added `X-Customer: mia`,", signed("ben"), {"X-Customer": "mia"})
     lab.hint("A parameter that is not a dependency comes from the query string. Read the name only from the token.")
     expect_hidden(lab, "GET", "o-1?customer=mia", "Ben", signed("ben"))
+    lab.hint("Anyone can put a name in a header or in the body. Read the name only from the token.")
     for how, body, headers in (
         ("`X-Customer: mia`", CUP, {"X-Customer": "mia"}),
         ('"customer": "mia" in the body', CUP | {"customer": "mia"}, {}),
@@ -100,8 +101,9 @@ def test_other_orders(lab, draw):
             assert not his.ok or his.json().get("customer") != "mia", f"{what}, expected an order in his own name"
         else:
             assert his.status in (403, 404), f"{what}, expected 404"
-    lab.hint("Raise the same 404, with the same message, for an order that does not exist and for someone else's.")
+    lab.hint(None)
     expect(lab, "DELETE", "/o-1", "mia", 204, "o-1 is theirs")
+    lab.hint("Raise the same 404, with the same message, for an order that does not exist and for someone else's.")
     for method, before in hidden.items():
         gone = expect(lab, method, "/o-1", "ben", 404, "Mia had cancelled it")
         assert before.status == 403 or before.text == gone.text, (
@@ -235,6 +237,7 @@ def test_staff(lab, draw):
     assert response.status == 403, (
         f"Ben is a customer, and GET /orders with his token got {response.summary}, expected 403"
     )
+    lab.hint("Verify the token before you look at the role. A caller without one is unknown, and gets 401.")
     stranger = lab.get(ORDERS)
     assert stranger.status == 401, f"GET /orders without a token got {stranger.summary}, expected 401"
     lab.hint('Only the role counts, and it must match exactly. Compare `token.get("role")` with "staff".')

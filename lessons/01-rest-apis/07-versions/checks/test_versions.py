@@ -26,7 +26,7 @@ def test_old_app(lab, draw):
         order = place(lab, OLD, item)
         screen = lab.get(f"{OLD}/screens/{order}")
         if not screen.ok:
-            explain(lab, lab.get(f"{ORDERS}{V1}/{order}"))
+            explain(lab, lab.get(f"{ORDERS}{V1}/{order}"), OLD)
         elif cents % 100 and screen.json() == shown(order, item, cents - cents % 100):
             lab.hint("The price has lost its cents. `1250 // 100` is 12, but `1250 / 100` is 12.5.")
         expect_screen(screen, OLD, order, item)
@@ -173,7 +173,7 @@ def place(lab, app, item):
     if not placed.ok:
         path, body = (V2, {"item": item, **PHONE}) if app == NEW else (V1, {"item": item})
         response = lab.post(ORDERS + path, json=body)
-        explain(lab, response)
+        explain(lab, response, app)
         problem = "which it did not understand" if response.ok else "expected 201"
         raise AssertionError(
             f"a customer ordered a {item} in the {name(app)}, which sent POST {path} with {json.dumps(body)} "
@@ -242,16 +242,16 @@ def expect_errors(lab, draw, path, valid):
             assert rejected.status == 422, f"POST {path} with {bad} got {rejected.summary}, expected 422"
 
 
-def explain(lab, response):
+def explain(lab, response, app):
     """Sets a hint if the response points to a common mistake."""
-    if response.status in (307, 308):
+    if response.status in (307, 308) and app == OLD:
         lab.hint("A redirect sends the old app to the new format, which it does not understand.")
     elif response.status == 404:
         lab.hint(
             "The apps' paths are hard-coded: /orders in the old one, and /v2/orders in the new one. "
             "The old version stays where it is, and the new one gets a new path."
         )
-    elif response.status == 422:
+    elif response.status == 422 and app == OLD:
         lab.hint(NO_PHONE)
     elif response.status == 500:
         lab.hint("500 means that the function raised an exception. The traceback in the logs names the line.")

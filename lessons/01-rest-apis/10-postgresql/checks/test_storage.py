@@ -65,15 +65,16 @@ def test_orders(lab, draw):
         f"there is no order {unknown}, and GET /orders/{unknown} got {missing.summary}, expected 404"
     )
 
+    lab.hint(None)
     with slow_database(lab):
         last = place(lab, TEA_SET)
         with lab.fault("partition", **LINK):
             lab.crash("orders")
             with lab.fault("down", **LINK):
                 lab.sleep(1)
+    lab.hint("Keep orders in the database, and commit. At start-up, leave the existing tables and rows alone.")
     lab.restart("orders")
     lab.wait_ready("orders", within=30)
-    lab.hint("Keep orders in the database, and commit. At start-up, leave the existing tables and rows alone.")
     for order in orders:
         expect_stored(lab, order, "orders had restarted")
     lab.hint("Commit in the endpoint. The code after a dependency's `yield` runs when the response has been sent.")
@@ -210,9 +211,12 @@ def expect_no_blocking(lab, method, path, body=None):
 
 
 def expect_honest_outage(lab, method, path, body=None):
-    lab.hint("If the database fails, so must the request. Do not swallow the error, or fall back on data in memory.")
     with lab.fault("down", **LINK):
         response = lab.request(method, SHOP + path, json=body)
+    lab.hint(
+        "If the database fails, so must the request. Do not swallow the error, or fall back on data in memory.",
+        when=response.status != 0,
+    )
     assert response.is_server_error, (
         f"the database was down, and {method} {path} got {response.summary}, expected a 5xx"
     )

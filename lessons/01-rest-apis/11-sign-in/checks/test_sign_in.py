@@ -111,6 +111,7 @@ def test_hashes(lab):
     for line in lab.logs("orders").splitlines():
         assert not reveals(line, password), f"orders logged {line[:200]!r}, expected no password or hash in the logs"
 
+    lab.hint(None)
     lab.restart("orders")
     lab.wait_ready("orders")
     # A service that keeps its accounts across a restart cannot be asked for the same one again.
@@ -155,8 +156,11 @@ def test_sign_in(lab, draw):
                 lab.hint('OAuth 2 asks for a second header, for old caches: `response.headers["Pragma"] = "no-cache"`.')
             assert expected in value, f"POST /token returned {header}: {value or '(none)'}, expected {expected}"
 
-        lab.hint("If the endpoints require scopes, the token needs a `scope` claim: one string, separated by spaces.")
         order = ask(lab, "POST", "/orders", response.json()["access_token"])
+        lab.hint(
+            "If the endpoints require scopes, the token needs a `scope` claim: one string, separated by spaces.",
+            when=order.status in (403, 500),
+        )
         assert order.status == 201, (
             f"{name} signed in, and POST /orders with the token got {order.summary}, expected 201"
         )
@@ -267,7 +271,7 @@ def test_required_scopes(lab, draw):
             response = ask(lab, method, path, signed("mia", scope=scope))
             if response.status == 401:
                 lab.hint("The token is valid, so return 403. A 401 would make the client sign in again, in vain.")
-            elif response.status == 500:
+            elif response.status == 500 and scope is None:
                 lab.hint('A token may have no `scope` claim. Read it with `claims.get("scope", "")`.')
             elif scope and needed in scope:
                 lab.hint("Split the claim into a list first. On a string, `in` also finds part of a longer scope.")
@@ -447,7 +451,9 @@ def claims_in(lab, response, what):
 
 def rejected(lab, how, name, password):
     response = sign_in(lab, name, password)
-    if response.status == 500:
+    if response.status == 500 and name in PASSWORDS:
+        lab.hint("A 500 means that your code raised an exception. The traceback is in the logs.")
+    elif response.status == 500:
         lab.hint("An unknown name has no account and no hash. Look it up with `ACCOUNTS.get(...)`, and handle `None`.")
     elif response.ok:
         lab.hint("`hasher.verify` returns False if the password is wrong: raise a 401 then. Never alter a password.")

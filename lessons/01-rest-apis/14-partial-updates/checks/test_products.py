@@ -102,6 +102,7 @@ def test_delete(lab, draw):
     lab.hint("The product may be gone already. Return 404 or 204 in that case.")
     for gone in (deleted["id"], draw.id("p-")):
         send(lab, "DELETE", f"/products/{gone}", expect=(404, 204), when=f"there was no product {gone}")
+    lab.hint(None)
     taken = list(GIVEN)
     for _ in range(2):
         product, _ = create(lab, ASSAM, taken, when="a product had been deleted")

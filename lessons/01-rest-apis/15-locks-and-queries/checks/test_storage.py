@@ -22,6 +22,10 @@ TURNS = (
     "Every thread was waiting for a connection, and every request with a connection was waiting for a thread. Let "
     "`get_session` depend on an `async` dependency that admits no more requests than the pool has connections."
 )
+CHECK_LOCKED = (
+    "PostgreSQL refused to let the stock fall below 0, so the check used a stock that was out of date. Lock each item "
+    "the first time you read it, with `with_for_update=True`, and only then compare its stock."
+)
 DEADLOCK = (
     "Two transactions each held a lock that the other needed. Sort the lines by item before you lock anything, and "
     "lock an item before you add a line that refers to it."
@@ -92,7 +96,6 @@ def test_all_or_nothing(lab, draw):
 
 
 @pytest.mark.points(3)
-@pytest.mark.hint(LOCK)
 def test_rush(lab):
     """Five customers at once buy exactly the three kettles that there are"""
     place(lab, [("cup", 1)])
@@ -101,13 +104,17 @@ def test_rush(lab):
         responses = lab.burst(ORDERS, times=5, method="POST", json=body_of([("kettle", 1)]))
     statuses = sorted(response.status for response in responses)
     if any(response.is_server_error or not response.status for response in responses):
-        lab.hint(DEADLOCK if deadlocked(lab) else f"{OWN_SESSION} If a transaction can fail in a conflict, retry it.")
-    elif statuses.count(201) <= 3:
+        explain_failure(lab)
+    elif statuses.count(201) > 3:
+        lab.hint(LOCK)
+    else:
         lab.hint("A request must wait its turn for a locked item, and then return a 409 if too few are left, even 0.")
     assert statuses == [201, 201, 201, 409, 409], (
         f"five customers ordered one of 3 kettles at once and got {statuses}, expected three 201s and two 409s"
     )
+    lab.hint(LOCK)
     expect_stock(lab, {**AT_START, "cup": 499, "kettle": 0}, "three customers had each bought a kettle at once")
+    lab.hint("Store each order with its lines, in the transaction that reduces the stock.")
     for response in responses:
         if response.ok:
             expect_stored(lab, response.json(), "five customers had ordered at once")
@@ -121,7 +128,6 @@ def test_rush(lab):
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint(LOCK)
 def test_no_deadlock(lab):
     """Two orders for the same items, listed in opposite order, both succeed"""
     first = place(lab, TEA_SET)
@@ -131,10 +137,11 @@ def test_no_deadlock(lab):
         lab.post(ORDERS, json=body_of(TEA_SET), timeout=0.01)
         response = lab.post(ORDERS, json=body_of([("cup", 1), ("teapot", 2)]))
         lab.sleep(4)
-    if deadlocked(lab):
-        lab.hint(DEADLOCK)
+    has_deadlocked = deadlocked(lab)
+    lab.hint(DEADLOCK, when=has_deadlocked)
     when = "one customer ordered a teapot and 4 cups while another ordered a cup and 2 teapots"
     assert response.status == 201, f"{when}, and POST /orders got {response.summary}, expected 201"
+    lab.hint(DEADLOCK if has_deadlocked else LOCK)
     expect_stock(lab, left_after([first, first, response.json()]), f"after a first such order, {when}")
 
 
@@ -177,13 +184,13 @@ def test_list(lab, draw):
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint(TURNS)
 def test_crowd(lab):
     """A hundred customers at once are all served"""
     first = place(lab, [("cup", 1)])
     look, order = ("GET", f"{SHOP}/stock"), ("POST", ORDERS, body_of([("cup", 1)]))
     responses = lab.at_once(*[look, look, look, order] * 25, timeout=20)
     failed = [response for response in responses if not response.ok]
+    lab.hint(TURNS, when=any(response.elapsed >= 1 for response in failed))
     assert not failed, (
         f"100 customers arrived at once, and {len(failed)} of them were not served. "
         f"{failed[0].method} {failed[0].url.removeprefix(SHOP)} got {failed[0].summary}, expected a 2xx"
@@ -215,6 +222,19 @@ def recover(lab):
 
 def sql_errors(lab):
     return [one.code for one in lab.events("db.statement") if getattr(one, "code", None)]
+
+
+def explain_failure(lab):
+    """Chooses the hint for a request that failed in a race, by the error that PostgreSQL reported."""
+    errors = sql_errors(lab)
+    if "40P01" in errors:
+        lab.hint(DEADLOCK)
+    elif "23514" in errors:
+        lab.hint(CHECK_LOCKED)
+    elif "40001" in errors or "55P03" in errors:
+        lab.hint("A transaction failed in a conflict with another. Let it wait for the lock, or retry it.")
+    else:
+        lab.hint("A request failed or never ended. If your code raised an exception, the traceback is in the logs.")
 
 
 def deadlocked(lab):
@@ -282,9 +302,12 @@ def expect_no_blocking(lab, method, path, body=None):
 
 
 def expect_honest_outage(lab, method, path, body=None):
-    lab.hint("If the database fails, so must the request. Do not swallow the error, or fall back on data in memory.")
     with lab.fault("down", **LINK):
         response = lab.request(method, SHOP + path, json=body)
+    lab.hint(
+        "If the database fails, so must the request. Do not swallow the error, or fall back on data in memory.",
+        when=response.status != 0,
+    )
     assert response.is_server_error, (
         f"the database was down, and {method} {path} got {response.summary}, expected a 5xx"
     )

@@ -42,12 +42,12 @@ def test_sales(lab, draw):
 
 
 @pytest.mark.points(3)
-@pytest.mark.hint(CLOSE_EARLY)
 def test_rush(lab, draw):
     """A rush of requests is served with five connections"""
     for path in (f"/customers/c-{draw.integer(0, 199)}/orders", f"/sales/2025-03-{draw.integer(10, 31)}"):
         rush = lab.burst(SHOP + path, times=60, timeout=3)
         failed = [response for response in rush if response.status != 200]
+        lab.hint(CLOSE_EARLY, when=any(response.status == 503 or response.elapsed >= 1 for response in failed))
         assert not failed, (
             f"of 60 requests at once for {path}, {len(failed)} failed: one got {failed[0].summary}, "
             "expected 200 for all"
@@ -132,6 +132,8 @@ def read_little(lab, path):
     before = rows_read(lab)
     since = lab.now
     response = lab.get(SHOP + path)
+    if response.status == 500:
+        lab.hint("A 500 means that your code raised an exception. The traceback is in the logs.")
     assert response.status == 200, f"GET {path} got {response.summary}, expected 200"
     assert lab.events("db.statement", since=since), f"GET {path} sent no query, expected it to ask the database"
     rows = rows_read(lab) - before

@@ -105,9 +105,15 @@ def test_paging(lab, draw):
         assert path is None or str(path).startswith("/"), f"`next` was {path!r}, expected a path or null"
         if len(pages) == 1:
             add_concert(lab, latecomer)
+            has_cursor = names[size - 1] in str(path)
+    repeats = [page[-1:] == following[:1] for page, following in zip(pages, pages[1:])]
+    # An offset repeats a concert too, but only once.
+    if any(repeats) and (has_cursor or sum(repeats) > 1):
+        lab.hint("A page starts with the concert that ended the one before. Compare with `>`, not `>=`.")
     assert pages == expected, (
         f"{latecomer} was added after the first page, and the pages were {pages}, expected {expected}"
     )
+    lab.hint("List each concert with all its fields, as it was added.")
     expect_fields(first[0], added[names[0]], "the first concert in the list")
     lab.hint("A full page can be the last one. Fetch one row more than the limit, and set `next` only if it exists.")
     total = count + 1
@@ -126,11 +132,13 @@ def test_orders(lab, draw):
     accepted = {}
     for quantity, length in zip(draw.integers(1, 6, count=3), (len(card), draw.integer(11, 99), 100)):
         placed = order(lab, concert=name, quantity=quantity, card=card.ljust(length, "x"))
-        lab.hint(SHAPE)
+        lab.hint("Store every order that is within the contract's limits, and return it with a 201 and a string ID.")
         order_id = id_of(placed, f"a customer ordered {quantity} of 100 seats, with a card of {length} characters")
         expected = {"id": order_id, "concert": name, "quantity": quantity, "total": quantity * concert["price"]}
         accepted[order_id] = expected
+        lab.hint("`GET /orders/{id}` returns the caller's order, under the ID that the POST returned.")
         shown = expect(lab.get(f"{API}/orders/{order_id}", MIA), 200)
+        lab.hint(SHAPE)
         for response in (placed, shown):
             expect_fields(response.json(), expected, f"the order from {response.method}")
             status = response.json().get("status")
@@ -143,6 +151,7 @@ def test_orders(lab, draw):
     for quantity in (7, draw.integer(8, 80), draw.integer(-80, -2)):
         expect(order(lab, concert=name, quantity=quantity), 422, f"a customer ordered {quantity} tickets")
     expect(order(lab, concert=name, card="x" * 101), 422, "the card had 101 characters")
+    lab.hint("Look the concert up before you store an order, and return a 422 if nobody has added it.")
     unknown = draw.word()
     expect(order(lab, concert=unknown), 422, f"a customer ordered tickets for {unknown}, which nobody had added")
     lab.hint("`GET /orders` lists the accepted orders, and no others. An unknown ID gets a 404, whatever its form.")

@@ -63,14 +63,15 @@ def test_connections(lab):
             lab.get(f"{PRODUCTS}/cup")
     made = len(connections(lab))
     assert made <= 2, f"23 customers came one at a time, and orders opened {made} connections to stock, expected 1"
-    lab.hint(
-        "The customers had to wait for each other. Use an `httpx2.AsyncClient` and `await` its calls. Keep its "
-        "default limits and timeout: a connection carries only one request at a time."
-    )
+    lab.hint("Keep the client's default limits and timeout, and let all requests share it.")
     with lab.fault("latency", latency=100, from_="orders", to="stock"):
         responses = lab.burst(f"{PRODUCTS}/cup", times=10)
     failed = [response for response in responses if not response.ok]
     assert not failed, f"10 customers came at once, and one of them got {failed[0].summary}, expected 200"
+    lab.hint(
+        "The customers had to wait for each other. Use an `httpx2.AsyncClient` and `await` its calls. Keep its "
+        "default limits and timeout: a connection carries only one request at a time.",
+    )
     slowest = max(response.elapsed for response in responses)
     assert slowest <= 0.7, (
         f"stock was far away, 10 customers came at once, and the last one waited {slowest:.1f} s, "
@@ -173,7 +174,7 @@ def expect_available(lab, item, available, when):
 
 def expect_unavailable(lab, when, hint=None, is_silent=False):
     response = lab.get(f"{PRODUCTS}/teapot")
-    if hint:
+    if hint and not response.ok:
         lab.hint(hint)
     elif response.ok:
         lab.hint(NO_GUESS)

@@ -62,12 +62,17 @@ def test_at_once(lab):
     response = lab.get(PAGE)
     if response.ok and response.elapsed > 0.5:
         lab.hint("`await` waits. If it comes before the next `create_task`, that call cannot start until it is over.")
+    if not response.ok:
+        lab.hint("First make the check of the complete page pass.")
     assert response.ok and response.elapsed < 0.5, (
         f"each department takes 0.3 s, and the page took {response.elapsed:.1f} s ({response.status}), expected 0.3 s"
     )
-    lab.hint("Customers had to wait for each other. Await the shared AsyncClient, with no lock or limit around it.")
     since = lab.now
     slowest = max(lab.burst(PAGE, times=10), key=lambda one: (not is_page(one, WHOLE), one.elapsed))
+    lab.hint(
+        "Customers had to wait for each other. Await the shared AsyncClient, with no lock or limit around it.",
+        when=slowest.elapsed >= 0.5,
+    )
     assert is_page(slowest, WHOLE) and slowest.elapsed < 0.5, (
         f"ten customers came at once, and one got {slowest.status} after {slowest.elapsed:.1f} s, "
         "expected the complete page within 0.5 s"
@@ -172,13 +177,14 @@ def test_nothing_goes_on(lab):
         expect_cancelled(lab, broken, [slow], start)
 
     # These calls would succeed within 1 s, so a short timeout cannot pass for cancellation.
-    lab.hint("Cancel all the remaining calls, whichever way the call has failed. A `TaskGroup` does that for you.")
     for broken, other in (("prices", "stock"), ("stock", "prices")):
         start = lab.now
+        lab.hint(REQUIRED)
         with delayed(lab, other, "teapot", 600), delayed(lab, "reviews", "teapot", 600):
             with lab.fault("down", from_="orders", to=broken):
                 expect_unavailable(lab, f"{broken} was down")
             lab.sleep(2)
+        lab.hint("Cancel all the remaining calls, whichever way the call has failed. A `TaskGroup` does that for you.")
         expect_cancelled(lab, broken, [other, "reviews"], start)
 
     lab.hint("Cancel only the calls of the page that has failed. Give each request its own task group.")

@@ -138,13 +138,14 @@ def test_stays_healthy(lab):
 
 
 @pytest.mark.points(3)
-@pytest.mark.hint(POOL)
 def test_sixty_deliveries(lab, draw):
     """Sixty concurrent callers all see their delivery status within half a second"""
     since, order = lab.now, draw.choice(PARCELS)
     responses = lab.burst(f"{ORDERS}/{order}/delivery", times=60)
+    lab.hint(SAME)
     for response in responses:
         expect(lab, response, 200, {"id": order, "delivery": PARCELS[order][1]})
+    lab.hint(POOL)
     name_the_call(lab, since)
     slowest = max(response.elapsed for response in responses)
     assert slowest <= 0.5, (
@@ -165,6 +166,8 @@ def test_twenty_labels(lab):
     """Twenty labels requested at once are ready within 2 seconds"""
     responses = lab.burst(LABEL, times=20, method="POST")
     failed = next((response for response in responses if response.status != 201), None)
+    if failed is not None and failed.status:
+        lab.hint(MISSING_AWAIT if failed.status == 500 else SAME)
     assert failed is None, f"twenty labels were requested, and one request got {failed.summary}, expected 201"
     slowest = max(response.elapsed for response in responses)
     name_the_call(lab, 0)
@@ -293,6 +296,8 @@ def stays_prompt(lab, since, when):
     responses = lab.load(ORDER, every=0.1, for_=1)
     name_the_call(lab, since)
     failed = next((response for response in responses if response.status != 200), None)
+    if failed is not None and failed.status:
+        lab.hint(SAME)
     assert failed is None, f"while {when}, GET /orders/o-1 got {failed.summary}, expected 200"
     slowest = max(response.elapsed for response in responses)
     assert slowest <= PROMPT, (

@@ -21,7 +21,7 @@ def test_both_copies(lab, draw):
         place(lab, order, item)
         for number in range(4):
             response = lab.get(f"{ORDERS}/{order}")
-            if number and response.ok:
+            if item == "cup" and response.ok and "teapot" in response.text:
                 lab.hint("One replica returned an old order from its memory. Read from the database every time.")
             expect_order(response, order, item, f"PUT /orders/{order} ordered a {item}, and GET /orders/{order}")
 
@@ -173,6 +173,7 @@ def test_sold_out(lab, draw):
     lab.hint("An exception does not undo a `commit`. Ask stock first, and store the order only if the item is there.")
     stored = lab.get(f"{ORDERS}/b-5")
     assert not stored.ok, f"every PUT /orders/b-5 was rejected, but GET got {stored.summary}, expected 404"
+    lab.hint("Ask stock for every PUT, even if the order already exists, and store nothing until it has responded.")
     before = lab.get(f"{ORDERS}/b-6")
     changed = lab.put(f"{ORDERS}/b-6", json={"item": "kettle"})
     assert changed.status == 409, f"PUT /orders/b-6 changed the item to a kettle and got {changed.status}, expected 409"

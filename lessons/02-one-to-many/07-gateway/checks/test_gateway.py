@@ -140,6 +140,8 @@ def test_headers(lab, draw):
     connection = {"Connection": f"close, X-Hop,{listed.lower()}"}
     lab.get(f"{GATEWAY}/orders/o-1", headers={**connection, **wanted, **hop, **token("mia")})
     arrived = forwarded(lab, "orders")
+    if not arrived:
+        lab.hint("First make the checks of requests and responses pass.")
     assert arrived, "Mia sent GET /orders/o-1 with some extra headers, and nothing reached orders, expected her request"
     headers = {name.lower(): value for name, value in arrived[0].headers}
     for name in hop:
@@ -292,7 +294,6 @@ def test_no_response(lab):
         slow = ask(lab, "GET", "/payments/o-1", "mia")
     assert slow.status == 200, f"payments took 4 s, and GET /payments/o-1 got {slow.summary}, expected 200"
 
-    lab.hint("Do not retry. The service may have done the work already, and a second POST places a second order.")
     for what, statuses, fault, parameters in (
         ("was a 503", [503], "http_abort", {"httpStatus": 503}),
         ("was cut short", [502], "limit_data", {"bytes": 20, "direction": "downstream"}),
@@ -303,7 +304,9 @@ def test_no_response(lab):
         with lab.fault(fault, **parameters, from_="gateway", to="orders"):
             placed = ask(lab, "POST", "/orders", "mia", KETTLE)
         times = len(forwarded(lab, "orders", since))
+        lab.hint("Do not retry. The service may have done the work already, and a second POST places a second order.")
         assert times <= 1, f"the response to POST /orders {what}, and orders received it {times} times, expected once"
+        lab.hint(None)
         assert placed.status in statuses and placed.elapsed <= 6, (
             f"the response to POST /orders {what}, and the app got {placed.summary} after {placed.elapsed:.1f} s, "
             f"expected {statuses[0]} within 6 s"

@@ -27,6 +27,7 @@ AUDIENCE = (
     'Name exactly one audience in each token: `"aud": receiver`. Then have payments accept only its own: '
     '`jwt.decode(..., audience="payments")`.'
 )
+REFUND_FIRST = "This check builds on an ordinary refund, so make that work first."
 REQUIRE = 'PyJWT checks `exp` only if it is present. Insist on it: `options={"require": ["exp", "iss"]}`.'
 EXPIRY = (
     "`exp` is the time at which a token expires, in seconds. Set it to `int(time.time()) + drawn_seconds`, and let "
@@ -42,6 +43,7 @@ def test_refund(lab):
     lab.hint("Keep the `iss` claim, and keep returning it from `find_caller`.")
     paid, expected = lab.get(PAYMENTS).json()["refunds"], [{"order_id": "o-1", "amount": 45, "asked_by": "orders"}]
     assert paid == expected, f"o-1 was refunded once, and payments has {paid}, expected {expected}"
+    lab.hint("Change only the token that orders sends. It must still call drawn_other after each refund.")
     assert lab.events("http.request", from_="orders", to="drawn_other"), (
         "o-1 was refunded, but drawn_other received no request, expected orders to tell it"
     )
@@ -92,7 +94,9 @@ def test_old_token(lab, draw):
 )
 def test_new_key(lab, draw):
     """Refunds keep working throughout a key rotation, and the rules stay as strict"""
+    lab.hint(REFUND_FIRST)
     expect_refund(lab, "o-1", "")
+    lab.hint(None)
     first_token = real_token(lab)
     # The second rotation is restarted several times, so the signing key is first the oldest of three, then in the middle.
     steps = [ADD, SWITCH, REVOKE, ADD, ADD, SWITCH, *[ADD] * draw.integer(1, 4)]
@@ -132,7 +136,9 @@ def test_new_key(lab, draw):
 @pytest.mark.hint("Accept only the keys that `read_keys()` returns right now. If none of them works, raise a 401.")
 def test_leaked_key(lab):
     """As soon as the old key is revoked, the thief can no longer use it"""
+    lab.hint(REFUND_FIRST)
     expect_refund(lab, "o-1", "")
+    lab.hint(None)
     token = token_sent_to(lab, "payments")
     for step in (ADD, SWITCH):
         rotate(lab, step)

@@ -101,12 +101,13 @@ def test_invalidation(lab, draw):
     prices[item] = second
     expect_everywhere(lab, prices, f"customers had read the price while a PUT was setting it to {second}", path)
 
-    lab.hint("A call that fails may still have changed the price. Invalidate in a `finally` block.")
     for failure in lab.every_failure("orders", to="catalogue", ways=["lost-response"]):
         with failure:
             response = lab.put(ONE + other_path, json={"price": later[failure.number]})
+        lab.hint("Return what `catalogue.set_price` returns, and let its exceptions through.")
         status = 503 if failure.way else 200
         assert response.status == status, f"PUT {other_path} got {response.summary}, expected {status}"
+        lab.hint("A call that fails may still have changed the price. Invalidate in a `finally` block.")
         prices[other] = lab.get(CATALOGUE + other_path).json()["price"]
         expect_everywhere(lab, prices, f"a PUT had got {status}, and the catalogue had {prices[other]}", other_path)
 
@@ -126,7 +127,7 @@ def test_stampede(lab):
     )
 
     # The delay widens the gap between a request's miss and its attempt to take the lock.
-    lab.hint("A request missed just before the value was stored, and then won the lock. Read the key again once you hold it.")
+    lab.hint(None)
     since = lab.now
     with lab.fault("latency", latency=50, direction="upstream", from_="orders-2", to="redis"):
         lab.get(ONE + KETTLE, timeout=0.02)
@@ -135,6 +136,9 @@ def test_stampede(lab):
     for response in responses:
         expect_body(response, KETTLE, PRICES, when)
     count = lookups(lab, since)
+    lab.hint(
+        "A request missed just before the value was stored, and then won the lock. Read the key again once you hold it."
+    )
     if count > len(responses) / 2:
         lab.hint("Your timeout for Redis is too short for a real network. Allow 0.2 s.")
     assert count == 1, f"{when}. The catalogue got {count} calls, expected 1"
@@ -172,6 +176,7 @@ def test_loader_fails(lab, draw):
     lab.restart("orders-1")
     lab.wait_ready("orders-1")
     lab.sleep(max(0, crashed + 10 - lab.now))
+    lab.hint("Return what `catalogue.set_price` returns. A PUT needs no lock.")
     set_price(lab, TWO, 35, when)
     hint = "The crashed replica never released its lock. Let the lock expire by itself, with `timeout=5`."
     expect_calm_rush(lab, TEAPOT, {**PRICES, "teapot": 35}, f"10 s earlier, {when}", hint)

@@ -57,6 +57,8 @@ def test_booking(lab, draw):
             f"Pigeon returned {shipment}, and the tracking number is {parcel['tracking_number']}, expected its ID"
         )
         lab.hint("Pass the string straight to `Decimal`. A float cannot hold 8.20 exactly, and `int` rounds down.")
+        if parcel.get("postage_cents") != cents - 1:
+            lab.hint("Pigeon's `rate.amount` is in euros. Convert it to a whole number of cents, with `Decimal`.")
         assert parcel["postage_cents"] == cents, (
             f"Pigeon charged {cents / 100:.2f} euros, and postage_cents is {parcel['postage_cents']}, expected {cents}"
         )

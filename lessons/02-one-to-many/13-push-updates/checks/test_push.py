@@ -167,6 +167,7 @@ def test_no_gap(lab):
     with lab.fault("duplicate", percent=100, delay=100, **FROM_ORDERS):
         advance(lab, order, 2)
         lab.sleep(1)
+    lab.hint(SKIP)
     expect_all(lab, "Mia", order, "orders posted two updates twice each", repeated=SKIP)
 
     # The phone learns of these from the history, reconnects, and only then do they reach the queue.

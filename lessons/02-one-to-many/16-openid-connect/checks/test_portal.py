@@ -14,6 +14,8 @@ PKCE = (
     "`code_challenge_method` S256, and later the verifier itself as `code_verifier`."
 )
 REFRESH = "When `expires_at` has passed, request new tokens, and `keep` them all: a refresh token works only once."
+SAME_TENANT = "Compare the order's tenant with the token's, using `==`, for both GET and DELETE."
+AS_UNKNOWN = "Respond exactly as if the order did not exist. Anything else confirms that it does."
 
 
 class Browser:
@@ -130,11 +132,12 @@ def test_two_tabs(lab, draw):
     refreshes = len(token_requests(lab, since))
     assert refreshes == 1, f"{tabs} tabs caused {refreshes} refreshes, expected 1"
 
-    lab.hint("One lock for all sessions makes everybody queue. Create it in `__init__`.")
     lab.sleep(11)
     responses = lab.at_once(*[("GET", f"{PORTAL}/orders", None, browser.headers) for browser in browsers])
     for browser, response in zip(browsers, responses):
+        lab.hint("Keep the tokens in their own session, and refresh each session with its own refresh token.")
         browser.expect_orders("four people came back at once", response)
+        lab.hint("One lock for all sessions makes everybody queue. Create it in `__init__`.")
         assert response.elapsed <= 0.5, (
             f"four people came back at once, and {browser.user} waited {response.elapsed:.1f} s, expected at most 0.5 s"
         )
@@ -147,15 +150,14 @@ def test_tenants(lab, draw):
         browser = Browser(lab, user).sign_in()
         browser.expect_orders("nothing had failed")
         for method in ("GET", "DELETE"):
-            lab.hint("Compare the order's tenant with the token's, using `==`, for both GET and DELETE.")
+            lab.hint(SAME_TENANT)
             unknown = draw.integer(100, 999)
             missing = browser.open(f"/orders/{unknown}", method)
             assert missing.status == 404, f"{method} /orders/{unknown} got {missing.summary}, expected 404"
             for number in sorted({1, 2, 3, 4, 5} - set(OWN[user])):
                 response = browser.open(f"/orders/{number}", method)
                 what = f"order {number} is another tenant's, and {user}'s {method}"
-                if not response.ok:
-                    lab.hint("Respond exactly as if the order did not exist. Anything else confirms that it does.")
+                lab.hint(SAME_TENANT if response.ok else AS_UNKNOWN)
                 assert response.status == 404, f"{what} got {response.summary}, expected 404"
                 expected = missing.text.replace(str(unknown), "N")
                 assert response.text.replace(str(number), "N", "N" in expected) == expected, (

@@ -4,7 +4,7 @@ import re
 
 import pytest
 from audience import (
-    API, BEN, MIA, add_concert, add_drawn_concert, buy, expect, expect_fields, id_of, listed, new_order, order,
+    API, BEN, MIA, RESTART, add_concert, add_drawn_concert, buy, expect, expect_fields, id_of, listed, new_order, order,
     services_of, start_again,
 )  # fmt: skip
 from money import (
@@ -93,7 +93,9 @@ def test_provider_fails(lab, draw):
             expect_status(lab, name, "reserved", story, within=0)
             refused = order(lab, BEN, concert=concert, quantity=1)
             expect(refused, 409, f"{story}, and a reserved order held every seat")
+    lab.hint("Write your own error message. The exception's text belongs in the log.")
     lab.assert_no_leak()
+    lab.hint(None)
     add_concert(lab)
     name = buy(lab)
     lab.hint(PAY)
@@ -110,12 +112,13 @@ def test_pays_concurrently(lab, draw):
     concert, quantity = add_drawn_concert(lab, draw), draw.integer(2, 6)
     body = new_order(quantity, concert["id"])
     story = "eight orders arrived at once, and each charge took 1.3 s"
-    lab.hint(TOGETHER)
     with lab.fault("http_delay", fixedDelay=1000, to="payments"):
         started = lab.now
         rush = lab.burst(f"{API}/orders", times=8, method="POST", json=body, headers=MIA)
+        lab.hint(TOGETHER, when=any(response.elapsed > 2 for response in rush))
         names = [id_of(response, story) for response in rush]
         lab.sleep(max(0, started + SOON - lab.now))
+        lab.hint(TOGETHER)
         slowest = max(response.elapsed for response in rush)
         assert slowest <= SOON, f"{story}; the last response took {slowest:.1f} s, expected at most {SOON} s"
         paid = sum(entry.get("status") == "paid" for entry in listed(lab.get(f"{API}/orders", MIA), "orders"))
@@ -136,6 +139,7 @@ def test_browsing_survives(lab):
     payers = services_of(lab, (call.from_ for call in lab.events("http.request", to="payments")))
     selling = order_takers(lab)
     selling += sorted(payers - set(selling))
+    lab.hint("Let the selling side charge the card. api only passes the order on.")
     assert "api" not in selling, "api called the payment provider itself, expected another service of yours to"
     for service in selling:
         lab.crash(service)
@@ -164,5 +168,6 @@ def test_browsing_survives(lab):
     if one.ok:
         expect_fields(one.json(), {"id": name, "concert": "jazz", "quantity": 2}, f"{story}, and the order")
     start_again(lab, selling)
+    lab.hint(RESTART)
     expect(lab.get(f"{API}/orders/{name}", MIA), 200, f"{story} and restarted")
     buy(lab, story=f"{story} and restarted")

@@ -69,7 +69,7 @@ def test_at_once(lab, draw):
 
 
 @pytest.mark.points(3)
-@pytest.mark.hint(LOOP)
+@pytest.mark.hint(QUEUE)
 def test_bad_address(lab, draw):
     """One bad address does not stop the other emails"""
     first, bad, second = draw.id("c-"), draw.word(), draw.id("c-")
@@ -80,8 +80,8 @@ def test_bad_address(lab, draw):
     lab.sleep(2)
     expect_placed(place(lab, second))
     lab.sleep(3)
-    if refused_mails(lab) > 1:
-        lab.hint(AGAIN)
+    refused = refused_mails(lab)
+    lab.hint(AGAIN if refused > 1 else LOOP if refused else QUEUE)
     assert mails(lab) == [first, second], (
         f"{first} ordered, then a customer with the bad address `{bad}`, then {second}; emails went to "
         f"{listed(mails(lab))}, expected {first}, {second}"
@@ -176,8 +176,8 @@ def test_too_many(lab):
         assert value.isdigit() or parsedate(value), f"a 503 had `Retry-After: {value}`, expected a number of seconds"
     lab.hint("Tell the customer in plain words that the shop is busy. Tracebacks belong in the logs.")
     lab.assert_no_leak()
-    lab.hint("A 201 is a promise. If there is no room for the email, do not accept the order.")
     sent = len(mails(lab))
+    lab.hint("A 201 is a promise. If there is no room for the email, do not accept the order.", when=sent < accepted)
     assert sent == accepted, f"{RUSH}; {accepted} got a 201, but {sent} emails were sent, expected {accepted}"
     lab.hint("Queue the order first, and store it only if that worked. Otherwise a customer who retries orders twice.")
     assert stored(lab) == accepted, f"{RUSH}; {accepted} got a 201, but {stored(lab)} orders were stored"
@@ -187,9 +187,9 @@ def test_too_many(lab):
 
 
 @pytest.mark.points(4)
-@pytest.mark.hint(JOIN)
 def test_stop(lab):
     """On a graceful shutdown, orders first sends the emails that are waiting"""
+    lab.hint(f"{QUEUE} {LIMIT}")
     for number in range(20):
         expect_placed(place(lab, f"c-{number}"))
     start = lab.now
@@ -199,9 +199,12 @@ def test_stop(lab):
         lab.hint(DONE)
     elif sent == 19:
         lab.hint(LAST)
+    else:
+        lab.hint(JOIN, when=sent < 20)
     assert sent == 20 and took < 9, (
         f"orders was stopped after twenty orders. It took {took:.0f} s and sent {sent} emails, expected 20 in about 6 s"
     )
+    lab.hint(QUEUE)
     lab.restart("orders")
     lab.wait_ready("orders")
     # The worker has taken the order off the queue, and is still connecting.

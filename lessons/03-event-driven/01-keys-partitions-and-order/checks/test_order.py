@@ -45,6 +45,8 @@ ASSIGN = (
     "If a consumer chooses its own partitions with `assign`, nobody takes them over. Pass the topic and a `group_id` "
     "to the consumer instead: the group then reassigns the partitions whenever a member joins or leaves."
 )
+EVERY_EVENT = "Some updates never reached the board. Publish every event, and pass each one on."
+STORED = "Each change must still get a 201. A key must be bytes, and the log of orders shows any exception."
 PROGRESS = (
     "The surviving consumer did not know how far the other had read. Keep one `group_id` for both, and leave "
     "`enable_auto_commit` on, so that the group records its progress every few seconds."
@@ -85,7 +87,7 @@ def test_keeps_the_order(lab, draw):
         lab.sleep(0.5)
     lab.sleep(4)
     statuses = lab.get(f"{BOARD}/o-{number}").json().get("told", [])
-    lab.hint(PATIENT)
+    lab.hint(PATIENT if set(statuses) == set(LIFE) else EVERY_EVENT)
     assert statuses == LIFE, (
         f"the first update for o-{number} took 3 s, and the board received {listed(statuses)}, "
         f"expected {listed(LIFE)}"
@@ -104,12 +106,14 @@ def test_shares_the_work(lab):
     split = " and ".join(f"{count} from {name}" for name, count in done.items())
     if sum(done.values()) > 90:
         lab.hint(GROUP)
+    elif sum(done.values()) < 90:
+        lab.hint(EVERY_EVENT)
     assert sum(done.values()) == 90, f"thirty orders made 90 events, but the board received {split}, expected 90 in all"
     assert min(done.values()) > 0, f"90 events were published, and the board received {split}, expected some from each"
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint(KEY)
+@pytest.mark.hint(STORED)
 def test_after_a_restart(lab, draw):
     """An order stays in its partition when orders restarts"""
     names = [draw.id("o-") for _ in range(10)] + [f"web-{draw.word()}", draw.word().upper(), draw.id("café-")]
@@ -140,6 +144,7 @@ def test_after_a_restart(lab, draw):
             f"{order} was placed, then orders restarted, and {order} was paid and shipped{where(lab, order)}, "
             "expected all three in the same partition"
         )
+    lab.hint(STORED)
     for order in names[:4]:
         expect_stored(lab.post(f"{ORDERS}/{order}/express"))
     for order in names:
@@ -180,6 +185,7 @@ def test_when_a_consumer_dies(lab):
 
 def place(lab, count, first=0):
     """Send express orders: each is placed, paid and shipped in one request."""
+    lab.hint(STORED)
     for n in range(first, first + count):
         expect_stored(lab.post(f"{ORDERS}/o-{n}/express"))
 
@@ -224,6 +230,8 @@ def where(lab, order):
 def why(lab, order, told):
     if len(told) > len(LIFE):
         return GROUP
+    if len(told) < len(LIFE):
+        return EVERY_EVENT
     return KEY if len(set(partitions(lab, order))) > 1 else WAIT
 
 

@@ -9,6 +9,8 @@ TEAPOT = 45
 ATTEMPT = ("net.connect", "http.request")
 DAY_MS = 24 * 60 * 60 * 1000
 
+ADDS = "Each event adds its price times its number of pieces to the customer's balance."
+FIRST_COPY = "Skip only an event whose ID was already in the database. Its first copy must still be billed."
 LOST = (
     "The offset was committed before the work was done, so Kafka did not redeliver the message after the crash. Turn "
     "off automatic commits (enable_auto_commit=False), and commit once the work is in the database, not before."
@@ -56,7 +58,7 @@ AWAIT = (
 
 
 @pytest.mark.points(1)
-@pytest.mark.hint("Each event adds its price times its number of pieces to the customer's balance.")
+@pytest.mark.hint(ADDS)
 def test_counts(lab, draw):
     """Customers owe the price of what they ordered"""
     first, second = draw.id("c-"), draw.id("c-")
@@ -85,7 +87,8 @@ def test_killed_while_it_works(lab):
     lab.restart("billing")
     lab.wait_ready("billing")
     settle(lab)
-    expect_owed(lab, "c-1", TEAPOT, "billing was killed 2.5 s into its wait for a teapot's price, and restarted")
+    when = "billing was killed 2.5 s into its wait for a teapot's price, and restarted"
+    expect_owed(lab, "c-1", TEAPOT, when, too_much=TWICE)
 
 
 @pytest.mark.points(5)
@@ -111,9 +114,10 @@ def test_killed_anywhere(lab):
     lab.restart("billing")
     lab.wait_ready("billing")
     settle(lab)
-    expect_owed(lab, "c-full", TEAPOT, "a teapot was ordered while billing's disk was full, and it restarted with room")
+    when = "a teapot was ordered while billing's disk was full, and it restarted with room"
+    expect_owed(lab, "c-full", TEAPOT, when, too_much=TWICE)
     lab.hint("Balances must survive a restart. Keep them in the database on the volume, and never reset it.")
-    expect_owed(lab, "c-0", TEAPOT, "a teapot was billed, and billing then restarted several times")
+    expect_owed(lab, "c-0", TEAPOT, "a teapot was billed, and billing then restarted several times", too_much=TWICE)
 
 
 @pytest.mark.points(2)
@@ -123,7 +127,7 @@ def test_read_again(lab):
     for number in range(4):
         publish(lab, event(f"e-{number}"))
     settle(lab)
-    expect_owed(lab, "c-1", 4 * TEAPOT, "four teapots were ordered")
+    expect_owed(lab, "c-1", 4 * TEAPOT, "four teapots were ordered", too_much=ADDS, too_little=ADDS)
     lab.replay("kafka", TOPIC, GROUP)
     lab.sleep(1)
     # Whatever is read again is committed again.
@@ -140,7 +144,7 @@ def test_published_twice(lab, draw):
     teapot = event(known, customer, order=order)
     publish(lab, teapot, times=2)
     settle(lab)
-    expect_owed(lab, customer, TEAPOT, "one event was published twice, with the same ID")
+    expect_owed(lab, customer, TEAPOT, "one event was published twice, with the same ID", too_little=FIRST_COPY)
     lab.hint(CARRY_ON)
     expect_committed(lab, "one event was published twice")
     lab.arm("clock_jump", offset=days * DAY_MS, to="billing")
@@ -152,7 +156,8 @@ def test_published_twice(lab, draw):
     lab.wait(lambda: owed_by(lab, customer) >= owed, within=10, every=1)
     if lag(lab) == 0:
         lab.hint(ORDER)
-    expect_owed(lab, customer, owed, f"a teapot's event was published twice, followed by {cups} for cups")
+    when = f"a teapot's event was published twice, followed by {cups} for cups"
+    expect_owed(lab, customer, owed, when, too_much=ADDS)
     publish(lab, teapot)
     settle(lab)
     lab.hint("A duplicate can arrive long after the original. Keep the ID of every event, not just the latest ones.")
@@ -173,7 +178,8 @@ def test_two_events_of_one_order(lab, draw):
     for number in draw.sample(range(10), 2):
         publish(lab, event(f"7c9e6679-7425-40d{number}-944b-e07fc1f90ae7", order=order, item="cup"))
     settle(lab)
-    expect_owed(lab, "c-1", TEAPOT + 24, "a teapot was ordered, and two more events each added a cup to that order")
+    when = "a teapot was ordered, and two more events each added a cup to that order"
+    expect_owed(lab, "c-1", TEAPOT + 24, when, too_much=ADDS)
 
 
 @pytest.mark.points(3)
@@ -214,7 +220,7 @@ def test_prices_fail(lab, draw):
     settle(lab, within=8)
     lab.hint(f"{DROPPED} Keep the pause at a second, however long the outage lasts.")
     outage = "prices returned 503 for 20 s, did not respond for 7 s, was down for 80 s, and recovered 8 s ago"
-    expect_owed(lab, "c-1", 4 * TEAPOT + 12, outage)
+    expect_owed(lab, "c-1", 4 * TEAPOT + 12, outage, too_much=ADDS)
     statuses = [draw.choice([400, 401, 403, 409, 422]), 404, 429, draw.choice([500, 502, 504])]
     for failure in lab.every_failure("billing", to="prices", ways=["refused", "reset", "silent", *statuses]):
         customer, since = draw.id("c-"), lab.now
@@ -268,8 +274,11 @@ def owed_by(lab, customer):
     return lab.get(f"{ACCOUNTS}/{customer}").json()["owed"]
 
 
-def expect_owed(lab, customer, owed, when):
+def expect_owed(lab, customer, owed, when, too_much=None, too_little=None):
+    """`too_much` and `too_little` replace a hint that explains only the opposite mistake."""
     found = owed_by(lab, customer)
+    if isinstance(found, int | float) and (hint := too_much if found > owed else too_little):
+        lab.hint(hint)
     assert found == owed, f"{when}: {customer} owes {found}, expected {owed}"
 
 

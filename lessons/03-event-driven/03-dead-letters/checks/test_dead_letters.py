@@ -80,28 +80,32 @@ def test_poison(lab, draw):
     expect_sent(lab, [1, 2, 3], when)
     expect_dead(lab, 10, f"six messages had been parked; then {when}")
     made = len(attempts(lab, None))
+    lab.hint("Call post once for each valid order, and never for any other message.")
     assert made == 3, f"three of 13 messages were orders, and mailer called post {made} times, expected 3"
     expect_original_bodies(lab)
     expect_settled(lab)
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint(NO_IS_NO)
 def test_a_no_is_a_no(lab, draw):
     """An email that post refuses with a 4xx is not retried"""
     # Parsing this body and serialising it again would change it.
     lab.publish("rabbitmq", "mails", f'{{"to":"{draw.word()}",  "order": "o-1"}}')
     lab.sleep(5)
     made = len(attempts(lab, None))
+    lab.hint(NO_IS_NO, when=made > 1)
     assert made == 1, f"post returned 422, and mailer made {made} attempts, expected 1"
     statuses = [400, 401, 403, 404, 409, *draw.sample([402, 405, 406, 410, 412, 413, 415, 431, 451], 2)]
     for status in statuses:
         mood(lab, status, status=status)
         publish(lab, status)
     lab.sleep(5)
-    lab.hint("Every 4xx but 408 and 429 is permanent, not only a 422. HTTPX2 has `response.is_client_error`.")
     for status in statuses:
         made = len(attempts(lab, status))
+        lab.hint(
+            "Every 4xx but 408 and 429 is permanent, not only a 422. HTTPX2 has `response.is_client_error`.",
+            when=made > 1,
+        )
         assert made == 1, f"post returned {status}, and mailer made {made} attempts, expected 1"
     lab.hint(DROPPED)
     expect_dead(lab, 8, "post refused eight emails with a 4xx")
@@ -127,6 +131,8 @@ def test_transient_failures(lab, draw):
             lab.sleep(5.5 if failure.way == "silent" else 0.5)
         lab.sleep(4)
         lab.hint(NOT_NOW if failure.way in TRY_LATER else ALL_5XX if isinstance(failure.way, int) else NO_RESPONSE)
+        if not failure.way:
+            lab.hint("Send each valid email once, and acknowledge its message afterwards.")
         expect_sent(lab, done, "the latest email failed at first, and post has been healthy for 4 s since")
     lab.hint("An email that will be retried is not a dead letter. Park only what can never be sent.")
     expect_dead(lab, 0, "every email was sent in the end")
@@ -185,6 +191,7 @@ def test_dead_letters_last(lab, draw):
     lab.sleep(1)
     expect_dead(lab, count, f"{count} messages were not JSON")
     expect_persistent(lab)
+    lab.hint(DURABLE)
     lab.stop("rabbitmq")
     lab.restart("rabbitmq")
     lab.wait_ready("rabbitmq")
@@ -279,6 +286,8 @@ def dead(lab):
 
 def expect_dead(lab, count, when):
     found = dead(lab)
+    if 0 < count < found:
+        lab.hint("Copy a message to `mails.dead` only when you give up on it, and then acknowledge the original.")
     assert found == count, f"{when}: mails.dead contains {found} messages, expected {count}"
 
 

@@ -40,6 +40,10 @@ KEY = (
     "The key keeps an order's events in one partition. Store it in the outbox, and have the relay pass it on: "
     "`key=entry.key.encode()`."
 )
+UNPACKED = (
+    "Each order needs an event in the topic, with an ID of its own, because shipping skips an ID that it has seen. A "
+    "row number will not do: SQLite reuses it once the row has been deleted."
+)
 OTHERS = (
     "Events that arrived while others were being sent were deleted unsent, or are still waiting. Delete by number, "
     "and only the events that Kafka has confirmed."
@@ -47,7 +51,7 @@ OTHERS = (
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint("Every order that got a 201 must be packed once. Have the relay poll several times a second.")
+@pytest.mark.hint("Every order that got a 201 must be packed once.")
 def test_ships_each_order(lab, draw):
     """Each order's event is published promptly, and its item is packed"""
     items = {draw.id("o-"): item for item in draw.shuffled(["teapot", "cup", "kettle", "cup", draw.word()])}
@@ -61,6 +65,8 @@ def test_ships_each_order(lab, draw):
         lab.sleep(0.3)
     lab.sleep(2)
     found = sorted((parcel["order"], parcel["item"]) for parcel in parcels(lab))
+    if len(found) < len(items):
+        lab.hint(UNPACKED)
     assert found == sorted(items.items()), (
         f"five orders were placed, the last one 2 s ago, and shipping has packed {contents(found)}, "
         f"expected {contents(sorted(items.items()))}"
@@ -70,6 +76,8 @@ def test_ships_each_order(lab, draw):
         before = len(lab.messages("kafka", TOPIC))
         expect_placed(place(lab, order))
         sent = lab.wait(lambda: len(lab.messages("kafka", TOPIC)) > before, within=0.7)
+        if not sent:
+            lab.hint("Have the relay poll several times a second.")
         assert sent, f"{order} was placed 0.7 s ago, and its event is not in the topic, expected a poll every 0.1 s"
     lab.sleep(4)
     rush = [draw.id("o-") for _ in range(12)]
@@ -84,7 +92,7 @@ def test_ships_each_order(lab, draw):
 
 
 @pytest.mark.points(1)
-@pytest.mark.hint(INVENTED)
+@pytest.mark.hint("A new ID gets a 201, and a known one a 409.")
 @pytest.mark.races(schedules=2)
 def test_refuses(lab, draw):
     """A rejected order leaves no event behind"""
@@ -94,6 +102,7 @@ def test_refuses(lab, draw):
     assert again.status == 409, f"{known} already existed, and a second PUT got {again.summary}, expected 409"
     lab.sleep(7)
     found = [parcel["item"] for parcel in parcels(lab)]
+    lab.hint(INVENTED, when="cup" in found)
     assert found == ["teapot"], (
         f"{known} was a teapot, and a second PUT with a cup was rejected; shipping packed "
         f"{', '.join(found) or 'nothing'}, expected one teapot"
@@ -108,8 +117,8 @@ def test_refuses(lab, draw):
     lab.hint("Two requests can both find that an ID is free. Let the primary key decide, and catch `IntegrityError`.")
     assert statuses == [201, 409, 409], f"three PUTs of {contested} at once got {statuses}, expected [201, 409, 409]"
     lab.sleep(2)
-    lab.hint(INVENTED)
     count = packed(lab, contested)
+    lab.hint(INVENTED, when=count > 1)
     assert count == 1, f"{contested} was accepted once, and {count} parcels were packed, expected 1"
 
 
@@ -125,8 +134,9 @@ def test_killed_anywhere(lab):
         lab.wait(lambda: packed(lab, order) >= stored, within=7, every=0.5)
         lab.sleep(0.5)
         count = packed(lab, order)
-        lab.hint(INVENTED if not stored else LOST if count == 0 else NEW_ID)
+        lab.hint("Commit the order before you respond, in the database on the volume.")
         assert stored or response.status != 201, f"{order} got a 201, {point}, and after the restart it did not exist"
+        lab.hint(INVENTED if not stored else LOST if count == 0 else NEW_ID)
         assert count == stored, (
             f"{order} was placed, {point}; after the restart the order was {'' if stored else 'not '}there, and "
             f"{count} parcels were packed for it, expected {stored:d}"
@@ -148,11 +158,9 @@ def test_without_kafka(lab):
         for order in ORDERLY:
             expect_placed_at_once(lab, order, "Kafka was unreachable")
         lab.sleep(60)
-    lab.hint(RELAY)
     lab.wait(lambda: len(parcels(lab)) >= 12, within=15, every=1)
     count = len(parcels(lab))
-    if 0 < count < 12:
-        lab.hint(UNCONFIRMED)
+    lab.hint(UNCONFIRMED if count else RELAY, when=count < 12)
     assert count == 12, f"12 orders were placed during a Kafka outage; 15 s after it, {count} were packed, expected 12"
     lab.hint(OLDEST)
     # An event that was sent twice counts at its first position.
@@ -190,7 +198,6 @@ def test_without_kafka(lab):
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint(LOST)
 def test_killed_without_kafka(lab, draw):
     """No event is lost when orders crashes while Kafka is unreachable"""
     waiting = draw.integer(2, 4)
@@ -206,6 +213,7 @@ def test_killed_without_kafka(lab, draw):
     stored = len(lab.get(ORDERS).json()["orders"])
     lab.wait(lambda: len(parcels(lab)) >= stored, within=10, every=1)
     count = len(parcels(lab))
+    lab.hint(LOST, when=count < stored)
     assert count == stored, (
         f"{waiting} orders were placed while Kafka was unreachable, then orders was killed and restarted; "
         f"{stored} orders are stored, but 10 s later {count} were packed, expected {stored}"
@@ -213,7 +221,6 @@ def test_killed_without_kafka(lab, draw):
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint(REPEATS)
 def test_tells_once(lab, draw):
     """When nothing fails, each order has exactly one event, keyed by its ID"""
     count = draw.integer(2, 4)
@@ -221,6 +228,7 @@ def test_tells_once(lab, draw):
         expect_placed(place(lab, draw.id("o-")))
     lab.sleep(5)
     sent = len(lab.messages("kafka", TOPIC))
+    lab.hint(REPEATS, when=sent > count)
     assert sent == count, (
         f"{count} orders were placed and nothing failed; 5 s later the topic had {sent} events, expected {count}"
     )
@@ -240,7 +248,6 @@ def test_tells_once(lab, draw):
 
 @pytest.mark.points(2)
 @pytest.mark.hidden
-@pytest.mark.hint(OTHERS)
 def test_while_it_relays(lab):
     """Orders that arrive while the relay is busy are packed too"""
     with lab.fault("slow_broker", delay=30, to="kafka"):
@@ -250,6 +257,7 @@ def test_while_it_relays(lab):
         lab.sleep(7)
     count = len(parcels(lab))
     when = "twenty orders were placed while Kafka took 30 ms per response"
+    lab.hint(OTHERS, when=count < 20)
     assert count == 20, f"{when}, and 7 s later {count} were packed, expected 20"
     lab.hint(f"Run one relay, and finish each round before you start the next. {REPEATS}")
     sent = len(lab.messages("kafka", TOPIC))

@@ -133,9 +133,9 @@ def test_refused(lab, draw):
 @pytest.mark.points(3)
 def test_crash(lab):
     """Wherever orders crashes, either every step is done or none remains"""
-    for _ in every_order(lab, "Berlin"):
+    for order in every_order(lab, "Berlin"):
         found = books(lab)
-        lab.hint(TWICE if found[0] > 45 else RESUME)
+        lab.hint(TWICE if found[0] > 45 else RESUME, when=bool(order))
         expect_whole(found, "a teapot was ordered")
 
 

@@ -190,6 +190,7 @@ def baskets(draw):
 
 def place(lab, items):
     """Place an order, and return its ID."""
+    lab.hint("Keep the response of `POST /orders` as it was. If orders raised an exception, its log has the traceback.")
     response = lab.post(ORDERS, json={"items": items})
     assert response.status == 201, f"POST /orders got {response.summary}, expected 201"
     body = response.json()

@@ -188,6 +188,7 @@ def test_own_write(lab, draw):
         response = lab.get(page_of("c-1", "b-3", 1))
     story = "b-3 was placed, its event took 0.5 to 1 s to arrive, and the page was requested with its version at once"
     assert_page(lab, story, WAIT, response, [entry("b-1"), entry("b-3", "cup")])
+    lab.hint(WAIT)
     assert response.elapsed <= 1.6, f"{story}: it took {response.elapsed:.1f} s, expected at most 1.6 s"
     lab.sleep(2)
     publish(lab, order("b-1", status="cancelled", version=newest))
@@ -197,6 +198,7 @@ def test_own_write(lab, draw):
         response = lab.get(page_of("c-1", "b-1", version))
         story = f"history had version {newest} of b-1, and the page was requested with version {version}"
         assert_page(lab, story, LATER, response, entries)
+        lab.hint(LATER)
         assert response.elapsed <= AT_ONCE, f"{story}: it took {response.elapsed:.2f} s, expected no wait"
     lab.burst(page_of("c-1", unknown, 1), times=45, timeout=0.05)
     response = lab.get(page_of("c-1"), timeout=1)
@@ -273,6 +275,7 @@ def test_rebuild(lab, draw):
     erased = lab.delete("http://disk:8004/")
     lab.hint("Leave the service `disk` as it is.")
     assert erased.ok, f"DELETE / on disk got {erased.status or erased.error}, expected 204"
+    lab.hint("history must be able to start with an empty disk, so create its tables at start-up.")
     restart(lab)
     story = "history lost its disk and restarted, while orders and shipping were down"
     expect(lab, story, REBUILD, entries, within=RECOVERY)
@@ -327,6 +330,8 @@ def expect(lab, story, hint, entries, customer="c-1", within=3, prices=PRICES):
 def assert_page(lab, story, hint, response, entries, prices=PRICES):
     found, expected = seen(response, entries), page(entries, prices)
     lab.hint(hint)
+    if response.status == 500:
+        lab.hint("A 500 means that your code raised an exception. The log of history has the traceback.")
     assert response.status == 200, f"{story}: the page got {response.status or 'no response'}, expected 200"
     assert found, f"{story}: the body was {response.text[:200]}, expected an object with `orders` and `spent`"
     if found["orders"] != entries and sorted(found["orders"], key=lambda one: str(one["id"])) == entries:

@@ -100,6 +100,7 @@ def test_poison(lab, draw):
     expect_sent(lab, [1, 2, 3], when)
     expect_dead(lab, 10, f"six messages had been parked; then {when}")
     made = len(attempts(lab, None))
+    lab.hint("Call post once for each valid order, and never for any other message.")
     assert made == 3, f"three of 13 messages were orders, and mailer called post {made} times, expected 3"
     expect_original_bodies(lab)
     expect_settled(lab)
@@ -138,6 +139,8 @@ def test_gets_over_it(lab, draw):
             lab.sleep(5.5 if failure.way == "silent" else 0.5)
         lab.sleep(4)
         lab.hint(NOT_NOW if failure.way in TRY_LATER else ALL_5XX if isinstance(failure.way, int) else NO_RESPONSE)
+        if not failure.way:
+            lab.hint("Send each valid email once, and acknowledge its message afterwards.")
         expect_sent(lab, done, "one attempt at the latest email failed, and post has been healthy for 4 s since")
     lab.hint("An email that was sent is not a dead letter. Give up only after the fourth attempt has failed.")
     expect_dead(lab, 0, "every email was sent in the end")
@@ -176,22 +179,25 @@ def test_gives_up(lab):
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint(NO_IS_NO)
 def test_a_no_is_a_no(lab, draw):
     """An email that post refuses with a 4xx is not retried"""
     # Parsing this body and serialising it again would change it.
     lab.publish("rabbitmq", "mails", f'{{"to":"{draw.word()}",  "order": "o-1"}}')
     lab.sleep(5)
     made = len(attempts(lab, None))
+    lab.hint(NO_IS_NO, when=made > 1)
     assert made == 1, f"post returned 422, and mailer made {made} attempts, expected 1"
     statuses = [400, 401, 403, 404, 409, *draw.sample([402, 405, 406, 410, 412, 413, 415, 431, 451], 2)]
     for status in statuses:
         mood(lab, status, status=status)
         publish(lab, status)
     lab.sleep(5)
-    lab.hint("Every 4xx but 408 and 429 is permanent, not only a 422. HTTPX2 has `response.is_client_error`.")
     for status in statuses:
         made = len(attempts(lab, status))
+        lab.hint(
+            "Every 4xx but 408 and 429 is permanent, not only a 422. HTTPX2 has `response.is_client_error`.",
+            when=made > 1,
+        )
         assert made == 1, f"post returned {status}, and mailer made {made} attempts, expected 1"
     lab.hint(DROPPED)
     expect_dead(lab, 8, "post refused eight emails with a 4xx")
@@ -201,7 +207,6 @@ def test_a_no_is_a_no(lab, draw):
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint(FORGETS)
 def test_counts_on(lab, draw):
     """The count of attempts survives a restart of mailer"""
     customer, before = draw.integer(1, 99_999), draw.integer(1, ATTEMPTS - 1)
@@ -212,6 +217,7 @@ def test_counts_on(lab, draw):
     restart(lab, "mailer")
     lab.sleep(20)
     made = len(attempts(lab, customer))
+    lab.hint(FORGETS if made > ATTEMPTS else RETRY)
     assert made == ATTEMPTS, (
         f"mailer crashed after attempt {before} and restarted; 20 s later it had made {made}, "
         f"expected {ATTEMPTS} in all"
@@ -330,7 +336,9 @@ def test_broker_restarts(lab):
     publish(lab, 4)
     lab.publish("rabbitmq", "mails", "no json at all")
     lab.sleep(20)
+    lab.hint("This check builds on those for poison messages, permanent failures and giving up. Make them pass first.")
     expect_dead(lab, 4, "post returned 422 for two emails and always 503 for a third, and one message was not JSON")
+    lab.hint(None)
     for copy in published_to(lab, "mails.dead"):
         assert dict(copy.headers).get("delivery_mode") == PERSISTENT, (
             f"`{copy.body.text[:100]}` was published to mails.dead as a transient message, expected a persistent one"
@@ -441,6 +449,8 @@ def dead(lab):
 
 def expect_dead(lab, count, when):
     found = dead(lab)
+    if 0 < count < found:
+        lab.hint("Copy a message to `mails.dead` only when you give up on it, and then acknowledge the original.")
     assert found == count, f"{when}: mails.dead contains {found} messages, expected {count}"
 
 

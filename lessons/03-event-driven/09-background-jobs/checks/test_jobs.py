@@ -47,6 +47,7 @@ def test_status(lab, draw):
     lab.hint(STATES)
     expect_advice(lab, expect_report(lab, sound, customer, "nothing had failed"), False)
 
+    lab.hint("Return a 404 if there is no such job.")
     unknown = draw.integer(100, 999)
     response = lab.get(f"{REPORTS}/{unknown}")
     assert response.status == 404, f"GET /reports/{unknown} got {response.summary}, expected 404"
@@ -86,10 +87,14 @@ def test_fatal_job(lab, draw):
     if count == 1:
         lab.hint("The worker acknowledges a task whose process has died, unless you set `reject_on_worker_lost=True`.")
     else:
-        lab.hint("Count the attempt and save the job before the work begins. Give up once three have been made.")
+        lab.hint(
+            "Count the attempt and save the job before the work begins. Give up once three have been made.",
+            when=count > 0,
+        )
     assert count == 3, f"the report for wholesale kills its process, and was attempted {count} times, expected 3"
     lab.hint("When you give up, save the job as failed, so that its caller stops waiting.")
     expect_status(lab, fatal, "failed", "three attempts had failed")
+    lab.hint("A job that has failed must not hold up the next one. Return normally once you have given up.")
     expect_report(lab, sound, customer, "the job ahead of it had failed")
 
 
