@@ -19,7 +19,10 @@ def test_passes_the_payment_on(lab):
     expect_full(lab.get(ORDER), "payments was healthy")
     cup = lab.get(f"{ORDERS}/o-2")
     seen = f"payments says that o-2 is open, and GET /orders/o-2 got {cup.summary}"
-    lab.hint("A 200 from payments only means that it knows the order. The payment status is in the body, as `status`.")
+    lab.hint(
+        "A 200 from payments only means that it knows the order. The payment status is in the body, as `status`.",
+        when="paid" in cup.text,
+    )
     assert cup.ok and cup.json().get("payment") == "open", f'{seen}, expected "payment": "open"'
     lab.hint("A response is degraded only when the payment is unknown. An open payment is known, so it is not.")
     assert cup.json().get("degraded") is False, f'{seen}, expected "degraded": false'
@@ -116,6 +119,7 @@ def test_payments_answers_503(lab, draw):
         elif "open" in cup.text:
             lab.hint("The payment status is unknown right now. Do not reuse it from earlier responses.")
         assert cup.json() == expected, f"{when}, and the body for o-2 was {cup.text}, expected {expected}"
+        lab.hint("An error response needs no waiting. If you retry, put one asyncio.timeout around all the attempts.")
         assert cup.elapsed <= BUDGET, f"{when}, and GET /orders/o-2 took {cup.elapsed:.3f} s, expected at most 1 s"
 
 
@@ -272,6 +276,8 @@ def name_the_cause(lab, response, since):
         lab.hint("The timeout that ended the call is longer than the budget of 1 s. HTTPX2 waits 5 s by default.")
     elif late and response.elapsed < BUDGET + 0.02:
         lab.hint("The call used up the whole budget. Leave time for your own work and the return trip: allow it 0.8 s.")
+    elif response.status == 500 and response.elapsed > BUDGET / 2:
+        lab.hint("The wait ended in an exception. Catch `TimeoutError` as well as `httpx2.HTTPError`.")
 
 
 def stuck(lab, since):

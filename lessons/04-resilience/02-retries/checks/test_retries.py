@@ -118,7 +118,7 @@ def test_still_in_progress(lab):
     when = "the bank took 0.75 s over a charge"
     expect_status(response, 201, when)
     made = len(charges(lab, "o-2"))
-    lab.hint("Send the same Idempotency-Key with every attempt, including those after a 409.")
+    lab.hint("Send the same Idempotency-Key with every attempt, including those after a 409.", when=made > 1)
     assert made == 1, f"{when}, and the card was charged {made} times, expected once"
     mood(lab, bank=3, times=1)
     response = lab.post(PAY)
@@ -241,13 +241,18 @@ def test_not_in_step(lab):
     responses = lab.burst(ORDER, times=10)
     retries = sorted(request.t for request in requests(lab))[10:]
     when = "ten callers failed at once"
+    if len(retries) < 5:
+        lab.hint("A 503 is a transient failure. Retry every call that gets one.")
     assert len(retries) >= 5, f"{when}, and orders made {len(retries)} retries, expected one for each"
     spread = retries[-1] - retries[0]
     assert spread >= 0.025, (
         f"{when}, and their retries all came within {spread * 1000:.0f} ms, expected a spread of at least 25 ms"
     )
     slowest = max(response.elapsed for response in responses)
-    lab.hint("The callers waited for each other. Use `await asyncio.sleep`, not `time.sleep`, and hold no lock.")
+    lab.hint(
+        "The first wait is at most 0.1 s, and callers must not queue. Use `await asyncio.sleep`, not `time.sleep`, "
+        "and hold no lock."
+    )
     assert slowest <= 0.25, f"{when}, and the last was served after {slowest:.2f} s, expected at most 0.25 s"
     shares = [(retry - requests(lab)[0].t) / 0.1 for retry in retries]
     restart_orders(lab)
@@ -323,13 +328,17 @@ def expect_reconnects(lab, when, pay=False, **fault):
         )
         expect_degraded(shown, when)
         tried = len(connections(lab, since))
-        lab.hint("Payments may be back in a moment. Retry after any `httpx2.HTTPError`, as you do after a timeout.")
+        if tried < ATTEMPTS:
+            lab.hint("Payments may be back in a moment. Retry after any `httpx2.HTTPError`, as you do after a timeout.")
+        else:
+            lab.hint(FOUR)
         assert tried == ATTEMPTS, f"{when}, and the number of attempts was {tried}, expected {ATTEMPTS}"
         if pay:
             since = lab.now
             expect_status(lab.post(PAY), 503, when)
             tried = len(connections(lab, since))
-            lab.hint("With an idempotency key, you can retry a POST like a GET, even if the connection broke.")
+            if tried < ATTEMPTS:
+                lab.hint("With an idempotency key, you can retry a POST like a GET, even if the connection broke.")
             assert tried == ATTEMPTS, f"{when}, and the number of attempts at a payment was {tried}, expected {ATTEMPTS}"
 
 

@@ -15,8 +15,8 @@ COUNT = (
     "failures. The breaker must live as long as the service: create it once, not for each call."
 )
 STUCK = (
-    "The trial succeeded, but the breaker never found out and is still waiting for the result. Record how every "
-    "call ends, including one that gets a 4xx."
+    "The trial succeeded, but the breaker never found out, or took the 402 for a failure. Record how every call "
+    "ends, and count a 4xx as a success."
 )
 OLD = (
     "Old failures must not count for ever. Add every result, successes included, to a `deque(maxlen=10)`, so "
@@ -24,7 +24,7 @@ OLD = (
 )
 NO_TRIAL = (
     "The breaker never let another call through. Each time it opens, the 5 s start again, and the first call "
-    "after that is a new trial."
+    "after that is a new trial. Check which way round you compare the times."
 )
 STAYS_OPEN = (
     "An open breaker stays open for 5 s, whether or not payments has recovered. Compare `time.monotonic()` with "
@@ -75,7 +75,6 @@ def test_closed(lab):
 
 
 @pytest.mark.points(3)
-@pytest.mark.hint(COUNT + " A 503 is a failure, and so is no response at all.")
 def test_stops_calling(lab):
     """After five failures in ten calls, orders stops calling payments for five seconds"""
     # This call is still waiting for its retry when the others open the breaker.
@@ -83,6 +82,10 @@ def test_stops_calling(lab):
     lab.get(ORDER, timeout=0.05)
     open_breaker(lab)
     opened = lab.now
+    lab.hint(
+        f"Either the breaker did not open, or it did not stay open. {COUNT} Then reject every call for 5 s: check "
+        "which way round you compare the times."
+    )
     expect_rejected(lab, "payments had just failed twenty calls")
     with lab.fault("clock_jump", offset=60_000, to="orders"):
         lab.hint("Setting the system clock must not affect the breaker. Use `time.monotonic()`, not `time.time()`.")
@@ -261,8 +264,8 @@ def test_refuses_at_once(lab, draw):
     paid = lab.post(PAY)
     sent = len(requests(lab, since))
     lab.hint(
-        "Showing an order and paying for it both call payments, so they need the same breaker. Check it in "
-        "`ask`, which makes every call."
+        "Showing an order and paying for it both call payments, so they need the same breaker. Check it in `ask`, "
+        "which makes every call. Once it is open, it must reject every call for 5 s."
     )
     assert sent == 0, (
         f"the breaker was open, and orders sent payments {counted(sent)} for POST /orders/o-2/payment, expected none"
@@ -277,7 +280,7 @@ def test_refuses_at_once(lab, draw):
         if paid.status != 503:
             break
         told.append((now, retry_after(lab, paid, "the breaker was open")))
-    lab.hint(NO_TRIAL + " A rejected call must not postpone the trial.")
+    lab.hint(NO_TRIAL + " A rejected call must not postpone the trial.", when=paid.status == 503)
     assert paid.status == 201, (
         f"payments had recovered, and POST /orders/o-2/payment got {paid.summary}, expected 201 after 5 s"
     )
@@ -328,10 +331,6 @@ def test_refuses_at_once(lab, draw):
 
 
 @pytest.mark.points(3)
-@pytest.mark.hint(
-    "After five seconds, every call went through. Let the first one move the breaker to half-open, and reject "
-    "the others until its result is known."
-)
 def test_one_trial(lab):
     """After five seconds, a single trial call finds out whether payments is back"""
     for outage in ("first", "second"):
@@ -342,16 +341,19 @@ def test_one_trial(lab):
         responses = lab.burst(ORDER, times=10)
         at = [request.t for request in requests(lab, since)]
         together = sum(t < at[0] + 0.2 for t in at)
-        if not at:
+        if together:
+            lab.hint(
+                f"After five seconds, {'every call' if together >= 10 else 'several calls'} went through. Let the "
+                "first one move the breaker to half-open, and reject the others until its result is known."
+            )
+        else:
             lab.hint(NO_TRIAL)
         when = f"5.2 s after the {outage} outage, ten callers came at once"
         assert together == 1, f"{when}, and orders sent payments {counted(together)}, expected 1"
         waited = sum(response.elapsed > 0.05 for response in responses)
-        if waited > 1:
-            lab.hint(
-                "Do not make other callers wait for the trial. Reject them immediately, as when the breaker is open."
-            )
+        lab.hint("Do not make other callers wait for the trial. Reject them immediately, as when the breaker is open.")
         assert waited <= 1, f"{when}, and {waited} of them had to wait, expected only the one that made the trial"
+        lab.hint("The trial succeeded, but the breaker did not close. Record the trial's result, and close it.")
         expect_closed(lab, "the trial had succeeded")
 
 
@@ -365,7 +367,7 @@ def test_a_failed_trial(lab):
         since = lab.now
         lab.get(ORDER)
         tried = len(requests(lab, since))
-        lab.hint(NO_TRIAL)
+        lab.hint(NO_TRIAL, when=tried == 0)
         assert 1 <= tried <= ATTEMPTS, (
             f"the breaker had been open for 5.2 s, and orders sent payments {counted(tried)} for the next call, "
             "expected a trial"
@@ -393,8 +395,8 @@ def test_recovers(lab):
     lab.load(ORDER, every=0.5, for_=OPEN_FOR + 1)
     if not requests(lab, lab.now - OPEN_FOR - 1):
         lab.hint(
-            "Each rejected call postponed the trial, so under steady traffic there never was one. A rejected "
-            "call says nothing about payments: do not record it."
+            "Under steady traffic, there never was a trial. Does each rejected call postpone it? A rejected call says "
+            "nothing about payments: do not record it."
         )
     expect_paid(lab, "payments had been back for 6 s, with two callers a second")
     expect_paid(lab, "the trial had succeeded")
@@ -430,7 +432,10 @@ def test_one_for_each(lab):
         "created in the class body is shared by all instances, so create it in `__init__`."
     )
     expect_parcel(lab, "payments had failed four calls and the carrier one")
-    lab.hint("Only payments has a breaker. The carrier can fail too, so give it one of its own.")
+    lab.hint(
+        "Only payments has a breaker, or the carrier's does not stay open. The carrier can fail too, so it needs one "
+        "of its own."
+    )
     with lab.fault("http_abort", httpStatus=503, to="carrier"):
         lab.burst(DELIVERY, times=20)
         since = lab.now
@@ -458,6 +463,8 @@ def test_a_bad_card_as_trial(lab):
     mood(lab)
     lab.sleep(OPEN_FOR + 1)
     declined = lab.post(f"{ORDERS}/o-3/payment")
+    if declined.status != 402:
+        lab.hint(NO_TRIAL if declined.status == 503 else "The trial is a call like any other. Pass its response on.")
     assert declined.status == 402, (
         f"payments declined the card in the trial call, and POST /orders/o-3/payment got {declined.summary}, "
         "expected 402"
@@ -519,10 +526,11 @@ def requests(lab, since, to="payments"):
 
 def retry_after(lab, response, when):
     """Returns the seconds in the Retry-After header of a payment that must have got a 503."""
-    lab.hint(HEADER)
+    lab.hint("When a call fails or the breaker rejects it, return None from `ask`, so that `pay` returns a 503.")
     assert response.status == 503, f"{when}, and POST /orders/o-2/payment got {response.summary}, expected 503"
     wait = response.headers.get("retry-after", "")
     seen = f"Retry-After: {wait}" if wait else "no Retry-After"
+    lab.hint(HEADER)
     assert wait.isdecimal() and 1 <= int(wait) <= OPEN_FOR, (
         f"{when}, and the 503 had {seen}, expected whole seconds from 1 to {OPEN_FOR}"
     )
@@ -535,8 +543,7 @@ def expect_rejected(lab, when):
     shown = lab.get(ORDER)
     sent = len(requests(lab, since))
     assert sent == 0, f"{when}, and orders sent payments {counted(sent)} for the next call, expected none"
-    if shown.status != 200:
-        lab.hint("An order can be shown without its payment. Return a degraded 200, as after any other failed call.")
+    lab.hint("An order can be shown without its payment. Return a degraded 200, as after any other failed call.")
     assert shown.status == 200 and shown.json()["degraded"] is True, (
         f"{when}, and GET /orders/o-1 got {shown.summary}, expected a degraded 200"
     )
@@ -548,6 +555,8 @@ def is_paid(response):
 
 def expect_paid(lab, when):
     shown = lab.get(ORDER)
+    if shown.status == 500:
+        lab.hint("Orders raised an exception. The traceback is in its log.")
     assert is_paid(shown), f"{when}, and GET /orders/o-1 got {shown.summary}, expected the payment"
 
 

@@ -19,7 +19,10 @@ FULL = (
     "Nothing limits the wait for a slot to 0.3 s. Put `asyncio.timeout(0.3)` around `acquire`, and return None "
     "when it expires."
 )
-LEAK = "A failed call kept its slot. Release it in a `finally` block, which runs however the call ends."
+LEAK = (
+    "Either a failed call kept its slot, or the call's timeout is no longer 2 s. Release the slot in a `finally` "
+    "block, which runs however the call ends."
+)
 
 
 @pytest.mark.points(1)
@@ -163,7 +166,7 @@ def test_gives_places_back(lab):
             f"{named(service)} sent its response a few bytes at a time, and GET {path_of(url)} took "
             f"{response.elapsed:.1f} s, expected the call to end after 2 s"
         )
-    lab.hint(LEAK + " Catch both TimeoutError and `httpx2.HTTPError`, as the starter does.")
+    lab.hint("Catch both TimeoutError and `httpx2.HTTPError`, as the starter does, and return None from `ask`.")
     ways = ["refused", "reset", "silent", 404, 500, "garbage", "empty"]
     for failure in lab.every_failure("orders", to=list(NEEDS), ways=ways):
         url = NEEDS.get(failure.to, ORDER)
@@ -174,12 +177,13 @@ def test_gives_places_back(lab):
             assert is_failure(response, url), (
                 f"GET {path_of(url)} got {response.summary}, expected {failure_of(url)}"
             )
+    lab.hint("Look up the order before you call another service, as the starter does.")
     for url in NEEDS.values():
         unknown = lab.get(url.replace("o-1", "o-9"))
         assert unknown.status == 404, (
             f"there is no order o-9, and a request for it got {unknown.summary}, expected 404"
         )
-    lab.hint(LEAK + " Keep the call's timeout at 2 s.")
+    lab.hint(LEAK)
     for service, url in NEEDS.items():
         with slow(lab, service, 1800):
             served = sum(map(is_complete, lab.burst(url, times=SLOTS)))

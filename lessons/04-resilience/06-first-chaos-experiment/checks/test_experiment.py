@@ -86,6 +86,7 @@ def test_cleans_up(lab):
         when = f"the experiment had ended, with a hypothesis that {'held' if run.held else 'failed'}"
         left = still_active(lab)
         assert not left, f"{when}, and this was still active: {', '.join(left)}. Expected no fault"
+        lab.hint("The rollbacks must undo everything that the method did, so that orders works as before.")
         expect_order(lab.get(ORDER, timeout=BUDGET), FULL, when)
 
 
@@ -123,13 +124,15 @@ def test_orders_is_fixed(lab, draw):
     assert cup.ok and cup.json()["payment"] == "open", (
         f"o-2 is still open, and GET /orders/o-2 got {cup.summary}, expected that status"
     )
+    lab.hint("Look up the order before you call payments, and return 404 if there is none.")
     assert unknown.status == 404, (
         f"there is no order {missing}, and GET /orders/{missing} got {unknown.summary}, expected 404"
     )
     with lab.fault("http_delay", fixedDelay=650, to="payments"):
         response = lab.get(ORDER)
     lab.hint(
-        "The service gives up too early, so customers miss a payment that would have arrived in time. Allow 0.8 s."
+        "The service gives up too early, so customers miss a payment that would have arrived in time. Allow 0.8 s.",
+        when="unknown" in response.text,
     )
     expect_order(response, FULL, "payments took 0.67 s")
     ways = ["refused", "reset", "lost-response", 404, 429, 500, 503, draw.integer(400, 428), draw.integer(504, 599)]

@@ -29,7 +29,11 @@ FULL = (
     "Otherwise a quiet day pays for a storm."
 )
 GIVE_UP = "Whenever you give up on a transient failure, for lack of attempts, time or budget, return None from `ask`."
-SPENT = "The budget ran out, and later calls did not refill it. Each call earns a tenth of a retry, up to ten."
+SPENT = (
+    "If orders retries at all, the budget ran out, and later calls did not refill it. Each call earns a tenth of a "
+    "retry, up to ten."
+)
+FREE = "The budget limits only retries. Always make the first attempt, even when the bucket is empty."
 
 
 @pytest.mark.points(2)
@@ -126,7 +130,7 @@ def test_waits_longer_each_time(lab):
         since = lab.now
         response = lab.get(ORDER)
         at = [request.t for request in requests(lab, since)]
-        lab.hint(TOO_FEW)
+        lab.hint(TOO_FEW if len(at) < ATTEMPTS else FOUR)
         expect_attempts(lab, since, ATTEMPTS, f"payments returned 503 to call {len(last) % 3 + 1} of a fresh orders")
         first.append(at[1] - at[0])
         second.append(at[2] - at[1])
@@ -175,7 +179,7 @@ def test_comes_back_as_told(lab):
     lab.burst(ORDER, times=8)
     retries = sorted(request.t for request in requests(lab, since))[8:]
     spread = retries[-1] - retries[0] if retries else 0
-    lab.hint(TOGETHER)
+    lab.hint(TOGETHER, when=len(retries) > 1)
     assert spread >= 0.015, (
         f"payments returned 503 with Retry-After: 1 to eight callers at once, and their {len(retries)} retries all "
         f"came within {spread * 1000:.0f} ms, expected a spread of at least 15 ms"
@@ -226,7 +230,7 @@ def test_a_crowd_shares_the_budget(lab, draw):
         calls = draw.integer(3, 5)
         responses = lab.burst(ORDER, times=calls)
         sent = len(requests(lab, since))
-        lab.hint("Every retry comes out of the same bucket, whatever the failure was.")
+        lab.hint(FREE if sent < calls else "Every retry comes out of the same bucket, whatever the failure was.")
         assert calls <= sent <= calls + 3, (
             f"the budget was spent, {calls} calls {what}, and payments got {sent} requests, "
             f"expected {calls} to {calls + 3}"
@@ -253,9 +257,12 @@ def test_no_storm(lab):
     if sent <= expected + 30:
         lab.hint(FULL)
     assert sent <= expected + 2, f"{seen}, expected about {expected}"
-    lab.hint(EARN)
+    lab.hint(FREE if sent < calls else EARN)
     assert sent >= expected - 2, f"{seen}, expected about {expected}"
-    lab.hint("A retry costs a whole one from the bucket. If less than one is left, give up. " + FULL)
+    if at_first < 14:
+        lab.hint(TOO_FEW)
+    else:
+        lab.hint("A retry costs a whole one from the bucket. If less than one is left, give up. " + FULL)
     assert at_first == 14, (
         f"payments was down, and orders sent it {at_first} requests for the first four calls, expected 14: four first "
         "attempts and ten retries"
@@ -270,7 +277,10 @@ def test_no_storm(lab):
     for _ in range(4):
         lab.burst(ORDER, times=50)
     sent = len(requests(lab, since))
-    lab.hint("Only calls earn retries. Add the tenth once, at the start of `ask`, and not with every attempt.")
+    if sent < 210:
+        lab.hint(EARN)
+    else:
+        lab.hint("Only calls earn retries. Add the tenth once, at the start of `ask`, and not with every attempt.")
     assert 210 <= sent <= 221, (
         f"payments was still down, and orders sent it {sent} requests for 200 calls, expected 220"
     )
@@ -313,9 +323,11 @@ def test_after_the_storm(lab):
     mood(lab, status=503)
     lab.load(ORDER, every=0.1, for_=2)
     mood(lab)
+    lab.hint(FREE)
     expect_paid(lab, 1, "payments had recovered from a 2 s outage")
     lab.load(ORDER, every=0.1, for_=3)
     mood(lab, status=503, times=1)
+    lab.hint(SPENT)
     expect_paid(lab, 2, "payments failed once, 3 s and thirty calls after an outage")
 
 
@@ -358,13 +370,17 @@ def expect_reconnects(lab, when, pay=False, **fault):
         )
         expect_degraded(shown, when)
         tried = len(connections(lab, since))
-        lab.hint("Payments may be back in a moment. Retry after any `httpx2.HTTPError`, as you do after a timeout.")
+        if tried < ATTEMPTS:
+            lab.hint("Payments may be back in a moment. Retry after any `httpx2.HTTPError`, as you do after a timeout.")
+        else:
+            lab.hint(FOUR)
         assert tried == ATTEMPTS, f"{when}, and the number of attempts was {tried}, expected {ATTEMPTS}"
         if pay:
             since = lab.now
             expect_status(lab.post(PAY), 503, when)
             tried = len(connections(lab, since))
-            lab.hint("With an idempotency key, you can retry a POST like a GET, even if the connection broke.")
+            if tried < ATTEMPTS:
+                lab.hint("With an idempotency key, you can retry a POST like a GET, even if the connection broke.")
             assert tried == ATTEMPTS, f"{when}, and the number of attempts at a payment was {tried}, expected {ATTEMPTS}"
 
 

@@ -24,7 +24,10 @@ REPLAY = (
 DEADLINE = "Put a deadline of less than 2 s around everything that api does to reach the selling side, retries included."
 FINISH = "Keep retrying a reserved order until the provider decides, and cap the pause well below 30 s."
 RESUME = "After a restart, something has to find every reserved order and go on with it."
-KEY = "The provider took a retry for a new charge. Send an `Idempotency-Key` that survives retries and restarts."
+KEY = (
+    "If there are several charges, the provider took a retry for a new charge. Send an `Idempotency-Key` that "
+    "survives retries and restarts."
+)
 BACKOFF = "Wait longer after each failed attempt, and let only one task work on an order."
 BACKGROUND = "Respond as soon as the seats are reserved, and charge the card in the background."
 PATIENT = "The provider can take 3 s to succeed. Give each call longer than that, but not for ever."
@@ -52,8 +55,10 @@ def test_resent_order(lab, draw):
     [name] = names
     assert len({name, bens, earlier}) == 3, "another customer or another key got an existing order, expected a new one"
     other = add_drawn_concert(lab, draw)["id"]
+    lab.hint("When a key comes again, compare the request with the stored order, and return 422 if they differ.")
     for change in ({"quantity": quantity % 6 + 1}, {"concert": other}, {"card": f"tok_{draw.word()}"}):
         expect(order(lab, keyed(key), **details | change), 422, f"mia reused her key with {change}")
+    lab.hint("An order with a key is charged like any other.")
     for order_id in (name, earlier):
         expect_status(lab, order_id, "paid", "a customer ordered with a key")
     start_again(lab, crash_all(lab))
@@ -73,11 +78,12 @@ def test_silent_selling_side(lab, draw):
     headers = keyed(draw.id("k-"))
     faults = [lab.arm(**LOST, from_="api", to=service) for service in order_takers(lab)]
     story = "the responses of the selling side were lost"
-    lab.hint(DEADLINE)
     for response in (order(lab, headers), lab.get(f"{API}/orders", MIA)):
+        lab.hint(DEADLINE)
         assert response.elapsed <= PATIENCE, (
             f"{story}, and {response.method} /orders took {response.elapsed:.1f} s, expected at most {PATIENCE} s"
         )
+        lab.hint("When the deadline passes, catch the exception, and return a 503 with a message of your own.")
         expect(response, UNAVAILABLE + (200,) * (response.method == "GET"), story)
     lab.assert_no_leak()
     for fault in faults:

@@ -140,7 +140,7 @@ def test_callers_are_kept_apart(lab):
     assert different == len(given), f"{story}, and they got {different} different X-Request-IDs, expected one each"
     entries = written()
     own = [[entry for entry in entries if entry.get("request_id") == one] for one in given]
-    lab.hint(NOT_GLOBAL)
+    lab.hint(NOT_GLOBAL if any(own) else KNOW_ID)
     assert sum(map(len, own)) == len(entries), f"{story}, and some entries have an ID that no caller received"
     counts = [len(found) for found, response in zip(own, responses) if response.status == 201]
     assert len(set(counts)) <= 1, (
@@ -163,6 +163,8 @@ def test_payments_gets_the_id(lab):
     """The ID leads to the entry in which payments says why it declined a card"""
     charged = reader(lab, "payments")
     response = order(lab, card=STOLEN_CARD)
+    if response.status != 402:
+        lab.hint("Return the response that `call_next` gave you, and leave the endpoints' behaviour as it was.")
     assert response.status == 402, f"a customer used a stolen card, and got {response.status}, expected 402"
     expect_passed_on(lab, response, charged())
 

@@ -40,6 +40,10 @@ REPLICAS = (
     "The name orders resolves to one replica, then to the other, so Prometheus mistakes two counters for one that "
     "keeps restarting. In prometheus.yml, replace static_configs with dns_sd_configs, which finds every replica."
 )
+NO_SERIES = (
+    "Until something fails, no series has a 5xx status, so the division has no result. Wrap the numerator in "
+    "`(... or vector(0))`."
+)
 INTERNAL = "Health checks and scrapes are requests too. Skip them in the middleware, or exclude them in every rule."
 EXPRESSIONS = {
     RATE: "The rate is `sum(rate(http_requests_total[1m]))`, over all methods, routes and statuses.",
@@ -153,14 +157,14 @@ def test_only_customers_count(lab):
     quiet(lab)
     lab.get(ORDER)
     before = scrape(lab)
-    lab.hint(INTERNAL)
+    lab.hint("Even if you do not measure a request, return the response that `call_next` gives you.")
     for number in range(17):
         health = lab.get(f"{SERVICE}/health{'?probe=1' * (number % 2)}")
         assert health.status == 200, f"GET /health got {health.status or health.error}, expected 200"
         lab.sleep(4)
+    lab.hint(INTERNAL)
     near(lab, RATE, 0, 0.01, "for 66 s there were only health checks and scrapes")
     grown = scrape(lab) - before
-    lab.hint(INTERNAL)
     # Rules can exclude these requests only by their route.
     for name, labels in grown:
         route = dict(labels).get("route", "")
@@ -185,10 +189,7 @@ def test_errors(lab):
 
 
 @pytest.mark.points(2)
-@pytest.mark.hint(
-    "Until something fails, no series has a 5xx status, so the division has no result. Wrap the numerator in "
-    "`(... or vector(0))`."
-)
+@pytest.mark.hint(EXPRESSIONS[ERRORS])
 def test_no_errors(lab):
     """When nothing fails, the error ratio is 0, not missing"""
     quiet(lab)
@@ -271,6 +272,7 @@ def test_two_replicas(lab):
     active = lab.get(f"{PROMETHEUS}/targets").json()["data"]["activeTargets"]
     named = [target["scrapeUrl"] for target in active if "//orders" in target["scrapeUrl"]]
     assert not named, f"Prometheus scrapes the fixed name {named[0]}, expected addresses that it discovers through DNS"
+    lab.hint(EXPRESSIONS[RATE])
     near(lab, RATE, 2, 0.2, "2 requests per second arrived for 66 s")
     lab.restart(running[1])
     lab.wait_ready(running[1])
@@ -390,6 +392,8 @@ def near(lab, name, expected, tolerance, story):
         lab.hint(ONE_NUMBER)
     elif 0 < len(targets(lab)) < len(replicas(lab)):
         lab.hint(REPLICAS)
+    elif not found and name == ERRORS and expected == 0:
+        lab.hint(NO_SERIES)
     expect_near(story, name, found, expected, tolerance)
 
 

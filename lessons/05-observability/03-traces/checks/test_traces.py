@@ -63,6 +63,8 @@ def test_message(lab):
     """The message says which trace it belongs to"""
     order(lab)
     messages = lab.messages("kafka", TOPIC)
+    if not messages:
+        lab.hint(UNCHANGED)
     assert messages, f"an order was paid, and orders published nothing to {TOPIC}, expected a message"
     headers = dict(messages[-1].headers)
     assert "traceparent" in headers, f"the message's headers are {list(headers)}, expected a traceparent"
@@ -274,6 +276,8 @@ def test_orders_work_as_before(lab):
 
 def order(lab):
     response = lab.post(ORDERS, json=KETTLE)
+    if response.status != 201:
+        lab.hint("Read the log of orders: the last line of a traceback says what went wrong.")
     assert response.status == 201, f"{PLACE} got {response.status or response.error}, expected 201"
     return response.json()
 

@@ -46,6 +46,7 @@ def test_regular_customers(lab, draw):
     start = lab.now
     lab.sleep(2)
     late = lab.events("http.request", from_="fraud", to="history", since=start)
+    lab.hint("Fraud went on reading history after its verdict. Read only page 1, and start nothing in the background.")
     assert not late, f"the purchases were over, and fraud sent history {len(late)} more requests, expected none"
 
 
@@ -108,12 +109,12 @@ def test_history_fails(lab):
         response = buy(lab, "c-2")
     lab.hint(LOSES)
     assert response.status == 201, f"history took 0.9 s, and an honest customer got {outcome(response)}, expected 201"
-    lab.hint(NO_GUESS)
     ways = ["refused", "reset", "silent", "slow", 404, 429, 500, 503, "garbage"]
     # GET /disputes has no `orders` field that could be missing.
     if any(call.path.startswith("/orders") for call in lab.events("http.request", from_="fraud", to="history")):
         ways.append("empty")
     for failure in lab.every_failure("fraud", to="history", ways=ways):
+        lab.hint(NO_GUESS, when=failure.number > 0)
         with failure:
             purchases = (
                 ("a customer with a dispute", buy(lab, "c-13"), 402),
@@ -129,6 +130,7 @@ def test_history_fails(lab):
             assert (failure.number and response.status >= 500) or (may_know and response.status == verdict), (
                 f"{who} tried to buy a cup and got {outcome(response)}, expected {verdict if may_know else 'a 5xx'}"
             )
+    lab.hint("Ask history again for each purchase, however the last call ended.")
     for customer, status in (("c-13", 402), (f"c-{100 + len(ways)}", 201)):
         response = buy(lab, customer)
         assert response.status == status, f"history is back, and {customer} got {outcome(response)}, expected {status}"

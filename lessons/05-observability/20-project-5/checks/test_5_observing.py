@@ -157,6 +157,7 @@ def test_one_trace(lab, draw):
         trace = draw_hex(draw, 32)
         traces[buy(lab, MIA | {"traceparent": f"00-{trace}-{draw_hex(draw, 16)}-01"})] = trace
     for name, trace in traces.items():
+        lab.hint("Tracing must not change what happens to an order. Look for an exception in your services' logs.")
         expect_status(lab, name, "paid", "a customer ordered")
         expect_tickets(lab, name, "an order was paid", PROMPTLY)
 

@@ -115,8 +115,8 @@ def test_many_at_once(lab, draw):
     """Simultaneous requests all see the order"""
     url, item = new_order(draw)
     store(lab, url, item)
-    lab.hint(MEMORY)
     for response in lab.burst(url, times=3):
+        lab.hint(SHAPE if response.ok else MEMORY)
         expect(response, item, "an order was stored, three requests then asked for it at the same time")
 
 
@@ -244,7 +244,7 @@ def keep_latest(order, request):
 
 def store(lab, url, item):
     response = lab.put(url, json={"item": item})
-    lab.hint(EVENT if response.status == 502 else SHAPE)
+    lab.hint(f"{EVENT} If you have done that, read the log of orders." if response.status == 502 else SHAPE)
     assert response.status == 200, f'PUT {path(url)} with {{"item": "{item}"}} got {response.summary}, expected 200'
     return response
 

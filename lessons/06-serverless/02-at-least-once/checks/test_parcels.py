@@ -156,7 +156,8 @@ def test_comes_again(lab, draw):
         lab.sleep(20)
         ship(lab)
         lab.sleep(30)
-    lab.hint(REPLACED if len(parcels(lab)) == 1 else KEY)
+    count = len(parcels(lab))
+    lab.hint(REPLACED if count == 1 else KEY if count else EACH)
     expect_nothing_to_send(lab, "Mia's parcel was shipped, SQS then delivered her order again")
     lab.sleep(20 * 3600)
     # The same order, although not the same text.

@@ -228,8 +228,8 @@ def test_warehouse_fails(lab):
         responses.append(lab.post(ORDERS, json=CUP))
         lab.sleep(300)
     expect_accepted(lab, responses, when)
-    lab.hint(IMPATIENT)
     count = packed(lab).count(order_in(responses[-1]))
+    lab.hint(IMPATIENT, when=count > 1)
     assert count == 1, f"{when}, and five minutes later it had been packed {count} times, expected once"
     when = "a customer ordered a cup while the warehouse was down for ten minutes"
     with lab.fault("down", from_="packing", to="warehouse"):

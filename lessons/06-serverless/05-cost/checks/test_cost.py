@@ -97,7 +97,7 @@ def test_each_customer(lab, draw):
     place(lab, second[len(first) : -1])
     lab.publish("aws", "orders", json={"email": second[-1][0], "item": second[-1][1], draw.word(): True})
     expect_emails(lab, second, f"four orders arrived, {len(second) - len(first)} more followed later", RECORDS)
-    lab.hint(ISOLATE)
+    lab.hint("Lambda deletes a message only if it has succeeded. List only the failed ones in `batchItemFailures`.")
     left = lab.lag("aws", "orders")
     assert left == 0, f"all emails were sent, and {left} orders are still in the queue, expected none"
 
@@ -130,6 +130,7 @@ def test_mails_in_time(lab):
     place(lab, orders)
     expect_emails(lab, orders, "one customer ordered a cup at midnight", WINDOW)
     waited = emails(lab)[0][0] - start
+    lab.hint(WINDOW)
     # A window of 60 s is acceptable, and the cold start adds a moment.
     assert waited < 61, f"one customer ordered a cup at midnight, and the email was sent {waited:.0f} s later, expected at most 60 s"
 
@@ -263,7 +264,7 @@ def emails(lab):
 
 
 def expect_receipt(lab, response, when):
-    lab.hint(ONE_AT_A_TIME if response.status == 429 else PROCESSOR)
+    lab.hint(ONE_AT_A_TIME if response.status == 429 else PROCESSOR if response.elapsed > 1 else UNCHANGED)
     assert response.status == 200, f"{when}, and got {response.summary} after {response.elapsed:.1f} s, expected a receipt"
     order = response.url.rsplit("/", 1)[1]
     receipt = {"order": order, "signature": signature(order)}

@@ -25,6 +25,7 @@ ORDER = KNOWN[0][0]
 EXTREMES = [
     ({name: limits[side] for name, limits in RANGES.items()}, minutes) for side, minutes in enumerate((16, 118))
 ]
+LIMITS = "The limits themselves are valid. `ge` and `le` include the limit, whereas `gt` and `lt` exclude it."
 
 
 @pytest.mark.points(3)
@@ -51,6 +52,8 @@ def test_loaded_once(lab):
     for when in ("just after start-up", "after an idle hour"):
         for path, body in (("/predict", ORDER), ("/predictions", [KNOWN[1][0]]), ("/predict", KNOWN[2][0])):
             response = lab.post(URL + path, json=body)
+            if not response.ok:
+                lab.hint("Both endpoints have to work before this check can time them.")
             assert response.ok, f"{when}, POST {path} got {response.summary}, expected 200"
             took = response.elapsed
             assert took < 1, f"{when}, POST {path} took {took:.1f} s, expected about 0.2 s"
@@ -107,7 +110,7 @@ def test_nonsense(lab, draw):
     lab.hint("Validate the whole request first, and run the model only if it is valid.")
     runs = sum(run.t > start for run in lab.events("model.run"))
     assert runs == 0, f"every request was invalid, but the model ran {runs} times, expected no run"
-    lab.hint("The limits themselves are valid. `ge` and `le` include the limit, whereas `gt` and `lt` exclude it.")
+    lab.hint("Pass the model exactly the values of each order, even at the limits.")
     for order, minutes in EXTREMES:
         expect_prediction(lab, order, minutes)
     expect_batch(lab, EXTREMES)
@@ -194,6 +197,8 @@ def expect_prediction(lab, order, minutes=None, when=""):
     """Without `minutes`, expects whatever the model has predicted."""
     response = lab.post(f"{URL}/predict", json=order)
     asked = f"{when}POST /predict with {order}"
+    if response.status == 422 and (order, minutes) in EXTREMES:
+        lab.hint(LIMITS)
     assert response.status == 200, f"{asked} got {response.summary}, expected 200"
     minutes = minutes or model_output(lab, order, asked)
     assert is_right(lab, response.json(), minutes), (
@@ -204,6 +209,8 @@ def expect_prediction(lab, order, minutes=None, when=""):
 def expect_batch(lab, known, when=""):
     response = lab.post(f"{URL}/predictions", json=[order for order, _ in known])
     asked = f"{when}POST /predictions with a batch of {len(known)}"
+    if response.status == 422 and known == EXTREMES:
+        lab.hint(LIMITS)
     assert response.status == 200, f"{asked} got {response.summary}, expected 200"
     found = response.json()
     is_complete = isinstance(found, list) and len(found) == len(known)

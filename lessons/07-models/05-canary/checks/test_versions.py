@@ -29,6 +29,8 @@ BUCKET = (
     "and compare it with `rollout.percent`."
 )
 NO_HASH = "Python's `hash()` of a string differs from process to process on a real server. Use `crc32` or `hashlib`."
+NEVER_SEEN = "Version 2 has never seen a village. If `order.area` is a village, use version 1, whatever the percentage."
+HARMLESS = "A failing shadow must not fail the order. Call it in the background."
 
 
 @pytest.mark.points(2)
@@ -65,6 +67,7 @@ def test_both_versions(lab, draw):
     lab.hint("Choose the version once for each order, and pass the shadow's number to the task as an argument.")
     expect_compared_during_rollout(lab)
     for what in FAILURES:
+        lab.hint(HARMLESS)
         start = lab.now
         with failing(lab, 2, what):
             order_id = place(lab, "c-1", "town", TOWN[0]).json()["order_id"]
@@ -180,9 +183,6 @@ def test_same_version(lab, draw):
 
 
 @pytest.mark.points(3)
-@pytest.mark.hint(
-    "Version 2 has never seen a village. If `order.area` is a village, use version 1, whatever the percentage."
-)
 def test_villages(lab, draw):
     """Villages stay on version 1, even when everybody in town is on version 2"""
     when = "the rollout was at 100%"
@@ -191,7 +191,9 @@ def test_villages(lab, draw):
         customer = draw.name()
         # The same customer orders for both areas, starting with each in turn.
         for area, known in (ORDERS * 2)[number : number + 2]:
+            lab.hint(NEVER_SEEN if area == "village" else "At 100%, every order in town is served by version 2.")
             expect_version(lab, 2 if area == "town" else 1, customer, area, known, when)
+    lab.hint(NEVER_SEEN)
     expect_version(lab, 1, "c-4", "village", TOWN[0], f"{when}, the village was only 9 km away")
     expect_no_stand_in(lab, "village", VILLAGE[0], when)
     percent = draw.integer(70, 99)
@@ -332,6 +334,7 @@ def expect_outage_survived(lab, percent, shadow, status):
     """The shadow fails for five orders in a row, and then works again."""
     set_rollout(lab, percent)
     start, when = lab.now, f"the shadow, version {shadow}, returned {status} for five orders"
+    lab.hint(HARMLESS)
     with lab.fault("http_abort", httpStatus=status, **link_to(shadow)):
         ids = [place(lab, "c-1", "town", TOWN[0], when).json()["order_id"] for _ in range(5)]
         lab.sleep(1)

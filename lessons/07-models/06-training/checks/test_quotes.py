@@ -7,6 +7,7 @@ QUOTES = "http://orders:8001/quotes"
 MODEL = "http://orders:8001/model"
 # Half a cent for the rounding, and a little for the arithmetic.
 CLOSE = 0.0051
+NO_DETAILS = "Tell the caller what is wrong, but keep exceptions and tracebacks to yourself."
 
 
 @pytest.mark.points(3)
@@ -46,6 +47,7 @@ def test_unknown_service(lab, draw):
                 f'the model was {name}, and a quote for the service "{service}" got {response.summary}, '
                 f"expected {expected}"
             )
+    lab.hint(NO_DETAILS)
     lab.assert_no_leak()
 
 
@@ -68,6 +70,7 @@ def test_skewed_model(lab, draw):
         expect_prices(lab, draw, "tensorflow", each=1)
     for name in ("december", "pytorch"):
         switch(lab, name)
+    lab.hint(NO_DETAILS)
     lab.assert_no_leak()
 
 

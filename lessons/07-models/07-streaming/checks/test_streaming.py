@@ -107,6 +107,7 @@ def test_done(lab, draw):
         lab.hint("The data of `done` is the model's `finish_reason`. Keep `max_completion_tokens` at 500.")
         data = seen["events"][-1]["data"]
         assert data == reason, f"{what}, and the data of `done` was {data!r}, expected {reason!r}"
+        lab.hint(f"{UNCHANGED} Keep `max_completion_tokens` at 500.")
         assert seen["text"] == text[:2000], f"{what}, and the phone showed {seen['text']!r}, expected {text[:2000]!r}"
 
 
@@ -133,7 +134,10 @@ def test_failures(lab, draw):
         lab.hint("Catch `APIError`, around both the call and the loop." if broke else ONE_ENDING)
         expect_ending(seen, "error", what)
         sent = text[: 4 * after] if "trouble" in reply else ""
-        lab.hint("Do not retry once you have sent text: the model starts again from the beginning.")
+        if len(seen["text"]) > len(sent):
+            lab.hint("Do not retry once you have sent text: the model starts again from the beginning.")
+        else:
+            lab.hint(STREAM)
         assert seen["text"] == sent, f"{what}, and the phone showed {seen['text']!r}, expected {sent!r}"
         lab.hint("Print the exception, and give the reader a message of your own.")
         message = str(seen["events"][-1]["data"])
@@ -178,7 +182,7 @@ def test_silence(lab, draw):
     ):
         script(lab, {"text": words(draw, 20), **reply, "times": 5})
         seen = ask(lab, leave_after=8)
-        lab.hint(hint)
+        lab.hint("Catch `APIError`, around both the call and the loop." if seen["connection"] == "broken" else hint)
         expect_ending(seen, "error", what)
         assert seen["seconds"] < last + 5.5, (
             f"{what}, and the error came after {seen['seconds']} s, expected {last + 5:.1f} s"
@@ -188,6 +192,7 @@ def test_silence(lab, draw):
     seen = ask(lab)
     lab.hint("Limit each silence to 5 s, not the whole answer. The client's `timeout` applies to each read.")
     expect_ending(seen, "done", "the answer took 15 s, with two silences of 4.7 s")
+    lab.hint(UNCHANGED)
     assert seen["text"] == text, f"the answer was slow, and the phone showed {seen['text']!r}, expected {text!r}"
 
 

@@ -156,6 +156,10 @@ def test_permissions(lab, draw):
             f"the model looked up {name}'s own order, and was told {mine}, expected the order"
         )
     missing = draw.id("o-")
+    lab.hint(
+        "Return `NO_SUCH_ORDER` both for an unknown order and for another customer's, so that nobody can tell them "
+        "apart."
+    )
     results = converse(
         lab,
         name,
@@ -163,9 +167,6 @@ def test_permissions(lab, draw):
         *(call for one in (order, missing) for call in (("look_up", {"order_id": one}), refund(one, 1))),
     )
     told = [json.dumps(result).replace(order, "ID").replace(missing, "ID") for result in results]
-    lab.hint(
-        "Return `NO_SUCH_ORDER` both for an unknown order and for another customer's, so that nobody can tell them apart."
-    )
     assert told[:2] == told[2:] and all("error" in one for one in told), (
         f"for another customer's order the model was told {told[:2]}, and for an unknown one {told[2:]}, expected the same errors"
     )

@@ -52,26 +52,26 @@ def test_edits(lab, draw):
         lab.hint(REPLACE)
         expect_indexed(lab, slug, paragraphs, f"the article {slug} was {what}")
 
+    lab.hint("`remove` has to delete the article's passages as well as the article.")
     lab.delete(f"{HELPDESK}/articles/{gone}").raise_for_status()
     left = [text for found, text in indexed(lab) if found == gone]
-    lab.hint("`remove` has to delete the article's passages as well as the article.")
     assert not left, f"the article {gone} was deleted, and a search still found {left}, expected none of it"
     assert lab.get(f"{HELPDESK}/articles/{gone}").status == 404, (
         f"the article {gone} was deleted but is still there, expected 404"
     )
     new = f"{slug}-{draw.word()}"
-    put(lab, new, ARTICLES[gone]).raise_for_status()
     lab.hint(REPLACE)
+    put(lab, new, ARTICLES[gone]).raise_for_status()
     expect_indexed(lab, new, ARTICLES[gone]["paragraphs"], f"the article {new} was added")
 
     versions = [{**ARTICLES[slug], "paragraphs": [one]} for one in (first, third)]
+    lab.hint("Call `upsert` before you delete the passages. Its row lock makes a second editor wait.")
     # With two open connections and a slow link, the two transactions overlap.
     with lab.fault("latency", latency=20, from_="helpdesk", to="db"):
         lab.burst(f"{HELPDESK}/articles/{slug}", times=2)
         for response in lab.at_once(*(("PUT", f"{HELPDESK}/articles/{slug}", version) for version in versions)):
             response.raise_for_status()
     stored = lab.get(f"{HELPDESK}/articles/{slug}").json()["paragraphs"]
-    lab.hint("Call `upsert` before you delete the passages. Its row lock makes a second editor wait.")
     expect_indexed(lab, slug, stored, f"two editors saved the article {slug} at once")
     now = [one for one in indexed(lab) if one[0] not in (slug, new)]
     lab.hint(REPLACE)

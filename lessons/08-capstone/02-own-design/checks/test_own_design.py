@@ -66,6 +66,10 @@ NOT_RESUMED = (
     "The order survived the crash, but the work on it did not. After a restart, something has to find every "
     "unfinished order, paid or not, and resume it."
 )
+SURVIVES = (
+    "An order has to survive a crash on a volume or in a broker. After the restart, something has to find every "
+    "unfinished order, paid or not, and resume it."
+)
 LOST = (
     "Follow that order through the run. Where was it stored when you accepted it? Did something drop it after an "
     "error or a crash?"
@@ -197,7 +201,7 @@ def test_partner_errors(lab, draw):
             if crashes:
                 lab.restart("orders")
                 lab.wait_ready("orders", within=60)
-        lab.hint(NOT_RESUMED if crashes else HANGS if fault == "timeout" else TEMPORARY)
+        lab.hint(SURVIVES if crashes else HANGS if fault == "timeout" else TEMPORARY)
         expect_shipped(lab, order, story)
         expect_paid_once(lab, order, story)
 

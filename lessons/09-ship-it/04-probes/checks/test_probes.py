@@ -13,6 +13,7 @@ STARTUP = (
     "The kubelet gave up on a pod that was still starting. Add a startup probe whose `periodSeconds` times "
     "`failureThreshold` is well over 60."
 )
+NOT_READY = "No pod responded. Check the path and the port of each probe, and run the probes every 2 s."
 UNDO = "Undo your changes to the existing endpoints and to `lifespan`. Orders needs only one new endpoint."
 
 
@@ -32,7 +33,13 @@ def test_warehouse_outage(lab):
             stock = lab.get(STOCK)
         lab.hint(SHALLOW)
         expect_no_restart(lab, start, when)
-        lab.hint("All pods share the warehouse, so they all left the Service. The readiness probe must not ask it either.")
+        if all(response.status for response in responses):
+            lab.hint(UNDO)
+        else:
+            lab.hint(
+                "All pods share the warehouse, so they all left the Service. The readiness probe must not ask it "
+                "either."
+            )
         expect_products(responses, when)
         lab.hint(UNDO)
         assert stock.status == 503, f"{when}, GET /stock/teapot got {stock.summary}, expected 503"
@@ -129,8 +136,9 @@ def wait_for_shop(lab):
     replicas = lab.kubectl("get deployment orders -o json").json()["spec"]["replicas"]
     assert replicas == 3, f"orders has `replicas: {replicas}`, expected 3"
     lab.sleep(max(0, EXPORT_SECONDS + 7 - lab.now))
-    lab.hint(STARTUP if restarts(lab, 0) else UNDO)
-    expect_products([lab.get(PRODUCTS)], f"{lab.now:.0f} s after the cluster had started")
+    restarted, response = restarts(lab, 0), lab.get(PRODUCTS)
+    lab.hint(STARTUP if restarted else UNDO if response.status else NOT_READY)
+    expect_products([response], f"{lab.now:.0f} s after the cluster had started")
 
 
 def endpoints(lab):

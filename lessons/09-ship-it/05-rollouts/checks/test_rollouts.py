@@ -97,6 +97,9 @@ def test_broken_version(lab):
 
     lab.hint("Leave the rollback to `kubectl rollout undo`, and edit only k8s/orders.yaml.")
     rollback = lab.deploy(UNDO, load=TEAPOT, every=0.5, within=90, after=0)
+    lab.hint(
+        "A rollback replaces pods as a rollout does, so it depends on the same readiness probe and `preStop` hook."
+    )
     expect_no_failures(rollback.responses, "during the rollback from v3", "GET /products/teapot")
     expect_version(lab, "v1", "after the rollback")
 

@@ -117,10 +117,12 @@ class Release:
 
     def backfill(self):
         self.migrate("0003", "Revision 0003 only fills `customer`: v2 needs both columns. " + JOB)
+        self.hint("Revision 0003 only fills `customer`: v2 needs both columns. Each Job upgrades to its own revision.")
         self.expect_columns("after Job 0003", "id", "name", "item", "customer")
 
     def contract(self):
         self.migrate("0004", CONTRACT)
+        self.hint(CONTRACT)
         columns = self.expect_columns("after Job 0004", "id", "item", "customer")
         assert columns["customer"] == "NOT NULL", "after Job 0004, `customer` was nullable, expected NOT NULL"
 

@@ -73,17 +73,17 @@ def test_scales_out(lab):
 def test_sale(lab):
     """The new pods share the work, and the customers are served"""
     began = start_sale(lab)
-    lab.hint(RECYCLE)
     lab.sleep(began + 60 - lab.now)
     since = lab.now
     lab.sleep(20)
     seen = report(lab)
     total = seen["served"] + seen["failed"]
+    busy = len(seen["by_pod"])
+    lab.hint(RECYCLE, when=busy < 4)
     assert seen["failed"] <= 0.05 * total, (
         f"a minute into the sale, {seen['failed']} of {total} customers got no quote, expected at most 5%. "
         f"Shipping had {counted(wanted(lab))}, of which {len(seen['by_pod'])} served them"
     )
-    busy = len(seen["by_pod"])
     assert busy >= 4, f"a minute into the sale, the quotes came from {counted(busy)}, expected at least 4"
 
     lab.hint("Leave the shop as it is. Shipping must end the connections itself, with `Connection: close`.")
@@ -112,8 +112,14 @@ def test_scales_in(lab):
 
     while wanted(lab) > 2 and lab.now < ended + 180:
         expect_no_failures(lab, min(5, ended + 180 - lab.now))
-    lab.hint("Shorten `stabilizationWindowSeconds` under `behavior.scaleDown` to 60. Is it that short already? " + TOO_MANY)
     pods = wanted(lab)
+    if pods > 2:
+        lab.hint(
+            "Shorten `stabilizationWindowSeconds` under `behavior.scaleDown` to 60. Is it that short already? "
+            f"{TOO_MANY}"
+        )
+    else:
+        lab.hint("Set `minReplicas: 2`, so that one pod can fail.")
     assert pods == 2, f"{lab.now - ended:.0f} s after the sale, shipping had {counted(pods)}, expected 2 within 180 s"
     expect_no_failures(lab, 8)
 

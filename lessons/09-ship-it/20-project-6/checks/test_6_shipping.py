@@ -138,6 +138,7 @@ def test_replaces_a_hung_pod(lab):
     assert lab.wait(has_recovered, within=90, every=2), (
         f"{name} hung; after 90 s it had not been restarted and become ready, expected it to"
     )
+    lab.hint("A restarted pod needs a readiness probe, or it gets requests before it listens.")
     lab.sleep(3)
     for response in lab.burst(f"{API}/concerts/jazz", times=8, timeout=2):
         assert response.ok, f"a hung pod had been restarted, and a request got {response.summary}, expected 200"
