@@ -307,5 +307,9 @@ export type LabEvent = z.infer<typeof labEventSchema>
 export type EventKind = LabEvent['kind']
 export type EventOf<K extends EventKind> = Extract<LabEvent, { kind: K }>
 
+/** The `effect` of a crash fault. The process's exit is the next event. */
+export const KILLED = 'killed'
+export const isKillByFault = (event: LabEvent): boolean => event.kind === 'fault.hit' && event.effect === KILLED
+
 /** Version of the log's format. It is part of the hash. */
 export const LOG_FORMAT = 1

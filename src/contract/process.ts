@@ -266,6 +266,7 @@ export interface Work {
 export interface ObservedOutput {
   process: string
   seq: number
+  t: Ns
   conn: number | undefined
   text: string
 }

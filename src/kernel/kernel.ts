@@ -32,6 +32,8 @@ export interface Kernel {
   onBody: ((request: string, text: string) => void) | undefined
   /** [G40] While it is set, programs report what their own code does. Their processor time is then free. */
   observer?: ((observed: ObservedOutput) => void) | undefined
+  /** [G60] No crash kills a process at this time, so that the observer sees what it would have done next. */
+  sparesAt?: Ns | undefined
   /** Set if the lab has a cluster. */
   cluster?: { plane: ControlPlane; host: ClusterHost }
   /** The living processes, by their index in the state; null before a process is created and after it has ended. */

@@ -267,6 +267,17 @@ export function stop(k: Kernel, p: number, grace?: Ns): void {
 export function crash(k: Kernel, p: number, keep = false): void {
   const process = processAt(k, p)
   if (process.phase === 'exited') return
+  if (k.sparesAt === k.state.now) {
+    process.unsent = false
+    k.observer?.({
+      process: process.name,
+      seq: k.log.length,
+      t: k.state.now,
+      conn: undefined,
+      text: '{"kind":"spared"}',
+    })
+    return
+  }
   if (keep && !process.pod && !process.execution) process.left = k.handles[p]?.leave?.()
   exit(k, p, 137, 'crash', 'SIGKILL')
 }

@@ -105,7 +105,8 @@ function finish(k: Kernel, p: number, result: StepResult): void {
   const process = processAt(k, p)
   const { generation } = process
   const writes = new Writes(k, process)
-  for (const output of process.unsent ? result.outputs.filter(isKept) : result.outputs) {
+  const isSpared = k.sparesAt === k.state.now
+  for (const output of process.unsent && !isSpared ? result.outputs.filter(isKept) : result.outputs) {
     apply(k, p, output, writes)
     // Data that the process sent earlier is in the system's buffers, and leaves even if the process is killed.
     if (output.kind === 'file' && !output.more) fireFileTriggers(k, p, () => writes.flushAll())
@@ -113,7 +114,7 @@ function finish(k: Kernel, p: number, result: StepResult): void {
   }
   if (process.unsent) {
     crash(k, p)
-    return
+    if (!isSpared) return
   }
   writes.flushAll()
   if (result.deadline === null) return
@@ -182,7 +183,7 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
       return
     case 'observed': {
       const conn = resolveWork(k, process, output.work)?.[0]
-      k.observer?.({ process: process.name, seq: k.log.length, conn, text: output.text })
+      k.observer?.({ process: process.name, seq: k.log.length, t: k.state.now, conn, text: output.text })
       return
     }
     case 'problem': {

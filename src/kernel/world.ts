@@ -100,7 +100,8 @@ export class World {
   }
 
   /** [G40] From now on, passes on what the programs' own code does. Only a restored checkpoint ends their reports. */
-  observe(observer: Kernel['observer']): void {
+  observe(observer: Kernel['observer'], sparesAt?: Ns): void {
+    this.#k.sparesAt = sparesAt
     this.#k.observer = observer
   }
 

@@ -114,6 +114,8 @@ export class PyodideProcess implements Process {
   private now: Ns = 0
   private steps = 0
   private exited = false
+  /** [G40] Whether this step is observed. */
+  private isObserved = false
   private broken = false
   private calls = 0
   private released = false
@@ -208,7 +210,7 @@ export class PyodideProcess implements Process {
   step(now: Ns, inputs: ProcessInput[], clock?: Clock): StepResult | Promise<StepResult> {
     if (this.exited) return { outputs: [], deadline: null }
     this.processor.stepTicks = this.processor.chargedTicks = this.processor.stepReads = 0
-    this.volumes.hasChanged = false
+    this.volumes.hasChanged = this.isObserved = false
     this.wallOffset = clock?.wall ?? 0
     this.enter(now)
     this.machine.instance.stack.bound()
@@ -473,6 +475,7 @@ export class PyodideProcess implements Process {
         this.signal(input.signal)
         break
       case 'observe':
+        this.isObserved = true
         withoutParkedFrames(this.machine.instance.module, () => entry.on_observe())
         break
       default:
@@ -532,7 +535,9 @@ export class PyodideProcess implements Process {
    * can be killed right after a sync (SPEC F17).
    */
   private readonly synced = (): void => {
-    this.outputs.push(...this.written())
+    const written = this.written()
+    if (this.isObserved && written.length > 0) this.outputs.push({ kind: 'observed', text: '{"kind":"sync"}' })
+    this.outputs.push(...written)
   }
 
   private written(): ProcessOutput[] {

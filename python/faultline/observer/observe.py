@@ -19,6 +19,7 @@ from ..tracing.introspection import fields_of, name_of
 from ..tracing.tracer import DISABLE, EVENTS, ROUTINE, Tracer
 from ..tracing.values import read_exception, read_globals, read_locals, show, show_message
 from .frameworks import invalid_fields, rejection_of
+from .tasks import move_to
 
 TOOL = 3
 # How often a place is reported in one step. A loop that computes would otherwise take far longer than it did.
@@ -91,7 +92,13 @@ def _on_line(code: CodeType, line: int) -> object:
         return DISABLE
     # The setting belongs to a thread's state, of which each strand has its own.
     sys.set_coroutine_origin_tracking_depth(1)
-    return _tell("line", **_function(sys._getframe(1)), isImport=_is_import(sys._getframe(1)))
+    frame = sys._getframe(1)
+    return _tell("line", **_function(frame), **_position(frame), isImport=_is_import(frame))
+
+
+def _position(frame: FrameType | None) -> dict[str, Any]:
+    position = move_to(frame, _is_own_file)
+    return {"task": position.task, "stack": position.stack}
 
 
 def _is_import(frame: FrameType) -> bool:
@@ -104,6 +111,7 @@ def _on_return(code: CodeType, offset: int, value: object) -> object:
     if not _is_own_file(code.co_filename) or _tracer.is_hot(code, offset, "return"):
         return DISABLE
     frame = sys._getframe(1)
+    _tell("leave", **_position(frame.f_back))
     return None if _is_own(frame.f_back) else _tell_return(frame, value)
 
 
@@ -167,8 +175,13 @@ def _tell_rejection(error: BaseException, frame: FrameType) -> None:
 
 
 def _on_unwind(code: CodeType, _offset: int, error: BaseException) -> None:
-    if _is_own_file(code.co_filename) and not _is_own(sys._getframe(1).f_back):
-        _tell_escape(error, sys._getframe(1))
+    if not _is_own_file(code.co_filename):
+        return
+    frame = sys._getframe(1)
+    if not _tracer.is_hot(code, "unwind"):
+        _tell("leave", **_position(frame.f_back))
+    if not _is_own(frame.f_back):
+        _tell_escape(error, frame)
 
 
 @_harmless

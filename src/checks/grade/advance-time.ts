@@ -32,8 +32,8 @@ export interface GradeWorld<Checkpoint = unknown> extends LabWorld {
   readonly log: { readonly events: readonly LabEvent[]; hash(): string }
   /** How many kernel events have run. */
   readonly steps?: number
-  /** [G40] From now on, passes on what the programs' own code does. */
-  observe?(observer: ((observed: ObservedOutput) => void) | undefined): void
+  /** [G40] From now on, passes on what the programs' own code does. [G60] No crash at `sparesAt` kills a process. */
+  observe?(observer: ((observed: ObservedOutput) => void) | undefined, sparesAt?: Ns): void
   /** Creates the processes; nothing has happened yet. */
   boot(): void | Promise<void>
   /** Returns null if a process cannot be checkpointed (SPEC C1). */

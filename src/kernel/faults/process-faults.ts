@@ -1,3 +1,4 @@
+import { KILLED } from '../../contract/events.ts'
 import { isProcessFault } from '../../contract/fault-targets.ts'
 import type { FaultSpec } from '../../contract/faults.ts'
 import { msToNs } from '../../lib/time.ts'
@@ -22,7 +23,7 @@ export function applyProcessFault(k: Kernel, fault: TriggeredFault, p: number): 
   if (process.phase === 'exited' && spec.type !== 'restart') return
   if (spec.type === 'hang') logProcessHit(k, fault, process, 'stopped')
   else {
-    logProcessHit(k, fault, process, spec.type === 'crash' ? 'killed' : `restarted after ${spec.delay ?? 0} ms`)
+    logProcessHit(k, fault, process, spec.type === 'crash' ? KILLED : `restarted after ${spec.delay ?? 0} ms`)
     if (spec.type === 'crash') crash(k, p)
     else restart(k, p, msToNs(spec.delay ?? 0))
   }
