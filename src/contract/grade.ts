@@ -1,4 +1,5 @@
 import * as z from 'zod/mini'
+import { debugTargetSchema } from './debug-target.ts'
 import { filesSchema } from './files.ts'
 import { runRequestSchema } from './run.ts'
 
@@ -91,6 +92,10 @@ export const causeSchema = z.object({
    * that fail for the same mistake have the same text here.
    */
   mistake: z.optional(z.string()),
+  /** [G60] The `process.exit` of the crash that the failure is about, and the words that name its lines. */
+  crash: z.optional(z.object({ seq: z.int(), text: z.string() })),
+  /** [DB10] Where the debugger opens, unless that is at the first of the result's `events`. */
+  debug: z.optional(debugTargetSchema),
 })
 export type Cause = z.infer<typeof causeSchema>
 

@@ -127,6 +127,7 @@ export const KIT_DIGESTS: Record<string, string[]> = {
     'ee93d2a6fd149fd0',
     '1f35b15dc901fb08',
     '7d54a346f5164812',
+    '044be975e7436234',
   ],
   'toxics.py': ['fad2c046baa31d8e', '2d6504a84cf5c0af'],
   'wire.py': ['5350b684f1d3f34a', '16c6360b6c2ffcb0', '0ac1ec8a7d8e08ab'],

@@ -21,9 +21,7 @@ describe('faultline test', () => {
     const dir = inFolder(project({ 'greeter/main.py': app('', '{}') }))
     const bad = await faultline(dir, 'test', '.')
     expect(bad.code).toBe(1)
-    expect(bad.stdout).toContain(
-      '✗ It says hello (seed 1)\n    the body was {}\n    For `GET /hello`, these lines of yours ran.\n      greeter/main.py:7 | return {}\n    Hint: Say hello to the world.\n',
-    )
+    expect(bad.stdout).toContain('✗ It says hello (seed 1)\n    the body was {}\n    Hint: Say hello to the world.\n')
     expect(bad.stdout).toContain('checks/test_hello.py:8: AssertionError')
     expect(bad.stdout).toContain('2 checks, 1 failed: 1 of 3 points')
     const json = await faultline(dir, 'test', '.', '--json', '-k', 'hello and not status')

@@ -58,6 +58,11 @@ export class FreshWorlds {
     return this.#hand(booted)
   }
 
+  /** The world that `fresh` has returned last, as its user has left it. */
+  get current(): GradeWorld | undefined {
+    return this.#booted?.world
+  }
+
   /** Boots the lab before the first check on this seed. */
   async prepare(seed: number): Promise<void> {
     if (this.#booted?.seed !== seed) await this.#boot(seed)

@@ -83,7 +83,8 @@ for depth in (3, 0, 7, 1): threading.Thread(target=poll, args=[depth], daemon=Tr
 `
     const { said } = await graded(RAISES + threads, ['/total', '/prices/cup'])
     expect(said[0]).toContain('  price = None')
-    expect(said[1]!.join()).toMatch(/In the background.*PRICES\["cup"\] \+= 1/)
+    expect(said[1]![1]).toMatch(/^For `GET \/prices\/cup`, orders\/main.py:9 returned `\d+`/)
+    expect(said[1]!.join()).not.toContain('+= 1')
   })
 
   it('[G40] shows values as Python writes them', async () => {
@@ -199,10 +200,8 @@ def typed() -> dict:
     expect(said[2]).toEqual([
       'GET /order?count=5 got 409, expected 201',
       'For `GET /order?count=5`, orders/main.py:14 raised `HTTPException`.',
-      '  orders/main.py:11 | @app.get("/order")',
-      '  orders/main.py:12 | def order(count: int):',
-      '  orders/main.py:13 |     if count >= LEFT:',
-      '  orders/main.py:14 |         raise HTTPException(409, "too many")',
+      '  orders/main.py:13 | if count >= LEFT:',
+      '  orders/main.py:14 |     raise HTTPException(409, "too many")',
       '  count = 5',
       '  LEFT = 5',
       'Hint: Read the lesson.',
@@ -395,7 +394,7 @@ async def start():
     )
   })
 
-  it("[G43] lists seven lines that ran, with a helper's condition and without definitions", async () => {
+  it("[G43] shows a helper's condition, and no line that has merely run", async () => {
     const { said } = await graded(
       `SEATS = 3
 class Sale:
@@ -414,17 +413,13 @@ def place():
       ['/sell'],
     )
     expect(said[0]!.slice(1)).toEqual([
-      'For `GET /sell`, orders/main.py:28 raised `HTTPException`, after orders/main.py:22 had raised `LookupError`. 5 more of your lines are left out.',
-      '  orders/main.py:18 | step = 3',
-      '  orders/main.py:19 | step = 4',
-      '  orders/main.py:20 | step = 5',
+      'For `GET /sell`, orders/main.py:28 raised `HTTPException`, after orders/main.py:22 had raised `LookupError`.',
       '  orders/main.py:21 | if sale.count >= SEATS:',
       '  orders/main.py:22 |     raise LookupError',
       '  orders/main.py:27 | except LookupError:',
       '  orders/main.py:28 |     raise HTTPException(409)',
       '  sale = Sale()',
       '  SEATS = 3',
-      '  step = 5',
       'Hint: Read the lesson.',
     ])
   })

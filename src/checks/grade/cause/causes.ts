@@ -7,11 +7,13 @@ import { diagnoseMissingCommit } from './missing-commits.ts'
 import { diagnoseBlockedLoop, diagnoseEndlessLoop, diagnoseMissingAwait } from './event-loop.ts'
 import { diagnoseException } from './exceptions.ts'
 import { diagnoseLibraryException, diagnoseLoggingError, diagnosePlatformError } from './library-exceptions.ts'
-import { diagnoseEarlierLines, diagnoseResponse } from './lines-run.ts'
+import { diagnoseResponse } from './responses.ts'
+import { findLastKills, locateCrash } from './crashes.ts'
+import { findDamage } from './damage.ts'
 import { diagnoseLostMessages } from './lost-messages.ts'
 import { diagnoseRejection } from './rejections.ts'
 import { replay, replayStart, type ObservedReplay } from './replay.ts'
-import { FailureContext, type CauseFinding } from './failure-context.ts'
+import { createFinding, FailureContext, type CauseFinding } from './failure-context.ts'
 import { Sources } from './learner-sources.ts'
 import { findNonListeningProcess, diagnoseStuckStart } from './stuck-start-up.ts'
 
@@ -42,14 +44,55 @@ export class Causes {
       const replayed = await replay(this.#worlds, result, log)
       if (replayed) scene = new FailureContext(sources, replayed, result)
     }
-    const all = result.notStarted ? await this.#atStart(scene, result) : this.#findings(scene)
+    const { all, ...where } = result.notStarted
+      ? { all: await this.#atStart(scene, result) }
+      : await this.#explain(scene, result, log)
     const mistake = sources.isEdited ? all[0]?.mistake : undefined
-    const findings = result.hidden && !result.notStarted ? [] : all.map(({ mistake: _, ...finding }) => finding)
-    return findings.length > 0 || mistake ? { findings, ...(mistake && { mistake }) } : undefined
+    if (result.hidden && !result.notStarted) return mistake ? { findings: [], mistake } : undefined
+    const cause = {
+      findings: all.map(({ text, code, variables }) => ({ text, code, variables })),
+      ...(mistake && { mistake }),
+      ...where,
+    }
+    return all.length > 0 || 'debug' in where ? cause : undefined
   }
 
-  #findings(scene: FailureContext): CauseFinding[] {
-    const rejection = scene.call && diagnoseRejection(scene, scene.call)
+  async #explain(
+    scene: FailureContext,
+    result: CheckResult,
+    log: readonly LabEvent[],
+  ): Promise<{ all: CauseFinding[] } & Pick<Cause, 'crash' | 'debug'>> {
+    const rejection = scene.call && !scene.isStatusExpected ? diagnoseRejection(scene, scene.call) : undefined
+    const known = this.#diagnose(scene, rejection)
+    const mistake = known.find((one) => one.mistake)
+    if (mistake) return { all: [mistake], ...(mistake.debug && { debug: mistake.debug }) }
+    const crash = result.hidden ? undefined : await this.#locateCrash(scene, result, log)
+    if (crash) {
+      const { seq, text, after, before, debug } = crash
+      const lines = [...(after ? [after.line] : []), before].flatMap((line) => scene.sources.statement(line))
+      return {
+        all: [...known.slice(0, FINDINGS - 1), createFinding(`${text}.`, lines)],
+        crash: { seq, text },
+        debug: known[0]?.debug ?? debug,
+      }
+    }
+    const noticed = scene.call ?? scene.calls.find(({ outcome }) => outcome && outcome.seq === result.events[0])
+    const damage = noticed && !rejection ? findDamage(scene, noticed) : undefined
+    const debug = known[0]?.debug ?? damage
+    const response = damage || (rejection && !scene.isStatusWanted) ? undefined : diagnoseResponse(scene)
+    return { all: [...known, ...(response ? [response] : [])].slice(0, FINDINGS), ...(debug && { debug }) }
+  }
+
+  /** [G60] An error response that came before the crash is not its doing. */
+  async #locateCrash({ sources }: FailureContext, result: CheckResult, log: readonly LabEvent[]) {
+    const kills = findLastKills(log, sources)
+    const outcome = result.request === undefined ? undefined : log[result.events[0]!]
+    const isError = outcome?.kind === 'http.response' && outcome.status >= 400
+    if (kills.length === 0 || (isError && outcome.seq < kills[0]!.seq)) return undefined
+    return locateCrash((await this.#worlds.fresh(result.seed)).world, log, kills, sources)
+  }
+
+  #diagnose(scene: FailureContext, rejection: CauseFinding | undefined): CauseFinding[] {
     const [call, raised] = [diagnoseFailedCall(scene), diagnoseException(scene)]
     const thrown = raised?.isIntended ? undefined : raised?.finding
     // A cause comes before what follows from it: a wrong address raises an exception, too.
@@ -67,15 +110,9 @@ export class Causes {
       diagnoseLostMessages(scene),
       diagnoseBlockedLoop(scene),
     ].filter((one) => one !== undefined)
-    const mistake = known.find((one) => one.mistake)
-    if (mistake) return [mistake]
     // A call's error response says less than the exception for which the other service sent it.
     if (raised?.isIntended) known.splice(call && known.at(-1) === call ? -1 : known.length, 0, raised.finding)
-    const isExplained = rejection && !scene.isStatusWanted
-    const lines = isExplained
-      ? []
-      : [diagnoseResponse(scene), diagnoseEarlierLines(scene)].filter((one) => one !== undefined)
-    return [...known, ...lines].slice(0, FINDINGS)
+    return known
   }
 
   #errors(raised: CauseFinding | undefined, call: CauseFinding | undefined): (CauseFinding | undefined)[] {

@@ -12,10 +12,12 @@ import {
   type FailureContext,
 } from './failure-context.ts'
 import { placeText, type Line } from './learner-sources.ts'
+import type { Ns } from '../../../lib/time.ts'
 import { groupBy } from '../../../lib/group-by.ts'
 
 interface Raised extends Origin {
   process: string
+  t: Ns
   type: string
   /** With its type: "KeyError: 'total'". */
   message: string
@@ -27,6 +29,8 @@ interface Raised extends Origin {
    * purpose, and printed or on the way to a server error.
    */
   fate: 'raised' | 'task' | 'swallowed' | 'caught'
+  /** Set if a clause has caught it, even if it counts as `raised` because that clause catches everything. */
+  wasHandled?: boolean
   /** The clause that caught it, and what ran next. */
   handler?: Line[]
   /** A sentence about the exception before or after it in a chain, with its line. */
@@ -40,7 +44,7 @@ const SLIPS = /^(AttributeError|TypeError|ProgrammingError|Undefined(Column|Tabl
 const CATCHES_ALL = /^\s*except(\s+(Base)?Exception\b|:)/
 
 const isHandled = ({ fate }: Raised): boolean => fate === 'swallowed' || fate === 'caught'
-const isSlip = ({ type }: Raised): boolean => TYPOS.test(type) || SLIPS.test(type)
+const isSlip = ({ type }: Pick<Raised, 'type'>): boolean => TYPOS.test(type) || SLIPS.test(type)
 
 /**
  * [G41] The exception that explains a failure best. Of several, that is the earliest: the others follow from it.
@@ -51,7 +55,9 @@ export function diagnoseException(scene: FailureContext): { finding: CauseFindin
   const observed = observedIn(scene, printed)
   const keyOf = ({ type, lines }: Raised): string => `${type} ${placeText(lines[0]!)}`
   // The log does not show that the program has caught an exception and printed it itself.
-  const caught = new Set(observed.filter(({ fate }) => fate === 'caught').map(keyOf))
+  const caught = new Set(
+    observed.filter(({ fate, wasHandled }) => fate === 'caught' || (fate === 'raised' && wasHandled)).map(keyOf),
+  )
   const all = [...observed, ...printed.filter((one) => one.lines.length > 0 && !caught.has(keyOf(one)))]
   const rank = (one: Raised): number =>
     (scene.concerns(one) ? 0 : 2) +
@@ -59,6 +65,7 @@ export function diagnoseException(scene: FailureContext): { finding: CauseFindin
     (one.fate === 'caught' ? 10 : one.fate === 'swallowed' && !TYPOS.test(one.type) ? 4 : 0)
   const [best] = all
     .filter((one) => scene.concerns(one) || !isHandled(one) || isSlip(one) || one.type === 'KeyError')
+    .filter((one) => !isProvoked(scene, one))
     .toSorted((a, b) => rank(a) - rank(b) || a.seq - b.seq)
   if (!best) return undefined
   const { type, message, lines, variables, fate, handler = [], chained } = best
@@ -72,12 +79,26 @@ export function diagnoseException(scene: FailureContext): { finding: CauseFindin
   )
   const { variables: named } = createFinding('', lines.slice(0, 1), variables)
   const origins = scene.sources.isNew(lines[0]!) || isSlip(best) ? assignments(scene, best, named) : []
+  const at = { process: best.process, file: lines[0]!.file, line: lines[0]!.line, t: best.t }
   const whole = {
     ...createFinding(finding.text, [...finding.code, ...origins]),
     variables: named,
+    ...(fate === 'task' && { debug: { seq: Math.min(best.seq, scene.log.length - 1), at } }),
     ...(isMistake(scene, best) && { mistake: `${type} ${place}` }),
   }
   return { finding: whole, isIntended: fate === 'caught' }
+}
+
+/**
+ * [G62] Whether the check has asked for an exception, with a fault or with bad input, and has found no fault with what
+ * became of it.
+ */
+function isProvoked(scene: FailureContext, one: Raised): boolean {
+  if (TYPOS.test(one.type) || one.fate === 'task') return false
+  if (scene.call && scene.concerns(one) && !scene.isStatusWanted) return false
+  if (one.fate === 'caught') return true
+  if (!scene.isDisturbed || isSlip(one) || one.type === 'KeyError') return false
+  return one.fate === 'swallowed' || one.wasHandled === true || (one.conn !== undefined && !scene.concerns(one))
 }
 
 /** [G45] The lesson's own lines may raise because a feature is missing, and any line because of a fault. */
@@ -108,6 +129,7 @@ function printedIn(scene: FailureContext): Raised[] {
   return extractTracebacks(scene.log).map(({ event, exception: text, frames }) => ({
     ...getEventOrigin(event),
     process: event.process,
+    t: event.t,
     type: extractExceptionType(text),
     message: text,
     lines: findLearnerLines(scene, event.process, frames).toReversed(),
@@ -156,7 +178,7 @@ function lifeOf(
   const [first, last] = [raises[0], group.at(-1)!]
   const lines = findLearnerLines(scene, last.process, raises)
   if (!first || lines.length === 0 || first.type === 'HTTPException') return undefined
-  const { process, seq, conn, type, variables, context } = first
+  const { process, seq, t, conn, type, variables, context } = first
   const place = placeText(lines[0]!)
   const alike = printed.filter((one) => one.process === process && one.type === type && one.seq >= seq)
   const same = alike.find((one) => one.conn === conn && one.lines[0] && placeText(one.lines[0]) === place)
@@ -164,10 +186,11 @@ function lifeOf(
   const message = same && type !== 'ValidationError' ? same.message : [type, first.message].filter(Boolean).join(': ')
   const handler = last.kind === 'raise' ? handlerOf(scene, last) : []
   const isNamed = handler[0] !== undefined && !CATCHES_ALL.test(handler[0].text)
-  const fate = same ? (isNamed ? 'caught' : 'raised') : fateOf(scene, last, handler)
+  const fate = same ? (isNamed ? 'caught' : 'raised') : fateOf(scene, type, last, handler)
   return {
     process,
     seq,
+    t,
     conn,
     type,
     message,
@@ -175,6 +198,7 @@ function lifeOf(
     variables,
     fate,
     context,
+    wasHandled: handler.length > 0,
     handler: fate === 'raised' ? [] : handler,
   }
 }
@@ -182,7 +206,7 @@ function lifeOf(
 /** The `except` clause that has caught an exception, and the line that ran next. */
 function handlerOf({ observations, sources }: FailureContext, last: ObservationOf<'raise'>): Line[] {
   const from = observations.indexOf(last) + 1
-  const next = ofKind(observations.slice(from, from + 12), 'line')
+  const next = ofKind(observations.slice(from, from + 16), 'line')
     .flatMap((one) => sources.at(one) ?? [])
     .filter(({ text }) => !/^\s*(async )?with /.test(text))
   const isClause = (i: number): boolean => /^\s*except\b/.test(next[i]?.text ?? '')
@@ -190,11 +214,18 @@ function handlerOf({ observations, sources }: FailureContext, last: ObservationO
   return at < 0 ? [] : next.slice(at, at + 2)
 }
 
-function fateOf(scene: FailureContext, last: ObservationOf<'raise' | 'escape'>, [clause]: Line[]): Life['fate'] {
+function fateOf(
+  scene: FailureContext,
+  type: string,
+  last: ObservationOf<'raise' | 'escape'>,
+  [clause]: Line[],
+): Life['fate'] {
   if (last.kind === 'escape') {
     if (last.endsTask) return 'task'
     const call = scene.calls.find((one) => belongsToCall(one, last))
-    return call && getCallStatus(call) === 500 ? 'raised' : null
+    // [G63] Outside a request, it may have ended a thread whose future nobody looks at.
+    if (!call) return isSlip({ type }) && last.name !== '<module>' ? 'task' : null
+    return getCallStatus(call) === 500 ? 'raised' : null
   }
   if (CATCHES_ALL.test(clause?.text ?? '')) return 'swallowed'
   const { call, isDisturbed } = scene

@@ -99,7 +99,7 @@ export function diagnoseFailedCall(scene: FailureContext): CauseFinding | undefi
     const isFailed = outcome !== undefined && (getCallStatus(call) === 0 || getCallStatus(call) >= 400)
     const isInjected = outcome?.kind === 'http.response' && outcome.fault !== undefined
     const line = isFailed && !isInjected && request.request === undefined ? callerOf(scene, call) : undefined
-    if (!line) return []
+    if (!line || isProvokedRejection(scene, call)) return []
     const rejection = diagnoseRejection(scene, call)
     return rejection || scene.concerns(getEventOrigin(request)) ? [{ call, line, rejection }] : []
   })
@@ -112,16 +112,28 @@ export function diagnoseFailedCall(scene: FailureContext): CauseFinding | undefi
   const { from, to } = call.request
   const sent = `At ${placeText(line)}, ${sources.serviceOf(from)} sent ${requestText(call)} to ${sources.serviceOf(to)}`
   const text = `${sent}, and got ${outcomeText(call, rejection !== undefined)}.${rejection ? ` ${rejection.text}` : ''}`
-  // A caller that passes on invalid input gets a 422 by design.
-  const parent = scene.calls.find((one) => belongsToCall(one, getEventOrigin(call.request)))?.request
-  // So does a proxy get a 404 or a 405.
-  const isPassedOn = parent?.method === call.request.method && parent.path.endsWith(call.request.path)
-  const isWrong = rejection && !isPassedOn && (getCallStatus(call) !== 422 || !scene.isStatusWanted || !parent)
+  // A caller that passes on invalid input gets a 422 by design. So does a proxy get a 404 or a 405.
+  const isInvalidInput = getCallStatus(call) === 422 && scene.isStatusWanted && findParent(scene, call)
+  const isWrong = rejection && !isPassedOn(scene, call) && !isInvalidInput
   const finding = createFinding(text, [line, ...(rejection?.code.slice(0, 2) ?? [])])
   return {
     ...finding,
     ...(isWrong && finding.code.some((code) => sources.isNew(code)) && { mistake: `call ${placeText(line)}` }),
   }
+}
+
+const findParent = ({ calls }: FailureContext, { request }: Call): Call | undefined =>
+  calls.find((one) => belongsToCall(one, getEventOrigin(request)))
+
+/** [G62] Whether the check has sent a rejected request itself, through a proxy, and has no quarrel with its status. */
+export const isProvokedRejection = (scene: FailureContext, call: Call): boolean =>
+  getCallStatus(call) >= 400 && isPassedOn(scene, call) && scene.isStatusWanted
+
+/** A proxy may drop a prefix of the path, and rewrite the query. */
+function isPassedOn(scene: FailureContext, call: Call): boolean {
+  const parent = findParent(scene, call)
+  const pathOf = ({ request }: Call): string => request.path.split('?')[0]!
+  return parent?.request.method === call.request.method && pathOf(parent).endsWith(pathOf(call))
 }
 
 function outcomeText({ outcome }: Call, isExplained: boolean): string {

@@ -1,4 +1,5 @@
 import type { EventKind, EventOf, LabEvent } from '../../../contract/events.ts'
+import type { DebugTarget } from '../../../contract/debug-target.ts'
 import type { CheckResult, Finding } from '../../../contract/grade.ts'
 import type { Observation } from './observations.ts'
 import type { ObservedReplay } from './replay.ts'
@@ -8,6 +9,8 @@ import { groupBy } from '../../../lib/group-by.ts'
 /** A finding. `mistake`: it is wrong whatever the lesson is about, and this identifies it. */
 export interface CauseFinding extends Finding {
   mistake?: string
+  /** [DB10] Set if it happened where no request leads. */
+  debug?: DebugTarget
 }
 
 /** A request, and the events until the next one on its connection, during which its handler may still work. */
@@ -115,14 +118,16 @@ export class FailureContext {
     return !observed.includes(status) || wanted === '' || wanted.includes(status) || wanted.includes(`${status[0]}xx`)
   }
 
+  /** Whether the check says that it expected the status that its request got. */
+  get isStatusExpected(): boolean {
+    const status = String(this.call ? getCallStatus(this.call) : 0)
+    const [, ...expected] = this.#message.split(/\bexpected\b/)
+    return new RegExp(`\\b(${status}|${status[0]}xx)\\b`).test(expected.join(' '))
+  }
+
   /** Whether the check's message has a word. */
   says(word: string): boolean {
     return this.#message.split(/\W+/).includes(word)
-  }
-
-  /** The names that the check's message quotes as code. */
-  get quotedNames(): string[] {
-    return this.#message.match(/(?<=`)\w+(?=`)/g) ?? []
   }
 
   observedFor(call: Call): Observation[] {

@@ -2,7 +2,7 @@ import { getCopyRules, listMountRules, workspacePath } from '../../../contract/c
 import type { LabEvent } from '../../../contract/events.ts'
 import { getFileText } from '../../../contract/files.ts'
 import type { Finding } from '../../../contract/grade.ts'
-import type { LabService } from '../../../contract/lab.ts'
+import { hasProgram, type LabService } from '../../../contract/lab.ts'
 import type { RunRequest } from '../../../contract/run.ts'
 import { findBuildContext } from '../../../lab/kubernetes/image-folders.ts'
 
@@ -43,6 +43,12 @@ export class Sources {
 
   serviceOf(process: string): string {
     return this.#services.get(process) ?? process
+  }
+
+  /** Whether a process runs a program of the project, rather than a server such as Kafka. */
+  isOwn(process: string): boolean {
+    const service = this.#containerOf(this.serviceOf(process), this.#images.get(process))
+    return service !== undefined && hasProgram(service)
   }
 
   /** Whether a process passes requests on to serverless functions. */

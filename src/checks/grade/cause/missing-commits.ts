@@ -1,4 +1,3 @@
-import { findLastLinesRun } from './lines-run.ts'
 import { ofKind } from './observations.ts'
 import {
   createFinding,
@@ -74,7 +73,7 @@ function inPostgres(scene: FailureContext): CauseFinding | undefined {
     if (/^\s*(BEGIN|START)/i.test(begin) && /^\s*ROLLBACK/i.test(end))
       return createFinding(
         `${requestText(call)} got ${getCallStatus(call)}, but its ${WRITES.exec(write.text.trim())![0].toUpperCase()} was never committed: the transaction was rolled back.`,
-        findLastLinesRun(scene, call, 4),
+        [],
       )
   }
   return undefined

@@ -9,12 +9,20 @@ const maybePlace = { file: z.optional(text), line: z.optional(z.int()) }
 const variables = list(z.tuple([text, text]))
 /** A place in a function. `first`: its first line, which is that of its decorator. */
 const left = { ...place, name: text, first: z.int() }
+/** The number of a task or thread in its process, and the program's own lines that it is in, outermost first. */
+const position = { task: z.int(), stack: list(z.tuple([text, z.int()])) }
 const errors = list(z.object({ field: list(text), message: text, input: text }))
 
 /** What python/faultline/observer reports. It runs beside the learner's code, so nothing is taken on trust. */
 const observationSchema = z.discriminatedUnion('kind', [
   /** `isImport`: it runs because a module is being imported. */
-  z.object({ kind: z.literal('line'), ...left, isImport: z.boolean() }),
+  z.object({ kind: z.literal('line'), ...left, ...position, isImport: z.boolean() }),
+  /** A function has ended, and its task is back in the line that called it, if that is the program's own. */
+  z.object({ kind: z.literal('leave'), ...position }),
+  /** The sandbox says this: a write to a volume has become durable. */
+  z.object({ kind: z.literal('sync') }),
+  /** The kernel says this: the process would have been killed now. */
+  z.object({ kind: z.literal('spared') }),
   /** A function that a library has called returns. */
   z.object({ kind: z.literal('return'), ...left, value: text, variables }),
   /**

@@ -1,11 +1,13 @@
 import type { LabEvent } from '../../../contract/events.ts'
 import type { CheckResult } from '../../../contract/grade.ts'
 import type { ObservedOutput } from '../../../contract/process.ts'
+import type { GradeWorld } from '../advance-time.ts'
 import type { FreshWorlds } from '../fresh-worlds.ts'
 import { isOutcome } from '../request-sender.ts'
-import { readObservation, type Observation } from './observations.ts'
+import { ofKind, readObservation, type Observation } from './observations.ts'
+import { Replayer } from './replayer.ts'
 
-/** A longer run is explained from its log alone, so that nobody waits twice for it. */
+/** A longer run is not repeated, so that nobody waits twice for it. */
 const MAX_REPLAY_EVENTS = 8000
 const MAX_OBSERVATIONS = 100_000
 
@@ -15,7 +17,7 @@ export interface ObservedReplay {
 }
 
 /** Collects what programs report, up to a limit. */
-class Collector {
+export class Collector {
   readonly observations: Observation[] = []
   #count = 0
 
@@ -40,19 +42,14 @@ export async function replay(
   { seed, at }: Pick<CheckResult, 'seed' | 'at'>,
   original: readonly LabEvent[],
 ): Promise<ObservedReplay | null> {
-  if (original.length > MAX_REPLAY_EVENTS) return null
+  if (original.length > MAX_REPLAY_EVENTS) return findFailedTasks(worlds.current, original)
   const { world } = await worlds.fresh(seed)
   if (!world.observe) return null
   const collector = new Collector()
   const isTooLong = (): boolean => collector.isFull || world.log.events.length > 2 * MAX_REPLAY_EVENTS
   world.observe(collector.add)
   try {
-    for (const event of original.slice(world.log.events.length)) {
-      if (event.kind !== 'command') continue
-      await world.runUntil(event.t, { stop: () => isTooLong() || (world.now >= event.t && world.steps! >= event.step) })
-      world.apply(event.command)
-    }
-    await world.runUntil(at, { stop: isTooLong })
+    await new Replayer(world, original, isTooLong).finish(original.length, at)
   } finally {
     world.observe(undefined)
   }
@@ -60,6 +57,25 @@ export async function replay(
   const now = outcomesIn(log)
   const isSame = [...outcomesIn(original)].every(([request, outcome]) => now.get(request) === outcome)
   return isSame && !isTooLong() ? { log, observations: collector.observations } : null
+}
+
+/** [G63] A task that has failed prints nothing while the program holds it, but the observer finds it when it begins. */
+async function findFailedTasks(
+  world: GradeWorld | undefined,
+  log: readonly LabEvent[],
+): Promise<ObservedReplay | null> {
+  if (!world?.observe || world.ended) return null
+  const collector = new Collector()
+  world.observe(collector.add)
+  try {
+    // An idle program takes no step unless it gets some input.
+    for (const process of [...world.processes(), ...(world.pods?.() ?? [])])
+      world.apply({ type: 'eval', process, id: 'observe', code: 'None' })
+    await world.runUntil(world.now)
+  } finally {
+    world.observe(undefined)
+  }
+  return { log, observations: ofKind(collector.observations, 'raise', 'escape') }
 }
 
 /** [G40] Starts the lab once more, observed from its first line on. */
