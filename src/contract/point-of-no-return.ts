@@ -34,6 +34,8 @@ export const pointOfNoReturnSchema = z.object({
   other: z.nullable(happeningSchema),
   /** True if nothing happened between the services after it: the run could be saved until its end. */
   isLast: z.boolean(),
+  /** [G60] If the check's cause has named them, the words for the lines of its crash. */
+  crash: z.optional(z.string()),
   /** The number of runs that the search took. */
   runs: z.int(),
   /** False if the search reached its limit, so there may be a later moment. */

@@ -1,7 +1,8 @@
 import fs from 'node:fs'
 import { frozen } from './fixture-site/paths.ts'
 import { expect, test, type Page } from './test.ts'
-import { LAPTOP, openFile, openLesson, openPanel, replaceFile, servicesReady, SLOW } from './page.ts'
+import { withPicker } from './folder-picker.ts'
+import { editorReady, LAPTOP, openFile, openLesson, openPanel, replaceFile, servicesReady, SLOW } from './page.ts'
 
 test.describe.configure({ timeout: 240_000 })
 const LESSON = '01-rest-apis/02-errors'
@@ -37,6 +38,31 @@ test('[U47] [U48] a mistake leads one card for all its checks, and the logs open
   await expect(traceback.getByRole('link', { name: /main\.py", line 56/ })).toBeInViewport(WHOLE)
   await traceback.getByText(/library frames/).click()
   await expect(page.getByRole('region', { name: 'The selected entry' })).toContainText('starlette')
+})
+
+test('[DB10] Debug opens at the request that changed the state, not at the one that noticed it', async ({ page }) => {
+  await page.setViewportSize(LAPTOP)
+  await withPicker(page, {
+    'compose.yaml': 'services:\n  api: {build: api, command: "uvicorn main:app --host 0.0.0.0", expose: [8000]}\n',
+    'api/main.py': `from fastapi import FastAPI
+app, cups = FastAPI(), []
+@app.post("/cups")
+async def add():
+    cups.extend([1, 1])
+@app.get("/cups")
+async def count():
+    return len(cups)
+`,
+    'checks/test_cups.py': `def test_cups(lab):
+    lab.post("http://api:8000/cups")
+    assert lab.get("http://api:8000/cups").json() == 1, "GET /cups counted two cups"
+`,
+  })
+  await page.getByRole('button', { name: 'Choose a folder' }).click()
+  await editorReady(page)
+  await page.getByRole('button', { name: 'Check', exact: true }).click()
+  await page.getByTestId('check-result').getByRole('button', { name: 'Debug', exact: true }).click(SLOW)
+  await expect(page.getByTestId('debug-place')).toContainText('api/main.py:5', SLOW)
 })
 
 test('[U49] a request to a service that crashed on an import shows the error and its line', async ({ page }) => {

@@ -3,7 +3,7 @@ import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
 import { plural } from '../../lib/plural.ts'
-import { pointOfNoReturnText } from '../../views/reducers/point-of-no-return.ts'
+import { pointOfNoReturnText, withCrashLines } from '../../views/reducers/point-of-no-return.ts'
 import { dim, printLine, strong } from './print.ts'
 import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
 import { Progress } from './search-progress.ts'
@@ -27,7 +27,7 @@ export async function bisectFailures(
   let tries = 0
   const progress = new Progress(isQuiet, () => `Looking for the point of no return: ${plural(tries, 'run')}`)
   for (const check of new Map(failed.toReversed().map((result) => [result.id, result])).values()) {
-    const found = await runtime.bisect(
+    const searched = await runtime.bisect(
       { request, id: check.id, seed: check.seed },
       {
         tried: () => {
@@ -38,7 +38,8 @@ export async function bisectFailures(
       world ?? undefined,
     )
     progress.clear()
-    if (found === null) continue
+    if (searched === null) continue
+    const found = withCrashLines(searched, check.cause?.crash)
     bisected.push({ check, found })
     if (!isQuiet) printPointOfNoReturn(`${check.title} (seed ${check.seed})`, found)
   }

@@ -1,5 +1,7 @@
 import { runOfChecks } from '../../contract/promises.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { DebugTarget, LineVisit } from '../../contract/debug-target.ts'
+import { isKillByFault } from '../../contract/events.ts'
 import type { Probe, ProbeResult, RecordRequest } from '../../contract/recording.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { Timeline, windowAround } from '../../views/debugger/index.ts'
@@ -51,8 +53,23 @@ function runOf({ run, checks }: LessonStores, source: LogSource, seq: number) {
   }
 }
 
+/** [DB11] Where the cause of a failed check has placed a crash, if the event is that crash. */
+function findLinesOfCrash({ checks }: LessonStores, source: LogSource, seq: number): DebugTarget | undefined {
+  if (source.kind !== 'check') return undefined
+  const { results, logs } = checks.getState()
+  const { crash, debug } = results.find(({ id, seed }) => id === source.id && seed === source.seed)?.cause ?? {}
+  const event = logs.get(logKey(source.id, source.seed))?.[seq]
+  return event && crash?.seq === (isKillByFault(event) ? seq + 1 : seq) ? debug : undefined
+}
+
 /** [DB1] Replays the run of an event with a recorder, and moves through the result. */
-export function openDebugSession(stores: LessonStores, source: LogSource, seq: number): DebugSession {
+export function openDebugSession(
+  stores: LessonStores,
+  source: LogSource,
+  asked: number,
+  line?: LineVisit,
+): DebugSession {
+  const { seq, at } = (line ? undefined : findLinesOfCrash(stores, source, asked)) ?? { seq: asked, at: line }
   const { ui, run, lesson, sitting } = stores
   const { files } = stores.workspace.getState()
   const { ports, lessonId } = run.getState().replays
@@ -74,7 +91,7 @@ export function openDebugSession(stores: LessonStores, source: LogSource, seq: n
     if (recording === null || cancelling.signal.aborted) return
     const timeline = new Timeline(recording, replayed)
     store.setState({ status: 'ready', timeline, step: undefined }, true)
-    goTo(timeline.entryOf(seq))
+    goTo((at && timeline.entryAt(at)) ?? timeline.entryOf(seq))
   }
 
   function goTo(step: number | undefined): void {

@@ -1,4 +1,5 @@
 import { getErrorMessage } from '../../lib/error-message.ts'
+import { withCrashLines } from '../../views/reducers/point-of-no-return.ts'
 import type { CheckRequest, CheckResult, PointOfNoReturn } from './contract.ts'
 import type { StorePorts } from './ports.ts'
 import { toUnreachableFailure } from './run/failures.ts'
@@ -9,7 +10,7 @@ export type PointOfNoReturnSearch =
   | { status: 'done'; found: PointOfNoReturn }
   | { status: 'failed'; detail: string }
 
-type Check = Pick<CheckResult, 'id' | 'seed'>
+type Check = Pick<CheckResult, 'id' | 'seed' | 'cause'>
 /** The checked files and lesson. The search runs the same check again. */
 interface Checked {
   request: CheckRequest
@@ -45,7 +46,7 @@ export function createPointsOfNoReturn(
             { signal, tried: (runs) => say({ status: 'searching', runs }) },
             world,
           )
-      say(found && { status: 'done', found })
+      say(found && { status: 'done', found: withCrashLines(found, check.cause?.crash) })
     } catch (error) {
       say({
         status: 'failed',

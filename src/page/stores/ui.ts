@@ -1,4 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
+import type { DebugTarget, LineVisit } from '../../contract/debug-target.ts'
 import type { HelpStep } from '../../contract/help.ts'
 import type { SavedRequest } from '../../contract/lesson.ts'
 import type { Layout } from '../../contract/workbench.ts'
@@ -88,7 +89,7 @@ export interface UiState {
   /** Grows each time a link asks for a part of the page, even if that part is already in front. */
   asked: number
   /** The event whose code the debugger shows, and the log that has it; null while the debugger is closed. */
-  debugging: { seq: number; source: LogSource } | null
+  debugging: (DebugTarget & { source: LogSource }) | null
   /** [U80] The last step of help that the learner has asked for, by the id of the check. The latest comes last. */
   help: Readonly<Record<string, HelpStep>>
   comparison: Comparison | null
@@ -130,8 +131,8 @@ export interface UiState {
   askForHelp(check: string, step: HelpStep): void
   compare(comparison: Comparison | null): void
   showBeside(path: string): void
-  /** Opens the debugger on an event of the log in view. */
-  debug(seq: number): void
+  /** Opens the debugger on an event of the log in view, or at a line that ran around it. */
+  debug(seq: number, at?: LineVisit): void
   showSidebar(view: SidebarView): void
   /** Ends a search, and uncovers the code. Whether the file tree stays beside it is a setting. */
   closeSidebar(): void
@@ -239,7 +240,8 @@ export function createUi(): UiStore {
             : { comparison },
         ),
       showBeside: (beside) => set({ beside, ...ask('code') }),
-      debug: (seq) => set({ debugging: { seq, source: get().source }, ...ask('code'), isLabRaised: false }),
+      debug: (seq, at) =>
+        set({ debugging: { seq, ...(at && { at }), source: get().source }, ...ask('code'), isLabRaised: false }),
       showSidebar: (sidebar) => set({ sidebar, isCodeCovered: true, ...ask('code') }),
       closeSidebar: () => set({ sidebar: 'files', isCodeCovered: false }),
       uncoverCode: () => set({ isCodeCovered: false }),

@@ -1,4 +1,6 @@
-import type { LabEvent } from '../../contract/events.ts'
+import type { LineVisit } from '../../contract/debug-target.ts'
+import { isKillByFault, type LabEvent } from '../../contract/events.ts'
+import { isIdleLine } from '../../lib/idle-line.ts'
 import type { Recording } from '../../contract/recording.ts'
 import { findOriginatingEvent, type Cause } from './causes.ts'
 import { buildFrameTree, type Frame } from './frames.ts'
@@ -112,8 +114,42 @@ export class Timeline {
       (step) => steps[step]!.events <= seq && (!process || calls[steps[step]!.call]!.process === process),
     )
     const last = own.at(-1)
+    const isCrash = isKillByFault(event) || (event.kind === 'process.exit' && event.cause === 'crash')
+    if (isCrash) return this.#findInterrupted(own, seq) ?? last
     if (event.kind !== 'process.breakpoint') return last === undefined ? undefined : this.#originOf(last)
     return own.find((step) => steps[step]!.events === steps[last!]!.events && steps[step]!.line === event.line) ?? last
+  }
+
+  /** [DB10] The step of a visit to a line; undefined if it was not recorded. */
+  entryAt({ process, file, line, t }: LineVisit): number | undefined {
+    const { steps, calls, sources } = this.recording
+    const isThere = ({ call, ...step }: Recording['steps'][number]): boolean =>
+      step.kind === 'line' &&
+      step.line === line &&
+      calls[call]!.process === process &&
+      sources[calls[call]!.source]!.path === file
+    const last = steps.findLast((step) => step.t <= t && isThere(step))
+    // A statement of several lines comes back to its first, and a loop may not have waited between its rounds.
+    return last && steps.findIndex((step) => step.t === last.t && isThere(step))
+  }
+
+  /** [DB11] Of a process's steps, the latest line that was still under way at its crash, and did not just wait for work. */
+  #findInterrupted(own: number[], seq: number): number | undefined {
+    const { steps, calls, sources } = this.recording
+    const { process } = this.#events[seq]!
+    const started = this.#events
+      .slice(0, seq)
+      .findLast((one) => one.kind === 'process.start' && one.process === process)
+    const texts = sources.map(({ text }) => text.split('\n'))
+    const latest = new Map(own.map((step) => [steps[step]!.call, step]))
+    return own.findLast((step) => {
+      const { call, kind, line, events } = steps[step]!
+      const isOpen = kind === 'line' && latest.get(call) === step && events > (started?.seq ?? 0)
+      const isInnermost = this.childrenOf(step).every((frame) => calls[frame.call]!.process !== process)
+      const { name, source } = calls[call]!
+      // The end of a module or a class is not recorded.
+      return isOpen && isInnermost && name !== '<module>' && !isIdleLine(texts[source]![line - 1] ?? '')
+    })
   }
 
   /** Where a handler has failed or looped, or else the first line of its main function. */

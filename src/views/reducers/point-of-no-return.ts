@@ -1,4 +1,6 @@
+import { isKillByFault } from '../../contract/events.ts'
 import type { Happening, PointOfNoReturn } from '../../contract/point-of-no-return.ts'
+import type { Cause } from '../../contract/grade.ts'
 import { describeEvent } from './describe.ts'
 import { durationText, whoText } from './units.ts'
 
@@ -13,7 +15,19 @@ export function pointOfNoReturnText(found: PointOfNoReturn): string {
   }
   const last = isLast ? ' Nothing followed it: the run could be saved right up to the end.' : ''
   const limit = isWhole ? '' : ' The search reached its limit, so there may be a later moment.'
-  return `At ${atText(moment)} ${happeningText(moment)}. ${remedyText(found, moment)}${last}${limit}`
+  const isKill = found.crash !== undefined && isOfKill(moment)
+  const then = found.crash !== undefined && !isKill && found.remedy === 'crash' ? ` In this run, ${found.crash}.` : ''
+  return `At ${atText(moment)} ${isKill ? found.crash : happeningText(moment)}. ${remedyText(found, moment)}${then}${last}${limit}`
+}
+
+const isOfKill = ({ event, message }: Happening): boolean =>
+  message === null && (event.kind === 'process.exit' ? event.cause === 'crash' : isKillByFault(event))
+
+/** Adds the lines of the check's crash, unless the point of no return is about an earlier crash. */
+export function withCrashLines(found: PointOfNoReturn, crash: Cause['crash']): PointOfNoReturn {
+  const kill = [found.moment, found.other].find((one) => one && isOfKill(one))?.event
+  // The hit of a fault comes just before the exit.
+  return crash && kill && [0, 1].includes(crash.seq - kill.seq) ? { ...found, crash: crash.text } : found
 }
 
 /** Truncated instead of rounded, as the page's clock shows it. */

@@ -49,6 +49,23 @@ it('[DB5] keeps a recording for probes only until the debugger closes', async ()
   await expect(probe()).rejects.toThrow('The replay differs')
 })
 
+it('[DB11] opens a crash at the line that it has interrupted, not at a loop that polls', async () => {
+  const code = `import asyncio
+async def poll():
+    while True:
+        await asyncio.sleep(0.01)
+@app.post("/")
+async def work():
+    app.state.polling = asyncio.create_task(poll())
+    await asyncio.Future()
+`
+  const arm = at(3, { type: 'arm', id: 'crash-1', spec: { type: 'crash' }, scope: { to: 'web' } })
+  const played = await play(runtime, runOf(web(code)), [post(2, 'http://web:8000/'), arm], 4)
+  const { timeline, where } = await record(runtime, played)
+  const ofCrash = played.events.filter(({ kind }) => kind === 'fault.hit' || kind === 'process.exit')
+  expect(ofCrash.map(({ seq }) => where(timeline.entryOf(seq)))).toEqual(Array(2).fill('web: await asyncio.Future()'))
+})
+
 it('[DB1] opens a statement at the line that sent it', async () => {
   const code = `import psycopg
 @app.post("/")

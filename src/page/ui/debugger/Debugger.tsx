@@ -15,7 +15,7 @@ export default function Debugger() {
   const [session, setSession] = useState<DebugSession | null>(null)
   useEffect(() => {
     if (debugging === null) return
-    const opened = openDebugSession(stores, debugging.source, debugging.seq)
+    const opened = openDebugSession(stores, debugging.source, debugging.seq, debugging.at)
     setSession(opened)
     return opened.dispose
   }, [stores, debugging])

@@ -41,5 +41,5 @@ export function ShowMoment({ result }: { result: CheckResult }) {
 
 export function DebugFailure({ result }: { result: CheckResult }) {
   const moment = useMoment(result)
-  return moment && <DebugButton seq={moment.seq} before={moment.show} />
+  return moment && <DebugButton seq={moment.seq} {...result.cause?.debug} before={moment.show} />
 }

@@ -1,6 +1,6 @@
 import { FileCode2, X } from 'lucide-react'
 import type { ReactNode } from 'react'
-import type { LabEvent } from '../../../../contract/events.ts'
+import { isKillByFault, type LabEvent } from '../../../../contract/events.ts'
 import { resolveWorkspacePath, useLessonStores, useRun, useWorkspace } from '../../../stores/index.ts'
 import { bytesText, clockText, describeEvent, durationText, whoText } from '../../../../views/reducers/index.ts'
 import { Button, IconButton } from '../../design/index.ts'
@@ -23,7 +23,7 @@ export function EventDetails({ event, onClose }: { event: LabEvent; onClose(): v
       </header>
       {(event.kind === 'problem' || event.kind === 'process.blocked' || event.kind === 'thread.switch') &&
         event.file !== undefined && <OpenFile process={event.process} file={event.file} line={event.line ?? 1} />}
-      {RUNS_CODE.test(event.kind) && <DebugButton seq={event.seq} />}
+      {(RUNS_CODE.test(event.kind) || isKillByFault(event)) && <DebugButton seq={event.seq} />}
       <StopAtNext event={event} />
       <dl>
         <Row name="event">{`${event.seq}, ${event.kind}`}</Row>
