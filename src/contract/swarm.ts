@@ -1,5 +1,6 @@
 import * as z from 'zod/mini'
 import { timedCommandSchema } from './commands.ts'
+import { debugTargetSchema } from './debug-target.ts'
 import { faultScopeSchema, faultSpecSchema } from './faults.ts'
 import { filesSchema } from './files.ts'
 import { runRequestSchema } from './run.ts'
@@ -128,6 +129,11 @@ const recordingSchema = z.object({
 })
 export type Recording = z.infer<typeof recordingSchema>
 
+const codeSchema = z.object({ file: z.string(), line: z.int(), text: z.string() })
+/** [E45] The lines between which a crash has struck, and a sentence that says so. */
+export const crashLinesSchema = z.object({ text: z.string(), lines: z.array(codeSchema) })
+export type CrashLines = z.infer<typeof crashLinesSchema>
+
 /** One way in which a lab fails, with the shortest run found for it. */
 export const findingSchema = z.object({
   /** The same for all runs that fail in this way. */
@@ -144,8 +150,11 @@ export const findingSchema = z.object({
   request: z.optional(z.string()),
   recording: recordingSchema,
   /** The line of the project's code that is to blame, and the exception that was raised. */
-  code: z.optional(z.object({ file: z.string(), line: z.int(), text: z.string() })),
+  code: z.optional(codeSchema),
   exception: z.optional(z.string()),
+  crash: z.optional(crashLinesSchema),
+  /** Where the debugger opens, unless that is at the recording's moment. */
+  debug: z.optional(debugTargetSchema),
   /** The shortest run, one line for each fault and request. */
   steps: z.optional(z.array(z.string())),
   /** The cure in one sentence, and the lesson that teaches it. */

@@ -1,4 +1,5 @@
 import { CAREFUL_ORDERS, CARELESS_SHOP } from '../runtime/careless-shop.ts'
+import { templateOf } from '../lab/scaffold/projects.ts'
 import { violations } from './axe.ts'
 import { withPicker } from './folder-picker.ts'
 import { code, editorReady, LAPTOP, openFile, replaceFile, SLOW } from './page.ts'
@@ -38,6 +39,22 @@ test('[PG19] [PG20] a planted bug is found, opened, fixed, and then not found', 
   await section.getByRole('button', { name: 'Search longer' }).click()
   await section.getByRole('button', { name: 'Stop searching' }).click()
   await expect(section.getByRole('button', { name: 'Search longer' })).toBeVisible()
+})
+
+test('[E45] [DB10] the crash of a dual write names its lines, and Debug opens there', async ({ page }) => {
+  test.setTimeout(600_000)
+  await withPicker(page, templateOf('dual-write'))
+  await page.getByRole('button', { name: 'Choose a folder' }).click()
+  await editorReady(page)
+  const section = page.getByRole('region', { name: 'Checks', exact: true })
+  await section.getByRole('button', { name: 'Find what breaks' }).click()
+  const failure = section.getByRole('listitem').filter({ hasText: 'after line 24, before line 25 of api/main.py' })
+  await expect(failure).toContainText('Lesson: The transactional outbox', SEARCH)
+  await section.getByRole('button', { name: 'Stop searching' }).click()
+  await expect(failure.getByRole('button', { name: 'Save as a check' })).toBeVisible()
+  await failure.getByRole('button', { name: 'Debug it' }).click()
+  await expect(page.getByTestId('debug-place')).toContainText('api/main.py:25', SEARCH)
+  await page.screenshot({ path: test.info().outputPath('dual-write.png') })
 })
 
 test('[PG21] [E21] a search says what the requests get without faults, and takes a set-up', async ({ page }) => {

@@ -78,12 +78,35 @@ async function searchAsCommand(files: Project, ...options: string[]): Promise<Fi
   return (JSON.parse(stdout) as { findings: Finding[] }).findings
 }
 
-const essence = ({ cause, seed, title, story, code, steps }: Finding) => ({ cause, seed, title, story, code, steps })
+const essence = ({ cause, seed, title, story, code, crash, steps }: Finding) => ({
+  cause,
+  seed,
+  title,
+  story,
+  code,
+  crash,
+  steps,
+})
 
 it('[PG19] [E1] the page and the command find the same with random faults', async () => {
   const page = await searchAsPage(BANK, 6)
   expect(page.map(({ cause }) => cause)).toContain('invariant: the books balance (body)')
   expect((await searchAsCommand(BANK, '--seeds', '1..6')).map(essence)).toEqual(page.map(essence))
+})
+
+it('[E45] [E46] a crash names its lines, and its check fails until they are one step', async () => {
+  const finding = (await searchAsPage(BANK, 6)).find(({ rule }) => rule === 'invariant')!
+  expect(finding).toMatchObject({
+    crash: { text: 'bank was killed after line 10, before line 12 of bank/main.py.' },
+    code: { file: 'bank/main.py', line: 12 },
+    debug: { at: { process: 'bank', file: 'bank/main.py', line: 10 } },
+    lesson: { id: '03-event-driven/04-outbox' },
+  })
+  const saved = { ...BANK, 'checks/test_saved.py': finding.check!.text }
+  const failed = await faultline(inFolder(saved), 'test', '.', '--seeds', '1')
+  expect(failed.stdout).toContain('bank was killed after line 10, before line 12 of bank/main.py.')
+  const cured = BANK['bank/main.py']!.replace(/-1"\)[^]*/, '0")\n')
+  expect((await faultline(inFolder({ ...saved, 'bank/main.py': cured }), 'test', '.', '--seeds', '1')).code).toBe(0)
 })
 
 it('[PG19] [E30] the page and the command find the same by the general rules', async () => {

@@ -54,6 +54,14 @@ it("[E23] a request's own headers come first, then those of --header, then those
 
 it('[E7] coverage counts only the branches that have run', () => {
   const coverage = sumCoverage([{ run: 3, left: 97, wallMs: 1, pruned: { commuting: 900, silent: 50, seen: 2 } }])
-  const report = { coverage, failing: [], from: 0, within: 1, wallMs: 1, pointsOfNoReturn: new Map() }
+  const report = {
+    coverage,
+    failing: [],
+    from: 0,
+    within: 1,
+    wallMs: 1,
+    pointsOfNoReturn: new Map(),
+    crashes: new Map(),
+  }
   expect(toExploreJson(report).covered).toBe(0.03)
 })

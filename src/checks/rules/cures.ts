@@ -23,6 +23,10 @@ export const FIX_ADVICE = {
     'postgres',
     'Commit before you respond. FastAPI runs background tasks, and what follows a dependency’s yield, after the response.',
   ),
+  'two-steps': cure(
+    'outbox',
+    'Make both changes in one transaction. If one is a message or a call, store it in an outbox, and send it from there.',
+  ),
   'in-memory': cure('database', 'Store it in a database, or in a file on a volume, before you respond.'),
   celery: cure(
     'queues',

@@ -1,10 +1,11 @@
 import type { Finding, Recording } from '../../contract/swarm.ts'
 import { SECOND } from '../../lib/time.ts'
 import { narrateTrial } from '../search/finding-text.ts'
+import { explainCrash } from './crash-finding.ts'
 import { FIX_ADVICE } from './cures.ts'
 import { locate, type Project } from './locate.ts'
 import type { Rule, RuleViolation } from './rule.ts'
-import { savedCheck } from './saved-check.ts'
+import { nameCheck, savedCheck } from './saved-check.ts'
 import { formatTrialTimeline } from './timeline.ts'
 import { TRIAL_SEED, type Run, type TrialRunner } from './trial-runner.ts'
 
@@ -19,18 +20,14 @@ export async function describeViolation(
   const { trial } = run
   const shown = violation.write ?? violation.clue.request ?? violation.request
   const request = violation.request === undefined ? undefined : run.sent[violation.request]?.id
-  const name = cause
-    .toLowerCase()
-    .replaceAll(/https?:\/\/|[^a-z\d]+/g, '_')
-    .replaceAll(/_+/g, '_')
-    .replace(/_$/, '')
-    .slice(0, 60)
+  const name = nameCheck(cause)
   // The story names each request as it was sent.
   const requests = trial.requests.map((planned, i) => ({
     ...planned,
     request: run.sent[i]?.request ?? planned.request,
   }))
-  return {
+  const write = run.sent[violation.write ?? -1]
+  const finding = {
     cause,
     rule: rule.name,
     title: violation.title,
@@ -44,7 +41,10 @@ export async function describeViolation(
     ...FIX_ADVICE[violation.cure],
     ...(await locate(project, violation, run, runner)),
     check: { name, text: savedCheck(name, violation, run, runner) },
+    // [DB10] The read has only noticed what became of the write.
+    ...(write && request && { debug: { seq: write.seq } }),
   }
+  return explainCrash(finding, run.log, { project, scenario: runner.scenario, atStart: () => runner.atStart() })
 }
 
 /** What fails to happen shows only in the whole run. A wrong response needs nothing that comes after it. */

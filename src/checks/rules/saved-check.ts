@@ -13,6 +13,15 @@ import type { RuleViolation } from './rule.ts'
 /** Stands for a variable while a request is written as Python. A number is valid anywhere in JSON. */
 const STAND_IN = 7_310_559_000
 
+/** The name of a finding's check, without `test_`. */
+export const nameCheck = (cause: string): string =>
+  cause
+    .toLowerCase()
+    .replaceAll(/https?:\/\/|[^a-z\d]+/g, '_')
+    .replaceAll(/_+/g, '_')
+    .replace(/_$/, '')
+    .slice(0, 60)
+
 /** [E41] Writes a trial as a pytest check, which fails for as long as the violation is there. */
 export function savedCheck(name: string, violation: RuleViolation, run: Run, { lab, scenario }: TrialRunner): string {
   const { request, write, assertions } = violation

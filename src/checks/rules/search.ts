@@ -3,6 +3,7 @@ import type { Swarm } from '../explore/swarm.ts'
 import { search, type Budget, type Host } from '../search/driver.ts'
 import { injectRandomFaults, type RunListener } from '../search/random-strategy.ts'
 import type { Subject } from '../search/reproducer.ts'
+import { explainCrash } from './crash-finding.ts'
 import { locatePrinted, type Project } from './locate.ts'
 import { retryFinding } from './retry.ts'
 import { aimByRules, RULES } from './strategy.ts'
@@ -39,6 +40,8 @@ const withLines = ({ swarm, scenario, project }: Deps): Subject => ({
   swarm,
   scenario,
   locate: (log, events) => locatePrinted(project, log, events),
+  explain: (finding, log) =>
+    explainCrash(finding, log, { project, scenario, atStart: () => swarm.atStart(finding.seed) }),
 })
 
 function* countFrom(first: number): Generator<number> {

@@ -57,9 +57,14 @@ export class TrialRunner {
     return this.run({ ...trial, faults: [] })
   }
 
+  /** The world in which every trial begins. */
+  atStart(): ReturnType<Swarm['atStart']> {
+    return this.#swarm.atStart(TRIAL_SEED)
+  }
+
   /** Runs a trial whose programs report what they do (SPEC G40). */
   async observe(trial: Trial, observer: ((observed: ObservedOutput) => void) | undefined): Promise<Run> {
-    const world = await this.#swarm.atStart(TRIAL_SEED)
+    const world = await this.atStart()
     const { workload = { setup: [], steps: [] } } = this.scenario
     const [from, start] = [world.now, world.log.events.length]
     const [client, flow] = [new SentRequests(world), new Flow(workload, world)]

@@ -14,6 +14,8 @@ export interface Subject {
   scenario: Scenario
   /** The line and the exception of a traceback among some events of a log. */
   locate(log: readonly LabEvent[], events: readonly LabEvent[]): Pick<Finding, 'code' | 'exception'>
+  /** Adds what only a further run can tell. `log` is that of the finding's own run. */
+  explain(finding: Finding, log: readonly LabEvent[]): Promise<Finding>
 }
 
 /** The most runs in search of the requests that a failure needs. */
@@ -28,12 +30,14 @@ export class Reproducer {
   readonly #swarm: Swarm
   readonly #origin: Origin
   readonly #locate: Subject['locate']
+  readonly #explain: Subject['explain']
   /** The seed's run as it was drawn. */
   readonly whole: Trial
 
-  constructor({ swarm, scenario, locate }: Subject, { seed, drawn, cause }: Origin) {
+  constructor({ swarm, scenario, locate, explain }: Subject, { seed, drawn, cause }: Origin) {
     this.#swarm = swarm
     this.#locate = locate
+    this.#explain = explain
     this.#origin = { seed, drawn, cause }
     this.whole = { faults: drawn, requests: scenario.requests }
   }
@@ -59,9 +63,14 @@ export class Reproducer {
     const needsFaults = faults.length === 0 || !(await fails({ faults: [], requests }))
     for (const trial of [...(needsFaults ? [earlier(few), few] : []), { ...this.whole, faults }, this.whole]) {
       const same = this.findSame(await this.attempt(trial))
-      if (same) return this.describe(same, trial)
+      if (same) return this.explain(same, trial)
     }
     return null
+  }
+
+  /** Describes a violation of the last run in full, which may take another run. */
+  explain(violation: Violation, trial: Trial): Promise<Finding> {
+    return this.#explain(this.describe(violation, trial), this.#swarm.last()!.events)
   }
 
   /** Describes a violation of the last run, which was that of `trial`. */

@@ -14,7 +14,7 @@ export async function retrySeed(finding: Finding, subject: Subject): Promise<Swa
   const violation =
     reproducer.findSame(broken) ?? broken.find((one) => one.rule === 'stopped' || !anyway.has(nameCause(one)))
   const outcome: SwarmNews = violation
-    ? { kind: 'failed-again', finding: reproducer.describe(violation, finding.trial) }
+    ? { kind: 'failed-again', finding: await reproducer.explain(violation, finding.trial) }
     : { kind: 'passed', recording: reproducer.recordPass(finding) }
   const inWhole = reproducer.findSame(broken)
     ? undefined

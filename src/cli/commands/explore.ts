@@ -10,6 +10,7 @@ import {
   sumCoverage,
   toExploreJson,
   printCoverage,
+  printCrashLines,
   printFailingBranch,
   type ExploreReport,
 } from '../output/explore-report.ts'
@@ -18,7 +19,7 @@ import { dim, printLine, printJson } from '../output/print.ts'
 import { listSetUpRequests } from '../../checks/explore/set-up-requests.ts'
 import { printReach } from '../output/reach.ts'
 import { Progress } from '../output/search-progress.ts'
-import { exploredSchema, foundSchema, runsSchema } from '../search/messages.ts'
+import { crashSchema, exploredSchema, foundSchema, runsSchema } from '../search/messages.ts'
 import {
   noRequests,
   OF_CHECKS,
@@ -99,7 +100,9 @@ export async function exploreCommand(dir: string, options: ExploreCommand): Prom
       within: options.within,
       wallMs: performance.now() - started,
       pointsOfNoReturn: new Map(),
+      crashes: new Map(),
     }
+    await locateCrashes(target, report, sandboxes[0]!, options.json ?? false)
     const branches = report.failing.map(({ schedule }, i) => ({ name: `branch-${i + 1}`, schedule }))
     const files = options.out === undefined ? [] : await writeOut(options.out, branches, target)
     if (!options.json) {
@@ -169,6 +172,22 @@ async function exploreAll(
   )
   progress.clear()
   return explored
+}
+
+/** [E45] Names the lines of the crash in each finding's first branch. */
+async function locateCrashes(
+  { files, lab }: Target,
+  report: ExploreReport,
+  sandbox: SearchSandbox,
+  isQuiet: boolean,
+): Promise<void> {
+  for (const [first] of Map.groupBy(report.failing, getFailureSignature).values()) {
+    if (!first?.deviations.some(({ kind }) => kind === 'crash')) continue
+    const crash = await sandbox.call({ kind: 'crash', project: { files, lab }, schedule: first.schedule }, crashSchema)
+    if (crash === null) continue
+    report.crashes.set(first, crash)
+    if (!isQuiet) printCrashLines(first, crash)
+  }
 }
 
 /**

@@ -1,7 +1,14 @@
 import { GENERAL_RULES } from '../../contract/general-rules.ts'
 import { escapeMarkup } from '../../grading/result-formats.ts'
 import { plural } from '../../lib/plural.ts'
-import { leftText, formatCodeLocation, formatSearchVerdict, type Report, type ReportedFinding } from './report.ts'
+import {
+  leftText,
+  formatCodeLocation,
+  formatCrashLines,
+  formatSearchVerdict,
+  type Report,
+  type ReportedFinding,
+} from './report.ts'
 
 /** Where `faultline open` serves the course by default. */
 const COURSE = 'http://localhost:4173/#/lesson/'
@@ -63,10 +70,11 @@ ${endpointsOf(report)}
 }
 
 function articleOf(finding: ReportedFinding): string {
-  const { title, code, exception, story, steps = [], advice = '', lesson, open, check } = finding
+  const { title, code, crash, exception, story, steps = [], advice = '', lesson, open, check } = finding
   const link =
     lesson && `<p>Lesson: <a href="${COURSE}${escapeMarkup(lesson.id)}">${escapeMarkup(lesson.title)}</a></p>`
   const facts = {
+    Crash: crash && pre(formatCrashLines(crash)),
     Code: code && `<code>${escapeMarkup(formatCodeLocation(finding)!)}</code>${pre([code.text])}`,
     Exception: exception && pre([exception]),
     'Shortest run': steps.length > 0 ? pre(steps) : escapeMarkup(story),

@@ -1,5 +1,5 @@
 import { describeInjection } from '../../checks/explore/schedule.ts'
-import type { Finding } from '../../contract/swarm.ts'
+import type { CrashLines, Finding } from '../../contract/swarm.ts'
 import type { Reach } from '../../contract/workload.ts'
 import { plural } from '../../lib/plural.ts'
 
@@ -34,11 +34,16 @@ export function formatSearchVerdict({ findings, runs, problems, left }: Report):
 export const leftText = (left: number): string =>
   `Time ran out with ${plural(left, 'aimed run')} left. Allow more with --time.`
 
+export const formatCrashLines = ({ text, lines }: CrashLines): string[] => [
+  text,
+  ...lines.map(({ file, line, text: code }) => `  ${file}:${line}: ${code}`),
+]
+
 /** Everything about a finding but its title, as plain text. */
 export function formatFindingLines(finding: ReportedFinding): string[] {
-  const { code, exception, story, steps = [], advice, lesson, open } = finding
+  const { code, crash, exception, story, steps = [], advice, lesson, open } = finding
   return [
-    ...(code ? [`${formatCodeLocation(finding)}: ${code.text}`] : []),
+    ...(crash ? formatCrashLines(crash) : code ? [`${formatCodeLocation(finding)}: ${code.text}`] : []),
     ...(exception ? [exception] : []),
     ...(steps.length > 0 ? ['Shortest run:', ...steps.map((step) => `  ${step}`)] : [story]),
     ...(advice ? [`Cure: ${advice}`] : []),
@@ -73,6 +78,20 @@ export function jsonOfFindings({ findings, runs, reach, left, wallMs }: Report) 
 }
 
 /** A finding in `--json`, whatever the strategy. */
-export function summarise({ cause, seed, rule, title, story, code, exception, steps, advice, lesson, check }: Finding) {
-  return { cause, seed, rule, title, story, code, exception, steps, advice, lesson: lesson?.id, check: check?.text }
+export function summarise(finding: Finding) {
+  const { cause, seed, rule, title, story, code, crash, exception, steps, advice, lesson, check } = finding
+  return {
+    cause,
+    seed,
+    rule,
+    title,
+    story,
+    code,
+    crash,
+    exception,
+    steps,
+    advice,
+    lesson: lesson?.id,
+    check: check?.text,
+  }
 }

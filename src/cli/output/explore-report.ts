@@ -1,4 +1,6 @@
 import type { PointOfNoReturn } from '../../contract/point-of-no-return.ts'
+import type { CrashLines } from '../../contract/swarm.ts'
+import { formatCrashLines } from '../findings/report.ts'
 import { toDeviationCommands } from '../../checks/explore/decisions.ts'
 import { getFailureSignature, type Coverage, type FailingBranch } from '../../checks/explore/explore.ts'
 import { plural } from '../../lib/plural.ts'
@@ -14,6 +16,7 @@ export interface ExploreReport {
   within: number
   wallMs: number
   pointsOfNoReturn: Map<FailingBranch, PointOfNoReturn>
+  crashes: Map<FailingBranch, CrashLines>
 }
 
 export const sumCoverage = (parts: Coverage[]): Coverage =>
@@ -34,7 +37,7 @@ export const sumCoverage = (parts: Coverage[]): Coverage =>
  */
 const shareOf = ({ run, left }: Coverage): number => run / (run + left)
 
-export function toExploreJson({ coverage, failing, from, within, wallMs, pointsOfNoReturn }: ExploreReport) {
+export function toExploreJson({ coverage, failing, from, within, wallMs, pointsOfNoReturn, crashes }: ExploreReport) {
   return {
     branches: coverage.run,
     failing: failing.length,
@@ -49,6 +52,7 @@ export function toExploreJson({ coverage, failing, from, within, wallMs, pointsO
       steps: one.deviations.map(({ t, words }) => ({ t_s: t / 1e9, what: words })),
       broken: one.broken,
       schedule: one.schedule,
+      crash: crashes.get(one),
       ...(pointsOfNoReturn.has(one) ? { turning_point: pointOfNoReturnJson(pointsOfNoReturn.get(one)!) } : {}),
     })),
   }
@@ -73,6 +77,11 @@ export function printFailingBranch({ deviations, broken, schedule }: FailingBran
       if (command.type === 'delay')
         printLine(dim(`              delay connection ${command.conn} by ${command.ns / 1e6} ms`))
   }
+}
+
+export function printCrashLines({ deviations }: FailingBranch, crash: CrashLines): void {
+  printLine(`${strong('The crash')} ${dim(escapeControlChars(deviations.map(({ words }) => words).join(', ')))}`)
+  printLine(indent(escapeControlChars(formatCrashLines(crash).join('\n')), '    '))
 }
 
 export function printCoverage({ coverage, failing, wallMs }: ExploreReport, most: number): void {

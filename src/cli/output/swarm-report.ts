@@ -12,7 +12,7 @@ import type { ScenarioOptions } from '../search/scenario-source.ts'
 import type { SeedRun } from '../../checks/explore/swarm.ts'
 import { nameCause, getViolationSignature } from '../../checks/explore/violation.ts'
 import type { Finding } from '../../contract/swarm.ts'
-import { summarise } from '../findings/report.ts'
+import { formatCrashLines, summarise } from '../findings/report.ts'
 import { sayFinding } from '../findings/search.ts'
 
 /** A failing seed, with the shortest schedule found for it. */
@@ -79,7 +79,12 @@ export function printSwarmReport(
   const again = `faultline swarm ${shellQuote(dir)}${options}`
   const { failures, findings, mismatches } = report
   const groups = Map.groupBy(failures, ({ run }) => nameCause(run.broken[0]!))
-  for (const group of groups.values()) sayGroup(group, again)
+  for (const [cause, group] of groups)
+    sayGroup(
+      group,
+      again,
+      findings.find((finding) => finding.cause === cause),
+    )
   // A seed is listed under its first failure, but may have shown others.
   for (const finding of findings) if (!groups.has(finding.cause)) sayFinding(finding)
   for (const mismatch of mismatches.slice(0, 5)) sayMismatch(mismatch)
@@ -116,7 +121,7 @@ export function printWrittenFiles(
   printLine(dim(`  replay one: faultline run ${escapeControlChars(shellQuote(project) + options)}`))
 }
 
-function sayGroup(group: FailedSeed[], again: string): void {
+function sayGroup(group: FailedSeed[], again: string, finding: Finding | undefined): void {
   const best = group.reduce((a, b) => (cost(b) < cost(a) ? b : a))
   const others = group.filter((failure) => failure !== best).map((failure) => failure.run.seed)
   printLine(
@@ -129,6 +134,11 @@ function sayGroup(group: FailedSeed[], again: string): void {
       `    seed ${best.run.seed}, ${best.shrunk ? `${plural(best.injected.length, 'fault')} of the ${best.run.injected.length} drawn` : 'as drawn'}:`,
     )
   for (const injected of best.injected) printLine(`      ${escapeControlChars(describeInjection(injected))}`)
+  // A finding is that of its own seed, whose crash may have struck elsewhere than that of the shortest.
+  if (finding?.crash) {
+    const seed = finding.seed === best.run.seed ? '' : `with seed ${finding.seed}, `
+    printLine(indent(escapeControlChars(seed + formatCrashLines(finding.crash).join('\n')), '    '))
+  }
   printLine(
     dim(
       `    run it again: ${escapeControlChars(again)} --seeds ${best.run.seed}${others.length > 0 ? `; also ${others.slice(0, 12).join(', ')}${others.length > 12 ? ', ...' : ''}` : ''}`,

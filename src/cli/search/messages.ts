@@ -3,6 +3,7 @@ import { labEventSchema } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import {
+  crashLinesSchema,
   injectedSchema,
   plainRequestSchema,
   swarmNewsSchema,
@@ -48,6 +49,8 @@ export type Call =
     }
   /** Finds the point of no return of a failing branch. */
   | { kind: 'bisect'; project: Project; scenario: Scenario; schedule: Schedule }
+  /** Finds the lines between which a failing branch's crash has struck. */
+  | { kind: 'crash'; project: Project; schedule: Schedule }
   | { kind: 'chaos'; project: Project; experiment: Experiment; seed: number }
   | { kind: 'swarm.replay'; seed: number; injected: Injected[] }
 
@@ -148,6 +151,7 @@ export const exploredSchema = z.object({
   problem: z.nullable(z.string()),
   base: z.object({ events: z.int(), from: z.number(), hash: z.string() }),
 })
+export const crashSchema = z.nullable(crashLinesSchema)
 /** The number of runs so far. */
 export const runsSchema = z.int()
 /** What the requests get undisturbed, then each failing branch as soon as it is found; null is a heartbeat. */

@@ -10,6 +10,8 @@ import { Histories } from '../../checks/explore/process-hashes.ts'
 import { Planner } from '../../checks/explore/discover/planner.ts'
 import { Swarm, toWorldSeed } from '../../checks/explore/swarm.ts'
 import { createCauseFinder } from '../../checks/grade/cause/printed-cause.ts'
+import type { CrashLines } from '../../contract/swarm.ts'
+import { locateScheduledCrash } from '../../checks/rules/crash-finding.ts'
 import { findWhatBreaks, type Deps, type Task } from '../../checks/rules/search.ts'
 import { chaosLab } from '../../checks/grade/experiment/lab.ts'
 import type { Call, Project } from './messages.ts'
@@ -66,6 +68,8 @@ export class Searcher {
         return this.#explore(call, tell)
       case 'bisect':
         return this.#bisect(call, tell)
+      case 'crash':
+        return this.#locateCrash(call)
       case 'chaos':
         return this.#chaos(call, tell)
       case 'swarm.replay':
@@ -153,6 +157,11 @@ export class Searcher {
   #bisect({ project, scenario, schedule }: Extract<Call, { kind: 'bisect' }>, tell: Tell): Promise<PointOfNoReturn> {
     const boot = () => bootLab(this.#inside, project, schedule.seed)
     return bisectBranch({ lab: project.lab, scenario, boot }, schedule, { most: MAX_RUNS, isOver: () => false, tell })
+  }
+
+  async #locateCrash({ project, schedule }: Extract<Call, { kind: 'crash' }>): Promise<CrashLines | null> {
+    const boot = async () => (await bootLab(this.#inside, project, schedule.seed)).world
+    return (await locateScheduledCrash(project, schedule, boot)) ?? null
   }
 
   async #chaos({ project, experiment, seed }: Extract<Call, { kind: 'chaos' }>, tell: Tell): Promise<Journal> {

@@ -186,7 +186,8 @@ export function createBreaks(
       async debug(cause) {
         await get().open(cause)
         const { found, debug } = ui.getState()
-        if (found) debug(found.event.seq)
+        const target = foundBy(cause)?.finding.debug
+        if (found) debug(target?.seq ?? found.event.seq, target?.at)
       },
 
       async debugLinked(link) {

@@ -1,4 +1,5 @@
 import { Bug, Crosshair, FilePlus2, RotateCw } from 'lucide-react'
+import { Fragment } from 'react'
 import { Link } from 'wouter'
 import type { Finding } from '../../../contract/swarm.ts'
 import { countText, withSeconds } from '../../../views/reducers/units.ts'
@@ -36,7 +37,8 @@ export function FoundItem({
   const { finding, count, isShortest } = found
   // The result of a retry says nothing about later edits.
   const retried = isStale && found.retried !== 'trying' ? null : found.retried
-  const { cause, title, story, rule, drawn, code, exception, lesson, check } = finding
+  const { cause, title, story, rule, drawn, code, crash, exception, lesson, check } = finding
+  const lines = crash?.lines ?? (code ? [code] : [])
   const advice = finding.advice ?? (drawn.length > 0 ? ADVICE[rule] : undefined)
   const isEditable = useWorkspace(({ hold }) => canEdit(hold))
   const { open, retry, debug, saveCheck, toExercise } = breaks.getState()
@@ -47,10 +49,15 @@ export function FoundItem({
         <TextWithLinks text={withSeconds(title)} />
       </h3>
       <p>{story}</p>
-      {!isGone && (code || exception) && (
+      {!isGone && crash && <p>{crash.text}</p>}
+      {!isGone && (lines.length > 0 || exception) && (
         <div className={styles.evidence}>
-          {code && <PlaceLink place={{ path: code.file, line: code.line }}>{`${code.file}:${code.line}`}</PlaceLink>}
-          {code && <samp>{code.text}</samp>}
+          {lines.map(({ file, line, text }) => (
+            <Fragment key={`${file}:${line}`}>
+              <PlaceLink place={{ path: file, line }}>{`${file}:${line}`}</PlaceLink>
+              <samp>{text}</samp>
+            </Fragment>
+          ))}
           {exception && <samp className={styles.exception}>{exception}</samp>}
         </div>
       )}
