@@ -42,17 +42,18 @@ test('[U47] [U48] a mistake leads one card for all its checks, and the logs open
 
 test('[DB10] Debug opens at the request that changed the state, not at the one that noticed it', async ({ page }) => {
   await page.setViewportSize(LAPTOP)
-  await withPicker(page, {
-    'compose.yaml': 'services:\n  api: {build: api, command: "uvicorn main:app --host 0.0.0.0", expose: [8000]}\n',
-    'api/main.py': `from fastapi import FastAPI
+  const code = `from fastapi import FastAPI
 app, cups = FastAPI(), []
 @app.post("/cups")
 async def add():
-    cups.extend([1, 1])
+    cups.append(1)
 @app.get("/cups")
 async def count():
     return len(cups)
-`,
+`
+  await withPicker(page, {
+    'compose.yaml': 'services:\n  api: {build: api, command: "uvicorn main:app --host 0.0.0.0", expose: [8000]}\n',
+    'api/main.py': code,
     'checks/test_cups.py': `def test_cups(lab):
     lab.post("http://api:8000/cups")
     assert lab.get("http://api:8000/cups").json() == 1, "GET /cups counted two cups"
@@ -60,6 +61,8 @@ async def count():
   })
   await page.getByRole('button', { name: 'Choose a folder' }).click()
   await editorReady(page)
+  await openFile(page, 'api/main.py')
+  await replaceFile(page, code.replace('append(1)', 'extend([1, 1])'))
   await page.getByRole('button', { name: 'Check', exact: true }).click()
   await page.getByTestId('check-result').getByRole('button', { name: 'Debug', exact: true }).click(SLOW)
   await expect(page.getByTestId('debug-place')).toContainText('api/main.py:5', SLOW)
