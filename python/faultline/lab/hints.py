@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import ast
 import dis
 import inspect
+import linecache
 import sys
 from collections.abc import Iterator
 from types import CodeType, FrameType, FunctionType
@@ -51,7 +53,15 @@ def _has_ended(calls: list[Call]) -> bool:
     """A hint belongs to the innermost function that still had an assertion to make, and ends when that returns."""
     owner = next((frame for frame, offset in calls if _asserts_after(frame, offset)), None)
     # A frame stays at its last instruction, which tells a return from an exception.
-    return owner is not None and dis.opname[owner.f_code.co_code[owner.f_lasti]].startswith("RETURN_")
+    has_returned = owner is not None and dis.opname[owner.f_code.co_code[owner.f_lasti]].startswith("RETURN_")
+    return has_returned and _ties_hints(calls[0][0].f_code.co_filename)
+
+
+def _ties_hints(file: str) -> bool:
+    """Whether a file gives any hint a condition. Checks that were written without them may rely on lasting hints."""
+    nodes = ast.walk(ast.parse("".join(linecache.getlines(file))))
+    hints = (one for one in nodes if isinstance(one, ast.Call) and getattr(one.func, "attr", "") == "hint")
+    return any(keyword.arg == "when" for one in hints for keyword in one.keywords)
 
 
 def _asserts_after(frame: FrameType, offset: int) -> bool:

@@ -94,10 +94,20 @@ def test_function_as_condition(lab):
     lab.hint("new", when=lambda: False)
 `
 
+const EARLIER = `
+def expect_json(lab):
+    lab.hint("for the caller")
+    assert True
+
+def test_earlier(lab):
+    expect_json(lab)
+    assert False, "as planned"
+`
+
 describe('[G65] lab.hint', () => {
   let graded: Awaited<ReturnType<typeof grade>>
   beforeAll(async () => {
-    graded = await grade(ONE, { 'checks/test_hints.py': CHECKS })
+    graded = await grade(ONE, { 'checks/test_hints.py': CHECKS, 'checks/test_earlier.py': EARLIER })
   }, 180_000)
 
   it.each(CASES.map(([name, , hint], index) => ({ name, hint, index })))('after $name: $hint', ({ hint, index }) => {
@@ -106,6 +116,10 @@ describe('[G65] lab.hint', () => {
 
   it('lets a fixture set the hint of its check', () => {
     expect(graded.of('test_fixture').hint).toBe('of the fixture')
+  })
+
+  it('keeps a helper’s hint in a file that has no conditions', () => {
+    expect(graded.of('test_earlier').hint).toBe('for the caller')
   })
 
   it('refuses a function as the condition, which would always be true', () => {
