@@ -50,7 +50,7 @@ export const KIT_DIGESTS: Record<string, string[]> = {
     'bfff12750cbd2909',
     'e51324b2f8e4b1f6',
   ],
-  'hints.py': ['31f720f070877ab0'],
+  'hints.py': ['46d0eafb9f6a355c'],
   'images.py': ['8737c886c8eb1ed3', '670080d8cb4836b2'],
   'invariants.py': ['d8acc6c613735c54', '2200a0229c728328', '130b18603de29345'],
   'kafka.py': ['f8ca7985cfefc87b', 'cda28c8dedc9595d'],

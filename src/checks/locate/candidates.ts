@@ -58,8 +58,10 @@ export class Candidates {
   /** Puts first the solution whose words are most like the learner's. */
   orderModels(models: readonly Files[]): Files[] {
     const own = wordsOf(this.#learner)
-    const distance = (model: Files): number =>
-      own.symmetricDifference(wordsOf(this.#ofEditedServices(selectPython(model)))).size
+    const distance = (model: Files): number => {
+      const theirs = wordsOf(this.#ofEditedServices(selectPython(model)))
+      return [...new Set([...own, ...theirs])].filter((word) => own.has(word) !== theirs.has(word)).length
+    }
     return models.toSorted((a, b) => distance(a) - distance(b))
   }
 
