@@ -60,6 +60,9 @@ class Graft:
             case ast.arg(name) if name in local:
                 start = program.place(node)[0]
                 return Edit(start, start + len(name.encode()), local[name])
+            case ast.FunctionDef(name) | ast.AsyncFunctionDef(name) if node in [one.node for one in donor.methods]:
+                start = program.source.index(name.encode(), program.source.index(b"def", program.place(node)[0]) + 3)
+                return Edit(start, start + len(name.encode()), matching.attributes.get(name, name))
             case ast.Global(names):
                 return program.replace(node, f"global {', '.join(self._global(donor, name) for name in names)}")
             case ast.Attribute(attr=name):
@@ -75,7 +78,9 @@ class Graft:
                 return None
 
     def _fields(self, donor: Definition) -> set[str]:
-        fields = fields_of(donor.node) if isinstance(donor.node, ast.ClassDef) and not self._is_self_contained else []
+        """A self-contained class keeps the model's names for its fields, in case one of the learner's is misspelt."""
+        is_kept = self._is_self_contained and self._target.kind == "class"
+        fields = fields_of(donor.node) if isinstance(donor.node, ast.ClassDef) and not is_kept else []
         return {one.target.id for one in fields if isinstance(one, ast.AnnAssign) and isinstance(one.target, ast.Name)}
 
     def _is_field(self, name: str) -> bool:

@@ -28,7 +28,8 @@ test('[U47] [U48] a mistake leads one card for all its checks, and the logs open
   await expect(finding).toBeInViewport(WHOLE)
   await expect(card.getByText('500 means that the function raised an exception')).toBeHidden()
   await expect(card.getByRole('button', { name: 'Show the hint' })).toHaveCount(0)
-  await expect(page.locator('.faultline-failure-line')).toHaveCount(1)
+  await finding.getByRole('link', { name: 'orders/main.py:56' }).click()
+  await expect(page.locator('.faultline-failure-line')).toBeInViewport()
 
   await card.getByRole('button', { name: /^Show the moment/ }).click()
   await page.getByRole('button', { name: 'Open the logs' }).click()

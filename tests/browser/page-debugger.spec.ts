@@ -58,6 +58,7 @@ test('[DB2] [DB3] [DB5] follows an order through three services and a broker, an
   await expect(variable(page, 'total = 4, changed')).toBeVisible()
   await press(page, 'F11', 'stock stock/main.py:11')
   // The panels show that moment, at which the order has no response yet.
+  await page.getByRole('button', { name: 'Show the panels' }).click()
   await expect(page.getByText('Waiting for a response')).toBeVisible()
   await press(page, 'F10', 'stock/main.py:12')
   await variable(page, /^STOCK/).click()

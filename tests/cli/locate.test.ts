@@ -32,7 +32,9 @@ it('[G70] `test --locate` shows the line, and nothing of the solution', async ()
 it('[G70] with --json it gives `located`, also for a project without a solution', async () => {
   const locatedIn = async (...args: string[]): Promise<unknown> =>
     (JSON.parse((await faultline(dir, 'test', ...args, '--locate', '--json')).stdout) as { located: unknown }).located
-  expect(await locatedIn('own')).toEqual([{ file: FILE, from: LINE, to: LINE }])
+  // Without a solution, a lower bound is as good a correction as the other operator.
+  const lines = [LINE, lineOf(WRONG, 'DISCOUNT_FROM = ')]
+  expect(await locatedIn('own')).toEqual(lines.map((line) => ({ file: FILE, from: line, to: line })))
   expect(await locatedIn('class/d', '--lesson', LESSON)).toEqual([])
 })
 

@@ -71,6 +71,30 @@ describe('[G70] locating a mistake', () => {
     expect(lines).toEqual([[lineOf(text, SHORT[1]), lineOf(text, SHORT[1])]])
   })
 
+  it('gives the methods of the model’s class the learner’s names', async () => {
+    const withClass = (text: string, name: string, method: string, body: string): string =>
+      text
+        .replace(
+          /def (total_of|cost)\([^]*?\n\n\n/,
+          `class ${name}:\n    ${body}\n\n    def ${method}(self, count):\n        return count * (self.low if count >= 10 else 9)\n\n\n`,
+        )
+        .replace(/(total_of|cost)\(quantity\)/, `${name}().${method}(quantity)`)
+    const model = withClass(lesson.solution[FILE] as string, 'Prices', 'total', 'low = 8')
+    const { sentences } = await search(withClass(OWN, 'Tariff', 'charge', 'low = 2 * 3'), {
+      lesson: { ...lesson, solution: { [FILE]: model } },
+    })
+    expect(sentences[0]).toContain('With a change to `Tariff` in')
+  })
+
+  it('names both lines if a change to either will do', async () => {
+    const text = withMistakes(BOUND, ['DISCOUNT_FROM = 10', 'DISCOUNT_FROM = 10  # pieces'])
+    const { sentences } = await search(text, { lesson: HIDDEN })
+    const [line, other] = [lineOf(text, BOUND[1]), lineOf(text, '# pieces')]
+    expect(sentences.at(-1)).toBe(
+      `With a change to line ${line} of ${FILE}, or with a change to line ${other} of ${FILE}, this check passes.`,
+    )
+  })
+
   it.each([
     ['a wrong constant', 'DISCOUNT_FROM = 10', 'DISCOUNT_FROM = 25', 'DISCOUNT_FROM = 25', 0],
     ['a missing guard', '    if quantity <= 0:\n        raise HTTPException(422, "too few")\n', '', 'def quote', 1],

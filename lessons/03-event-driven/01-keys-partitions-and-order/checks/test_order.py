@@ -185,9 +185,10 @@ def test_when_a_consumer_dies(lab):
 
 def place(lab, count, first=0):
     """Send express orders: each is placed, paid and shipped in one request."""
-    lab.hint(STORED)
     for n in range(first, first + count):
-        expect_stored(lab.post(f"{ORDERS}/o-{n}/express"))
+        response = lab.post(f"{ORDERS}/o-{n}/express")
+        lab.hint(STORED, when=response.status != 201)
+        expect_stored(response)
 
 
 def expect_stored(response):

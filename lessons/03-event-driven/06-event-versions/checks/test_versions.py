@@ -190,9 +190,10 @@ def baskets(draw):
 
 def place(lab, items):
     """Place an order, and return its ID."""
-    lab.hint("Keep the response of `POST /orders` as it was. If orders raised an exception, its log has the traceback.")
     response = lab.post(ORDERS, json={"items": items})
+    lab.hint("If orders raised an exception, its log has the traceback.", when=response.status == 500)
     assert response.status == 201, f"POST /orders got {response.summary}, expected 201"
+    lab.hint("Keep the response of `POST /orders` as it was.")
     body = response.json()
     assert isinstance(body, dict) and "order" in body and body.get("items") == items, (
         f"POST /orders returned {response.text[:200]}, expected `order` and `items`, as before"

@@ -244,7 +244,8 @@ def keep_latest(order, request):
 
 def store(lab, url, item):
     response = lab.put(url, json={"item": item})
-    lab.hint(f"{EVENT} If you have done that, read the log of orders." if response.status == 502 else SHAPE)
+    hint = f"{EVENT} If you have done that, read the log of orders." if response.status == 502 else SHAPE
+    lab.hint(hint, when=response.status != 200)
     assert response.status == 200, f'PUT {path(url)} with {{"item": "{item}"}} got {response.summary}, expected 200'
     return response
 

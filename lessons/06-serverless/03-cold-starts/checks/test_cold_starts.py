@@ -231,7 +231,7 @@ def order(lab):
 
 def set_price(lab, cents):
     response = succeed(lab, "PUT", f"{SHOP}/delivery", {"cents": cents})
-    lab.hint(SAME)
+    lab.hint(SAME, when=response.ok)
     assert read(response) == {"cents": cents}, f'PUT /delivery got {response.summary}, expected {{"cents": {cents}}}'
 
 

@@ -268,7 +268,7 @@ def expect_receipt(lab, response, when):
     assert response.status == 200, f"{when}, and got {response.summary} after {response.elapsed:.1f} s, expected a receipt"
     order = response.url.rsplit("/", 1)[1]
     receipt = {"order": order, "signature": signature(order)}
-    lab.hint(UNCHANGED)
+    lab.hint(UNCHANGED, when=response.ok)
     assert response.json() == receipt, f"{when}, and got {response.summary}, expected {json.dumps(receipt)}"
 
 

@@ -137,7 +137,8 @@ def wait_for_shop(lab):
     assert replicas == 3, f"orders has `replicas: {replicas}`, expected 3"
     lab.sleep(max(0, EXPORT_SECONDS + 7 - lab.now))
     restarted, response = restarts(lab, 0), lab.get(PRODUCTS)
-    lab.hint(STARTUP if restarted else UNDO if response.status else NOT_READY)
+    hint = STARTUP if restarted else UNDO if response.status else NOT_READY
+    lab.hint(hint, when=not response.ok or response.json() != PRICES)
     expect_products([response], f"{lab.now:.0f} s after the cluster had started")
 
 

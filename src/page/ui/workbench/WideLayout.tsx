@@ -103,7 +103,9 @@ function Work({ width }: { width: number }) {
   const needsHeight = useUi((ui) => ui.debugging !== null || ui.comparison !== null) && !isMonitor && !isLabRaised
   const isLabFolded = enlarged === 'code' || (hasCode && needsHeight)
   const isStrip = hasCode && !isMonitor && chosen === undefined && above.isStrip
-  const showsChecks = useUi((ui) => ui.panel === 'checks') && !isLabFolded && !isStrip
+  // While the panels show a check's run, its message is above them.
+  const showsChecks =
+    useUi(({ panel, source }) => panel === 'checks' || source.kind === 'check') && !isLabFolded && !isStrip
   const lab = (
     <Lab
       map={!hasCode ? 'map-watching' : isMonitor ? 'map-above' : 'map-beside'}

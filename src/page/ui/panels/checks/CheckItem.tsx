@@ -17,7 +17,7 @@ import { wholeView } from '../../workbench/time/moment.ts'
 import { FailureMessage } from './FailureMessage.tsx'
 import { Findings } from './Findings.tsx'
 import { GivenHelp, NextHelp } from './Help.tsx'
-import { useHelp, type Help } from './use-help.ts'
+import { useHelp } from './use-help.ts'
 import { FindPointOfNoReturn, PointOfNoReturn } from './PointOfNoReturn.tsx'
 import { withManualLinks } from '../../design/manual-links.tsx'
 import styles from './ChecksPanel.module.css'
@@ -48,7 +48,6 @@ export function CheckItem({ summary }: { summary: CheckSummary }) {
 export function SameFailure({ summaries }: { summaries: readonly CheckSummary[] }) {
   const first = summaries.find(({ hidden }) => !hidden) ?? summaries[0]!
   const { shown } = first
-  const help = useHelp(shown)
   const sum = (of: (one: CheckSummary) => number): number => summaries.reduce((all, one) => all + of(one), 0)
   const worth = summaries.every(({ cost }) => cost !== undefined)
     ? { points: 0, cost: sum(({ cost }) => cost!) }
@@ -59,11 +58,9 @@ export function SameFailure({ summaries }: { summaries: readonly CheckSummary[] 
         <Line title={`${summaries.length} checks failed for the same reason`} outcome="failed" {...worth} />
       </div>
       <div className={styles.why}>
-        <Reason result={shown} help={help} />
-        <Actions summary={first} help={help}>
-          <DebugFailure result={shown} />
-          <ShowMoment result={shown} />
-        </Actions>
+        <Reason result={shown}>
+          <Actions summary={first} />
+        </Reason>
         <Findings findings={partsOfFailure(shown).findings.slice(1)} />
         <Traceback result={shown} />
         <details>
@@ -146,22 +143,21 @@ function Line(line: LineProps) {
 
 function Why({ summary }: { summary: CheckSummary }) {
   const { shown, results } = summary
-  const help = useHelp(shown)
+  const actions = (
+    <Actions summary={summary}>
+      {!summary.hidden && !shown.notStarted && <FindPointOfNoReturn result={shown} />}
+    </Actions>
+  )
   const failed = results.filter((result) => isBad(result.outcome)).map((result) => result.seed)
   return (
     <div className={styles.why}>
-      {!summary.hidden || shown.notStarted ? <Reason result={shown} help={help} /> : <GivenHelp help={help} />}
+      {!summary.hidden || shown.notStarted ? <Reason result={shown}>{actions}</Reason> : actions}
       {shown.guard && <p className={styles.seeds}>A guard: this worked before your changes.</p>}
       {failed.length < results.length && (
         <p className={styles.seeds}>
           It fails intermittently: in {failed.length} of {results.length} runs (seed {failed.join(', ')}).
         </p>
       )}
-      <Actions summary={summary} help={help}>
-        {!summary.hidden && <DebugFailure result={shown} />}
-        {!summary.hidden && <ShowMoment result={shown} />}
-        {!summary.hidden && !shown.notStarted && <FindPointOfNoReturn result={shown} />}
-      </Actions>
       <Findings findings={partsOfFailure(shown).findings.slice(1)} />
       {!summary.hidden && <PointOfNoReturn result={shown} title={summary.title} />}
       <Traceback result={shown} />
@@ -195,8 +191,8 @@ function AskAssistant({ summary }: { summary: CheckSummary }) {
   )
 }
 
-/** [U47] The message, the help so far and the first finding. In a search, that is the exception behind the response. */
-function Reason({ result, help }: { result: CheckResult; help: Help }) {
+/** [U47] The mistake or else the message, then `children`, so that they are in view, and then the rest. */
+function Reason({ result, children }: { result: CheckResult; children: ReactNode }) {
   const log = useChecks((state) => state.logs.get(logKey(result.id, result.seed)))
   const outcome = result.request === undefined ? undefined : log?.[result.events[0]!]
   const exchange =
@@ -204,25 +200,34 @@ function Reason({ result, help }: { result: CheckResult; help: Help }) {
       ? wholeView(exchanges, log!).byId.get(outcome.exchange)
       : undefined
   const { lead, findings } = partsOfFailure({ ...result, hidden: false })
+  const message = result.message !== '' && <FailureMessage result={result} log={log} />
   return (
     <>
       <Findings findings={lead} isMistake />
-      {result.message !== '' && <FailureMessage result={result} log={log} />}
-      <GivenHelp help={help} />
+      {lead.length === 0 && message}
+      {children}
+      {lead.length > 0 && message}
       <Findings findings={findings.slice(0, 1)} />
       {exchange && !result.cause && <ExceptionNote exchange={exchange} log={log!} />}
     </>
   )
 }
 
-/** The buttons stay in view while the reason is longer than the panel. */
-function Actions({ summary, help, children }: { summary: CheckSummary; help: Help; children: ReactNode }) {
+/** The help so far, and the buttons. */
+function Actions({ summary, children }: { summary: CheckSummary; children?: ReactNode }) {
+  const { shown, hidden } = summary
+  const help = useHelp(shown)
   return (
-    <div className={styles.actions}>
-      <NextHelp result={summary.shown} help={help} />
-      {children}
-      <AskAssistant summary={summary} />
-    </div>
+    <>
+      <GivenHelp help={help} />
+      <div className={styles.actions}>
+        <NextHelp result={shown} help={help} />
+        {!hidden && <DebugFailure result={shown} />}
+        {!hidden && <ShowMoment result={shown} />}
+        {children}
+        <AskAssistant summary={summary} />
+      </div>
+    </>
   )
 }
 
