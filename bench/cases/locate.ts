@@ -26,7 +26,7 @@ export const bench: Bench<Sizes> = {
     met: (line) => line.ours <= 5 && Number(line['line_s']) <= 20,
   },
   rounds: 1,
-  full: { gigabytes: 8, only: '', every: 5 },
+  full: { gigabytes: 8, only: '', every: 9 },
   short: { gigabytes: 8, only: '01-first-endpoint', every: 1 },
   browser: true,
   async measure(plan) {

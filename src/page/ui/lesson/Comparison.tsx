@@ -74,13 +74,16 @@ function Change() {
   const after = Object.fromEntries(Object.entries(changed).map(([path, text]) => [path, withLineEndings(path, text)]))
   const apply = () => {
     for (const [path, text] of Object.entries(after)) workspace.getState().edit(path, text)
+    // The place is no longer wrong, so it loses its mark.
+    ui.setState({ help: {} })
+    plainToast('The change is applied. Check again to see it pass.')
     ui.getState().compare(null)
     editorActions.focus?.()
   }
   return (
     <Pane
       title="A change that passes the checks"
-      note={`The lab found it by trial, so there may be a better one.${canApply ? '' : ' To apply it, check your edited files first.'}`}
+      note={`The lab found it by trial, so there may be a better one.${canApply ? '' : ' It is for your files as they were checked, so make it by hand.'}`}
       before={checked}
       after={{ ...checked, ...after }}
       labels={['As checked', 'With the change']}

@@ -90,7 +90,9 @@ function useMarks(editor: EditorHandle | null, result: CheckResult, { places }: 
     const named = file === undefined || line === undefined ? [] : [track({ file, from: line, to: line })]
     const ranges = places.length > 0 ? listLocated(places) : named
     const isExact = places.every(({ lines, bypassed }) => lines && bypassed.length === 0)
-    editor?.markFailure(ranges.map((range) => ({ ...range, isExact, text: `Failed: ${title.replaceAll('`', '')}` })))
+    editor?.markFailure(
+      ranges.map((range) => ({ ...range, isExact, text: `Fails the check: ${title.replaceAll('`', '')}` })),
+    )
     return () => editor?.markFailure([])
   }, [editor, result, places, title, track])
 }

@@ -101,6 +101,7 @@ function Search({ help: { search, places, isWaiting }, isBrief }: { help: Help; 
       {isWaiting ? 'Looking for the line…' : hasNoLine && (problem || 'No smaller change was found.')}
       {!isBrief && (
         <p className={styles.checks}>
+          {checks.length === 1 ? 'The check: ' : 'The checks: '}
           <InlineCode text={checks.map(({ title, hidden }) => (hidden ? 'Hidden check' : title)).join(' · ')} />
         </p>
       )}
