@@ -137,7 +137,7 @@ def test_after_a_restart(lab, draw):
         assert keys not in [[str(number) for number in hashes], *shortened], (
             "each order's key comes from Python's `hash()`, expected one that survives a restart on a real machine"
         )
-    lab.hint(KEY)
+    lab.hint(f"{KEY} {HASH}")
     for order in names:
         used = partitions(lab, order)
         assert len(used) == 3 and len(set(used)) == 1, (
