@@ -25,11 +25,17 @@ export async function measureWaits(tab: BareTab, id: string, files: Files, warms
   const check = (): Promise<number> => tab.evaluate(checkAfterEdit, { files, edit: ++edits })
   // The first Check of a lesson includes its start-up.
   await check()
+  // Checks get faster as the page warms up, so one at rest comes before the interrupting one, and one after it.
+  const atRest = async (): Promise<number> => {
+    await tab.evaluate(stopSearch)
+    if (warmsUp) await waitUntilIdle(tab.pid)
+    return check()
+  }
+  const before = await atRest()
   await sleep(UNDER_WAY)
   const interrupting = await check()
   const waits = await tab.evaluate(askForPlace)
-  if (warmsUp) await waitUntilIdle(tab.pid)
-  return { verdict: await check(), interrupting, ...waits }
+  return { verdict: (before + (await atRest())) / 2, interrupting, ...waits }
 }
 
 // The functions below run in the page.
@@ -62,4 +68,8 @@ async function askForPlace(): Promise<Pick<Waits, 'function' | 'line'>> {
     return locating?.isOver ?? true
   })
   return waits
+}
+
+function stopSearch(): void {
+  bench.stores()!.checks.setState({ locating: null })
 }
