@@ -40,7 +40,7 @@ export const WALKS: Record<string, Walk> = {
       'send health',
       'send place-an-order',
       'send a-path-that-does-not-exist',
-      'send list-the-orders',
+      'send delete-all-orders',
       'crash orders',
       'send health',
       'restart orders',
