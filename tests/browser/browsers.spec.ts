@@ -16,7 +16,7 @@ for (const [device, userAgent] of Object.entries({ iPhone: IPHONE, iPad: CHROME_
     try {
       const page = await browser.newPage()
       await openLesson(page, './#/lesson/01-rest-apis/01-first-endpoint')
-      await page.getByRole('button', { name: 'Check', exact: true }).click()
+      await page.getByRole('button', { name: 'Check this step' }).click()
       // The starter has no GET /orders yet.
       await expect(page.getByTestId('check-result').first()).toContainText('405', SLOW)
     } finally {

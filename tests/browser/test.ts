@@ -1,5 +1,6 @@
 import { test as base, type BrowserContext, type Page } from '@playwright/test'
 import { drainBattery } from './battery.ts'
+import { skipCalmStart } from './calm-start.ts'
 import { withholdPythonHelp } from './python-help.ts'
 import { SiteServers } from './site-servers.ts'
 
@@ -11,15 +12,15 @@ export interface Slowness {
 }
 
 /**
- * Playwright's `test`, on the site that sites.ts gives the spec, without the editor's help for Python, and on a
- * low battery. It can also imitate a slow machine, where keys that are pressed before the page can handle them are lost.
+ * Playwright's `test`, on the site that sites.ts gives the spec, without the editor's help for Python or a beginner's
+ * calm start, and on a low battery. It can also imitate a slow machine, where keys that are pressed before the page can handle them are lost.
  */
 export const test = base.extend<Slowness, { siteServers: SiteServers }>({
   browser: [
     async ({ browser }, use) => {
       // This also reaches the contexts that a test makes itself.
       browser.on('context', (context) => {
-        for (const prepare of [withholdPythonHelp, drainBattery]) prepare(context).catch(() => {})
+        for (const prepare of [withholdPythonHelp, drainBattery, skipCalmStart]) prepare(context).catch(() => {})
       })
       await use(browser)
     },

@@ -45,6 +45,12 @@ export const settingsSchema = z.object({
   screenReader: z.boolean(),
   /** The checks run during pauses in typing, before the learner asks for them. */
   checksAhead: z.boolean(),
+  /**
+   * `gradual` shows only `metControls`, and `usual` all but those that a later lesson `introduces`. Null until the
+   * learner opens a lesson.
+   */
+  controls: z.nullable(z.enum(['usual', 'gradual', 'all'])),
+  metControls: z.array(z.string()),
 })
 export type Settings = z.infer<typeof settingsSchema>
 export type Theme = Settings['theme']
@@ -72,6 +78,8 @@ export interface SettingsState extends Settings {
   setSingleKeys(singleKeys: boolean): void
   setScreenReader(screenReader: boolean): void
   setChecksAhead(checksAhead: boolean): void
+  setControls(controls: Settings['controls']): void
+  meetControls(controls: readonly string[]): void
 }
 
 export type SettingsStore = StoreApi<SettingsState>
@@ -96,6 +104,8 @@ export const DEFAULT_SETTINGS: Settings = {
   singleKeys: true,
   screenReader: false,
   checksAhead: true,
+  controls: null,
+  metControls: [],
 }
 
 /** The number of addresses to keep. A host has a new one each time it starts. */
@@ -130,6 +140,8 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
     setSingleKeys: (singleKeys) => set({ singleKeys }),
     setScreenReader: (screenReader) => set({ screenReader }),
     setChecksAhead: (checksAhead) => set({ checksAhead }),
+    setControls: (controls) => set({ controls }),
+    meetControls: (controls) => set({ metControls: [...new Set([...get().metControls, ...controls])] }),
     setFileTree: (fileTree) => set({ fileTree }),
     allowHost: (address) =>
       set({ hosts: [...get().hosts.filter((other) => other !== address), address].slice(-KEPT_HOSTS) }),

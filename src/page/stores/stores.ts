@@ -253,6 +253,12 @@ async function carriedOver(lesson: Lesson, draft: Draft | null, course: Course, 
   return { beginnings, opened: draftToOpen(lesson, draft, beginnings) }
 }
 
+/** [U83] Whether a learner can begin the course here: only optional lessons come before it. */
+function isFirstLesson(cards: Course['cards'], id: string): boolean {
+  const at = cards.findIndex((card) => card.id === id)
+  return at >= 0 && cards.slice(0, at).every(({ isOptional }) => isOptional)
+}
+
 async function openLesson(
   lesson: Lesson,
   course: Course,
@@ -301,7 +307,9 @@ async function openLesson(
     ports,
   )
   const run = own.run.store
-  settings.getState().setLastLesson(lesson.id)
+  const { controls, lastLesson, setControls, setLastLesson } = settings.getState()
+  if (controls === null) setControls(lastLesson === '' && isFirstLesson(course.cards, lesson.id) ? 'gradual' : 'usual')
+  setLastLesson(lesson.id)
 
   return {
     lesson,

@@ -16,6 +16,8 @@ const IN_BACKUP = {
   fileTree: true,
   singleKeys: true,
   screenReader: true,
+  controls: true,
+  metControls: true,
   // These depend on the screen.
   layout: false,
   folded: false,

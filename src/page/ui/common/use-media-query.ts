@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react'
-import { PHONE_MEDIA_QUERY } from './phone.ts'
+import { PHONE_MEDIA_QUERY, TABLET_MEDIA_QUERY } from './phone.ts'
 
 export function useMediaQuery(query: string): boolean {
   return useSyncExternalStore(
@@ -16,3 +16,5 @@ export function useMediaQuery(query: string): boolean {
 export const useIsTouch = (): boolean => useMediaQuery('(pointer: coarse)')
 
 export const useIsPhone = (): boolean => useMediaQuery(PHONE_MEDIA_QUERY)
+
+export const useIsTablet = (): boolean => useMediaQuery(TABLET_MEDIA_QUERY)

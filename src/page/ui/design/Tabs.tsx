@@ -26,6 +26,8 @@ export interface TabItem<Id extends string = string> {
   keepsState?: boolean
   /** Puts this tab and those after it into the menu, even if they would fit. */
   startsMenu?: boolean
+  /** Lets a note point at the tab, or at the menu that has it. */
+  anchorName?: string | undefined
 }
 
 interface TabsProps<Id extends string> {
@@ -84,7 +86,7 @@ export function Tabs<Id extends string>({
       <div className={styles.bar}>
         <div ref={row} className={styles.row}>
           <div ref={list} role="tablist" aria-label={label} className={styles.list} onKeyDown={walk}>
-            {shown.map(({ id, title, extra }) => (
+            {shown.map(({ id, title, extra, anchorName }) => (
               <button
                 key={id}
                 type="button"
@@ -94,6 +96,7 @@ export function Tabs<Id extends string>({
                 aria-controls={id === selected ? `${base}${id}-panel` : undefined}
                 tabIndex={id === selected ? 0 : -1}
                 className={styles.tab}
+                style={{ anchorName }}
                 onClick={() => onSelect(id)}
               >
                 {title}
@@ -108,7 +111,10 @@ export function Tabs<Id extends string>({
             >
               <Button variant="quiet" size="sm" className={styles.more}>
                 <span className={guest === undefined ? undefined : 'visually-hidden'}>More</span>
-                <ChevronDown aria-hidden="true" />
+                <ChevronDown
+                  aria-hidden="true"
+                  style={{ anchorName: hidden.flatMap((item) => item.anchorName ?? []).join() }}
+                />
               </Button>
             </Menu>
           )}

@@ -12,6 +12,7 @@ import { loadEditor } from './load.ts'
 import { useDiagnostics } from './python/diagnostics-store.ts'
 import { usePython } from './python/use-python.ts'
 import { useMarkers } from './use-markers.ts'
+import { useIsPhone } from '../common/use-media-query.ts'
 import styles from './CodeEditor.module.css'
 
 /** An editor that is mounted again must not jump to a place that it has already shown. */
@@ -26,7 +27,8 @@ export function CodeEditor({ onMounted }: { onMounted?(handle: EditorHandle | nu
   const markers = useMarkers()
   const reveal = useUi((ui) => ui.reveal)
   const isSplit = useUi((ui) => ui.beside !== '')
-  const wraps = useSettings((state) => state.wraps) || isSplit
+  const isPhone = useIsPhone()
+  const wraps = useSettings((state) => state.wraps) || isSplit || isPhone
   /** The offset at which the learner clicked before the editor had loaded. */
   const begun = useRef(0)
   const [handle, setHandle] = useState<EditorHandle | null>(null)

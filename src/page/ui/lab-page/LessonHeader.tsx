@@ -1,17 +1,6 @@
 import { Command as CommandIcon, FlaskConical, Keyboard } from 'lucide-react'
 import { lazy, Suspense } from 'react'
-import {
-  checksUnderWay,
-  passedEarlier,
-  summariseChecks,
-  useAppStores,
-  useCheckCount,
-  useChecks,
-  useLesson,
-  useLessonStores,
-  useProgress,
-  useWorkspace,
-} from '../../stores/index.ts'
+import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
 import { Brand } from '../brand/Brand.tsx'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { IconButton } from '../design/index.ts'
@@ -19,11 +8,14 @@ import { PlaceButton } from '../places/PlaceButton.tsx'
 import { DeployButton } from '../sitting/lazy-sitting.ts'
 import { ThemeButton } from '../common/ThemeButton.tsx'
 import { useSchoolSlots } from '../common/school-slots.ts'
-import { useIsPhone, useMediaQuery } from '../common/use-media-query.ts'
+import { useIsPhone, useIsTablet, useMediaQuery } from '../common/use-media-query.ts'
 import { LayoutSwitch } from '../workbench/LayoutSwitch.tsx'
 import { LessonSteps } from '../lesson/LessonSteps.tsx'
 import { LessonTitle } from '../lesson/LessonTitle.tsx'
 import { Outline } from '../lesson/Outline.tsx'
+import { anchorOf, useIsShown } from '../workbench/introduced-controls.ts'
+import { ChecksPassed } from './ChecksPassed.tsx'
+import { ControlsSwitch } from './ControlsSwitch.tsx'
 import { RunControls } from '../workbench/RunControls.tsx'
 import styles from '../workbench/Header.module.css'
 
@@ -37,7 +29,10 @@ export function LessonHeader() {
   const day = sitting?.getState().record.day
   const isPhone = useIsPhone()
   // [SC79] In a learning platform's frame, the title needs the room of what the palette also offers.
-  const isTight = (useMediaQuery('(max-width: 1100px)') && Boolean(school ?? platform)) || isPhone
+  const isTablet = useIsTablet()
+  const isTight = (useMediaQuery('(max-width: 1100px)') && Boolean(school ?? platform)) || isPhone || isTablet
+  const hasNavigation = useIsShown('navigation')
+  const hasExtras = hasNavigation && !isTight
   const command = useCommand()
   return (
     <header className={styles.header} data-crowded={school ? '' : undefined}>
@@ -76,15 +71,16 @@ export function LessonHeader() {
         </>
       )}
       {handIn}
-      <div className={styles.tools}>
-        {!isPhone && sitting === undefined && <LessonSteps />}
-        {!isTight && sitting === undefined && playground === undefined && shared === null && (
+      <div className={styles.tools} style={{ anchorName: anchorOf('navigation') }}>
+        {!isPhone && !isTablet && hasNavigation && sitting === undefined && <LessonSteps />}
+        {hasExtras && sitting === undefined && playground === undefined && shared === null && (
           <IconButton label="Open a copy in the playground" onPress={() => command('copy-to-playground')}>
             <FlaskConical />
           </IconButton>
         )}
+        {!(isPhone && hasNavigation) && <ControlsSwitch isTight={isTight} />}
         <ThemeButton keys="Alt+T" />
-        {!isTight && (
+        {hasExtras && (
           <IconButton label="Keyboard shortcuts" keys="?" onPress={() => command('keys')}>
             <Keyboard />
           </IconButton>
@@ -94,48 +90,5 @@ export function LessonHeader() {
         </IconButton>
       </div>
     </header>
-  )
-}
-
-/** [U59] The result of the latest check run, or else the best so far. It says if that was for other files. */
-function ChecksPassed() {
-  const lesson = useLesson()
-  const results = useChecks((checks) => checks.results)
-  const best = useProgress((progress) => progress.byLesson[lesson.id])
-  const planned = useChecks((checks) => (checks.status === 'done' ? null : checks.planned))
-  const isStale = useChecks((checks) => checks.stale)
-  const isAsPassed = useWorkspace((workspace) => passedEarlier(best, workspace))
-  const latest = useChecks((checks) => checks.step) ? [] : summariseChecks(results)
-  const total = Math.max(useCheckCount(), latest.length, best?.total ?? 0)
-  // A check has not passed until it has run on all its seeds.
-  const unfinished = checksUnderWay(planned ?? [], results).flatMap(({ id, isDone }) => (isDone ? [] : id))
-  const passed =
-    latest.length > 0
-      ? latest.filter(({ id, outcome }) => outcome === 'passed' && !unfinished.includes(id)).length
-      : (best?.passed.length ?? 0)
-  if (total === 0 || lesson.sitting) return null
-  const isEarlier = passed > 0 && (latest.length > 0 ? isStale : !isAsPassed)
-  return (
-    <p className={styles.passed} data-earlier={isEarlier || undefined}>
-      <span className={styles.dots} aria-hidden="true">
-        {total <= 12 &&
-          Array.from({ length: total }, (_, i) => <i key={i} className={i < passed ? styles.on : styles.off} />)}
-      </span>
-      <span>
-        {passed} of {total}
-        <span className={styles.word}> checks</span>
-      </span>
-      {isEarlier && (
-        <span className={styles.earlier}>
-          {latest.length > 0 || best?.work ? (
-            <>
-              earlier<span className={styles.word}> version</span>
-            </>
-          ) : (
-            'at best'
-          )}
-        </span>
-      )}
-    </p>
   )
 }

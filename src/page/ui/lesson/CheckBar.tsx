@@ -14,51 +14,59 @@ import {
 } from '../../stores/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd, Mark } from '../design/index.ts'
+import { anchorOf, useIsOwnLesson, useIsShown } from '../workbench/introduced-controls.ts'
 import { usePassed } from './use-passed.ts'
 import styles from './CheckBar.module.css'
 
 const Passed = lazy(() => import('./Passed.tsx'))
+const StepBar = lazy(() => import('./StepBar.tsx'))
+
+/** The foot of the text: the current step or what the learner has achieved, and Check. */
+export function CheckBar({ isBelowCode = false }) {
+  const { steps } = useLesson()
+  const isPassed = usePassed()
+  const hasSteps = useIsOwnLesson() && steps !== undefined
+  const hasCheck = useIsShown('check')
+  return (
+    <>
+      <Suspense>{isPassed ? !isBelowCode && <Passed /> : hasSteps && <StepBar />}</Suspense>
+      {hasCheck && <CheckRow isPassed={isPassed} />}
+    </>
+  )
+}
 
 /**
- * The Check button at the end of the text, with the result in a line; the panel has the details. Until something has
- * run, Run is the main action and Check is less prominent.
+ * The Check button, with the result in a line; the panel has the details. Until something has run, Run is the main
+ * action and Check is less prominent.
  */
-export function CheckBar() {
+function CheckRow({ isPassed }: { isPassed: boolean }) {
   const command = useCommand()
   const { id } = useLesson()
   const isRunning = useChecks((checks) => checks.status === 'running')
   const live = useRun(isLive)
   const hasChecks = useCheckCount() > 0
   const isEdited = useWorkspace((workspace) => workspace.files !== workspace.start && workspace.isEdited())
-  const isPassed = usePassed()
   return (
-    <>
-      {isPassed && (
-        <Suspense>
-          <Passed />
-        </Suspense>
-      )}
-      <div className={styles.bar}>
-        <Button
-          variant={!isPassed && (live || isEdited) ? 'primary' : 'secondary'}
-          isDisabled={isRunning || !hasChecks}
-          onPress={() => command('check')}
-        >
-          {isRunning ? 'Checking…' : 'Check'}
-        </Button>
-        {/* announce-lab.ts tells screen readers the result, without counting the runs aloud. */}
-        <div className={styles.outcome} role="status" aria-live="off">
-          {hasChecks ? (
-            <Outcome />
-          ) : id === HOSTED_LESSON_ID ? (
-            'Run its checks on your computer: npx faultline test FOLDER.'
-          ) : (
-            'No checks yet: write def test_…(lab) in checks/test_NAME.py.'
-          )}
-        </div>
-        {!isPassed && <Kbd keys="Ctrl+Enter" />}
+    <div className={styles.bar} style={{ anchorName: anchorOf('check') }}>
+      <Button
+        variant={!isPassed && (live || isEdited) ? 'primary' : 'secondary'}
+        isDisabled={isRunning || !hasChecks}
+        onPress={() => command('check')}
+      >
+        {isRunning ? 'Checking…' : 'Check'}
+      </Button>
+      {/* announce-lab.ts tells screen readers the result, without counting the runs aloud. */}
+      <div className={styles.outcome} role="status" aria-live="off">
+        {hasChecks ? (
+          <Outcome />
+        ) : id === HOSTED_LESSON_ID ? (
+          'Run its checks on your computer: npx faultline test FOLDER.'
+        ) : (
+          'No checks yet: write def test_…(lab) in checks/test_NAME.py.'
+        )}
       </div>
-    </>
+      {!isPassed && <Kbd keys="Ctrl+Enter" />}
+    </div>
   )
 }
 

@@ -1,17 +1,17 @@
 import { Circle, CircleCheck, TableOfContents } from 'lucide-react'
 import { useState } from 'react'
-import { useLesson, useLessonStores, useProgress } from '../../stores/index.ts'
+import { useLesson, useLessonStores } from '../../stores/index.ts'
+import { listSectionSteps } from '../../stores/passed-steps.ts'
 import { goToHeading, sectionInView } from '../course/headings.ts'
 import { useLessonPosition } from '../course/use-lesson-position.ts'
 import { IconButton, Menu } from '../design/index.ts'
-
-const NONE: readonly string[] = []
+import { useDoneSteps } from './use-done-steps.ts'
 
 /** Lists the headings of the text, and shows the reader's position and the completed exercises. */
 export function Outline() {
   const { id: lessonId, prose } = useLesson()
   const { ui } = useLessonStores()
-  const done = useProgress((progress) => progress.byLesson[lessonId]?.steps ?? NONE)
+  const done = useDoneSteps()
   const [here, setHere] = useState('')
   if (useLessonPosition(lessonId) === null) return null
   const show = (id: string) => () => {
@@ -22,7 +22,7 @@ export function Outline() {
   const entries = prose.map(({ id, title, html }) => ({
     id,
     title,
-    icon: stateOf(stepsIn(html), done),
+    icon: stateOf(listSectionSteps(html), done),
     current: id === here,
     onSelect: show(id),
   }))
@@ -34,8 +34,6 @@ export function Outline() {
     </Menu>
   )
 }
-
-const stepsIn = (html: string): string[] => [...html.matchAll(/ data-step="([^"]+)"/g)].map(([, step]) => step!)
 
 /**
  * Shows the same ring as in the text, which is ticked once all exercises of the section are done. Sections without

@@ -5,6 +5,8 @@ import { codingSteps, type CodingStep } from '../../../course/diff/coding-steps.
 import { describeEarlyFailures, summariseChecks, useChecks, useLessonStores } from '../../stores/index.ts'
 import { Button, Mark } from '../design/index.ts'
 import { useHasSolution } from '../workbench/SolutionButton.tsx'
+import { checkStep } from './check-step.ts'
+import { useDoneSteps } from './use-done-steps.ts'
 import styles from './StepButtons.module.css'
 
 /** [U70] Gives each coding step of the text its own Check and Solution. */
@@ -20,21 +22,23 @@ export function StepButtons({ text }: { text: RefObject<HTMLElement | null> }) {
 }
 
 function Buttons({ step }: { step: CodingStep }) {
-  const { checks, ui } = useLessonStores()
+  const stores = useLessonStores()
+  const { ui } = stores
   const isRunning = useChecks(({ status }) => status === 'running')
   const hasSolution = useHasSolution() && step.before !== step.after
   const { id, title, checks: names } = step
   // The step that waits for all checks has the Check button below the text.
   const hasChecks = names !== null && names.length > 0
   if (!hasChecks && !hasSolution) return null
-  const check = () => {
-    ui.getState().showPanel('checks')
-    void checks.getState().run({ id, names: names! })
-  }
   return (
     <div className={styles.buttons} role="group" aria-label={`Step: ${title}`}>
       {hasChecks && (
-        <Button size="sm" icon={<CircleCheckBig aria-hidden />} isDisabled={isRunning} onPress={check}>
+        <Button
+          size="sm"
+          icon={<CircleCheckBig aria-hidden />}
+          isDisabled={isRunning}
+          onPress={() => checkStep(stores, id, names)}
+        >
           Check this step
         </Button>
       )}
@@ -55,13 +59,14 @@ function Buttons({ step }: { step: CodingStep }) {
 
 /** The panel has the details, and announce-lab.ts tells screen readers. */
 function Outcome({ id }: { id: string }) {
+  const wasDone = useDoneSteps().includes(id)
   const { status, results, step, stale } = useChecks((state) => state)
   if (step?.id !== id || stale) return null
   if (status === 'running') return <span className={styles.outcome}>Checking…{describeEarlyFailures(results)}</span>
   const isDone = status === 'done' && summariseChecks(results).every(({ outcome }) => outcome === 'passed')
   return (
     <span className={styles.outcome}>
-      <Mark meaning={isDone ? 'healthy' : 'failed'} /> {isDone ? 'Passed' : 'Not yet'}
+      <Mark meaning={isDone ? 'healthy' : 'failed'} /> {isDone ? 'Passed' : wasDone ? 'No longer passes' : 'Not yet'}
     </span>
   )
 }

@@ -2,6 +2,7 @@ import { useEffect, useState, type RefObject } from 'react'
 import { createPortal } from 'react-dom'
 import { followSteps } from '../../stores/steps.ts'
 import { useAppStores, useLessonStores } from '../../stores/index.ts'
+import { StageEnds } from './StageEnds.tsx'
 import { StepButtons } from './StepButtons.tsx'
 import { useStepClock } from './use-step-clock.ts'
 
@@ -40,6 +41,7 @@ export default function StepFollower({ text }: { text: RefObject<HTMLElement | n
     <>
       {status}
       {shared === null && <StepButtons text={text} />}
+      {shared === null && lesson.milestone && <StageEnds text={text} />}
     </>
   )
 }

@@ -11,10 +11,12 @@ import { whenIdle } from '../common/idle.ts'
 import { useTitle } from '../common/use-title.ts'
 import styles from '../workbench/Page.module.css'
 import { PARTS } from '../lab-page/parts.ts'
+import { useMetControls } from '../workbench/introduced-controls.ts'
 import type { WorkbenchParts } from '../workbench/parts.ts'
 import { Workbench } from '../workbench/Workbench.tsx'
 
 const SharedBanner = lazy(() => import('../share/SharedBanner.tsx'))
+const Introductions = lazy(() => import('../lab-page/introductions/Introductions.tsx'))
 
 interface LessonPageProps {
   /** Says whose run this is, in place of the banner's own words. */
@@ -33,6 +35,7 @@ export default function LessonPage({ aboutShared, header = <LessonHeader />, par
   useAnnouncements()
   useKeepOnLeave()
   useNoteWork()
+  const isGradual = useMetControls() !== null
   return (
     <LessonCommands>
       <div className={styles.page}>
@@ -43,6 +46,7 @@ export default function LessonPage({ aboutShared, header = <LessonHeader />, par
           </Suspense>
         )}
         <Workbench parts={parts} />
+        <Suspense>{isGradual && <Introductions />}</Suspense>
       </div>
       <ServiceFailureToasts />
       <Toasts />

@@ -18,7 +18,7 @@ import { useSqliteServices } from './database/use-sqlite-services.ts'
 import { sentRequests } from './http/history.ts'
 import { whenIdle } from '../common/idle.ts'
 import { EnlargeButton } from '../workbench/EnlargeButton.tsx'
-import { useIsIntroduced } from '../workbench/introduced-controls.ts'
+import { anchorOf, useIsIntroduced, useMetControls } from '../workbench/introduced-controls.ts'
 import { useIsTouch } from '../common/use-media-query.ts'
 import { HttpPanel } from './http/HttpPanel.tsx'
 import { InTurn } from '../workbench/time/InTurn.tsx'
@@ -101,7 +101,11 @@ export function PanelDeck() {
       }, 5000),
     [wanted],
   )
-  const items = shown.map((id): TabItem<PanelId> => {
+  // [U83] The panels that a beginner has not met wait in the menu.
+  const met = useMetControls()
+  const unmet = shown.filter((id) => id !== 'requests' && met?.includes(id) === false)
+  const firstInMenu = met === null ? !hasAllTabs && 'faults' : unmet[0]
+  const items = [...shown.filter((id) => !unmet.includes(id)), ...unmet].map((id): TabItem<PanelId> => {
     const { content, extra } = PANEL_CONTENT[id]
     // A page in the preview would go on running unseen.
     const keepsState = id !== 'preview'
@@ -110,7 +114,8 @@ export function PanelDeck() {
       title: PANEL_TITLES[id],
       extra,
       keepsState,
-      startsMenu: id === 'faults' && !hasAllTabs,
+      startsMenu: id === firstInMenu,
+      anchorName: id === 'requests' ? undefined : anchorOf(id),
       content: <Guarded title={PANEL_TITLES[id]}>{content}</Guarded>,
     }
   })

@@ -7,6 +7,7 @@ import { useIsPhone } from '../common/use-media-query.ts'
 import { EditorStatus } from './EditorStatus.tsx'
 import { EnlargeButton } from './EnlargeButton.tsx'
 import { FileTabs } from './FileTabs.tsx'
+import { anchorOf } from './introduced-controls.ts'
 import { PANE_ATTRIBUTE } from './panes.ts'
 import { SolutionButton } from './SolutionButton.tsx'
 import { Split } from './Split.tsx'
@@ -49,7 +50,7 @@ export function EditorPane({ withNotices = true, withFailure = true }) {
         <div className={bar.bar}>
           <SidebarButtons />
           <FileTabs />
-          <div className={bar.run}>
+          <div className={bar.run} style={{ anchorName: anchorOf('solution') }}>
             <SolutionButton />
             {isPhone && sitting === undefined && <RuntimeButton />}
             <EnlargeButton part="code" />

@@ -1,6 +1,7 @@
 import { Maximize2, Minimize2 } from 'lucide-react'
 import { useUi, type Enlargeable } from '../../stores/index.ts'
 import { IconButton } from '../design/index.ts'
+import { useIsShown } from './introduced-controls.ts'
 import { ENLARGE_KEYS } from './layout.ts'
 import { useIsPhone } from '../common/use-media-query.ts'
 
@@ -8,7 +9,8 @@ import { useIsPhone } from '../common/use-media-query.ts'
 export function EnlargeButton({ part, className }: { part: Enlargeable; className?: string | undefined }) {
   const isEnlarged = useUi((ui) => ui.enlarged === part)
   const enlarge = useUi((ui) => ui.enlarge)
-  if (useIsPhone() && part === 'code') return null
+  const isShown = useIsShown('layout')
+  if ((useIsPhone() && part === 'code') || !isShown) return null
   return (
     <IconButton
       size="sm"

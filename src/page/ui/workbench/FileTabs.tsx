@@ -3,25 +3,27 @@ import { ChevronDown, Pencil, X } from 'lucide-react'
 import { useLessonStores, useWorkspace } from '../../stores/index.ts'
 import { useCommand } from './commands/use-command.ts'
 import { classes, IconButton, Menu, NOT_LOADED, plainToast, type MenuEntry } from '../design/index.ts'
+import { useIsShown } from './introduced-controls.ts'
 import { useHasSolution } from './SolutionButton.tsx'
 import styles from './FileTabs.module.css'
 
 /** The open files as tabs. The arrow keys move between them. */
 export function FileTabs() {
   const open = useWorkspace((workspace) => workspace.open)
+  const hasTools = useIsShown('files')
   return (
     <>
       <div className={styles.tabs} role="toolbar" aria-label="Open files" onKeyDown={walk} onWheel={scrollSideways}>
         {open.map((path) => (
-          <FileTab key={path} path={path} among={open} />
+          <FileTab key={path} path={path} among={open} canClose={hasTools} />
         ))}
       </div>
-      <FilesMenu />
+      {(hasTools || open.length === 0) && <FilesMenu />}
     </>
   )
 }
 
-function FileTab({ path, among }: { path: string; among: readonly string[] }) {
+function FileTab({ path, among, canClose }: { path: string; among: readonly string[]; canClose: boolean }) {
   const isActive = useWorkspace((workspace) => workspace.active === path)
   const isChanged = useWorkspace((workspace) => workspace.isChanged(path))
   const show = useWorkspace((workspace) => workspace.show)
@@ -47,9 +49,11 @@ function FileTab({ path, among }: { path: string; among: readonly string[] }) {
           </span>
         )}
       </button>
-      <button type="button" aria-label={`Close ${path}`} className={styles.close} onClick={() => close(path)}>
-        <X />
-      </button>
+      {canClose && (
+        <button type="button" aria-label={`Close ${path}`} className={styles.close} onClick={() => close(path)}>
+          <X />
+        </button>
+      )}
     </div>
   )
 }

@@ -1,6 +1,7 @@
 import { Pin } from 'lucide-react'
 import { useAppStores, useLessonStores, useSettings } from '../../stores/index.ts'
 import { IconButton, Tooltip } from '../design/index.ts'
+import { anchorOf, useIsShown } from './introduced-controls.ts'
 import { chooseLayout, releaseLayout, useLayout } from './layout-mode.ts'
 import styles from './LayoutSwitch.module.css'
 
@@ -16,8 +17,9 @@ export function LayoutSwitch() {
   const shown = useLayout()
   const isPinned = useSettings((settings) => stores.lesson.id in settings.layouts)
   const hasSteps = stores.lesson.steps !== undefined && stores.sitting === undefined
+  if (!useIsShown('layout')) return null
   return (
-    <div className={styles.group} role="group" aria-label="Layout">
+    <div className={styles.group} style={{ anchorName: anchorOf('layout') }} role="group" aria-label="Layout">
       {hasSteps && isPinned && (
         <IconButton size="sm" label="Let each step choose the layout again" onPress={() => releaseLayout(app, stores)}>
           <Pin />

@@ -13,6 +13,7 @@ import {
 import { useCommand } from './commands/use-command.ts'
 import { classes } from '../design/index.ts'
 import { EditorPane } from './EditorPane.tsx'
+import { useIsShown } from './introduced-controls.ts'
 import styles from './PhoneLayout.module.css'
 import { useFailureNeedsRoom } from './use-failure-room.ts'
 import { useParts } from './parts.ts'
@@ -25,7 +26,8 @@ const SHEETS: { id: Sheet; title: string; Icon: typeof Code }[] = [
 
 /** Shows one part at a time: the text first, with code and panels over it in full height. Run is always visible. */
 export function PhoneLayout() {
-  const { Text, PanelDeck, ServiceMap, TimeBar } = useParts()
+  const { Text, CodeFoot, PanelDeck, ServiceMap, TimeBar } = useParts()
+  const hasTime = useIsShown('time')
   const sheet = useUi((ui) => ui.sheet)
   const isPanelEnlarged = useUi((ui) => ui.enlarged === 'panel')
   const showsFailure = useFailureNeedsRoom()
@@ -47,8 +49,11 @@ export function PhoneLayout() {
           <Text />
         </div>
         {sheet === 'code' && (
-          <div className={classes(styles.sheet, styles.over, styles.code)} tabIndex={-1}>
-            <EditorPane />
+          <div className={classes(styles.sheet, styles.over)} tabIndex={-1}>
+            <div className={styles.editor}>
+              <EditorPane />
+            </div>
+            <CodeFoot />
           </div>
         )}
         {sheet === 'panels' && (
@@ -61,9 +66,11 @@ export function PhoneLayout() {
             <div ref={deck} className={styles.deck} tabIndex={-1}>
               <PanelDeck />
             </div>
-            <div className={styles.time}>
-              <TimeBar />
-            </div>
+            {hasTime && (
+              <div className={styles.time}>
+                <TimeBar />
+              </div>
+            )}
           </div>
         )}
       </div>

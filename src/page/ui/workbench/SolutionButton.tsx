@@ -2,6 +2,7 @@ import { Scale } from 'lucide-react'
 import { useLessonStores } from '../../stores/index.ts'
 import { useCommand } from './commands/use-command.ts'
 import { Button, Tooltip } from '../design/index.ts'
+import { useIsShown } from './introduced-controls.ts'
 import styles from './EditorBar.module.css'
 
 export function useHasSolution(): boolean {
@@ -11,7 +12,8 @@ export function useHasSolution(): boolean {
 
 export function SolutionButton() {
   const command = useCommand()
-  if (!useHasSolution()) return null
+  const isShown = useIsShown('solution')
+  if (!useHasSolution() || !isShown) return null
   return (
     <Tooltip text="Compare your files with the solution" keys="Alt+S">
       <Button variant="quiet" size="sm" icon={<Scale />} aria-label="Solution" onPress={() => command('solution')}>

@@ -22,11 +22,12 @@ export function chooseLayout(layout: Layout, { settings }: App, { lesson, ui }: 
   ui.getState().raiseLab(false)
 }
 
+export const getLayout = ({ settings }: App, { lesson, ui }: LessonStores): Layout =>
+  ui.getState().layout ?? settings.getState().layouts[lesson.id] ?? openingLayout(lesson)
+
 /** Changes from Write to Watch, or back. */
 export function switchLayout(app: App, stores: LessonStores): void {
-  const { lesson, ui } = stores
-  const shown = ui.getState().layout ?? app.settings.getState().layouts[lesson.id] ?? openingLayout(lesson)
-  chooseLayout(shown === 'write' ? 'watch' : 'write', app, stores)
+  chooseLayout(getLayout(app, stores) === 'write' ? 'watch' : 'write', app, stores)
 }
 
 /** Lets the lesson's steps choose the layout again. The one in view stays until then. */

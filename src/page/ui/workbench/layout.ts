@@ -12,8 +12,11 @@ export const ENLARGE_KEYS = { code: 'Alt+Shift+L', map: 'Alt+Shift+M', panel: 'A
 /**
  * The boundaries that the learner can move. `text` is between the text and everything else. The code is above the lab
  * (`code-above`) or beside it. The map is beside the panels, above them in a column, or above them while watching.
+ * On a tablet, the text is beside the lab, and the code below both.
  */
-export type Boundary = 'text' | 'code-above' | 'code-beside' | 'map-beside' | 'map-above' | 'map-watching'
+export type Boundary =
+  | ('text' | 'code-above' | 'code-beside' | 'map-beside' | 'map-above' | 'map-watching')
+  | ('tablet-text' | 'tablet-code' | 'map-tablet')
 
 type Sizes = Pick<Settings, 'layout'>
 

@@ -6,6 +6,8 @@ import type { NameDialog } from './NameDialog.tsx'
 export interface WorkbenchParts {
   /** The pane beside the code. */
   Text: ComponentType
+  /** Below the code on a phone, where the text and its Check are out of view. */
+  CodeFoot: ComponentType
   Notices: ComponentType
   ServiceMap: ComponentType<{ snug?: boolean }>
   PanelDeck: ComponentType

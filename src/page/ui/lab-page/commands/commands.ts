@@ -24,6 +24,7 @@ import { layoutCommands } from '../../workbench/commands/layout-commands.ts'
 import { applyEditsNow, runAgain } from '../../workbench/commands/run-commands.ts'
 import { adaptCommandsToSitting } from '../../workbench/commands/sitting-commands.ts'
 import { deleteFile, listUndoCommands } from '../../workbench/commands/undo.ts'
+import { PHONE_MEDIA_QUERY } from '../../common/phone.ts'
 import { NEXT_THEME } from '../../common/theme.ts'
 
 export type { Command, PageActions } from '../../workbench/commands/command.ts'
@@ -354,7 +355,10 @@ function view(app: AppStores, { run, ui }: LessonStores, page: PageActions): Com
       title: settings.wraps ? 'Do not wrap long lines of code' : 'Wrap long lines of code',
       group: 'View',
       keys: 'Alt+Z',
-      run: () => settings.setWraps(!settings.wraps),
+      run: () =>
+        matchMedia(PHONE_MEDIA_QUERY).matches
+          ? page.tell('On a narrow screen, long lines always wrap.')
+          : settings.setWraps(!settings.wraps),
     },
   ]
 }

@@ -17,6 +17,13 @@ export function layoutCommands(app: AppStores, stores: LessonStores): Command[] 
       run: () => switchLayout(app, stores),
     },
     {
+      id: 'all-controls',
+      title: settings.controls === 'all' ? 'Show controls only when they are needed' : 'Show everything',
+      group: 'View',
+      paletteOnly: true,
+      run: () => settings.setControls(settings.controls === 'all' ? 'gradual' : 'all'),
+    },
+    {
       id: 'release-layout',
       title: 'Let each step choose the layout again',
       group: 'View',

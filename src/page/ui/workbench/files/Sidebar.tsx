@@ -6,7 +6,8 @@ import { useCommand } from '../commands/use-command.ts'
 import { classes, Guard, IconButton, NOT_LOADED } from '../../design/index.ts'
 import { loadEditor } from '../../editor/load.ts'
 import { nextTask, whenIdle } from '../../common/idle.ts'
-import { useIsPhone } from '../../common/use-media-query.ts'
+import { useIsPhone, useIsTablet } from '../../common/use-media-query.ts'
+import { anchorOf, useIsShown } from '../introduced-controls.ts'
 import { isLargeProject, sidebarView } from './sidebar-view.ts'
 import styles from './Sidebar.module.css'
 
@@ -27,6 +28,7 @@ function useSidebarView(): SidebarView | null {
     fileTree: useSettings((settings) => settings.fileTree),
     isLarge: isLargeProject(useLessonStores()),
     isPhone: useIsPhone(),
+    isTablet: useIsTablet(),
   })
 }
 
@@ -37,8 +39,12 @@ export function SidebarButtons() {
   const command = useCommand()
   const close = useUi((ui) => ui.closeSidebar)
   const isEditable = useWorkspace((workspace) => canEdit(workspace.hold))
+  if (!useIsShown('files')) return null
   return (
-    <div className={classes(styles.buttons, view !== null && !isPhone && styles[view])}>
+    <div
+      className={classes(styles.buttons, view !== null && !isPhone && styles[view])}
+      style={{ anchorName: anchorOf('files') }}
+    >
       <IconButton
         label="File tree"
         keys="Ctrl+B"

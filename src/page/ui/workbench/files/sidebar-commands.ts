@@ -1,7 +1,7 @@
 import type { AppStores, LessonStores } from '../../../stores/index.ts'
 import type { Command } from '../commands/command.ts'
 import { bufferTyping } from '../../common/early-input.ts'
-import { PHONE_MEDIA_QUERY } from '../../common/phone.ts'
+import { PHONE_MEDIA_QUERY, TABLET_MEDIA_QUERY } from '../../common/phone.ts'
 import { PANE_ATTRIBUTE } from '../panes.ts'
 import { isLargeProject, sidebarView } from './sidebar-view.ts'
 
@@ -9,7 +9,8 @@ export function sidebarCommands({ settings }: AppStores, stores: LessonStores): 
   const ui = stores.ui.getState()
   const toggleTree = () => {
     const isPhone = window.matchMedia(PHONE_MEDIA_QUERY).matches
-    const view = sidebarView({ ...ui, ...settings.getState(), isLarge: isLargeProject(stores), isPhone })
+    const isTablet = window.matchMedia(TABLET_MEDIA_QUERY).matches
+    const view = sidebarView({ ...ui, ...settings.getState(), isLarge: isLargeProject(stores), isPhone, isTablet })
     // While the code is out of view, the key brings it back with its tree.
     const isShown = view === 'files' && document.querySelector(`[${PANE_ATTRIBUTE}=code]`)?.checkVisibility() === true
     if (!isPhone) settings.getState().setFileTree(isShown ? 'hidden' : 'shown')

@@ -1,0 +1,75 @@
+import { ArrowDown, ArrowUp, CircleDot } from 'lucide-react'
+import { useEffect, useState } from 'react'
+import type { LessonStep } from '../../../contract/lesson-steps.ts'
+import { useChecks, useLessonStores } from '../../stores/index.ts'
+import { findCurrentStep, listStepChecks } from '../../stores/passed-steps.ts'
+import { Button } from '../design/index.ts'
+import { checkStep } from './check-step.ts'
+import { useDoneSteps } from './use-done-steps.ts'
+import styles from './StepBar.module.css'
+
+type Place = 'above' | 'in view' | 'below'
+
+const ICONS = { above: ArrowUp, 'in view': CircleDot, below: ArrowDown }
+
+const findExercise = (id: string): HTMLElement | null => document.querySelector(`[data-step="${CSS.escape(id)}"]`)
+
+/** [U85] Names the current step and leads to it. While the step's own Check is out of view, there is one here. */
+export default function StepBar() {
+  const { steps = [] } = useLessonStores().lesson
+  const step = findCurrentStep(steps, useDoneSteps())
+  return step && <Current key={step.id} step={step} number={steps.indexOf(step) + 1} count={steps.length} />
+}
+
+function Current({ step, number, count }: { step: LessonStep; number: number; count: number }) {
+  const stores = useLessonStores()
+  const isRunning = useChecks(({ status }) => status === 'running')
+  const place = usePlace(step.id)
+  const names = listStepChecks(step)
+  const Icon = ICONS[place]
+  const show = () => {
+    stores.ui.getState().showSheet('prose')
+    // On a phone, the text may still be hidden.
+    requestAnimationFrame(() => {
+      const exercise = findExercise(step.id)!
+      exercise.scrollIntoView({ block: 'start' })
+      exercise.tabIndex = -1
+      exercise.focus({ preventScroll: true })
+    })
+  }
+  return (
+    <nav className={styles.bar} aria-label="Current step">
+      <button type="button" className={styles.step} title="Go to this step" onClick={show}>
+        <Icon aria-hidden />
+        <span className={styles.number}>
+          Step {number} of {count}
+        </span>{' '}
+        <span className={styles.title}>{step.title}</span>
+      </button>
+      {names.length > 0 && place !== 'in view' && (
+        <Button size="sm" isDisabled={isRunning} onPress={() => checkStep(stores, step.id, names)}>
+          Check step {number}
+        </Button>
+      )}
+    </nav>
+  )
+}
+
+/** An exercise is in view if its end is, for that has its buttons. */
+function usePlace(id: string): Place {
+  const [place, setPlace] = useState<Place>('in view')
+  useEffect(() => {
+    const observer = new IntersectionObserver(
+      (entries) => {
+        const { isIntersecting, boundingClientRect: whole, intersectionRect: seen } = entries.at(-1)!
+        if (isIntersecting) setPlace(seen.bottom >= whole.bottom - 1 ? 'in view' : 'below')
+        else setPlace(whole.top < innerHeight / 4 ? 'above' : 'below')
+      },
+      { threshold: Array.from({ length: 21 }, (_, i) => i / 20) },
+    )
+    const exercise = findExercise(id)
+    if (exercise) observer.observe(exercise)
+    return () => observer.disconnect()
+  }, [id])
+  return place
+}

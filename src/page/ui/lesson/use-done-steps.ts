@@ -1,0 +1,9 @@
+import { useLesson, useProgress } from '../../stores/index.ts'
+
+const NONE: readonly string[] = []
+
+/** The ids of the open lesson's steps that are ticked. */
+export function useDoneSteps(): readonly string[] {
+  const { id } = useLesson()
+  return useProgress(({ byLesson }) => byLesson[id]?.steps ?? NONE)
+}
