@@ -56,7 +56,7 @@ test('[U83] [U84] [U85] [U86] a newcomer meets each control when the lesson need
   await expect(page.getByRole('tab')).toHaveText([/^Requests/])
 
   await expect(button(page, 'Check step 2')).toBeVisible()
-  await stepBar(page).getByRole('button', { name: 'Step 2 of 6 List the orders' }).click()
+  await stepBar(page).getByRole('button', { name: 'Step 2 of 6' }).click()
   await expect(page.locator('[aria-current=step]')).toBeInViewport({ ratio: 1 })
   await expect(button(page, 'Check step 2')).toBeHidden()
   await writeEndpoint(page)
@@ -107,6 +107,7 @@ test('[U86] the end of a stage says what works, and leads to the next', async ({
   const step = page.locator('[data-step=accept-a-repeat]')
   await step.getByRole('button', { name: 'Show me how' }).click()
   await button(page, 'Use this solution').click()
+  await page.getByText('Your files now have the solution').waitFor()
   await step.getByRole('button', { name: 'Check this step' }).click()
   const end = page.getByRole('note', { name: 'Finished: Stage 1: Add a concert' })
   await expect(end).toContainText('Staff can add a valid concert once', SLOW)

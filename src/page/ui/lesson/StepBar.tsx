@@ -39,13 +39,13 @@ function Current({ step, number, count }: { step: LessonStep; number: number; co
   }
   return (
     <nav className={styles.bar} aria-label="Current step">
-      <button type="button" className={styles.step} title="Go to this step" onClick={show}>
+      <p className={styles.step}>
         <Icon aria-hidden />
-        <span className={styles.number}>
+        <button type="button" title="Go to this step" onClick={show}>
           Step {number} of {count}
-        </span>{' '}
+        </button>{' '}
         <span className={styles.title}>{step.title}</span>
-      </button>
+      </p>
       {names.length > 0 && place !== 'in view' && (
         <Button size="sm" isDisabled={isRunning} onPress={() => checkStep(stores, step.id, names)}>
           Check step {number}
