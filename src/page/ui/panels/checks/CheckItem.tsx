@@ -191,7 +191,7 @@ function AskAssistant({ summary }: { summary: CheckSummary }) {
   )
 }
 
-/** [U47] The mistake or else the message, then `children`, so that they are in view, and then the rest. */
+/** [U47] The sentence of the mistake or else of the message, then `children`, so that they are in view, and then the rest. */
 function Reason({ result, children }: { result: CheckResult; children: ReactNode }) {
   const log = useChecks((state) => state.logs.get(logKey(result.id, result.seed)))
   const outcome = result.request === undefined ? undefined : log?.[result.events[0]!]
@@ -200,26 +200,31 @@ function Reason({ result, children }: { result: CheckResult; children: ReactNode
       ? wholeView(exchanges, log!).byId.get(outcome.exchange)
       : undefined
   const { lead, findings } = partsOfFailure({ ...result, hidden: false })
-  const message = result.message !== '' && <FailureMessage result={result} log={log} />
+  const actions = lead.length === 0 && children
   return (
     <>
-      <Findings findings={lead} isMistake />
-      {lead.length === 0 && message}
-      {children}
-      {lead.length > 0 && message}
+      <Findings findings={lead} isMistake>
+        {children}
+      </Findings>
+      {result.message === '' ? (
+        actions
+      ) : (
+        <FailureMessage result={result} log={log}>
+          {actions}
+        </FailureMessage>
+      )}
       <Findings findings={findings.slice(0, 1)} />
       {exchange && !result.cause && <ExceptionNote exchange={exchange} log={log!} />}
     </>
   )
 }
 
-/** The help so far, and the buttons. */
+/** The buttons, and below them the help so far, so that it never pushes them away. */
 function Actions({ summary, children }: { summary: CheckSummary; children?: ReactNode }) {
   const { shown, hidden } = summary
   const help = useHelp(shown)
   return (
     <>
-      <GivenHelp help={help} />
       <div className={styles.actions}>
         <NextHelp result={shown} help={help} />
         {!hidden && <DebugFailure result={shown} />}
@@ -227,6 +232,7 @@ function Actions({ summary, children }: { summary: CheckSummary; children?: Reac
         {children}
         <AskAssistant summary={summary} />
       </div>
+      <GivenHelp help={help} />
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { useMemo, type ReactNode } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import { nameBrokenPromise } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
@@ -10,16 +10,18 @@ import styles from './FailureMessage.module.css'
 
 /**
  * A failed check's message. JSON values that it compares are shown as a diff; with `isBrief`, only the lines that
- * differ.
+ * differ. `children` stand between the sentence and the diff, which can be long.
  */
 export function FailureMessage({
   result,
   log,
   isBrief = false,
+  children,
 }: {
   result: CheckResult
   log: readonly LabEvent[] | undefined
   isBrief?: boolean
+  children?: ReactNode
 }) {
   const { message, request, events } = result
   const promise = isBrief ? '' : nameBrokenPromise(result)
@@ -40,6 +42,7 @@ export function FailureMessage({
           <TextWithLinks text={promise} />
         </p>
       )}
+      {children}
       {lines && (
         <ul className={styles.diff} aria-label="Expected and actual">
           {lines.map(({ side, depth, text }, i) => (

@@ -1,17 +1,26 @@
-import { Fragment } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { dedentFindingCode } from '../../../../contract/failure-text.ts'
 import type { Finding } from '../../../../contract/grade.ts'
 import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { PlaceLink, TextWithLinks } from '../parts/TextWithLinks.tsx'
 import styles from './Findings.module.css'
 
-/** [U47] What the lab knows about a failure. `isMistake`: it is what has to be corrected. */
-export function Findings({ findings, isMistake = false }: { findings: readonly Finding[]; isMistake?: boolean }) {
+interface Props {
+  findings: readonly Finding[]
+  /** They are what has to be corrected. */
+  isMistake?: boolean
+  /** Stand between the first sentence and its code and variables, which can be long. */
+  children?: ReactNode
+}
+
+/** [U47] What the lab knows about a failure. */
+export function Findings({ findings, isMistake = false, children }: Props) {
   return findings.map((finding, i) => (
     <div key={i} className={styles.finding} data-mistake={isMistake || undefined} data-testid="check-finding">
       <p>
         <TextWithLinks text={escapeBidi(finding.text)} />
       </p>
+      {i === 0 && children}
       {finding.code.length > 0 && <Code finding={finding} />}
       {finding.variables.length > 0 && (
         <ul className={styles.variables} aria-label="Variables">
