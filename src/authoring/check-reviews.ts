@@ -1,3 +1,4 @@
+import { isFailure } from '../contract/check-outcome.ts'
 import type { Files } from '../contract/files.ts'
 import type { LoadedLesson } from '../contract/lesson.ts'
 import { buildStarterFiles } from '../contract/milestones.ts'
@@ -72,7 +73,7 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
     const { results, error } = checked.value.verdict
     if (error !== '') throw new Error(error)
     const failures = results
-      .filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
+      .filter(isFailure)
       .map((result) => `${source}: it has no \`bug\`, but fails ${getCheckName(result)}: ${result.message}`)
     const problems = [...differences, ...failures]
     return { summary: problems.length === 0 ? 'correct' : 'not correct', problems, runs: [before, after, checked] }

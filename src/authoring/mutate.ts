@@ -1,4 +1,5 @@
 import { diffLines } from 'diff'
+import { isFailure } from '../contract/check-outcome.ts'
 import { HOME } from '../contract/container.ts'
 import { getFileText, selectTextFiles, type Files } from '../contract/files.ts'
 import type { CheckRequest, CheckResult, Verdict } from '../contract/grade.ts'
@@ -97,8 +98,7 @@ async function findSurvivors(
   return mutations.filter((_, i) => survived[i])
 }
 
-const findFailure = ({ results }: Verdict): CheckResult | undefined =>
-  results.find(({ outcome }) => outcome === 'failed' || outcome === 'error')
+const findFailure = ({ results }: Verdict): CheckResult | undefined => results.find(isFailure)
 
 async function generateMutations({ solution }: Lesson, mutator: Files, runtime: SandboxRuntime): Promise<Mutation[]> {
   const programs = Object.fromEntries(

@@ -1,3 +1,4 @@
+import { isFailure } from '../contract/check-outcome.ts'
 import type { LineRange } from '../contract/location.ts'
 import type { GradedAttempt } from './best-attempt.ts'
 import type { GradedCheck } from './grader.ts'
@@ -79,12 +80,7 @@ export type CheckSummary = Omit<GradedCheck, 'seed' | 'outcome' | 'hash'> & { pa
 
 export function summariseGradedChecks(checks: readonly GradedCheck[]): CheckSummary[] {
   return [...Map.groupBy(checks, ({ id }) => id).values()].map((seeds) => {
-    const {
-      seed: _seed,
-      outcome: _outcome,
-      hash: _hash,
-      ...check
-    } = seeds.find(({ outcome }) => outcome === 'failed' || outcome === 'error') ?? seeds[0]!
+    const { seed: _seed, outcome: _outcome, hash: _hash, ...check } = seeds.find(isFailure) ?? seeds[0]!
     return { ...check, passed: seeds.every(({ outcome }) => outcome === 'passed' || outcome === 'skipped') }
   })
 }

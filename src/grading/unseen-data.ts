@@ -1,3 +1,4 @@
+import { isFailure } from '../contract/check-outcome.ts'
 import type { Files } from '../contract/files.ts'
 import type { CheckResult, Verdict } from '../contract/grade.ts'
 import { computeVerdict } from '../checks/grade/verdict.ts'
@@ -19,8 +20,6 @@ export function deriveUnseenSeed(files: Files): number {
   return FIRST + (Number.parseInt(sha256(JSON.stringify(bare)).slice(0, 12), 16) % COUNT)
 }
 
-const hasFailed = ({ outcome }: CheckResult): boolean => outcome === 'failed' || outcome === 'error'
-
 /**
  * Tells a learner why a check that passed in the page fails here. Nobody has tried a check on this data either, so it
  * counts only if the lesson's own solution passes it: `ofSolution` runs the checks with these ids on that.
@@ -30,14 +29,14 @@ export async function withUnseenFailures(
   unseenSeed: number,
   ofSolution: (ids: string[]) => Promise<Verdict>,
 ): Promise<Verdict> {
-  const failed = verdict.results.filter(hasFailed)
+  const failed = verdict.results.filter(isFailure)
   const onlyUnseen = failed.filter(({ id }) => failed.every((one) => one.id !== id || one.seed === unseenSeed))
   if (verdict.error !== '' || onlyUnseen.length === 0) return verdict
   const solution = await ofSolution(onlyUnseen.map(({ id }) => id))
   if (solution.error !== '') return { ...verdict, error: solution.error }
   const results = verdict.results.map((result): CheckResult => {
     if (!onlyUnseen.includes(result)) return result
-    const isFair = !solution.results.some((one) => one.id === result.id && one.seed === unseenSeed && hasFailed(one))
+    const isFair = !solution.results.some((one) => one.id === result.id && one.seed === unseenSeed && isFailure(one))
     return isFair
       ? { ...result, message: `With other data than in the lesson (seed ${unseenSeed}): ${result.message}` }
       : { ...result, outcome: 'skipped', message: `The lesson's own solution fails this check on seed ${unseenSeed}.` }

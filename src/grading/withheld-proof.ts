@@ -1,3 +1,4 @@
+import { isFailure } from '../contract/check-outcome.ts'
 import type { Files } from '../contract/files.ts'
 import { buildStarterFiles } from '../contract/milestones.ts'
 import { overlay } from '../course/lesson/overlay.ts'
@@ -41,7 +42,7 @@ export function gradeToProof({ problem, pointsMax, checks, isTransient }: Grade)
     .filter(({ passed }) => !passed)
     .map(({ id, message }) => {
       const runs = checks.filter((one) => one.id === id)
-      const seeds = runs.filter(({ outcome }) => outcome === 'failed' || outcome === 'error').map(({ seed }) => seed)
+      const seeds = runs.filter(isFailure).map(({ seed }) => seed)
       const where = seeds.length < runs.length ? ` on ${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}` : ''
       return `The solution fails ${id}${where}: ${message}`
     })

@@ -31,32 +31,27 @@ const readText = async (name: string): Promise<string> =>
 /** Reads the list of the sandbox's packages. */
 export const readLock = (): Promise<string> => readText('requirements.lock')
 
-/** Reads the program that derives wrong solutions from a correct one, as the files of a folder .mutator/. */
-export async function readMutator(): Promise<Record<string, string>> {
-  const names = (await readdir(`${PYTHON}authoring`)).filter((name) => name.endsWith('.py'))
-  const read = async (name: string) => [`.mutator/${name}`, await readText(`authoring/${name}`)]
+/** Reads the Python files of a folder, by their names after `prefix`. */
+async function readProgram(folder: string, prefix = ''): Promise<Record<string, string>> {
+  const names = (await readdir(PYTHON + folder)).filter((name) => name.endsWith('.py'))
+  const read = async (name: string) => [prefix + name, await readText(`${folder}/${name}`)]
   return Object.fromEntries(await Promise.all(names.map(read)))
 }
 
+/** Reads the program that derives wrong solutions from a correct one, as the files of a folder .mutator/. */
+export const readMutator = (): Promise<Record<string, string>> => readProgram('authoring', '.mutator/')
+
 /** Reads the program that proposes changes to a learner's code, by the names of its files. */
-export async function readLocator(): Promise<Record<string, string>> {
-  const names = (await readdir(`${PYTHON}locate`)).filter((name) => name.endsWith('.py'))
-  const read = async (name: string) => [name, await readText(`locate/${name}`)]
-  return {
-    ...Object.fromEntries(await Promise.all(names.map(read))),
-    'program.py': await readText('authoring/program.py'),
-  }
-}
+export const readLocator = async (): Promise<Record<string, string>> => ({
+  ...(await readProgram('locate')),
+  'program.py': await readText('authoring/program.py'),
+})
 
 /** Reads the files that each exported project gets from this repository. */
 export async function readKit(): Promise<Kit> {
-  const native = (await readdir(`${PYTHON}native`)).filter((name) => name.endsWith('.py'))
-  const places = [
-    ...native.map((name) => [name, `native/${name}`]),
-    ...SHARED.map((name) => [name, `faultline/lab/${name}`]),
-  ] as [string, string][]
+  const shared = SHARED.map(async (name) => [name, await readText(`faultline/lab/${name}`)])
   return {
-    plugin: Object.fromEntries(await Promise.all(places.map(async ([name, place]) => [name, await readText(place)]))),
+    plugin: { ...(await readProgram('native')), ...Object.fromEntries(await Promise.all(shared)) },
     lock: await readLock(),
   }
 }

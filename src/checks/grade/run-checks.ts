@@ -1,3 +1,4 @@
+import { isFailure } from '../../contract/check-outcome.ts'
 import type { CheckRequest, CheckResult, Verdict } from '../../contract/grade.ts'
 import { runOfChecks } from '../../contract/promises.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
@@ -258,7 +259,7 @@ class Session {
   }
 
   async #next(): Promise<number | null> {
-    const hasFailed = this.#results.some(({ outcome }) => outcome === 'failed' || outcome === 'error')
+    const hasFailed = this.#results.some(isFailure)
     if (this.#deps.shared) return this.#deps.shared.next()
     return hasFailed && this.#request.untilFailed ? null : (this.#untried.shift() ?? null)
   }
@@ -383,10 +384,7 @@ class Session {
 
   async #finish({ op: _op, looked_at: lookedAt, unseen, ...result }: RequestOf<'finished'>): Promise<void> {
     const world = this.#world
-    const shown =
-      world && (result.outcome === 'failed' || result.outcome === 'error')
-        ? (this.#shown ?? collectEvidence(world, { ...result, lookedAt }))
-        : null
+    const shown = world && isFailure(result) ? (this.#shown ?? collectEvidence(world, { ...result, lookedAt })) : null
     const whole = {
       ...result,
       events: (this.#shown ? null : this.#notStarted?.events) ?? shown?.events ?? [],

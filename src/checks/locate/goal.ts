@@ -1,3 +1,4 @@
+import { isFailure } from '../../contract/check-outcome.ts'
 import { nameOfCheck } from '../../contract/check-names.ts'
 import type { Files } from '../../contract/files.ts'
 import type { CheckResult } from '../../contract/grade.ts'
@@ -21,8 +22,6 @@ export interface Goal {
 
 /** A learner whose code passes at least this share of the later steps' checks has worked on those steps. */
 const BEGUN = 1 / 3
-
-const isFailure = ({ outcome }: Outcome): boolean => outcome === 'failed' || outcome === 'error'
 
 /** The length of a failure's log, as far as its result tells. */
 const costOf = ({ isGenerated, events = [] }: Outcome): number => (isGenerated ? Infinity : Math.max(0, ...events))

@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { isFailure } from '../../contract/check-outcome.ts'
 import { buildExplainOption } from '../../contract/explain-option.ts'
 import { failureLines } from '../../contract/failure-text.ts'
 import type { Files } from '../../contract/files.ts'
@@ -188,9 +189,8 @@ async function checksOf(
   }
 }
 
-const isBad = (result: CheckResult): boolean => result.outcome === 'failed' || result.outcome === 'error'
-
-const exitCode = ({ error, results }: Verdict): number => (error !== '' ? BROKEN : results.some(isBad) ? FAILED : OK)
+const exitCode = ({ error, results }: Verdict): number =>
+  error !== '' ? BROKEN : results.some(isFailure) ? FAILED : OK
 
 /** Prints each result as it comes. If a failure has already been explained for another seed or check, only names it. */
 function teller(guards: string[]): CheckListener {
@@ -207,8 +207,8 @@ function teller(guards: string[]): CheckListener {
       const key = shared !== undefined && !told.has(own) ? shared : own
       const before = told.get(key)
       last = { result, again: before !== undefined }
-      if (isBad(result) && !isNotStarted(result) && !told.has(own)) told.set(own, `on seed ${result.seed}`)
-      if (isBad(result) && shared !== undefined && !result.hidden) told.set(shared, 'above')
+      if (isFailure(result) && !isNotStarted(result) && !told.has(own)) told.set(own, `on seed ${result.seed}`)
+      if (isFailure(result) && shared !== undefined && !result.hidden) told.set(shared, 'above')
       if (isNotStarted(result)) told.set(result.message, 'above')
       sayResult(result, before, isGuard(result.id, guards))
     },
@@ -230,11 +230,11 @@ function sayResult(result: CheckResult, before: string | undefined, guard: boole
     )
     return
   }
-  const again = isBad(result) && before !== undefined ? `, as ${before}` : ''
+  const again = isFailure(result) && before !== undefined ? `, as ${before}` : ''
   printLine(
-    `${mark(!isBad(result))} ${escapeControlChars(title)} ${dim(`(${guard ? 'guard, ' : ''}seed ${seed}${again})`)}`,
+    `${mark(!isFailure(result))} ${escapeControlChars(title)} ${dim(`(${guard ? 'guard, ' : ''}seed ${seed}${again})`)}`,
   )
-  if (!isBad(result) || before !== undefined) return
+  if (!isFailure(result) || before !== undefined) return
   // Whoever runs this command has the checks' files, so it shows the message of a hidden check, too.
   const [first = '', ...rest] = failureLines({ ...result, hidden: false })
   printLine(indent(bad(escapeControlChars(first)), '    '))
@@ -249,7 +249,7 @@ function sayVerdict({ results, points, pointsMax, error }: Verdict): void {
     printLine(`${mark(false)} the checks could not run: ${escapeControlChars(error)}`)
     return
   }
-  const failed = results.filter(isBad).length
+  const failed = results.filter(isFailure).length
   printLine(
     strong(
       `${plural(results.length, 'check')}, ${failed === 0 ? 'all passed' : `${failed} failed`}: ${points} of ${pointsMax} points`,

@@ -1,4 +1,5 @@
 import { locate, type LocateOptions } from '../../checks/locate/locate.ts'
+import { isFailure } from '../../contract/check-outcome.ts'
 import { getFileText } from '../../contract/files.ts'
 import type { CheckResult } from '../../contract/grade.ts'
 import { describePlaces, listLocated, type LineRange } from '../../contract/location.ts'
@@ -14,7 +15,7 @@ export async function locateFailures(
   options: Pick<LocateOptions, 'request' | 'lesson' | 'world'> & { results: CheckResult[] },
   isQuiet: boolean,
 ): Promise<LineRange[]> {
-  if (!options.results.some(({ outcome }) => outcome === 'failed' || outcome === 'error')) return []
+  if (!options.results.some(isFailure)) return []
   const progress = new Progress(isQuiet, () => 'Looking for the mistake')
   const engines = async (): Promise<SandboxRuntime[]> => {
     progress.tick()

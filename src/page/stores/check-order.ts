@@ -1,3 +1,4 @@
+import { isFailure } from '../../contract/check-outcome.ts'
 import type { CheckOrder } from '../../contract/grade.ts'
 import type { CheckResult, Lesson } from './contract.ts'
 
@@ -12,7 +13,7 @@ interface Situation {
 
 /** [G48] Orders the checks by how likely the learner is to wait for them. */
 export function orderChecks(lesson: Lesson, { results, asked, done }: Situation): CheckOrder {
-  const failures = results.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
+  const failures = results.filter(isFailure)
   const firstSeed = lesson.seeds.find((seed) => failures.some((failure) => failure.seed === seed))
   // `codingSteps` would bring the code that applies diffs into the first page.
   const open = lesson.steps?.filter(({ id }) => !done.includes(id))

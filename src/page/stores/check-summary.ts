@@ -1,3 +1,4 @@
+import { isFailure } from '../../contract/check-outcome.ts'
 import { nameOfCheck } from '../../contract/check-names.ts'
 import type { CheckResult, PlannedCheck } from './contract.ts'
 
@@ -52,18 +53,17 @@ export function checksUnderWay(planned: readonly PlannedCheck[], results: readon
   })
 }
 
-export const hasFailed = ({ results }: { results: readonly CheckResult[] }): boolean =>
-  results.some(({ outcome }) => outcome === 'failed' || outcome === 'error')
+export const hasFailed = ({ results }: { results: readonly CheckResult[] }): boolean => results.some(isFailure)
 
 /** [G48] Tells of failures while the other checks still run; '' if there are none. */
 export function describeEarlyFailures(results: readonly CheckResult[]): string {
-  const { length } = summariseChecks(results).filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
+  const { length } = summariseChecks(results).filter(isFailure)
   return length === 0 ? '' : ` (${length}\u00a0failing)`
 }
 
 /** [G48] The failure to explain while the other checks still run. A hidden check has no explanation. */
 export const findFirstFailure = (results: readonly CheckResult[]): CheckResult | undefined =>
-  results.find(({ outcome, hidden }) => !hidden && (outcome === 'failed' || outcome === 'error'))
+  results.find((result) => !result.hidden && isFailure(result))
 
 function summaryOf(results: CheckResult[]): CheckSummary {
   const shown = (results.find((r) => r.outcome === 'error') ??

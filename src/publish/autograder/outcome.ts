@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { isFailure } from '../../contract/check-outcome.ts'
 import { causeSchema } from '../../contract/grade.ts'
 
 const checkSchema = z.object({
@@ -82,8 +83,6 @@ export function parseGradeOutcome(json: unknown): Outcome {
 /** Everything that failed, for the instructor: unlike feedback, it hides nothing. */
 export function listGradeFailures({ notStarted, problem, checks }: Grade): string[] {
   if (notStarted) return [notStarted.message]
-  const failed = checks
-    .filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
-    .map(({ id, seed, message }) => `${id}, seed ${seed}: ${message}`)
+  const failed = checks.filter(isFailure).map(({ id, seed, message }) => `${id}, seed ${seed}: ${message}`)
   return problem === '' ? failed : [problem, ...failed]
 }

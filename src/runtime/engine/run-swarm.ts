@@ -1,3 +1,4 @@
+import { isFailure } from '../../contract/check-outcome.ts'
 import type { Files } from '../../contract/files.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import type { Scenario, SwarmNews, SwarmRequest } from '../../contract/swarm.ts'
@@ -93,7 +94,7 @@ async function check(run: RunRequest, checks: Files, deps: Deps) {
     { run, checks, seeds: [run.seed] },
     { ...deps, searches: createSearches(deps) },
   )
-  const failed = verdict.results.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
+  const failed = verdict.results.filter(isFailure)
   const notes =
     verdict.error === ''
       ? []

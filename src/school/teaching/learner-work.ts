@@ -1,4 +1,5 @@
 import type { Selectable } from 'kysely'
+import { isFailure } from '../../contract/check-outcome.ts'
 import { computeFileEdits } from '../../contract/files.ts'
 import { computeFilesDigest } from '../../contract/link-encoding.ts'
 import { LATEST_RUN, type Replay, type Work } from '../../contract/school-teach.ts'
@@ -77,9 +78,7 @@ export const REPLAY_ROUTE = route({
     const { start, checks } = variant.lesson
     const files = await filesToGrade(call.school, call.inClass.id, variant, found.files)
     // [G36] A check may have failed only on data from a seed that the lesson does not have.
-    const failedOn = found
-      .grade!.checks.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
-      .map(({ seed }) => seed)
+    const failedOn = found.grade!.checks.filter(isFailure).map(({ seed }) => seed)
     return {
       ...workOfSubmission(found),
       learner,

@@ -1,3 +1,4 @@
+import { isFailure } from '../../../contract/check-outcome.ts'
 import { runLinkSchema, type RunLink } from '../../../contract/link.ts'
 import type { Replay } from '../../../contract/school-teach.ts'
 import { logKey } from '../checks.ts'
@@ -27,7 +28,7 @@ export function toReplayLink(lesson: string, { code }: Replay): RunLink {
 
 /** The result that fails here as it did for the learner, or else the first that fails. */
 export function findMatchingFailure(results: readonly CheckResult[], { failed }: Replay): CheckResult | undefined {
-  const failures = results.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
+  const failures = results.filter(isFailure)
   return failures.find(({ id }) => id === failed[0]?.id) ?? failures[0]
 }
 

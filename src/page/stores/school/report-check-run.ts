@@ -1,3 +1,4 @@
+import { isFailure } from '../../../contract/check-outcome.ts'
 import { CHECK_RUN_LIMITS, type CheckRun, type FailedCheck } from '../../../contract/school-teach.ts'
 import { summariseChecks } from '../check-summary.ts'
 import type { CheckResult, Lesson, Verdict } from '../contract.ts'
@@ -39,7 +40,7 @@ const mistakeOf = ({ id, title, message, hint, notStarted }: CheckResult): Faile
     : { id: short(id), title: short(title), message: short(message), hint: short(hint) }
 
 function failedIn({ results }: Verdict): FailedCheck[] {
-  const failed = summariseChecks(results).filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
+  const failed = summariseChecks(results).filter(isFailure)
   const distinct = new Map(failed.map(({ shown }) => mistakeOf(shown)).map((one) => [one.id, one]))
   return [...distinct.values()].slice(0, CHECK_RUN_LIMITS.failed)
 }

@@ -1,5 +1,6 @@
 import { MessageCircleQuestion } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { isFailure } from '../../../../contract/check-outcome.ts'
 import { partsOfFailure } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import {
@@ -33,13 +34,12 @@ const WORDS: Record<CheckResult['outcome'], string> = {
 /** One check. A hidden one shows only whether it passed. A failed one shows why, and links to the moment. */
 export function CheckItem({ summary }: { summary: CheckSummary }) {
   const { outcome, points, cost } = summary
-  const bad = isBad(outcome)
   return (
     <li className={styles.item} data-outcome={outcome} data-testid="check-result">
       <div className={styles.line}>
         <Line title={titleOf(summary)} outcome={outcome} points={points} cost={cost} />
       </div>
-      {bad && <Why summary={summary} />}
+      {isFailure(summary) && <Why summary={summary} />}
     </li>
   )
 }
@@ -88,7 +88,7 @@ export function CheckItemUnderWay({
 }: {
   check: CheckUnderWay
 }) {
-  const bad = summary !== null && isBad(summary.outcome)
+  const bad = summary !== null && isFailure(summary)
   const outcome = summary !== null && (bad || isDone) ? summary.outcome : null
   const line = <Line title={titleOf({ title, hidden })} outcome={outcome} points={points} cost={cost} />
   return (
@@ -107,8 +107,6 @@ export function CheckItemUnderWay({
 
 const titleOf = ({ title, hidden }: Pick<CheckSummary, 'title' | 'hidden'>): string => (hidden ? 'Hidden check' : title)
 
-const isBad = (outcome: CheckResult['outcome']): boolean => outcome === 'failed' || outcome === 'error'
-
 /** `cost` is set for a guard. */
 interface LineProps {
   title: string
@@ -119,7 +117,7 @@ interface LineProps {
 
 function worthText({ outcome, points, cost }: LineProps): string {
   if (cost === undefined) return countText(points, 'point')
-  return outcome !== null && isBad(outcome) && cost > 0 ? `\u2212${countText(cost, 'point')}` : 'guard'
+  return outcome !== null && isFailure({ outcome }) && cost > 0 ? `\u2212${countText(cost, 'point')}` : 'guard'
 }
 
 function Line(line: LineProps) {
@@ -130,7 +128,7 @@ function Line(line: LineProps) {
       {outcome === null || outcome === 'skipped' ? (
         <span className={styles.dash}>{'\u2013'}</span>
       ) : (
-        <Mark meaning={isBad(outcome) ? 'failed' : 'healthy'} size={10} />
+        <Mark meaning={isFailure({ outcome }) ? 'failed' : 'healthy'} size={10} />
       )}
       <h3>
         <InlineCode text={title} />
@@ -148,7 +146,7 @@ function Why({ summary }: { summary: CheckSummary }) {
       {!summary.hidden && !shown.notStarted && <FindPointOfNoReturn result={shown} />}
     </Actions>
   )
-  const failed = results.filter((result) => isBad(result.outcome)).map((result) => result.seed)
+  const failed = results.filter(isFailure).map((result) => result.seed)
   return (
     <div className={styles.why}>
       {!summary.hidden || shown.notStarted ? <Reason result={shown}>{actions}</Reason> : actions}

@@ -1,6 +1,7 @@
 import { CircleCheckBig, ListChecks } from 'lucide-react'
 import { UPDATED } from '../../../../lib/site-update.ts'
 import { useEffect, useRef } from 'react'
+import { isFailure } from '../../../../contract/check-outcome.ts'
 import { GUARDS_EXPLAINED } from '../../../../contract/guards.ts'
 import {
   CHECKS_BROKEN,
@@ -87,7 +88,7 @@ export function ChecksPanel() {
     )
   }
   const summaries = summariseChecks(results)
-  const failing = summaries.filter((s) => s.outcome !== 'passed' && s.outcome !== 'skipped')
+  const failing = summaries.filter(isFailure)
   const frontier = status === 'done' && !step ? findStepFrontier(lesson, summaries) : null
   const later = frontier?.later ?? []
   // After an interruption, a check that has passed on one seed may still fail on another.

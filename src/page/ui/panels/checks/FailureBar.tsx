@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import { isFailure } from '../../../../contract/check-outcome.ts'
 import { partsOfFailure } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import { listLocated } from '../../../../contract/location.ts'
@@ -33,7 +34,7 @@ function useCurrentFailure(): CheckResult | undefined {
   const chosen = useUi(({ source, help }) => (source.kind === 'check' ? source.id : Object.keys(help).at(-1)))
   const summaries = summariseChecks(results)
   const later = (isWhole && findStepFrontier(lesson, summaries)?.later) || []
-  const failures = summaries.filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
+  const failures = summaries.filter(isFailure)
   const now = failures.filter((one) => !later.includes(one))
   return (failures.find(({ id }) => id === chosen) ?? now.find(({ hidden }) => !hidden) ?? now[0])?.shown
 }

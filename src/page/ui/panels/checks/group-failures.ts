@@ -1,3 +1,4 @@
+import { isFailure } from '../../../../contract/check-outcome.ts'
 import type { CheckSummary } from '../../../stores/index.ts'
 
 /**
@@ -9,10 +10,10 @@ export function groupFailuresByReason(summaries: readonly CheckSummary[]): reado
   return [...Map.groupBy(summaries, (one) => reasonOf(one, shown)).values()]
 }
 
-function reasonOf({ id, hidden, outcome, shown }: CheckSummary, mistakes: ReadonlySet<string>): string {
+function reasonOf({ id, hidden, shown }: CheckSummary, mistakes: ReadonlySet<string>): string {
   if (shown.notStarted) return `service ${shown.notStarted.service}`
   const mistake = shown.cause?.mistake
   if (mistake !== undefined && mistakes.has(mistake)) return `mistake ${mistake}`
-  const isExplained = (outcome === 'failed' || outcome === 'error') && !hidden && shown.message !== ''
+  const isExplained = isFailure(shown) && !hidden && shown.message !== ''
   return isExplained ? `${shown.message}\n${shown.hint}` : `check ${id}`
 }

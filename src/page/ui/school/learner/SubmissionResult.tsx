@@ -1,3 +1,4 @@
+import { isFailure } from '../../../../contract/check-outcome.ts'
 import type { OfficialResult, Submission } from '../../../../contract/school.ts'
 import { Badge, InlineCode } from '../../design/index.ts'
 import { pointsText, timeText } from './grade-text.ts'
@@ -5,7 +6,7 @@ import styles from './learner.module.css'
 
 /** A check's failure on its first seed stands for the others. Checks that fail for the same reason are shown together. */
 function failuresOf({ checks }: OfficialResult): { titles: string[]; message: string; hint: string }[] {
-  const failed = checks.filter(({ outcome }) => outcome !== 'passed' && outcome !== 'skipped')
+  const failed = checks.filter(isFailure)
   const first = [...Map.groupBy(failed, ({ title, hint }) => `${title}\n${hint}`).values()].map((runs) => runs[0]!)
   return [...Map.groupBy(first, ({ message, hint }) => `${message}\n${hint}`).values()].map((same) => ({
     ...same[0]!,
