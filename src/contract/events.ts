@@ -71,8 +71,10 @@ export type TripNote = z.infer<typeof tripNoteSchema>
 const asideSchema = z.object({
   /** The OpenTelemetry spans that a request carries to a collector. */
   spans: z.optional(z.array(exportedSpanSchema)),
-  /** What the process was working on when it sent or printed this. */
+  /** What the process was working on when it sent or printed this, or sent what a fault has hit. */
   work: z.optional(z.tuple([...workedOn])),
+  /** For a fault's hit: the id of the `http` command whose connection it is. */
+  request: z.optional(z.string()),
   /**
    * For a request that never arrived: when its first byte left. For a response: when its last byte left, if later than
    * the first.

@@ -17,6 +17,10 @@ export function resolveWork(k: Kernel, process: ProcessState, work: Work | undef
 
 export const toAside = (work: WorkedOn | undefined): Aside | undefined => (work === undefined ? undefined : { work })
 
+/** Says for which command or work a fault has hit a connection. */
+export const asideOfHit = ({ request }: Conn, work: WorkedOn | undefined): Aside | undefined =>
+  request ? { request } : toAside(work)
+
 /** The most sends to remember for a connection. Earlier data may still be on its way when more is sent. */
 const SENDS = 32
 

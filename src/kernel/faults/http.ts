@@ -4,6 +4,7 @@ import { msToNs } from '../../lib/time.ts'
 import { emit, schedule, type Kernel } from '../kernel.ts'
 import type { Conn, Exchange } from '../net/connection-state.ts'
 import type { FaultState } from '../state.ts'
+import { asideOfHit } from '../work-attribution.ts'
 import { shouldInject } from './probability.ts'
 import { onLink } from './scope.ts'
 import { hasQueue, hasRoom, type Throttle } from './throttle.ts'
@@ -115,7 +116,13 @@ function throttle(k: Kernel, fault: Throttle, of: Of): Ruling {
 }
 
 const tell = (k: Kernel, fault: FaultState, { conn, exchange }: Of, effect: string): void =>
-  emit(k, 'fault.hit', conn.ends[0].name, { id: fault.id, conn: conn.id, exchange: exchange.id, effect })
+  emit(k, 'fault.hit', conn.ends[0].name, {
+    id: fault.id,
+    conn: conn.id,
+    exchange: exchange.id,
+    effect,
+    aside: asideOfHit(conn, exchange.work),
+  })
 
 const open = (k: Kernel, { conn, token }: Of, ms: number): void => {
   schedule(k, k.state.now + msToNs(ms), { kind: 'gate', conn: conn.id, token })

@@ -3,6 +3,7 @@ import { emit, type Kernel } from '../kernel.ts'
 import { hashToUnitFloat } from '../../lib/random.ts'
 import type { Conn, Side } from '../net/connection-state.ts'
 import type { FaultState, ProcessState } from '../state.ts'
+import { asideOfHit, workSentAt } from '../work-attribution.ts'
 
 /** What a scope can name: an end of a connection, or a process. */
 export interface ScopeTarget {
@@ -44,7 +45,8 @@ export function logConnectionHit(k: Kernel, fault: FaultState, conn: Conn, effec
   const mark = `${fault.arming}/${effect}`
   if (conn.hits.includes(mark)) return
   conn.hits.push(mark)
-  emit(k, 'fault.hit', conn.ends[0].name, { id: fault.id, conn: conn.id, effect })
+  const aside = asideOfHit(conn, workSentAt(conn, k.state.now))
+  emit(k, 'fault.hit', conn.ends[0].name, { id: fault.id, conn: conn.id, effect, aside })
 }
 
 /** Logs that a fault affected a process, once for each start of the process. */

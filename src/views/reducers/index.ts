@@ -23,6 +23,7 @@ export { exceptions, type Exception, type ExceptionsView } from './exceptions.ts
 export * from './timeline.ts'
 export { LANES, type Load } from './request-lanes.ts'
 export * from './buckets.ts'
+export { faultHits } from './fault-hits.ts'
 export * from './faults.ts'
 export { alerts, alertStateAt, type AlertView } from './alerts.ts'
 export { countsAt, functions, type EnvironmentState, type FleetCounts, type FunctionsView } from './functions.ts'
@@ -53,6 +54,7 @@ export {
   type PathSegment,
   type Stretch,
 } from './traces/span-timing.ts'
+export { findHoldingFault, isActiveAt } from './traces/holding-fault.ts'
 export { explainRootCause } from './traces/root-cause.ts'
 export { fingerprintStatement } from './traces/statement-summary.ts'
 export type { SentencePart } from './traces/sentence-part.ts'

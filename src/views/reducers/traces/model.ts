@@ -48,6 +48,7 @@ export interface Span {
 
 export interface Statement {
   system: 'postgres' | 'redis'
+  conn: number
   /** All that was sent together. Null for connecting and signing in. */
   text: string | null
   rows: number | null

@@ -28,7 +28,7 @@ function send(state: TracesView, conn: number, sent: NonNullable<TripNote['sent'
     return void Object.assign(before, { arrived: null, answered: null, end: null, endSeq: null })
   const span = attachSpan(state, beginSpan(state, 'statement', sent, { seq, start: t }), parent)
   span.name = text === null ? 'connect' : summariseStatement(system, text)
-  span.statement = { system, text, rows: null, isNil: false, lock: null, isLastShown: false }
+  span.statement = { system, conn, text, rows: null, isNil: false, lock: null, isLastShown: false }
   state.trips.set(conn, span)
 }
 

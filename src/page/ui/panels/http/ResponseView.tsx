@@ -15,6 +15,7 @@ import { LongText } from '../parts/LongText.tsx'
 import { Calls } from './Calls.tsx'
 import { CrashNote, ExceptionNote } from './ExceptionNote.tsx'
 import { headersText } from './headers.ts'
+import { HeldNote } from './HeldNote.tsx'
 import { getOutcomeMeaning, getRequestOutcome, outcomeText, type SentRequest } from './history.ts'
 import { prettyPrintJson } from './pretty-json.ts'
 import { fatalExit, whyRefused } from './why-refused.ts'
@@ -35,7 +36,7 @@ export function ResponseView({
   /** Says which request this is, if the row above does not. */
   caption: string
 }) {
-  const { ui } = useLessonStores()
+  const { ui, sitting } = useLessonStores()
   const { now, live, past, source, events } = useMoment()
   const isPaused = useRun((run) => run.status === 'paused')
   const outcome = getRequestOutcome(sent, exchanges)
@@ -70,6 +71,8 @@ export function ResponseView({
       </header>
       {isWaiting && live && isPaused && <p>The lab is paused. Resume it on the time bar.</p>}
       {outcome.kind === 'failed' && <WhyRefused sent={sent} error={outcome.error} took={outcome.took} />}
+      {/* In a sitting, the fault is what the learner has to find. */}
+      {outcome.kind !== 'answered' && !sitting && <HeldNote sent={sent} outcome={outcome} />}
       {exchange?.fault != null && (
         <p className={styles.byFault}>
           <Mark meaning="injected" /> This response comes from {faultName(exchange.fault)}, not from {exchange.to}.
