@@ -172,6 +172,10 @@ class Project:
                 continue
         self.definitions = [one for module in self.modules.values() for one in module.definitions]
         self.methods = [method for one in self.definitions for method in one.methods]
+        #: The names of the functions and methods that have to be awaited.
+        self.coroutines = {
+            one.name for one in (*self.definitions, *self.methods) if isinstance(one.node, ast.AsyncFunctionDef)
+        }
         decorators = (
             (one.module, node) for one in self.definitions for node in getattr(one.node, "decorator_list", [])
         )

@@ -69,6 +69,7 @@ class Slips:
         self._definition = definition
         self._constants = project.constants_of(definition.module)
         self._methods = {one.name for one in project.methods}
+        self._coroutines = project.coroutines if isinstance(definition.node, ast.AsyncFunctionDef) else set()
         self._contexts = contexts_in(definition.statements, Vocabulary(definition.locals, {}))
         self._attributes: dict[str, set[str]] = {}
         for node in (node for one in definition.module.definitions for node in one.nodes):
@@ -159,6 +160,10 @@ class Slips:
                 yield from ((prior, [program.replace(node, f"{other:g}")]) for prior, other in _other_numbers(value))
                 yield from ((0.2, [program.replace(node, other)]) for other in self._numbers)
             case ast.Call(function, arguments):
+                if name_of(function) in self._coroutines and not isinstance(parent, ast.Await) and field != "args":
+                    text = f"await {program.text(node)}"
+                    is_owner = isinstance(parent, ast.Attribute | ast.Subscript)
+                    yield 1, [program.replace(node, f"({text})" if is_owner else text)]
                 if len(arguments) == 2:
                     yield 0.2, self._exchange(*arguments)
                 if (

@@ -97,6 +97,7 @@ describe('[G70] locating a mistake', () => {
 
   it.each([
     ['a wrong constant', 'DISCOUNT_FROM = 10', 'DISCOUNT_FROM = 25', 'DISCOUNT_FROM = 25', 0],
+    ['a missing await', 'def refuse_if_short', 'async def refuse_if_short', '    refuse_if_short(quantity)', 0],
     ['a missing guard', '    if quantity <= 0:\n        raise HTTPException(422, "too few")\n', '', 'def quote', 1],
     [
       'a wrong order',
