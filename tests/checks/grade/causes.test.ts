@@ -275,6 +275,20 @@ async def slow():
     expect(said[0]).toContain("orders raised an exception at orders/main.py:11: `KeyError: 'tea'`")
   })
 
+  it('[DB10] is where the debugger opens, if a clause that catches everything has hidden it', async () => {
+    const { results } = await graded(
+      `@app.get("/price")
+async def price():
+    try:
+        return PRICES["tea"]
+    except Exception:
+        raise HTTPException(404)
+`,
+      ['/price'],
+    )
+    expect(results[0]!.cause?.debug?.at).toMatchObject({ file: 'orders/main.py', line: 13 })
+  })
+
   it('[G41] [G45] is an exception in a library rather than one that was caught on purpose, which is no mistake', async () => {
     const { said, results } = await graded(
       `@app.get("/busy")

@@ -80,10 +80,12 @@ export function diagnoseException(scene: FailureContext): { finding: CauseFindin
   const { variables: named } = createFinding('', lines.slice(0, 1), variables)
   const origins = scene.sources.isNew(lines[0]!) || isSlip(best) ? assignments(scene, best, named) : []
   const at = { process: best.process, file: lines[0]!.file, line: lines[0]!.line, t: best.t }
+  // No response leads to these, so the debugger would not find them by itself.
+  const isSilent = fate === 'task' || (fate === 'swallowed' && scene.concerns(best) && !scene.isStatusExpected)
   const whole = {
     ...createFinding(finding.text, [...finding.code, ...origins]),
     variables: named,
-    ...(fate === 'task' && { debug: { seq: Math.min(best.seq, scene.log.length - 1), at } }),
+    ...(isSilent && { debug: { seq: Math.min(best.seq, scene.log.length - 1), at } }),
     ...(isMistake(scene, best) && { mistake: `${type} ${place}` }),
   }
   return { finding: whole, isIntended: fate === 'caught' }
