@@ -272,7 +272,7 @@ export function mountEditor(
       workspace.getState().show(path)
       editor.revealLinesInCenterIfOutsideViewport(Math.max(1, line - 3), line + 6, monaco.editor.ScrollType.Immediate)
     },
-    markFailure: createFailureMarks(modelAt),
+    markFailure: createFailureMarks(editor, modelAt),
     focus: () => editor.focus(),
     whenApproached(action) {
       const [focused, pointed, timer] = [
