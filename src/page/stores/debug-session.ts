@@ -108,7 +108,7 @@ export function openDebugSession(
   }
 
   function close(): void {
-    ui.setState({ debugging: null })
+    ui.getState().closeDebugger()
     if (source.kind === 'run') ui.getState().backToNow()
   }
 

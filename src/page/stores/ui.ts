@@ -88,8 +88,11 @@ export interface UiState {
   isLabRaised: boolean
   /** Grows each time a link asks for a part of the page, even if that part is already in front. */
   asked: number
-  /** The event whose code the debugger shows, and the log that has it; null while the debugger is closed. */
-  debugging: (DebugTarget & { source: LogSource }) | null
+  /**
+   * The event whose code the debugger shows, and the log that has it; null while the debugger is closed. `returnTo`: the
+   * panel that was in front, if the log is in view only for the debugger.
+   */
+  debugging: (DebugTarget & { source: LogSource; returnTo?: PanelId | undefined }) | null
   /** [U80] The last step of help that the learner has asked for, by the id of the check. The latest comes last. */
   help: Readonly<Record<string, HelpStep>>
   comparison: Comparison | null
@@ -133,6 +136,9 @@ export interface UiState {
   showBeside(path: string): void
   /** Opens the debugger on an event of the log in view, or at a line that ran around it. */
   debug(seq: number, at?: LineVisit): void
+  /** [DB13] Opens the debugger on a failed check. `show` puts the check's run in the panels, until the debugger closes. */
+  debugCheck(target: DebugTarget, show: () => void): void
+  closeDebugger(): void
   showSidebar(view: SidebarView): void
   /** Ends a search, and uncovers the code. Whether the file tree stays beside it is a setting. */
   closeSidebar(): void
@@ -155,6 +161,15 @@ export function createUi(): UiStore {
         layout: sheet === 'code' ? 'write' : layout,
         isLabRaised: isLabRaised || sheet === 'panels',
       }
+    }
+    const withDebugger = (target: DebugTarget, returnTo: PanelId | undefined): Partial<UiState> => ({
+      debugging: { ...target, source: get().source, returnTo },
+      ...ask('code'),
+      isLabRaised: false,
+    })
+    const withoutDebugger = (): Partial<UiState> => {
+      const panel = get().debugging?.returnTo
+      return { debugging: null, ...(panel && { ...now, source: { kind: 'run' }, panel }) }
     }
     return {
       panel: 'requests',
@@ -221,7 +236,7 @@ export function createUi(): UiStore {
         set({
           reveal: { path, line, range, nonce: (get().reveal?.nonce ?? 0) + 1 },
           isCodeCovered: false,
-          debugging: null,
+          ...withoutDebugger(),
           ...ask('code'),
         }),
       showPlace: (path, line) =>
@@ -236,12 +251,17 @@ export function createUi(): UiStore {
       compare: (comparison) =>
         set(
           comparison
-            ? { comparison, debugging: null, isCodeCovered: false, ...ask('code'), isLabRaised: false }
+            ? { comparison, ...withoutDebugger(), isCodeCovered: false, ...ask('code'), isLabRaised: false }
             : { comparison },
         ),
       showBeside: (beside) => set({ beside, ...ask('code') }),
-      debug: (seq, at) =>
-        set({ debugging: { seq, ...(at && { at }), source: get().source }, ...ask('code'), isLabRaised: false }),
+      debug: (seq, at) => set(withDebugger({ seq, ...(at && { at }) }, get().debugging?.returnTo)),
+      debugCheck(target, show) {
+        const panel = get().debugging?.returnTo ?? get().panel
+        show()
+        set(withDebugger(target, panel))
+      },
+      closeDebugger: () => set(withoutDebugger()),
       showSidebar: (sidebar) => set({ sidebar, isCodeCovered: true, ...ask('code') }),
       closeSidebar: () => set({ sidebar: 'files', isCodeCovered: false }),
       uncoverCode: () => set({ isCodeCovered: false }),

@@ -22,9 +22,7 @@ export default function Debugger() {
   // A link in the lesson that opens another file must uncover the editor.
   useEffect(
     () =>
-      stores.workspace.subscribe(
-        (now, before) => now.active !== before.active && stores.ui.setState({ debugging: null }),
-      ),
+      stores.workspace.subscribe((now, before) => now.active !== before.active && stores.ui.getState().closeDebugger()),
     [stores],
   )
   return (

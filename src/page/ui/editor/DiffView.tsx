@@ -15,6 +15,8 @@ interface DiffViewProps {
   labels: readonly [string, string]
   /** Folds away unchanged lines and wraps long ones, so that the whole change is in view. */
   isBrief?: boolean
+  /** The line of `after` at which it opens; by default, the first that differs. */
+  line?: number
 }
 
 /** Up to this width (px), the versions are interleaved. DiffView.module.css has the same number. */
@@ -27,6 +29,7 @@ export default function DiffView({
   after,
   labels: [beforeLabel, afterLabel],
   isBrief = false,
+  line,
 }: DiffViewProps) {
   const host = useRef<HTMLDivElement>(null)
   const theme = useResolvedTheme()
@@ -59,7 +62,8 @@ export default function DiffView({
     editor.setModel({ original, modified })
     const compared = editor.onDidUpdateDiff(() => {
       compared.dispose()
-      editor.revealFirstDiff()
+      if (line === undefined) editor.revealFirstDiff()
+      else editor.revealLineInCenter(line, monaco.editor.ScrollType.Immediate)
       // Monaco forgets the two labels when it chooses between the layouts.
       editor.updateOptions(labels)
     })
@@ -69,7 +73,7 @@ export default function DiffView({
       original.dispose()
       modified.dispose()
     }
-  }, [path, before, after, beforeLabel, afterLabel, isBrief, isForScreenReader])
+  }, [path, before, after, beforeLabel, afterLabel, isBrief, line, isForScreenReader])
   useEffect(() => monaco.editor.setTheme(THEME_NAMES[theme]), [theme])
 
   return (

@@ -1,6 +1,7 @@
 import { X } from 'lucide-react'
-import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { lazy, Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { getFileText, type Files } from '../../../contract/files.ts'
+import { listLocated } from '../../../contract/location.ts'
 import { codingSteps } from '../../../course/diff/coding-steps.ts'
 import { computeFileEdits } from '../../stores/files.ts'
 import {
@@ -12,11 +13,16 @@ import {
   useUi,
   useWorkspace,
 } from '../../stores/index.ts'
-import { Button, IconButton, plainToast } from '../design/index.ts'
+import { mergeText } from '../../stores/merge-text.ts'
+import { trackLines, trackRange } from '../../stores/track-lines.ts'
+import { Button, IconButton, plainToast, Skeleton } from '../design/index.ts'
 import { editorActions } from '../editor/actions.ts'
 import { offerUndo } from '../workbench/commands/undo.ts'
 import { FileComparison } from '../workbench/FileComparison.tsx'
+import { findNeededLine } from './needed-line.ts'
 import styles from './Comparison.module.css'
+
+const DiffView = lazy(() => import('../editor/DiffView.tsx'))
 
 /** [U72] [U80] The last step of help. It stands below the editor, so that the learner's own code stays in view. */
 export default function Comparison() {
@@ -65,15 +71,12 @@ function StepSolution({ id }: { id: string }) {
 function Change() {
   const { workspace, ui } = useLessonStores()
   const checked = useChecks(({ request }) => request!.run.files)
-  const changed = useChecks(({ locating }) => locating?.location?.changed) ?? {}
-  const canApply = useWorkspace(
-    ({ hold, files }) => canEdit(hold) && Object.keys(changed).every((path) => files[path] === checked[path]),
-  )
-  const withLineEndings = (path: string, text: string): string =>
-    getFileText(checked, path)?.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text
-  const after = Object.fromEntries(Object.entries(changed).map(([path, text]) => [path, withLineEndings(path, text)]))
+  const changed = useChecks(({ locating }) => locating?.location?.changed)
+  const { hold, files } = useWorkspace((state) => state)
+  const edits = useMemo(() => mergeChange(checked, files, changed ?? {}), [checked, files, changed])
+  const after = useMemo(() => ({ ...checked, ...changed }), [checked, changed])
   const apply = () => {
-    for (const [path, text] of Object.entries(after)) workspace.getState().edit(path, text)
+    for (const [path, text] of edits!) workspace.getState().edit(path, text)
     // The place is no longer wrong, so it loses its mark.
     ui.setState({ help: {} })
     plainToast('The change is applied. Check again to see it pass.')
@@ -83,16 +86,25 @@ function Change() {
   return (
     <Pane
       title="A change that passes the checks"
-      note={`The lab found it by trial, so there may be a better one.${canApply ? '' : ' It is for your files as they were checked, so make it by hand.'}`}
+      note={`The lab found it by trial, so there may be a better one.${edits ? '' : ' You have edited these lines since, so make it by hand.'}`}
       before={checked}
-      after={{ ...checked, ...after }}
+      after={after}
       labels={['As checked', 'With the change']}
     >
-      <Button size="sm" isDisabled={!canApply} onPress={apply}>
+      <Button size="sm" isDisabled={!edits || !canEdit(hold)} onPress={apply}>
         Apply the change
       </Button>
     </Pane>
   )
+}
+
+/** The learner's files with a change that was made to the checked ones; null if their own edits touch it. */
+function mergeChange(checked: Files, files: Files, changed: Record<string, string>): [string, string][] | null {
+  const edits = Object.entries(changed).map(([path, text]): [string, string | null] => [
+    path,
+    mergeText(getFileText(checked, path) ?? '', getFileText(files, path) ?? '', text),
+  ])
+  return edits.every((edit): edit is [string, string] => edit[1] !== null) ? edits : null
 }
 
 interface PaneProps {
@@ -106,15 +118,28 @@ interface PaneProps {
 }
 
 function Pane({ title, note, before, after, labels, children }: PaneProps) {
-  const { ui, workspace } = useLessonStores()
+  const { ui, workspace, checks } = useLessonStores()
   const paths = Object.keys(computeFileEdits(before, after)).sort()
-  const { active } = workspace.getState()
-  const [path, setPath] = useState(paths.includes(active) ? active : (paths[0] ?? ''))
+  // What the learner does from here on must not move the comparison.
+  const [{ active, files }] = useState(workspace.getState())
+  const [{ request, locating }] = useState(checks.getState())
+  const places = listLocated(locating?.location?.places ?? [])
+  const [path, setPath] = useState(
+    [...places.map(({ file }) => file), active].find((one) => paths.includes(one)) ?? paths[0] ?? '',
+  )
+  const [was = '', is = '', mine = ''] = [before, after, files].map((all) => getFileText(all, path))
+  const place = places.find(({ file }) => file === path)
+  const line = findNeededLine(was, is, mine, place && trackRange(request!.run.files, after, place))
   const pane = useRef<HTMLElement>(null)
   useEffect(() => pane.current?.focus(), [])
   useEffect(() => {
-    if (Object.hasOwn(workspace.getState().files, path)) workspace.getState().show(path)
-  }, [path, workspace])
+    const own = getFileText(workspace.getState().files, path)
+    if (own === undefined) return
+    const show = () => ui.getState().showPlace(path, trackLines(is, own, { from: line, to: line }).from)
+    // The editor has to have its new height first.
+    let frame = requestAnimationFrame(() => (frame = requestAnimationFrame(show)))
+    return () => cancelAnimationFrame(frame)
+  }, [path, is, line, workspace, ui])
   const close = () => {
     ui.getState().compare(null)
     editorActions.focus?.()
@@ -137,14 +162,13 @@ function Pane({ title, note, before, after, labels, children }: PaneProps) {
         <p>{note}</p>
       </header>
       <div className={styles.diff}>
-        <FileComparison
-          path={path}
-          mine={before[path] ?? ''}
-          theirs={after[path] ?? ''}
-          whose="The changed"
-          isBrief
-          labels={labels}
-        />
+        {typeof (after[path] ?? before[path]) === 'string' ? (
+          <Suspense fallback={<Skeleton lines={8} label="Loading the comparison" />}>
+            <DiffView path={path} before={was} after={is} labels={labels} isBrief line={line} />
+          </Suspense>
+        ) : (
+          <FileComparison path={path} mine={before[path] ?? ''} theirs={after[path] ?? ''} whose="The changed" />
+        )}
       </div>
     </section>
   )

@@ -225,7 +225,7 @@ function Actions({ summary, children }: { summary: CheckSummary; children?: Reac
     <>
       <div className={styles.actions}>
         <NextHelp result={shown} help={help} />
-        {!hidden && <DebugFailure result={shown} />}
+        {!hidden && <DebugFailure result={shown} help={help} />}
         {!hidden && <ShowMoment result={shown} />}
         {children}
         <AskAssistant summary={summary} />

@@ -1,11 +1,10 @@
 import { useEffect } from 'react'
-import { isFailure } from '../../../../contract/check-outcome.ts'
 import { partsOfFailure } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import { listLocated } from '../../../../contract/location.ts'
-import { logKey, summariseChecks, useChecks, useLessonStores, useUi } from '../../../stores/index.ts'
-import { findStepFrontier } from '../../../stores/step-results.ts'
-import { Button, InlineCode, Mark } from '../../design/index.ts'
+import { findCurrentFailure, getChosenCheck } from '../../../stores/help-steps.ts'
+import { logKey, useChecks, useLessonStores, useUi } from '../../../stores/index.ts'
+import { Button, Mark } from '../../design/index.ts'
 import type { EditorHandle } from '../../editor/editor.ts'
 import { TextWithLinks } from '../parts/TextWithLinks.tsx'
 import { FailureMessage } from './FailureMessage.tsx'
@@ -22,21 +21,13 @@ interface Props {
 
 /** [U81] Keeps a failure beside the code until the next check, and marks its place in the editor. */
 export default function FailureBar(props: Props) {
-  const result = useCurrentFailure()
-  return result ? <Failure key={result.id} result={result} {...props} /> : null
-}
-
-/** The failure that the learner has turned to last, or else the first in the Checks panel. */
-function useCurrentFailure(): CheckResult | undefined {
   const { lesson } = useLessonStores()
-  const results = useChecks((checks) => checks.results)
-  const isWhole = useChecks(({ status, step }) => status === 'done' && !step)
-  const chosen = useUi(({ source, help }) => (source.kind === 'check' ? source.id : Object.keys(help).at(-1)))
-  const summaries = summariseChecks(results)
-  const later = (isWhole && findStepFrontier(lesson, summaries)?.later) || []
-  const failures = summaries.filter(isFailure)
-  const now = failures.filter((one) => !later.includes(one))
-  return (failures.find(({ id }) => id === chosen) ?? now.find(({ hidden }) => !hidden) ?? now[0])?.shown
+  const result = findCurrentFailure(
+    lesson,
+    useChecks((checks) => checks),
+    useUi(getChosenCheck),
+  )
+  return result ? <Failure key={result.id} result={result} {...props} /> : null
 }
 
 function Failure({ result, editor, isShown }: Props & { result: CheckResult }) {
@@ -49,6 +40,7 @@ function Failure({ result, editor, isShown }: Props & { result: CheckResult }) {
   useMarks(editor, result, help, title)
   if (!isShown) return null
   const [mistake] = partsOfFailure(result).lead
+  const given = !isBusy && <GivenHelp help={help} isBrief />
   const checkAgain = () => {
     ui.getState().showPanel('checks')
     void checks.getState().run(checks.getState().step ?? undefined)
@@ -57,21 +49,21 @@ function Failure({ result, editor, isShown }: Props & { result: CheckResult }) {
     <section className={styles.bar} aria-label="Last failure">
       <Mark meaning="failed" size={10} />
       <div className={styles.text} title={title} tabIndex={0}>
-        {mistake ? (
-          <p>
-            <TextWithLinks text={mistake.text} />
-          </p>
-        ) : result.hidden && !result.notStarted ? (
-          <InlineCode text={`${title} failed.`} />
+        {mistake || (result.hidden && !result.notStarted) ? (
+          <>
+            <p>{mistake ? <TextWithLinks text={mistake.text} /> : `${title} failed.`}</p>
+            {given}
+          </>
         ) : (
-          <FailureMessage result={result} log={log} isBrief />
+          <FailureMessage result={result} log={log} isBrief>
+            {given}
+          </FailureMessage>
         )}
-        {!isBusy && <GivenHelp help={help} isBrief />}
       </div>
       {!isBusy && (
         <div className={styles.actions}>
           <NextHelp result={result} help={help} />
-          {!result.hidden && <DebugFailure result={result} />}
+          {!result.hidden && <DebugFailure result={result} help={help} />}
           {isStale && (
             <Button size="sm" onPress={checkAgain}>
               Check again

@@ -1,57 +1,49 @@
 import { Crosshair, GitCompareArrows, Lightbulb, LoaderCircle, SquareFunction } from 'lucide-react'
-import { useEffect, useRef, type ReactNode } from 'react'
+import { useEffect, useId, useRef, type ReactNode } from 'react'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import type { HelpStep } from '../../../../contract/help.ts'
 import { describePlaces, listLocated, type Place } from '../../../../contract/location.ts'
+import { giveHelp } from '../../../stores/give-help.ts'
 import { isOwnProject, useChecks, useLessonStores } from '../../../stores/index.ts'
-import { Button, InlineCode, Tooltip } from '../../design/index.ts'
+import { Button, InlineCode } from '../../design/index.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
 import type { Help } from './use-help.ts'
 import styles from './Help.module.css'
 
-const STEPS: Record<HelpStep, { label: string; icon: ReactNode }> = {
-  hint: { label: 'Show the hint', icon: <Lightbulb aria-hidden /> },
-  function: { label: 'Show the function', icon: <SquareFunction aria-hidden /> },
-  line: { label: 'Show the line', icon: <Crosshair aria-hidden /> },
-  change: { label: 'Show the change', icon: <GitCompareArrows aria-hidden /> },
+const ICONS: Record<HelpStep, ReactNode> = {
+  hint: <Lightbulb aria-hidden />,
+  function: <SquareFunction aria-hidden />,
+  line: <Crosshair aria-hidden />,
+  change: <GitCompareArrows aria-hidden />,
 }
 
 /** [U80] Asks for the next step of help. It is one button throughout, so that it keeps the focus. */
-export function NextHelp({ result, help: { next, isWaiting, places } }: { result: CheckResult; help: Help }) {
+export function NextHelp({ result, help: { next } }: { result: CheckResult; help: Help }) {
   const stores = useLessonStores()
-  const { ui } = stores
-  const isAsking = useRef(false)
-  const [place] = listLocated(places)
-  useEffect(() => {
-    if (!isAsking.current || isWaiting || place === undefined) return
-    isAsking.current = false
-    // Whoever has gone on typing during the search stays where they are.
-    if (document.activeElement?.closest('.monaco-editor')) return
-    ui.getState().showPlace(place.file, place.from)
-  }, [isWaiting, place, ui])
+  const note = useId()
   if (next === undefined) return null
-  const ask = () => {
-    isAsking.current = next === 'function' || next === 'line'
-    if (next !== 'change') return ui.getState().askForHelp(result.id, next)
-    ui.getState().compare({ kind: 'change' })
-    // The editor has to have its new height first.
-    if (place) requestAnimationFrame(() => requestAnimationFrame(() => ui.getState().showPlace(place.file, place.from)))
-  }
-  const { label, icon } = STEPS[next]
-  const cost =
-    next === 'change' && !isOwnProject(stores)
-      ? 'This counts as using the solution'
-      : 'This does not count as using the solution'
+  const counts = next === 'change' && !isOwnProject(stores)
   return (
-    <Tooltip text={cost}>
-      <Button size="sm" variant="primary" icon={icon} onPress={ask}>
-        {label}
+    <>
+      <Button
+        size="sm"
+        variant="primary"
+        icon={ICONS[next]}
+        aria-describedby={counts ? note : undefined}
+        onPress={() => giveHelp(stores, result.id, next)}
+      >
+        Show the {next}
       </Button>
-    </Tooltip>
+      {counts && (
+        <p id={note} className={styles.cost}>
+          Seeing the change counts as using the solution.
+        </p>
+      )}
+    </>
   )
 }
 
-/** The help that the learner has asked for. `isBrief`: only its last step. */
+/** The help that the learner has asked for. `isBrief`: without the names of the checks. */
 export function GivenHelp({ help, isBrief = false }: { help: Help; isBrief?: boolean }) {
   const { hint, search, isWaiting } = help
   const box = useRef<HTMLDivElement>(null)
@@ -63,7 +55,7 @@ export function GivenHelp({ help, isBrief = false }: { help: Help; isBrief?: boo
   }, [given])
   return (
     <div ref={box} className={styles.help} role="status" data-testid="check-help">
-      {hint !== '' && !(isBrief && search) && (
+      {hint !== '' && (
         <Step icon={<Lightbulb aria-hidden />}>
           <b>Hint</b> <InlineCode text={hint} />
         </Step>
@@ -97,8 +89,9 @@ function Search({ help: { search, places, isWaiting }, isBrief }: { help: Help; 
   const hasNoLine = search === 'line' && !places.some(({ lines }) => lines)
   return (
     <Step icon={icon}>
-      <InlineCode text={describePlaces(places, checks.length)} /> <Links places={places} />{' '}
-      {isWaiting ? 'Looking for the line…' : hasNoLine && (problem || 'No smaller change was found.')}
+      <InlineCode text={describePlaces(places, checks.length)} />{' '}
+      {isWaiting ? 'Looking for the line…' : hasNoLine && (problem || 'No smaller change was found.')}{' '}
+      <Links places={places} />
       {!isBrief && (
         <p className={styles.checks}>
           {checks.length === 1 ? 'The check: ' : 'The checks: '}

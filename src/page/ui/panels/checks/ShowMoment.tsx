@@ -4,6 +4,7 @@ import { clockText } from '../../../../views/reducers/index.ts'
 import { logKey, useChecks, useLessonStores } from '../../../stores/index.ts'
 import { Button } from '../../design/index.ts'
 import { DebugButton } from '../parts/DebugButton.tsx'
+import type { Help } from './use-help.ts'
 
 /** The moment of a failure: the request that it is about, or else the most telling event. Null without its log. */
 function useMoment(result: CheckResult): { at: number; seq: number; show(this: void): void } | null {
@@ -39,7 +40,13 @@ export function ShowMoment({ result }: { result: CheckResult }) {
   )
 }
 
-export function DebugFailure({ result }: { result: CheckResult }) {
+/** [DB10] Unless the failure's cause knows better, it opens at the line that help has named, if that line has run. */
+export function DebugFailure({ result, help }: { result: CheckResult; help: Help }) {
   const moment = useMoment(result)
-  return moment && <DebugButton seq={moment.seq} {...result.cause?.debug} before={moment.show} />
+  const { locating, request } = useChecks((checks) => checks)
+  if (!moment) return null
+  const { target, lines } = (help.search === 'line' && locating?.location?.places[0]) || {}
+  const service = request?.run.lab.services.find(({ context }) => target?.file.startsWith(`${context}/`))
+  const at = service && lines && { process: service.name, file: target!.file, line: lines.from, t: moment.at }
+  return <DebugButton {...(result.cause?.debug ?? { seq: moment.seq, ...(at && { at }) })} show={moment.show} />
 }

@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
 import { partsOfFailure } from '../../../../contract/failure-text.ts'
-import { getFileText } from '../../../../contract/files.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
-import { getHelpLimit, HELP_STEPS, includesStep, type HelpStep } from '../../../../contract/help.ts'
-import { withoutLines, type Place } from '../../../../contract/location.ts'
+import { includesStep, type HelpStep } from '../../../../contract/help.ts'
+import { withoutLines, type LineRange, type Place } from '../../../../contract/location.ts'
+import { findNextHelp, isSearchingFor } from '../../../stores/help-steps.ts'
 import { useChecks, useLesson, useUi, useWorkspace } from '../../../stores/index.ts'
-import { trackLines } from './track-lines.ts'
+import { trackRange } from '../../../stores/track-lines.ts'
 
 /** The help with one failed check. */
 export interface Help {
@@ -22,23 +22,15 @@ export interface Help {
 
 /** [U80] */
 export function useHelp(result: CheckResult): Help {
-  const limit = getHelpLimit(useLesson())
+  const lesson = useLesson()
   const last = useUi(({ help }) => help[result.id])
   const locating = useChecks((checks) => checks.locating)
   const { hint } = partsOfFailure(result)
   const search = includesStep(last, 'line') ? 'line' : includesStep(last, 'function') ? 'function' : null
   const found = useTrackedPlaces()
   const places = useMemo(() => (search === 'line' ? found : search ? withoutLines(found) : []), [search, found])
-  const isSearching = locating !== null && !locating.isOver
-  const hasLines = found.some(({ lines }) => lines)
-  const isWaiting = isSearching && search !== null && (search === 'line' ? !hasLines : found.length === 0)
-  const isOffered: Record<HelpStep, boolean> = {
-    hint: hint !== '',
-    function: locating !== null,
-    line: hasLines || (isSearching && found.length > 0),
-    change: found.length > 0,
-  }
-  const next = HELP_STEPS.find((step) => isOffered[step] && !includesStep(last, step) && includesStep(limit, step))
+  const isWaiting = search !== null && isSearchingFor(search, locating)
+  const next = findNextHelp(lesson, result, locating, last)
   return { hint: includesStep(last, 'hint') ? hint : '', search, places, isWaiting, next }
 }
 
@@ -58,14 +50,8 @@ function useTrackedPlaces(): Place[] {
 }
 
 /** Returns a function that moves lines of the checked files to where they are now. */
-export function useLineTracker(): <T extends { file: string; from: number; to: number }>(range: T) => T {
+export function useLineTracker(): <T extends LineRange>(range: T) => T {
   const checked = useChecks(({ request }) => request?.run.files)
   const files = useWorkspace((workspace) => workspace.files)
-  return useMemo(
-    () => (range) => ({
-      ...range,
-      ...trackLines(getFileText(checked ?? {}, range.file) ?? '', getFileText(files, range.file) ?? '', range),
-    }),
-    [checked, files],
-  )
+  return useMemo(() => (range) => trackRange(checked ?? {}, files, range), [checked, files])
 }

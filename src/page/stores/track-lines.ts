@@ -1,11 +1,13 @@
 import { diffArrays } from 'diff'
+import { getFileText, type Files } from '../../contract/files.ts'
+import type { LineRange } from '../../contract/location.ts'
 
-interface Range {
+export interface Range {
   from: number
   to: number
 }
 
-const linesOf = (text: string): string[] => text.split(/\r\n?|\n/)
+export const linesOf = (text: string): string[] => text.split(/\r\n?|\n/)
 
 /** Returns where lines of a text are after an edit. A line that was changed is in the place of what has replaced it. */
 export function trackLines(before: string, after: string, { from, to }: Range): Range {
@@ -22,3 +24,9 @@ export function trackLines(before: string, after: string, { from, to }: Range): 
   const moved = (line: number): number => Math.min(numbers[line - 1] ?? line, now.length)
   return { from: moved(from), to: moved(to) }
 }
+
+/** The same for lines of one of several files. */
+export const trackRange = <T extends LineRange>(before: Files, after: Files, range: T): T => ({
+  ...range,
+  ...trackLines(getFileText(before, range.file) ?? '', getFileText(after, range.file) ?? '', range),
+})

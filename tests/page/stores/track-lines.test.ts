@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { trackLines } from '../../../../src/page/ui/panels/checks/track-lines.ts'
+import { trackLines } from '../../../src/page/stores/track-lines.ts'
 
 const lines = (count: number, word: string): string[] => Array.from({ length: count }, (_, i) => `${word} ${i}`)
 

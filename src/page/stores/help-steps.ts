@@ -1,0 +1,49 @@
+import { isFailure } from '../../contract/check-outcome.ts'
+import { partsOfFailure } from '../../contract/failure-text.ts'
+import { getHelpLimit, HELP_STEPS, includesStep, type HelpStep } from '../../contract/help.ts'
+import { summariseChecks } from './check-summary.ts'
+import type { ChecksState, Locating } from './checks.ts'
+import type { CheckResult, Lesson } from './contract.ts'
+import { findStepFrontier } from './step-results.ts'
+import type { UiState } from './ui.ts'
+
+/** The id of the check that the learner has turned to last. */
+export const getChosenCheck = ({ source, help }: UiState): string | undefined =>
+  source.kind === 'check' ? source.id : Object.keys(help).at(-1)
+
+/** The failure of the chosen check, or else the first in the Checks panel. */
+export function findCurrentFailure(
+  lesson: Lesson,
+  { results, status, step }: Pick<ChecksState, 'results' | 'status' | 'step'>,
+  chosen: string | undefined,
+): CheckResult | undefined {
+  const summaries = summariseChecks(results)
+  const later = (status === 'done' && !step && findStepFrontier(lesson, summaries)?.later) || []
+  const failures = summaries.filter(isFailure)
+  const now = failures.filter((one) => !later.includes(one))
+  return (failures.find(({ id }) => id === chosen) ?? now.find(({ hidden }) => !hidden) ?? now[0])?.shown
+}
+
+/** [U80] The step of help that follows `last`, if there is one to give. */
+export function findNextHelp(
+  lesson: Lesson,
+  result: CheckResult,
+  locating: Locating | null,
+  last: HelpStep | undefined,
+): HelpStep | undefined {
+  const places = locating?.location?.places ?? []
+  const isOffered: Record<HelpStep, boolean> = {
+    hint: partsOfFailure(result).hint !== '',
+    function: locating !== null,
+    line: places.some(({ lines }) => lines || !locating!.isOver),
+    change: places.length > 0,
+  }
+  const limit = getHelpLimit(lesson)
+  return HELP_STEPS.find((step) => isOffered[step] && !includesStep(last, step) && includesStep(limit, step))
+}
+
+/** Whether the search has not found the function or the line yet, but still may. */
+export function isSearchingFor(step: 'function' | 'line', locating: Locating | null): boolean {
+  if (locating === null || locating.isOver) return false
+  return !locating.location?.places.some(({ lines }) => step === 'function' || lines)
+}
