@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { partsOfFailure } from '../../../../contract/failure-text.ts'
+import { findNamedLine, partsOfFailure } from '../../../../contract/failure-text.ts'
 import type { CheckResult } from '../../../../contract/grade.ts'
 import { listLocated } from '../../../../contract/location.ts'
 import { findCurrentFailure, getChosenCheck } from '../../../stores/help-steps.ts'
@@ -79,7 +79,8 @@ function Failure({ result, editor, isShown }: Props & { result: CheckResult }) {
 function useMarks(editor: EditorHandle | null, result: CheckResult, { places }: Help, title: string): void {
   const track = useLineTracker()
   useEffect(() => {
-    const { file, line } = partsOfFailure(result).lead[0]?.code[0] ?? result.notStarted ?? {}
+    const [mistake] = partsOfFailure(result).lead
+    const { file, line } = (mistake && findNamedLine(mistake)) ?? result.notStarted ?? {}
     const named = file === undefined || line === undefined ? [] : [track({ file, from: line, to: line })]
     const ranges = places.length > 0 ? listLocated(places) : named
     const isExact = places.every(({ lines, bypassed }) => lines && bypassed.length === 0)
