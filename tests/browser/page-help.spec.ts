@@ -76,7 +76,9 @@ test('[U80] [U82] help comes one step at a time, up to a change that passes', as
   await expect(page.locator('.faultline-failure-edge')).toHaveCount(0)
 })
 
-test('[U81] [U82] [DB10] [DB13] a failure stays beside the code while it is edited and debugged', async ({ page }, info) => {
+test('[U81] [U82] [DB10] [DB13] a failure stays beside the code while it is edited and debugged', async ({
+  page,
+}, info) => {
   const picture = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) })
   await failCheck(page)
   const message = await page.getByTestId('check-message').first().innerText()
