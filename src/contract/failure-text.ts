@@ -26,9 +26,10 @@ export function dedentFindingCode({ code }: Finding): Finding['code'] {
   return code.map((line) => ({ ...line, text: line.text.slice(indentOf(line.file)) }))
 }
 
-/** The line that a finding's sentence is about. Its code may begin with another, such as the route's. */
+/** The line that a finding's sentence names, or else its only one. Other lines are context, such as a route's. */
 export const findNamedLine = ({ text, code }: Finding): Finding['code'][number] | undefined =>
-  code.find(({ file, line }) => text.match(/[\w./-]+:\d+/)?.[0] === `${file}:${line}`) ?? code[0]
+  code.find(({ file, line }) => text.match(/[\w./-]+:\d+/)?.[0] === `${file}:${line}`) ??
+  (code.length === 1 ? code[0] : undefined)
 
 function findingLines(finding: Finding): string[] {
   const places = finding.code.map(({ file, line }) => `${file}:${line}`)
