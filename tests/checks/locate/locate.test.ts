@@ -97,7 +97,6 @@ describe('[G70] locating a mistake', () => {
 
   it.each([
     ['a wrong constant', 'DISCOUNT_FROM = 10', 'DISCOUNT_FROM = 25', 'DISCOUNT_FROM = 25', 0],
-    ['a missing await', 'def refuse_if_short', 'async def refuse_if_short', '    refuse_if_short(quantity)', 0],
     ['a missing guard', '    if quantity <= 0:\n        raise HTTPException(422, "too few")\n', '', 'def quote', 1],
     [
       'a wrong order',
@@ -118,6 +117,14 @@ describe('[G70] locating a mistake', () => {
     const text = withMistakes(BOUND, SHORT)
     const { lines } = await search(text, { lesson: given })
     expect(lines.map(([from]) => from)).toEqual([lineOf(text, BOUND[1]), lineOf(text, SHORT[1])])
+  })
+
+  it('finds a missing await without the solution', async () => {
+    const text = withMistakes(['def refuse_if_short', 'async def refuse_if_short'])
+    const line = lineOf(text, '    refuse_if_short(quantity)')
+    const { found, lines } = await search(text, { lesson: HIDDEN })
+    expect(lines).toEqual([[line, line]])
+    expect(found!.changed[FILE]).toContain('await refuse_if_short(quantity)')
   })
 
   it('counts lines alike in a file that Windows has saved', async () => {
