@@ -5,7 +5,7 @@ import type { Span } from './model.ts'
 import { listWaits, type Wait, type WaitsContext } from './waits.ts'
 
 /** A fault, and the call that it holds. */
-export interface Hold extends Pick<Wait, 'from' | 'to'> {
+interface Hold extends Pick<Wait, 'from' | 'to'> {
   fault: FaultView
 }
 
