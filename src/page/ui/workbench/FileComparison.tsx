@@ -13,14 +13,12 @@ export function FileComparison({
   theirs,
   whose,
   labels = ['Your file', `${whose} file`],
-  isBrief = false,
 }: {
   path: string
   mine: FileContent
   theirs: FileContent
   whose: string
   labels?: readonly [string, string]
-  isBrief?: boolean
 }) {
   if (isSameContent(mine, theirs))
     return (
@@ -37,7 +35,7 @@ export function FileComparison({
   }
   return (
     <Suspense fallback={<Skeleton lines={8} label="Loading the comparison" />}>
-      <DiffView path={path} before={mine} after={theirs} labels={labels} isBrief={isBrief} />
+      <DiffView path={path} before={mine} after={theirs} labels={labels} />
     </Suspense>
   )
 }
