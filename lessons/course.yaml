@@ -13,6 +13,22 @@ testOut:
   - 09-ship-it/20-project-6
   - 08-capstone/04-exam
 
+# Each lesson builds only on those before it in this list.
+shortCourse:
+  lessons:
+    - 01-rest-apis/01-first-endpoint
+    - 01-rest-apis/02-errors
+    - 01-rest-apis/13-debugging
+    - 01-rest-apis/03-idempotent-methods
+    - 02-one-to-many/05-blocking-the-loop
+    - 02-one-to-many/01-http-client
+    - 04-resilience/01-timeouts
+    - 04-resilience/02-retries
+    - 05-observability/01-logs
+    - 08-capstone/01-incident-drill
+  # A blocked event loop, and two retries without a working idempotency key. The other incidents need later lessons.
+  tasks: [blocking-review, second-attempt, misspelt-key]
+
 # What `further` was before each change. Certificates depend on these lists, so never edit one.
 furtherBefore:
   2026-12-31:

@@ -31,6 +31,10 @@ export interface Lesson {
   pathChanges?: string[]
   /** [D26] Whoever passes it needs no other core lesson of its part. */
   testsOut?: true
+  /** [D27] The short course of its course has it. */
+  isInShortCourse?: true
+  /** Of the drill that ends the short course: the tasks for which that prepares. */
+  shortCourseTasks?: string[]
   /** No record, certificate or badge requires it. */
   isOptional?: true
   /** Where the lesson's labs run unless the learner chooses otherwise; by default in the page's own sandbox. */
@@ -119,6 +123,7 @@ export type LessonCard = Pick<
   | 'isFurther'
   | 'pathChanges'
   | 'testsOut'
+  | 'isInShortCourse'
   | 'isOptional'
 > & {
   /** The lesson is a drill or an exam. */

@@ -1,12 +1,6 @@
-import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { resolveLessonName, suggestLessonName, type Library } from './lesson-names.ts'
+import type { KeyPath, NameReader } from './name-reader.ts'
 import type { CourseSettings } from './schema.ts'
-
-interface Placed {
-  id: string
-  part: { id: string }
-}
 
 /** What course.yaml says about the core path. The sets have the ids of lessons. */
 export interface CorePath {
@@ -17,32 +11,9 @@ export interface CorePath {
   testOut: ReadonlySet<string>
 }
 
-type Path = (string | number)[]
-
-/** [D15] [D25] [D26] A mistake is added to `problems`, and its name is left out. */
-export function resolveCorePath(
-  settings: CourseSettings,
-  lessons: readonly Placed[],
-  lineOf: (...path: Path) => number,
-  problems: SourceProblem[],
-): CorePath {
-  const report = (at: Path, message: string, help: string): [] => {
-    problems.push({ file: 'course.yaml', line: lineOf(...at), key: '', message, help })
-    return []
-  }
-  /** The lessons that a name stands for: one, or those of a part. */
-  const named = (name: string, at: Path): Placed[] => {
-    const ids = [...new Set(lessons.map(({ part }) => part.id)), ...lessons.map(({ id }) => id)]
-    // A name may have the prefix of built-in lessons, or not: within one course, an id is unique.
-    const library: Library = { own: ids, builtIn: ids }
-    const found = resolveLessonName(name, library).map(({ id }) => id)
-    if (found.length === 1) return lessons.filter(({ id, part }) => found.includes(id) || found.includes(part.id))
-    if (found.length > 1) return report(at, `${name} can mean ${found.join(' or ')}`, 'Write one of these.')
-    const near = suggestLessonName(name, { own: ids, builtIn: [] })
-    const help = near ? `Did you mean ${near}?` : `Remove it from \`${at[0]}\`.`
-    return report(at, `the course has no part or lesson ${name}`, help)
-  }
-  const setOf = (names: readonly string[], ...at: Path): Set<string> => {
+/** [D15] [D25] [D26] A mistake is reported, and its name is left out. */
+export function resolveCorePath(settings: CourseSettings, { lessons, named, report }: NameReader): CorePath {
+  const setOf = (names: readonly string[], ...at: KeyPath): Set<string> => {
     const chosen = names.flatMap((name, i) => named(name, [...at, i]))
     return new Set(lessons.filter((one) => chosen.includes(one)).map(({ id }) => id))
   }

@@ -5,8 +5,10 @@ import { BUILT_IN } from './built-in.ts'
 import { listSubfolders, isFile, isFolder } from './lesson-folders.ts'
 import { resolveCorePath, type CorePath } from './core-path.ts'
 import { lessonsOfPart, listedOrder, partsOfCourse } from './lesson-order.ts'
+import { createNameReader } from './name-reader.ts'
 import { resolveOutline, type AvailableContent, type OutlineLesson, type OutlinePart } from './outline.ts'
 import { courseSchema, type CourseSettings } from './schema.ts'
+import { resolveShortCourse, type ShortCourse } from './short-course.ts'
 import { readYaml } from './yaml.ts'
 import { builtInEditions, folderInEdition } from './edition-folders.ts'
 import { recordedEditions, type EditionLookup } from './recorded-editions.ts'
@@ -23,6 +25,7 @@ export interface Course extends CorePath {
   /** In the order of the course. */
   lessons: CourseLesson[]
   parts: OutlinePart[]
+  shortCourse: ShortCourse
   available: AvailableContent
   editionOf: EditionLookup
   /** Everything that is wrong in course.yaml. Their paths are relative to `folder`. */
@@ -72,14 +75,17 @@ export function readCourse(courseDir: string): Course {
   const isListed = data ? data.parts !== undefined : /^["']?parts["']?\s*:/m.test(text)
   const course = { folder, settings, isListed, available, editionOf }
   const misnamed: SourceProblem[] = []
-  const pathOf = (lessons: CourseLesson[]): CorePath => resolveCorePath(settings, lessons, lineOf, misnamed)
+  const pathsOf = (lessons: CourseLesson[]) => {
+    const reader = createNameReader(lessons, lineOf, misnamed)
+    return { ...resolveCorePath(settings, reader), shortCourse: resolveShortCourse(settings, reader) }
+  }
   if (settings.parts === undefined) {
     if (settings.drafts) fatal.push({ ...DRAFTS_ALONE, line: lineOf('drafts') })
     const lessons = [...Map.groupBy(own.lessons, (id) => dirname(id))].flatMap(([part, ids]) => {
       const placeOf = placesByFolder(course, join(folder, part))
       return ids.map((id) => placeOf(join(folder, id)))
     })
-    return { ...course, lessons, ...pathOf(lessons), parts: [], problems: [...fatal, ...misnamed], fatal }
+    return { ...course, lessons, ...pathsOf(lessons), parts: [], problems: [...fatal, ...misnamed], fatal }
   }
   const { parts, problems, omissions } = resolveOutline(settings, available, lineOf)
   const lessons = parts
@@ -104,7 +110,7 @@ export function readCourse(courseDir: string): Course {
   return {
     ...course,
     lessons,
-    ...pathOf(lessons),
+    ...pathsOf(lessons),
     parts,
     problems: [...fatal, ...problems, ...omissions, ...misnamed],
     fatal: [...fatal, ...problems],

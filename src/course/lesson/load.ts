@@ -11,6 +11,7 @@ import { archivedEditions, collectEarlierEditions } from './archive/lesson-entri
 import { BUILT_IN } from './built-in.ts'
 import { BUILT_IN_LESSONS, findLessonByFolder, readCourse, type Course, type CourseLesson } from './course.ts'
 import { placeOnPath } from './core-path.ts'
+import { placeInShortCourse } from './short-course.ts'
 import { listFolderEntries, listSubfolders, isFile, isFolder } from './lesson-folders.ts'
 import { builtInEditions } from './edition-folders.ts'
 import { loadMarkdownExtras } from './markdown-extras.ts'
@@ -120,7 +121,13 @@ async function load(
       ...(opening ? { opening } : {}),
       ...(isBuiltIn ? { chosenBy: course.folder } : {}),
       ...(unlinked.size > 0 ? { unlinked: [...unlinked] } : {}),
-      lesson: { ...one.lesson, ...about, ...placeOnPath(course, one.lesson), ...(movedCheck && { movedCheck }) },
+      lesson: {
+        ...one.lesson,
+        ...about,
+        ...placeOnPath(course, one.lesson),
+        ...placeInShortCourse(course.shortCourse, one.lesson),
+        ...(movedCheck && { movedCheck }),
+      },
       problems: [...unreadable, ...ofPart.problems, ...course.problems.map(ofCourse), ...ofSplit, ...one.problems],
       fatal: [...unreadable, ...ofPart.fatal, ...course.fatal.map(ofCourse), ...one.fatal],
     })

@@ -20,6 +20,7 @@ export const toLessonCard = ({
   isFurther,
   pathChanges,
   testsOut,
+  isInShortCourse,
   isOptional,
 }: Lesson): LessonCard => ({
   id,
@@ -37,6 +38,7 @@ export const toLessonCard = ({
   ...(isFurther ? { isFurther } : {}),
   ...(pathChanges ? { pathChanges } : {}),
   ...(testsOut ? { testsOut } : {}),
+  ...(isInShortCourse ? { isInShortCourse } : {}),
   ...(isOptional ? { isOptional } : {}),
   ...(introduces ? { introduces } : {}),
   ...(guards?.length ? { guardCount: guards.length } : {}),

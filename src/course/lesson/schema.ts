@@ -329,6 +329,11 @@ const partEntrySchema = z.strictObject({
 })
 export type PartEntry = z.output<typeof partEntrySchema>
 
+const shortCourseSchema = z.strictObject({
+  lessons: z.array(text).min(1, 'the list is empty').describe('Its parts and lessons, in the order of the course'),
+  tasks: z.array(text).min(1, 'the list is empty').optional().describe('The tasks that its final drill may draw'),
+})
+
 const editionNumber = z.int().min(1, 'editions are numbered from 1')
 
 export const courseSchema = z.strictObject({
@@ -414,6 +419,7 @@ export const courseSchema = z.strictObject({
     .describe(
       'A list of core lessons, at most one in each part. Whoever passes one needs no other core lesson of its part',
     ),
+  shortCourse: shortCourseSchema.optional().describe('A shorter path, with its own record'),
   drafts: z
     .array(text)
     .optional()

@@ -97,6 +97,7 @@ async function surroundings(
     further,
     furtherBefore,
     testOut,
+    shortCourse,
     guards = chosenBy !== undefined,
     ...kept
   } = settings
@@ -104,7 +105,8 @@ async function surroundings(
   const course = path.join(lessons, 'course.yaml')
   if (isListed) files['lessons/course.yaml'] = stringify({ ...kept, guards, parts })
   // These name lessons that are not copied.
-  else if (further ?? furtherBefore ?? testOut) files['lessons/course.yaml'] = stringify({ ...kept, guards })
+  else if (further ?? furtherBefore ?? testOut ?? shortCourse)
+    files['lessons/course.yaml'] = stringify({ ...kept, guards })
   else if (fs.existsSync(course)) files['lessons/course.yaml'] = fs.readFileSync(course, 'utf8')
   if (template === undefined) return files
   const found = [path.join(folder, '..', '..', '..'), BUILT_IN]

@@ -13,7 +13,17 @@ type Source = Pick<School, 'course' | 'syllabus'>
 export type Position = Pick<Lesson, 'id' | 'part' | 'order'>
 
 /** What an edition cannot decide about itself, because certificates depend on it. */
-const OF_COURSE = ['added', 'splitFrom', 'movedCheck', 'isFurther', 'pathChanges', 'testsOut', 'isOptional'] as const
+const OF_COURSE = [
+  'added',
+  'splitFrom',
+  'movedCheck',
+  'isFurther',
+  'pathChanges',
+  'testsOut',
+  'isInShortCourse',
+  'shortCourseTasks',
+  'isOptional',
+] as const
 
 /** [SC103] A correction stands in its course where the lesson stood. An added lesson counts towards no certificate. */
 export function placeLessonInCourse({ course }: Source, lesson: Lesson, position: Position): Lesson {

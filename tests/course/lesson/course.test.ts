@@ -294,6 +294,29 @@ it.each([
   ])
 })
 
+describe('[D27] a short course', () => {
+  const FILES = { ...MINE, ...own('01-mine/02-more'), ...own('01-mine/03-last') }
+  const DRILL = 'parts: [mine, {title: End, lessons: [faultline/incident-drill]}]\n'
+
+  it('marks its lessons', async () => {
+    const lessons = await loadLessons(courseOf('shortCourse: {lessons: [hello, last]}', FILES))
+    expect(lessons.map((one) => [one.lesson.isInShortCourse, ...one.problems])).toEqual([[true], [undefined], [true]])
+  })
+
+  it.each([
+    ['lessons:\n    - hello\n    - mor', 5, 'the course has no part or lesson mor', 'Did you mean more?'],
+    ['lessons:\n    - mine\n    - more', 5, 'more is already in the short course', 'once'],
+    ['lessons:\n    - last\n    - hello', 5, 'hello comes before 01-mine/03-last in the course', 'order'],
+    ['lessons: [mine, incident-drill]', 2, 'the short course has every lesson', 'Leave some out'],
+    ['lessons: [hello]\n  tasks: [x]', 4, 'the short course ends with 01-mine/01-hello, which has no tasks', 'drill'],
+    ['lessons: [incident-drill]\n  tasks: [x]', 4, '08-capstone/01-incident-drill has no task x', 'lost-update'],
+  ])('reports %j, and does not prevent grading', (yaml, line, message, help) => {
+    const { problems, fatal } = readCourse(courseOf(`${DRILL}shortCourse:\n  ${yaml}\n`, FILES))
+    expect(problems).toMatchObject([{ line, message, help: expect.stringContaining(help) }])
+    expect(fatal).toEqual([])
+  })
+})
+
 describe('[D24] the second half of a split lesson', () => {
   const secondOf = async (files: Record<string, string>) => (await loadLessons(courseOf('', files)))[1]!
 

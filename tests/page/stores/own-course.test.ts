@@ -2,6 +2,10 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import type { Evidence } from '../../../src/course/certify/self-study/evidence.ts'
+import { buildCatalogue } from '../../../src/course/lesson/catalogue.ts'
+import { readCourse } from '../../../src/course/lesson/course.ts'
+import { drawTasks } from '../../../src/course/sitting/draw-tasks.ts'
+import { findSeedForTasks } from '../../../src/course/sitting/seed-for-tasks.ts'
 import { loadLessons } from '../../../src/course/lesson/load.ts'
 import { toLessonCard } from '../../../src/course/lesson/page-modules.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
@@ -56,4 +60,27 @@ it('[D15] [D26] the core path has functions and models, and each part has a test
 
 it('[D24] each second half can tell a pass of the whole lesson', () => {
   expect(lessons.filter(({ splitFrom, movedCheck }) => splitFrom && !movedCheck).map(({ id }) => id)).toEqual([])
+})
+
+it('[D27] the short course takes about five hours, lies on the core path, and builds on nothing that it leaves out', () => {
+  const course = readCourse(ROOT)
+  const ids = course.shortCourse.lessons
+  const short = buildCatalogue(course).flatMap((part) => part.lessons.filter(({ id }) => ids.includes(id)))
+  expect(ids[0]).toBe('01-rest-apis/01-first-endpoint')
+  expect(Math.round(short.reduce((sum, { minutes }) => sum + minutes, 0) / 60)).toBe(5)
+  expect(ids.filter((id) => course.further.has(id))).toEqual([])
+  expect(short.flatMap(({ buildsOn }) => buildsOn).filter((id) => !ids.includes(id))).toEqual([])
+})
+
+it('[D27] its drill draws each of the tasks that it has taught, and no other', () => {
+  const { sitting, shortCourseTasks } = lessons.find((one) => one.shortCourseTasks)!
+  let seed = 0
+  const draw = (wanted: string[]) =>
+    drawTasks(
+      sitting!,
+      findSeedForTasks(sitting!, wanted, () => seed++),
+    )
+  const drawn = Array.from({ length: 30 }, () => draw(shortCourseTasks!)).flat()
+  expect(new Set(drawn.map(({ name }) => name))).toEqual(new Set(shortCourseTasks))
+  expect(draw(['retired'])).toHaveLength(1)
 })
