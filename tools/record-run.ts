@@ -10,8 +10,8 @@ import { ROOT } from '../src/node/system/paths.ts'
 
 /**
  * For maintainers: records the run that the first page plays. The starter of a lesson loses the service that it calls,
- * and fails; then the solution replaces it, and copes. The code and the faults are real. Only events that the map does
- * not use are left out of the log.
+ * and fails; then the solution replaces it, and copes. The code and the faults are real. The file has the outcome of
+ * each call, and the times between which the link was cut.
  */
 const LESSON = '04-resilience/01-timeouts'
 const FILE = path.join(ROOT, 'src/page/ui/course/recorded-run.json')
@@ -22,8 +22,6 @@ const EVERY = 2 * SECOND
  * has the same times.
  */
 const AT = { cut: 14 * SECOND, fixed: 28 * SECOND, restored: 46 * SECOND, end: 58 * SECOND }
-/** Events that the map does not use. */
-const LEFT_OUT = /^(stdout|stderr|dns|command|net\.listen|run\.end)$/
 
 const { lesson, lab } = await loadLesson(path.join(ROOT, 'lessons', LESSON))
 if (!lab) throw new Error(`${LESSON} has no lab that can run`)
@@ -60,16 +58,12 @@ run.pace({ mode: 'finish' })
 await ended.promise
 runtime.dispose()
 
-/** The page prints the responses that the visitor would have got. */
-const isShownInFull = (event: LabEvent): boolean => event.kind === 'http.response' && event.from === 'client'
-
-const drawn = events
-  .filter(({ kind }) => !LEFT_OUT.test(kind))
-  .map((event, seq) => ({
-    ...event,
-    seq,
-    ...('headers' in event ? { headers: [] } : {}),
-    ...('body' in event && !isShownInFull(event) ? { body: { text: '', size: 0 } } : {}),
-  }))
-fs.writeFileSync(FILE, `${JSON.stringify({ lab, events: drawn })}\n`)
-console.log(`${drawn.length} of ${events.length} events in ${path.relative(ROOT, FILE)}`)
+const calls = events.flatMap((event) => {
+  if (event.kind === 'net.refused') return [{ t: event.t, to: event.to, status: 0 }]
+  if (event.kind !== 'http.response') return []
+  // The page prints the responses that the visitor would have got.
+  return [{ t: event.t, to: event.to, status: event.status, ...(event.from === 'client' && { body: event.body.text }) }]
+})
+const cut = events.filter(({ kind }) => kind === 'fault.arm' || kind === 'fault.clear').map(({ t }) => t)
+fs.writeFileSync(FILE, `${JSON.stringify({ cut, calls })}\n`)
+console.log(`${calls.length} calls in ${path.relative(ROOT, FILE)}`)

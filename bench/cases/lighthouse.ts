@@ -62,7 +62,8 @@ export const bench: Bench = {
     try {
       const lessons: Result[] = []
       for (let round = 0; round < rounds; round++) lessons.push(await visit(lighthouse, server.url + LESSON))
-      const index = await visit(lighthouse, server.url)
+      const firstPages: Result[] = []
+      for (let round = 0; round < rounds; round++) firstPages.push(await visit(lighthouse, server.url))
       const middle = (audit: string): number =>
         rounded(median(lessons.map((one) => one.audits[audit]?.numericValue ?? 0)))
       const scores = Object.fromEntries(
@@ -73,7 +74,7 @@ export const bench: Bench = {
         peer: [BUDGET],
         extra: {
           ...scores,
-          index_performance: scoreOf(index, 'performance'),
+          index_performance: median(firstPages.map((one) => scoreOf(one, 'performance'))),
           blocking_ms: middle('total-blocking-time'),
           first_paint_ms: middle('first-contentful-paint'),
           largest_paint_ms: middle('largest-contentful-paint'),

@@ -28,9 +28,9 @@ test('the first screen asks for neither the sandbox nor the editor, and nothing 
 
 /**
  * Scripts that load in idle time after the page is complete: the editor, the reader of compose.yaml with the sandbox,
- * the dialogs, the recorded run.
+ * the dialogs.
  */
-const IN_IDLE_TIME = /\/(monaco|editor|compose|overlays|RecordedMap)[.-]/
+const IN_IDLE_TIME = /\/(monaco|editor|compose|overlays)[.-]/
 
 /**
  * Returns the gzipped size (bytes) of the JavaScript that a page loads at first. A lesson's panels always count,
@@ -67,16 +67,16 @@ test('[U18] less than 150 kB of gzipped JavaScript for the index', async ({ page
   expect(bytes).toBeLessThan(150_000)
 })
 
-test('[U18] less than 250 kB for the index once its recorded run is drawn', async ({ page }) => {
+test('[U18] no more for the index once its recorded run plays', async ({ page }) => {
   const asked: Request[] = []
   page.on('request', (request) => {
     if (isScript(request.url())) asked.push(request)
   })
   await page.goto('./')
   const run = page.getByRole('region', { name: 'A recorded run of a lab' })
-  await expect(run.locator('[inert]').getByText('payments').first()).toBeAttached()
-  expect(asked.some((request) => request.url().includes('/RecordedMap-'))).toBe(true)
-  expect(await gzippedBytes(asked)).toBeLessThan(250_000)
+  await expect(run.getByText('payments', { exact: true })).toBeVisible()
+  await expect(run.locator('samp')).toBeVisible()
+  expect(await gzippedBytes(asked)).toBeLessThan(150_000)
 })
 
 test('[U18] less than 250 kB of gzipped JavaScript for a lesson before its editor, its panels included', async ({

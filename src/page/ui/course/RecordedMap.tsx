@@ -1,62 +1,60 @@
-import { Fragment, useLayoutEffect, useState } from 'react'
-import { clockText } from '../../../views/reducers/units.ts'
-import { LessonStoresProvider } from '../../stores/index.ts'
-import { playBack, type Recording } from '../../stores/playback.ts'
+import { Laptop } from 'lucide-react'
+import { countText, shareText } from '../../../views/reducers/units.ts'
 import { Mark } from '../design/Mark.tsx'
-import { ServiceMap } from '../panels/map/ServiceMap.tsx'
-import recorded from './recorded-run.json'
-import { end, speed } from './recorded-story.ts'
-import styles from './RecordedRun.module.css'
+import { hasFailed, isCutAt, listCalls } from './recorded-calls.ts'
+import styles from './RecordedMap.module.css'
 
-/** JSON has no spaces, so this lets its lines break after commas. */
-const withBreaks = (json: string) =>
-  json.split(/(?<=,)/).map((piece, i) => (
-    <Fragment key={i}>
-      {piece}
-      <wbr />
-    </Fragment>
-  ))
-
-const recording = recorded as unknown as Recording
-const responses = recording.events.flatMap((event) =>
-  event.kind === 'http.response' && event.from === 'client' ? [event] : [],
-)
-const meaningOf = (status: number) => (status < 500 ? 'healthy' : 'failed')
-
-/** They never change, so they are not rendered again as the clock moves. */
-const MARKS = (
-  <div className={styles.marks} aria-hidden="true">
-    {responses.map(({ seq, t, status }) => (
-      <span key={seq} style={{ left: `${(100 * t) / end}%` }}>
-        <Mark meaning={meaningOf(status)} />
-      </span>
-    ))}
-  </div>
-)
-
-/** Everything that is drawn from the recorded log: the map, a mark for each response, and the latest response. */
-export default function RecordedMap({ now }: { now: number }) {
-  const [playback] = useState(() => playBack(recording, speed))
-  useLayoutEffect(() => playback.moveTo(now), [playback, now])
-  const latest = responses.findLast(({ t }) => t <= now)
+/**
+ * The recorded run at one moment, in the manner of a lab's map. That map would double the first page's code, and leave
+ * this box empty until it had loaded.
+ */
+export function RecordedMap({ now, isPlaying }: { now: number; isPlaying: boolean }) {
   return (
-    <>
-      <div className={styles.map} inert>
-        <LessonStoresProvider stores={playback.stores}>
-          <ServiceMap snug hasCaption={false} />
-        </LessonStoresProvider>
-      </div>
-      <p className={styles.response}>
-        <span className={styles.clock}>{clockText(now)}</span>
-        {latest === undefined ? (
-          <span>No response yet</span>
-        ) : (
-          <samp>
-            <b data-meaning={meaningOf(latest.status)}>{latest.status}</b> {withBreaks(latest.body.text)}
-          </samp>
-        )}
-      </p>
-      {MARKS}
-    </>
+    <div className={styles.map}>
+      <span className={styles.you}>
+        <Laptop aria-hidden="true" />
+        you
+      </span>
+      <Calls from="you" to="orders" {...{ now, isPlaying }} />
+      <Service name="orders" />
+      <Calls from="orders" to="payments" isCut={isCutAt(now)} {...{ now, isPlaying }} />
+      <Service name="payments" />
+    </div>
+  )
+}
+
+const Service = ({ name }: { name: string }) => (
+  <span className={styles.service}>
+    <b>{name}</b>{' '}
+    <small>
+      <Mark meaning="healthy" /> ready
+    </small>
+  </span>
+)
+
+interface CallsProps {
+  from: string
+  to: string
+  now: number
+  isPlaying: boolean
+  isCut?: boolean
+}
+
+function Calls({ from, to, now, isPlaying, isCut = false }: CallsProps) {
+  const calls = listCalls(to, now)
+  const failed = calls.filter(hasFailed).length
+  const latest = calls.at(-1)
+  return (
+    <span className={styles.calls} data-state={isCut ? 'cut' : failed > 0 ? 'failing' : undefined}>
+      <span className="visually-hidden">
+        {' '}
+        {from} to {to}:{' '}
+      </span>
+      <small>{isCut ? <b>cut</b> : countText(calls.length, 'request')}</small>
+      <span className={styles.line}>{isPlaying && latest && !isCut && <i key={latest.t} />}</span>{' '}
+      <small className={failed > 0 ? styles.failed : 'visually-hidden'}>
+        {shareText(failed && failed / calls.length)} failed
+      </small>{' '}
+    </span>
   )
 }

@@ -1,24 +1,30 @@
 import { Pause, Play } from 'lucide-react'
-import { lazy, Suspense, useRef, useState } from 'react'
+import { Fragment, useRef, useState } from 'react'
 import { Link } from 'wouter'
 import { SECOND } from '../../../lib/time.ts'
 import { useAppStores } from '../../stores/index.ts'
+import { clockText } from '../../../views/reducers/units.ts'
 import { IconButton } from '../design/Button.tsx'
-import { whenIdle } from '../common/idle.ts'
+import { Mark } from '../design/Mark.tsx'
 import { useMediaQuery } from '../common/use-media-query.ts'
+import { hasFailed, responses, type RecordedCall } from './recorded-calls.ts'
+import { RecordedMap } from './RecordedMap.tsx'
 import { chapters, end, lesson, speed } from './recorded-story.ts'
 import styles from './RecordedRun.module.css'
 import { useClock } from './use-clock.ts'
 
-const MissingMap = () => <p className={styles.map}>The map could not be downloaded. Reload the page to try again.</p>
+const meaningOf = (call: RecordedCall) => (hasFailed(call) ? 'failed' : 'healthy')
 
-/** The map loads after the page, because nobody waits for it. Its space is reserved. */
-const RecordedMap = lazy(async () => {
-  await new Promise<void>((resolve) => {
-    whenIdle(resolve, 2000)
-  })
-  return import('./RecordedMap.tsx').catch(() => ({ default: MissingMap }))
-})
+/** They never change, so they are not rendered again as the clock moves. */
+const MARKS = (
+  <div className={styles.marks} aria-hidden="true">
+    {responses.map((response) => (
+      <span key={response.t} style={{ left: `${(100 * response.t) / end}%` }}>
+        <Mark meaning={meaningOf(response)} />
+      </span>
+    ))}
+  </div>
+)
 
 /**
  * A short recorded run that shows what the course is about: a service loses a dependency and fails, then is fixed and
@@ -41,9 +47,9 @@ export function RecordedRun() {
         </span>
         {isHere && <Link href={`/lesson/${lesson}`}>Open this lab</Link>}
       </p>
-      <Suspense>
-        <RecordedMap now={now} />
-      </Suspense>
+      <RecordedMap now={now} isPlaying={isPlaying} />
+      <Response now={now} />
+      {MARKS}
       <div className={styles.play}>
         <IconButton
           label={isPlaying ? 'Pause the recorded run' : 'Play the recorded run'}
@@ -87,3 +93,28 @@ export function RecordedRun() {
     </section>
   )
 }
+
+function Response({ now }: { now: number }) {
+  const latest = responses.findLast(({ t }) => t <= now)
+  return (
+    <p className={styles.response}>
+      <span className={styles.clock}>{clockText(now)}</span>
+      {latest === undefined ? (
+        <span>No response yet</span>
+      ) : (
+        <samp>
+          <b data-meaning={meaningOf(latest)}>{latest.status}</b> {withBreaks(latest.body ?? '')}
+        </samp>
+      )}
+    </p>
+  )
+}
+
+/** JSON has no spaces, so this lets its lines break after commas. */
+const withBreaks = (json: string) =>
+  json.split(/(?<=,)/).map((piece, i) => (
+    <Fragment key={i}>
+      {piece}
+      <wbr />
+    </Fragment>
+  ))
