@@ -23,6 +23,7 @@ export interface ProgressFile {
   projects: Project[]
   sittings: BackedUpSitting[]
   incidents: Incident[]
+  studyDays: string[]
   answers: { lessonId: string; answers: string[] }[]
   variants: { lessonId: string; variant: number }[]
   settings: Partial<Settings>
@@ -80,6 +81,7 @@ const contentSchema = z.object({
   projects: listOf(projectSchema),
   sittings: listOf(sittingSchema),
   incidents: listOf(incidentSchema),
+  studyDays: listOf(z.iso.date()),
   answers: listOf(z.object({ lessonId, answers: z.array(text) })),
   variants: listOf(z.object({ lessonId, variant: z.int().check(z.minimum(0)) })),
   settings: z._default(z.partial(settingsSchema), {}),

@@ -13,6 +13,7 @@ import { readProgress, writeProgress, type ProgressFile } from './progress-file.
 import type { ProgressStore } from './progress.ts'
 import type { SettingsStore } from './settings.ts'
 import { readIncidents, recordIncident } from './sitting/incident-history.ts'
+import { addStudyDays, readStudyDays } from './study-days.ts'
 import { mergeVersions } from './versions/merge.ts'
 import type { Version } from './versions/types.ts'
 
@@ -51,6 +52,7 @@ export async function saveProgress(app: App, ports: StorePorts, warn: (problem: 
     projects: projects ?? [],
     sittings: sittings.filter((sitting) => sitting !== null),
     incidents: readIncidents(ports.sittings),
+    studyDays: readStudyDays(ports.sittings),
     answers: lessons.flatMap((lessonId) => {
       const answers = ports.answers?.read(lessonId) ?? []
       return answers.length === 0 ? [] : [{ lessonId, answers }]
@@ -82,7 +84,7 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
   const named = new Set([...lessons, ...drafts].map(({ lessonId }) => lessonId))
   const results = lessons.filter((one) => differsFrom(app.progress.getState().byLesson, one)).length
   const restored: RestoreResult = {
-    ...{ results, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0 },
+    ...{ results, files: [], kept: [], projects: [], copies: [], sittings: [], incidents: 0, studyDays: 0 },
     ...{ versions: [], answers: [], keptAnswers: [], damaged: file.damaged, problem: '' },
     unknown: [...named].filter((id) => !app.cards.some((card) => card.id === id)),
     hasSettings: restoreSettings(file.settings, app.settings),
@@ -127,6 +129,9 @@ export async function loadProgress(text: string, app: App, ports: StorePorts): P
     if (!has()) throw new Error(STORAGE_FULL_MESSAGE)
     restored.incidents++
   })
+  const daysBefore = readStudyDays(ports.sittings).length
+  if (!addStudyDays(ports.sittings, file.studyDays)) restored.problem = STORAGE_FULL_MESSAGE
+  restored.studyDays = readStudyDays(ports.sittings).length - daysBefore
   await each(file.answers, ({ lessonId, answers }) => {
     const own = ports.answers?.read(lessonId) ?? []
     if (answers.every((answer) => own.includes(answer))) return

@@ -1,8 +1,13 @@
 import { applyEdits, type Files, type Lesson, type LessonCard } from './contract.ts'
 import type { LessonProgress } from './ports.ts'
 
-/** Returns a lesson's folder in a record. */
-const folderOf = (lessonId: string): string => lessonId.slice(lessonId.indexOf('/') + 1)
+const nameOf = (lessonId: string): string => lessonId.slice(lessonId.indexOf('/') + 1)
+
+/** Returns a lesson's folder in a record. Lessons from different parts may have the same name. */
+const folderOf = (lessonId: string, cards: readonly LessonCard[]): string =>
+  cards.some(({ id }) => id !== lessonId && nameOf(id) === nameOf(lessonId))
+    ? lessonId.replace('/', '-')
+    : nameOf(lessonId)
 
 /**
  * Returns a finished part of the course as files: a project for each lesson as it passed, with the results of its
@@ -20,7 +25,7 @@ export async function buildRecordFiles(
     const { work, points, pointsMax, finished } = byLesson[id] ?? {}
     if (work === undefined) continue
     const { edits, ...verdict } = work
-    const folder = folderOf(id)
+    const folder = folderOf(id, cards)
     const project = applyEdits((await loadLesson(id)).start, edits)
     for (const [path, file] of Object.entries(project)) files[`${folder}/${path}`] = file
     lessons.push({

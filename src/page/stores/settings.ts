@@ -33,7 +33,9 @@ export const settingsSchema = z.object({
   name: z.string(),
   /** The learner takes the course in a class. Null leaves it to the course. */
   inClass: z.nullable(z.boolean()),
-  /** The learner leaves out the lessons that are further study. */
+  /** The path that the learner has chosen. Null leaves it to `corePath`. */
+  path: z.nullable(z.enum(['short', 'core', 'all'])),
+  /** The learner leaves out the lessons that are further study. Settings without a `path` have only this. */
   corePath: z.boolean(),
   /** Wrap long lines of code. */
   wraps: z.boolean(),
@@ -54,6 +56,8 @@ export const settingsSchema = z.object({
 })
 export type Settings = z.infer<typeof settingsSchema>
 export type Theme = Settings['theme']
+/** The short course, the core path, or the whole course. */
+export type PathName = NonNullable<Settings['path']>
 /** A block of the text, and how many of its pixels are scrolled out of view at the top. */
 export type ReadingPosition = Settings['reading'][string]
 
@@ -72,7 +76,7 @@ export interface SettingsState extends Settings {
   allowHost(address: string): void
   setName(name: string): void
   setInClass(inClass: boolean): void
-  setCorePath(corePath: boolean): void
+  choosePath(path: PathName): void
   setWraps(wraps: boolean): void
   setFileTree(fileTree: Settings['fileTree']): void
   setSingleKeys(singleKeys: boolean): void
@@ -98,6 +102,7 @@ export const DEFAULT_SETTINGS: Settings = {
   hosts: [],
   name: '',
   inClass: null,
+  path: null,
   corePath: false,
   wraps: false,
   fileTree: 'auto',
@@ -107,6 +112,8 @@ export const DEFAULT_SETTINGS: Settings = {
   controls: null,
   metControls: [],
 }
+
+export const hasChosenPath = ({ path, corePath }: Settings): boolean => path !== null || corePath
 
 /** The number of addresses to keep. A host has a new one each time it starts. */
 const KEPT_HOSTS = 20
@@ -135,7 +142,7 @@ export function createSettings(storage: SettingsStorage): SettingsStore {
     setTyped: (typed) => set({ typed: [...typed] }),
     setName: (name) => set({ name }),
     setInClass: (inClass) => set({ inClass }),
-    setCorePath: (corePath) => set({ corePath }),
+    choosePath: (path) => set({ path, corePath: path !== 'all' }),
     setWraps: (wraps) => set({ wraps }),
     setSingleKeys: (singleKeys) => set({ singleKeys }),
     setScreenReader: (screenReader) => set({ screenReader }),

@@ -32,6 +32,7 @@ import type { ExamSeat } from './school/exam.ts'
 import type { Incident } from './sitting/incident-history.ts'
 import type { FinishedSitting } from './sitting/saved-sitting.ts'
 import type { Seat } from './sitting/open.ts'
+import { noteStudyDays, readStudyDays } from './study-days.ts'
 import { lazyTerminal } from './terminal/lazy-terminal.ts'
 import type { VersionsStore } from './versions/versions.ts'
 import { getInitialContent, createWorkspace, computeLoss } from './workspace.ts'
@@ -84,6 +85,8 @@ export interface AppStores {
   finishedSitting(lessonId: string): Promise<FinishedSitting | null>
   /** The incidents of the day that the learner has handed in, latest first. */
   loadIncidents(): Promise<Incident[]>
+  /** The days on which the page has seen the learner study. The dates of their results may add others. */
+  studyDays(): string[]
   /** Makes and verifies certificates of self-study. Loaded when first used. */
   certificates(): Promise<Certificates>
   /** The ways to open a folder on the learner's machine. */
@@ -124,6 +127,7 @@ const transfer = () => import('./progress-transfer.ts')
 export function createStores(course: Course, ports: StorePorts): AppStores {
   const settings = createSettings(ports.settings)
   const progress = createProgress(ports.progress, ports.now, course.cards)
+  noteStudyDays(progress, ports.sittings, ports.now)
   /** A lesson opens only after the last one has been saved, because both may be the same lesson. */
   let closing: Promise<void> = Promise.resolve()
   /** The learner's work that a shared run's files have replaced, by lesson. It can be brought back. */
@@ -205,6 +209,7 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     finishedSitting: async (id) =>
       new (await import('./sitting/saved-sitting.ts')).KeptSitting(ports.sittings, id).finished(),
     loadIncidents: async () => (await import('./sitting/incident-history.ts')).readIncidents(ports.sittings),
+    studyDays: () => readStudyDays(ports.sittings),
     certificates: async () => (await import('./certificate/open.ts')).openCertificates(course, ports),
     projects,
     scaffold: ports.scaffold ?? (() => Promise.reject(new Error('This page has no templates.'))),

@@ -245,3 +245,18 @@ describe('the reminder', () => {
     },
   )
 })
+
+it('[D28] a backup brings its path only to a browser that has chosen none', async () => {
+  const here = open()
+  here.app.settings.getState().choosePath('short')
+  const text = await here.app.saveProgress()
+  const [fresh, whole, core] = [open(), open(), open()]
+  whole.app.settings.getState().choosePath('all')
+  core.app.settings.setState({ corePath: true })
+  for (const { restore } of [fresh, whole, core]) await restore(text)
+  expect([fresh, whole, core].map(({ app }) => app.settings.getState())).toMatchObject([
+    { path: 'short', corePath: true },
+    { path: 'all', corePath: false },
+    { path: null, corePath: true },
+  ])
+})

@@ -7,7 +7,7 @@ const IN_BACKUP = [
   'faultline-projects',
   'faultline-versions',
   'faultline:journal',
-  'faultline:sitting', // records, clocks and the history of incidents
+  'faultline:sitting', // records, clocks, the history of incidents and the days of study
   'faultline:answers',
   'faultline:variant',
   'faultline:settings',

@@ -1,5 +1,5 @@
 import { isRecord } from '../../../lib/is-record.ts'
-import { DEFAULT_SETTINGS, type Settings, type SettingsStore } from '../settings.ts'
+import { DEFAULT_SETTINGS, hasChosenPath, type Settings, type SettingsStore } from '../settings.ts'
 
 /** Which settings a backup holds. The others depend on the machine, or must not come from a file. */
 const IN_BACKUP = {
@@ -11,6 +11,7 @@ const IN_BACKUP = {
   tabs: true,
   name: true,
   inClass: true,
+  path: true,
   corePath: true,
   wraps: true,
   fileTree: true,
@@ -41,6 +42,8 @@ export function restoreSettings(theirs: Partial<Settings>, store: SettingsStore)
   const own = store.getState()
   const merged = (key: keyof Settings): unknown => {
     const [mine, other = mine]: unknown[] = [own[key], theirs[key]]
+    // These two hold one choice.
+    if ((key === 'path' || key === 'corePath') && hasChosenPath(own)) return mine
     if (isEqual(mine, DEFAULT_SETTINGS[key])) return other
     const isByLesson = key === 'layouts' || key === 'reading'
     return isByLesson && isRecord(mine) && isRecord(other) ? { ...mine, ...other, ...mine } : mine

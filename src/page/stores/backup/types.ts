@@ -29,6 +29,7 @@ export interface RestoreResult {
   copies: string[]
   sittings: { name: string; outcome: SittingOutcome }[]
   incidents: number
+  studyDays: number
   answers: string[]
   /** Lessons whose questions the learner had answered differently in this browser. */
   keptAnswers: string[]

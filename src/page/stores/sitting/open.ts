@@ -19,6 +19,7 @@ import type { ProgressStore } from '../progress.ts'
 import { capturePassedWork } from '../completed-work.ts'
 import type { SettingsStore } from '../settings.ts'
 import { buildSharePath } from '../share-link.ts'
+import { addStudyDays, toLocalDay } from '../study-days.ts'
 import { lazyTerminal } from '../terminal/lazy-terminal.ts'
 import { createUi } from '../ui.ts'
 import { createWorkspace, type WorkspaceStore } from '../workspace.ts'
@@ -101,6 +102,7 @@ export function createSeat(lesson: Lesson & SittingLesson, isDaily: boolean, aro
         hash: '',
         versions: versionsOf(lesson, ports),
       }
+      addStudyDays(ports.sittings, [toLocalDay(ports.now())])
       const replaced = storage.read()
       removeCheckpoint()
       storage.writeRecord(record)

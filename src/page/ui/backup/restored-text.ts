@@ -45,6 +45,7 @@ export function restoredText(restored: RestoreResult, cards: readonly LessonCard
         `The backup’s version is ${quoted(copies)}.`,
     ...restored.sittings.map(({ name, outcome }) => SITTINGS[outcome](lessons([name]))),
     incidents > 0 && `Restored ${plural(incidents, 'incident')} of the day.`,
+    restored.studyDays > 0 && `Restored ${plural(restored.studyDays, 'day')} of study.`,
     answers.length > 0 && `Restored your answers in ${plural(answers.length, 'lesson')}.`,
     keptAnswers.length > 0 &&
       `Skipped the answers for ${lessons(keptAnswers)}: you answered differently in this browser.`,
