@@ -39,11 +39,7 @@ test.afterAll(async () => {
 
 test('[D8] the pages follow the order of course.yaml', async ({ page }) => {
   await page.goto(site.url)
-  await expect(page.getByRole('heading', { level: 2 })).toContainText([
-    /incident of the day/,
-    /1\s*Week 1/,
-    /2\s*Resilience/,
-  ])
+  await expect(page.getByRole('heading', { level: 2 })).toContainText([/1\s*Week 1/, /2\s*Resilience/])
   // [U41] Neither part has the topics of a built-in one, so the overview names their lessons.
   await expect(page.getByRole('list', { name: 'The course at a glance' }).getByRole('paragraph')).toHaveText([
     'Give up in time · Incident drill',

@@ -17,6 +17,8 @@ test('[U7] by keyboard alone: from the first page into a lesson, through its che
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
   while (!(await focused(page)).startsWith('Start')) await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
+  await expect(page.getByRole('dialog').getByRole('link', { name: 'The core path' })).toBeFocused()
+  await page.keyboard.press('Enter')
   await expect(page.getByRole('heading', { level: 1, name: 'Your first endpoint' })).toBeVisible()
   await editorReady(page)
   await page.keyboard.press('F6')
@@ -37,7 +39,7 @@ test('[U7] by keyboard alone: from the first page into a lesson, through its che
   await expect(page.getByRole('link', { name: 'Continue' })).toHaveAttribute('href', /#\/lesson\/01-rest-apis\/02-/)
 })
 
-test('[K1] the recorded run is drawn by the map, can be paused, and stands still for those who want nothing to move', async ({
+test('[K1] the recorded run shows what its calls came to, can be paused, and stands still for those who want nothing to move', async ({
   page,
   browser,
 }) => {
@@ -45,7 +47,7 @@ test('[K1] the recorded run is drawn by the map, can be paused, and stands still
   page.on('request', (request) => asked.push(request.url()))
   await page.goto('./')
   const run = page.getByRole('region', { name: 'A recorded run of a lab' })
-  await expect(run.getByText('payments').filter({ visible: true }).first()).toBeVisible()
+  await expect(run.getByText('payments', { exact: true })).toBeVisible()
   await run.getByRole('button', { name: 'Pause the recorded run' }).click()
   await run.getByRole('button', { name: 'Cut off' }).click()
   await expect(run).toContainText('100 % failed')

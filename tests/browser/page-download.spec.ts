@@ -101,7 +101,7 @@ test('[K25] a downloaded part runs, debugs, completes and checks without a netwo
   await open(page, site.url)
   await expect(onIndex(page, '01-rest-apis')).toContainText('Available offline')
   await expect(onIndex(page, '07-models')).toContainText('Not downloaded')
-  await page.getByRole('heading', { name: 'The core path' }).evaluate((heading) => heading.scrollIntoView())
+  await page.getByRole('heading', { name: 'Your path' }).evaluate((heading) => heading.scrollIntoView())
   await shot(page, 'index')
 
   await open(page, `${site.url}#/lesson/01-rest-apis/01-first-endpoint`)

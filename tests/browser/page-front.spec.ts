@@ -13,19 +13,26 @@ test('[U41] the first screen has every part, time travel and the incident of the
   const parts = page.getByRole('list', { name: 'The course at a glance' })
   await expect(parts.getByRole('listitem')).toHaveCount(9)
   await expect(parts).toContainText(/Kafka.*AWS Lambda.*Model serving.*The exam/)
-  for (const shown of [parts, page.getByRole('slider'), page.getByRole('region', { name: 'The incident of the day' })])
-    await expect(shown).toBeInViewport({ ratio: 1 })
-  await expect(page.getByRole('banner').getByRole('link', { name: 'Incident of the day' })).toBeVisible()
+  const incident = page.getByRole('banner').getByRole('link', { name: 'Incident of the day' })
+  for (const shown of [parts, page.getByRole('slider'), incident]) await expect(shown).toBeInViewport({ ratio: 1 })
+  await expect(page.getByRole('region', { name: 'The incident of the day' })).toHaveCount(0)
   await page.keyboard.press('ControlOrMeta+k')
   await page.keyboard.type('incident of the day')
   await page.getByRole('menuitem', { name: /Incident of the day$/ }).click()
   await expect(page.getByRole('button', { name: 'Begin' })).toBeVisible()
 })
 
-test('[K1] the recorded run says so if its map cannot be downloaded', async ({ page }) => {
-  await page.route('**/RecordedMap-*.js', (route) => route.abort())
+test('[K1] the recorded run is never shown without its map', async ({ page }) => {
+  await page.addInitScript(() => {
+    new MutationObserver((_, observer) => {
+      const run = document.querySelector('[aria-label="A recorded run of a lab"]')
+      if (run === null) return
+      observer.disconnect()
+      document.documentElement.dataset['firstSeen'] = run.textContent
+    }).observe(document, { childList: true, subtree: true })
+  })
   await page.goto('./')
-  await expect(page.getByRole('region', { name: 'A recorded run of a lab' })).toContainText('could not be downloaded')
+  await expect(page.locator('html')).toHaveAttribute('data-first-seen', /orders +ready.*payments +ready/)
 })
 
 test('[K1] the handle goes to any moment of the recorded run, and back', async ({ page }) => {
@@ -91,9 +98,7 @@ test('[U45] the core path hides further study, and is remembered', async ({ page
   await page.goto('./')
   const further = page.getByRole('link', { name: /Test with dependencies Further study/ })
   await expect(further).toBeVisible()
-  const core = page.getByRole('region', { name: 'The core path' })
-  await expect(core).toContainText(/about 29 hours/)
-  await core.getByRole('checkbox').check()
+  await page.getByRole('radio', { name: /^The core path .*about 29 hours/ }).check()
   await page.reload()
   await expect(page.getByRole('link', { name: /Authentication with JWTs/ })).toBeVisible()
   await expect(further).toHaveCount(0)
@@ -102,7 +107,7 @@ test('[U45] the core path hides further study, and is remembered', async ({ page
 test('[U45] [D26] a lesson counts along the chosen path, and says how to test out', async ({ page }) => {
   await page.clock.install()
   await page.goto('./')
-  await page.getByRole('region', { name: 'The core path' }).getByRole('checkbox').check()
+  await page.getByRole('radio', { name: 'The core path' }).check()
   const part = page.getByRole('region', { name: /REST APIs with FastAPI/ })
   await part.getByRole('link', { name: 'Test out' }).click()
   const notice = page.getByRole('alert').filter({ hasText: 'To test out of “REST APIs with FastAPI”' })
@@ -134,7 +139,7 @@ test('a phone has the daily review in the one row of its navigation', async ({ p
 test('[D26] [A19] testing out of every part ends the core path, with a certificate that says so', async ({ page }) => {
   const tests = [...readCourse(ROOT).testOut]
   await page.goto('./')
-  await page.getByRole('region', { name: 'The core path' }).getByRole('checkbox').check()
+  await page.getByRole('radio', { name: 'The core path' }).check()
   const part = page.getByRole('region', { name: /REST APIs with FastAPI/ })
   await expect(part.getByRole('link', { name: 'Test out' })).toHaveAttribute('href', /20-project-1$/)
 
@@ -146,7 +151,13 @@ test('[D26] [A19] testing out of every part ends the core path, with a certifica
   await page.getByLabel('Progress file').setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer })
   await expect(page.getByRole('heading', { name: 'You have finished the core path' })).toBeVisible()
   await expect(page.getByRole('list', { name: 'Parts' }).getByText('Tested out').first()).toBeVisible()
-  await page.getByRole('link', { name: 'Your certificate' }).click()
+  await expect(
+    page.getByText(/^You have tested out of parts 1, 2, .* and 9, so your path leaves out \d+ lessons/),
+  ).toBeVisible()
+  await page.goto('./')
+  await expect(page.getByText(/^You have tested out of parts 1, 2/)).toBeInViewport()
+  await expect(page.getByRole('region', { name: 'The incident of the day' })).toBeInViewport()
+  await page.getByRole('region', { name: 'Finished' }).getByRole('link', { name: 'Your certificate' }).click()
   await expect(page.getByRole('heading', { name: 'You have earned it' })).toBeVisible()
   const says =
     /the core path of Python Microservices: .* an estimated \d+ hours.*tested out of “REST APIs with FastAPI”/

@@ -10,9 +10,8 @@ import {
 } from '../../../src/page/ui/course/next-lesson.ts'
 import { groupByPart, findLessonPosition, placeText } from '../../../src/page/ui/course/lesson-position.ts'
 import { finishedWith } from '../../../src/page/stores/progress.ts'
-import { playBack, type Recording } from '../../../src/page/stores/playback.ts'
-import { faults } from '../../../src/views/reducers/index.ts'
-import recording from '../../../src/page/ui/course/recorded-run.json'
+import type { PathName } from '../../../src/page/stores/settings.ts'
+import { isCutAt, responses } from '../../../src/page/ui/course/recorded-calls.ts'
 import { chapters, end } from '../../../src/page/ui/course/recorded-story.ts'
 import { resultText } from '../../../src/page/ui/course/result-text.ts'
 import { navigationCommands } from '../../../src/page/ui/course/search/course-commands.ts'
@@ -52,17 +51,17 @@ describe('Continue leads', () => {
 
 it('[U45] the core path passes over further study, and ends at the certificate', () => {
   const marked = cards.map((one) => (one.id === 'b' ? { ...one, isFurther: true as const } : one))
-  const next = (byLesson: ReturnType<typeof done>, corePath: boolean) =>
-    nextLesson(getLearnerPath(marked, byLesson, corePath), 'a', byLesson)?.id
-  expect([next(done('a'), false), next(done('a'), true)]).toEqual(['b', 'c'])
-  expect([placeText(marked, 'a'), ...['a', 'b', 'gone'].map((id) => placeText(marked, id, true))]).toEqual([
+  const next = (byLesson: ReturnType<typeof done>, name: PathName) =>
+    nextLesson(getLearnerPath(marked, byLesson, name), 'a', byLesson)?.id
+  expect([next(done('a'), 'all'), next(done('a'), 'core')]).toEqual(['b', 'c'])
+  expect([placeText(marked, 'a', 'all'), ...['a', 'b', 'gone'].map((id) => placeText(marked, id, 'core'))]).toEqual([
     'Lesson 1 of 2',
     'Lesson 1 of 1',
     'Further study',
     '',
   ])
-  const path = getLearnerPath(marked, done('a', 'c'), true, 'c')
-  expect(findNextDestination(path, 'c', done('a', 'c')).path).toBe('/certificate')
+  const path = getLearnerPath(marked, done('a', 'c'), 'core', 'c')
+  expect(findNextDestination(marked, 'c', done('a', 'c'), 'core').path).toBe('/certificate')
   expect(summariseProgress(path, done('a', 'c'))).toMatchObject({ lessons: 2, finished: 2, minutesLeft: 0 })
 })
 
@@ -70,7 +69,7 @@ it('[D26] the test of a part takes its other core lessons off the path, but no f
   const tested = cards.map((one) => (one.id === 'b' ? { ...one, testsOut: true as const } : one))
   const all = [...tested, { ...card('more', 1, 3), isFurther: true as const }]
   const idsFor = (byLesson: ReturnType<typeof done>) =>
-    getLearnerPath(all, byLesson, false)
+    getLearnerPath(all, byLesson, 'all')
       .map(({ id }) => id)
       .sort()
   expect(idsFor({})).toEqual(['a', 'b', 'c', 'more'])
@@ -82,10 +81,10 @@ it('[D19] an optional lesson is passed over, and nothing requires it', () => {
   const primed = [...cards, { ...card('primer', 1, 0), isOptional: true as const }]
   const begun = { primer: { ...done('primer')['primer']!, passed: [] } }
   expect([nextLesson(primed, '', {})?.id, nextLesson(primed, 'primer', begun)?.id]).toEqual(['a', 'primer'])
-  expect(['primer', 'a'].map((id) => placeText(primed, id))).toEqual(['Optional', 'Lesson 1 of 2'])
-  expect(findNextDestination(primed, 'primer', {}).path).toBe('/lesson/a')
+  expect(['primer', 'a'].map((id) => placeText(primed, id, 'all'))).toEqual(['Optional', 'Lesson 1 of 2'])
+  expect(findNextDestination(primed, 'primer', {}, 'all').path).toBe('/lesson/a')
   const all = done('a', 'b', 'c')
-  expect(findNextDestination(primed, 'c', all).path).toBe('/certificate')
+  expect(findNextDestination(primed, 'c', all, 'all').path).toBe('/certificate')
   expect(finishedWith(primed, all)).toEqual(cards)
   expect(summariseProgress(primed, all)).toMatchObject({ lessons: 3, finished: 3, minutesLeft: 0 })
 })
@@ -103,7 +102,7 @@ describe('[U7] a lesson', () => {
   })
   it('[U45] has core lessons as neighbours on the core path', () => {
     const marked = cards.map((one) => (one.id === 'b' ? { ...one, isFurther: true as const } : one))
-    const onCorePath = (id: string) => findLessonPosition(marked, id, getLearnerPath(marked, {}, true, id))
+    const onCorePath = (id: string) => findLessonPosition(marked, id, getLearnerPath(marked, {}, 'core', id))
     expect(onCorePath('a')?.next?.id).toBe('c')
     expect(onCorePath('c')?.previous?.id).toBe('a')
     expect(onCorePath('b')).toMatchObject({ previous: { id: 'a' }, next: { id: 'c' } })
@@ -111,7 +110,7 @@ describe('[U7] a lesson', () => {
   it('[D26] has no neighbour that the test of its part has taken off the path', () => {
     const tested = cards.map((one) => (one.id === 'b' ? { ...one, testsOut: true as const } : one))
     const before = (byLesson: ReturnType<typeof done>) =>
-      findLessonPosition(tested, 'b', getLearnerPath(tested, byLesson, false, 'b'))?.previous?.id
+      findLessonPosition(tested, 'b', getLearnerPath(tested, byLesson, 'all', 'b'))?.previous?.id
     expect([before({}), before(done('b'))]).toEqual(['a', undefined])
   })
   it('leads on to the next one, from the last to one that was left out, and then nowhere', () => {
@@ -122,10 +121,13 @@ describe('[U7] a lesson', () => {
 })
 
 it('[U23] the last lesson of a part leads to its review, unless it is the only one', () => {
-  expect(findNextDestination(cards, 'a', {})).toMatchObject({ path: '/lesson/b' })
-  expect(findNextDestination(cards, 'b', {})).toMatchObject({ path: '/part/m1/review', title: 'Review of part 1' })
-  expect(findNextDestination(cards, 'c', done('a'))).toMatchObject({ path: '/lesson/b' })
-  expect(findNextDestination(cards, 'c', done('a', 'b'))).toMatchObject({ path: '/certificate' })
+  expect(findNextDestination(cards, 'a', {}, 'all')).toMatchObject({ path: '/lesson/b' })
+  expect(findNextDestination(cards, 'b', {}, 'all')).toMatchObject({
+    path: '/part/m1/review',
+    title: 'Review of part 1',
+  })
+  expect(findNextDestination(cards, 'c', done('a'), 'all')).toMatchObject({ path: '/lesson/b' })
+  expect(findNextDestination(cards, 'c', done('a', 'b'), 'all')).toMatchObject({ path: '/certificate' })
 })
 
 it('a part says what it holds, and once there is a point how far the learner is', () => {
@@ -134,16 +136,8 @@ it('a part says what it holds, and once there is a point how far the learner is'
 })
 
 it('[K1] the recorded run tells what its chapters say: requests fail only while the link is cut and the service not yet fixed', () => {
-  const { lab, events } = recording as unknown as Recording
-  const { stores, moveTo } = playBack({ lab, events }, 1)
   const statuses = (from: number, to: number) => [
-    ...new Set(
-      events.flatMap((event) =>
-        event.kind === 'http.response' && event.from === 'client' && event.t >= from && event.t < to
-          ? [event.status]
-          : [],
-      ),
-    ),
+    ...new Set(responses.filter(({ t }) => t >= from && t < to).map(({ status }) => status)),
   ]
   const [, cutOff, fixed, recovered] = chapters
   expect([statuses(0, cutOff!.from), statuses(cutOff!.from, fixed!.from), statuses(fixed!.from, end)]).toEqual([
@@ -151,11 +145,7 @@ it('[K1] the recorded run tells what its chapters say: requests fail only while 
     [500],
     [200],
   ])
-  const armedAt = (t: number) => {
-    moveTo(t)
-    return faults.apply(faults.create(), stores.run.getState().events).armed.size
-  }
-  expect(chapters.map(({ shows }) => armedAt(shows))).toEqual([0, 1, 1, 0])
+  expect(chapters.map(({ shows }) => isCutAt(shows))).toEqual([false, true, true, false])
   expect(recovered!.from).toBeLessThan(end)
 })
 

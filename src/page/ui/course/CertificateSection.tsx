@@ -1,7 +1,8 @@
 import { Link } from 'wouter'
 import { listAwards, chooseAwardEdition } from '../../stores/certificate/awards.ts'
-import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
+import { finishedWith, isComplete, useAppStores, useProgress } from '../../stores/index.ts'
 import { waysToCertificate } from './next-lesson.ts'
+import { findShortCourse } from './short-course.ts'
 import { useHasInstructor } from '../common/use-has-instructor.ts'
 import styles from './CertificateSection.module.css'
 
@@ -10,6 +11,7 @@ export function CertificateSection() {
   const { cards, platform, school, settings } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
   const hasInstructor = useHasInstructor()
+  const short = findShortCourse(cards)
   const isEarned = listAwards('', cards, {}).some((award) =>
     chooseAwardEdition(award, byLesson).cards.every(({ id }) => isComplete(byLesson[id])),
   )
@@ -30,6 +32,11 @@ export function CertificateSection() {
         {isEarned ? 'You have earned' : `${waysToCertificate(cards)} to earn`} a certificate of self-study.{' '}
         <Link href="/certificate">{isEarned ? 'Your certificate' : 'See a preview'}</Link>
       </p>
+      {short && finishedWith(short.cards, byLesson) && (
+        <p>
+          You have a <Link href={`/record/${short.id}`}>record of the short course</Link>.
+        </p>
+      )}
       {platform === null && (
         <label className={styles.choice}>
           <input

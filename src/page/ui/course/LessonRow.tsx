@@ -3,12 +3,14 @@ import summaries from 'virtual:lesson-summaries'
 import { Link } from 'wouter'
 import type { LessonCard } from '../../stores/contract.ts'
 import { isComplete, useProgress } from '../../stores/index.ts'
+import type { PathName } from '../../stores/settings.ts'
 import { useSchoolSlots, type LessonMark } from '../common/school-slots.ts'
 import styles from './LessonRow.module.css'
+import { usePathName } from './use-path-name.ts'
 
 /** A lesson in a list of lessons. */
 export function LessonRow({ card }: { card: LessonCard }) {
-  const aside = card.isOfClass ? 'For your class' : card.isOptional ? 'Optional' : card.isFurther && 'Further study'
+  const aside = asideText(card, usePathName())
   const mark = useSchoolSlots().marks?.[card.id]
   return (
     <li>
@@ -29,6 +31,13 @@ export function LessonRow({ card }: { card: LessonCard }) {
       </Link>
     </li>
   )
+}
+
+function asideText({ isOfClass, isOptional, isFurther, isInShortCourse }: LessonCard, path: PathName): string {
+  if (isOfClass) return 'For your class'
+  if (isOptional) return 'Optional'
+  if (path === 'short') return isInShortCourse ? '' : 'Not in the short course'
+  return isFurther ? 'Further study' : ''
 }
 
 /** A ring that fills with every passed check, and becomes a tick when all have passed. */

@@ -1,11 +1,23 @@
 import { Link } from 'wouter'
-import { finishedWith, useProgress } from '../../stores/index.ts'
+import { finishedWith, useAppStores, useProgress } from '../../stores/index.ts'
 import type { CoursePart } from './lesson-position.ts'
+import { getPathEnd } from './next-lesson.ts'
+import { findShortCourse } from './short-course.ts'
+import { TestedOut } from './TestedOut.tsx'
+import { usePathName } from './use-path-name.ts'
 
-/** Mentions a part's record once the part is finished. */
+/** Says so if the learner has finished the short course or this part, or has tested out of the part. */
 export function RecordLink({ part, className }: { part: CoursePart; className?: string | undefined }) {
-  const isFinished = useProgress(({ byLesson }) => finishedWith(part.cards, byLesson) !== null)
-  if (!isFinished) return null
+  const { cards } = useAppStores()
+  const byLesson = useProgress((progress) => progress.byLesson)
+  if (usePathName() === 'short' && finishedWith(findShortCourse(cards)!.cards, byLesson) !== null)
+    return (
+      <p className={className}>
+        You have finished the short course.{' '}
+        <Link href={getPathEnd(true).path}>See your record, and what comes next</Link>
+      </p>
+    )
+  if (finishedWith(part.cards, byLesson) === null) return <TestedOut cards={part.cards} className={className} />
   return (
     <p className={className}>
       You have finished part {part.order}. <Link href={`/record/${part.id}`}>See its record</Link>

@@ -3,6 +3,7 @@ import { countText } from '../../../views/reducers/units.ts'
 import type { LessonCard } from '../../stores/contract.ts'
 import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
 import { filterCoreLessons, listTestedOutLessons } from './next-lesson.ts'
+import { usePathName } from './use-path-name.ts'
 
 /** [D26] Offers to test out of a part, or says that the learner has. */
 export function TestOut({ part, className }: { part: string; className?: string | undefined }) {
@@ -10,6 +11,7 @@ export function TestOut({ part, className }: { part: string; className?: string 
   const byLesson = useProgress((progress) => progress.byLesson)
   const test = cards.find(({ testsOut }) => testsOut)
   const skipped = listTestedOutLessons(cards, byLesson).length
+  if (usePathName() === 'short') return null
   if (skipped > 0) return <p className={className}>Tested out: you can skip {countText(skipped, 'lesson')}.</p>
   if (test === undefined || filterCoreLessons(cards).every((card) => card === test || isComplete(byLesson[card.id])))
     return null

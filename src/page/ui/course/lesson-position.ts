@@ -1,5 +1,7 @@
 import { selectRequiredLessons } from '../../../contract/course-editions.ts'
 import type { LessonCard } from '../../stores/contract.ts'
+import type { PathName } from '../../stores/settings.ts'
+import { isOnPath } from './path-name.ts'
 
 export interface CoursePart {
   id: string
@@ -28,23 +30,30 @@ export interface LessonPosition {
   /** Counted among the `of` required lessons of its part, from 1. It is 0 for an optional lesson. */
   number: number
   of: number
-  isOfClass: boolean | undefined
+  /** The learner is on the short course, which has an end of its own and no reviews of parts. */
+  isShort?: boolean
   previous: LessonCard | undefined
   next: LessonCard | undefined
 }
 
 /** Whether a lesson is the last of its part. The part's review comes next, unless the part has only this lesson. */
-export const isFollowedByReview = ({ number, of }: LessonPosition): boolean => number === of && number > 1
+export const isFollowedByReview = ({ number, of, isShort }: LessonPosition): boolean =>
+  !isShort && number === of && number > 1
 
-/** [U45] Says where a lesson is in its part, or on the part's core path. Returns '' if it is not in the course. */
-export function placeText(cards: readonly LessonCard[], id: string, corePath?: boolean): string {
-  const place = findLessonPosition(
-    cards.filter((card) => !(corePath && card.isFurther)),
-    id,
+/**
+ * [U45] Says where a lesson is among those of its part that are on the path, or in the whole short course. Returns ''
+ * if it is not in the course.
+ */
+export function placeText(cards: readonly LessonCard[], id: string, name: PathName): string {
+  const card = cards.find((one) => one.id === id)
+  if (card === undefined) return ''
+  if (card.isOfClass) return 'For your class'
+  const isShort = name === 'short'
+  const counted = selectRequiredLessons(
+    sortLessonCards(cards).filter((one) => isOnPath(one, name) && (isShort || one.part.id === card.part.id)),
   )
-  if (place === null) return cards.some((card) => card.id === id) ? 'Further study' : ''
-  if (place.isOfClass) return 'For your class'
-  return place.number === 0 ? 'Optional' : `Lesson ${place.number} of ${place.of}`
+  if (counted.includes(card)) return `Lesson ${counted.indexOf(card) + 1} of ${counted.length}`
+  return card.isFurther ? 'Further study' : card.isOptional ? 'Optional' : 'Not in the short course'
 }
 
 /**
@@ -61,7 +70,6 @@ export function findLessonPosition(cards: readonly LessonCard[], id: string, pat
     part,
     number: required.findIndex((card) => card.id === id) + 1,
     of: required.length,
-    isOfClass: ordered[at]!.isOfClass,
     previous: ordered[at - 1],
     next: ordered[at + 1],
   }

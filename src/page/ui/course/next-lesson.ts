@@ -2,7 +2,9 @@ import { selectRequiredLessons } from '../../../contract/course-editions.ts'
 import type { LessonCard } from '../../stores/contract.ts'
 import { isComplete, type LessonProgress } from '../../stores/index.ts'
 import { countText } from '../../../views/reducers/units.ts'
-import { isFollowedByReview, sortLessonCards, findLessonPosition } from './lesson-position.ts'
+import type { PathName } from '../../stores/settings.ts'
+import { isFollowedByReview, sortLessonCards, findLessonPosition, type LessonPosition } from './lesson-position.ts'
+import { isOnPath } from './path-name.ts'
 
 export const filterCoreLessons = (cards: readonly LessonCard[]): LessonCard[] =>
   selectRequiredLessons(cards).filter(({ isFurther }) => !isFurther)
@@ -20,16 +22,28 @@ export function listTestedOutLessons(
 export function getLearnerPath(
   cards: readonly LessonCard[],
   byLesson: Readonly<Record<string, LessonProgress>>,
-  corePath: boolean,
+  name: PathName,
   current = '',
 ): LessonCard[] {
-  const skipped = listTestedOutLessons(cards, byLesson)
-  return cards.filter((card) => card.id === current || !((corePath && card.isFurther) || skipped.includes(card)))
+  // The short course's record needs each of its lessons.
+  const skipped = name === 'short' ? [] : listTestedOutLessons(cards, byLesson)
+  return cards.filter((card) => card.id === current || (isOnPath(card, name) && !skipped.includes(card)))
+}
+
+/** A lesson's place in the course, with its neighbours on the learner's path. */
+export function findPositionOnPath(
+  cards: readonly LessonCard[],
+  id: string,
+  byLesson: Readonly<Record<string, LessonProgress>>,
+  name: PathName,
+): LessonPosition | null {
+  const place = findLessonPosition(cards, id, getLearnerPath(cards, byLesson, name, id))
+  return place && { ...place, isShort: name === 'short' }
 }
 
 /**
  * Returns the lesson that Continue opens: the one where the learner stopped, or the first unfinished one if that is
- * done. A lesson that was only looked at does not count.
+ * done. A lesson that was only looked at does not count, unless it is the very first, and nothing else is begun.
  */
 export function nextLesson(
   cards: readonly LessonCard[],
@@ -38,7 +52,9 @@ export function nextLesson(
 ): LessonCard | undefined {
   const ordered = sortLessonCards(cards)
   const open = (card: LessonCard) => !isComplete(byLesson[card.id])
-  const left = ordered.find((card) => card.id === last && byLesson[card.id] !== undefined)
+  const isBegun = (card: LessonCard) =>
+    byLesson[card.id] !== undefined || (card === ordered[0] && Object.keys(byLesson).length === 0)
+  const left = ordered.find((card) => card.id === last && isBegun(card))
   if (left !== undefined && open(left)) return left
   const due = selectRequiredLessons(ordered).filter(open)
   const after = left === undefined ? [] : ordered.slice(ordered.indexOf(left) + 1)
@@ -53,16 +69,28 @@ export interface NextDestination {
   button: string
 }
 
-/**
- * Returns where to go after this lesson is passed: the next lesson, the review of its part, or the certificate.
- */
+/** In addresses, the short course takes the place of a part. */
+export const SHORT_COURSE = 'short-course'
+
+/** What follows the last lesson of a path. */
+export const getPathEnd = (isShort = false): NextDestination => ({
+  title: 'You have reached the end',
+  note: '',
+  ...(isShort
+    ? { path: `/part/${SHORT_COURSE}/review`, button: 'What you have learnt' }
+    : { path: '/certificate', button: 'Your certificate' }),
+})
+
+/** Returns where to go after this lesson is passed: the next lesson, the review of its part, or the path's end. */
 export function findNextDestination(
-  cards: readonly LessonCard[],
+  all: readonly LessonCard[],
   id: string,
   byLesson: Readonly<Record<string, LessonProgress>>,
+  name: PathName,
 ): NextDestination {
+  const cards = getLearnerPath(all, byLesson, name, id)
   const place = findLessonPosition(cards, id)
-  if (place !== null && isFollowedByReview(place))
+  if (name !== 'short' && place !== null && isFollowedByReview(place))
     return {
       path: `/part/${place.part.id}/review`,
       title: `Review of part ${place.part.order}`,
@@ -70,8 +98,7 @@ export function findNextDestination(
       button: 'Review',
     }
   const next = findFollowingLesson(cards, id, byLesson)
-  if (next === undefined)
-    return { path: '/certificate', title: 'You have reached the end', note: '', button: 'Your certificate' }
+  if (next === undefined) return getPathEnd(name === 'short')
   return { path: `/lesson/${next.id}`, title: next.title, note: `Next, ${next.minutes} min`, button: 'Next lesson' }
 }
 

@@ -1,14 +1,12 @@
 import { useMemo } from 'react'
-import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
-import { findLessonPosition, type LessonPosition } from './lesson-position.ts'
-import { getLearnerPath } from './next-lesson.ts'
+import { useAppStores, useProgress } from '../../stores/index.ts'
+import type { LessonPosition } from './lesson-position.ts'
+import { findPositionOnPath } from './next-lesson.ts'
+import { usePathName } from './use-path-name.ts'
 
 export function useLessonPosition(id: string): LessonPosition | null {
   const { cards } = useAppStores()
-  const corePath = useSettings((settings) => settings.corePath)
+  const name = usePathName()
   const byLesson = useProgress((progress) => progress.byLesson)
-  return useMemo(
-    () => findLessonPosition(cards, id, getLearnerPath(cards, byLesson, corePath, id)),
-    [cards, id, corePath, byLesson],
-  )
+  return useMemo(() => findPositionOnPath(cards, id, byLesson, name), [cards, id, name, byLesson])
 }

@@ -1,15 +1,27 @@
 import { selectRequiredLessons } from '../../../contract/course-editions.ts'
 import type { LessonCard } from '../../stores/contract.ts'
 import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
-import { getLearnerPath } from './next-lesson.ts'
+import type { PathName } from '../../stores/settings.ts'
+import { sortLessonCards } from './lesson-position.ts'
+import { getLearnerPath, nextLesson, summariseProgress } from './next-lesson.ts'
+import { usePathName } from './use-path-name.ts'
 
-/** [U45] The lessons of the learner's path, and what to say when they have passed them all. */
-export function usePath(): { path: LessonCard[]; isCore: boolean; finish: string } {
+/** [U45] The lessons of the learner's path, in order. */
+export function usePath(): { path: LessonCard[]; name: PathName } {
   const { cards } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
-  const isCore = useSettings(({ corePath }) => corePath) && cards.some(({ isFurther }) => isFurther)
-  const finish = `You have finished ${isCore ? 'the core path' : 'the course'}`
-  return { path: getLearnerPath(selectRequiredLessons(cards), byLesson, isCore), isCore, finish }
+  const name = usePathName()
+  return { path: sortLessonCards(getLearnerPath(selectRequiredLessons(cards), byLesson, name)), name }
+}
+
+/** The lesson that Start or Continue opens; undefined once the path is finished. */
+export function useNextLesson(): LessonCard | undefined {
+  const { cards } = useAppStores()
+  const byLesson = useProgress((progress) => progress.byLesson)
+  const last = useSettings((settings) => settings.lastLesson)
+  const { path, name } = usePath()
+  const { finished, lessons } = summariseProgress(path, byLesson)
+  return finished === lessons ? undefined : nextLesson(getLearnerPath(cards, byLesson, name, last), last, byLesson)
 }
 
 /** Those of the path's lessons that are in a part. For a part that lies beside the path, all of its own. */

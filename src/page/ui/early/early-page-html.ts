@@ -4,6 +4,7 @@ import type { Settings } from '../../stores/settings.ts'
 import brand from '../brand/Brand.module.css'
 import { MARK } from '../brand/mark.ts'
 import { placeText } from '../course/lesson-position.ts'
+import { getPathName } from '../course/path-name.ts'
 import header from '../workbench/Header.module.css'
 import { isTextFolded, textShare } from '../workbench/layout.ts'
 import { PHONE_MEDIA_QUERY } from '../common/phone.ts'
@@ -14,7 +15,7 @@ import styles from '../workbench/Page.module.css'
 
 /** The reader's settings that affect how a text looks. */
 export type TextSettings = Pick<Settings, 'layout' | 'folded' | 'reading' | 'tabs'> &
-  Partial<Pick<Settings, 'corePath'>>
+  Partial<Pick<Settings, 'path' | 'corePath'>>
 
 export interface CourseOutline {
   title: string
@@ -36,7 +37,7 @@ export function pageHtml(lesson: Lesson, { title, cards }: CourseOutline, settin
 <div class="${styles.page}">
   <header class="${header.header}">
     ${brandHtml(escapeHtml(title || 'Faultline'), isPhone)}
-    ${titleHtml(lesson, placeText(cards, lesson.id, settings.corePath))}
+    ${titleHtml(lesson, placeText(cards, lesson.id, getPathName(cards, settings)))}
   </header>
   <main class="${styles.early}" aria-busy="true">${isPhone ? text : inPanes(text, settings)}</main>
 </div>`

@@ -1,27 +1,22 @@
-import { ArrowRight, Siren } from 'lucide-react'
+import { Siren } from 'lucide-react'
 import { Link } from 'wouter'
 import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
-import { countText } from '../../../views/reducers/units.ts'
-import { CorePath } from '../course/CorePath.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { CourseOverview } from '../course/CourseOverview.tsx'
 import { Debugging } from '../course/Debugging.tsx'
-import {
-  filterCoreLessons,
-  lengthText,
-  nextLesson,
-  getLearnerPath,
-  summariseProgress,
-  standingText,
-  waysToCertificate,
-} from '../course/next-lesson.ts'
-import { groupByPart, sortLessonCards, type CoursePart } from '../course/lesson-position.ts'
+import { summariseProgress, standingText, waysToCertificate } from '../course/next-lesson.ts'
+import { groupByPart, type CoursePart } from '../course/lesson-position.ts'
 import { LessonRow } from '../course/LessonRow.tsx'
 import rows from '../course/LessonRow.module.css'
-import cta from '../course/MainLink.module.css'
-import { RecordedRun } from '../course/RecordedRun.tsx'
+import { PathChoice } from '../course/PathChoice.tsx'
+import { isOnPath } from '../course/path-name.ts'
 import { TestOut } from '../course/TestOut.tsx'
 import { onPath, usePath } from '../course/use-path.ts'
+import { usePathName } from '../course/use-path-name.ts'
+import { Home } from '../home/Home.tsx'
+import { isReadyForIncident } from '../home/incident.ts'
+import { useHasBegun } from '../home/use-has-begun.ts'
+import { Welcome } from '../home/Welcome.tsx'
 import { useSchoolSlots } from '../common/school-slots.ts'
 import { useTitle } from '../common/use-title.ts'
 import { NOTICES_FILE } from '../../../lib/manual.ts'
@@ -31,17 +26,20 @@ import styles from './CourseIndex.module.css'
 export function CourseIndex() {
   const { cards, platform } = useAppStores()
   useTitle('')
-  const parts = groupByPart(cards)
-  const listed = useSettings((settings) => settings.corePath) ? groupByPart(filterCoreLessons(cards)) : parts
+  const hasBegun = useHasBegun()
+  const name = usePathName()
+  const listed = groupByPart(cards.filter((card) => isOnPath(card, name)))
+  const parts = name === 'short' ? listed : groupByPart(cards)
+  if (hasBegun === null) return null
   return (
     <div className={styles.page}>
       <CourseHeader />
       <main className={styles.main}>
-        <Hero />
+        {hasBegun ? <Home /> : <Welcome />}
+        <Today />
         {parts.length > 1 && <CourseOverview parts={parts} />}
-        {cards.some(({ daily }) => daily) && <Today />}
-        <Debugging />
-        <CorePath />
+        {!hasBegun && <Debugging />}
+        <PathChoice />
         <p className={styles.download}>
           <Link href="/offline">Download for offline use</Link>: a part, or the whole course.{' '}
           <Link href="/review">Review for ten minutes a day</Link>, so that it sticks.
@@ -125,64 +123,11 @@ function WhereLabsRun() {
   )
 }
 
-function Hero() {
-  const { title, summary, cards, host, school } = useAppStores()
-  const last = useSettings((settings) => settings.lastLesson)
-  const byLesson = useProgress((progress) => progress.byLesson)
-  const { path, isCore, finish } = usePath()
-  const next = nextLesson(getLearnerPath(cards, byLesson, isCore, last), last, byLesson)
-  const standing = summariseProgress(path, byLesson)
-  const { lessons, finished, minutes } = standing
-  const isDone = finished === lessons
-  const { agenda, nextStep } = useSchoolSlots()
-  return (
-    <div className={styles.hero}>
-      <div>
-        <h1 className={styles.title}>{title === '' ? <>Learn microservices by breaking&nbsp;them</> : title}</h1>
-        <p className={styles.lede}>
-          {summary !== '' ? (
-            summary
-          ) : (
-            <>
-              Build real FastAPI services and run them as a small cluster{' '}
-              {host === null ? 'in this tab' : 'on this computer'}. Cut the network between them, and prove that they
-              recover.
-            </>
-          )}
-        </p>
-        <p className={styles.audience}>
-          {title === '' && 'For people who know some Python. '}
-          {countText(lessons, isCore ? 'core lesson' : 'lesson')}, about {lengthText(minutes)}, and{' '}
-          {school ? <SignedCertificate /> : <Link href="/certificate">a certificate of self-study</Link>}.
-          {title === '' && !school ? ' Free, with no account and nothing to install.' : ' There is nothing to install.'}
-        </p>
-        {nextStep ??
-          (next !== undefined && (
-            <div className={styles.continue}>
-              <Link href={isDone ? '/certificate' : `/lesson/${next.id}`} className={cta.link}>
-                {isDone ? 'Your certificate' : Object.keys(byLesson).length === 0 ? 'Start' : 'Continue'}
-                <ArrowRight aria-hidden="true" />
-              </Link>
-              <span className={styles.next}>
-                {isDone ? `${finish}.` : `${next.title} · ${next.minutes} min`}
-                {/* Always rendered, so that nothing moves once the stored progress has been read. */}
-                <small>
-                  {standing.points === 0 && path.includes(next)
-                    ? `Lesson ${sortLessonCards(path).indexOf(next) + 1} of ${lessons}`
-                    : standingText(standing)}
-                </small>
-              </span>
-            </div>
-          ))}
-      </div>
-      {agenda ?? <RecordedRun />}
-    </div>
-  )
-}
-
 const SignedCertificate = () => <Link href="/school">a signed certificate</Link>
 
 function Today() {
+  const { cards } = useAppStores()
+  if (!useProgress(({ byLesson }) => isReadyForIncident(cards, byLesson))) return null
   return (
     <section className={styles.today} aria-labelledby="today">
       <Siren aria-hidden="true" />

@@ -26,7 +26,7 @@ export function PartPage({ part: id }: { part: string }) {
   useTitle(part?.title ?? '')
   if (part === undefined) return <NotFound what="This part" />
   const own = onPath(path, part.cards)
-  const next = selectRequiredLessons(own).find((card) => !isComplete(byLesson[card.id])) ?? part.cards[0]!
+  const next = selectRequiredLessons(own).find((card) => !isComplete(byLesson[card.id]))
   const standing = summariseProgress(own, byLesson)
   return (
     <>
@@ -40,11 +40,11 @@ export function PartPage({ part: id }: { part: string }) {
           </div>
         )}
         <p className={styles.start}>
-          <Link href={`/lesson/${next.id}`} className={cta.link}>
-            {standing.points === 0 ? 'Start' : 'Continue'}
+          <Link href={next ? `/lesson/${next.id}` : `/part/${id}/review`} className={cta.link}>
+            {!next ? 'What you have learnt' : standing.points === 0 ? 'Start' : 'Continue'}
             <ArrowRight aria-hidden="true" />
           </Link>
-          <span>{next.title}</span>
+          <span>{next?.title ?? 'You have passed every lesson of this part that is on your path.'}</span>
         </p>
         <h2>{standingText(standing)}</h2>
         <TestOut part={id} />

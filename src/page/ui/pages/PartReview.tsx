@@ -1,63 +1,78 @@
 import { Link } from 'wouter'
-import { useAppStores } from '../../stores/index.ts'
+import type { LessonCard } from '../../stores/contract.ts'
+import { finishedWith, isComplete, useAppStores, useProgress } from '../../stores/index.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
-import { groupByPart, type CoursePart } from '../course/lesson-position.ts'
 import cta from '../course/MainLink.module.css'
+import { listTestedOutLessons, SHORT_COURSE } from '../course/next-lesson.ts'
 import { RecordLink } from '../course/RecordLink.tsx'
+import { findPart } from '../course/short-course.ts'
 import { useGlossary } from '../course/use-glossary.ts'
+import { usePathName } from '../course/use-path-name.ts'
+import { isOnPath } from '../course/path-name.ts'
 import { useTitle } from '../common/use-title.ts'
 import { ReviewSection } from '../review/ReviewSection.tsx'
 import { NotFound } from './NotFound.tsx'
+import { AfterPart, AfterShortCourse } from './PartOnward.tsx'
 import styles from './PartPage.module.css'
 
-/** Closes a part of the course: what learners can do now, and the way to the daily review. */
+/** [U23] Closes a part or the short course: what the learner can now do, what is left, and what comes next. */
 export function PartReview({ part: id }: { part: string }) {
   const { cards } = useAppStores()
-  const glossary = useGlossary()
-  const parts = groupByPart(cards)
-  const part = parts.find((one) => one.id === id)
+  const { loaded, byLesson } = useProgress((progress) => progress)
+  const name = usePathName()
+  const part = findPart(cards, id)
   useTitle(part === undefined ? '' : `Review: ${part.title}`)
   if (part === undefined) return <NotFound what="This part" />
+  if (!loaded) return null
+  const isShort = id === SHORT_COURSE
+  const skipped = isShort ? [] : listTestedOutLessons(cards, byLesson)
+  const known = part.cards.filter((card) => isComplete(byLesson[card.id]) || skipped.includes(card))
+  const left = part.cards.filter(
+    (card) =>
+      !known.includes(card) && !card.isOptional && (isShort || isOnPath(card, name === 'short' ? 'core' : name)),
+  )
   return (
     <>
       <CourseHeader />
       <main className={styles.main}>
-        <p className={styles.kind}>Review of part {part.order}</p>
+        <p className={styles.kind}>{isShort ? 'Review' : `Review of part ${part.order}`}</p>
         <h1>{part.title}</h1>
-        <RecordLink part={part} className={styles.kind} />
+        {!isShort && <RecordLink part={part} className={styles.kind} />}
+        {isShort && finishedWith(part.cards, byLesson) !== null && (
+          <p className={styles.start}>
+            <Link href={`/record/${id}`} className={cta.link}>
+              Your record
+            </Link>
+            <span>You have finished the short course.</span>
+          </p>
+        )}
+        <Objectives title="You can now" cards={known} />
+        <Objectives title="Still to learn" cards={left} />
+        {isShort ? <AfterShortCourse /> : <AfterPart part={part} />}
         <ReviewSection />
-        <h2>You can now</h2>
-        <ul className={styles.objectives}>
-          {part.cards.map((card) => (
-            <li key={card.id}>
-              <Link href={`/lesson/${card.id}`}>{card.title}</Link>
-              <ul>
-                {(glossary?.objectives[card.id] ?? []).map((objective) => (
-                  <li key={objective}>{objective}</li>
-                ))}
-              </ul>
-            </li>
-          ))}
-        </ul>
-        <Onward next={parts[parts.indexOf(part) + 1]} />
       </main>
     </>
   )
 }
 
-const Onward = ({ next }: { next: CoursePart | undefined }) => (
-  <p className={styles.start}>
-    {next === undefined ? (
-      <Link href="/certificate" className={cta.link}>
-        Your certificate
-      </Link>
-    ) : (
-      <>
-        <Link href={`/part/${next.id}`} className={cta.link}>
-          Next part
-        </Link>
-        <span>{next.title}</span>
-      </>
-    )}
-  </p>
-)
+function Objectives({ title, cards }: { title: string; cards: readonly LessonCard[] }) {
+  const glossary = useGlossary()
+  if (cards.length === 0) return null
+  return (
+    <section aria-label={title}>
+      <h2>{title}</h2>
+      <ul className={styles.objectives}>
+        {cards.map((card) => (
+          <li key={card.id}>
+            <Link href={`/lesson/${card.id}`}>{card.title}</Link>
+            <ul>
+              {(glossary?.objectives[card.id] ?? []).map((objective) => (
+                <li key={objective}>{objective}</li>
+              ))}
+            </ul>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}

@@ -1,24 +1,22 @@
 import { ArrowRight } from 'lucide-react'
 import { Link } from 'wouter'
 import { countText } from '../../../views/reducers/units.ts'
-import { finishedWith, useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { finishedWith, useAppStores, useProgress } from '../../stores/index.ts'
 import { CertificateSection } from '../course/CertificateSection.tsx'
 import { BackupSection } from '../backup/BackupSection.tsx'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { LessonBar } from '../course/LessonBar.tsx'
 import { groupByPart, sortLessonCards, placeText, type CoursePart } from '../course/lesson-position.ts'
 import cta from '../course/MainLink.module.css'
-import {
-  finishedText,
-  lengthText,
-  nextLesson,
-  getLearnerPath,
-  summariseProgress,
-  listTestedOutLessons,
-} from '../course/next-lesson.ts'
+import { finishedText, getPathEnd, lengthText, summariseProgress, listTestedOutLessons } from '../course/next-lesson.ts'
+import { PathChoice } from '../course/PathChoice.tsx'
+import { PATH_WORDS } from '../course/paths.ts'
+import { StartButton } from '../course/StartButton.tsx'
+import { TestedOut } from '../course/TestedOut.tsx'
 import { Incidents, Results } from '../course/Results.tsx'
 import { hasBegun } from '../course/result-text.ts'
-import { onPath, usePath } from '../course/use-path.ts'
+import { onPath, useNextLesson, usePath } from '../course/use-path.ts'
+import { usePathName } from '../course/use-path-name.ts'
 import { useTitle } from '../common/use-title.ts'
 import { MemorySection } from '../memory/MemorySection.tsx'
 import { ReviewSection } from '../review/ReviewSection.tsx'
@@ -39,11 +37,14 @@ export function ProgressPage() {
           <div className={styles.columns}>
             <Summary />
             <NextStep />
-            <ol aria-label="Parts">
-              {groupByPart(cards).map((part) => (
-                <Part key={part.id} part={part} />
-              ))}
-            </ol>
+            <div>
+              <ol aria-label="Parts">
+                {groupByPart(cards).map((part) => (
+                  <Part key={part.id} part={part} />
+                ))}
+              </ol>
+              <PathChoice />
+            </div>
             <div className={styles.side}>
               <CertificateSection />
               <ReviewSection />
@@ -65,8 +66,9 @@ export function ProgressPage() {
 }
 
 function Summary() {
-  const { path, isCore } = usePath()
-  const lesson = isCore ? 'core lesson' : 'lesson'
+  const { cards } = useAppStores()
+  const { path, name } = usePath()
+  const lesson = name === 'core' ? 'core lesson' : 'lesson'
   const byLesson = useProgress((progress) => progress.byLesson)
   const { lessons, finished, points, pointsMax, minutesLeft } = summariseProgress(path, byLesson)
   return (
@@ -76,12 +78,14 @@ function Summary() {
           ? `${countText(lessons, lesson)} ahead of you`
           : `${finished} of ${countText(lessons, lesson)} finished`}
       </p>
-      <LessonBar cards={sortLessonCards(path)} />
+      <LessonBar cards={path} />
       <p>
+        {name === 'short' && 'You are on the short course. '}
         {points > 0 && `${points} of ${countText(pointsMax, 'point')}. `}
         {minutesLeft > 0 && `About ${lengthText(minutesLeft)} to go. `}A lesson is finished when all of its checks have
         passed, and a finished part gives you a record.
       </p>
+      <TestedOut cards={cards} />
     </div>
   )
 }
@@ -89,34 +93,44 @@ function Summary() {
 function NextStep() {
   const { cards } = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
-  const last = useSettings((settings) => settings.lastLesson)
-  const { path, isCore, finish } = usePath()
-  const next = nextLesson(getLearnerPath(cards, byLesson, isCore, last), last, byLesson)
-  const { finished, lessons } = summariseProgress(path, byLesson)
-  if (next === undefined || finished === lessons)
+  const name = usePathName()
+  const next = useNextLesson()
+  if (next === undefined)
     return (
       <section className={styles.next} aria-labelledby="next">
-        <h2 id="next">{finish}</h2>
-        <p>A part has a record to print or save once you have passed all its lessons.</p>
+        <h2 id="next">You have finished {PATH_WORDS[name]}</h2>
+        {name === 'short' ? (
+          <Link href={getPathEnd(true).path} className={cta.link}>
+            {getPathEnd(true).button}
+          </Link>
+        ) : (
+          <p>A part has a record to print or save once you have passed all its lessons.</p>
+        )}
       </section>
     )
+  const place = placeText(cards, next.id, name)
   return (
     <section className={styles.next} aria-labelledby="next">
       <h2 id="next">Next: {next.title}</h2>
       <p>
-        Part {next.part.order}, {placeText(cards, next.id, isCore).toLowerCase()} · {next.minutes} min
+        {name === 'short' ? place : `Part ${next.part.order}, ${place.toLowerCase()}`} · {next.minutes} min
       </p>
-      <Link href={`/lesson/${next.id}`} className={cta.link}>
-        {Object.keys(byLesson).length === 0 ? 'Start' : 'Continue'}
-        <ArrowRight aria-hidden="true" />
-      </Link>
+      {Object.keys(byLesson).length === 0 ? (
+        <StartButton first={next} />
+      ) : (
+        <Link href={`/lesson/${next.id}`} className={cta.link}>
+          Continue
+          <ArrowRight aria-hidden="true" />
+        </Link>
+      )}
     </section>
   )
 }
 
 function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
   const byLesson = useProgress((progress) => progress.byLesson)
-  const own = onPath(usePath().path, cards)
+  const { path, name } = usePath()
+  const own = onPath(path, cards)
   const standing = summariseProgress(own, byLesson)
   const begun = cards.filter((card) => hasBegun(byLesson[card.id]))
   return (
@@ -128,6 +142,8 @@ function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
       <p>
         {finishedWith(cards, byLesson) !== null ? (
           <Link href={`/record/${id}`}>Your record</Link>
+        ) : name === 'short' && own === cards && standing.finished === 0 ? (
+          'For later'
         ) : standing.finished === standing.lessons && listTestedOutLessons(cards, byLesson).length > 0 ? (
           'Tested out'
         ) : (

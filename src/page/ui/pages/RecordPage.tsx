@@ -8,7 +8,9 @@ import { isInherited } from '../../stores/split-lesson-passes.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { dateText } from '../course/dates.ts'
-import { groupByPart, type CoursePart } from '../course/lesson-position.ts'
+import type { CoursePart } from '../course/lesson-position.ts'
+import { SHORT_COURSE } from '../course/next-lesson.ts'
+import { findPart } from '../course/short-course.ts'
 import { useHasInstructor } from '../common/use-has-instructor.ts'
 import { Button } from '../design/Button.tsx'
 import { useTitle } from '../common/use-title.ts'
@@ -16,12 +18,12 @@ import { Message } from './Message.tsx'
 import { NotFound } from './NotFound.tsx'
 import styles from './RecordPage.module.css'
 
-/** The record of a finished part: a page to print, and the learner's work as a file that can be graded again. */
+/** The record of a finished part or short course: a page to print, and the learner's work as a file that can be graded again. */
 export function RecordPage({ part: id }: { part: string }) {
   const { cards } = useAppStores()
   const isLoaded = useProgress((progress) => progress.loaded)
   const byLesson = useProgress((progress) => progress.byLesson)
-  const part = groupByPart(cards).find((part) => part.id === id)
+  const part = findPart(cards, id)
   if (part === undefined) return <NotFound what="This part" />
   if (!isLoaded) return null
   const passed = finishedWith(part.cards, byLesson)
@@ -55,7 +57,7 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
       <CourseHeader />
       <main className={styles.main}>
         <p className={styles.kind}>
-          {title || 'Faultline'}, record of part {part.order}
+          {title || 'Faultline'}, {part.id === SHORT_COURSE ? 'record' : `record of part ${part.order}`}
         </p>
         <h1>{part.title}</h1>
         <input
@@ -102,7 +104,8 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
           </tfoot>
         </table>
         <p className={styles.advisory}>
-          {added > 0 && `The part has since gained ${countText(added, 'lesson')}. `}
+          {added > 0 &&
+            `The ${part.id === SHORT_COURSE ? 'short course' : 'part'} has since gained ${countText(added, 'lesson')}. `}
           This record was made in the learner’s own browser, and is not signed.
           {hasInstructor && !school && ' For a grade, the instructor runs the same checks on the submitted files.'}
         </p>
@@ -143,7 +146,8 @@ function Actions({ part }: { part: CoursePart }) {
           : hasInstructor && ' Submit it to your instructor, who can grade it with “faultline grade”.'}
       </p>
       <p>
-        Each finished part counts towards <Link href="/certificate/course">your certificate</Link>.
+        Each finished {part.id === SHORT_COURSE ? 'lesson' : 'part'} counts towards{' '}
+        <Link href="/certificate/course">your certificate</Link>.
       </p>
       {without.length > 0 && (
         <p>

@@ -5,8 +5,10 @@ import type { Lesson } from '../../../contract/lesson.ts'
 import { MAX_SITTING_SEED } from '../../../contract/sitting.ts'
 import { DAILY_MINUTES } from '../../../course/sitting/plan.ts'
 import { pointsToPass } from '../../../course/sitting/score.ts'
+import { findSeedForTasks } from '../../../course/sitting/seed-for-tasks.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { useHasInstructor } from '../common/use-has-instructor.ts'
+import { usePathName } from '../course/use-path-name.ts'
 import { Button } from '../design/index.ts'
 import { Message } from '../pages/Message.tsx'
 import { TextField } from '../panels/parts/fields.tsx'
@@ -33,8 +35,10 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
   // People copy numbers with spaces, commas or points between the groups of digits.
   const digits = typed.replaceAll(/[\s,.']/g, '')
   const isValid = /^\d*$/.test(digits) && Number(digits) <= MAX_SITTING_SEED
+  const isShort = usePathName() === 'short' && lesson.isInShortCourse && day === undefined && !isDealt
+  const taught = isShort ? lesson.shortCourseTasks : undefined
   const begin = () =>
-    onBegin(digits === '' ? crypto.getRandomValues(new Uint32Array(1))[0]! % (MAX_SITTING_SEED + 1) : Number(digits))
+    onBegin(digits !== '' ? Number(digits) : taught ? findSeedForTasks(rules, taught, randomSeed) : randomSeed())
   return (
     <Message
       title={title}
@@ -50,7 +54,14 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
       {day !== undefined && (
         <p>Everyone gets the same incident on {day}, and one attempt. The next one comes at midnight UTC.</p>
       )}
-      <Prerequisites lessonId={lesson.id} />
+      {isShort ? (
+        <p>
+          This is part of the short course.
+          {taught && digits === '' && ' You get only a problem for which its lessons have prepared you.'}
+        </p>
+      ) : (
+        <Prerequisites lessonId={lesson.id} />
+      )}
       <ul className={styles.conditions}>
         <li>
           You have {countText(day === undefined ? lesson.minutes : DAILY_MINUTES, 'minute')} on a running platform.
@@ -88,6 +99,8 @@ export function Conditions({ title, lesson, day, isDealt, children, onBegin }: P
     </Message>
   )
 }
+
+const randomSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0]! % (MAX_SITTING_SEED + 1)
 
 function pauseWords(minutes: number | null): string {
   if (minutes === null) return 'You can pause or close the tab at any time. That stops the clock.'

@@ -1,15 +1,20 @@
 import { Fragment } from 'react'
 import { Link } from 'wouter'
-import { isComplete, useProgress } from '../../stores/index.ts'
+import { selectRequiredLessons } from '../../../contract/course-editions.ts'
+import { isComplete, useAppStores, useProgress } from '../../stores/index.ts'
 import { groupByPart } from '../course/lesson-position.ts'
-import { usePath } from '../course/use-path.ts'
+import { getLearnerPath } from '../course/next-lesson.ts'
+import { getPathName } from '../course/path-name.ts'
+import { usePathName } from '../course/use-path-name.ts'
 
 /** Names the parts of the course that come before a sitting, and those of them that the learner has yet to finish. */
 export function Prerequisites({ lessonId }: { lessonId: string }) {
-  const { path, isCore } = usePath()
-  const parts = groupByPart(path)
+  const all = useAppStores().cards
   const byLesson = useProgress((progress) => progress.byLesson)
   const isLoaded = useProgress((progress) => progress.loaded)
+  // The short course has only some lessons of these parts.
+  const name = getPathName(all, { corePath: usePathName() !== 'all' })
+  const parts = groupByPart(getLearnerPath(selectRequiredLessons(all), byLesson, name))
   const own = parts.findIndex(({ cards }) => cards.some(({ id }) => id === lessonId))
   const earlier = parts.slice(0, Math.max(0, own))
   if (earlier.length === 0) return null
@@ -20,7 +25,7 @@ export function Prerequisites({ lessonId }: { lessonId: string }) {
       You should already know {first === last ? `part ${first}` : `parts ${first} to ${last}`} of the course.{' '}
       {isLoaded &&
         (unfinished.length === 0
-          ? `You have finished every ${isCore ? 'core ' : ''}lesson there.`
+          ? `You have finished every ${name === 'core' ? 'core ' : ''}lesson there.`
           : 'Not finished yet: ')}
       {isLoaded &&
         unfinished.map(({ id, title }, i) => (

@@ -5,6 +5,7 @@ import { useAppStores, useProgress, useSettings } from '../../../stores/index.ts
 import { canImprove } from '../../../stores/school/standings.ts'
 import cta from '../../course/MainLink.module.css'
 import { nextLesson, getLearnerPath } from '../../course/next-lesson.ts'
+import { usePathName } from '../../course/use-path-name.ts'
 import { Button, Mark } from '../../design/index.ts'
 import { useCurrentClass } from '../use-school.ts'
 import styles from './Agenda.module.css'
@@ -100,14 +101,14 @@ export function NextStep({ unsent: [unsent] }: Props) {
   const present = useCurrentClass()
   const byLesson = useProgress((progress) => progress.byLesson)
   const last = useSettings((settings) => settings.lastLesson)
-  const corePath = useSettings((settings) => settings.corePath)
+  const pathName = usePathName()
   const isSettled = (id: string) =>
     standings.some((one) => one.lesson === id && !(one.isOpen && one.waiting === 0 && canImprove(one)))
   const next = nextLesson(
     getLearnerPath(
       cards.filter(({ id }) => !isSettled(id)),
       byLesson,
-      corePath,
+      pathName,
       last,
     ),
     last,

@@ -1,0 +1,8 @@
+import { useAppStores, useSettings } from '../../stores/index.ts'
+import type { PathName } from '../../stores/settings.ts'
+import { getPathName } from './path-name.ts'
+
+export function usePathName(): PathName {
+  const { cards } = useAppStores()
+  return useSettings((settings) => getPathName(cards, settings))
+}
