@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react'
 import { placeText } from '../course/lesson-position.ts'
+import { usePathName } from '../course/use-path-name.ts'
 import type { Lesson } from '../../../contract/lesson.ts'
-import { useAppStores, useSettings } from '../../stores/index.ts'
+import { useAppStores } from '../../stores/index.ts'
 import styles from '../workbench/Header.module.css'
 
 export function LessonTitle({
@@ -11,8 +12,7 @@ export function LessonTitle({
   lesson: Pick<Lesson, 'id' | 'part' | 'title'>
   children?: ReactNode
 }) {
-  const corePath = useSettings((settings) => settings.corePath)
-  const place = placeText(useAppStores().cards, id, corePath)
+  const place = placeText(useAppStores().cards, id, usePathName())
   return (
     <div className={styles.crumbs}>
       <span className={styles.part}>{part.order > 0 ? `${part.order} ${part.title}` : part.title}</span>

@@ -1,18 +1,11 @@
 import { Check, X } from 'lucide-react'
 import { useState } from 'react'
-import {
-  summariseChecks,
-  useChecks,
-  useLesson,
-  useProgress,
-  useSettings,
-  useAppStores,
-  useUi,
-} from '../../stores/index.ts'
+import { summariseChecks, useChecks, useLesson, useProgress, useAppStores, useUi } from '../../stores/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
-import { getLearnerPath, findNextDestination } from '../course/next-lesson.ts'
+import { findNextDestination } from '../course/next-lesson.ts'
 import { RecordLink } from '../course/RecordLink.tsx'
 import { useLessonPosition } from '../course/use-lesson-position.ts'
+import { usePathName } from '../course/use-path-name.ts'
 import { Button, IconButton, Kbd } from '../design/index.ts'
 import styles from './Passed.module.css'
 
@@ -72,9 +65,9 @@ function Onward({ id }: { id: string }) {
   const { cards } = useAppStores()
   const command = useCommand()
   const byLesson = useProgress((progress) => progress.byLesson)
-  const corePath = useSettings((settings) => settings.corePath)
+  const pathName = usePathName()
   const lastStep = useUi((ui) => ui.lastStep)
-  const next = lastStep ?? findNextDestination(getLearnerPath(cards, byLesson, corePath, id), id, byLesson)
+  const next = lastStep ?? findNextDestination(cards, id, byLesson, pathName)
   const { part } = useLessonPosition(id)!
   return (
     <>

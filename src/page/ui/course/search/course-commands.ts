@@ -1,12 +1,13 @@
 import type { AppStores, LessonStores } from '../../../stores/index.ts'
-import { groupByPart, findLessonPosition } from '../lesson-position.ts'
-import { getLearnerPath } from '../next-lesson.ts'
+import { groupByPart } from '../lesson-position.ts'
+import { findPositionOnPath } from '../next-lesson.ts'
+import { getPathName } from '../path-name.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
 
 /** Commands that open the lessons before and after this one. */
 export function courseCommands(app: AppStores, { lesson }: LessonStores, page: PageActions): Command[] {
-  const path = getLearnerPath(app.cards, app.progress.getState().byLesson, app.settings.getState().corePath, lesson.id)
-  const place = findLessonPosition(app.cards, lesson.id, path)
+  const name = getPathName(app.cards, app.settings.getState())
+  const place = findPositionOnPath(app.cards, lesson.id, app.progress.getState().byLesson, name)
   if (place === null) return []
   return [
     {

@@ -1,5 +1,6 @@
 import { hasPassed, passedEarlier, type AppStores, type LessonStores } from '../../../stores/index.ts'
-import { getLearnerPath, findNextDestination } from '../../course/next-lesson.ts'
+import { findNextDestination } from '../../course/next-lesson.ts'
+import { getPathName } from '../../course/path-name.ts'
 import { findLessonPosition } from '../../course/lesson-position.ts'
 import { enterNow } from '../../workbench/ensure-lab.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
@@ -36,11 +37,7 @@ export function checkCommands(
   }
   if (!isPassed) return [{ ...command, keys: 'Ctrl+Enter' }, ahead]
   const { byLesson } = app.progress.getState()
-  const next = findNextDestination(
-    getLearnerPath(app.cards, byLesson, app.settings.getState().corePath, lesson.id),
-    lesson.id,
-    byLesson,
-  )
+  const next = findNextDestination(app.cards, lesson.id, byLesson, getPathName(app.cards, app.settings.getState()))
   const { button: title, run } = ui.getState().lastStep ?? {
     button: `Go on: ${next.title}`,
     run: () => page.goTo(next.path),
