@@ -1,3 +1,4 @@
+import { startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
 import { SCHOOL_TAG } from '../../contract/school.ts'
 import { TAB_KEY } from '../stores/persist/out-of-memory.ts'
@@ -29,7 +30,10 @@ async function show(): Promise<void> {
   )
   const Around = (await around)?.InSchool
   await index
-  createRoot(document.getElementById('root')!).render(<App stores={stores} Around={Around} />)
+  const render = () => createRoot(document.getElementById('root')!).render(<App stores={stores} Around={Around} />)
+  // A transition renders in short tasks, between which a phone stays responsive.
+  if (/^#?\/?$/.test(location.hash)) startTransition(render)
+  else render()
 }
 
 // A window opened only to sign in shows no lessons.

@@ -1,4 +1,5 @@
 import { Siren } from 'lucide-react'
+import { useEffect, useState } from 'react'
 import { Link } from 'wouter'
 import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
@@ -13,6 +14,7 @@ import { isOnPath } from '../course/path-name.ts'
 import { TestOut } from '../course/TestOut.tsx'
 import { onPath, usePath } from '../course/use-path.ts'
 import { usePathName } from '../course/use-path-name.ts'
+import { AfterFrames } from '../home/AfterFrames.tsx'
 import { Home } from '../home/Home.tsx'
 import { isReadyForIncident } from '../home/incident.ts'
 import { useHasBegun } from '../home/use-has-begun.ts'
@@ -23,51 +25,82 @@ import { NOTICES_FILE } from '../../../lib/manual.ts'
 import { LazyOfflineMark } from '../offline/LazyOfflineMark.tsx'
 import styles from './CourseIndex.module.css'
 
+let wasShown = false
+
 export function CourseIndex() {
-  const { cards, platform } = useAppStores()
+  const { cards } = useAppStores()
   useTitle('')
   const hasBegun = useHasBegun()
   const name = usePathName()
+  // At first the page appears piece by piece, from the top. Later, the Back button needs its full height at once.
+  const [isFirstVisit] = useState(!wasShown)
+  useEffect(() => () => void (wasShown = true), [])
+  const parts = groupByPart(cards)
   const listed = groupByPart(cards.filter((card) => isOnPath(card, name)))
-  const parts = name === 'short' ? listed : groupByPart(cards)
-  if (hasBegun === null) return null
+  const turn = (piece: number) => (isFirstVisit ? piece + 1 : 0)
   return (
     <div className={styles.page}>
       <CourseHeader />
-      <main className={styles.main}>
-        {hasBegun ? <Home /> : <Welcome />}
-        <Today />
-        {parts.length > 1 && <CourseOverview parts={parts} />}
-        {!hasBegun && <Debugging />}
-        <PathChoice />
-        <p className={styles.download}>
-          <Link href="/offline">Download for offline use</Link>: a part, or the whole course.{' '}
-          <Link href="/review">Review for ten minutes a day</Link>, so that it sticks.
-        </p>
-        {parts.length === 0 ? (
-          <p className={styles.none}>This build has no lessons. Add a folder under lessons/ and build again.</p>
-        ) : (
-          listed.map((part) => <Part key={part.id} part={part} />)
-        )}
-        <Finishing />
-        <OwnFolder />
-      </main>
-      <footer className={styles.foot}>
-        <WhereLabsRun /> <Link href="/manual">Manual</Link> ·{' '}
-        {!platform && (
-          <>
-            <Link href="/write">Write a lesson</Link> ·{' '}
-          </>
-        )}
-        <Link href="/accessibility">Accessibility</Link> ·{' '}
-        <a href={NOTICES_FILE} target="_blank">
-          Licences
-        </a>
-        <ProgressProblem />
-      </footer>
+      {hasBegun !== null && (
+        <>
+          <main className={styles.main} data-lazy={isFirstVisit || undefined}>
+            {hasBegun ? <Home /> : <Welcome />}
+            {/* Invitations go here, on the first screen of newcomers and of those who return. */}
+            <Today />
+            <AfterFrames count={turn(0)}>
+              {parts.length > 1 && name !== 'short' && <CourseOverview parts={parts} />}
+            </AfterFrames>
+            <AfterFrames count={turn(1)}>
+              {!hasBegun && <Debugging />}
+              <PathChoice />
+              <p className={styles.download}>
+                <Link href="/offline">Download for offline use</Link>: a part, or the whole course.{' '}
+                <Link href="/review">Review for ten minutes a day</Link>, so that it sticks.
+              </p>
+              {parts.length === 0 && (
+                <p className={styles.none}>This build has no lessons. Add a folder under lessons/ and build again.</p>
+              )}
+            </AfterFrames>
+            {listed.map((part, i) => (
+              <AfterFrames key={part.id} count={turn(2 + i)}>
+                <Part part={part} />
+              </AfterFrames>
+            ))}
+            <AfterFrames count={turn(2 + listed.length)}>
+              <Finishing />
+              <OwnFolder />
+            </AfterFrames>
+          </main>
+          <AfterFrames count={turn(2 + listed.length)}>
+            <Footer />
+          </AfterFrames>
+        </>
+      )}
     </div>
   )
 }
+
+function Footer() {
+  const { platform } = useAppStores()
+  return (
+    <footer className={styles.foot}>
+      <WhereLabsRun /> <Link href="/manual">Manual</Link> ·{' '}
+      {!platform && (
+        <>
+          <Link href="/write">Write a lesson</Link> ·{' '}
+        </>
+      )}
+      <Link href="/accessibility">Accessibility</Link> ·{' '}
+      <a href={NOTICES_FILE} target="_blank">
+        Licences
+      </a>
+      <ProgressProblem />
+    </footer>
+  )
+}
+
+/** About the height of a lesson's row, in px. */
+const ROW = 72
 
 function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
   const standing = summariseProgress(
@@ -75,7 +108,11 @@ function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
     useProgress((progress) => progress.byLesson),
   )
   return (
-    <section className={styles.part} aria-labelledby={`part-${id}`}>
+    <section
+      className={styles.part}
+      aria-labelledby={`part-${id}`}
+      style={{ containIntrinsicHeight: `auto ${cards.length * ROW}px` }}
+    >
       <div className={styles.head}>
         <h2 id={`part-${id}`} className={styles.partTitle}>
           <span className={styles.number}>{order}</span>

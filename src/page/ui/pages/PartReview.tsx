@@ -46,9 +46,9 @@ export function PartReview({ part: id }: { part: string }) {
             <span>You have finished the short course.</span>
           </p>
         )}
+        {isShort ? <AfterShortCourse /> : <AfterPart part={part} />}
         <Objectives title="You can now" cards={known} />
         <Objectives title="Still to learn" cards={left} />
-        {isShort ? <AfterShortCourse /> : <AfterPart part={part} />}
         <ReviewSection />
       </main>
     </>

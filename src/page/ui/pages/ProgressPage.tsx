@@ -142,8 +142,12 @@ function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
       <p>
         {finishedWith(cards, byLesson) !== null ? (
           <Link href={`/record/${id}`}>Your record</Link>
-        ) : name === 'short' && own === cards && standing.finished === 0 ? (
-          'For later'
+        ) : name === 'short' ? (
+          own === cards ? (
+            'For later'
+          ) : (
+            `${standing.finished} of ${standing.lessons}`
+          )
         ) : standing.finished === standing.lessons && listTestedOutLessons(cards, byLesson).length > 0 ? (
           'Tested out'
         ) : (
