@@ -31,10 +31,11 @@ const groups = (
     // The index shares these with a lesson, whose file it would otherwise need.
     [
       'course',
-      /[\\/]((InlineCode|Mark|ThemeButton)\.tsx|(course-commands|early-input|next-lesson|school-slots|use-media-query|use-path-name|reducers[\\/]units|review[\\/]history|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|laptop|pause|play|search|x)\.m?js)$/,
+      /[\\/]((Mark|ThemeButton)\.tsx|(course-commands|early-input|next-lesson|school-slots|use-media-query|use-path-name|reducers[\\/]units|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|pause|play|search)\.m?js)$/,
     ],
     ['lesson', /page[\\/]ui[\\/]pages[\\/]LessonPage\.tsx$/],
     ['first-page', /page[\\/]ui[\\/]pages[\\/]CourseIndex\.tsx$/],
+    ['course-list', /page[\\/]ui[\\/]pages[\\/]CourseList\.tsx$/],
     ['monaco', /monaco-editor[\\/]esm[\\/]vs[\\/]editor[\\/]editor\.api\.js$/],
     // The first panels share these with later ones, so each would be a tiny file of its own.
     [

@@ -51,6 +51,14 @@ test('the whole first page appears on a slow machine, and Back returns to the pl
   await expect(lesson).toBeInViewport()
 })
 
+test('the first page says so if its list of lessons cannot be downloaded, and Start still works', async ({ page }) => {
+  await page.route('**/course-list-*.js', (route) => route.abort())
+  await page.goto('./')
+  await expect(page.getByText('The list of lessons could not be downloaded')).toBeVisible()
+  await page.getByRole('button', { name: 'Start', exact: true }).click()
+  await expect(page.getByRole('dialog').getByRole('link')).toHaveCount(3)
+})
+
 test('[K1] the handle goes to any moment of the recorded run, and back', async ({ page }) => {
   await page.goto('./')
   const run = page.getByRole('region', { name: 'A recorded run of a lab' })

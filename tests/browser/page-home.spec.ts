@@ -42,7 +42,7 @@ test('[D28] Start asks one question, which can be put off, and the primer is whe
   await expect(page.getByRole('dialog', { name: 'How would you like to start?' }).getByRole('link')).toHaveText([
     /^The short course 10 lessons, about 5 hours/,
     /^The core path \d+ lessons, about 29 hours/,
-    /^The primer first About 40 minutes, then the core path/,
+    /^The primer first About 40 minutes, then the core path .*HTTP/,
   ])
   await expectAccessible(page)
   await page.keyboard.press('Escape')

@@ -1,4 +1,3 @@
-import { Laptop } from 'lucide-react'
 import { countText, shareText } from '../../../views/reducers/units.ts'
 import { Mark } from '../design/Mark.tsx'
 import { hasFailed, isCutAt, listCalls } from './recorded-calls.ts'
@@ -11,10 +10,7 @@ import styles from './RecordedMap.module.css'
 export function RecordedMap({ now, isPlaying }: { now: number; isPlaying: boolean }) {
   return (
     <div className={styles.map}>
-      <span className={styles.you}>
-        <Laptop aria-hidden="true" />
-        you
-      </span>
+      <span className={styles.you}>you</span>
       <Calls from="you" to="orders" {...{ now, isPlaying }} />
       <Service name="orders" />
       <Calls from="orders" to="payments" isCut={isCutAt(now)} {...{ now, isPlaying }} />

@@ -1,6 +1,5 @@
-import { ArrowRight, X } from 'lucide-react'
-import { useRef } from 'react'
-import summaries from 'virtual:lesson-summaries'
+import { ArrowRight } from 'lucide-react'
+import { useRef, useState } from 'react'
 import { Link } from 'wouter'
 import type { LessonCard } from '../../stores/contract.ts'
 import { useAppStores, useSettings } from '../../stores/index.ts'
@@ -16,6 +15,12 @@ export function StartButton({ first }: { first: LessonCard }) {
   const isChosen = useSettings(hasChosenPath)
   // The browser's own dialog, because the first page does without the library behind ours.
   const question = useRef<HTMLDialogElement>(null)
+  const [summaries, setSummaries] = useState<Record<string, string>>({})
+  const ask = () => {
+    question.current!.showModal()
+    // They usually came with the list of lessons, and the question makes sense without the primer's.
+    import('virtual:lesson-summaries').then(({ default: all }) => setSummaries(all)).catch(() => {})
+  }
   const answers = listStartAnswers(cards, ({ id, summary }) => summary || (summaries[id] ?? ''))
   if (isChosen || answers.length === 0)
     return (
@@ -26,7 +31,7 @@ export function StartButton({ first }: { first: LessonCard }) {
     )
   return (
     <>
-      <button type="button" className={cta.link} aria-haspopup="dialog" onClick={() => question.current!.showModal()}>
+      <button type="button" className={cta.link} aria-haspopup="dialog" onClick={ask}>
         Start
         <ArrowRight aria-hidden="true" />
       </button>
@@ -42,15 +47,12 @@ export function StartButton({ first }: { first: LessonCard }) {
             </li>
           ))}
         </ul>
-        <p>You can change your path at any time, and keep all that you have done.</p>
-        <Button
-          variant="quiet"
-          size="sm"
-          className={styles.close}
-          aria-label="Close"
-          icon={<X />}
-          onPress={() => question.current!.close()}
-        />
+        <footer>
+          <p>You can change your path at any time, and keep all that you have done.</p>
+          <Button size="sm" onPress={() => question.current!.close()}>
+            Not now
+          </Button>
+        </footer>
       </dialog>
     </>
   )

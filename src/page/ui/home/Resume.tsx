@@ -9,7 +9,6 @@ import { getPathEnd } from '../course/next-lesson.ts'
 import { PATH_WORDS } from '../course/paths.ts'
 import { useNextLesson } from '../course/use-path.ts'
 import { usePathName } from '../course/use-path-name.ts'
-import { InlineCode } from '../design/InlineCode.tsx'
 import styles from './Home.module.css'
 import { stepText } from './step-text.ts'
 import { useLoaded } from './use-loaded.ts'
@@ -47,9 +46,9 @@ function Lesson({ card: { id, title, part, minutes } }: { card: LessonCard }) {
         {placeText(cards, id, name)} · {minutes} min
       </p>
       <p className={styles.step}>
-        {lesson && lesson !== 'failed' && (
-          <InlineCode text={(isBegun && stepText(lesson.steps ?? [], progress?.steps ?? [])) || lesson.summary} />
-        )}
+        {lesson &&
+          lesson !== 'failed' &&
+          ((isBegun && stepText(lesson.steps ?? [], progress?.steps ?? [])) || lesson.summary)}
       </p>
       <Link href={`/lesson/${id}`} className={cta.link}>
         Continue

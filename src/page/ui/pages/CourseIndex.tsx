@@ -1,166 +1,64 @@
 import { Siren } from 'lucide-react'
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { Link } from 'wouter'
-import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { useAppStores, useProgress } from '../../stores/index.ts'
+import { nextTask } from '../common/idle.ts'
+import { useTitle } from '../common/use-title.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { CourseOverview } from '../course/CourseOverview.tsx'
-import { Debugging } from '../course/Debugging.tsx'
-import { summariseProgress, standingText, waysToCertificate } from '../course/next-lesson.ts'
-import { groupByPart, type CoursePart } from '../course/lesson-position.ts'
-import { LessonRow } from '../course/LessonRow.tsx'
-import rows from '../course/LessonRow.module.css'
-import { PathChoice } from '../course/PathChoice.tsx'
-import { isOnPath } from '../course/path-name.ts'
-import { TestOut } from '../course/TestOut.tsx'
-import { onPath, usePath } from '../course/use-path.ts'
+import { groupByPart } from '../course/lesson-position.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import { AfterFrames } from '../home/AfterFrames.tsx'
 import { Home } from '../home/Home.tsx'
 import { isReadyForIncident } from '../home/incident.ts'
 import { useHasBegun } from '../home/use-has-begun.ts'
+import { useLoaded } from '../home/use-loaded.ts'
 import { Welcome } from '../home/Welcome.tsx'
-import { useSchoolSlots } from '../common/school-slots.ts'
-import { useTitle } from '../common/use-title.ts'
-import { NOTICES_FILE } from '../../../lib/manual.ts'
-import { LazyOfflineMark } from '../offline/LazyOfflineMark.tsx'
 import styles from './CourseIndex.module.css'
 
-let wasShown = false
+let list: typeof import('./CourseList.tsx') | null = null
+
+/** [U18] The first screen does not wait for the lessons' summaries. */
+async function loadList() {
+  await nextTask()
+  return (list = await import('./CourseList.tsx'))
+}
 
 export function CourseIndex() {
-  const { cards } = useAppStores()
   useTitle('')
+  const parts = groupByPart(useAppStores().cards)
   const hasBegun = useHasBegun()
   const name = usePathName()
   // At first the page appears piece by piece, from the top. Later, the Back button needs its full height at once.
-  const [isFirstVisit] = useState(!wasShown)
-  useEffect(() => () => void (wasShown = true), [])
-  const parts = groupByPart(cards)
-  const listed = groupByPart(cards.filter((card) => isOnPath(card, name)))
-  const turn = (piece: number) => (isFirstVisit ? piece + 1 : 0)
+  const [known] = useState(list)
+  const isGradual = known === null
+  const loaded = useLoaded(loadList)
+  const below = known ?? (loaded === 'failed' ? null : loaded)
   return (
     <div className={styles.page}>
       <CourseHeader />
       {hasBegun !== null && (
         <>
-          <main className={styles.main} data-lazy={isFirstVisit || undefined}>
+          <main className={styles.main} data-lazy={isGradual || undefined}>
             {hasBegun ? <Home /> : <Welcome />}
             {/* Invitations go here, on the first screen of newcomers and of those who return. */}
             <Today />
-            <AfterFrames count={turn(0)}>
+            <AfterFrames count={isGradual ? 1 : 0}>
               {parts.length > 1 && name !== 'short' && <CourseOverview parts={parts} />}
-            </AfterFrames>
-            <AfterFrames count={turn(1)}>
-              {!hasBegun && <Debugging />}
-              <PathChoice />
-              <p className={styles.download}>
-                <Link href="/offline">Download for offline use</Link>: a part, or the whole course.{' '}
-                <Link href="/review">Review for ten minutes a day</Link>, so that it sticks.
-              </p>
-              {parts.length === 0 && (
-                <p className={styles.none}>This build has no lessons. Add a folder under lessons/ and build again.</p>
+              {below && <below.CourseList hasBegun={hasBegun} isGradual={isGradual} />}
+              {loaded === 'failed' && (
+                <p className={styles.none}>
+                  The list of lessons could not be downloaded. Reload the page to try again.
+                </p>
               )}
             </AfterFrames>
-            {listed.map((part, i) => (
-              <AfterFrames key={part.id} count={turn(2 + i)}>
-                <Part part={part} />
-              </AfterFrames>
-            ))}
-            <AfterFrames count={turn(2 + listed.length)}>
-              <Finishing />
-              <OwnFolder />
-            </AfterFrames>
           </main>
-          <AfterFrames count={turn(2 + listed.length)}>
-            <Footer />
-          </AfterFrames>
+          {below && <below.Footer isGradual={isGradual} />}
         </>
       )}
     </div>
   )
 }
-
-function Footer() {
-  const { platform } = useAppStores()
-  return (
-    <footer className={styles.foot}>
-      <WhereLabsRun /> <Link href="/manual">Manual</Link> ·{' '}
-      {!platform && (
-        <>
-          <Link href="/write">Write a lesson</Link> ·{' '}
-        </>
-      )}
-      <Link href="/accessibility">Accessibility</Link> ·{' '}
-      <a href={NOTICES_FILE} target="_blank">
-        Licences
-      </a>
-      <ProgressProblem />
-    </footer>
-  )
-}
-
-/** About the height of a lesson's row, in px. */
-const ROW = 72
-
-function Part({ part: { id, order, title, cards } }: { part: CoursePart }) {
-  const standing = summariseProgress(
-    onPath(usePath().path, cards),
-    useProgress((progress) => progress.byLesson),
-  )
-  return (
-    <section
-      className={styles.part}
-      aria-labelledby={`part-${id}`}
-      style={{ containIntrinsicHeight: `auto ${cards.length * ROW}px` }}
-    >
-      <div className={styles.head}>
-        <h2 id={`part-${id}`} className={styles.partTitle}>
-          <span className={styles.number}>{order}</span>
-          <Link href={`/part/${id}`}>{title}</Link>
-        </h2>
-        <p className={styles.standing}>{standingText(standing)}</p>
-        <TestOut part={id} className={styles.standing} />
-        <p className={styles.offline}>
-          <LazyOfflineMark part={id} />
-        </p>
-      </div>
-      <ul>
-        {cards.map((card) => (
-          <LessonRow key={card.id} card={card} />
-        ))}
-      </ul>
-    </section>
-  )
-}
-
-/**
- * Says where the learner's code runs. It leaves this tab only for a place that the learner has chosen, or for a host in
- * the page's address.
- */
-function WhereLabsRun() {
-  const { host, platform } = useAppStores()
-  const chosen = useSettings((settings) => settings.runtime)
-  const sent = useSchoolSlots().whatIsSent ?? (platform && 'Your learning platform gets your results and your files.')
-  if (host === null && chosen === 'webcontainer')
-    return <>Labs run in a WebContainer, as you chose: StackBlitz provides it inside this browser. {sent}</>
-  if (host === null && chosen === 'host')
-    return (
-      <>
-        Labs run on your computer, as you chose: Run, Check and the terminal send your code to the program there. {sent}
-      </>
-    )
-  if (host === null)
-    return <>Everything runs in this tab: your code, its network, its clock. {sent ?? 'Nothing is sent anywhere.'}</>
-  return (
-    <>
-      Labs run on the host at {host} on this machine: Run, Check and the terminal send it your code, and a lab’s
-      published ports are real ports. {sent ?? 'Nothing leaves this machine.'} When the host stops, so do its labs; your
-      edits stay in this browser.
-    </>
-  )
-}
-
-const SignedCertificate = () => <Link href="/school">a signed certificate</Link>
 
 function Today() {
   const { cards } = useAppStores()
@@ -172,81 +70,5 @@ function Today() {
       <p>Ten minutes on call: find the fault and deploy a fix. Everyone gets the same incident, and one attempt.</p>
       <Link href="/today">Go to today’s incident</Link>
     </section>
-  )
-}
-
-function Finishing() {
-  const { cards, school } = useAppStores()
-  return (
-    <section className={styles.part} aria-labelledby="finishing">
-      <h2 id="finishing" className={styles.partTitle}>
-        What you get
-      </h2>
-      <div className={styles.finishing}>
-        <p>
-          A lesson is finished when all of its checks have passed. They run your services, inject faults, and look at
-          what a caller sees. Each finished part gives you a record to print.
-        </p>
-        {school ? (
-          <p>
-            Hand in your work for an official grade. Each part or exam that you pass earns <SignedCertificate />, which
-            anyone can verify.
-          </p>
-        ) : (
-          <p>
-            {waysToCertificate(cards)} to earn <Link href="/certificate">your certificate</Link>, marked “self-study,
-            not supervised”. It carries your work, so anyone can <Link href="/verify">verify it</Link>: their own
-            browser grades that work again.
-          </p>
-        )}
-      </div>
-    </section>
-  )
-}
-
-/** Lets learners open their own services. It comes after the course. */
-function OwnFolder() {
-  const { openHosted } = useAppStores()
-  return (
-    <section className={styles.part} aria-labelledby="own">
-      <h2 id="own" className={styles.partTitle}>
-        Your own services
-      </h2>
-      <ul>
-        {openHosted !== null && (
-          <li>
-            <Link href="/host" className={rows.lesson}>
-              <span className={rows.state} />
-              <span className={rows.text}>
-                <span className={rows.lessonTitle}>The host’s own lab</span>
-                <span className={rows.summary}>
-                  What the host runs from its folder: inspect it, send it requests, break it.
-                </span>
-              </span>
-            </Link>
-          </li>
-        )}
-        <li>
-          <Link href="/folder" className={rows.lesson}>
-            <span className={rows.state} />
-            <span className={rows.text}>
-              <span className={rows.lessonTitle}>Open a folder</span>
-              <span className={rows.summary}>
-                Run, break and check services on your computer. Your edits are saved to the folder.
-              </span>
-            </span>
-          </Link>
-        </li>
-      </ul>
-    </section>
-  )
-}
-
-function ProgressProblem() {
-  const problem = useProgress((progress) => progress.problem)
-  return problem === '' ? null : (
-    <p role="status" className={styles.problem}>
-      {problem}
-    </p>
   )
 }
