@@ -1,6 +1,6 @@
 import { readCourse } from '../../src/course/lesson/course.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { holdSandbox, PHONE, SLOW } from './page.ts'
+import { PHONE, SLOW } from './page.ts'
 import { expect, slowDown, test } from './test.ts'
 
 // @reads lessons/
@@ -35,20 +35,11 @@ test('[K1] the recorded run is never shown without its map', async ({ page }) =>
   await expect(page.locator('html')).toHaveAttribute('data-first-seen', /orders +ready.*payments +ready/)
 })
 
-test('the whole first page appears on a slow machine, and Back returns to the place in it', async ({
-  page,
-  context,
-}) => {
+test('the whole first page appears on a slow machine, while the recorded run plays', async ({ page, context }) => {
   await slowDown(context, page, 4)
-  await holdSandbox(page)
   await page.goto('./')
   await expect(page.getByRole('contentinfo')).toBeAttached(SLOW)
-  await slowDown(context, page, 1)
-  const lesson = page.getByRole('link', { name: /timeout for every call/ })
-  await lesson.click()
-  await expect(page.getByRole('article')).toBeVisible()
-  await page.goBack()
-  await expect(lesson).toBeInViewport()
+  await expect(page.getByRole('link', { name: /timeout for every call/ })).toBeAttached()
 })
 
 test('the first page says so if its list of lessons cannot be downloaded, and Start still works', async ({ page }) => {

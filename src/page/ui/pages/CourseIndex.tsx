@@ -29,7 +29,7 @@ export function CourseIndex() {
   const parts = groupByPart(useAppStores().cards)
   const hasBegun = useHasBegun()
   const name = usePathName()
-  // At first the page appears piece by piece, from the top. Later, the Back button needs its full height at once.
+  // While the site loads, the page appears piece by piece, from the top. Later it appears at once.
   const [known] = useState(list)
   const isGradual = known === null
   const loaded = useLoaded(loadList)
