@@ -2,7 +2,7 @@ import { isFailure } from '../contract/check-outcome.ts'
 import type { Files } from '../contract/files.ts'
 import type { LoadedLesson } from '../contract/lesson.ts'
 import { buildStarterFiles } from '../contract/milestones.ts'
-import type { Action, Review } from '../contract/review.ts'
+import type { Action, Puzzle, Review } from '../contract/review.ts'
 import type { RunRequest } from '../contract/run.ts'
 import type { SandboxRuntime } from '../contract/runtime.ts'
 import { applyHunks } from '../course/diff/apply-diff.ts'
@@ -37,11 +37,47 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
     return runRequest(files, await host.withPackages(files, lab), seed)
   }
   const keyOf = (run: RunRequest) => ({ lesson: host.id, run: { ...run, runId: '' } })
-  const tryOut = async (runtime: SandboxRuntime, files: Files, trials: Action[][]): Promise<CacheResult<Outcome[]>> => {
+  const tryOut = async (
+    runtime: SandboxRuntime,
+    files: Files,
+    trials: Action[][],
+    goal?: string,
+  ): Promise<CacheResult<Outcome[]>> => {
     const run = await runOf(files)
-    return cache({ ...keyOf(run), trials }, host.world, async (world) =>
-      trials.length === 0 ? [] : runTrials(runtime, run, trials, world ?? undefined),
+    return cache({ ...keyOf(run), trials, goal }, host.world, async (world) =>
+      trials.length === 0 ? [] : runTrials(runtime, run, trials, { world: world ?? undefined, judge: goal }),
     )
+  }
+  const failuresOf = async (
+    runtime: SandboxRuntime,
+    files: Files,
+    checks: Record<string, string>,
+  ): Promise<CacheResult<string[]>> => {
+    const request = { run: await runOf(files), checks, seeds: [seed], untilFailed: true }
+    const checked = await cache({ ...request, ...keyOf(request.run) }, host.world, (world) =>
+      runChecks(runtime, request, world),
+    )
+    const { results, error } = checked.value.verdict
+    if (error !== '') throw new Error(error)
+    const failed = results.filter(isFailure)
+    return { ...checked, value: failed.map((result) => `${getCheckName(result)}: ${result.message}`) }
+  }
+
+  /** [RV11] The service passes the puzzle's tests, and the goal takes both the solution's moves and the bug. */
+  async function judgePuzzle(puzzle: Puzzle, branch: Files, runtime: SandboxRuntime): Promise<Judgement> {
+    const moves = puzzle.solution.map(({ action }) => action)
+    const tested = await failuresOf(runtime, branch, { 'checks/test_puzzle.py': puzzle.tests })
+    const withBug = await tryOut(runtime, branch, [moves, []], puzzle.judge)
+    const without = await tryOut(runtime, main, [moves], puzzle.judge)
+    const [solved, untouched, innocent] = [...withBug.value, ...without.value].map(({ evidence }) => evidence)
+    const problems = [
+      ...tested.value.map((failure) => `the puzzle's service must pass tests.py, but fails ${failure}`),
+      ...(solved ? [] : ["the puzzle's `solution` does not reach the goal of goal.py"]),
+      ...(untouched ? [`the puzzle's goal is reached without a move: ${untouched}`] : []),
+      ...(innocent ? [`the puzzle's goal is also reached without the change: ${innocent}`] : []),
+    ]
+    const summary = problems.length === 0 ? `Puzzle solved: ${solved}` : 'The puzzle does not work'
+    return { summary, problems, runs: [tested, withBug, without] }
   }
   let onMain: Promise<CacheResult<Outcome[]>> | undefined
 
@@ -54,10 +90,17 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
       const compared = compareOutcomes(before.value[bugs.indexOf(review)]!, after.value[0]!).flat()
       const found = compared.find(({ differs }) => differs)
       const seen = compared.map(({ what, main: lines }) => `\n${what}: ${shortened(lines)}`).join('')
+      const runs = [before, after]
+      if (!found) {
+        const problem = `${source}: the proof has the same outcome with and without the change${seen}`
+        return { summary: 'not proved', problems: [problem], runs }
+      }
+      if (!review.puzzle) return { summary: `proved. ${textOf(found)}`, problems: [], runs }
+      const puzzle = await judgePuzzle(review.puzzle, branch, runtime)
       return {
-        summary: found ? `proved. ${textOf(found)}` : 'not proved',
-        problems: found ? [] : [`${source}: the proof has the same outcome with and without the change${seen}`],
-        runs: [before, after],
+        summary: `proved. ${puzzle.summary}`,
+        problems: puzzle.problems.map((problem) => `${source}: ${problem}`),
+        runs: [...runs, ...puzzle.runs],
       }
     }
     const differences = bugs.flatMap(({ name }, i) =>
@@ -66,15 +109,8 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
         .filter(({ differs }) => differs)
         .map((found) => `${source}: it has no \`bug\`, but the proof of ${name} shows a difference. ${textOf(found)}`),
     )
-    const request = { run: await runOf(branch), checks: lesson.checks, seeds: [seed], untilFailed: true }
-    const checked = await cache({ ...request, ...keyOf(request.run) }, host.world, (world) =>
-      runChecks(runtime, request, world),
-    )
-    const { results, error } = checked.value.verdict
-    if (error !== '') throw new Error(error)
-    const failures = results
-      .filter(isFailure)
-      .map((result) => `${source}: it has no \`bug\`, but fails ${getCheckName(result)}: ${result.message}`)
+    const checked = await failuresOf(runtime, branch, lesson.checks)
+    const failures = checked.value.map((failure) => `${source}: it has no \`bug\`, but fails ${failure}`)
     const problems = [...differences, ...failures]
     return { summary: problems.length === 0 ? 'correct' : 'not correct', problems, runs: [before, after, checked] }
   }

@@ -16,7 +16,32 @@ export interface Review {
     lines: string[]
     proof: Action[]
   }
+  puzzle?: Puzzle
 }
+
+/** [RV9] A review's bug as a goal for somebody who knows nothing of the course, and never sees the diff. */
+export interface Puzzle {
+  /** Its address and visitors' storage refer to it. */
+  id: string
+  order: number
+  isFeatured: boolean
+  goal: string
+  story: string
+  hints: string[]
+  explanation: string
+  /** All that a visitor can do. */
+  moves: Move[]
+  solution: Move[]
+  /** The first and last line to read of a changed file, and the line that causes the bug. They count from 1. */
+  code: { path: string; first: number; last: number; line: number }
+  /** Python: the tests that the service passes. */
+  tests: string
+  /** Python: defines `reached(lab, responses)`. */
+  judge: string
+}
+
+/** What the first page needs in order to invite visitors: the number of puzzles, and the featured one. */
+export type PuzzleOffer = Pick<Puzzle, 'id' | 'goal'> & { count: number }
 
 /** By the id of their lesson. */
 export type CourseReviews = Record<string, Review[]>
@@ -28,10 +53,17 @@ export type TrialRequest = Omit<SavedRequest, 'name'> & { every?: number }
 export type Action =
   | { do: 'send'; request: TrialRequest }
   | { do: 'inject'; fault: SavedFault }
-  | { do: 'clear' }
+  /** Without the name of a fault, it clears all. */
+  | { do: 'clear'; fault?: string }
   | { do: 'wait'; seconds: number }
   | { do: 'restart'; service: string }
   | { do: 'kubectl'; command: string }
 
-/** The page's form and a review's own proof have the same limits, so that learners can enter every proof. */
+/** An action under the name of its button. */
+export interface Move {
+  name: string
+  action: Action
+}
+
+/** The page and a review's own proof have the same limits, so that learners can enter every proof. */
 export const TRIAL_LIMITS = { actions: 20, times: 500, seconds: 3600, ms: 60_000 }

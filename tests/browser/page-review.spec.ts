@@ -15,7 +15,11 @@ async function withDue(page: Page, ...due: string[]): Promise<void> {
     const days = due.includes(name) ? 9 - due.indexOf(name) : 1.5
     return `${Date.now() - days * DAY} ${due.includes(name) ? 'again' : 'easy'} pull ${name}`
   })
-  const lessons = [{ lessonId: LESSON, passed: ['a'], total: 1, points: 1, pointsMax: 1, reviewed }]
+  await restore(page, LESSON, reviewed)
+}
+
+async function restore(page: Page, lessonId: string, reviewed: string[]): Promise<void> {
+  const lessons = [{ lessonId, passed: ['a'], total: 1, points: 1, pointsMax: 1, reviewed }]
   const buffer = Buffer.from(JSON.stringify({ format: 'faultline-progress', version: 1, lessons }))
   await page.goto('./#/progress')
   await page.locator('input[type=file]').setInputFiles({ name: 'backup.json', mimeType: 'application/json', buffer })
@@ -32,7 +36,7 @@ async function look(page: Page, name: string): Promise<void> {
   }
 }
 
-test('[RV4] a learner points to a bug and proves it, approves another and sees its proof, by keyboard', async ({
+test('[RV4] [RV13] a learner points to a bug and proves it, approves another and sees its proof, by keyboard', async ({
   page,
 }) => {
   test.slow()
@@ -53,12 +57,17 @@ test('[RV4] a learner points to a bug and proves it, approves another and sees i
   await button(page, 'Request changes').press('Enter')
   await expect(page.getByRole('region', { name: 'Prove it' })).toBeFocused()
 
-  await button(page, 'Run on both').press('Enter')
+  await button(page, 'Show an order').press('Enter')
   await expect(page.getByText(/^No difference/)).toBeVisible(SLOW)
-  await button(page, 'Inject a fault').press('Enter')
-  await page.getByRole('combobox', { name: 'Fault' }).selectOption('Payments returns 503')
-  await button(page, 'Move up').press('Enter')
-  await button(page, 'Run on both').press('Enter')
+  await page.getByText('Write your own request').press('Enter')
+  await page.getByRole('textbox', { name: 'URL' }).fill('orders')
+  await page.keyboard.press('Enter')
+  await expect(page.getByText('is not a valid URL')).toBeVisible()
+  await page.getByRole('textbox', { name: 'URL' }).fill('http://orders:8001/nothing')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('row', { name: /^Response 404.* 404/ })).toBeVisible(SLOW)
+  await button(page, 'Payments returns 503').press('Enter')
+  await button(page, 'Show an order').press('Enter')
   const verdict = page.getByRole('region', { name: 'You found the bug, and proved it' })
   await expect(verdict).toBeFocused(SLOW)
   await expect(page.getByRole('row', { name: /^Response differs 200.*unknown.* 500/ })).toBeVisible()
@@ -69,7 +78,6 @@ test('[RV4] a learner points to a bug and proves it, approves another and sees i
   await button(page, 'Approve').press('Enter')
   await expect(page.getByRole('region', { name: 'You approved a bug' })).toContainText('limits each read')
   await button(page, 'Show a proof').press('Enter')
-  await button(page, 'Run on both').press('Enter')
   await expect(page.getByText('Proved: the outcomes differ.')).toBeVisible(SLOW)
 
   await page.reload()
@@ -77,8 +85,35 @@ test('[RV4] a learner points to a bug and proves it, approves another and sees i
   await button(page, 'Approve').press('Enter')
   await expect(page.getByRole('region', { name: 'Right: the change is correct' })).toBeFocused()
   await button(page, 'Finish').press('Enter')
-  await expect(page.getByRole('region', { name: 'That is all for today' })).toContainText('reviewed 3 items')
+  const ending = page.getByRole('region', { name: 'That is all for today' })
+  await expect(ending).toContainText('You have reviewed 3 items. You got 2 of 3 right.')
+  await expect(ending.getByRole('list', { name: 'Worth another look' })).toHaveText(
+    /^“Use the client.s own timeout”, from \w/,
+  )
+  await expect(ending.getByRole('list', { name: 'What comes next' })).toContainText(/due on \w+.*: 1 item from \w/)
   await look(page, 'done')
+})
+
+test('[RV8] a proof says when a service has not come back, and succeeds once it has', async ({ page }) => {
+  test.slow()
+  await restore(page, '03-event-driven/04-outbox', [
+    '1 again pull take-entries-out-of-the-outbox-in-one-query',
+    `${10 * DAY} again pull let-store-take-any-rows`,
+    `${20 * DAY} again pull build-the-outbox-entry-in-store`,
+  ])
+  await page.getByRole('radio', { name: /^Added.*session\.delete/ }).check()
+  await button(page, 'Request changes').click()
+  const cut = 'Cut the link to Kafka'
+  for (const name of [cut, 'Place o-1', 'Wait 1 s', 'Crash and restart orders', cut, 'All parcels'])
+    await button(page, name).click()
+  await expect(page.getByText(/^No difference/)).toBeVisible(SLOW)
+  await expect(page.getByText(/^orders has not come back in either lab.*KafkaConnectionError/)).toBeVisible()
+  await expect(page.getByRole('group', { name: 'orders', exact: true })).toContainText('down')
+  await look(page, 'down')
+
+  for (const name of ['Crash and restart orders', 'Wait 5 s']) await button(page, name).click()
+  await expect(page.getByRole('region', { name: 'You found the bug, and proved it' })).toBeVisible(SLOW)
+  await expect(page.getByText('has not come back')).toBeHidden()
 })
 
 test('[RV5] a question comes back the next day if its first answer was wrong', async ({ page }) => {

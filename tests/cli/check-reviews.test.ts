@@ -1,4 +1,4 @@
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, expect, it, onTestFinished } from 'vitest'
 import { course, lesson } from './course.ts'
 import { faultline, folder } from './faultline.ts'
 
@@ -45,3 +45,52 @@ it('[RV3] check proves each bug and each correct change, and caches what held', 
   expect(whole.code).toBe(1)
   expect(whole.reviews).toMatchObject([{ cached: true }, { cached: false }, { cached: true }, { cached: false }])
 })
+
+const TESTS = 'def test_responds(lab):\n    assert lab.get("http://greeter:8001/hello").ok\n'
+const goal = (condition: string): string =>
+  `def reached(lab, responses):\n    return "It is wrong." if ${condition} else None\n`
+const SAW_MOON = 'any("moon" in response.text for response in responses)'
+const puzzle = (name: string, { move = 'Greet', tests = TESTS, condition = SAW_MOON }) => ({
+  ...review(
+    name,
+    HELLO,
+    MOON,
+    `${proof(MOON, '/hello')}puzzle:
+  {id: ${name}, order: 1, goal: G, story: S, hints: [H], line: return, explanation: E, solution: [${move}], moves:
+    {Greet: {send: GET http://greeter:8001/hello}, Wait: {wait: 1}}}
+`,
+  ),
+  [`reviews/${name}/tests.py`]: tests,
+  [`reviews/${name}/goal.py`]: goal(condition),
+})
+
+it(
+  '[RV10] [RV11] check proves that a puzzle passes its tests, and that its goal takes its moves and its bug',
+  { timeout: 240_000 },
+  async () => {
+    const puzzles = folder(
+      course(
+        lesson({
+          ...puzzle('a-works', {}),
+          ...puzzle('b-unsolved', { move: 'Wait' }),
+          ...puzzle('c-failing', { tests: TESTS.replace('.ok', '.json()["hello"] == "world"') }),
+          ...puzzle('d-no-bug', { condition: 'responses' }),
+          ...puzzle('e-no-move', { condition: '"moon" in lab.get("http://greeter:8001/hello").text' }),
+          ...puzzle('f-broken', { condition: 'nothing' }),
+        }),
+      ),
+    )
+    onTestFinished(puzzles.remove)
+    const { code, stdout } = await faultline(puzzles.dir, 'check', '--json', '--jobs=1', '--reviews')
+    const only = (text: string) => ({ ok: false, problems: [expect.stringContaining(text)] })
+    expect(code).toBe(1)
+    expect(JSON.parse(stdout).lessons[0].variants).toMatchObject([
+      { ok: true, summary: 'proved. Puzzle solved: It is wrong.' },
+      only('does not reach the goal'),
+      only('fails test_responds'),
+      only('also reached without the change'),
+      only('reached without a move'),
+      only("'nothing' is not defined"),
+    ])
+  },
+)

@@ -18,7 +18,8 @@ function kindOf(schema: Schema): string {
   return { string: 'text', integer: 'whole number', number: 'number', boolean: 'yes or no' }[schema.type ?? ''] ?? 'any'
 }
 
-function rows(schema: Schema, before: string): string[] {
+/** `listed`: the kinds of entry whose keys the table has already. A map of such entries does not repeat them. */
+function rows(schema: Schema, before: string, listed = new Set<string>()): string[] {
   return Object.entries(schema.properties ?? {}).flatMap(([name, value]) => {
     const key = `${before}${name}`
     const need = schema.required?.includes(name)
@@ -28,11 +29,12 @@ function rows(schema: Schema, before: string): string[] {
         : `\`${JSON.stringify(value.default)}\` by default`
     const byName = typeof value.additionalProperties === 'object' ? value.additionalProperties : undefined
     const entry = [value.items, ...(value.items?.anyOf ?? [])].find((one) => one?.properties)
+    if (entry) listed.add(JSON.stringify(entry))
     const inner = entry
-      ? rows(entry, `${key}[].`)
-      : byName?.properties
-        ? rows(byName, `${key}.NAME.`)
-        : rows(value, `${key}.`)
+      ? rows(entry, `${key}[].`, listed)
+      : byName?.properties && !listed.has(JSON.stringify(byName))
+        ? rows(byName, `${key}.NAME.`, listed)
+        : rows(value, `${key}.`, listed)
     const row = `| \`${key}\` | ${cell([kindOf(value), need].filter((text) => text !== '').join('; '))} | ${cell(value.description ?? '')} |`
     return [row, ...inner]
   })

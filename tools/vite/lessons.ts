@@ -9,7 +9,13 @@ import type { Course } from '../../src/course/lesson/course.ts'
 import type { CourseText } from '../../src/course/lesson/course-text.ts'
 import { servedFiles } from '../../src/publish/site/served-files.ts'
 import type { LessonOnDisk } from '../../src/course/lesson/load.ts'
-import { toLessonCard, jsonModule, lessonModule, reviewsModule } from '../../src/course/lesson/page-modules.ts'
+import {
+  toLessonCard,
+  jsonModule,
+  lessonModule,
+  puzzleOfferOf,
+  reviewsModule,
+} from '../../src/course/lesson/page-modules.ts'
 import { withBranding } from '../../src/publish/site/branding.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { own } from './own.ts'
@@ -155,6 +161,7 @@ function indexModule(
 export const summary = ${JSON.stringify(summary)}
 export const audience = ${JSON.stringify(audience)}
 export const versions = ${JSON.stringify(versions)}
+export const puzzles = ${JSON.stringify(puzzleOfferOf(all))}
 export const worlds = {${worlds.map(([id, file]) => `${JSON.stringify(id)}: () => import(${JSON.stringify(file)})`).join(', ')}}
 export const title = ${JSON.stringify(all.find(({ lesson }) => lesson.course !== undefined)?.lesson.course ?? '')}
 export const cards = JSON.parse(${JSON.stringify(JSON.stringify(all.map(({ lesson }) => ({ ...toLessonCard(lesson), summary: '' }))))})

@@ -1,4 +1,5 @@
 import type { Audience, LessonCard } from '../../contract/lesson.ts'
+import type { PuzzleOffer } from '../../contract/review.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'
 import type { ServedPackage } from '../../lab/packages/site.ts'
 
@@ -21,6 +22,7 @@ export interface CourseInPage {
   glossary: string | null
   search: string | null
   reviews?: string
+  puzzles?: PuzzleOffer | undefined
   packages: ServedPackage[]
   lessonsWithPackages: string[]
 }

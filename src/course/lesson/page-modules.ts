@@ -1,4 +1,6 @@
 import type { Lesson, LessonCard, LoadedLesson } from '../../contract/lesson.ts'
+import type { CourseReviews, PuzzleOffer } from '../../contract/review.ts'
+import { offerPuzzles } from '../review/list-puzzles.ts'
 import type { CourseText } from './course-text.ts'
 import { withoutModelAnswers } from './hide-solutions.ts'
 
@@ -60,8 +62,12 @@ export const lessonModule = (
   })
 
 /** The pull requests of all lessons, apart from the lessons, which would otherwise be slower to open. */
-export const reviewsModule = (all: readonly LoadedLesson[]): string =>
-  jsonModule(Object.fromEntries(all.flatMap(({ lesson, reviews }) => (reviews?.length ? [[lesson.id, reviews]] : []))))
+export const reviewsModule = (all: readonly LoadedLesson[]): string => jsonModule(reviewsOf(all))
+
+export const puzzleOfferOf = (all: readonly LoadedLesson[]): PuzzleOffer | undefined => offerPuzzles(reviewsOf(all))
+
+const reviewsOf = (all: readonly LoadedLesson[]): CourseReviews =>
+  Object.fromEntries(all.flatMap(({ lesson, reviews }) => (reviews?.length ? [[lesson.id, reviews]] : [])))
 
 /** Browsers parse a JSON string faster than the same object written as JavaScript. */
 export const jsonModule = (value: unknown): string =>

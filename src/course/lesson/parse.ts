@@ -114,7 +114,10 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
   const solved = overlay(buildStarterFiles({ start, milestone }), solution)
   const mutants = readMutants(files, { solved, checkNames: conditions.checks }, inMutants)
   const harmless = readHarmlessMutations(files, inMutants)
-  const reviews = front.data && template ? readReviews(files, { solved, requests, faults }, inMutants) : []
+  const reviews =
+    front.data && template
+      ? readReviews(files, { solved, requests, faults, isMilestone: milestone !== undefined }, inMutants)
+      : []
   problems.push(...inMutants)
   following.push(...labProblems.map((p) => ({ ...p, file: sourceOf(p.file, files, data.template) })))
   const { sitting, wrongRepairs } = front.data && lab ? readSitting(files, { id, start, lab, front }, problems) : {}

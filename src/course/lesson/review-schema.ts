@@ -7,19 +7,17 @@ const ms = z.int().min(1).max(TRIAL_LIMITS.ms)
 export const ACTION_KEYS = ['send', 'inject', 'clear', 'wait', 'restart', 'kubectl'] as const
 
 const actionSchema = z.strictObject({
-  send: text
-    .optional()
-    .describe("A request: the name of one of the lesson's, or such as PUT http://orders:8001/orders/1"),
+  send: text.optional().describe("One of the lesson's requests, or such as PUT http://orders:8001/orders/1"),
   headers: z.record(z.string(), z.string()).optional().describe('With `send`: a map of names and texts'),
-  json: z.unknown().optional().describe('With `send`: the body as YAML; it is sent as JSON with its content type'),
+  json: z.unknown().optional().describe('With `send`: the body as YAML, sent as JSON with its content type'),
   body: z.string().optional().describe('With `send`: the body as text'),
-  times: z.int().min(1).max(TRIAL_LIMITS.times).optional().describe('With `send`: how many requests are sent'),
-  every: ms.optional().describe('With `send`: milliseconds between two requests. By default, all are sent at once'),
+  times: z.int().min(1).max(TRIAL_LIMITS.times).optional().describe('With `send`: how many requests'),
+  every: ms.optional().describe('With `send`: milliseconds between requests, by default none'),
   timeout: ms.optional().describe('With `send`: milliseconds that the client waits, 30000 by default'),
   inject: text
     .optional()
     .describe(
-      "A fault: one of the lesson's, or SERVICE refuses connections, SERVICE responds 3 s late, SERVICE returns 503",
+      "One of the lesson's faults, or SERVICE refuses connections, SERVICE responds 3 s late, SERVICE returns 503",
     ),
   clear: z.literal('faults').optional().describe('`clear: faults` clears all faults'),
   wait: z.int().min(1).max(TRIAL_LIMITS.seconds).optional().describe('Seconds to let pass'),
@@ -28,22 +26,46 @@ const actionSchema = z.strictObject({
 })
 export type WrittenAction = z.output<typeof actionSchema>
 
+const puzzleSchema = z.strictObject({
+  id: z
+    .string()
+    .regex(/^[a-z\d]+(-[a-z\d]+)*$/, 'use lower-case words with dashes')
+    .describe('Its address'),
+  order: z.int().describe('Lowest first'),
+  featured: z.boolean().default(false).describe('The first page shows it'),
+  goal: text.describe('One sentence'),
+  story: text.describe('What visitors must know'),
+  moves: z.record(text, actionSchema).describe('Buttons by name, each a step as in `proof`'),
+  solution: z
+    .array(text)
+    .min(1, 'the list is empty')
+    .max(TRIAL_LIMITS.actions)
+    .describe('Names of moves. Repeating a fault clears it'),
+  hints: z.array(text).min(1, 'the list is empty').describe('Gentlest first'),
+  from: text.optional().describe('How the first line shown begins'),
+  until: text.optional().describe('How the first line left out begins'),
+  line: text.describe('How the guilty line begins'),
+  explanation: text.describe('Shown once it is solved'),
+})
+export type WrittenPuzzle = z.output<typeof puzzleSchema>
+
 export const reviewSchema = z.strictObject({
-  title: text.describe("The pull request's title, as its author would write it"),
+  title: text.describe("The pull request's title"),
   description: text.describe('What its author says about it. `code` stands between backticks'),
-  verdict: text.describe('Why the change is right or wrong. Learners read it after they have decided'),
+  verdict: text.describe('Why it is right or wrong, shown after the decision'),
   bug: z
     .strictObject({
       lines: z
         .array(z.string().regex(/^[+-]/, 'a changed line begins with + or -'))
         .min(1, 'the list is empty')
-        .describe('The lines of change.diff to which a reviewer may point, in quotes and with their signs'),
+        .describe('The guilty lines of change.diff, quoted with their signs'),
       proof: z
         .array(actionSchema)
         .min(1, 'the list is empty')
         .max(TRIAL_LIMITS.actions)
-        .describe('Steps whose outcome differs between the solution and the change'),
+        .describe('Steps whose outcome the change alters'),
     })
     .optional()
-    .describe('Leave it out if the change is correct'),
+    .describe('Omit for a correct change'),
+  puzzle: puzzleSchema.optional().describe('Makes the bug a puzzle'),
 })

@@ -14,8 +14,8 @@ const APART = { ms: 100, factor: 1.25 }
 
 /** [RV2] Returns for each action its responses and their time, and whatever else differs. */
 export const compareOutcomes = (main: Outcome, branch: Outcome): EffectComparison[][] =>
-  main.map((before, i) => {
-    const after = branch[i] ?? []
+  main.steps.map(({ effects: before }, i) => {
+    const after = branch.steps[i]?.effects ?? []
     const names = new Set([RESPONSE, TIME, ...[...before, ...after].map(({ what }) => what)])
     return [...names].flatMap((what) => {
       const [a, b] = [before, after].map((all) => all.find((one) => one.what === what))
@@ -35,7 +35,7 @@ function differ(a: Observation | undefined, b: Observation | undefined): boolean
   return long - short > APART.ms && long > short * APART.factor
 }
 
-function linesOf(seen: Observation | undefined): string[] {
+export function linesOf(seen: Observation | undefined): string[] {
   if (seen === undefined) return ['none']
   if ('lines' in seen) return seen.lines
   return [seen.ms < 1000 ? `${Math.round(seen.ms)} ms` : `${(seen.ms / 1000).toFixed(1)} s`]

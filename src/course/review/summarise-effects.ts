@@ -3,7 +3,11 @@ import { isRecord } from '../../lib/is-record.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 
 /** Something that an action has brought about, and that somebody outside a service can notice. */
-export type Observation = { what: string } & ({ lines: string[] } | { ms: number })
+export type Observation = {
+  what: string
+  /** It is a header, which matters only if it differs. */
+  isDetail?: true
+} & ({ lines: string[] } | { ms: number })
 
 export const RESPONSE = 'Response'
 export const TIME = 'Time'
@@ -22,6 +26,7 @@ export function summariseEffects(events: readonly LabEvent[]): Observation[] {
     const line = text.replace(VOLATILE, '…').trim()
     seen.set(what, counts.set(line, (counts.get(line) ?? 0) + 1))
   }
+  const headers = new Set<string>()
   const sent = new Map<string, number>()
   const times: number[] = []
   for (const event of events) {
@@ -32,8 +37,12 @@ export function summariseEffects(events: readonly LabEvent[]): Observation[] {
       if (effect) note(...effect)
     } else if (event.kind === 'http.response') {
       note(RESPONSE, `${event.status} ${canonical(event.body.text)}`)
-      for (const [name, value] of event.headers)
-        if (!IGNORED_HEADERS.includes(name.toLowerCase())) note(`Header ${name.toLowerCase()}`, value)
+      for (const [name, value] of event.headers) {
+        if (IGNORED_HEADERS.includes(name.toLowerCase())) continue
+        const what = `Header ${name.toLowerCase()}`
+        headers.add(what)
+        note(what, value)
+      }
       times.push(event.t - since)
     } else if (event.kind === 'http.failed' || event.kind === 'client.failed') {
       note(RESPONSE, 'no response')
@@ -42,6 +51,7 @@ export function summariseEffects(events: readonly LabEvent[]): Observation[] {
   }
   const counted = [...seen].map(([what, counts]) => ({
     what,
+    ...(headers.has(what) && { isDetail: true as const }),
     lines: [...counts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([line, n]) => (n > 1 ? `${n} × ${line}` : line)),
   }))
   return times.length === 0 ? counted : [...counted, { what: TIME, ms: Math.max(...times) / 1e6 }]
@@ -56,7 +66,7 @@ function canonical(body: string): string {
 }
 
 /** Replicas and pods count as their service. */
-const serviceOf = (process: string): string => process.replace(/(-\d+|-[a-z\d]{8,10}-[a-z\d]{5})$/, '')
+export const serviceOf = (process: string): string => process.replace(/(-\d+|-[a-z\d]{8,10}-[a-z\d]{5})$/, '')
 
 function effectOf(event: LabEvent): [what: string, line: string] | null {
   switch (event.kind) {

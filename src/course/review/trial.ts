@@ -3,6 +3,7 @@ import type { Action } from '../../contract/review.ts'
 import type { RunRequest } from '../../contract/run.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
+import { findDownServices, listUsedLinks, type DownService, type Link } from './lab-state.ts'
 import { summariseEffects, type Observation } from './summarise-effects.ts'
 
 /** A trial is a check that fails, because the log of a failed check is kept, and every runtime can run checks. */
@@ -11,6 +12,7 @@ import json
 import re
 
 import pytest
+from goal import reached
 
 TRIALS = json.loads(PLAN)
 
@@ -26,25 +28,28 @@ def send(lab, known, url, body, headers, method, times=1, every=0, timeout=30000
     else:
         responses = lab.burst(filled(url), times=times, **rest)
     for response in responses:
+        response.request_body = rest["body"]
         known.update(response.headers)
         with contextlib.suppress(ValueError):
             if isinstance(fields := json.loads(response.text), dict):
                 known.update(fields)
+    return responses
 
 
 @pytest.mark.parametrize("number", range(len(TRIALS)))
 def test_trial(lab, number):
-    known, faults, times = {}, [], [lab.now]
+    known, faults, responses, times = {}, [], [], [lab.now]
     for action in TRIALS[number]:
         match action["do"]:
             case "send":
-                send(lab, known, **action["request"])
+                responses += send(lab, known, **action["request"])
             case "inject":
                 scope = {"from_" if name == "from" else name: value for name, value in action["fault"]["scope"].items()}
-                faults.append(lab.arm(**action["fault"]["spec"], **scope))
+                faults.append((action["fault"]["name"], lab.arm(**action["fault"]["spec"], **scope)))
             case "clear":
-                for fault in faults:
-                    fault.clear()
+                for name, fault in faults:
+                    if action.get("fault", name) == name:
+                        fault.clear()
             case "wait":
                 lab.sleep(action["seconds"])
             case "restart":
@@ -55,40 +60,66 @@ def test_trial(lab, number):
                 lab.kubectl(action["command"], check=False)
         lab.sleep(0.01)
         times.append(lab.now)
-    pytest.fail(f"trial {number} ended: " + " ".join(f"{time * 1000 - 1:.0f}" for time in times))
+    for _name, fault in faults:
+        fault.clear()
+    evidence = " ".join((reached(lab, responses) or "").split())
+    moments = " ".join(f"{time * 1000 - 1:.0f}" for time in times)
+    pytest.fail(f"trial {number} ended: {moments};{evidence}")
 `
+const NO_GOAL = 'def reached(lab, responses):\n    return None\n'
 
-/** The trial's number, and a moment (in ms) just before each action and just before the end. */
-const ENDED = /trial (\d+) ended: ([-\d ]+)$/
+/** The trial's number, a moment (in ms) just before each action and just before the end, and the evidence. */
+const ENDED = /trial (\d+) ended: ([-\d ]+);(.*)$/
 
-/** What each action of a trial has brought about. */
-export type Outcome = Observation[][]
+/** What one action has brought about. */
+export interface StepOutcome {
+  effects: Observation[]
+  /** The links that carried calls or messages meanwhile. */
+  links: Link[]
+  /** The services that are down afterwards. */
+  down: DownService[]
+}
+
+export interface Outcome {
+  steps: StepOutcome[]
+  /** A sentence that shows that the goal is reached; '' if it is not. */
+  evidence: string
+}
+
+interface TrialOptions {
+  world?: OutsideWorld | undefined
+  /** [RV10] A puzzle's goal.py. It runs after the last action, once the faults are cleared. */
+  judge?: string | undefined
+}
 
 /** [RV2] Runs each trial in a fresh lab. Rejects with a message for the reviewer. */
 export async function runTrials(
   runtime: SandboxRuntime,
   run: RunRequest,
   trials: readonly (readonly Action[])[],
-  world?: OutsideWorld,
+  { world, judge = NO_GOAL }: TrialOptions = {},
 ): Promise<Outcome[]> {
   const logs = new Map<string, readonly LabEvent[]>()
   // Encoded as JSON once more, the plan is a valid Python string.
   const check = CHECK.replace('PLAN', () => JSON.stringify(JSON.stringify(trials)))
   const { results, error } = await runtime.check(
-    { run, checks: { 'checks/test_trial.py': check }, seeds: [run.seed] },
+    { run, checks: { 'checks/test_trial.py': check, 'checks/goal.py': judge }, seeds: [run.seed] },
     { result: () => {}, log: (id, _seed, events) => void logs.set(id, events) },
     world,
   )
   if (error !== '' || results.length !== trials.length) throw new Error(error || 'The lab did not run.')
   const outcomes: Outcome[] = []
   for (const { id, message } of results) {
-    const [, number, moments] = ENDED.exec(message) ?? []
+    const [, number, moments, evidence = ''] = ENDED.exec(message) ?? []
     const log = logs.get(id)
     if (moments === undefined || log === undefined) throw new Error(message)
     const times = moments.split(' ').map((ms) => Number(ms) * 1e6)
-    outcomes[Number(number)] = times
-      .slice(1)
-      .map((end, i) => summariseEffects(log.filter(({ t }) => t > times[i]! && t <= end)))
+    const until = (end: number) => log.filter(({ t }) => t <= end)
+    const steps = times.slice(1).map((end, i) => {
+      const events = until(end).filter(({ t }) => t > times[i]!)
+      return { effects: summariseEffects(events), links: listUsedLinks(events), down: findDownServices(until(end)) }
+    })
+    outcomes[Number(number)] = { steps, evidence }
   }
   return outcomes
 }

@@ -1,5 +1,14 @@
 import { createStore } from 'zustand/vanilla'
-import { audience, cards as ofSite, loadLesson as inSite, summary, title, versions, worlds } from 'virtual:lessons'
+import {
+  audience,
+  cards as ofSite,
+  loadLesson as inSite,
+  puzzles,
+  summary,
+  title,
+  versions,
+  worlds,
+} from 'virtual:lessons'
 import lessonsWithPackages from 'virtual:lessons-with-packages'
 import { computeFileEdits, type FileContent, type Files } from '../../contract/files.ts'
 import { PACKAGE_LIST, type Lab } from '../../contract/lab.ts'
@@ -219,6 +228,8 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     ports,
   )
   stores.dailyReview = async () => (await import('./daily-review.ts')).openDailyReview(stores, ports)
+  if (puzzles)
+    stores.puzzles = { ...puzzles, open: async () => (await import('./puzzles.ts')).openPuzzles(cards, ports, owner) }
   stores.authoring = async () => (await import('./authoring.tsx')).authoringPages(stores, ports)
   await platform?.follow(cards, stores.progress, { ...ports, tabs: openTabChannel(owner), variantsOf, earlierEditions })
   if (account) {

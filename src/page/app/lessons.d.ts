@@ -10,6 +10,7 @@ declare module 'virtual:lessons' {
   export const summary: string
   export const audience: import('../../contract/lesson.ts').Audience | undefined
   export const versions: import('../../contract/sitting.ts').SiteVersions | undefined
+  export const puzzles: import('../../contract/review.ts').PuzzleOffer | undefined
   export const cards: LessonCard[]
   export function loadLesson(id: string): Promise<LessonInPage>
   /** The outside worlds, for lessons that have one. */

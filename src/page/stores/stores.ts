@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react'
 import type { Scaffold } from '../../contract/scaffold.ts'
+import type { PuzzleOffer } from '../../contract/review.ts'
 import type { Audience } from '../../contract/lesson.ts'
 import type {
   Folder,
@@ -25,6 +26,7 @@ import type { AnswerStorage, ComposeWords, FolderPicker, StorePorts } from './po
 import { createProgress, type ProgressStore } from './progress.ts'
 import { capturePassedWork } from './completed-work.ts'
 import type { DailyReview } from './review/daily-review.ts'
+import type { Puzzles } from './review/puzzles.ts'
 import type { SchoolClient } from './school/client.ts'
 import type { SchoolWork } from './school/work.ts'
 import { createSettings, type SettingsStore } from './settings.ts'
@@ -58,6 +60,8 @@ export interface AppStores {
   schoolWork?: SchoolWork
   /** The composition root adds it. Loaded when first used. */
   dailyReview?: () => Promise<DailyReview>
+  /** The same, if the site has puzzles. */
+  puzzles?: PuzzleOffer & { open(): Promise<Puzzles> }
   /** The same for the pages that write lessons and open other people's. */
   authoring?: () => Promise<{ default: ComponentType }>
   settings: SettingsStore

@@ -24,6 +24,7 @@ const ProgressPage = lazy(async () => ({ default: (await around()).ProgressPage 
 const RecordPage = lazy(async () => ({ default: (await around()).RecordPage }))
 const ManualPage = lazy(() => import('./manual/ManualPage.tsx'))
 const OfflinePage = lazy(() => import('./offline/OfflinePage.tsx'))
+const PuzzlePages = lazy(() => import('./puzzles/PuzzlePages.tsx'))
 const ReviewPage = lazy(() => import('./review/ReviewPage.tsx'))
 const SchoolPages = lazy(() => import('./school/SchoolPages.tsx'))
 const SelfTestPage = lazy(() => import('./self-test/SelfTestPage.tsx'))
@@ -169,6 +170,13 @@ function Routes() {
         <Suspense>
           <ReviewPage />
         </Suspense>
+      </Route>
+      <Route path="/puzzles/:id?/:moves?">
+        {(params) => (
+          <Suspense>
+            <PuzzlePages {...params} />
+          </Suspense>
+        )}
       </Route>
       <Route path="/progress">
         <Suspense>

@@ -9,7 +9,13 @@ import { readCourse } from '../../course/lesson/course.ts'
 import { textOfCourse } from '../../course/lesson/course-text.ts'
 import { servedFiles } from './served-files.ts'
 import { withoutPool, withoutSolution } from '../../course/lesson/hide-solutions.ts'
-import { toLessonCard, jsonModule, lessonModule, reviewsModule } from '../../course/lesson/page-modules.ts'
+import {
+  toLessonCard,
+  jsonModule,
+  lessonModule,
+  puzzleOfferOf,
+  reviewsModule,
+} from '../../course/lesson/page-modules.ts'
 import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../../node/system/files.ts'
@@ -93,6 +99,7 @@ export async function siteCourse(
     glossary: add('glossary', jsonModule(text.glossary)),
     search: add('search', jsonModule(text.search)),
     reviews: add('reviews', reviewsModule(shown)),
+    puzzles: puzzleOfferOf(shown),
     packages: packages.list,
     lessonsWithPackages: packages.lessons,
   }

@@ -14,10 +14,12 @@ function exchange({ id = 'r1', status = 200, text = '{}', ms = 10, more = [] as 
   ]
 }
 const call = (from: string) => event({ kind: 'http.request', from, to: 'payments', method: 'GET', path: '/p' })
+const outcomeOf = (events: LabEvent[]) => ({
+  steps: [{ effects: summariseEffects(events), links: [], down: [] }],
+  evidence: '',
+})
 const differences = (main: LabEvent[], branch: LabEvent[]): string[] =>
-  compareOutcomes([summariseEffects(main)], [summariseEffects(branch)])[0]!.flatMap(({ what, differs }) =>
-    differs ? [what] : [],
-  )
+  compareOutcomes(outcomeOf(main), outcomeOf(branch))[0]!.flatMap(({ what, differs }) => (differs ? [what] : []))
 
 it.each<[string, LabEvent[]]>([
   ['Response', exchange({ status: 500 })],

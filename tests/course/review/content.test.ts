@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { buildStarterFiles } from '../../../src/contract/milestones.ts'
+import { TRIAL_LIMITS } from '../../../src/contract/review.ts'
 import { loadLessons } from '../../../src/course/lesson/load.ts'
 import { changedFiles, isChange } from '../../../src/course/review/changed-files.ts'
+import { getTarget, listMoves } from '../../../src/course/review/moves.ts'
 import { offeredFaults } from '../../../src/course/review/offered-faults.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
-import { stepToAction, newSteps, actionToStep } from '../../../src/page/ui/review/steps.ts'
+import { arrangeServices } from '../../../src/page/ui/trial/arrange.ts'
+import { fromFields, toFields } from '../../../src/page/ui/trial/request-fields.ts'
 
 // @reads lessons/
 
@@ -30,24 +33,41 @@ it('[RV7] at least 100 reviews cover all parts, and about a third of them are co
 })
 
 // `faultline check` runs the proofs, in the suites of the lessons.
-it("[RV7] the page's form can express the proof of every bug", () => {
+it('[RV7] the page can express the proof of every bug', () => {
   for (const { bug, lesson, main, name } of all.filter(hasBug)) {
     const lab = readLab(main).lab!
-    const offers = {
-      requests: lesson.requests,
-      faults: offeredFaults(lesson.faults, lab),
-      services: lab.services.map((service) => service.name),
-      hasCluster: lab.cluster !== undefined,
-    }
+    const services = lab.services.map((service) => service.name)
+    const offered = listMoves(lesson.requests, offeredFaults(lesson.faults, lab), services).map(({ action }) => action)
+    const waits = offered.flatMap((action) => (action.do === 'wait' ? action.seconds : [])).sort((a, b) => b - a)
+    const clicksToWait = (seconds: number): number =>
+      seconds === 0 ? 0 : 1 + clicksToWait(seconds - waits.find((one) => one <= seconds)!)
+    let clicks = 0
     for (const action of bug!.proof) {
-      expect(
-        newSteps(offers).map((step) => step.do),
-        name,
-      ).toContain(action.do)
-      const expected = action.do === 'send' ? { ...action, request: { times: 1, ...action.request } } : action
-      expect(stepToAction(actionToStep(action), offers), name).toEqual(expected)
+      if (action.do === 'wait') clicks += clicksToWait(action.seconds)
+      else if (action.do === 'clear') clicks += bug!.proof.filter((one) => one.do === 'inject').length
+      else clicks++
+      if (action.do === 'send')
+        expect(fromFields(toFields(action.request)), name).toEqual({ times: 1, ...action.request })
+      if (action.do === 'kubectl') expect(lab.cluster, name).toBeDefined()
+      if (action.do === 'inject' || action.do === 'restart') expect(offered, name).toContainEqual(action)
     }
+    expect(clicks, name).toBeLessThanOrEqual(TRIAL_LIMITS.actions)
   }
+})
+
+it('[RV9] the course has ten puzzles, each with its own address and place, and a map with all its moves', () => {
+  const puzzles = all.flatMap(({ puzzle, main }) => (puzzle ? { ...puzzle, main } : []))
+  expect(new Set(puzzles.map(({ id }) => id)).size).toBe(10)
+  expect(puzzles.map(({ order }) => order).sort((a, b) => a - b)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])
+  const layersOf = (id: string) => {
+    const { main, moves } = puzzles.find((one) => one.id === id)!
+    return arrangeServices({ lab: readLab(main).lab!, files: main, moves }).layers
+  }
+  for (const { id, moves } of puzzles)
+    expect(layersOf(id).flat(), id).toEqual(expect.arrayContaining(moves.flatMap((move) => getTarget(move) ?? [])))
+  expect(layersOf('charge-twice')).toEqual([['orders'], ['bank', 'warehouse']])
+  expect(layersOf('free-teapot')).toEqual([['orders'], ['kafka'], ['billing'], ['prices']])
+  expect(layersOf('too-busy')).toEqual([['orders']])
 })
 
 describe('[RV7] nothing but the code gives the answer away', () => {

@@ -73,6 +73,29 @@ describe('[RV5] the daily review', () => {
   })
 })
 
+it('[RV13] a review ends with its result, and with the days and lessons of what comes next', async () => {
+  const { daily, time, pass } = open()
+  const summary = () => daily.summarise(async () => true)
+  const item = (name: string): Item => ({ lessonId: lesson.id, kind: 'pull', name })
+  await pass()
+  await daily.record(question('q'), 'missed')
+  const tomorrow = { day: new Date(2027, 0, 5).getTime(), lessonIds: [lesson.id] }
+  expect(await summary()).toEqual({ reviewed: 0, missed: [], ahead: [{ ...tomorrow, count: 1 }] })
+
+  await daily.record(item('a'), 'again')
+  await daily.record(item('b'), 'easy')
+  expect(await summary()).toEqual({
+    reviewed: 2,
+    missed: [{ ...item('a'), title: 'a' }],
+    ahead: [
+      { ...tomorrow, count: 2 },
+      { day: new Date(2027, 0, 12).getTime(), count: 1, lessonIds: [lesson.id] },
+    ],
+  })
+  time.day = 3
+  expect(await summary()).toMatchObject({ reviewed: 0, missed: [], ahead: [{ count: 1 }] })
+})
+
 it('[RV6] a backup holds the history, and restoring merges it without touching the result', async () => {
   const [laptop, phone] = [open(), open()]
   await laptop.pass()

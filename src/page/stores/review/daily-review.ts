@@ -1,21 +1,22 @@
 import { buildStarterFiles } from '../../../contract/milestones.ts'
-import type { Action, CourseReviews, Review } from '../../../contract/review.ts'
+import type { CourseReviews, Review } from '../../../contract/review.ts'
 import { applyHunks } from '../../../course/diff/apply-diff.ts'
-import { compareOutcomes, type EffectComparison } from '../../../course/review/compare.ts'
-import { offeredFaults } from '../../../course/review/offered-faults.ts'
-import { runTrials } from '../../../course/review/trial.ts'
-import type { Files, Lab, Lesson, LessonCard, SavedFault, SavedRequest } from '../contract.ts'
+import type { Files, Lesson, LessonCard } from '../contract.ts'
 import type { StorePorts } from '../ports.ts'
 import type { ProgressStore } from '../progress.ts'
-import { readValidLab, buildRunRequest } from '../run/request.ts'
+import { openBench, type Bench, type BenchPorts } from './bench.ts'
 import { recordAttempt, type Grade, type Item } from './history.ts'
 import { planDailyReview, reachedItems, type Plan } from './schedule.ts'
+import { summariseDay, type DaySummary } from './summary.ts'
+
+/** Whether the lesson still has this question. */
+type IsAsked = (question: Item) => Promise<boolean>
 
 export interface DailyReview {
   /** False in a site without solutions, and in a course whose lessons have no reviews. */
   hasPulls: boolean
-  /** `isAsked`: whether the lesson still has this question. */
-  plan(isAsked: (question: Item) => Promise<boolean>): Promise<Plan>
+  plan(isAsked: IsAsked): Promise<Plan>
+  summarise(isAsked: IsAsked): Promise<DaySummary>
   record(item: Item, grade: Grade): Promise<void>
   open(pull: Item): Promise<OpenPull>
   /** Returns the memory of its labs. */
@@ -26,18 +27,8 @@ export interface OpenPull {
   review: Review
   /** The project without the change. */
   main: Files
-  /** Also prepares the sandbox. */
-  offers(): Promise<ReviewerOptions>
-  /** Runs the actions without the change and with it. Rejects with a message for the learner. */
-  tryOut(actions: readonly Action[]): Promise<EffectComparison[][]>
-}
-
-/** What a reviewer can do to the lab. */
-export interface ReviewerOptions {
-  requests: SavedRequest[]
-  faults: SavedFault[]
-  services: string[]
-  hasCluster: boolean
+  /** Runs moves without the change and with it. */
+  openBench(): Promise<Bench>
 }
 
 interface Course {
@@ -47,22 +38,21 @@ interface Course {
   loadLesson(id: string): Promise<Lesson>
 }
 
-type Ports = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'now' | 'newId'>
+type Ports = BenchPorts & Pick<StorePorts, 'now'>
 
 export function createDailyReview(course: Course, progress: ProgressStore, ports: Ports): DailyReview {
   const { cards, reviews } = course
+  async function listItems(isAsked: IsAsked) {
+    const { byLesson } = progress.getState()
+    const results = cards.flatMap(({ id }) => byLesson[id] ?? [])
+    const items = reachedItems(reviews, results)
+    const exist = await Promise.all(items.map(async (item) => item.kind === 'pull' || isAsked(item)))
+    return items.filter((_, i) => exist[i])
+  }
   return {
     hasPulls: Object.keys(reviews).length > 0,
-    async plan(isAsked) {
-      const { byLesson } = progress.getState()
-      const results = cards.flatMap(({ id }) => byLesson[id] ?? [])
-      const items = reachedItems(reviews, results)
-      const exist = await Promise.all(items.map(async (item) => item.kind === 'pull' || isAsked(item)))
-      return planDailyReview(
-        items.filter((_, i) => exist[i]),
-        ports.now(),
-      )
-    },
+    plan: async (isAsked) => planDailyReview(await listItems(isAsked), ports.now()),
+    summarise: async (isAsked) => summariseDay(await listItems(isAsked), reviews, ports.now()),
     record: (item, grade) => recordAttempt(progress, item, { at: ports.now(), grade }),
     async open({ lessonId, name }) {
       const review = reviews[lessonId]!.find((one) => one.name === name)!
@@ -74,31 +64,9 @@ export function createDailyReview(course: Course, progress: ProgressStore, ports
 
 function openPull(review: Review, lesson: Lesson, ports: Ports): OpenPull {
   const main = { ...buildStarterFiles(lesson), ...lesson.solution }
-  const labIn = async (files: Files): Promise<Lab> => {
-    const { lab, problems } = await readValidLab(files, ports)
-    if (lab === null)
-      throw new Error(problems.map(({ file, line, message }) => `${file}:${line}: ${message}`).join(' '))
-    return lab
-  }
-  const outcomeOf = async (files: Files, actions: readonly Action[]) => {
-    const run = buildRunRequest(ports.newId(), files, await labIn(files), lesson.seeds[0] ?? 1)
-    return (await runTrials(ports.runtime, run, [actions], await ports.loadWorld(lesson.id)))[0]!
-  }
   return {
     review,
     main,
-    async offers() {
-      // A run reports the same failure.
-      ports.runtime.warm().catch(() => {})
-      const lab = await labIn(main)
-      return {
-        requests: lesson.requests,
-        faults: offeredFaults(lesson.faults, lab),
-        services: lab.services.map(({ name }) => name),
-        hasCluster: lab.cluster !== undefined,
-      }
-    },
-    tryOut: async (actions) =>
-      compareOutcomes(await outcomeOf(main, actions), await outcomeOf(applyHunks(main, review.hunks), actions)),
+    openBench: () => openBench({ lesson, files: applyHunks(main, review.hunks), baseline: main }, ports),
   }
 }

@@ -20,7 +20,7 @@ const RATINGS = {
 } as const
 
 /** An item that the learner may get. Without attempts, it is new. */
-type Scheduled = Item & { attempts: Attempt[] }
+export type Scheduled = Item & { attempts: Attempt[] }
 
 export interface Plan {
   /** What fits into the rest of today's minutes, in order. */
@@ -51,7 +51,11 @@ export function reachedItems(reviews: CourseReviews, results: readonly LessonPro
   })
 }
 
-function dueOf(attempts: readonly Attempt[]): number {
+/** The start of the local day, in ms since 1970. */
+export const dayOf = (time: number): number => new Date(time).setHours(0, 0, 0, 0)
+
+/** When an item with these attempts is due, in ms since 1970. */
+export function dueOf(attempts: readonly Attempt[]): number {
   let card = createEmptyCard(attempts[0]!.at)
   for (const { at, grade } of attempts) card = scheduler.next(card, at, RATINGS[grade]).card
   return card.due.getTime()
@@ -59,7 +63,6 @@ function dueOf(attempts: readonly Attempt[]): number {
 
 /** [RV5] What is due comes first, but each day begins with a new pull request, so that repeats cannot crowd them out. */
 export function planDailyReview(items: readonly Scheduled[], now: number): Plan {
-  const dayOf = (time: number): number => new Date(time).setHours(0, 0, 0, 0)
   const isToday = ({ at, grade }: Attempt): boolean => grade !== 'missed' && dayOf(at) === dayOf(now)
   const done = items.filter(({ attempts }) => attempts.some(isToday))
   const known = items

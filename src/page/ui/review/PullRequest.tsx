@@ -10,8 +10,8 @@ import { Button } from '../design/Button.tsx'
 import { InlineCode } from '../design/InlineCode.tsx'
 import { Diff, OtherFiles } from './Diff.tsx'
 import { Loaded } from './Loaded.tsx'
+import { Proof } from './Proof.tsx'
 import styles from './Review.module.css'
-import { Trial } from './Trial.tsx'
 
 interface Props {
   /** A link to the lesson. */
@@ -68,14 +68,14 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
         </div>
       )}
       {lab === 'own' && (
-        <Trial pull={pull} onProof={() => judge(false, true)}>
+        <Proof pull={pull} onProof={() => judge(false, true)}>
           {judgement === null && (
             <>
               <Button onPress={() => judge(true)}>Approve after all</Button>
               <Button onPress={() => judge(false)}>Show the verdict</Button>
             </>
           )}
-        </Trial>
+        </Proof>
       )}
       {judgement !== null && (
         <Verdict review={review} judgement={judgement} lesson={lesson}>
@@ -86,7 +86,7 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
           )}
         </Verdict>
       )}
-      {lab === 'model' && <Trial pull={pull} model={review.bug!.proof} />}
+      {lab === 'model' && <Proof pull={pull} model={review.bug!.proof} />}
     </section>
   )
 }

@@ -1,15 +1,17 @@
 import { ArrowRight } from 'lucide-react'
 import { useCallback, useEffect, useRef, useState } from 'react'
-import { Link } from 'wouter'
 import { plural } from '../../../lib/plural.ts'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import type { DailyReview } from '../../stores/review/daily-review.ts'
 import type { Grade, Item } from '../../stores/review/history.ts'
-import { DAILY_MINUTES, MINUTES, type Plan } from '../../stores/review/schedule.ts'
+import { MINUTES, type Plan } from '../../stores/review/schedule.ts'
+import type { DaySummary } from '../../stores/review/summary.ts'
 import { useTitle } from '../common/use-title.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Button } from '../design/Button.tsx'
 import { extractQuestionHtml } from '../lesson/missed-questions.ts'
+import { Ending } from './Ending.tsx'
+import { LessonLink } from './LessonLink.tsx'
 import { Loaded } from './Loaded.tsx'
 import { MissedQuestion } from './MissedQuestion.tsx'
 import { PullRequest } from './PullRequest.tsx'
@@ -25,10 +27,9 @@ export default function ReviewPage() {
   const [round, setRound] = useState({ number: 0, isExtra: false })
   const load = useCallback(async () => {
     const daily = await dailyReview!()
-    const plan = await daily.plan(
-      async ({ lessonId, name }) => extractQuestionHtml(await loadLesson(lessonId), name) !== null,
-    )
-    return { daily, plan }
+    const isAsked = async ({ lessonId, name }: Item) => extractQuestionHtml(await loadLesson(lessonId), name) !== null
+    const [plan, summary] = await Promise.all([daily.plan(isAsked), daily.summarise(isAsked)])
+    return { daily, plan, summary }
   }, [dailyReview, loadLesson])
   const again = (isExtra: boolean) => setRound({ number: round.number + 1, isExtra })
   return (
@@ -38,10 +39,11 @@ export default function ReviewPage() {
         <h1>Daily review</h1>
         {isLoaded && (
           <Loaded key={round.number} load={load}>
-            {({ daily, plan }) => (
+            {({ daily, plan, summary }) => (
               <Session
                 daily={daily}
                 plan={plan}
+                summary={summary}
                 items={round.isExtra ? plan.more.slice(0, 1) : plan.today}
                 isFirst={round.number === 0}
                 again={again}
@@ -60,13 +62,13 @@ export default function ReviewPage() {
 interface SessionProps {
   daily: DailyReview
   plan: Plan
+  summary: DaySummary
   items: Item[]
   isFirst: boolean
   again(isExtra: boolean): void
 }
 
-function Session({ daily, plan, items, isFirst, again }: SessionProps) {
-  const { cards } = useAppStores()
+function Session({ daily, plan, summary, items, isFirst, again }: SessionProps) {
   const [at, setAt] = useState(0)
   const [isAnswered, setAnswered] = useState(false)
   const top = useRef<HTMLDivElement>(null)
@@ -80,7 +82,7 @@ function Session({ daily, plan, items, isFirst, again }: SessionProps) {
   if (item === undefined)
     return (
       <div ref={top} tabIndex={-1} className={styles.top}>
-        <Done plan={plan} hasPulls={daily.hasPulls} onMore={() => again(true)} />
+        <Ending summary={summary} more={plan.more.length} hasPulls={daily.hasPulls} onMore={() => again(true)} />
       </div>
     )
   const onGrade = (grade: Grade) => {
@@ -93,7 +95,7 @@ function Session({ daily, plan, items, isFirst, again }: SessionProps) {
     else again(false)
   }
   const minutes = items.slice(at).reduce((sum, { kind }) => sum + MINUTES[kind], 0)
-  const lesson = <Link href={`/lesson/${item.lessonId}`}>{cards.find(({ id }) => id === item.lessonId)?.title}</Link>
+  const lesson = <LessonLink id={item.lessonId} />
   return (
     <>
       <div ref={top} tabIndex={-1} className={styles.top}>
@@ -115,30 +117,5 @@ function Session({ daily, plan, items, isFirst, again }: SessionProps) {
         </p>
       )}
     </>
-  )
-}
-
-function Done({ plan: { done, more, next }, hasPulls, onMore }: { plan: Plan; hasPulls: boolean; onMore(): void }) {
-  const day = next && new Date(next).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long' })
-  return (
-    <section className={styles.box} aria-labelledby="done">
-      <h2 id="done">{done > 0 ? 'That is all for today' : `Nothing to review ${day ? 'today' : 'yet'}`}</h2>
-      <p>
-        {done > 0 && `You have reviewed ${plural(done, 'item')}. `}
-        {more.length > 0
-          ? `Come back tomorrow for another ${DAILY_MINUTES} minutes.`
-          : day && `The next review is due on ${day}.`}
-      </p>
-      {more.length === 0 && (
-        <p className={styles.soft}>
-          A question that you miss in a lesson comes back here the next day.
-          {hasPulls && ' Once you have passed a lesson, you also get pull requests against its solution to review.'}
-        </p>
-      )}
-      <p className={styles.buttons}>
-        <Link href="/">Back to the course</Link>
-        {more.length > 0 && <Button onPress={onMore}>Review one more</Button>}
-      </p>
-    </section>
   )
 }

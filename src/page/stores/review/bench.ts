@@ -1,0 +1,66 @@
+import type { Action, Move } from '../../../contract/review.ts'
+import { listMoves } from '../../../course/review/moves.ts'
+import { offeredFaults } from '../../../course/review/offered-faults.ts'
+import { runTrials, type Outcome } from '../../../course/review/trial.ts'
+import type { Files, Lab, Lesson } from '../contract.ts'
+import type { StorePorts } from '../ports.ts'
+import { buildRunRequest, readValidLab } from '../run/request.ts'
+
+/** A project on which somebody tries out moves. */
+export interface Bench {
+  lab: Lab
+  files: Files
+  /** What one click can do. */
+  moves: Move[]
+  /** Whether one may also write requests and kubectl commands. */
+  allowsOwn: boolean
+  /** Runs the actions in a fresh lab. Rejects with a message for the learner. */
+  run(actions: readonly Action[]): Promise<TrialResult>
+}
+
+export interface TrialResult {
+  outcome: Outcome
+  /** Only if the bench has a project to compare with. */
+  baseline?: Outcome
+}
+
+interface Setup {
+  lesson: Pick<Lesson, 'id' | 'seeds' | 'requests' | 'faults'>
+  files: Files
+  /** The project to compare with. */
+  baseline?: Files
+  /** The only moves allowed. By default, anything is. */
+  moves?: Move[]
+  /** Python that decides whether a goal is reached. */
+  judge?: string
+}
+
+export type BenchPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'newId'>
+
+/** Also prepares the sandbox. */
+export async function openBench({ lesson, files, baseline, moves, judge }: Setup, ports: BenchPorts): Promise<Bench> {
+  // A run reports the same failure.
+  ports.runtime.warm().catch(() => {})
+  const labIn = async (project: Files): Promise<Lab> => {
+    const { lab, problems } = await readValidLab(project, ports)
+    if (lab === null)
+      throw new Error(problems.map(({ file, line, message }) => `${file}:${line}: ${message}`).join(' '))
+    return lab
+  }
+  const outcomeOf = async (project: Files, actions: readonly Action[]): Promise<Outcome> => {
+    const run = buildRunRequest(ports.newId(), project, await labIn(project), lesson.seeds[0] ?? 1)
+    return (await runTrials(ports.runtime, run, [actions], { world: await ports.loadWorld(lesson.id), judge }))[0]!
+  }
+  const lab = await labIn(baseline ?? files)
+  const services = lab.services.map(({ name }) => name)
+  return {
+    lab,
+    files,
+    moves: moves ?? listMoves(lesson.requests, offeredFaults(lesson.faults, lab), services),
+    allowsOwn: moves === undefined,
+    run: async (actions) => ({
+      ...(baseline && { baseline: await outcomeOf(baseline, actions) }),
+      outcome: await outcomeOf(files, actions),
+    }),
+  }
+}

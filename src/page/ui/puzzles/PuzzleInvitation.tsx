@@ -1,0 +1,19 @@
+import { Link } from 'wouter'
+import { useAppStores } from '../../stores/index.ts'
+import styles from './PuzzleInvitation.module.css'
+
+/** [RV9] Leads to the puzzles from another page, if the site has any. */
+export function PuzzleInvitation() {
+  const { puzzles } = useAppStores()
+  if (puzzles === undefined) return null
+  return (
+    <section className={styles.invitation} aria-labelledby="puzzles">
+      <h2 id="puzzles">This service passes its tests. {puzzles.goal}</h2>
+      <p>A five-minute puzzle with real Python services. You write no code, and need no account.</p>
+      <p className={styles.links}>
+        <Link href={`/puzzles/${puzzles.id}`}>Try this puzzle</Link>
+        {puzzles.count > 1 && <Link href="/puzzles">All {puzzles.count} puzzles</Link>}
+      </p>
+    </section>
+  )
+}

@@ -1,0 +1,84 @@
+import { Fragment } from 'react'
+import { Link } from 'wouter'
+import { plural } from '../../../lib/plural.ts'
+import type { DaySummary } from '../../stores/review/summary.ts'
+import { Button } from '../design/Button.tsx'
+import { LessonLink } from './LessonLink.tsx'
+import styles from './Review.module.css'
+
+interface Props {
+  summary: DaySummary
+  /** How many items are due or new, but do not fit into today. */
+  more: number
+  hasPulls: boolean
+  onMore(): void
+}
+
+const formatDay = (day: number): string =>
+  new Date(day).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long' })
+
+/** [RV13] Today's result, and a look ahead. */
+export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, onMore }: Props) {
+  const hasFuture = more > 0 || ahead.length > 0
+  return (
+    <section className={styles.box} aria-labelledby="done">
+      <h2 id="done">{reviewed > 0 ? 'That is all for today' : `Nothing to review ${hasFuture ? 'today' : 'yet'}`}</h2>
+      {reviewed > 0 && (
+        <p className={styles.text}>
+          You have reviewed {plural(reviewed, 'item')}.{' '}
+          <b>
+            You got {reviewed - missed.length} of {reviewed} right.
+          </b>
+        </p>
+      )}
+      {missed.length > 0 && (
+        <>
+          <h3 id="missed" className={styles.subheading}>
+            Worth another look
+          </h3>
+          <ul className={styles.list} aria-labelledby="missed">
+            {missed.map(({ lessonId, name, title }) => (
+              <li key={`${lessonId} ${name}`}>
+                {title === undefined ? 'A question' : `“${title}”`}, from <LessonLink id={lessonId} />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      {hasFuture && (
+        <h3 id="ahead" className={styles.subheading}>
+          What comes next
+        </h3>
+      )}
+      {ahead.length > 0 && (
+        <ul className={styles.list} aria-labelledby="ahead">
+          {ahead.map(({ day, count, lessonIds }, place) => (
+            <li key={day}>
+              {place === 0 ? 'The next review is due on' : 'On'} {formatDay(day)}: {plural(count, 'item')} from{' '}
+              {lessonIds.map((id, i) => (
+                <Fragment key={id}>
+                  {i > 0 && (i === lessonIds.length - 1 ? ' and ' : ', ')}
+                  <LessonLink id={id} />
+                </Fragment>
+              ))}
+            </li>
+          ))}
+        </ul>
+      )}
+      <p className={styles.soft}>
+        {more > 0 ? (
+          `${plural(more, 'more item')} can wait until you have time.`
+        ) : (
+          <>
+            A question that you miss in a lesson comes back here the next day.
+            {hasPulls && ' Once you have passed a lesson, you also get pull requests against its solution to review.'}
+          </>
+        )}
+      </p>
+      <p className={styles.buttons}>
+        <Link href="/">Back to the course</Link>
+        {more > 0 && <Button onPress={onMore}>Review one more</Button>}
+      </p>
+    </section>
+  )
+}
