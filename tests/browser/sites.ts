@@ -11,7 +11,16 @@ const REAL_SITE = specs(
   // The quick tests, which so need no second build.
   ...['journey', 'page-first', 'page-run', 'page-edit'],
   // The lessons themselves, and what was stored with their earlier editions.
-  ...['walk', 'page-front', 'page-home', 'page-calm', 'page-puzzles', 'page-parts', 'page-earlier-edition', 'released*'],
+  ...[
+    'walk',
+    'page-front',
+    'page-home',
+    'page-calm',
+    'page-puzzles',
+    'page-parts',
+    'page-earlier-edition',
+    'released*',
+  ],
   // The site's own files, as they are packed and served.
   ...['whole-site', 'serving', 'self-test', 'page-download', 'page-offline', 'page-updated', 'open-command'],
 )

@@ -33,8 +33,8 @@ describe('[D29] the next milestone', () => {
   })
 })
 
-it('[D29] the current step is the first that is not done', () => {
-  const steps = ['Run', 'Write', 'Break'].map((title) => ({ id: title, title }))
+it('[D29] the current step is the lesson’s own', () => {
+  const steps = ['Run', 'Write', 'Break'].map((title) => ({ id: title, title, when: [] }))
   expect(stepText(steps, ['Run', 'Break', 'gone'])).toBe('Step 2 of 3: Write')
   expect(stepText(steps, ['Run', 'Write', 'Break'])).toMatch(/^Every step is done/)
   expect(stepText([], [])).toBe('')

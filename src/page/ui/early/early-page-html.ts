@@ -6,8 +6,8 @@ import { MARK } from '../brand/mark.ts'
 import { placeText } from '../course/lesson-position.ts'
 import { getPathName } from '../course/path-name.ts'
 import header from '../workbench/Header.module.css'
-import { isTextFolded, textShare } from '../workbench/layout.ts'
-import { PHONE_MEDIA_QUERY } from '../common/phone.ts'
+import { isTextFolded, tabletTextShare, textShare } from '../workbench/layout.ts'
+import { PHONE_MEDIA_QUERY, TABLET_MEDIA_QUERY } from '../common/phone.ts'
 import pane from '../workbench/Pane.module.css'
 import prose from '../lesson/Prose.module.css'
 import { textHtml } from '../lesson/text-html.ts'
@@ -36,19 +36,19 @@ export function pageHtml(lesson: Lesson, { title, cards }: CourseOutline, settin
   return `
 <div class="${styles.page}">
   <header class="${header.header}">
-    ${brandHtml(escapeHtml(title || 'Faultline'), isPhone)}
+    ${brandHtml(escapeHtml(title || 'Faultline'), isPhone || window.matchMedia(TABLET_MEDIA_QUERY).matches)}
     ${titleHtml(lesson, placeText(cards, lesson.id, getPathName(cards, settings)))}
   </header>
   <main class="${styles.early}" aria-busy="true">${isPhone ? text : inPanes(text, settings)}</main>
 </div>`
 }
 
-const brandHtml = (name: string, isPhone: boolean): string => `
+const brandHtml = (name: string, isCompact: boolean): string => `
 <a href="#/" class="${brand.brand}" aria-label="${name}, course index">
   <svg width="20" height="20" viewBox="0 0 20 20" fill="none" stroke="currentColor" aria-hidden="true">
     <path class="${brand.line}" d="${MARK.line}" /><path class="${brand.fault}" d="${MARK.fault}" />
   </svg>
-  <span class="${brand.name}${isPhone ? ' visually-hidden' : ''}">${name}</span>
+  <span class="${brand.name}${isCompact ? ' visually-hidden' : ''}">${name}</span>
 </a>`
 
 function titleHtml({ part, title }: Lesson, place: string): string {
@@ -63,6 +63,7 @@ function titleHtml({ part, title }: Lesson, place: string): string {
 
 /** Reserves space for the code and the lab beside the text. */
 function inPanes(text: string, settings: TextSettings): string {
-  const share = textShare(settings, window.innerWidth)
+  const isTablet = window.matchMedia(TABLET_MEDIA_QUERY).matches
+  const share = isTablet ? tabletTextShare(settings) : textShare(settings, window.innerWidth)
   return `<div class="${pane.pane}" style="flex: ${share} 1 0">${text}</div><i class="${styles.line}"></i><div style="flex: ${100 - share} 1 0"></div>`
 }

@@ -44,7 +44,7 @@ function Current({ step, number, count }: { step: LessonStep; number: number; co
         <button type="button" title="Go to this step" onClick={show}>
           Step {number} of {count}
         </button>{' '}
-        <span className={styles.title}>{step.title}</span>
+        <span className={styles.title}>{step.title.replaceAll('`', '')}</span>
       </p>
       {names.length > 0 && place !== 'in view' && (
         <Button size="sm" isDisabled={isRunning} onPress={() => checkStep(stores, step.id, names)}>

@@ -14,6 +14,7 @@ import { isReadyForIncident } from '../home/incident.ts'
 import { useHasBegun } from '../home/use-has-begun.ts'
 import { useLoaded } from '../home/use-loaded.ts'
 import { Welcome } from '../home/Welcome.tsx'
+import { PuzzleInvitation } from '../puzzles/PuzzleInvitation.tsx'
 import styles from './CourseIndex.module.css'
 
 let list: typeof import('./CourseList.tsx') | null = null
@@ -41,7 +42,7 @@ export function CourseIndex() {
         <>
           <main className={styles.main} data-lazy={isGradual || undefined}>
             {hasBegun ? <Home /> : <Welcome />}
-            {/* Invitations go here, on the first screen of newcomers and of those who return. */}
+            <PuzzleInvitation />
             <Today />
             <AfterFrames count={isGradual ? 1 : 0}>
               {parts.length > 1 && name !== 'short' && <CourseOverview parts={parts} />}

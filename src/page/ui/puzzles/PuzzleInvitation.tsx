@@ -9,7 +9,7 @@ export function PuzzleInvitation() {
   return (
     <section className={styles.invitation} aria-labelledby="puzzles">
       <h2 id="puzzles">This service passes its tests. {puzzles.goal}</h2>
-      <p>A five-minute puzzle with real Python services. You write no code, and need no account.</p>
+      <p>A five-minute puzzle, with no code to write.</p>
       <p className={styles.links}>
         <Link href={`/puzzles/${puzzles.id}`}>Try this puzzle</Link>
         {puzzles.count > 1 && <Link href="/puzzles">All {puzzles.count} puzzles</Link>}

@@ -1,8 +1,9 @@
-import { useAppStores, useLessonStores, useUi } from '../../stores/index.ts'
+import { useAppStores, useLessonStores, useSettings, useUi } from '../../stores/index.ts'
 import { useWindowSize } from '../common/use-window-size.ts'
 import { EditorPane } from './EditorPane.tsx'
 import { useIsShown } from './introduced-controls.ts'
 import { Lab, TimeRow } from './Lab.tsx'
+import { tabletTextShare } from './layout.ts'
 import { chooseLayout } from './layout-mode.ts'
 import { side, useBoundary } from './sides.tsx'
 import { Split } from './Split.tsx'
@@ -10,8 +11,8 @@ import { useHasCode } from './use-has-code.ts'
 import { useTextSide } from './use-text-side.tsx'
 import styles from './WideLayout.module.css'
 
-/** In per cent: the text's share of the width, and the height above the code, which the debugger needs more of. */
-const SHARES = { text: 50, above: 58, aboveDebugger: 35 }
+/** In per cent: the height above the code, which the debugger needs more of. */
+const SHARES = { above: 58, aboveDebugger: 35 }
 
 /** [U87] The text beside the lab, and below them the code in the full width. */
 export function TabletLayout() {
@@ -24,7 +25,7 @@ export function TabletLayout() {
   const needsHeight = useUi((ui) => ui.debugging !== null || ui.comparison !== null)
   const showsChecks = useUi(({ panel, source }) => panel === 'checks' || source.kind === 'check') && !isCodeEnlarged
   const [across, down] = [useBoundary('tablet-text'), useBoundary('tablet-code')]
-  const share = across.chosen ?? SHARES.text
+  const share = useSettings(tabletTextShare)
   const width = useWindowSize('innerWidth') * (1 - share / 100)
   const lab = <Lab map="map-tablet" width={width} withNotices={!hasCode} isStrip={false} />
   const above = (

@@ -46,6 +46,8 @@ export function textShare(settings: Pick<Settings, 'layout' | 'folded'>, width: 
   return chosenShare(settings, 'text') ?? (100 * Math.min(Math.max(width * 0.3125, 300), 500)) / width
 }
 
+export const tabletTextShare = (settings: Sizes): number => chosenShare(settings, 'tablet-text') ?? 50
+
 /** The code's share of the room beside the text, in per cent, unless it needs more. */
 export const CODE_SHARE = 55
 /** In px: 24 lines with the bars around them, and the height from which every panel shows its result. */
