@@ -83,7 +83,8 @@ it(
     onTestFinished(puzzles.remove)
     const { code, stdout } = await faultline(puzzles.dir, 'check', '--json', '--jobs=1', '--reviews')
     const only = (text: string) => ({ ok: false, problems: [expect.stringContaining(text)] })
-    expect(code).toBe(1)
+    // The last one could not be checked at all.
+    expect(code).toBe(2)
     expect(JSON.parse(stdout).lessons[0].variants).toMatchObject([
       { ok: true, summary: 'proved. Puzzle solved: It is wrong.' },
       only('does not reach the goal'),

@@ -4,7 +4,7 @@ import { addMove } from '../../../course/review/moves.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { Bench, TrialResult } from './bench.ts'
 
-export interface TrialState {
+interface TrialState {
   made: readonly Move[]
   /** The result of the longest beginning of `made` that has run; null if none has. */
   result: TrialResult | null

@@ -1,6 +1,7 @@
 import { Fragment } from 'react'
 import { Link } from 'wouter'
 import { plural } from '../../../lib/plural.ts'
+import { DAILY_MINUTES } from '../../stores/review/schedule.ts'
 import type { DaySummary } from '../../stores/review/summary.ts'
 import { Button } from '../design/Button.tsx'
 import { LessonLink } from './LessonLink.tsx'
@@ -67,7 +68,7 @@ export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, o
       )}
       <p className={styles.soft}>
         {more > 0 ? (
-          `${plural(more, 'more item')} can wait until you have time.`
+          `${plural(more, 'more item')} can wait. Each day’s review stays within ${DAILY_MINUTES} minutes.`
         ) : (
           <>
             A question that you miss in a lesson comes back here the next day.
