@@ -40,13 +40,16 @@ const groups = (
     // The first panels share these with later ones, so each would be a tiny file of its own.
     [
       'reducers',
-      /(views[\\/]reducers[\\/](describe|exchanges|request-lanes|status|timeline|topology)\.ts|map[\\/]((workload|expected-links)\.ts|ServiceMap\.module\.css))$/,
+      /(views[\\/]reducers[\\/](fault-text|exchanges|request-lanes|status|timeline|topology)\.ts|map[\\/]((workload|expected-links)\.ts|ServiceMap\.module\.css))$/,
     ],
     [
       'panel-parts',
-      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|stores[\\/]addresses|http[\\/]headers)\.ts)$/,
+      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepBar|StepTicks|ShowCodeButtons)\.tsx|(run-difference|use-size|stores[\\/]addresses|http[\\/]headers)\.ts)$/,
     ],
-    ['icons', /lucide-react.*[\\/](circle-dashed|database|link-2|plus|radio|send|skip-forward|square-function)\.m?js$/],
+    [
+      'icons',
+      /lucide-react.*[\\/](circle-dashed|database|download|link-2|plus|radio|redo-dot|rotate-ccw-clock|send|skip-forward|square-function)\.m?js$/,
+    ],
   ] as const
 ).map(([name, test], i, all) => ({ name, test, priority: all.length - i }))
 
@@ -93,6 +96,26 @@ export default defineConfig(({ mode }) => ({
     reportCompressedSize: false,
     // Whoever imports one name of these folders gets its file alone, not all that their index.ts names.
     rolldownOptions: {
+      plugins: [
+        {
+          name: 'DUMP',
+          async generateBundle(_o, b) {
+            ;(await import('node:fs')).writeFileSync(
+              '/tmp/mods.json',
+              JSON.stringify(
+                Object.fromEntries(
+                  Object.values(b)
+                    .filter((c) => c.type === 'chunk')
+                    .map((c) => [
+                      c.fileName,
+                      Object.fromEntries(Object.entries(c.modules).map(([k, m]) => [k, m.renderedLength])),
+                    ]),
+                ),
+              ),
+            )
+          },
+        },
+      ],
       output: { codeSplitting: { groups } },
       // The first build downloads the lessons' packages, for which it would print a page of timings.
       checks: { bundlerTimings: false },

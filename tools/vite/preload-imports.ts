@@ -3,12 +3,11 @@ import type { Plugin, Rolldown } from 'vite'
 import { findReachable } from '../../src/node/system/imports.ts'
 
 /** What a visitor waits for. */
-const FIRST_LOAD = ['page/app/main.tsx', 'page/ui/pages/LessonPage.tsx']
+const FIRST_LOAD = ['page/app/main.tsx', 'page/ui/pages/LessonPage.tsx', 'page/ui/panels/index.ts']
 /** What the page imports on its way to the index or to a running lab. */
 const COMMON = [
   'page/ui/pages/CourseIndex.tsx',
   'page/ui/pages/around.ts',
-  'page/ui/panels/index.ts',
   'page/ui/editor/editor.ts',
   'page/ui/lab-page/commands/overlays.ts',
   'page/ui/playground/ProjectLoader.tsx',

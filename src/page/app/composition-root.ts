@@ -29,6 +29,7 @@ import {
   createSittingStorage,
 } from '../stores/persist/local.ts'
 import { openTabChannel } from '../stores/persist/tabs.ts'
+import { readJson } from '../stores/persist/storage.ts'
 import {
   createStores,
   pageTimers,
@@ -228,8 +229,14 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     ports,
   )
   stores.dailyReview = async () => (await import('./daily-review.ts')).openDailyReview(stores, ports)
-  if (puzzles)
-    stores.puzzles = { ...puzzles, open: async () => (await import('./puzzles.ts')).openPuzzles(cards, ports, owner) }
+  if (puzzles) {
+    const key = `faultline:puzzles${owner === '' ? '' : `:${owner}`}`
+    stores.puzzles = {
+      ...puzzles,
+      countSolved: () => [readJson(key) ?? []].flat().length,
+      open: async () => (await import('./puzzles.ts')).openPuzzles(cards, ports, key),
+    }
+  }
   stores.authoring = async () => (await import('./authoring.tsx')).authoringPages(stores, ports)
   await platform?.follow(cards, stores.progress, { ...ports, tabs: openTabChannel(owner), variantsOf, earlierEditions })
   if (account) {

@@ -4,9 +4,8 @@ import { readJson, tryWebStorage } from '../stores/persist/storage.ts'
 import type { StorePorts } from '../stores/ports.ts'
 import { createPuzzles, type Puzzles } from '../stores/review/puzzles.ts'
 
-/** `owner` as for the database. */
-export function openPuzzles(cards: readonly LessonCard[], ports: StorePorts, owner: string): Puzzles {
-  const key = `faultline:puzzles${owner === '' ? '' : `:${owner}`}`
+/** `key`: where the solved ones are stored. */
+export function openPuzzles(cards: readonly LessonCard[], ports: StorePorts, key: string): Puzzles {
   return createPuzzles(
     { cards, reviews, loadLesson: (id) => ports.verifier!.loadLesson(id, async () => 0) },
     {

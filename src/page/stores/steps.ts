@@ -2,6 +2,7 @@ import { metConditions, fold } from '../../views/reducers/index.ts'
 import { hasNamedPassed, summariseChecks } from './check-summary.ts'
 import type { Condition } from '../../contract/lesson-steps.ts'
 import { onChange } from './follow-runs.ts'
+import { listStepChecks } from './passed-steps.ts'
 import type { LessonStores } from './lesson-stores.ts'
 
 type Followed = Pick<LessonStores, 'lesson' | 'run' | 'checks' | 'workspace'>
@@ -41,6 +42,7 @@ export function followSteps({ lesson, run, checks, workspace }: Followed, tick: 
     lookFor((condition) => condition.on === 'check' && passes(condition.name))
     // [U70] The learner has been told that this step is done, whatever else it waits for.
     if (step?.names.every(passes)) tick(step.id)
+    if (passes(null)) for (const one of steps) if (listStepChecks(one).length > 0) tick(one.id)
   }
   readLog()
   readFiles()

@@ -61,7 +61,7 @@ export interface AppStores {
   /** The composition root adds it. Loaded when first used. */
   dailyReview?: () => Promise<DailyReview>
   /** The same, if the site has puzzles. */
-  puzzles?: PuzzleOffer & { open(): Promise<Puzzles> }
+  puzzles?: PuzzleOffer & { countSolved(): number; open(): Promise<Puzzles> }
   /** The same for the pages that write lessons and open other people's. */
   authoring?: () => Promise<{ default: ComponentType }>
   settings: SettingsStore

@@ -65,8 +65,11 @@ export interface UiState {
   cursor: Ns | null
   /** The visible part of the time bar; null means all of it. */
   range: readonly [Ns, Ns] | null
-  /** The last request that the learner asked to send. `isQueued`: it is waiting for its service to start. */
-  sending: { request: SavedRequest; isQueued: boolean } | null
+  /**
+   * The last request that the learner asked to send. `isQueued`: it is waiting for its service to start.
+   * `sent`: the run has it under this id, which its log may not show yet.
+   */
+  sending: { request: SavedRequest; isQueued: boolean; sent?: { id: string; runId: string | null } } | null
   /** A place in the code to show; `nonce` distinguishes two equal requests. `isQuiet`: the focus stays where it is. */
   reveal: {
     path: string

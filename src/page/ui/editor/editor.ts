@@ -260,6 +260,8 @@ export function mountEditor(
       workspace.getState().show(path)
       const range = new monaco.Range(line, from + 1, line, to + 1)
       editor.setSelection(range)
+      // The editor may have been hidden until now, and would take itself for one line high.
+      editor.layout()
       // A line at the very edge of a low editor would lack its context.
       editor.revealLinesInCenterIfOutsideViewport(Math.max(1, line - 3), line + 8)
       editor.revealRange(range)

@@ -2,6 +2,7 @@ import { Link } from 'wouter'
 import type { LessonCard } from '../../stores/contract.ts'
 import { useLesson } from '../../stores/index.ts'
 import { isFollowedByReview, type LessonPosition } from '../course/lesson-position.ts'
+import { getPathEnd } from '../course/next-lesson.ts'
 import { useLessonPosition } from '../course/use-lesson-position.ts'
 import styles from './LessonEnd.module.css'
 
@@ -9,13 +10,15 @@ import styles from './LessonEnd.module.css'
 export function LessonEnd() {
   const place = useLessonPosition(useLesson().id)
   if (place === null) return null
+  const end = getPathEnd(place.isShort)
   return (
     <nav className={styles.end} aria-label="Previous and next lessons">
       {place.previous !== undefined && <Way word="Previous" card={place.previous} />}
       <Onward place={place} />
       {place.next === undefined && (
-        <Link href="/certificate" className={styles.way}>
-          <small>This was the last lesson</small>Your certificate
+        <Link href={end.path} className={styles.way}>
+          <small>This was the last lesson</small>
+          {end.button}
         </Link>
       )}
     </nav>

@@ -14,7 +14,7 @@ import { isReadyForIncident } from '../home/incident.ts'
 import { useHasBegun } from '../home/use-has-begun.ts'
 import { useLoaded } from '../home/use-loaded.ts'
 import { Welcome } from '../home/Welcome.tsx'
-import { PuzzleInvitation } from '../puzzles/PuzzleInvitation.tsx'
+import { PuzzleInvitation } from '../home/PuzzleInvitation.tsx'
 import styles from './CourseIndex.module.css'
 
 let list: typeof import('./CourseList.tsx') | null = null

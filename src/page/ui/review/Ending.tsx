@@ -51,11 +51,13 @@ export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, o
           What comes next
         </h3>
       )}
-      {ahead.length > 0 && (
+      {hasFuture && (
         <ul className={styles.list} aria-labelledby="ahead">
+          {more > 0 && <li>From tomorrow: {plural(more, 'item')} that did not fit into today</li>}
           {ahead.map(({ day, count, lessonIds }, place) => (
             <li key={day}>
-              {place === 0 ? 'The next review is due on' : 'On'} {formatDay(day)}: {plural(count, 'item')} from{' '}
+              {place === 0 && more === 0 ? 'The next review is due on' : 'On'} {formatDay(day)}: {plural(count, 'item')}{' '}
+              from{' '}
               {lessonIds.map((id, i) => (
                 <Fragment key={id}>
                   {i > 0 && (i === lessonIds.length - 1 ? ' and ' : ', ')}
@@ -68,7 +70,7 @@ export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, o
       )}
       <p className={styles.soft}>
         {more > 0 ? (
-          `${plural(more, 'more item')} can wait. Each day’s review stays within ${DAILY_MINUTES} minutes.`
+          `Each day’s review stays within ${DAILY_MINUTES} minutes.`
         ) : (
           <>
             A question that you miss in a lesson comes back here the next day.

@@ -22,12 +22,15 @@ interface Props {
 /** [RV2] The learner's moves run on the project without the change and with it. A difference proves the bug. */
 export function Proof(props: Props) {
   const box = useRef<HTMLElement>(null)
-  useEffect(() => box.current?.focus(), [])
+  useEffect(() => {
+    box.current!.focus({ preventScroll: true })
+    box.current!.scrollIntoView()
+  }, [])
   return (
     <section ref={box} tabIndex={-1} className={styles.proof} aria-labelledby="proof">
       <h3 id="proof">{props.model ? 'A proof' : 'Prove it'}</h3>
       <p className={styles.soft}>
-        Each move runs in two labs: on main, and with the change. Any difference in their outcome is a proof.
+        Each move runs in two labs: without the change, and with it. Any difference in their outcome is a proof.
       </p>
       <Loaded load={props.pull.openBench}>{(bench) => <Proving bench={bench} {...props} />}</Loaded>
     </section>

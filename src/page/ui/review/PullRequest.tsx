@@ -49,8 +49,8 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
         <InlineCode text={review.description} />
       </p>
       <p className={styles.soft}>
-        Its author says that callers and other services will notice no difference. Approve it, or choose the line that
-        causes a bug.
+        The author of this pull request says that callers and other services will notice no difference. Approve it, or
+        choose the line that causes a bug.
       </p>
       <Diff files={files} chosen={line} onChoose={setLine} isGuilty={judgement === null ? null : isGuilty} />
       <OtherFiles files={main} changed={files} />

@@ -81,7 +81,7 @@ function Comparison({ rows }: { rows: EffectComparison[] }) {
           <th scope="col">
             <span className="visually-hidden">Outcome</span>
           </th>
-          <th scope="col">On main</th>
+          <th scope="col">Without the change</th>
           <th scope="col">With the change</th>
         </tr>
       </thead>

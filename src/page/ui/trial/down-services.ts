@@ -7,7 +7,7 @@ export function describeDownServices({ outcome, baseline }: TrialResult): string
   const labs = [downIn(baseline), downIn(outcome)]
   return [...new Map(labs.flat().map(({ service, error }) => [service, error]))].map(([service, error]) => {
     const [isOnMain, isChanged] = labs.map((down) => down.some((one) => one.service === service))
-    const where = !baseline ? '' : !isOnMain ? ' with the change' : isChanged ? ' in either lab' : ' on main'
+    const where = !baseline ? '' : !isOnMain ? ' with the change' : isChanged ? ' in either lab' : ' without the change'
     const why =
       error === ''
         ? 'Wait, or restart it.'

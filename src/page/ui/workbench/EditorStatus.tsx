@@ -3,7 +3,7 @@ import { isStarting, useLessonStores, useRun, useWorkspace, type RunState, type 
 import { NO_AUTOSAVE } from '../../stores/persist/autosave.ts'
 import { useDiagnostics } from '../editor/python/diagnostics-store.ts'
 import { useProblems } from '../editor/use-markers.ts'
-import { Mark } from '../design/index.ts'
+import { Mark, plainToast } from '../design/index.ts'
 import { useUi } from '../../stores/index.ts'
 import { HeldBack } from './HeldBack.tsx'
 import { UNDER_CODE, useStatusMessage } from './status-line.ts'
@@ -55,8 +55,12 @@ function Problems() {
   const revealCode = useUi((ui) => ui.revealCode)
   const first = markers[0]
   if (first === undefined) return null
+  const show = () => {
+    revealCode(first.path, first.line)
+    plainToast(`Line ${first.line}: ${first.message.split('\n')[0]}`)
+  }
   return (
-    <button type="button" className={styles.problems} onClick={() => revealCode(first.path, first.line)}>
+    <button type="button" className={styles.problems} onClick={show}>
       <Mark meaning="failed" />
       {plural(markers.length, 'problem')}
     </button>

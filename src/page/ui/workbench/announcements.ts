@@ -1,5 +1,6 @@
 import type { LabEvent } from '../../../contract/events.ts'
-import { describeEvent, faultText, scopeText } from '../../../views/reducers/describe.ts'
+import { describeEvent } from '../../../views/reducers/describe.ts'
+import { faultText, scopeText } from '../../../views/reducers/fault-text.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { summariseChecks } from '../../stores/check-summary.ts'
 import type { ChecksState } from '../../stores/checks.ts'

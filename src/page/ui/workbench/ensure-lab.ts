@@ -16,7 +16,8 @@ function startIfDown({ run }: Stores): void {
 export function sendNow({ run, ui }: Pick<LessonStores, 'run' | 'ui'>, saved: SavedRequest): void {
   const { name: _name, times, ...request } = saved
   ui.getState().setSending(saved, false)
-  run.getState().request(request, times)
+  const id = run.getState().request(request, times)
+  if (id) ui.setState({ sending: { request: saved, isQueued: false, sent: { id, runId: run.getState().runId } } })
 }
 
 /** Sends a request as soon as its service can accept it. Starts the lab if necessary. */

@@ -1,6 +1,6 @@
 import { isBrokerFault, isProcessFault } from '../../../contract/fault-targets.ts'
 import { MS, type Ns } from '../../../lib/time.ts'
-import { faultText } from '../describe.ts'
+import { faultText } from '../fault-text.ts'
 import { affectsProcess, affectsLink, type FaultsView } from '../faults.ts'
 import { statusText } from '../response-status.ts'
 import { blockedAt, type TimelineView } from '../timeline.ts'

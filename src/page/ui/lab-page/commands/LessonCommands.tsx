@@ -83,6 +83,11 @@ export function LessonCommands({ children }: { children: ReactNode }) {
   )
 
   const commands = useCallback((): Command[] => listLessonCommands(app, stores, actions), [app, stores, actions])
+  // [U18] Only the palette offers the next help, so that loads with it.
+  const inPalette = useCallback(
+    () => [...commands(), ...(there?.helpCommands(stores, actions) ?? [])],
+    [commands, there, stores, actions],
+  )
   const runCommand = useCallback(
     (id: string) => {
       const command = commands().find((command) => command.id === id)
@@ -103,7 +108,7 @@ export function LessonCommands({ children }: { children: ReactNode }) {
       {children}
       {there !== null && (
         <>
-          <there.CommandPalette isOpen={overlay === 'palette'} onClose={close} commands={commands} />
+          <there.CommandPalette isOpen={overlay === 'palette'} onClose={close} commands={inPalette} />
           <there.KeyHelp isOpen={overlay === 'keys'} onClose={close} commands={commands} />
           <there.ResetDialog
             what={overlay === 'reset-file' ? 'file' : overlay === 'reset-all' ? 'all' : null}

@@ -19,7 +19,6 @@ import { editorActions } from '../../editor/actions.ts'
 import { sidebarCommands } from '../../workbench/files/sidebar-commands.ts'
 import type { Command, PageActions } from '../../workbench/commands/command.ts'
 import { checkCommands, testCommands } from './check-commands.ts'
-import { helpCommands } from './help-commands.ts'
 import { courseCommands, navigationCommands } from '../../course/search/course-commands.ts'
 import { layoutCommands } from '../../workbench/commands/layout-commands.ts'
 import { applyEditsNow, runAgain } from '../../workbench/commands/run-commands.ts'
@@ -38,7 +37,6 @@ export function listLessonCommands(app: AppStores, stores: LessonStores, page: P
     [
       ...lab(stores, page),
       ...checkCommands(app, stores, page),
-      ...helpCommands(stores, page),
       ...courseCommands(app, stores, page),
       ...time(stores, page),
       ...sidebarCommands(app, stores),

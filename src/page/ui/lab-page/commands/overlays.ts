@@ -3,6 +3,7 @@ export { NameDialog } from '../../workbench/NameDialog.tsx'
 export { LinkDialog } from '../../share/LinkDialog.tsx'
 export { ResetDialog } from '../../workbench/ResetDialog.tsx'
 export { CommandPalette } from '../../course/search/CommandPalette.tsx'
+export { helpCommands } from './help-commands.ts'
 export { KeyHelp } from './KeyHelp.tsx'
 /** Other controls that open on a click are in the same chunk, because they use the same library. */
 export * from '../../design/opened.ts'

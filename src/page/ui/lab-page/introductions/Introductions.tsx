@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react'
-import { useAppStores, useLessonStores } from '../../../stores/index.ts'
+import { useAppStores, useChecks, useLessonStores } from '../../../stores/index.ts'
 import { anchorOf, useIsShown, type Control } from '../../workbench/introduced-controls.ts'
 import { PANE_ATTRIBUTE } from '../../workbench/panes.ts'
 import { useHasSolution } from '../../workbench/SolutionButton.tsx'
@@ -50,6 +50,9 @@ export default function Introductions() {
   }, [stores, hasLab, meet])
 
   const next = useCallback(() => setWaiting((all) => all.slice(1)), [])
+  // Whoever has pressed Check needs the room for its result, and no introduction.
+  const hasChecked = useChecks(({ status, step }) => status !== 'idle' && !step)
+  if (hasChecked && waiting.includes('check')) setWaiting(waiting.filter((one) => one !== 'check'))
   const [control] = waiting
   return (
     <div role="status" aria-label="New on the page">
@@ -65,11 +68,13 @@ const SHOWN = { least: 3000, most: 12_000 }
 function Note({ control, onRead }: { control: Control; onRead(): void }) {
   useEffect(() => {
     const gone = new AbortController()
-    const listen = () => {
-      for (const type of ['pointerdown', 'keydown'])
-        addEventListener(type, onRead, { capture: true, signal: gone.signal })
-    }
-    const timers = [setTimeout(listen, SHOWN.least), setTimeout(onRead, SHOWN.most)]
+    let [hasActed, isRead] = [false, false]
+    const onAct = () => (isRead ? onRead() : (hasActed = true))
+    for (const type of ['pointerdown', 'keydown']) addEventListener(type, onAct, { capture: true, signal: gone.signal })
+    const timers = [
+      setTimeout(() => (hasActed ? onRead() : (isRead = true)), SHOWN.least),
+      setTimeout(onRead, SHOWN.most),
+    ]
     return () => {
       timers.forEach(clearTimeout)
       gone.abort()

@@ -12,15 +12,16 @@ export function listControlsInUse(app: Pick<AppStores, 'settings' | 'progress'>,
   const isCheckedWhole = checks.status !== 'idle' && !checks.step
   // Without such a step, nothing in the text need mention Check.
   const hasFinalStep = lesson.steps?.some(({ when }) => when.some((one) => one.on === 'check' && one.name === null))
+  const isFurtherOn = Object.keys(app.progress.getState().byLesson).some((id) => id !== lesson.id)
   const needs: [Control | 'requests', boolean][] = [
     ['lab', run.status === 'starting' || isLive(run) || ui.sheet === 'panels' || ui.isLabRaised || isWatching],
     [ui.panel, true],
     ['time', run.status === 'paused' || ui.cursor !== null || ui.source.kind !== 'run'],
     ['check', isCheckedWhole || (!hasFinalStep && workspace.isEdited())],
-    ['files', isLargeProject(stores) || ui.isCodeCovered || workspace.open.length > lesson.open.length],
+    ['files', isFurtherOn || isLargeProject(stores) || ui.isCodeCovered || workspace.open.length > lesson.open.length],
     ['solution', isCheckedWhole && checks.status === 'done'],
     ['layout', isWatching || ui.enlarged !== null || (isLive(run) && (run.lab?.services.length ?? 0) > 1)],
-    ['navigation', Object.keys(app.progress.getState().byLesson).some((id) => id !== lesson.id)],
+    ['navigation', isFurtherOn],
   ]
   return needs.flatMap(([control, isNeeded]) => (isNeeded && control !== 'requests' ? control : []))
 }

@@ -168,8 +168,8 @@ export function ChecksPanel() {
         )}
         {step && (
           <p className={styles.step}>
-            Only the checks of “{lesson.steps?.find(({ id }) => id === step.id)?.title}”. Points come from Check, at the
-            end of the text.
+            These are only the checks of “{lesson.steps?.find(({ id }) => id === step.id)?.title}”. Points are given
+            when you check the whole lesson.
           </p>
         )}
         {frontier && (

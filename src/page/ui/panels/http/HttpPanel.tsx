@@ -41,8 +41,9 @@ export function HttpPanel() {
 
   const saved = [...lesson.requests, blank(firstUrl)]
   const isQueued = sending?.isQueued === true && !isOfCheck
+  const isOnItsWay = useIsOnItsWay(sent) && moment.live && status.running && !isOfCheck
   const request =
-    burst.length > 0 && !isQueued
+    burst.length > 0 && !isQueued && !isOnItsWay
       ? asSaved({ ...burst[0]!.request, times: burst.length }, lesson.requests)
       : sending?.request
   const edited = draft?.request ?? (request === undefined ? saved[0]! : null)
@@ -112,6 +113,8 @@ export function HttpPanel() {
         {edited === null && disabledWhy !== '' && <p className={styles.why}>{disabledWhy}</p>}
         {isQueued ? (
           <p className={styles.quiet}>Waiting for {splitRequestUrl(sending.request.url).service} to start</p>
+        ) : isOnItsWay ? (
+          <p className={styles.quiet}>Sending…</p>
         ) : burst.length > 0 ? (
           <RESPONSES.Panel
             sent={sent}
@@ -135,6 +138,17 @@ export function HttpPanel() {
       </div>
     </div>
   )
+}
+
+/** Whether a busy lab has yet to report the last request. The response in view would be that of the one before. */
+function useIsOnItsWay(logged: readonly { id: string }[]): boolean {
+  const last = useUi((ui) => ui.sending?.sent)
+  const runId = useRun((run) => run.runId)
+  const [seen, setSeen] = useState('')
+  if (last === undefined || last.id === seen) return false
+  const hasArrived = logged.some(({ id }) => id === last.id)
+  if (hasArrived) setSeen(last.id)
+  return !hasArrived && last.runId === runId
 }
 
 const blank = (url: string): SavedRequest => ({

@@ -8,7 +8,7 @@ import { useSize } from '../parts/use-size.ts'
 import { Caption } from './Caption.tsx'
 import { LinkButton } from './LinkButton.tsx'
 import { LinkLine } from './LinkLine.tsx'
-import { MapTable } from './MapTable.tsx'
+import { LazyMapTable } from './LazyMapTable.tsx'
 import { NodeButton } from './NodeButton.tsx'
 import { buildMapContent } from './map-content.ts'
 import { computeMapHeight, createStableLayout, type Room } from './stable-layout.ts'
@@ -39,11 +39,9 @@ export function ServiceMap(props: ServiceMapProps) {
 interface ServiceMapProps {
   /** Makes the map only as high as its drawing. */
   snug?: boolean
-  /** False for a map that is only a picture: it has neither a caption nor buttons to zoom. */
-  hasCaption?: boolean
 }
 
-function Drawing({ snug = false, hasCaption = true }: ServiceMapProps) {
+function Drawing({ snug = false }: ServiceMapProps) {
   const frame = useRef<HTMLDivElement>(null)
   const size = useSize(frame)
   const moment = useMoment()
@@ -63,7 +61,7 @@ function Drawing({ snug = false, hasCaption = true }: ServiceMapProps) {
 
   const shape = `${shown.nodes.map((n) => n.id).join()};${shown.links.map((l) => l.id).join()}`
   const most = Math.max(SNUG.low, Math.round(SNUG.share * window.innerHeight))
-  const room: Room = snug ? { width: size.width, height: hasCaption ? most : SNUG.low, low: SNUG.low } : size
+  const room: Room = snug ? { width: size.width, height: most, low: SNUG.low } : size
   const [place] = useState(createStableLayout)
   const placement = useKeyedMemo(
     // A map that is out of sight has no size, but keeps its buttons for when it returns.
@@ -81,7 +79,7 @@ function Drawing({ snug = false, hasCaption = true }: ServiceMapProps) {
           data-density={density}
           data-past={moment.live || moment.events.length === 0 ? undefined : true}
         >
-          <Viewport frame={frame} drawing={placement} tools={!hasCaption ? 'none' : snug ? 'plain' : 'cornered'}>
+          <Viewport frame={frame} drawing={placement} tools={snug ? 'plain' : 'cornered'}>
             <svg className={styles.drawing} width={placement.width} height={placement.height} aria-hidden="true">
               {shown.links.map((link) => (
                 <LinkLine key={link.id} link={link} route={routes.get(link.id)!} />
@@ -106,9 +104,9 @@ function Drawing({ snug = false, hasCaption = true }: ServiceMapProps) {
             ))}
           </Viewport>
         </div>
-        {hasCaption && <Caption moment={moment} />}
+        <Caption moment={moment} />
       </div>
-      <MapTable picture={shown} />
+      <LazyMapTable picture={shown} />
     </Panel>
   )
 }

@@ -24,7 +24,7 @@ interface ViewportProps {
   /** The size of the drawing, and the scale at which all of it is in view. */
   drawing: Size & { scale: number }
   /** `cornered`: the zoom buttons leave the top right corner free. */
-  tools: 'none' | 'plain' | 'cornered'
+  tools: 'plain' | 'cornered'
   children: ReactNode
 }
 
@@ -86,19 +86,17 @@ export function Viewport({ frame, drawing, tools, children }: ViewportProps) {
           </div>
         </div>
       </div>
-      {tools !== 'none' && (
-        <div className={classes(styles.tools, tools === 'cornered' && styles.cornered)}>
-          <IconButton label="Zoom in on the map" keys="+" {...tool(STEP, zoom >= most)}>
-            <Plus aria-hidden />
-          </IconButton>
-          <IconButton label="Zoom out of the map" keys="-" {...tool(1 / STEP, zoom === 1)}>
-            <Minus aria-hidden />
-          </IconButton>
-          <IconButton label="Fit the whole map" keys="0" {...tool(0, zoom === 1)}>
-            <Scan aria-hidden />
-          </IconButton>
-        </div>
-      )}
+      <div className={classes(styles.tools, tools === 'cornered' && styles.cornered)}>
+        <IconButton label="Zoom in on the map" keys="+" {...tool(STEP, zoom >= most)}>
+          <Plus aria-hidden />
+        </IconButton>
+        <IconButton label="Zoom out of the map" keys="-" {...tool(1 / STEP, zoom === 1)}>
+          <Minus aria-hidden />
+        </IconButton>
+        <IconButton label="Fit the whole map" keys="0" {...tool(0, zoom === 1)}>
+          <Scan aria-hidden />
+        </IconButton>
+      </div>
     </div>
   )
 }

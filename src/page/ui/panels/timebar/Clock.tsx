@@ -1,10 +1,11 @@
 import { SkipForward } from 'lucide-react'
 import { memo, useEffect, useState } from 'react'
 import { useLessonStores, useRun, type LogSource } from '../../../stores/index.ts'
-import { clockText, describeEvent, whoText } from '../../../../views/reducers/index.ts'
+import { clockText, whoText } from '../../../../views/reducers/index.ts'
 import { Button, classes } from '../../design/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
 import { speedText, withSample, type Sample } from './measured-speed.ts'
+import { useEventWords } from './use-event-words.ts'
 import styles from './TimeBar.module.css'
 
 /**
@@ -53,10 +54,11 @@ function Present() {
     state.clock.stoppedAt === undefined ? undefined : state.events[state.clock.stoppedAt],
   )
   const speed = useSpeedWords()
+  const describe = useEventWords(status === 'paused')?.describeEvent
   if (status === 'paused') {
     const words =
       stoppedAt !== undefined
-        ? `Stopped: ${whoText(stoppedAt.process)} ${describeEvent(stoppedAt)}`
+        ? `Stopped: ${whoText(stoppedAt.process)} ${describe?.(stoppedAt) ?? ''}`
         : did === undefined
           ? idle
             ? NOTHING

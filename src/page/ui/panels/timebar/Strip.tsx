@@ -2,15 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState, type PointerEven
 import { flushSync } from 'react-dom'
 import type { Ns } from '../../../../lib/time.ts'
 import { logKey, useChecks, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
-import {
-  clockText,
-  describeEvent,
-  durationText,
-  faults,
-  numberText,
-  timeline,
-  whoText,
-} from '../../../../views/reducers/index.ts'
+import { clockText, durationText, faults, numberText, timeline, whoText } from '../../../../views/reducers/index.ts'
 import { useAbandonedRun } from '../../workbench/time/run-difference.ts'
 import { useMoment, useWholeView } from '../../workbench/time/moment.ts'
 import { prepareCanvas } from '../parts/canvas.ts'
@@ -18,8 +10,9 @@ import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'
 import { drawStrip, STRIP_COLOURS } from './draw.ts'
 import { handleStripKey } from './keys.ts'
-import { describeNearbyEvents, type NearbyEvents } from './nearby-events.ts'
+import type { NearbyEvents } from './nearby-events.ts'
 import { INSET, pan, xToTime, wholeRun, timeToX, zoom } from './scale.ts'
+import { useEventWords } from './use-event-words.ts'
 import styles from './TimeBar.module.css'
 
 /** The maximum distance (px) between the pointer and a mark that the tooltip describes. */
@@ -36,6 +29,7 @@ export function Strip() {
   const { width, height } = useSize(frame)
   const { ui } = useLessonStores()
   const moment = useMoment()
+  const words = useEventWords(moment.events.length > 0)
   const chosen = useUi((state) => state.range)
   const lines = useWholeView(timeline, moment)
   const armed = useWholeView(faults, moment)
@@ -110,10 +104,10 @@ export function Strip() {
       else if (event.buttons === 1 && frame.current!.hasPointerCapture(event.pointerId)) moveTo(x)
       const reach = (REACH_PX / Math.max(1, width - 2 * INSET)) * (range.to - range.from)
       const t = xToTime(x, range, width)
-      const near = describeNearbyEvents(lines, armed, moment.events, t, reach)
+      const near = words?.describeNearbyEvents(lines, armed, moment.events, t, reach)
       const isTurn = pointOfNoReturn !== null && Math.abs(pointOfNoReturn - t) <= reach
       setPointed(
-        moment.events.length === 0
+        near === undefined || moment.events.length === 0
           ? null
           : { ...near, lines: isTurn ? ['Point of no return', ...near.lines] : near.lines, x },
       )
@@ -145,7 +139,7 @@ export function Strip() {
       aria-valuetext={
         heldAt !== null
           ? 'now, running'
-          : `${clockText(moment.now)}${inPast ? '' : ', now'}${here ? `: ${whoText(here.process)} ${describeEvent(here)}` : ''}`
+          : `${clockText(moment.now)}${inPast ? '' : ', now'}${here && words ? `: ${whoText(here.process)} ${words.describeEvent(here)}` : ''}`
       }
       onFocus={() => setFocusedAt(moment.now)}
       onBlur={() => setFocusedAt(null)}

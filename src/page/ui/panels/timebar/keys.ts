@@ -3,7 +3,7 @@ import { SECOND, type Ns } from '../../../../lib/time.ts'
 import type { UiState } from '../../../stores/index.ts'
 import type { TimelineView, TimeRange } from '../../../../views/reducers/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
-import { nextMark } from './nearby-events.ts'
+import { nextMark } from './marks.ts'
 import { reveal, wholeRun, zoom } from './scale.ts'
 
 interface Strip {

@@ -6,6 +6,18 @@ import styles from './PuzzleInvitation.module.css'
 export function PuzzleInvitation() {
   const { puzzles } = useAppStores()
   if (puzzles === undefined) return null
+  const solved = Math.min(puzzles.countSolved(), puzzles.count)
+  if (solved > 0)
+    return (
+      <section className={styles.invitation} aria-labelledby="puzzles">
+        <h2 id="puzzles">
+          You have solved {solved} of {puzzles.count} puzzles.
+        </h2>
+        <p className={styles.links}>
+          <Link href="/puzzles">{solved < puzzles.count ? 'Try another' : 'See them again'}</Link>
+        </p>
+      </section>
+    )
   return (
     <section className={styles.invitation} aria-labelledby="puzzles">
       <h2 id="puzzles">This service passes its tests. {puzzles.goal}</h2>
