@@ -44,7 +44,7 @@ const groups = (
     ],
     [
       'panel-parts',
-      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepBar|StepTicks|ShowCodeButtons)\.tsx|(run-difference|use-size|stores[\\/]addresses|http[\\/]headers)\.ts)$/,
+      /[\\/]((design[\\/]Tabs|parts[\\/]fields|StepTicks|ShowCodeButtons)\.tsx|(run-difference|use-size|stores[\\/]addresses|http[\\/]headers)\.ts)$/,
     ],
     [
       'icons',

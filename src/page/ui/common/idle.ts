@@ -13,3 +13,9 @@ export const nextTask = (): Promise<void> =>
   new Promise((resolve) => {
     setTimeout(resolve)
   })
+
+/** Resolves after the work that the page's parts schedule for idle time as they mount, such as loading the editor. */
+export const afterIdleWork = (): Promise<void> =>
+  new Promise((resolve) => {
+    whenIdle(() => whenIdle(resolve, 1000), 1000)
+  })

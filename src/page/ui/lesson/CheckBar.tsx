@@ -12,6 +12,7 @@ import {
   useWorkspace,
   isLive,
 } from '../../stores/index.ts'
+import { afterIdleWork } from '../common/idle.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd, Mark } from '../design/index.ts'
 import { anchorOf, useIsOwnLesson, useIsShown } from '../workbench/introduced-controls.ts'
@@ -19,7 +20,12 @@ import { usePassed } from './use-passed.ts'
 import styles from './CheckBar.module.css'
 
 const Passed = lazy(() => import('./Passed.tsx'))
-const StepBar = lazy(() => import('./StepBar.tsx'))
+/** The lesson can do without it if it fails to load. */
+const StepBar = lazy(() =>
+  afterIdleWork()
+    .then(() => import('./StepBar.tsx'))
+    .catch(() => ({ default: () => <></> })),
+)
 
 /** The foot of the text: the current step or what the learner has achieved, and Check. */
 export function CheckBar({ isBelowCode = false }) {

@@ -1,10 +1,10 @@
 import { lazy, Suspense } from 'react'
-import { whenIdle } from '../../common/idle.ts'
+import { afterIdleWork } from '../../common/idle.ts'
 import type { MapContent } from './map-content.ts'
 
 /** [U18] The table repeats what the map's buttons say, so it waits for the editor, and may fail to load. */
 const MapTable = lazy(() =>
-  new Promise<void>((resolve) => void whenIdle(resolve, 3000))
+  afterIdleWork()
     .then(() => import('./MapTable.tsx'))
     .then(({ MapTable: Table }) => ({ default: (props: { picture: MapContent }) => <Table {...props} /> }))
     .catch(() => ({ default: () => <></> })),
