@@ -1,3 +1,5 @@
+import type { SavedFault } from '../../../contract/lesson.ts'
+import { canonicalJson } from '../../../lib/canonical-json.ts'
 import type { Action, Move } from '../../../contract/review.ts'
 import { listMoves } from '../../../course/review/moves.ts'
 import { offeredFaults } from '../../../course/review/offered-faults.ts'
@@ -56,7 +58,7 @@ export async function openBench({ lesson, files, baseline, moves, judge }: Setup
   return {
     lab,
     files,
-    moves: moves ?? listMoves(lesson.requests, offeredFaults(lesson.faults, lab), services),
+    moves: moves ?? listMoves(lesson.requests, withoutTwins(offeredFaults(lesson.faults, lab)), services),
     allowsOwn: moves === undefined,
     run: async (actions) => ({
       ...(baseline && { baseline: await outcomeOf(baseline, actions) }),
@@ -64,3 +66,7 @@ export async function openBench({ lesson, files, baseline, moves, judge }: Setup
     }),
   }
 }
+
+/** A lesson may have saved one of the general faults under a name of its own. */
+const withoutTwins = (faults: readonly SavedFault[]): SavedFault[] =>
+  [...Map.groupBy(faults, ({ spec, scope }) => canonicalJson({ spec, scope })).values()].map(([first]) => first!)

@@ -16,14 +16,14 @@ export function ReviewsDue() {
       <h2 id="reviews">Daily review</h2>
       {due === 'failed' ? (
         <p>Your reviews could not be loaded. Reload the page to try again.</p>
+      ) : due === null ? (
+        <p>Looking for today’s items…</p>
       ) : (
-        due && (
-          <>
-            <p className={styles.figure}>{due.figure}</p>
-            <p>{due.detail}</p>
-            {due.isDue && <Link href="/review">Start today’s review</Link>}
-          </>
-        )
+        <>
+          <p className={styles.figure}>{due.figure}</p>
+          <p>{due.detail}</p>
+          {due.isDue && <Link href="/review">Start today’s review</Link>}
+        </>
       )}
     </section>
   )

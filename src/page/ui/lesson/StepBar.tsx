@@ -12,6 +12,9 @@ type Place = 'above' | 'in view' | 'below'
 
 const ICONS = { above: ArrowUp, 'in view': CircleDot, below: ArrowDown }
 
+/** The height of an exercise's buttons, px. */
+const BUTTONS = 24
+
 const findExercise = (id: string): HTMLElement | null => document.querySelector(`[data-step="${CSS.escape(id)}"]`)
 
 /** [U85] Names the current step and leads to it. While the step's own Check is out of view, there is one here. */
@@ -59,17 +62,23 @@ function Current({ step, number, count }: { step: LessonStep; number: number; co
 function usePlace(id: string): Place {
   const [place, setPlace] = useState<Place>('in view')
   useEffect(() => {
-    const observer = new IntersectionObserver(
-      (entries) => {
-        const { isIntersecting, boundingClientRect: whole, intersectionRect: seen } = entries.at(-1)!
-        if (isIntersecting) setPlace(seen.bottom >= whole.bottom - 1 ? 'in view' : 'below')
-        else setPlace(whole.top < innerHeight / 4 ? 'above' : 'below')
-      },
-      { threshold: Array.from({ length: 21 }, (_, i) => i / 20) },
-    )
     const exercise = findExercise(id)
-    if (exercise) observer.observe(exercise)
-    return () => observer.disconnect()
+    const pane = exercise?.closest('article')?.parentElement
+    if (!exercise || !pane) return
+    const look = () => {
+      const [{ bottom: end }, { top, bottom, height }] = [
+        exercise.getBoundingClientRect(),
+        pane.getBoundingClientRect(),
+      ]
+      setPlace(height === 0 || end < top + BUTTONS ? 'above' : end > bottom + 1 ? 'below' : 'in view')
+    }
+    const observer = new ResizeObserver(look)
+    for (const element of [pane, exercise.closest('article')!]) observer.observe(element)
+    pane.addEventListener('scroll', look, { passive: true })
+    return () => {
+      observer.disconnect()
+      pane.removeEventListener('scroll', look)
+    }
   }, [id])
   return place
 }

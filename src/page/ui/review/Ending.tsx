@@ -53,7 +53,7 @@ export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, o
       )}
       {hasFuture && (
         <ul className={styles.list} aria-labelledby="ahead">
-          {more > 0 && <li>From tomorrow: {plural(more, 'item')} that did not fit into today</li>}
+          {more > 0 && <li>There is more tomorrow, if you want it.</li>}
           {ahead.map(({ day, count, lessonIds }, place) => (
             <li key={day}>
               {place === 0 && more === 0 ? 'The next review is due on' : 'On'} {formatDay(day)}: {plural(count, 'item')}{' '}

@@ -12,7 +12,7 @@ import { useTextSide } from './use-text-side.tsx'
 import styles from './WideLayout.module.css'
 
 /** In per cent: the height above the code, which the debugger needs more of. */
-const SHARES = { above: 58, aboveDebugger: 35 }
+const SHARES = { above: 58, aboveDebugger: 50 }
 
 /** [U87] The text beside the lab, and below them the code in the full width. */
 export function TabletLayout() {

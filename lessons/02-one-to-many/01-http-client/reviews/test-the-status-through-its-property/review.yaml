@@ -33,4 +33,4 @@ puzzle:
   line: 'if response.is_error:'
   explanation: >-
     `is_error` is true for every 4xx and 5xx, so "I am broken" is taken for "there is no such thing".
-    Nobody retries a 404, and a search engine may drop the page. Only a 404 from stock means that.
+    Only a 404 from stock means that. Nobody retries a 404, and a search engine may drop the page.

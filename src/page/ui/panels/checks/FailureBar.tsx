@@ -85,7 +85,7 @@ function useMarks(editor: EditorHandle | null, result: CheckResult, { places }: 
     const ranges = places.length > 0 ? listLocated(places) : named
     const isExact = places.every(({ lines, bypassed }) => lines && bypassed.length === 0)
     editor?.markFailure(
-      ranges.map((range) => ({ ...range, isExact, text: `Fails the check: ${title.replaceAll('`', '')}` })),
+      ranges.map((range) => ({ ...range, isExact, text: `Fails the check “${title.replaceAll('`', '')}”` })),
     )
     return () => editor?.markFailure([])
   }, [editor, result, places, title, track])
