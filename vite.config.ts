@@ -31,7 +31,7 @@ const groups = (
     // The index shares these with a lesson, whose file it would otherwise need.
     [
       'course',
-      /[\\/]((Mark|ThemeButton)\.tsx|(course-commands|early-input|next-lesson|school-slots|use-media-query|use-path-name|reducers[\\/]units|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|pause|play|search)\.m?js)$/,
+      /[\\/]((Mark|ThemeButton)\.tsx|(course-commands|early-input|next-lesson|passed-steps|school-slots|use-media-query|use-path-name|reducers[\\/]units|lib[\\/]time)\.ts|icons[\\/](arrow-right|check|pause|play|search)\.m?js)$/,
     ],
     ['lesson', /page[\\/]ui[\\/]pages[\\/]LessonPage\.tsx$/],
     ['first-page', /page[\\/]ui[\\/]pages[\\/]CourseIndex\.tsx$/],
@@ -96,26 +96,6 @@ export default defineConfig(({ mode }) => ({
     reportCompressedSize: false,
     // Whoever imports one name of these folders gets its file alone, not all that their index.ts names.
     rolldownOptions: {
-      plugins: [
-        {
-          name: 'DUMP',
-          async generateBundle(_o, b) {
-            ;(await import('node:fs')).writeFileSync(
-              '/tmp/mods.json',
-              JSON.stringify(
-                Object.fromEntries(
-                  Object.values(b)
-                    .filter((c) => c.type === 'chunk')
-                    .map((c) => [
-                      c.fileName,
-                      Object.fromEntries(Object.entries(c.modules).map(([k, m]) => [k, m.renderedLength])),
-                    ]),
-                ),
-              ),
-            )
-          },
-        },
-      ],
       output: { codeSplitting: { groups } },
       // The first build downloads the lessons' packages, for which it would print a page of timings.
       checks: { bundlerTimings: false },

@@ -16,7 +16,7 @@ import { conditionAt, describeStepEffect, type Timeline } from '../../../views/d
 import { clockText } from '../../../views/reducers/index.ts'
 import type { DebugSession } from '../../stores/debug-session.ts'
 import { useLessonStores, useUi } from '../../stores/index.ts'
-import { useIsPhone, useIsTablet, useMediaQuery } from '../common/use-media-query.ts'
+import { useIsPhone, useIsTablet, useIsTouch, useMediaQuery } from '../common/use-media-query.ts'
 import { IconButton, MODAL_ATTRIBUTE } from '../design/index.ts'
 import { MONITOR_MEDIA_QUERY } from '../workbench/layout.ts'
 import styles from './Debugger.module.css'
@@ -50,6 +50,9 @@ export function Toolbar({ session, timeline, step, shown, isComparing, onCompare
   const [isPhone, isMonitor] = [useIsPhone(), useMediaQuery(MONITOR_MEDIA_QUERY)]
   const isTablet = useIsTablet()
   const isAboveLab = !isPhone && !isTablet && !isMonitor
+  // A finger cannot point at a button to see its name. A phone has room for three.
+  const isTouch = useIsTouch()
+  const isNamed = (move: string) => isTouch && (!isPhone || ['back', 'over', 'into'].includes(move))
   useKeys(session, timeline)
   return (
     <div className={styles.toolbar}>
@@ -65,12 +68,11 @@ export function Toolbar({ session, timeline, step, shown, isComparing, onCompare
             keys={keys}
             // A disabled button would lose the focus at the end of the recording.
             aria-disabled={timeline[move](step) === undefined}
-            className={isTablet ? styles.named : undefined}
+            className={isNamed(move) ? styles.named : undefined}
             onPress={() => session.goTo(timeline[move](step))}
           >
             <Icon aria-hidden />
-            {/* A finger cannot point at a button to see its name. */}
-            {isTablet && label.replace('Step ', '')}
+            {isNamed(move) && label.replace('Step ', '')}
           </IconButton>
         ))}
       </div>

@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'react'
-import { FOLDER_LINK_ID, useLesson, useLessonStores } from '../../stores/index.ts'
+import { FOLDER_LINK_ID, useLesson, useLessonStores, type Sheet } from '../../stores/index.ts'
 import { LazyPackageNotices } from '../packages/LazyPackageNotices.tsx'
 import { SittingPane } from '../sitting/lazy-sitting.ts'
 import { useSchoolSlots } from '../common/school-slots.ts'
@@ -65,6 +65,6 @@ function TextPane() {
 }
 
 /** [U88] A drill or an exam has no checks. */
-export function CodeFoot() {
-  return useLesson().sitting === undefined && <CheckBar isBelowCode />
+export function SheetFoot({ sheet }: { sheet: Sheet }) {
+  return useLesson().sitting === undefined && <CheckBar sheet={sheet} />
 }

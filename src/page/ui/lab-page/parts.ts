@@ -4,13 +4,13 @@ import { DeployButton } from '../sitting/lazy-sitting.ts'
 import type { WorkbenchParts } from '../workbench/parts.ts'
 import { Debugger, PanelDeck, ServiceMap, TimeBar } from './lazy-panels.tsx'
 import { Notices } from './notices/Notices.tsx'
-import { CodeFoot, ProsePane } from './ProsePane.tsx'
+import { SheetFoot, ProsePane } from './ProsePane.tsx'
 
 const NameDialog = lazy(async () => ({ default: (await import('./commands/overlays.ts')).NameDialog }))
 
 export const PARTS: WorkbenchParts = {
   Text: ProsePane,
-  CodeFoot,
+  SheetFoot,
   Notices,
   ServiceMap,
   PanelDeck,

@@ -11,6 +11,7 @@ import {
   useRun,
   useWorkspace,
   isLive,
+  type Sheet,
 } from '../../stores/index.ts'
 import { afterIdleWork } from '../common/idle.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
@@ -24,19 +25,19 @@ const Passed = lazy(() => import('./Passed.tsx'))
 const StepBar = lazy(() =>
   afterIdleWork()
     .then(() => import('./StepBar.tsx'))
-    .catch(() => ({ default: () => <></> })),
+    .catch(() => ({ default: (_props: { isPassed: boolean }) => <></> })),
 )
 
-/** The foot of the text: the current step or what the learner has achieved, and Check. */
-export function CheckBar({ isBelowCode = false }) {
+/** The current step or what the learner has achieved, and Check. A phone has it below the code and the lab too. */
+export function CheckBar({ sheet = 'prose' }: { sheet?: Sheet }) {
   const { steps } = useLesson()
   const isPassed = usePassed()
   const hasSteps = useIsOwnLesson() && steps !== undefined
   const hasCheck = useIsShown('check')
   return (
     <>
-      <Suspense>{isPassed ? !isBelowCode && <Passed /> : hasSteps && <StepBar />}</Suspense>
-      {hasCheck && <CheckRow isPassed={isPassed} />}
+      <Suspense>{isPassed && sheet === 'prose' ? <Passed /> : hasSteps && <StepBar isPassed={isPassed} />}</Suspense>
+      {hasCheck && sheet !== 'panels' && <CheckRow isPassed={isPassed} />}
     </>
   )
 }

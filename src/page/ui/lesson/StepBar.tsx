@@ -18,9 +18,19 @@ const BUTTONS = 24
 const findExercise = (id: string): HTMLElement | null => document.querySelector(`[data-step="${CSS.escape(id)}"]`)
 
 /** [U85] Names the current step and leads to it. While the step's own Check is out of view, there is one here. */
-export default function StepBar() {
-  const { steps = [] } = useLessonStores().lesson
+export default function StepBar({ isPassed }: { isPassed: boolean }) {
+  const { lesson, ui } = useLessonStores()
+  const { steps = [] } = lesson
   const step = findCurrentStep(steps, useDoneSteps())
+  if (isPassed)
+    return (
+      <p className={styles.bar}>
+        <span className={styles.step}>You have passed.</span>
+        <Button size="sm" onPress={() => ui.getState().showSheet('prose')}>
+          What comes next
+        </Button>
+      </p>
+    )
   return step && <Current key={step.id} step={step} number={steps.indexOf(step) + 1} count={steps.length} />
 }
 

@@ -26,11 +26,13 @@ const SHEETS: { id: Sheet; title: string; Icon: typeof Code }[] = [
 
 /** Shows one part at a time: the text first, with code and panels over it in full height. Run is always visible. */
 export function PhoneLayout() {
-  const { Text, CodeFoot, PanelDeck, ServiceMap, TimeBar } = useParts()
+  const { Text, SheetFoot, PanelDeck, ServiceMap, TimeBar } = useParts()
   const hasTime = useIsShown('time')
   const sheet = useUi((ui) => ui.sheet)
   const isPanelEnlarged = useUi((ui) => ui.enlarged === 'panel')
   const showsFailure = useFailureNeedsRoom()
+  const isDebugging = useUi((ui) => ui.debugging !== null)
+  const showsChecks = useUi((ui) => ui.panel === 'checks')
   const asked = useUi((ui) => ui.asked)
   const sheets = useRef<HTMLDivElement>(null)
   const deck = useRef<HTMLDivElement>(null)
@@ -53,7 +55,7 @@ export function PhoneLayout() {
             <div className={styles.editor}>
               <EditorPane />
             </div>
-            <CodeFoot />
+            {!isDebugging && <SheetFoot sheet="code" />}
           </div>
         )}
         {sheet === 'panels' && (
@@ -66,6 +68,7 @@ export function PhoneLayout() {
             <div ref={deck} className={styles.deck} tabIndex={-1}>
               <PanelDeck />
             </div>
+            {showsChecks && !showsFailure && <SheetFoot sheet="panels" />}
             {hasTime && (
               <div className={styles.time}>
                 <TimeBar />

@@ -1,4 +1,5 @@
 import { createContext, useContext, type ComponentProps, type ComponentType } from 'react'
+import type { Sheet } from '../../stores/index.ts'
 import type { EditorHandle } from '../editor/editor.ts'
 import type { NameDialog } from './NameDialog.tsx'
 
@@ -6,8 +7,8 @@ import type { NameDialog } from './NameDialog.tsx'
 export interface WorkbenchParts {
   /** The pane beside the code. */
   Text: ComponentType
-  /** Below the code on a phone, where the text and its Check are out of view. */
-  CodeFoot: ComponentType
+  /** Below a phone's code or checks, where the text and its steps are out of view. */
+  SheetFoot: ComponentType<{ sheet: Sheet }>
   Notices: ComponentType
   ServiceMap: ComponentType<{ snug?: boolean }>
   PanelDeck: ComponentType

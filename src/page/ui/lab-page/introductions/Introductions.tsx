@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useState } from 'react'
-import { useAppStores, useChecks, useLessonStores } from '../../../stores/index.ts'
+import { useAppStores, useChecks, useLessonStores, useUi, type Sheet } from '../../../stores/index.ts'
+import { useIsPhone } from '../../common/use-media-query.ts'
 import { anchorOf, useIsShown, type Control } from '../../workbench/introduced-controls.ts'
 import { PANE_ATTRIBUTE } from '../../workbench/panes.ts'
 import { useHasSolution } from '../../workbench/SolutionButton.tsx'
@@ -10,6 +11,15 @@ import styles from './Introductions.module.css'
 
 /** A passage needs its control once it has risen this far into the window. */
 const READING_AREA = '0px 0px -20% 0px'
+
+/** On a phone, a note waits for a sheet that has its control. The other controls are in the lab's. */
+const SHEETS: Partial<Record<Control, Sheet[]>> = {
+  check: ['prose', 'code'],
+  files: ['code'],
+  solution: ['code'],
+  layout: [],
+  navigation: [],
+}
 
 /** [U83] Shows a beginner each control when it is first needed, with a note that says what it is for. */
 export default function Introductions() {
@@ -49,11 +59,13 @@ export default function Introductions() {
     return () => observer.disconnect()
   }, [stores, hasLab, meet])
 
-  const next = useCallback(() => setWaiting((all) => all.slice(1)), [])
   // Whoever has pressed Check needs the room for its result, and no introduction.
   const hasChecked = useChecks(({ status, step }) => status !== 'idle' && !step)
   if (hasChecked && waiting.includes('check')) setWaiting(waiting.filter((one) => one !== 'check'))
-  const [control] = waiting
+  const isPhone = useIsPhone()
+  const sheet = useUi((ui) => ui.sheet)
+  const control = waiting.find((one) => !isPhone || (SHEETS[one] ?? ['panels']).includes(sheet))
+  const next = useCallback(() => setWaiting((all) => all.filter((one) => one !== control)), [control])
   return (
     <div role="status" aria-label="New on the page">
       {control && <Note key={control} control={control} onRead={next} />}
