@@ -116,7 +116,7 @@ test('[U70] [U71] [U72] a learner checks one step, takes its solution, and goes 
   await step.getByRole('button', { name: 'Check this step' }).click()
   await expect(page.getByText('This step is done')).toBeVisible(SLOW)
   await expect(page.locator('[data-step=load-the-model-at-the-start]')).toHaveAttribute('data-done')
-  await expect(page.getByRole('banner')).toContainText('0 of 6')
+  await expect(page.getByRole('banner')).toContainText('1 of 6')
   await expect(page.getByText(/All passed|All checks pass/)).toHaveCount(0)
 
   await check(page).click()
