@@ -24,9 +24,8 @@ test('[F37] a request that hangs names the fault that holds it, and clears it', 
     await send()
   }
   const fault = 'The fault “cut” on the link from orders to payments'
-  await send()
-  await expect(status).toHaveText('200 OK', SLOW)
 
+  // This is the first request, because payments might close a kept-alive connection during the cut.
   await cut()
   await expect(response).toContainText(`${fault} is holding this request.`, SLOW)
   await expect(restore).toBeInViewport(WHOLE)

@@ -36,7 +36,9 @@ export function CheckBar({ sheet = 'prose' }: { sheet?: Sheet }) {
   const hasCheck = useIsShown('check')
   return (
     <>
-      <Suspense>{isPassed && sheet === 'prose' ? <Passed /> : hasSteps && <StepBar isPassed={isPassed} />}</Suspense>
+      <Suspense fallback={!isPassed && <div className={styles.reserved} />}>
+        {isPassed && sheet === 'prose' ? <Passed /> : hasSteps && <StepBar isPassed={isPassed} />}
+      </Suspense>
       {hasCheck && sheet !== 'panels' && <CheckRow isPassed={isPassed} />}
     </>
   )
