@@ -67,7 +67,13 @@ test('[U83] [U84] [U85] [U86] a newcomer meets each control when the lesson need
 
   await link(page, 'the logs').evaluate((element) => element.scrollIntoView({ block: 'center' }))
   await expect(page.getByRole('tab')).toHaveText([/^Requests/, /^Logs/, /^Checks/])
+  await page.setViewportSize({ width: 820, height: 1180 })
+  await expect(page.getByRole('separator', { name: 'Height of the text and the lab' })).toBeAttached()
   await link(page, 'cut the network').evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  await expect(timeBar(page)).toBeVisible()
+  await page.setViewportSize(LAPTOP)
+  await expect(page.getByRole('separator', { name: 'Height of the code' })).toBeAttached()
+  await editorReady(page)
   await expect(timeBar(page)).toBeVisible()
   expect(await violations(page)).toEqual([])
 

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react'
 import { useAppStores, useChecks, useLessonStores, useUi, type Sheet } from '../../../stores/index.ts'
-import { useIsPhone } from '../../common/use-media-query.ts'
+import { useIsPhone, useIsTablet } from '../../common/use-media-query.ts'
 import { anchorOf, useIsShown, type Control } from '../../workbench/introduced-controls.ts'
 import { PANE_ATTRIBUTE } from '../../workbench/panes.ts'
 import { useHasSolution } from '../../workbench/SolutionButton.tsx'
@@ -26,6 +26,7 @@ export default function Introductions() {
   const app = useAppStores()
   const stores = useLessonStores()
   const hasLab = useIsShown('lab')
+  const [isPhone, isTablet] = [useIsPhone(), useIsTablet()]
   const hasSolution = useHasSolution()
   const [waiting, setWaiting] = useState<readonly Control[]>([])
   const meet = useCallback(
@@ -57,12 +58,12 @@ export default function Introductions() {
     // Until the lab is there, the first screen stays as it is.
     for (const [element, control] of needs) if (hasLab || control === 'check') observer.observe(element)
     return () => observer.disconnect()
-  }, [stores, hasLab, meet])
+    // Another layout, as after turning a tablet, renders the text afresh.
+  }, [stores, hasLab, meet, isPhone, isTablet])
 
   // Whoever has pressed Check needs the room for its result, and no introduction.
   const hasChecked = useChecks(({ status, step }) => status !== 'idle' && !step)
   if (hasChecked && waiting.includes('check')) setWaiting(waiting.filter((one) => one !== 'check'))
-  const isPhone = useIsPhone()
   const sheet = useUi((ui) => ui.sheet)
   const control = waiting.find((one) => !isPhone || (SHEETS[one] ?? ['panels']).includes(sheet))
   const next = useCallback(() => setWaiting((all) => all.filter((one) => one !== control)), [control])
