@@ -85,3 +85,7 @@ export function planDailyReview(items: readonly Scheduled[], now: number): Plan 
   }
   return plan
 }
+
+/** Formats a day as "Thursday 7 January". */
+export const formatDay = (day: number): string =>
+  new Date(day).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long' })

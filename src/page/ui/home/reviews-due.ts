@@ -1,5 +1,5 @@
 import type { AppStores, LessonProgress } from '../../stores/index.ts'
-import { MINUTES, type Plan } from '../../stores/review/schedule.ts'
+import { formatDay, MINUTES, type Plan } from '../../stores/review/schedule.ts'
 import { countText } from '../../../views/reducers/units.ts'
 
 interface ReviewsText {
@@ -34,7 +34,7 @@ export function reviewsText({ today, more, done, next }: Pick<Plan, 'today' | 'm
       isDue: true,
     }
   }
-  const day = next && new Date(next).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long' })
+  const day = next && formatDay(next)
   const detail =
     more.length > 0
       ? 'There is more tomorrow.'

@@ -1,7 +1,7 @@
 import { Fragment } from 'react'
 import { Link } from 'wouter'
 import { plural } from '../../../lib/plural.ts'
-import { DAILY_MINUTES } from '../../stores/review/schedule.ts'
+import { DAILY_MINUTES, formatDay } from '../../stores/review/schedule.ts'
 import type { DaySummary } from '../../stores/review/summary.ts'
 import { Button } from '../design/Button.tsx'
 import { LessonLink } from './LessonLink.tsx'
@@ -14,9 +14,6 @@ interface Props {
   hasPulls: boolean
   onMore(): void
 }
-
-const formatDay = (day: number): string =>
-  new Date(day).toLocaleDateString('en-GB', { weekday: 'long', day: 'numeric', month: 'long' })
 
 /** [RV13] Today's result, and a look ahead. */
 export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, onMore }: Props) {

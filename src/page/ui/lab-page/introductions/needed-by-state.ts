@@ -2,6 +2,7 @@ import { isLive, type AppStores, type LessonStores } from '../../../stores/index
 import { isLargeProject } from '../../workbench/files/sidebar-view.ts'
 import type { Control } from '../../workbench/introduced-controls.ts'
 import { getLayout } from '../../workbench/layout-mode.ts'
+import { waitsForAllChecks } from './needed-by-text.ts'
 
 /** [U84] Returns the controls that the learner needs for what they have done, whether by a link, a key or the palette. */
 export function listControlsInUse(app: Pick<AppStores, 'settings' | 'progress'>, stores: LessonStores): Control[] {
@@ -11,7 +12,7 @@ export function listControlsInUse(app: Pick<AppStores, 'settings' | 'progress'>,
   const isWatching = getLayout(app, stores) === 'watch'
   const isCheckedWhole = checks.status !== 'idle' && !checks.step
   // Without such a step, nothing in the text need mention Check.
-  const hasFinalStep = lesson.steps?.some(({ when }) => when.some((one) => one.on === 'check' && one.name === null))
+  const hasFinalStep = lesson.steps?.some(waitsForAllChecks)
   const isFurtherOn = Object.keys(app.progress.getState().byLesson).some((id) => id !== lesson.id)
   const needs: [Control | 'requests', boolean][] = [
     ['lab', run.status === 'starting' || isLive(run) || ui.sheet === 'panels' || ui.isLabRaised || isWatching],

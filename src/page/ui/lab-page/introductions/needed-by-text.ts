@@ -1,3 +1,4 @@
+import type { LessonStep } from '../../../../contract/lesson-steps.ts'
 import type { Lesson } from '../../../../contract/lesson.ts'
 import { PANEL_TITLES, PANELS } from '../../../../contract/panels.ts'
 import type { Control } from '../../workbench/introduced-controls.ts'
@@ -10,6 +11,9 @@ const LABELS = new Map<string, Control | 'requests'>([
   ['Write', 'layout'],
   ['Watch', 'layout'],
 ])
+
+export const waitsForAllChecks = ({ when }: LessonStep): boolean =>
+  when.some((condition) => condition.on === 'check' && condition.name === null)
 
 /** [U84] Returns the elements of a lesson's text that need a control: by linking to it, or by naming it. */
 export function findNeeds(text: Element, lesson: Pick<Lesson, 'steps' | 'open'>): Map<Element, Control> {
@@ -28,10 +32,7 @@ function controlFor(element: HTMLElement, { steps, open }: Pick<Lesson, 'steps' 
   if (fault !== undefined) return 'time'
   if (kubectl !== undefined) return 'terminal'
   if (file !== undefined) return open.includes(file) ? undefined : 'files'
-  if (step !== undefined) {
-    const conditions = steps?.find(({ id }) => id === step)?.when
-    return conditions?.some((one) => one.on === 'check' && one.name === null) ? 'check' : undefined
-  }
+  if (step !== undefined) return steps?.some((one) => one.id === step && waitsForAllChecks(one)) ? 'check' : undefined
   if (element.matches('strong, em')) return LABELS.get(element.textContent.trim())
   return /time\s+bar/i.test(element.textContent) ? 'time' : undefined
 }
