@@ -14,6 +14,8 @@ export const lessonProgressSchema = z.object({
   scoring: z.optional(z.enum(['guards', 'estimate'])),
   steps: z.optional(z.array(text)),
   reviewed: z.optional(z.array(text)),
+  defences: z.optional(z.array(z.object({ at: count, score: count, challenges: count }))),
+  practised: z.optional(z.array(text)),
   usedSolution: z.optional(z.literal(true)),
   finished: z.optional(count),
   edition: z.optional(text),

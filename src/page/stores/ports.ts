@@ -257,6 +257,10 @@ export interface LessonProgress {
   steps?: string[]
   /** The attempts of the daily review, sorted: see review/history.ts. */
   reviewed?: string[]
+  /** [A20] The defences that the learner has finished in the page, which nobody supervises. Earliest first. */
+  defences?: DefenceResult[]
+  /** The ids of the challenges that the learner has met, sorted. */
+  practised?: string[]
   /** [U80] The learner has seen a solution, or the last step of help, before passing. */
   usedSolution?: true
   /** When all checks first passed, in ms since 1970. */
@@ -265,6 +269,13 @@ export interface LessonProgress {
   edition?: string
   /** The files and results that passed, for a record that can be graded again. */
   work?: PassedWork
+}
+
+export interface DefenceResult {
+  /** When it ended, in ms since 1970. */
+  at: number
+  score: number
+  challenges: number
 }
 
 export interface PassedWork {

@@ -102,7 +102,7 @@ export function createProgress(
 }
 
 const NOT_STORED = 'Your progress is not stored: the browser’s storage for this site is full or blocked.'
-const NOTHING = { passed: [], total: 0, points: 0, pointsMax: 0 }
+export const NOTHING = { passed: [], total: 0, points: 0, pointsMax: 0 }
 
 function progressOf(lessonId: string, verdict: Verdict): LessonProgress {
   const checks = summariseChecks(verdict.results)
@@ -118,7 +118,7 @@ function progressOf(lessonId: string, verdict: Verdict): LessonProgress {
 
 /**
  * Returns the better of two results of one lesson, or the later if they are equal. Completed exercises, reviews,
- * the use of a solution, and the date and edition of the first pass, are kept.
+ * defences, the use of a solution, and the date and edition of the first pass, are kept.
  */
 function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly LessonCard[]): LessonProgress {
   const lead = (has: (result: LessonProgress) => boolean): number => Number(has(before)) - Number(has(now))
@@ -130,8 +130,13 @@ function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly Les
     before.points - now.points ||
     lead(({ total }) => total > 0)
   const [best, other] = ahead > 0 ? [before, now] : [now, before]
-  const union = (key: 'steps' | 'reviewed'): string[] => [...new Set([...(before[key] ?? []), ...(now[key] ?? [])])]
-  const [steps, reviewed] = [union('steps'), union('reviewed').sort()]
+  const union = (key: 'steps' | 'reviewed' | 'practised'): string[] => [
+    ...new Set([...(before[key] ?? []), ...(now[key] ?? [])]),
+  ]
+  const [steps, reviewed, practised] = [union('steps'), union('reviewed').sort(), union('practised').sort()]
+  const defences = [...(before.defences ?? []), ...(now.defences ?? [])]
+    .sort((a, b) => a.at - b.at || a.score - b.score)
+    .filter(({ at }, i, all) => at !== all[i + 1]?.at)
   const finished = isComplete(other)
     ? Math.min(best.finished ?? Infinity, other.finished ?? Infinity)
     : (best.finished ?? Infinity)
@@ -143,6 +148,8 @@ function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly Les
     ...(edition && { edition }),
     ...(steps.length > 0 && { steps }),
     ...(reviewed.length > 0 && { reviewed }),
+    ...(practised.length > 0 && { practised }),
+    ...(defences.length > 0 && { defences }),
     ...(other.usedSolution && { usedSolution: true }),
     ...(Number.isFinite(finished) && { finished }),
     ...(work !== undefined && { work }),

@@ -7,7 +7,7 @@ import type { LessonProgress } from './ports.ts'
  * its checks stay with the first half. A second half that was split again passes them on.
  */
 export const deriveSplitPasses = (
-  { steps: _steps, work, ...pass }: LessonProgress,
+  { steps: _steps, defences: _defences, practised: _practised, work, ...pass }: LessonProgress,
   cards: readonly LessonCard[],
 ): LessonProgress[] =>
   cards
