@@ -19,7 +19,7 @@ function open() {
     runs.push({ waits, end })
     return promise
   }
-  const trial = createTrial({ run })
+  const trial = createTrial({ run, maxMoves: TRIAL_LIMITS.actions })
   const shown = () => trial.getState().result?.outcome.evidence
   return { ...trial.getState(), state: () => trial.getState(), runs, shown }
 }

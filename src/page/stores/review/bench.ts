@@ -1,6 +1,7 @@
+import { DEFENCE_LIMITS, type Offers, type Token } from '../../../contract/defence.ts'
 import type { SavedFault } from '../../../contract/lesson.ts'
 import { canonicalJson } from '../../../lib/canonical-json.ts'
-import type { Action, Move } from '../../../contract/review.ts'
+import { TRIAL_LIMITS, type Action, type Move } from '../../../contract/review.ts'
 import { listMoves } from '../../../course/review/moves.ts'
 import { offeredFaults } from '../../../course/review/offered-faults.ts'
 import { runTrials, type Outcome } from '../../../course/review/trial.ts'
@@ -14,8 +15,13 @@ export interface Bench {
   files: Files
   /** What one click can do. */
   moves: Move[]
-  /** Whether one may also write requests and kubectl commands. */
+  /** Whether one may also write requests. */
   allowsOwn: boolean
+  /** Whether one may write kubectl commands as well. */
+  allowsKubectl: boolean
+  /** For the requests that one writes. */
+  tokens: Token[]
+  maxMoves: number
   /** Runs the actions in a fresh lab. Rejects with a message for the learner. */
   run(actions: readonly Action[]): Promise<TrialResult>
 }
@@ -35,15 +41,21 @@ interface Setup {
   moves?: Move[]
   /** Python that decides whether a goal is reached. */
   judge?: string
+  /** Set in a defence, whose rules then apply. */
+  offers?: Offers
+  /** The lab of both projects. By default, each has the one that its files describe. */
+  lab?: Lab
 }
 
 export type BenchPorts = Pick<StorePorts, 'runtime' | 'readLab' | 'loadWorld' | 'newId'>
 
 /** Also prepares the sandbox. */
-export async function openBench({ lesson, files, baseline, moves, judge }: Setup, ports: BenchPorts): Promise<Bench> {
+export async function openBench(setup: Setup, ports: BenchPorts): Promise<Bench> {
+  const { lesson, files, baseline, moves, judge, offers } = setup
   // A run reports the same failure.
   ports.runtime.warm().catch(() => {})
   const labIn = async (project: Files): Promise<Lab> => {
+    if (setup.lab) return setup.lab
     const { lab, problems } = await readValidLab(project, ports)
     if (lab === null)
       throw new Error(problems.map(({ file, line, message }) => `${file}:${line}: ${message}`).join(' '))
@@ -55,11 +67,15 @@ export async function openBench({ lesson, files, baseline, moves, judge }: Setup
   }
   const lab = await labIn(baseline ?? files)
   const services = lab.services.map(({ name }) => name)
+  const faults = withoutTwins(offeredFaults([...lesson.faults, ...(offers?.faults ?? [])], lab))
   return {
     lab,
     files,
-    moves: moves ?? listMoves(lesson.requests, withoutTwins(offeredFaults(lesson.faults, lab)), services),
+    moves: moves ?? listMoves(lesson.requests, faults, services),
     allowsOwn: moves === undefined,
+    allowsKubectl: Boolean(lab.cluster) && !offers,
+    tokens: offers?.tokens ?? [],
+    maxMoves: offers ? DEFENCE_LIMITS.moves : TRIAL_LIMITS.actions,
     run: async (actions) => ({
       ...(baseline && { baseline: await outcomeOf(baseline, actions) }),
       outcome: await outcomeOf(files, actions),

@@ -1,5 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import { TRIAL_LIMITS, type Move } from '../../../contract/review.ts'
+import type { Move } from '../../../contract/review.ts'
 import { addMove } from '../../../course/review/moves.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import type { Bench, TrialResult } from './bench.ts'
@@ -27,7 +27,7 @@ const keyOf = (made: readonly Move[]): string => JSON.stringify(made.map(({ acti
  * [RV8] Somebody's moves on a bench. After each change, all of them run again in a fresh lab. Runs are deterministic, so
  * that looks like one lab that goes on, and undoing needs no run.
  */
-export function createTrial(bench: Pick<Bench, 'run'>): TrialStore {
+export function createTrial(bench: Pick<Bench, 'run' | 'maxMoves'>): TrialStore {
   const results = new Map<string, TrialResult>()
   let isRunning = false
 
@@ -69,7 +69,7 @@ export function createTrial(bench: Pick<Bench, 'run'>): TrialStore {
     },
     make(move) {
       const { made, replace } = get()
-      if (made.length < TRIAL_LIMITS.actions) replace(addMove(made, move))
+      if (made.length < bench.maxMoves) replace(addMove(made, move))
     },
     replace(made) {
       show(made)

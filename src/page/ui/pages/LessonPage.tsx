@@ -21,11 +21,18 @@ const Introductions = lazy(() => import('../lab-page/introductions/Introductions
 interface LessonPageProps {
   /** Says whose run this is, in place of the banner's own words. */
   aboutShared?: ReactNode
+  /** Takes the place of the banner's buttons. */
+  sharedActions?: ReactNode
   header?: ReactNode
   parts?: WorkbenchParts
 }
 
-export default function LessonPage({ aboutShared, header = <LessonHeader />, parts = PARTS }: LessonPageProps) {
+export default function LessonPage({
+  aboutShared,
+  sharedActions,
+  header = <LessonHeader />,
+  parts = PARTS,
+}: LessonPageProps) {
   const { shared } = useLessonStores()
   const { id, title } = useLesson()
   useTitle(title)
@@ -42,7 +49,7 @@ export default function LessonPage({ aboutShared, header = <LessonHeader />, par
         {header}
         {shared !== null && (
           <Suspense>
-            <SharedBanner shared={shared} about={aboutShared} />
+            <SharedBanner shared={shared} about={aboutShared} actions={sharedActions} />
           </Suspense>
         )}
         <Workbench parts={parts} />

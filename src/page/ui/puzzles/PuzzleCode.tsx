@@ -1,68 +1,17 @@
-import { useMemo, useState } from 'react'
 import type { Puzzle } from '../../../contract/review.ts'
-import { Button } from '../design/Button.tsx'
+import { Excerpt, Listing } from './Excerpt.tsx'
 import styles from './PuzzleCode.module.css'
-import { tokeniseLines } from './python-tokens.ts'
 
 /** The part of the service that matters, and the tests that it passes. */
 export function PuzzleCode({ puzzle, source, showsBug }: { puzzle: Puzzle; source: string; showsBug: boolean }) {
-  const { path, first, last, line } = puzzle.code
-  const [isWhole, setWhole] = useState(false)
+  const { line, ...excerpt } = puzzle.code
   return (
     <>
-      <section className={styles.file} aria-label="The code">
-        <div className={styles.path}>
-          <code>{path}</code>
-          <Button variant="quiet" size="sm" onPress={() => setWhole(!isWhole)}>
-            {isWhole ? 'Show only what matters' : 'Show the whole file'}
-          </Button>
-        </div>
-        <Listing source={source} {...(!isWhole && { first, last })} marked={showsBug ? line : 0} />
-      </section>
+      <Excerpt {...excerpt} source={source} marked={showsBug ? line : 0} />
       <details className={styles.file}>
         <summary>The tests that it passes</summary>
         <Listing source={puzzle.tests} />
       </details>
     </>
-  )
-}
-
-interface ListingProps {
-  source: string
-  /** Numbers of lines, from 1. */
-  first?: number
-  last?: number
-  marked?: number
-}
-
-function Listing({ source, first = 1, last, marked }: ListingProps) {
-  const lines = useMemo(() => tokeniseLines(source), [source])
-  return (
-    <div className={styles.listing}>
-      {lines.slice(first - 1, last).map((tokens, i) => {
-        const number = first + i
-        const text = tokens.map((token) => token.text).join('')
-        // The rest of a wrapped line stays inside its block.
-        const hanging = text.length - text.trimStart().length + 2
-        return (
-          <div
-            key={number}
-            className={styles.line}
-            data-blank={text === '' || undefined}
-            data-marked={number === marked || undefined}
-          >
-            <span aria-hidden="true">{text !== '' && number}</span>
-            <code style={{ paddingLeft: `${hanging}ch`, textIndent: `-${hanging}ch` }}>
-              {tokens.map((token, at) => (
-                <span key={at} data-kind={token.kind}>
-                  {token.text}
-                </span>
-              ))}
-              {number === marked && <b>the bug</b>}
-            </code>
-          </div>
-        )
-      })}
-    </div>
   )
 }

@@ -16,19 +16,19 @@ interface Choice {
   isGuilty: ((line: DiffLine) => boolean) | null
 }
 
-/** The changed lines are radio buttons, so the arrow keys choose among them. */
-export function Diff({ files, ...choice }: Choice & { files: ChangedFile[] }) {
+/** With a `choice`, the changed lines are radio buttons, so the arrow keys choose among them. */
+export function Diff({ files, choice }: { files: ChangedFile[]; choice?: Choice }) {
   return (
     <fieldset className={styles.diff}>
-      <legend className="visually-hidden">The change. Which line causes a bug?</legend>
+      <legend className="visually-hidden">The change{choice && '. Which line causes a bug?'}</legend>
       {files.map((file) => (
-        <FileDiff key={file.path} file={file} {...choice} />
+        <FileDiff key={file.path} file={file} choice={choice} />
       ))}
     </fieldset>
   )
 }
 
-function FileDiff({ file: { path, lines }, ...choice }: Choice & { file: ChangedFile }) {
+function FileDiff({ file: { path, lines }, choice }: { file: ChangedFile; choice: Choice | undefined }) {
   const [isWhole, setWhole] = useState(false)
   return (
     <div className={styles.file}>
@@ -40,26 +40,31 @@ function FileDiff({ file: { path, lines }, ...choice }: Choice & { file: Changed
       </div>
       {(isWhole ? lines : foldLines(lines, CONTEXT)).map((line) => {
         const key = line.sign + line.number
-        return line.sign === '⋯' ? <div key={key} className={styles.gap} /> : <Line key={key} line={line} {...choice} />
+        return line.sign === '⋯' ? (
+          <div key={key} className={styles.gap} />
+        ) : (
+          <Line key={key} line={line} choice={choice} />
+        )
       })}
     </div>
   )
 }
 
-function Line({ line, chosen, onChoose, isGuilty }: Choice & { line: DiffLine }) {
+function Line({ line, choice }: { line: DiffLine; choice: Choice | undefined }) {
   // The rest of a wrapped line stays inside its block.
   const hanging = line.text.length - line.text.trimStart().length + 2
-  const Row = isChange(line) ? 'label' : 'div'
+  const isOffered = choice !== undefined && isChange(line)
+  const Row = isOffered ? 'label' : 'div'
   return (
     <Row className={styles.line} data-sign={line.sign}>
       <span>
-        {isChange(line) && (
+        {isOffered && (
           <input
             type="radio"
             name="line"
-            checked={chosen === line}
-            disabled={isGuilty !== null}
-            onChange={() => onChoose(line)}
+            checked={choice.chosen === line}
+            disabled={choice.isGuilty !== null}
+            onChange={() => choice.onChoose(line)}
           />
         )}
       </span>
@@ -68,15 +73,15 @@ function Line({ line, chosen, onChoose, isGuilty }: Choice & { line: DiffLine })
       <span aria-hidden="true">{line.sign}</span>
       <code style={{ paddingLeft: `${hanging}ch`, textIndent: `-${hanging}ch` }}>
         {line.text}
-        {isGuilty?.(line) && <b className={styles.bug}>{line.sign === '-' ? 'was needed' : 'bug'}</b>}
+        {choice?.isGuilty?.(line) && <b className={styles.bug}>{line.sign === '-' ? 'was needed' : 'bug'}</b>}
       </code>
     </Row>
   )
 }
 
 /** The rest of the project, which a reviewer may need in order to judge the change. */
-export function OtherFiles({ files, changed }: { files: Files; changed: ChangedFile[] }) {
-  const others = Object.entries(selectTextFiles(files)).filter(([path]) => !changed.some((file) => file.path === path))
+export function OtherFiles({ files, shown }: { files: Files; shown: string[] }) {
+  const others = Object.entries(selectTextFiles(files)).filter(([path]) => !shown.includes(path))
   return (
     <details className={styles.others}>
       <summary>Other files of the project</summary>

@@ -1,14 +1,8 @@
-import { useEffect, useEffectEvent, useRef, useState, type ReactNode } from 'react'
-import { useStore } from 'zustand/react'
+import { useEffect, useRef, type ReactNode } from 'react'
 import type { Action } from '../../../contract/review.ts'
-import { compareOutcomes, hasDifference } from '../../../course/review/compare.ts'
-import { toMove } from '../../../course/review/moves.ts'
-import type { Bench } from '../../stores/review/bench.ts'
 import type { OpenPull } from '../../stores/review/daily-review.ts'
-import { createTrial } from '../../stores/review/trial.ts'
-import { Board } from '../trial/Board.tsx'
-import { Loaded } from './Loaded.tsx'
 import styles from './Review.module.css'
+import { NO_DIFFERENCE, PROVED, Trial, TWO_LABS } from './Trial.tsx'
 
 interface Props {
   pull: OpenPull
@@ -20,7 +14,9 @@ interface Props {
 }
 
 /** [RV2] The learner's moves run on the project without the change and with it. A difference proves the bug. */
-export function Proof(props: Props) {
+export function Proof({ pull, model, onProof, children }: Props) {
+  const hasBug = pull.review.bug !== undefined
+  const ofDifference = hasBug ? PROVED : 'The outcomes differ. The verdict says whether that is a bug.'
   const box = useRef<HTMLElement>(null)
   useEffect(() => {
     box.current!.focus({ preventScroll: true })
@@ -28,35 +24,16 @@ export function Proof(props: Props) {
   }, [])
   return (
     <section ref={box} tabIndex={-1} className={styles.proof} aria-labelledby="proof">
-      <h3 id="proof">{props.model ? 'A proof' : 'Prove it'}</h3>
-      <p className={styles.soft}>
-        Each move runs in two labs: without the change, and with it. Any difference in their outcome is a proof.
-      </p>
-      <Loaded load={props.pull.openBench}>{(bench) => <Proving bench={bench} {...props} />}</Loaded>
+      <h3 id="proof">{model ? 'A proof' : 'Prove it'}</h3>
+      <p className={styles.soft}>{TWO_LABS}</p>
+      <Trial
+        open={pull.openBench}
+        first={model}
+        verdict={(differs) => (differs ? ofDifference : NO_DIFFERENCE)}
+        onChange={({ differs }) => hasBug && differs && onProof?.()}
+      >
+        {children}
+      </Trial>
     </section>
-  )
-}
-
-function Proving({ bench, pull, model, onProof, children }: Props & { bench: Bench }) {
-  const [trial] = useState(() => createTrial(bench))
-  useEffect(() => {
-    if (model) trial.getState().replace(model.map((action) => toMove(action, bench.moves)))
-  }, [trial, model, bench])
-  const result = useStore(trial, (state) => state.result)
-  const differs = result?.baseline !== undefined && hasDifference(compareOutcomes(result.baseline, result.outcome))
-  const isProved = differs && pull.review.bug !== undefined
-  const report = useEffectEvent(() => onProof?.())
-  useEffect(() => {
-    if (isProved) report()
-  }, [isProved])
-  const verdict = isProved
-    ? 'Proved: the outcomes differ.'
-    : differs
-      ? 'The outcomes differ. The verdict says whether that is a bug.'
-      : 'No difference yet. Try a boundary, a repeat, many requests at once, or a fault before the request.'
-  return (
-    <Board bench={bench} trial={trial} verdict={verdict}>
-      {children}
-    </Board>
   )
 }

@@ -1,6 +1,5 @@
 import { Check, GitPullRequest, X } from 'lucide-react'
-import { useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
-import type { Review } from '../../../contract/review.ts'
+import { useCallback, useMemo, useState, type ReactNode } from 'react'
 import type { DiffLine } from '../../../course/diff/line-diff.ts'
 import { changedFiles, formatDiffLine } from '../../../course/review/changed-files.ts'
 import type { DailyReview, OpenPull } from '../../stores/review/daily-review.ts'
@@ -12,6 +11,7 @@ import { Diff, OtherFiles } from './Diff.tsx'
 import { Loaded } from './Loaded.tsx'
 import { Proof } from './Proof.tsx'
 import styles from './Review.module.css'
+import { Verdict } from './Verdict.tsx'
 
 interface Props {
   /** A link to the lesson. */
@@ -27,6 +27,7 @@ export function PullRequest({ daily, item, ...rest }: Props & { daily: DailyRevi
 
 function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
   const { review, main } = pull
+  const hasBug = review.bug !== undefined
   const files = useMemo(() => changedFiles(main, review), [main, review])
   const [line, setLine] = useState<DiffLine | null>(null)
   const [lacksLine, setLacksLine] = useState(false)
@@ -38,7 +39,7 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
     if (judgement !== null) return
     const made = { isApproved, hasProof, hasWavered: lab === 'own', hasLine: line !== null && isGuilty(line) }
     setJudgement(made)
-    onGrade(gradeJudgement(review.bug !== undefined, made))
+    onGrade(gradeJudgement(hasBug, made))
   }
   return (
     <section aria-labelledby="item">
@@ -52,8 +53,8 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
         The author of this pull request says that callers and other services will notice no difference. Approve it, or
         choose the line that causes a bug.
       </p>
-      <Diff files={files} chosen={line} onChoose={setLine} isGuilty={judgement === null ? null : isGuilty} />
-      <OtherFiles files={main} changed={files} />
+      <Diff files={files} choice={{ chosen: line, onChoose: setLine, isGuilty: judgement && isGuilty }} />
+      <OtherFiles files={main} shown={files.map(({ path }) => path)} />
       {lab === 'closed' && judgement === null && (
         <div className={styles.buttons}>
           <Button icon={<Check aria-hidden="true" />} onPress={() => judge(true)}>
@@ -78,8 +79,15 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
         </Proof>
       )}
       {judgement !== null && (
-        <Verdict review={review} judgement={judgement} lesson={lesson}>
-          {review.bug && !judgement.hasProof && lab !== 'model' && (
+        <Verdict
+          title={headlineOf(hasBug, judgement)}
+          text={review.verdict}
+          isRight={gradeJudgement(hasBug, judgement) !== 'again'}
+        >
+          <p>
+            {hasBug && 'The lines that cause it are marked above. '}The lesson: {lesson}
+          </p>
+          {hasBug && !judgement.hasProof && lab !== 'model' && (
             <p className={styles.buttons}>
               <Button onPress={() => setLab('model')}>Show a proof</Button>
             </p>
@@ -87,37 +95,6 @@ function Reviewing({ pull, lesson, onGrade }: Props & { pull: OpenPull }) {
         </Verdict>
       )}
       {lab === 'model' && <Proof pull={pull} model={review.bug!.proof} />}
-    </section>
-  )
-}
-
-interface VerdictProps {
-  review: Review
-  judgement: Judgement
-  lesson: ReactNode
-  children: ReactNode
-}
-
-function Verdict({ review, judgement, lesson, children }: VerdictProps) {
-  const box = useRef<HTMLElement>(null)
-  useEffect(() => box.current?.focus(), [])
-  const hasBug = review.bug !== undefined
-  return (
-    <section
-      ref={box}
-      tabIndex={-1}
-      className={styles.box}
-      data-result={gradeJudgement(hasBug, judgement) === 'again' ? 'wrong' : 'right'}
-      aria-labelledby="verdict"
-    >
-      <h3 id="verdict">{headlineOf(hasBug, judgement)}</h3>
-      <p className={styles.text}>
-        <InlineCode text={review.verdict} />
-      </p>
-      <p>
-        {hasBug && 'The lines that cause it are marked above. '}The lesson: {lesson}
-      </p>
-      {children}
     </section>
   )
 }

@@ -12,11 +12,17 @@ import styles from './Share.module.css'
 
 const TakeOverDialog = lazy(() => import('./TakeOverDialog.tsx'))
 
+interface Props {
+  shared: SharedRunView
+  about?: ReactNode
+  actions?: ReactNode
+}
+
 /**
  * The banner of a lesson that was opened from a link: it says that this is somebody else's run and whether the replay
  * was the same, and offers the next steps.
  */
-export default function SharedBanner({ shared, about }: { shared: SharedRunView; about?: ReactNode }) {
+export default function SharedBanner({ shared, about, actions }: Props) {
   const state = useStore(shared.store)
   const { id } = useLesson()
   const isOfFolder = id === FOLDER_LINK_ID
@@ -63,25 +69,26 @@ export default function SharedBanner({ shared, about }: { shared: SharedRunView;
         )}
       </div>
       <div className={styles.actions}>
-        {isOfFolder ? (
-          <>
-            <Button size="sm" variant="primary" icon={<GitFork />} onPress={() => command('copy-to-playground')}>
-              Fork
-            </Button>
-            <Button size="sm" variant="quiet" onPress={() => command('download')}>
-              Download the project
-            </Button>
-          </>
-        ) : (
-          <>
-            <Button size="sm" onPress={() => void ask()}>
-              Copy these files to my project
-            </Button>
-            <Button size="sm" variant="quiet" onPress={mine}>
-              Back to my own work
-            </Button>
-          </>
-        )}
+        {actions ??
+          (isOfFolder ? (
+            <>
+              <Button size="sm" variant="primary" icon={<GitFork />} onPress={() => command('copy-to-playground')}>
+                Fork
+              </Button>
+              <Button size="sm" variant="quiet" onPress={() => command('download')}>
+                Download the project
+              </Button>
+            </>
+          ) : (
+            <>
+              <Button size="sm" onPress={() => void ask()}>
+                Copy these files to my project
+              </Button>
+              <Button size="sm" variant="quiet" onPress={mine}>
+                Back to my own work
+              </Button>
+            </>
+          ))}
       </div>
       {asked !== null && (
         <Suspense>

@@ -1,7 +1,7 @@
 import { RotateCcw, Undo2 } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand/react'
-import { TRIAL_LIMITS, type Move } from '../../../contract/review.ts'
+import type { Move } from '../../../contract/review.ts'
 import { listActiveFaults } from '../../../course/review/moves.ts'
 import type { Bench } from '../../stores/review/bench.ts'
 import type { TrialStore } from '../../stores/review/trial.ts'
@@ -19,6 +19,8 @@ interface Props {
   verdict: string
   /** No more moves can be made until some are undone. */
   isOver?: boolean
+  /** The moves are there to be read, so the map is folded away below them. */
+  isReplay?: boolean
   /** Further buttons. */
   children?: ReactNode
   /** Stands between the buttons and the history. */
@@ -26,9 +28,9 @@ interface Props {
 }
 
 /** [RV8] A map on which each click is a move, and what the moves have brought about. */
-export function Board({ bench, trial, verdict, isOver = false, children, aside }: Props) {
+export function Board({ bench, trial, verdict, isOver = false, isReplay = false, children, aside }: Props) {
   const { made, result, isSettled, problem, make, replace } = useStore(trial)
-  const isFull = made.length >= TRIAL_LIMITS.actions
+  const isFull = made.length >= bench.maxMoves
   const onMove = (move: Move) => {
     if (!isOver) make(move)
   }
@@ -40,8 +42,8 @@ export function Board({ bench, trial, verdict, isOver = false, children, aside }
     if (!isSettled) return problem === '' ? `${result ? 'Running' : 'Starting the services'}…` : ''
     return isFull && !isOver ? `${verdict} You have used all ${made.length} moves. Undo one, or start over.` : verdict
   }
-  return (
-    <div className={styles.board}>
+  const controls = (
+    <>
       <MoveMap
         bench={bench}
         steps={result?.outcome.steps ?? []}
@@ -63,6 +65,11 @@ export function Board({ bench, trial, verdict, isOver = false, children, aside }
         </Button>
         {children}
       </div>
+    </>
+  )
+  return (
+    <div className={styles.board}>
+      {!isReplay && controls}
       {aside}
       <div role="status" className={styles.status} aria-busy={!isSettled && problem === ''}>
         {down.map((text) => (
@@ -81,6 +88,12 @@ export function Board({ bench, trial, verdict, isOver = false, children, aside }
         </p>
       )}
       <History made={made} result={result} showsRequests={bench.allowsOwn} />
+      {isReplay && (
+        <details className={styles.own}>
+          <summary>Try other moves</summary>
+          <div className={styles.board}>{controls}</div>
+        </details>
+      )}
     </div>
   )
 }

@@ -1,4 +1,5 @@
 import { useState, type ChangeEvent, type SyntheticEvent } from 'react'
+import type { Token } from '../../../contract/defence.ts'
 import { TRIAL_LIMITS, type Action, type Move } from '../../../contract/review.ts'
 import { toMove } from '../../../course/review/moves.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
@@ -6,7 +7,7 @@ import type { Bench } from '../../stores/review/bench.ts'
 import { Button } from '../design/Button.tsx'
 import { METHODS } from '../panels/http/headers.ts'
 import styles from './Board.module.css'
-import { fromFields, toFields, type RequestFields } from './request-fields.ts'
+import { fromFields, getAuthorization, toFields, withAuthorization, type RequestFields } from './request-fields.ts'
 
 const AS_TYPED = { spellCheck: false, autoCapitalize: 'off', autoCorrect: 'off' }
 
@@ -19,16 +20,22 @@ export function OwnMoves({ bench, made, onMove }: { bench: Bench; made: readonly
   const onAction = (action: Action) => onMove(toMove(action, bench.moves))
   return (
     <>
-      {bench.lab.cluster && <Kubectl onAction={onAction} />}
+      {bench.allowsKubectl && <Kubectl onAction={onAction} />}
       <details className={styles.own}>
         <summary>Write your own request</summary>
-        <OwnRequest last={toFields(requests[0] ?? blank)} onAction={onAction} />
+        <OwnRequest last={toFields(requests[0] ?? blank)} tokens={bench.tokens} onAction={onAction} />
       </details>
     </>
   )
 }
 
-function OwnRequest({ last, onAction }: { last: RequestFields; onAction(action: Action): void }) {
+interface RequestProps {
+  last: RequestFields
+  tokens: Token[]
+  onAction(action: Action): void
+}
+
+function OwnRequest({ last, tokens, onAction }: RequestProps) {
   const [edited, setEdited] = useState<RequestFields | null>(null)
   const [problem, setProblem] = useState('')
   const fields = edited ?? last
@@ -79,7 +86,27 @@ function OwnRequest({ last, onAction }: { last: RequestFields; onAction(action: 
         {area('Body', 'body')}
         {area('Headers', 'headers')}
       </div>
+      <p className={styles.hint}>
+        <code>{'{{id}}'}</code> stands for the field or header <code>id</code> of the latest response that had one.
+        Other names work in the same way.
+      </p>
       <div className={styles.fields}>
+        {tokens.length > 0 && (
+          <label>
+            Token
+            <select
+              value={tokens.find(({ value }) => value === getAuthorization(fields))?.value ?? ''}
+              onChange={({ target }) => setEdited(withAuthorization(fields, target.value))}
+            >
+              <option value="">None of these</option>
+              {tokens.map(({ name, value }) => (
+                <option key={name} value={value}>
+                  {name}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
         {number('Times', 'times', TRIAL_LIMITS.times)}
         {number('Every (ms)', 'every', TRIAL_LIMITS.ms, 'at once')}
         {number('Timeout (ms)', 'timeout', TRIAL_LIMITS.ms, '30000')}

@@ -21,3 +21,18 @@ export function fromFields(fields: RequestFields): TrialRequest {
   )
   return { method, url: encodedUrl(url), body, headers: withContentType(headers, body), ...Object.fromEntries(numbers) }
 }
+
+const AUTHORIZATION = /^\s*authorization\s*:/i
+
+export const getAuthorization = ({ headers }: RequestFields): string | undefined =>
+  headers
+    .split('\n')
+    .find((line) => AUTHORIZATION.test(line))
+    ?.replace(AUTHORIZATION, '')
+    .trim()
+
+/** Replaces the `Authorization` header, or removes it if `value` is ''. */
+export function withAuthorization(fields: RequestFields, value: string): RequestFields {
+  const others = fields.headers.split('\n').filter((line) => line !== '' && !AUTHORIZATION.test(line))
+  return { ...fields, headers: [...others, ...(value === '' ? [] : [`Authorization: ${value}`])].join('\n') }
+}

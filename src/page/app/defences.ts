@@ -1,0 +1,15 @@
+import { createDefences, type Defences } from '../stores/defence/defences.ts'
+import { openDefenceLab } from '../stores/defence/lab.ts'
+import type { StorePorts } from '../stores/ports.ts'
+import type { AppStores } from '../stores/stores.ts'
+
+const SOURCES = import.meta.glob<string>('../../../python/{authoring,locate,defence}/*.py', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
+
+const PROGRAM = Object.fromEntries(Object.entries(SOURCES).map(([path, text]) => [path.split('/').at(-1)!, text]))
+
+export const openDefences = (stores: AppStores, ports: StorePorts): Defences =>
+  createDefences(stores, { ...ports, openLab: (lesson, files) => openDefenceLab(lesson, files, PROGRAM, ports) })

@@ -1,0 +1,137 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+import { scoreOf, type Answer } from '../../../contract/defence.ts'
+import { getErrorMessage } from '../../../lib/error-message.ts'
+import type { DefenceResult } from '../ports.ts'
+import type { DefenceLab } from './lab.ts'
+import type { Keeping, KeptDefence, SavedDefence } from './saved-defence.ts'
+
+export interface DefenceState extends SavedDefence {
+  /** How many challenges there are. Until all are drawn, how many there should be. */
+  total: number
+  keeping: Keeping
+  /** Why the lab could not draw the next challenge, or mark the last answer; '' if it could. */
+  problems: { drawing: string; marking: string }
+  /** Draws and marks whatever is missing. Also tries again after a problem. */
+  work(this: void): void
+  /** Leads from the introduction or a mark to the next challenge, or to the end. */
+  goOn(this: void): void
+  predict(this: void, prediction: number): void
+  keepDraft(this: void, draft: Answer): void
+  answer(this: void, answer: Answer): void
+  /** Ends the defence. What has no mark earns nothing. */
+  giveUp(this: void): void
+  /** Stops the work, for example because the learner leaves. */
+  pause(this: void): void
+}
+
+export type DefenceStore = StoreApi<DefenceState>
+
+interface Inputs {
+  lab: Pick<DefenceLab, 'draw' | 'mark'>
+  count: number
+  first: SavedDefence
+  kept: Pick<KeptDefence, 'keep' | 'clear'>
+  now(): number
+  onPractised(id: string): void
+  /** Without challenges if the code is too short. After a reload it may be called again, with the same result. */
+  onEnd(result: DefenceResult): Promise<void>
+}
+
+/** [DF11] [DF15] An unsupervised defence. Each step is stored before it has any effect. */
+export function createDefence({ lab, count, first, kept, now, onPractised, onEnd }: Inputs): DefenceStore {
+  let saved = first
+  let stopping = new AbortController()
+  const busy = new Set<keyof DefenceState['problems']>()
+  let recording: Promise<void> | undefined
+  const totalOf = ({ isDrawn, challenges }: SavedDefence): number => (isDrawn ? challenges.length : count)
+
+  function save(change: Partial<SavedDefence>): boolean {
+    const next = { ...saved, ...change }
+    const total = totalOf(next)
+    if (next.marks.length === total) next.ended ??= now()
+    // Nothing has been shown before the first challenge, and nothing is left to lose after the last.
+    const isUnderWay = next.at >= 0 && next.at < total
+    const keeping = isUnderWay || (saved.at >= 0 && saved.ended === undefined) ? kept.keep(next) : 'kept'
+    if (keeping === 'elsewhere') {
+      stopping.abort()
+      store.setState({ keeping })
+      return false
+    }
+    saved = next
+    store.setState({ ...saved, total, keeping })
+    record()
+    return true
+  }
+
+  function record(): void {
+    const { ended, marks, at } = saved
+    if (ended === undefined) return
+    recording ??= onEnd({ at: ended, score: scoreOf(marks), challenges: totalOf(saved) })
+    if (at >= totalOf(saved)) void recording.then(() => kept.clear())
+  }
+
+  async function draw(signal: AbortSignal): Promise<void> {
+    let drawn = 0
+    for await (const challenge of lab.draw({ seed: saved.seed, practised: saved.practised, count }, signal)) {
+      if (signal.aborted) return
+      if (++drawn > saved.challenges.length) save({ challenges: [...saved.challenges, challenge] })
+      if (drawn === count) break
+    }
+    if (!signal.aborted) save({ isDrawn: true })
+  }
+
+  async function mark(signal: AbortSignal): Promise<void> {
+    const { challenges, answers, marks } = saved
+    const given = await lab.mark(challenges[marks.length]!, answers[marks.length]!)
+    if (!signal.aborted) save({ marks: [...marks, given] })
+  }
+
+  function start(task: keyof DefenceState['problems'], run: (signal: AbortSignal) => Promise<void>): void {
+    if (busy.has(task)) return
+    const { signal } = stopping
+    const tell = (problem: string) => store.setState(({ problems }) => ({ problems: { ...problems, [task]: problem } }))
+    busy.add(task)
+    tell('')
+    void run(signal)
+      .catch((error: unknown) => signal.aborted || tell(getErrorMessage(error) || String(error)))
+      .finally(() => signal.aborted || busy.delete(task))
+  }
+
+  const isAsking = (): boolean => saved.at === saved.answers.length && saved.at < saved.challenges.length
+
+  const store: DefenceStore = createStore<DefenceState>((_set, get) => ({
+    ...first,
+    total: totalOf(first),
+    keeping: 'kept',
+    problems: { drawing: '', marking: '' },
+    work() {
+      if (saved.ended !== undefined) return record()
+      if (!saved.isDrawn) start('drawing', draw)
+      if (saved.answers.length > saved.marks.length) start('marking', mark)
+    },
+    goOn() {
+      if (saved.at < saved.marks.length) save({ at: saved.at + 1, prediction: undefined, draft: undefined })
+    },
+    predict(prediction) {
+      if (isAsking() && saved.prediction === undefined) save({ prediction })
+    },
+    keepDraft(draft) {
+      if (isAsking()) save({ draft })
+    },
+    answer(answer) {
+      if (!isAsking() || !save({ answers: [...saved.answers, answer] })) return
+      onPractised(saved.challenges[saved.at]!.id)
+      get().work()
+    },
+    giveUp() {
+      get().pause()
+      save({ at: totalOf(saved), ended: saved.ended ?? now() })
+    },
+    pause() {
+      stopping.abort()
+      stopping = new AbortController()
+      busy.clear()
+    },
+  }))
+  return store
+}

@@ -1,0 +1,82 @@
+import { CHALLENGES } from '../../../contract/defence.ts'
+import { applyEdits, type Files, type Lesson } from '../contract.ts'
+import { noteDefence, notePractised } from '../defence-results.ts'
+import type { DefenceResult, StorePorts } from '../ports.ts'
+import { recordAttempt, type Item } from '../review/history.ts'
+import type { AppStores } from '../stores.ts'
+import { createDefence, type DefenceStore } from './defence.ts'
+import type { DefenceLab } from './lab.ts'
+import { hasOwnPython } from './own-code.ts'
+import { KeptDefence } from './saved-defence.ts'
+
+export interface Defences {
+  /** For challenges that come from elsewhere. `files`: the whole project that has passed. */
+  openLab(lesson: Lesson, files: Files): Promise<DefenceLab>
+  /** Goes on with the lesson's unfinished defence, or prepares a new one. Null if no Python of the learner's has passed. */
+  open(lessonId: string): Promise<OpenDefence | null>
+  /** The same for the one challenge of the daily review. */
+  openDaily(item: Item): Promise<OpenDefence | null>
+  /** Returns the memory of its labs. */
+  release(this: void): void
+}
+
+export interface OpenDefence {
+  lab: DefenceLab
+  store: DefenceStore
+  /** The lesson has changed since the pass, so the files may no longer work. */
+  isOutdated: boolean
+}
+
+interface Occasion {
+  /** Where it is stored, and for what. */
+  name: string
+  topic: string
+  count: number
+  onEnd(result: DefenceResult): Promise<void>
+}
+
+type Ports = Pick<StorePorts, 'runtime' | 'sittings' | 'links' | 'now' | 'newId'> & Pick<Defences, 'openLab'>
+
+export function createDefences(
+  { progress, loadLesson }: Pick<AppStores, 'progress' | 'loadLesson'>,
+  ports: Ports,
+): Defences {
+  async function open(lessonId: string, { name, topic, count, onEnd }: Occasion): Promise<OpenDefence | null> {
+    // In a school, this waits for the learner's work too.
+    const lesson = await loadLesson(lessonId)
+    const passed = progress.getState().byLesson[lessonId]
+    if (!hasOwnPython(passed)) return null
+    const { work, practised = [] } = passed!
+    const kept = new KeptDefence(ports.sittings, { name, topic, tab: ports.newId() })
+    const first = kept.takeOver() ?? { ...NOT_BEGUN, edits: work!.edits, seed: ports.newId(), practised }
+    const lab = await ports.openLab(lesson, applyEdits(lesson.start, first.edits))
+    const onPractised = (id: string) => void notePractised(progress, lessonId, [id])
+    const { computeFilesDigest } = await ports.links()
+    return {
+      lab,
+      store: createDefence({ lab, count, first, kept, now: ports.now, onPractised, onEnd }),
+      isOutdated: work!.version !== computeFilesDigest({ ...lesson.start, ...lesson.checks }),
+    }
+  }
+  return {
+    openLab: ports.openLab,
+    open: (lessonId) =>
+      open(lessonId, {
+        name: `defence:${lessonId}`,
+        topic: lessonId,
+        count: CHALLENGES.short,
+        onEnd: async (result) => (result.challenges > 0 ? noteDefence(progress, lessonId, result) : undefined),
+      }),
+    openDaily: (item) =>
+      open(item.lessonId, {
+        name: 'daily-challenge',
+        topic: `${item.lessonId} ${new Date(ports.now()).toDateString()}`,
+        count: 1,
+        onEnd: ({ at, score, challenges }) =>
+          recordAttempt(progress, item, { at, grade: challenges === 0 ? 'missed' : score > 0 ? 'good' : 'again' }),
+      }),
+    release: () => ports.runtime.release?.(),
+  }
+}
+
+const NOT_BEGUN = { challenges: [], isDrawn: false, answers: [], marks: [], at: -1 }
