@@ -45,7 +45,7 @@ async function inputsOf(course: string): Promise<string[]> {
   const modules = new Set(chosen.map(({ part }) => part.module!))
   return [
     ...FOLDERS.map((folder) => hashFolder(path.join(ROOT, folder), (name) => name.endsWith('__pycache__'))),
-    ...['native', 'locate', 'authoring'].map((folder) =>
+    ...['native', 'locate', 'authoring', 'defence'].map((folder) =>
       hashFolder(path.join(ROOT, 'python', folder), (name) => !name.endsWith('.py')),
     ),
     ...[...FILES, ...scripts(), ...modules].map((file) => sha256File(path.resolve(ROOT, file))),

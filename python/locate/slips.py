@@ -61,8 +61,14 @@ Slip = tuple[float, list[Edit]]
 
 
 class Slips:
-    def __init__(self, project: Project, definition: Definition, numbers: list[str]) -> None:
-        """`numbers`: those that the model solution has and the learner's code lacks."""
+    def __init__(
+        self, project: Project, definition: Definition, numbers: list[str], confuses_locals: bool = True
+    ) -> None:
+        """`numbers`: those that the model solution has and the learner's code lacks.
+
+        To take one local variable for another seldom makes sense as code, unless it corrects such a mistake.
+        """
+        self._confuses_locals = confuses_locals
         self._numbers = numbers[:4]
         self._editor = Editor(definition)
         self._program = definition.module.program
@@ -70,7 +76,8 @@ class Slips:
         self._constants = project.constants_of(definition.module)
         self._methods = {one.name for one in project.methods}
         self._coroutines = project.coroutines if isinstance(definition.node, ast.AsyncFunctionDef) else set()
-        self._contexts = contexts_in(definition.statements, Vocabulary(definition.locals, {}))
+        statements = definition.statements if confuses_locals else []
+        self._contexts = contexts_in(statements, Vocabulary(definition.locals, {}))
         self._attributes: dict[str, set[str]] = {}
         for node in (node for one in definition.module.definitions for node in one.nodes):
             if isinstance(node, ast.Attribute):
@@ -202,6 +209,8 @@ class Slips:
                 for other in list(self._constants)[:8]
                 if other != name
             )
+        elif not self._confuses_locals:
+            return
         elif name in self._definition.locals and name != "self" and isinstance(self._definition.node, Function):
             for other in sorted(self._definition.locals - {name, "self"}):
                 alike = likeness(self._contexts[name], self._contexts[other]) + likeness_of_names(name, other)

@@ -61,6 +61,9 @@ export interface LessonReport {
   notes: string[]
 }
 
+export const isWholeCheck = ({ mutant, only, solution, steps }: CheckOptions): boolean =>
+  mutant === undefined && only === undefined && !solution && !steps
+
 /** Checks one lesson. Reports each variant as soon as it and all variants before it are done. */
 export async function checkLesson(
   host: LessonHost,
@@ -97,7 +100,7 @@ export async function checkLesson(
     report.variants.push(variant)
     onVariant(variant)
   }
-  const whole = options.mutant === undefined && options.only === undefined && !options.solution && !options.steps
+  const whole = isWholeCheck(options)
   const ok = report.variants.every((variant) => variant.ok)
   const starter =
     whole && !lesson.guards && !lesson.sitting ? report.variants.find(({ kind }) => kind === 'starter') : undefined

@@ -129,7 +129,7 @@ async function generateMutations({ solution }: Lesson, mutator: Files, runtime: 
 }
 
 /** The changed lines and those between them, each after `-`, `+` or a space. Common indentation is removed. */
-export function diffMutation(files: Files, { file, source }: Mutation): string[] {
+export function diffMutation(files: Files, { file, source }: Pick<Mutation, 'file' | 'source'>): string[] {
   const parts = diffLines(getFileText(files, file) ?? '', source)
   const lines = parts
     .filter(({ added, removed }, i) => added || removed || (i > 0 && i < parts.length - 1))

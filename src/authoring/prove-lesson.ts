@@ -1,5 +1,5 @@
 import type { LoadedLesson } from '../contract/lesson.ts'
-import { checkLesson, type CheckOptions, type LessonReport } from './check-lesson.ts'
+import { checkLesson, isWholeCheck, type CheckOptions, type LessonReport } from './check-lesson.ts'
 import { checkReviews } from './check-reviews.ts'
 import type { LessonHost } from './lesson-host.ts'
 import type { VariantReport } from './variant-report.ts'
@@ -49,8 +49,7 @@ export async function proveLesson(
     report.variants.push(...variants)
     report.ok &&= ok
   }
-  const isWhole = options.mutant === undefined && options.only === undefined && !options.solution && !options.steps
-  return isWhole ? withReviews(report) : report
+  return isWholeCheck(options) ? withReviews(report) : report
 }
 
 /** [G20] The first variant is proved with every mutant, and the others with some of them each. */

@@ -3,8 +3,8 @@ import { faultScopeSchema, faultSpecSchema } from './faults.ts'
 import { TRIAL_LIMITS, type Action } from './review.ts'
 import type { SavedFault } from './saved-actions.ts'
 
-/** `moves`: of a proof, the lab's own included. `calls`: of the `lab` fixture, by all of a candidate's tests. */
-export const DEFENCE_LIMITS = { moves: 8, calls: 40, characters: 20_000 }
+/** `moves`: of a proof, the lab's own included. `calls`: of the `lab` fixture, by each of a candidate's `tests`. */
+export const DEFENCE_LIMITS = { moves: 8, tests: 4, calls: 16, characters: 20_000 }
 
 /** How many challenges a defence has. */
 export const CHALLENGES = { short: 5, full: 10 }
@@ -56,6 +56,8 @@ export interface Bug {
   mistake: Change
   /** The change on which `proof` runs. */
   change: Change
+  /** A harmless change to the same lines. What a candidate's proof or tests show on this too counts for nothing. */
+  twin: Change
   /** The first line of `change` that the mistake affects. */
   line: number
   /** What callers see. A review has it among its options. */
@@ -69,8 +71,6 @@ export interface Challenge {
   question: Question
   /** Absent if a review's change is harmless. */
   bug?: Bug
-  /** With `catch`: a harmless change to the same lines, on which the tests must pass too. */
-  twin?: Change
 }
 
 const text = z.string().check(z.maxLength(DEFENCE_LIMITS.characters))
@@ -89,7 +89,10 @@ const actionSchema = z.discriminatedUnion('do', [
       timeout: z.exactOptional(upTo(TRIAL_LIMITS.ms)),
     }),
   }),
-  z.object({ do: z.literal('inject'), fault: z.object({ name: text, spec: faultSpecSchema, scope: faultScopeSchema }) }),
+  z.object({
+    do: z.literal('inject'),
+    fault: z.object({ name: text, spec: faultSpecSchema, scope: faultScopeSchema }),
+  }),
   z.object({ do: z.literal('clear'), fault: z.exactOptional(text) }),
   z.object({ do: z.literal('wait'), seconds: upTo(TRIAL_LIMITS.seconds) }),
   z.object({ do: z.literal('restart'), service: text }),

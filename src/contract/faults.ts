@@ -17,6 +17,11 @@ export const faultSpecSchema = z.discriminatedUnion('type', [
 ])
 export type FaultSpec = z.infer<typeof faultSpecSchema>
 export type FaultType = FaultSpec['type']
+
+/** Whether a fault of this type acts on what passes between processes, and not on a process itself. */
+export const isTrafficFault = (type: unknown): boolean =>
+  [...networkFaults, ...httpFaults, ...brokerFaults].some((fault) => fault.def.shape.type.def.values[0] === type)
+
 export type SpecOf<T extends FaultType> = Extract<FaultSpec, { type: T }>
 
 /**

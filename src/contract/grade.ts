@@ -38,6 +38,8 @@ export const checkRequestSchema = z.object({
   explain: z.optional(z.object({ starter: z.record(z.string(), z.string()) })),
   /** [G49] Asks for the `instructions` of each result. */
   countInstructions: z.optional(z.boolean()),
+  /** [DF4] The checks may do only what a caller of the services can, and each only this many times. */
+  callerLimit: z.optional(z.int()),
   /** Untrusted services: where the runtime can, it runs them in another thread than the kernel and the grader. */
   apart: z.optional(z.array(z.string())),
 })

@@ -47,6 +47,13 @@ export const readLocator = async (): Promise<Record<string, string>> => ({
   'program.py': await readText('authoring/program.py'),
 })
 
+/** Reads the program that makes the changes for a defence, by the names of its files. */
+export const readDefender = async (): Promise<Record<string, string>> => ({
+  ...(await readProgram('authoring')),
+  ...(await readProgram('locate')),
+  ...(await readProgram('defence')),
+})
+
 /** Reads the files that each exported project gets from this repository. */
 export async function readKit(): Promise<Kit> {
   const shared = SHARED.map(async (name) => [name, await readText(`faultline/lab/${name}`)])

@@ -23,6 +23,7 @@ const READ = [
   'python/requirements-pip.lock',
   'python/project-packages.lock',
   'python/authoring',
+  'python/defence',
   'python/locate',
   'python/native',
   'python/faultline/lab',

@@ -32,7 +32,7 @@ const pageInputs = (): string[] =>
     ...[...pageSources(), 'index.html', 'LICENSE', 'package-lock.json', 'tools/site/page-steps.ts'].map(hashOf),
     ...fs.globSync('*.md', { cwd: ROOT }).sort().map(hashOf),
     ...['docs', 'sandbox-templates', 'tools/notices/texts'].map(hashOfFolder),
-    ...['native', 'locate', 'authoring'].map((folder) =>
+    ...['native', 'locate', 'authoring', 'defence'].map((folder) =>
       hashFolder(path.join(ROOT, 'python', folder), (name) => !name.endsWith('.py')),
     ),
     hashFolder(PUBLIC, (name) => isMadeBySetup(path.join(PUBLIC, name))),

@@ -4,6 +4,7 @@ import { runOfChecks } from '../../contract/promises.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
 import { testRules } from '../../lab/prometheus/unit-tests.ts'
 import { groupBy } from '../../lib/group-by.ts'
+import { CallerGuard } from './caller-guard.ts'
 import { Causes } from './cause/causes.ts'
 import { LabApi } from './lab-api.ts'
 import { collectEvidence, type FailureEvidence } from './failure-evidence.ts'
@@ -102,6 +103,7 @@ class Session {
   #notStarted: NotStarted | null = null
   readonly #crashes: StartUpCrashes
   readonly #causes: Causes
+  readonly #guard: CallerGuard | null
   /** Results of the learner's tests, by seed, file and services. */
   readonly #tests = new Map<string, { answer: TestsAnswer; failed: FailureEvidence | null }>()
   /**
@@ -134,6 +136,7 @@ class Session {
     this.#otherWorlds = new OtherWorlds(request.run, deps)
     this.#crashes = new StartUpCrashes(request.run.lab, this.#worlds)
     this.#causes = new Causes(request, this.#worlds)
+    this.#guard = request.callerLimit === undefined ? null : new CallerGuard(request.callerLimit)
     this.#search = new SearchInCheck(request, deps.searches)
     this.#yieldNow = yieldRegularly(deps.realNow)
   }
@@ -179,6 +182,10 @@ class Session {
     // What the checks observe after such a failure says nothing about the services.
     if (this.#failure !== null) throw this.#failure
     const request = readRequest(text)
+    return this.#guard ? this.#guard.serve(request, () => this.#do(request)) : this.#do(request)
+  }
+
+  async #do(request: JudgeRequest): Promise<Answer> {
     switch (request.op) {
       case 'alive':
       case 'ready':

@@ -1,12 +1,9 @@
 import * as z from 'zod/mini'
-import { HOME } from '../../contract/container.ts'
-import { selectTextFiles, type Files } from '../../contract/files.ts'
+import type { Files } from '../../contract/files.ts'
 import { changedLinesSchema, definitionSchema, type Definition, type Place } from '../../contract/location.ts'
-import { DEFAULT_EPOCH } from '../../contract/run.ts'
 import type { SpareEngine } from '../../contract/runtime.ts'
+import { askProgram, patchSchema, selectPython } from './python-program.ts'
 
-/** Replaces `lines.slice(start, end)` of a file. */
-const patchSchema = z.object({ file: z.string(), start: z.int(), end: z.int(), lines: z.array(z.string()) })
 type Patch = z.infer<typeof patchSchema>
 
 /** What python/locate/candidates.py prints. */
@@ -27,9 +24,6 @@ export interface Candidate extends Place {
   wraps?: string[] | undefined
   patches: Patch[]
 }
-
-/** Larger files are not analysed, because that would take longer than the search. */
-const MAX_CHARACTERS = 100_000
 
 const serviceOf = (path: string): string => (path.includes('/') ? path.split('/')[0]! : '')
 
@@ -109,33 +103,9 @@ export class Candidates {
       editable: this.#editable,
       ...question,
     }
-    const output = { stdout: '', stderr: '' }
-    const { code, detail } = await engine.exec(
-      {
-        argv: ['python', 'candidates.py', 'task.json'],
-        files: { ...this.#program, 'task.json': JSON.stringify(task) },
-        cwd: HOME,
-        env: {},
-        seed: 1,
-        epoch: DEFAULT_EPOCH,
-      },
-      (stream, text) => (output[stream] += text),
-    )
-    if (code !== 0)
-      throw new Error(
-        `the code could not be analysed: ${output.stderr.trim().split('\n').slice(-3).join('\n') || detail}`,
-      )
-    return candidatesSchema.parse(JSON.parse(output.stdout))
+    return candidatesSchema.parse(await askProgram(engine, this.#program, 'candidates.py', task))
   }
 }
 
 const wordsOf = (files: Record<string, string>): Set<string> =>
   new Set(Object.values(files).flatMap((text) => text.replaceAll(/"""[^]*?"""|#.*/g, '').match(/\w+/g) ?? []))
-
-/** Line endings and a byte order mark make no difference to Python, nor to the numbers of lines. */
-const selectPython = (files: Files): Record<string, string> =>
-  Object.fromEntries(
-    Object.entries(selectTextFiles(files))
-      .filter(([path, text]) => path.endsWith('.py') && !path.startsWith('checks/') && text.length <= MAX_CHARACTERS)
-      .map(([path, text]) => [path, text.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n')]),
-  )

@@ -5,7 +5,8 @@ import { loadLesson, loadWorld } from '../../course/lesson/load.ts'
 import { BUILT_IN_PREFIX } from '../../course/lesson/lesson-names.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { plural } from '../../lib/plural.ts'
-import type { CheckOptions, LessonReport } from '../../authoring/check-lesson.ts'
+import { checkDefence } from '../../authoring/check-defence.ts'
+import { isWholeCheck, type CheckOptions, type LessonReport } from '../../authoring/check-lesson.ts'
 import { rankByCost } from '../../authoring/check-budget.ts'
 import { proveLesson } from '../../authoring/prove-lesson.ts'
 import type { VariantReport } from '../../authoring/variant-report.ts'
@@ -25,6 +26,7 @@ import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
 import { isSitting } from '../../course/sitting/plan.ts'
 import { archiveEditions } from '../../grading/editions/course.ts'
 import { archiveNote, starterNote } from '../../grading/editions/archive-note.ts'
+import { readDefender } from '../../node/python-sources.ts'
 import { warnOnce } from '../../node/warnings.ts'
 import { rewriteMutantsAsDiffs } from '../../authoring/mutant-diffs.ts'
 import type { Cache } from '../../authoring/cache-port.ts'
@@ -149,6 +151,8 @@ async function checkOne(
       },
     })
     const { withheld, results } = options
+    if (report.ok && isWholeCheck(options) && !options.reviews && !loaded.lesson.sitting)
+      report.notes.push(...(await checkDefence(host, loaded.lesson, await readDefender(), results)))
     if (withheld && report.broken.length === 0) {
       // The grader has a sandbox of its own, and waits for its turn so that --jobs holds.
       const { reports, notes } = await host.inSandbox(() => checkWithheld(place, withheld, results))

@@ -3,21 +3,17 @@ import { isFailure } from '../../contract/check-outcome.ts'
 import { buildExplainOption } from '../../contract/explain-option.ts'
 import { failureLines } from '../../contract/failure-text.ts'
 import type { Files } from '../../contract/files.ts'
-import { selectServiceFiles } from '../../contract/folder.ts'
-import { gradedFiles, gradedLab } from '../../contract/learner-files.ts'
 import type { CheckResult, Verdict } from '../../contract/grade.ts'
 import { GUARDS_EXPLAINED, isGuard, withGuards } from '../../contract/guards.ts'
 import type { Lab } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
-import { detectVariant } from '../../contract/lesson-variants.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
-import { readLab } from '../../lab/read-lab.ts'
-import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
 import { loadWorld, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { plural } from '../../lib/plural.ts'
 import { selectCheckFiles } from '../input/checks-folder.ts'
+import { readLessonProject } from '../input/lesson-project.ts'
 import { BROKEN, FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { LESSON_DECIDES, buildProject, withBefore, withCluster } from '../../node/read-folder.ts'
@@ -140,19 +136,12 @@ async function readTested(
       checks: ownChecks(dir, selectCheckFiles(dir, { files, checks }, folder)),
     }
   }
-  const { given, ...checks } = await checksOf(lesson, all)
-  const own = withCurrentStarter({ ...lesson, lesson: given }, selectServiceFiles(all))
-  const { files: graded, putBack } = gradedFiles(given, own)
-  const { lab, files } = buildProject(dir, graded)
-  if (putBack.length > 0)
-    process.stderr.write(
-      `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which the lesson does not ask to change: ${putBack.map(escapeControlChars).join(', ')}\n`,
-    )
+  const { lesson: given, ...project } = await readLessonProject(lesson, dir, all)
+  const world = await loadWorld(lesson.folder)
   return {
-    lab: await withPackagesOrWarn(lesson.folder, files, gradedLab(given, lab, readLab(own).lab)),
-    files,
-    checks,
+    ...project,
     lesson: given,
+    checks: { files: given.checks, seeds: given.seeds, world, guards: given.guards ?? [] },
   }
 }
 
@@ -162,31 +151,6 @@ function ownChecks(dir: string, files: Files): Checks {
   throw new UsageError(
     `${dir} has no checks. ${write}, or take a lesson's: npx faultline test ${dir} --lesson lessons/NN-part/NN-lesson`,
   )
-}
-
-/**
- * Returns a lesson's checks with its own seeds and outside world, in the variant that the project belongs to. They
- * grade a project that a learner has downloaded.
- */
-async function checksOf(
-  { folder, lesson: first, variants }: LessonOnDisk,
-  handedIn: Files,
-): Promise<Checks & { given: Lesson }> {
-  const lesson = variants
-    ? variants[
-        detectVariant(
-          variants.map((one) => one.lesson),
-          handedIn,
-        )
-      ]!.lesson
-    : first
-  return {
-    given: lesson,
-    files: lesson.checks,
-    seeds: lesson.seeds,
-    world: await loadWorld(folder),
-    guards: lesson.guards ?? [],
-  }
 }
 
 const exitCode = ({ error, results }: Verdict): number =>

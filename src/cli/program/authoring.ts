@@ -2,6 +2,7 @@ import { Option, type Command } from 'commander'
 import type { ArchiveCommand } from '../commands/archive.ts'
 import type { AuthorCommand } from '../commands/author.ts'
 import type { CheckCommand } from '../commands/check.ts'
+import type { DefendCommand } from '../commands/defend.ts'
 import type { LessonsCommand } from '../commands/lessons.ts'
 import type { MutateCommand } from '../commands/mutate.ts'
 import { createHelpFooter } from './help-examples.ts'
@@ -199,5 +200,19 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .addHelpText('after', createHelpFooter('mutate'))
     .action(async (lesson: string, options: MutateCommand) =>
       done(await (await import('../commands/mutate.ts')).mutateCommand(lesson, options)),
+    )
+
+  program
+    .command('defend')
+    .summary("print a project's challenges")
+    .description('Draws a defence from a project that passes a lesson, and prints its challenges with their proofs.')
+    .argument('<dir>', 'the project: a folder or a .zip')
+    .requiredOption('--lesson <lesson>', 'the folder or the name of the lesson')
+    .option('--seed <text>', 'chooses the challenges (default: 1)')
+    .option('--count <n>', 'how many to draw (default: 10)', asCount)
+    .option(...JSON_OPTION)
+    .addHelpText('after', createHelpFooter('defend'))
+    .action(async (dir: string, options: DefendCommand) =>
+      done(await (await import('../commands/defend.ts')).defendCommand(dir, options)),
     )
 }

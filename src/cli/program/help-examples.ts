@@ -16,6 +16,7 @@ export type Topic =
   | 'author'
   | 'import'
   | 'mutate'
+  | 'defend'
   | 'build'
   | 'test'
   | 'grade'
@@ -99,6 +100,7 @@ export function buildHelpExamples(dir: string): Record<Topic, string[]> {
     author: [`npx faultline author ${lesson}`, `npx faultline author ${lesson} --no-browser --port 8080`],
     import: ['npx faultline import tutorialkit DIR --out my-course'],
     mutate: [`npx faultline mutate ${lesson} --most 3`],
+    defend: [`npx faultline defend DIR --lesson ${lesson} --json`],
     build: [
       'npx faultline build --out my-site',
       'npx faultline build --local --open',

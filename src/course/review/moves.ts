@@ -3,7 +3,7 @@ import type { SavedFault, SavedRequest } from '../../contract/saved-actions.ts'
 import { canonicalJson } from '../../lib/canonical-json.ts'
 
 /** In seconds. */
-const WAITS = [1, 5, 30]
+export const WAITS = [1, 5, 30]
 
 /** Returns the names of the faults that are active after these moves. */
 export function listActiveFaults(made: readonly Move[]): string[] {

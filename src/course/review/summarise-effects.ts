@@ -11,6 +11,7 @@ export type Observation = {
 
 export const RESPONSE = 'Response'
 export const TIME = 'Time'
+export const NO_RESPONSE = 'no response'
 
 /** These follow from the body and the clock. */
 const IGNORED_HEADERS = ['date', 'content-length', 'connection', 'keep-alive', 'transfer-encoding']
@@ -45,7 +46,7 @@ export function summariseEffects(events: readonly LabEvent[]): Observation[] {
       }
       times.push(event.t - since)
     } else if (event.kind === 'http.failed' || event.kind === 'client.failed') {
-      note(RESPONSE, 'no response')
+      note(RESPONSE, NO_RESPONSE)
       times.push(event.t - since)
     }
   }

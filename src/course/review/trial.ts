@@ -64,7 +64,7 @@ def test_trial(lab, number):
         fault.clear()
     evidence = " ".join((reached(lab, responses) or "").split())
     moments = " ".join(f"{time * 1000 - 1:.0f}" for time in times)
-    pytest.fail(f"trial {number} ended: {moments};{evidence}")
+    pytest.fail(f"trial {number} ended: {moments};{evidence}", pytrace=False)
 `
 const NO_GOAL = 'def reached(lab, responses):\n    return None\n'
 
@@ -90,36 +90,53 @@ interface TrialOptions {
   world?: OutsideWorld | undefined
   /** [RV10] A puzzle's goal.py. It runs after the last action, once the faults are cleared. */
   judge?: string | undefined
+  /** Asked about each outcome in the order of the trials. Once it is true, the rest are left out. */
+  until?(outcome: Outcome, number: number): boolean
+  /** Receives the events of each step of a trial. */
+  onEvents?(number: number, steps: LabEvent[][]): void
 }
 
 /** [RV2] Runs each trial in a fresh lab. Rejects with a message for the reviewer. */
 export async function runTrials(
-  runtime: SandboxRuntime,
+  runtime: Pick<SandboxRuntime, 'check'>,
   run: RunRequest,
   trials: readonly (readonly Action[])[],
-  { world, judge = NO_GOAL }: TrialOptions = {},
+  { world, judge = NO_GOAL, until, onEvents }: TrialOptions = {},
 ): Promise<Outcome[]> {
-  const logs = new Map<string, readonly LabEvent[]>()
+  const messages = new Map<string, string>()
+  const ended = new Map<number, Outcome>()
+  const outcomes: Outcome[] = []
+  const enough = new AbortController()
+  const onLog = (id: string, _seed: number, log: readonly LabEvent[]): void => {
+    const [, number, moments, evidence = ''] = ENDED.exec(messages.get(id) ?? '') ?? []
+    if (moments === undefined) return
+    const times = moments.split(' ').map((ms) => Number(ms) * 1e6)
+    const upTo = times.slice(1).map((end) => log.filter(({ t }) => t <= end))
+    const during = upTo.map((events, i) => events.filter(({ t }) => t > times[i]!))
+    onEvents?.(Number(number), during)
+    const steps = during.map((events, i) => ({
+      effects: summariseEffects(events),
+      links: listUsedLinks(events),
+      down: findDownServices(upTo[i]!),
+    }))
+    ended.set(Number(number), { steps, evidence })
+    // Several engines may share the trials.
+    while (ended.has(outcomes.length) && !enough.signal.aborted) {
+      outcomes.push(ended.get(outcomes.length)!)
+      if (until?.(outcomes.at(-1)!, outcomes.length - 1) && outcomes.length < trials.length) enough.abort()
+    }
+  }
   // Encoded as JSON once more, the plan is a valid Python string.
   const check = CHECK.replace('PLAN', () => JSON.stringify(JSON.stringify(trials)))
-  const { results, error } = await runtime.check(
-    { run, checks: { 'checks/test_trial.py': check, 'checks/goal.py': judge }, seeds: [run.seed] },
-    { result: () => {}, log: (id, _seed, events) => void logs.set(id, events) },
-    world,
-  )
-  if (error !== '' || results.length !== trials.length) throw new Error(error || 'The lab did not run.')
-  const outcomes: Outcome[] = []
-  for (const { id, message } of results) {
-    const [, number, moments, evidence = ''] = ENDED.exec(message) ?? []
-    const log = logs.get(id)
-    if (moments === undefined || log === undefined) throw new Error(message)
-    const times = moments.split(' ').map((ms) => Number(ms) * 1e6)
-    const until = (end: number) => log.filter(({ t }) => t <= end)
-    const steps = times.slice(1).map((end, i) => {
-      const events = until(end).filter(({ t }) => t > times[i]!)
-      return { effects: summariseEffects(events), links: listUsedLinks(events), down: findDownServices(until(end)) }
+  const verdict = await runtime
+    .check(
+      { run, checks: { 'checks/test_trial.py': check, 'checks/goal.py': judge }, seeds: [run.seed] },
+      { signal: enough.signal, result: ({ id, message }) => void messages.set(id, message), log: onLog },
+      world,
+    )
+    .catch((error: unknown) => {
+      if (!enough.signal.aborted) throw error
     })
-    outcomes[Number(number)] = { steps, evidence }
-  }
-  return outcomes
+  if (enough.signal.aborted || (verdict?.error === '' && outcomes.length === trials.length)) return outcomes
+  throw new Error(verdict?.error || [...messages.values()].find((one) => !ENDED.test(one)) || 'The lab did not run.')
 }

@@ -1,0 +1,149 @@
+"""Small mistakes in the lines that a learner has written, of the kinds that a colleague might make."""
+
+import ast
+import hashlib
+import re
+from collections.abc import Callable, Iterator
+from functools import cache
+from itertools import islice, zip_longest
+from typing import Any, NamedTuple
+
+import error_paths
+from change import Change, Editor
+from coverage_marks import block_of, mark, users_of
+from moves import rearrangements
+from omissions import omissions
+from project import Definition, Project
+from slips import Slips
+from syntax import bound_by, parse_lines
+
+#: No defence has the time for more.
+MOST_MISTAKES = 160
+#: Mistakes are made for this many lines of definitions, so that the work stays bounded.
+MOST_LINES = 1500
+#: The mutator's other mistakes on the error path do not look like anybody's code, or are among the slips.
+PLAUSIBLE = ("catches ", "no timeout", "treats a failure")
+#: No mistake adds these: a block left empty, or a wait for something that needs none.
+ODD = (r"(?m)^\s*pass$", r"\bawait\b")
+#: Callers seldom notice a change to a statement that sets something up.
+WEIGHTS = {"function": 1.0, "class": 0.6, "variable": 0.3, "statement": 0.1}
+
+
+class Candidate(NamedTuple):
+    id: str
+    definition: Definition
+    change: Change
+    is_new: bool
+
+
+def list_mistakes(learner: dict[str, str], given: dict[str, str], starter: dict[str, str], seed: str) -> dict[str, Any]:
+    """`given`: what every learner gets. `starter` also has the earlier milestones, whose lines come last."""
+
+    def rank(name: str, weight: float) -> float:
+        """Sorting by this draws without replacement, in proportion to the weights."""
+        return -((int(_digest(seed, name), 16) / 2**48) ** (1 / weight))
+
+    project = Project({path: text for path, text in learner.items() if text != given.get(path)})
+    by_line: dict[tuple[str, int], list[Candidate]] = {}
+    for one in _candidates(project, given, starter):
+        by_line.setdefault((one.definition.module.path, one.change.span[0]), []).append(one)
+    ordered: list[Candidate] = []
+    for is_new in (True, False):
+        lines = [group for group in by_line.values() if group[0].is_new == is_new]
+        lines.sort(key=lambda group: rank(f"line {group[0].id}", _weight(group)))
+        groups = (sorted(group, key=lambda one: rank(one.id, _prior(one.change) ** 2)) for group in lines)
+        # Every line has its turn before any has another.
+        turns = (one for turn in zip_longest(*groups) for one in turn if one and _is_plausible(one))
+        ordered += islice(turns, MOST_MISTAKES // 2 if is_new and len(lines) < len(by_line) else MOST_MISTAKES)
+    users = cache(lambda definition: users_of(project, definition))
+    return {
+        "mistakes": [_describe(one, users) for one in ordered[:MOST_MISTAKES]],
+        "marked": {path: mark(path, learner[path]) for path in project.modules},
+    }
+
+
+def _prior(change: Change) -> float:
+    """Most statements can move without any effect."""
+    return change.prior * (0.5 if change.is_move else 1)
+
+
+def _weight(line: list[Candidate]) -> float:
+    definition = line[0].definition
+    return max(_prior(one.change) for one in line) ** 2 * (1 if definition.literal else WEIGHTS[definition.kind])
+
+
+def _digest(*parts: str) -> str:
+    return hashlib.sha256("\0".join(parts).encode()).hexdigest()[:12]
+
+
+def _candidates(project: Project, given: dict[str, str], starter: dict[str, str]) -> Iterator[Candidate]:
+    room = MOST_LINES
+    for module in sorted(project.modules.values(), key=lambda one: one.lines == starter.get(one.path, "").split("\n")):
+        written, new = (_lines_beyond(module.lines, files.get(module.path, "")) for files in (given, starter))
+        on_error_paths = [one for one in error_paths.mistakes_in(module.program) if one.what.startswith(PLAUSIBLE)]
+        for definition in (part for one in module.definitions for part in (one, *one.methods)):
+            own = set(range(definition.first, definition.last + 1))
+            own.difference_update(*(range(one.first, one.last + 1) for one in definition.methods))
+            if not own & written or len(own) > room:
+                continue
+            room -= len(own)
+            editor = Editor(definition)
+            slips = Slips(project, definition, [], confuses_locals=False)
+            changes = [*slips.changes(), *rearrangements(definition), *omissions(definition)]
+            changes += (
+                Change(0.7, (line, line), editor.edit(*edits)) for _, line, edits in on_error_paths if line in own
+            )
+            seen = {tuple(definition.lines)}
+            for change in changes:
+                if change.span[0] in own & written and not change.additions and tuple(change.lines) not in seen:
+                    seen.add(tuple(change.lines))
+                    name = _digest(module.path, *change.lines)
+                    yield Candidate(name, definition, change, change.span[0] in new)
+
+
+def _lines_beyond(lines: list[str], other: str) -> set[int]:
+    known = {line.strip() for line in other.split("\n")}
+    return {number for number, line in enumerate(lines, 1) if line.strip() not in known}
+
+
+def _is_plausible(candidate: Candidate) -> bool:
+    """Rejects what an editor would underline."""
+    old, lines = candidate.definition.lines, candidate.change.lines
+    before, after = parse_lines(old), parse_lines(lines) if lines else None
+    if before is None or after is None:
+        return False
+    if any(len(re.findall(word, "\n".join(lines))) > len(re.findall(word, "\n".join(old))) for word in ODD):
+        return False
+    names = candidate.definition.locals
+    return _used_too_early(after, names) <= _used_too_early(before, names)
+
+
+def _used_too_early(node: ast.stmt, names: set[str]) -> set[str]:
+    """Returns those of the local names that are read in an earlier line than any that binds them."""
+    bound: dict[str, int] = {}
+    read: dict[str, int] = {}
+    for one in ast.walk(node):
+        line = getattr(one, "lineno", 0)
+        if name := bound_by(one):
+            bound[name] = min(line, bound.get(name, line))
+        elif isinstance(one, ast.Name) and one.id in names:
+            read[one.id] = min(line, read.get(one.id, line))
+    return {name for name, line in read.items() if line < bound.get(name, line + 1)}
+
+
+def _describe(candidate: Candidate, users: Callable[[Definition], list[str]]) -> dict[str, Any]:
+    definition, change = candidate.definition, candidate.change
+    owner = f"{definition.owner.name}." if definition.owner else ""
+    block = block_of(definition, change.span[0])
+    return {
+        "id": candidate.id,
+        "line": change.span[0],
+        "blocks": [block] if block else users(definition),
+        "isDeclaration": block is None,
+        "definition": {
+            "name": owner + definition.name,
+            "kind": definition.kind,
+            "lines": [definition.first, definition.last],
+        },
+        "patch": definition.patch(change.lines)._asdict(),
+    }

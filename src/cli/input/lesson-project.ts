@@ -1,0 +1,34 @@
+import type { Files } from '../../contract/files.ts'
+import { selectServiceFiles } from '../../contract/folder.ts'
+import type { Lab } from '../../contract/lab.ts'
+import { gradedFiles, gradedLab } from '../../contract/learner-files.ts'
+import type { Lesson } from '../../contract/lesson.ts'
+import { detectVariant } from '../../contract/lesson-variants.ts'
+import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
+import type { LessonOnDisk } from '../../course/lesson/load.ts'
+import { readLab } from '../../lab/read-lab.ts'
+import { escapeControlChars } from '../../lib/terminal-text.ts'
+import { withPackagesOrWarn } from '../../node/packages/provide-packages.ts'
+import { buildProject } from '../../node/read-folder.ts'
+
+/** Returns a learner's project in `dir` as its lesson grades it, and the variant of the lesson that it belongs to. */
+export async function readLessonProject(
+  loaded: LessonOnDisk,
+  dir: string,
+  handedIn: Files,
+): Promise<{ lesson: Lesson; files: Files; lab: Lab }> {
+  const variants = loaded.variants?.map((one) => one.lesson)
+  const lesson = variants ? variants[detectVariant(variants, handedIn)]! : loaded.lesson
+  const own = withCurrentStarter({ ...loaded, lesson }, selectServiceFiles(handedIn))
+  const { files: graded, putBack } = gradedFiles(lesson, own)
+  const { lab, files } = buildProject(dir, graded)
+  if (putBack.length > 0)
+    process.stderr.write(
+      `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which the lesson does not ask to change: ${putBack.map(escapeControlChars).join(', ')}\n`,
+    )
+  return {
+    lesson,
+    files,
+    lab: await withPackagesOrWarn(loaded.folder, files, gradedLab(lesson, lab, readLab(own).lab)),
+  }
+}
