@@ -48,6 +48,10 @@ export const LIMITS = {
    * Levels of nested maps and lists in a project's YAML files. No real file has more, and the readers are recursive.
    */
   yamlLevels: 200,
+  /** Characters that the aliases of one YAML document stand for, with 50 for each value. */
+  yamlAliases: 2_000_000,
+  /** Characters of a lab's settings, with their includes, aliases and variables written out (lab/read-budget.ts). */
+  settings: 10_000_000,
   /** Levels of nested lists and maps in JSON that a service can always read. Python's own stack sets the bound. */
   jsonLevels: 1000,
   /** Characters of all answers to one call of a check, which receives them as one text. */

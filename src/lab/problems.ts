@@ -73,8 +73,14 @@ export function createProblems(file: string, list: SourceProblem[] = [], warning
   }
 }
 
+/** The most characters of the names in one help text. Each of many problems may list them again. */
+const MAX_LISTED_LENGTH = 10_000
+
 /** Joins names for help texts: `a`, `b` and `c`. */
 export function formatCodeList(names: readonly string[]): string {
-  const quoted = names.map((n) => `\`${n}\``)
+  let length = 0
+  const end = names.findIndex((name) => (length += name.length + 4) > MAX_LISTED_LENGTH)
+  const quoted = names.slice(0, end < 0 ? undefined : end).map((n) => `\`${n}\``)
+  if (end >= 0) quoted.push(`${names.length - end} more`)
   return quoted.length < 2 ? quoted.join('') : `${quoted.slice(0, -1).join(', ')} and ${quoted.at(-1)}`
 }

@@ -1,11 +1,14 @@
 /** No real name is longer. The limit bounds the comparison, whose time grows with the product of both lengths. */
 const MAX_NAME_LENGTH = 200
+/** The most pairs of characters to compare for one suggestion. */
+const MAX_COMPARISONS = 500_000
 
 /** Returns the name that a misspelt word most likely stands for, or null if none is close. */
 export function findClosestName(word: string, names: readonly string[]): string | null {
   if (word.length > MAX_NAME_LENGTH) return null
+  let left = MAX_COMPARISONS
   const ranked = names
-    .filter((name) => name.length <= MAX_NAME_LENGTH)
+    .filter(({ length }) => length <= MAX_NAME_LENGTH && (left -= length * word.length) >= 0)
     .map((name) => ({ name, distance: editDistance(word.toLowerCase(), name.toLowerCase()) }))
     .sort((a, b) => a.distance - b.distance)
   const best = ranked[0]

@@ -25,6 +25,8 @@ const WRITTEN: Record<keyof typeof LIMITS, string> = {
   virtualTime: `${LIMITS.virtualTime / 3600e9} hours`,
   longestTime: `${formatThousands(LIMITS.longestTime / 3600e9)} hours`,
   yamlLevels: formatThousands(LIMITS.yamlLevels),
+  yamlAliases: `${LIMITS.yamlAliases / 1e6} million characters`,
+  settings: `${LIMITS.settings / 1e6} million characters`,
   jsonLevels: formatThousands(LIMITS.jsonLevels),
   answers: `${LIMITS.answers / 1e6} million characters`,
   judgeMemory: `${formatThousands(LIMITS.judgeMemory / MB)} MB`,

@@ -46,7 +46,7 @@ function fromBelow(files: LabFiles): string | null {
   return building(THE_ROOT) ?? (isProjectItself ? null : building(A_SIBLING))
 }
 
-const THE_ROOT = /^\s+(build|context):\s*["']?\.\.\/?["']?\s*(#.*)?$/m
+const THE_ROOT = /^[ \t]+(build|context):\s*["']?\.\.\/?["']?\s*(#.*)?$/m
 const A_SIBLING = /\b(build|context):\s*["']?(\.\/)?\.\.\/\w/
 /** Files that make a folder a lab without any Compose file. */
 const OWN_PROGRAM = /^([Dd]ockerfile|template\.(ya?ml|json)|(app\/)?(main|app|api)\.py)$/

@@ -22,10 +22,10 @@ export function buildDefaultCompose(files: LabFiles, base: string): { compose: s
   const service = (lines: string): string => `services:\n  app:\n    build: .\n${lines}`
   const ports = (port: number | string): string => `    ports: ["${port}:${port}"]\n`
   const dockerfile = textOf(resolveDockerfileName(files, base))
-  if (dockerfile !== null && /^\s*(CMD|ENTRYPOINT)\s/im.test(dockerfile)) {
-    const command = /^\s*(CMD|ENTRYPOINT)\s.*/gim
+  if (dockerfile !== null && /^[ \t]*(CMD|ENTRYPOINT)\s/im.test(dockerfile)) {
+    const command = /^[ \t]*(CMD|ENTRYPOINT)\s.*/gim
     const port =
-      /^\s*EXPOSE\s+(\d+)/im.exec(dockerfile)?.[1] ??
+      /^[ \t]*EXPOSE\s+(\d+)/im.exec(dockerfile)?.[1] ??
       /(?:--port[=", ]+|0\.0\.0\.0:)(\d+)/.exec(dockerfile.match(command)!.join(' '))?.[1]
     return { compose: service(port ? ports(port) : ''), what: 'the service `app` is what the Dockerfile starts' }
   }

@@ -1,5 +1,6 @@
 import { interpolate, type Lookup, type InterpolationProblem, type Variables } from './interpolate.ts'
 import type { Problems } from '../problems.ts'
+import { sizeOfSource, spend } from '../read-budget.ts'
 
 /**
  * Reads a .env file as Compose does: NAME=value or NAME: value, comments, `export`, single quotes (unchanged except for
@@ -9,6 +10,7 @@ import type { Problems } from '../problems.ts'
  * https://github.com/compose-spec/compose-go/blob/main/dotenv/parser.go
  */
 export function readEnvFile(source: string, problems: Problems, known: Lookup = () => undefined): Variables {
+  if (source === '' || !spend(problems, sizeOfSource(source))) return {}
   const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
   const values = new Map<string, string>()
   const find = (name: string): string | undefined => known(name) ?? values.get(name)
@@ -16,6 +18,7 @@ export function readEnvFile(source: string, problems: Problems, known: Lookup = 
   for (let at = 0; at < text.length;) {
     const statement = readStatement(text, at, find)
     const { name, errors } = statement
+    if (!spend(problems, statement.value?.length ?? 0, { line })) break
     for (const { message, help, isUnset } of errors) problems[isUnset ? 'warn' : 'add']({ line }, name, message, help)
     if (errors.every(({ isUnset }) => isUnset) && name !== '' && statement.value !== undefined)
       values.set(name, statement.value)

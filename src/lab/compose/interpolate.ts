@@ -27,6 +27,8 @@ export interface InterpolationProblem {
 
 /** The deepest nesting of variables in the defaults of others. */
 const MAX_NESTING_DEPTH = 50
+/** Linux passes no longer variable on to a program. */
+export const MAX_VALUE_LENGTH = 128 * 1024
 
 export function interpolate(text: string, find: Lookup): Interpolated {
   const errors: Interpolated['errors'] = []
@@ -43,7 +45,7 @@ function expand(text: string, find: Lookup, errors: Interpolated['errors'], dept
     return ''
   }
   let out = ''
-  for (let i = 0; i < text.length;) {
+  for (let i = 0; i < text.length && out.length <= text.length + MAX_VALUE_LENGTH;) {
     if (text[i] !== '$') {
       out += text[i++]
       continue
@@ -70,7 +72,12 @@ function expand(text: string, find: Lookup, errors: Interpolated['errors'], dept
       i += 1 + (name?.length ?? 0)
     }
   }
-  return out
+  if (out.length <= text.length + MAX_VALUE_LENGTH) return out
+  errors.push({
+    message: `its variables add more than ${MAX_VALUE_LENGTH / 1024} kB to this value`,
+    help: 'Look for variables that repeat one another. Put long data into a file.',
+  })
+  return ''
 }
 
 function closingBrace(text: string, from: number): number {

@@ -3,8 +3,9 @@ import { mergeTrees } from './merge.ts'
 import { getParentFolder, resolvePath } from '../paths.ts'
 import { formatCodeList, type SourceLocation, type Problems } from '../problems.ts'
 import { hasLabFile, readDotEnv, type LabFiles } from './compose-files.ts'
+import { FILE_SIZE, spend } from '../read-budget.ts'
 import { readText } from '../read-text.ts'
-import { readTree, type Entry, type MapTree, type Tree } from '../yaml/tree.ts'
+import { readTree, sizeOfTree, type Entry, type MapTree, type Tree } from '../yaml/tree.ts'
 
 /** The state while the files of a lab are read and merged, before their content is interpreted. */
 interface Loading {
@@ -64,6 +65,8 @@ function extended(name: string, services: MapTree, path: string, loading: Loadin
   const rest = { ...own, entries: new Map([...own.entries].filter(([key]) => key !== 'extends')) }
   const key = `services.${name}.extends`
   const step = `${path}: ${name}`
+  // A long chain counts more with each link, which also keeps the stack from overflowing.
+  if (!spend(loading.problems, FILE_SIZE * chain.length, written)) return rest
   if (chain.includes(step)) {
     loading.problems.add(
       written,
@@ -104,6 +107,7 @@ function extended(name: string, services: MapTree, path: string, loading: Loadin
     { ...loading, base: file === undefined ? loading.base : getParentFolder(from.path) },
     [...chain, step],
   )
+  if (!spend(loading.problems, sizeOfTree(base), written)) return rest
   return mergeTrees(base, rest, loading.problems, ['services', name])
 }
 
@@ -172,6 +176,7 @@ function loadIncluded(item: Tree, key: string, path: string, loading: Loading): 
     return null
   }
   const open = [...loading.open, path]
+  if (!spend(loading.problems, FILE_SIZE * open.length, item)) return null
   if (open.includes(first!)) {
     loading.problems.add(
       item,

@@ -3,6 +3,7 @@ import { parseInstructions, splitFlags, splitName, parseCommandForm, type Instru
 import type { Image, Stage } from './image.ts'
 import { joinContainerPath } from '../paths.ts'
 import type { Problems } from '../problems.ts'
+import { sizeOfSource, spend, VALUE_SIZE } from '../read-budget.ts'
 import { getImageDefaults, servesWsgi } from '../images/fastapi-images.ts'
 import { imageProblem } from '../images/supported.ts'
 import { copyFiles, hasFolder, type Context } from './copy-files.ts'
@@ -40,13 +41,17 @@ export function readDockerfile(
   { args, target, paths = [] }: BuildChoice,
   problems: Problems,
 ): Image | null {
+  if (!spend(problems, sizeOfSource(text))) return null
   const global = new Scope(args)
   const context = { folder, tree: contextTree(paths, folder) }
   const stages: Stage[] = []
   const mistakes: Stage['mistakes'] = []
+  let isCutShort = false
   const apply = (instruction: Instruction): void => {
     const { name, line, heredocs } = instruction
     const stage = stages.at(-1)
+    isCutShort ||= !spend(problems, sizeOfInstruction(instruction, stage?.scope ?? global, stages, context), { line })
+    if (isCutShort) return
     const open = heredocs.find(({ isClosed }) => !isClosed)?.name
     if (open !== undefined)
       problems.add({ line }, '', `the here-document ${open} never ends`, `End it with a line that has only ${open}.`)
@@ -72,6 +77,7 @@ export function readDockerfile(
     }
   }
   parseInstructions(text).forEach(apply)
+  if (isCutShort) return null
   const last = target === undefined ? stages.at(-1) : stages.find(({ name }) => name === target.toLowerCase())
   const built = new Set(last ? [last] : [])
   for (const stage of built) for (const needed of stage.needs) built.add(needed)
@@ -85,6 +91,17 @@ export function readDockerfile(
     'Name a stage of the Dockerfile: FROM python:3.14-slim AS name.',
   )
   return null
+}
+
+/** The most that an instruction can write out: each `$` may repeat the longest variable, and each word what a stage has copied. */
+function sizeOfInstruction(instruction: Instruction, { variables }: Scope, stages: Stage[], { tree }: Context): number {
+  const text = JSON.stringify(instruction)
+  const values = Object.values(variables)
+  const longest = values.reduce((most, { length }) => Math.max(most, length), 0)
+  // One rule for each file of the context is no repetition.
+  const repeated = stages.reduce((most, { copies }) => Math.max(most, copies.length - tree.size), 0)
+  const copied = values.length / 2 + stages.length + repeated * text.split(' ').length
+  return text.length + longest * (text.split('$').length - 1) + VALUE_SIZE * copied
 }
 
 /** The image of a FROM line, and the name of its stage. */

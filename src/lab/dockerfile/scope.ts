@@ -69,6 +69,9 @@ export class Scope {
 
   /** Applies an ARG, and returns its names with their values. */
   declare(instruction: Instruction): [string, string | undefined][] {
+    // Other stages may have the same objects.
+    this.args = { ...this.args }
+    this.variables = { ...this.variables }
     return rawWords(instruction.rest, instruction.escape).map((word) => {
       const [name, fallback] = splitPair(word)
       const value =
@@ -76,10 +79,7 @@ export class Scope {
         (fallback === undefined
           ? createVariableLookup(this.#global?.variables ?? {})(name)
           : this.expand(fallback, instruction))
-      if (value !== undefined) {
-        this.args = { ...this.args, [name]: value }
-        this.variables = { ...this.variables, [name]: value }
-      }
+      if (value !== undefined) this.args[name] = this.variables[name] = value
       return [name, value]
     })
   }

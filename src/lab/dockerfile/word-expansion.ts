@@ -1,10 +1,8 @@
-import { createVariableLookup, type Variables } from '../compose/interpolate.ts'
+import { createVariableLookup, MAX_VALUE_LENGTH, type Variables } from '../compose/interpolate.ts'
 
 /** A word that `docker build` refuses. */
 export class WordProblem extends Error {}
 
-/** Linux passes no longer variable on to a program. */
-const MAX_VALUE_LENGTH = 128 * 1024
 /** Patterns take quadratic time. */
 const MAX_MATCHED_LENGTH = 2048
 const MAX_NESTING_DEPTH = 50

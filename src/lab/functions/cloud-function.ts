@@ -141,5 +141,5 @@ export const hasTimers = (files: LabFiles, folders: readonly string[]): boolean 
       path.endsWith('.py') &&
       typeof text === 'string' &&
       folders.some((folder) => folder === '' || path.startsWith(`${folder}/`)) &&
-      /^\s*@\w+\.(timer_trigger|schedule|queue_trigger)\(/m.test(text),
+      /^[ \t]*@\w+\.(timer_trigger|schedule|queue_trigger)\(/m.test(text),
   )

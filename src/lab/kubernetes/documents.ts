@@ -1,6 +1,7 @@
 import { isAlias, isMap, isScalar, isSeq, type Document, type Scalar } from 'yaml'
 import { isRecord } from '../../lib/is-record.ts'
 import type { Problems } from '../problems.ts'
+import { FILE_SIZE, sizeOfSource, spend } from '../read-budget.ts'
 import { noBreakSpaces, parseYaml, plainValue } from '../yaml/parse.ts'
 
 /** One document of a manifest file, as kubectl would send it to the API server. */
@@ -22,6 +23,7 @@ const SEPARATOR = /^---[ \t]*(?:#.*)?$/m
 
 /** The documents of a YAML or JSON file. Empty ones are skipped, and broken ones reported. */
 export function readDocuments(text: string, problems: Problems): ManifestDocument[] {
+  if (!spend(problems, sizeOfSource(text))) return []
   const template = /^[^#\n]*\{\{/m.exec(text)
   const documents: ManifestDocument[] = []
   const known = problems.list.length
@@ -30,6 +32,7 @@ export function readDocuments(text: string, problems: Problems): ManifestDocumen
     .replace(/^\uFEFF/, '')
     .replaceAll('\r\n', '\n')
     .split(SEPARATOR)) {
+    if (!spend(problems, FILE_SIZE, { line: before + 1 })) return []
     const document = readDocument(part, before, problems)
     if (document) documents.push(document)
     before += part.split('\n').length - 1
@@ -55,6 +58,7 @@ const hasPlaceholder = (value: unknown): boolean =>
 
 function readDocument(text: string, before: number, problems: Problems): ManifestDocument | null {
   const yaml = parseYaml(text, true)
+  if (!spend(problems, yaml.aliased ?? 0, { line: before + 1 })) return null
   if (yaml.mistakes.length === 0) yaml.mistakes.push(...noBreakSpaces(text, yaml))
   // This finds aliases without an anchor, and those that would expand without end.
   if (yaml.mistakes.length === 0) plainValue(yaml)

@@ -16,7 +16,7 @@ export function runsNginx(files: LabFiles, object: KubeObject): boolean {
   const dockerfile =
     folder === undefined ? '' : getFileText(files, resolvePath(folder, findFolderDockerfile(files, folder) ?? '') ?? '')
   return (
-    /^\s*(COPY|ADD)\b.* \/etc\/nginx/im.test(dockerfile ?? '') ||
+    /^[ \t]*(COPY|ADD)\b.* \/etc\/nginx/im.test(dockerfile ?? '') ||
     (container.volumeMounts ?? []).some(({ mountPath }) => mountPath.startsWith('/etc/nginx'))
   )
 }

@@ -10,6 +10,7 @@ import {
   type YAMLParseError,
 } from 'yaml'
 import { LIMITS } from '../../contract/limits.ts'
+import { measureAliases } from './aliases.ts'
 
 /** Why a text is not valid YAML, and the way out. */
 interface Mistake {
@@ -23,6 +24,8 @@ interface Yaml {
   lineAt(offset: number): number
   /** Mistakes that prevent reading the text. Empty if it is valid YAML. */
   mistakes: Mistake[]
+  /** The characters that its aliases stand for. */
+  aliased?: number
 }
 
 /** The most mistakes to report, because one slip often causes several. */
@@ -46,6 +49,8 @@ export function parseYaml(text: string, merge = false): Yaml {
   const seen: Seen = { deep: doc.errors.find(({ code }) => code === 'RESOURCE_EXHAUSTION')?.pos[0] ?? null, again: [] }
   look(doc.contents, LIMITS.yamlLevels, seen)
   if (seen.deep !== null) return { doc, lineAt, mistakes: [tooMany(lineAt(seen.deep))] }
+  const { size: aliased, largest } = measureAliases(doc.contents)
+  if (aliased > LIMITS.yamlAliases) return { doc, lineAt, mistakes: [tooLarge(lineAt(largest?.range?.[0] ?? 0))] }
   const broken = doc.errors
     .slice(0, MAX_REPORTED)
     .map((error) => ({ line: lineAt(offsetOfError(doc, error)), message: messageOf(error), help: helpFor(error.code) }))
@@ -57,7 +62,7 @@ export function parseYaml(text: string, merge = false): Yaml {
     help: 'Keep one of them: join their values.',
   }))
   const spaces = broken.length > 0 ? noBreakSpaces(text, { doc, lineAt }) : []
-  return { doc, lineAt, mistakes: [spaces, broken].find((found) => found.length > 0) ?? again }
+  return { doc, lineAt, aliased, mistakes: [spaces, broken].find((found) => found.length > 0) ?? again }
 }
 
 const AS_SYNTAX = /^[ -]*(?:[\w./-]+:|[\w./-]+(?=.:))?[\u00a0\u202f]/gm
@@ -82,6 +87,12 @@ const tooMany = (line: number): Mistake => ({
   line,
   message: `nested too deeply: more than ${LIMITS.yamlLevels} maps and lists inside one another`,
   help: 'Look for a bracket or a dash that is repeated by accident, or write the inner values further up.',
+})
+
+const tooLarge = (line: number): Mistake => ({
+  line,
+  message: `aliases, and aliases of aliases, stand for more than ${LIMITS.yamlAliases / 1e6} million characters here`,
+  help: 'Use fewer of them, or make what they repeat smaller.',
 })
 
 /** Returns null if the engine's stack overflows. */

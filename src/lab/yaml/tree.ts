@@ -3,6 +3,7 @@ import type { Node as YamlNode, Pair, YAMLMap } from 'yaml'
 import { interpolate, createVariableLookup, type Variables } from '../compose/interpolate.ts'
 import { isIgnoredKey } from '../compose/supported-keys.ts'
 import type { Problems, Source } from '../problems.ts'
+import { sizeOfSource, spend, VALUE_SIZE } from '../read-budget.ts'
 import { parseYaml } from './parse.ts'
 
 /** A YAML value with its line. Aliases, merges and variables are already resolved. */
@@ -49,10 +50,11 @@ export const numberText = ({ value, written }: ScalarTree): string =>
  * to `base`.
  */
 export function readTree(source: string, problems: Problems, variables: Variables | null, base = ''): Tree | null {
+  if (!spend(problems, sizeOfSource(source))) return null
   const { doc, lineAt, mistakes } = parseYaml(source, true)
   for (const { line, message, help } of mistakes) problems.add({ line }, '', message, help)
   if (mistakes.length > 0) return null
-  return build(
+  const tree = build(
     doc.contents as YamlNode | null,
     {
       lineAt,
@@ -65,6 +67,21 @@ export function readTree(source: string, problems: Problems, variables: Variable
     },
     '',
   )
+  return spend(problems, sizeOfTree(tree)) ? tree : null
+}
+
+const sizes = new WeakMap<Tree, number>()
+
+/** The characters of a tree whose aliases are written out. */
+export function sizeOfTree(tree: Tree): number {
+  if (tree.kind === 'scalar') return VALUE_SIZE + String(tree.value).length
+  let size = sizes.get(tree)
+  if (size !== undefined) return size
+  size = VALUE_SIZE
+  if (tree.kind === 'list') for (const item of tree.items) size += sizeOfTree(item)
+  else for (const [name, { value }] of tree.entries) size += name.length + sizeOfTree(value)
+  sizes.set(tree, size)
+  return size
 }
 
 interface Building {

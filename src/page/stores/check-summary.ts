@@ -85,6 +85,6 @@ function summaryOf(results: CheckResult[]): CheckSummary {
 export function countChecks(checks: Readonly<Record<string, string>>): number {
   // In a subfolder, a method is a test that a check runs inside the lab.
   const pattern = (path: string): RegExp =>
-    path.split('/').length > 2 ? /^(?:async\s+)?def\s+test_/gm : /^\s*(?:async\s+)?def\s+test_/gm
+    path.split('/').length > 2 ? /^(?:async\s+)?def\s+test_/gm : /^[ \t]*(?:async\s+)?def\s+test_/gm
   return Object.entries(checks).reduce((n, [path, text]) => n + (text.match(pattern(path))?.length ?? 0), 0)
 }

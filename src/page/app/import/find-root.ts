@@ -89,7 +89,7 @@ function levelsUp(compose: string): number {
   const paths = compose
     .replaceAll(/(^|\s)#.*/g, '')
     .matchAll(
-      /(?:\b(?:build|context|env_file|file|source|path):|^\s*-)[ \t]+["'[]*(?:\.\/)?(\.\.(?:\/\.\.)*)(?![^\s/"':,\]}])/gm,
+      /(?:\b(?:build|context|env_file|file|source|path):|^[ \t]*-)[ \t]+["'[]*(?:\.\/)?(\.\.(?:\/\.\.)*)(?![^\s/"':,\]}])/gm,
     )
   return [...paths].reduce((most, [, dots]) => Math.max(most, dots!.split('/').length), 0)
 }

@@ -1,5 +1,6 @@
 import { isRecord } from '../../../lib/is-record.ts'
 import { createValueFormatter, plainText } from '../units.ts'
+import { compileDashboardPattern } from './dashboard-pattern.ts'
 import { coerceList, mapAt, coerceNumber, coerceText, type Json } from './json.ts'
 
 /** From `value` on, up to the next step. */
@@ -108,9 +109,8 @@ function fits({ id, options }: Json, { name, query }: { name: string; query: str
   if (id === 'byFrameRefID') return options === query
   if (id === 'byNames') return coerceList(mapAt(options)['names']).includes(name)
   if (id !== 'byRegexp') return false
-  const [, pattern = coerceText(options), flags = ''] = /^\/(.*)\/([a-z]*)$/s.exec(coerceText(options)) ?? []
   try {
-    return new RegExp(pattern, flags.replace(/[^imsu]/g, '')).test(name)
+    return compileDashboardPattern(coerceText(options))(name) !== undefined
   } catch {
     return false
   }

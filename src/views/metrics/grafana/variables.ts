@@ -1,6 +1,7 @@
 import type { GrafanaSource } from '../../../contract/grafana.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { parsePromDuration } from '../../../protocols/promql/literals.ts'
+import { compileDashboardPattern } from './dashboard-pattern.ts'
 import { coerceList, mapAt, coerceText, type Json } from './json.ts'
 
 export const ALL = '$__all'
@@ -105,17 +106,9 @@ export function readQuery(query: string): { selector: string; label: string; pat
 /** Keeps the values that match, or their part in parentheses. */
 export function filterByRegex(values: readonly string[], regex: string): string[] {
   if (regex === '') return [...values]
-  const [, source = regex, flags = ''] = /^\/(.*)\/([a-z]*)$/s.exec(regex) ?? []
   try {
-    const pattern = new RegExp(source, flags.replace(/[^imsu]/g, ''))
-    return [
-      ...new Set(
-        values.flatMap((value) => {
-          const found = pattern.exec(value)
-          return found ? [found.groups?.['value'] ?? found[1] ?? found[0]] : []
-        }),
-      ),
-    ]
+    const find = compileDashboardPattern(regex)
+    return [...new Set(values.flatMap((value) => find(value) ?? []))]
   } catch {
     return [...values]
   }

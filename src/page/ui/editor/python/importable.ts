@@ -43,7 +43,9 @@ export function libraryNames(libraries: Libraries): Importable[] {
     ).find(({ path }) => libraries.statSync(path).size > 0)
   const membersOf = (module: string): string[] => {
     const text = new TextDecoder().decode(libraries.readFileSync(find(module)?.path ?? ''))
-    const listed = all(text, /^\s*__all__\b[^=\n]*=\s*[[(]([^\])]*)/gm).flatMap((list) => all(list, /["'](\w+)["']/g))
+    const listed = all(text, /^[ \t]*__all__\b[^=\n]*=\s*[[(]([^\])]*)/gm).flatMap((list) =>
+      all(list, /["'](\w+)["']/g),
+    )
     if (listed.length > 0) return listed
     const stars = all(text, /^from (\w[\w.]*) import \*/gm).flatMap(membersOf)
     return [...definedIn(text), ...all(text, /\b(\w+) as \1\b/g), ...all(text, /^from \. import (\w+)$/gm), ...stars]
