@@ -1,11 +1,15 @@
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 import * as z from 'zod/mini'
 import { fromBase64, toBase64 } from '../lib/base64.ts'
+import { findJsonExcess } from '../lib/measure-json.ts'
 import { parseJson } from '../lib/parse-json.ts'
 import { findingSchema } from './swarm.ts'
 
 /** The most bytes that it may unpack to. */
 const MAX_UNPACKED_BYTES = 1 << 20
+/** The most characters. Unpacking goes on beyond the room for its result, and can yield a thousand bytes for each. */
+const MAX_LENGTH = 100_000
+const MAX_VALUES = 100_000
 
 /** A finding, and the set-up steps that its run needs. */
 export const savedFindingSchema = z.object({ finding: findingSchema, before: z.array(z.string()) })
@@ -20,11 +24,11 @@ export const writeFindingLink = (saved: SavedFinding): string =>
 
 /** Returns null if the text is damaged. */
 export function readFindingLink(text: string): SavedFinding | null {
+  if (text.length > MAX_LENGTH) return null
   try {
     const packed = fromBase64(text.replaceAll('-', '+').replaceAll('_', '/').replaceAll('.', '='))
-    return savedFindingSchema.parse(
-      parseJson(strFromU8(inflateSync(packed, { out: new Uint8Array(MAX_UNPACKED_BYTES) }))),
-    )
+    const json = strFromU8(inflateSync(packed, { out: new Uint8Array(MAX_UNPACKED_BYTES) }))
+    return findJsonExcess(json, MAX_VALUES) === null ? savedFindingSchema.parse(parseJson(json)) : null
   } catch {
     return null
   }

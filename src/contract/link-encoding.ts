@@ -1,4 +1,5 @@
 import { concat, toHex } from '../lib/bytes.ts'
+import { findJsonExcess } from '../lib/measure-json.ts'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate'
 import type { Files } from './files.ts'
@@ -13,6 +14,9 @@ const VERSION = 1
 export const MAX_LINK_LENGTH = 32_000
 /** The most bytes that a link may unpack to. */
 export const MAX_UNPACKED_BYTES = 4 * 1024 * 1024
+/** [R2] The most values of its JSON, and the most files that it may name. A link of real work is full long before. */
+const MAX_VALUES = 200_000
+const MAX_FILES = 2000
 const PACKED_CHUNK = 4096
 
 /** The reason why a link cannot be opened or made, and the way out. */
@@ -30,13 +34,17 @@ const hasStop = ({ commands }: RunLink): boolean => commands.some(({ command }) 
 
 /** Returns the path of a link: /run/1. and then the data of runLinkSchema as JSON, deflated, in base64url. */
 export function writeLink(link: RunLink): string {
-  const data = strToU8(JSON.stringify(hasStop(link) ? { ...link, processOne: link.processOne ?? true } : link))
+  const json = JSON.stringify(hasStop(link) ? { ...link, processOne: link.processOne ?? true } : link)
+  const data = strToU8(json)
   // Files that compress well could fit into a link that no page would then open.
   if (data.length > MAX_UNPACKED_BYTES)
     throw new LinkError(
       `These files do not fit in a link: together they are larger than ${MAX_UNPACKED_BYTES / 1024 / 1024} MB.`,
       'Download the project and send it as a file.',
     )
+  const excess = findJsonExcess(json, MAX_VALUES) ?? findExcessFiles(link)
+  if (excess)
+    throw new LinkError(`This does not fit in a link: ${excess}.`, 'Download the project and send it as a file.')
   const packed = deflateSync(data, { level: 9 })
   const path = `${LINK_PATH}${VERSION}.${toBase64Url(packed)}`
   if (path.length <= MAX_LINK_LENGTH) return path
@@ -61,7 +69,11 @@ export function readLink(text: string): RunLink {
   if (text.length > MAX_LINK_LENGTH)
     throw damaged(`it is longer than ${MAX_LINK_LENGTH.toLocaleString('en')} characters`)
   const read = runLinkSchema.safeParse(parse(unpack(packed)))
-  if (read.success) return read.data
+  if (read.success) {
+    const excess = findExcessFiles(read.data)
+    if (excess) throw tooLarge(excess)
+    return read.data
+  }
   const [issue] = read.error.issues
   const place = issue?.path.join('.') ?? ''
   throw damaged(place === '' ? 'it does not contain a run' : `${place}: ${issueText(issue?.message ?? '')}`)
@@ -79,6 +91,15 @@ const damaged = (why: string): LinkError =>
     'It was probably cut short. Copy the whole link, or ask for it again.',
   )
 
+const tooLarge = (why: string): LinkError =>
+  new LinkError(`This link cannot be read: ${why}.`, 'Ask its sender for a file instead.')
+
+function findExcessFiles({ edits, project, commands }: RunLink): string | null {
+  const later = commands.map(({ command }) => ('files' in command ? command.files : undefined))
+  const count = [edits, project?.edits, ...later].reduce((sum, files) => sum + Object.keys(files ?? {}).length, 0)
+  return count > MAX_FILES ? `it has more than ${MAX_FILES.toLocaleString('en')} files and edits` : null
+}
+
 function parse(text: string): unknown {
   try {
     return JSON.parse(text)
@@ -87,7 +108,7 @@ function parse(text: string): unknown {
   }
 }
 
-/** Stops at the size limit, so that a short link cannot fill the memory. */
+/** Returns a link's JSON. Stops at the size limit, so that a short link cannot fill the memory. */
 export function unpack(packed: string): string {
   const bytes = fromBase64Url(packed)
   const parts: Uint8Array[] = []
@@ -104,8 +125,11 @@ export function unpack(packed: string): string {
   } catch {
     throw damaged('it is incomplete')
   }
-  if (size > MAX_UNPACKED_BYTES) throw damaged(`it unpacks to more than ${MAX_UNPACKED_BYTES / 1024 / 1024} MB`)
-  return strFromU8(concat(parts))
+  if (size > MAX_UNPACKED_BYTES) throw tooLarge(`it unpacks to more than ${MAX_UNPACKED_BYTES / 1024 / 1024} MB`)
+  const json = strFromU8(concat(parts))
+  const excess = findJsonExcess(json, MAX_VALUES)
+  if (excess) throw tooLarge(excess)
+  return json
 }
 
 export function toBase64Url(bytes: Uint8Array): string {

@@ -3,6 +3,7 @@ import { fileEditsSchema, filesSchema } from '../../contract/files.ts'
 import { lessonProgressSchema } from '../../contract/lesson-progress.ts'
 import { issueText } from '../../contract/schema-error-text.ts'
 import { sittingRecordSchema } from '../../contract/sitting.ts'
+import { findJsonExcess, measureJson } from '../../lib/measure-json.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import type { Draft } from './persist/types.ts'
 import type { Project } from './playground/types.ts'
@@ -38,6 +39,10 @@ export interface BackedUpSitting extends SittingSnapshot {
 
 const FORMAT = 'faultline-progress'
 const VERSION = 1
+/** [R2] The most values of a backup, and of its damaged entries. An exam has at most 20,000 actions. */
+const MAX_VALUES = 5_000_000
+const MAX_DAMAGED_VALUES = 300_000
+const CHOOSE = 'Choose a file created with “Download a backup”.'
 
 const count = z.number().check(z.minimum(0))
 const text = z.string()
@@ -96,10 +101,13 @@ export const writeProgress = (content: Partial<ProgressFile>, now: number): stri
  * rest. Throws an error in words for the learner if the text is not a backup.
  */
 export function readProgress(source: string): ProgressFile & { damaged: string[] } {
+  const excess = findJsonExcess(source, MAX_VALUES)
+  if (excess) throw new Error(`This file is not a backup: ${excess}. ${CHOOSE}`)
   const file = fileSchema.safeParse(parse(source))
   if (!file.success) throw new Error(whyNoBackup(source))
   if (file.data.version > VERSION)
     throw new Error('This backup is from a newer version of this page. Reload the page, then restore it again.')
+  requireLittleDamage(file.data)
   const read = contentSchema.safeParse(file.data)
   if (read.success) return { ...(read.data as ProgressFile), damaged: [] }
   const damaged = new Map(
@@ -117,12 +125,26 @@ export function readProgress(source: string): ProgressFile & { damaged: string[]
   return { ...(contentSchema.parse(Object.fromEntries(intact)) as ProgressFile), damaged: [...damaged.values()] }
 }
 
+/** Describing a mistake takes a hundred times the memory of the mistake, so they are counted first. */
+function requireLittleDamage(file: Record<string, unknown>): void {
+  let values = 0
+  for (const [key, schema] of Object.entries(contentSchema.shape)) {
+    const section = file[key]
+    for (const part of Array.isArray(section) ? section : []) {
+      if (z.validate(schema, [part])) continue
+      // Even an empty entry lacks many values.
+      values += 100 + measureJson(JSON.stringify(part)).values
+      if (values > MAX_DAMAGED_VALUES) throw new Error(`Too much of this backup is damaged, in “${key}”. ${CHOOSE}`)
+    }
+  }
+}
+
 function whyNoBackup(source: string): string {
   const start = source.slice(0, 200)
   if (source.trim() === '' || start.includes(`"${FORMAT}"`))
     return 'This backup is incomplete or damaged. Copy it again, or download a new one where you did the work.'
   const what = start.includes('"faultline-sitting"') ? 'a sitting for grading, not a backup' : 'not a backup'
-  return `This file is ${what}. Choose a file created with “Download a backup”.`
+  return `This file is ${what}. ${CHOOSE}`
 }
 
 function parse(source: string): unknown {

@@ -26,6 +26,9 @@ export async function restoreBackup(database: Db, queue: Queue, file: string): P
 const notABackup = (file: string, why: string): UsageError =>
   new UsageError(`${file} is not a complete backup of a school (${why}). Nothing was restored.`)
 
+/** [R2] A line has fifty rows at most. This is close to the longest text that Node could have written. */
+const MAX_LINE_LENGTH = 500_000_000
+
 /** gzip has a checksum, so a file that is damaged or cut short fails here. */
 async function* linesOf(file: string): AsyncGenerator {
   const input = createGunzip()
@@ -37,6 +40,7 @@ async function* linesOf(file: string): AsyncGenerator {
       const [first, ...others] = text.split('\n')
       const lines = [begun + first, ...others]
       begun = lines.pop()!
+      if (begun.length > MAX_LINE_LENGTH) throw new Error(`a line has more than ${MAX_LINE_LENGTH / 1e6} MB`)
       for (const line of lines) yield JSON.parse(line)
     }
     if (begun !== '') throw new Error('its last line is incomplete')
