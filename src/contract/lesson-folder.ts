@@ -14,7 +14,16 @@ export interface LessonFolder {
 export const LESSON_ID = /^\w[\w.-]{0,79}\/\w[\w.-]{0,79}$/
 
 /** [AU1] The most that a lesson from the page, a link or an upload may have. Sizes are in bytes. */
-export const LESSON_LIMITS = { files: 500, bytes: 5_000_000, text: 100_000, picture: 1_000_000 } as const
+export const LESSON_LIMITS = {
+  files: 500,
+  bytes: 5_000_000,
+  text: 100_000,
+  picture: 1_000_000,
+  /** Characters of a file's path. */
+  path: 250,
+  /** The frontmatter, and the YAML of each mutant or review. */
+  settings: 20_000,
+} as const
 
 export const lessonFolderSchema: z.ZodMiniType<LessonFolder> = z.object({
   id: z.string().check(z.regex(LESSON_ID, 'is not the folder of a lesson, such as 01-basics/02-errors')),

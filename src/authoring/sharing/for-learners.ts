@@ -3,21 +3,22 @@ import type { LessonFolder } from '../../contract/lesson-folder.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { withoutSolution } from '../../course/lesson/hide-solutions.ts'
-import { pickImages } from '../../course/lesson/images.ts'
 import { filesUnder } from '../../course/lesson/overlay.ts'
+import { listShownPictures } from '../../course/lesson/shown-pictures.ts'
 
 const SOLUTION = /^(drawn\/[^/]+\/)?solution\//
 const GIVEN = /^(lesson\.md$|world\.ts$|start\/|checks\/.*\.py$|drawn\/)/
 
 /**
- * [AU11] Returns what a learner needs of a folder. Wrong solutions, reviews and withheld checks always stay behind. So
- * does the solution, unless it is wanted: only its files' names and lengths remain, which say what the learner changes.
+ * [AU11] Returns what a learner needs of a folder. Wrong solutions, reviews and withheld checks always stay behind, as
+ * do pictures that the text does not show. So does the solution, unless it is wanted: only its files' names and
+ * lengths remain, which say what the learner changes.
  */
 export function stripForLearners({ id, files }: LessonFolder, { hasSolution }: { hasSolution: boolean }): LessonFolder {
-  const pictures = pickImages(files)
+  const pictures = listShownPictures(files)
   const kept = Object.entries(files).flatMap(([path, file]): [string, Files[string]][] => {
     if (SOLUTION.test(path)) return [[path, hasSolution ? file : blank(file)]]
-    const isKept = GIVEN.test(path) || path === PACKAGE_LOCK || Object.hasOwn(pictures, path)
+    const isKept = GIVEN.test(path) || path === PACKAGE_LOCK || pictures.has(path)
     return isKept || (hasSolution && path.startsWith('steps/')) ? [[path, file]] : []
   })
   return { id, files: Object.fromEntries(kept), withheld: {} }

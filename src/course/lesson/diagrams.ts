@@ -14,6 +14,9 @@ const SEQUENCE_MARGIN = 26
 /** Lines that draw nothing themselves. */
 const SILENT = /^(%%|acc(Title|Descr)\b|participant\b|actor\b|end$|$)/
 
+/** The usual message, which needs no second drawing to prove that it shows, unless it begins like a block. */
+const MESSAGE = /^\s*(?!loop|alt|opt|par|critical|break|rect|else|and)\w+--?>>\w+: *\S.*$/
+
 /**
  * Finds a line of a sequence diagram that the library cannot read and would silently leave out. Throws if the library
  * can read nothing at all.
@@ -24,7 +27,8 @@ export function findUnreadableLine(source: string, draw: NonNullable<MarkdownExt
   if (!whole.includes('<text')) throw new Error('nothing in it can be read')
   if (!isSequence(source)) return null
   const at = lines.findIndex(
-    (line, i) => i > 0 && !SILENT.test(line.trim()) && draw(lines.toSpliced(i, 1).join('\n')) === whole,
+    (line, i) =>
+      i > 0 && !SILENT.test(line.trim()) && !MESSAGE.test(line) && draw(lines.toSpliced(i, 1).join('\n')) === whole,
   )
   return at < 0 ? null : at
 }
@@ -38,10 +42,10 @@ export function renderDiagram(
   draw: NonNullable<MarkdownExtras['drawDiagram']>,
   escape: (text: string) => string,
 ): string {
-  const title = /^\s*accTitle ?:(.*)$/m.exec(source)?.[1]?.trim()
-  const written = /^\s*accDescr ?:(.*)$/m.exec(source)?.[1]?.trim()
+  const title = /^[ \t]*accTitle ?:(.*)$/m.exec(source)?.[1]?.trim()
+  const written = /^[ \t]*accDescr ?:(.*)$/m.exec(source)?.[1]?.trim()
   // Removes the diagram's own style sheet, which would affect every picture of the page and load a font from a server.
-  const svg = fitted(source.replace(/^\s*acc(Title|Descr) ?:.*\n?/gm, ''), draw)
+  const svg = fitted(source.replace(/^[ \t]*acc(Title|Descr) ?:.*\n?/gm, ''), draw)
     .replace(/<style>[^]*?<\/style>\s*/, '')
     .replace(/ style="[^"]*"/, '')
   const said = [title, written ?? arrowsOf(svg)].filter((part) => part !== undefined && part !== '').join('. ')
@@ -62,7 +66,7 @@ function fitted(source: string, draw: NonNullable<MarkdownExtras['drawDiagram']>
   if (widthOf(written) <= COLUMN) return written
   const tight = draw(source, TIGHT)
   if (widthOf(tight) <= COLUMN) return tight
-  const upright = draw(source.replace(/^(\s*(?:flowchart|graph|direction) +)(?:LR|RL)\b/m, '$1TB'), TIGHT)
+  const upright = draw(source.replace(/^([ \t]*(?:flowchart|graph|direction) +)(?:LR|RL)\b/m, '$1TB'), TIGHT)
   return widthOf(upright) < widthOf(tight) ? upright : tight
 }
 

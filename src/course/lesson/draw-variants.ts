@@ -13,6 +13,8 @@ export type Draw = Record<string, (string | number)[]>
 
 /** The most variants of one lesson. `faultline check` proves each. */
 const MAX_VARIANTS = 10
+/** The most places to report that name no value. */
+const MAX_REPORTED = 100
 /** Holds files that only learners with a certain value get. Those in its folder solution/ belong to the solution. */
 const FOLDER = 'drawn'
 
@@ -47,7 +49,7 @@ const divisor = (a: number, b: number): number => (b === 0 ? a : divisor(b, a % 
 
 /** The lesson's files with these values in their places: `drawn_item` is "teapot", and `Drawn_item` is "Teapot". */
 export function substituteDrawnValues(files: Files, values: Record<string, string>): Files {
-  const chosen = Object.values(values).flatMap((value) =>
+  const chosen = [...new Set(Object.values(values))].flatMap((value) =>
     Object.entries(filesUnder(files, `${FOLDER}/${value}`)).map(
       ([path, file]) => [path.startsWith('solution/') ? path : `start/${path}`, file] as const,
     ),
@@ -60,13 +62,14 @@ export function substituteDrawnValues(files: Files, values: Record<string, strin
 
 /** Places that name no value, and folders that nobody gets. */
 export function findDrawProblems(files: Files, draw: Draw): SourceProblem[] {
+  let left = MAX_REPORTED
   const names = Object.keys(draw)
   const wrong = Object.entries(files).flatMap(([file, text]) =>
     typeof text !== 'string' || file === ARCHIVE
       ? []
       : text.split('\n').flatMap((line, i) =>
           [...line.matchAll(/\b[Dd]rawn_(\w*)/g)]
-            .filter(([, name = '']) => !names.some((known) => name.startsWith(known)))
+            .filter(([, name = '']) => !names.some((known) => name.startsWith(known)) && left-- > 0)
             .map(([found, name = '']): SourceProblem => {
               const near = findClosestName(name, names)
               return {

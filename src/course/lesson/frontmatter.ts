@@ -26,6 +26,12 @@ export function peekFrontmatter<S extends z.ZodObject>(source: string, schema: S
   return begins && end > 0 ? readYaml(lines.slice(1, end).join('\n'), schema, '', []).data : null
 }
 
+/** Returns the YAML between the --- lines; '' without them. */
+export function extractFrontmatter(source: string): string {
+  const { lines, begins, end } = split(source)
+  return begins && end > 0 ? lines.slice(1, end).join('\n') : ''
+}
+
 /** Returns a lesson.md up to the end of its frontmatter; all of it if that has no end. */
 export function withoutBody(source: string): string {
   const { lines, end } = split(source)

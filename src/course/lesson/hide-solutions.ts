@@ -29,8 +29,10 @@ function solutionLines({ start, solution, sitting }: Lesson): string[] {
 export function withoutSolution<L extends LoadedLesson>(loaded: L): L {
   const { lesson, variants } = loaded
   const lines = solutionLines(lesson)
-  const spellsOutCode = (hint: string): boolean =>
-    hint.includes('<figure class="code"') || lines.some((line) => plainText(hint).includes(line))
+  const spellsOutCode = (hint: string): boolean => {
+    const text = plainText(hint)
+    return hint.includes('<figure class="code"') || lines.some((line) => text.includes(line))
+  }
   return {
     ...loaded,
     mutants: [],
@@ -74,24 +76,20 @@ export function withoutPool<L extends LoadedLesson>(loaded: L): L {
 
 const HINT = '<details class="hint">'
 
+/** An inner hint is judged first, and the one around it by what remains. */
 function withoutHints(html: string, isRemoved: (hint: string) => boolean): string {
-  const start = html.lastIndexOf(HINT)
-  if (start < 0) return html
-  const end = start + lengthOfDetails(html.slice(start))
-  const hint = html.slice(start, end)
-  // Going backwards reaches an inner hint before the one around it. The mark keeps it from being found again.
-  const kept = isRemoved(hint) ? '' : `\0${hint.slice(HINT.length)}`
-  return withoutHints(html.slice(0, start) + kept + html.slice(end), isRemoved).replaceAll('\0', HINT)
-}
-
-/** The length of the <details> with which `html` begins. It may contain others. */
-function lengthOfDetails(html: string): number {
-  let depth = 0
-  for (const { 0: tag, index } of html.matchAll(/<details\b|<\/details>/g)) {
-    depth += tag === '</details>' ? -1 : 1
-    if (depth === 0) return index + tag.length
+  const open = ['']
+  const close = (): void => {
+    const details = open.pop()!
+    if (!details.startsWith(HINT) || !isRemoved(details)) open[open.length - 1] += details
   }
-  return html.length
+  for (const piece of html.split(/(?=<details\b)|(?<=<\/details>)/)) {
+    if (piece.startsWith('<details')) open.push('')
+    open[open.length - 1] += piece
+    if (piece.endsWith('</details>') && open.length > 1) close()
+  }
+  while (open.length > 1) close()
+  return open[0]!
 }
 
 export const countHints = (prose: readonly ProseSection[]): number =>

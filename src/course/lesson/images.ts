@@ -13,6 +13,9 @@ export const pickImages = (files: Files): Files =>
     Object.entries(files).filter(([path]) => IMAGE.test(path) && !/^(start|solution|mutants|checks)\//.test(path)),
   )
 
+/** The path in the lesson's folder that an image of the text names. */
+export const pathOfImage = (image: Token): string => percentDecode(String(image.attrGet('src'))).replace(/^\.\//, '')
+
 /**
  * Sets the address of an image, which the build puts beside the page, and its size, so that the text does not move when
  * it loads. Returns what is wrong, or null.
@@ -21,7 +24,7 @@ export function placeImage(
   image: Token,
   { id, images, embedsImages, extras }: Pick<ProseOptions, 'id' | 'images' | 'embedsImages' | 'extras'>,
 ): { message: string; help: string } | null {
-  const written = percentDecode(String(image.attrGet('src'))).replace(/^\.\//, '')
+  const written = pathOfImage(image)
   if (image.content.trim() === '')
     return {
       message: `the image ${written} has no text for those who do not see it`,

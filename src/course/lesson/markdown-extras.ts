@@ -14,7 +14,7 @@ let drawDiagram: MarkdownExtras['drawDiagram']
 export async function loadMarkdownExtras(text: string): Promise<MarkdownExtras> {
   const extras: MarkdownExtras = {}
   if (text.includes('[^')) extras.footnotes = (await import('markdown-it-footnote')).default
-  if (/^\s*(```+|~~~+)\s*mermaid/m.test(text)) {
+  if (/^[ \t]*(```+|~~~+)\s*mermaid/m.test(text)) {
     const { renderMermaidSVG } = await import('beautiful-mermaid')
     extras.drawDiagram = drawDiagram ??= memoize(
       (source, gaps) => renderMermaidSVG(source, { transparent: true, padding: 4, font: 'Inter', ...gaps }),

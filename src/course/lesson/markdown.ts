@@ -63,7 +63,7 @@ export function renderProse(body: string, options: ProseOptions): Prose {
   return { prose, steps, predictions }
 }
 
-function createMarkdown(extras: MarkdownExtras): MarkdownIt {
+export function createMarkdown(extras: MarkdownExtras): MarkdownIt {
   const md = createMarkdownIt({ html: false, linkify: false, typographer: false })
   // The default rejects file: and others. rewriteLink checks a lesson's links instead, and allows less.
   md.validateLink = (url) => !/^(javascript|vbscript|data):/i.test(url.trim())

@@ -40,6 +40,8 @@ export interface ParseOptions extends LessonTargets {
   continued?: readonly EarlierMilestone[]
   /** Puts pictures into the text itself, because no site serves them. */
   embedsImages?: boolean
+  /** Makes each list of problems. A list can end the parsing by throwing when it gets too long. */
+  createList?: () => SourceProblem[]
 }
 
 const EMPTY: Frontmatter = {
@@ -69,9 +71,10 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     extras,
     continued = [],
     embedsImages,
+    createList = (): SourceProblem[] => [],
     ...lessonTargets
   } = options
-  const problems: SourceProblem[] = []
+  const problems = createList()
   const front = readFrontmatter(getFileText(files, 'lesson.md') ?? '', 'lesson.md', problems)
   const data = front.data ?? { ...EMPTY, title: id }
   const title = retitled ?? data.title
@@ -85,7 +88,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
   const images = pickImages(files)
   // Without its frontmatter, a lesson has no template, requests or faults, and without its template no files. Problems
   // that follow from this are not reported.
-  const following = front.data && template ? problems : []
+  const following = front.data && template ? problems : createList()
   if (front.data && template) checkOpen(front, Object.keys(start), problems)
   if (front.data) checkParts(front, { solution, checks }, problems)
   const { lab, problems: labProblems } = readLab(start)
@@ -97,7 +100,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     checks: namesOfChecks(checks),
     services: (milestone ? readLab(overlay(start, solution)).lab : lab)?.services.map(({ name }) => name) ?? [],
   }
-  const inText: SourceProblem[] = []
+  const inText = createList()
   const { prose, predictions, ...text } = renderProse(front.body, {
     title,
     file: 'lesson.md',
@@ -112,7 +115,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
   })
   const steps = withStepDiffs(text.steps, files, buildStarterFiles({ start, milestone }), inText)
   following.push(...inText)
-  const inMutants: SourceProblem[] = []
+  const inMutants = createList()
   const solved = overlay(buildStarterFiles({ start, milestone }), solution)
   const mutants = readMutants(files, { solved, checkNames: conditions.checks }, inMutants)
   const harmless = readHarmlessMutations(files, inMutants)

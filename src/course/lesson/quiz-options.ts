@@ -44,8 +44,14 @@ export function useChoices(md: MarkdownIt): void {
 }
 
 /** The index of the token that closes this one. */
-const endOf = (tokens: Token[], from: number): number =>
-  tokens.findIndex((token, i) => i > from && token.nesting === -1 && token.level === tokens[from]!.level)
+function endOf(tokens: Token[], from: number): number {
+  for (let i = from + 1; i < tokens.length; i++)
+    if (tokens[i]!.nesting === -1 && tokens[i]!.level === tokens[from]!.level) return i
+  return -1
+}
+
+/** Shuffling takes quadratic time. */
+const MAX_SHUFFLED = 50
 
 function withAnswers(
   inside: Token[],
@@ -84,7 +90,7 @@ function withAnswers(
     i = end
   }
   open.meta = { ...(open.meta as object | null), choices }
-  const shown = prediction === null && !isNumbered ? shuffled(choices) : [...choices]
+  const shown = prediction === null && !isNumbered && choices.length <= MAX_SHUFFLED ? shuffled(choices) : [...choices]
   return read.flatMap((one) => ('isRight' in one ? tokensOf.get(shown.shift()!)! : one))
 }
 

@@ -1,8 +1,9 @@
-import createMarkdownIt, { type Token } from 'markdown-it'
+import createMarkdownIt, { type MarkdownIt, type Token } from 'markdown-it'
 import type { ProseSection, SavedRequest } from '../../contract/lesson.ts'
 import { PANELS, type PanelId } from '../../contract/panels.ts'
 import { readmeRequest } from '../../contract/readme-request.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
+import { TextTooLarge, useLimits } from './markdown-limits.ts'
 import { splitIntoSections } from './sections.ts'
 import { useScrollingTables } from './tables.ts'
 
@@ -17,7 +18,7 @@ export function renderReadme(text: string): ProseSection[] {
   useScrollingTables(md)
   md.renderer.rules.fence = (tokens, i) =>
     `<figure class="code"><pre tabindex="0"><code>${md.utils.escapeHtml(tokens[i]!.content)}</code></pre></figure>\n`
-  const tokens = md.parse(text.replace(/^\uFEFF/, ''), {})
+  const tokens = parse(md, text.replace(/^\uFEFF/, ''))
   for (const token of tokens) for (const child of token.children ?? []) if (child.type === 'link_open') lead(child)
   return splitIntoSections(withoutTitle(tokens), 'README').map(({ id, title, tokens: own }) => ({
     id,
@@ -26,14 +27,28 @@ export function renderReadme(text: string): ProseSection[] {
   }))
 }
 
+const MAX_LENGTH = 200_000
+const MAX_ELEMENTS = 100_000
+
+/** [R2] A README may come from a stranger's link. One that is too large gives way to the reason. */
+function parse(md: MarkdownIt, text: string): Token[] {
+  const instead = (why: string, help: string): Token[] =>
+    md.parse(`\`README.md\` is not shown, because ${why}. ${help}`, {})
+  if (text.length > MAX_LENGTH) return instead(`it has more than ${MAX_LENGTH / 1e3} kB`, 'Read it in the editor.')
+  try {
+    return md.use(useLimits, MAX_ELEMENTS).parse(text, {})
+  } catch (error) {
+    if (error instanceof TextTooLarge) return instead(error.message, error.help)
+    throw error
+  }
+}
+
 const requestOf = (link: Token): string | undefined =>
   /^request:([A-Z]+ http:\/\/\S.*)$/.exec(percentDecode(String(link.attrGet('href') ?? '')))?.[1]
 
 /** [PG7] Returns the requests that a README's links send, one for each text of a link. */
 export function extractReadmeRequests(text: string): SavedRequest[] {
-  const inline = createMarkdownIt({ html: false })
-    .parse(text, {})
-    .flatMap((token) => token.children ?? [])
+  const inline = parse(createMarkdownIt({ html: false }), text).flatMap((token) => token.children ?? [])
   const requests = new Map<string, SavedRequest>()
   for (const [i, token] of inline.entries()) {
     const written = token.type === 'link_open' ? requestOf(token) : undefined

@@ -88,12 +88,19 @@ const faultSchema = z.strictObject({
 
 const drawnValue = z.union([
   z.int(),
-  z.string().regex(/^[A-Za-z][A-Za-z0-9_]*$/, 'a drawn value is a whole number, or a word of letters, digits and _'),
+  z
+    .string()
+    .regex(/^[A-Za-z][A-Za-z0-9_]*$/, 'a drawn value is a whole number, or a word of letters, digits and _')
+    .max(100, 'a drawn value may have 100 characters: put longer text into a file under drawn/'),
 ])
-export const drawSchema = z.record(
-  z.string().regex(/^[a-z][a-z0-9_]*$/, 'a name has small letters, digits and _'),
-  z.array(drawnValue).min(2),
-)
+/** Combinations are numbered, and much larger numbers are not exact. */
+const MAX_COMBINATIONS = 1e12
+export const drawSchema = z
+  .record(z.string().regex(/^[a-z][a-z0-9_]*$/, 'a name has small letters, digits and _'), z.array(drawnValue).min(2))
+  .refine(
+    (draw) => Object.values(draw).reduce((product, { length }) => product * length, 1) <= MAX_COMBINATIONS,
+    'these values have more than 10¹² combinations: draw fewer names, or fewer values',
+  )
 
 const sittingSchema = z.strictObject({
   witness: text.describe('The service that plays the customers and says what they feel'),

@@ -67,11 +67,16 @@ const FILLERS = ['is', 'are', 'was', 'has', 'been', 'a', 'an', 'the', 'with', 'i
 const stem = (word: string): string => word.toLowerCase().replace(/(es|ed|(?<!s)s)$/, '')
 const isWord = (word: string): boolean => !FILLERS.includes(word.toLowerCase())
 
+/** Finding the names in a condition takes quadratic time. */
+const MAX_LENGTH = 500
+
 /**
  * Parses a line such as `request show-an-order gets 200 within 1s while fault slow-payments`. `about`: the request to
  * use if the line names nothing, as in `gets 500`. Throws a WrongCondition.
  */
 export function readCondition(text: string, targets: ConditionTargets, about?: SavedRequest): Condition {
+  if (text.length > MAX_LENGTH)
+    throw new WrongCondition(`this condition has more than ${MAX_LENGTH} characters`, 'Write several `when:` lines.')
   const [said = '', ...whiles] = wordsOf(text)
     .join(' ')
     .replace(/[.,;]$/, '')

@@ -5,6 +5,9 @@ import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import { parseYaml, plainValue } from '../../lab/yaml/parse.ts'
 import { FAULT_TYPES, type UnknownKeyIssue } from './schema.ts'
 
+/** Aliases can repeat one mistake many thousand times. */
+const MAX_REPORTED = 100
+
 type Path = readonly PropertyKey[]
 
 interface YamlReading<T> {
@@ -36,7 +39,7 @@ export function readYaml<S extends z.ZodObject>(
     return { data: null, lineOf }
   }
   const result = schema.safeParse(value ?? {})
-  const issues = (result.error?.issues ?? []).flatMap(withinUnion)
+  const issues = (result.error?.issues ?? []).slice(0, MAX_REPORTED).flatMap(withinUnion)
   const misspelt = issues.flatMap((issue) => (issue.code === 'unrecognized_keys' ? intendedKeysOf(issue, schema) : []))
   for (const issue of issues) {
     // The key exists but is misspelt, which is already reported.

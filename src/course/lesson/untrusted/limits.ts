@@ -1,16 +1,20 @@
-import { toFileBytes, computeBinarySize, type FileContent } from '../../../contract/files.ts'
+import { getFileText, toFileBytes, computeBinarySize, type FileContent } from '../../../contract/files.ts'
 import type { SourceProblem } from '../../../contract/lab.ts'
 import { LESSON_LIMITS, type LessonFolder } from '../../../contract/lesson-folder.ts'
+import { extractFrontmatter } from '../frontmatter.ts'
 import { pickImages } from '../images.ts'
 
 const bytesIn = (file: FileContent): number =>
   typeof file === 'string' ? toFileBytes(file).length : computeBinarySize(file)
 
-const inUnits = (bytes: number): string =>
+export const inUnits = (bytes: number): string =>
   bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${Math.ceil(bytes / 1e5) / 10} MB`
 
 /** A part of a path that means the same on every system, and that stays inside the folder. */
 const NAME = /^(?!\.+$|__proto__$)[^\p{Cc}\\/:*?"<>|]{1,120}$/u
+
+/** The YAML files of a lesson itself, as opposed to those of its lab. */
+export const SETTINGS = /^(mutants\/(harmless|[^/]+\/mutant)|reviews\/[^/]+\/review|tasks\/[^/]+\/task)\.yaml$/
 
 /** A problem of a whole file, and not of one of its lines. */
 export const fileProblem = (file: string, message: string, help: string): SourceProblem => ({
@@ -31,11 +35,20 @@ export function findLimitViolations({ files, withheld }: LessonFolder): SourcePr
   const pictures = pickImages(files)
   const sizes = all.map(([path, file]) => ({ path, bytes: bytesIn(file) }))
   const found = sizes.flatMap(({ path, bytes }) => {
+    if (path.length > LESSON_LIMITS.path) {
+      const message = `the path has ${path.length} characters, and may have ${LESSON_LIMITS.path}`
+      return fileProblem(`${path.slice(0, 60)}…`, message, 'Use shorter names, or fewer folders.')
+    }
     if (!path.split('/').every((name) => NAME.test(name)))
       return fileProblem(path, 'a file cannot have this name on every system', 'Use letters, digits, dots and hyphens.')
-    const over = (what: string, most: number, help: string): SourceProblem[] =>
-      bytes > most ? [fileProblem(path, `${what} has ${inUnits(bytes)}, and may have ${inUnits(most)}`, help)] : []
-    if (path === 'lesson.md') return over('the text', LESSON_LIMITS.text, 'Split the lesson in two.')
+    const over = (what: string, most: number, help: string, size = bytes): SourceProblem[] =>
+      size > most ? [fileProblem(path, `${what} has ${inUnits(size)}, and may have ${inUnits(most)}`, help)] : []
+    if (path === 'lesson.md') {
+      if (bytes > LESSON_LIMITS.text) return over('the text', LESSON_LIMITS.text, 'Split the lesson in two.')
+      const size = bytesIn(extractFrontmatter(getFileText(files, path) ?? ''))
+      return over('the frontmatter', LESSON_LIMITS.settings, 'Save fewer or smaller requests.', size)
+    }
+    if (SETTINGS.test(path)) return over('the file', LESSON_LIMITS.settings, 'Shorten its texts and lists.')
     return Object.hasOwn(pictures, path)
       ? over('the picture', LESSON_LIMITS.picture, 'Crop it, or save it as WebP.')
       : []

@@ -2,6 +2,7 @@ import { isSameContent, getFileText, type Files } from '../../../contract/files.
 import type { SourceProblem } from '../../../contract/lab.ts'
 import type { LessonFolder } from '../../../contract/lesson-folder.ts'
 import type { Lesson, LoadedLesson } from '../../../contract/lesson.ts'
+import { withOneBudget } from '../../../lab/read-budget.ts'
 import { loadMarkdownExtras } from '../markdown-extras.ts'
 import { followMilestones } from '../follow-milestones.ts'
 import { readFrontmatter } from '../frontmatter.ts'
@@ -9,6 +10,8 @@ import { applyGuardSetting } from '../guards.ts'
 import type { LessonTargets } from '../links.ts'
 import { parseVariants } from '../parse-variants.ts'
 import { addLessonFile } from '../read-file.ts'
+import { createBoundedList, LessonTooLarge } from './allowance.ts'
+import { requireModestExpansion } from './expansion.ts'
 import { findLimitViolations } from './limits.ts'
 import { findUnsafeMarkup } from './markup.ts'
 import { misplacedWithheld } from './withheld.ts'
@@ -46,11 +49,26 @@ export function normaliseLessonFiles(files: Files, problems: SourceProblem[] = [
  * shown to a learner, but its `prose` is always safe to show.
  */
 export async function readUntrusted(folder: LessonFolder, around: UntrustedLessonContext): Promise<UntrustedLesson> {
-  const { filesOf, worlds, ...options } = around
+  const refuse = async (problems: SourceProblem[]): Promise<UntrustedLesson> => {
+    const empty = await readWithinLimits({ id: folder.id, files: {}, withheld: {} }, around)
+    return { ...empty, problems, fatal: problems }
+  }
   const tooLarge = findLimitViolations(folder)
-  const refused = [...tooLarge]
-  const files = tooLarge.length > 0 ? {} : normaliseLessonFiles(folder.files, refused)
-  if (tooLarge.length === 0) refused.push(...misplacedWithheld(files, normaliseLessonFiles(folder.withheld, refused)))
+  if (tooLarge.length > 0) return refuse(tooLarge)
+  try {
+    return await readWithinLimits(folder, around)
+  } catch (error) {
+    if (error instanceof LessonTooLarge) return refuse(error.problems)
+    throw error
+  }
+}
+
+/** Throws a LessonTooLarge. */
+async function readWithinLimits(folder: LessonFolder, around: UntrustedLessonContext): Promise<UntrustedLesson> {
+  const { filesOf, worlds, ...options } = around
+  const refused: SourceProblem[] = []
+  const files = normaliseLessonFiles(folder.files, refused)
+  refused.push(...misplacedWithheld(files, normaliseLessonFiles(folder.withheld, refused)))
   const find = async (place: string) => {
     const theirs = await filesOf?.(place)
     return theirs && { place, files: normaliseLessonFiles(theirs) }
@@ -58,7 +76,9 @@ export async function readUntrusted(folder: LessonFolder, around: UntrustedLesso
   if (!filesOf) refused.push(...notAlone(files))
   const continued = filesOf ? await followMilestones({ id: folder.id, place: folder.id, files }, find, refused) : []
   const extras = await loadMarkdownExtras(getFileText(files, 'lesson.md') ?? '')
-  const parsed = parseVariants(files, { ...options, id: folder.id, order: 0, continued, extras, embedsImages: true })
+  requireModestExpansion(files, extras)
+  const own = { id: folder.id, order: 0, continued, extras, embedsImages: true, createList: createBoundedList }
+  const parsed = withOneBudget(() => parseVariants(files, { ...options, ...own }))
   const worldOf = Object.keys(worlds).find((id) => isSameContent(worlds[id], files[WORLD]))
   if (Object.hasOwn(files, WORLD) && worldOf === undefined) refused.push(OWN_WORLD)
 
@@ -70,8 +90,8 @@ export async function readUntrusted(folder: LessonFolder, around: UntrustedLesso
     applyGuardSetting(true, {
       ...one,
       lesson: unsafe.length > 0 ? { ...one.lesson, prose: [] } : one.lesson,
-      problems: tooLarge.length > 0 ? tooLarge : [...refused, ...one.problems],
-      fatal: tooLarge.length > 0 ? tooLarge : [...refused, ...one.fatal],
+      problems: [...refused, ...one.problems],
+      fatal: [...refused, ...one.fatal],
     })
   return {
     ...whole(parsed),
