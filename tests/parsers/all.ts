@@ -1,5 +1,6 @@
 import { describeBrokers } from './brokers.ts'
 import { COURSE } from './course.ts'
+import { describeFuzzing } from './fuzz.ts'
 import { describeHttp } from './http.ts'
 import { describeParser, type Effort } from './kit.ts'
 import { LAB_FILES } from './lab-files.ts'
@@ -14,4 +15,5 @@ export function describeParsers(effort: Effort): void {
   describeWritten(effort)
   describeHttp(effort)
   describeBrokers(effort)
+  describeFuzzing(effort)
 }
