@@ -65,6 +65,19 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
+      # npm means to block the script that builds Faultline from its source. This branch installs without one.
+      - name: Publish the tested package as the branch `package`
+        run: |
+          tar --extract --file "faultline-${GITHUB_REF_NAME#v}.tgz"
+          cd package
+          echo '* -text' > .gitattributes
+          git init --quiet
+          git add --all --force
+          git -c user.name=Faultline -c user.email=faultline@users.noreply.github.com commit --quiet --message "faultline ${GITHUB_REF_NAME#v}"
+          gh auth setup-git
+          git push --force "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git" HEAD:refs/heads/package
+        env:
+          GH_TOKEN: ${{ github.token }}
 
   site:
     needs: build
