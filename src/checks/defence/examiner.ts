@@ -74,7 +74,9 @@ export class Examiner {
       const sighting = await survey.sight(mistake, kind === 'catch')
       if (!sighting) continue
       const { symptom } = sighting
-      if (this.#used.has(describeSymptom(symptom)) || (isCrash(symptom) && this.#crashesLeft <= 0)) {
+      // Nobody sees the symptom of a bug to catch.
+      const isRepeat = kind !== 'catch' && this.#used.has(describeSymptom(symptom))
+      if (isRepeat || (isCrash(symptom) && this.#crashesLeft <= 0)) {
         this.#spare.push({ mistake, sighting })
         continue
       }
@@ -99,7 +101,7 @@ export class Examiner {
     const { subject, changes, survey, draw, seed } = this.#tools
     const { id, file, source, definition } = mistake
     const { change, line, twin } = await changes.disguise(mistake, seed)
-    const proof = twin && (await survey.prove(change, sighting))
+    const proof = twin && (await survey.prove(change, sighting, this.#used.size === 0))
     if (!twin || !proof) return null
     if (kind !== 'bug' && !(await survey.isUnchanged(twin, proof))) return null
     const bug: Bug = {

@@ -94,9 +94,12 @@ export class Survey {
     return found
   }
 
-  /** [DF3] Shortens a sighting to a proof within the limits, and runs that without the change and with it. */
-  async prove(change: Change, { steps, symptom }: Sighting): Promise<Proof | null> {
-    const trials = shorten(steps)
+  /**
+   * [DF3] Shortens a sighting to a proof within the limits, and runs that without the change and with it.
+   * `isAwaited`: it tries only the likeliest selection of steps.
+   */
+  async prove(change: Change, { steps, symptom }: Sighting, isAwaited: boolean): Promise<Proof | null> {
+    const trials = shorten(steps).slice(isAwaited ? -1 : 0)
     const main = await this.#tryOn(undefined, trials)
     let proof = null as Proof | null
     await this.#tryOn(change, trials.slice(0, main.length), (branch, number) => {

@@ -104,7 +104,7 @@ def behaviour(source):
         except Exception as error:
             return str(error)
 
-    functions = {name: one for name, one in space.items() if inspect.isfunction(one) and one.__globals__ is space}
+    functions = {name: one for name, one in space.items() if inspect.isfunction(one) and one.__globals__ is space and name[0] != "_"}
     return {name: [outcome(one, a, b) for a in range(5) for b in range(5)] for name, one in functions.items()}
 
 
