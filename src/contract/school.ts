@@ -6,7 +6,7 @@ import type { LessonScheme } from './scheme.ts'
 /** The name of the tag by which a page knows that a school serves it. */
 export const SCHOOL_TAG = 'faultline-school'
 
-/** An assistant sees all that an instructor does, and can mark, comment and answer questions, but changes nothing else. */
+/** An assistant sees all that an instructor does, and can mark, comment, answer and supervise, but changes nothing else. */
 export type Role = 'learner' | 'assistant' | 'instructor'
 
 export interface Account {

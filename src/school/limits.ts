@@ -3,6 +3,8 @@ export const LIMITS = {
   /** Bytes in the body of a request, and in that of a submission. */
   body: 64 * 1024,
   submission: 2 * 1024 * 1024,
+  /** Bytes in an answer to a challenge of a defence. */
+  answer: 256 * 1024,
   filesInSubmission: 500,
   /** Submissions of one learner that wait for a grade. */
   waiting: 3,

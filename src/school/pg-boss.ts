@@ -9,6 +9,7 @@ export interface Jobs {
   /** With `regrade`, the result goes into that preview. */
   grade: { submission: string; regrade?: string }
   prove: { upload: string }
+  defence: { sitting: string; task: 'draw' | 'replay' }
   passback: { column: string; user: string }
   /** Where a platform lists the columns of a class's course. */
   columns: { classId: string; platform: string; url: string; scope: string }
@@ -18,6 +19,7 @@ export interface Jobs {
 const QUEUES: Record<keyof Jobs, Omit<QueueOptions, 'name'>> = {
   grade: { heartbeatSeconds: 15, expireInSeconds: 2 * 3600, retryLimit: 20, retryDelay: 2 },
   prove: { heartbeatSeconds: 15, expireInSeconds: 3600, retryLimit: 20, retryDelay: 2 },
+  defence: { heartbeatSeconds: 15, expireInSeconds: 2 * 3600, retryLimit: 20, retryDelay: 2 },
   passback: { heartbeatSeconds: 15, retryLimit: 30, retryDelay: 10, retryBackoff: true, retryDelayMax: 3600 },
   columns: { policy: 'short', heartbeatSeconds: 15, retryLimit: 2, retryDelay: 60 },
 }

@@ -1,6 +1,7 @@
 import { ACCOUNT_ROUTES } from './accounts/routes.ts'
 import { BADGE_ROUTES } from './badges/routes.ts'
 import { CLASS_ROUTES } from './classes/routes.ts'
+import { DEFENCE_ROUTES } from './defences/routes.ts'
 import { EXAM_ROUTES } from './exams/routes.ts'
 import { GROUP_ROUTE } from './groups/routes.ts'
 import type { Route } from './http/route.ts'
@@ -28,6 +29,7 @@ export const ROUTES: readonly Route[] = [
   ...REGRADE_ROUTES,
   ...LESSON_ROUTES,
   ...EXAM_ROUTES,
+  ...DEFENCE_ROUTES,
   ...BADGE_ROUTES,
   ...LTI_ROUTES,
 ]

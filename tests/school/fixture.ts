@@ -10,6 +10,7 @@ import { ROUTES } from '../../src/school/routes.ts'
 import { openSchool, readSchoolCourse, type School } from '../../src/school/school.ts'
 import type { Role } from '../../src/contract/school.ts'
 import { applyChange, planChange } from '../../src/school/course/change.ts'
+import { temporaryPostgres, type TemporaryPostgres } from '../../tools/school/postgres.ts'
 import { cloneDatabase } from './template.ts'
 
 export const ORIGIN = 'https://school.example'
@@ -26,13 +27,13 @@ export class TestSchool {
   school!: School
   app!: App
 
-  async open(course: string, withheld: string): Promise<void> {
+  async open(course: string, withheld: string, url?: string): Promise<void> {
     const given = {
       course: await readSchoolCourse(course, withheld),
       log: pino({ level: 'error' }),
       now: () => this.time,
     }
-    this.school = await openSchool(await cloneDatabase(path.join(course, 'database')), given)
+    this.school = await openSchool(url ? { url } : await cloneDatabase(path.join(course, 'database')), given)
     await applyChange(this.school, await planChange(this.school, { seconds: 300 }))
     this.app = createApp(this.school, ORIGIN, ROUTES)
   }
@@ -74,9 +75,11 @@ export function useSchool(
   lessons = [LESSON],
   withheld: Record<string, string> = {},
   own: Record<string, string> = {},
+  database: 'embedded' | 'server' = 'embedded',
 ): TestSchool {
   const test = new TestSchool()
   let root = ''
+  let postgres: TemporaryPostgres | undefined
   beforeAll(async () => {
     root = fs.mkdtempSync(path.join(os.tmpdir(), 'school-'))
     const files = {
@@ -93,10 +96,12 @@ export function useSchool(
       fs.mkdirSync(path.dirname(path.join(root, name)), { recursive: true })
       fs.writeFileSync(path.join(root, name), text)
     }
-    await test.open(root, path.join(root, 'withheld'))
+    if (database === 'server') postgres = await temporaryPostgres()
+    await test.open(root, path.join(root, 'withheld'), postgres?.url)
   })
   afterAll(async () => {
     await test.school.close()
+    await postgres?.end()
     fs.rmSync(root, { recursive: true })
   })
   return test

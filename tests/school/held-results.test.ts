@@ -104,8 +104,9 @@ it('[SC111] no route gives a learner anything that is held back, until its relea
   expect(held.filter(({ text }) => findSecrets(text).length > 0)).toEqual([])
   expect(held.some(({ text }) => text.includes('Visible'))).toBe(true)
 
-  // A refusal proves little, so a new route for members needs a body above, or a place here.
-  const refused = ROUTES.filter(({ access }) => access === 'member')
+  // A refusal proves little, so a new route for members needs a body above, or a place here. The routes of
+  // defences have their own walk.
+  const refused = ROUTES.filter(({ access, path }) => access === 'member' && !path.includes('/defence'))
     .map(nameOf)
     .filter((name) => !held.some(({ route, ok }) => route === name && ok))
   expect(refused.sort()).toEqual(['GET /lessons/:part/:name', 'POST /badges', 'POST /sittings/:sitting/continuation'])

@@ -101,7 +101,7 @@ it('[SC16] [SC17] every table belongs to an account and goes with it, or is know
   ]
   // These name only their author, or go with a submission.
   const ofClasses = ['regrades', 'regrade_results', 'lesson_editions', 'class_lessons', 'lesson_schemes', 'rubrics']
-  const ofExams = ['exam_editions']
+  const ofExams = ['exam_editions', 'defences']
   // A login names its user only between two redirects, and expires after ten minutes.
   const ofPlatforms = ['choices', 'columns', 'courses', 'keys', 'logins', 'platforms'].map((name) => `lti_${name}`)
   // An attempt at a password has only hashes, and counts for five minutes.

@@ -6,6 +6,8 @@ import { defaultJobs } from '../../grading/grade-in-parallel.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
 import { backUpDaily } from '../../school/backup/daily.ts'
 import { ownerLink } from '../../school/classes/invitations.ts'
+import { settleDefences } from '../../school/defences/end.ts'
+import { refreshAllDraws } from '../../school/defences/refresh-draws.ts'
 import { settleAllSittings } from '../../school/exams/end-sitting.ts'
 import { MINUTE } from '../../school/limits.ts'
 import { startPassback } from '../../school/lti/passback.ts'
@@ -87,6 +89,8 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   running.defer(startPeriodicTask(MINUTE, log, 'the scores that deadlines change', () => queueDueScores(school)))
   // A candidate may never come back to a sitting.
   running.defer(startPeriodicTask(MINUTE / 4, log, 'ending overdue sittings', () => settleAllSittings(school)))
+  running.defer(startPeriodicTask(MINUTE / 4, log, 'ending overdue defences', () => settleDefences(school)))
+  running.defer(startPeriodicTask(MINUTE, log, 'drawing defences', () => refreshAllDraws(school)))
   running.defer(await warmGradeCache(school, data))
 
   // Until here, a signal ends the process at once, which is as safe as a crash.

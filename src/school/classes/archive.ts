@@ -1,5 +1,6 @@
 import * as z from 'zod/mini'
 import type { Db } from '../database/tables.ts'
+import { selectRunningDefences } from '../defences/sittings.ts'
 import { recordEvents } from '../grades/events.ts'
 import { HttpError, route } from '../http/route.ts'
 
@@ -28,6 +29,9 @@ export const ARCHIVE_ROUTE = route({
         .where('ends_at', '>', new Date(school.now()))
       if (isArchived && (await running.executeTakeFirst()))
         throw new HttpError(409, 'Somebody is sitting an exam in this class. Archive it once the sitting has ended.')
+      const defending = selectRunningDefences(db).where('class_id', '=', class_id)
+      if (isArchived && (await defending.where('ends_at', '>', new Date(school.now())).executeTakeFirst()))
+        throw new HttpError(409, 'Somebody is sitting a defence in this class. Archive it once that has ended.')
       const text = isArchived ? 'The class was archived.' : 'The class was brought back from the archive.'
       await recordEvents(db, school.now(), [{ class_id, kind: 'class', text, author_id: caller.id }])
     }),

@@ -1,6 +1,7 @@
 import { sql } from 'kysely'
 import { addDays } from '../../lib/time-zone.ts'
 import type { Db } from '../database/tables.ts'
+import { copyDefences } from '../defences/schedule.ts'
 import { loadClassPolicies } from '../grades/class-policies.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
 import { copyLessons } from '../lessons/copy.ts'
@@ -23,6 +24,7 @@ export async function copyRules(
   { from, to, days, timeZone, author }: ClassCopyOptions,
 ): Promise<void> {
   await copyLessons(db, from, to)
+  await copyDefences(db, from, to)
   await copyScheme(db, from, to, new Date(school.now()))
   const { syllabus } = await schoolOfClass(school, to, db)
   const policyFor = await loadClassPolicies(db, from)

@@ -1,4 +1,5 @@
 import { sql } from 'kysely'
+import { toDefenceId } from '../../contract/school-defences.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { listSchoolTables } from '../backup/schema.ts'
 import type { Db } from '../database/tables.ts'
@@ -39,10 +40,10 @@ const ONE_PER_LESSON: Record<string, string[]> = {
   seen_grades: ['class_id', 'user_id'],
   lesson_schemes: ['class_id'],
   lesson_editions: ['class_id'],
+  defences: ['class_id'],
 }
 
-/** [SC9] Gives everything that is recorded about a lesson its new id. `db` is a transaction. */
-export async function moveRecords(db: Db, from: string, to: string): Promise<void> {
+async function replaceId(db: Db, from: string, to: string): Promise<void> {
   for (const { name, columns } of await listSchoolTables(db)) {
     if (!columns.some((column) => column.name === 'lesson')) continue
     const table = sql.id(name)
@@ -51,5 +52,11 @@ export async function moveRecords(db: Db, from: string, to: string): Promise<voi
     const isFree = keys ? sql`(${keys}) not in (select ${keys} from ${table} where lesson = ${to})` : sql`true`
     await sql`update ${table} set lesson = ${to} where lesson = ${from} and ${isFree}`.execute(db)
   }
+}
+
+/** [SC9] Gives everything that is recorded about a lesson, or its defence, the new id. `db` is a transaction. */
+export async function moveRecords(db: Db, from: string, to: string): Promise<void> {
+  await replaceId(db, from, to)
+  await replaceId(db, toDefenceId(from), toDefenceId(to))
   await sql`update members set grades_revision = gen_random_uuid(), runs_revision = gen_random_uuid()`.execute(db)
 }

@@ -23,6 +23,8 @@ export interface SyllabusEntry {
   policy: Policy
   named: [name: string, written: YamlDecision][]
   scheme?: Partial<LessonScheme>
+  /** [DF20] Only for a class's defence of a lesson, whose `pointsMax` is its number of challenges. */
+  defenceMinutes?: number
   isRetired: boolean
   /** For a lesson that a class has withdrawn. One that has left the course counts for those with a grade. */
   countsFor?: CountsFor

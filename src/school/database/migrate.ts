@@ -17,6 +17,7 @@ import { COLLEGE_SIGN_IN } from './migrations/014-college-sign-in.ts'
 import { SCHEMES_AND_MARKS } from './migrations/015-schemes-and-marks.ts'
 import { LESSON_DRAFTS } from './migrations/016-lesson-drafts.ts'
 import { SECTIONS } from './migrations/017-sections.ts'
+import { DEFENCES } from './migrations/018-defences.ts'
 import type { Db } from './tables.ts'
 import { RECORDED_FACTS } from './migrations/007-recorded-facts.ts'
 import { HEALTH } from './migrations/008-operations.ts'
@@ -40,6 +41,7 @@ const MIGRATIONS: Record<string, readonly string[]> = {
   '015-schemes-and-marks': SCHEMES_AND_MARKS,
   '016-lesson-drafts': LESSON_DRAFTS,
   '017-sections': SECTIONS,
+  '018-defences': DEFENCES,
 }
 
 export const isKnownMigration = (name: string): boolean => Object.hasOwn(MIGRATIONS, name)

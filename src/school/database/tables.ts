@@ -4,6 +4,7 @@ import type { Accommodation } from '../../contract/school-teach.ts'
 import type { Role } from '../../contract/school.ts'
 import type { AccountTables } from '../accounts/tables.ts'
 import type { BadgeTables } from '../badges/tables.ts'
+import type { DefenceTables } from '../defences/tables.ts'
 import type { ExamTables } from '../exams/tables.ts'
 import type { SavedWorkTable } from '../learner/tables.ts'
 import type { LessonTables } from '../lessons/tables.ts'
@@ -15,7 +16,16 @@ import type { GradeTables, ResultColumns } from '../grades/tables.ts'
 
 /** The schema that the migrations produce. */
 export interface Tables
-  extends AccountTables, GradeTables, TeachingTables, ExamTables, BadgeTables, LtiTables, LessonTables, MarkingTables {
+  extends
+    AccountTables,
+    GradeTables,
+    TeachingTables,
+    ExamTables,
+    DefenceTables,
+    BadgeTables,
+    LtiTables,
+    LessonTables,
+    MarkingTables {
   /** One row: the course that the servers have, and when one of them last confirmed it. */
   served_course: { is_only: Generated<boolean>; digest: string; seen_at: Date }
   /** One row: when a health check last wrote, and when a grader last made progress. */

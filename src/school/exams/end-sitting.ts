@@ -2,10 +2,9 @@ import { randomUUID } from 'node:crypto'
 import type { Ending } from '../../contract/school-exams.ts'
 import { SITTING_FILE, type SittingRecord } from '../../contract/sitting.ts'
 import type { Db } from '../database/tables.ts'
-import { HttpError } from '../http/route.ts'
 import { MINUTE } from '../limits.ts'
 import type { School } from '../school.ts'
-import { enqueueSubmission } from '../submissions/enqueue.ts'
+import { enqueueUnlessBusy } from '../submissions/enqueue.ts'
 import { loadSittingActions } from './actions.ts'
 import { grantExtraTime } from './extra-time.ts'
 import type { Sitting } from './tables.ts'
@@ -39,13 +38,8 @@ async function submitted(school: School, db: Db, sitting: Sitting): Promise<Sitt
     ...(extra_minutes > 0 && { extraMinutes: extra_minutes }),
   }
   const work = { id: randomUUID(), class_id, user_id, lesson, files: { [SITTING_FILE]: JSON.stringify(record) } }
-  try {
-    await enqueueSubmission(school, db, { ...work, ...(await countingAs(db, sitting)) })
-  } catch (error) {
-    // The candidate has too many submissions waiting. The sitting has ended all the same, and `settle` tries again.
-    if (error instanceof HttpError && error.status === 429) return sitting
-    throw error
-  }
+  // The sitting has ended all the same, and `settleSitting` tries again.
+  if (!(await enqueueUnlessBusy(school, db, { ...work, ...(await countingAs(db, sitting)) }))) return sitting
   await db.updateTable('sittings').set({ submission_id: work.id }).where('id', '=', sitting.id).execute()
   return { ...sitting, submission_id: work.id }
 }

@@ -1,3 +1,4 @@
+import * as z from 'zod/mini'
 import { REOPENED_HOURS } from '../../contract/school-exams.ts'
 import { minutesText } from '../../course/sitting/action-text.ts'
 import { MINUTE } from '../../course/sitting/plan.ts'
@@ -6,6 +7,7 @@ import type { Ns } from '../../lib/time.ts'
 import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents } from '../grades/events.ts'
+import { textField } from '../http/fields.ts'
 import { HttpError, type Call } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { loadSittingActions } from './actions.ts'
@@ -14,12 +16,18 @@ import { loadSittingExam } from './editions.ts'
 import { grantExtraTime } from './extra-time.ts'
 import type { Reopening, Sitting } from './tables.ts'
 
+const MINUTES = 'Give a whole number of minutes, from 1 to 600.'
+export const reopeningSchema = z.object({
+  minutes: z.int(MINUTES).check(z.minimum(1, MINUTES), z.maximum(600, MINUTES)),
+  reason: textField('reason', 500).check(z.regex(/\S/, 'Say why you reopen the sitting.')),
+})
+
 export const listReopenings = (db: Db, { id }: Pick<Sitting, 'id'>): Promise<Reopening[]> =>
   db.selectFrom('reopenings').selectAll().where('sitting_id', '=', id).orderBy('number').execute()
 
 /** The latest of a sitting's reopenings, if it still waits for the candidate. */
 export function findPendingReopening(
-  reopenings: readonly Reopening[],
+  reopenings: readonly Pick<Reopening, 'at' | 'minutes' | 'continued_at'>[],
   now: number,
 ): { minutes: number; until: number } | null {
   const last = reopenings.at(-1)
@@ -40,6 +48,15 @@ async function isLatest(db: Db, { class_id, user_id, lesson, attempt }: Sitting)
   return (await own.select('id').where('attempt', '>', attempt).executeTakeFirst()) === undefined
 }
 
+const refusal = (why: string): HttpError => new HttpError(409, why)
+
+/** For a sitting of an exam or of a defence. */
+export function refuseUnlessReopenable(sitting: Pick<Sitting, 'ended_at' | 'submission_id'>, isNewest: boolean): void {
+  if (sitting.ended_at === null) throw refusal('This sitting is still running. Give the candidate extra time instead.')
+  if (sitting.submission_id === null) throw refusal('This sitting is waiting to be submitted. Try again in a minute.')
+  if (!isNewest) throw refusal('The candidate has begun a later sitting. Only that can be reopened.')
+}
+
 /** [SC39] Lets the candidate continue a sitting that the transaction `db` has locked. Until they do, it stays as it is. */
 export async function reopen(
   { school, caller, body }: Call<'instructor', { minutes: number; reason: string }>,
@@ -47,11 +64,7 @@ export async function reopen(
   sitting: Sitting,
 ): Promise<void> {
   const { id, class_id, user_id, lesson, attempt, ending, ended_at, submission_id } = sitting
-  const refusal = (why: string): HttpError => new HttpError(409, why)
-  if (ending === null) throw refusal('This sitting is still running. Give the candidate extra time instead.')
-  if (submission_id === null) throw refusal('This sitting is waiting to be submitted. Try again in a minute.')
-  if (!(await isLatest(db, sitting)))
-    throw refusal('The candidate has begun a later sitting. Only that can be reopened.')
+  refuseUnlessReopenable(sitting, await isLatest(db, sitting))
   if ((await loadSittingExam({ ...school, db }, sitting)) === undefined)
     throw refusal(
       'The school no longer has the edition of this sitting. Start it once with the earlier course, or allow another attempt.',
@@ -62,7 +75,7 @@ export async function reopen(
     (await listReopenings(db, sitting)).length,
   ]
   const { minutes, reason } = body
-  const before = { ending, ended_at: ended_at!, reached, submission_id }
+  const before = { ending: ending!, ended_at: ended_at!, reached, submission_id: submission_id! }
   await db
     .insertInto('reopenings')
     .values({ sitting_id: id, number, user_id, at: new Date(now), minutes, ...before })

@@ -2,7 +2,6 @@ import * as z from 'zod/mini'
 import { deviceSchema, sittingUpdateSchema, type DealtSitting, type Receipt } from '../../contract/school-exams.ts'
 import type { Plan } from '../../course/sitting/plan.ts'
 import type { Db } from '../database/tables.ts'
-import { textField } from '../http/fields.ts'
 import { requireUuid, notFound, HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
 import { loadSittingActions, recordSittingUpdate } from './actions.ts'
@@ -10,7 +9,7 @@ import { beginExamSitting, buildExamPaper, redrawSittingPlan, buildSittingReceip
 import { loadSittingExam, type StoredExam } from './editions.ts'
 import { endSitting, settleSitting, settleAllSittings } from './end-sitting.ts'
 import { listCallerExams } from './overview.ts'
-import { continueSitting, reopen, listReopenings } from './reopen.ts'
+import { continueSitting, reopen, reopeningSchema, listReopenings } from './reopen.ts'
 import { loadSittingDetail, listExamRolls, listSupervisedSittings } from './supervision.ts'
 import type { Sitting } from './tables.ts'
 
@@ -49,12 +48,6 @@ async function whileRunning(
   if (outcome instanceof HttpError) throw outcome
   return outcome
 }
-
-const MINUTES = 'Give a whole number of minutes, from 1 to 600.'
-const reopeningSchema = z.object({
-  minutes: z.int(MINUTES).check(z.minimum(1, MINUTES), z.maximum(600, MINUTES)),
-  reason: textField('reason', 500).check(z.regex(/\S/, 'Say why you reopen the sitting.')),
-})
 
 const change = (db: Db, { id }: Sitting) => db.updateTable('sittings').where('id', '=', id)
 

@@ -15,6 +15,9 @@ import { buildSittingTimeline } from './timeline.ts'
 
 const FLAGGED = ['late_actions', 'longest_delay', 'moves', 'rollbacks', 'refusals'] as const
 
+export const describeMoves = (moves: number): string | false =>
+  moves > 0 && `It moved to another device ${plural(moves, 'time')}.`
+
 const flagsOf = ({
   late_actions,
   longest_delay,
@@ -24,7 +27,7 @@ const flagsOf = ({
 }: Pick<Sitting, (typeof FLAGGED)[number]>) =>
   [
     late_actions > 0 && `${plural(late_actions, 'action')} arrived late, by up to ${minutesText(longest_delay)}.`,
-    moves > 0 && `It moved to another device ${plural(moves, 'time')}.`,
+    describeMoves(moves),
     rollbacks > 0 && `The page rolled back ${plural(rollbacks, 'change')} of code.`,
     refusals > 0 && `The school refused actions ${plural(refusals, 'time')}.`,
   ].filter((flag) => flag !== false)
@@ -48,7 +51,7 @@ const scoreIn = (summary: Summary | null): Candidate['sittings'][number]['score'
       : { passed: summary.sitting.passed, points: summary.points, pointsMax: summary.pointsMax }
 
 /** Namesakes who are not on the roster are told apart as in the gradebook, by the ids of their accounts. */
-function identified(people: readonly Pick<Learner, 'id' | 'name' | 'entry'>[]): Map<string, string> {
+export function identifyCandidates(people: readonly Pick<Learner, 'id' | 'name' | 'entry'>[]): Map<string, string> {
   const namesakes = Map.groupBy(people, ({ name }) => name)
   const fallback = (id: string, name: string) => (namesakes.get(name)!.length > 1 ? `account ${id.slice(0, 8)}` : '')
   return new Map(people.map(({ id, name, entry }) => [id, entry?.studentNumber || entry?.email || fallback(id, name)]))
@@ -76,7 +79,7 @@ export async function listExamRolls(school: School, classId: string): Promise<Ex
       learners.has(id) ? [] : { id, name: one!.name, entry: null },
     )
     const people = [...rows.map(({ learner }) => learner), ...others].sort(byName)
-    const identifiers = identified(people)
+    const identifiers = identifyCandidates(people)
     const candidates = people.map(({ id, name }): Candidate => {
       const row = learners.get(id)
       const { extraMinutes = 0, extraAttempts = 0 } = row?.facts.get(lesson)?.decision ?? {}

@@ -15,6 +15,7 @@ const KEPT = new Set([
   'sittings',
   'sitting_actions',
   'reopenings',
+  'defence_sittings',
   'decisions',
   'marks',
   'grade_questions',
@@ -80,6 +81,7 @@ async function deleteAccount(school: School, db: Db, user: string): Promise<void
   if (keeping.length === 0) return erase(school, db, user)
   for (const { name } of await personalTables(db))
     if (!KEPT.has(name)) await sql`delete from ${sql.id(name)} where user_id = ${user}`.execute(db)
+  await db.deleteFrom('defence_sittings').where('user_id', '=', user).where('begun_at', 'is', null).execute()
   await db.deleteFrom('class_events').where(isElsewhere).execute()
   await db.deleteFrom('members').where(isElsewhere).execute()
   await db.deleteFrom('former_learners').where(isElsewhere).execute()

@@ -1,5 +1,6 @@
-import { sql } from 'kysely'
-import type { Grade } from '../../grading/grader.ts'
+import { sql, type RawBuilder } from 'kysely'
+import type { Mark } from '../../contract/defence.ts'
+import type { DefenceReplay } from '../../contract/school-defences.ts'
 import type { Db } from '../database/tables.ts'
 import type { HeldLookup } from '../submissions/held-lessons.ts'
 import { toLearnerResult } from '../submissions/result-for-learner.ts'
@@ -8,6 +9,9 @@ import { toLearnerResult } from '../submissions/result-for-learner.ts'
 const SECRET = /(^|_)(hash|secret|token|key|challenge|nonce|seed)s?(_|$)/
 /** Rows are read a few at a time, because each may hold a whole submission. */
 const PAGE = 25
+
+/** [DF28] Until a defence begins, its row has nothing of theirs, and would tell which of their hand-ins counts. */
+const OWN_ROWS: Record<string, RawBuilder<unknown>> = { defence_sittings: sql`begun_at is not null` }
 
 type Row = Record<string, unknown>
 
@@ -25,12 +29,22 @@ export async function personalTables(db: Db): Promise<{ name: string; order: str
   return rows
 }
 
-/** A grade holds the messages of hidden checks, and so does what a submission has `failed`. */
+const pointsOf = (marks: Mark[] | null) => marks?.map(({ points }) => points) ?? null
+const SHOWN: Record<string, (value: never) => unknown> = {
+  grade: toLearnerResult,
+  marks: pointsOf,
+  replay: (replay: DefenceReplay) => ({ ...replay, marks: pointsOf(replay.marks) }),
+}
+
+/**
+ * A grade holds the messages of hidden checks, and so does what a submission has `failed`. The reason for a mark may
+ * name a bug that a partner has yet to find.
+ */
 const withoutSecrets = (row: Row): Row =>
   Object.fromEntries(
     Object.entries(row)
       .filter(([column]) => !SECRET.test(column) && !(column === 'failed' && 'grade' in row))
-      .map(([column, value]) => [column, column === 'grade' && value ? toLearnerResult(value as Grade) : value]),
+      .map(([column, value]) => [column, value && column in SHOWN ? SHOWN[column]!(value as never) : value]),
   )
 
 /** [SC111] In a lesson whose results are held back, these columns would tell them. */
@@ -38,6 +52,7 @@ const RESULTS: Record<string, string[]> = {
   submissions: ['grade', 'summary'],
   decisions: ['points', 'bonus', 'comment', 'reason'],
   marks: ['choice', 'feedback'],
+  defence_sittings: ['marks', 'replay'],
   seen_grades: ['seen'],
   class_events: ['text', 'reason'],
 }
@@ -56,7 +71,8 @@ export async function* personalData(db: Db, user: string, isHeld: HeldLookup): A
   for (const { name, order } of await personalTables(db)) {
     yield `,\n${JSON.stringify(name)}: [`
     for (let done = 0; ; done += PAGE) {
-      const { rows } = await sql<Row>`select * from ${sql.id(name)} where user_id = ${user}
+      const { rows } =
+        await sql<Row>`select * from ${sql.id(name)} where user_id = ${user} and ${OWN_ROWS[name] ?? sql`true`}
         order by ${sql.raw(order)} limit ${PAGE} offset ${done}`.execute(db)
       for (const [i, row] of rows.entries())
         yield `${done + i > 0 ? ',' : ''}\n  ${JSON.stringify(await withoutResults(name, withoutSecrets(row), isHeld))}`

@@ -4,6 +4,7 @@ import type { GradedLesson } from '../../grading/grader.ts'
 import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import { createSyllabus } from '../course/syllabus.ts'
 import type { Db } from '../database/tables.ts'
+import { withDefences } from '../defences/syllabus.ts'
 import type { School } from '../school.ts'
 import { entryOfEdition, gradedEdition, findWorldLesson, type Position } from './graded-edition.ts'
 import { orderClassLessons } from './order.ts'
@@ -75,6 +76,16 @@ export async function lessonsOfClass(school: School, classId: string, db = schoo
   return revision === null ? lessonsFrom(whole, []) : (await viewOf(whole, classId, revision, db)).lessons
 }
 
+/** [SC106] What was handed in before its lesson was withdrawn still gets its grade. `school` has the class's lessons. */
+export async function findGradedLesson(
+  school: School,
+  classId: string,
+  lesson: string,
+): Promise<GradedLesson | undefined> {
+  if (school.whole === undefined) return school.course.lessons.get(lesson)
+  return (await lessonsOfClass(school, classId)).find(({ id, lacksWorld }) => id === lesson && !lacksWorld)?.graded
+}
+
 async function viewOf(whole: School, classId: string, revision: string, db: Db): Promise<View> {
   const views = mapIn(schools, whole.db)
   let view = views.get(classId)
@@ -116,7 +127,7 @@ async function readView(whole: School, classId: string, revision: string, db: Db
     from: { course, syllabus },
     lessons,
     course: { ...course, lessons: new Map(present.map(({ id, graded }) => [id, graded])) },
-    syllabus: createSyllabus([...present.map(({ entry }) => entry), ...retired]),
+    syllabus: createSyllabus(await withDefences(db, classId, [...present.map(({ entry }) => entry), ...retired])),
   }
 }
 

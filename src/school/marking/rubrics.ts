@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod/mini'
 import { MARKING_LIMITS, type Rubric } from '../../contract/school-marking.ts'
+import { isDefenceId } from '../../contract/school-defences.ts'
 import type { ClassEffect } from '../../contract/school-scheme.ts'
 import { plural } from '../../lib/plural.ts'
 import { signedPoints } from '../../lib/signed-points.ts'
@@ -95,6 +96,8 @@ export const RUBRIC_ROUTE = route({
     const [{ rubric, follows, isPreview }, entry] = [call.body, requireSyllabusEntryParam(call)]
     if (school.course.lessons.get(entry.id)?.lesson.sitting)
       throw new HttpError(422, 'A drill or an exam has no code to mark. Give bonus points, or points by hand.')
+    if (isDefenceId(entry.id))
+      throw new HttpError(422, 'The school marks a defence. Give bonus points, or points by hand.')
     if (isPreview) return preview(call, entry, rubric)
     await school.db.transaction().execute(async (db) => {
       await lockClass(db, inClass.id)

@@ -32,6 +32,10 @@ export async function moveRecords(db: Db, move: Move): Promise<void> {
   const { user, from, to, lessons } = move
   const merged = await mergeDecisions(db, move)
   await moveSittings(db, move)
+  // [DF28] The new class draws its own challenges.
+  await sql`delete from defence_sittings where class_id = ${from} and user_id = ${user} and begun_at is null`.execute(
+    db,
+  )
   for (const { name, columns, key } of await listRecordTables(db)) {
     const fits = columns.includes('lesson') ? sql`(lesson is null or lesson = any(${lessons}::text[]))` : sql`true`
     const moves = sql`class_id = ${from} and user_id = ${user} and ${fits}`

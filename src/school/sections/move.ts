@@ -6,6 +6,8 @@ import { lockClass } from '../classes/roster.ts'
 import { loadClassSettings } from '../classes/settings.ts'
 import { lockAccount } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
+import { settleDefences } from '../defences/end.ts'
+import { selectRunningDefences } from '../defences/sittings.ts'
 import { settleAllSittings } from '../exams/end-sitting.ts'
 import { factsChanged, learnersChanged } from '../grades/changes.ts'
 import { tryOut } from '../grades/effects.ts'
@@ -36,6 +38,9 @@ async function refuseUnlessMovable(db: Db, { user, from, to }: Move, target: str
     .where((is) => is('ending', 'is', null).or('submission_id', 'is', null))
   if (await running.executeTakeFirst())
     throw new HttpError(409, 'They are sitting an exam. Move them once the sitting has ended.')
+  const defending = selectRunningDefences(db).where('user_id', '=', user).where('class_id', 'in', [from, to])
+  if (await defending.executeTakeFirst())
+    throw new HttpError(409, 'They are sitting a defence. Move them once it has ended.')
 }
 
 /** `db` is a transaction. */
@@ -86,6 +91,7 @@ export const MOVE_ROUTE = route({
     if (target.id === inClass.id) throw new HttpError(422, 'Choose another class.')
     if (target.isArchived) throw new HttpError(409, 'That class is archived, so nobody can join it.')
     await settleAllSittings(school, user)
+    await settleDefences(school, { user_id: user })
     const act = (db: Db) => moveLearner(call, db, user)
     return body.isPreview ? tryOut(school, act) : school.db.transaction().execute(act)
   },

@@ -52,3 +52,14 @@ export async function enqueueSubmission(
   // Everybody's first submission goes before anybody's second.
   await school.queue.send(db, 'grade', { submission: work.id }, { priority: -waiting, group: { id: work.user_id } })
 }
+
+/** The same for work that the school submits itself. Returns false if the learner has too many submissions waiting. */
+export async function enqueueUnlessBusy(school: School, db: Db, work: NewSubmission): Promise<boolean> {
+  try {
+    await enqueueSubmission(school, db, work)
+    return true
+  } catch (error) {
+    if (error instanceof HttpError && error.status === 429) return false
+    throw error
+  }
+}

@@ -1,8 +1,12 @@
+import type { JobWithMetadata } from 'pg-boss'
 import { GRADED_RUNS } from '../../contract/grade.ts'
+import { isDefenceId } from '../../contract/school-defences.ts'
 import { listUncountedEdits } from '../../contract/uncounted-edits.ts'
-import { gradeKey, Grader, selectLessonVariant, type Grade, type GradedLesson } from '../../grading/grader.ts'
+import { gradeKey, Grader, selectLessonVariant, type Grade } from '../../grading/grader.ts'
+import { runDefenceJob } from '../defences/job.ts'
+import { gradeDefence } from '../defences/mark.ts'
 import { resolveExamForGrading } from '../exams/graded-exam.ts'
-import { lessonsOfClass, schoolOfClass } from '../lessons/class-view.ts'
+import { findGradedLesson, schoolOfClass } from '../lessons/class-view.ts'
 import { filesToGrade } from '../lessons/earlier-editions.ts'
 import { proveUpload } from '../lessons/prove-upload-job.ts'
 import { GRACE_MS } from '../limits.ts'
@@ -26,12 +30,12 @@ export interface GradingOptions {
 
 /** After so many failures of the machine, a submission is returned without a grade. The queue allows more attempts. */
 const MAX_GRADING_RETRIES = 12
-/** The same for a proof, which takes much longer. */
+/** The same for a proof or a draw, which take much longer. */
 const MAX_PROOF_RETRIES = 4
 
 /**
  * [SC3] Grades submissions from the queue, each in the sandbox of `faultline grade`. Beside them it proves one upload at a
- * time, so that no learner waits for that. Returns a function that stops.
+ * time, and draws half as many defences as it has graders, so that no submission waits for either. Returns a function that stops.
  */
 export async function startGrading(school: School, options: GradingOptions): Promise<() => Promise<void>> {
   const { boss } = school.queue
@@ -39,34 +43,32 @@ export async function startGrading(school: School, options: GradingOptions): Pro
   const digest = courseDigest(school.course, options.randomRuns)
   const graders = Array.from({ length: options.jobs }, () => new Grader({ givesWay: options.givesWay ?? false }))
   const work = { groupConcurrency: 1, pollingIntervalSeconds: 0.5, includeMetadata: true } as const
+  async function beginAttempt({ signal, retryCount }: JobWithMetadata<unknown>, retries: number): Promise<Attempt> {
+    // [SC52] The job goes back to the queue, for a worker that has the server's course.
+    if (!(await isServed(school.db, digest))) throw new Error('the server has another course')
+    return { ...options, ended: AbortSignal.any([stopped.signal, signal]), isLast: retryCount >= retries }
+  }
   for (const grader of graders) {
     const worker: string = await boss.work<Jobs['grade'], void, typeof work>('grade', work, async ([job]) => {
-      // [SC52] The job goes back to the queue, for a worker that has the server's course.
-      if (!(await isServed(school.db, digest))) throw new Error('the server has another course')
-      const attempt = {
-        ended: AbortSignal.any([stopped.signal, job!.signal]),
-        isLast: job!.retryCount >= MAX_GRADING_RETRIES,
-      }
-      await withProgressHeartbeat(school, options.seconds, () =>
-        gradeSubmission(school, job!.data, grader, { ...options, ...attempt }),
-      )
+      const attempt = await beginAttempt(job!, MAX_GRADING_RETRIES)
+      await withProgressHeartbeat(school, options.seconds, () => gradeSubmission(school, job!.data, grader, attempt))
       // More may be waiting, so this worker asks again at once instead of at its next poll.
       boss.notifyWorker(worker)
     })
   }
   const proving = { pollingIntervalSeconds: 1, includeMetadata: true } as const
-  await boss.work<Jobs['prove'], void, typeof proving>('prove', proving, async ([job]) => {
-    if (!(await isServed(school.db, digest))) throw new Error('the server has another course')
-    const attempt = {
-      ended: AbortSignal.any([stopped.signal, job!.signal]),
-      isLast: job!.retryCount >= MAX_PROOF_RETRIES,
-    }
-    await proveUpload(school, job!.data, { ...options, ...attempt })
-  })
+  await boss.work<Jobs['prove'], void, typeof proving>('prove', proving, async ([job]) =>
+    proveUpload(school, job!.data, await beginAttempt(job!, MAX_PROOF_RETRIES)),
+  )
+  const drawing = { ...proving, groupConcurrency: 1 } as const
+  for (let i = 0; i < options.jobs / 2; i++)
+    await boss.work<Jobs['defence'], void, typeof drawing>('defence', drawing, async ([job]) =>
+      runDefenceJob(school, job!.data, await beginAttempt(job!, MAX_PROOF_RETRIES)),
+    )
   // [SC57] What is not graded in time goes back to the queue.
   return async () => {
     const late = setTimeout(() => stopped.abort(), GRACE_MS)
-    await Promise.all(['grade', 'prove'].map((name) => boss.offWork(name, { wait: true })))
+    await Promise.all(['grade', 'prove', 'defence'].map((name) => boss.offWork(name, { wait: true })))
     clearTimeout(late)
     for (const grader of graders) grader.dispose()
   }
@@ -90,9 +92,10 @@ export async function gradeSubmission(
   // It has been erased, its regrade was discarded, or an earlier attempt got further than the queue knows.
   if (submission === undefined) return
   if (regrade === undefined ? submission.key !== null : !(await awaitsRegrade(db, regrade, id))) return
+  if (isDefenceId(submission.lesson)) return gradeDefence(school, submission, attempt)
   const exam = await resolveExamForGrading(school, submission, regrade !== undefined)
   const ofClass = await schoolOfClass(school, submission.class_id)
-  const lesson = exam?.graded ?? (await lessonOf(ofClass, submission.class_id, submission.lesson))
+  const lesson = exam?.graded ?? (await findGradedLesson(ofClass, submission.class_id, submission.lesson))
   const { seconds, randomRuns = GRADED_RUNS, ended } = attempt
   let [key, grade] = ['', ungraded(`the course no longer has the lesson ${submission.lesson}`)]
   if (lesson !== undefined) {
@@ -112,12 +115,6 @@ export async function gradeSubmission(
   const checks = exam?.checks ?? (lesson === undefined ? '' : digestLessonChecks(lesson))
   if (regrade === undefined) await recordGrade(school, id, key, grade, checks)
   else await recordRegrade(db, regrade, submission, { key, grade, checks })
-}
-
-/** [SC106] What was handed in before its lesson was withdrawn still gets its grade. */
-async function lessonOf(school: School, class_id: string, lesson: string): Promise<GradedLesson | undefined> {
-  if (school.whole === undefined) return school.course.lessons.get(lesson)
-  return (await lessonsOfClass(school, class_id)).find(({ id, lacksWorld }) => id === lesson && !lacksWorld)?.graded
 }
 
 /** The same files get the same grade. One that depended on the machine or its speed is not reused. */

@@ -1,3 +1,4 @@
+import { isDefenceId } from '../../contract/school-defences.ts'
 import {
   LATEST_RUN,
   type Cell,
@@ -90,7 +91,11 @@ export function hasPassedOnly({ latestOf }: LiveClass, row: ClassGrades['rows'][
 export function listFailingWork({ course }: School, { rows, latestOf }: LiveClass): Failing[] {
   // Whoever has full points may break their code as they like, and a sitting is over once it is handed in.
   const isSettled = (own: LessonStanding): boolean =>
-    own.isRetired || own.isExcused || hasFullPoints(own) || course.lessons.get(own.lesson)!.lesson.sitting !== undefined
+    own.isRetired ||
+    own.isExcused ||
+    hasFullPoints(own) ||
+    isDefenceId(own.lesson) ||
+    course.lessons.get(own.lesson)!.lesson.sitting !== undefined
   const failing: Failing[] = []
   for (const row of rows) {
     const learner = toPerson(row.learner)

@@ -1,8 +1,8 @@
 import type { Selectable } from 'kysely'
 import { isFailure } from '../../contract/check-outcome.ts'
-import { computeFileEdits } from '../../contract/files.ts'
+import { computeFileEdits, type Files } from '../../contract/files.ts'
 import { computeFilesDigest } from '../../contract/link-encoding.ts'
-import { LATEST_RUN, type Replay, type Work } from '../../contract/school-teach.ts'
+import { LATEST_RUN, type Code, type Replay, type Work } from '../../contract/school-teach.ts'
 import { selectLessonVariant, type Grade } from '../../grading/grader.ts'
 import type { Tables } from '../database/tables.ts'
 import { requireUuid, notFound, HttpError, route, type Call } from '../http/route.ts'
@@ -56,6 +56,11 @@ export async function listLearnerWork(call: Call<'staff'>, user: string, lesson:
   return works.sort((a, b) => b.at - a.at)
 }
 
+export const toCode = (start: Files, files: Files): Code => ({
+  start: computeFilesDigest(start),
+  edits: computeFileEdits(start, files),
+})
+
 /** [SC24] Gives an instructor a learner's code, to run in the sandbox of their own browser. */
 export const REPLAY_ROUTE = route({
   method: 'GET',
@@ -83,7 +88,7 @@ export const REPLAY_ROUTE = route({
     return {
       ...workOfSubmission(found),
       learner,
-      code: { start: computeFilesDigest(start), edits: computeFileEdits(start, files) },
+      code: toCode(start, files),
       gradedWith: { checks, seeds: [...new Set([...variant.seeds, ...failedOn])] },
     }
   },

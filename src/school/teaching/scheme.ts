@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod/mini'
 import { COUNTS, MAX_DROPPED, MAX_WEIGHT, RELEASES, type LessonScheme } from '../../contract/scheme.ts'
+import { isDefenceId } from '../../contract/school-defences.ts'
 import type { ClassEffect, ClassScheme, SchemeChange } from '../../contract/school-scheme.ts'
 import { plural } from '../../lib/plural.ts'
 import { lockClass } from '../classes/roster.ts'
@@ -108,6 +109,7 @@ function refuseNonsense({ school }: Call<'instructor'>, { lessons = {} }: Scheme
     const { sitting, title } = school.course.lessons.get(id)?.lesson ?? {}
     if (isGroupWork && sitting)
       throw new HttpError(422, `“${title}” is a drill or an exam, which everybody sits alone.`)
+    if (isGroupWork && isDefenceId(id)) throw new HttpError(422, 'Each member of a group sits a defence alone.')
   }
 }
 

@@ -7,6 +7,10 @@ const WINDOW = 5 * MINUTE
 /** One address cannot use up a username's attempts, so it cannot keep anybody out who is elsewhere. */
 const MAX_ATTEMPTS = { ofAddress: 5, ofAll: 20 }
 
+const tooManyPasswords = (minutes: number): string =>
+  'There were too many wrong passwords for this username. ' +
+  `Try again in ${minutes} min, or sign in another way, such as with a recovery code.`
+
 /**
  * [SC70] Counts an attempt before its password is checked, so that many at once gain nothing, or refuses it. A refused
  * attempt does not prolong the wait. Returns a function to call if the password was right.
@@ -14,6 +18,7 @@ const MAX_ATTEMPTS = { ofAddress: 5, ofAll: 20 }
 export async function countAttempt(
   { school, address }: Pick<Call, 'school' | 'address'>,
   username: string,
+  refusal = tooManyPasswords,
 ): Promise<() => Promise<unknown>> {
   const [username_hash, source_hash, now] = [hashOf(username), hashOf(`${username} ${address}`), school.now()]
   const attempts = school.db.deleteFrom('password_attempts')
@@ -26,8 +31,7 @@ export async function countAttempt(
       all.filter((one) => one.source_hash === source_hash)[MAX_ATTEMPTS.ofAddress - 1] ?? all[MAX_ATTEMPTS.ofAll - 1]
     if (oldest !== undefined) {
       const seconds = Math.ceil((oldest.at.getTime() + WINDOW - now) / 1000)
-      const way = `Try again in ${Math.ceil(seconds / 60)} min, or sign in another way, such as with a recovery code.`
-      throw new HttpError(429, `There were too many wrong passwords for this username. ${way}`, seconds)
+      throw new HttpError(429, refusal(Math.ceil(seconds / 60)), seconds)
     }
     await db
       .insertInto('password_attempts')

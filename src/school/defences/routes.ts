@@ -1,0 +1,142 @@
+import * as z from 'zod/mini'
+import { answerSchema, type Answer } from '../../contract/defence.ts'
+import { MAX_TERMS } from '../../contract/school-defences.ts'
+import type { Code } from '../../contract/school-teach.ts'
+import type { Db } from '../database/tables.ts'
+import { reopeningSchema } from '../exams/reopen.ts'
+import { timeField, timeZoneField } from '../http/fields.ts'
+import { notFound, requireUuid, route, type Call } from '../http/route.ts'
+import { LIMITS } from '../limits.ts'
+import { toCode } from '../teaching/learner-work.ts'
+import { requireLearnerParam } from '../teaching/path-params.ts'
+import { lockPrediction, recordAnswer } from './answer.ts'
+import { loadCandidacy } from './candidates.ts'
+import { replaceCode } from './code.ts'
+import { loadDefendedWork } from './defended-work.ts'
+import { settleDefences, withSitting } from './end.ts'
+import { enterDefence } from './enter.ts'
+import { loadOwnDefence } from './own-defence.ts'
+import { discardDraw, refreshDraws } from './refresh-draws.ts'
+import { reopenDefence } from './reopen.ts'
+import { loadResult, requestReplay } from './result.ts'
+import { listDefenceRolls } from './roll.ts'
+import { cancelDefence, requireDefenceParam, scheduleDefence } from './schedule.ts'
+import type { SittingRow } from './tables.ts'
+
+const DEFENCE = '/api/classes/:class/defences/:part/:name'
+const SITTING = '/api/classes/:class/defence-sittings/:sitting'
+
+function countField(what: keyof typeof MAX_TERMS) {
+  const message = `A defence has from 1 to ${MAX_TERMS[what]} ${what}.`
+  return z.int(message).check(z.minimum(1, message), z.maximum(MAX_TERMS[what], message))
+}
+
+/** Acts on the sitting that the path names. Learners find only their own. */
+function onSitting<T>(
+  call: Pick<Call<'member'>, 'school' | 'params' | 'inClass' | 'caller' | 'arrivedAt'>,
+  act: (db: Db, sitting: SittingRow) => Promise<T>,
+): Promise<T> {
+  const { school, params, inClass, caller, arrivedAt } = call
+  const sought = { id: requireUuid(params['sitting'], 'defence'), class_id: inClass.id }
+  return withSitting(school, inClass.role === 'learner' ? { ...sought, user_id: caller.id } : sought, arrivedAt, act)
+}
+
+/** Defences that the school draws, times and marks. */
+export const DEFENCE_ROUTES = [
+  route({ method: 'GET', path: '/api/classes/:class/defences', access: 'staff', handle: listDefenceRolls }),
+  route({
+    method: 'PUT',
+    path: DEFENCE,
+    access: 'instructor',
+    body: z.object({
+      minutes: countField('minutes'),
+      challenges: countField('challenges'),
+      opens: timeField,
+      due: timeField,
+      timeZone: timeZoneField,
+    }),
+    handle: scheduleDefence,
+  }),
+  route({ method: 'DELETE', path: DEFENCE, access: 'instructor', handle: cancelDefence }),
+  route({
+    method: 'PUT',
+    path: `${DEFENCE}/code`,
+    access: 'staff',
+    body: z.object({ isOpen: z.boolean() }),
+    handle: (call) => replaceCode(call, requireDefenceParam(call).id, call.body.isOpen),
+  }),
+  route({
+    method: 'POST',
+    path: `${DEFENCE}/draws/:user`,
+    access: 'instructor',
+    async handle(call) {
+      const { school, inClass } = call
+      const [{ id: lesson }, { id: user }] = [requireDefenceParam(call), await requireLearnerParam(call)]
+      const { next } = await loadCandidacy(school, inClass.id, lesson, user)
+      if (next) await discardDraw(school.db, next)
+      await refreshDraws(school, inClass.id, lesson, user)
+    },
+  }),
+  route({
+    method: 'GET',
+    path: DEFENCE,
+    access: 'member',
+    async handle(call) {
+      const defence = requireDefenceParam(call)
+      await settleDefences(call.school, { user_id: call.caller.id })
+      return loadOwnDefence(call, defence)
+    },
+  }),
+  route({
+    method: 'POST',
+    path: `${DEFENCE}/entries`,
+    access: 'member',
+    body: z.object({ code: z.string() }),
+    handle: (call) => enterDefence(call, requireDefenceParam(call)),
+  }),
+  route({
+    method: 'GET',
+    path: `${SITTING}/work`,
+    access: 'member',
+    async handle(call): Promise<Code> {
+      const work = await loadDefendedWork(call.school, await onSitting(call, async (_db, sitting) => sitting))
+      if (work === undefined) throw notFound('lesson')
+      return toCode(work.graded.lesson.start, work.files)
+    },
+  }),
+  route({
+    method: 'PUT',
+    path: `${SITTING}/predictions/:number`,
+    access: 'member',
+    body: z.object({ prediction: z.int().check(z.minimum(0)) }),
+    handle: (call) => onSitting(call, (db, sitting) => lockPrediction(call, db, sitting)),
+  }),
+  route({
+    method: 'PUT',
+    path: `${SITTING}/answers/:number`,
+    access: 'member',
+    limit: LIMITS.answer,
+    body: answerSchema,
+    handle: (call) => onSitting(call, (db, sitting) => recordAnswer(call, db, sitting, call.body as Answer)),
+  }),
+  route({
+    method: 'GET',
+    path: `${SITTING}/result`,
+    access: 'member',
+    handle: (call) => onSitting(call, (db, sitting) => loadResult(call, db, sitting)),
+  }),
+  route({
+    method: 'POST',
+    path: `${SITTING}/replays`,
+    access: 'staff',
+    worksWhenArchived: true,
+    handle: (call) => onSitting(call, (db, sitting) => requestReplay(call, db, sitting)),
+  }),
+  route({
+    method: 'POST',
+    path: `${SITTING}/reopenings`,
+    access: 'instructor',
+    body: reopeningSchema,
+    handle: (call) => onSitting(call, (db, sitting) => reopenDefence(call, db, sitting)),
+  }),
+]
