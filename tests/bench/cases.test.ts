@@ -20,6 +20,7 @@ describe('the benchmarks', () => {
         'afternoon',
         'lessons',
         'locate',
+        'defence',
         'drill',
         'exam',
         'course',
