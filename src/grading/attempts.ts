@@ -36,6 +36,7 @@ export interface Attempt extends Timing {
   notes: string[]
   /** Another lesson, whose starter the files seem to come from. */
   resembles?: string
+  reported?: SubmittedProject['reported']
 }
 
 export interface GradingRules {
@@ -161,6 +162,8 @@ function prepare(
     untimed,
     isPartial,
     resembles: recognised === id ? undefined : recognised,
+    // One member's browser knows nothing about the rest of a group.
+    reported: uploader === learner ? found.reported : undefined,
   }
 }
 

@@ -1,3 +1,4 @@
+import type { SelfReport } from '../contract/self-report.ts'
 import type { Grade } from './grader.ts'
 import { creditAfterPenalty } from './lateness/penalty.ts'
 import type { Timing } from './lateness/attempt-timing.ts'
@@ -15,6 +16,8 @@ export interface GradedAttempt extends Timing {
   counted: number
   /** It came after the last attempt that counts. */
   isExtra?: true
+  /** [A24] Only if it was submitted in a record. */
+  reported?: SelfReport
 }
 
 /** What ranking needs to know of an attempt. */

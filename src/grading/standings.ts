@@ -72,7 +72,7 @@ export function computeStandings(
         )
       const graded = own
         .filter(({ lesson, grade }) => lesson === id && !grade.isUngraded)
-        .map(({ place, at, timeSource, late, daysLate, problem, notes, key, grade }) => ({
+        .map(({ place, at, timeSource, late, daysLate, problem, notes, key, grade, reported }) => ({
           place,
           at,
           timeSource,
@@ -82,6 +82,7 @@ export function computeStandings(
           notes,
           key,
           grade,
+          ...(reported && { reported }),
         }))
       const ranked = graded.length > 0 ? rankAttempts(graded, rules.withheld.policy(id)) : undefined
       const waiting = points === undefined ? ungraded.filter(({ lesson }) => lesson === id) : []

@@ -14,6 +14,8 @@ export interface Sheet {
   list: { heading: string; items: { name: string; value?: string }[] }
   /** The lines at the foot. A `picture`, as a data: URL, replaces the value. */
   lines: { value: string; label: string; picture?: string }[]
+  /** Paragraphs before the conditions. */
+  notes?: { heading: string; text: string }[]
   conditions: string
   /** An SVG element. */
   emblem: string
@@ -21,6 +23,11 @@ export interface Sheet {
   /** `address` goes into the QR code, and `place` is printed. Null for a preview. */
   verify: { address: string; label: string; number: string; place: string } | null
 }
+
+export const listSmallPrint = ({ notes = [], conditions }: Sheet): NonNullable<Sheet['notes']> => [
+  ...notes,
+  { heading: 'Conditions', text: conditions },
+]
 
 export function sheetHtml(sheet: Sheet): string {
   const { issuer, holder, title } = sheet
@@ -36,7 +43,7 @@ export function sheetHtml(sheet: Sheet): string {
 <p class="facts">${sheet.facts.map((fact) => `<span>${escapeUntrusted(fact)}</span>`).join(' ')}</p></div>
 ${listHtml(sheet.list)}
 <div><div class="signed">${sheet.lines.map(lineHtml).join('\n')}</div>
-<p class="conditions"><b>Conditions.</b> ${escapeUntrusted(sheet.conditions)}</p></div>
+${listSmallPrint(sheet).map(noteHtml).join('\n')}</div>
 </div>
 <aside>${ribbon(sheet.colours)}<div class="emblem">${sheet.emblem}</div>
 ${sheet.verify === null ? '<p class="preview">Preview</p>' : verifyHtml(sheet.verify)}</aside>
@@ -75,6 +82,9 @@ function listHtml({ heading, items }: Sheet['list']): string {
   )
   return `<div><h2>${escapeUntrusted(heading)}</h2><ul>${rows.join('')}</ul></div>`
 }
+
+const noteHtml = ({ heading, text }: NonNullable<Sheet['notes']>[number]): string =>
+  `<p class="conditions"><b>${escapeUntrusted(heading)}.</b> ${escapeUntrusted(text)}</p>`
 
 const lineHtml = ({ value, label, picture }: Sheet['lines'][number]): string =>
   `<div><p class="value">${picture ? `<img src="${picture}" alt="Signature">` : escapeUntrusted(value)}</p>` +

@@ -1,3 +1,4 @@
+import { describeDefences, describeSolutions, findBestDefence } from '../../course/certify/account.ts'
 import { plural } from '../../lib/plural.ts'
 import type { Achievement } from './achievements.ts'
 import type { ResultRow } from './results-file.ts'
@@ -20,6 +21,7 @@ export function conditionsText(passed: readonly Passed[], { pass, conditions }: 
   const checked = passed.filter(({ lesson, row }) => !lesson.sitting && !row.override)
   const each = `each ${checked.length < passed.length ? 'other ' : ''}lesson`
   const needed = pass === 1 ? 'full points' : `at least ${+(pass * 100).toFixed(2)}% of the points`
+  const work = passed.some(({ row }) => row.supervisedDefences?.length) ? 'Apart from defences, the work' : 'The work'
   const titles =
     byHand.length > 3 ? plural(byHand.length, 'lesson') : byHand.map(({ lesson }) => `“${lesson.title}”`).join(', ')
   return [
@@ -31,8 +33,31 @@ export function conditionsText(passed: readonly Passed[], { pass, conditions }: 
           "Learners could run a lesson's checks as often as they liked before submitting.",
         ]
       : []),
-    conditions ?? `The work was not supervised${passed.some(({ lesson }) => lesson.sitting) ? '' : ' or timed'}.`,
+    conditions ?? `${work} was not supervised${passed.some(({ lesson }) => lesson.sitting) ? '' : ' or timed'}.`,
+    ...listAccount(passed),
   ].join(' ')
+}
+
+/** [A24] A sitting has neither a solution to open nor a defence. */
+function listAccount(passed: readonly Passed[]): string[] {
+  const lessons = passed
+    .filter(({ lesson }) => !lesson.sitting)
+    .map(({ lesson, row }) => ({
+      title: lesson.title,
+      aid: row.best?.reported?.aid,
+      defence: findBestDefence(row.best?.reported?.defences),
+      supervisedDefence: findBestDefence(row.supervisedDefences),
+    }))
+  if (lessons.length === 0) return []
+  const reported = [
+    lessons.some(({ aid }) => aid) && 'use of the model solution',
+    lessons.some(({ defence }) => defence) && 'unsupervised defences',
+  ].filter(Boolean)
+  return [
+    describeSolutions(lessons),
+    describeDefences(lessons),
+    reported.length > 0 ? `For ${reported.join(' and ')}, the issuer relies on the holder's own browser.` : '',
+  ].filter(Boolean)
 }
 
 function sittingText({ lesson, row }: Passed): string {

@@ -1,6 +1,8 @@
 import path from 'node:path'
 import * as z from 'zod'
+import { selfReportSchema } from '../../contract/self-report.ts'
 import { UsageError } from '../../contract/usage-error.ts'
+import type { Score } from '../../course/certify/account.ts'
 import { readJson } from './json-file.ts'
 
 /** What `certify` reads of the results.json that `grade` writes. */
@@ -21,7 +23,9 @@ const rowSchema = z.object({
   pointsMax: z.number(),
   evidence: z.string(),
   attempts: z.array(z.object({ place: z.string().optional() })).default([]),
-  best: z.object({ grade: z.object({ sitting: sittingSchema.optional() }) }).nullish(),
+  best: z
+    .object({ grade: z.object({ sitting: sittingSchema.optional() }), reported: z.optional(selfReportSchema) })
+    .nullish(),
   /** Present if the instructor set the points. */
   override: z.looseObject({}).nullish(),
 })
@@ -35,7 +39,10 @@ const resultsSchema = z.object({
     .array(z.object({ learner: z.string().nullish(), lesson: z.string().nullish(), problem: z.string() }))
     .default([]),
 })
-export type ResultRow = z.infer<typeof rowSchema>
+export type ResultRow = z.infer<typeof rowSchema> & {
+  /** [A24] The defences that the issuer has supervised and marked. Only a school has any. */
+  supervisedDefences?: readonly Score[]
+}
 export type ClassResults = z.infer<typeof resultsSchema>
 
 export async function readResults(folder: string): Promise<ClassResults> {

@@ -1,6 +1,7 @@
 import { posix } from 'node:path'
 import * as z from 'zod'
 import { toFileBytes, computeBinarySize, getFileText, type Files } from '../../contract/files.ts'
+import { readSelfReport, type SelfReport } from '../../contract/self-report.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
 import { readSitting } from '../sitting-file.ts'
@@ -17,6 +18,8 @@ export interface SubmittedProject {
   lesson: string
   files: Files
   sources: Map<string, string>
+  /** From the record that lists it. */
+  reported?: SelfReport | undefined
 }
 
 /** Something that was meant as a submission but cannot be graded. `lesson` is '' if that is unknown too. */
@@ -34,8 +37,10 @@ export interface SortedBundle {
 
 const recordSchema = z.object({
   format: z.literal('faultline-record'),
-  lessons: z.array(z.object({ lesson: z.string(), folder: z.string() })),
+  lessons: z.array(z.looseObject({ lesson: z.string(), folder: z.string() })),
 })
+
+type RecordedFolders = ReadonlyMap<string, Pick<SubmittedProject, 'lesson' | 'reported'>>
 
 /** Limits on archives within archives, for one upload. */
 const MAX_DEPTH = 4
@@ -153,13 +158,14 @@ class Sorting implements SortedBundle {
     groups.delete('')
     for (const [key, names] of groups) {
       const [lesson, folder] = key.split('\0') as [string, string]
-      this.#take(groups.size > 1 ? this.#bundle.placeOf(folder) : this.#bundle.place, lesson, names, false)
+      const place = groups.size > 1 ? this.#bundle.placeOf(folder) : this.#bundle.place
+      this.#take(place, lesson, names, false, recorded.folders.get(folder)?.reported)
     }
     return new Set([...groups.values()].flat())
   }
 
   /** Returns the lesson and the folder or file on this path that is named for it, joined by \0; '' if there is none. */
-  #folderFor(name: string, recorded: ReadonlyMap<string, string>): string {
+  #folderFor(name: string, recorded: RecordedFolders): string {
     const parts = name.split('/')
     for (const [i, part] of parts.entries()) {
       const folder = parts.slice(0, i + 1).join('/')
@@ -167,14 +173,14 @@ class Sorting implements SortedBundle {
       const ids =
         isFile && !part.endsWith('.py') ? [] : this.#catalogue.names.exactly(isFile ? part.slice(0, -3) : part)
       const inPart = ids.find((id) => id.startsWith(`${parts[i - 1]}/`))
-      const lesson = recorded.get(folder) ?? inPart ?? this.#catalogue.oneOf(ids, this.#assignment)
+      const lesson = recorded.get(folder)?.lesson ?? inPart ?? this.#catalogue.oneOf(ids, this.#assignment)
       if (lesson !== undefined) return `${lesson}\0${folder}`
     }
     return ''
   }
 
   /** Places files in a lesson's project. If they are spare, it is no problem that they are not the lesson's. */
-  #take(where: string, lesson: string, names: readonly string[], isSpare: boolean): void {
+  #take(where: string, lesson: string, names: readonly string[], isSpare: boolean, reported?: SelfReport): void {
     if (!this.#isWanted(where, lesson, names)) return
     const own = this.#catalogue.graded.get(lesson)!
     // The record of a part has the platform's files beside a sitting.
@@ -189,7 +195,7 @@ class Sorting implements SortedBundle {
       const files = Object.fromEntries(
         [...sources.keys()].sort().map((file) => [file, this.#bundle.files[sources.get(file)!]!]),
       )
-      this.found.push({ bundle: this.#bundle, place: where, lesson, sources, files })
+      this.found.push({ bundle: this.#bundle, place: where, lesson, sources, files, ...(reported && { reported }) })
       this.#settle(sources.values())
     } else if (sources.isAmbiguous || !(isSpare || names.some(isArchiveName) || names.every(isDocument))) {
       this.#reject(where, lesson, sources.problem, names)
@@ -222,7 +228,7 @@ class Sorting implements SortedBundle {
 }
 
 /** Reads the records of parts, as the page makes them: the lesson of each folder, and the record's own two files. */
-function recordedIn(files: Files): { folders: Map<string, string>; own: string[] } {
+function recordedIn(files: Files): { folders: RecordedFolders; own: string[] } {
   const records = Object.keys(files)
     .filter((name) => posix.basename(name) === 'record.json')
     .flatMap((name) => {
@@ -239,7 +245,9 @@ function recordedIn(files: Files): { folders: Map<string, string>; own: string[]
     })
   return {
     folders: new Map(
-      records.flatMap(({ root, lessons }) => lessons.map(({ lesson, folder }) => [posix.join(root, folder), lesson])),
+      records.flatMap(({ root, lessons }) =>
+        lessons.map((one) => [posix.join(root, one.folder), { lesson: one.lesson, reported: readSelfReport(one) }]),
+      ),
     ),
     own: records.flatMap(({ root }) => [posix.join(root, 'record.json'), posix.join(root, 'README.txt')]),
   }

@@ -2,6 +2,12 @@ import { computeFileEdits, type Lesson, type Verdict } from './contract.ts'
 import type { ProjectFiles } from './files.ts'
 import type { PassedWork, StorePorts } from './ports.ts'
 
+/** [A21] Nobody writes a milestone's solution letter for letter by chance, wherever they have found it. */
+export const isCopyOfSolution = ({ milestone, solution }: Lesson, files: ProjectFiles): boolean =>
+  milestone !== undefined &&
+  Object.keys(solution).length > 0 &&
+  Object.keys(computeFileEdits(files, { ...files, ...solution })).length === 0
+
 /** Records the learner's work when every check has passed. */
 export async function capturePassedWork(
   lesson: Lesson,

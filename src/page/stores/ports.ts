@@ -1,3 +1,4 @@
+import type { Aid } from '../../contract/lesson-progress.ts'
 import type { LocateRequest, Location } from '../../contract/location.ts'
 import type { StoreApi } from 'zustand/vanilla'
 import type { ExperimentChange, ExperimentForm, ExperimentVerdict } from '../../contract/chaos-experiment.ts'
@@ -261,8 +262,12 @@ export interface LessonProgress {
   defences?: DefenceResult[]
   /** The ids of the challenges that the learner has met, sorted. */
   practised?: string[]
-  /** [U80] The learner has seen a solution, or the last step of help, before passing. */
+  /** [U80] The learner has seen a solution, or the last step of help, since they began or started over. */
   usedSolution?: true
+  /** [A22] When they last started over, to pass without the solution. In ms since 1970. */
+  startedOver?: number
+  /** [A21] `none` once they have passed without the solution. Absent if a pass is from before this was recorded. */
+  aid?: Aid
   /** When all checks first passed, in ms since 1970. */
   finished?: number
   /** The edition that the course had then. Absent for the first. */

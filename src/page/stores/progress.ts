@@ -20,7 +20,7 @@ export interface ProgressState {
   record(lessonId: string, verdict: Verdict, work?: () => Promise<PassedWork>): Promise<void>
   /** Marks an exercise in the lesson's text as done. */
   tick(lessonId: string, step: string): Promise<void>
-  /** After a pass, a solution is only something to compare with, and nothing is noted. */
+  /** After a pass without it, a solution is only something to compare with, and nothing is noted. */
   noteSolutionUsed(lessonId: string): Promise<void>
   /** Takes over results from another browser if they are better. */
   merge(others: readonly LessonProgress[]): Promise<void>
@@ -84,14 +84,17 @@ export function createProgress(
         const progress = progressOf(lessonId, verdict)
         if (!isComplete(progress)) return keep(progress)
         const [edition] = listCourseEditions(cards)
-        const finished = { ...progress, finished: now(), ...(edition && { edition }) }
+        const aid = aidOfNextPass(get().byLesson[lessonId])
+        const finished = { ...progress, finished: now(), ...(edition && { edition }), ...(aid && { aid }) }
         await keep(finished)
         const passed = await work?.().catch(() => undefined)
         if (passed !== undefined) await keep({ ...finished, work: passed })
       },
       tick: (lessonId, step) => keep({ ...NOTHING, lessonId, steps: [step] }),
       async noteSolutionUsed(lessonId) {
-        if (!isComplete(get().byLesson[lessonId])) await keep({ ...NOTHING, lessonId, usedSolution: true })
+        const { aid, startedOver } = get().byLesson[lessonId] ?? {}
+        if (aid !== 'none')
+          await keep({ ...NOTHING, lessonId, usedSolution: true, ...(startedOver && { startedOver }) })
       },
       async merge(others) {
         for (const other of others) await keep(rescoreProgress(other, cards))
@@ -116,6 +119,13 @@ function progressOf(lessonId: string, verdict: Verdict): LessonProgress {
   }
 }
 
+/** [A21] What a pass would now record. Checking again says nothing new about a pass that was not recorded. */
+export function aidOfNextPass(progress: LessonProgress | undefined): LessonProgress['aid'] {
+  const { aid, usedSolution, startedOver } = progress ?? {}
+  if (!aid && isComplete(progress) && (usedSolution || !startedOver)) return undefined
+  return usedSolution && aid !== 'none' ? 'solution' : 'none'
+}
+
 /**
  * Returns the better of two results of one lesson, or the later if they are equal. Completed exercises, reviews,
  * defences, the use of a solution, and the date and edition of the first pass, are kept.
@@ -128,6 +138,7 @@ function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly Les
     (before.pointsMax !== now.pointsMax && lead((result) => canBeConfirmed(result, cards))) ||
     lead((result) => supersedesScore(result, result === now ? before : now)) ||
     before.points - now.points ||
+    lead(({ aid }) => aid === 'none') ||
     lead(({ total }) => total > 0)
   const [best, other] = ahead > 0 ? [before, now] : [now, before]
   const union = (key: 'steps' | 'reviewed' | 'practised'): string[] => [
@@ -141,7 +152,10 @@ function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly Les
     ? Math.min(best.finished ?? Infinity, other.finished ?? Infinity)
     : (best.finished ?? Infinity)
   const work = best.work ?? (isComplete(other) ? other.work : undefined)
-  const { edition: own = '', ...result } = best
+  const aid = other.aid === 'none' ? other.aid : (best.aid ?? other.aid)
+  const startedOver = Math.max(best.startedOver ?? 0, other.startedOver ?? 0)
+  const usedSolution = [best, other].some((one) => one.usedSolution && (one.startedOver ?? 0) === startedOver)
+  const { edition: own = '', usedSolution: _usedSolution, ...result } = best
   const [edition] = isComplete(other) ? [own, other.edition ?? ''].sort() : [own]
   return {
     ...result,
@@ -150,7 +164,9 @@ function bestOf(before: LessonProgress, now: LessonProgress, cards: readonly Les
     ...(reviewed.length > 0 && { reviewed }),
     ...(practised.length > 0 && { practised }),
     ...(defences.length > 0 && { defences }),
-    ...(other.usedSolution && { usedSolution: true }),
+    ...(usedSolution && { usedSolution }),
+    ...(startedOver > 0 && { startedOver }),
+    ...(aid && { aid }),
     ...(Number.isFinite(finished) && { finished }),
     ...(work !== undefined && { work }),
   }

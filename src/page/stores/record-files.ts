@@ -1,3 +1,4 @@
+import { UNSUPERVISED_DEFENCE } from '../../course/certify/account.ts'
 import { applyEdits, type Files, type Lesson, type LessonCard } from './contract.ts'
 import type { LessonProgress } from './ports.ts'
 
@@ -22,7 +23,7 @@ export async function buildRecordFiles(
   const files: Files = {}
   const lessons = []
   for (const { id, title } of cards) {
-    const { work, points, pointsMax, finished } = byLesson[id] ?? {}
+    const { work, points, pointsMax, finished, aid, defences } = byLesson[id] ?? {}
     if (work === undefined) continue
     const { edits, ...verdict } = work
     const folder = folderOf(id, cards)
@@ -35,6 +36,14 @@ export async function buildRecordFiles(
       finished: finished === undefined ? null : new Date(finished).toISOString(),
       points,
       pointsMax,
+      ...(aid && { aid }),
+      ...(defences && {
+        defences: defences.map(({ at, ...score }) => ({
+          finished: new Date(at).toJSON(),
+          ...score,
+          isSupervised: false,
+        })),
+      }),
       ...verdict,
     })
   }
@@ -42,6 +51,6 @@ export async function buildRecordFiles(
   return {
     ...files,
     'record.json': `${JSON.stringify({ format: 'faultline-record', version: 1, name, lessons }, null, 2)}\n`,
-    'README.txt': `The work of ${name === '' ? 'a learner' : name}, as it passed all checks in their browser.\n\nAnyone can grade the work again.\nPut one or more of these zips into a folder, and run in the folder of the course:\n\nnpx faultline grade FOLDER --out results\n\nOr unpack this one there, and run:\n\n${commands.join('\n')}\n\nrecord.json lists the checks that passed. The same files, lesson and\nlibraries give the same hashes: faultline test DIR --json prints them.\n`,
+    'README.txt': `The work of ${name === '' ? 'a learner' : name}, as it passed all checks in their browser.\n\nAnyone can grade the work again.\nPut one or more of these zips into a folder, and run in the folder of the course:\n\nnpx faultline grade FOLDER --out results\n\nOr unpack this one there, and run:\n\n${commands.join('\n')}\n\nrecord.json lists the checks that passed. The same files, lesson and\nlibraries give the same hashes: faultline test DIR --json prints them.\n\nIts "aid" says whether a lesson was passed with the model solution, and is\nabsent where that was not recorded. That and the "defences" are as the\nlearner's browser recorded them, which grading cannot confirm.\n${UNSUPERVISED_DEFENCE}\n`,
   }
 }

@@ -1,16 +1,20 @@
 import { plural } from '../../../lib/plural.ts'
+import { describeDefences, describeSolutions } from '../account.ts'
 import { renderEmblemSvg } from '../emblem.ts'
 import type { Colours } from '../html-page.ts'
 import type { Sheet } from '../sheet.ts'
 import { longDate, withoutBidi } from '../wording.ts'
-import type { Covers, Evidence, Work } from './evidence.ts'
+import { hasAccount, type Covers, type Evidence, type Work } from './evidence.ts'
 
 /** The colours of an issuer who has chosen none. */
 export const COLOURS: Colours = { main: '#24427a', deep: '#13274c', light: '#a5c5fd' }
 
 /** What a certificate shows of its evidence. A preview has no fingerprint. */
-export type CertificateFields = Pick<Evidence, 'name' | 'date' | 'kind' | 'title' | 'skills' | 'covers' | 'site'> & {
-  lessons: Pick<Work, 'points' | 'pointsMax'>[]
+export type CertificateFields = Pick<
+  Evidence,
+  'version' | 'name' | 'date' | 'kind' | 'title' | 'skills' | 'covers' | 'site'
+> & {
+  lessons: Pick<Work, 'title' | 'points' | 'pointsMax' | 'aid' | 'defence'>[]
   fingerprint: string | null
 }
 
@@ -55,11 +59,22 @@ function wordsFor({ path, testedOut }: Covers): Pick<Sheet, 'verb' | 'conditions
   }
 }
 
+/** [A23] */
+function accountOf(lessons: CertificateFields['lessons']): NonNullable<Sheet['notes']> {
+  return [
+    { heading: 'Solutions', text: describeSolutions(lessons) },
+    { heading: 'Defences', text: describeDefences(lessons) || 'None.' },
+  ]
+}
+
+const UNCONFIRMED = 'Solutions and defences are as the holder’s browser recorded them, which grading cannot confirm.'
+
 /**
  * [A13] A verifier compares the text of a saved certificate with the text of this sheet. So the wording is part of the
  * format: changing it needs a new version of the evidence.
  */
 export function buildSelfStudySheet({
+  version,
   name,
   date,
   kind,
@@ -70,12 +85,14 @@ export function buildSelfStudySheet({
   lessons,
   fingerprint,
 }: CertificateFields): Sheet {
+  const words = covers ? wordsFor(covers) : WORDS[kind]
   return {
     issuer: { name: 'Faultline', mark: 'Self-study, not supervised' },
     heading: 'Certificate of self-study',
     holder: name,
     title,
-    ...(covers ? wordsFor(covers) : WORDS[kind]),
+    ...words,
+    ...(hasAccount({ version }) && { notes: accountOf(lessons), conditions: `${words.conditions} ${UNCONFIRMED}` }),
     facts: [
       ...(kind === 'course' ? [plural(lessons.length, 'lesson')] : []),
       pointsText(lessons),

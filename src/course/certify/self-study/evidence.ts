@@ -1,12 +1,17 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import * as z from 'zod/mini'
 import { fileEditsSchema } from '../../../contract/files.ts'
+import { findJsonExcess } from '../../../lib/measure-json.ts'
+import { aidSchema } from '../../../contract/lesson-progress.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { formatCertificateNumber } from '../certificate-number.ts'
 
 export const FORMAT = 'faultline-certificate'
-/** The second version adds `covers`. Evidence without it is still written in the first, which older sites read. */
-const VERSION = 2
+/**
+ * The second version adds `covers`, and the third `aid` and `defence`. An exam has none of these, so its evidence is
+ * still written in the first, which older sites read.
+ */
+const VERSION = 3
 export const MAX_HOLDER_NAME_LENGTH = 100
 
 const text = (longest: number) => z.string().check(z.maxLength(longest))
@@ -22,6 +27,13 @@ const workSchema = z.strictObject({
   pointsMax: points,
   /** The learner's changes to the starter. For a drill or an exam, the file of the sitting. */
   edits: fileEditsSchema,
+  /** [A23] As the holder's browser recorded them, which no verifier can confirm. No defence here was supervised. */
+  aid: z.optional(aidSchema),
+  defence: z.optional(
+    z
+      .strictObject({ score: points, challenges: points, attempts: z.int().check(z.minimum(1)) })
+      .check(z.refine(({ score, challenges }) => score <= challenges)),
+  ),
 })
 export type Work = z.infer<typeof workSchema>
 
@@ -31,7 +43,7 @@ export type Work = z.infer<typeof workSchema>
  */
 const evidenceSchema = z.strictObject({
   format: z.literal(FORMAT),
-  version: z.literal([1, VERSION]),
+  version: z.literal([1, 2, VERSION]),
   name: text(MAX_HOLDER_NAME_LENGTH).check(z.minLength(1)),
   /** The day on which the last of the lessons was finished. */
   date: z.iso.date(),
@@ -60,7 +72,10 @@ const evidenceSchema = z.strictObject({
 export type Evidence = z.infer<typeof evidenceSchema>
 export type Covers = NonNullable<Evidence['covers']>
 
-export const chooseEvidenceVersion = (covers: Covers | undefined): Evidence['version'] => (covers ? VERSION : 1)
+export const chooseEvidenceVersion = (kind: Evidence['kind']): Evidence['version'] => (kind === 'course' ? VERSION : 1)
+
+/** Whether a certificate says how its lessons were passed and defended. */
+export const hasAccount = ({ version }: Pick<Evidence, 'version'>): boolean => version >= 3
 
 /** The first 100 bits of the SHA-256 of all other fields, as JSON with sorted keys. It is a checksum, not a signature. */
 function fingerprintOf(evidence: Omit<Evidence, 'fingerprint'>): string {
@@ -104,11 +119,18 @@ export function parseEvidence(json: string): Evidence {
       place === '' ? 'it has fields that no certificate has' : `“${place}” is missing or invalid`,
     )
   }
+  if (!hasAccount(evidence) && evidence.lessons.some(({ aid, defence }) => aid ?? defence))
+    throw damagedEvidenceError('it has fields that no certificate of its version has')
   if (fingerprintOf(evidence) === evidence.fingerprint) return evidence
   throw new EvidenceError('refused', 'The evidence does not match its fingerprint: it was changed after it was saved.')
 }
 
+/** [R2] The evidence of a whole course has a few thousand values. */
+const MAX_VALUES = 100_000
+
 function jsonIn(json: string): unknown {
+  const excess = findJsonExcess(json, MAX_VALUES)
+  if (excess) throw damagedEvidenceError(excess)
   try {
     return JSON.parse(json)
   } catch {

@@ -16,6 +16,7 @@ import {
   WHOLE_COURSE,
 } from '../../../course/certify/titles-and-skills.ts'
 import type { LessonCard } from '../contract.ts'
+import { accountFor } from '../lesson-account.ts'
 import type { LessonProgress, StorePorts } from '../ports.ts'
 import { isComplete, isPassedBefore } from '../progress.ts'
 import { isInherited } from '../split-lesson-passes.ts'
@@ -76,9 +77,15 @@ export function listAwards(title: string, cards: readonly LessonCard[], objectiv
   ]
 }
 
-/** [D26] The certificate for someone who has passed these lessons: without those that they have tested out of. */
-export function afterTestingOut(award: Award, isPassed: (card: LessonCard) => boolean): Award {
-  const tested = award.cards.filter((card) => card.testsOut && isPassed(card)).map(({ part }) => part.id)
+/**
+ * [D26] The certificate for someone with these passes: without the lessons that they have tested out of. A pass with the
+ * solution tests out of nothing.
+ */
+export function afterTestingOut(award: Award, passes: readonly Pick<Work, 'id' | 'aid'>[]): Award {
+  const isPassed = (card: LessonCard): boolean => passes.some(({ id }) => id === card.id)
+  const tested = award.cards
+    .filter((card) => card.testsOut && passes.some(({ id, aid }) => id === card.id && aid !== 'solution'))
+    .map(({ part }) => part.id)
   const skipped = award.skippable?.filter((card) => tested.includes(card.part.id) && !isPassed(card)) ?? []
   if (skipped.length === 0) return award
   const cards = award.cards.filter((card) => !skipped.includes(card))
@@ -88,9 +95,10 @@ export function afterTestingOut(award: Award, isPassed: (card: LessonCard) => bo
 
 /** [A18] The learner's own certificate. It is of an earlier edition if they finished the course before it grew. */
 export function chooseAwardEdition(award: Award, byLesson: ByLesson): Award {
-  const editions = [award, ...(award.earlier ?? [])].map((one) =>
-    afterTestingOut(one, ({ id }) => isComplete(byLesson[id])),
-  )
+  const passes = Object.values(byLesson)
+    .filter(isComplete)
+    .map(({ lessonId, aid }) => ({ id: lessonId, aid }))
+  const editions = [award, ...(award.earlier ?? [])].map((one) => afterTestingOut(one, passes))
   const finished = editions.filter(({ cards }, i) =>
     cards.every(({ id }) => isPassedBefore(byLesson[id], editions[i - 1]?.edition)),
   )
@@ -134,7 +142,7 @@ export function buildEvidence(
 ): Evidence {
   return withFingerprint({
     format: FORMAT,
-    version: chooseEvidenceVersion(covers),
+    version: chooseEvidenceVersion(kind),
     name,
     date: formatLocalDay(Math.max(...cards.map(({ id }) => byLesson[id]!.finished ?? 0)) || now()),
     kind,
@@ -144,7 +152,10 @@ export function buildEvidence(
     ...(covers && { covers }),
     site,
     versions: { faultline: versions?.faultline ?? '', course: versions?.course ?? '' },
-    lessons: cards.map((card) => toWorkEvidence(card, byLesson[card.id]!)),
+    lessons: cards.map((card) => ({
+      ...toWorkEvidence(card, byLesson[card.id]!),
+      ...(kind === 'course' && accountFor(card, byLesson[card.id])),
+    })),
   })
 }
 

@@ -47,7 +47,7 @@ function differenceOf(evidence: Evidence, awards: readonly Award[], isSameVersio
     return `This course has no certificate for ${kind === 'course' ? 'a core path' : 'that lesson alone'}.`
   // Only a certificate that says so has skipped any lessons.
   const editions = [current, ...(current.earlier ?? [])].map((one) =>
-    covers?.testedOut.length ? afterTestingOut(one, ({ id }) => ids.includes(id)) : one,
+    covers?.testedOut.length ? afterTestingOut(one, lessons) : one,
   )
   const asLong = editions.filter(({ cards }) => cards.length === ids.length)
   const differences = [...asLong, editions[0]!].map((award) => differenceFrom(award, evidence, isSameVersion))
@@ -67,6 +67,13 @@ function differenceFrom(award: Award, evidence: Evidence, isSameVersion: boolean
   if (title !== award.title || course !== award.course) return `This course calls the certificate “${award.title}”.`
   const isSame = JSON.stringify(skills.toSorted()) === JSON.stringify(award.skills.toSorted())
   if (!isSame) return 'Its skills differ from this course’s.'
+  // [A23] These titles are printed, so they must not say anything else.
+  const misnamed = award.cards.find((card) =>
+    lessons.some(
+      (work) => work.id === card.id && (work.aid === 'solution' || work.defence) && work.title !== card.title,
+    ),
+  )
+  if (misnamed) return `It has another title for the lesson “${misnamed.title}”.`
   if (covers === undefined) return ''
   if (JSON.stringify(covers.testedOut) !== JSON.stringify(award.covers?.testedOut))
     return 'It is wrong about the parts that its holder has tested out of.'

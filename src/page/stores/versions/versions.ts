@@ -22,7 +22,7 @@ interface VersionsState {
    * Replaces the learner's files as a loss that can be undone, and keeps the present ones as a version. `same`: they
    * are that version already. `held`: another tab is editing them.
    */
-  restore(version: Pick<Version, 'edits'>): 'restored' | 'same' | 'held'
+  restore(version: Pick<Version, 'edits'> & Partial<Version>): 'restored' | 'same' | 'held'
 }
 
 export type VersionsStore = StoreApi<VersionsState>
@@ -86,6 +86,9 @@ export function createVersions(
           void add({ edits, outcome: 'replaced', passed: 0, total: 0 })
         const shown = [active, ...paths].find((path) => paths.includes(path) && restored[path] !== undefined)
         change(changes, shown)
+        const { byLesson, noteSolutionUsed } = progress.getState()
+        // [A22] Files from before the learner started over may have the solution in them.
+        if ((version.at ?? Infinity) < (byLesson[lessonId]?.startedOver ?? 0)) void noteSolutionUsed(lessonId)
         return 'restored'
       },
     }

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import { Link } from 'wouter'
-import { MAX_HOLDER_NAME_LENGTH } from '../../../course/certify/self-study/evidence.ts'
+import { chooseEvidenceVersion, MAX_HOLDER_NAME_LENGTH } from '../../../course/certify/self-study/evidence.ts'
 import { VERIFY_PATH, type CertificateFields } from '../../../course/certify/self-study/certificate-sheet.ts'
 import {
   formatLocalDay,
@@ -10,7 +10,9 @@ import {
   type Award,
 } from '../../stores/certificate/awards.ts'
 import type { Certificates } from '../../stores/certificate/open.ts'
-import { useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { isComplete, useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { accountFor } from '../../stores/lesson-account.ts'
+import { aidOfNextPass } from '../../stores/progress.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { useHasInstructor } from '../common/use-has-instructor.ts'
 import { NotFound } from '../pages/NotFound.tsx'
@@ -80,8 +82,14 @@ function Certificate({ award, certificates }: { award: Award; certificates: Cert
     if (evidence !== null) return evidence
     if (earned)
       return { ...certificates.evidenceOf(award, byLesson, { name: 'Your name', site: '' }), fingerprint: null }
-    const lessons = award.cards.map(({ points }) => ({ points, pointsMax: points }))
-    return { ...award, name: name || 'Your name', date: today, site: '', lessons, fingerprint: null }
+    const lessons = award.cards.map((card) => {
+      const progress = byLesson[card.id]
+      // The preview supposes that the learner passes the rest as they have begun it.
+      const aid = isComplete(progress) ? progress!.aid : aidOfNextPass(progress)
+      return { ...accountFor(card, { ...progress, aid }), points: card.points, pointsMax: card.points }
+    })
+    const version = chooseEvidenceVersion(award.kind)
+    return { ...award, version, name: name || 'Your name', date: today, site: '', lessons, fingerprint: null }
   }, [evidence, earned, certificates, award, byLesson, name, today])
   return (
     <div className={styles.columns}>

@@ -6,7 +6,7 @@ import {
   buildSelfStudySheet,
   type CertificateFields,
 } from '../../../course/certify/self-study/certificate-sheet.ts'
-import { fitText, sheetHtml } from '../../../course/certify/sheet.ts'
+import { fitText, listSmallPrint, sheetHtml } from '../../../course/certify/sheet.ts'
 import styles from './CertificateSheet.module.css'
 
 /**
@@ -31,8 +31,9 @@ export function CertificateSheet({ face }: { face: CertificateFields }) {
       printing.removeEventListener('change', fit)
     }
   }, [sheet])
-  const { heading, issuer, holder, verb, title, facts, conditions } = sheet
-  const label = `${heading}. ${issuer.mark}. ${holder} ${verb} ${title}: ${facts.join(', ')}. ${conditions}`
+  const { heading, issuer, holder, verb, title, facts } = sheet
+  const smallPrint = listSmallPrint(sheet).map((note) => `${note.heading}: ${note.text}`)
+  const label = `${heading}. ${issuer.mark}. ${holder} ${verb} ${title}: ${facts.join(', ')}. ${smallPrint.join(' ')}`
   return (
     <>
       <div ref={host} className={styles.sheet} role="img" aria-label={face.fingerprint ? label : `Preview: ${label}`} />

@@ -1,5 +1,6 @@
 import { useStore } from 'zustand/react'
-import type { Evidence } from '../../../course/certify/self-study/evidence.ts'
+import { describeDefences, describeSolutions } from '../../../course/certify/account.ts'
+import { hasAccount, type Evidence } from '../../../course/certify/self-study/evidence.ts'
 import { estimateText, pointsText } from '../../../course/certify/self-study/certificate-sheet.ts'
 import { longDate } from '../../../course/certify/wording.ts'
 import { escapeBidi } from '../../../lib/escape-bidi.ts'
@@ -131,6 +132,12 @@ function Claims({ evidence }: { evidence: Evidence }) {
         ] as const)
       : []),
     ['Score', pointsText(lessons)],
+    ...(kind === 'course'
+      ? ([
+          ['Solutions', describeSolutions(lessons)],
+          ['Defences', describeDefences(lessons) || (hasAccount(evidence) ? 'None.' : 'Not recorded.')],
+        ] as const)
+      : []),
     ['Skills', skills.join('; ') || 'None'],
     ['Date', longDate(date)],
     ['Saved at', `${site} (course ${versions.course || 'unknown'}, Faultline ${versions.faultline || 'unknown'})`],
@@ -155,8 +162,8 @@ function Claims({ evidence }: { evidence: Evidence }) {
         </div>
       </dl>
       <p>
-        If you have a printout, compare its name, score and fingerprint with these. The name and date cannot be
-        verified.
+        If you have a printout, compare its name, score and fingerprint with these. The name and date cannot be verified
+        {kind === 'course' && ', nor can what it says of solutions and defences'}.
       </p>
     </section>
   )

@@ -1,3 +1,4 @@
+import { UNSUPERVISED_DEFENCE } from '../../../course/certify/account.ts'
 import styles from './certificate.module.css'
 
 /** [A13] The holder and the verifier read the same words. */
@@ -19,6 +20,9 @@ export function WhatItProves() {
         <ul>
           <li>Who wrote the work. Nobody signs the certificate, and anyone can put another name on it.</li>
           <li>When it was done, how long it took, or with what help. Solutions may be public, on this site too.</li>
+          <li>
+            What it says of solutions and defences. The holder’s own browser recorded that. {UNSUPERVISED_DEFENCE}
+          </li>
           <li>
             That the holder understands it, or that it was not written to fool the checks. To find out, read the work
             and ask them about it.

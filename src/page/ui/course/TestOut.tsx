@@ -17,7 +17,7 @@ export function TestOut({ part, className }: { part: string; className?: string 
     return null
   return (
     <p className={className}>
-      Know this already?{' '}
+      {isComplete(byLesson[test.id]) ? 'You passed the test with its solution.' : 'Know this already?'}{' '}
       <Link href={`/lesson/${test.id}`} onClick={() => void explain(test)}>
         Test out
       </Link>{' '}
@@ -30,7 +30,9 @@ export function TestOut({ part, className }: { part: string; className?: string 
 async function explain({ id, part }: LessonCard): Promise<void> {
   // Toasts come with the lesson's code, which the first page does without. The lesson reports it if that cannot be loaded.
   const toasts = await import('../design/Toast.tsx').catch(() => null)
-  const close = toasts?.persistentToast(`To test out of “${part.title}”, pass all the checks of this lesson.`)
+  const close = toasts?.persistentToast(
+    `To test out of “${part.title}”, pass all the checks of this lesson without its solution.`,
+  )
   while (location.hash.includes(`/lesson/${id}`))
     await new Promise((resolve) => {
       addEventListener('hashchange', resolve, { once: true })

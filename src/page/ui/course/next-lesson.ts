@@ -9,12 +9,17 @@ import { isOnPath } from './path-name.ts'
 export const filterCoreLessons = (cards: readonly LessonCard[]): LessonCard[] =>
   selectRequiredLessons(cards).filter(({ isFurther }) => !isFurther)
 
-/** [D26] The core lessons that the learner has not passed, and does not need: they have tested out of their parts. */
+/**
+ * [D26] The core lessons that the learner has not passed, and does not need: they have tested out of their parts. A pass
+ * with the solution tests out of nothing.
+ */
 export function listTestedOutLessons(
   cards: readonly LessonCard[],
   byLesson: Readonly<Record<string, LessonProgress>>,
 ): LessonCard[] {
-  const parts = cards.filter(({ id, testsOut }) => testsOut && isComplete(byLesson[id])).map(({ part }) => part.id)
+  const parts = cards
+    .filter(({ id, testsOut }) => testsOut && isComplete(byLesson[id]) && byLesson[id]!.aid !== 'solution')
+    .map(({ part }) => part.id)
   return filterCoreLessons(cards).filter(({ id, part }) => parts.includes(part.id) && !isComplete(byLesson[id]))
 }
 

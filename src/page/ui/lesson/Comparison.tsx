@@ -1,5 +1,5 @@
 import { X } from 'lucide-react'
-import { lazy, Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
+import { lazy, Suspense, useCallback, useEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { getFileText, type Files } from '../../../contract/files.ts'
 import { listLocated } from '../../../contract/location.ts'
 import { codingSteps } from '../../../course/diff/coding-steps.ts'
@@ -20,6 +20,8 @@ import { editorActions } from '../editor/actions.ts'
 import { offerUndo } from '../workbench/commands/undo.ts'
 import { FileComparison } from '../workbench/FileComparison.tsx'
 import { findNeededLine } from './needed-line.ts'
+import { SolutionQuestion } from './SolutionQuestion.tsx'
+import { useSolutionCost } from './use-solution-cost.ts'
 import styles from './Comparison.module.css'
 
 const DiffView = lazy(() => import('../editor/DiffView.tsx'))
@@ -29,10 +31,21 @@ export default function Comparison() {
   const stores = useLessonStores()
   const { progress } = useAppStores()
   const comparison = useUi((ui) => ui.comparison)
-  useEffect(() => {
-    if (!isOwnProject(stores) && stores.shared === null) void progress.getState().noteSolutionUsed(stores.lesson.id)
+  // The button that shows a change has its cost beside it.
+  const mustAsk = useSolutionCost() !== '' && comparison?.kind === 'step'
+  const note = useCallback(() => {
+    if (!isOwnProject(stores)) void progress.getState().noteSolutionUsed(stores.lesson.id)
   }, [progress, stores])
+  useEffect(() => {
+    if (comparison !== null && !mustAsk) note()
+  }, [comparison, mustAsk, note])
   if (comparison === null) return null
+  if (mustAsk)
+    return (
+      <SolutionQuestion onShow={note} onClose={() => stores.ui.getState().compare(null)}>
+        It shows what this step changes in the model solution.
+      </SolutionQuestion>
+    )
   return comparison.kind === 'step' ? <StepSolution key={comparison.id} id={comparison.id} /> : <Change />
 }
 

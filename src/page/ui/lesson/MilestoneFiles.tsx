@@ -1,6 +1,7 @@
 import { useState } from 'react'
-import { canEdit, useLessonStores, useWorkspace } from '../../stores/index.ts'
+import { canEdit, useAppStores, useLessonStores, useWorkspace } from '../../stores/index.ts'
 import { areFilesEqual, beginWith, type StartingPoint, type StartingPoints } from '../../stores/milestones.ts'
+import { startOver } from '../../stores/start-over.ts'
 import { offerUndo } from '../workbench/commands/undo.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, plainToast } from '../design/index.ts'
@@ -10,7 +11,9 @@ const titleOf = ({ from }: StartingPoint): string => (from === null ? 'the previ
 
 /** [D17] Says where the files of a milestone come from, and offers the other ways to begin. */
 export default function MilestoneFiles({ beginnings: { own, model } }: { beginnings: StartingPoints }) {
-  const { workspace } = useLessonStores()
+  const stores = useLessonStores()
+  const { workspace } = stores
+  const { progress } = useAppStores()
   const isOwn = useWorkspace(({ files }) => own !== null && areFilesEqual(files, own.files))
   const isModel = useWorkspace(({ files }) => model !== null && areFilesEqual(files, model.files))
   const isDisabled = useWorkspace(({ hold }) => !canEdit(hold))
@@ -18,7 +21,7 @@ export default function MilestoneFiles({ beginnings: { own, model } }: { beginni
   const nameOf = (one: StartingPoint): string =>
     `${one === own ? 'your files from' : 'the model solution of'} ${titleOf(one)}`
   const begin = (one: StartingPoint) => {
-    beginWith(workspace, one)
+    startOver(stores, progress, Date.now(), () => beginWith(workspace, one))
     offerUndo(workspace, `You now have ${nameOf(one)}.`, plainToast)
     choose(null)
   }

@@ -2,31 +2,18 @@ import { useEffect, useState } from 'react'
 import { isSameContent } from '../../../contract/files.ts'
 import { useAppStores, useLesson, useWorkspace } from '../../stores/index.ts'
 import { Dialog } from '../design/Dialog.tsx'
-import { Button, Tabs } from '../design/index.ts'
+import { Tabs } from '../design/index.ts'
 import { FileComparison } from '../workbench/FileComparison.tsx'
+import { SolutionQuestion } from './SolutionQuestion.tsx'
 
 /** Shows the solution beside the learner's files, after they have confirmed that they want to see it. */
 export default function SolutionDialog({ onClose }: { onClose(): void }) {
   const [wanted, setWanted] = useState(false)
   if (wanted) return <Comparison onClose={onClose} />
   return (
-    <Dialog
-      title="See the solution?"
-      isOpen
-      onClose={onClose}
-      role="alertdialog"
-      actions={
-        <>
-          <Button onPress={onClose}>Not yet</Button>
-          <Button variant="primary" onPress={() => setWanted(true)}>
-            Show the solution
-          </Button>
-        </>
-      }
-    >
-      It shows one way to pass every check, next to your own files, which are not changed. If you only need a nudge, try
-      the hints in the text first, or the help that a failed check offers.
-    </Dialog>
+    <SolutionQuestion onShow={() => setWanted(true)} onClose={onClose}>
+      It shows one way to pass every check, next to your own files, which are not changed.
+    </SolutionQuestion>
   )
 }
 

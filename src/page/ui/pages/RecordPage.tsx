@@ -2,8 +2,10 @@ import { Hourglass } from 'lucide-react'
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { selectRequiredLessons } from '../../../contract/course-editions.ts'
+import { aidText, defenceText, UNSUPERVISED_DEFENCE } from '../../../course/certify/account.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { finishedWith, useAppStores, useProgress, useSettings } from '../../stores/index.ts'
+import { accountFor } from '../../stores/lesson-account.ts'
 import { isInherited } from '../../stores/split-lesson-passes.ts'
 import { countText } from '../../../views/reducers/units.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
@@ -51,6 +53,7 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
   const { school } = useAppStores()
   const counted = part.cards.filter((card) => !isInherited(card, byLesson[card.id]!))
   const sum = (key: 'points' | 'pointsMax') => +counted.reduce((all, { id }) => all + byLesson[id]![key], 0).toFixed(2)
+  const accounts = part.cards.map((card) => ({ id: card.id, ...accountFor(card, byLesson[card.id]) }))
   const last = Math.max(...part.cards.map(({ id }) => byLesson[id]?.finished ?? 0))
   return (
     <>
@@ -78,18 +81,23 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
               <th scope="col">Lesson</th>
               <th scope="col">Points</th>
               <th scope="col">Finished</th>
+              <th scope="col">Model solution</th>
             </tr>
           </thead>
           <tbody>
-            {part.cards.map(({ id, title }) => (
+            {accounts.map(({ id, title, aid, defence }) => (
               <tr key={id}>
-                <th scope="row">{title}</th>
+                <th scope="row">
+                  {title}
+                  {defence && <small>Defence, not supervised: {defenceText(defence)}</small>}
+                </th>
                 <td>
                   {counted.some((card) => card.id === id)
                     ? `${byLesson[id]!.points} of ${byLesson[id]!.pointsMax}`
                     : 'With its first half'}
                 </td>
                 <td>{dateText(byLesson[id]!.finished)}</td>
+                <td>{aidText(aid)}</td>
               </tr>
             ))}
           </tbody>
@@ -99,14 +107,16 @@ function Record({ part, added }: { part: CoursePart; added: number }) {
               <td>
                 {sum('points')} of {sum('pointsMax')}
               </td>
-              <td />
+              <td colSpan={2} />
             </tr>
           </tfoot>
         </table>
         <p className={styles.advisory}>
           {added > 0 &&
             `The ${part.id === SHORT_COURSE ? 'short course' : 'part'} has since gained ${countText(added, 'lesson')}. `}
-          This record was made in the learner’s own browser, and is not signed.
+          This record was made in the learner’s own browser, and is not signed. “Not used” means that the attempt that
+          passed did not open the model solution; other help is not recorded.
+          {accounts.some(({ defence }) => defence) && ` ${UNSUPERVISED_DEFENCE}`}
           {hasInstructor && !school && ' For a grade, the instructor runs the same checks on the submitted files.'}
         </p>
         <Actions part={part} />

@@ -1,4 +1,5 @@
-import { useLessonStores, useWorkspace, type LessonStores } from '../../stores/index.ts'
+import { useAppStores, useLessonStores, useProgress, useWorkspace, type LessonStores } from '../../stores/index.ts'
+import { needsFreshStart, startOver } from '../../stores/start-over.ts'
 import { Dialog } from '../design/Dialog.tsx'
 import { Button, plainToast } from '../design/index.ts'
 import { offerUndo } from './commands/undo.ts'
@@ -13,7 +14,9 @@ function beginningOf({ folder, playground, lesson }: LessonStores): string {
 /** Asks before discarding edits, and offers to restore them afterwards. */
 export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; onClose(): void }) {
   const stores = useLessonStores()
-  const { workspace } = stores
+  const { lesson, workspace } = stores
+  const { progress } = useAppStores()
+  const isFreshStart = useProgress(({ byLesson }) => what === 'all' && needsFreshStart(byLesson[lesson.id]))
   const when = beginningOf(stores)
   const active = useWorkspace((state) => state.active)
   const edited = useWorkspace(countEdited)
@@ -21,7 +24,7 @@ export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; on
   const reset = () => {
     const { resetFile, resetAll } = workspace.getState()
     if (what === 'file') resetFile(active)
-    else resetAll()
+    else startOver(stores, progress, Date.now(), resetAll)
     const done =
       what === 'all'
         ? `All files are as they were ${when}.`
@@ -53,6 +56,8 @@ export function ResetDialog({ what, onClose }: { what: 'file' | 'all' | null; on
           ? 'You added this file, so there is nothing to go back to.'
           : `It goes back to how it was ${when}.`}{' '}
       You can undo this while the page is open.
+      {isFreshStart &&
+        ' If you then pass without the solution or your earlier versions, the lesson counts as passed without the solution.'}
     </Dialog>
   )
 }

@@ -8,6 +8,7 @@ import { Button, InlineCode } from '../../design/index.ts'
 import { PlaceLink } from '../parts/TextWithLinks.tsx'
 import { showHelp } from './show-help.ts'
 import type { Help } from './use-help.ts'
+import { useSolutionCost } from '../../lesson/use-solution-cost.ts'
 import styles from './Help.module.css'
 
 const ICONS: Record<HelpStep, ReactNode> = {
@@ -22,6 +23,7 @@ const ICONS: Record<HelpStep, ReactNode> = {
 export function NextHelp({ result, help: { next } }: { result: CheckResult; help: Help }) {
   const stores = useLessonStores()
   const note = useId()
+  const cost = useSolutionCost()
   if (next === undefined) return null
   const counts = next === 'change' && !isOwnProject(stores)
   return (
@@ -37,7 +39,7 @@ export function NextHelp({ result, help: { next } }: { result: CheckResult; help
       </Button>
       {counts && (
         <p id={note} className={styles.cost}>
-          Seeing the change counts as using the solution.
+          Seeing the change counts as using the solution. {cost}
         </p>
       )}
     </>
