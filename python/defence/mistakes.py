@@ -3,7 +3,7 @@
 import ast
 import hashlib
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from functools import cache
 from itertools import islice, zip_longest
 from typing import Any, NamedTuple
@@ -21,10 +21,11 @@ from syntax import bound_by, parse_lines
 MOST_MISTAKES = 160
 #: Mistakes are made for this many lines of definitions, so that the work stays bounded.
 MOST_LINES = 1500
+MOST_REMOVED = 4
 #: The mutator's other mistakes on the error path do not look like anybody's code, or are among the slips.
 PLAUSIBLE = ("catches ", "no timeout", "treats a failure")
-#: No mistake adds these: a block left empty, or a wait for something that needs none.
-ODD = (r"(?m)^\s*pass$", r"\bawait\b")
+#: No mistake adds these: a block that is empty or never runs, or a wait for something that needs none.
+ODD = (r"(?m)^\s*pass$", r"\bawait\b", "while False")
 #: Callers seldom notice a change to a statement that sets something up.
 WEIGHTS = {"function": 1.0, "class": 0.6, "variable": 0.3, "statement": 0.1}
 
@@ -114,8 +115,23 @@ def _is_plausible(candidate: Candidate) -> bool:
         return False
     if any(len(re.findall(word, "\n".join(lines))) > len(re.findall(word, "\n".join(old))) for word in ODD):
         return False
+    # Nobody loses a function's result or a whole block, or takes one of a library's names for any other.
+    if len(old) - len(lines) > MOST_REMOVED or _count(after, ast.Return) < _count(before, ast.Return) == 1:
+        return False
+    imports = candidate.definition.module.imports
+    if candidate.change.prior < 0.4 and _attributes_of(after, imports) - _attributes_of(before, imports):
+        return False
     names = candidate.definition.locals
     return _used_too_early(after, names) <= _used_too_early(before, names)
+
+
+def _count(node: ast.stmt, kind: type[ast.AST]) -> int:
+    return sum(isinstance(one, kind) for one in ast.walk(node))
+
+
+def _attributes_of(node: ast.stmt, owners: Container[str]) -> set[str]:
+    attributes = (one for one in ast.walk(node) if isinstance(one, ast.Attribute))
+    return {one.attr for one in attributes if isinstance(one.value, ast.Name) and one.value.id in owners}
 
 
 def _used_too_early(node: ast.stmt, names: set[str]) -> set[str]:
@@ -129,6 +145,15 @@ def _used_too_early(node: ast.stmt, names: set[str]) -> set[str]:
         elif isinstance(one, ast.Name) and one.id in names:
             read[one.id] = min(line, read.get(one.id, line))
     return {name for name, line in read.items() if line < bound.get(name, line + 1)}
+
+
+def _tidied(lines: list[str], old: list[str]) -> list[str]:
+    """A dropped argument can leave a comma or a line of spaces behind."""
+    return [
+        line if line in old else line.replace(", )", ")").replace("( ", "(")
+        for line in lines
+        if line.strip() or line in old
+    ]
 
 
 def _describe(candidate: Candidate, users: Callable[[Definition], list[str]]) -> dict[str, Any]:
@@ -145,5 +170,5 @@ def _describe(candidate: Candidate, users: Callable[[Definition], list[str]]) ->
             "kind": definition.kind,
             "lines": [definition.first, definition.last],
         },
-        "patch": definition.patch(change.lines)._asdict(),
+        "patch": definition.patch(_tidied(change.lines, definition.lines))._asdict(),
     }

@@ -17,7 +17,7 @@ export interface DrawOptions {
 }
 
 /** The shares of a defence's challenges. */
-const SHARES = { catch: 0.2, harmless: 0.25, mostHarmless: 0.3 }
+const SHARES = { catch: 0.2, harmless: 0.2, mostHarmless: 0.3 }
 /** Recording takes as long as the checks do, so some are added for every few challenges. */
 const CHECKS = { atOnce: 4, forChallenges: 3, most: 24 }
 

@@ -105,8 +105,10 @@ class Script {
   /** The move that restarts a service already waits for it. */
   pause(until: Ns): void {
     const gap = until - (this.busyUntil ?? until)
-    if (gap >= PAUSE && this.actions.at(-1)?.do !== 'restart')
-      this.actions.push({ do: 'wait', seconds: WAITS.find((one) => one * SECOND >= gap - PAUSE) ?? WAITS.at(-1)! })
+    if (gap < PAUSE || this.actions.at(-1)?.do === 'restart') return
+    const waits = WAITS.flatMap((seconds) => [[seconds], [seconds, seconds]])
+    const chosen = waits.find((all) => all.length * all[0]! * SECOND >= gap - PAUSE) ?? waits.at(-1)!
+    this.actions.push(...chosen.map((seconds): Action => ({ do: 'wait', seconds })))
   }
 }
 
