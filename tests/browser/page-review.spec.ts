@@ -1,8 +1,7 @@
 import fs from 'node:fs'
-import { reflowProblems } from './audit.ts'
-import { violations } from './axe.ts'
 import { frozen } from './fixture-site/paths.ts'
-import { holdSandbox, LAPTOP, PHONE, SLOW } from './page.ts'
+import { look } from './look.ts'
+import { holdSandbox, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
 const LESSON = '04-resilience/01-timeouts'
@@ -25,15 +24,6 @@ async function restore(page: Page, lessonId: string, reviewed: string[]): Promis
   await page.locator('input[type=file]').setInputFiles({ name: 'backup.json', mimeType: 'application/json', buffer })
   await expect(page.getByText(/^1 of \d+ lessons finished/)).toBeVisible()
   await page.getByRole('link', { name: 'Start today’s review' }).click()
-}
-
-async function look(page: Page, name: string): Promise<void> {
-  expect.soft(await violations(page), name).toEqual([])
-  for (const [size, viewport] of Object.entries({ PHONE, LAPTOP })) {
-    await page.setViewportSize(viewport)
-    expect.soft(await reflowProblems(page), `${name}, ${size}`).toEqual([])
-    await page.screenshot({ path: test.info().outputPath(`${name}-${size}.png`), fullPage: true })
-  }
 }
 
 test('[RV4] [RV13] a learner points to a bug and proves it, approves another and sees its proof, by keyboard', async ({

@@ -15,6 +15,7 @@ import type {
 import type { Certificates } from './certificate/open.ts'
 import type { ReminderStore } from './backup/reminder.ts'
 import type { RestoreResult } from './backup/types.ts'
+import type { Defences } from './defence/defences.ts'
 import type { LessonStores } from './lesson-stores.ts'
 import { autosaveWorkspace, loadDraft } from './persist/autosave.ts'
 import { keepDesign } from './persist/keep-design.ts'
@@ -25,7 +26,7 @@ import type { PlatformStore } from './learning-platform.ts'
 import type { Projects } from './playground/types.ts'
 import type { AnswerStorage, ComposeWords, FolderPicker, StorePorts } from './ports.ts'
 import { createProgress, type ProgressStore } from './progress.ts'
-import { capturePassedWork } from './completed-work.ts'
+import { capturePassedWork, isCopyOfSolution } from './completed-work.ts'
 import type { DailyReview } from './review/daily-review.ts'
 import type { Puzzles } from './review/puzzles.ts'
 import type { SchoolClient } from './school/client.ts'
@@ -61,6 +62,8 @@ export interface AppStores {
   schoolWork?: SchoolWork
   /** The composition root adds it. Loaded when first used. */
   dailyReview?: () => Promise<DailyReview>
+  /** The same for defences. */
+  defences?: () => Promise<Defences>
   /** The same, if the site has puzzles. */
   puzzles?: PuzzleOffer & { countSolved(): number; open(): Promise<Puzzles> }
   /** The same for the pages that write lessons and open other people's. */
@@ -288,6 +291,7 @@ async function openLesson(
   )
   const files = () => workspace.getState().files
   const onVerdict = (verdict: Verdict, checked: ProjectFiles) => {
+    if (isCopyOfSolution(lesson, checked)) void progress.getState().noteSolutionUsed(lesson.id)
     void progress.getState().record(lesson.id, verdict, () => capturePassedWork(lesson, checked, verdict, ports))
     const { school } = ports
     if (school)

@@ -22,6 +22,7 @@ const PartPage = lazy(async () => ({ default: (await around()).PartPage }))
 const PartReview = lazy(async () => ({ default: (await around()).PartReview }))
 const ProgressPage = lazy(async () => ({ default: (await around()).ProgressPage }))
 const RecordPage = lazy(async () => ({ default: (await around()).RecordPage }))
+const DefencePage = lazy(() => import('./defence/DefencePage.tsx'))
 const ManualPage = lazy(() => import('./manual/ManualPage.tsx'))
 const OfflinePage = lazy(() => import('./offline/OfflinePage.tsx'))
 const PuzzlePages = lazy(() => import('./puzzles/PuzzlePages.tsx'))
@@ -170,6 +171,13 @@ function Routes() {
         <Suspense>
           <ReviewPage />
         </Suspense>
+      </Route>
+      <Route path="/defend/*">
+        {(params) => (
+          <Suspense>
+            <DefencePage id={params['*']} />
+          </Suspense>
+        )}
       </Route>
       <Route path="/puzzles/:id?/:moves?">
         {(params) => (

@@ -50,8 +50,9 @@ export function createDefence({ lab, count, first, kept, now, onPractised, onEnd
     const total = totalOf(next)
     if (next.marks.length === total) next.ended ??= now()
     // Nothing has been shown before the first challenge, and nothing is left to lose after the last.
-    const isUnderWay = next.at >= 0 && next.at < total
-    const keeping = isUnderWay || (saved.at >= 0 && saved.ended === undefined) ? kept.keep(next) : 'kept'
+    const hasBegun = next.at >= 0 && next.challenges.length > 0
+    const isOver = next.at >= total && saved.ended !== undefined
+    const keeping = hasBegun && !isOver ? kept.keep(next) : 'kept'
     if (keeping === 'elsewhere') {
       stopping.abort()
       store.setState({ keeping })

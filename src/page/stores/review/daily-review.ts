@@ -6,6 +6,7 @@ import type { StorePorts } from '../ports.ts'
 import type { ProgressStore } from '../progress.ts'
 import { openBench, type Bench, type BenchPorts } from './bench.ts'
 import { recordAttempt, type Grade, type Item } from './history.ts'
+import { listOwnItems } from './own-challenge.ts'
 import { planDailyReview, reachedItems, type Plan } from './schedule.ts'
 import { summariseDay, type DaySummary } from './summary.ts'
 
@@ -45,8 +46,8 @@ export function createDailyReview(course: Course, progress: ProgressStore, ports
   async function listItems(isAsked: IsAsked) {
     const { byLesson } = progress.getState()
     const results = cards.flatMap(({ id }) => byLesson[id] ?? [])
-    const items = reachedItems(reviews, results)
-    const exist = await Promise.all(items.map(async (item) => item.kind === 'pull' || isAsked(item)))
+    const items = [...reachedItems(reviews, results), ...listOwnItems(results)]
+    const exist = await Promise.all(items.map(async (item) => item.kind !== 'question' || isAsked(item)))
     return items.filter((_, i) => exist[i])
   }
   return {

@@ -1,14 +1,14 @@
 import type { LessonProgress } from '../ports.ts'
 import type { ProgressStore } from '../progress.ts'
 
-/** How it went. `missed`: a question got a wrong answer in its lesson. The others are FSRS's ratings. */
+/** How it went. `missed`: a question got a wrong answer in its lesson, or code was too short for a challenge. The others are FSRS's ratings. */
 const GRADES = ['missed', 'again', 'hard', 'good', 'easy'] as const
 export type Grade = (typeof GRADES)[number]
 
-/** Something to review: a pull request by its name, or a question by the checksum of its words. */
+/** Something to review: a pull request by its name, or a question or the learner's own code by its checksum. */
 export interface Item {
   lessonId: string
-  kind: 'pull' | 'question'
+  kind: 'pull' | 'question' | 'own'
   name: string
 }
 
@@ -27,7 +27,7 @@ export const recordAttempt = (progress: ProgressStore, { lessonId, kind, name }:
     .getState()
     .merge([{ lessonId, passed: [], total: 0, points: 0, pointsMax: 0, reviewed: [`${at} ${grade} ${kind} ${name}`] }])
 
-const ENTRY = new RegExp(`^(\\d{1,15}) (${GRADES.join('|')}) (pull|question) (.+)$`)
+const ENTRY = new RegExp(`^(\\d{1,15}) (${GRADES.join('|')}) (pull|question|own) (.+)$`)
 
 /** Returns the lesson's items that have attempts, each with its attempts in order. */
 export function groupReviewAttempts({ lessonId, reviewed = [] }: LessonProgress): (Item & { attempts: Attempt[] })[] {

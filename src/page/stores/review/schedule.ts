@@ -7,7 +7,7 @@ import { groupReviewAttempts, type Attempt, type Item } from './history.ts'
 
 export const DAILY_MINUTES = 10
 /** Estimates. */
-export const MINUTES = { pull: 3, question: 1 }
+export const MINUTES = { pull: 3, question: 1, own: 3 }
 
 /** Whole days only, because the review is daily. Without fuzz, every device works out the same schedule. */
 const scheduler = fsrs({ enable_short_term: false, enable_fuzz: false })
@@ -51,6 +51,9 @@ export function reachedItems(reviews: CourseReviews, results: readonly LessonPro
   })
 }
 
+/** Every challenge on the learner's own code is a new one, so these items have no due date. */
+export const isOwn = ({ kind }: Item): boolean => kind === 'own'
+
 /** The start of the local day, in ms since 1970. */
 export const dayOf = (time: number): number => new Date(time).setHours(0, 0, 0, 0)
 
@@ -61,10 +64,14 @@ export function dueOf(attempts: readonly Attempt[]): number {
   return card.due.getTime()
 }
 
-/** [RV5] What is due comes first, but each day begins with a new pull request, so that repeats cannot crowd them out. */
-export function planDailyReview(items: readonly Scheduled[], now: number): Plan {
+/**
+ * [RV5] What is due comes first, but each day begins with a new pull request, so that repeats cannot crowd them out.
+ * [DF17] It ends with a challenge on the code that has had none for longest.
+ */
+export function planDailyReview(all: readonly Scheduled[], now: number): Plan {
   const isToday = ({ at, grade }: Attempt): boolean => grade !== 'missed' && dayOf(at) === dayOf(now)
-  const done = items.filter(({ attempts }) => attempts.some(isToday))
+  const done = all.filter(({ attempts }) => attempts.some(isToday))
+  const items = all.filter((item) => !isOwn(item))
   const known = items
     .filter(({ attempts }) => attempts.length > 0)
     .map((item) => ({ item, day: dayOf(dueOf(item.attempts)) }))
@@ -74,15 +81,23 @@ export function planDailyReview(items: readonly Scheduled[], now: number): Plan 
   // Mixes the lessons, in the same way on every device.
   const rank = ({ lessonId, name }: Item): number => crc32(new TextEncoder().encode(`${lessonId} ${name}`))
   const fresh = items.filter(({ attempts }) => attempts.length === 0).sort((a, b) => rank(a) - rank(b))
-  const first = done.some(({ attempts }) => isToday(attempts[0]!)) ? 0 : 1
+  const first = done.some((item) => !isOwn(item) && isToday(item.attempts[0]!)) ? 0 : 1
+  const lastOf = ({ attempts }: Scheduled): number => attempts.at(-1)?.at ?? 0
+  const own = done.some(isOwn) ? [] : all.filter(isOwn).sort((a, b) => lastOf(a) - lastOf(b) || rank(a) - rank(b))
 
   const plan: Plan = { today: [], more: [], done: done.length, next: known.find((one) => !isDue(one))?.day ?? null }
   let left = DAILY_MINUTES - done.reduce((sum, { kind }) => sum + MINUTES[kind], 0)
-  for (const { lessonId, kind, name } of [...fresh.slice(0, first), ...due, ...fresh.slice(first)]) {
+  for (const { lessonId, kind, name } of [
+    ...own.slice(0, 1),
+    ...fresh.slice(0, first),
+    ...due,
+    ...fresh.slice(first),
+  ]) {
     const fits = MINUTES[kind] <= left
     if (fits) left -= MINUTES[kind]
     plan[fits ? 'today' : 'more'].push({ lessonId, kind, name })
   }
+  plan.today.sort((a, b) => Number(isOwn(a)) - Number(isOwn(b)))
   return plan
 }
 

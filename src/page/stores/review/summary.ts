@@ -1,6 +1,6 @@
 import type { CourseReviews } from '../../../contract/review.ts'
 import type { Item } from './history.ts'
-import { dayOf, dueOf, type Scheduled } from './schedule.ts'
+import { dayOf, dueOf, isOwn, type Scheduled } from './schedule.ts'
 
 /** How many days with items the look ahead names. */
 const DAYS_AHEAD = 3
@@ -8,7 +8,7 @@ const DAYS_AHEAD = 3
 export interface DaySummary {
   /** How many items the learner has reviewed today. */
   reviewed: number
-  /** Those of them that went wrong. A question has no title. */
+  /** Those of them that went wrong. Only a pull request has a title. */
   missed: (Item & { title?: string | undefined })[]
   /** The next days on which items are due. `day` is in ms since 1970. */
   ahead: { day: number; count: number; lessonIds: string[] }[]
@@ -24,6 +24,7 @@ export function summariseDay(items: readonly Scheduled[], reviews: CourseReviews
   const titleOf = ({ lessonId, kind, name }: Item) =>
     kind === 'pull' ? reviews[lessonId]?.find((one) => one.name === name)?.title : undefined
   const later = items
+    .filter((item) => !isOwn(item))
     .flatMap(({ lessonId, attempts }) => (attempts.length > 0 ? { lessonId, day: dayOf(dueOf(attempts)) } : []))
     .filter(({ day }) => day > today)
   const days = [...new Set(later.map(({ day }) => day))].sort((a, b) => a - b).slice(0, DAYS_AHEAD)

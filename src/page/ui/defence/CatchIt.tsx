@@ -8,6 +8,7 @@ import { Excerpt } from '../puzzles/Excerpt.tsx'
 import review from '../review/Review.module.css'
 import type { AskedAs } from './Asked.tsx'
 import styles from './Defence.module.css'
+import { LabCalls } from './LabCalls.tsx'
 import { OwnCode } from './OwnCode.tsx'
 import { isPassing, TestResults } from './TestResults.tsx'
 import { useSending } from './use-sending.ts'
@@ -53,6 +54,7 @@ export function CatchIt({ lab, question, draft, sending, onDraft, onAnswer }: As
             <Excerpt path={file} source={getFileText(lab.files, file) ?? ''} first={lines[0]} last={lines[1]} />
           </div>
           <OwnCode lab={lab} offers={offers} shown={file} />
+          <LabCalls />
         </div>
         <div className={styles.side}>
           <div className={styles.editor}>

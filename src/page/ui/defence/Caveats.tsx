@@ -7,7 +7,7 @@ export function Caveats({ id }: { id: string }) {
   return (
     <p className={styles.caveat}>
       {isBorrowed && <b>You passed this lesson with the model solution, so this code may not be your own. </b>}
-      Nobody supervises this defence, so it can be done with help. Your certificate says so beside the score.
+      Nobody supervises this defence, so it can be done with help. Your certificate says so too.
     </p>
   )
 }

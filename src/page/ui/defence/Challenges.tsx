@@ -74,7 +74,9 @@ interface WaitingProps {
 }
 
 function Waiting({ store, problem, failure, children }: WaitingProps) {
-  const { work, giveUp, answers } = useStore(store)
+  const { work, giveUp, answers, total } = useStore(store)
+  // Leaving costs nothing before the first answer, but the daily review cannot go on without an end.
+  const mayEnd = answers.length > 0 || total === 1
   if (problem === '')
     return (
       <div role="status" className={styles.waiting}>
@@ -89,7 +91,7 @@ function Waiting({ store, problem, failure, children }: WaitingProps) {
       </p>
       <p className={review.buttons}>
         <Button onPress={work}>Try again</Button>
-        {answers.length > 0 && <Button onPress={giveUp}>End here, with no points for the rest</Button>}
+        {mayEnd && <Button onPress={giveUp}>End here, with no points for the rest</Button>}
       </p>
     </div>
   )

@@ -1,7 +1,5 @@
 import { ArrowRight } from 'lucide-react'
 import { useCallback, useEffect, useState } from 'react'
-import { scoreOf } from '../../../contract/defence.ts'
-import { plural } from '../../../lib/plural.ts'
 import type { OpenDefence } from '../../stores/defence/defences.ts'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import { useTitle } from '../common/use-title.ts'
@@ -98,7 +96,6 @@ function Defending({ defence, onAgain }: { defence: OpenDefence; onAgain(): void
     <>
       <p className={styles.place}>
         Challenge {at + 1} of {total}
-        {marks.length > 0 && ` · ${plural(scoreOf(marks), 'point')} so far`}
       </p>
       <Challenges defence={defence}>
         <Button variant="primary" onPress={goOn}>

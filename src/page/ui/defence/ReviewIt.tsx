@@ -2,6 +2,7 @@ import { Check, GitPullRequest, Lock } from 'lucide-react'
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { DEFENCE_LIMITS, type ReviewQuestion } from '../../../contract/defence.ts'
 import { Button } from '../design/Button.tsx'
+import { classes } from '../design/classes.ts'
 import { InlineCode } from '../design/InlineCode.tsx'
 import review from '../review/Review.module.css'
 import { NO_DIFFERENCE, Trial, TWO_LABS, type Tried } from '../review/Trial.tsx'
@@ -67,7 +68,7 @@ function Deciding({ question, sending: { send, isBusy }, onPredict, onAnswer }: 
         <legend>
           <h3>What can callers see with this change?</h3>
         </legend>
-        {option('nothing', 'No difference: the change is harmless.')}
+        {option('nothing', 'No difference: the change is harmless')}
         {question.options.map((text, i) => option(i, text))}
       </fieldset>
       <p className={review.soft}>
@@ -97,14 +98,17 @@ function Proving({ lab, question, prediction, draft, sending, onDraft, onAnswer 
     differs: false,
   })
   const box = useRef<HTMLElement>(null)
-  useEffect(() => box.current!.focus(), [])
+  useEffect(() => {
+    box.current!.focus({ preventScroll: true })
+    box.current!.scrollIntoView()
+  }, [])
   const onChange = (tried: Tried) => {
     setTried(tried)
     onDraft?.({ kind: 'bug', prediction, proof: tried.actions })
   }
   const submit = () => sending.send(() => onAnswer({ kind: 'bug', prediction, proof }))
   return (
-    <section ref={box} tabIndex={-1} className={styles.side} aria-labelledby="proof">
+    <section ref={box} tabIndex={-1} className={classes(styles.side, styles.proving)} aria-labelledby="proof">
       <h3 id="proof">Prove it, in at most {DEFENCE_LIMITS.moves} moves</h3>
       <p className={styles.locked}>
         <Lock aria-hidden="true" />
@@ -120,7 +124,7 @@ function Proving({ lab, question, prediction, draft, sending, onDraft, onAnswer 
         onChange={onChange}
       >
         <Button variant={differs ? 'primary' : 'secondary'} aria-disabled={sending.isBusy} onPress={submit}>
-          {differs ? 'Submit the proof' : 'Submit without a proof'}
+          {differs ? 'Submit the proof' : proof.length > 0 ? 'Submit anyway' : 'Submit without a proof'}
         </Button>
         <span className={styles.count}>
           {proof.length} of {DEFENCE_LIMITS.moves} moves

@@ -23,7 +23,6 @@ export default function TestsEditor({ first, onChange, onRun }: Props) {
   const run = useEffectEvent(onRun)
   useEffect(() => {
     const text = monaco.editor.createModel(readFirst(), 'python')
-    text.updateOptions({ bracketColorizationOptions: NO_BRACKET_COLOURS, tabSize: 4, insertSpaces: true })
     const editor = monaco.editor.create(host.current!, {
       ...EDITOR_OPTIONS,
       model: text,
@@ -36,6 +35,7 @@ export default function TestsEditor({ first, onChange, onRun }: Props) {
       // The editor is part of a page that scrolls.
       scrollbar: { ...EDITOR_OPTIONS.scrollbar, alwaysConsumeMouseWheel: false },
     })
+    text.updateOptions({ bracketColorizationOptions: NO_BRACKET_COLOURS, tabSize: 4, insertSpaces: true })
     handleTabKey(editor)
     indentOnEnter(editor)
     editor.setPosition(text.getFullModelRange().getEndPosition())

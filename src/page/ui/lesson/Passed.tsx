@@ -1,12 +1,24 @@
 import { Check, X } from 'lucide-react'
 import { useState } from 'react'
-import { summariseChecks, useChecks, useLesson, useProgress, useAppStores, useUi } from '../../stores/index.ts'
+import { Link } from 'wouter'
+import { hasOwnPython } from '../../stores/defence/own-code.ts'
+import {
+  summariseChecks,
+  useChecks,
+  useLesson,
+  useLessonStores,
+  useProgress,
+  useAppStores,
+  useUi,
+} from '../../stores/index.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
+import { findDueDefence } from '../course/due-defence.ts'
 import { findNextDestination } from '../course/next-lesson.ts'
 import { RecordLink } from '../course/RecordLink.tsx'
 import { useLessonPosition } from '../course/use-lesson-position.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import { Button, IconButton, Kbd } from '../design/index.ts'
+import { Borrowed } from './Borrowed.tsx'
 import styles from './Passed.module.css'
 
 /** Shown after the last check has passed: what the learner can do now, what the checks showed, and the next steps. */
@@ -67,11 +79,19 @@ function Onward({ id }: { id: string }) {
   const byLesson = useProgress((progress) => progress.byLesson)
   const pathName = usePathName()
   const lastStep = useUi((ui) => ui.lastStep)
-  const next = lastStep ?? findNextDestination(cards, id, byLesson, pathName)
+  const { lesson, shared } = useLessonStores()
+  const defence = lastStep ? undefined : findDueDefence(lesson, byLesson[id])
+  const next = lastStep ?? defence ?? findNextDestination(cards, id, byLesson, pathName)
   const { part } = useLessonPosition(id)!
   return (
     <>
+      <Borrowed className={styles.record} />
       {!lastStep && <RecordLink part={part} className={styles.record} />}
+      {!defence && shared === null && hasOwnPython(byLesson[id]) && (
+        <p className={styles.record}>
+          How well do you know what you wrote? <Link href={`/defend/${id}`}>Defend your code</Link>
+        </p>
+      )}
       <div className={styles.onward}>
         <p>
           {next.note !== '' && <small>{next.note}</small>}

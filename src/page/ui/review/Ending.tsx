@@ -35,9 +35,10 @@ export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, o
             Worth another look
           </h3>
           <ul className={styles.list} aria-labelledby="missed">
-            {missed.map(({ lessonId, name, title }) => (
+            {missed.map(({ lessonId, kind, name, title }) => (
               <li key={`${lessonId} ${name}`}>
-                {title === undefined ? 'A question' : `“${title}”`}, from <LessonLink id={lessonId} />
+                {{ pull: `“${title}”`, question: 'A question', own: 'A challenge on your code' }[kind]}, from{' '}
+                <LessonLink id={lessonId} />
               </li>
             ))}
           </ul>
@@ -70,8 +71,8 @@ export function Ending({ summary: { reviewed, missed, ahead }, more, hasPulls, o
           `Each day’s review stays within ${DAILY_MINUTES} minutes.`
         ) : (
           <>
-            A question that you miss in a lesson comes back here the next day.
-            {hasPulls && ' Once you have passed a lesson, you also get pull requests against its solution to review.'}
+            A question that you miss in a lesson comes back here the next day. Once you have passed a lesson, you also
+            get challenges on your own code{hasPulls && ', and pull requests against its solution'}.
           </>
         )}
       </p>

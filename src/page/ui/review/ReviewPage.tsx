@@ -1,5 +1,5 @@
 import { ArrowRight } from 'lucide-react'
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { lazy, Suspense, useCallback, useEffect, useRef, useState } from 'react'
 import { plural } from '../../../lib/plural.ts'
 import { useAppStores, useProgress } from '../../stores/index.ts'
 import type { DailyReview } from '../../stores/review/daily-review.ts'
@@ -17,7 +17,9 @@ import { MissedQuestion } from './MissedQuestion.tsx'
 import { PullRequest } from './PullRequest.tsx'
 import styles from './Review.module.css'
 
-/** [RV5] Ten minutes of pull requests and missed questions. */
+const DailyChallenge = lazy(() => import('../defence/DailyChallenge.tsx'))
+
+/** [RV5] Ten minutes of pull requests, missed questions and the learner's own code. */
 export default function ReviewPage() {
   useTitle('Daily review')
   const { dailyReview, loadLesson } = useAppStores()
@@ -105,6 +107,10 @@ function Session({ daily, plan, summary, items, isFirst, again }: SessionProps) 
       </div>
       {item.kind === 'pull' ? (
         <PullRequest key={at} daily={daily} item={item} lesson={lesson} onGrade={onGrade} />
+      ) : item.kind === 'own' ? (
+        <Suspense>
+          <DailyChallenge key={at} item={item} onEnd={() => setAnswered(true)} />
+        </Suspense>
       ) : (
         <MissedQuestion key={at} item={item} lesson={lesson} onGrade={onGrade} />
       )}

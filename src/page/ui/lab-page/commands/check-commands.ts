@@ -1,4 +1,5 @@
 import { hasPassed, passedEarlier, type AppStores, type LessonStores } from '../../../stores/index.ts'
+import { findDueDefence } from '../../course/due-defence.ts'
 import { findNextDestination } from '../../course/next-lesson.ts'
 import { getPathName } from '../../course/path-name.ts'
 import { findLessonPosition } from '../../course/lesson-position.ts'
@@ -37,7 +38,9 @@ export function checkCommands(
   }
   if (!isPassed) return [{ ...command, keys: 'Ctrl+Enter' }, ahead]
   const { byLesson } = app.progress.getState()
-  const next = findNextDestination(app.cards, lesson.id, byLesson, getPathName(app.cards, app.settings.getState()))
+  const next =
+    findDueDefence(lesson, byLesson[lesson.id]) ??
+    findNextDestination(app.cards, lesson.id, byLesson, getPathName(app.cards, app.settings.getState()))
   const { button: title, run } = ui.getState().lastStep ?? {
     button: `Go on: ${next.title}`,
     run: () => page.goTo(next.path),
