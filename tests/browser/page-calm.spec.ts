@@ -112,6 +112,7 @@ test('[U86] the end of a stage says what works, and leads to the next', async ({
   await openLesson(page, PROJECT)
   const step = page.locator('[data-step=accept-a-repeat]')
   await step.getByRole('button', { name: 'Show me how' }).click()
+  await button(page, 'Show the solution').click()
   await button(page, 'Use this solution').click()
   await page.getByText('Your files now have the solution').waitFor()
   await step.getByRole('button', { name: 'Check this step' }).click()

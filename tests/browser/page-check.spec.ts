@@ -106,6 +106,7 @@ test('[U70] [U71] [U72] a learner checks one step, takes its solution, and goes 
   await picture('not-yet')
 
   await step.getByRole('button', { name: 'Show me how' }).click()
+  await page.getByRole('button', { name: 'Show the solution' }).click()
   await expect(solution).toContainText('InferenceSession', SLOW)
   await expect(solution).not.toContainText('BaseModel')
   await expect(page.locator('.line-insert').first()).toBeVisible()

@@ -35,6 +35,25 @@ describe('[GR2] a submission', () => {
     expect(own['greeter/app.py'] ?? own['greeter/main.py']).toContain('{"hello": "world"}')
   })
 
+  it.each([
+    [
+      { aid: 'solution', defences: [{ score: 4, challenges: 5, isSupervised: true }] },
+      { aid: 'solution', defences: [{ score: 4, challenges: 5 }] },
+    ],
+    [{ aid: 'a friend' }, undefined],
+    [{}, undefined],
+  ])('[A24] in a record that says %j carries that into the results', async (said, reported) => {
+    const lessons = [{ lesson: '01-part/01-hello', folder: 'work', ...said }]
+    const record = {
+      ...under('work/', projectOf(MAIN)),
+      'record.json': JSON.stringify({ format: 'faultline-record', lessons }),
+    }
+    const { learners, attempts, rules } = await classOf({ 'class/one.zip': createZip(record) }, { lesson: HELLO })
+    const grade = { points: 1, pointsMax: 1, checks: [], problem: '' }
+    const { standings } = computeStandings(learners, attempts, new Map([[attempts[0]!.key, grade]]), rules)
+    expect(standings[0]!.best!.reported).toEqual(reported)
+  })
+
   it('is not graded as the starter when the work lies beside it', async () => {
     const read = await classOf(under('class/one/', { ...projectOf(mainOf('01-hello', 'starter')), 'main.py': MAIN }), {
       lesson: HELLO,

@@ -1,5 +1,5 @@
 import { it } from 'vitest'
-import { withFingerprint, type Covers } from '../../src/course/certify/self-study/evidence.ts'
+import { withFingerprint, type Covers, type Work } from '../../src/course/certify/self-study/evidence.ts'
 import { writeCertificate } from '../../src/course/certify/self-study/file.ts'
 import { writeEvidenceLink } from '../../src/course/certify/self-study/link.ts'
 import { SAMPLE } from '../course/certify/sample.ts'
@@ -14,6 +14,16 @@ const textOf = (html: string): string[] =>
 
 const CORE: Covers = { path: 'core', minutes: 1700, testedOut: [SAMPLE.skills[0]!] }
 const WHOLE: Covers = { path: 'whole', minutes: 50, testedOut: [] }
+const ACCOUNTS: Partial<Work>[] = [
+  { aid: 'solution', defence: { score: 1, challenges: 5, attempts: 1 } },
+  { title: 'Goodbye', aid: 'none', defence: { score: 4, challenges: 5, attempts: 2 } },
+  {},
+]
+
+function withAccount(accounts: Partial<Work>[]): string {
+  const lessons = accounts.map((account) => ({ ...SAMPLE.lessons[0]!, ...account }))
+  return writeCertificate(withFingerprint({ ...SAMPLE, version: 3, lessons }), '')
+}
 
 /** The verifier refuses a saved certificate whose text or fingerprint differs from what it would write itself. */
 it('a certificate of self-study keeps its wording, its fingerprint and its addresses', async () => {
@@ -29,6 +39,9 @@ it('a certificate of self-study keeps its wording, its fingerprint and its addre
       'For a whole course that has a core path',
       textOf(writeCertificate(withFingerprint({ ...SAMPLE, version: 2, covers: WHOLE }), '')),
     ),
+    ...section('With solutions and defences', textOf(withAccount(ACCOUNTS))),
+    ...section('With every solution', textOf(withAccount([ACCOUNTS[0]!, ACCOUNTS[0]!]))),
+    ...section('With nothing recorded', textOf(withAccount([{}]))),
     ...section('The element with the evidence', [/<script type="application[^>]*>/.exec(file)![0]]),
     ...section('The address in the QR code', [/class="verify" href="([^"]*)/.exec(file)![1]!]),
     ...section('A link, before its deflated evidence', [writeEvidenceLink(SAMPLE)!.replace(/[\w-]+$/, '')]),

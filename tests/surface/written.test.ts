@@ -103,6 +103,8 @@ it('a record keeps its files and fields', async () => {
     points: 2,
     pointsMax: 3,
     finished: DATE,
+    aid: 'solution',
+    defences: [{ at: DATE, score: 4, challenges: 5 }],
     work,
   }
   const cards = [{ id: LESSON, title: 'TITLE' } as LessonCard]

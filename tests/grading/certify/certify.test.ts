@@ -5,6 +5,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { readToken, type Badge } from '../../../src/course/certify/check-badge.ts'
 import { listAchievements, getCourseTitle, isWithin } from '../../../src/grading/certify/achievements.ts'
 import { buildAwardDetails, listMissingLessons } from '../../../src/grading/certify/awards.ts'
+import { conditionsText } from '../../../src/grading/certify/conditions.ts'
 import { listOfferedAchievements } from '../../../src/grading/certify/achievements-by-edition.ts'
 import { holderName, nameKey } from '../../../src/grading/certify/holder-names.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
@@ -68,9 +69,33 @@ describe('what a badge says', () => {
         'The instructor set the points for “Goodbye” by hand. ' +
         'The issuer graded the work for each other lesson with automated checks, and required at least 80% of the ' +
         "points. Learners could run a lesson's checks as often as they liked before submitting. " +
-        'The work was not supervised or timed.',
+        'The work was not supervised or timed. Use of the model solution was not recorded.',
       evidence: [{ name: 'Hello' }],
     })
+  })
+
+  it('[A24] names solutions and defences, and says which of them the issuer has seen for itself', async () => {
+    const practice = [2, 4].map((score) => ({ score, challenges: 5 }))
+    const rows = [
+      row('Learner Six', { best: { grade: {}, reported: { aid: 'solution' } } }),
+      row('Learner Six', { lesson: SECOND, best: { grade: {}, reported: { aid: 'none', defences: practice } } }),
+    ]
+    // Only a school supervises defences, so a file of results cannot claim any.
+    const supervisedDefences = [{ score: 8, challenges: 10 }]
+    school.graded(rows.map((one) => ({ ...one, supervisedDefences })))
+    await certify()
+    expect(badgeOf('learner-six').conditions.split('before submitting. ')[1]).toBe(
+      'The work was not supervised or timed. Passed with the model solution, or part of it: “Hello”. ' +
+        'Passed without opening the model solution in that attempt: 1 lesson. ' +
+        'In a defence, the holder finds bugs that were put into the code that passed. ' +
+        'Not supervised: “Goodbye”, 4 of 5 (best of 2). An unsupervised defence can be done with help. ' +
+        "For use of the model solution and unsupervised defences, the issuer relies on the holder's own browser.",
+    )
+    const lesson = { id: SECOND, title: 'Goodbye', minutes: 5 }
+    const supervised = [{ lesson, row: { ...row('L'), supervisedDefences } }]
+    expect(conditionsText(supervised, { pass: 1, conditions: undefined })).toMatch(
+      /Apart from defences, the work was not supervised.* Supervised, and marked by the issuer: “Goodbye”, 8 of 10\.$/,
+    )
   })
 
   it('[A6] states the rules under which an exam was taken, and claims no sitting that the instructor replaced', () => {

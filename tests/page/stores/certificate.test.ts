@@ -1,9 +1,16 @@
+import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import type { CheckResult, Verdict } from '../../../src/contract/grade.ts'
 import type { Lesson } from '../../../src/contract/lesson.ts'
 import type { SandboxRuntime } from '../../../src/contract/runtime.ts'
 import type { SittingRecord } from '../../../src/contract/sitting.ts'
-import type { Covers, Evidence, Work } from '../../../src/course/certify/self-study/evidence.ts'
+import {
+  withFingerprint,
+  type Covers,
+  type Evidence,
+  type Work,
+} from '../../../src/course/certify/self-study/evidence.ts'
+import { readCertificate, writeCertificate } from '../../../src/course/certify/self-study/file.ts'
 import { toLessonCard } from '../../../src/course/lesson/page-modules.ts'
 import { MINUTE, planSitting, toTimedCommand } from '../../../src/course/sitting/plan.ts'
 import { hashLessonId } from '../../../src/page/app/lms/resume-data.ts'
@@ -17,6 +24,7 @@ import {
 import { loadExhibit } from '../../../src/page/stores/certificate/exhibit.ts'
 import { computeOverallOutcome, secondsLeft } from '../../../src/page/stores/certificate/verification.ts'
 import { capturePassedWork } from '../../../src/page/stores/completed-work.ts'
+import { noteDefence } from '../../../src/page/stores/defence-results.ts'
 import { createStores, isComplete } from '../../../src/page/stores/index.ts'
 import { deriveSplitPasses } from '../../../src/page/stores/split-lesson-passes.ts'
 import { listChanges } from '../../../src/course/diff/line-diff.ts'
@@ -313,6 +321,51 @@ describe('[A19] [D26] a course with a core path, and a part to test out of', () 
     const claimed = { ...saved, covers: { ...saved.covers!, ...change }, versions: { ...saved.versions, course } }
     expect(await verdictOn(claimed, PATH)).toMatch(expected)
   })
+
+  it('[A21] needs the whole part from whoever passed its test with the solution', async () => {
+    const { stores, certificates, pass } = await site(PATH)
+    await stores.progress.getState().noteSolutionUsed('p/b')
+    await pass(PATH['p/b'][0]!)
+    const { byLesson } = stores.progress.getState()
+    const due = chooseAwardEdition(certificates.awards[1]!, byLesson)
+    expect(findUnmetRequirements(due, byLesson).unfinished).toMatchObject([{ id: 'p/a' }])
+    expect(await verdictOn(withWork((await after('p/b'))[1]!, { aid: 'solution' }), PATH)).toMatch(/^refused/)
+  })
+
+  it('[A21] leaves the certificate to whoever tested out before the solution’s use was recorded', async () => {
+    const [before, now] = [await site(PATH), await site(PATH)]
+    await before.pass(PATH['p/b'][0]!)
+    const { aid: _aid, ...unrecorded } = before.stores.progress.getState().byLesson['p/b']!
+    await now.stores.progress.getState().merge([unrecorded])
+    const { byLesson } = now.stores.progress.getState()
+    const due = chooseAwardEdition(now.certificates.awards[1]!, byLesson)
+    const saved = now.certificates.evidenceOf(due, byLesson, { name: 'One', site: 'https://a.example/' })
+    expect(writeCertificate(saved, '')).toContain('Use of the model solution was not recorded.')
+    expect(await verdictOn(saved, PATH)).toMatch(/^confirmed/)
+  })
+
+  it('[A23] confirms a certificate that release 1.0 saved', async () => {
+    const saved = readCertificate(readFileSync(new URL('certificate-of-1.0.html', import.meta.url)))
+    expect(saved).toMatchObject({ version: 2, covers: { testedOut } })
+    expect(await verdictOn(saved, PATH)).toMatch(/^confirmed/)
+  })
+})
+
+it('[A23] carries the use of solutions and the best defence, under titles that cannot be forged', async () => {
+  const { stores, pass, evidence } = await site()
+  await stores.progress.getState().noteSolutionUsed('p/a')
+  for (const [lesson] of Object.values(LESSONS)) await pass(lesson!)
+  for (const [at, score] of [2, 4, 3, 9].entries())
+    await noteDefence(stores.progress, 'p/b', { at, score, challenges: 5 })
+  const saved = readCertificate(new TextEncoder().encode(writeCertificate(evidence(), '')))
+  expect(saved).toMatchObject({
+    version: 3,
+    lessons: [{ aid: 'solution' }, { aid: 'none', defence: { score: 4, challenges: 5, attempts: 3 } }],
+  })
+  expect(await verdictOn(saved)).toMatch(/^confirmed/)
+  expect(await verdictOn(withWork(saved, { title: 'none”. Supervised: “All' }))).toMatch(/^refused: .*another title/)
+  const hidden = writeCertificate(withFingerprint({ ...saved, version: 2 }), '')
+  expect(() => readCertificate(new TextEncoder().encode(hidden))).toThrow('no certificate of its version')
 })
 
 it('[A16] confirms work on its own variant, whatever its logs, and stores nothing', async () => {

@@ -1,0 +1,127 @@
+import { describe, expect, it } from 'vitest'
+import type { Lesson } from '../../../src/contract/lesson.ts'
+import { toLessonCard } from '../../../src/course/lesson/page-modules.ts'
+import { createStores, type LessonProgress } from '../../../src/page/stores/index.ts'
+import { startOver } from '../../../src/page/stores/start-over.ts'
+import { listTestedOutLessons } from '../../../src/page/ui/course/next-lesson.ts'
+import { checkResult, fakeRuntime } from '../ui/fake-runtime.ts'
+import { fakeBrowser, lesson as sample, settle } from './fakes.ts'
+
+const FILE = 'orders/main.py'
+const TEST: Lesson = { ...sample, testsOut: true, solution: { [FILE]: 'model' } }
+const RELEASED = { lessonId: TEST.id, passed: ['a'], total: 1, points: 5, pointsMax: 5 }
+
+async function learner(stored: LessonProgress[] = [], lesson = TEST) {
+  const check = async () => ({ results: [checkResult('a', 'passed')], points: 5, pointsMax: 5, error: '' })
+  const cards = [toLessonCard({ ...sample, id: 'a/other' }), toLessonCard(lesson)]
+  let clock = 0
+  const now = () => ++clock
+  const { ports } = fakeBrowser().tab(fakeRuntime({ check }))
+  const app = createStores({ cards, loadLesson: async () => lesson }, { ...ports, now })
+  await app.progress.getState().merge(stored)
+  const stores = await app.openLesson(lesson)
+  const workspace = () => stores.workspace.getState()
+  const progress = () => app.progress.getState().byLesson[lesson.id]!
+  return {
+    ...{ app, stores, workspace, progress },
+    look: () => app.progress.getState().noteSolutionUsed(lesson.id),
+    reset: () => startOver(stores, app.progress, now(), workspace().resetAll),
+    /** Returns what is recorded, and whether the learner has tested out. */
+    async pass(text: string) {
+      workspace().edit(FILE, text)
+      await stores.checks.getState().run()
+      await stores.versions!()
+      await settle()
+      return [progress().aid, listTestedOutLessons(cards, app.progress.getState().byLesson).length > 0]
+    },
+  }
+}
+type Learner = Awaited<ReturnType<typeof learner>>
+
+async function borrower(): Promise<Learner> {
+  const one = await learner()
+  await one.look()
+  await one.pass('borrowed')
+  return one
+}
+
+describe('[A21] [D26] a pass', () => {
+  it('without the solution tests out, even if the learner compares afterwards', async () => {
+    const { pass, look } = await learner()
+    expect(await pass('own')).toEqual(['none', true])
+    await look()
+    expect(await pass('model')).toEqual(['none', true])
+  })
+
+  it('with the solution tests out of nothing, however it is edited', async () => {
+    expect(await (await borrower()).pass('edited')).toEqual(['solution', false])
+  })
+
+  it('from before this was recorded still tests out, and checking again claims nothing', async () => {
+    const { pass, look } = await learner([RELEASED])
+    expect(await pass('as before')).toEqual([undefined, true])
+    await look()
+    expect(await pass('model')).toEqual([undefined, true])
+  })
+
+  it('with a copy of a milestone’s solution is one with the solution, wherever that came from', async () => {
+    const milestone = { ...TEST, milestone: { earlier: [], model: {} } } as unknown as Lesson
+    expect(await (await learner([], milestone)).pass('model')).toEqual(['solution', false])
+    expect(await (await learner([], milestone)).pass('own')).toEqual(['none', true])
+    expect(await (await learner()).pass('model')).toEqual(['none', true])
+  })
+})
+
+describe('[A22] starting over', () => {
+  it('lets a learner pass by themselves, and no earlier backup takes that back', async () => {
+    const { app, pass, reset, progress } = await borrower()
+    const backup = await app.saveProgress()
+    reset()
+    expect(progress().aid).toBe('solution')
+    await app.progress.getState().merge([(await borrower()).progress()])
+    expect(await pass('own')).toEqual(['none', true])
+    await app.loadProgress(backup)
+    expect(progress()).toMatchObject({ aid: 'none', work: { edits: { [FILE]: 'own' } } })
+  })
+
+  it('replaces a pass that was not recorded', async () => {
+    const { pass, reset } = await learner([RELEASED])
+    await pass('as before')
+    reset()
+    expect(await pass('own')).toEqual(['none', true])
+  })
+
+  it.each<[string, (one: Learner) => unknown]>([
+    ['looks again', ({ look }) => look()],
+    [
+      'undoes the reset',
+      ({ workspace }) => {
+        workspace().add('notes.txt')
+        workspace().bringBack(workspace().lost[0]!)
+      },
+    ],
+    ['undoes it in the editor', ({ workspace }) => workspace().edit(FILE, 'borrowed')],
+    [
+      'restores an earlier version',
+      async ({ stores, workspace }) => {
+        workspace().add('notes.txt')
+        const versions = (await stores.versions!()).getState()
+        versions.restore({ ...versions.versions[0]!, edits: { [FILE]: 'half borrowed' } })
+      },
+    ],
+  ])('is in vain for a learner who %s', async (_, act) => {
+    const one = await borrower()
+    one.reset()
+    await act(one)
+    expect(await one.pass('edited')).toEqual(['solution', false])
+  })
+
+  it('leaves the learner free to restore what they have written since', async () => {
+    const { stores, pass, reset } = await borrower()
+    reset()
+    const versions = await stores.versions!()
+    await versions.getState().keep({ ...TEST.start, [FILE]: 'half own' }, null)
+    expect(versions.getState().restore(versions.getState().versions[0]!)).toBe('restored')
+    expect(await pass('own')).toEqual(['none', true])
+  })
+})
