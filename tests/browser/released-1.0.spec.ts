@@ -80,10 +80,11 @@ async function expectDraft(page: Page): Promise<void> {
 /** The learner missed a question, approved a bug, and rightly approved a correct change. */
 async function expectReviews(page: Page): Promise<void> {
   await page.goto(`${site}#/review`)
-  await expect(page.getByText('You have reviewed 2 items.')).toBeVisible()
+  await expect(page.getByText('3 of 3')).toBeVisible()
+  await expect(page.getByText('A challenge on the code with which you passed')).toBeVisible()
   await page.clock.setFixedTime(Date.parse(BACKUP.saved) + DAY)
   await page.reload()
-  await expect(page.getByText('1 of 2')).toBeVisible()
+  await expect(page.getByText('1 of 3')).toBeVisible()
   await expect(page.locator('.callout-title')).toHaveText('What does an unknown path return?')
   await page.locator('.choice[data-right] > summary').click()
   await button(page, 'Next').click()

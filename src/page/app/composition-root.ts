@@ -229,7 +229,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     ports,
   )
   stores.dailyReview = async () => (await import('./daily-review.ts')).openDailyReview(stores, ports)
-  stores.defences = async () => (await import('./defences.ts')).openDefences(stores, ports)
+  stores.defences = async () => (await import('./defence/open.ts')).openDefences(stores, ports)
   if (puzzles) {
     const key = `faultline:puzzles${owner === '' ? '' : `:${owner}`}`
     stores.puzzles = {

@@ -2,8 +2,8 @@ import { CHALLENGES } from '../../../contract/defence.ts'
 import { applyEdits, type Files, type Lesson } from '../contract.ts'
 import { noteDefence, notePractised } from '../defence-results.ts'
 import type { DefenceResult, StorePorts } from '../ports.ts'
+import type { ProgressStore } from '../progress.ts'
 import { recordAttempt, type Item } from '../review/history.ts'
-import type { AppStores } from '../stores.ts'
 import { createDefence, type DefenceStore } from './defence.ts'
 import type { DefenceLab } from './lab.ts'
 import { hasOwnPython } from './own-code.ts'
@@ -35,12 +35,15 @@ interface Occasion {
   onEnd(result: DefenceResult): Promise<void>
 }
 
+interface Learner {
+  progress: ProgressStore
+  /** Loads the learner's own variant. */
+  loadLesson(this: void, id: string): Promise<Lesson>
+}
+
 type Ports = Pick<StorePorts, 'runtime' | 'sittings' | 'links' | 'now' | 'newId'> & Pick<Defences, 'openLab'>
 
-export function createDefences(
-  { progress, loadLesson }: Pick<AppStores, 'progress' | 'loadLesson'>,
-  ports: Ports,
-): Defences {
+export function createDefences({ progress, loadLesson }: Learner, ports: Ports): Defences {
   async function open(lessonId: string, { name, topic, count, onEnd }: Occasion): Promise<OpenDefence | null> {
     // In a school, this waits for the learner's work too.
     const lesson = await loadLesson(lessonId)

@@ -1,16 +1,14 @@
-import { drawChallenges, type DrawOptions } from '../../../checks/defence/draw.ts'
-import { markAnswer } from '../../../checks/defence/mark.ts'
-import { runOwnTests } from '../../../checks/defence/own-tests.ts'
-import { runWith, type Subject } from '../../../checks/defence/subject.ts'
-import type { TestsAnswer } from '../../../checks/grade/learner-tests.ts'
 import type { Answer, Bug, Challenge, Change, Mark, Offers } from '../../../contract/defence.ts'
-import type { SpareEngine } from '../../../contract/runtime.ts'
-import { gradedFiles, gradedLab, type Files, type Lesson, type RunLink } from '../contract.ts'
-import type { StorePorts } from '../ports.ts'
-import { openBench, type Bench, type BenchPorts } from '../review/bench.ts'
-import { buildRunRequest, readValidLab } from '../run/request.ts'
-import { linkToProof } from './proof-link.ts'
-import { takeTurns } from './turns.ts'
+import type { Files, Lesson, RunLink } from '../contract.ts'
+import type { Bench } from '../review/bench.ts'
+
+export interface TestRun {
+  /** Why no test could run, or ''. */
+  problem: string
+  passed: string[]
+  /** Names of tests, each with its message. */
+  failed: [string, string][]
+}
 
 /** Runs a candidate's code for a defence, wherever the challenges come from. It writes to none of their files. */
 export interface DefenceLab {
@@ -20,49 +18,10 @@ export interface DefenceLab {
   /** With a change, each move runs without it and with it. */
   openBench(offers: Offers, change?: Change): Promise<Bench>
   /** Runs the candidate's tests on their own code. */
-  runTests(source: string): Promise<TestsAnswer>
+  runTests(source: string): Promise<TestRun>
   mark(challenge: Challenge, answer: Answer): Promise<Mark>
   /** Gives way to the other methods, for which somebody is waiting. */
-  draw(options: Omit<DrawOptions, 'program'>, signal: AbortSignal): AsyncIterable<Challenge>
+  draw(options: { seed: string; count: number; practised: string[] }, signal: AbortSignal): AsyncIterable<Challenge>
   /** Returns a run of the changed code that follows the lab's proof. */
   linkToProof(bug: Bug): Promise<RunLink>
-}
-
-type LabPorts = BenchPorts & Pick<StorePorts, 'links'>
-
-/** `own`: the files that have passed. `program`: the Python that draws challenges. */
-export async function openDefenceLab(lesson: Lesson, own: Files, program: Files, ports: LabPorts): Promise<DefenceLab> {
-  const { files } = gradedFiles(lesson, own)
-  const [graded, asWritten] = [await readValidLab(files, ports), await readValidLab(own, ports)]
-  if (graded.lab === null) throw new Error(graded.problems.map(({ message }) => message).join(' '))
-  const lab = gradedLab(lesson, graded.lab, asWritten.lab)
-  const run = buildRunRequest(ports.newId(), files, lab, lesson.seeds[0] ?? 1)
-  const world = await ports.loadWorld(lesson.id)
-
-  // One engine does it all, because a second would take longer to start than any wait for the first.
-  const engine = async () => (await ports.runtime.spareEngines?.(run, true))?.at(-1) ?? ports.runtime
-  const runtime: SpareEngine = {
-    check: async (...given) => (await engine()).check(...given),
-    exec: async (...given) => (await engine()).exec(...given),
-  }
-  const { urgently, patient } = takeTurns(runtime)
-  const subject: Subject = { lesson, run, runtime, world }
-  return {
-    lesson,
-    files,
-    async openBench(offers, change) {
-      const projects = change ? { files: runWith(subject, change).files, baseline: files } : { files }
-      const bench = await openBench(
-        { lesson, lab, offers, ...projects },
-        { ...ports, runtime: { ...ports.runtime, ...runtime } },
-      )
-      return { ...bench, run: (actions) => urgently(() => bench.run(actions)) }
-    },
-    runTests: (source) => urgently(() => runOwnTests(subject, source)),
-    mark: (challenge, answer) => urgently(() => markAnswer(subject, challenge, answer)),
-    draw: (options, signal) =>
-      drawChallenges({ ...subject, runtime: patient(signal), signal }, { ...options, program }),
-    linkToProof: ({ change, proof }) =>
-      urgently(() => linkToProof(lesson, { ...subject, run: runWith(subject, change) }, proof, ports)),
-  }
 }

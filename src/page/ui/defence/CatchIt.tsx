@@ -1,8 +1,8 @@
 import { FlaskConical, Play } from 'lucide-react'
 import { lazy, Suspense, useState } from 'react'
-import type { TestsAnswer } from '../../../checks/grade/learner-tests.ts'
 import { DEFENCE_LIMITS, type CatchQuestion } from '../../../contract/defence.ts'
 import { getFileText } from '../../../contract/files.ts'
+import type { TestRun } from '../../stores/defence/lab.ts'
 import { Button } from '../design/Button.tsx'
 import { Excerpt } from '../puzzles/Excerpt.tsx'
 import review from '../review/Review.module.css'
@@ -19,13 +19,13 @@ const TestsEditor = lazy(() => import('./TestsEditor.tsx'))
 export function CatchIt({ lab, question, draft, sending, onDraft, onAnswer }: AskedAs<CatchQuestion>) {
   const { file, name, lines, template, offers } = question
   const [source, setSource] = useState(draft?.kind === 'tests' ? draft.source : template)
-  const [last, setLast] = useState<{ source: string; answer: TestsAnswer }>()
+  const [last, setLast] = useState<{ source: string; answer: TestRun }>()
   const running = useSending()
   const edit = (text: string) => {
     setSource(text)
     if (text.length <= DEFENCE_LIMITS.characters) onDraft?.({ kind: 'tests', source: text })
   }
-  const test = async (): Promise<TestsAnswer> => {
+  const test = async (): Promise<TestRun> => {
     const answer = await lab.runTests(source)
     setLast({ source, answer })
     return answer

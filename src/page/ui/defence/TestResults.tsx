@@ -1,13 +1,13 @@
-import type { TestsAnswer } from '../../../checks/grade/learner-tests.ts'
 import { plural } from '../../../lib/plural.ts'
+import type { TestRun } from '../../stores/defence/lab.ts'
 import { Mark } from '../design/Mark.tsx'
 import styles from './Defence.module.css'
 
-export const isPassing = ({ problem, passed, failed }: TestsAnswer): boolean =>
+export const isPassing = ({ problem, passed, failed }: TestRun): boolean =>
   problem === '' && failed.length === 0 && passed.length > 0
 
 /** How the candidate's tests fare on their own code. */
-export function TestResults({ answer, isStale }: { answer: TestsAnswer; isStale: boolean }) {
+export function TestResults({ answer, isStale }: { answer: TestRun; isStale: boolean }) {
   const { problem, passed, failed } = answer
   const count = passed.length + failed.length
   return (

@@ -4,8 +4,8 @@ import { plural } from '../../../lib/plural.ts'
 import { DAILY_MINUTES, formatDay } from '../../stores/review/schedule.ts'
 import type { DaySummary } from '../../stores/review/summary.ts'
 import { Button } from '../design/Button.tsx'
-import { LessonLink } from './LessonLink.tsx'
-import styles from './Review.module.css'
+import { LessonLink } from '../review/LessonLink.tsx'
+import styles from '../review/Review.module.css'
 
 interface Props {
   summary: DaySummary

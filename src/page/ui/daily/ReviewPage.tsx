@@ -11,13 +11,13 @@ import { CourseHeader } from '../course/CourseHeader.tsx'
 import { Button } from '../design/Button.tsx'
 import { extractQuestionHtml } from '../lesson/missed-questions.ts'
 import { Ending } from './Ending.tsx'
-import { LessonLink } from './LessonLink.tsx'
-import { Loaded } from './Loaded.tsx'
+import { LessonLink } from '../review/LessonLink.tsx'
+import { Loaded } from '../review/Loaded.tsx'
 import { MissedQuestion } from './MissedQuestion.tsx'
-import { PullRequest } from './PullRequest.tsx'
-import styles from './Review.module.css'
+import { PullRequest } from '../review/PullRequest.tsx'
+import styles from '../review/Review.module.css'
 
-const DailyChallenge = lazy(() => import('../defence/DailyChallenge.tsx'))
+const DailyChallenge = lazy(() => import('./DailyChallenge.tsx'))
 
 /** [RV5] Ten minutes of pull requests, missed questions and the learner's own code. */
 export default function ReviewPage() {

@@ -5,8 +5,8 @@ import type { Item } from '../../stores/review/history.ts'
 import { LessonLink } from '../review/LessonLink.tsx'
 import { Loaded } from '../review/Loaded.tsx'
 import review from '../review/Review.module.css'
-import { Challenges, useDefence } from './Challenges.tsx'
-import { TooShort } from './TooShort.tsx'
+import { Challenges, useDefence } from '../defence/Challenges.tsx'
+import { TooShort } from '../defence/TooShort.tsx'
 
 interface Props {
   item: Item

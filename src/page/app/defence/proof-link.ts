@@ -1,9 +1,9 @@
 import type { Subject } from '../../../checks/defence/subject.ts'
 import type { Action } from '../../../contract/review.ts'
 import { runTrials } from '../../../course/review/trial.ts'
-import { computeFileEdits, type LabEvent, type Lesson, type RunLink } from '../contract.ts'
-import type { StorePorts } from '../ports.ts'
-import { extractCommands } from '../run/past-run.ts'
+import { computeFileEdits, type LabEvent, type Lesson, type RunLink } from '../../stores/contract.ts'
+import type { StorePorts } from '../../stores/ports.ts'
+import { extractCommands } from '../../stores/run/past-run.ts'
 
 /** Runs a proof, and returns what it has done to the lab as a run that the page can replay. */
 export async function linkToProof(

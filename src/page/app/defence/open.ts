@@ -1,9 +1,9 @@
-import { createDefences, type Defences } from '../stores/defence/defences.ts'
-import { openDefenceLab } from '../stores/defence/lab.ts'
-import type { StorePorts } from '../stores/ports.ts'
-import type { AppStores } from '../stores/stores.ts'
+import { createDefences, type Defences } from '../../stores/defence/defences.ts'
+import type { StorePorts } from '../../stores/ports.ts'
+import type { AppStores } from '../../stores/stores.ts'
+import { openDefenceLab } from './lab.ts'
 
-const SOURCES = import.meta.glob<string>('../../../python/{authoring,locate,defence}/*.py', {
+const SOURCES = import.meta.glob<string>('../../../../python/{authoring,locate,defence}/*.py', {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -4,8 +4,8 @@ import type { Grade, Item } from '../../stores/review/history.ts'
 import { Sections } from '../lesson/LessonText.tsx'
 import prose from '../lesson/Prose.module.css'
 import { extractQuestionHtml } from '../lesson/missed-questions.ts'
-import { Loaded } from './Loaded.tsx'
-import styles from './Review.module.css'
+import { Loaded } from '../review/Loaded.tsx'
+import styles from '../review/Review.module.css'
 
 /** A question from a lesson's text. The first answer counts. */
 export function MissedQuestion({
