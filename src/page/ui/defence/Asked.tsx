@@ -6,7 +6,7 @@ import styles from './Defence.module.css'
 import { ReviewIt } from './ReviewIt.tsx'
 import { useSending, type Sending } from './use-sending.ts'
 
-export interface AskedProps {
+interface AskedProps {
   /** From `useAppStores().defences()`. */
   lab: DefenceLab
   question: Question
