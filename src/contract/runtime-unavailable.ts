@@ -5,7 +5,6 @@ type UnavailableReason =
   | 'unreachable'
   | 'refused'
   | 'second-boot'
-  | 'install-failed'
   | 'out-of-memory'
   | 'not-started'
   | 'assets'

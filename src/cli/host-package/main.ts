@@ -1,5 +1,6 @@
 import { Command, Option } from 'commander'
 import { createNodeRuntime } from '../../runtime/node/index.ts'
+import type { FetchFile } from '../../runtime/remote/file-requests.ts'
 import type { SandboxRuntime } from '../../contract/runtime.ts'
 import { hostCommand, type HostCommand } from '../commands/host.ts'
 import { reportCliError } from '../output/explain-error.ts'
@@ -15,7 +16,7 @@ import { stdioCommand } from './stdio.ts'
 const inWebContainer = process.versions['webcontainer'] !== undefined
 
 /** Uses Node's permission model if this version of Node has it. A WebContainer is already a sandbox. */
-function openRuntime(): SandboxRuntime {
+function openRuntime(fetchFile?: FetchFile): SandboxRuntime {
   if (!inWebContainer && process.allowedNodeEnvironmentFlags.has('--permission'))
     return createProcessRuntime({ frame: IDLE_FRAME })
   if (!inWebContainer)
@@ -24,7 +25,7 @@ function openRuntime(): SandboxRuntime {
         `Node ${process.versions.node} cannot take rights away from a program (22.13 and later can): run only services that you trust.`,
       ),
     )
-  return createNodeRuntime({ folder: IMAGE, worker: WORKER })
+  return createNodeRuntime({ folder: IMAGE, worker: WORKER, fetchFile })
 }
 
 /** Threads, `time.sleep` and blocking sockets each need a separate stack, which requires an engine with JSPI. */

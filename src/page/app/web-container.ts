@@ -1,7 +1,7 @@
 import { auth, configureAPIKey, WebContainer } from '@webcontainer/api'
 import { pageEnvironment } from '../../runtime/webcontainer/environment.ts'
 import { createWebContainerRuntime, type WebContainerRuntime } from '../../runtime/webcontainer/index.ts'
-import { downloadHostFiles, PAGE_PROJECT } from '../../runtime/webcontainer/site-files.ts'
+import { siteFiles } from '../../runtime/webcontainer/site-files.ts'
 import { account, settings } from './web-container-account.ts'
 
 let only: WebContainerRuntime | undefined
@@ -13,7 +13,6 @@ export async function pageWebContainer(): Promise<WebContainerRuntime> {
   return (only ??= createWebContainerRuntime({
     api: { WebContainer, auth, configureAPIKey },
     environment: pageEnvironment(settings),
-    project: PAGE_PROJECT,
-    hostFiles: () => downloadHostFiles(new URL(document.baseURI)),
+    ...siteFiles(new URL(document.baseURI)),
   }))
 }

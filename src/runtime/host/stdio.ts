@@ -1,3 +1,5 @@
+import type { FromHost } from '../../contract/remote-messages.ts'
+import { FileRequests, type FetchFile, type FileMessage } from '../remote/file-requests.ts'
 import { FrameDecoder, frameEncoder, READY } from '../remote/framing.ts'
 import { serveHostConnection, type JoinableRuntime } from '../remote/serve.ts'
 import { readText, toWire } from '../remote/wire.ts'
@@ -7,22 +9,30 @@ const CTRL_C = '\x03'
 
 /**
  * [W13] Serves the sandbox port on this process's input and output, until the input ends or `stopped` resolves.
- * Resolves to the reason if the input was damaged, and to null otherwise.
+ * Resolves to the reason if the input was damaged, and to null otherwise. The runtime is disposed of at the end.
  */
 export async function serveStdio(
-  runtime: JoinableRuntime,
+  openRuntime: (fetchFile: FetchFile) => JoinableRuntime,
   token: string,
   stopped: Promise<void>,
 ): Promise<string | null> {
   const { stdin, stdout } = process
   const encode = frameEncoder(token, 'host')
-  const served = serveHostConnection(runtime, (message) => stdout.write(encode(toWire(message))))
+  const post = (message: FromHost | FileMessage): void => void stdout.write(encode(toWire(message)))
+  const files = new FileRequests(post)
+  const runtime = openRuntime(files.fetch)
+  // Work that needs Python starts it again, and reports the error.
+  runtime.warm().catch(() => {})
+  const served = serveHostConnection(runtime, post)
   // This turns off the echo, which could otherwise land in the middle of a frame.
   if (stdin.isTTY) stdin.setRawMode(true)
   const damage = await new Promise<string | null>((resolve) => {
     const end = (): void => resolve(null)
     const decoder = new FrameDecoder(token, 'page', {
-      message: (text) => served.receive(readText(text)),
+      message(text) {
+        const message = readText(text)
+        if (!files.take(message)) served.receive(message)
+      },
       printed() {},
       damaged: resolve,
     })
@@ -32,6 +42,7 @@ export async function serveStdio(
     void stopped.then(end)
   })
   served.gone()
+  runtime.dispose()
   stdin.destroy()
   return damage
 }

@@ -1,17 +1,10 @@
 import type { ControlPlane } from '../../contract/cluster.ts'
 import { toMachineFailure } from '../../contract/machine-failure.ts'
-import {
-  CONTROL_PLANE_FILE,
-  MORE_FILE,
-  optionalPath,
-  type CreateModule,
-  type LoadPyodide,
-  type SandboxImage,
-} from '../../process/image.ts'
-import { ArchivePieces } from '../../process/archive-pieces.ts'
+import { CONTROL_PLANE_FILE, type SandboxImage } from '../../process/image.ts'
 import { installPlatform } from '../../process/virtual-clocks.ts'
-import { STDLIB_PLACEHOLDER, compiledLibraries, precompile } from '../../process/instance.ts'
+import { STDLIB_PLACEHOLDER, compiledLibraries } from '../../process/instance.ts'
 import { openPool } from '../../process/open-pool.ts'
+import { assembleImage } from '../engine/assemble-image.ts'
 import { Engine } from '../engine/engine.ts'
 import { silenceInterpreter } from '../engine/silence-console.ts'
 import { interruptibleSleep } from '../engine/sleep.ts'
@@ -28,66 +21,6 @@ const NOWHERE = 'https://sandbox.invalid/'
  * made.
  */
 const UNDISTURBED = 4000
-
-async function imageOf(parts: SandboxFileStore, askForRare: (path: string) => void): Promise<SandboxImage> {
-  const manifest = await parts.manifest
-  const libs = Promise.all(
-    manifest.libs.map(async (lib) => {
-      const name = lib.name ?? lib.path
-      const bytes = await parts.bytes(name)
-      if (name.endsWith('.so')) await precompile(bytes)
-      return [name, bytes] as const
-    }),
-  )
-  const [loader, asm, wasm, faultline, native, snapshot] = await Promise.all([
-    parts.module('pyodide.mjs'),
-    parts.module('pyodide.asm.mjs'),
-    parts.consume('pyodide.asm.wasm').then((code) => WebAssembly.compile(code)),
-    parts.bytes('faultline.zip'),
-    libs,
-    manifest.snapshot ? parts.snapshot() : null,
-  ])
-  const hasMore = manifest.files.some((file) => file.path === MORE_FILE)
-  let more: SandboxImage['more'] | undefined
-  const pieces = new ArchivePieces(manifest, { receive: (path) => parts.archive(path), request: askForRare })
-  const image: SandboxImage = {
-    manifest,
-    loadPyodide: loader['loadPyodide'] as LoadPyodide,
-    createPyodideModule: asm['default'] as CreateModule,
-    wasm,
-    stdlib: pieces.open('stdlib.zip'),
-    site: pieces.open('site.zip'),
-    faultline,
-    libs: new Map(native),
-    snapshot: snapshot && snapshot.bytes,
-    pieces,
-    rare: { 'rare.zip': null, 'cloud.zip': null, 'grpc.zip': null },
-    arriving: snapshot && snapshot.arriving,
-    // Read only when a program needs it, because this thread then keeps a copy of 23 MB.
-    get more() {
-      if (more === undefined) more = hasMore ? parts.bytes(MORE_FILE) : null
-      return more
-    },
-    set more(pages) {
-      more = pages
-    },
-    async fetchRare(archive) {
-      askForRare(archive)
-      image.rare[archive] = await parts.bytes(archive)
-    },
-    optional: {
-      bytes: (name) => {
-        askForRare(optionalPath(name))
-        return parts.bytes(optionalPath(name))
-      },
-      module: (name) => {
-        askForRare(optionalPath(name))
-        return parts.module(optionalPath(name))
-      },
-    },
-  }
-  return image
-}
 
 /** Answers the requests of Pyodide's loader, which fetches its two files by name. Both are already here. */
 function answerFetches({ stdlib }: SandboxImage): void {
@@ -125,7 +58,7 @@ async function boot(port: MessagePort): Promise<void> {
   const turn = turns()
   silenceInterpreter()
   progress('compile')
-  const image = await imageOf(parts, (archive) => port.postMessage({ type: 'rare', runId: '', archive }))
+  const image = await assembleImage(parts, (archive) => port.postMessage({ type: 'rare', runId: '', archive }))
   // No program has run yet, so the frame can trust this message.
   postMessage([image.wasm, ...compiledLibraries.values()])
   answerFetches(image)

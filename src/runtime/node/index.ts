@@ -5,6 +5,7 @@ import { getErrorMessage } from '../../lib/error-message.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
 import type { CheckpointWriterOptions } from '../client/save-checkpoints.ts'
+import { serveFileRequest, type FetchFile } from '../remote/file-requests.ts'
 
 const IMAGE = fileURLToPath(new URL('../../../public/sandbox', import.meta.url))
 
@@ -15,10 +16,14 @@ interface NodeOptions {
   returns?: boolean
   saving?: CheckpointWriterOptions
   worker?: URL
+  /** In a WebContainer: gets a file that the folder lacks. */
+  fetchFile?: FetchFile | undefined
 }
 
+const refuseFile: FetchFile = (path) => Promise.reject(new Error(`The sandbox's ${path} is missing or incomplete.`))
+
 /** Opens engines in worker threads. `close` ends those that are still starting. */
-export function openWorkers(options: Pick<NodeOptions, 'folder' | 'worker'> = {}): {
+export function openWorkers(options: Pick<NodeOptions, 'folder' | 'worker' | 'fetchFile'> = {}): {
   open: OpenChannel
   close(): void
 } {
@@ -38,6 +43,7 @@ export function openWorkers(options: Pick<NodeOptions, 'folder' | 'worker'> = {}
         else reject(new Error(reason))
       }
       worker.on('message', (message: { type?: string; phase?: string }) => {
+        if (serveFileRequest(message, options.fetchFile ?? refuseFile, (sent) => worker.postMessage(sent))) return
         if (message.type !== 'progress') {
           handlers.message(message)
           return

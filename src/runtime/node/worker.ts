@@ -5,6 +5,8 @@ import { readImage } from '../../process/read-image.ts'
 import { Engine } from '../engine/engine.ts'
 import { silenceInterpreter } from '../engine/silence-console.ts'
 import { interruptibleSleep } from '../engine/sleep.ts'
+import { FileRequests } from '../remote/file-requests.ts'
+import { readContainerImage } from './container-image.ts'
 import { installScopedPlatform } from './in-container.ts'
 
 /** The engine in a Node thread. */
@@ -16,11 +18,16 @@ const turn = (): Promise<void> =>
   })
 
 silenceInterpreter()
-const importModule = process.versions['webcontainer'] === undefined ? undefined : installScopedPlatform()
-const image = await readImage(folder, undefined, importModule)
+let engine: Engine | null = null
+const files = new FileRequests((message) => port.postMessage(message))
+port.on('message', (message) => {
+  if (!files.take(message)) engine!.receive(message)
+})
+const image = await (process.versions['webcontainer'] === undefined
+  ? readImage(folder)
+  : readContainerImage(folder, files.fetch, installScopedPlatform()))
 const platform = installPlatform()
 const base = `${folder}/`
-let engine: Engine | null = null
 const { pool } = await openPool(image, {
   base,
   onColdBoot: () => port.postMessage({ type: 'progress', runId: '', phase: 'cold-boot', loaded: 0, total: 1 }),
@@ -32,5 +39,4 @@ engine = new Engine(pool, platform, {
   sleep: interruptibleSleep,
   controlPlane: async () => (await import('../../servers/kubernetes/control-plane.ts')).controlPlane,
 })
-port.on('message', (message) => engine!.receive(message))
 port.postMessage({ type: 'progress', runId: '', phase: 'ready', loaded: 1, total: 1 })

@@ -2,6 +2,19 @@ import { RuntimeUnavailable } from '../../contract/runtime-unavailable.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 
 const RELOAD = 'Reload the page to try again.'
+const SUPPORTED =
+  'StackBlitz fully supports Chromium browsers on the desktop, and partly Firefox and Safari 16.4 or later.'
+const SELF_TEST = 'The self-test finds out what the container lacks.'
+/** A container may run out of memory without any error that the page can catch (stackblitz/webcontainer-core#1537). */
+const FREE_MEMORY = 'The container may have run out of memory, so close other tabs.'
+
+/** The service and the browser give their errors no codes, so only the wording tells them apart. */
+const MEMORY = /out of memory|no memory left|allocation failed|(could not|cannot) allocate|not enough memory/i
+const SECOND = /only a single webcontainer instance|unable to create more instances/i
+const BLOCKED = /service ?worker|denied|SecurityError|operation is insecure/i
+const NOT_SHARED = /SharedArrayBuffer|crossOriginIsolated/i
+
+const quoting = (sentence: string, output: string): string => `${sentence}${output === '' ? '.' : `:\n${output}`}`
 
 /** What decides whether StackBlitz serves a site. */
 export interface SiteAccount {
@@ -28,14 +41,10 @@ export const failures = {
     new RuntimeUnavailable(
       'not-isolated',
       'This page is not cross-origin isolated, which a WebContainer requires.',
-      "Use isolated.html: the same page, for which the site's host must send two headers (see docs/teaching/DEPLOY.md).",
+      'Use isolated.html, a copy of this page. It needs a tab of its own, HTTPS, and permission to store site data.',
     ),
   unsupported: (what: string): RuntimeUnavailable =>
-    new RuntimeUnavailable(
-      'unsupported',
-      `This browser cannot run a WebContainer: it has no ${what}.`,
-      'StackBlitz fully supports Chromium browsers on the desktop, and partly Firefox and Safari 16.4 or later.',
-    ),
+    new RuntimeUnavailable('unsupported', `This browser cannot run a WebContainer: it has no ${what}.`, SUPPORTED),
   unreachable: (origin: string, detail: string, site?: SiteAccount): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'unreachable',
@@ -57,8 +66,8 @@ export const failures = {
   stalled: (task: string, seconds: number, output: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'not-started',
-      `The WebContainer did not ${task} within ${seconds} s${output === '' ? '.' : `:\n${output}`}`,
-      `Check your network. Your browser may also be blocking the container. ${THIRD_PARTY} ${RELOAD}`,
+      quoting(`The WebContainer did not ${task} within ${seconds} s`, output),
+      `Check your network. ${FREE_MEMORY} Your browser may also be blocking it. ${THIRD_PARTY} ${RELOAD}`,
     ),
   damaged: (reason: string): RuntimeUnavailable =>
     new RuntimeUnavailable('ended', `The output of the host in the WebContainer cannot be read: ${reason}.`, RELOAD),
@@ -68,20 +77,45 @@ export const failures = {
       'This page already has a WebContainer, and can have only one.',
       `Stop the lab that runs in it. ${RELOAD}`,
     ),
-  installFailed: (code: number, output: string): RuntimeUnavailable =>
+  bootFailed: (detail: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
-      'install-failed',
-      `npm install in the WebContainer ended with code ${code}:\n${output}`,
-      'That output comes from npm. A private registry or a proxy may be the cause.',
+      'not-started',
+      quoting('The WebContainer failed to boot', detail),
+      `Close other tabs, and turn off extensions that change pages. ${THIRD_PARTY} ${RELOAD}`,
     ),
-  outOfMemory: (): RuntimeUnavailable =>
+  blocked: (detail: string): RuntimeUnavailable =>
+    new RuntimeUnavailable(
+      'refused',
+      quoting('This browser denies the WebContainer the storage that it needs', detail),
+      `${THIRD_PARTY} ${RELOAD}`,
+    ),
+  frameNotIsolated: (detail: string): RuntimeUnavailable =>
+    new RuntimeUnavailable(
+      'unsupported',
+      quoting("This browser has isolated the page, but not the WebContainer's frame", detail),
+      SUPPORTED,
+    ),
+  noPython: (detail: string): RuntimeUnavailable =>
+    unlessOutOfMemory('not-started', 'Python did not start in the WebContainer', detail, SELF_TEST),
+  pythonStalled: (seconds: number, output: string): RuntimeUnavailable =>
+    new RuntimeUnavailable(
+      'not-started',
+      quoting(`Python did not start in the WebContainer within ${seconds} s`, output),
+      `${FREE_MEMORY} ${SELF_TEST}`,
+    ),
+  notRepeatable: (): RuntimeUnavailable =>
+    new RuntimeUnavailable(
+      'unsupported',
+      "In this WebContainer, Python reads the real clock or real random numbers, so a lab's runs would not replay.",
+      SELF_TEST,
+    ),
+  outOfMemory: (detail: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'out-of-memory',
-      'The browser has no memory left for the WebContainer.',
+      quoting('The browser has no memory left for the WebContainer', detail),
       'A lab of two services needs about 1 GB. Close other tabs, or run fewer services.',
     ),
-  notStarted: (what: string, output: string): RuntimeUnavailable =>
-    new RuntimeUnavailable('not-started', `${what}${output === '' ? '' : `:\n${output}`}`, RELOAD),
+  notStarted: (what: string, output: string): RuntimeUnavailable => unlessOutOfMemory('not-started', what, output),
   assets: (what: string): RuntimeUnavailable =>
     new RuntimeUnavailable(
       'assets',
@@ -89,24 +123,19 @@ export const failures = {
       `The site needs its folders host/ and sandbox/ as the build wrote them. ${RELOAD}`,
     ),
   ended: (output: string): RuntimeUnavailable =>
-    new RuntimeUnavailable(
-      'ended',
-      `The host in the WebContainer has exited${output === '' ? '' : `:\n${output}`}`,
-      RELOAD,
-    ),
+    unlessOutOfMemory('ended', 'The host in the WebContainer has exited', output),
 } as const
 
-const MEMORY = /out of memory|allocation failed|could not allocate|array buffer allocation|not enough memory|heap/i
-const SECOND = /only a single webcontainer instance/i
+const unlessOutOfMemory = (reason: 'not-started' | 'ended', what: string, output: string, help = RELOAD) =>
+  MEMORY.test(output) ? failures.outOfMemory(output) : new RuntimeUnavailable(reason, quoting(what, output), help)
 
-/** Converts an error of the package or the browser to one of ours. `bootingFrom`: the service, until it has booted. */
-export function toRuntimeUnavailable(error: unknown, bootingFrom?: string): RuntimeUnavailable {
+/** Converts an error of the package or the browser to one of ours. */
+export function toRuntimeUnavailable(error: unknown, { isBooting = false } = {}): RuntimeUnavailable {
   if (error instanceof RuntimeUnavailable) return error
   const message = getErrorMessage(error)
   if (SECOND.test(message)) return failures.secondBoot()
-  if (MEMORY.test(message)) return failures.outOfMemory()
-  if (/SharedArrayBuffer|crossOriginIsolated|could not be cloned/i.test(message)) return failures.notIsolated()
-  return bootingFrom === undefined
-    ? failures.notStarted('The WebContainer reported an error', message)
-    : failures.unreachable(bootingFrom, message)
+  if (MEMORY.test(message)) return failures.outOfMemory(message)
+  if (NOT_SHARED.test(message)) return failures.frameNotIsolated(message)
+  if (!isBooting) return failures.notStarted('The WebContainer reported an error', message)
+  return BLOCKED.test(message) ? failures.blocked(message) : failures.bootFailed(message)
 }

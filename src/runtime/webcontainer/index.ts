@@ -1,10 +1,12 @@
 import type { BootProgress, SandboxRuntime } from '../../contract/runtime.ts'
 import type { OpenChannel } from '../client/channel.ts'
 import { createRemoteRuntime } from '../client/remote-runtime.ts'
-import { bootHost, type BootOptions, type BootStep } from './boot.ts'
+import { bootHost, type BootStep } from './boot.ts'
+import { bootContainer, shareContainer, type ContainerLease, type ContainerOptions } from './container.ts'
+import type { FileSource } from './files.ts'
 import type { ContainerFacts } from './probe.ts'
 
-export type WebContainerOptions = Pick<BootOptions, 'api' | 'environment' | 'project' | 'hostFiles'>
+export type WebContainerOptions = ContainerOptions & FileSource
 
 export interface WebContainerRuntime extends SandboxRuntime {
   /** The URLs at which the container shows the lab's open ports, for preview frames. */
@@ -14,7 +16,11 @@ export interface WebContainerRuntime extends SandboxRuntime {
   /** Calls the listener as each step of a start begins. Returns a function that ends this. */
   onStep(listener: (step: BootStep) => void): () => void
   /** What the latest container has reported about itself; null before that. */
-  facts(): ContainerFacts | null
+  facts(this: void): ContainerFacts | null
+  /** How many bytes have been copied into containers so far. */
+  copiedBytes(this: void): number
+  /** Returns the container, booting it if necessary. It stays until it is released, even if the host fails. */
+  lease(): Promise<ContainerLease>
 }
 
 const PHASES: Record<BootStep, BootProgress['phase']> = {
@@ -22,9 +28,9 @@ const PHASES: Record<BootStep, BootProgress['phase']> = {
   boot: 'download',
   probe: 'download',
   copy: 'download',
-  install: 'compile',
-  start: 'cold-boot',
-  connect: 'cold-boot',
+  start: 'compile',
+  connect: 'compile',
+  python: 'restore',
 }
 
 /** The sandbox in a WebContainer: `faultline-host` on the Node that a browser runs, reached through its terminal. */
@@ -37,19 +43,25 @@ export function createWebContainerRuntime(options: WebContainerOptions): WebCont
     for (const listener of [...listeners]) listener()
   }
 
+  let copiedBytes = 0
+  const onStep = (step: BootStep): void => {
+    for (const listener of [...stepListeners]) listener(step)
+  }
+  const lease = shareContainer(() => bootContainer(options, onStep))
+
   const open: OpenChannel = async (handlers, onProgress) => {
-    const onStep = (step: BootStep): void => {
-      onProgress({ phase: PHASES[step], loaded: 0, total: 0 })
-      for (const listener of [...stepListeners]) listener(step)
-    }
+    const showProgress = (step: BootStep): void => onProgress({ phase: PHASES[step], loaded: 0, total: 0 })
+    stepListeners.add(showProgress)
     const close = (): void => {
       host.close()
       previews.clear()
       changed()
     }
     const host = await bootHost({
-      ...options,
+      files: options,
+      lease,
       onStep,
+      onCopied: (bytes) => void (copiedBytes += bytes),
       onFacts(found) {
         facts = found
       },
@@ -63,7 +75,7 @@ export function createWebContainerRuntime(options: WebContainerOptions): WebCont
         close()
         handlers.failed(`${failure.message} ${failure.help}`)
       },
-    })
+    }).finally(() => stepListeners.delete(showProgress))
     return { post: host.post, close }
   }
 
@@ -71,6 +83,8 @@ export function createWebContainerRuntime(options: WebContainerOptions): WebCont
     ...createRemoteRuntime(open, { spare: false }),
     previews,
     facts: () => facts,
+    copiedBytes: () => copiedBytes,
+    lease,
     onStep(listener) {
       stepListeners.add(listener)
       return () => {

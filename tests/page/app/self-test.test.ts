@@ -4,9 +4,9 @@ import { formatSelfTestReport } from '../../../src/page/app/self-test/report.ts'
 import { isolationStep, siteSteps } from '../../../src/page/app/self-test/site-steps.ts'
 import { runSelfTestStep, type Step } from '../../../src/page/app/self-test/step.ts'
 import type { StepState } from '../../../src/page/stores/self-test.ts'
-import { createWebContainerRuntime } from '../../../src/runtime/webcontainer/index.ts'
+import { NO_WASM_MEMORY, type Fault } from '../../runtime/webcontainer/double-fault.ts'
 import { createDouble } from '../../runtime/webcontainer/double.ts'
-import { isolated } from '../../runtime/webcontainer/in-double.ts'
+import { NO_FILES, runtimeInDouble } from '../../runtime/webcontainer/in-double.ts'
 
 const BASE = new URL('https://school.example/~learner-one/course/')
 
@@ -23,14 +23,60 @@ it('[W11] a step that hangs fails at its limit', async () => {
   expect(await result).toEqual({ outcome: 'failed', detail: 'No result after 30 s.', help: 'Reload.' })
 })
 
-it('[W11] a failed start is blamed on its own step, and the later ones are skipped', async () => {
-  const { api } = createDouble({ bootError: new RangeError('out of memory') })
-  const runtime = createWebContainerRuntime({ api, environment: isolated, project: {}, hostFiles: async () => ({}) })
+/** Runs the start and the trials in the double. The host's program is missing, so the start gets no further than that. */
+async function testContainer(fault: Fault, isWanted = (_: Step) => true): Promise<StepState[]> {
+  const double = createDouble({ fault })
+  const runtime = runtimeInDouble(double, NO_FILES)
+  const { start, trials, end } = containerSteps(async () => runtime)
   const states: StepState[] = []
-  for (const step of containerSteps(async () => runtime))
+  for (const step of [...start, ...trials.filter(isWanted)])
     states.push({ id: step.id, title: step.title, group: 'container', ...(await runSelfTestStep(step, states)) })
-  expect(states.map(({ outcome }) => outcome)).toEqual(['passed', 'failed', ...Array(5).fill('skipped')])
+  end()
+  await vi.waitFor(() => expect([double.isBooted(), double.booted.length < 2]).toEqual([false, true]))
+  return states
+}
+
+it('[W11] a failed start is blamed on its own step, and the later ones are skipped', async () => {
+  const states = await testContainer({ boot: new RangeError('out of memory') })
+  expect(states.map(({ outcome }) => outcome)).toEqual(['passed', 'failed', ...Array(12).fill('skipped')])
   expect(states[1]).toMatchObject({ title: 'Boot a container', help: expect.stringContaining('Close other tabs') })
+})
+
+it('[W16] the trials run in the same container even if the host does not start', { timeout: 60_000 }, async () => {
+  const report = formatSelfTestReport({}, await testContainer({}), BASE)
+  expect(report.match(/^(FAILED|SKIPPED) +[\w ]+/gm)).toEqual([
+    'FAILED  Start the host',
+    'SKIPPED Connect to the host',
+    'SKIPPED Start Python',
+  ])
+  expect(report.split('Assumptions about WebContainers\n')[1]).toBe(`YES     The service boots a container for this site
+YES     JSPI works in a container’s thread
+YES     Long input passes through the terminal unchanged
+NO      The host starts with node alone, so npm and file modes do not matter
+YES     node:crypto can be patched
+UNKNOWN Pyodide starts in a container’s thread
+YES     The whole sandbox’s files fit
+YES     The interpreters of a large lab fit
+UNKNOWN A lab can publish a port
+UNKNOWN Files arrive on request, and logs are as in the page
+`)
+})
+
+it.each<[string, Fault, string]>([
+  ['terminal', { input: (text) => text.replaceAll('789\n', '\n') }, 'with 997 of 1000 characters'],
+  ['thread', { inThread: 'process.binding = () => ({})' }, 'has no constants'],
+  ['jspi', { inThread: 'delete WebAssembly.Suspending' }, 'Suspending is not a constructor'],
+  ['entropy', { inThread: "Object.freeze(process.getBuiltinModule('node:crypto'))" }, 'randomFillSync'],
+  ['port', { inProcess: "process.getBuiltinModule('node:net').connect = () => { throw Error('ENOSYS') }" }, 'ENOSYS'],
+  ['files', { writeFile: 'dropped' }, 'ENOENT'],
+  ['memory', { inThread: NO_WASM_MEMORY }, 'no memory left'],
+])('[W16] the trial “%s” finds a container that fails it', { timeout: 60_000 }, async (name, fault, detail) => {
+  const states = await testContainer(fault, ({ id }) => id === `trial-${name}`)
+  expect(states.at(-1)).toMatchObject({
+    id: `trial-${name}`,
+    outcome: 'failed',
+    detail: expect.stringContaining(detail),
+  })
 })
 
 it.each([

@@ -1,110 +1,86 @@
-import { afterEach, expect, it, vi } from 'vitest'
-import type { RuntimeUnavailable } from '../../../src/contract/runtime-unavailable.ts'
-import { frameEncoder, READY } from '../../../src/runtime/remote/framing.ts'
-import type { Container, ContainerApi } from '../../../src/runtime/webcontainer/api.ts'
-import type { Environment } from '../../../src/runtime/webcontainer/environment.ts'
-import { createWebContainerRuntime } from '../../../src/runtime/webcontainer/index.ts'
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import { chosenRuntime } from '../../../src/page/app/chosen-runtime.ts'
+import type { Fallback } from '../../../src/page/stores/index.ts'
+import { BOOT_STEPS, type BootStep } from '../../../src/runtime/webcontainer/boot.ts'
+import { fakeRuntime } from '../../page/ui/fake-runtime.ts'
+import { PAIR, runRequest } from '../labs.ts'
 import { createDouble } from './double.ts'
-import { isolated } from './in-double.ts'
+import { isolated, NO_FILES, packHost, runtimeInDouble, type PackedHost } from './in-double.ts'
+import { FAILURES, type Failure } from './start-failures.ts'
 
+let host: PackedHost
+beforeAll(async () => {
+  host = await packHost()
+  await host.hostFiles()
+}, 120_000)
+afterAll(() => host.remove())
 afterEach(() => vi.useRealTimers())
 
-/** Returns why a start fails, and asserts that it has downloaded nothing. */
-async function earlyFailure(api: ContainerApi, environment: Partial<Environment>): Promise<RuntimeUnavailable> {
-  const hostFiles = vi.fn(async () => ({}))
-  const runtime = createWebContainerRuntime({
-    api,
-    environment: { ...isolated, ...environment },
-    project: {},
-    hostFiles,
-  })
-  const failure: unknown = await runtime.warm().catch((error: unknown) => error)
-  expect(hostFiles).not.toHaveBeenCalled()
-  return failure as RuntimeUnavailable
-}
+const CASES = Object.entries(FAILURES).flatMap(([step, failures]) =>
+  Object.entries(failures).map(([name, failure]) => [step as BootStep | 'none', name, failure] as const),
+)
 
-it('[W9] a service that is out of reach fails before the download', async () => {
-  const { reason } = await earlyFailure(createDouble().api, { reach: () => Promise.reject(new Error('offline')) })
-  expect(reason).toBe('unreachable')
-})
-
-it.each([
-  ['a published site without a key', false, false, /^This site has no WebContainer API key.*licence/],
-  ['a published site with a key', false, true, /API key is enabled and lists this site.*licence/],
-  ['localhost', true, false, /^Your browser may.*third-party/],
-])('[W9] a boot that never ends names the likely cause for %s', async (_, isLocalhost, hasApiKey, help) => {
-  vi.useFakeTimers()
-  const silent: ContainerApi = { ...createDouble().api, WebContainer: { boot: () => new Promise(() => {}) } }
-  const failing = earlyFailure(silent, { isLocalhost, hasApiKey })
-  await vi.advanceTimersByTimeAsync(60_000)
-  expect(await failing).toMatchObject({ reason: 'refused', help: expect.stringMatching(help) })
-})
-
-it('[W9] a browser without JSPI is told so before the service is contacted', async () => {
-  const reach = vi.fn(async () => {})
-  const { reason, message } = await earlyFailure(createDouble().api, { hasJspi: false, reach })
-  expect([reason, message]).toEqual(['unsupported', expect.stringContaining('This browser has no JSPI')])
-  expect(reach).not.toHaveBeenCalled()
-})
-
-it('[W9] an error of a container that has booted is not blamed on the network', async () => {
-  const container = { on: () => () => {}, teardown() {}, mount: () => Promise.reject(new TypeError('bad tree')) }
-  const api = { ...createDouble().api, WebContainer: { boot: async () => container as unknown as Container } }
-  expect((await earlyFailure(api, {})).message).toBe('The WebContainer reported an error:\nbad tree')
-})
-
-const never = <T>(): Promise<T> => new Promise(() => {})
-
-/** A container with no real processes, for fake timers. One of its calls hangs, and its host ignores all input. */
-function scripted(hanging: string, probeOutput = 'Node.js 22.0.0 with JSPI\r\n') {
-  const call = <T>(name: string, result?: T) => (name === hanging ? never<T>() : Promise.resolve(result as T))
-  const teardown = vi.fn()
-  const container = {
-    teardown,
-    on: () => () => {},
-    mount: () => call('mount'),
-    fs: { mkdir: () => call('mkdir'), writeFile: () => call('writeFile') },
-    spawn(command: string, [first]: [string], options?: { env: { FAULTLINE_TOKEN: string } }) {
-      const ready = options ? frameEncoder(options.env.FAULTLINE_TOKEN, 'host')(READY) : ''
-      return call(`${command} ${first}`, {
-        input: new WritableStream(),
-        output: new ReadableStream({ start: (stream) => stream.enqueue(command === 'node' ? probeOutput : ready) }),
-        exit: first === 'install' ? Promise.resolve(0) : never(),
-        kill() {},
-      })
-    },
+/** Presses Run with a container that fails in this way. Time stands still, except to pass a deadline. */
+async function runWith(failing: BootStep | 'none', { fault = {}, environment, hostFiles, deadline }: Failure) {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  const double = createDouble({ fault })
+  const download = vi.fn(hostFiles ?? host.hostFiles)
+  const container = runtimeInDouble(double, host, { environment: { ...isolated, ...environment }, hostFiles: download })
+  onTestFinished(() => container.dispose())
+  const steps: BootStep[] = []
+  const reached = new Promise<void>((resolve) =>
+    container.onStep((step) => {
+      steps.push(step)
+      if (step === failing) resolve()
+    }),
+  )
+  const page = fakeRuntime()
+  const told: Fallback[] = []
+  const runtime = chosenRuntime(
+    () => 'webcontainer',
+    (place) => (place === 'local' ? page : container),
+    () => '',
+    (fallback) => told.push(fallback),
+  )
+  const request = runRequest(PAIR)
+  const running = runtime.start(request, { events() {}, clock() {}, ended() {} })
+  if (deadline !== undefined) {
+    await (Object.values(fault).includes('hangs') ? double.hung : reached)
+    await vi.advanceTimersByTimeAsync(deadline * 1000 - 1)
+    expect(told).toEqual([])
+    await vi.advanceTimersByTimeAsync(1)
   }
-  const api = { ...createDouble().api, WebContainer: { boot: async () => container as unknown as Container } }
-  return { api, teardown, hostFiles: () => call('download', { 'sandbox/file': new Uint8Array(1) }) }
+  await running
+  expect(page.runs.map((run) => run.request)).toEqual([request])
+  return { steps, told, download, double }
 }
 
-it.each([
-  ['has no JSPI', 'Node.js 20.0.0 without JSPI\r\n', /Node.js 20.0.0 has no JSPI.*Update your browser/],
-  ['passes no input on', 'Waiting for input.\r\n', /within 60 s:\nWaiting for input.*third-party cookies/],
-])('[W9] a container that %s is removed before the download', async (_, probeOutput, expected) => {
-  vi.useFakeTimers()
-  const { api, teardown } = scripted('nothing', probeOutput)
-  const failing = earlyFailure(api, {})
-  await vi.runAllTimersAsync()
-  const { message, help } = await failing
-  expect(`${message} ${help}`).toMatch(expected)
-  expect(teardown).toHaveBeenCalledOnce()
+it('[W2] the double can fail at every step, with an error and with a hang', () => {
+  // The request of the first step has the browser's own time limit.
+  for (const step of BOOT_STEPS.slice(1))
+    expect(new Set(Object.values(FAILURES[step]).map(({ deadline }) => deadline === undefined)).size, step).toBe(2)
 })
 
-it.each([
-  ['mount', 'run a test program within 60 s'],
-  ['node probe.cjs', 'run a test program within 60 s'],
-  ['download', 'get its files from this site within 1800 s'],
-  ['writeFile', 'store its files within 240 s'],
-  ['npm install', 'finish npm install within 240 s'],
-  ['npm start', 'start the host within 240 s'],
-  ['the first message', 'pass a message to the host within 60 s'],
-])('[W2] a start that hangs at %s ends in a message, and the container is removed', async (hanging, task) => {
-  vi.useFakeTimers()
-  const { api, teardown, hostFiles } = scripted(hanging)
-  const runtime = createWebContainerRuntime({ api, environment: isolated, project: {}, hostFiles })
-  const failing = runtime.warm().catch((error: unknown) => error)
-  await vi.runAllTimersAsync()
-  expect(await failing).toMatchObject({ reason: 'not-started', message: `The WebContainer did not ${task}.` })
-  expect(teardown).toHaveBeenCalledOnce()
+it.for(CASES)(
+  '[W2] [W9] [W15] at the step %s, the page says why and runs the lab itself if %s',
+  { timeout: 120_000 },
+  async ([step, , failure]) => {
+    const { steps, told, download, double } = await runWith(step, failure)
+    expect(told.map(({ detail, help }) => `${detail} | ${help}`)).toEqual([expect.stringMatching(failure.message)])
+    expect(steps).toEqual(BOOT_STEPS.slice(0, BOOT_STEPS.indexOf(step as BootStep) + 1))
+    expect(download).toHaveBeenCalledTimes(steps.includes('copy') ? 1 : 0)
+    expect(double.isBooted()).toBe(false)
+  },
+)
+
+it('[W2] another attempt after a failed boot still names the cause', async () => {
+  const runtime = runtimeInDouble(createDouble({ fault: { boot: new RangeError('Out of memory') } }), NO_FILES)
+  for (const _ of [1, 2, 3]) await expect(runtime.warm()).rejects.toMatchObject({ reason: 'out-of-memory' })
+})
+
+it('[W2] a container that other code has booted is named as the obstacle', async () => {
+  const double = createDouble()
+  const other = await double.api.WebContainer.boot()
+  onTestFinished(() => other.teardown())
+  await expect(runtimeInDouble(double, NO_FILES).warm()).rejects.toMatchObject({ reason: 'second-boot' })
 })

@@ -7,7 +7,7 @@ import type { WebContainerProcess } from '@webcontainer/api'
 import { WebSocketServer } from 'ws'
 import type { Container } from '../../../src/runtime/webcontainer/api.ts'
 import { openTerminal } from '../../../src/runtime/webcontainer/terminal.ts'
-import { createDouble } from './double.ts'
+import { createDouble, type DoubleOptions } from './double.ts'
 
 /**
  * Serves the double to a browser, in place of the service's /headless frame. The page then runs unchanged, with the
@@ -70,13 +70,16 @@ export interface DoubleService {
   url: string
   /** The addresses that browsers have requested. */
   requests: string[]
+  /** The command lines of the processes that have been started. */
+  commands: string[]
   close(): void
 }
 
-export async function serveDouble(): Promise<DoubleService> {
-  const { api } = createDouble()
+export async function serveDouble(options?: DoubleOptions): Promise<DoubleService> {
+  const { api } = createDouble(options)
   let container: Container | null = null
   const processes: WebContainerProcess[] = []
+  const commands: string[] = []
   let ready = Promise.withResolvers<unknown>()
   const teardown = (): void => {
     container?.teardown()
@@ -90,8 +93,10 @@ export async function serveDouble(): Promise<DoubleService> {
     ready: () => ready.promise.finally(() => (ready = Promise.withResolvers())),
     mkdir: (_, path: string) => container!.fs.mkdir(path, { recursive: true }),
     write: async (request, path: string) => container!.fs.writeFile(path, await buffer(request)),
-    spawn: async (_, command: string, args: string[], env: Record<string, string>) =>
-      processes.push(await container!.spawn(command, args, { env })) - 1,
+    async spawn(_, command: string, args: string[], env: Record<string, string>) {
+      commands.push([command, ...args].join(' '))
+      return processes.push(await container!.spawn(command, args, { env })) - 1
+    },
     exit: (_, id: number) => processes[id]!.exit,
     kill: (_, id: number) => processes[id]!.kill(),
     teardown,
@@ -120,6 +125,7 @@ export async function serveDouble(): Promise<DoubleService> {
   return {
     url: `http://localhost:${(server.address() as AddressInfo).port}`,
     requests,
+    commands,
     close() {
       teardown()
       for (const socket of terminals.clients) socket.terminate()

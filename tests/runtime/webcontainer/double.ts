@@ -15,6 +15,7 @@ import type {
   WebContainerProcess,
 } from '@webcontainer/api'
 import type { Container, ContainerApi } from '../../../src/runtime/webcontainer/api.ts'
+import { preloadOf, withFault, type Fault } from './double-fault.ts'
 import { cookedTerminal, ON_PTY, realTerminal } from './terminal.ts'
 
 /**
@@ -25,8 +26,8 @@ import { cookedTerminal, ON_PTY, realTerminal } from './terminal.ts'
 const HOOK = fileURLToPath(new URL('./inside.mjs', import.meta.url))
 
 export interface DoubleOptions {
-  /** The error with which a boot fails. */
-  bootError?: Error
+  /** How it fails. */
+  fault?: Fault
   /** A folder to put at the front of its processes' PATH. */
   bin?: string
   /** Whether processes get a pseudoterminal of the operating system, instead of the simulated one. */
@@ -47,6 +48,9 @@ export function createDouble(options: DoubleOptions = {}): {
   booted: BootOptions[]
   keys: string[]
   raise(message: string): void
+  /** Resolves when a call hangs, as the fault demands. */
+  hung: Promise<void>
+  isBooted(): boolean
 } {
   let current: DoubleContainer | null = null
   let tearingDown: Promise<void> = Promise.resolve()
@@ -54,10 +58,9 @@ export function createDouble(options: DoubleOptions = {}): {
   const keys: string[] = []
 
   const WebContainer = {
-    async boot(bootOptions: BootOptions = {}): Promise<Container> {
+    async boot(this: void, bootOptions: BootOptions = {}): Promise<Container> {
       await tearingDown
       if (current) throw new Error('Only a single WebContainer instance can be booted')
-      if (options.bootError) throw options.bootError
       booted.push(bootOptions)
       const container = await DoubleContainer.open(bootOptions.workdirName ?? 'work', options, (ending) => {
         current = null
@@ -71,13 +74,18 @@ export function createDouble(options: DoubleOptions = {}): {
     if (booted.length > 0) throw new Error('`configureAPIKey` should always be called before `WebContainer.boot`')
     keys.push(key)
   }
+  const raise = (message: string): void => {
+    if (current) DoubleContainer.fail(current, message)
+  }
+  const { promise: hung, resolve: onHang } = Promise.withResolvers<void>()
+  const boot = options.fault ? withFault(WebContainer.boot, options.fault, { raise, onHang }) : WebContainer.boot
   return {
-    api: { WebContainer, configureAPIKey, auth: null as never },
+    api: { WebContainer: { boot }, configureAPIKey, auth: null as never },
     booted,
     keys,
-    raise: (message) => {
-      if (current) DoubleContainer.fail(current, message)
-    },
+    raise,
+    hung,
+    isBooted: () => current !== null,
   }
 }
 
@@ -160,7 +168,7 @@ export class DoubleContainer {
         npm_config_cache: path.join(this.#root, '.npm'),
         npm_config_offline: 'true',
         npm_config_update_notifier: 'false',
-        NODE_OPTIONS: `--import=${new URL(`file://${HOOK}`).href}`,
+        NODE_OPTIONS: `--import=${new URL(`file://${HOOK}`).href}${preloadOf(this.#options.fault)}`,
         DOUBLE_REPORTS: String((this.#reports.address() as AddressInfo).port),
         ...Object.fromEntries(Object.entries(env).map(([name, value]) => [name, String(value)])),
       },

@@ -32,9 +32,9 @@ const globals = {
 for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value })
 const { account, settings } = await import('${SOURCES.href}page/app/web-container-account.ts')
 const { pageEnvironment } = await import('${SOURCES.href}runtime/webcontainer/environment.ts')
-const { bootHost } = await import('${SOURCES.href}runtime/webcontainer/boot.ts')
+const { bootContainer } = await import('${SOURCES.href}runtime/webcontainer/container.ts')
 await account
-await bootHost({ api: await import('@webcontainer/api'), environment: pageEnvironment(settings), onStep() {} })
+await bootContainer({ api: await import('@webcontainer/api'), environment: pageEnvironment(settings) }, () => {})
 `
 
 it.each([

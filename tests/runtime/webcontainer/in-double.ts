@@ -7,9 +7,9 @@ import {
   type WebContainerOptions,
   type WebContainerRuntime,
 } from '../../../src/runtime/webcontainer/index.ts'
-import type { HostFiles } from '../../../src/runtime/webcontainer/project.ts'
-import { downloadHostFiles } from '../../../src/runtime/webcontainer/site-files.ts'
-import { serve } from '../../../src/publish/site/serve.ts'
+import type { FileSource, HostFiles } from '../../../src/runtime/webcontainer/files.ts'
+import { siteFiles } from '../../../src/runtime/webcontainer/site-files.ts'
+import { serve, type RunningServer } from '../../../src/publish/site/serve.ts'
 import { addHost } from '../../../tools/host/package.ts'
 import { IMAGE } from '../../../src/node/system/paths.ts'
 import type { createDouble } from './double.ts'
@@ -27,43 +27,44 @@ export const isolated: Environment = {
   reach: async () => {},
 }
 
-/** A site with the host's package, built from the present sources. */
-export interface PackedHost {
+/** A site with the host's package, built from the present sources. The first files are downloaded only once. */
+export interface PackedHost extends FileSource {
   folder: string
-  /** Downloads the package from that site, with the page's own code. */
-  download(): Promise<HostFiles>
-  /** The same, but only once for all containers. */
-  files(): Promise<HostFiles>
-  remove(): void
+  /** Returns the same site, as a new tab would see it. */
+  inNewTab(): Promise<FileSource>
+  remove(): Promise<void>
 }
 
 export async function packHost(): Promise<PackedHost> {
   const site = mkdtempSync(path.join(tmpdir(), 'faultline-package-'))
   const folder = path.join(site, 'host')
   await addHost(folder)
-  let downloads = 0
-  const download = async (): Promise<HostFiles> => {
-    // A page keeps the first manifest that it gets from an address, so each download has an address of its own.
-    const server = await serve({ root: [site, path.dirname(IMAGE)], port: 0, base: `site-${++downloads}` })
-    return downloadHostFiles(new URL(server.url)).finally(() => server.close())
+  const servers: RunningServer[] = []
+  const inNewTab = async (): Promise<FileSource> => {
+    // A page keeps the first manifest that it gets from an address, so each tab has an address of its own.
+    const server = await serve({ root: [site, path.dirname(IMAGE)], port: 0, base: `site-${servers.length}` })
+    servers.push(server)
+    return siteFiles(new URL(server.url))
   }
+  const source = await inNewTab()
   let files: Promise<HostFiles> | undefined
   return {
+    ...source,
+    hostFiles: () => (files ??= source.hostFiles()),
     folder,
-    download,
-    files: () => (files ??= download()),
-    remove: () => rmSync(site, { recursive: true, force: true }),
+    inNewTab,
+    async remove() {
+      await Promise.all(servers.map((server) => server.close()))
+      rmSync(site, { recursive: true, force: true })
+    },
   }
 }
 
+/** For a start that never gets as far as the host. */
+export const NO_FILES: FileSource = { hostFiles: async () => ({}), sandboxFile: async () => new Uint8Array() }
+
 export const runtimeInDouble = (
-  double: ReturnType<typeof createDouble>,
-  host: PackedHost,
-  options: Partial<WebContainerOptions> & Pick<WebContainerOptions, 'project'>,
-): WebContainerRuntime =>
-  createWebContainerRuntime({
-    api: double.api,
-    environment: isolated,
-    hostFiles: host.files,
-    ...options,
-  })
+  { api }: ReturnType<typeof createDouble>,
+  files: FileSource,
+  options: Partial<WebContainerOptions> = {},
+): WebContainerRuntime => createWebContainerRuntime({ ...files, api, environment: isolated, ...options })

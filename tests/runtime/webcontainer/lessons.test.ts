@@ -6,7 +6,6 @@ import type { Lesson } from '../../../src/contract/lesson.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { loadLesson, loadWorld } from '../../../src/course/lesson/load.ts'
 import type { WebContainerRuntime } from '../../../src/runtime/webcontainer/index.ts'
-import { PAGE_PROJECT } from '../../../src/runtime/webcontainer/site-files.ts'
 import { createStores, listProcessNames, type LessonStores } from '../../../src/page/stores/index.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import { fakeBrowser } from '../../page/stores/fakes.ts'
@@ -34,11 +33,11 @@ let host: PackedHost
 let container: WebContainerRuntime
 beforeAll(async () => {
   host = await packHost()
-  container = runtimeInDouble(createDouble(), host, { project: PAGE_PROJECT })
+  container = runtimeInDouble(createDouble(), host)
 }, 120_000)
-afterAll(() => {
+afterAll(async () => {
   container.dispose()
-  host.remove()
+  await host.remove()
 })
 
 /** Opens the lesson as the page does if the learner has chosen a WebContainer. This page has no sandbox of its own. */

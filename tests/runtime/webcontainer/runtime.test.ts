@@ -1,25 +1,24 @@
 import { spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { cpSync, readFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { RuntimeUnavailable } from '../../../src/contract/runtime-unavailable.ts'
 import type { ImageManifest } from '../../../src/process/image.ts'
 import { frameEncoder } from '../../../src/runtime/remote/framing.ts'
 import { createWebSocketOpener } from '../../../src/runtime/remote/index.ts'
 import { createNodeRuntime } from '../../../src/runtime/node/index.ts'
 import { openAccount } from '../../../src/runtime/webcontainer/account.ts'
-import type { Environment } from '../../../src/runtime/webcontainer/environment.ts'
 import type { WebContainerOptions, WebContainerRuntime } from '../../../src/runtime/webcontainer/index.ts'
-import { HOST_FOLDER, toFileSystemTree } from '../../../src/runtime/webcontainer/project.ts'
+import { HOST_FOLDER, toFileSystemTree } from '../../../src/runtime/webcontainer/files.ts'
 import { listFiles } from '../../../src/node/system/files.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
+import { copyImage } from '../../../tools/host/package.ts'
 import { conformance } from '../conformance.ts'
 import { faultyPair, runRequest, SINGLE } from '../labs.ts'
 import { hashesOfRuns } from '../hashes-of.ts'
 import { fresh, Watched } from '../watched.ts'
 import { createDouble } from './double.ts'
-import { isolated, packHost, runtimeInDouble, type PackedHost } from './in-double.ts'
+import { packHost, runtimeInDouble, type PackedHost } from './in-double.ts'
 
 const TEMPLATES = path.join(ROOT, 'sandbox-templates')
 const template = (name: string): Record<string, string> =>
@@ -36,7 +35,7 @@ afterAll(() => host.remove())
 const runtimeOn = (
   double: ReturnType<typeof createDouble>,
   more: Partial<WebContainerOptions> = {},
-): WebContainerRuntime => runtimeInDouble(double, host, { project: template('fastapi-service'), ...more })
+): WebContainerRuntime => runtimeInDouble(double, host, more)
 
 describe('[W1] [W10] the sandbox port in a WebContainer, over a double of its API', { timeout: 120_000 }, () => {
   const double = createDouble()
@@ -74,7 +73,7 @@ it('[W8] a site without PostgreSQL says so', { timeout: 120_000 }, async () => {
       optional: manifest.optional.map((file) => ({ ...file, leftOut: 'PostgreSQL' })),
     })
   })
-  const runtime = runtimeOn(createDouble(), { hostFiles: host.download })
+  const runtime = runtimeOn(createDouble(), await host.inNewTab())
   onTestFinished(() => {
     vi.unstubAllGlobals()
     runtime.dispose()
@@ -92,7 +91,7 @@ it('[W8] a program that is not the one in the list is refused', { timeout: 120_0
     url.includes('/host/dist/main.js') ? Promise.resolve(new Response('// another version')) : real(url, init),
   )
   onTestFinished(() => void vi.unstubAllGlobals())
-  await expect(host.download()).rejects.toThrow('dist/main.js arrived incomplete or damaged')
+  await expect((await host.inNewTab()).hostFiles()).rejects.toThrow('dist/main.js arrived incomplete or damaged')
 })
 
 it('[W3] the package imports nothing but Node and itself, and depends on nothing', () => {
@@ -185,13 +184,13 @@ const previews = (runtime: WebContainerRuntime, count: number): Promise<void> =>
     look()
   })
 
-describe('[W3] each template installs, starts and answers through npm', { timeout: 120_000 }, () => {
+describe('[W3] each template starts and answers', { timeout: 120_000 }, () => {
   const names = listFiles(TEMPLATES)
     .filter((name) => /^[^/]+\/compose\.yaml$/.test(name))
     .map((name) => path.dirname(name))
   it.each(names)('%s', async (name) => {
     const double = createDouble()
-    const runtime = runtimeOn(double, { project: template(name) })
+    const runtime = runtimeOn(double)
     const watched = await Watched.start(runtime, runRequest(template(name), { runId: fresh() }))
     watched.run.pace({ mode: 'paced', speed: 1 })
     await watched.until(() => watched.has('process.ready', name === 'order-platform' ? 'shop' : 'orders'))
@@ -225,13 +224,16 @@ describe('[W3] each template installs, starts and answers through npm', { timeou
     runtime.dispose()
   })
 
+  it.each(names)('%s has the package.json that npm starts below', (name) => {
+    const read = (of: string) => ({ ...JSON.parse(template(of)['package.json']!), name: '', description: '' }) as object
+    expect(read(name)).toEqual(read('fastapi-redis'))
+  })
+
   it('[W10] by npm install and npm start, without a page; its control port wants only the token', async () => {
     const container = await createDouble().api.WebContainer.boot()
     await container.mount(toFileSystemTree(template('fastapi-redis')), { mountPoint: 'project' })
-    for (const [name, content] of Object.entries(await host.files())) {
-      await container.fs.mkdir(path.posix.join(HOST_FOLDER, path.posix.dirname(name)), { recursive: true })
-      await container.fs.writeFile(path.posix.join(HOST_FOLDER, name), content)
-    }
+    cpSync(host.folder, path.join(container.workdir, HOST_FOLDER), { recursive: true })
+    copyImage(path.join(container.workdir, HOST_FOLDER, 'sandbox'))
     const open = new Map<number, string>()
     container.on('server-ready', (port, url) => open.set(port, url))
     expect(await (await container.spawn('npm', ['install', `../${HOST_FOLDER}`], { cwd: 'project' })).exit).toBe(0)
@@ -260,82 +262,33 @@ describe('[W3] each template installs, starts and answers through npm', { timeou
   })
 })
 
-describe('[W2] every way it fails is told, with the way on', { timeout: 120_000 }, () => {
-  const failure = async (
-    environment: Partial<Environment>,
-    more: Partial<WebContainerOptions> = {},
-    double = createDouble(),
-  ): Promise<RuntimeUnavailable> => {
-    // None of these gets as far as the host.
-    const hostFiles = async () => ({ 'package.json': '{"name": "faultline-host", "version": "0.0.0"}' })
-    const runtime = runtimeOn(double, { environment: { ...isolated, ...environment }, hostFiles, ...more })
-    const error: unknown = await runtime.warm().then(
-      () => null,
-      (reason: unknown) => reason,
+describe('[W14] files on request', { timeout: 120_000 }, () => {
+  const run = (runtime: WebContainerRuntime, program: string) =>
+    runtime.exec({ argv: ['python', '-c', program], files: {}, cwd: '/app', env: {}, seed: 1, epoch: 0 }, () => {})
+
+  it('a file is sent when a program first needs it, and again after a failed download', async () => {
+    const sandboxFile = vi.fn(host.sandboxFile)
+    const runtime = runtimeOn(createDouble(), { sandboxFile })
+    onTestFinished(() => runtime.dispose())
+    await runtime.warm()
+    const first = Object.keys(await host.hostFiles())
+    expect(first.filter((name) => /optional|more\.bin|(rare|cloud|grpc)\.zip/.test(name))).toEqual([])
+    expect(sandboxFile).not.toHaveBeenCalled()
+
+    sandboxFile.mockRejectedValueOnce(new Error('The network is down.'))
+    await expect(run(runtime, 'import msgspec')).rejects.toThrow(
+      'This is not caused by your code. The network is down.',
     )
-    runtime.dispose()
-    expect(error).toBeInstanceOf(RuntimeUnavailable)
-    return error as RuntimeUnavailable
-  }
-
-  it.each([
-    [
-      'no cross-origin isolation',
-      { crossOriginIsolated: false },
-      'not-isolated',
-      'not cross-origin isolated',
-      'isolated.html',
-    ],
-    ['a browser without shared memory', { hasSharedMemory: false }, 'unsupported', 'shared memory', 'Safari 16.4'],
-    ['a browser without service workers', { hasServiceWorker: false }, 'unsupported', 'service workers', 'Chromium'],
-    [
-      'its host cannot be reached',
-      { reach: () => Promise.reject(new TypeError('Failed to fetch')) },
-      'unreachable',
-      'stackblitz.com, which cannot be reached from here (Failed to fetch)',
-      'firewall',
-    ],
-  ] as const)('%s', async (_, environment, reason, message, help) => {
-    const error = await failure(environment)
-    expect([error.reason, error.message, error.help]).toEqual([
-      reason,
-      expect.stringContaining(message),
-      expect.stringContaining(help),
-    ])
+    for (const _ of [1, 2]) expect(await run(runtime, 'import msgspec')).toMatchObject({ code: 0 })
+    expect(sandboxFile.mock.calls.flat()).toEqual(['more.bin', 'more.bin', 'optional/packs/msgspec.zip'])
   })
 
-  it('an install that fails, with what npm says', async () => {
-    const { reason, message } = await failure(
-      {},
-      { project: { 'package.json': '{"dependencies": {"a-package-that-is-nowhere": "1.0.0"}}' } },
-    )
-    expect(reason).toBe('install-failed')
-    expect(message).toMatch(/ended with code 1:[^]*a-package-that-is-nowhere/)
+  it('the page sends nothing that the manifest does not list', async () => {
+    await expect(host.sandboxFile('../host/files.json')).rejects.toThrow('has lost')
   })
+})
 
-  it('a start that ends at once, with what it says', async () => {
-    const { reason, message } = await failure(
-      {},
-      {
-        project: {
-          'package.json': '{"scripts": {"start": "node -e \'console.error(\\"no such luck\\"); process.exit(3)\' --"}}',
-        },
-      },
-    )
-    expect(reason).toBe('ended')
-    expect(message).toContain('no such luck')
-  })
-
-  it('no memory, and a second boot', async () => {
-    expect(
-      (await failure({}, {}, createDouble({ bootError: new RangeError('Array buffer allocation failed') }))).reason,
-    ).toBe('out-of-memory')
-    const double = createDouble()
-    const other = await double.api.WebContainer.boot()
-    expect((await failure({}, {}, double)).reason).toBe('second-boot')
-    other.teardown()
-  })
-
+describe('[W2] after the start', { timeout: 120_000 }, () => {
   it('an error inside ends the run with its words; the next run has a new container, with the same key', async () => {
     const double = createDouble()
     openAccount(double.api, { apiKey: 'of-an-account' }, null as never, () => {})

@@ -2,6 +2,7 @@ import { cards, loadLesson } from 'virtual:lessons'
 import { createStore } from 'zustand/vanilla'
 import type { Lesson } from '../../../contract/lesson.ts'
 import type { SandboxRuntime } from '../../../contract/runtime.ts'
+import { getWebContainerOrigin } from '../../../runtime/webcontainer/environment.ts'
 import type { StorePorts } from '../../stores/index.ts'
 import type { SelfTest, SelfTestState, StepGroup, StepState } from '../../stores/self-test.ts'
 import { lazyRuntime } from '../lazy-runtime.ts'
@@ -36,6 +37,7 @@ export function createSelfTest(page: StorePorts, local: SandboxRuntime): SelfTes
   const ports: LabPorts = { ...page, base, firstLesson }
   const hashes = new Map<string, string>()
   let containerPage: SelfTestState['containerPage'] = 'none'
+  const container = containerSteps(openContainer)
   const groups: Record<StepGroup, Step[]> = {
     browser: [
       ...siteSteps(base),
@@ -44,7 +46,11 @@ export function createSelfTest(page: StorePorts, local: SandboxRuntime): SelfTes
       ...labSteps('sandbox', local, ports, hashes),
       isolationStep(base, (found) => (containerPage = found)),
     ],
-    container: [...containerSteps(openContainer), ...labSteps('connect', lazyRuntime(openContainer), ports, hashes)],
+    container: [
+      ...container.start,
+      ...labSteps('python', lazyRuntime(openContainer), ports, hashes),
+      ...container.trials,
+    ],
   }
   const waiting = (group: StepGroup): StepState[] =>
     groups[group].map(({ id, title }) => ({ id, title, group, outcome: 'waiting', detail: '' }))
@@ -70,14 +76,18 @@ export function createSelfTest(page: StorePorts, local: SandboxRuntime): SelfTes
       const result = await runSelfTestStep(step, store.getState().steps)
       show({ ...states[i]!, ...result, ms: performance.now() - began })
     }
+    container.end()
     store.setState({ running: null, containerPage })
   }
 
+  const { deviceMemory } = navigator as { deviceMemory?: number }
   const about = {
     Date: new Date().toISOString().slice(0, 10),
     Site: base.origin,
     Faultline: page.versions?.faultline ?? 'unknown version',
     Browser: navigator.userAgent,
+    Memory: deviceMemory === undefined ? 'not reported' : `about ${deviceMemory} GB`,
+    'WebContainer service': getWebContainerOrigin(),
     'WebContainer API key': hasApiKey ? 'set' : 'not set on this page',
   }
   return {

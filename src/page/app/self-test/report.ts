@@ -1,4 +1,5 @@
 import type { StepState } from '../../stores/self-test.ts'
+import { settleAssumptions } from './assumptions.ts'
 
 const GROUPS = { browser: 'This browser and this site', container: 'WebContainer' }
 
@@ -8,6 +9,8 @@ export function formatSelfTestReport(about: Record<string, string>, steps: reado
     const own = steps.filter((step) => step.group === group)
     return ['', title, ...(own.every(({ outcome }) => outcome === 'waiting') ? ['not run'] : own.flatMap(linesOf))]
   })
+  const isTried = steps.some(({ group, outcome }) => group === 'container' && outcome !== 'waiting')
+  if (isTried) groups.push('', 'Assumptions about WebContainers', ...settleAssumptions(steps))
   const heading = ['Faultline self-test', ...Object.entries(about).map(([name, value]) => `${name}: ${value}`)]
   return `${[...heading, redact(groups.join('\n'), base)].join('\n')}\n`
 }

@@ -5,6 +5,7 @@ export const SAMPLE_URL = 'http://web:8000/'
 const WEB = `  web:
     build: web
     command: uvicorn main:app --host 0.0.0.0 --port 8000
+    ports: ['8000:8000']
 `
 
 /** It blocks a thread, which needs JSPI, and shows the clock and the entropy, which must be the virtual ones. */

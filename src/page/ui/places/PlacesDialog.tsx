@@ -64,9 +64,9 @@ export default function PlacesDialog({ onClose, onDownload }: { onClose(): void;
           )}
         </Option>
         <Option {...option} kind="webcontainer" title="In a WebContainer">
-          Experimental. Node.js in your browser, provided by StackBlitz under the terms of stackblitz.com. It needs a
-          network, and copies about 240 MB at each start. A published site is likely to need an API key, and commercial
-          use needs a licence.
+          Not yet tried on the real service. Node.js in your browser, provided by StackBlitz under the terms of
+          stackblitz.com. It needs a network, and copies at least 75 MB at each start. A published site is likely to
+          need an API key, and commercial use needs a licence.
           {lesson.runtime === 'webcontainer' && ' This lesson asks for it.'}
         </Option>
         <Option {...option} kind="host" title="On your computer">

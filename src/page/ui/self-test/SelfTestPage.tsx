@@ -54,6 +54,10 @@ function Results({ test }: { test: SelfTest }) {
             Optional: labs don’t need it. This test contacts StackBlitz and runs its code in your browser, under the
             terms of stackblitz.com. A published site is likely to need an API key, and commercial use needs a licence.
           </p>
+          <p>
+            Faultline’s authors have not tried the real service, only an imitation of it. Your report shows which of
+            their assumptions hold. The last steps take about 1&nbsp;GB of memory.
+          </p>
           {containerPage === null && <p>Available once the first test has finished.</p>}
           {containerPage === 'none' && <p>It cannot run here: see “Cross-origin isolation”.</p>}
           {containerPage === 'isolated' && (
