@@ -1,10 +1,6 @@
-import fs from 'node:fs'
-import path from 'node:path'
-import { serve } from '../../src/publish/site/serve.ts'
-import { DIST } from '../../src/node/system/paths.ts'
-import { serveDouble } from '../runtime/webcontainer/double-service.ts'
 import { violations } from './axe.ts'
 import { LAPTOP, LESSON, PHONE } from './page.ts'
+import { pagesWithDouble } from './pages-with-double.ts'
 import { expect, test, type Page } from './test.ts'
 
 test.describe.configure({ timeout: 600_000 })
@@ -24,20 +20,10 @@ const withoutJspi = (page: Page) => page.addInitScript(() => void Reflect.delete
 test.describe('with a double of the service', () => {
   test.use({ serviceWorkers: 'allow', viewport: LAPTOP })
 
-  test('[W8] [W11] [W12] every step passes, and the container gives the same logs', async ({ page, context }) => {
-    const service = await serveDouble()
-    // As DEPLOY.md says, a site with containers under another name adds that name to the page's policy.
-    const changed = test.info().outputPath('site')
-    const html = fs.readFileSync(path.join(DIST, 'isolated.html'), 'utf8')
-    fs.mkdirSync(changed)
-    fs.writeFileSync(
-      path.join(changed, 'isolated.html'),
-      html.replaceAll('https://stackblitz.com ', 'http://localhost:* '),
-    )
-    const site = await serve({ root: [changed, DIST], port: 0, base: 'course' })
+  test('[W8] [W11] [W12] [W16] every step passes, and the container gives the same logs', async ({ page, context }) => {
+    const { service, url, close } = await pagesWithDouble(page)
     try {
-      await page.addInitScript((url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }), service.url)
-      await page.goto(`${site.url}isolated.html#/self-test`)
+      await page.goto(`${url}isolated.html#/self-test`)
       await finished(page)
       expect(await report(page).inputValue()).not.toMatch(/FAILED|SKIPPED/)
       expect(service.requests).toEqual([])
@@ -48,15 +34,16 @@ test.describe('with a double of the service', () => {
       await page.getByRole('button', { name: 'Copy the report' }).click()
       await expect(page.getByText('Copied.', { exact: true })).toBeVisible()
       const text = await page.evaluate(() => navigator.clipboard.readText())
-      expect(text).not.toMatch(/FAILED|SKIPPED/)
+      expect(text).not.toMatch(/FAILED|SKIPPED|^(NO|UNKNOWN) /m)
+      expect(text).toContain('embedder policy: require-corp; from the service worker')
+      expect(text).toContain('YES     Pyodide starts')
       expect(text).toMatch(/PASSED {2}Run PostgreSQL \(\d+\.\d s\)\n.*read it back.*as in the built-in sandbox/)
       expect(text.match(/as in the built-in sandbox/g)).toHaveLength(4)
       const [fetched, framed] = service.requests
       expect([fetched, framed]).toEqual([framed, expect.stringMatching(/^\/headless\?/)])
       expect(await violations(page)).toEqual([])
     } finally {
-      service.close()
-      await site.close()
+      await close()
     }
   })
 })

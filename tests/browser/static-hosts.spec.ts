@@ -70,7 +70,10 @@ for (const rules of HOSTS) {
     expect((await page.request.get(`${url}assets/missing.js`)).status()).toBe(404)
     await page.goto(`${url}isolated.html#/glossary`)
     await expect(page).toHaveTitle(/Glossary/)
-    expect(await page.evaluate(() => crossOriginIsolated)).toBe(rules.recipe !== undefined)
+    // [W17] Without a recipe, the service worker supplies the headers.
+    expect(await page.evaluate(() => crossOriginIsolated)).toBe(true)
+    const ofHost = (await page.request.get(`${url}isolated.html`)).headers()
+    expect('cross-origin-embedder-policy' in ofHost).toBe(rules.recipe !== undefined)
 
     await visit(page, url + LESSON)
     await editorReady(page)

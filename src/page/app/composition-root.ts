@@ -47,6 +47,7 @@ import { chosenVariant, linkedVariant } from './chosen-variant.ts'
 import { folderPicker } from './folder-picker.ts'
 import { hostAddress } from './host-address.ts'
 import { lazyRuntime } from './lazy-runtime.ts'
+import { isIsolatedPage } from './offline/isolated-address.ts'
 import type { ClassCourse, SchoolClient } from '../stores/school/client.ts'
 import type { Platform } from './lms/open.ts'
 
@@ -260,14 +261,9 @@ async function hostRuntime(host: string): Promise<HostRuntime> {
   return createHostRuntime(createWebSocketOpener(host))
 }
 
-/** The address of this page where the server sends the headers that a WebContainer needs. */
-function addressFor({ reason }: RuntimeUnavailable): string {
-  const isolated = new URL('isolated.html', document.baseURI)
-  // Some hosts redirect to the name without `.html`.
-  return reason === 'not-isolated' && !/\/isolated(\.html)?$/.test(location.pathname)
-    ? `${isolated.pathname}${location.search}${location.hash}`
-    : ''
-}
+/** The address of this page's copy with the headers that a WebContainer needs. */
+const addressFor = ({ reason }: RuntimeUnavailable): string =>
+  reason === 'not-isolated' && !isIsolatedPage(location) ? `isolated.html${location.search}${location.hash}` : ''
 
 /** Not crypto.randomUUID: that exists on secure origins only, and a class may well be served over plain HTTP. */
 function newId(): string {

@@ -6,8 +6,8 @@ import { tryWebStorage } from '../stores/persist/storage.ts'
 import { App } from '../ui/App.tsx'
 import { loadCourseIndex } from '../ui/pages/LazyCourseIndex.tsx'
 import { composeApp } from './composition-root.ts'
+import { isIsolatedPage } from './offline/isolated-address.ts'
 import { registerServiceWorker } from './offline/register.ts'
-import { account } from './web-container-account.ts'
 
 // The reader of a blog post has not asked for a copy of the course.
 if (!location.hash.startsWith('#/embed/')) registerServiceWorker()
@@ -36,6 +36,8 @@ async function show(): Promise<void> {
   else render()
 }
 
-// A window opened only to sign in shows no lessons.
-if (account === null) void show()
-else void account.then(({ isBusy }) => (isBusy ? undefined : show()), show)
+if (isIsolatedPage(location) || document.querySelector('meta[name^="webcontainer-"]'))
+  void import('./web-container-page.ts')
+    .then(({ prepareForContainers }) => prepareForContainers())
+    .then((isShown) => (isShown ? show() : undefined), show)
+else void show()

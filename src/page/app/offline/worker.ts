@@ -1,6 +1,6 @@
 /**
- * The service worker that keeps the page working offline. The build puts `self.page` before this file
- * (tools/vite/offline.ts).
+ * The service worker that keeps the page working offline, and isolates isolated.html. The build puts `self.page` before
+ * this file (tools/vite/offline.ts).
  *
  * Files with a content hash in their address come from the cache. Everything else comes from the network if there is
  * one. So an online page is always the newest, and each page gets only files of its own version. Offline, the page is
@@ -17,6 +17,8 @@ import {
 } from '../../stores/offline/cache-format.ts'
 import { whyNotFile } from '../../stores/offline/file-response.ts'
 import { listManifestAddresses } from './addresses.ts'
+import { isIsolatedPage } from './isolated-address.ts'
+import { withIsolation } from './isolation-headers.ts'
 
 const worker = self as unknown as ServiceWorkerGlobalScope & { page: Omit<StoredPage, 'cache'> }
 const { version, entry, files, later } = worker.page
@@ -47,12 +49,17 @@ worker.addEventListener('message', (event) => {
 })
 worker.addEventListener('fetch', (event) => {
   const { request } = event
-  if (request.method !== 'GET' || !request.url.startsWith(scope)) return
+  if (!request.url.startsWith(scope)) return
+  const respond = (response: Promise<Response>) =>
+    event.respondWith(response.then((one) => withIsolation(request, one)))
+  // A page cannot read its own headers, so it asks for them again. A container has to boot with the same policy.
+  if (request.method === 'HEAD' && isIsolatedPage(new URL(request.url))) return respond(fetch(request))
+  if (request.method !== 'GET') return
   // The page asks which version the site has now (src/lib/site-update.ts). The response must not affect the cache.
   if (request.cache === 'no-store' && request.mode !== 'navigate') return
   // With `reload`, the page says that the cached bytes were wrong.
   const isCached = isNamed(new URL(request.url)) && request.cache !== 'reload'
-  event.respondWith(isCached ? fromCache(request, event) : fromNetwork(request, event))
+  respond(isCached ? fromCache(request, event) : fromNetwork(request, event))
 })
 
 /** Stores all files of this version or none, because the host may be in the middle of an update. */

@@ -4,6 +4,8 @@ import { get } from '../../../runtime/local/assets.ts'
 import { checkPrerequisites, pageEnvironment } from '../../../runtime/webcontainer/environment.ts'
 import type { StepResult } from '../../stores/self-test.ts'
 import { listManifestAddresses } from '../offline/addresses.ts'
+import { isIsolatedPage } from '../offline/isolated-address.ts'
+import { ADDED_BY_WORKER, hasIsolationHeaders } from '../offline/isolation-headers.ts'
 import { failureIfMissing, filesOfPage, head, isKeptOffline } from './missing-files.ts'
 import { failed, passed, skipped, type Step } from './step.ts'
 
@@ -73,25 +75,32 @@ export const isolationStep = (base: URL, found: (page: 'here' | 'isolated') => v
     const [opener, embedder, referrer] = ['cross-origin-opener', 'cross-origin-embedder', 'referrer'].map(
       (name) => headers.get(`${name}-policy`)?.toLowerCase() ?? 'none',
     ) as [string, string, string]
-    const policies = `opener policy: ${opener}; embedder policy: ${embedder}`
-    if (!/^same-origin(;|$)/.test(opener) || !/^(credentialless|require-corp)/.test(embedder))
-      return failed(
-        `isolated.html lacks the headers for isolation (${policies}).`,
-        `${ONLY} The site’s owner can add the headers (${DEPLOY}).`,
-      )
+    const source = headers.has(ADDED_BY_WORKER) ? 'service worker' : 'host'
+    const policies = `opener policy: ${opener}; embedder policy: ${embedder}; from the ${source}`
+    const isHere = isIsolatedPage(location)
+    if (!hasIsolationHeaders(headers)) {
+      // After a forced reload, and at first on a first visit, the worker does not serve this page.
+      if (isHere || !(await navigator.serviceWorker?.getRegistration().catch(() => {}))?.active)
+        return failed(
+          `isolated.html lacks the headers for isolation (${policies}).`,
+          `${ONLY} The service worker adds them, so reload once it is active. The site’s owner can also add them (${DEPLOY}).`,
+        )
+      found('isolated')
+      return passed('The service worker will add the headers to isolated.html.')
+    }
     if (!isSecureContext) return failed('This page is served over plain HTTP.', `${ONLY} Open the site over HTTPS.`)
     const advice = /(no-referrer|same-origin)$/.test(referrer)
       ? `\`Referrer-Policy: ${referrer}\` hides this site’s name from StackBlitz, which may then reject its API key.`
       : ''
     // The other page may be isolated too, but only this one allows the container's frames.
-    if (!/\/isolated(\.html)?$/.test(location.pathname)) {
+    if (!isHere) {
       found('isolated')
       return passed(`isolated.html has the headers (${policies}).`, advice)
     }
     if (!crossOriginIsolated)
       return failed(
         `The page has the headers (${policies}), but this browser has not isolated it.`,
-        `${ONLY} Open the page in a tab of its own. Safari and other WebKit browsers need \`require-corp\` (${DEPLOY}).`,
+        `${ONLY} Open the page in a tab of its own, and reload it. Safari and other WebKit browsers need \`require-corp\` (${DEPLOY}).`,
       )
     const lacking = checkPrerequisites(pageEnvironment())
     if (lacking) return failed(lacking.message, `${ONLY} ${lacking.help}`)
