@@ -37,6 +37,6 @@ export class CallerGuard {
       throw new CheckMistake(`in a defence, a test can call the lab ${this.#limit} times: keep the calls that matter`)
     const answer = await serve()
     // These quote the service's log.
-    return answer['problem'] ? { ...answer, problem: 'a service did not start', log: [] } : answer
+    return 'problem' in answer && answer.problem ? { ...answer, problem: 'a service did not start', log: [] } : answer
   }
 }
