@@ -4,6 +4,7 @@ import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { sql } from 'kysely'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
+import { DEFAULT_TERMS, toDefenceId } from '../../src/contract/school-defences.ts'
 import { backUpDaily } from '../../src/school/backup/daily.ts'
 import { restoreBackup } from '../../src/school/backup/restore.ts'
 import { listSchoolTables } from '../../src/school/backup/schema.ts'
@@ -31,7 +32,21 @@ beforeAll(async () => {
   for (let i = 0; i < 60; i++) await test.addPerson('learner', inClass)
   const learner = await test.addPerson('learner', inClass)
   const files = { 'orders/main.py': 'NUL \0, \\ and 🐍\n' }
-  await test.json(learner, 'PUT', `/api/classes/${inClass}/submissions/${randomUUID()}`, { lesson: LESSON, files })
+  const work_id = randomUUID()
+  await test.json(learner, 'PUT', `/api/classes/${inClass}/submissions/${work_id}`, { lesson: LESSON, files })
+  const defence = { class_id: inClass, lesson: toDefenceId(LESSON) }
+  await test.school.db
+    .insertInto('defences')
+    .values({ ...defence, ...DEFAULT_TERMS })
+    .execute()
+  await test.school.db
+    .insertInto('defence_sittings')
+    .values({ ...defence, user_id: learner.id, work_id, basis_hash: '', seed: 'a' })
+    .execute()
+  await test.school.db
+    .updateTable('defence_sittings')
+    .set({ answers: JSON.stringify([{ kind: 'tests', source: '\0' }]) })
+    .execute()
   const passkey = { id: 'a', user_id: learner.id, public_key: new Uint8Array([0, 255]), counter: 0.1 }
   await test.school.db
     .insertInto('passkeys')

@@ -1,12 +1,15 @@
 import { selectRequiredLessons } from '../../contract/course-editions.ts'
+import { toDefenceId } from '../../contract/school-defences.ts'
+import { readSelfReport } from '../../contract/self-report.ts'
 import { listAchievements, getCourseTitle, isWithin, type Achievement } from '../../grading/certify/achievements.ts'
 import type { Learner } from '../../grading/certify/awards.ts'
 import type { Terms } from '../../grading/certify/conditions.ts'
 import { shortId } from '../../grading/certify/register.ts'
+import { listSupervisedScores } from '../defences/supervised-scores.ts'
 import type { Call } from '../http/route.ts'
 import { isHeld, withoutHeldResult } from '../grades/release.ts'
 import { withoutMarks } from '../grades/standing.ts'
-import { listMemberStandings } from '../grades/standings.ts'
+import { listExplainedStandings, listMemberStandings } from '../grades/standings.ts'
 import { getBaseSchool } from '../lessons/class-view.ts'
 import { buildIssuerProfile } from './issuer.ts'
 import type { RegisteredBadge } from './register.ts'
@@ -25,7 +28,9 @@ export function listSchoolAchievements({ school, origin }: Pick<Call, 'school' |
 export async function loadCallerResults({ school, inClass, caller }: Call<'member'>): Promise<Learner> {
   // [SC103] Badges are the course's, whatever a class has added or withdrawn.
   const { lessons } = getBaseSchool(school).course
-  const standings = (await listMemberStandings(school, inClass.id, caller.id))
+  const explained = await listExplainedStandings(school, inClass.id, caller.id)
+  const standings = explained
+    .map(({ standing }) => standing)
     .filter(({ lesson }) => lessons.has(lesson))
     .map((own) => withoutHeldResult(own, school.now()))
     .map((own) => ({ ...own, ...withoutMarks(own) }))
@@ -35,9 +40,17 @@ export async function loadCallerResults({ school, inClass, caller }: Call<'membe
     bestSittings.length === 0
       ? []
       : await school.db.selectFrom('submissions').select(['id', 'grade']).where('id', 'in', bestSittings).execute()
+  const saved = await school.db
+    .selectFrom('saved_work')
+    .select(['lesson', 'value'])
+    .where('user_id', '=', caller.id)
+    .where('kind', '=', 'progress')
+    .execute()
   const rows = standings.flatMap(({ lesson, points, pointsMax, best, attempts, isOverridden }) => {
     if (points === null) return []
     const sitting = sittings.find(({ id }) => id === best)?.grade?.sitting
+    const reported = readSelfReport(saved.find((one) => one.lesson === lesson)?.value)
+    const defence = explained.find(({ standing }) => standing.lesson === toDefenceId(lesson))
     return {
       learner: caller.id,
       lesson,
@@ -45,8 +58,9 @@ export async function loadCallerResults({ school, inClass, caller }: Call<'membe
       pointsMax,
       evidence: '',
       attempts: Array.from({ length: attempts }, () => ({})),
-      best: best === null ? null : { grade: { sitting } },
+      best: best === null ? null : { grade: { sitting }, reported },
       override: isOverridden ? {} : null,
+      supervisedDefences: defence ? listSupervisedScores(defence, school.now()) : [],
     }
   })
   return { learner: caller.id, rows }
@@ -64,7 +78,13 @@ export async function loadAwardHolds({ school, inClass, caller }: Call<'member'>
     ...lessons.flatMap(({ id, title }) => {
       const own = standings.get(id)
       if ((own?.opens ?? 0) > school.now()) return [{ title, reason: 'it has not opened yet' }]
-      return own && isHeld(own, school.now()) ? [{ title, reason: 'its results have not been released yet' }] : []
+      // [DF29] The badge will name the result of a defence that they have sat.
+      const defence = standings.get(toDefenceId(id))
+      return [own, defence?.attempts ? defence : undefined].flatMap((one) =>
+        one && isHeld(one, school.now())
+          ? [{ title: one === own ? title : one.title, reason: 'its results have not been released yet' }]
+          : [],
+      )
     }),
     ...(holdsCertificate && !isExam && (lessons.length === most || isCorePath)
       ? [{ title: name, reason: 'your instructor releases this certificate when the course is complete' }]
