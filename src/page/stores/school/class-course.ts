@@ -16,12 +16,13 @@ interface CoursePorts {
 /** After so many ms, the page opens with the list that it has kept. */
 const PATIENCE = 2000
 
-const REPLAY = /^\/school\/teach\/([^/]+)\/replay\//
+/** The pages that run somebody's work in a class: a replay, or a defence. */
+const WORK = /^\/school\/(?:teach(?=\/[^/]+\/replay\/)|defence)\/([^/]+)\//
 
 /** The class whose lessons the page shows at an address. */
 function classAt({ store }: SchoolClient, address: string): string | undefined {
   const state = store.getState()
-  const named = REPLAY.exec(address)?.[1]
+  const named = WORK.exec(address)?.[1]
   return state.account?.classes.find(({ id }) => id === named)?.id ?? getCurrentClass(state)?.id
 }
 

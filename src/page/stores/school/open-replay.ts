@@ -20,7 +20,7 @@ export async function openReplay(app: AppStores, id: string, replay: Replay): Pr
 }
 
 /** A learner's code as a link to a run, by which the page finds the starter that they had. */
-export function toReplayLink(lesson: string, { code }: Replay): RunLink {
+export function toReplayLink(lesson: string, { code }: Pick<Replay, 'code'>): RunLink {
   const { data: link } = runLinkSchema.safeParse({ lesson, ...code, seed: 1, commands: [], until: 0 })
   if (link === undefined) throw new Error('One of its files has a name that no project can have. Ask the learner.')
   return link

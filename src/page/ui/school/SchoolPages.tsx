@@ -1,5 +1,7 @@
+import { lazy, Suspense } from 'react'
 import { Route, Switch, useLocation } from 'wouter'
 import { useAppStores } from '../../stores/index.ts'
+import { LessonSkeleton } from '../pages/LessonSkeleton.tsx'
 import { NotFound } from '../pages/NotFound.tsx'
 import { DeletedAccountsPage } from './account/DeletedAccountsPage.tsx'
 import { ProviderPage } from './account/ProviderPage.tsx'
@@ -17,6 +19,10 @@ import { SignInPage } from './SignIn.tsx'
 import { ReplayPage } from './teach/ReplayPage.tsx'
 import { TeachPage } from './teach/TeachPage.tsx'
 import { useAccount } from './use-school.ts'
+
+/** These bring the labs with them. */
+const DefencePage = lazy(() => import('./defences/DefencePage.tsx'))
+const AppealPage = lazy(() => import('./defences/AppealPage.tsx'))
 
 /** The pages under /school. A static site has none. */
 export default function SchoolPages() {
@@ -48,6 +54,17 @@ function Pages() {
       <Route path="/school/teach/:id/replay/:user/:part/:name/:work">
         {({ id, user, part, name, work }) => (
           <ReplayPage key={location} classId={id} user={user} lesson={`${part}/${name}`} work={work} />
+        )}
+      </Route>
+      <Route path="/school/defence/:id/:part/:name/:sitting?">
+        {({ id, part, name, sitting }) => (
+          <Suspense key={location} fallback={<LessonSkeleton title="Defence" />}>
+            {sitting === undefined ? (
+              <DefencePage classId={id} lesson={`${part}/${name}`} />
+            ) : (
+              <AppealPage classId={id} lesson={`${part}/${name}`} sitting={sitting} />
+            )}
+          </Suspense>
         )}
       </Route>
       <Route path="/school/certificates/:id">

@@ -1,3 +1,4 @@
+import { isDefenceId } from '../../../../contract/school-defences.ts'
 import { REOPENED_HOURS, type Candidate, type ExamRoll } from '../../../../contract/school-exams.ts'
 import type { ClassPolicies, Decision, LearnerInLesson } from '../../../../contract/school-teach.ts'
 import { MINUTE } from '../../../../course/sitting/plan.ts'
@@ -9,7 +10,11 @@ import { useSchool } from '../use-school.ts'
 import styles from './exams.module.css'
 import { formatCandidateName } from './exam-text.ts'
 
-export type Exception = { kind: 'time-for-all' } | { kind: 'time' | 'attempts' | 'reopen'; candidate: Candidate }
+/** An exam or a defence, and one of its candidates. */
+type Roll = Omit<ExamRoll, 'candidates'>
+type Sitter = Omit<Candidate, 'status' | 'reopened' | 'sittings'> & { sittings: { id: string; left: number }[] }
+
+export type Exception = { kind: 'time-for-all' } | { kind: 'time' | 'attempts' | 'reopen'; candidate: Sitter }
 
 /** Each exception is one number and a reason. */
 interface Question {
@@ -21,15 +26,25 @@ interface Question {
 }
 
 const MINUTES = { min: 0, max: 600 }
-const ABOUT_TIME =
-  'A running sitting gets it at once, and the time for each task grows in proportion. A lower figure shortens no running sitting.'
+const EXAM = {
+  sittings: 'sittings',
+  time: 'A running sitting gets it at once, and the time for each task grows in proportion.',
+  reopening: 'on the exam’s page. They may have seen their marks.',
+}
+const DEFENCE: typeof EXAM = {
+  sittings: 'defence-sittings',
+  time: 'A running sitting gets it at once.',
+  reopening: 'with a supervisor’s code. The answers that they have given stay final.',
+}
 
-function questionFor(exception: Exception, roll: ExamRoll, inClass: string, school: SchoolClient): Question {
+function questionFor(exception: Exception, roll: Roll, inClass: string, school: SchoolClient): Question {
   const { lesson } = roll
+  const kind = isDefenceId(lesson) ? DEFENCE : EXAM
+  const aboutTime = `${kind.time} A lower figure shortens no running sitting.`
   if (exception.kind === 'time-for-all')
     return {
       title: 'Extra time for all',
-      explanation: `Every candidate gets this on top of their own extra time. ${ABOUT_TIME}`,
+      explanation: `Every candidate gets this on top of their own extra time. ${aboutTime}`,
       field: { label: 'Extra minutes in total', defaultValue: roll.extraMinutes, ...MINUTES },
       button: 'Save',
       async save(extraMinutes, reason) {
@@ -50,7 +65,7 @@ function questionFor(exception: Exception, roll: ExamRoll, inClass: string, scho
     case 'time':
       return {
         title: `Extra time for ${formatCandidateName(candidate)}`,
-        explanation: `They get this on top of any extra time for all. ${ABOUT_TIME}`,
+        explanation: `They get this on top of any extra time for all. ${aboutTime}`,
         field: { label: 'Extra minutes in total', defaultValue: candidate.extraMinutes, ...MINUTES },
         button: 'Save',
         save: (extraMinutes, reason) => decide({ extraMinutes }, reason),
@@ -72,10 +87,11 @@ function questionFor(exception: Exception, roll: ExamRoll, inClass: string, scho
         title: `Reopen the sitting of ${formatCandidateName(candidate)}`,
         explanation:
           `They stopped with ${plural(unused, 'minute')} left, and can continue from there within ${REOPENED_HOURS} hours, ` +
-          'on the exam’s page. They may have seen their marks. It stays one attempt, and the better result counts.',
+          `${kind.reopening} It stays one attempt, and the better result counts.`,
         field: { label: 'Minutes to go', defaultValue: Math.max(1, unused), ...MINUTES, min: 1 },
         button: 'Reopen',
-        save: (minutes, reason) => school.request('POST', `${inClass}/sittings/${id}/reopenings`, { minutes, reason }),
+        save: (minutes, reason) =>
+          school.request('POST', `${inClass}/${kind.sittings}/${id}/reopenings`, { minutes, reason }),
       }
     }
   }
@@ -83,7 +99,7 @@ function questionFor(exception: Exception, roll: ExamRoll, inClass: string, scho
 
 interface Props {
   classId: string
-  roll: ExamRoll
+  roll: Roll
   exception: Exception
   onChange(): void
   onClose(): void

@@ -1,4 +1,13 @@
-import type { Candidate, Ending, OfficialSitting, Score } from '../../../../contract/school-exams.ts'
+import type {
+  Candidate,
+  Ending,
+  ExamRoll,
+  OfficialSitting,
+  Score,
+  SittingReopening,
+} from '../../../../contract/school-exams.ts'
+import { plural } from '../../../../lib/plural.ts'
+import { timeText } from '../teach/times.ts'
 
 export const ENDINGS: Record<Exclude<Ending, 'handed-in'>, string> = {
   expired: 'The sitting was not handed in, so it ended when its time was up.',
@@ -18,5 +27,19 @@ export function outcomeText({ ending, result, problem, isHeld }: OfficialSitting
   return ending === null ? 'Running' : scoreText(result)
 }
 
-export const formatCandidateName = ({ name, identifier }: Candidate): string =>
+export const formatCandidateName = ({ name, identifier }: Pick<Candidate, 'name' | 'identifier'>): string =>
   identifier ? `${name} (${identifier})` : name
+
+export const conditionsText = ({ minutes, extraMinutes, attempts, opens, due }: Omit<ExamRoll, 'candidates'>): string =>
+  [
+    minutes === null ? 'No longer in the course' : plural(minutes, 'minute'),
+    extraMinutes > 0 && `${plural(extraMinutes, 'extra minute')} for all`,
+    attempts === null ? 'no limit on attempts' : plural(attempts, 'attempt'),
+    opens !== null && `opens ${timeText(opens)}`,
+    due !== null && `due ${timeText(due)}`,
+  ]
+    .filter(Boolean)
+    .join(' · ')
+
+export const reopeningText = ({ minutes, until }: SittingReopening): string =>
+  `Reopened with ${plural(minutes, 'minute')}. They can continue until ${timeText(until)}.`

@@ -1,5 +1,6 @@
 import { ArrowRight } from 'lucide-react'
 import { Link } from 'wouter'
+import { isDefenceId } from '../../../../contract/school-defences.ts'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import { plural } from '../../../../lib/plural.ts'
 import { useAppStores, useProgress, useSettings } from '../../../stores/index.ts'
@@ -8,6 +9,7 @@ import cta from '../../course/MainLink.module.css'
 import { nextLesson, getLearnerPath } from '../../course/next-lesson.ts'
 import { usePathName } from '../../course/use-path-name.ts'
 import { Button, Mark } from '../../design/index.ts'
+import { workAddress } from '../defences/addresses.ts'
 import { useCurrentClass } from '../use-school.ts'
 import styles from './Agenda.module.css'
 import { ClassChoice } from './ClassChoice.tsx'
@@ -67,13 +69,14 @@ function News({ classId, standings }: { classId: string; standings: readonly Own
 }
 
 function Groups({ standings, unsent }: Props & { standings: readonly OwnStanding[] }) {
+  const defences = standings.filter((one) => isDefenceId(one.lesson) && one.submissions.length === 0 && canImprove(one))
   const owed = standings
-    .filter((one) => one.due !== null && isToDo(one) && !unsent.includes(one))
+    .filter((one) => one.due !== null && !defences.includes(one) && isToDo(one) && !unsent.includes(one))
     .toSorted((a, b) => a.due! - b.due!)
   const due = owed.filter(({ lateNow }) => !lateNow?.days)
   const overdue = owed.filter(({ lateNow, points }) => lateNow?.days && points === null).toReversed()
   const closed = standings
-    .filter(({ isOpen, isRetired }) => !isOpen && !isRetired)
+    .filter((one) => !one.isOpen && !one.isRetired && !defences.includes(one))
     .toSorted((a, b) => a.opens! - b.opens!)
   const retired = standings.filter(({ isRetired }) => isRetired)
   return (
@@ -81,7 +84,10 @@ function Groups({ standings, unsent }: Props & { standings: readonly OwnStanding
       <Group title="Passed, but not handed in" lessons={unsent} isUrgent />
       <Group title="Overdue" lessons={overdue} isUrgent />
       <Group title="Due next" lessons={due} />
-      {unsent.length + overdue.length + due.length === 0 && <p className={styles.soft}>Nothing is due.</p>}
+      <Group title="To defend" lessons={defences} most={Infinity} />
+      {unsent.length + overdue.length + due.length + defences.length === 0 && (
+        <p className={styles.soft}>Nothing is due.</p>
+      )}
       <Group
         title="Waiting for a grade"
         lessons={standings.filter((one) => one.waiting > 0 || awaitsRelease(one))}
@@ -102,6 +108,7 @@ interface GroupProps {
 }
 
 function Group({ title, lessons, fact = dateText, most = 3, isUrgent }: GroupProps) {
+  const classId = useCurrentClass()?.id ?? ''
   if (lessons.length === 0) return null
   return (
     <div className={styles.group}>
@@ -111,7 +118,7 @@ function Group({ title, lessons, fact = dateText, most = 3, isUrgent }: GroupPro
       <ul aria-label={title}>
         {lessons.slice(0, most).map((one) => (
           <li key={one.lesson}>
-            {one.isRetired ? one.title : <Link href={`/lesson/${one.lesson}`}>{one.title}</Link>}{' '}
+            {one.isRetired ? one.title : <Link href={workAddress(classId, one.lesson)}>{one.title}</Link>}{' '}
             <span className={styles.soft}>{fact(one)}</span>
           </li>
         ))}

@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'react'
 import { Link } from 'wouter'
 import type { PlaceInTotal } from '../../../../contract/scheme.ts'
+import { isDefenceId } from '../../../../contract/school-defences.ts'
 import { WORK_LIMITS, type OwnStanding } from '../../../../contract/school-learner.ts'
 import { Badge, Button } from '../../design/index.ts'
+import { workAddress } from '../defences/addresses.ts'
 import { Problem, SchoolPage } from '../parts.tsx'
 import { useAccount, useCurrentClass, useIsArchived, useResource, useSchool } from '../use-school.ts'
 import { checksMaxOf, explainGrade, gradeText, placeText, rulesText, timeText, totalText } from './grade-text.ts'
@@ -106,7 +108,7 @@ function LessonGrade({ classId, standing, place }: GradeProps) {
   return (
     <li>
       <p className={styles.row}>
-        {isRetired ? title : <Link href={`/lesson/${lesson}`}>{title}</Link>}
+        {isRetired ? title : <Link href={workAddress(classId, lesson)}>{title}</Link>}
         {news !== undefined && <Badge meaning="degraded">New</Badge>}
         <span className={styles.points}>
           {points === null ? <span className={styles.soft}>{gradeText(standing)}</span> : <b>{gradeText(standing)}</b>}
@@ -126,7 +128,7 @@ function LessonGrade({ classId, standing, place }: GradeProps) {
           {hasFeedback && <Feedback classId={classId} lesson={lesson} />}
         </details>
       )}
-      {!isRetired && (
+      {!isRetired && !isDefenceId(lesson) && (
         <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
           <summary>Submissions</summary>
           {isOpen && <Submissions classId={classId} standing={standing} />}

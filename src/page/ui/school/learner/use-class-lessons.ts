@@ -1,9 +1,11 @@
 import { useEffect } from 'react'
 import { useLocation } from 'wouter'
+import type { SchoolClient } from '../../../stores/school/client.ts'
 import { closableToast } from '../../design/index.ts'
 import { useCurrentClass, useSchool } from '../use-school.ts'
 
-const REPLAY = /^\/school\/teach\/[^/]+\/replay\/[^/]+\/([^/]+\/[^/]+)/
+/** A replay of somebody's work, or a defence. */
+const REPLAY = /^\/school\/(?:teach\/[^/]+\/replay|defence)\/[^/]+\/([^/]+\/[^/]+)/
 
 /**
  * [SC103] Follows the lessons of the present class. If they have changed, a list of lessons loads again, and so does a
@@ -38,4 +40,10 @@ export function useClassLessons(isList: boolean, open: string | undefined): void
       removeEventListener('focus', onReturn)
     }
   }, [school, classId, isList, lesson, isReplay])
+}
+
+/** Never resolves if `useClassLessons` is about to restart the page, which until then lacks this class's lesson. */
+export async function awaitClassLesson({ course }: SchoolClient, lesson: string): Promise<void> {
+  const changes = await course?.changes(location.hash.slice(1), lesson)
+  if (changes?.isChanged && changes.isKept) await new Promise(() => {})
 }

@@ -7,6 +7,7 @@ import { findMatchingFailure, openReplay } from '../../../stores/school/open-rep
 import { LessonSkeleton } from '../../pages/LessonSkeleton.tsx'
 import { Message } from '../../pages/Message.tsx'
 import { Opened } from '../../pages/Opened.tsx'
+import { awaitClassLesson } from '../learner/use-class-lessons.ts'
 import { useResource, useSchool } from '../use-school.ts'
 import { classAddress, lessonPath } from './addresses.ts'
 import { timeText } from './times.ts'
@@ -34,13 +35,11 @@ const Failed = ({ classId, problem }: { classId: string; problem: string }) => (
 
 function Replayed({ classId, lesson, replay }: { classId: string; lesson: string; replay: Replay }) {
   const app = useAppStores()
-  const { course } = useSchool()
+  const school = useSchool()
   const open = useCallback(async () => {
-    const changes = await course?.changes(location.hash.slice(1), lesson)
-    // `useClassLessons` is about to restart the page with this class's lessons. Until then, it would fail to find this one.
-    if (changes?.isChanged && changes.isKept) await new Promise(() => {})
+    await awaitClassLesson(school, lesson)
     return openReplay(app, lesson, replay)
-  }, [app, course, lesson, replay])
+  }, [app, school, lesson, replay])
   const about = useMemo(() => <About classId={classId} replay={replay} />, [classId, replay])
   const page = useCallback(async () => {
     const { default: LessonPage } = await import('../../pages/LessonPage.tsx')

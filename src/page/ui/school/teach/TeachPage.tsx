@@ -3,6 +3,7 @@ import { useLocation } from 'wouter'
 import type { ClassOverview } from '../../../../contract/school-teach.ts'
 import { useAppStores } from '../../../stores/index.ts'
 import { Badge, Tabs, Toasts, type TabItem } from '../../design/index.ts'
+import { Defences } from '../defences/Defences.tsx'
 import { Sittings } from '../exams/Sittings.tsx'
 import { ClassPlatform } from '../lti/ClassPlatform.tsx'
 import { SchoolPage } from '../parts.tsx'
@@ -97,6 +98,7 @@ function useTabs(classId: string, tab: string | undefined): TabItem[] {
     { id: 'scheme', title: 'Scheme', extra: isEdited(scheme) && unsaved, content: <Scheme /> },
     { id: 'people', title: 'People', content: <People /> },
     ...(hasExam ? [{ id: 'exams', title: 'Exams', content: <Sittings classId={classId} /> }] : []),
+    { id: 'defences', title: 'Defences', content: <Defences /> },
     { id: 'certificates', title: 'Certificates', content: <ClassBadges /> },
     { id: 'platform', title: 'Platform', content: <ClassPlatform classId={classId} /> },
     { id: 'history', title: 'History', content: <ClassHistory /> },

@@ -1,3 +1,4 @@
+import { isDefenceId, toDefendedId } from '../../../../contract/school-defences.ts'
 import type { LessonSummary } from '../../../../contract/school-teach.ts'
 import { useAppStores } from '../../../stores/index.ts'
 import { useClass } from './use-class.ts'
@@ -15,8 +16,11 @@ const ADDED = { id: '/added', title: 'New in the course' }
 /** The class's lessons by part. */
 export function useParts(): Part[] {
   const { cards } = useAppStores()
-  const partOf = ({ lesson, isRetired, part }: LessonSummary) =>
-    isRetired ? RETIRED : (part ?? cards.find(({ id }) => id === lesson)?.part ?? ADDED)
-  const groups = Map.groupBy(useClass().overview.lessons, (lesson) => partOf(lesson).id)
-  return [...groups].map(([id, lessons]) => ({ id, title: partOf(lessons[0]!).title, lessons }))
+  const { lessons } = useClass().overview
+  function partOf({ lesson, isRetired, part }: LessonSummary): Omit<Part, 'lessons'> {
+    if (isDefenceId(lesson)) return partOf(lessons.find((one) => one.lesson === toDefendedId(lesson))!)
+    return isRetired ? RETIRED : (part ?? cards.find(({ id }) => id === lesson)?.part ?? ADDED)
+  }
+  const groups = Map.groupBy(lessons, (lesson) => partOf(lesson).id)
+  return [...groups].map(([id, own]) => ({ id, title: partOf(own[0]!).title, lessons: own }))
 }

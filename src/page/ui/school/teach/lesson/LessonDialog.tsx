@@ -1,3 +1,4 @@
+import { isDefenceId } from '../../../../../contract/school-defences.ts'
 import { Dialog } from '../../../design/Dialog.tsx'
 import { Button } from '../../../design/index.ts'
 import { closeDialog } from '../close-dialog.ts'
@@ -27,6 +28,10 @@ export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; on
     closeDialog(onClose)
     show('grades', { grades: { ...FIRST_VIEW.grades, passedOnly: lesson } })
   }
+  const showDefences = () => {
+    closeDialog(onClose)
+    show('defences')
+  }
   return (
     <Dialog title={title} size="md" isOpen onClose={onClose}>
       <div className={common.stack}>
@@ -46,7 +51,11 @@ export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; on
           </DownloadButton>
           {passedOnly > 0 && <Button onPress={showPassed}>See the {passedOnly} who passed without handing in</Button>}
         </div>
-        {isRetired ? (
+        {isDefenceId(lesson) ? (
+          <div>
+            <Button onPress={showDefences}>See the candidates and their marks</Button>
+          </div>
+        ) : isRetired ? (
           <p>
             This lesson has left the course, or was withdrawn. Its grades stay, but its work can no longer be regraded
             or compared.

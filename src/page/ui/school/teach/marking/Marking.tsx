@@ -1,4 +1,5 @@
 import { useCallback, useState, type ReactNode } from 'react'
+import { isDefenceId } from '../../../../../contract/school-defences.ts'
 import type { MarkingList, MarkState } from '../../../../../contract/school-marking.ts'
 import type { ClassScheme } from '../../../../../contract/school-scheme.ts'
 import { useAppStores } from '../../../../stores/index.ts'
@@ -21,7 +22,9 @@ export function Marking() {
   const { id, overview } = useClass()
   const { cards } = useAppStores()
   const [view, setView] = useView(id, 'marking')
-  const lessons = overview.lessons.filter(({ lesson }) => !cards.find((card) => card.id === lesson)?.isSitting)
+  const lessons = overview.lessons.filter(
+    ({ lesson }) => !isDefenceId(lesson) && !cards.find((card) => card.id === lesson)?.isSitting,
+  )
   const toMark = overview.attention.find(({ kind }) => kind === 'unmarked')?.lesson
   // The first choice stays, even when nothing is left to mark there.
   const [first] = useState(toMark ?? (lessons.findLast(({ grades }) => grades.count > 0) ?? lessons[0])?.lesson)

@@ -47,7 +47,9 @@ export function Invitations({ roster, onChange }: RosterProps) {
           <code className={styles.secret}>{made.link}</code>
         </div>
       )}
-      <p className={styles.soft}>An assistant sees all that you do, and can only mark, comment and answer.</p>
+      <p className={styles.soft}>
+        An assistant sees all that you do, and can only mark, comment, answer and supervise.
+      </p>
       {roster.invitations > 0 && (
         <div>
           <Confirm

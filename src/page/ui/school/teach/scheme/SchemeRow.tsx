@@ -6,6 +6,7 @@ import {
   type LessonScheme,
   type Release,
 } from '../../../../../contract/scheme.ts'
+import { isDefenceId } from '../../../../../contract/school-defences.ts'
 import type { ClassScheme } from '../../../../../contract/school-scheme.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { useAppStores } from '../../../../stores/index.ts'
@@ -37,7 +38,7 @@ interface Props {
 export function SchemeRow({ saved, edit, onEdit, onRelease }: Props) {
   const { lesson, title, pointsMax, due, held, weight, counts, release, isGroupWork } = { ...saved, ...edit }
   const disabled = !useClass().canEdit
-  const isSitting = useAppStores().cards.find(({ id }) => id === lesson)?.isSitting
+  const isSitting = useAppStores().cards.find(({ id }) => id === lesson)?.isSitting || isDefenceId(lesson)
   // Practice disables the weight's field, so a wrong weight could not be corrected.
   const setCounts = (next: Counts) => onEdit({ counts: next, ...(next === 'practice' && { weight: saved.weight }) })
   return (

@@ -1,0 +1,93 @@
+import {
+  DEFAULT_TERMS,
+  isDefenceId,
+  MAX_TERMS,
+  toDefenceId,
+  type DefenceRoll,
+} from '../../../../contract/school-defences.ts'
+import { useAppStores } from '../../../stores/index.ts'
+import { Dialog } from '../../design/Dialog.tsx'
+import exams from '../exams/exams.module.css'
+import { Field, Form } from '../parts.tsx'
+import { closeDialog } from '../teach/close-dialog.ts'
+import { Select } from '../teach/controls.tsx'
+import { fromField, TIME_FIELD, TIME_ZONE, toField } from '../teach/times.ts'
+import { useClass } from '../teach/use-class.ts'
+import { useSchool } from '../use-school.ts'
+import { defencePath } from './addresses.ts'
+import styles from './defences.module.css'
+
+interface Props {
+  /** Without it, the defence is new. */
+  roll: DefenceRoll | undefined
+  onChange(): void
+  onClose(this: void): void
+}
+
+/** [DF20] */
+export function ScheduleDialog({ roll, onChange, onClose }: Props) {
+  const [school, { cards }, { id: classId, overview }] = [useSchool(), useAppStores(), useClass()]
+  const lessons = overview.lessons.filter(
+    ({ lesson, isRetired }) =>
+      !isRetired &&
+      !isDefenceId(lesson) &&
+      !cards.find(({ id }) => id === lesson)?.isSitting &&
+      !overview.lessons.some((other) => other.lesson === toDefenceId(lesson)),
+  )
+  async function save({ lesson = '', minutes, challenges, opens, due }: Record<string, string>) {
+    await school.request('PUT', defencePath(classId, roll?.lesson ?? toDefenceId(lesson)), {
+      ...{ minutes: Number(minutes), challenges: Number(challenges) },
+      ...{ opens: fromField(opens), due: fromField(due), timeZone: TIME_ZONE },
+    })
+    onChange()
+    closeDialog(onClose)
+  }
+  const count = (name: keyof typeof MAX_TERMS) =>
+    ({
+      name,
+      type: 'number',
+      required: true,
+      min: 1,
+      max: MAX_TERMS[name],
+      defaultValue: (roll ?? DEFAULT_TERMS)[name],
+    }) as const
+  return (
+    <Dialog title={roll?.title ?? 'Schedule a defence'} size="md" isOpen onClose={onClose}>
+      <div className={exams.stack}>
+        <p>
+          {roll
+            ? 'Sittings that have begun keep their terms. Another number of challenges makes the school draw again.'
+            : 'The school draws challenges from each hand-in that counts, which can take a minute or two for each learner. Nobody can begin until a supervisor gives out a code.'}
+        </p>
+        <Form button={roll ? 'Save' : 'Schedule'} isPrimary onSubmit={save}>
+          <div className={styles.fields}>
+            {!roll && (
+              <Select
+                label="Lesson"
+                name="lesson"
+                required
+                defaultValue={lessons.findLast(({ grades }) => grades.count > 0)?.lesson}
+              >
+                {lessons.map(({ lesson, title }) => (
+                  <option key={lesson} value={lesson}>
+                    {title}
+                  </option>
+                ))}
+              </Select>
+            )}
+            <Field label="Minutes" {...count('minutes')} />
+            <Field label="Challenges" {...count('challenges')} />
+            <Field
+              label="Not before (optional)"
+              name="opens"
+              {...TIME_FIELD}
+              defaultValue={toField(roll?.opens ?? null)}
+            />
+            <Field label="Deadline (optional)" name="due" {...TIME_FIELD} defaultValue={toField(roll?.due ?? null)} />
+            <p className={exams.faint}>After the deadline, whoever has not sat the defence has 0 in their total.</p>
+          </div>
+        </Form>
+      </div>
+    </Dialog>
+  )
+}
