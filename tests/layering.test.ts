@@ -64,6 +64,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'checks/scenario': ['checks/explore', 'course/lesson', 'lab'],
   'checks/chaos': ['lab'],
   'checks/locate': ['course/diff'],
+  'checks/defence': ['checks/grade', 'checks/locate', 'course/review'],
   'course/lesson': ['lab', 'lab/packages', 'course/diff', 'course/review', 'course/sitting'],
   'course/diff': [],
   'course/review': ['course/diff'],

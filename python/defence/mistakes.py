@@ -24,8 +24,8 @@ MOST_LINES = 1500
 MOST_REMOVED = 4
 #: The mutator's other mistakes on the error path do not look like anybody's code, or are among the slips.
 PLAUSIBLE = ("catches ", "no timeout", "treats a failure")
-#: No mistake adds these: a block that is empty or never runs, or a wait for something that needs none.
-ODD = (r"(?m)^\s*pass$", r"\bawait\b", "while False")
+#: No mistake adds these: a block that is empty or never runs, a needless wait, or a method that only a deque has.
+ODD = (r"(?m)^\s*pass$", r"\bawait\b", "while False", r"\.(pop|append)left\b")
 #: Callers seldom notice a change to a statement that sets something up.
 WEIGHTS = {"function": 1.0, "class": 0.6, "variable": 0.3, "statement": 0.1}
 

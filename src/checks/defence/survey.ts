@@ -5,7 +5,7 @@ import { isMachineFailure } from '../../contract/machine-failure.ts'
 import type { Action } from '../../contract/review.ts'
 import { compareOutcomes, hasDifference } from '../../course/review/compare.ts'
 import { describeSymptom, findSymptoms, listPossibleSymptoms, type Symptom } from '../../course/review/symptoms.ts'
-import { runTrials, type Outcome } from '../../course/review/trial.ts'
+import { runTrials, type Outcome, type TrialOptions } from '../../course/review/trial.ts'
 import { canonicalJson } from '../../lib/canonical-json.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import type { Mistake } from './changes.ts'
@@ -15,6 +15,8 @@ import { recordChecks } from './record-checks.ts'
 import { scriptOfLog, scriptsOfButtons } from './scripts.ts'
 import { runWith, type Subject } from './subject.ts'
 
+/** An editor would have underlined such a mistake, so nobody would send it for review. */
+const NONSENSE = /^(NameError|UnboundLocalError|AttributeError: (?!'NoneType))/m
 const REACHED = /<reached ([^>]+)>/g
 
 /** Steps of which the last shows a mistake. */
@@ -81,7 +83,12 @@ export class Survey {
   async sight(mistake: Mistake, inChecks = false): Promise<Sighting | null> {
     const scripts = aimAt(mistake, this.#scriptsFor(inChecks))
     let found = null as Sighting | null
-    await this.#tryOn(mistake, scripts.map(actionsOf), (branch, number) => {
+    const nonsensical = new Set<number>()
+    const onEvents = (number: number, steps: LabEvent[][]): void => {
+      if (steps.flat().some((event) => event.kind === 'stderr' && NONSENSE.test(event.text))) nonsensical.add(number)
+    }
+    const until = (branch: Outcome, number: number): boolean => {
+      if (nonsensical.has(number)) return true
       const script = scripts[number]!
       const main = { steps: script.steps.map(({ outcome }) => outcome), evidence: '' }
       const all = findSymptoms(actionsOf(script), main, branch).flatMap((symptoms, i) =>
@@ -90,7 +97,8 @@ export class Survey {
       found =
         all.find(({ symptom }) => ['status', 'field'].includes(symptom.kind)) ?? (inChecks ? null : (all[0] ?? null))
       return found !== null
-    })
+    }
+    await this.#tryOn(mistake, scripts.map(actionsOf), { until, onEvents })
     return found
   }
 
@@ -102,14 +110,15 @@ export class Survey {
     const trials = shorten(steps).slice(isAwaited ? -1 : 0)
     const main = await this.#tryOn(undefined, trials)
     let proof = null as Proof | null
-    await this.#tryOn(change, trials.slice(0, main.length), (branch, number) => {
+    const until = (branch: Outcome, number: number): boolean => {
       const shown = findSymptoms(trials[number]!, main[number]!, branch)
       const length = 1 + shown.findIndex((all) => all.map(describeSymptom).includes(describeSymptom(symptom)))
       if (length === 0) return false
       const outcome = { ...main[number]!, steps: main[number]!.steps.slice(0, length) }
       proof = { actions: trials[number]!.slice(0, length), main: outcome, symptom, symptoms: shown.flat() }
       return true
-    })
+    }
+    await this.#tryOn(change, trials.slice(0, main.length), { until })
     return proof
   }
 
@@ -145,19 +154,13 @@ export class Survey {
   }
 
   /** Returns no outcomes if the changed lab does not start, or never finishes. */
-  async #tryOn(
-    change: Change | undefined,
-    trials: Action[][],
-    until?: (outcome: Outcome, number: number) => boolean,
-  ): Promise<Outcome[]> {
+  async #tryOn(change: Change | undefined, trials: Action[][], options: TrialOptions = {}): Promise<Outcome[]> {
     if (trials.length === 0) return []
     const { runtime, world } = this.#subject
-    return runTrials(runtime, runWith(this.#subject, change), trials, { world, ...(until && { until }) }).catch(
-      (error: unknown) => {
-        if (isMachineFailure(getErrorMessage(error))) throw error
-        return []
-      },
-    )
+    return runTrials(runtime, runWith(this.#subject, change), trials, { world, ...options }).catch((error: unknown) => {
+      if (isMachineFailure(getErrorMessage(error))) throw error
+      return []
+    })
   }
 }
 

@@ -86,7 +86,7 @@ export interface Outcome {
   evidence: string
 }
 
-interface TrialOptions {
+export interface TrialOptions {
   world?: OutsideWorld | undefined
   /** [RV10] A puzzle's goal.py. It runs after the last action, once the faults are cleared. */
   judge?: string | undefined

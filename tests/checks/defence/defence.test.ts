@@ -30,8 +30,11 @@ function subjectOf(text: string): Subject {
   return { lesson, run: runRequest(files, readLab(files).lab!, 1), runtime }
 }
 const subject = subjectOf(OWN)
-const draw = (options: Omit<DrawOptions, 'program'>, of = subject) =>
-  Array.fromAsync(drawChallenges(of, { program, ...options }))
+async function draw(options: Omit<DrawOptions, 'program'>, of = subject): Promise<Challenge[]> {
+  const all = []
+  for await (const challenge of drawChallenges(of, { program, ...options })) all.push(challenge)
+  return all
+}
 const get = (url: string): Action => ({
   do: 'send',
   request: { method: 'GET', url: `http://greeter:8001${url}`, headers: [], body: '' },
