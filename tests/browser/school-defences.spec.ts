@@ -5,6 +5,7 @@ import { ROOT } from '../../src/node/system/paths.ts'
 import { DEFENDED } from '../school/defence-class.ts'
 import { look } from './look.ts'
 import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
+import { review } from './school-review.ts'
 import { expect, test, type Page } from './test.ts'
 
 const SLOW = { timeout: 300_000 }
@@ -35,14 +36,14 @@ test('[DF20] [DF23] [DF24] [DF27] an instructor holds a defence, and replays its
   await press(owner, 'Schedule a defence…')
   await expect(owner.getByLabel('Minutes')).toHaveValue('20')
   await owner.getByLabel('Challenges').fill('2')
-  await look(owner, 'schedule')
+  await review(owner, 'schedule')
   await press(owner, 'Schedule')
   const rowOf = (name: string) => owner.getByRole('listitem').filter({ hasText: name })
   await expect(rowOf('Bob')).toContainText('Nothing handed in')
   await expect(rowOf('Ada')).toContainText('Ready', SLOW)
   await press(owner, 'Open with a code')
   const code = await owner.getByLabel('Code', { exact: true }).innerText()
-  await look(owner, 'room')
+  await review(owner, 'room')
 
   await ada.goto(`${school.origin}/#/`)
   await ada.reload()
@@ -88,5 +89,5 @@ test('[DF20] [DF23] [DF24] [DF27] an instructor holds a defence, and replays its
   await owner.getByRole('tab', { name: 'Grades' }).click()
   await expect(owner.getByRole('columnheader', { name: /^Defence: / })).toBeVisible()
   await expect(owner.getByRole('row', { name: /Ada/ })).toContainText(/[01] of 2/)
-  await look(owner, 'grades')
+  await review(owner, 'grades')
 })

@@ -4,6 +4,7 @@ import { Revealed } from '../../defence/Revealed.tsx'
 import { Button, InlineCode, Mark, type Meaning } from '../../design/index.ts'
 import exams from '../exams/exams.module.css'
 import { Warning } from '../teach/controls.tsx'
+import styles from './defences.module.css'
 import { GivenProof } from './GivenProof.tsx'
 import { LabLoading } from './LabLoading.tsx'
 import { useDefenceLab } from './use-defence-lab.ts'
@@ -46,7 +47,7 @@ export function Answers({
       {challenge === null ? (
         <p>A partner has yet to answer this challenge, so it stays hidden until then.</p>
       ) : lab ? (
-        <div key={shown}>
+        <div key={shown} className={styles.challenge}>
           <Revealed {...{ lab, challenge, answer, mark }} />
           {answer.kind === 'bug' && challenge.question.kind === 'review' && (
             <GivenProof lab={lab} question={challenge.question} answer={answer} />

@@ -24,7 +24,7 @@ interface Props {
 export function Running({ lesson, path, sitting, present, reload }: Props) {
   const loaded = useDefenceLab(lesson, path)
   return (
-    <div>
+    <div className={styles.challenge}>
       <div className={styles.bar}>
         <b>
           Challenge {present.number + 1} of {sitting.size}
