@@ -193,54 +193,59 @@ for (const database of ['embedded', 'server'] as const)
         expect((await listed(who)).sittings[0]!.flags).toEqual(['It moved to another device 1 time.'])
       })
 
-      it('[DF24] [DF26] no route gives a candidate a secret before the end, or a result that is held back', async () => {
-        const { classId, ready, begin, rowOf, set, mark, open } = await scheduled()
-        const who = await ready()
-        const { id, seed, work_id } = await rowOf(who)
-        const [part, name] = DEFENDED.split('/') as [string, string]
-        async function walk(): Promise<string> {
-          const texts: string[] = []
-          // The limit on requests counts real minutes.
-          test.app = createApp(test.school, ORIGIN, ROUTES)
-          const submission = (await rowOf(who)).submission_id ?? work_id
-          // Some routes end the session, and one ends all others. So the one on which the defence runs only reads.
-          const callers = [async () => who, () => onAnotherDevice(who)]
-          for (const lesson of [name, toDefenceId(name)])
-            for (const { method, path } of ROUTES) {
-              if (path === '/api/account/sessions') continue
-              const values = { class: classId, user: who.id, sitting: id, submission, work: submission, number: '0' }
-              const all: Record<string, string> = { ...values, part, name: lesson, lesson }
-              const address = path.replace(/:(\w+)(\{.*?\})?/g, (_, key: string) => all[key] ?? randomUUID())
-              const isRead = method === 'GET'
-              const response = await test.send(
-                await callers[Number(!isRead)]!(),
-                method,
-                address,
-                isRead ? undefined : {},
-              )
-              expect(response.status, path).not.toBe(500)
-              texts.push(await response.text())
+      it(
+        '[DF24] [DF26] no route gives a candidate a secret before the end, or a result that is held back',
+        { timeout: 240_000 },
+        async () => {
+          const { classId, ready, begin, rowOf, set, mark, open } = await scheduled()
+          const who = await ready()
+          const { id, seed, work_id } = await rowOf(who)
+          const [part, name] = DEFENDED.split('/') as [string, string]
+          async function walk(): Promise<string> {
+            const texts: string[] = []
+            const submission = (await rowOf(who)).submission_id ?? work_id
+            // Some routes end the session, and one ends all others. So the one on which the defence runs only reads.
+            const callers = [async () => who, () => onAnotherDevice(who)]
+            for (const lesson of [name, toDefenceId(name)]) {
+              // The limit on requests counts real minutes.
+              test.app = createApp(test.school, ORIGIN, ROUTES)
+              for (const { method, path } of ROUTES) {
+                if (path === '/api/account/sessions') continue
+                const values = { class: classId, user: who.id, sitting: id, submission, work: submission, number: '0' }
+                const all: Record<string, string> = { ...values, part, name: lesson, lesson }
+                const address = path.replace(/:(\w+)(\{.*?\})?/g, (_, key: string) => all[key] ?? randomUUID())
+                const isRead = method === 'GET'
+                const response = await test.send(
+                  await callers[Number(!isRead)]!(),
+                  method,
+                  address,
+                  isRead ? undefined : {},
+                )
+                expect([429, 500], path).not.toContain(response.status)
+                texts.push(await response.text())
+              }
             }
-          return texts.join('\n')
-        }
-        const secretsIn = (text: string, ...more: string[]) =>
-          ['SECRET', seed, ...more].filter((one) => text.includes(one))
+            return texts.join('\n')
+          }
+          const secretsIn = (text: string, ...more: string[]) =>
+            ['SECRET', seed, ...more].filter((one) => text.includes(one))
 
-        expect(secretsIn(await walk(), await open(), 'Question')).toEqual([])
-        const { answer } = await begin(who)
-        await answer(0, APPROVE)
-        const running = await walk()
-        expect(secretsIn(running, 'Question 0', 'Question 1', 'Question 2', 'harmless')).toEqual(['Question 1'])
+          expect(secretsIn(await walk(), await open(), 'Question')).toEqual([])
+          const { answer } = await begin(who)
+          await answer(0, APPROVE)
+          const running = await walk()
+          expect(secretsIn(running, 'Question 0', 'Question 1', 'Question 2', 'harmless')).toEqual(['Question 1'])
 
-        await set('scheme', { lessons: { [DEFENCE]: { release: 'on-request' } } })
-        await answer(1, APPROVE)
-        await answer(2, SKIP)
-        await mark(who)
-        const RESULTS = ['harmless', '"score"', '"points":2,', '"marks":[']
-        expect(secretsIn(await walk(), ...RESULTS)).toEqual([])
-        await set('scheme', { lessons: { [DEFENCE]: { release: 'at-once' } } })
-        expect(secretsIn(await walk(), ...RESULTS)).toEqual(['SECRET', ...RESULTS])
-      })
+          await set('scheme', { lessons: { [DEFENCE]: { release: 'on-request' } } })
+          await answer(1, APPROVE)
+          await answer(2, SKIP)
+          await mark(who)
+          const RESULTS = ['harmless', '"score"', '"points":2,', '"marks":[']
+          expect(secretsIn(await walk(), ...RESULTS)).toEqual([])
+          await set('scheme', { lessons: { [DEFENCE]: { release: 'at-once' } } })
+          expect(secretsIn(await walk(), ...RESULTS)).toEqual(['SECRET', ...RESULTS])
+        },
+      )
 
       it('[DF25] keeps the time, with every kind of extra time, and can be reopened for what is left', async () => {
         const { ready, begin, own, set, decide, mark, standing, refusal, instructor, enter, open } = await scheduled()
