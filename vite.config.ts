@@ -40,7 +40,7 @@ const groups = (
     // The first panels share these with later ones, so each would be a tiny file of its own.
     [
       'reducers',
-      /(views[\\/]reducers[\\/](fault-text|exchanges|request-lanes|status|timeline|topology)\.ts|map[\\/]((workload|expected-links)\.ts|ServiceMap\.module\.css))$/,
+      /(views[\\/]reducers[\\/](fault-text|request-lanes|status|timeline|topology)\.ts|map[\\/]((workload|expected-links)\.ts|ServiceMap\.module\.css))$/,
     ],
     [
       'panel-parts',

@@ -1,7 +1,8 @@
 import type uPlot from 'uplot'
 import { SECOND, type Ns } from '../../../../lib/time.ts'
 import type { FaultView, TimeRange } from '../../../../views/reducers/index.ts'
-import { hatch, tickText } from '../timebar/draw.ts'
+import { hatch } from '../timebar/draw.ts'
+import { tickText } from '../timebar/draw-axis.ts'
 import { ticks } from '../timebar/scale.ts'
 
 /** The custom properties that charts are drawn with. */

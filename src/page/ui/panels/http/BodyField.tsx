@@ -2,7 +2,7 @@ import { X } from 'lucide-react'
 import { bytesText } from '../../../../views/reducers/index.ts'
 import { Button } from '../../design/index.ts'
 import { Field, fieldStyles } from '../parts/fields.tsx'
-import { SHOWN_CHARS } from '../parts/LongText.tsx'
+import { SHOWN_CHARS } from '../parts/shown-chars.ts'
 import styles from './HttpPanel.module.css'
 
 /** The body to send. If it is too long to lay out at once, it is kept and sent completely, but not shown. */

@@ -2,7 +2,13 @@ import { useContext, useEffect, useRef } from 'react'
 import type { LabEvent } from '../../../../contract/events.ts'
 import type { Ns } from '../../../../lib/time.ts'
 import { IsShown, isSkipping, useLessonStores } from '../../../stores/index.ts'
-import { linkId, type ExchangesView, type TopologyView } from '../../../../views/reducers/index.ts'
+import {
+  exchanges as exchangesReducer,
+  linkId,
+  type ExchangesView,
+  type TopologyView,
+} from '../../../../views/reducers/index.ts'
+import { useWholeView } from '../../workbench/time/moment.ts'
 import {
   emptyPlayout,
   scheduleDot,
@@ -19,7 +25,6 @@ import styles from './ServiceMap.module.css'
 interface DotsProps {
   events: readonly LabEvent[]
   state: TopologyView
-  exchanges: ExchangesView
   routes: ReadonlyMap<string, Route>
   /** The moment in view; null for the present. */
   past: Ns | null
@@ -41,7 +46,8 @@ const reducedMotion = () => (motionQuery ??= matchMedia('(prefers-reduced-motion
  * reduced motion, the number in flight beside the link replaces them. An animation makes the browser draw sixty frames
  * a second, so on an unattended page the dots take a step with each update instead.
  */
-export default function Dots({ events, state, exchanges, routes, past }: DotsProps) {
+export default function Dots({ events, state, routes, past }: DotsProps) {
+  const exchanges = useWholeView(exchangesReducer, { events })
   const live = past === null
   const still = live ? null : dotsOfThePast(exchanges, state, past)
   const layer = useRef<HTMLDivElement>(null)

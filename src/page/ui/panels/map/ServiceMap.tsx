@@ -1,6 +1,6 @@
 import { lazy, Suspense, useMemo, useRef, useState } from 'react'
 import { useLesson, useRun, useStarting } from '../../../stores/index.ts'
-import { exchanges, faults, functions, timeline, topology } from '../../../../views/reducers/index.ts'
+import { faults, functions, timeline, topology } from '../../../../views/reducers/index.ts'
 import { Panel } from '../../design/index.ts'
 import { InTurn } from '../../workbench/time/InTurn.tsx'
 import { useLabStatus, useMoment, useView, useWholeView } from '../../workbench/time/moment.ts'
@@ -49,7 +49,6 @@ function Drawing({ snug = false }: ServiceMapProps) {
   const state = useView(topology, moment)
   const armed = useView(faults, moment)
   const fleets = useView(functions, moment)
-  const whole = useWholeView(exchanges, moment)
   // A blocked event loop is logged only when it continues, so only the whole log shows what was blocked at an earlier
   // moment.
   const spans = useWholeView(timeline, moment)
@@ -87,13 +86,7 @@ function Drawing({ snug = false }: ServiceMapProps) {
             </svg>
             <Suspense>
               {(starting || moment.events.length > 0) && (
-                <Dots
-                  events={moment.events}
-                  state={state}
-                  exchanges={whole}
-                  routes={routes}
-                  past={moment.live ? null : moment.now}
-                />
+                <Dots events={moment.events} state={state} routes={routes} past={moment.live ? null : moment.now} />
               )}
             </Suspense>
             {shown.links.map((link) => (

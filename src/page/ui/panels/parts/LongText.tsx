@@ -2,13 +2,8 @@ import { Download } from 'lucide-react'
 import { bytesText } from '../../../../views/reducers/index.ts'
 import { Button, saveAs } from '../../design/index.ts'
 import { withManualLinks } from '../../design/manual-links.tsx'
+import { SHOWN_CHARS } from './shown-chars.ts'
 import styles from './LongText.module.css'
-
-/**
- * The number of characters that a browser can lay out within a frame or two. Megabytes would block the page for a
- * second.
- */
-export const SHOWN_CHARS = 64_000
 
 /** Text of any length: shows the beginning, and offers the whole text as a file. */
 export function LongText({

@@ -4,8 +4,8 @@ import { useLessonStores, useRun, type LogSource } from '../../../stores/index.t
 import { clockText, whoText } from '../../../../views/reducers/index.ts'
 import { Button, classes } from '../../design/index.ts'
 import type { Moment } from '../../workbench/time/moment.ts'
+import { useEventWords } from './lazy-modules.ts'
 import { speedText, withSample, type Sample } from './measured-speed.ts'
-import { useEventWords } from './use-event-words.ts'
 import styles from './TimeBar.module.css'
 
 /**

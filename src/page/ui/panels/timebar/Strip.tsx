@@ -1,18 +1,18 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, type PointerEvent } from 'react'
 import { flushSync } from 'react-dom'
 import type { Ns } from '../../../../lib/time.ts'
-import { logKey, useChecks, useLessonStores, useRun, useUi } from '../../../stores/index.ts'
+import { logKey, useChecks, useLessonStores, useRun, useStarting, useUi } from '../../../stores/index.ts'
 import { clockText, durationText, faults, numberText, timeline, whoText } from '../../../../views/reducers/index.ts'
 import { useAbandonedRun } from '../../workbench/time/run-difference.ts'
 import { useMoment, useWholeView } from '../../workbench/time/moment.ts'
 import { prepareCanvas } from '../parts/canvas.ts'
 import { useColours } from '../parts/colours.ts'
 import { useSize } from '../parts/use-size.ts'
-import { drawStrip, STRIP_COLOURS } from './draw.ts'
+import { drawAxis, STRIP_COLOURS } from './draw-axis.ts'
 import { handleStripKey } from './keys.ts'
+import { useEventWords, useRunDrawing } from './lazy-modules.ts'
 import type { NearbyEvents } from './nearby-events.ts'
 import { INSET, pan, xToTime, wholeRun, timeToX, zoom } from './scale.ts'
-import { useEventWords } from './use-event-words.ts'
 import styles from './TimeBar.module.css'
 
 /** The maximum distance (px) between the pointer and a mark that the tooltip describes. */
@@ -30,6 +30,8 @@ export function Strip() {
   const { ui } = useLessonStores()
   const moment = useMoment()
   const words = useEventWords(moment.events.length > 0)
+  const isStarting = useStarting()
+  const drawing = useRunDrawing(isStarting || moment.events.length > 0 || moment.source.kind === 'check')
   const chosen = useUi((state) => state.range)
   const lines = useWholeView(timeline, moment)
   const armed = useWholeView(faults, moment)
@@ -51,18 +53,24 @@ export function Strip() {
 
   useLayoutEffect(() => {
     const ctx = width === 0 ? null : prepareCanvas(canvas.current!, width, height)
-    if (ctx !== null)
-      setEach(
-        Math.round(
-          drawStrip(
-            ctx,
-            { width, height },
-            { timeline: lines, faults: armed, range, end: moment.end, checkFailures: failures, pointOfNoReturn },
-            colours,
-          ),
-        ),
-      )
-  }, [width, height, lines, lines.version, armed, armed.version, range, moment.end, failures, pointOfNoReturn, colours])
+    if (ctx === null) return
+    const shown = { timeline: lines, faults: armed, range, end: moment.end, checkFailures: failures, pointOfNoReturn }
+    drawAxis(ctx, { width, height }, shown, colours)
+    if (drawing) setEach(Math.round(drawing.drawRun(ctx, { width, height }, shown, colours)))
+  }, [
+    width,
+    height,
+    lines,
+    lines.version,
+    armed,
+    armed.version,
+    range,
+    moment.end,
+    failures,
+    pointOfNoReturn,
+    colours,
+    drawing,
+  ])
 
   // React's wheel listeners are passive, so they could not stop the page from scrolling while the strip zooms.
   useEffect(() => {

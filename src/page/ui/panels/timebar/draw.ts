@@ -1,8 +1,6 @@
 import type { Ns } from '../../../../lib/time.ts'
-import { SECOND } from '../../../../lib/time.ts'
 import {
   countMarksPerColumn,
-  clockText,
   firstFrom,
   faultText,
   type FaultsView,
@@ -11,50 +9,11 @@ import {
   type TimelineView,
   type TimeRange,
 } from '../../../../views/reducers/index.ts'
+import { rowsFor, type Rows, type StripColours } from './draw-axis.ts'
 import { drawLoad } from './draw-lanes.ts'
-import { INSET, ticks, timeToX } from './scale.ts'
+import { INSET, timeToX } from './scale.ts'
 
-/** The strip's rows from top to bottom, in CSS pixels. `axis` is the baseline of the times. */
-interface Rows {
-  faults: number
-  traffic: number
-  trafficHeight: number
-  marks: number
-  axis: number
-}
 const FAULT_HEIGHT = 9
-
-/** In a lower strip, the requests and the errors give up room. Marks and words keep their size. */
-function rowsFor(height: number): Rows {
-  const spare = Math.max(0, Math.min(1, (height - 38) / 24))
-  const [faults, traffic] = [Math.round(3 * spare), 10 + Math.round(5 * spare)]
-  return {
-    faults,
-    traffic,
-    trafficHeight: 8 + Math.round(12 * spare),
-    marks: height - 17 - Math.round(2 * spare),
-    axis: height - 1,
-  }
-}
-
-/** The custom properties with the strip's colours. */
-export const STRIP_COLOURS = {
-  line: '--line',
-  faint: '--text-faint',
-  soft: '--line-strong',
-  traffic: '--accent',
-  trafficSoft: '--accent-soft',
-  failed: '--failed',
-  healthy: '--healthy',
-  degraded: '--degraded',
-  degradedSoft: '--degraded-soft',
-  injected: '--injected',
-  injectedSoft: '--injected-soft',
-  surface: '--surface',
-  font: '--font',
-}
-
-export type StripColours = Readonly<Record<keyof typeof STRIP_COLOURS, string>>
 
 interface StripModel {
   timeline: TimelineView
@@ -71,10 +30,10 @@ interface StripModel {
 type Scene = StripModel & { rows: Rows }
 
 /**
- * Draws the whole strip except the cursor. 50,000 events take about 2 ms, because only one of many that share a few
+ * Draws a run over the strip's axis. 50,000 events take about 2 ms, because only one of many that share a few
  * pixels is drawn. Returns the number of requests for each drawn one.
  */
-export function drawStrip(
+export function drawRun(
   ctx: CanvasRenderingContext2D,
   { width, height }: { width: number; height: number },
   shown: StripModel,
@@ -82,7 +41,6 @@ export function drawStrip(
 ): number {
   const rows = rowsFor(height)
   const model = { ...shown, rows }
-  drawAxis(ctx, width, model, colours)
   drawDowntime(ctx, width, model, colours)
   drawBlocked(ctx, width, model, colours)
   const each = drawLoad(
@@ -97,39 +55,6 @@ export function drawStrip(
   drawMarks(ctx, width, model, colours)
   drawPointOfNoReturn(ctx, width, model, colours)
   return each
-}
-
-function drawAxis(
-  ctx: CanvasRenderingContext2D,
-  width: number,
-  { range, end, rows }: Scene,
-  colours: StripColours,
-): void {
-  const { step, at } = ticks(range, Math.max(2, width / 110))
-  ctx.font = `10px ${colours.font}`
-  ctx.textBaseline = 'alphabetic'
-  for (const t of at) {
-    const x = Math.round(timeToX(t, range, width)) + 0.5
-    ctx.fillStyle = colours.line
-    ctx.fillRect(x - 0.5, rows.faults, 1, rows.axis - rows.faults - 8)
-    ctx.fillStyle = colours.faint
-    const text = tickText(t, step, range)
-    // A digit that is ten pixels high is 6 wide. Measuring the text would cost more than drawing the rest of the strip.
-    if (x + text.length * 6 + 6 < width) ctx.fillText(text, x + 3, rows.axis)
-  }
-  const base = rows.traffic + rows.trafficHeight
-  ctx.fillStyle = colours.line
-  ctx.fillRect(0, base, width, 1)
-  const until = Math.max(0, Math.min(width, timeToX(end, range, width)))
-  ctx.fillStyle = colours.soft
-  ctx.fillRect(0, base, until, 1)
-}
-
-/** Formats a time as briefly as the step allows, in one way for the whole axis: 12 s, 01:30, 12.48 s. */
-export function tickText(t: Ns, step: Ns, { to }: TimeRange): string {
-  if (step >= SECOND) return to < 60 * SECOND ? `${Math.round(t / SECOND)} s` : clockText(t).slice(0, -4)
-  const digits = Math.min(6, Math.ceil(-Math.log10(step / SECOND) - 1e-9))
-  return `${(t / SECOND).toFixed(digits)} s`
 }
 
 const COLUMN = 3

@@ -8,7 +8,7 @@ import {
   type TimeRange,
 } from '../../../../views/reducers/index.ts'
 import { useSize } from '../parts/use-size.ts'
-import { tickText } from '../timebar/draw.ts'
+import { tickText } from '../timebar/draw-axis.ts'
 import { ticks } from '../timebar/scale.ts'
 import { useRange, type Times } from './times.ts'
 import styles from './TracesPanel.module.css'

@@ -12,7 +12,7 @@ import {
 } from '../../../../../views/reducers/index.ts'
 import { Mark, type Meaning } from '../../../design/index.ts'
 import { useWholeView, type Moment } from '../../../workbench/time/moment.ts'
-import { tickText } from '../../timebar/draw.ts'
+import { tickText } from '../../timebar/draw-axis.ts'
 import { ticks } from '../../timebar/scale.ts'
 import { NoData } from '../../charts/NoData.tsx'
 import { useShownRange } from '../../charts/shown-range.ts'
