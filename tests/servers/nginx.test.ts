@@ -100,7 +100,7 @@ describe('the configuration of nginx', () => {
   it('[NG1] has each directive without an effect named with its line, also by doctor, except for tuning', async () => {
     const files = project({
       'site.conf': site(
-        'gzip on; proxy_buffers 8 4k;\nlimit_req zone=a;\nadd_header A $ssl_cipher;\nlocation ~ a(?!b) { uwsgi_pass api:1; }',
+        'sendfile on; proxy_buffers 8 4k;\nlimit_req zone=a;\nadd_header A $ssl_cipher;\nlocation ~ a(?!b) { uwsgi_pass api:1; }',
       ),
     })
     const { findings } = await examineProject(files, async () => [])

@@ -19,6 +19,7 @@ const ANNOTATIONS = {
   'proxy-read-timeout': { otherwise: '60', ...SECONDS },
   'proxy-body-size': { otherwise: '1m', valid: /^\d{1,12}[kmg]?$/i, example: '8m' },
   'proxy-buffering': { otherwise: 'off', valid: /^(on|off)$/, example: '"on"' },
+  'proxy-buffer-size': { otherwise: '4k', valid: /^\d{1,6}[kmg]?$/i, example: '16k' },
   'proxy-http-version': { otherwise: '1.1', valid: /^1\.[01]$/, example: '"1.0"' },
   'proxy-next-upstream': {
     otherwise: 'error timeout',
@@ -43,7 +44,7 @@ export const isPattern = (ingress: Ingress, path: string): boolean =>
 
 /** Annotations that ask for what a lab does anyway, or that only tune a real machine. */
 const MOOT =
-  /^(kubernetes\.io\/ingress\.class|kubectl\.kubernetes\.io\/.*)=|\/((force-)?ssl-redirect=false|backend-protocol=HTTP|proxy-buffer-size=.*|proxy-buffers-number=.*)$/
+  /^(kubernetes\.io\/ingress\.class|kubectl\.kubernetes\.io\/.*)=|\/((force-)?ssl-redirect=false|backend-protocol=HTTP|proxy-buffers-number=.*)$/
 
 /** What has no effect in an Ingress, by its field. */
 export function ingressNotes(ingress: Ingress): [field: string, note: string][] {
@@ -62,7 +63,15 @@ export function ingressNotes(ingress: Ingress): [field: string, note: string][] 
       ? [[`${field}.path`, `${path} never matches in a lab (${problem}). Write it without lookarounds`]]
       : []
   })
-  return [...annotations, ...patterns]
+  return [...annotations, ...patterns, ...listIngressRoutes(ingress).flatMap(refusedPath)]
+}
+
+/** Source: ValidatePathType in ingress-nginx, internal/ingress/inspector. Its earlier versions refuse a full stop too. */
+function refusedPath({ field, path, pathType }: IngressRoute): [string, string][] {
+  if (pathType === 'ImplementationSpecific' || /^[\w./-]*$/.test(path)) return []
+  const refusal = `ingress-nginx refuses this Ingress by default, because ${path} cannot be used with \`pathType: ${pathType}\`, although a lab serves it`
+  const way = 'Write `pathType: ImplementationSpecific`. That controller was retired in March 2026, so plan for another'
+  return [[`${field}.path`, `${refusal}. ${way}`]]
 }
 
 export interface IngressRoute {

@@ -101,6 +101,7 @@ export interface Settings {
   access: { allows: boolean; range: string }[]
   isInternal: boolean
   maxBody: number
+  headerBuffers: { count: number; size: number }
   keepaliveTimeout: number
   serverTokens: boolean
   absoluteRedirect: boolean
@@ -115,6 +116,8 @@ export interface Settings {
   redirects: string[][]
   httpVersion: string
   buffering: boolean
+  /** The most that the head of an upstream's response may have. */
+  bufferSize: number
   interceptErrors: boolean
   connectTimeout: number
   sendTimeout: number
@@ -141,6 +144,7 @@ export const DEFAULT_SETTINGS: Readonly<Settings> = {
   access: [],
   isInternal: false,
   maxBody: 1024 * 1024,
+  headerBuffers: { count: 4, size: 8192 },
   keepaliveTimeout: 75_000,
   serverTokens: true,
   absoluteRedirect: true,
@@ -154,6 +158,7 @@ export const DEFAULT_SETTINGS: Readonly<Settings> = {
   redirects: [['default']],
   httpVersion: '1.0',
   buffering: true,
+  bufferSize: 4096,
   interceptErrors: false,
   connectTimeout: 60_000,
   sendTimeout: 60_000,

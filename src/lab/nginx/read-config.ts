@@ -17,8 +17,9 @@ import {
   type VirtualServer,
 } from './config.ts'
 import { isRealDirective, REAL_DIRECTIVES } from './directive-names.ts'
+import { describeUnread, describeUnreadArguments } from './ignored.ts'
 import { readRegexPattern, readStep, type ConfigReadState, type Remark } from './rewrite-directives.ts'
-import { isNoOpDirective, SETTINGS } from './settings.ts'
+import { SETTINGS } from './settings.ts'
 import { ConfigError, MAX_NESTING_DEPTH, parseDirectives, type Directive, type Place } from './syntax.ts'
 import { readProxyPass, readUpstream } from './upstreams.ts'
 import { requireArgs, requireBlock } from './values.ts'
@@ -44,11 +45,14 @@ export function readConfig(
   if (!top.some(({ name }) => name === 'load_module')) refuseUnknown(top)
   for (const directive of top) {
     if (directive.name === 'http') readHttp(requireBlock(directive), reading)
+    else if (directive.name === 'events') for (const inner of directive.block ?? []) skip(inner, reading)
     else if (/^(server|upstream|location|map)$/.test(directive.name)) notHere(directive)
     else skip(directive, reading)
   }
   if (!top.some(({ name }) => name === 'events')) throw new ConfigError(start, 'no "events" section in configuration')
   noteUnknownVariables(reading)
+  for (const place of reading.used)
+    reading.remarks.push(...describeUnreadArguments(place).map((message) => ({ place, message })))
   return { config, remarks: reading.remarks }
 }
 
@@ -100,11 +104,8 @@ function notHere(directive: Directive): never {
 }
 
 function skip(directive: Directive, { remarks }: ConfigReadState): void {
-  if (isNoOpDirective(directive)) return
-  remarks.push({
-    place: directive,
-    message: `\`${directive.name}\` has no effect in a lab. docs/projects/NGINX.md lists the directives that its nginx reads`,
-  })
+  const message = describeUnread(directive)
+  if (message !== undefined) remarks.push({ place: directive, message })
 }
 
 /** Returns a block's settings, and its other directives. The settings count wherever in the block they stand. */
@@ -185,6 +186,7 @@ function readListen(directive: Directive, { remarks }: ConfigReadState): Listen[
   if (isSecure && !address.startsWith('['))
     remark(`a lab's nginx has no TLS, so port ${port} speaks plain HTTP. Write http:// and the port in its address`)
   if (options.includes('proxy_protocol')) remark('`proxy_protocol` has no effect in a lab. Send plain HTTP')
+  if (!isSecure) describeUnreadArguments(directive).forEach(remark)
   const isDefault = options.includes('default_server') || options.includes('default')
   return [{ port, isDefault, isSecure, isLoopback: /^(127\.|localhost\b|\[::1\])/.test(address) }]
 }

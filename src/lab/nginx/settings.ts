@@ -51,6 +51,10 @@ export const SETTINGS: Readonly<Record<string, Reader>> = {
   deny: access,
   internal: () => ({ isInternal: true }),
   client_max_body_size: (d) => ({ maxBody: readSizeArg(d) }),
+  large_client_header_buffers(d) {
+    const [count, size] = requireArgs(d, 2)
+    return { headerBuffers: { count: readCountArg(d, count), size: readSizeArg({ ...d, args: [size!] }) } }
+  },
   keepalive_timeout: (d) => ({ keepaliveTimeout: readTimeArg(d, requireArgs(d, 1, 2)[0]) }),
   server_tokens: (d) => ({ serverTokens: requireArgs(d, 1)[0] !== 'off' }),
   absolute_redirect: (d) => ({ absoluteRedirect: readFlagArg(d) }),
@@ -71,6 +75,7 @@ export const SETTINGS: Readonly<Record<string, Reader>> = {
   proxy_redirect: (d, { redirects = [] }) => ({ redirects: [...redirects, requireArgs(d, 1, 2)] }),
   proxy_http_version: (d) => ({ httpVersion: /^1\.[01]$/.exec(requireArgs(d, 1)[0])?.[0] ?? throwInvalidValue(d) }),
   proxy_buffering: (d) => ({ buffering: readFlagArg(d) }),
+  proxy_buffer_size: (d) => ({ bufferSize: readSizeArg(d) }),
   proxy_intercept_errors: (d) => ({ interceptErrors: readFlagArg(d) }),
   proxy_connect_timeout: (d) => ({ connectTimeout: readTimeArg(d) }),
   proxy_send_timeout: (d) => ({ sendTimeout: readTimeArg(d) }),
@@ -81,25 +86,3 @@ export const SETTINGS: Readonly<Record<string, Reader>> = {
   proxy_next_upstream_tries: (d) => ({ nextUpstreamTries: readCountArg(d) }),
   proxy_next_upstream_timeout: (d) => ({ nextUpstreamTimeout: readTimeArg(d) }),
 }
-
-/** Directives that tune a real machine, or save bytes or connections, and change no response's meaning. */
-const TUNING = new RegExp(
-  `^(${`user pid daemon master_process pcre_jit error_log events worker_\\w+ timer_resolution thread_pool
-    sendfile\\w* tcp_no(push|delay) aio directio output_buffers postpone_output open_(log_)?file_cache\\w* \\w+_hash_(max|bucket)_size
-    gzip\\w* ssl_(?!verify_client|client_certificate)\\w+ http2\\w* keepalive(_requests|_time|_disable)? zone lingering_\\w+
-    reset_timedout_connection client_(body|header)_buffer_size large_client_header_buffers \\w+_temp_path log_not_found
-    rewrite_log resolver_timeout proxy_(buffers|buffer_size|busy_buffers_size|max_temp_file_size|temp_file_write_size)
-    proxy_socket_keepalive proxy_cache_bypass proxy_no_cache (uwsgi|fastcgi|scgi)_(?!pass$)\\w+`
-    .split(/\s+/)
-    .join('|')})$`,
-)
-
-/** Directives that ask for what a lab's nginx does anyway. */
-const AS_IT_IS = new Set(
-  `autoindex off, auth_basic off, auth_request off, proxy_cache off, proxy_request_buffering on, etag on,
-  proxy_pass_request_headers on, proxy_pass_request_body on, chunked_transfer_encoding on, merge_slashes on,
-  server_name_in_redirect off, ignore_invalid_headers on, proxy_ignore_client_abort off`.split(/,\s+/),
-)
-
-export const isNoOpDirective = ({ name, args }: Directive): boolean =>
-  TUNING.test(name) || AS_IT_IS.has(`${name} ${args[0]}`)

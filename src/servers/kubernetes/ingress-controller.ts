@@ -136,6 +136,7 @@ const AS_DIRECTIVES: readonly Annotation[] = [
   'proxy-send-timeout',
   'proxy-read-timeout',
   'proxy-buffering',
+  'proxy-buffer-size',
   'proxy-http-version',
   'proxy-next-upstream',
   'proxy-next-upstream-tries',

@@ -3,6 +3,7 @@ import { msToNs } from '../../lib/time.ts'
 import { advance, takeBody, type Head } from '../../protocols/http/decoder.ts'
 import { getHeader } from '../../protocols/http/header.ts'
 import type { ServerIo } from '../server.ts'
+import { refuseLargeHead } from './header-limits.ts'
 import { logError } from './log.ts'
 import { defaultServer, findVirtualServer } from './matching.ts'
 import { followOutcome, route } from './phases.ts'
@@ -99,7 +100,10 @@ function begin(io: ServerIo, state: State, client: Client, head: Head): void {
   const request = newRequest(io, state, client, head)
   const turn = { io, state, request }
   const isMalformed = request.uri === '' || (request.host === '' && !head.isOld)
-  followOutcome(turn, isMalformed ? { kind: 'error', status: 400 } : route(turn))
+  const tooLarge = refuseLargeHead(head, defaultServer(state.config, request.port).settings.headerBuffers)
+  if (tooLarge) request.keepsAlive = false
+  const status = tooLarge ?? (isMalformed ? 400 : null)
+  followOutcome(turn, status ? { kind: 'error', status } : route(turn))
   if (getHeader(head, 'expect')?.toLowerCase() !== '100-continue') return
   // A client that has its response already will not send the body.
   if (request.isAnswered) Object.assign(request, { isComplete: true, keepsAlive: false })

@@ -12,6 +12,7 @@ import {
 import { getHeader } from '../../protocols/http/header.ts'
 import { explainOnce } from '../explain-once.ts'
 import { choose, createUpstreamGroup, release } from './balancer.ts'
+import { responseHeadSize } from './header-limits.ts'
 import { logError } from './log.ts'
 import { requestHead, responseHeaders, upstreamUri } from './proxy-messages.ts'
 import { finish, frameBody, hangUp, startResponse, send } from './response.ts'
@@ -229,6 +230,8 @@ export function upstreamData(turn: RequestContext, bytes: Uint8Array): Outcome |
       if (proxying.phase === 'relaying') relay(turn, met === 'end')
       return null
     }
+    if (responseHeadSize(decoder.head!) > request.scope.settings.bufferSize)
+      return fail(turn, 'invalid_header', 'upstream sent too big header')
     const { status } = decoder.head!
     request.attempts.at(-1)!.status = status
     request.upstreamHeaders = decoder.head!.headers

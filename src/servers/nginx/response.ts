@@ -15,6 +15,7 @@ const REASONS: Readonly<Record<number, string>> = {
   405: 'Not Allowed',
   408: 'Request Time-out',
   413: 'Request Entity Too Large',
+  414: 'Request-URI Too Large',
   418: '',
   422: '',
   503: 'Service Temporarily Unavailable',

@@ -129,6 +129,14 @@ it('[NG4] names what has no effect, with its line', () => {
 })
 
 it.each([
+  ['Prefix', [expect.stringMatching(/^k8s\/app.yaml:\d+: ingress-nginx refuses .*ImplementationSpecific.* retired/)]],
+  ['ImplementationSpecific', undefined],
+])('[NG4] says whether the real controller refuses a pattern of the type %s', (type, notes) => {
+  const door = ingress({ rules: [rule([['/api(/|$)(.*)', type]])] }, { 'rewrite-target': '/$2' })
+  expect(new TestCluster([door, deployment(), service()]).request.lab.notes).toEqual(notes)
+})
+
+it.each([
   [{ ...ingress(), apiVersion: 'extensions/v1beta1' }, 'networking.k8s.io/v1'],
   [ingress({ rules: [{ http: { paths: [{ path: '/', backend: backend() }] } }] }), 'pathType must be specified'],
 ])('[NG4] leaves out an Ingress that a cluster refuses, and runs the rest (%#)', (door, reason) => {
