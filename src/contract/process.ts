@@ -194,6 +194,8 @@ export type ProcessOutput =
   | { kind: 'resume'; fd: number }
   /** Asks for `drained` once the bytes in flight fall to the low-water mark. */
   | { kind: 'drain'; fd: number }
+  /** [N10] The socket's options that decide when TCP gives up. */
+  | { kind: 'timers'; fd: number; timers: TcpTimers }
   | { kind: 'stdout'; text: string; work?: Work }
   | { kind: 'stderr'; text: string; work?: Work }
   /** The process is still working on `work`, although the sender has gone. */
@@ -273,6 +275,15 @@ export interface ObservedOutput {
 
 /** `more`: the code is incomplete and did not run. */
 export type EvalOutcome = 'value' | 'error' | 'more'
+
+export interface TcpTimers {
+  /** SO_KEEPALIVE, with TCP_KEEPIDLE, TCP_KEEPINTVL and TCP_KEEPCNT. */
+  keepAlive: { idle: Ns; interval: Ns; probes: number } | null
+  /** TCP_USER_TIMEOUT; 0 for none. */
+  userTimeout: Ns
+  /** TCP_SYNCNT. */
+  synRetries: number
+}
 
 export interface Address {
   host: string

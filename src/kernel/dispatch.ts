@@ -9,6 +9,7 @@ import type { Conn } from './net/connection-state.ts'
 import { answer, openGate } from './net/http-tap.ts'
 import { askOutsideWorld } from './net/outside-world.ts'
 import { onSqlInput } from './net/sql-session.ts'
+import { onKeepAlive, onUserTimeout } from './net/tcp-timers.ts'
 import { deliver, flush } from './net/tcp-transmission.ts'
 import {
   close,
@@ -80,6 +81,10 @@ function onConn(k: Kernel, conn: Conn, event: OfConn): void | Promise<void> {
       return onConnectFailed(k, conn, event.errno, event.detail)
     case 'retransmit':
       return onRetransmit(k, conn, event.dir)
+    case 'keepalive':
+      return onKeepAlive(k, conn, event.side)
+    case 'user.timeout':
+      return onUserTimeout(k, conn, event.side)
     case 'rst':
       return endReset(k, conn, event.to, event.errno, event.detail)
     case 'window':

@@ -112,6 +112,8 @@ export type KernelEventBody =
   | { kind: 'rst'; conn: number; to: Side; errno: Errno; detail: string }
   | { kind: 'window'; conn: number; dir: Side }
   | { kind: 'drained'; conn: number; side: Side }
+  | { kind: 'keepalive'; conn: number; side: Side }
+  | { kind: 'user.timeout'; conn: number; side: Side }
   | { kind: 'cut'; conn: number; how: 'reset' | 'close'; fault: string; arming: number }
   | { kind: 'gate'; conn: number; token: number }
   | { kind: 'copy'; copy: Copy }

@@ -11,6 +11,7 @@ import { callerSends } from './net/grpc-tap.ts'
 import { onTripSent } from './net/round-trips.ts'
 import { askDrained, resume, send, sendFin } from './net/tcp-transmission.ts'
 import { abort, close, dial, ephemeralPort } from './net/tcp-connection.ts'
+import { setTimers } from './net/tcp-timers.ts'
 import { isAddress, isLoopback, queryResolver } from './net/dns.ts'
 import { formatCloudLog, computingTime, onEnvironment, logFunctionEvent } from './function-environments.ts'
 import { resolveWork } from './resolve-work.ts'
@@ -285,7 +286,10 @@ function apply(k: Kernel, p: number, output: ProcessOutput, writes: Writes): voi
   }
 }
 
-type SocketOutput = Extract<ProcessOutput, { kind: 'shutdown' | 'close' | 'abort' | 'pause' | 'resume' | 'drain' }>
+type SocketOutput = Extract<
+  ProcessOutput,
+  { kind: 'shutdown' | 'close' | 'abort' | 'pause' | 'resume' | 'drain' | 'timers' }
+>
 
 function onSocket(k: Kernel, process: ProcessState, output: SocketOutput): void {
   // Unknown connections were reset or refused a moment ago, and the process has not read that yet. Nothing more can
@@ -299,6 +303,7 @@ function onSocket(k: Kernel, process: ProcessState, output: SocketOutput): void 
   else if (output.kind === 'abort') abort(k, conn, side)
   else if (output.kind === 'pause') conn.pipes[otherSide(side)].paused = true
   else if (output.kind === 'resume') resume(k, conn, otherSide(side))
+  else if (output.kind === 'timers') setTimers(k, conn, side, output.timers)
   else askDrained(k, conn, side)
 }
 

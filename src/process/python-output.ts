@@ -1,4 +1,5 @@
 import type { EvalOutcome, ProcessOutput } from '../contract/process.ts'
+import { MS, SECOND } from '../lib/time.ts'
 
 /** Converts an output of python/faultline, which has a kind, a number and at most one payload. */
 export function toOutput(kind: string, number: number, payload: unknown): ProcessOutput {
@@ -21,6 +22,11 @@ export function toOutput(kind: string, number: number, payload: unknown): Proces
     case 'resume':
     case 'drain':
       return { kind, fd: number }
+    case 'timers': {
+      const [isOn, idle, interval, probes, timeout, synRetries] = (payload as string).split(' ').map(Number)
+      const keepAlive = isOn ? { idle: idle! * SECOND, interval: interval! * SECOND, probes: probes! } : null
+      return { kind, fd: number, timers: { keepAlive, userTimeout: timeout! * MS, synRetries: synRetries! } }
+    }
     case 'worked':
       return { kind }
     case 'observed':

@@ -107,7 +107,7 @@ class Connections:
         received = stream.hand_over()
         sock.detach()
         protocol = protocol_factory()
-        transport = SimTransport(self, stream.fd, protocol, stream.local, stream.peer)
+        transport = SimTransport(self, stream.fd, protocol, stream.local, stream.peer, options=stream.options)
         protocol.connection_made(transport)
         for item in received:
             transport.receive(item)
@@ -128,7 +128,7 @@ class Connections:
         raise OSError(errno.ENETUNREACH, 'Network is unreachable: UDP is not simulated, a service here speaks TCP')
 
     async def create_server(self, protocol_factory, host=None, port=None, *, sock=None, ssl=None, ssl_handshake_timeout=None,
-                            ssl_shutdown_timeout=None, start_serving=True, **_options):
+                            ssl_shutdown_timeout=None, start_serving=True, keep_alive=None, **_options):
         if ssl is not None:
             protocol_factory = serve_tls(self, protocol_factory, ssl, ssl_handshake_timeout, ssl_shutdown_timeout)
         if host is not None or port is not None:
@@ -136,7 +136,9 @@ class Connections:
                 raise ValueError('host/port and sock can not be specified at the same time')
         elif sock is None:
             raise ValueError('Neither host/port nor sock were specified')
+        options = None
         if sock is not None:
+            options = machine.files[sock.fileno()].options
             host, port = sock.getsockname()[:2]
             if port in machine.servers:
                 sock.close()  # it is already listening; from now on the server does
@@ -144,7 +146,9 @@ class Connections:
         number = int(port or 0) or free_port()
         if number in machine.servers:
             raise OSError(errno.EADDRINUSE, f"error while attempting to bind on address ('{hosts[0]}', {number}): address already in use")
-        server = SimServer(self, protocol_factory, hosts, number)
+        server = SimServer(self, protocol_factory, hosts, number, options)
+        if keep_alive and sock is None:
+            server.sockets[0].setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
         if start_serving:
             server.listen()
         return server

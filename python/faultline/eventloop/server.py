@@ -9,14 +9,15 @@ from .transport import PendingTransport, SimSocket, SimTransport
 
 
 class SimServer(events.AbstractServer):
-    def __init__(self, loop, protocol_factory, hosts, port):
+    def __init__(self, loop, protocol_factory, hosts, port, options=None):
         self._loop = loop
         self._factory = protocol_factory
         self._port = port
         self._is_own = all(map(is_loopback, hosts))  # only this machine can connect
         self._clients = set()
         self._waiters = []
-        self.sockets = tuple(SimSocket(0, (host, port), None) for host in hosts)
+        self.sockets = tuple(SimSocket(0, (host, port), None, options) for host in hosts)
+        self._socket = self.sockets[0]
         self._serving = False
         self._open = True  # it has not been closed
         machine.servers[port] = self
@@ -29,7 +30,10 @@ class SimServer(events.AbstractServer):
     def _accept(self, fd, local, peer):
         of_context.set(Work(fd))  # for tasks that a protocol starts once for all of its data
         protocol = self._factory()
-        transport = SimTransport(self._loop, fd, protocol, local, peer, self)
+        options = self._socket.known_options
+        if options is not None:
+            options.start_timers(fd)
+        transport = SimTransport(self._loop, fd, protocol, local, peer, self, options)
         protocol.connection_made(transport)
 
     def _attach(self, transport):

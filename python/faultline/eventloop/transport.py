@@ -11,7 +11,7 @@ from asyncio import constants, transports
 from ..core.machine import machine, send
 from ..core.work import work_of
 from ..net.descriptors import FIRST_OF_TRANSPORTS, HIGH_WATER, PIPE
-from ..net.socket_options import SocketOptions
+from ..net.socket_options import NO_DELAY, SocketOptions
 
 LOW_WATER = 16 * 1024
 # How much a socket accepts for a reader that does not read, before the peer has to wait.
@@ -25,10 +25,11 @@ class SimSocket:
     type = socket.SOCK_STREAM
     proto = socket.IPPROTO_TCP
 
-    def __init__(self, fd, local, peer):
+    def __init__(self, fd, local, peer, inherited=None):
         self.fd = fd
         self._local = local
         self._peer = peer
+        self._inherited = inherited  # the options of the listener or socket that it comes from
         self._options = None  # created on first use
 
     def fileno(self):
@@ -45,13 +46,18 @@ class SimSocket:
     @property
     def options(self):
         if self._options is None:
-            self._options = SocketOptions()
+            self._options = SocketOptions(self._inherited)
             if self._peer is not None:
-                self._options.set(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # as in asyncio
+                self._options.set(*NO_DELAY, 1)  # as in asyncio
         return self._options
 
+    @property
+    def known_options(self):
+        """Its options, or None if nobody has set any."""
+        return self._options or self._inherited
+
     def setsockopt(self, level, option, value, length=None):
-        self.options.set(level, option, value, length)
+        self.options.set(level, option, value, length, None if self._peer is None else self.fd)
 
     def getsockopt(self, level, option, length=0):
         return self.options.get(level, option, length)
@@ -82,8 +88,9 @@ class SimTransport(transports._FlowControlMixin, transports.Transport):
     _sendfile_compatible = constants._SendfileMode.FALLBACK
     _protocol_paused = property(lambda self: self._writing_paused)
 
-    def __init__(self, loop, fd, protocol, local, peer, server=None):
-        transports.Transport.__init__(self, {'socket': SimSocket(fd, local, peer), 'sockname': local, 'peername': peer})
+    def __init__(self, loop, fd, protocol, local, peer, server=None, options=None):
+        self._socket = SimSocket(fd, local, peer, options)
+        transports.Transport.__init__(self, {'socket': self._socket, 'sockname': local, 'peername': peer})
         self._loop = loop
         self._fd = fd
         self._protocol = protocol
@@ -263,8 +270,12 @@ class SimTransport(transports._FlowControlMixin, transports.Transport):
 
     def _close_now(self):
         # If there are unread bytes, the system sends a reset, as on Linux.
-        machine.emit('abort' if self._held_size else 'close', self._fd, None)
+        self._close_socket(at_once=self._held_size > 0)
         self._loop.call_soon(self._lost, None, context=self._context)
+
+    def _close_socket(self, at_once=False):
+        options = self._socket.known_options
+        machine.emit('abort' if at_once or (options and options.resets_on_close()) else 'close', self._fd, None)
 
     def abort(self):
         if self._closed:
@@ -272,14 +283,14 @@ class SimTransport(transports._FlowControlMixin, transports.Transport):
         if not self._closing or self._closes_when_drained:
             self._closes_when_drained = False
             # asyncio closes the socket at once. The kernel still sends what was written before.
-            machine.emit('close', self._fd, None)
+            self._close_socket()
         self._closing = True
         self._loop.call_soon(self._lost, None, context=self._context)
 
     def _force_close(self, error):
         """Called by asyncio's TLS to end a connection that it cannot continue."""
         if not self._closing:
-            machine.emit('close', self._fd, None)
+            self._close_socket()
         self.reset(error)
 
     def reset(self, error):

@@ -9,6 +9,7 @@ from ..core.strands import park, scheduler, wake
 from ..core.work import Work, is_accepted, take_up
 from .addresses import is_loopback
 from .error_numbers import os_error
+from .socket_options import SocketOptions
 
 # Virtual descriptors, with numbers far above those of real files: first for the sockets of asyncio's transports, then for all others.
 FIRST_OF_TRANSPORTS = 10_000
@@ -26,13 +27,15 @@ class Description:
     readable = False
     writable = False
     connected = False
+    fd = None  # the kernel's number for its connection
 
-    def __init__(self, fileno=None):
+    def __init__(self, fileno=None, options=None):
         self.fileno = FIRST_FILENO + next(machine.filenos) if fileno is None else fileno
         self.watchers = []  # waiting strands, and callables
         self.local = None
         self.peer = None
         self.copies = 0  # copies by dup() that are still open
+        self.options = SocketOptions(options)
         self.flags = {}  # those that fcntl has set
         machine.files[self.fileno] = self
 
@@ -63,8 +66,8 @@ class Description:
 
 
 class Listener(Description):
-    def __init__(self, host, port, fileno):
-        super().__init__(fileno)
+    def __init__(self, host, port, fileno, options):
+        super().__init__(fileno, options)
         self.local = (host, port)
         self.queue = collections.deque()
         machine.servers[port] = self
@@ -76,7 +79,8 @@ class Listener(Description):
 
     def accepted(self, fd, local, peer):
         """Called by the kernel."""
-        self.queue.append(Stream(fd, local, peer))
+        self.queue.append(Stream(fd, local, peer, options=self.options))
+        self.options.start_timers(fd)
         self.changed()
 
     def close(self, at_once=False):
@@ -90,8 +94,8 @@ class Listener(Description):
 class Stream(Description):
     """One end of a connection."""
 
-    def __init__(self, fd, local, peer, fileno=None):
-        super().__init__(fileno)
+    def __init__(self, fd, local, peer, fileno=None, options=None):
+        super().__init__(fileno, options)
         self.fd = fd
         self.local, self.peer = local, peer
         self.settled = self.connected = local is not None
@@ -109,7 +113,7 @@ class Stream(Description):
 
     @classmethod
     def dial(cls, description, address, port):
-        stream = cls(next(machine.fds), None, None, description.fileno)
+        stream = cls(next(machine.fds), None, None, description.fileno, description.options)
         stream.watchers = description.watchers
         stream._begin(address, port)
         return stream
@@ -125,6 +129,7 @@ class Stream(Description):
             self.changed()
         machine.connecting[self.fd] = connected
         machine.emit('connect', self.fd, f'{address}:{port}')
+        self.options.start_timers(self.fd)
 
     def give_up(self):
         """Ends an attempt to connect that took too long."""

@@ -12,7 +12,8 @@ from ..tls.install import install as install_tls
 from .addresses import getaddrinfo, gethostbyaddr, gethostbyname, gethostbyname_ex
 from .control import control
 from .polling import EPOLL, Epoll, Poll, select_
-from .sockets import LINUX, Socket, dup, getdefaulttimeout, setdefaulttimeout, socketpair
+from .socket_options import LINUX
+from .sockets import Socket, dup, getdefaulttimeout, setdefaulttimeout, socketpair
 
 
 def install() -> None:

@@ -14,25 +14,23 @@ from ..core.machine import machine
 from ..threads.locks import deadline_of
 from .addresses import free_port, is_own_address, resolve
 from .descriptors import Description, Listener, Stream, pair
-from .socket_options import SocketOptions
+from .socket_options import LINUX, RECEIVE_TIMEOUT, SEND_TIMEOUT
 
 _default_timeout = None
-# Constants that Emscripten omits, with Linux's numbers.
-LINUX = {'SO_REUSEADDR': 2, 'SO_REUSEPORT': 15, 'IPPROTO_SCTP': 132, 'AF_UNIX': 1, 'MSG_WAITALL': 0x100, 'SO_ACCEPTCONN': 30}
 AF_UNIX, MSG_WAITALL, SO_ACCEPTCONN = (getattr(_socket, name, LINUX[name]) for name in ('AF_UNIX', 'MSG_WAITALL', 'SO_ACCEPTCONN'))
+PROTOCOLS = {socket.SOCK_STREAM: socket.IPPROTO_TCP, socket.SOCK_DGRAM: socket.IPPROTO_UDP}
 
 
 class Socket:
     """Replaces `_socket.socket`, the C class on which `socket.socket` is based."""
 
-    __slots__ = ('_description', '_family', '_type', '_proto', '_timeout', '_options', '_bound')
+    __slots__ = ('_description', '_family', '_type', '_proto', '_timeout', '_bound')
 
     def __init__(self, family=-1, type=-1, proto=-1, fileno=None):
         self._family = int(socket.AF_INET) if family == -1 else int(family)
         self._type = int(socket.SOCK_STREAM) if type == -1 else int(type)
         self._proto = 0 if proto == -1 else proto
         self._timeout = _default_timeout
-        self._options = SocketOptions()
         self._bound = None
         self._description = None
         if self._family == AF_UNIX and fileno is None:
@@ -77,7 +75,7 @@ class Socket:
         return self._timeout != 0.0
 
     def setsockopt(self, level, option, value, length=None):
-        self._options.set(level, option, value, length)
+        self._live().options.set(level, option, value, length, self._description.fd)
 
     def getsockopt(self, level, option, length=0):
         if (level, option) == (socket.SOL_SOCKET, socket.SO_ERROR):
@@ -86,7 +84,9 @@ class Socket:
             return self._type
         if (level, option) == (socket.SOL_SOCKET, SO_ACCEPTCONN):
             return int(isinstance(self._live(), Listener))
-        return self._options.get(level, option, length)
+        if level == socket.SOL_SOCKET and option in (socket.SO_DOMAIN, socket.SO_PROTOCOL):
+            return self._family if option == socket.SO_DOMAIN else self._proto or PROTOCOLS.get(self._type, 0)
+        return self._live().options.get(level, option, length)
 
     def getsockname(self):
         return self._live().local or self._bound or ('0.0.0.0', 0)
@@ -122,7 +122,7 @@ class Socket:
         host, port = self._bound or ('0.0.0.0', free_port())
         if port in machine.servers:
             raise OSError(errno.EADDRINUSE, os.strerror(errno.EADDRINUSE))
-        self._description = Listener(host, port, self._live().fileno)
+        self._description = Listener(host, port, self._live().fileno, self._description.options)
 
     def _accept(self):
         listener = self._live()
@@ -160,23 +160,25 @@ class Socket:
         if self._timeout == 0.0 and not stream.settled:
             return BlockingIOError(errno.EINPROGRESS, os.strerror(errno.EINPROGRESS))
         try:
-            self._until(lambda: stream.settled, stream)
+            self._until(lambda: stream.settled, stream, limit=SEND_TIMEOUT)
+        except BlockingIOError:
+            return BlockingIOError(errno.EINPROGRESS, os.strerror(errno.EINPROGRESS))
         except TimeoutError:
             stream.give_up()
             raise
         return stream.take_error()
 
     # -- reading and writing -----------------------------------------------------------------------------------------
-    def _until(self, ready, description, flags=0):
-        """Blocks until `ready()` is true, for as long as this socket's timeout allows."""
+    def _until(self, ready, description, flags=0, limit=RECEIVE_TIMEOUT):
+        """Blocks until `ready()` is true, for as long as this socket's timeout allows, or else its option `limit`."""
         if ready():
             return
         if self._timeout == 0.0 or flags & getattr(socket, 'MSG_DONTWAIT', 0x40):
             raise BlockingIOError(errno.EAGAIN, os.strerror(errno.EAGAIN))
-        deadline = deadline_of(self._timeout)
+        deadline = deadline_of(self._timeout or description.options.seconds_of(limit))
         while not ready():
             if not description.wait(deadline) and not ready():
-                raise TimeoutError('timed out')
+                raise TimeoutError('timed out') if self._timeout else BlockingIOError(errno.EAGAIN, os.strerror(errno.EAGAIN))
 
     def _stream(self):
         stream = self._live()
@@ -229,7 +231,7 @@ class Socket:
         stream = self._live()
         if not isinstance(stream, Stream):
             raise BrokenPipeError(errno.EPIPE, os.strerror(errno.EPIPE))
-        self._until(lambda: stream.writable, stream, flags)
+        self._until(lambda: stream.writable, stream, flags, SEND_TIMEOUT)
         return stream.put(bytes(data))
 
     def sendall(self, data, flags=0):
@@ -251,7 +253,7 @@ class Socket:
         if description is not None and description.copies:
             description.copies -= 1
         elif description is not None:
-            description.close(at_once=self._options.resets_on_close())
+            description.close(at_once=description.options.resets_on_close())
 
     def __del__(self):
         try:

@@ -7,7 +7,9 @@ import { emit, schedule, unschedule, type Kernel } from '../kernel.ts'
 import type { FaultState } from '../state.ts'
 import { notifyBrokers } from './broker.ts'
 import { jumpWallClocks, applyClockFaults } from './clock-skew.ts'
+import { startAllProbing } from '../net/tcp-timers.ts'
 import { closeOpenConns } from './connection-faults.ts'
+import { dropsPackets } from './link-faults.ts'
 import { undoFault } from './undo-fault.ts'
 import { broadcastLimits } from './resource-limits.ts'
 import { chooseTargets } from './scope.ts'
@@ -50,6 +52,7 @@ export function arm(k: Kernel, id: string, spec: FaultSpec, scope: FaultScope): 
 function takeEffect(k: Kernel, fault: FaultState): void {
   if (isTriggered(fault)) armTrigger(k, fault)
   else if (fault.spec.type === 'down') closeOpenConns(k, fault)
+  else if (dropsPackets(fault)) startAllProbing(k)
   else if (fault.spec.type === 'clock_skew') applyClockFaults(k)
   else if (fault.spec.type === 'clock_jump') jumpWallClocks(k, fault, fault.spec.offset)
   else if (isBrokerFault(fault.spec.type)) notifyBrokers(k, fault, false)

@@ -46,6 +46,9 @@ const isLinkFault = (type: FaultType): type is LinkFaultType => type in LINK_RUL
 /** Partition acts on packets between hosts; all other faults act on the connections of a link. */
 const byPacket = (spec: FaultSpec): boolean => spec.type === 'partition'
 
+/** The other faults act like a proxy, whose host acknowledges keep-alive probes itself. */
+export const dropsPackets = ({ spec }: FaultState): boolean => spec.type === 'partition' || spec.type === 'loss'
+
 /** Asks the faults in the order in which they were armed (docs/SPEC.md, Faults). */
 export function applyLinkFaults(k: Kernel, crossing: Transmission): Verdict {
   const { faults } = k.state
@@ -64,7 +67,7 @@ export function applyLinkFaults(k: Kernel, crossing: Transmission): Verdict {
 }
 
 function ask(k: Kernel, fault: FaultState, crossing: Transmission): Decision | null {
-  if (!isLinkFault(fault.spec.type)) return null
+  if (!isLinkFault(fault.spec.type) || (crossing.what === 'probe' && !dropsPackets(fault))) return null
   const rule = LINK_RULES[fault.spec.type]
   if (!byPacket(fault.spec) && !onLink(fault, crossing.conn)) return null
   if (!isToxic(k, fault, crossing.conn.id, fault.scope.toxicity ?? 1)) return null

@@ -5,12 +5,12 @@ import type { Ns } from '../../lib/time.ts'
 
 /**
  * Something that is about to cross a link. `syn` and `synack` are the first packets of the handshake, `open` is the
- * third, which carries no data. `size` counts bytes of data.
+ * third, which carries no data. `probe` is a keep-alive probe or its acknowledgement. `size` counts bytes of data.
  */
 export interface Transmission {
   conn: Conn
   dir: Side
-  what: 'syn' | 'synack' | 'open' | 'data' | 'fin' | 'rst'
+  what: 'syn' | 'synack' | 'open' | 'data' | 'fin' | 'rst' | 'probe'
   size: number
 }
 

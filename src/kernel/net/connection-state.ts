@@ -1,4 +1,5 @@
 import type { WorkedOn } from '../../contract/events.ts'
+import type { TcpTimers } from '../../contract/process.ts'
 import type { Ns } from '../../lib/time.ts'
 import type { HttpDecoder } from '../../protocols/http/decoder.ts'
 import type { Frame, FrameReader } from '../../protocols/http2/frames.ts'
@@ -88,6 +89,9 @@ export interface End {
   fd: number
   /** pending: not accepted yet. dead: its owner has closed it, and data that still arrives is answered with an RST. */
   state: 'pending' | 'live' | 'dead'
+  timers?: TcpTimers
+  /** Set while keep-alive probes are sent: when the peer was last heard, and when the next one is due. */
+  probing?: { heard: Ns; unanswered: number; due: Ns }
 }
 
 export interface Segment {
@@ -110,6 +114,8 @@ export interface Pipe {
   /** Segments that wait, either for the retransmission of the first (`lost`) or for the reader. */
   waiting: Segment[]
   lost: boolean
+  /** When that segment was first lost. Set only if the sender has a user timeout. */
+  lostAt?: Ns
   attempt: number
   finSent: boolean
   /** Bytes on the link: sent but not yet arrived. */

@@ -136,8 +136,8 @@ function retrySyn(k: Kernel, conn: Conn): void {
 export function onSynRetry(k: Kernel, conn: Conn, attempt: number): void {
   if (conn.phase !== 'connecting') return
   const [from, to] = [conn.ends[0].name, conn.ends[1].name]
-  if (attempt > SYN_RETRIES) {
-    onConnectFailed(k, conn, 'ETIMEDOUT', `no answer to ${SYN_RETRIES + 1} SYNs in 127 s`)
+  if (attempt > (conn.ends[0].timers?.synRetries ?? SYN_RETRIES)) {
+    onConnectFailed(k, conn, 'ETIMEDOUT', `no answer to ${attempt} SYNs in ${2 ** attempt - 1} s`)
     return
   }
   conn.attempt = attempt

@@ -115,14 +115,10 @@ function cross(k: Kernel, conn: Conn, dir: Side, segment: Segment, attempt = 0):
     schedule(k, t, { kind: 'segment', conn: conn.id, dir, segment })
     if (verdict.closes) schedule(k, t, { kind: 'cut', conn: conn.id, how: 'close', ...verdict.closes })
   } else if (verdict.action === 'lost') {
-    pipe.waiting.unshift(segment)
-    pipe.lost = true
-    pipe.attempt = attempt
+    keepLost(k, conn, dir, segment, attempt)
     schedule(k, k.state.now + Math.min(RTO * 2 ** attempt, RTO_MAX), { kind: 'retransmit', conn: conn.id, dir })
   } else if (verdict.action === 'hold') {
-    pipe.waiting.unshift(segment)
-    pipe.lost = true
-    pipe.attempt = attempt
+    keepLost(k, conn, dir, segment, attempt)
     holdPacket(k, verdict.arming, { what: 'segment', conn: conn.id, dir })
   } else if (verdict.action === 'swallow') {
     take(k, conn, dir, size)
@@ -130,6 +126,18 @@ function cross(k: Kernel, conn: Conn, dir: Side, segment: Segment, attempt = 0):
     const how = verdict.action === 'close' ? 'close' : 'reset'
     schedule(k, k.state.now, { kind: 'cut', conn: conn.id, how, fault: verdict.fault, arming: verdict.arming })
   }
+}
+
+/** Keeps a segment that has not crossed. [N10] The first time, that starts the sender's user timeout. */
+function keepLost(k: Kernel, conn: Conn, dir: Side, segment: Segment, attempt: number): void {
+  const pipe = conn.pipes[dir]
+  pipe.waiting.unshift(segment)
+  pipe.lost = true
+  pipe.attempt = attempt
+  const limit = conn.ends[dir].timers?.userTimeout
+  if (!limit || attempt > 0) return
+  pipe.lostAt = k.state.now
+  schedule(k, k.state.now + limit, { kind: 'user.timeout', conn: conn.id, side: dir })
 }
 
 const resetBy = (conn: Conn, to: Side) =>

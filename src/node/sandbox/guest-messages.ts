@@ -1,7 +1,15 @@
 import { fallibleCallSchema } from '../../contract/faults-process.ts'
 import { isModelFact } from '../../contract/model-events.ts'
-import type { Clock, ProcessInput, ProcessOutput, ProcessSpec, StepResult, Work } from '../../contract/process.ts'
-import type { Ns } from '../../lib/time.ts'
+import type {
+  Clock,
+  ProcessInput,
+  ProcessOutput,
+  ProcessSpec,
+  StepResult,
+  TcpTimers,
+  Work,
+} from '../../contract/process.ts'
+import { SECOND, type Ns } from '../../lib/time.ts'
 import type { ProcessLimits } from '../../process/pyodide-process.ts'
 
 /**
@@ -42,6 +50,7 @@ const FIELDS: Record<Exclude<ProcessOutput['kind'], OfServers>, Record<string, K
   pause: { fd: 'number' },
   resume: { fd: 'number' },
   drain: { fd: 'number' },
+  timers: { fd: 'number' },
   stdout: { text: 'string' },
   stderr: { text: 'string' },
   worked: {},
@@ -66,17 +75,29 @@ const isOf = (kind: Kind, value: unknown): boolean =>
       ? Number.isFinite(value)
       : typeof value === 'string'
 
+/** Probes without a pause between them would keep virtual time from passing. */
+function isTimers(timers: unknown): boolean {
+  const { keepAlive, userTimeout, synRetries } = (timers ?? {}) as Partial<TcpTimers>
+  const isAtLeast = (least: number, value: number | undefined): boolean =>
+    Number.isSafeInteger(value) && value! >= least
+  const isProbing =
+    isAtLeast(SECOND, keepAlive?.idle) && isAtLeast(SECOND, keepAlive?.interval) && isAtLeast(1, keepAlive?.probes)
+  return (keepAlive === null || isProbing) && isAtLeast(0, userTimeout) && isAtLeast(1, synRetries)
+}
+
 function isOutput(output: unknown): output is ProcessOutput {
-  const { kind, bytes, fact, work } = (output ?? {}) as {
+  const { kind, bytes, fact, timers, work } = (output ?? {}) as {
     kind?: unknown
     bytes?: unknown
     fact?: unknown
+    timers?: unknown
     work?: Partial<Work> | null
   }
   if (typeof kind !== 'string' || !Object.hasOwn(FIELDS, kind)) return false
   if (work !== undefined && !(isOf('number', work?.fd) && isOf('number', work?.at))) return false
   if (kind === 'model' && !isModelFact(fact)) return false
   if (kind === 'fallible' && !fallibleCallSchema.safeParse(fact).success) return false
+  if (kind === 'timers' && !isTimers(timers)) return false
   if (kind === 'file' && bytes !== null && !(bytes instanceof Uint8Array)) return false
   return Object.entries(FIELDS[kind as keyof typeof FIELDS]).every(([name, wanted]) =>
     isOf(wanted, (output as Record<string, unknown>)[name]),

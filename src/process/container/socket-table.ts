@@ -18,7 +18,7 @@ export interface SocketTableState {
 type NetworkOutput = Extract<ProcessOutput, { fd: number } | { kind: 'listen' | 'unlisten' | 'resolve' }>
 
 export const isNetworkOutput = (output: ProcessOutput): output is NetworkOutput =>
-  /^(listen|unlisten|resolve|connect|send|shutdown|close|abort|pause|resume|drain)$/.test(output.kind)
+  /^(listen|unlisten|resolve|connect|send|shutdown|close|abort|pause|resume|drain|timers)$/.test(output.kind)
 
 /** To the kernel, a container is one process. This table shares its ports and connections among the real owners. */
 export class SocketTable {

@@ -1,6 +1,7 @@
 """What the options of a connection demand: valid values, and of the server a certain way to log in. The texts are libpq's."""
 
 import re
+import socket
 
 from .options import OptionError, Values
 
@@ -101,6 +102,11 @@ def objection(values: Values, request: int, has_authenticated: bool, is_encrypte
     }.get(request, "channel binding required but not supported by server's authentication request")
 
 
-def wants_probes(values: Values) -> bool:
-    """Whether the options ask TCP to find out sooner than by default that the server is unreachable."""
-    return int(values.get("keepalives", b"1")) != 0 and any(int(values.get(name, b"0")) > 0 for name in KEEPALIVES[1:])
+def socket_options(values: Values) -> list[tuple[int, int, int]]:
+    """The arguments of `setsockopt` with which libpq asks TCP to notice an unreachable server."""
+    if int(values.get("keepalives", b"1")) == 0:
+        return []
+    options = (socket.TCP_KEEPIDLE, socket.TCP_KEEPINTVL, socket.TCP_KEEPCNT, socket.TCP_USER_TIMEOUT)
+    numbers = (int(values.get(name, b"0")) for name in KEEPALIVES[1:])
+    given = [(socket.IPPROTO_TCP, option, n) for option, n in zip(options, numbers, strict=True) if n > 0]
+    return [(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1), *given]
