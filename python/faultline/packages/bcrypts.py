@@ -23,7 +23,17 @@ MOST = 72
 # With this, passlib tests how long passwords are treated.
 PASSLIB_PROBE = (b"0123456789" * 26)[:255]
 
+# The release that a project asks for. Without one, the stand-in is like 4.3, but lets passlib find its version.
+_release: tuple[int, ...] | None = None
 _has_told_of_length = False
+
+
+def follow(version: str) -> None:
+    global _release, __version__, __about__
+    _release, __version__ = tuple(map(int, version.split("."))), version
+    __about__.__version__ = version
+    if _release >= (4, 1):
+        del __about__
 
 
 def gensalt(rounds: int | None = 12, prefix: bytes = b"2b") -> bytes:
@@ -39,11 +49,17 @@ def gensalt(rounds: int | None = 12, prefix: bytes = b"2b") -> bytes:
 
 
 def hashpw(password: bytes, salt: bytes) -> bytes:
+    _check_text("hashing", password, salt)
     _check_bytes(password=password, salt=salt)
+    if _release and _release >= (5,) and len(password) > MOST:
+        advice = f"truncate manually if necessary (e.g. my_password[:{MOST}])"
+        raise ValueError(f"password cannot be longer than {MOST} bytes, {advice}")
+    if _release and _release < (4,) and b"\0" in password:
+        raise ValueError("password may not contain NUL bytes")
     match = SALT.fullmatch(salt)
     if match is None or not 4 <= int(match[2]) <= 31:
         raise ValueError("Invalid salt")
-    if len(password) > MOST and password != PASSLIB_PROBE:
+    if _release is None and len(password) > MOST and password != PASSLIB_PROBE:
         _tell_of_length()
     grain, rounds = base64.b64decode(match[3].translate(USUAL) + b"=="), int(match[2])
     found = machine.host.keys.bcrypt((password[:MOST] + b"\0")[:MOST], grain, rounds)
@@ -51,12 +67,18 @@ def hashpw(password: bytes, salt: bytes) -> bytes:
 
 
 def checkpw(password: bytes, hashed_password: bytes) -> bool:
+    _check_text("checking", password, hashed_password)
     _check_bytes(password=password, hashed_password=hashed_password)
     return hmac.compare_digest(hashpw(password, hashed_password), hashed_password)
 
 
 def kdf(password: bytes, salt: bytes, desired_key_bytes: int, rounds: int, ignore_few_rounds: bool = False) -> NoReturn:
     raise NotImplementedError("bcrypt.kdf: use hashlib.scrypt, or argon2")
+
+
+def _check_text(doing: str, *values: object) -> None:
+    if _release and _release < (4, 1) and any(isinstance(value, str) for value in values):
+        raise TypeError(f"Strings must be encoded before {doing}")
 
 
 def _check_bytes(**arguments: object) -> None:

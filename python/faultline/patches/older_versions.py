@@ -3,15 +3,18 @@
 import sys
 from functools import wraps
 
+from ..packages import bcrypts
 from . import older_fastapi, older_pydantic, older_python, older_sqlalchemy
 from .after_import import after_import
 
 
 def install(names):
-    """`names`: packages of the sandbox of which the program needs an earlier version, and `python3.9` for an earlier Python."""
+    """`names`: packages of the sandbox of which the program needs an earlier version, `python3.9` for an earlier Python, and `bcrypt==5.0.0` for a release of that."""
     for name in names:
         if name.startswith('python3.'):
             _python(int(name.removeprefix('python3.')))
+        elif name.startswith('bcrypt=='):
+            bcrypts.follow(name.removeprefix('bcrypt=='))
         elif name in ADAPTED:
             ADAPTED[name]()
 

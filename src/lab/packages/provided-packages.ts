@@ -29,7 +29,11 @@ export const buildProvidedPackages = (
     { ...packages, ...metadataOfPacks(resolution.needed) },
     ...declared.own.map(({ project, hasMetadata }) => (hasMetadata ? metadataOfProject(project) : {})),
   ),
-  older: [...listOlderVersions(resolution), ...detectSetuptools(declared, resolution)],
+  older: [
+    ...listOlderVersions(resolution),
+    ...detectSetuptools(declared, resolution),
+    ...(resolution.bcrypt ? [`bcrypt==${resolution.bcrypt}`] : []),
+  ],
   pins: pinsOf(declared, resolution),
   notes: [...buildPackageNotes(declared, resolution), ...declared.own.flatMap(versionNote)],
   own: declared.own,

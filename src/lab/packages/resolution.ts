@@ -17,6 +17,8 @@ export interface Resolution<T extends Distribution> {
   /** The packs among them, with the first line that leads to each. */
   packs: RequirementOrigin[]
   others: Substitution[]
+  /** The release of bcrypt that its stand-in follows, if a project asks for that package. */
+  bcrypt?: string
   /** Packages that cannot run here or cannot be found. */
   lacking: (RequirementOrigin & { reason: string; instead: string })[]
   /** Other versions of the sandbox's packages that cannot be had for now. Until they can, none is replaced. */

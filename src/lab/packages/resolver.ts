@@ -6,6 +6,7 @@ import { prefersSandbox, type DeclaredPackages } from './declared-packages.ts'
 import { collectDemands, type RequirementOrigin, type Demand, type Distribution } from './demands.ts'
 import { isCompatible, getVersionConstraints, findIncompatibility } from './version-compatibility.ts'
 import type { Resolution } from './resolution.ts'
+import { compareStandIns } from './stand-in-versions.ts'
 import { combineSpecifiers, formatEarlierSeriesSpecifier, satisfiesSpecifier, isExact, withLimit } from './versions.ts'
 
 export interface PackageSources<T extends Distribution> {
@@ -124,7 +125,8 @@ export class Resolver<T extends Distribution> {
       const wanted = { name, specifier: withLimit(specifier, VERSION_CEILINGS.get(name)) }
       const answer = this.#supply.answers.get(wanted)
       if (answer === undefined) return wanted
-      if (isDistribution(answer)) return { origin: 'source', distribution: answer, package: answer }
+      const why = this.#isOnlyNewest(name) && { reason: "earlier versions do not fit the sandbox's FastAPI" }
+      if (isDistribution(answer)) return { origin: 'source', distribution: answer, package: answer, ...why }
       refusal = answer
       if (answer.isTemporary) break
     }
@@ -244,12 +246,15 @@ export class Resolver<T extends Distribution> {
       const instead = COMPILED_PACKAGE_ALTERNATIVES.get(demand.requirement.name) ?? ''
       return origin === 'nowhere' ? [{ ...askingOf(demand), reason: refusal?.reason ?? COMPILED, instead }] : []
     })
+    const passlib = this.#choices.get('passlib')?.distribution?.version
+    const standIns = this.#kept === null ? { others: [] } : compareStandIns(this.#declared, this.#demands, passlib)
     return {
+      ...standIns,
       packages,
       replacing: packages.filter(({ name }) => this.#isReplaced(name)),
       needed: [...this.#choices.keys()],
       packs: firstOfEach(this.#demands.filter(({ requirement }) => findPack(requirement.name))).map(askingOf),
-      others: firstOfEach(others),
+      others: firstOfEach([...others, ...standIns.others]),
       lacking: firstOfEach(lacking),
       pending: this.#pending(),
     }

@@ -17,7 +17,7 @@ interface Unfit {
 const TOO_OLD = `that version does not run on Python ${PYTHON_VERSION.replace(/\.\d+$/, '')}`
 
 /** Later versions of these do everything that earlier ones did, so any dependant can use the sandbox's. */
-const COMPATIBLE = 'certifi packaging typing-extensions typing-inspection tzdata'
+const COMPATIBLE = 'certifi packaging typing-extensions typing-inspection tzdata debugpy greenlet uvloop'
 
 const UNFIT: readonly Unfit[] = [
   { names: COMPATIBLE, versions: '', reason: 'the sandbox itself uses it' },
