@@ -6,6 +6,7 @@ import { selectPytestFiles, isIgnoredName, selectServiceFiles, type FolderReadin
 import type { Lab, SourceProblem } from '../contract/lab.ts'
 import { LIMITS } from '../contract/limits.ts'
 import { BeforeProblem, runBefore } from '../lab/compose/run-before.ts'
+import { withIgnoredSettings } from '../lab/doctor/ignored-settings.ts'
 import { chooseCluster, hasLab, readLab, unusedManifest } from '../lab/read-lab.ts'
 import { FolderIntake, TOO_MANY_FILES_MESSAGE } from '../contract/folder-intake.ts'
 import { diagnoseMissingFunction } from '../lab/sam/missing-function.ts'
@@ -147,7 +148,7 @@ export async function readProject(
   { own = [], before = [], cluster }: ReadProjectOptions = {},
 ): Promise<Project> {
   const project = buildProject(dir, withCluster(dir, (await readFolder(dir, own)).files, cluster))
-  const lab = withBefore(project.lab, project.files, before)
+  const lab = withIgnoredSettings(withBefore(project.lab, project.files, before), project.files)
   return { ...project, lab: await withPackages(dir, project.files, lab, 'project') }
 }
 

@@ -112,7 +112,7 @@ const sizeOf = ({ extension }: ImportImage): number => extension?.ownBytes ?? 0
 /** Returns null if the program has no slow imports, or if its libraries are patched when its process is set up. */
 function buildImportRequest(spec: ProcessSpec): ImportRequest | null {
   const { older = [], pins, packages = {} } = spec
-  if (older.length > 0 || pins || mayFork(spec)) return null
+  if (older.length > 0 || pins || mayFork(spec) || changesImports(spec)) return null
   const modules = findSlowImports(spec)
   if (modules.length === 0) return null
   const libraries = [...new Set(modules.map(getTopLevelName))].map((name) => SLOW_LIBRARIES[name]!)
@@ -125,6 +125,10 @@ function buildImportRequest(spec: ProcessSpec): ImportRequest | null {
     packs: libraries.flatMap(({ pack }) => pack ?? []),
   }
 }
+
+/** Whether the time zone, or the warnings that an import gives, may differ from those of an image. */
+const changesImports = ({ env }: ProcessSpec): boolean =>
+  !/^:?((Etc\/)?UTC)?$/.test(env['TZ'] ?? '') || Boolean(env['PYTHONWARNINGS'] || env['PYTHONDEVMODE'])
 
 const pickVariables = ({ env }: ProcessSpec, names: readonly string[]): Record<string, string> =>
   Object.fromEntries(names.filter((name) => Object.hasOwn(env, name)).map((name) => [name, env[name]!]))

@@ -16,6 +16,7 @@ import {
 } from './image.ts'
 import { ProxyIndex } from './js-proxy-table.ts'
 import { Linker } from './linker.ts'
+import { LocalTime } from './local-time.ts'
 import type { MemoryImage } from './memory-image.ts'
 import { PythonStack } from './python-stack.ts'
 import { RandomDevice } from './random-device.ts'
@@ -46,6 +47,7 @@ export interface Instance {
   heap: Heap
   proxyIndex: ProxyIndex
   locks: LockHook
+  localTime: LocalTime
   files: FileGuard
   random: RandomDevice
   /** The image from which the instance was made. */
@@ -133,16 +135,6 @@ function compileOnce(bytes: BufferSource, RealModule: typeof WebAssembly.Module)
   return module
 }
 
-/** Emscripten calls UTC "UTC-0000". Linux calls it UTC, and programs print that name (%Z). */
-function nameTimeZone(env: WebAssembly.ModuleImports): void {
-  const set = env['_tzset_js'] as (zone: number, daylight: number, standard: number, summer: number) => void
-  env['_tzset_js'] = (zone: number, daylight: number, standard: number, summer: number) => {
-    set(zone, daylight, standard, summer)
-    const memory = new Uint8Array((env['memory'] as WebAssembly.Memory).buffer)
-    for (const name of [standard, summer]) memory.set([0x55, 0x54, 0x43, 0], name)
-  }
-}
-
 /** The functions through which C code reads a clock. Emscripten uses none of them for the dates of its files. */
 const CLOCKS = [
   ['wasi_snapshot_preview1', 'clock_time_get'],
@@ -163,12 +155,19 @@ function watchClocks(imports: WebAssembly.Imports, clock: Instance['clock']): vo
 /** Makes WebAssembly return the libraries that are already compiled. Returns a function that ends this. */
 function handOutCompiledModules(
   image: SandboxImage,
-  { clock, heap, locks, proxyIndex, linker }: Pick<Instance, 'clock' | 'heap' | 'locks' | 'proxyIndex' | 'linker'>,
+  {
+    clock,
+    heap,
+    locks,
+    proxyIndex,
+    linker,
+    localTime,
+  }: Pick<Instance, 'clock' | 'heap' | 'locks' | 'proxyIndex' | 'linker' | 'localTime'>,
   onFailure: (error: unknown) => void,
 ): () => void {
   const { Module, instantiate, instantiateStreaming } = WebAssembly
   const instantiateMain = async (imports: WebAssembly.Imports) => {
-    nameTimeZone(imports['env']!)
+    localTime.watch(imports['env']!)
     watchClocks(imports, clock)
     heap.watch(imports['env']!)
     proxyIndex.watch(imports['env']!)
@@ -224,10 +223,11 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
   const locks: LockHook = { decide: null }
   const proxyIndex = new ProxyIndex()
   const linker = new Linker()
+  const localTime = new LocalTime()
   // [K26] If the machine refuses the interpreter its memory, Pyodide's loader only logs that, and never finishes.
   let fail: (error: unknown) => void
   const failed = new Promise<never>((_resolve, reject) => (fail = reject))
-  const isLoaded = handOutCompiledModules(image, { clock, heap, locks, proxyIndex, linker }, (error) =>
+  const isLoaded = handOutCompiledModules(image, { clock, heap, locks, proxyIndex, linker, localTime }, (error) =>
     fail(toMachineFailure(error) ?? error),
   )
   const loading = image.loadPyodide({
@@ -280,6 +280,7 @@ export async function createInstance(image: SandboxImage, options: InstanceOptio
     clock,
     heap,
     locks,
+    localTime,
     proxyIndex,
     files: new FileGuard(module, SITE_ZIP),
     image,

@@ -32,6 +32,7 @@ export interface EntryPoints {
   collect: PyCallable
   work_address: PyCallable
   inbox_address: PyCallable
+  zone_address: PyCallable
 }
 
 /** An interpreter that is ready to become a process. */

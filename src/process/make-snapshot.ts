@@ -17,8 +17,11 @@ faultline.preload.run('${BASE_MODULES.join(' ')}')
 del sys.modules['__main__'].__dict__['faultline'], sys.modules['__main__'].__dict__['sys']
 `
 
+const ZONE_ADDRESS = `__import__('sys').modules['faultline.emulation.local_time'].address()`
+
 export function preload(instance: Instance): void {
   instance.py.runPython(PRELOAD)
+  instance.localTime.saveNames(instance.py.runPython(ZONE_ADDRESS) as number)
 }
 
 /** The initial memory of each interpreter in bytes. Unused pages are never touched. */

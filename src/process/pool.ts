@@ -44,6 +44,7 @@ const ENTRY_NAMES = [
   'collect',
   'work_address',
   'inbox_address',
+  'zone_address',
 ] as const
 
 /** How many discarded machines may wait for a garbage collection when a new one is made. */

@@ -59,16 +59,9 @@ const KNOWN = new Set(['__future__', 'builtins', ...BASE_MODULES.map(getTopLevel
  * same wherever a run is replayed. A wrong guess costs only time: the program imports the missing modules from the
  * archives.
  */
-export function chooseMemoryImage({
-  argv,
-  files,
-  left,
-  env = {},
-}: Pick<ProcessSpec, 'argv' | 'files' | 'left'> & Partial<Pick<ProcessSpec, 'env'>>): Preloaded {
+export function chooseMemoryImage({ argv, files, left }: Pick<ProcessSpec, 'argv' | 'files' | 'left'>): Preloaded {
   const [program = '', ...args] = toPythonCommand(argv)
   const sources = listSources({ files, left })
-  if ([...Object.keys(env), ...sources.map(([, text]) => text)].some((text) => READ_ON_IMPORT.test(text)))
-    return 'first'
   const own = listOwnNames(sources)
   const isHere = (module: string): boolean =>
     !MORE_NAMES.has(module) && (KNOWN.has(getTopLevelName(module)) || own.has(getTopLevelName(module)))
@@ -82,9 +75,6 @@ export function chooseMemoryImage({
   }
   return missing.some((name) => DATABASES.has(name) && !own.has(name)) ? 'database' : 'more'
 }
-
-/** Variables that prometheus_client reads when it is imported, so it must not have been imported in advance. */
-const READ_ON_IMPORT = /PROMETHEUS_(MULTIPROC_DIR|DISABLE_CREATED_SERIES)/i
 
 /** Packages that are imported from the archive in any case, and gain next to nothing from a larger image. */
 const IN_NO_IMAGE = new Set(['aiokafka'])

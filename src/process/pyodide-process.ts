@@ -185,6 +185,7 @@ export class PyodideProcess implements Process {
       options.processes?.host,
     )
     this.enter(0)
+    instance.localTime.address = machine.entry.zone_address() as number
     const generator = machine.entry.attach(this.emit, this.stacks.host, {
       hostname: spec.hostname,
       ip: spec.ip,

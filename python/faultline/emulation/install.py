@@ -13,6 +13,7 @@ from . import (
     import_stack,
     key_derivation,
     linux,
+    local_time,
     shared_maps,
     sleep_and_cpu_time,
     sqlite,
@@ -21,6 +22,22 @@ from . import (
 
 
 def install() -> None:
-    for part in (threads, net, eventloop, signals, sleep_and_cpu_time, collector, error_texts, linux, unsupported, key_derivation,
-                 import_stack, chance, sqlite, dbm_sqlite, shared_maps):
+    for part in (
+        threads,
+        net,
+        eventloop,
+        signals,
+        sleep_and_cpu_time,
+        collector,
+        error_texts,
+        linux,
+        local_time,
+        unsupported,
+        key_derivation,
+        import_stack,
+        chance,
+        sqlite,
+        dbm_sqlite,
+        shared_maps,
+    ):
         part.install()

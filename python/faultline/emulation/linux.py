@@ -26,7 +26,6 @@ def install():
         setattr(os, name, lambda: 0)  # root, as in most containers
     os.sched_getaffinity = lambda _pid: set(range(os.cpu_count()))
     os.getrandom = lambda size, flags=0: os.urandom(size)
-    time.tzname = ('UTC', 'UTC')
     _patch_clocks()
     for module in (_pwd(), _grp(), _resource()):
         sys.modules[module.__name__] = module

@@ -11,8 +11,9 @@ import types
 from importlib.machinery import PathFinder
 
 from ..core.machine import machine
-from ..emulation import variety
+from ..emulation import local_time, variety
 from ..packages import rare
+from ..patches import read_on_import
 from . import build_steps, own_modules
 
 PYTHON = re.compile(r'python(3(\.\d+)?)?')
@@ -20,6 +21,10 @@ PYTHON = re.compile(r'python(3(\.\d+)?)?')
 
 # Flags in a single word, and -W and -X, whose value may be a separate word.
 OPTION = re.compile(r'-(?=.)([bBdEiIOPqRsSuvx]*)(?:([WX])(.*))?')
+
+
+# Variables of nearly every container, for which interpreter_settings has nothing to do.
+USUAL = ('PYTHON_VERSION', 'PYTHONUNBUFFERED', 'PYTHONDONTWRITEBYTECODE', 'PYTHONPATH')
 
 
 # The tool that runs functions on one's own machine, and the program of their image. Neither is a Python package.
@@ -42,23 +47,42 @@ INSTEAD = {
 def run_command(argv):
     """Runs argv as the main program of this interpreter. Raises SystemExit if the program does."""
     name = os.path.basename(argv[0])
+    is_python = PYTHON.fullmatch(name)
     build_steps.run_once()
-    _add_python_path()
-    if PYTHON.fullmatch(name):
-        _run_python(argv)
+    args = _start_interpreter(argv[1:] if is_python else [])
+    if is_python:
+        _run_python(args)
     elif name in ('pip', 'pip3'):
         _pip(argv[1:])
     elif name in AZURE:
         _run_azure(name, argv[1:])
     elif argv[0].endswith('.py') and os.path.exists(argv[0]):
-        _run_python(['python', *argv])
+        _run_python(argv)
     else:
         _run_console_script(name, argv)
 
 
-def _add_python_path():
+def _start_interpreter(args):
+    """Does what `python` does before it runs a program. Returns the arguments after its own options."""
+    letters, values = '', {'W': [], 'X': []}
+    while args and (option := OPTION.fullmatch(args[0])):
+        letters += option[1]
+        is_apart = option[2] and not option[3]
+        if option[2]:
+            values[option[2]] += args[1:2] if is_apart else [option[3]]
+        args = args[2:] if is_apart else args[1:]
+    variables = {} if 'E' in letters or 'I' in letters else os.environ
+    local_time.tzset()
+    read_on_import.start_program()
+    if letters.strip('Bu') or any(values.values()) or any(name.startswith('PYTHON') and name not in USUAL for name in variables):
+        from . import interpreter_settings
+        interpreter_settings.apply(letters, values['W'], values['X'], variables)
+    _add_python_path(variables.get('PYTHONPATH', ''))
+    return args
+
+
+def _add_python_path(entries):
     """Adds PYTHONPATH before the libraries. The program's own folder is added later and comes first."""
-    entries = os.environ.get('PYTHONPATH', '')
     if entries:
         folders = [os.path.abspath(entry) for entry in entries.split(os.pathsep)]
         sys.path[:0] = folders
@@ -93,12 +117,7 @@ def _run_azure(name, args):
     host.run(folder, args, in_container=name != 'func')
 
 
-def _run_python(argv):
-    args = argv[1:]
-    while args and (option := OPTION.fullmatch(args[0])):
-        if 'O' in option[1]:
-            _leave_out_asserts()
-        args = args[2:] if option[2] and not option[3] else args[1:]
+def _run_python(args):
     if not args:
         raise SystemExit('python: an interactive session needs a terminal; give a script, -m MODULE or -c CODE')
     if args[0] == '-m':
@@ -106,33 +125,29 @@ def _run_python(argv):
             raise SystemExit('python: Argument expected for the -m option')
         if args[1] == 'pip':
             _pip(args[2:])
-        sys.path.insert(0, os.getcwd())
         # The server is already loaded from the sandbox, and needs the sandbox's libraries.
-        own_modules.prefer(os.getcwd(), args[1] if args[1].partition('.')[0] in sys.modules else None)
+        _search_first(os.getcwd(), args[1] if args[1].partition('.')[0] in sys.modules else None)
         sys.argv = args[1:]
         runpy.run_module(args[1], run_name='__main__', alter_sys=True)
     elif args[0] == '-c':
         if len(args) < 2:
             raise SystemExit('python: Argument expected for the -c option')
-        sys.path.insert(0, '')
-        own_modules.prefer(os.getcwd())
+        _search_first('')
         sys.argv = ['-c', *args[2:]]
-        exec(compile(args[1], '<string>', 'exec'), {'__name__': '__main__', '__builtins__': __builtins__})
+        exec(compile(args[1], '<string>', 'exec', optimize=machine.optimize), {'__name__': '__main__', '__builtins__': __builtins__})
     else:
         path = os.path.abspath(args[0])
         if not os.path.exists(path):
             raise SystemExit(f"python: can't open file '{path}': [Errno 2] No such file or directory")
-        sys.path.insert(0, os.path.dirname(path))
-        own_modules.prefer(os.path.dirname(path))
+        _search_first(os.path.dirname(path))
         sys.argv = list(args)
         _run_file(path)
 
 
-def _leave_out_asserts():
-    """Leaves out assertions, as `python -O` does, in everything that is imported from now on."""
-    from importlib.machinery import SourceFileLoader
-    SourceFileLoader.source_to_code.__kwdefaults__['_optimize'] = 1
-    machine.optimize = 1
+def _search_first(folder, program=None):
+    if not sys.flags.safe_path:
+        sys.path.insert(0, folder)
+        own_modules.prefer(folder or os.getcwd(), program)
 
 
 def _run_file(path):

@@ -17,16 +17,17 @@ from ..core.machine import machine
 from ..core.strands import begin, deadline, next_segment, run
 from ..core.work import address as work_address
 from ..emulation import chance, linux, variety
+from ..emulation.local_time import address as zone_address
 from ..net.error_numbers import os_error
 from ..packages import packs
-from ..patches import older_versions
+from ..patches import older_versions, read_on_import
 from ..tls.install import write_bundle
 from . import build_steps
 from .console import on_eval
 from .exit import end_program, exit_by_signal
 from .launch import launch
 
-__all__ = ['attach', 'begin', 'collect', 'deadline', 'inbox_address', 'launch', 'next_segment', 'on_eval', 'run', 'work_address']
+__all__ = ['attach', 'begin', 'collect', 'deadline', 'inbox_address', 'launch', 'next_segment', 'on_eval', 'run', 'work_address', 'zone_address']
 
 # The flags of the code of an `async def`: CO_COROUTINE and CO_ASYNC_GENERATOR.
 _IS_ASYNC = 0x80 | 0x200
@@ -59,6 +60,7 @@ def attach(emit, host, spec):
         from ..patches import pins
         pins.install(values['pins'], values['packages'], values['older'])
     older_versions.install(values['older'])
+    read_on_import.older.extend(values['older'])
     if 'forks' in values:
         from ..patches import task_queues
         task_queues.install(values['older'])

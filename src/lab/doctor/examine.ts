@@ -6,6 +6,7 @@ import type { Build } from '../dockerfile/image.ts'
 import { readPartialLab } from '../read-lab.ts'
 import { unreachableProjectFindings } from './unreachable-project.ts'
 import { clusterFindings } from './cluster.ts'
+import { ignoredSettings } from './ignored-settings.ts'
 import { imageFindings, type DoctorContext } from './image.ts'
 import { listPackageModules } from './module-names.ts'
 import { packageFindings, type ServicePackages } from './packages.ts'
@@ -56,6 +57,7 @@ export async function examineProject(
       noteToFindings(note, lab).map((one): Finding => (fatalNotes?.has(note) ? { ...one, kind: 'blocker' } : one)),
     ),
     ...clusterFindings(files, lab, problems.length === 0),
+    ...ignoredSettings({ ...lab, services: own }, files),
     ...unsupportedCalls(listPythonLines(own, files)),
   ]
   const refused = lab.services.filter((service) => hasProblem(service)).map(({ name }) => name)

@@ -3,8 +3,7 @@
 import os
 from typing import Any
 
-from .. import older_python, pkg_resources, uvicorn
-from ..after_import import after_import
+from .. import older_python, pkg_resources
 from . import hints, repairs, replace
 
 #: The earliest Python whose features can be brought back.
@@ -18,10 +17,7 @@ def install(pins: dict[str, Any], folders: list[str], older: list[str]) -> None:
     hints.install(pins["hints"], replacing)
     if not replacing:
         return
-    forgotten = replace.install(replacing, pins["needed"])
-    # The other patches of the snapshot only save time, and rely on the internals of the sandbox's versions.
-    if "uvicorn" in forgotten:
-        after_import("uvicorn", lambda _module: uvicorn.install())
+    replace.install(replacing, pins["needed"])
     repairs.install(set(replacing))
     # Versions of that time could count on setuptools, or required it.
     pkg_resources.install()

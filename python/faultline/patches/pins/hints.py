@@ -5,7 +5,8 @@ from functools import wraps
 from types import FrameType
 from typing import Any
 
-from .replace import SANDBOX, modules_in, packages_used_in
+from ..fresh_imports import SANDBOX, packages_used_in
+from .replace import modules_in
 
 #: The sandbox's packages whose module has another name.
 MODULES = {
