@@ -66,6 +66,18 @@ it('[SC27] signs only what the official grades have earned, only on request, and
   expect(await held(learner)).toHaveLength(1)
 })
 
+it('[A24] says what the learner’s saved progress says of the solution and of practice', async () => {
+  const { id, learner, path } = await smallClass(test)
+  await addGraded(test, id, learner)
+  await addGraded(test, id, learner, sat(true))
+  const pass = { lessonId: LESSON, passed: ['a'], total: 1, points: 11, pointsMax: 11 }
+  const value = { ...pass, aid: 'solution', defences: [{ at: 1, score: 3, challenges: 5 }] }
+  await test.send(learner, 'PUT', `/api/progress/${LESSON}`, { follows: 0, value })
+  expect(await ask(learner, path, part)).toBe(204)
+  const { conditions } = readToken(await tokenOf((await held(learner))[0]!))!.badge
+  expect(conditions).toMatch(/Passed with the model solution, or part of it: “.+Not supervised: “.+”, 3 of 5\./)
+})
+
 it('[SC28] anybody with its number can verify and print a badge', async () => {
   const { badge, token } = await withBadge('Learner <One>')
   expect(await verify(token)).toMatchObject({
