@@ -27,3 +27,23 @@ export interface AwsSettings {
 
 /** The account that the emulators have, by their ports. */
 export const AWS_ACCOUNTS: Readonly<Record<number, string>> = { 4566: '000000000000', 5000: '123456789012' }
+
+const IN_VARIABLES = 'Pass the values in environment variables'
+/** As in python/faultline/packages/lacking_aws.py. */
+const INSTEAD: ReadonlyMap<string, [title: string, instead: string]> = new Map([
+  ['s3', ['S3', 'Keep the files on a volume']],
+  ['secretsmanager', ['Secrets Manager', IN_VARIABLES]],
+  ['ssm', ['Systems Manager', IN_VARIABLES]],
+  ['ses', ['SES', 'Send email by SMTP to axllent/mailpit']],
+  ['kinesis', ['Kinesis', 'Use SQS or Kafka']],
+  ['events', ['EventBridge', 'Use SNS']],
+])
+
+/** [P39] Says that a lab lacks a service of AWS, and what to do instead. */
+export function describeLackingAws(service: string): { message: string; help: string } {
+  const [title, instead] = INSTEAD.get(service) ?? [`AWS service \`${service}\``, 'Turn these calls off']
+  return {
+    message: `A lab has no ${title}. Its AWS has only ${awsServices.join(', ')}`,
+    help: `${instead}, or test this part with Docker.`,
+  }
+}

@@ -29,7 +29,6 @@ describe('a program in a process of its own', () => {
       'os.system': 'import os; os.system("ls")',
       multiprocessing: 'import multiprocessing as m; m.Process(target=print).start()',
       'multiprocessing.Pool': 'import multiprocessing as m; m.Pool(2)',
-      'multiprocessing.Queue': 'import multiprocessing as m; m.Queue()',
       ProcessPoolExecutor: 'from concurrent.futures import ProcessPoolExecutor as P; P()',
       asyncio: 'import asyncio; asyncio.run(asyncio.create_subprocess_exec("ls"))',
     }

@@ -1,5 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
+import { describeLackingAws } from '../../src/contract/aws.ts'
+import { limitationText } from '../../src/shell/system/errors.ts'
 import { createProcessFactory } from '../../src/process/factory.ts'
 import type { LazyArchive, SandboxImage } from '../../src/process/image.ts'
 import { MachinePool } from '../../src/process/pool.ts'
@@ -104,6 +106,18 @@ def test_it():
     expect((await exec(['pytest', '-q'], { 'test_it.py': test })).stdout).toContain('1 passed')
   })
 
+  it('[P39] boto3 refuses the other services of AWS in the words of the lab', async () => {
+    const names = ['s3', 'secretsmanager', 'ssm', 'ses', 'kinesis', 'events', 'kms']
+    const ran = await python(`
+import boto3
+for name in ${JSON.stringify(names)}:
+    try:
+        boto3.client(name)
+    except Exception as error:
+        print(error)`)
+    expect(ran.stdout).toBe(names.map((name) => `${limitationText(describeLackingAws(name))}\n`).join(''))
+  })
+
   it('[P5] those of serverless functions come in an archive of their own, with the services of AWS that a lab has', async () => {
     const ran = await python(`
 import sys
@@ -121,7 +135,7 @@ except Exception as error:
       `['/usr/lib/sandbox/faultline.zip', '/usr/lib/sandbox/site.zip', '/usr/lib/sandbox/cloud.zip']
 ['dynamodb', 'dynamodbstreams', 'lambda', 'sns', 'sqs'] ['dynamodb', 'sns', 'sqs']
 ['QueueUrl', 'MessageBody'] QueueDoesNotExist
-UnknownServiceError
+LackingServiceError
 `,
       '',
     ])

@@ -99,7 +99,7 @@ def report_exception(error):
         traceback = traceback.tb_next
     file, line = place or ('', 0)
     code = 'import-error' if isinstance(error, ImportError) else 'exception'
-    if isinstance(error, ModuleNotFoundError) and error.name not in (None, '', '_multiprocessing') and not _is_local(error.name):
+    if isinstance(error, ModuleNotFoundError) and error.name not in (None, '') and not _is_local(error.name):
         message += ('. The sandbox has no package with it. `faultline run` and `faultline host` fetch those that requirements.txt or pyproject.toml names, '
                     'and say which cannot run here')
     machine.emit('problem', line, f'{code}\n{file}\n{message}')

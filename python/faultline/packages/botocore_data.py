@@ -10,7 +10,7 @@ from typing import Any, cast
 from zipfile import ZipFile
 from zipimport import zipimporter
 
-LOADERS = 'botocore.loaders'
+LOADERS = "botocore.loaders"
 
 
 class Paths:
@@ -18,8 +18,10 @@ class Paths:
 
     def __init__(self, archive: str) -> None:
         with ZipFile(archive) as opened:
-            self.files = {f'{archive}/{name}' for name in opened.namelist() if '/data/' in name}
-        self.folders = {file[:at] for file in self.files for at, letter in enumerate(file) if letter == '/' and at > len(archive)}
+            self.files = {f"{archive}/{name}" for name in opened.namelist() if "/data/" in name}
+        self.folders = {
+            file[:at] for file in self.files for at, letter in enumerate(file) if letter == "/" and at > len(archive)
+        }
 
     def isfile(self, path: str) -> bool:
         return path in self.files or os.path.isfile(path)
@@ -40,7 +42,9 @@ class System:
     def listdir(self, path: str) -> list[str]:
         if path not in self.path.folders:
             return os.listdir(path)
-        return sorted({known[len(path) + 1:].partition('/')[0] for known in self.path.files if known.startswith(f'{path}/')})
+        return sorted(
+            {known[len(path) + 1 :].partition("/")[0] for known in self.path.files if known.startswith(f"{path}/")}
+        )
 
     def __getattr__(self, name: str) -> Any:
         return getattr(os, name)
@@ -48,10 +52,15 @@ class System:
 
 class Loader(zipimporter):
     def exec_module(self, module: ModuleType) -> None:
+        from . import lacking_aws
+
         super().exec_module(module)
         system = System(self.archive)
-        vars(module)['os'] = system
-        module._JSON_OPEN_METHODS['.json'] = lambda path, mode: BytesIO(self.get_data(path)) if path in system.path.files else open(path, mode)
+        vars(module)["os"] = system
+        module._JSON_OPEN_METHODS[".json"] = lambda path, mode: (
+            BytesIO(self.get_data(path)) if path in system.path.files else open(path, mode)
+        )
+        lacking_aws.explain(module.Loader)
 
 
 class Finder:

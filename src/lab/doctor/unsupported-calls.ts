@@ -9,7 +9,7 @@ const REFUSED: readonly [pattern: RegExp, reason: string, wayOut: string][] = [
     'Call the code as a function, or give the program a service of its own.',
   ],
   [
-    /\b(multiprocessing\.(Process|Pool|Queue|Manager)|ProcessPoolExecutor)(?=\()/,
+    /\b(multiprocessing\.(Process|Pool|Manager)|ProcessPoolExecutor)(?=\()/,
     'a service cannot start other processes',
     'Use threads, such as a ThreadPoolExecutor, or several replicas.',
   ],

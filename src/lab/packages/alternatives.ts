@@ -14,7 +14,7 @@ export const TOOLS: ReadonlySet<string> = new Set(
  * (python/faultline/packages/install.py).
  */
 export const STAND_INS: readonly { name: string; version: string; requires: string[] }[] = words(
-  'greenlet bcrypt onnxruntime onnxruntime-gpu psutil psycopg-binary psycopg-c psycopg2 grpcio-tools',
+  'greenlet bcrypt onnxruntime onnxruntime-gpu psutil psycopg-binary psycopg-c psycopg2 grpcio-tools uuid-utils',
 ).map((name) => ({ name, version: '', requires: [] }))
 
 /**
@@ -27,6 +27,15 @@ export const UNNEEDED_PACKAGES: ReadonlySet<string> = new Set(
   aiodns pycares cchardet ruamel-yaml-clib setproctitle backports-zoneinfo
 `),
 )
+
+/**
+ * Compiled packages that others require, but run without. They have a way of their own, or get a placeholder
+ * (python/faultline/packages/placeholders.py).
+ */
+export const UNNEEDED_BY: ReadonlyMap<string, readonly string[]> = new Map([
+  ['langsmith', words('orjson meteorjson xxhash zstandard')],
+  ['langchain-openai', ['tiktoken']],
+])
 
 /** Servers that a project gets only if it names them itself. A package that depends on one runs without it here. */
 export const ONLY_IF_NAMED: ReadonlySet<string> = new Set(['gunicorn'])
@@ -71,6 +80,7 @@ const INSTEAD: readonly [names: string, instead: string][] = [
     'If the program uses it, use json of the standard library instead, and JSONResponse with FastAPI',
   ],
   ['confluent-kafka kafka-python-ng', 'Use aiokafka'],
+  ['tiktoken', "Estimate the number of tokens. LangChain's chat client runs without it"],
   ['pyzmq', 'Use NATS, Redis or Kafka'],
   ['gevent eventlet', 'Use asyncio or threads'],
   ['pycurl', 'Use httpx2 or requests'],

@@ -1,4 +1,4 @@
-import { ONLY_IF_NAMED, UNNEEDED_PACKAGES, TOOLS } from './alternatives.ts'
+import { ONLY_IF_NAMED, UNNEEDED_BY, UNNEEDED_PACKAGES, TOOLS } from './alternatives.ts'
 import type { DeclaredPackages } from './declared-packages.ts'
 import { evaluateMarker } from './markers.ts'
 import { readRequirement, type RequirementLocation, type Requirement } from './requirement.ts'
@@ -76,7 +76,8 @@ function follow(
   const requires = isOurs && extras.length === 0 && !graph.withInternal ? [] : distribution.requires
   return requires.flatMap((text): Demand[] => {
     const stated = readRequirement(text)
-    if (stated === null || !evaluateMarker(stated.marker, extras)) return []
+    if (stated === null || !evaluateMarker(stated.marker, extras) || UNNEEDED_BY.get(name)?.includes(stated.name))
+      return []
     const requirement = { ...stated, specifier: repairSpecifier(stated.specifier) }
     const isExtra = !evaluateMarker(requirement.marker)
     if (!isOurs || isExtra) return [{ ...origin, requirement, isExtra, isInternal: false }]

@@ -18,7 +18,9 @@ export const answer =
     if (
       request.method === 'GET' &&
       /^\/(_localstack\/health|moto-api\/?|)$/.test(request.path) &&
-      request.search === ''
+      request.search === '' &&
+      // S3 lists its buckets with a signed GET /.
+      getHeader(request, 'authorization') === undefined
     )
       return health()
     const known: { call?: Request } = {}

@@ -1,4 +1,4 @@
-import { awsServices, type AwsCall, type AwsService } from '../../../contract/aws.ts'
+import { awsServices, describeLackingAws, type AwsCall, type AwsService } from '../../../contract/aws.ts'
 import { dryRunCommand } from '../../../shell/dry-run.ts'
 import { Disk } from '../../../shell/system/disk.ts'
 import { readShorthand } from './shorthand.ts'
@@ -61,10 +61,12 @@ function readCall(argv: readonly string[], usual: string | undefined, problem: (
     words: [service = '', command = '', ...options],
     region = usual,
   } = withoutOwn(rest)
-  if (!/^(awslocal|aws)$/.test(program) || !(awsServices as readonly string[]).includes(service)) {
-    problem(
-      `a lab cannot run \`${argv.slice(0, 3).join(' ')}\`. It runs calls of ${awsServices.join(', ')}, such as: awslocal sqs create-queue --queue-name orders`,
-    )
+  const isAws = /^(awslocal|aws)$/.test(program) && service !== 'configure'
+  if (!isAws || !(awsServices as readonly string[]).includes(service)) {
+    const why = isAws
+      ? limitationText(describeLackingAws(service.replace(/^s3api$/, 's3')))
+      : `It runs calls of ${awsServices.join(', ')}, such as: awslocal sqs create-queue --queue-name orders`
+    problem(`a lab cannot run \`${argv.slice(0, 3).join(' ')}\`. ${why}`)
     return null
   }
   try {

@@ -103,7 +103,7 @@ describe("[Q3] LocalStack's scripts", () => {
   it('may use variables; what a lab cannot run is named', () => {
     expect(read('NAME=orders\nawslocal sqs create-queue --queue-name "$NAME"\nawslocal s3 mb s3://files\n')).toEqual([
       ['sqs CreateQueue', { QueueName: 'orders' }],
-      '/etc/localstack/init/ready.d/queues.sh: a lab cannot run `awslocal s3 mb`. It runs calls of sqs, sns, lambda, dynamodb, dynamodbstreams, such as: awslocal sqs create-queue --queue-name orders',
+      '/etc/localstack/init/ready.d/queues.sh: a lab cannot run `awslocal s3 mb`. A lab has no S3. Its AWS has only sqs, sns, lambda, dynamodb, dynamodbstreams. Keep the files on a volume, or test this part with Docker.',
     ])
   })
 

@@ -1,4 +1,4 @@
-import { awsServices, type AwsService } from '../../../../contract/aws.ts'
+import { awsServices, describeLackingAws, type AwsService } from '../../../../contract/aws.ts'
 import { getHeader } from '../../../../protocols/http/header.ts'
 import type { ServedRequest } from '../../../http/serve.ts'
 import { decodeUtf8 } from '../../../payload.ts'
@@ -32,6 +32,10 @@ export function readRequest(request: ServedRequest, port: number): { call: Reque
   const named = scope?.['service'] ?? (form.has('Action') ? 'sns' : `${request.method} ${request.path}`)
   if (form.has('Action') && named === 'sns')
     return { call: { service: 'sns', action: form.get('Action')!, protocol: 'query', ...place }, input: readForm(form) }
+  if (scope && !(awsServices as readonly string[]).includes(named)) {
+    const { message, help } = describeLackingAws(named)
+    throw new AwsError('NotImplemented', `${message}. ${help}`, { status: 501 })
+  }
   throw unsupportedActionError(prefix || named, form.get('Action') ?? action)
 }
 
