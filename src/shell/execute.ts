@@ -17,18 +17,13 @@ import { getMissingCommandAdvice } from './utilities/missing-commands.ts'
 import { LISTING } from './utilities/listing.ts'
 import { readOptions, parseSeconds } from './utilities/options.ts'
 import { PRINTING } from './utilities/printing.ts'
+import { PYTHON_CLIENTS } from './utilities/python-clients.ts'
 import { findScript, locate, missingFileError, type ScriptFile } from './utilities/search-path.ts'
 import { sed } from './utilities/sed.ts'
 import { createExecCall, STARTERS, type Starter } from './utilities/command-wrappers.ts'
 import { TEXT } from './utilities/text.ts'
 import { WAITERS } from './utilities/wait-for-server.ts'
 import { wget } from './utilities/wget.ts'
-
-/** The import makes the program start with psycopg already loaded. */
-const PSQL = 'import psycopg; from faultline.program import psql; raise SystemExit(psql.main())'
-
-const grpcHealthProbe = (call: Call): Run =>
-  runPython(call, ['python', '-m', 'faultline.program.grpc_health_probe', ...call.args])
 
 const UTILITIES = new Map<string, Starter | Utility>(
   Object.entries({
@@ -51,10 +46,12 @@ const UTILITIES = new Map<string, Starter | Utility>(
       for (const path of found) if (path !== null) call.out(`${path}\n`)
       return Number(found.includes(null))
     },
-    // These need whole protocols, which the sandbox has in Python.
-    grpc_health_probe: grpcHealthProbe,
-    'grpc-health-probe': grpcHealthProbe,
-    psql: (call: Call) => runPython(call, ['python', '-c', PSQL, ...call.args]),
+    ...Object.fromEntries(
+      Object.entries(PYTHON_CLIENTS).map(([name, first]) => [
+        name,
+        (call: Call) => runPython(call, ['python', ...first, ...call.args]),
+      ]),
+    ),
   }),
 )
 

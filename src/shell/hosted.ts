@@ -4,11 +4,12 @@ import { Interpreter } from './interpreter/interpreter.ts'
 import { ShellState, type Dialect } from './interpreter/state.ts'
 import type { Call, Utility } from './system/call.ts'
 import type { Disk } from './system/disk.ts'
-import type { Limitation } from './system/errors.ts'
+import { Unsupported, type Limitation } from './system/errors.ts'
 import { SHELL_LIMITS } from './system/limits.ts'
 import { Machine } from './system/machine.ts'
 import type { Event, ScriptLocation, Request } from './system/messages.ts'
 import { PendingWork, type Await } from './system/pending-work.ts'
+import { PYTHON_CLIENTS } from './utilities/python-clients.ts'
 
 export type HostCommand = (call: Call, wait: Await) => ReturnType<Utility>
 
@@ -51,7 +52,7 @@ export async function runHosted(
   const work = new PendingWork()
   let shell: ShellState | undefined
   const hostCommand = (commandName: string): Utility | undefined => {
-    const command = host.command(commandName)
+    const command = host.command(commandName) ?? (Object.hasOwn(PYTHON_CLIENTS, commandName) ? refuseClient : undefined)
     return (
       command &&
       ((call) => {
@@ -88,9 +89,14 @@ export async function runHosted(
   }
 }
 
+const ANOTHER_WAY = 'Write this step in another way.'
+
+function refuseClient({ name }: Call): never {
+  throw new Unsupported(`a lab has no \`${name}\` here`, ANOTHER_WAY, 127)
+}
+
 /** Returns the events that answer a request. */
 function serve(request: Request, host: ShellHost): Event[] {
-  const help = 'Write this step in another way.'
   switch (request.kind) {
     case 'stdout':
     case 'stderr':
@@ -103,10 +109,13 @@ function serve(request: Request, host: ShellHost): Event[] {
       if (request.limit !== undefined) host.report({ message: request.limit, help: '' }, null)
       return []
     case 'launch':
-      host.report({ message: `a lab has no \`${request.launch.argv[0]}\` here`, help }, request.launch.place)
+      host.report(
+        { message: `a lab has no \`${request.launch.argv[0]}\` here`, help: ANOTHER_WAY },
+        request.launch.place,
+      )
       return [{ kind: 'ended', pid: request.pid, code: 127 }]
     case 'resolve':
-      host.report({ message: `a lab cannot connect to ${request.name} from here`, help }, null)
+      host.report({ message: `a lab cannot connect to ${request.name} from here`, help: ANOTHER_WAY }, null)
       return [{ kind: 'resolved', id: request.id, addresses: [] }]
     default:
       return []

@@ -10,6 +10,7 @@ import traceback
 import types
 from importlib.machinery import PathFinder
 
+from ..core.errors import report
 from ..core.machine import machine
 from ..emulation import local_time, variety
 from ..packages import rare
@@ -31,10 +32,10 @@ USUAL = ('PYTHON_VERSION', 'PYTHONUNBUFFERED', 'PYTHONDONTWRITEBYTECODE', 'PYTHO
 AZURE = ('func', 'azure-functions-host')
 
 
-# The way out for commands that are often missing.
+# The packages of commands that are often missing.
+PACKAGE_OF = {'gunicorn': 'gunicorn', 'waitress-serve': 'waitress'}
+# The way out for commands that a lab cannot run.
 INSTEAD = {
-    'gunicorn': 'command not found. Add gunicorn to requirements.txt.',
-    'waitress-serve': 'command not found. Add waitress to requirements.txt.',
     'uwsgi': 'a lab cannot run uWSGI, which is compiled. Add gunicorn to requirements.txt, and write: gunicorn --bind 0.0.0.0:8000 MODULE:app',
     'daphne': 'a lab runs Daphne only with --bind, --port and --root-path. Write: uvicorn MODULE:application --host 0.0.0.0',
     'granian': 'a lab cannot run Granian, which is compiled. Write: uvicorn MODULE:app --host 0.0.0.0',
@@ -178,7 +179,13 @@ def _is_console_script(name):
 
 def _run_console_script(name, argv):
     if not _is_console_script(name):
+        if name in ('aws', 'awslocal'):
+            from .clients import aws
+            sys.exit(aws.main(name, argv[1:]))
+        if name in PACKAGE_OF:
+            raise SystemExit(f'{name}: command not found. Add {PACKAGE_OF[name]} to requirements.txt.')
         if name in INSTEAD:
+            report('shell', INSTEAD[name])
             raise SystemExit(f'{name}: {INSTEAD[name]}')
         print(f"{name}: command not found. Commands here: python, pip, {', '.join(sorted(_scripts))}", file=sys.stderr)
         raise SystemExit(127)

@@ -21,6 +21,8 @@ interface Built {
   imageName: string | null
   volumes: readonly Volume[]
   isExact: boolean
+  /** Set for an image that is not Python's. It has none of the project's files, and starts in its root. */
+  pulled?: { entrypoint: string[]; written: Record<string, string> }
 }
 
 /** Joins `entrypoint` and `command` as Docker does. If the Compose file has neither, the Dockerfile's apply. */
@@ -32,12 +34,14 @@ export function readProgram(
   files: LabFiles,
 ): { program: Program; container: Container } {
   const [entrypoint, command, workingDir] = [fields.get('entrypoint'), fields.get('command'), fields.get('working_dir')]
-  const { image, context } = built
+  const { image, context, pulled } = built
   const own = entrypoint && !isEmpty(entrypoint) ? readWords(entrypoint) : null
   // An entrypoint in the Compose file also cancels the image's command.
-  const first = own ?? (entrypoint ? [] : (image?.entrypoint ?? []))
+  const first = own ?? (entrypoint ? [] : ((image ?? pulled)?.entrypoint ?? []))
   const rest = command && !isEmpty(command) ? readWords(command) : entrypoint ? [] : (image?.command ?? [])
-  const { base, copies } = placesOf(image, context, command !== undefined && !built.isExact)
+  const { base, copies } = pulled
+    ? { base: '/', copies: [] }
+    : placesOf(image, context, command !== undefined && !built.isExact)
   const cwd = workingDir ? joinContainerPath(base, asText(workingDir, HOME) ?? '.') : base
   const place =
     command ??
@@ -52,7 +56,7 @@ export function readProgram(
   if (words.length === 0 && !reported) missing(service, command, image)
   const container = {
     files,
-    ...(image ? { written: image.written } : {}),
+    written: (image ?? pulled)?.written ?? {},
     copies: [...(copies ?? getCopyRules({ context })), ...listMountRules(built.volumes)],
     folders: [...(image?.folders ?? []), ...built.volumes.filter(({ file }) => !file).map(({ target }) => target)],
     environment,

@@ -1,4 +1,4 @@
-import type { Lab } from '../../contract/lab.ts'
+import { hasProgram, type Lab } from '../../contract/lab.ts'
 import { createField, type Field } from '../yaml/fields.ts'
 import { getMainImage, readBuild } from '../dockerfile/build.ts'
 import { classifyOmittedImage, serverImage } from '../images/supported.ts'
@@ -36,7 +36,7 @@ function runsAsNginx(service: Field, around: ComposeContext): boolean {
     service.problems.notes.add(
       `${problem.file}:${problem.line}: \`${getServiceName(service)}\` would run as nginx, but ${problem.message}. ${problem.help}`,
     )
-  return !problem && read !== null && hasOwnFiles(read.service, around.files)
+  return !problem && read !== null && (hasProgram(read.service) || hasOwnFiles(read.service, around.files))
 }
 
 /** What a lab remembers of the services that it leaves out, to name them when a request is meant for one. */

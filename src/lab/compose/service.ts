@@ -6,8 +6,8 @@ import { readServiceEnvironment } from './environment.ts'
 import { readHealthcheck } from './healthcheck.ts'
 import { bareBuild, readBuild } from '../dockerfile/build.ts'
 import type { Build } from '../dockerfile/image.ts'
-import { imageProblem, needsNoPassword, olderPython, serverImage } from '../images/supported.ts'
-import { dropEmulatorSettings } from '../images/localstack.ts'
+import { imageProblem, isAwsCliImage, needsNoPassword, olderPython, serverImage } from '../images/supported.ts'
+import { dropEmulatorSettings, noteEmulatorGaps } from '../images/localstack.ts'
 import { readCommand } from '../shell/read-command.ts'
 import { AZURE_HOST, isAzureImage } from '../functions/azure-image.ts'
 import { hasTimers, platformPort, readCloudFunction } from '../functions/cloud-function.ts'
@@ -17,6 +17,7 @@ import { readGrafana } from '../grafana/provisioning.ts'
 import type { Variables } from './interpolate.ts'
 import { readRestartAndStop } from './restart-policy.ts'
 import { readInferenceTime } from './inference-time.ts'
+import { noteLackingTools, peekAtConfigs, runsJob } from './job.ts'
 import { readLimits } from './limits.ts'
 import { readLoadTest } from '../k6/config.ts'
 import { intoImageFolders, nginxProgram, readNginx, removedFiles } from '../nginx/service.ts'
@@ -93,6 +94,7 @@ export function readService(field: Field, around: ComposeContext): ReadService |
   const { environment, arguments: started } = translated(field, source, written)
   const mounted = volumes.map(({ volume }) => volume)
   if (system === 'postgres') notePostgres(field, source.image!, environment, mounted)
+  if (system === 'aws') noteEmulatorGaps(field, fields, source.image!, environment)
   const limits = readLimits(fields)
   const base = source.build ? source.build.image?.base : source.image
   const lambda =
@@ -113,10 +115,19 @@ export function readService(field: Field, around: ComposeContext): ReadService |
     imageName: source.image,
     volumes: mounted,
     isExact: around.isExact ?? false,
+    ...(source.isJob && !source.build
+      ? {
+          pulled: {
+            entrypoint: isAwsCliImage(source.image!) ? ['aws'] : [],
+            written: peekAtConfigs(fields, around.stores),
+          },
+        }
+      : {}),
   }
   const own = lambda || source.server ? null : readProgram(field, fields, built, environment, around.files)
   const program: Program =
     lambda ?? own?.program ?? source.program ?? serverProgram(fields, environment, started, system)
+  if (source.isJob) noteLackingTools(fields.get('entrypoint') ?? fields.get('command') ?? field, program)
   const cloud = lambda
     ? null
     : readCloudFunction(field, map, {
@@ -178,6 +189,7 @@ export function readService(field: Field, around: ComposeContext): ReadService |
       image: source.image,
       ...program,
       ...bare,
+      ...(built.pulled ? { installs: [] } : {}),
       ...(source.build?.ignored.length ? { ignored: source.build.ignored } : {}),
       ...(source.build?.installs.length ? { installs: source.build.installs } : {}),
       ...(image?.protoc.length
@@ -255,6 +267,8 @@ interface Source {
   build?: Build
   server?: ReturnType<typeof serverImage>
   isBare?: boolean
+  /** Set if the image is a server's or a client's, and the service runs its tools. */
+  isJob?: true
   /** What a Dockerfile adds to the image of a server. */
   copied?: ReadVolume[]
   environment?: Variables
@@ -275,6 +289,8 @@ function readSource(service: Field, fields: Map<string, Field>, around: ComposeC
     const server = read.image && serverOf(read.image.base, fields)
     if (!read.image || !server) return { context: read.context, image: imageName, build: read }
     const { base, copies, environment, command, entrypoint } = read.image
+    if (runsJob(base, read.image, fields, around))
+      return { context: read.context, image: imageName, build: read, isJob: true }
     if (server.system === 'nginx')
       return {
         context: '',
@@ -307,6 +323,8 @@ function readSource(service: Field, fields: Map<string, Field>, around: ComposeC
   if (image && problem) reportField(image, problem.message, problem.help)
   if (isAzureImage(imageName)) return { context: '', image: imageName, build: bareBuild(imageName!, service.problems) }
   const server = imageName === null ? undefined : serverOf(imageName, fields)
+  if (imageName !== null && (server ? runsJob(imageName, null, fields, around) : isAwsCliImage(imageName)))
+    return { context: '', image: imageName, isJob: true }
   return {
     context: '',
     image: imageName,
@@ -399,7 +417,10 @@ function withoutShell(command: Field, words: string[], environment: Variables): 
   const { programs, remarks } = readCommand(words, container, command, true)
   for (const { kind, message, help } of remarks) if (kind === 'error') reportField(command, message, help)
   if (/[;&|\n]/.test(script.trim()))
-    note(command, 'a lab simulates this server, so only the last program of this command counts')
+    note(
+      command,
+      'a lab simulates this server, so only the last program of this command counts. Give other steps a service of their own, with the same image',
+    )
   // The image's own entry point passes its arguments on to the server.
   return (programs?.at(-1)?.argv ?? []).filter((word, i) => i > 0 || !word.endsWith('docker-entrypoint.sh'))
 }

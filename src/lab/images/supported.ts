@@ -25,6 +25,7 @@ const DOCUMENTS = `Keep documents in Redis, as JSON texts by their key:
       image: redis:8
 
   Then remove this service, and use redis://redis:6379 in the services that asked it.`
+const OBJECTS = 'A lab has no S3. Keep the files on a volume, and remove this service, or test this part with Docker.'
 const POOLER =
   'Let the services connect to the database directly, by its name and port 5432. Then remove this service, and its name from `depends_on`.'
 const PROXY = `Give the service that it stands before a port of the host:
@@ -53,6 +54,7 @@ const INSTEAD: [RegExp, string, string][] = [
     'a database',
     DOCUMENTS,
   ],
+  [/^(minio|mc|s3mock|s3rver|fake-gcs-server|seaweedfs|garage)$/, 'for object storage', OBJECTS],
   [/^(pgbouncer|pgpool|pgcat|odyssey)$/, 'a connection pooler', POOLER],
   [/^(memcached|keydb|dragonfly)$/, 'a cache', DOCUMENTS],
   [
@@ -126,6 +128,9 @@ interface ImageProblem {
 
 const PYTHON_IMAGES = /^(python|bitnami(legacy)?\/python|astral(-sh)?\/uv)$/
 
+/** The image of AWS's command, whose entry point is `aws`. */
+export const isAwsCliImage = (image: string): boolean => /^(amazon|aws-cli)\/aws-cli$/.test(nameOf(splitTag(image)[0]))
+
 /** null if the image can run; otherwise what is wrong, and the way out. */
 export function imageProblem(image: string): ImageProblem | null {
   const [path = '', tag = 'latest'] = splitTag(image)
@@ -135,7 +140,7 @@ export function imageProblem(image: string): ImageProblem | null {
       message: `${image} has another version of Python than the sandbox (${SANDBOX_PYTHON})`,
       help: `Write python:${SANDBOX_PYTHON}-slim.`,
     }
-  if (PYTHON_IMAGES.test(name)) return null
+  if (PYTHON_IMAGES.test(name) || isAwsCliImage(image)) return null
   if (serverImageNamed(name) || otherPublisher(name) || isLambdaImage(image) || isAzureImage(image)) return null
   const same = SAME_SERVER[name]
   if (same)

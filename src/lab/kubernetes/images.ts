@@ -2,6 +2,7 @@ import { parseQuantity, type Container } from '../../contract/kubernetes.ts'
 import type { LabService } from '../../contract/lab.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { readService } from '../compose/service.ts'
+import { isJob } from '../images/jobs.ts'
 import { imageProblem, SANDBOX_PYTHON, serverImage } from '../images/supported.ts'
 import { formatCodeList, findClosestName, createProblems, type Problems, type Source } from '../problems.ts'
 import type { Tree } from '../yaml/tree.ts'
@@ -9,13 +10,12 @@ import { findBuildContext, findFolderDockerfile, imageFolders, lastPart, nameAnd
 
 /** Images that projects use for their shell, mostly in init containers. */
 const SHELLS = /^(busybox|alpine|curl|bash|debian|ubuntu)$/
-const CLIENTS = /\b(pg_isready|psql|redis-cli|nc|nslookup|curl|wget)\b/
 
-/** Whether a container needs no more than a shell. That includes a server's image that only runs a client. */
-function isShell({ image, command = [], args = [] }: Container): boolean {
-  const line = [...command, ...args].join(' ')
+/** Whether a container needs no more than a shell. That includes a server's image that runs a job. */
+function isShell({ image, command = [], args = [], ports = [] }: Container): boolean {
   if (!serverImage(image)) return SHELLS.test(nameAndTag(image).name)
-  return CLIENTS.test(line) && !/\b(redis-server|valkey-server|docker-entrypoint)\b/.test(line)
+  const start = { entrypoint: command.length > 0 ? command : null, command: args, hasPorts: ports.length > 0 }
+  return isJob(image, start, { files: {}, copies: [], folders: [], environment: {}, cwd: '/', image: 'debian' })
 }
 
 /** Why a container's image cannot be pulled, or has nothing to run; null if all is well. */

@@ -47,6 +47,8 @@ export function readServiceRequirements(service: Built, files: Files): DeclaredP
   const { python, unread, asked } = declared
   installAtStart(service, files, declared)
   if (unread.length > 0 || asked.some(({ name }) => !TOOLS.has(name))) return declared
+  // An image that is known to copy and install nothing, such as a server's that runs a job.
+  if (service.copies?.length === 0 && service.installs?.length === 0) return declared
   // The image may copy other things, such as static files, before the folder with the program.
   const folders = new Set(getCopyRules(service).map(({ from }) => from))
   const lists = [...(folders.size > 0 ? folders : [''])].map((folder) =>

@@ -38,6 +38,8 @@ export interface Remark {
 interface CommandReading {
   /** The Python programs that it starts if all goes well; null if it is such a program itself. */
   programs: ScriptProgram[] | null
+  /** The commands that its scripts name, also in the branches that are not taken. */
+  commands: string[]
   remarks: Remark[]
 }
 
@@ -65,7 +67,7 @@ export function readCommand(
       if (target !== null) placed[target] = typeof content === 'string' ? content : BINARY
     }
   Object.assign(placed, container.written)
-  if (!needsShell(argv, Object.keys(placed))) return { programs: null, remarks: [] }
+  if (!needsShell(argv, Object.keys(placed))) return { programs: null, commands: [], remarks: [] }
   const env = { HOME: '/root', ...environment }
   const { programs, complaints, scripts, exit } = dryRunCommand(
     { argv: [...argv], env, cwd, image, ...(isServer ? { hasEveryProgram: true } : {}) },
@@ -75,7 +77,8 @@ export function readCommand(
     const file = at?.file ? workspacePath(copies, at.file, Object.keys(files)) : null
     return file === null ? place : { line: at!.line, from: { file, base: '' } }
   }
-  const remarks = scripts.flatMap((script) => remarksOn(script, (line) => placeOf({ file: script.file, line })))
+  const read = scripts.map((script) => readScript(script, (line) => placeOf({ file: script.file, line })))
+  const remarks = read.flatMap((one) => one.remarks)
   if (exit?.isRecursion && programs.length === 0)
     remarks.push({
       kind: 'error',
@@ -95,21 +98,27 @@ export function readCommand(
         ...(isMissingFile && { isMissingFile }),
       })
   }
-  return { programs: programs.map((one) => ({ argv: one.argv, cwd: one.cwd, environment: one.env })), remarks }
+  return {
+    programs: programs.map((one) => ({ argv: one.argv, cwd: one.cwd, environment: one.env })),
+    commands: read.flatMap((one) => one.commands),
+    remarks,
+  }
 }
 
 /** Looks through a whole script, including the branches that the rehearsal has not taken. */
-function remarksOn(
+function readScript(
   { text, dialect }: DryRunResult['scripts'][number],
   placeOf: (line: number) => SourceLocation,
-): Remark[] {
+): Omit<CommandReading, 'programs'> {
   try {
     const { commands, bashisms } = parseScript(text)
     const functions = new Set(text.match(/(?<=function )[\w-]+|(?<![\w-])[\w-]+(?= ?\(\))/g))
     const remarks: Remark[] = []
+    const names: string[] = []
     for (const { line, words } of commands) {
       const [first = '', ...rest] = words.map((word) => getLiteralText(word) ?? '')
       const name = baseName(first === 'exec' ? (rest[0] ?? '') : first)
+      names.push(name)
       const advice = getMissingCommandAdvice(name)
       const isDefined = functions.has(name)
       if (advice !== null && !isDefined)
@@ -132,10 +141,13 @@ function remarksOn(
         message: `${bashism.what} works in a lab, but not in the image's sh, which is dash`,
         help: 'Run this with bash: #!/bin/bash, or bash -c "...".',
       })
-    return remarks
+    return { commands: names, remarks }
   } catch (error) {
     if (!(error instanceof ShellProblem)) throw error
-    return [{ kind: 'error', place: placeOf(error.line), message: error.message, help: error.help }]
+    return {
+      commands: [],
+      remarks: [{ kind: 'error', place: placeOf(error.line), message: error.message, help: error.help }],
+    }
   }
 }
 

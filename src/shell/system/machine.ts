@@ -190,7 +190,12 @@ export class Machine {
   report(limitation: Limitation, place: ScriptLocation | null): void {
     if (this.#reported.has(limitation.message)) return
     this.#reported.add(limitation.message)
-    this.#requests.push({ kind: 'problem', code: 'shell', ...limitation, place })
+    this.#requests.push({
+      kind: 'problem',
+      code: limitation.isMissingFile ? 'missing-file' : 'shell',
+      ...limitation,
+      place,
+    })
   }
 }
 

@@ -35,7 +35,7 @@ export type Request =
   | Extract<ProcessOutput, { kind: 'stdout' | 'stderr' | 'resolve' | 'connect' | 'send' | 'close' }>
   | { kind: 'launch'; pid: number; launch: Launch }
   | { kind: 'signal'; pid: number; signal: Signal }
-  | ({ kind: 'problem'; code: 'shell' | 'signal'; place: ScriptLocation | null } & Limitation)
+  | ({ kind: 'problem'; code: 'shell' | 'missing-file' | 'signal'; place: ScriptLocation | null } & Limitation)
   | { kind: 'exit'; code: number; limit?: string; isRecursion?: true }
 
 export type Event =

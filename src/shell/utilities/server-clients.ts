@@ -69,9 +69,8 @@ function* redisReply(next: () => Run<string>): Run<string> {
 }
 
 function* redisCli(call: Call): Run {
-  const { value, operands } = readOptions(call, 'h= p= a|pass= user= n= u= raw no-auth-warning', true)
-  if (operands.length === 0)
-    throw new Unsupported("a lab's `redis-cli` needs a command", 'For example: redis-cli -h redis ping')
+  const { has, value, operands } = readOptions(call, 'h= p= a|pass= user= n= u= raw no-auth-warning pipe', true)
+  const commands = operands.length > 0 ? [operands] : readRedisCommands(yield* call.text())
   const url = URL.parse(value('u') ?? '')
   const [host, port] = [url?.hostname || value('h') || '127.0.0.1', url?.port || value('p') || '6379']
   const [user, password] = [
@@ -86,15 +85,35 @@ function* redisCli(call: Call): Run {
     ...(password ? [['AUTH', ...(user ? [user] : []), password]] : []),
     ...(database ? [['SELECT', database]] : []),
   ]
-  for (const words of [...before, operands]) {
+  let errors = 0
+  for (const words of [...before, ...commands]) {
     socket.stream.write(
       `*${words.length}\r\n${words.map((word) => `$${encoder.encode(word).length}\r\n${word}\r\n`).join('')}`,
     )
     const reply = yield* redisReply(() => call.line(socket.stream))
-    if (words === operands) call.out(reply)
-    else if (reply !== 'OK\n') call.err(`${words[0]} failed: ${reply}`)
+    if (before.includes(words)) call.err(reply === 'OK\n' ? '' : `${words[0]} failed: ${reply}`)
+    else if (!has('pipe')) call.out(reply)
+    else if (/^[A-Z]+ .*\n\n$/.test(reply)) {
+      call.err(reply.slice(0, -1))
+      errors++
+    }
   }
-  return 0
+  if (has('pipe')) call.out(`errors: ${errors}, replies: ${commands.length}\n`)
+  return Number(errors > 0)
+}
+
+/** A command on each line. */
+function readRedisCommands(text: string): string[][] {
+  if (text.startsWith('*'))
+    throw new Unsupported("a lab's `redis-cli` does not read the raw protocol", 'Write a command on each line.')
+  return text.split(/\r?\n/).flatMap((line) => {
+    const words = (line.match(/"(?:[^"\\]|\\.)*"|'[^']*'|\S+/g) ?? []).map((word) =>
+      /^".*"$/.test(word)
+        ? word.slice(1, -1).replaceAll(/\\(.)/g, (_, next: string) => ({ n: '\n', r: '\r', t: '\t' })[next] ?? next)
+        : word.replace(/^'(.*)'$/, '$1'),
+    )
+    return words.length > 0 ? [words] : []
+  })
 }
 
 function* getent(call: Call): Run {
@@ -119,6 +138,7 @@ export const CLIENTS: Record<string, Utility> = {
   netcat: nc,
   pg_isready: pgIsReady,
   'redis-cli': redisCli,
+  'valkey-cli': redisCli,
   getent,
   nslookup,
 }

@@ -86,7 +86,7 @@ psql < /seed/$BLOG.sql`),
   })
 
   it.each([
-    ['true\ncreatedb shop', '/init/1.sh:2: a lab has no `createdb`. Do this step with psql'],
+    ['true\ncreatedb shop', '/init/1.sh:2: a lab has no `createdb` here. Do this step with psql'],
     ['python3 seed.py', '/init/1.sh:1: a lab has no `python3` here'],
     ['psql postgres://db/shop', 'takes no connection string'],
     ['psql -c "a', '/init/1.sh:1: the quote " is never closed'],
