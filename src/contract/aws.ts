@@ -39,7 +39,7 @@ const INSTEAD: ReadonlyMap<string, [title: string, instead: string]> = new Map([
   ['events', ['EventBridge', 'Use SNS']],
 ])
 
-/** [P39] Says that a lab lacks a service of AWS, and what to do instead. */
+/** [P42] Says that a lab lacks a service of AWS, and what to do instead. */
 export function describeLackingAws(service: string): { message: string; help: string } {
   const [title, instead] = INSTEAD.get(service) ?? [`AWS service \`${service}\``, 'Turn these calls off']
   return {

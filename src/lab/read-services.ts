@@ -6,7 +6,7 @@ import { buildDefaultCompose } from './compose/default-compose.ts'
 import { checkAcrossServices } from './compose/cross-service-checks.ts'
 import { joinClusters } from './images/kafka-cluster.ts'
 import { serverSettingNotes } from './images/server-settings.ts'
-import { migrationsNote } from './compose/migrations.ts'
+import { migrationsNotes } from './compose/migrations.ts'
 import { loadModel } from './compose/load-files.ts'
 import { readCards } from './models/cards.ts'
 import { getParentFolder } from './paths.ts'
@@ -169,7 +169,7 @@ function readCompose(files: LabFiles, composePath: string, problems: Problems): 
     ...problems.notes,
     ...unreadNotes(problems),
     ...serverSettingNotes(read.map(({ service }) => service)),
-    ...migrationsNote(
+    ...migrationsNotes(
       read.map(({ service }) => service),
       files,
     ),

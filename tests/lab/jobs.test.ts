@@ -9,7 +9,7 @@ const systemOf = (keys: string) => {
   return lab!.services[0]!.broker
 }
 
-describe("[P38] a server's image", () => {
+describe("[P41] a server's image", () => {
   it.each([
     'image: postgres, command: -c max_connections=5',
     'image: postgres, command: docker-entrypoint.sh postgres',

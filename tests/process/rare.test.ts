@@ -106,7 +106,7 @@ def test_it():
     expect((await exec(['pytest', '-q'], { 'test_it.py': test })).stdout).toContain('1 passed')
   })
 
-  it('[P39] boto3 refuses the other services of AWS in the words of the lab', async () => {
+  it('[P42] boto3 refuses the other services of AWS in the words of the lab', async () => {
     const names = ['s3', 'secretsmanager', 'ssm', 'ses', 'kinesis', 'events', 'kms']
     const ran = await python(`
 import boto3

@@ -19,6 +19,7 @@ export const PACKAGE = path.join(CACHE, 'faultline')
 const READ = [
   'src/node/bootstrap/run.mjs',
   'src/node/packages/best_files.py',
+  'src/node/packages/list_files.py',
   'python/requirements.lock',
   'python/requirements-pip.lock',
   'python/project-packages.lock',

@@ -44,7 +44,7 @@ export async function doctorCommand(dir: string, options: DoctorCommand): Promis
     findings: all,
     runnable: lab,
     refused,
-    lacking,
+    explainModule,
   } = await examineProject(files, (one) => packagesOf(dir, files, one), {
     sandbox: await preinstalledPackages(),
     exists: (name) => existsSync(path.join(dir, name)),
@@ -60,7 +60,7 @@ export async function doctorCommand(dir: string, options: DoctorCommand): Promis
       ? await runDoctorTrial(files, await withPackages(dir, files, runnable, 'project'), {
           duration: options.for,
           refused,
-          lacking,
+          explainModule,
           isQuiet: options.json ?? false,
         })
       : null

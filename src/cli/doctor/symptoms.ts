@@ -3,11 +3,13 @@ import type { Finding } from '../../contract/doctor.ts'
 import type { EventOf, LabEvent } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
 import { getServerSystem, type Lab, type LabService } from '../../contract/lab.ts'
+import { NO_TABLE, suggestMigration } from '../../lab/compose/migrations.ts'
 import { findWorkloadRoutes, type Route } from '../../lab/doctor/cluster.ts'
 import { noteToFindings, endSentence } from '../../lab/doctor/examine.ts'
+import type { ExplainModule } from '../../lab/doctor/missing-modules.ts'
 import { formatCodeList } from '../../lab/problems.ts'
 import { SECOND, type Ns } from '../../lib/time.ts'
-import { detectMigrationCommand, NO_TABLE } from '../output/migration-hint.ts'
+import { assignBlame } from './blame.ts'
 import { suggestServiceHost, findWrongPorts } from './wrong-ports.ts'
 import type { Probe } from './probes.ts'
 
@@ -40,8 +42,12 @@ interface Seen {
   unknownHosts: Set<string>
   /** Ports of its own container that have refused it. */
   refusedLocally: Set<number>
+  /** The latest refusal at each port of other services. */
+  refusedBy: Map<number, EventOf<'net.refused'>>
   lastLine: string
   lastError: string
+  /** The file of the last frame of a traceback. */
+  raisedIn: string
   /** In a cluster: the pods that are neither ready nor done, each with its status. */
   waiting: Map<string, string>
   /** The latest warning about one of its pods. */
@@ -63,19 +69,17 @@ const STEADY = 10 * SECOND
 const NO_SETTING =
   /KeyError|ValidationError|validation errors? for|ImproperlyConfigured|UndefinedValueError|\bNone(Type)?\b|environment variable/i
 const ENV_EXAMPLE = /(^|\/)(\.?env[._-](example|sample|template|dist)|(example|sample)\.env)$/
-const SEE_OUTPUT = '`faultline run` shows its output. If it fails with Docker too, the fault is in the project.'
-const OF_THE_LAB = 'This is a limit of the lab, so the project may well run with Docker.'
+const SEE_OUTPUT = '`faultline run DIR` shows its output. If it fails with Docker too, the fault is in the project.'
 /** A name on the internet can be looked up, but refuses connections (SPEC N3). */
 const OUTSIDE_HOST = /\.[a-z]{2,}$/i
 const ADDRESS = /(?<![\w.-])[\w.-]+:\d+/g
-/** As Python words it. */
-const MISSING_MODULE = /No module named '(\w+)/
+const FRAME = /(?<=^[ |]*File ")[^"]+/gm
 
 export interface TrialSetting {
   /** The services that the lab has to do without. */
   refused: readonly string[]
-  /** For each service, the modules of the packages that it asks for and that cannot run in a lab. */
-  lacking: ReadonlyMap<string, readonly string[]>
+  /** By the names of the services. */
+  explainModule: ReadonlyMap<string, ExplainModule>
   duration: Ns
 }
 
@@ -84,7 +88,7 @@ export class Symptoms {
   readonly #lab: Lab
   readonly #files: Files
   readonly #refused: readonly string[]
-  readonly #lacking: TrialSetting['lacking']
+  readonly #explainModule: TrialSetting['explainModule']
   readonly #probes: readonly Probe[]
   readonly #duration: Ns
   readonly #statuses = new Map<Probe, number>()
@@ -95,14 +99,14 @@ export class Symptoms {
   constructor(
     lab: Lab,
     files: Files,
-    { refused, lacking, probes, duration }: TrialSetting & { probes: readonly Probe[] },
+    { refused, explainModule, probes, duration }: TrialSetting & { probes: readonly Probe[] },
   ) {
     this.#probes = probes
     this.#duration = duration
     this.#lab = lab
     this.#files = files
     this.#refused = refused
-    this.#lacking = lacking
+    this.#explainModule = explainModule
     for (const { name } of lab.services)
       this.#services.set(name, {
         isStarted: false,
@@ -115,6 +119,8 @@ export class Symptoms {
         refusedLocally: new Set(),
         lastLine: '',
         lastError: '',
+        raisedIn: '',
+        refusedBy: new Map(),
         waiting: new Map(),
       })
   }
@@ -152,7 +158,7 @@ export class Symptoms {
         service.ports.length === 0
       )
         delete seen.exit
-      const failure = failureOf(service, seen)
+      const failure = failureOf(service, seen) ?? (this.#isAwaited(service) && !seen.exit ? 'has not finished' : null)
       return { service, seen, failure, hidden: failure === null ? this.#hidden(service, seen) : null }
     })
     const listening = new Map(all.map(({ service, seen }) => [service, seen.everPorts]))
@@ -162,7 +168,9 @@ export class Symptoms {
     const causesFirst = all.toSorted((a, b) => Number(isWaiting(a)) - Number(isWaiting(b)))
     const findings = causesFirst.flatMap(({ service, seen, failure, hidden }): Finding[] => {
       const problems = [...seen.problems.values()].filter(({ code }) => !hidden || code !== 'host')
-      const cause = failure === null ? undefined : problems.pop()
+      // A step that a start script has gone past does not explain an error response.
+      const isPast = seen.failed !== undefined && !seen.exit && problems.at(-1)?.code === 'shell'
+      const cause = failure === null || isPast ? undefined : problems.pop()
       const others = [
         ...findWrongPorts(service, listening, this.#files),
         ...problems.map((one) => this.#findingOf(service, one)),
@@ -181,7 +189,7 @@ export class Symptoms {
       const step =
         suggestServiceHost(service, seen.refusedLocally, listening) ??
         this.#stepFor(service, `${detail} ${seen.lastError}`) ??
-        this.#gapFor(service, seen, cause)
+        this.#blame(service, seen, cause)
       return [
         {
           kind: 'blocker',
@@ -225,27 +233,30 @@ export class Symptoms {
   #stepFor(service: LabService, error: string): string | undefined {
     const { name, context } = service
     const paths = Object.keys(this.#files).filter((path) => path.startsWith(context) || !path.includes('/'))
-    const migrate = detectMigrationCommand(service, this.#files) ?? 'COMMAND'
-    if (NO_TABLE.test(error)) return `If a command makes the tables, run it first: --before "${name} ${migrate}"`
+    if (NO_TABLE.test(error))
+      return `If a command makes the tables, run it first: ${suggestMigration(service, this.#lab.services, this.#files) ?? `--before "${name} COMMAND"`}`
     const example = paths.find((path) => ENV_EXAMPLE.test(path) && !paths.includes(path.replace(/[^/]*$/, '.env')))
     return example !== undefined && NO_SETTING.test(error)
       ? `It may lack a setting. Copy ${example} to .env beside it, and check its values.`
       : undefined
   }
 
-  /** Says so if the lab, and not the project, is the likely cause of a failure. */
-  #gapFor(
-    service: LabService,
-    { unknownHosts, exit, failed }: Seen,
-    cause: EventOf<'problem'> | undefined,
-  ): string | undefined {
-    if (cause?.code === 'shell') return OF_THE_LAB
-    const module = cause?.code === 'import-error' ? MISSING_MODULE.exec(cause.message)?.[1] : undefined
-    if (module !== undefined && this.#lacking.get(service.name)?.includes(module.toLowerCase())) return OF_THE_LAB
-    const outside = [...unknownHosts].filter((host) => OUTSIDE_HOST.test(host))
-    return outside.length > 0 && (exit ?? failed) !== undefined
-      ? `It has tried to reach ${formatCodeList(outside)}, and a lab has no internet. Let it start without that call.`
-      : undefined
+  #blame(service: LabService, seen: Seen, cause: EventOf<'problem'> | undefined): string | undefined {
+    const { unknownHosts, exit, failed, lastError, raisedIn } = seen
+    const outside = (exit ?? failed) ? [...unknownHosts].filter((host) => OUTSIDE_HOST.test(host)) : []
+    const refusals = [...seen.refusedBy.values()].map(({ to, port }) => {
+      const callee = this.#lab.services.find(({ name }) => name === to)
+      return { system: callee && getServerSystem(callee), port }
+    })
+    const evidence = { cause, exit, lastError, raisedIn, outside, refusals }
+    return assignBlame(service, evidence, this.#explainModule.get(service.name))
+  }
+
+  /** Whether another service waits for this one to finish. */
+  #isAwaited({ name }: LabService): boolean {
+    return this.#lab.services.some(({ dependsOn }) =>
+      dependsOn.some(({ service, condition }) => service === name && condition === 'service_completed_successfully'),
+    )
   }
 
   #findingOf(service: LabService, problem: EventOf<'problem'>): Finding {
@@ -341,6 +352,7 @@ function record(event: LabEvent, seen: Seen): void {
   else if (event.kind === 'net.refused' && OUTSIDE_HOST.test(event.to) && seen.unknownHosts.size < MAX_PROBLEMS)
     seen.unknownHosts.add(event.to)
   else if (event.kind === 'net.refused' && event.from === event.to) seen.refusedLocally.add(event.port)
+  else if (event.kind === 'net.refused') seen.refusedBy.set(event.port, event)
   else if (event.kind === 'problem') {
     seen.problems.delete(event.message)
     seen.problems.set(event.message, event)
@@ -348,6 +360,7 @@ function record(event: LabEvent, seen: Seen): void {
   } else if (event.kind === 'stdout' || event.kind === 'stderr') {
     seen.lastLine = event.text.trim().split('\n').at(-1)!.trim() || seen.lastLine
     seen.lastError = event.text.match(EXCEPTION)?.at(-1) ?? seen.lastError
+    seen.raisedIn = event.text.match(FRAME)?.at(-1) ?? seen.raisedIn
   }
 }
 

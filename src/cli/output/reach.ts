@@ -1,10 +1,10 @@
 import type { Files } from '../../contract/files.ts'
 import { hasProgram, type Lab } from '../../contract/lab.ts'
 import type { Reach } from '../../contract/workload.ts'
+import { NO_TABLE, suggestMigration } from '../../lab/compose/migrations.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { plural } from '../../lib/plural.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
-import { detectMigrationCommand, NO_TABLE } from './migration-hint.ts'
 import { dim, mark, printLine, strong } from './print.ts'
 
 type Project = { lab: Lab; files: Files }
@@ -41,8 +41,8 @@ export function printReach(reach: Reach[], project: Project, notes: string[] = [
 function howToMakeTables({ endpoint }: Reach, { lab, files }: Project): string {
   const own = lab.services.filter(hasProgram)
   const service = own.find(({ name }) => endpoint.includes(`//${name}:`)) ?? own[0]
-  const command = service && detectMigrationCommand(service, files)
-  return command
-    ? `Run the migrations first: --before "${service.name} ${command}"`
+  const option = service && suggestMigration(service, lab.services, files)
+  return option
+    ? `Run the migrations first: ${option}`
     : 'Give the step that makes it: a command with --before "SERVICE COMMAND", or a request with --setup "METHOD URL".'
 }

@@ -21,7 +21,7 @@ const withoutReports = (fields: ReadonlyMap<string, Field>): Map<string, Field> 
 export const peekAtConfigs = (fields: ReadonlyMap<string, Field>, stores: SecretsAndConfigs): Record<string, string> =>
   readSecretsAndConfigs(withoutReports(fields), stores, '/')
 
-/** [P38] Whether a service runs a job in the image of a server. `built`: what its Dockerfile adds to that image. */
+/** [P41] Whether a service runs a job in the image of a server. `built`: what its Dockerfile adds to that image. */
 export function runsJob(
   image: string,
   built: Image | null,

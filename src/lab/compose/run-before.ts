@@ -23,7 +23,7 @@ export function runBefore(lab: Lab, text: string, files: LabFiles): Lab {
   const whole = { ...service, ...seeingAll(service) }
   const { notes: told, ...rest } = lab
   // The user has done what this note asks for.
-  const notes = told?.filter((note) => !note.includes(' --before ')) ?? []
+  const notes = told?.filter((note) => !note.includes(` --before "${name} `)) ?? []
   return {
     ...rest,
     services: lab.services.map((one) => (one === service ? { ...whole, steps: joined(whole, command, files) } : one)),

@@ -5,10 +5,12 @@ import { hasProgram, type Lab, type LabService, type SourceProblem } from '../..
 import type { Build } from '../dockerfile/image.ts'
 import { readPartialLab } from '../read-lab.ts'
 import { unreachableProjectFindings } from './unreachable-project.ts'
+import { lackingAwsFindings } from './aws-services.ts'
 import { clusterFindings } from './cluster.ts'
 import { ignoredSettings } from './ignored-settings.ts'
 import { imageFindings, type DoctorContext } from './image.ts'
-import { listPackageModules } from './module-names.ts'
+import { packagesInImage } from './image-packages.ts'
+import { explainMissingModules, type ExplainModule } from './missing-modules.ts'
 import { packageFindings, type ServicePackages } from './packages.ts'
 import { listPythonPrograms, workerFindings } from './programs.ts'
 import { mergeDuplicateFindings } from './duplicate-findings.ts'
@@ -25,8 +27,8 @@ export interface Examination {
   runnable: Lab | null
   /** The names of the other services. */
   refused: string[]
-  /** For each service, the modules of the packages that it asks for and that cannot run in a lab. */
-  lacking: Map<string, string[]>
+  /** By the names of the services. */
+  explainModule: Map<string, ExplainModule>
 }
 
 /**
@@ -40,12 +42,13 @@ export async function examineProject(
 ): Promise<Examination> {
   const { lab, problems, builds, fatalNotes } = readPartialLab(files)
   const blockers = problems.map(findingOf)
-  if (lab === null) return { findings: blockers, runnable: null, refused: [], lacking: new Map() }
+  if (lab === null) return { findings: blockers, runnable: null, refused: [], explainModule: new Map() }
   const hasProblem = ({ name }: LabService, key = ''): boolean =>
     problems.some((problem) => `${problem.key}.`.startsWith(`services.${name}.${key}`))
   // An image that a lab cannot run has none of the project's code.
   const own = lab.services.filter((service) => hasProgram(service) && !hasProblem(service, 'image.'))
   const packages = await resolvePackages({ ...lab, services: own })
+  const lines = listPythonLines(own, files)
   const findings = [
     ...blockers,
     ...own.flatMap((service, i) =>
@@ -58,7 +61,8 @@ export async function examineProject(
     ),
     ...clusterFindings(files, lab, problems.length === 0),
     ...ignoredSettings({ ...lab, services: own }, files),
-    ...unsupportedCalls(listPythonLines(own, files)),
+    ...unsupportedCalls(lines),
+    ...lackingAwsFindings(lines, files),
   ]
   const refused = lab.services.filter((service) => hasProblem(service)).map(({ name }) => name)
   return {
@@ -68,12 +72,16 @@ export async function examineProject(
     ),
     runnable: without(refused, lab),
     refused,
-    lacking: new Map(own.map(({ name }, i) => [name, lackingModules(packages[i])])),
+    explainModule: new Map(
+      own.flatMap((service, i) => {
+        const [its, build] = [packages[i], builds?.get(service.name)]
+        if (!its) return []
+        const inImage = build && around ? packagesInImage(service, build, its, around.sandbox, files) : null
+        return [[service.name, explainMissingModules(its, inImage)] as const]
+      }),
+    ),
   }
 }
-
-const lackingModules = (packages: ServicePackages | null | undefined): string[] =>
-  packages?.resolution.lacking.flatMap(({ requirement }) => listPackageModules(requirement.name)) ?? []
 
 function serviceFindings(
   service: LabService,

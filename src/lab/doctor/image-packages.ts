@@ -11,6 +11,13 @@ import type { ServicePackages } from './packages.ts'
 
 /** Packages that a lab never fetches, and that are known to bring no others along. */
 const ALONE = new Set([...UNNEEDED_PACKAGES, 'pip', 'setuptools', 'uv', 'ruff', 'cython'])
+/** What the real packages require, of those that a lab skips or has a stand-in for. */
+const BRINGS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['wheel', ['packaging']],
+  ['grpcio-tools', ['grpcio', 'protobuf', 'setuptools']],
+  ['onnxruntime', ['flatbuffers', 'numpy', 'packaging', 'protobuf']],
+  ['onnxruntime-gpu', ['onnxruntime']],
+])
 /** Options with which Poetry, uv and PDM leave out the groups for development. */
 const ONLY_MAIN = /^--(only|no-default-groups|prod|production)(=|$)/
 const WITHOUT_SOME = /^--(without|no-dev|no-group)(=|$)/
@@ -40,9 +47,8 @@ export function packagesInImage(
     const key = `${name}[${extras.join()}]`
     if (followed.has(key) || ALONE.has(name)) continue
     followed.add(key)
-    if (name === 'wheel') wanted.push({ name: 'packaging', extras: [] })
     const requires =
-      name === 'wheel' ? [] : (resolution.packages.find((one) => one.name === name) ?? sandbox.get(name))?.requires
+      BRINGS.get(name) ?? (resolution.packages.find((one) => one.name === name) ?? sandbox.get(name))?.requires
     if (requires === undefined) return null
     const needed = requires
       .flatMap((text) => readRequirement(text) ?? [])

@@ -1,5 +1,6 @@
 import type { Finding } from '../../contract/doctor.ts'
 import type { DeclaredPackages } from '../packages/declared-packages.ts'
+import type { RequirementOrigin } from '../packages/demands.ts'
 import { NOT_INSTALLED, listSubstitutedPackages } from '../packages/package-notes.ts'
 import type { Distribution, Resolution } from '../packages/resolve.ts'
 import { cryptographyFindings } from './cryptography.ts'
@@ -14,16 +15,28 @@ export interface ServicePackages {
   modules?: readonly string[]
 }
 
+export const OF_THE_LAB = 'This is a limit of the lab, so the project may well run with Docker.'
+
+/** [P35] A requirement that pip cannot meet on any machine. */
+const unpublishedPackage = ({ requirement: { name, specifier }, place }: RequirementOrigin, why: string): Finding => ({
+  kind: 'blocker',
+  ...place,
+  message: `${why}. Docker cannot build the image either, unless it finds ${name}${specifier} on another index.`,
+  wayOut: 'Correct the name or the version.',
+})
+
 /** A missing package blocks a service that imports it as it starts. Otherwise it may never be needed. */
 function lackingPackage(
-  { requirement: { name }, place, by, reason, instead }: Resolution<Distribution>['lacking'][number],
+  { requirement: { name }, place, by, reason, instead, isTemporary }: Resolution<Distribution>['lacking'][number],
   imported: ReadonlyMap<string, SourceLine>,
   { foreign }: StartImports,
 ): Finding {
   const use = foreign.find(({ module }) => listPackageModules(name).includes(getTopLevelModule(module)))
   const later = listPackageModules(name).flatMap((module) => imported.get(module) ?? [])[0]
   const lack = `${name}${by === '' ? '' : `, which ${by} asks for,`} ${reason}.`
-  const wayOut = instead === '' ? 'Replace it with a package in pure Python.' : `${instead}.`
+  const wayOut = isTemporary
+    ? "Check this machine's pip and its connection, and try again."
+    : `${instead || 'Replace it with a package in pure Python'}.`
   if (later && !use)
     return {
       kind: 'difference',
@@ -54,6 +67,7 @@ export function packageFindings(
   )
   // The page offers to install these. Until it has, nothing is known about other versions.
   const isWaiting = ({ reason }: { reason: string }): boolean => reason === NOT_INSTALLED
+  const unpublished = resolution.others.filter(({ isUnpublished }) => isUnpublished)
   const substitutions = resolution.pending.some(isWaiting) ? [] : listSubstitutedPackages(resolution)
   return [
     ...declared.unread.map(({ place, message }): Finding => ({
@@ -62,10 +76,19 @@ export function packageFindings(
       message: `${message}.`,
       wayOut: '',
     })),
-    ...resolution.lacking.filter((one) => !isWaiting(one)).map((one) => lackingPackage(one, imported, atStart)),
+    ...resolution.lacking
+      .filter((one) => !isWaiting(one))
+      .map((one) =>
+        one.isUnpublished
+          ? unpublishedPackage(one, `${one.requirement.name} ${one.reason}`)
+          : lackingPackage(one, imported, atStart),
+      ),
+    ...unpublished.map((one) => unpublishedPackage(one, `${one.reason}, so ${one.version} runs here`)),
     ...cryptographyFindings(resolution, lines),
     ...substitutions
-      .filter(({ isHarmless }) => !isHarmless)
+      .filter(
+        ({ name, isHarmless }) => !isHarmless && !unpublished.some(({ requirement }) => requirement.name === name),
+      )
       .map(({ file, line, message, wayOut }): Finding => ({ kind: 'difference', file, line, message, wayOut })),
   ]
 }

@@ -32,7 +32,7 @@ export interface Start {
   hasPorts: boolean
 }
 
-/** [P38] Whether a container of a server's image runs something else than that server. */
+/** [P41] Whether a container of a server's image runs something else than that server. */
 export function isJob(image: string, { entrypoint, command, hasPorts }: Start, container: Container): boolean {
   const server = serverImage(image)
   if (!server) return false

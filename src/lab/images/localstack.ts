@@ -19,7 +19,7 @@ export function dropEmulatorSettings(fields: Map<string, Field>): void {
   }
 }
 
-/** [P39] Names the services that LocalStack is asked for and a lab lacks, and a command, which its image ignores. */
+/** [P42] Names the services that LocalStack is asked for and a lab lacks, and a command, which its image ignores. */
 export function noteEmulatorGaps(
   service: Field,
   fields: Map<string, Field>,

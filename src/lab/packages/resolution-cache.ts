@@ -11,6 +11,8 @@ export interface Refusal {
   reason: string
   /** Whether another attempt may succeed: the index was not reached, or the page has not been asked to install. */
   isTemporary?: boolean
+  /** All versions that the index has, for any machine. Set only if none of them fits. */
+  published?: readonly string[]
 }
 
 /** A source of packages that the sandbox does not have. */

@@ -5,8 +5,8 @@ import { isDistribution, type ResolutionCache, type Refusal, type PackageQuery }
 import { prefersSandbox, type DeclaredPackages } from './declared-packages.ts'
 import { collectDemands, type RequirementOrigin, type Demand, type Distribution } from './demands.ts'
 import { isCompatible, getVersionConstraints, findIncompatibility } from './version-compatibility.ts'
-import type { Resolution } from './resolution.ts'
 import { compareStandIns } from './stand-in-versions.ts'
+import type { Resolution, Substitution } from './resolution.ts'
 import { combineSpecifiers, formatEarlierSeriesSpecifier, satisfiesSpecifier, isExact, withLimit } from './versions.ts'
 
 export interface PackageSources<T extends Distribution> {
@@ -58,7 +58,7 @@ export class Resolver<T extends Distribution> {
       this.#choices = new Map()
     }
     for (const [name, { origin, reason, refusal }] of this.#choices)
-      if (origin === 'sandbox' && refusal) this.#kept?.set(name, reason!)
+      if (origin === 'sandbox' && refusal && !refusal.published) this.#kept?.set(name, reason!)
     return this.#resolution()
   }
 
@@ -148,7 +148,7 @@ export class Resolver<T extends Distribution> {
       const answer = this.#supply.answers.get(wanted)
       if (answer === undefined) return wanted
       if (isDistribution(answer)) return { origin: 'source', distribution: answer, package: answer, ...why }
-      why = { reason: `${name}${wanted.specifier} ${answer.reason}`, refusal: answer }
+      why = { reason: `${name}${answer.published ? '' : wanted.specifier} ${answer.reason}`, refusal: answer }
       if (answer.isTemporary) break
     }
     return { ...ours, ...why }
@@ -225,6 +225,14 @@ export class Resolver<T extends Distribution> {
     )
   }
 
+  /** Only the project's own lines count, because the lab adds limits of its own to what it asks for. */
+  #blame(name: string): Pick<Substitution, 'isUnpublished' | 'isTemporary'> {
+    const { published, isTemporary } = this.#choices.get(name)!.refusal ?? {}
+    const isAsked = this.#declared.asked.some((one) => one.name === name)
+    const isUnpublished = isAsked && published?.every((version) => !satisfiesSpecifier(version, this.#pinOf(name)))
+    return isUnpublished ? { isUnpublished } : isTemporary ? { isTemporary } : {}
+  }
+
   #resolution(): Resolution<T> {
     const packages = [...this.#choices.values()].flatMap((choice) => choice.package ?? [])
     const others = this.#demands.flatMap((demand) => {
@@ -237,6 +245,7 @@ export class Resolver<T extends Distribution> {
       return {
         ...askingOf(demand),
         requirement: { ...demand.requirement, specifier },
+        ...this.#blame(name),
         version: distribution.version,
         reason: this.#kept === null ? '' : (reason ?? 'no version fits all that ask for it'),
       }
@@ -244,7 +253,16 @@ export class Resolver<T extends Distribution> {
     const lacking = this.#demands.flatMap((demand) => {
       const { origin, refusal } = this.#choices.get(demand.requirement.name)!
       const instead = COMPILED_PACKAGE_ALTERNATIVES.get(demand.requirement.name) ?? ''
-      return origin === 'nowhere' ? [{ ...askingOf(demand), reason: refusal?.reason ?? COMPILED, instead }] : []
+      return origin === 'nowhere'
+        ? [
+            {
+              ...askingOf(demand),
+              ...this.#blame(demand.requirement.name),
+              reason: refusal?.reason ?? COMPILED,
+              instead,
+            },
+          ]
+        : []
     })
     const passlib = this.#choices.get('passlib')?.distribution?.version
     const standIns = this.#kept === null ? { others: [] } : compareStandIns(this.#declared, this.#demands, passlib)

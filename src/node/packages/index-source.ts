@@ -2,8 +2,9 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { PYTHON, SOURCES } from './lock-file.ts'
-import { fetchBest, findPip, isUnreachable, lastError, runPip, type Pip } from './pip.ts'
+import { fetchBest, findPip, isUnreachable, lastError, listIndexFiles, runPip, type Pip } from './pip.ts'
 import { WORKS_WITHOUT_EXTENSIONS } from '../../lab/packages/alternatives.ts'
+import { findUnpublished } from './published-versions.ts'
 import { satisfiesSpecifier, type Refusal, type Source, type PackageQuery } from '../../lab/packages/resolve.ts'
 import { formatPin, type Lock, type Pin } from '../../lab/packages/lock.ts'
 import { normalisePackageName } from '../../lab/packages/requirement.ts'
@@ -131,7 +132,8 @@ export class IndexSource implements Source<StoredPackage> {
 
   #settle(wanted: PackageQuery, one: StoredPackage | Refusal, found: LookupResults): void {
     found.set(wanted.name, one)
-    if ('reason' in one) this.#lock.addMissing({ ...wanted, reason: one.reason })
+    // A mistake is not recorded, because the lock does not say that it was one.
+    if ('reason' in one && !one.published) this.#lock.addMissing({ ...wanted, reason: one.reason })
   }
 
   /** Asks pip for all packages at once. pip names the first one that is unavailable, so ask again without it. */
@@ -155,12 +157,21 @@ export class IndexSource implements Source<StoredPackage> {
           found.set(name, { reason: `could not be fetched: ${lastError(output)}`, isTemporary: true })
         return
       }
-      const one = (await this.#fetchSource(`${missing.name}${missing.specifier}`)) ?? {
-        reason: whyMissing(output, missing.specifier),
-      }
+      const one = (await this.#fetchSource(`${missing.name}${missing.specifier}`)) ??
+        (await this.#findUnpublished(missing)) ?? {
+          reason: whyMissing(output, missing.specifier),
+        }
       this.#settle(missing, one, found)
       rest = rest.filter((wanted) => wanted !== missing)
     }
+  }
+
+  /** Returns null if some machine could install the package, or if that cannot be told. */
+  async #findUnpublished(wanted: PackageQuery): Promise<Refusal | null> {
+    const pip = await this.#pip
+    if (!pip || pip instanceof Error) return null
+    const { code, output } = await listIndexFiles(pip, wanted.name)
+    return code !== 0 || isUnreachable(output) ? null : findUnpublished(wanted, output.match(/(?<=^FILE )\S+/gm) ?? [])
   }
 
   /** Returns null if there is no source archive either. */

@@ -14,6 +14,7 @@ export interface Pip {
 const MINIMUM: [number, number] = [23, 2]
 const PRIVATE = path.join(CACHE, 'pip')
 const BEST_FILES = path.join(ROOT, 'src/node/packages/best_files.py')
+const LIST_FILES = path.join(ROOT, 'src/node/packages/list_files.py')
 
 function versionOf(pip: Pip): [number, number] | null {
   const probe = spawnSync(pip.command, [...pip.args, '--version'], { encoding: 'utf8', env: pip.env })
@@ -75,6 +76,10 @@ export const fetchBest = (
   wanted: readonly [requirement: string, sha256: string | null][],
 ): Promise<{ code: number; output: string }> =>
   runWithPip(pip, BEST_FILES, [folder, JSON.stringify(options), JSON.stringify(wanted)])
+
+/** Prints `FILE name` for each file that the indexes have of a package. */
+export const listIndexFiles = (pip: Pip, name: string): Promise<{ code: number; output: string }> =>
+  runWithPip(pip, LIST_FILES, [name])
 
 function runToItsEnd({ command, env }: Pip, args: string[]): Promise<{ code: number; output: string }> {
   return new Promise((resolve) => {

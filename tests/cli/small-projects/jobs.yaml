@@ -1,4 +1,4 @@
-title: "[P38] a job in a server's image"
+title: "[P41] a job in a server's image"
 projects:
   makes and fills Kafka's topics, and what waits for it goes ahead:
     files:

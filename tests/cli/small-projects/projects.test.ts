@@ -18,6 +18,11 @@ interface Project {
   code?: number
   /** Patterns for its output. */
   prints?: string[]
+  /**
+   * Follows the advice in the output. In this project's command and files, $1 and so on stand for the groups that
+   * `prints` has captured.
+   */
+  next?: Project
 }
 
 const sandbox = await preinstalledPackages()
@@ -31,7 +36,10 @@ async function findingsIn(files: Record<string, string>): Promise<string[]> {
   return findings.map((one) => `${one.kind} ${formatFindingLocation(one)}: ${one.message} ${one.wayOut}`)
 }
 
-async function check(shared: Project['files'], { files: own, findings, command, code = 0, prints = [] }: Project) {
+async function check(
+  shared: Project['files'],
+  { files: own, findings, command, code = 0, prints = [], next }: Project,
+) {
   const files = Object.fromEntries(
     Object.entries({ ...shared, ...own }).filter((entry): entry is [string, string] => entry[1] !== null),
   )
@@ -42,12 +50,25 @@ async function check(shared: Project['files'], { files: own, findings, command, 
     const output = ended.stdout + ended.stderr
     for (const pattern of prints) expect(output).toMatch(new RegExp(pattern))
     expect(ended.code, output).toBe(code)
+    if (next)
+      await check(
+        files,
+        withAdvice(
+          next,
+          prints.flatMap((one) => new RegExp(one).exec(output)!.slice(1)),
+        ),
+      )
   } finally {
     project.remove()
   }
 }
 
-// [P33] [P34] [P35] The titles cite the rules.
+const withAdvice = (project: Project, captured: string[]): Project =>
+  JSON.parse(JSON.stringify(project), (_, value: unknown) =>
+    typeof value === 'string' ? value.replaceAll(/\$([1-9])/g, (_all, n: string) => captured[Number(n) - 1]!) : value,
+  ) as Project
+
+// [P33] [P34] [P35] [P41] [P42] The titles cite the rules.
 for (const file of readdirSync(import.meta.dirname).filter((name) => name.endsWith('.yaml'))) {
   const { title, files, projects } = parse(readFileSync(new URL(file, import.meta.url), 'utf8')) as {
     title: string

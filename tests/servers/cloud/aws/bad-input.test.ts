@@ -15,7 +15,7 @@ const createQueue = (input: object): [path: string, target: string, body: string
   JSON.stringify(input),
 ]
 
-it('[P39] a request for S3 is told that a lab has none', async () => {
+it('[P42] a request for S3 is told that a lab has none', async () => {
   const { ask } = await serverAlone('aws', { aws: { port: 4566 } })
   const signed = 'AWS4-HMAC-SHA256 Credential=test/20260101/us-east-1/s3/aws4_request'
   const answer = await ask(4566, '/', { headers: [['Authorization', signed]] })
