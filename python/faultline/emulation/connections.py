@@ -5,6 +5,7 @@ from typing import Any
 
 from ..net import pipes
 from ..net.descriptors import pair
+from ..net.polling import wait_for_any
 
 
 class Connection(connection.Connection):
@@ -20,6 +21,10 @@ class Connection(connection.Connection):
 
     def _recv(self, size: int) -> Any:
         return super()._recv(size, self.system.read)  # pyright: ignore[reportAttributeAccessIssue]
+
+    def _poll(self, timeout: float | None) -> bool:
+        """Without a timeout left, the original spins until the clock moves on, which here it does not."""
+        return bool(wait_for_any([(self, True, False)], None if timeout is None else max(timeout, 0)))
 
 
 def pipe(duplex: bool = True) -> tuple[Connection, Connection]:
