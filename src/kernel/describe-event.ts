@@ -37,6 +37,10 @@ function ofConn(conn: Conn, event: Extract<KernelEvent, { conn: number }>): stri
       return `${from} gives up connecting to ${to}: ${event.detail || event.errno}`
     case 'retransmit':
       return `${name(event.dir)} retransmits lost bytes to ${name(otherSide(event.dir))}`
+    case 'keepalive':
+      return `the keep-alive timer of ${name(event.side)} fires, for its connection with ${name(otherSide(event.side))}`
+    case 'user.timeout':
+      return `${name(event.side)} gives up on ${name(otherSide(event.side))}, if its packets are still unacknowledged`
     case 'rst':
       return `${name(event.to)} receives a connection reset`
     case 'window':

@@ -24,7 +24,7 @@ export const readLesson = async (files: Files) =>
   asShared(await readUntrusted({ id: 'own/hello', files: { ...LESSON, ...files }, withheld: {} }, around))
 
 /** Repeats a piece of a text until it has about `length` characters. Numbers in it may count up, to make new names. */
-export const swelling = (length: number): fc.Arbitrary<(text: string) => string> =>
+const swelling = (length: number): fc.Arbitrary<(text: string) => string> =>
   fc
     .noBias(
       fc.record({
@@ -45,7 +45,7 @@ export const swelling = (length: number): fc.Arbitrary<(text: string) => string>
     })
 
 /** One of these samples, with one of its files swollen. */
-export const swollen = (samples: Files[], length: number): fc.Arbitrary<Files> =>
+const swollen = (samples: Files[], length: number): fc.Arbitrary<Files> =>
   fc.tuple(fc.noBias(fc.constantFrom(...samples)), fc.nat(1000), swelling(length)).map(([files, which, swell]) => {
     const [path, file] = Object.entries(files).at(which % Object.keys(files).length)!
     if (typeof file === 'string') return { ...files, [path]: swell(file) }
@@ -92,7 +92,7 @@ function attempt(read: () => unknown, own: new (...given: never[]) => Error): un
   }
 }
 
-export interface Fuzzed {
+interface Fuzzed {
   inputs(length: number): fc.Arbitrary<Files>
   read(files: Files): unknown
 }
@@ -107,7 +107,7 @@ const ofText = (samples: string[], read: (text: string) => unknown): Fuzzed => (
 const small = <T>(kinds: Record<string, { make(size: number): T }>): T[] =>
   Object.values(kinds).map(({ make }) => make(2))
 
-export const FUZZED: Record<string, Fuzzed> = {
+const FUZZED: Record<string, Fuzzed> = {
   'shared lessons': { inputs: (length) => swollen([LESSON, ...small(LESSONS)], length), read: readLesson },
   'their markup': ofText([MARKUP], (text) => readLesson(withText(text))),
   'their code and diagrams': {
