@@ -87,7 +87,7 @@ const MAY_IMPORT: Record<string, string[]> = {
   'page/ui': ['course/certify', 'course/diff', 'course/review', 'course/sitting', 'page/stores', 'views'],
   // Only `page/app` imports it, and on demand, so no learner's page loads the editor for lessons.
   'page/authoring': ['authoring', 'course', 'lab', 'page/stores', 'page/ui', 'views'],
-  authoring: ['checks/grade', 'course', 'lab', 'runtime'],
+  authoring: ['checks/defence', 'checks/grade', 'course', 'lab', 'runtime'],
   node: CORE,
   grading: [...CORE, 'node'],
   publish: [...CORE, 'node', 'grading'],
