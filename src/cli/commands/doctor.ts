@@ -42,6 +42,7 @@ export async function doctorCommand(dir: string, options: DoctorCommand): Promis
   const files = selectProjectFiles(dir, withCluster(dir, folder.files, options.cluster))
   const {
     findings: all,
+    substitutes,
     runnable: lab,
     refused,
     explainModule,
@@ -74,8 +75,9 @@ export async function doctorCommand(dir: string, options: DoctorCommand): Promis
     [...read, ...leftOut, ...(tried?.findings ?? [])],
     lab?.services.map(({ name }) => name) ?? [],
   )
-  if (options.json) printJson({ findings, working: tried?.working ?? null, responses: tried?.responses ?? [] })
-  else report(findings, tried, options.for, isCluster(files) ? 'Kubernetes' : 'Docker')
+  if (options.json)
+    printJson({ findings, substitutes, working: tried?.working ?? null, responses: tried?.responses ?? [] })
+  else report(findings, substitutes, tried, options.for, isCluster(files) ? 'Kubernetes' : 'Docker')
   return findings.some(({ kind }) => kind === 'blocker') ? FAILED : OK
 }
 
@@ -98,9 +100,19 @@ async function packagesOf(dir: string, files: Files, { services }: Lab): Promise
   })
 }
 
-function report(findings: readonly Finding[], tried: Trial | null, duration: number, platform: Platform): void {
+function report(
+  findings: readonly Finding[],
+  substitutes: readonly string[],
+  tried: Trial | null,
+  duration: number,
+  platform: Platform,
+): void {
   const [blockers, differences] = [section('blocker', findings, platform), section('difference', findings, platform)]
   if (differences > 0) printLine(`${dim(formatDifferenceAdvice(platform))}\n`)
+  if (substitutes.length > 0) {
+    printLine(`${strong('As in every lab')} (docs/projects/FIDELITY.md)\n`)
+    printLine(`${indent(escapeControlChars(substitutes.join('\n')), '  ')}\n`)
+  }
   if (tried === null) printLine('No service was started, so problems that show only in a run are not listed.')
   else if (tried.working.length > 0)
     printLine(`In a trial run of ${duration / 1e9} s, ${escapeControlChars(formatCodeList(tried.working))} worked.`)

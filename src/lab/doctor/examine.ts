@@ -16,6 +16,7 @@ import { listPythonPrograms, workerFindings } from './programs.ts'
 import { mergeDuplicateFindings } from './duplicate-findings.ts'
 import { listPythonLines } from './sources.ts'
 import { mapCopiedPythonFiles, startImports } from './start-imports.ts'
+import { describeSubstitutes } from './substitutes.ts'
 import { unsupportedCalls } from './unsupported-calls.ts'
 
 /** Returns the packages of each service of a lab; null for a service without any. */
@@ -23,6 +24,8 @@ export type ResolvePackages = (lab: Lab) => Promise<readonly (ServicePackages | 
 
 export interface Examination {
   findings: Finding[]
+  /** Sentences about what a lab always replaces. */
+  substitutes: string[]
   /** The services that could be read without a problem; null if there are none. */
   runnable: Lab | null
   /** The names of the other services. */
@@ -42,7 +45,8 @@ export async function examineProject(
 ): Promise<Examination> {
   const { lab, problems, builds, fatalNotes } = readPartialLab(files)
   const blockers = problems.map(findingOf)
-  if (lab === null) return { findings: blockers, runnable: null, refused: [], explainModule: new Map() }
+  if (lab === null)
+    return { findings: blockers, substitutes: [], runnable: null, refused: [], explainModule: new Map() }
   const hasProblem = ({ name }: LabService, key = ''): boolean =>
     problems.some((problem) => `${problem.key}.`.startsWith(`services.${name}.${key}`))
   // An image that a lab cannot run has none of the project's code.
@@ -70,6 +74,7 @@ export async function examineProject(
       findings,
       lab.services.map(({ name }) => name),
     ),
+    substitutes: describeSubstitutes(lab, packages),
     runnable: without(refused, lab),
     refused,
     explainModule: new Map(

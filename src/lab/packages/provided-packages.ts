@@ -53,7 +53,7 @@ function pinsOf(declared: DeclaredPackages, resolution: Resolution<Keyed>): Pins
   if (replacing.length === 0 && others.every(({ reason }) => reason === '')) return undefined
   const replaced = replacing.map(({ name, version }) => {
     const file = (declared.asked.find((one) => one.name === name) ?? declared.asked[0]!).place.file
-    const hint = `${name} ${version} runs here on Python 3.14, which it may not support. For the sandbox's own version, add the line \`${USE_SANDBOX} ${name}\` to ${file}.`
+    const hint = `${name} ${version} runs here on Python 3.14. If this error does not occur with the project's own Python, use the sandbox's version: add the line \`${USE_SANDBOX} ${name}\` to ${file}.`
     return [name, hint]
   })
   const substituted = listSubstitutedPackages(resolution)

@@ -6,6 +6,19 @@ projects:
   a stand-in brings what the real package requires:
     files: {requirements.txt: grpcio-tools, main.py: import grpc}
     findings: []
+  what every lab replaces is named, but is nobody's fault:
+    files:
+      compose.yaml: |
+        services:
+          app: {build: .}
+          db: {image: "postgres:15", environment: {POSTGRES_PASSWORD: secret}}
+          cache: {image: "redis:6"}
+      requirements.txt: "aiohttp\npydantic\n"
+      main.py: import aiohttp
+    command: [doctor, ., --no-start]
+    prints:
+      - 'PostgreSQL 19, whatever the tag: `db`\.\n  Simulated, whatever the tag: `cache`\.\n  Without compiled code.*: `aiohttp`\.'
+      - No blockers or differences
   a job has none of the project's packages:
     files:
       compose.yaml: 'services: {seed: {image: redis, command: redis-cli ping}}'

@@ -1,0 +1,23 @@
+import { getServerSystem, hasProgram, type Lab } from '../../contract/lab.ts'
+import { STAND_INS, WORKS_WITHOUT_EXTENSIONS } from '../packages/alternatives.ts'
+import { formatCodeList } from '../problems.ts'
+import type { ServicePackages } from './packages.ts'
+
+/** From version 2, pydantic's compiled code is in another package, which does run. */
+const IN_PURE_PYTHON = new Set(
+  [...WORKS_WITHOUT_EXTENSIONS, ...STAND_INS.map(({ name }) => name)].filter((name) => name !== 'pydantic'),
+)
+
+/** [P35] Names what a lab always replaces. These are no findings, because nothing in a project could change them. */
+export function describeSubstitutes({ services }: Lab, packages: readonly (ServicePackages | null)[]): string[] {
+  const servers = services.filter((service) => !hasProgram(service))
+  const databases = servers.filter((service) => getServerSystem(service) === 'postgres')
+  const simulated = servers.filter((service) => !databases.includes(service))
+  const asked = new Set(packages.flatMap((one) => one?.declared.asked.map(({ name }) => name) ?? []))
+  const kinds: [string, string[]][] = [
+    ['PostgreSQL 19, whatever the tag', databases.map(({ name }) => name)],
+    ['Simulated, whatever the tag', simulated.map(({ name }) => name)],
+    ['Without compiled code, so errors may be worded differently', [...asked.intersection(IN_PURE_PYTHON)].sort()],
+  ]
+  return kinds.flatMap(([kind, names]) => (names.length === 0 ? [] : [`${kind}: ${formatCodeList(names)}.`]))
+}
