@@ -16,7 +16,7 @@ import { scriptOfLog, scriptsOfButtons } from './scripts.ts'
 import { runWith, type Subject } from './subject.ts'
 
 /** An editor would have underlined such a mistake, so nobody would send it for review. */
-const NONSENSE = /^(NameError|UnboundLocalError|AttributeError: (?!'NoneType))/m
+const NONSENSE = /^(NameError|UnboundLocalError|(Attribute|Type)Error: (?!.*NoneType))/m
 const REACHED = /<reached ([^>]+)>/g
 
 /** Steps of which the last shows a mistake. */

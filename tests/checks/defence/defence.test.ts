@@ -4,6 +4,7 @@ import { drawChallenges, type DrawOptions } from '../../../src/checks/defence/dr
 import { markAnswer } from '../../../src/checks/defence/mark.ts'
 import { runOwnTests } from '../../../src/checks/defence/own-tests.ts'
 import type { Subject } from '../../../src/checks/defence/subject.ts'
+import { Survey } from '../../../src/checks/defence/survey.ts'
 import { answerSchema, DEFENCE_LIMITS, scoreOf, type Answer, type Challenge } from '../../../src/contract/defence.ts'
 import type { Action } from '../../../src/contract/review.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
@@ -61,6 +62,22 @@ describe('drawing', () => {
 
   it('[DF1] has nothing to ask about the starter', async () => {
     expect(await draw({ seed: 'a', count: 5 }, subjectOf(lesson.start[FILE] as string))).toEqual([])
+  })
+
+  it('[DF1] leaves out a mistake that an editor would underline, unless it is about None', async () => {
+    const survey = new Survey(subject, {})
+    await survey.addChecks(['test_bulk'])
+    const definition = { name: 'quote', kind: 'function', lines: [20, 24] as [number, number] }
+    const isShown = async (call: string) => {
+      const source = OWN.replace('cost(quantity)', call)
+      const mistake = { id: call, file: FILE, source, line: 24, blocks: [], isDeclaration: false, definition }
+      return (await survey.sight(mistake)) !== null
+    }
+    expect([await isShown('cost(amount)'), await isShown('cost("1" + 1)'), await isShown('cost(None)')]).toEqual([
+      false,
+      false,
+      true,
+    ])
   })
 
   it('[DF3] proves each bug within the limits, by an answer that a candidate could give', async () => {
