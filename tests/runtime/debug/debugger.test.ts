@@ -83,6 +83,20 @@ def order():
   expect(['SELECT 42', 'COMMIT'].map(entry).map(where)).toEqual(['web: db.execute("SELECT 42")', 'web: db.commit()'])
 })
 
+it('[DB1] records a service whose table has several indexes', async () => {
+  const code = `from sqlalchemy import Column, Integer, MetaData, Table, create_engine
+orders = Table("orders", MetaData(), *(Column("c" * n, Integer, index=True, unique=n == 3) for n in range(1, 13)))
+@app.post("/")
+def order():
+    orders.create(create_engine("postgresql+psycopg://postgres:secret@db/postgres"))
+    return 1
+`
+  const db = '  db:\n    image: postgres:17\n    environment: {POSTGRES_PASSWORD: secret}\n'
+  const played = await play(runtime, runOf(web(code, db)), [post(10, 'http://web:8000/')], 11)
+  const { recording, where } = await record(runtime, played)
+  expect([recording.gaps, where(recording.steps.length - 1)]).toEqual([[], 'web: (return) return 1'])
+})
+
 describe('an order through three services and a broker', () => {
   let played: Awaited<ReturnType<typeof play>>
   let shop: Awaited<ReturnType<typeof record>>

@@ -86,6 +86,8 @@ const latin1 = new TextDecoder('latin1')
 const HEAP_HEADER = /^Faultline-Heap: \d+/gm
 /** Celery names its queue for replies by a UUID of version 3, which it derives from the address of its app object. */
 const REPLY_QUEUE = /[\da-f]{8}-[\da-f]{4}-3[\da-f]{3}-[\da-f]{4}-[\da-f]{12}/g
+/** SQLAlchemy keeps a table's indexes in a set, and creates one in each step. The database's reply is the same for all. */
+const INDEX = /CREATE (UNIQUE )?INDEX /
 
 /**
  * What a step does to the rest of the lab: the words that it sends on each connection, and whether the process ends.
@@ -99,6 +101,7 @@ function conduct(outputs: readonly ProcessOutput[]): string {
     if (output.kind === 'send') add(output.fd, latin1.decode(output.bytes))
     else if (output.kind === 'connect') add(output.fd, `${output.host}:${output.port}`)
     else if (output.kind === 'exit') add(0, String(output.code))
-  const wordsOf = (text: string) => text.replaceAll(HEAP_HEADER, '').replaceAll(REPLY_QUEUE, '').split(/\W+/).sort()
+  const wordsOf = (text: string) =>
+    INDEX.test(text) ? [INDEX.source] : text.replaceAll(HEAP_HEADER, '').replaceAll(REPLY_QUEUE, '').split(/\W+/).sort()
   return JSON.stringify([...byConnection].sort(([a], [b]) => a - b).map(([fd, text]) => [fd, wordsOf(text)]))
 }
