@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 
-/** The last time, up to `t`, that a process reached a line. `file` is a path of the workspace. */
+/** The last time, up to `t`, that a process ('' for any) reached a line. `file` is a path of the workspace. */
 const lineVisitSchema = z.object({ process: z.string(), file: z.string(), line: z.int(), t: z.number() })
 export type LineVisit = z.infer<typeof lineVisitSchema>
 

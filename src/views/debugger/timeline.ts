@@ -126,7 +126,7 @@ export class Timeline {
     const isThere = ({ call, ...step }: Recording['steps'][number]): boolean =>
       step.kind === 'line' &&
       step.line === line &&
-      calls[call]!.process === process &&
+      (process === '' || calls[call]!.process === process) &&
       sources[calls[call]!.source]!.path === file
     const last = steps.findLast((step) => step.t <= t && isThere(step))
     // A statement of several lines comes back to its first, and a loop may not have waited between its rounds.

@@ -1,7 +1,6 @@
 import type { DebugTarget } from '../../../contract/debug-target.ts'
 import type { Bug } from '../../../contract/defence.ts'
-import { serviceOf } from '../../../course/review/summarise-effects.ts'
-import type { Lab, LabEvent } from '../contract.ts'
+import type { LabEvent } from '../contract.ts'
 import type { LessonStores } from '../lesson-stores.ts'
 import type { AppStores } from '../stores.ts'
 import type { DefenceLab } from './lab.ts'
@@ -12,8 +11,7 @@ export async function openProof(app: Pick<AppStores, 'openLesson'>, lab: Defence
   const stop = stores.shared!.store.subscribe(({ arrival }) => {
     if (arrival.kind === 'playing') return
     stop()
-    const { events, lab: services } = stores.run.getState()
-    const { seq, at } = findMistake(events, services!, bug)
+    const { seq, at } = findMistake(stores.run.getState().events, bug)
     stores.workspace.getState().show(bug.change.file)
     stores.ui.getState().debug(seq, at)
   })
@@ -21,14 +19,9 @@ export async function openProof(app: Pick<AppStores, 'openLesson'>, lab: Defence
 }
 
 /** The last time that the mistake's line ran. If it never did, the debugger begins at the proof's last request. */
-function findMistake(events: readonly LabEvent[], { services }: Lab, { change: { file }, line }: Bug): DebugTarget {
+function findMistake(events: readonly LabEvent[], { change: { file }, line }: Bug): DebugTarget {
   const end = events.at(-1)
   const { seq = 0 } =
     events.findLast((event) => event.kind === 'http.request' && event.request !== undefined) ?? end ?? {}
-  const owners = services.filter(({ context }) => context === '' || file.startsWith(`${context}/`))
-  const isOwner = (process = '') => owners.some(({ name }) => name === process || name === serviceOf(process))
-  const process = events
-    .map((event) => (event.kind === 'http.request' ? event.to : event.process))
-    .findLast((name) => isOwner(name))
-  return { seq, ...(process && end && { at: { process, file, line, t: end.t } }) }
+  return { seq, ...(end && { at: { process: '', file, line, t: end.t } }) }
 }
