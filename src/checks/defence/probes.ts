@@ -70,13 +70,20 @@ export function aimAt({ blocks, isDeclaration }: Mistake, scripts: readonly Scri
   return chosen
 }
 
-/** Returns some selections of the steps up to the last, within the limit of a proof. The shortest is first. */
+/** Returns some selections of the steps up to the last, within the limit of a proof. The simplest is first. */
 export function shorten(steps: readonly Step[]): Action[][] {
   const room = DEFENCE_LIMITS.moves - 1
   const before = steps.slice(0, -1)
   const effective = before.filter(changesState)
   const fitted = (all: Step[], most: number): Step[] => (all.length > most ? [all[0]!, ...all.slice(1 - most)] : all)
-  const selections = [[], effective.slice(0, 1), fitted(effective, 3), fitted(effective, room), fitted(before, room)]
+  // A fault that the bug does not need would mislead whoever reads the proof.
+  const requests = effective.filter(({ action }) => action.do === 'send')
+  const selections = [
+    [],
+    requests.slice(0, 1),
+    ...[3, room].flatMap((most) => [fitted(requests, most), fitted(effective, most)]),
+    fitted(before, room),
+  ]
   const trials = selections.map((chosen) => [...chosen, steps.at(-1)!].map(({ action }) => action))
   return [...new Map(trials.map((actions) => [canonicalJson(actions), actions])).values()]
 }
