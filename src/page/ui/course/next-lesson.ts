@@ -100,7 +100,7 @@ export function findNextDestination(
       path: `/part/${place.part.id}/review`,
       title: `Review of part ${place.part.order}`,
       note: 'Next, a few minutes',
-      button: 'Review',
+      button: `Review part ${place.part.order}`,
     }
   const next = findFollowingLesson(cards, id, byLesson)
   if (next === undefined) return getPathEnd(name === 'short')
