@@ -17,7 +17,10 @@ export function describeSubstitutes({ services }: Lab, packages: readonly (Servi
   const kinds: [string, string[]][] = [
     ['PostgreSQL 19, whatever the tag', databases.map(({ name }) => name)],
     ['Simulated, whatever the tag', simulated.map(({ name }) => name)],
-    ['Without compiled code, so errors may be worded differently', [...asked.intersection(IN_PURE_PYTHON)].sort()],
+    [
+      'Without compiled code, so errors may be worded differently',
+      [...IN_PURE_PYTHON].filter((name) => asked.has(name)).sort(),
+    ],
   ]
   return kinds.flatMap(([kind, names]) => (names.length === 0 ? [] : [`${kind}: ${formatCodeList(names)}.`]))
 }
