@@ -10,6 +10,8 @@ import { withoutBidi } from './wording.ts'
 export interface Score {
   score: number
   challenges: number
+  /** An instructor has overridden the marks. */
+  isByHand?: true
 }
 
 /** The best of a learner's defences of one lesson. */
@@ -32,11 +34,13 @@ export function findBestDefence(defences: readonly Score[] = []): BestDefence | 
   const [best] = possible.toSorted(
     (a, b) => b.score / b.challenges - a.score / a.challenges || b.challenges - a.challenges,
   )
-  return best && { score: best.score, challenges: best.challenges, attempts: possible.length }
+  if (best === undefined) return undefined
+  const { score, challenges, isByHand } = best
+  return { score, challenges, attempts: possible.length, ...(isByHand && { isByHand }) }
 }
 
-export const defenceText = ({ score, challenges, attempts }: BestDefence): string =>
-  `${score} of ${challenges}${attempts > 1 ? ` (best of ${attempts})` : ''}`
+export const defenceText = ({ score, challenges, attempts, isByHand }: BestDefence): string =>
+  `${score} of ${challenges}${isByHand ? ' (set by hand)' : attempts > 1 ? ` (best of ${attempts})` : ''}`
 
 export const aidText = (aid: Aid | undefined): string =>
   aid === undefined ? 'Not recorded' : aid === 'none' ? 'Not used' : 'Used'

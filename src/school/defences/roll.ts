@@ -16,6 +16,8 @@ function describeSitting(one: SittingOutline, own: Candidacy, now: number): Defe
     score: summary ? (summary.isUngraded ? 'none' : summary.points) : null,
     flags: [
       describeMoves(one.moves),
+      own.defence.standing.isOverridden &&
+        `The grade is ${own.defence.standing.points}, set by hand under Grades, whatever a sitting earns.`,
       one.repeats > 0 && `They had practised ${one.repeats} of its challenges.`,
       one.work_id !== own.lesson.standing.best && 'Another hand-in now counts for the lesson.',
     ].filter((flag) => flag !== false),

@@ -10,7 +10,7 @@ export function listSupervisedScores({ standing, facts }: ExplainedStanding, now
   // A sitting that was reopened has several results.
   return [...Map.groupBy(marked, ({ fingerprint }) => fingerprint).values()].map((results) =>
     standing.isOverridden
-      ? { score: roundPoints(standing.points! - standing.bonus), challenges: standing.pointsMax }
+      ? { score: roundPoints(standing.points! - standing.bonus), challenges: standing.pointsMax, isByHand: true }
       : {
           score: Math.max(...results.map(({ summary }) => summary!.points)),
           challenges: results[0]!.summary!.pointsMax,
