@@ -47,7 +47,8 @@ export function writeTemplate({ requests }: Pick<Lesson, 'requests'>, { tokens }
     ({ name, value }, i) => `TOKEN_${i + 1} = ${headerOf(value)}  # ${name.replaceAll(/\s/g, ' ')}`,
   )
   return [
-    `# Up to ${DEFENCE_LIMITS.tests} tests, each in a fresh lab and with up to ${DEFENCE_LIMITS.calls} calls of it.`,
+    `# Write up to ${DEFENCE_LIMITS.tests} tests. Each gets a fresh lab, and can call it ${DEFENCE_LIMITS.calls} times.`,
+    ...(named.length === 0 ? [] : ['# The tokens are defined at the end of this file: keep those lines.']),
     '',
     '',
     'def test_behaviour(lab):',

@@ -8,6 +8,7 @@ import exams from '../exams/exams.module.css'
 import { ExceptionDialog, type Exception } from '../exams/ExceptionDialog.tsx'
 import { Problem, Section } from '../parts.tsx'
 import { Confirm } from '../teach/Confirm.tsx'
+import { timeText } from '../teach/times.ts'
 import { useClass } from '../teach/use-class.ts'
 import { useAction, useSchool } from '../use-school.ts'
 import { defencePath } from './addresses.ts'
@@ -74,7 +75,7 @@ export function Room({ roll, onChange, onEdit }: Props & { onEdit(this: void): v
 }
 
 /** [DF23] */
-function Code({ roll: { lesson, code }, onChange }: Props) {
+function Code({ roll: { lesson, code, opens }, onChange }: Props) {
   const [school, { id: classId }, { problem, run }] = [useSchool(), useClass(), useAction()]
   const set = (isOpen: boolean) =>
     run(() => school.request('PUT', `${defencePath(classId, lesson)}/code`, { isOpen }).then(onChange))
@@ -86,6 +87,9 @@ function Code({ roll: { lesson, code }, onChange }: Props) {
           <>
             <output aria-label="Code">{`${code.text.slice(0, 4)} ${code.text.slice(4)}`}</output> This code works until{' '}
             {until}. Close it once everybody has begun: their sittings go on.
+            {opens !== null &&
+              opens > code.until - CODE_MINUTES * 60_000 &&
+              ` Nobody can begin before ${timeText(opens)}.`}
           </>
         ) : (
           `Closed. Open it in the room, and read out the code. A code works for ${CODE_MINUTES} minutes.`
