@@ -18,6 +18,19 @@ const IGNORED: readonly [pattern: RegExp, instead: string][] = [
   [/\bsetrlimit(?=\()/, 'a process only stores its limits'],
 ]
 
+/** Port 0 asks for any free port. */
+const BINDS = /\.bind\(\((?!.*,\s*0\s*\))/
+
+/** [N10] Leaving out SO_REUSEADDR is a setting too. */
+export function plainBindFindings(lines: readonly SourceLine[]): Finding[] {
+  const reusing = new Set(lines.filter(({ text }) => text.includes('SO_REUSEADDR')).map(({ file }) => file))
+  const message =
+    'A lab has no TIME_WAIT, so this `bind` gets a port that has just been closed. Linux can refuse it for a minute.'
+  return lines
+    .filter(({ file, text }) => BINDS.test(text) && !reusing.has(file))
+    .map(({ file, line }) => ({ kind: 'difference', file, line, message, wayOut: 'Set `SO_REUSEADDR` first.' }))
+}
+
 /** The settings that a project's own code makes, and that a lab accepts without an effect. */
 export const ignoredCodeSettings = (lines: readonly SourceLine[]): Finding[] =>
   IGNORED.flatMap(([pattern, instead]) =>

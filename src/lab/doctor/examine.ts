@@ -74,7 +74,7 @@ export async function examineProject(
       findings,
       lab.services.map(({ name }) => name),
     ),
-    substitutes: describeSubstitutes(lab, packages),
+    substitutes: describeSubstitutes(lab, packages, files),
     runnable: without(refused, lab),
     refused,
     explainModule: new Map(

@@ -1,16 +1,18 @@
 import { formatFindingLocation, type Finding } from '../../contract/doctor.ts'
 import type { Files } from '../../contract/files.ts'
 import { hasProgram, type Lab } from '../../contract/lab.ts'
-import { ignoredCodeSettings } from './code-settings.ts'
+import { ignoredCodeSettings, plainBindFindings } from './code-settings.ts'
 import { interpreterFindings, timeZoneFindings } from './interpreter-settings.ts'
 import { listPythonLines } from './sources.ts'
 
 /** The settings of a project's programs that have no effect in a lab. */
 export function ignoredSettings({ services }: Lab, files: Files): Finding[] {
   const own = services.filter(hasProgram)
+  const lines = listPythonLines(own, files)
   return [
     ...own.flatMap((service) => [...interpreterFindings(service, files), ...timeZoneFindings(service, files)]),
-    ...ignoredCodeSettings(listPythonLines(own, files)),
+    ...ignoredCodeSettings(lines),
+    ...plainBindFindings(lines),
   ]
 }
 

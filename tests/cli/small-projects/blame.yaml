@@ -14,10 +14,11 @@ projects:
           db: {image: "postgres:15", environment: {POSTGRES_PASSWORD: secret}}
           cache: {image: "redis:6"}
       requirements.txt: "aiohttp\npydantic\n"
-      main.py: import aiohttp
+      main.py: "import aiohttp\nprint(1)"
     command: [doctor, ., --no-start]
     prints:
       - 'PostgreSQL 19, whatever the tag: `db`\.\n  Simulated, whatever the tag: `cache`\.\n  Without compiled code.*: `aiohttp`\.'
+      - 'without PYTHONUNBUFFERED: `app`'
       - No blockers or differences
   a job has none of the project's packages:
     files:

@@ -54,6 +54,13 @@ describe('a setting without an effect is named with its line', () => {
     ))
 
   it.each([
+    ['s.bind(("", 0))\ns.bind((host, port))', ['main.py:2 TIME_WAIT']],
+    ['s.setsockopt(SOL_SOCKET, SO_REUSEADDR, 1)\ns.bind((host, port))', []],
+  ])('[N10] for a port that is bound again (%#)', (code, expected) =>
+    expectNamed(project({ 'main.py': code }), expected),
+  )
+
+  it.each([
     ['psutil>=5\npsycopg2', []],
     ['psutil==5.9.0\nonnxruntime<1.20', ['requirements.txt:2 onnxruntime 1.30.0', 'requirements.txt:1 psutil 7.0.0']],
     ['bcrypt==3.1.4', ['requirements.txt:1 bcrypt 4.3.0 runs instead']],
