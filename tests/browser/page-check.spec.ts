@@ -121,7 +121,7 @@ test('[U70] [U71] [U72] a learner checks one step, takes its solution, and goes 
   await expect(page.getByText(/All passed|All checks pass/)).toHaveCount(0)
 
   await check(page).click()
-  await expect(page.getByText('1 of 4 steps done. The next is “Leave the loop alone”.')).toBeVisible(SLOW)
+  await expect(page.getByText('1 of 4 steps done. The next is “Keep inference off the event loop”.')).toBeVisible(SLOW)
   await expect(results.and(page.locator('[data-outcome="failed"]'))).toHaveCount(1)
   await expect(page.getByText('3 checks for later')).toBeAttached()
   await picture('next')
