@@ -17,6 +17,8 @@ import { runWith, type Subject } from './subject.ts'
 
 /** An editor would have underlined such a mistake, so nobody would send it for review. */
 const NONSENSE = /^(NameError|UnboundLocalError|(Attribute|Type)Error: (?!.*NoneType))/m
+/** A change may cause this many times the events of the longest script. Beyond that, it is taken to loop for ever. */
+const EVENTS = { factor: 2, least: 2000 }
 const REACHED = /<reached ([^>]+)>/g
 
 /** Steps of which the last shows a mistake. */
@@ -41,6 +43,7 @@ export class Survey {
   readonly #offers: OfferList
   readonly #marked: Files
   readonly #scripts: Script[] = []
+  #mostEvents = EVENTS.least
 
   /** `marked`: the learner's files in a form that reports its coverage. */
   constructor(subject: Subject, marked: Files) {
@@ -136,11 +139,15 @@ export class Survey {
     if (scripts.length === 0) return
     const run = runWith(this.#subject)
     const blocks: Set<string>[][] = []
+    const onEvents = (number: number, steps: LabEvent[][]): void => {
+      blocks[number] = steps.map(readBlocks)
+      this.#mostEvents = Math.max(this.#mostEvents, EVENTS.factor * (steps.flat().at(-1)?.seq ?? 0))
+    }
     const outcomes = await runTrials(
       this.#subject.runtime,
       { ...run, files: { ...run.files, ...this.#marked } },
       scripts.map(({ actions }) => actions),
-      { world: this.#subject.world, onEvents: (number, steps) => (blocks[number] = steps.map(readBlocks)) },
+      { world: this.#subject.world, onEvents },
     )
     for (const [i, { actions, check }] of scripts.entries())
       this.#scripts.push({
@@ -157,7 +164,9 @@ export class Survey {
   async #tryOn(change: Change | undefined, trials: Action[][], options: TrialOptions = {}): Promise<Outcome[]> {
     if (trials.length === 0) return []
     const { runtime, world } = this.#subject
-    return runTrials(runtime, runWith(this.#subject, change), trials, { world, ...options }).catch((error: unknown) => {
+    const run = runWith(this.#subject, change)
+    const limits = { ...run.limits, events: this.#mostEvents }
+    return runTrials(runtime, { ...run, limits }, trials, { world, ...options }).catch((error: unknown) => {
       if (isMachineFailure(getErrorMessage(error))) throw error
       return []
     })

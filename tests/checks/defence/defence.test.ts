@@ -64,20 +64,20 @@ describe('drawing', () => {
     expect(await draw({ seed: 'a', count: 5 }, subjectOf(lesson.start[FILE] as string))).toEqual([])
   })
 
-  it('[DF1] leaves out a mistake that an editor would underline, unless it is about None', async () => {
+  it.each([
+    ['an unknown name', 'cost(amount)', false],
+    ['a plain type error', 'cost("1" + 1)', false],
+    ['a type error about None', 'cost(None)', true],
+    ['a short wait that is repeated for ever', 'await wait(0.005)', false],
+    ['a long one', 'await wait(5)', true],
+  ])('[DF1] offers only what is plausible, and ends soon: %s', async (id, call, isOffered) => {
     const survey = new Survey(subject, {})
     await survey.addChecks(['test_bulk'])
+    const wait = `import asyncio\nasync def wait(seconds):\n    while True:\n        print(await asyncio.sleep(seconds))\n`
+    const source = OWN.replace('cost(quantity)', call) + wait
     const definition = { name: 'quote', kind: 'function', lines: [20, 24] as [number, number] }
-    const isShown = async (call: string) => {
-      const source = OWN.replace('cost(quantity)', call)
-      const mistake = { id: call, file: FILE, source, line: 24, blocks: [], isDeclaration: false, definition }
-      return (await survey.sight(mistake)) !== null
-    }
-    expect([await isShown('cost(amount)'), await isShown('cost("1" + 1)'), await isShown('cost(None)')]).toEqual([
-      false,
-      false,
-      true,
-    ])
+    const mistake = { id, file: FILE, source, line: 24, blocks: [], isDeclaration: false, definition }
+    expect((await survey.sight(mistake)) !== null).toBe(isOffered)
   })
 
   it('[DF3] proves each bug within the limits, by an answer that a candidate could give', async () => {
