@@ -115,7 +115,7 @@ export type Answer =
   | { kind: 'bug'; prediction: number; proof: Action[] }
 
 export interface Mark {
-  /** -1 for approving a bug. */
+  /** -1 for approving a bug, or for blocking a harmless change. */
   points: -1 | 0 | 1
   /** A sentence for the candidate. `code` stands between backticks. */
   reason: string

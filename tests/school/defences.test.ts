@@ -177,7 +177,7 @@ for (const database of ['embedded', 'server'] as const)
         expect(await answer(0, { kind: 'tests', source: '' })).toMatch(/^422/)
         expect([await predict(0, 2), await predict(1, 0)].map((one) => one.slice(0, 3))).toEqual(['422', '409'])
         expect([await predict(0, 1), await predict(0, 1)]).toEqual(['204 ', '204 '])
-        for (const refused of [predict(0, 0), answer(0, APPROVE), answer(0, proved(0))])
+        for (const refused of [predict(0, 0), answer(0, APPROVE), answer(0, SKIP), answer(0, proved(0))])
           expect(await refused).toContain('is locked')
         expect(await answer(0, SKIP, stranger)).toMatch(/^404/)
 

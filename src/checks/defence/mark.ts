@@ -28,7 +28,7 @@ export async function markAnswer(subject: Subject, { question, bug }: Challenge,
   if (question.kind === 'review' && answer.kind === 'bug')
     return bug
       ? markProof(subject, bug, question.options[answer.prediction] ?? '', answer.proof)
-      : missed('The change is harmless: it only rearranges the code.')
+      : { points: -1, reason: 'You blocked a harmless change: it only rearranges the code.' }
   return missed(
     bug ? `Not answered. With the bug, ${lowerFirst(bug.symptom)}.` : 'Not answered. The change is harmless.',
   )

@@ -15,7 +15,7 @@ function requirePresent({ caller, params }: Call<'member'>, sitting: SittingRow)
   return sitting.challenges![sitting.answered]!.question
 }
 
-const LOCKED = 'Your prediction is locked. Prove it, or skip the challenge.'
+const LOCKED = 'Your prediction is locked. Submit it, with or without a proof.'
 
 /** [DF24] The transaction `db` has locked the sitting. A request that is repeated does no harm. */
 export async function lockPrediction(call: Call<'member', { prediction: number }>, db: Db, sitting: SittingRow) {
@@ -27,7 +27,7 @@ export async function lockPrediction(call: Call<'member', { prediction: number }
 }
 
 function refuseUnfit(question: Question, prediction: number | null, answer: Answer): void {
-  if (answer.kind === 'skip') return
+  if (answer.kind === 'skip' && prediction === null) return
   if ((answer.kind === 'tests') !== (question.kind === 'catch'))
     throw new HttpError(422, 'This answer is for another kind of challenge.')
   if ((answer.kind === 'bug' ? answer.prediction : null) !== prediction)

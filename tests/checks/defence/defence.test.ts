@@ -145,6 +145,11 @@ describe('marking', () => {
     expect([marks.map(({ points }) => points), scoreOf(marks)]).toEqual([[-1, -1, 1], 0])
   })
 
+  it('[DF5] takes a point for blocking a harmless change', async () => {
+    const { bug: _bug, ...harmless } = review
+    expect(await pointsFor(harmless, { kind: 'bug', prediction: 1, proof: [] })).toBe(-1)
+  })
+
   it('[DF4] gives the point to tests that pass on the code and fail on the bug', async () => {
     const mark = (body: string) => pointsFor(hidden, tests(body))
     expect([

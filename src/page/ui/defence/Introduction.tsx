@@ -20,7 +20,7 @@ export function Introduction({ id, total, onBegin }: { id: string; total: number
         <dt>Review it</dt>
         <dd>
           A change arrives as a pull request. Approve it if it is harmless. If it is not, predict what callers will see,
-          and prove it in the lab. Approving a bug costs a point.
+          and prove it in the lab. Approving a bug, or blocking a harmless change, costs a point.
         </dd>
         <dt>Catch it</dt>
         <dd>Write tests that pass on your code, and fail on a bug that you have not seen.</dd>

@@ -72,8 +72,9 @@ function Deciding({ question, sending: { send, isBusy }, onPredict, onAnswer }: 
         {question.options.map((text, i) => option(i, text))}
       </fieldset>
       <p className={review.soft}>
-        Approving a harmless change earns a point, and approving a bug costs one. A prediction is final, and earns a
-        point if it is right and you then prove the bug. If several are right, choose one that you can show.
+        Approving a harmless change earns a point. Approving a bug, or predicting one where there is none, costs a
+        point. A prediction is final, and earns a point if it is right and you then prove the bug. If several are right,
+        choose one that you can show.
       </p>
       <div className={styles.buttons}>
         <Button type="submit" variant="primary" icon={<Icon aria-hidden="true" />} aria-disabled={isBusy}>

@@ -107,7 +107,8 @@ const Conditions = ({ challenges, minutes, extraMinutes, opens }: OwnDefence) =>
     </p>
     <ul className={styles.rules}>
       <li>
-        <b>Review it:</b> approve a change, or predict what it breaks and prove that. Approving a bug costs a point.
+        <b>Review it:</b> approve a change, or predict what it breaks and prove that. Approving a bug, or blocking a
+        harmless change, costs a point.
       </li>
       <li>
         <b>Catch it:</b> write tests that pass on your code, and fail on a hidden bug.
