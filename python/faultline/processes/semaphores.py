@@ -7,9 +7,8 @@ from typing import Any, Self
 
 from ..core.machine import machine
 from ..threads.locks import deadline_of
+from ..threads.sem_lock import BaseSemLock
 from .pipes import pipe
-
-RECURSIVE_MUTEX = 0
 
 
 class InPipe:
@@ -22,63 +21,38 @@ class InPipe:
         self._writer.close()
 
 
-class SemLock(InPipe):
+class SemLock(InPipe, BaseSemLock):
     """`_multiprocessing.SemLock`, on which locks, conditions, events and queues are built."""
 
-    SEM_VALUE_MAX = 2**31 - 1
     # Only a queue without a bound asks for more units than this.
     MOST_UNITS = 2**20
-    name = None
 
     def __init__(self, kind: int, value: int, maxvalue: int, _name: str = "", _unlink: bool = True) -> None:
         self._unwritten = max(0, value - self.MOST_UNITS)
-        super().__init__(bytes(value - self._unwritten))
-        self.kind, self.maxvalue, self.handle = kind, maxvalue, self._reader.fileno
-        self._held = 0
-        self._owner = (0, 0)
+        InPipe.__init__(self, bytes(value - self._unwritten))
+        BaseSemLock.__init__(self, kind, maxvalue, self._reader.fileno)
 
     @staticmethod
     def sem_unlink(_name: str) -> None:
         pass
 
-    def acquire(self, block: bool = True, timeout: float | None = None) -> bool:
-        if not (self.kind == RECURSIVE_MUTEX and self._is_mine()):
-            deadline = deadline_of(None if timeout is None else max(timeout, 0))
-            while not self._reader.readable:
-                if not block or 0 <= deadline <= machine.now:
-                    return False
-                self._reader.wait(deadline)
-            self._reader.read(1)
-        self._held += 1
-        self._owner = (os.getpid(), threading.get_ident())
+    def _take(self, block: bool, timeout: float | None) -> bool:
+        deadline = deadline_of(None if timeout is None else max(timeout, 0))
+        while not self._reader.readable:
+            if not block or 0 <= deadline <= machine.now:
+                return False
+            self._reader.wait(deadline)
+        self._reader.read(1)
         return True
 
-    def release(self) -> None:
-        if self.kind == RECURSIVE_MUTEX and not self._is_mine():
-            raise AssertionError("attempt to release recursive lock not owned by thread")
-        if self.kind != RECURSIVE_MUTEX and self._get_value() >= self.maxvalue:
-            raise ValueError("semaphore or lock released too many times")
-        self._held -= 1
-        if self.kind != RECURSIVE_MUTEX or self._held == 0:
-            self._writer.write(b"\0")
+    def _give(self) -> None:
+        self._writer.write(b"\0")
 
-    def __enter__(self) -> bool:
-        return self.acquire()
-
-    def __exit__(self, *_error: object) -> None:
-        self.release()
-
-    def _count(self) -> int:
-        return self._held
-
-    def _is_mine(self) -> bool:
-        return self._held > 0 and self._owner == (os.getpid(), threading.get_ident())
+    def _get_caller(self) -> object:
+        return os.getpid(), threading.get_ident()
 
     def _get_value(self) -> int:
         return self._reader.size + self._unwritten
-
-    def _is_zero(self) -> bool:
-        return self._get_value() == 0
 
     def _after_fork(self) -> None:
         self._held = 0
