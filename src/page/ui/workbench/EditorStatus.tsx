@@ -27,7 +27,7 @@ export function EditorStatus() {
       <Problems />
       <HeldBack />
       <Suspense>{isBesideTask && <NotCounted />}</Suspense>
-      <span className={styles.run} role="status" aria-live={run === '' ? 'polite' : 'off'}>
+      <span className={styles.run} role="status" title={run || said} aria-live={run === '' ? 'polite' : 'off'}>
         {run || said}
       </span>
       <NoHelp />
