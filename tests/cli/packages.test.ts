@@ -66,6 +66,13 @@ describe('[P10] packages that a project asks for', () => {
     expect([again.stderr, hashOf(again)]).toEqual(['', hashOf(first)])
   })
 
+  it('are not chosen again if their lock cannot be read', async () => {
+    index(WHEELS)
+    const { stdout, stderr } = await run(inFolder({ ...project('planted-greetings\n'), 'faultline.lock/a': '' }))
+    expect(stderr).toMatch(/faultline\.lock cannot be read: .+ delete it to choose the versions again/)
+    expect(stdout).toBe('')
+  })
+
   it('are the same on another machine, which knows a newer version', async () => {
     const files = {
       'requirements.txt': 'planted-words\n',

@@ -1,6 +1,7 @@
 import { readFile, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
+import { UsageError } from '../../contract/usage-error.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import { Lock } from '../../lab/packages/lock.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
@@ -10,6 +11,17 @@ import { getErrorMessage } from '../../lib/error-message.ts'
  * chosen again each time.
  */
 export type LockSource = string | { text: string } | null
+
+async function readIfPresent(file: string): Promise<string> {
+  try {
+    return await readFile(file, 'utf8')
+  } catch (error) {
+    if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return ''
+    throw new UsageError(
+      `${file} cannot be read: ${getErrorMessage(error)}. Make it readable, or delete it to choose the versions again.`,
+    )
+  }
+}
 
 /** The lock of a project on this machine. */
 export class ProjectLock extends Lock {
@@ -23,7 +35,7 @@ export class ProjectLock extends Lock {
   static async read(source: LockSource): Promise<ProjectLock> {
     if (typeof source !== 'string') return new ProjectLock(null, source?.text ?? '')
     const file = path.join(source, PACKAGE_LOCK)
-    return new ProjectLock(file, await readFile(file, 'utf8').catch(() => ''))
+    return new ProjectLock(file, await readIfPresent(file))
   }
 
   /** Returns an error message if the folder cannot be written. */
