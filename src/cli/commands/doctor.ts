@@ -76,7 +76,13 @@ export async function doctorCommand(dir: string, options: DoctorCommand): Promis
     lab?.services.map(({ name }) => name) ?? [],
   )
   if (options.json)
-    printJson({ findings, substitutes, working: tried?.working ?? null, responses: tried?.responses ?? [] })
+    printJson({
+      findings,
+      substitutes,
+      working: tried?.working ?? null,
+      exceptions: tried?.exceptions ?? [],
+      responses: tried?.responses ?? [],
+    })
   else report(findings, substitutes, tried, options.for, isCluster(files) ? 'Kubernetes' : 'Docker')
   return findings.some(({ kind }) => kind === 'blocker') ? FAILED : OK
 }
@@ -116,6 +122,8 @@ function report(
   if (tried === null) printLine('No service was started, so problems that show only in a run are not listed.')
   else if (tried.working.length > 0)
     printLine(`In a trial run of ${duration / 1e9} s, ${escapeControlChars(formatCodeList(tried.working))} worked.`)
+  for (const { service, exception } of tried?.exceptions ?? [])
+    printLine(escapeControlChars(`  However, \`${service}\` raised ${exception}`))
   for (const { url, status } of tried?.responses ?? []) printLine(`  GET ${escapeControlChars(url)} got ${status}.`)
   const counts = `${plural(blockers, 'blocker')}, ${plural(differences, 'difference')}`
   printLine(`${mark(blockers === 0)} ${blockers + differences === 0 ? 'No blockers or differences found' : counts}`)

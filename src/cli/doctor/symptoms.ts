@@ -17,6 +17,8 @@ export interface Trial {
   findings: Finding[]
   /** The services that were running at the end, or had finished without an error. */
   working: string[]
+  /** Those of them that printed a traceback all the same, each with its last exception. */
+  exceptions: { service: string; exception: string }[]
   /** What the published ports responded. */
   responses: { url: string; status: number }[]
 }
@@ -200,9 +202,13 @@ export class Symptoms {
         ...others,
       ]
     })
+    const working = all.filter(({ failure, hidden }) => failure === null && !hidden)
     return {
       findings: [...findings, ...[...this.#notes].flatMap((note) => noteToFindings(note, this.#lab))],
-      working: all.flatMap(({ service, failure, hidden }) => (failure === null && !hidden ? service.name : [])),
+      working: working.map(({ service }) => service.name),
+      exceptions: working
+        .filter(({ seen }) => seen.raisedIn !== '' && seen.lastError !== '')
+        .map(({ service, seen }) => ({ service: service.name, exception: seen.lastError })),
       responses: this.#probes.flatMap((probe) => {
         const status = this.#statuses.get(probe)
         const isTelling = probe.isPublished && status !== undefined && (probe.path === '/' || status !== 404)

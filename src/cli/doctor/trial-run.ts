@@ -41,6 +41,7 @@ export async function runDoctorTrial(
     return {
       findings: [...symptoms.result().findings, { kind: 'blocker', message, wayOut }],
       working: [],
+      exceptions: [],
       responses: [],
     }
   } finally {

@@ -100,7 +100,7 @@ export function addProjectCommands(program: Command, done: Done): void {
       "run a command in a service's container before its program, as with `run`",
       collectRepeated,
     )
-    .option('--json', 'print only {"findings","working","responses"}')
+    .option('--json', 'print only {"findings","substitutes","working","exceptions","responses"}')
     .option(...CLUSTER_OPTION)
     .addHelpText('after', createHelpFooter('doctor'))
     .action(async (dir: string, options: DoctorCommand) =>

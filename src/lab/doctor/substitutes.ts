@@ -16,7 +16,7 @@ const isBuffered = (service: LabService, files: Files): boolean =>
   !service.command.includes('-u') &&
   listPythonLines([service], files).some(({ text }) => /(?<![\w.])print\((?!.*\b(flush|file)=)/.test(text))
 
-/** [P35] Names what a lab always replaces. These are no findings, because nothing in a project could change them. */
+/** [P35] Names what a lab always replaces. These are not findings, because nearly every project would have them. */
 export function describeSubstitutes(
   { services }: Lab,
   packages: readonly (ServicePackages | null)[],

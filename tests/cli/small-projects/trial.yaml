@@ -71,6 +71,20 @@ projects:
         time.sleep(1000)
     command: [doctor, ., --before, web python manage.py migrate]
     prints: ['`web` and `worker` worked', 'GET http://localhost:80/ got 200']
+  names an exception that a service has survived:
+    files:
+      compose.yaml: |
+        services:
+          worker: {build: ., command: python worker.py}
+      worker.py: |
+        import logging, time
+        try:
+            {}["tea"]
+        except KeyError:
+            logging.exception("skipped a job")
+        time.sleep(1000)
+    command: [doctor, ., --for, 3s]
+    prints: ['`worker` worked', "However, `worker` raised KeyError: 'tea'"]
   runs a script in a mounted folder, beside MailCatcher:
     files:
       compose.yaml: |
