@@ -3,7 +3,7 @@ import type { SavedFault } from '../../../contract/lesson.ts'
 import { canonicalJson } from '../../../lib/canonical-json.ts'
 import { TRIAL_LIMITS, type Action, type Move } from '../../../contract/review.ts'
 import { listMoves } from '../../../course/review/moves.ts'
-import { offeredFaults } from '../../../course/review/offered-faults.ts'
+import { canTakeEffect, offeredFaults } from '../../../course/review/offered-faults.ts'
 import { runTrials, type Outcome } from '../../../course/review/trial.ts'
 import type { Files, Lab, Lesson } from '../contract.ts'
 import type { StorePorts } from '../ports.ts'
@@ -67,7 +67,9 @@ export async function openBench(setup: Setup, ports: BenchPorts): Promise<Bench>
   }
   const lab = await labIn(baseline ?? files)
   const services = lab.services.map(({ name }) => name)
-  const faults = withoutTwins(offeredFaults([...lesson.faults, ...(offers?.faults ?? [])], lab))
+  const faults = withoutTwins(offeredFaults([...lesson.faults, ...(offers?.faults ?? [])], lab)).filter((fault) =>
+    canTakeEffect(fault, lab),
+  )
   return {
     lab,
     files,
