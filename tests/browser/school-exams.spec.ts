@@ -96,7 +96,7 @@ test('[SC33] [SC34] [SC36] an exam outlasts a lost connection, a reload and a ch
   await expect(laptop.getByRole('link', { name: 'Sit again' })).toBeHidden()
 
   await openExamsTab(owner, id)
-  await expect(owner.getByRole('listitem').filter({ hasText: 'moved to another device 1 time' })).toContainText(
+  await expect(owner.getByRole('listitem').filter({ hasText: 'moved to another device once' })).toContainText(
     /Candidate <One>.*Passed, 14 of 14/,
   )
   await look(owner, 'sittings')

@@ -190,7 +190,7 @@ for (const database of ['embedded', 'server'] as const)
         expect([await answer(0, proved(1), phone), await answer(0, proved(1), phone)]).toEqual(['204 ', '204 '])
         expect(await answer(0, SKIP, phone)).toContain('Answers are final')
         expect((await own(phone)).present).toMatchObject({ number: 1, prediction: null })
-        expect((await listed(who)).sittings[0]!.flags).toEqual(['It moved to another device 1 time.'])
+        expect((await listed(who)).sittings[0]!.flags).toEqual(['It moved to another device once.'])
       })
 
       it(

@@ -154,7 +154,7 @@ it('[SC33] [SC36] listens to the device that took the sitting up last', async ()
   expect(await take('second')).toMatchObject(moved)
   expect(await refusal(40, { from: 1, commands: [crash(35)] })).toMatch(/^409.*another device/)
   await tell(31, { device: 'second', from: 1 })
-  expect(await flags()).toEqual(['It moved to another device 1 time.'])
+  expect(await flags()).toEqual(['It moved to another device once.'])
 })
 
 it('[SC34] assembles the file itself, once, even while the candidate’s queue is full', async () => {

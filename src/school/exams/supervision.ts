@@ -1,6 +1,6 @@
 import type { Candidate, ExamRoll, SittingDetail, SupervisedSitting } from '../../contract/school-exams.ts'
 import { minutesText } from '../../course/sitting/action-text.ts'
-import { plural } from '../../lib/plural.ts'
+import { howOften, plural } from '../../lib/plural.ts'
 import { byName, type Learner } from '../classes/learners.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import type { Summary } from '../grades/tables.ts'
@@ -16,7 +16,7 @@ import { buildSittingTimeline } from './timeline.ts'
 const FLAGGED = ['late_actions', 'longest_delay', 'moves', 'rollbacks', 'refusals'] as const
 
 export const describeMoves = (moves: number): string | false =>
-  moves > 0 && `It moved to another device ${plural(moves, 'time')}.`
+  moves > 0 && `It moved to another device ${howOften(moves)}.`
 
 const flagsOf = ({
   late_actions,
@@ -29,7 +29,7 @@ const flagsOf = ({
     late_actions > 0 && `${plural(late_actions, 'action')} arrived late, by up to ${minutesText(longest_delay)}.`,
     describeMoves(moves),
     rollbacks > 0 && `The page rolled back ${plural(rollbacks, 'change')} of code.`,
-    refusals > 0 && `The school refused actions ${plural(refusals, 'time')}.`,
+    refusals > 0 && `The school refused actions ${howOften(refusals)}.`,
   ].filter((flag) => flag !== false)
 
 const asSupervised = (one: Parameters<typeof toOfficialSitting>[0] & { name: string }): SupervisedSitting => ({

@@ -1,4 +1,5 @@
 import { Zap } from 'lucide-react'
+import { howOften } from '../../../../lib/plural.ts'
 import { useLesson } from '../../../stores/index.ts'
 import {
   durationText,
@@ -38,9 +39,7 @@ export function FaultPanel() {
                   <div>
                     <b>{faultText(fault.spec)}</b> on {scopeText(fault.scope, fault.spec.type)} {scopeNote(fault.scope)}
                     <p>
-                      {fault.hits === 0
-                        ? 'no effect yet'
-                        : `took effect ${fault.hits === 1 ? 'once' : `${fault.hits.toLocaleString('en')} times`}`}
+                      {fault.hits === 0 ? 'no effect yet' : `took effect ${howOften(fault.hits)}`}
                       {left !== null && `, ${durationText(left)} left`}
                     </p>
                   </div>

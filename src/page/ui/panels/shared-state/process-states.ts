@@ -1,3 +1,4 @@
+import { howOften } from '../../../../lib/plural.ts'
 import type { Meaning } from '../../design/index.ts'
 import type { MapNode, NodeState } from '../map/map-content.ts'
 
@@ -28,4 +29,4 @@ export const describeProcessState = ({
 
 /** Describes a service's crashes. They are shown even if it has restarted by itself. */
 export const describeCrashes = ({ crashes, lastCrash }: NonNullable<MapNode['process']>): string =>
-  crashes === 0 ? '' : `, crashed ${crashes === 1 ? 'once' : `${crashes} times`} (${lastCrash})`
+  crashes === 0 ? '' : `, crashed ${howOften(crashes)} (${lastCrash})`
