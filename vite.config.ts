@@ -14,6 +14,7 @@ import { lessonPackages, projectPackages } from './tools/vite/packages.ts'
 import { preloadImports } from './tools/vite/preload-imports.ts'
 import { preloadLesson } from './tools/vite/preload-lesson.ts'
 import { separateZod } from './tools/vite/separate-zod.ts'
+import { FIRST_SCRIPT } from './src/lib/site-update.ts'
 import { sandboxWorker } from './src/cli/browser/sandbox-worker.ts'
 import { BundledLibraries } from './tools/notices/libraries.ts'
 import { manual } from './tools/vite/manual.ts'
@@ -25,7 +26,7 @@ import { notices } from './tools/vite/notices.ts'
  */
 const groups = (
   [
-    ['start', /page[\\/]app[\\/]start\.ts$/],
+    [FIRST_SCRIPT, /page[\\/]app[\\/]start\.ts$/],
     ['react', /node_modules[\\/]react-dom[\\/]client\.js$/],
     ['main', /(page[\\/]app[\\/]main\.tsx|lib[\\/]manual\.ts)$/],
     // The index shares these with a lesson, whose file it would otherwise need.

@@ -1,3 +1,5 @@
+import type { LessonStep } from './lesson-steps.ts'
+
 /** The names of the test functions in checks/, in order. */
 export function namesOfChecks(checks: Record<string, string>): string[] {
   return Object.values(checks).flatMap((text) =>
@@ -7,3 +9,7 @@ export function namesOfChecks(checks: Record<string, string>): string[] {
 
 /** The name of the test function in a check's id, such as checks/test_a.py::test_b[2]. */
 export const nameOfCheck = (id: string): string => (id.split('::').at(-1) ?? '').replace(/\[.*$/s, '')
+
+/** The checks that a step names. */
+export const listStepChecks = ({ when }: LessonStep): string[] =>
+  when.flatMap((condition) => (condition.on === 'check' && condition.name !== null ? condition.name : []))

@@ -1,6 +1,9 @@
 /** [K20] If the site is deployed again while a tab is open, the tab asks for a reload instead of mixing versions. */
 export const UPDATED = 'Faultline was updated'
 
+/** The bundler's name for the page's first script, whose file name contains a hash of all the page's code. */
+export const FIRST_SCRIPT = 'start'
+
 /** The site no longer has a file of the version that this tab runs. */
 export class SiteUpdated extends Error {}
 

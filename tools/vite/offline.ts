@@ -1,6 +1,7 @@
 import path from 'node:path'
 import type { Plugin, Rolldown } from 'vite'
 import { sha256 } from '../../src/node/system/files.ts'
+import { FIRST_SCRIPT } from '../../src/lib/site-update.ts'
 import { findReachable } from '../../src/node/system/imports.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { bundleWorker } from '../../src/cli/browser/sandbox-worker.ts'
@@ -26,7 +27,7 @@ function onlyForAuthors(bundle: Rolldown.OutputBundle): Set<string> {
       const next = [...file.imports, ...file.dynamicImports, ...(file.viteMetadata?.importedCss ?? [])]
       return next.filter((other) => other !== avoided)
     })
-  const entries = chunks.filter(({ isEntry, name }) => isEntry || name === 'start').map(({ fileName }) => fileName)
+  const entries = chunks.filter(({ isEntry, name }) => isEntry || name === FIRST_SCRIPT).map(({ fileName }) => fileName)
   const ofLearners = from(entries, gate?.fileName)
   return new Set([...from(entries)].filter((name) => !ofLearners.has(name)))
 }
@@ -56,7 +57,7 @@ export function offline(): Plugin {
           .sort((a, b) => (a.name < b.name ? -1 : 1))
         const html = bundle['index.html']?.type === 'asset' ? String(bundle['index.html'].source) : ''
         const entry = Object.values(bundle).find(
-          (file) => file.type === 'chunk' && file.name === 'start' && html.includes(file.fileName),
+          (file) => file.type === 'chunk' && file.name === FIRST_SCRIPT && html.includes(file.fileName),
         )
         if (!entry) this.error('the build has no script that index.html begins with')
         const namesOf = (isLarge: boolean) =>

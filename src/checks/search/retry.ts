@@ -11,14 +11,12 @@ export async function retrySeed(finding: Finding, subject: Subject): Promise<Swa
   const broken = await reproducer.attempt(finding.trial)
   // What fails even without faults is a finding of its own, unless it keeps the lab from running at all.
   const anyway = new Set((await subject.swarm.withoutFaults(finding.seed)).broken.map(nameCause))
-  const violation =
-    reproducer.findSame(broken) ?? broken.find((one) => one.rule === 'stopped' || !anyway.has(nameCause(one)))
+  const same = reproducer.findSame(broken)
+  const violation = same ?? broken.find((one) => one.rule === 'stopped' || !anyway.has(nameCause(one)))
   const outcome: SwarmNews = violation
     ? { kind: 'failed-again', finding: await reproducer.explain(violation, finding.trial) }
     : { kind: 'passed', recording: reproducer.recordPass(finding) }
-  const inWhole = reproducer.findSame(broken)
-    ? undefined
-    : reproducer.findSame(await reproducer.attempt(reproducer.whole))
+  const inWhole = same ? undefined : reproducer.findSame(await reproducer.attempt(reproducer.whole))
   const again = inWhole && (await reproducer.shrink(inWhole))
   return again ? { kind: 'failed-again', finding: again } : outcome
 }

@@ -1,3 +1,4 @@
+import { listStepChecks } from '../../contract/check-names.ts'
 import { computeFileEdits, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { buildStarterFiles } from '../../contract/milestones.ts'
@@ -17,10 +18,8 @@ export interface CodingStep {
   hasDiff: boolean
 }
 
-function checksOf({ when }: LessonStep): string[] | null {
-  const names = when.flatMap((condition) => (condition.on === 'check' ? [condition.name] : []))
-  return names.includes(null) ? null : (names as string[])
-}
+const checksOf = (step: LessonStep): string[] | null =>
+  step.when.some((condition) => condition.on === 'check' && condition.name === null) ? null : listStepChecks(step)
 
 /** The first coding step after the last diff gets the rest of the lesson's solution. */
 export function codingSteps(lesson: Pick<Lesson, 'start' | 'milestone' | 'solution' | 'steps'>): CodingStep[] {

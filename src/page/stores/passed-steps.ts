@@ -1,4 +1,4 @@
-import { nameOfCheck } from '../../contract/check-names.ts'
+import { listStepChecks, nameOfCheck } from '../../contract/check-names.ts'
 import type { LessonStep } from '../../contract/lesson-steps.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { LessonProgress } from './ports.ts'
@@ -6,10 +6,6 @@ import type { LessonProgress } from './ports.ts'
 /** The ids of the steps in a section of the text. */
 export const listSectionSteps = (html: string): string[] =>
   [...html.matchAll(/ data-step="([^"]+)"/g)].map(([, step]) => step!)
-
-/** The checks that a step names. */
-export const listStepChecks = ({ when }: LessonStep): string[] =>
-  when.flatMap((condition) => (condition.on === 'check' && condition.name !== null ? condition.name : []))
 
 /**
  * [U85] Returns the first open step after the last one that is done, because a learner may skip some. If there is

@@ -1,8 +1,8 @@
+import { listStepChecks } from '../../contract/check-names.ts'
 import { metConditions, fold } from '../../views/reducers/index.ts'
 import { hasNamedPassed, summariseChecks } from './check-summary.ts'
 import type { Condition } from '../../contract/lesson-steps.ts'
 import { onChange } from './follow-runs.ts'
-import { listStepChecks } from './passed-steps.ts'
 import type { LessonStores } from './lesson-stores.ts'
 
 type Followed = Pick<LessonStores, 'lesson' | 'run' | 'checks' | 'workspace'>

@@ -1,7 +1,7 @@
 import { sha256 } from '../../node/system/files.ts'
 import type { ArchivePiece } from '../../process/archive-pieces.ts'
 
-/** A piece has at least this many bytes in a row, which is more than Python reads ahead. */
+/** A piece has at least this many bytes in a row, so that Python's reading ahead seldom needs the next one. */
 const MIN_RANGE = 160 * 1024
 
 /** What pytest reads when it runs and explains checks, besides every package's metadata. */

@@ -11,7 +11,7 @@ import { useNextLesson } from '../course/use-path.ts'
 import { usePathName } from '../course/use-path-name.ts'
 import styles from './Home.module.css'
 import { stepText } from './step-text.ts'
-import { useLoaded } from './use-loaded.ts'
+import { useLoaded } from '../common/use-loaded.ts'
 
 /** Where the learner stopped, or the end of their path. */
 export function Resume() {
@@ -36,7 +36,7 @@ function Lesson({ card: { id, title, part, minutes } }: { card: LessonCard }) {
   const name = usePathName()
   const progress = useProgress(({ byLesson }) => byLesson[id])
   const isBegun = useSettings(({ lastLesson }) => lastLesson === id) || progress !== undefined
-  const lesson = useLoaded(useCallback(() => loadLesson(id), [loadLesson, id]))
+  const lesson = useLoaded(useCallback(() => loadLesson(id), [loadLesson, id])).data
   return (
     <section className={styles.resume} aria-labelledby="resume">
       <h2 id="resume">{isBegun ? 'Where you stopped' : 'Your next lesson'}</h2>
@@ -46,9 +46,7 @@ function Lesson({ card: { id, title, part, minutes } }: { card: LessonCard }) {
         {placeText(cards, id, name)} · {minutes} min
       </p>
       <p className={styles.step}>
-        {lesson &&
-          lesson !== 'failed' &&
-          ((isBegun && stepText(lesson.steps ?? [], progress?.steps ?? [])) || lesson.summary)}
+        {lesson && ((isBegun && stepText(lesson.steps ?? [], progress?.steps ?? [])) || lesson.summary)}
       </p>
       <Link href={`/lesson/${id}`} className={cta.link}>
         Continue

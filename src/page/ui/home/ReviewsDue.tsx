@@ -1,22 +1,22 @@
 import { useCallback } from 'react'
 import { Link } from 'wouter'
 import { useAppStores, useProgress } from '../../stores/index.ts'
+import { useLoaded } from '../common/use-loaded.ts'
 import styles from './Home.module.css'
-import { useLoaded } from './use-loaded.ts'
 
 /** What the daily review has for today. */
 export function ReviewsDue() {
   const stores = useAppStores()
   const byLesson = useProgress((progress) => progress.byLesson)
-  const due = useLoaded(
+  const { data: due, problem } = useLoaded(
     useCallback(async () => (await import('./reviews-due.ts')).describeReviews(stores, byLesson), [stores, byLesson]),
   )
   return (
     <section aria-labelledby="reviews">
       <h2 id="reviews">Daily review</h2>
-      {due === 'failed' ? (
+      {problem !== '' ? (
         <p>Your reviews could not be loaded. Reload the page to try again.</p>
-      ) : due === null ? (
+      ) : due === undefined ? (
         <p>Looking for today’s items…</p>
       ) : (
         <>

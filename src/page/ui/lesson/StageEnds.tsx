@@ -1,11 +1,12 @@
 import { ArrowDown, Check } from 'lucide-react'
-import { useEffect, useMemo, useRef, useState, type RefObject } from 'react'
+import { useEffect, useMemo, useRef, type RefObject } from 'react'
 import { createPortal } from 'react-dom'
 import { useLesson } from '../../stores/index.ts'
 import { goToHeading } from '../course/headings.ts'
 import { Button } from '../design/index.ts'
 import { listStages, type Stage } from './stages.ts'
 import { useDoneSteps } from './use-done-steps.ts'
+import { useExercises } from './use-exercises.ts'
 import styles from './StageEnds.module.css'
 
 /** [U86] Below the last check of each finished stage, says what works now and what comes next. */
@@ -13,10 +14,9 @@ export function StageEnds({ text }: { text: RefObject<HTMLElement | null> }) {
   const lesson = useLesson()
   const done = useDoneSteps()
   const stages = useMemo(() => listStages(lesson), [lesson])
-  const [exercises, setExercises] = useState<HTMLElement[]>([])
-  useEffect(() => setExercises([...(text.current?.querySelectorAll<HTMLElement>('[data-step]') ?? [])]), [text])
+  const exercises = useExercises(text)
   return stages.map((stage) => {
-    const last = exercises.find(({ dataset }) => dataset['step'] === stage.steps.at(-1))
+    const last = exercises.get(stage.steps.at(-1))
     const isDone = stage.steps.every((id) => done.includes(id))
     return last && createPortal(<StageEnd stage={stage} isDone={isDone} />, last, stage.title)
   })

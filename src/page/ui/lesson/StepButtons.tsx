@@ -1,5 +1,5 @@
 import { CircleCheckBig, Scale } from 'lucide-react'
-import { useEffect, useMemo, useState, type RefObject } from 'react'
+import { useMemo, type RefObject } from 'react'
 import { createPortal } from 'react-dom'
 import { codingSteps, type CodingStep } from '../../../course/diff/coding-steps.ts'
 import { describeEarlyFailures, summariseChecks, useChecks, useLessonStores } from '../../stores/index.ts'
@@ -7,16 +7,16 @@ import { Button, Mark } from '../design/index.ts'
 import { useHasSolution } from '../workbench/SolutionButton.tsx'
 import { checkStep } from './check-step.ts'
 import { useDoneSteps } from './use-done-steps.ts'
+import { useExercises } from './use-exercises.ts'
 import styles from './StepButtons.module.css'
 
 /** [U70] Gives each coding step of the text its own Check and Solution. */
 export function StepButtons({ text }: { text: RefObject<HTMLElement | null> }) {
   const { lesson } = useLessonStores()
   const steps = useMemo(() => codingSteps(lesson), [lesson])
-  const [exercises, setExercises] = useState<HTMLElement[]>([])
-  useEffect(() => setExercises([...(text.current?.querySelectorAll<HTMLElement>('[data-step]') ?? [])]), [text, lesson])
+  const exercises = useExercises(text)
   return steps.map((step) => {
-    const exercise = exercises.find(({ dataset }) => dataset['step'] === step.id)
+    const exercise = exercises.get(step.id)
     return exercise && createPortal(<Buttons step={step} />, exercise, step.id)
   })
 }

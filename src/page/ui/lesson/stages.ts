@@ -1,5 +1,6 @@
 import type { Lesson } from '../../../contract/lesson.ts'
-import { listSectionSteps, listStepChecks } from '../../stores/passed-steps.ts'
+import { listStepChecks } from '../../../contract/check-names.ts'
+import { listSectionSteps } from '../../stores/passed-steps.ts'
 
 /** A section of a milestone whose steps have checks. */
 export interface Stage {

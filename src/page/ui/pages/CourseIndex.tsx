@@ -12,7 +12,7 @@ import { AfterFrames } from '../home/AfterFrames.tsx'
 import { Home } from '../home/Home.tsx'
 import { isReadyForIncident } from '../home/incident.ts'
 import { useHasBegun } from '../home/use-has-begun.ts'
-import { useLoaded } from '../home/use-loaded.ts'
+import { useLoaded } from '../common/use-loaded.ts'
 import { Welcome } from '../home/Welcome.tsx'
 import { PuzzleInvitation } from '../home/PuzzleInvitation.tsx'
 import styles from './CourseIndex.module.css'
@@ -33,8 +33,7 @@ export function CourseIndex() {
   // While the site loads, the page appears piece by piece, from the top. Later it appears at once.
   const [known] = useState(list)
   const isGradual = known === null
-  const loaded = useLoaded(loadList)
-  const below = known ?? (loaded === 'failed' ? null : loaded)
+  const { data: below = known, problem } = useLoaded(loadList)
   return (
     <div className={styles.page}>
       <CourseHeader />
@@ -47,7 +46,7 @@ export function CourseIndex() {
             <AfterFrames count={isGradual ? 1 : 0}>
               {parts.length > 1 && name !== 'short' && <CourseOverview parts={parts} />}
               {below && <below.CourseList hasBegun={hasBegun} isGradual={isGradual} />}
-              {loaded === 'failed' && (
+              {problem !== '' && (
                 <p className={styles.none}>
                   The list of lessons could not be downloaded. Reload the page to try again.
                 </p>
