@@ -239,6 +239,7 @@ it('[SC125] an archived class refuses every change and every newcomer, until it 
     'copies',
     'recovery-code',
     'replacement',
+    'replays',
     'revocation',
     'seen-news',
   ])
