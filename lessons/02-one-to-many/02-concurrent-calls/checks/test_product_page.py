@@ -17,8 +17,8 @@ WAYS = ["refused", "reset", 404, 429, 500, 503, "silent"]
 RARE_STATUSES = (400, 401, 402, 403, 405, 409, 410, 422, 501, 507)
 
 OPTIONAL = (
-    "A page without reviews is better than no page. Catch `httpx2.HTTPError` inside the task that asks for the "
-    "reviews, return an empty list, and keep the client's default timeout."
+    "A page without reviews is better than no page. Catch `httpx2.HTTPError` and `ValueError` inside the task that "
+    "asks for the reviews, return an empty list, and keep the client's default timeout."
 )
 REQUIRED = "A page without a price or a stock level is useless. Return a 503 if either call fails."
 GROUP = (
@@ -96,7 +96,7 @@ def test_at_once(lab):
 @pytest.mark.hint(OPTIONAL)
 def test_no_reviews(lab, draw):
     """If reviews fails, the rest of the page is still shown"""
-    for failure in lab.every_failure("orders", to="reviews", ways=[draw.choice(RARE_STATUSES), *WAYS]):
+    for failure in lab.every_failure("orders", to="reviews", ways=[draw.choice(RARE_STATUSES), *WAYS, "garbage"]):
         since = lab.now
         with failure:
             response = lab.get(PAGE)

@@ -7,6 +7,8 @@ from test_product_page import DEPARTMENTS, PRODUCTS, THEIR_ERROR, is_page
 
 ITEMS = ("teapot", "cup", "kettle")
 PAGES = "GET /products/{item}"
+# The body of an injected response that has no `json`.
+NOT_JSON = "fault filter abort"
 UNUSUAL = [
     ("prices", 200, '{"price": 0}'),
     ("stock", 500, '{"pieces": 9}'),
@@ -38,7 +40,7 @@ def shows_what_the_departments_said(history):
     for page in history.requests(PAGES):
         if not page.status:
             continue
-        said = {call.to: call.json() for call in page.calls if call.ok}
+        said = {call.to: call.json() for call in page.calls if call.ok and call.text != NOT_JSON}
         if "prices" in said and "stock" in said:
             expected = {"item": page.segments[1], **said["prices"], **said["stock"], "reviews": []}
             expected |= said.get("reviews", {})
@@ -63,7 +65,7 @@ def responds_in_time(history):
 @pytest.mark.hint("Write your own error message. The exception's text belongs in the log, if anywhere.")
 def reveals_nothing(history):
     """No response reveals internal details"""
-    history.assert_no_leak(THEIR_ERROR, "fault filter abort", ":8002")
+    history.assert_no_leak(THEIR_ERROR, NOT_JSON, ":8002")
 
 
 @pytest.mark.promise
