@@ -10,7 +10,8 @@ interface Invariant {
 
 const invariantsOf = ({ meta }: Token): Invariant[] => meta!['invariants'] as Invariant[]
 
-const CHECK_LINE = /\n[ \t]*checks? ?:(.*)/gi
+/** The names may go on in further lines. */
+const CHECK_LINE = /\n[ \t]*checks? ?:(.*(?:\n[ \t]*`?test_\w+`?(?:,.*)?(?=\n|$))*)/gi
 
 /** Removes each item's `check:` lines before the text is read as Markdown, and stores them in the container's `meta`. */
 export function useInvariants(md: MarkdownIt): void {

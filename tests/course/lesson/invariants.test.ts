@@ -12,6 +12,12 @@ describe('[D12] invariants', () => {
     expect(html(body)).toContain('What must always hold</p>\n<ul>\n<li>Nothing is\n<em>lost</em>.</li>')
   })
 
+  it('may list their checks on several lines', () => {
+    const body = block('- Nothing is lost.', `  check: ${CHECK},`, `  ${CHECK},`, '  test_gone')
+    expect(withBody(body).problems).toMatchObject([{ message: 'there is no check test_gone' }])
+    expect(html(body.replace('test_gone', CHECK!))).toContain('<li>Nothing is lost.</li>')
+  })
+
   it('are reported with their lines if no check enforces them', () => {
     const { problems } = withBody(block('- Nothing is lost.', '- Nothing leaks.', '  check: test_gone'))
     expect(problems).toMatchObject([
