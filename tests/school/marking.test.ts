@@ -145,4 +145,11 @@ it('[SC120] one hand-in and one mark give each member of a group a grade, and ra
   await mark(instructor, learner, await open(learner))
   for (const who of [learner, partner, late]) expect((await standingOf(who)).points).toBe(4)
   expect(await test.json(instructor, 'GET', `${path}/similar/${LESSON}`)).toEqual([])
+
+  const last = await test.addPerson('learner', id, 'Fourth')
+  expect((await group({ [last.id]: 'Team 1' })).gains).toMatchObject([{ points: 4 }])
+  expect((await list()).entries).toMatchObject([{ state: 'marked' }])
+  expect(await test.json(instructor, 'GET', `${path}/history?user=${last.id}&lesson=${LESSON}`)).toContainEqual(
+    expect.objectContaining({ kind: 'submission', by: 'Learner', text: expect.stringContaining('for the group') }),
+  )
 })

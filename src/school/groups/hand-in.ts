@@ -2,6 +2,7 @@ import { sql } from 'kysely'
 import type { Person } from '../../contract/school-teach.ts'
 import type { Db } from '../database/tables.ts'
 import { standingsChanged } from '../grades/changes.ts'
+import { recordEvents } from '../grades/events.ts'
 import { LIMITS } from '../limits.ts'
 import type { School } from '../school.ts'
 
@@ -41,6 +42,33 @@ export async function copyHandIn(school: School, db: Db, submission: string, use
     if (key === null)
       await school.queue.send(db, 'grade', { submission: id }, { priority: 1 - LIMITS.waiting, group: { id: user } })
   }
+}
+
+/** [SC120] Gives a learner the latest mark of the partner whose hand-ins they have just got. `db` is a transaction. */
+export async function copyMark(
+  school: School,
+  db: Db,
+  place: { class_id: string; lesson: string },
+  partner: string,
+  user_id: string,
+): Promise<void> {
+  const { class_id, lesson } = place
+  const mark = await db
+    .selectFrom('marks')
+    .select(['submission_id', 'choice', 'feedback', 'author_id', 'at'])
+    .where((is) => is.and({ ...place, user_id: partner }))
+    .orderBy('id', 'desc')
+    .executeTakeFirst()
+  const copy = mark && (await listGroupCopies(db, class_id, mark.submission_id)).find((one) => one.user_id === user_id)
+  if (!copy) return
+  const [choice, feedback] = [JSON.stringify(mark.choice), JSON.stringify(mark.feedback)]
+  await db
+    .insertInto('marks')
+    .values({ ...mark, ...place, user_id, submission_id: copy.id, choice, feedback })
+    .execute()
+  const text = 'The group’s mark now counts for this learner too.'
+  await recordEvents(db, school.now(), [{ ...place, user_id, kind: 'mark', text, author_id: mark.author_id }])
+  await standingsChanged(school, db, { classId: class_id, lesson, user: user_id })
 }
 
 /** A submission, and its copies in the same class if a group has handed it in. */

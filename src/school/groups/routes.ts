@@ -10,7 +10,7 @@ import { loadExplainedStanding } from '../grades/standings.ts'
 import { nameField } from '../http/fields.ts'
 import { HttpError, route, type Call } from '../http/route.ts'
 import { LIMITS } from '../limits.ts'
-import { copyHandIn } from './hand-in.ts'
+import { copyHandIn, copyMark } from './hand-in.ts'
 
 type Groups = Record<string, string | null>
 
@@ -33,7 +33,7 @@ function resolveGroups(learners: readonly Learner[], given: Groups): Map<Learner
   return groups
 }
 
-/** Whoever has handed in nothing for a piece of group work gets what their new group has. `db` is a transaction. */
+/** Whoever has handed in nothing for a piece of group work gets their new group's work and mark. `db` is a transaction. */
 async function catchUp(
   { school, inClass }: Call<'instructor'>,
   db: Db,
@@ -51,6 +51,7 @@ async function catchUp(
   if (all.length === 0 || all.some(({ user_id }) => user_id === learner.id)) return []
   // One partner's hand-ins are the group's. Those of several could exceed the limit on attempts.
   for (const { id, user_id } of all) if (user_id === all[0]!.user_id) await copyHandIn(school, db, id, learner.id)
+  await copyMark(school, db, { class_id: inClass.id, lesson }, all[0]!.user_id, learner.id)
   const { standing } = await loadExplainedStanding({ ...school, db }, inClass.id, learner.id, lesson)
   const { title, points, pointsMax } = standing
   return [{ learner: toNumberedPerson(learner), title, points, pointsMax }]

@@ -101,15 +101,20 @@ async function submissions({ db, classId, user, lesson }: Sought): Promise<Unnam
     .where('applied_at', 'is not', null)
     .orderBy('applied_at', 'desc')
     .execute()
-  const handIns = await own.select(['id', 'lesson', 'at', 'summary']).orderBy('at', 'desc').execute()
+  const handIns = await own
+    .leftJoin('submissions as original', 'original.id', 'one.group_hand_in')
+    .select(['one.id', 'one.lesson', 'one.at', 'one.summary', 'one.group_hand_in', 'original.user_id as sender'])
+    .orderBy('one.at', 'desc')
+    .execute()
   return [
     ...regrades.map((row): Unnamed => {
       const text = `A submission went from ${resultText(row.replaced_summary)} to ${resultText(row.summary)}.`
       return { ...loggedIn(row), user, kind: 'regrade', text }
     }),
-    ...handIns.map(({ id, summary, ...row }): Unnamed => {
+    ...handIns.map(({ id, summary, group_hand_in, sender, ...row }): Unnamed => {
       const first = regrades.findLast((regrade) => regrade.id === id)?.replaced_summary ?? summary
-      return { ...row, author: user, user, reason: '', kind: 'submission', text: `Handed in: ${resultText(first)}.` }
+      const [author, how] = group_hand_in === null ? [user, 'Handed in'] : [sender, 'Handed in for the group']
+      return { ...row, author, user, reason: '', kind: 'submission', text: `${how}: ${resultText(first)}.` }
     }),
   ]
 }

@@ -74,7 +74,7 @@ export const changeGroup: Event = async (term) => {
   if (student) await joinGroup(term, student, group)
 }
 
-/** Whoever has handed in nothing for a piece of group work gets the work of the partner who began it. */
+/** Whoever has handed in nothing for a piece of group work gets the work and mark of the partner who began it. */
 export async function joinGroup(term: Term, student: Student, group: string | null): Promise<void> {
   if (student.group === group) return
   const partners = term.members.filter((one) => group !== null && one.group === group)
@@ -84,6 +84,8 @@ export async function joinGroup(term: Term, student: Student, group: string | nu
     const [first] = begun.sort((a, b) => a[0]!.at - b[0]!.at || b.length - a.length)
     if (first === undefined) return []
     student.work[lesson.key] = structuredClone(first)
+    const mark = partners.find(({ work }) => work[lesson.key] === first)!.marks[lesson.key]
+    if (mark) student.marks[lesson.key] = structuredClone(mark)
     return [gradeOf(student, lesson).points]
   })
   student.group = group

@@ -6,7 +6,7 @@ import { Button, classes } from '../../../design/index.ts'
 import { Field, Form, Problem } from '../../parts.tsx'
 import { useSchool } from '../../use-school.ts'
 import { closeDialog } from '../close-dialog.ts'
-import { Card } from '../controls.tsx'
+import { Card, Warning } from '../controls.tsx'
 import { DraftDialog } from '../DraftDialog.tsx'
 import { ChangeTable } from '../effects/ChangeTable.tsx'
 import { usePreview } from '../effects/use-preview.ts'
@@ -113,6 +113,9 @@ function GroupsDialog({ learners, onChange, onClose }: { learners: Member[]; onC
               gain: 1,
             }))}
           />
+        )}
+        {effect !== undefined && effect.gains.length > 0 && (
+          <Warning>Leaving the group does not take this work away again. You could only override its points.</Warning>
         )}
         <Form button="Save the groups" isPrimary onSubmit={save} />
       </div>
