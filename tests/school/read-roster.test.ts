@@ -127,3 +127,10 @@ it('[SC63] a new roster keeps who is who, and matches by name only where that is
   expect(entries.map(({ user_id }) => user_id)).toEqual(['one', 'two', null, null])
   expect(change).toEqual({ added: ['Learner Two', 'Namesake', 'Namesake'], removed: ['Learner Gone'], matched: 1 })
 })
+
+it('[SC63] names an address with a typo, by which nobody could be matched', async () => {
+  const { notes } = await read('Name;Email\nOne;a@school.example\nTwo;b@school,example\nThree;c@school.example\n')
+  expect(notes).toContainEqual(
+    expect.stringMatching(/^class.csv, line 3 has “b@school,example”, which is not an email/),
+  )
+})

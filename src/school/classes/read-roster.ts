@@ -88,6 +88,10 @@ export async function readRoster(
     else {
       if (ids.length === 0 && (number ?? email) !== undefined)
         notes.push(`${place} has no student number and no email address.`)
+      if (person.email !== '' && !EMAIL.test(person.email))
+        notes.push(
+          `${place} has “${person.email}”, which is not an email address. Correct it, and import the file again.`,
+        )
       for (const id of ids) seen.set(idKey(id), { line: row.line, person })
       people.push(person)
     }
