@@ -25,11 +25,14 @@ export interface MarkChoice {
   adjustment: number
 }
 
-export function pointsOfMark({ pointsMax, startsFull, items }: Rubric, mark: MarkChoice): number {
+/** The sum may lie outside the rubric's range. */
+export function sumOfMark({ pointsMax, startsFull, items }: Rubric, mark: MarkChoice): number {
   const applied = items.reduce((sum, { id, points }) => sum + (mark.items.includes(id) ? points : 0), 0)
-  const points = (startsFull ? pointsMax : 0) + applied + mark.adjustment
-  return Math.round(Math.min(pointsMax, Math.max(0, points)) * 100) / 100
+  return Math.round(((startsFull ? pointsMax : 0) + applied + mark.adjustment) * 100) / 100
 }
+
+export const pointsOfMark = (rubric: Rubric, mark: MarkChoice): number =>
+  Math.min(rubric.pointsMax, Math.max(0, sumOfMark(rubric, mark)))
 
 /** `line` is counted from 1, in the file as it was handed in. */
 export interface LineComment {

@@ -1,5 +1,4 @@
-import { pointsOfMark, type MarkingList } from '../../../../../contract/school-marking.ts'
-import { plural } from '../../../../../lib/plural.ts'
+import { pointsOfMark, sumOfMark, type MarkingList } from '../../../../../contract/school-marking.ts'
 import { signedPoints } from '../../../../../lib/signed-points.ts'
 import { Kbd } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
@@ -60,10 +59,9 @@ export function MarkFields({ rubric, remarks, draft, onChange, onDone }: Props) 
               {pointsOfMark(rubric, draft)} of {rubric.pointsMax}
             </output>
           </div>
-          {Math.abs(draft.adjustment) > rubric.pointsMax && (
+          {sumOfMark(rubric, draft) !== pointsOfMark(rubric, draft) && (
             <Warning>
-              This is more than the rubric’s {plural(rubric.pointsMax, 'point')}. A mark stays between 0 and{' '}
-              {rubric.pointsMax}.
+              This adds up to {sumOfMark(rubric, draft)}, but a mark stays between 0 and {rubric.pointsMax}.
             </Warning>
           )}
         </>

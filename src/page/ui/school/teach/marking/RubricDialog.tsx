@@ -85,7 +85,7 @@ export function RubricDialog({ lesson, list: { rubric, revision, uses }, isRelea
       <Form button={removes ? 'Remove the rubric' : 'Save the rubric'} isPrimary onSubmit={save}>
         <div className={common.fields}>
           <Field
-            label="Points from marking, beside the checks"
+            label="Points from marking, in addition to the checks"
             type="number"
             min={0}
             step="any"
