@@ -140,7 +140,7 @@ test('[DF10] [DF12] [DF13] [DF14] [DF16] [DF17] a learner passes, defends their 
   await page.getByRole('link', { name: 'Daily review' }).press('Enter')
   await expect(region(page, 'Review it')).toBeFocused(SLOW)
   await look(page, 'daily')
-  await press(page, 'Skip, for no point')
+  await press(page, 'Skip this challenge')
   await press(page, 'Finish')
   await expect(page.getByRole('list', { name: 'Worth another look' })).toContainText('A challenge on your code')
 

@@ -73,7 +73,7 @@ test('[DF20] [DF23] [DF24] [DF27] an instructor holds a defence, and replays its
   await look(ada, 'proof')
   await ada.getByRole('button', { name: /^Submit/ }).click()
   await expect(ada.getByText('Challenge 2 of 2')).toBeVisible()
-  await press(ada, 'Skip, for no point')
+  await press(ada, 'Skip this challenge')
   await expect(ada.getByText(/^You scored [01] of 2 points/)).toBeVisible(SLOW)
   await expect(ada.getByRole('heading', { name: 'The candidate’s proof' })).toBeVisible()
   await look(ada, 'result')

@@ -38,7 +38,7 @@ const lowerFirst = (text: string): string => text.replace(/^There/, 'there')
 
 async function markProof(subject: Subject, bug: Bug, prediction: string, proof: readonly Action[]): Promise<Mark> {
   const isExpected = prediction === bug.symptom
-  const wrong = missed(`There is a bug, but not the one that you predicted: ${lowerFirst(bug.symptom)}.`)
+  const wrong = missed(`There is a bug, but not the one that you predicted. In fact, ${lowerFirst(bug.symptom)}.`)
   const unproved = (why: string): Mark => (isExpected ? missed(`Your prediction is right, but ${why}.`) : wrong)
   if (proof.length === 0) return unproved('you gave no proof')
   if (proof.length > DEFENCE_LIMITS.moves || proof.some((action) => action.do === 'kubectl'))
@@ -55,8 +55,9 @@ async function markProof(subject: Subject, bug: Bug, prediction: string, proof: 
     // A bug can have symptoms that the lab has not come across.
     const isShown =
       listSymptoms(proof, main, branch).includes(prediction) && !listSymptoms(proof, main, twin).includes(prediction)
-    return isExpected || isShown
-      ? { points: 1, reason: `You found the bug, and proved it: ${lowerFirst(prediction)}.` }
+    if (isShown) return { points: 1, reason: `You found the bug, and proved it: ${lowerFirst(prediction)}.` }
+    return isExpected
+      ? { points: 1, reason: `You found the bug: ${lowerFirst(prediction)}. Your proof shows another of its symptoms.` }
       : wrong
   } catch (error) {
     subject.signal?.throwIfAborted()

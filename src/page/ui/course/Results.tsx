@@ -17,6 +17,12 @@ export function Results({ cards }: { cards: readonly LessonCard[] }) {
         <li key={card.id}>
           <Link href={`/lesson/${card.id}`}>{card.title}</Link>{' '}
           <span data-passed={isComplete(byLesson[card.id])}>{resultText(card, byLesson[card.id])}</span>
+          {byLesson[card.id]?.defences?.slice(-1).map(({ at, score, challenges }) => (
+            <span key={at}>
+              {' '}
+              · Latest defence: {score} of {challenges}
+            </span>
+          ))}
         </li>
       ))}
     </ul>

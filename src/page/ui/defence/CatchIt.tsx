@@ -83,7 +83,7 @@ export function CatchIt({ lab, question, draft, sending, onDraft, onAnswer }: As
               aria-disabled={isBusy}
               onPress={() => sending.send(() => onAnswer({ kind: 'skip' }))}
             >
-              Skip, for no point
+              Skip this challenge
             </Button>
           </div>
           <p role="alert" className={review.problem}>

@@ -42,6 +42,12 @@ export function Revealed({ lab, challenge: { question, bug }, answer, mark, chil
           <div>
             <h3 className={styles.heading}>{bug ? 'The mistake' : 'The harmless change'}</h3>
             {shown && <ChangeDiff files={lab.files} change={shown} />}
+            {bug && question.kind === 'review' && (
+              <details className={styles.fold}>
+                <summary>The whole change</summary>
+                <ChangeDiff files={lab.files} change={question.change} />
+              </details>
+            )}
             {answer.kind === 'tests' && (
               <details className={styles.fold}>
                 <summary>Your tests</summary>

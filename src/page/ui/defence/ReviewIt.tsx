@@ -81,7 +81,7 @@ function Deciding({ question, sending: { send, isBusy }, onPredict, onAnswer }: 
           {chosen === 'nothing' ? 'Approve' : 'Lock this prediction'}
         </Button>
         <Button variant="quiet" aria-disabled={isBusy} onPress={() => send(() => onAnswer({ kind: 'skip' }))}>
-          Skip, for no point
+          Skip this challenge
         </Button>
         <span role="alert" className={review.problem}>
           {lacksChoice && chosen === undefined && 'First choose an answer.'}

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import type { MarkedDefence } from '../../../../contract/school-defences.ts'
+import { signedPoints } from '../../../../lib/signed-points.ts'
 import { Revealed } from '../../defence/Revealed.tsx'
 import { Button, InlineCode, Mark, type Meaning } from '../../design/index.ts'
 import exams from '../exams/exams.module.css'
@@ -35,7 +36,7 @@ export function Answers({
             aria-pressed={i === shown}
             onPress={() => setShown(i)}
           >
-            <Mark meaning={MEANINGS[points]} /> Challenge {i + 1}: {points}
+            <Mark meaning={MEANINGS[points]} /> Challenge {i + 1} ({signedPoints(points)})
           </Button>
         ))}
       </div>

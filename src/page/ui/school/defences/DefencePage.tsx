@@ -5,7 +5,7 @@ import { usePolling } from '../exams/use-polling.ts'
 import { timeText } from '../learner/grade-text.ts'
 import { Field, Form, SchoolPage, Section } from '../parts.tsx'
 import { Loading, Stale, Warning } from '../teach/controls.tsx'
-import { useResource, useSchool } from '../use-school.ts'
+import { useIsArchived, useResource, useSchool } from '../use-school.ts'
 import { defencePath, sittingPath } from './addresses.ts'
 import styles from './defences.module.css'
 import { Answers } from './Answers.tsx'
@@ -28,6 +28,7 @@ const OBSTACLES: Partial<Record<OwnDefence['readiness'], string>> = {
 export default function DefencePage({ classId, lesson }: { classId: string; lesson: string }) {
   const path = defencePath(classId, toDefenceId(lesson))
   const { data: own, problem, reload } = useResource<OwnDefence>(path)
+  const isArchived = useIsArchived(classId)
   const sitting = own?.sitting
   usePolling(reload, sitting?.isRunning && sitting.left === 0 ? POLL.end : POLL.usual)
   if (own === undefined)
@@ -43,11 +44,15 @@ export default function DefencePage({ classId, lesson }: { classId: string; less
         <Running {...{ lesson, sitting, reload }} path={sittingPath(classId, sitting.id)} present={own.present} />
       </SchoolPage>
     )
-  const hasEnded = sitting?.isRunning === false
+  const hasEnded = sitting?.isRunning === false && sitting.reopened === null
   return (
     <SchoolPage title={own.title} isWide={hasEnded}>
       <Stale problem={problem} />
-      <Entry own={own} path={path} onEntered={reload} />
+      {isArchived ? (
+        <p>This class is archived, so no defence can begin.</p>
+      ) : (
+        <Entry own={own} path={path} onEntered={reload} />
+      )}
       {hasEnded && (
         <Marks key={`${sitting.id} ${sitting.answered}`} lesson={lesson} path={sittingPath(classId, sitting.id)} />
       )}

@@ -35,6 +35,8 @@ export function ScheduleDialog({ roll, onChange, onClose }: Props) {
       !overview.lessons.some((other) => other.lesson === toDefenceId(lesson)),
   )
   async function save({ lesson = '', minutes, challenges, opens, due }: Record<string, string>) {
+    if (due !== toField(roll?.due ?? null) && (fromField(due) ?? Infinity) < Date.now())
+      throw new Error('That deadline has passed, so whoever has not sat the defence would get 0. Choose a later one.')
     await school.request('PUT', defencePath(classId, roll?.lesson ?? toDefenceId(lesson)), {
       ...{ minutes: Number(minutes), challenges: Number(challenges) },
       ...{ opens: fromField(opens), due: fromField(due), timeZone: TIME_ZONE },
@@ -57,7 +59,7 @@ export function ScheduleDialog({ roll, onChange, onClose }: Props) {
         <p>
           {roll
             ? 'Sittings that have begun keep their terms. Another number of challenges makes the school draw again.'
-            : 'The school draws challenges from each hand-in that counts, which can take a minute or two for each learner. Nobody can begin until a supervisor gives out a code.'}
+            : 'The school draws challenges from each hand-in that counts, which takes two to eight minutes for each learner. Nobody can begin until a supervisor gives out a code.'}
         </p>
         <Form button={roll ? 'Save' : 'Schedule'} isPrimary onSubmit={save}>
           <div className={styles.fields}>

@@ -1,4 +1,5 @@
 import type { PlaceInTotal, Total } from '../../../../contract/scheme.ts'
+import { isDefenceId } from '../../../../contract/school-defences.ts'
 import type { OwnStanding } from '../../../../contract/school-learner.ts'
 import type { LessonStanding } from '../../../../contract/school.ts'
 import { countText } from '../../../../views/reducers/index.ts'
@@ -37,13 +38,18 @@ export function explainGrade(standing: LessonStanding): string {
   const { isExcused, isOverridden, isOutdated, isRetired, points, pointsMax, waiting, handedIn, marks, bonus } =
     standing
   const isByWork = !isExcused && !isOverridden
+  const isDefence = isDefenceId(standing.lesson)
+  const [work, began] = isDefence ? ['defence', 'began'] : ['submission', 'was handed in']
   return sentences(
     isExcused && 'Excused: this lesson does not count towards the total.',
     !isExcused && isOverridden && `An instructor has set the grade to ${pointsText(points ?? 0, pointsMax)}.`,
     handedIn !== null &&
-      `The ${isByWork ? 'submission that counts' : 'best submission'} was handed in on ${timeText(handedIn)}` +
+      `The ${isByWork ? `${work} that counts` : `best ${work}`} ${began} on ${timeText(handedIn)}` +
         `${standing.isLate ? `, ${latenessText(standing.daysLate)},` : ''} and earned ${pointsText(standing.earned ?? 0, checksMaxOf(standing))}${marks ? ' from the checks' : ''}.`,
-    handedIn !== null && standing.extraMinutes > 0 && 'The time shown is brought forward by any extra time.',
+    handedIn !== null &&
+      !isDefence &&
+      standing.extraMinutes > 0 &&
+      'The time shown is brought forward by any extra time.',
     isByWork &&
       handedIn !== null &&
       marks !== null &&
