@@ -88,7 +88,7 @@ function questionFor(exception: Exception, roll: Roll, inClass: string, school: 
         explanation:
           `They stopped with ${plural(unused, 'minute')} left, and can continue from there within ${REOPENED_HOURS} hours, ` +
           `${kind.reopening} It stays one attempt, and the better result counts.`,
-        field: { label: 'Minutes to go', defaultValue: Math.max(1, unused), ...MINUTES, min: 1 },
+        field: { label: 'Minutes allowed', defaultValue: Math.max(1, unused), ...MINUTES, min: 1 },
         button: 'Reopen',
         save: (minutes, reason) =>
           school.request('POST', `${inClass}/${kind.sittings}/${id}/reopenings`, { minutes, reason }),

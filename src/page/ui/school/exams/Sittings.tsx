@@ -1,6 +1,6 @@
 import type { ExamRoll } from '../../../../contract/school-exams.ts'
 import { Problem } from '../parts.tsx'
-import { useIsInstructor, useResource } from '../use-school.ts'
+import { useIsArchived, useIsInstructor, useResource } from '../use-school.ts'
 import { Roll } from './Roll.tsx'
 import { usePolling } from './use-polling.ts'
 
@@ -10,14 +10,20 @@ const POLL = 10_000
 /** [SC36, SC77] Shows the staff who has sat which exam, and lets instructors make exceptions. */
 export function Sittings({ classId }: { classId: string }) {
   const { data, problem, reload } = useResource<ExamRoll[]>(`/api/classes/${classId}/candidates`)
-  const isInstructor = useIsInstructor(classId)
+  const [isInstructor, isArchived] = [useIsInstructor(classId), useIsArchived(classId)]
   usePolling(reload, POLL)
   return (
     <>
       <Problem text={problem} />
       {data?.length === 0 && <p>The course has no exam.</p>}
       {data?.map((roll) => (
-        <Roll key={roll.lesson} classId={classId} roll={roll} isInstructor={isInstructor} onChange={reload} />
+        <Roll
+          key={roll.lesson}
+          classId={classId}
+          roll={roll}
+          isInstructor={isInstructor && !isArchived}
+          onChange={reload}
+        />
       ))}
     </>
   )

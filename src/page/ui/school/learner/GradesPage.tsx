@@ -104,7 +104,7 @@ function LessonGrade({ classId, standing, place }: GradeProps) {
     points !== null || submissions.length > 0 || place === 'counted' || place === 'dropped' || news !== undefined
   const [isOpen, setOpen] = useState(false)
   const explanation = `${explainGrade(standing)} ${placeText(standing, place)}`.trim()
-  const rules = isRetired ? '' : rulesText(standing)
+  const rules = useIsArchived(classId) || isRetired ? '' : rulesText(standing)
   return (
     <li>
       <p className={styles.row}>

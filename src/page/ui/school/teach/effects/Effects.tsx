@@ -26,7 +26,7 @@ export const totalRow = (key: string, name: string, before: Total, after: Total)
 export function EffectOnClass({ effect, problem }: { effect: ClassEffect | undefined; problem: string }) {
   if (problem !== '') return <Problem text={problem} />
   const { changed = 0, changedGrades = 0, totals = [] } = effect ?? {}
-  const summary = changed === 0 ? 'No total changes today.' : `This changes ${plural(changed, 'total')}.`
+  const summary = changed === 0 ? 'Today’s totals stay the same.' : `This changes ${plural(changed, 'total')}.`
   return (
     <div className={styles.effect}>
       <p role="status">

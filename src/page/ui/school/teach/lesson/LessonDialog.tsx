@@ -17,7 +17,7 @@ import { StepTimes } from './StepTimes.tsx'
 
 /** One lesson in the whole class. */
 export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; onChange(): void; onClose(): void }) {
-  const { id: classId, path, isInstructor, overview, show } = useClass()
+  const { id: classId, path, canEdit, overview, show } = useClass()
   const download = useDownload()
   const card = useClassCard(lesson)
   const summary = overview.lessons.find((one) => one.lesson === lesson)
@@ -61,7 +61,7 @@ export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; on
             or compared.
           </p>
         ) : (
-          <Regrading classId={classId} isInstructor={isInstructor} summary={summary} onChange={onChange} />
+          <Regrading classId={classId} isInstructor={canEdit} summary={summary} onChange={onChange} />
         )}
         {!isRetired && (card ?? summary.part) && !card?.isSitting && <Similar lesson={lesson} />}
         {!isRetired && card !== undefined && !card.isSitting && <StepTimes lesson={lesson} minutes={card.minutes} />}

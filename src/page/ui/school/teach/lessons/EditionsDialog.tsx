@@ -22,7 +22,7 @@ interface DialogProps {
 
 /** [SC102] The editions of a lesson in one class. Any of them can become the current one again. */
 export function EditionsDialog({ lesson, onChange, onClose }: DialogProps) {
-  const { id: classId, path: ofClass, isInstructor } = useClass()
+  const { id: classId, path: ofClass, canEdit } = useClass()
   const school = useSchool()
   const path = `${ofClass}/lessons/${lesson.id}`
   const { data: editions, problem } = useResource<Edition[]>(`${path}/editions`)
@@ -42,7 +42,7 @@ export function EditionsDialog({ lesson, onChange, onClose }: DialogProps) {
       {edition === lesson.edition ? (
         <Badge meaning="healthy">Current</Badge>
       ) : (
-        isInstructor && (
+        canEdit && (
           <Button
             size="sm"
             aria-label={`Preview ${nameOf(edition)}`}

@@ -25,7 +25,7 @@ interface RowProps {
 export function LessonRow({ lesson, list, onChange }: RowProps) {
   const { id, title, edition, isAdded, isSitting, isWithdrawn, problem, changed, wouldCount } = lesson
   const school = useSchool()
-  const { id: classId, path: ofClass, isInstructor } = useClass()
+  const { id: classId, path: ofClass, canEdit } = useClass()
   const [, goTo] = useLocation()
   const [hasDialog, setDialog] = useState(false)
   const [isWidening, setWidening] = useState(false)
@@ -46,17 +46,17 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
             Editions
           </Button>
         )}
-        {isInstructor && !isWithdrawn && wouldCount.length > 0 && (
+        {canEdit && !isWithdrawn && wouldCount.length > 0 && (
           <Button size="sm" aria-label={`Files that count in ${title}`} onPress={() => setWidening(true)}>
             Files that count
           </Button>
         )}
-        {isInstructor && !isSitting && (
+        {canEdit && !isSitting && (
           <Button size="sm" aria-label={`Correct ${title}`} onPress={() => goTo(correctionAddress(classId, id))}>
             Correct
           </Button>
         )}
-        {isInstructor && (
+        {canEdit && (
           <>
             <Confirm
               opener="Move"
@@ -83,7 +83,7 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
               {isWithdrawn
                 ? 'Learners get it back, with their work and their grades. After its deadline, missing work counts as 0.'
                 : 'Learners can no longer open it or hand it in. Their grades and their work stay, and you can restore it.'}
-              {!isWithdrawn && !isAdded && ' A badge or certificate that requires it still does.'}
+              {!isWithdrawn && !isAdded && ' Badges and certificates that require this lesson will still require it.'}
             </Confirm>
           </>
         )}

@@ -26,7 +26,7 @@ const STATES = {
 
 /** [SC100] The lessons of a class, in its order. */
 export function Lessons() {
-  const { id: classId, path, isInstructor, reload: reloadClass } = useClass()
+  const { id: classId, path, canEdit, reload: reloadClass } = useClass()
   const loaded = useResource<ClassLessons>(`${path}/lessons`)
   const { data: list, problem } = loaded
   const [, goTo] = useLocation()
@@ -46,7 +46,7 @@ export function Lessons() {
   return (
     <>
       <Stale problem={problem} />
-      {isInstructor && (
+      {canEdit && (
         <div className={common.row}>
           <Button variant="primary" icon={<PenLine aria-hidden="true" />} onPress={() => goTo('/write')}>
             Write a lesson

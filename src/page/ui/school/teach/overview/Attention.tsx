@@ -98,7 +98,7 @@ function useActionFor(
   { kind, lesson = '', learners }: Attention,
   onOpen: Open,
 ): [label: string, run: () => void] | null {
-  const { show, isInstructor } = useClass()
+  const { show, canEdit } = useClass()
   const grades = (filters: Partial<View['grades']>) => () =>
     show('grades', { grades: { ...FIRST_VIEW.grades, ...filters } })
   switch (kind) {
@@ -106,7 +106,7 @@ function useActionFor(
       return ['Open the lesson', () => onOpen(lesson)]
     case 'regrade':
     case 'ungraded':
-      return [isInstructor ? 'Regrade…' : 'Open the lesson', () => onOpen(lesson)]
+      return [canEdit ? 'Regrade…' : 'Open the lesson', () => onOpen(lesson)]
     case 'corrections':
     case 'course-changed':
       return ['See what changed', () => show('history', { history: FIRST_VIEW.history })]
@@ -122,21 +122,21 @@ function useActionFor(
     case 'unmarked':
       return ['Mark it', () => show('marking', { marking: { lesson, learner: '' } })]
     case 'held':
-      return [isInstructor ? 'Release them…' : 'Open the scheme', () => show('scheme')]
+      return [canEdit ? 'Release them…' : 'Open the scheme', () => show('scheme')]
     case 'no-deadline':
     case 'copied-rules':
       return ['Check the dates', () => show('dates')]
     case 'scores':
       return ['See why', () => show('platform')]
     case 'not-on-roster':
-      return [isInstructor ? 'Give them a place' : 'See who', () => show('people', { people: kind })]
+      return [canEdit ? 'Give them a place' : 'See who', () => show('people', { people: kind })]
     case 'not-joined':
     case 'deleted':
       return ['See who', () => show('people', { people: kind })]
     case 'work-elsewhere':
       return null
     case 'certificate':
-      return isInstructor ? null : ['Open the settings', () => show('settings')]
+      return canEdit ? null : ['Open the settings', () => show('settings')]
   }
 }
 
@@ -144,7 +144,7 @@ function useActionFor(
 function MoveHere({ item: { learners, otherClass } }: { item: Attention }) {
   const own = useClass()
   const from = useOtherSections(own.id).find(({ id }) => id === otherClass!.id)
-  if (!own.isInstructor || from === undefined) return null
+  if (!own.canEdit || from === undefined) return null
   const learner = learners![0]!
   return (
     <MoveButton

@@ -46,11 +46,11 @@ export function Overview() {
 }
 
 function NoLearners() {
-  const { id, isInstructor } = useClass()
+  const { id, canEdit } = useClass()
   return (
     <div className={common.card}>
       <EmptyState icon={<Users />} title="The class has no learners yet">
-        {isInstructor && (
+        {canEdit && (
           <p>
             <Link href={classAddress(id, 'people')}>Invite them</Link>, and{' '}
             <Link href={classAddress(id, 'dates')}>set the term’s dates</Link>.

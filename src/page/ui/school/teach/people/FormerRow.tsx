@@ -35,7 +35,7 @@ export function FormerRow({ learner, onChange }: { learner: FormerLearner; onCha
           </details>
         )}
       </div>
-      {own.isInstructor && choices.length > 0 && (
+      {own.canEdit && choices.length > 0 && (
         <MoveButton
           opener="Move"
           label={`Move ${name}`}

@@ -26,7 +26,7 @@ export function MemberRow(props: MemberProps) {
   const { member, hasRoster, onChange } = props
   const { name, role, joined, deleted, entry } = member
   const school = useSchool()
-  const { path: ofClass, isInstructor } = useClass()
+  const { path: ofClass, isInstructor, canEdit } = useClass()
   const isOwner = useAccount()?.isOwner
   const [code, setCode] = useState('')
   const path = `${ofClass}/members/${member.id}`
@@ -55,8 +55,8 @@ export function MemberRow(props: MemberProps) {
       </div>
       {isInstructor && (role !== 'instructor' || isOwner) && (
         <div className={styles.actions}>
-          <EditMember path={path} {...props} />
-          {role === 'learner' && <StandingExtension path={path} member={member} onChange={onChange} />}
+          {canEdit && <EditMember path={path} {...props} />}
+          {canEdit && role === 'learner' && <StandingExtension path={path} member={member} onChange={onChange} />}
           {role === 'learner' && (
             <Confirm
               opener="Recovery code"
@@ -69,7 +69,7 @@ export function MemberRow(props: MemberProps) {
               working. Whoever has the new code gets the account, so make sure who is asking.
             </Confirm>
           )}
-          <Leaving path={path} member={member} onChange={onChange} />
+          {canEdit && <Leaving path={path} member={member} onChange={onChange} />}
         </div>
       )}
     </li>

@@ -10,7 +10,7 @@ import styles from './people.module.css'
 import { RosterCard } from './RosterCard.tsx'
 
 export function People() {
-  const { path, isInstructor, reload: reloadOverview } = useClass()
+  const { path, canEdit, reload: reloadOverview } = useClass()
   const { data: roster, problem, reload } = useResource<Roster>(`${path}/members`)
   if (roster === undefined) return <Loading what="the people" problem={problem} />
   const onChange = () => {
@@ -22,7 +22,7 @@ export function People() {
       <Stale problem={problem} />
       <div className={styles.people}>
         <div className={common.stack}>
-          {isInstructor && <Invitations roster={roster} onChange={reload} />}
+          {canEdit && <Invitations roster={roster} onChange={reload} />}
           <RosterCard roster={roster} onChange={onChange} />
           <Groups roster={roster} onChange={onChange} />
         </div>

@@ -31,7 +31,7 @@ const CHOICES = { studentNumber: 'Student numbers', email: 'Email addresses' } a
 /** [SC63] How much of the roster has joined, and the import of a new one. */
 export function RosterCard({ roster, onChange }: RosterProps) {
   const school = useSchool()
-  const { path, isInstructor } = useClass()
+  const { path, canEdit } = useClass()
   const input = useRef<HTMLInputElement>(null)
   const { isBusy, problem, run } = useAction()
   const [read, setRead] = useState<{ file: RosterFile; preview: RosterImport } | null>(null)
@@ -54,7 +54,7 @@ export function RosterCard({ roster, onChange }: RosterProps) {
           <div style={{ width: `${(joined / places) * 100}%` }} />
         </div>
       )}
-      {isInstructor && (
+      {canEdit && (
         <>
           <p className={common.soft}>
             A CSV file or an Excel workbook with names, and student numbers or email addresses. You see a preview first.
