@@ -82,7 +82,7 @@ export const getPathEnd = (isShort = false): NextDestination => ({
   title: 'You have reached the end',
   note: '',
   ...(isShort
-    ? { path: `/part/${SHORT_COURSE}/review`, button: 'What you have learnt' }
+    ? { path: `/part/${SHORT_COURSE}/review`, button: 'What you have learned' }
     : { path: '/certificate', button: 'Your certificate' }),
 })
 

@@ -15,7 +15,9 @@ export function LessonTitle({
   const place = placeText(useAppStores().cards, id, usePathName())
   return (
     <div className={styles.crumbs}>
-      <span className={styles.part}>{part.order > 0 ? `${part.order} ${part.title}` : part.title}</span>
+      <span className={styles.part} title={part.title}>
+        {part.order > 0 ? `${part.order} ${part.title}` : part.title}
+      </span>
       <span className={styles.slash} aria-hidden="true">
         /
       </span>

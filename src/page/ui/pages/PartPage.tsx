@@ -40,7 +40,7 @@ export function PartPage({ part: id }: { part: string }) {
         )}
         <p className={styles.start}>
           <Link href={next ? `/lesson/${next.id}` : `/part/${id}/review`} className={cta.link}>
-            {!next ? 'What you have learnt' : standing.points === 0 ? 'Start' : 'Continue'}
+            {!next ? 'What you have learned' : standing.points === 0 ? 'Start' : 'Continue'}
             <ArrowRight aria-hidden="true" />
           </Link>
           <span>{next?.title ?? 'You have passed every lesson of this part that is on your path.'}</span>
