@@ -10,10 +10,14 @@ import { shortHash } from './short-hash.ts'
 /** Replaces `drop` lines at line `at` with a text. The anchor is a hash of those lines and their context. */
 const hunkSchema = z.tuple([z.int().check(z.minimum(0)), z.int().check(z.minimum(0)), z.string(), z.string()])
 type Hunk = z.infer<typeof hunkSchema>
-/** The lesson's variant, and for each changed path its hunks, its whole content, or null if it was deleted. */
+/**
+ * The lesson's variant; for each changed path its hunks, its whole content, or null if it was deleted; and for a
+ * milestone, the name of its starter.
+ */
 const diffSchema = z.tuple([
   z.int().check(z.minimum(0)),
   z.array(z.tuple([z.string().check(z.minLength(1)), z.union([z.array(hunkSchema), fileOrNoneSchema])])),
+  z.optional(z.string()),
 ])
 
 const CONTEXT_LINES = 2
@@ -26,6 +30,8 @@ export interface Work {
   /** Which of the lesson's variants the edits apply to; 0 if it has none. */
   variant: number
   edits: FileEdits
+  /** Names the starter to which they were made. Only milestones have it, and only since version 1.1. */
+  starter?: string | undefined
 }
 
 export type ReadWork = Work & { rejected: string[] }
@@ -35,12 +41,12 @@ const anchorOf = (lines: readonly string[], at: number, drop: number): string =>
   shortHash(lines.slice(Math.max(0, at - CONTEXT_LINES), at + drop + CONTEXT_LINES).join(''))
 
 /** `starters` has the starter of each variant. Returns null if the work is too large for any platform. */
-export function writeDiff({ variant, edits }: Work, starters: readonly Files[]): string | null {
+export function writeDiff({ variant, edits, starter }: Work, starters: readonly Files[]): string | null {
   const changes = Object.entries(edits).map(([path, file]) => {
     const before = getFileText(starters[variant]!, stripConflictSuffix(path))
     return [path, (typeof file === 'string' && before !== undefined ? hunksOf(before, file) : null) ?? file]
   })
-  const bytes = strToU8(JSON.stringify([variant, changes]))
+  const bytes = strToU8(JSON.stringify([variant, changes, ...(starter === undefined ? [] : [starter])]))
   if (bytes.length > MAX_DIFF_BYTES) return null
   return toBase64(deflateSync(bytes, { level: 9 }))
     .replaceAll('+', '-')
@@ -74,7 +80,7 @@ export function readDiff(diff: string, starters: readonly Files[]): ReadWork | n
   const parsed = diffSchema.safeParse(unpack(diff))
   if (!parsed.success) return null
   const variant = parsed.data[0] < starters.length ? parsed.data[0] : 0
-  const rejected: string[] = []
+  const [rejected, starter]: [string[], string | undefined] = [[], parsed.data[2]]
   const entries = parsed.data[1].flatMap(([path, change]): [string, unknown][] => {
     if (!Array.isArray(change)) return [[path, change]]
     const before = getFileText(starters[variant]!, stripConflictSuffix(path))
@@ -86,7 +92,7 @@ export function readDiff(diff: string, starters: readonly Files[]): ReadWork | n
   })
   const edits = fileEditsSchema.safeParse(Object.fromEntries(entries))
   return edits.success && entries.every(([path]) => !path.startsWith('/'))
-    ? { variant, edits: edits.data, rejected }
+    ? { variant, edits: edits.data, rejected, ...(starter !== undefined && { starter }) }
     : null
 }
 

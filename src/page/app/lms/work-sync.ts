@@ -3,6 +3,7 @@ import { applyEdits, computeFileEdits, type FileEdits, type Files } from '../../
 import type { Lesson } from '../../../contract/lesson.ts'
 import { detectVariant } from '../../../contract/lesson-variants.ts'
 import { loadDraft } from '../../stores/persist/autosave.ts'
+import { keepDesign } from '../../stores/persist/keep-design.ts'
 import { replaceDraft } from '../../stores/persist/replace-draft.ts'
 import type { Draft } from '../../stores/persist/types.ts'
 import type { SettingsStorage, StorePorts } from '../../stores/ports.ts'
@@ -60,8 +61,11 @@ export class WorkSync {
     const local = await this.#local(lessonId)
     if (dominates(stored?.version ?? {}, local.version)) return stored
     const variants = await this.#variantsOf(lessonId)
+    const variant = variantIn(variants, local)
+    const lesson = variants[variant]!
+    const edits = keepDesign(lesson, local.draft)?.edits ?? local.edits
     const diff = writeDiff(
-      { variant: variantIn(variants, local), edits: local.edits },
+      { variant, edits, starter: lesson.milestone && digestOf(lesson.start) },
       variants.map(({ start }) => start),
     )
     return diff === null ? null : { version: local.version, diff }
@@ -139,14 +143,21 @@ export class WorkSync {
     return { draft, edits: draft.edits, version }
   }
 
-  /** [D14] A diff that no longer fits the starter may fit an earlier one, which is then `start`. */
+  /**
+   * [D14] A diff that no longer fits the starter may fit an earlier one, which is then `start`. [D17] A milestone's
+   * diff may fit both, but its design rests on the starter that it names, or else on the latest earlier one.
+   */
   async #workIn(diff: string, variants: readonly Lesson[]): Promise<(ReadWork & { start?: Files }) | null> {
     const work = readDiff(
       diff,
       variants.map(({ start }) => start),
     )
-    if (work === null || work.rejected.length === 0) return work
-    for (const { start } of (await this.#ports.earlierEditions?.(variants[work.variant]!)) ?? []) {
+    if (work === null) return null
+    const lesson = variants[work.variant]!
+    const isItsStarter = ({ start }: Lesson): boolean => digestOf(start) === work.starter
+    if (work.rejected.length === 0 && (!lesson.milestone || isItsStarter(lesson))) return work
+    const editions = (await this.#ports.earlierEditions?.(lesson)) ?? []
+    for (const { start } of work.starter === undefined ? editions : editions.filter(isItsStarter)) {
       const earlier = readDiff(
         diff,
         variants.map(() => start),

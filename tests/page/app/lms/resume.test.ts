@@ -169,6 +169,41 @@ describe('[K11] suspend_data', () => {
     expect(page.platform.getState().notes).toEqual([])
   })
 
+  describe('[D17] of a milestone keeps the files that its design rests on', () => {
+    const DATABASE = 'orders/database.py'
+    const withDatabase = (kind: string) => ({
+      ...first,
+      start: { ...first.start, [DATABASE]: kind },
+      solution: { [APP]: 'model', [DATABASE]: 'model' },
+      milestone: { earlier: [], model: {}, inherited: [] },
+    })
+    const [before, after] = [withDatabase('sqlite'), withDatabase('postgresql')]
+    const { milestone: _, ...asStoredByVersion1 } = before
+
+    it.each([
+      ['an earlier edition', before, 'sqlite'],
+      ['an earlier edition in version 1.0', asStoredByVersion1, 'sqlite'],
+      ['the present edition', after, 'postgresql'],
+    ])('if it was begun on %s', async (_name, begun, database) => {
+      const player = new Player()
+      const own = await freshBrowser().open(player.launch(), { lessons: [begun] })
+      await own.edit(begun, changed(3, 'mine'))
+      await own.close()
+      const page = await freshBrowser().open(player.launch(), { lessons: [after], earlier: [before] })
+      expect(await page.files(after)).toEqual({ [APP]: changed(3, 'mine'), [DATABASE]: database })
+    })
+
+    it('if it is first stored after the edition has changed', async () => {
+      const [player, browser] = [new Player(), freshBrowser()]
+      const own = await browser.open(new Player().launch(), { lessons: [before] })
+      await own.edit(before, changed(3, 'mine'))
+      await own.close()
+      await (await browser.open(player.launch(), { lessons: [after], earlier: [before] })).close()
+      const page = await freshBrowser().open(player.launch(), { lessons: [after], earlier: [before] })
+      expect(await page.files(after)).toEqual({ [APP]: changed(3, 'mine'), [DATABASE]: 'sqlite' })
+    })
+  })
+
   it('keeps the learner’s variant of a lesson', async () => {
     const player = new Player()
     const variant = { ...first, start: { [APP]: changed(1, 'teapot') } }
