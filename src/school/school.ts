@@ -4,7 +4,7 @@ import { NOTHING_WITHHELD, readWithheld } from '../grading/grading-yaml.ts'
 import { isUpToDate, migrate } from './database/migrate.ts'
 import { openDatabase, type DatabaseLocation } from './database/open.ts'
 import type { Db } from './database/tables.ts'
-import { waitForEarlierVersion } from './ops/earlier-version.ts'
+import { waitForEarlierVersion, waitForUpgrade } from './ops/earlier-version.ts'
 import { openQueue, type Queue } from './pg-boss.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { unprovedSyllabus, type Syllabus } from './course/syllabus.ts'
@@ -37,8 +37,8 @@ export async function readSchoolCourse(folder: string, withheldFolder?: string):
 }
 
 interface Opening {
-  /** If false, a database that an earlier version has left is refused. */
-  mayUpgrade?: boolean
+  /** What to do with a database that an earlier version has left. */
+  ifOutdated?: 'upgrade' | 'refuse' | 'wait'
   /** Is told why opening has to wait. By default, the log is. */
   say?: (text: string) => void
 }
@@ -46,15 +46,16 @@ interface Opening {
 export async function openSchool(
   place: DatabaseLocation,
   given: Pick<School, 'course' | 'log' | 'now'>,
-  { mayUpgrade = true, say = (text) => given.log.warn(text) }: Opening = {},
+  { ifOutdated = 'upgrade', say = (text) => given.log.warn(text) }: Opening = {},
 ): Promise<School> {
   const database = await openDatabase(place, given.log)
   const prepare = async (): Promise<Queue> => {
-    if (!mayUpgrade && !(await isUpToDate(database.db)))
+    if (ifOutdated === 'refuse' && !(await isUpToDate(database.db)))
       throw new UsageError(
         'this version of Faultline has not served this school yet, and a dry run may not upgrade its database. ' +
           'Make a backup, and start it without --dry-run.',
       )
+    if (ifOutdated === 'wait') await waitForUpgrade(database.db, say)
     if ('url' in place) await waitForEarlierVersion(database.db, say)
     await migrate(database.db)
     await summariseOldResults(database.db)

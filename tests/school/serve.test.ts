@@ -143,6 +143,8 @@ it.skipIf(whyNoPostgres())('[SC67] the upgrade waits while release 0.1 runs (nee
   const { boss } = await openQueue(earlier, log)
   await boss.supervise()
 
+  const worker = faultline('worker . --jobs 1', postgres.url)
+  await worker.says(/waits until a server has upgraded it/)
   const server = faultline('serve . --data upgraded --port 0 --jobs 0', postgres.url)
   await server.says(/An earlier version of Faultline uses this database/)
   const migrations = await sql`select max(name) as last from kysely_migration`.execute(earlier.db)
@@ -150,4 +152,5 @@ it.skipIf(whyNoPostgres())('[SC67] the upgrade waits while release 0.1 runs (nee
 
   await boss.stop({ graceful: false })
   expect((await fetch(`${await server.origin()}/readyz`)).status).toBe(200)
+  await worker.says(/waiting for submissions/)
 })

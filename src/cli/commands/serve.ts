@@ -72,7 +72,7 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   const school = await openSchool(
     resolveDatabaseLocation(data),
     { course, log, now: Date.now },
-    { mayUpgrade: !options.dryRun, say },
+    { ifOutdated: options.dryRun ? 'refuse' : 'upgrade', say },
   )
   running.defer(() => school.close())
   const change = await announceChange(school, options, say)
@@ -128,7 +128,7 @@ export async function workerCommand(folder: string, options: WorkerCommand): Pro
   const course = await readSchoolCourse(folder, options.withheld)
   await using running = new AsyncDisposableStack()
   const log = createLog()
-  const school = await openSchool({ url }, { course, log, now: Date.now })
+  const school = await openSchool({ url }, { course, log, now: Date.now }, { ifOutdated: 'wait' })
   running.defer(() => school.close())
   const interrupted = untilInterrupted()
   const [digest, jobs] = [courseDigest(course, options.randomRuns), options.jobs ?? defaultJobs()]

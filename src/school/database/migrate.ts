@@ -46,11 +46,17 @@ const MIGRATIONS: Record<string, readonly string[]> = {
 
 export const isKnownMigration = (name: string): boolean => Object.hasOwn(MIGRATIONS, name)
 
-/** Whether the database has every migration. This changes nothing in it. */
-export async function isUpToDate(db: Db): Promise<boolean> {
+const LATEST = Object.keys(MIGRATIONS).at(-1)!
+
+/** Null if the database is empty. This changes nothing in it. */
+async function findLastMigration(db: Db): Promise<string | null> {
   const last = await sql<{ name: string }>`select max(name) as name from kysely_migration`.execute(db).catch(() => null)
-  return last?.rows[0]?.name === Object.keys(MIGRATIONS).at(-1)
+  return last?.rows[0]?.name ?? null
 }
+
+export const isUpToDate = async (db: Db): Promise<boolean> => (await findLastMigration(db)) === LATEST
+
+export const isOfEarlierVersion = async (db: Db): Promise<boolean> => ((await findLastMigration(db)) ?? LATEST) < LATEST
 
 /** [SC67] Brings the schema up to date, or up to `last`, in one transaction. Processes that start together take turns. */
 export async function migrate(db: Db, last?: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { sql } from 'kysely'
-import { isUpToDate } from '../database/migrate.ts'
+import { isOfEarlierVersion, isUpToDate } from '../database/migrate.ts'
 import type { Db } from '../database/tables.ts'
 import { CONFIRM_MS, EXPIRED } from './served-course.ts'
 
@@ -23,4 +23,11 @@ export async function waitForEarlierVersion(db: Db, say: (text: string) => void)
       'after its last server and worker have stopped. If you have no backup yet, press Ctrl-C and make one.',
   )
   while (await isUsedByEarlierVersion(db)) await pause(CONFIRM_MS)
+}
+
+/** [SC67] A worker may restart by itself once the new version is installed, before anybody has made a backup. */
+export async function waitForUpgrade(db: Db, say: (text: string) => void): Promise<void> {
+  if (!(await isOfEarlierVersion(db))) return
+  say('The database is that of an earlier version. This worker waits until a server has upgraded it.')
+  while (await isOfEarlierVersion(db)) await pause(CONFIRM_MS)
 }
