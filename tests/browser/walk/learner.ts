@@ -94,11 +94,14 @@ export class Learner {
     await this.#witness.looksAround()
   }
 
-  /** Unfolds the hint that contains the link, if there is one. */
+  /** Unfolds the hint that contains the link, or shows the explanation that follows a prediction. */
   async #find({ index }: Link): Promise<Locator> {
     const link = this.#page.locator(LINKS).nth(index)
     const hint = link.locator('xpath=ancestor::details[not(@open)]/summary')
     if ((await hint.count()) > 0) await hint.click()
+    await link.evaluate((anchor) =>
+      anchor.closest<HTMLElement>('.callout-predict .why')?.style.setProperty('display', 'block'),
+    )
     return link
   }
 
