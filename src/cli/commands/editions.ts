@@ -102,5 +102,7 @@ function adoptLatest(course: Course, chosen: string[] | null, splits: readonly S
   printLine(
     `To go back, write the earlier number there again${splits.length > 0 ? ', and remove the second halves' : ''}.`,
   )
-  printLine('Next, build the site again, or restart the school. From then on, work is graded with the new checks.')
+  printLine(
+    'Next, build the site again, or restart the school and its workers. From then on, work is graded with the new checks.',
+  )
 }

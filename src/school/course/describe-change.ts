@@ -80,6 +80,9 @@ export function describeChange(old: SyllabusEntry, next: SyllabusEntry, usage: U
       : []),
     ...(differs('policy') ? ['Its rules in grading.yaml have changed.'] : []),
     ...(differs('named') ? ['Its extensions, overrides or seeds in grading.yaml have changed.'] : []),
+    ...(differs('digest') && running > 0 && !differs('checks')
+      ? ['Its files or Faultline’s version have changed.']
+      : []),
     ...(differs('digest') ? sittings : []),
   ]
 }

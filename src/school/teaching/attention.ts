@@ -119,7 +119,10 @@ async function newsOf({ db, now }: School, classId: string): Promise<Attention[]
   return counts.map(({ kind, ...count }) => {
     const [grades, lessons] = [plural(Number(count.grades), 'grade'), plural(Number(count.lessons), 'lesson')]
     return kind === 'correction'
-      ? { kind: 'corrections', text: `An upgrade of Faultline has corrected ${grades}.` }
+      ? {
+          kind: 'corrections',
+          text: `An upgrade of Faultline has changed ${grades} or ${Number(count.grades) === 1 ? 'total' : 'totals'}.`,
+        }
       : { kind: 'course-changed', text: `A recent change of the course has affected ${lessons} and ${grades}.` }
   })
 }
