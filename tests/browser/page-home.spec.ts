@@ -92,7 +92,7 @@ test('[D29] [D30] the next day, the first page has the next lesson, the reviews,
 
   await page.getByRole('button', { name: 'Change your path' }).click()
   await page.getByRole('radio', { name: 'The whole course' }).check()
-  await expect(page.getByText(/^1 of 87 lessons/)).toBeVisible()
+  await expect(page.getByText(/^1 of 92 lessons/)).toBeVisible()
   await expect(region(page, 'Next milestone')).toContainText('Finish part 1')
 
   const [count] = /\d+/.exec(await reviews.innerText())!
