@@ -62,6 +62,7 @@ export const SIGHTS: Record<string, Sight[]> = {
     { link: 'logs', shows: /stopping: cannot read/ },
     { link: 'logs', nth: 2, service: 'sales', shows: /stopping: cannot read/ },
   ],
+  '03-event-driven/09-background-jobs': [{ link: 'bus', again: true }],
   '04-resilience/01-timeouts': [
     { link: 'show-an-order', shows: /"payment": "paid"/ },
     { link: 'logs', shows: /(Connect|Read)Timeout/ },
