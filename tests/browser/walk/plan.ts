@@ -136,7 +136,8 @@ export function planOf(text: Text, walk: Walk, sights: Sight[]): Plan {
   for (const sight of sights) {
     const link = links.filter(({ name }) => name === sight.link)[(sight.nth ?? 1) - 1]
     if (link === undefined) throw new Error(`sights.ts: the text has no link number ${sight.nth ?? 1} to ${sight.link}`)
-    if (sight.again === true) plan.solution.push({ ...clickOn(link), sight })
+    if (sight.solved === true) plan.start = plan.start.filter((move) => move.link !== link)
+    if (sight.again === true || sight.solved === true) plan.solution.push({ ...clickOn(link), sight })
     else [...plan.start, ...plan.solution, ...plan.rest].find((move) => move.link === link)!.sight = sight
   }
   return plan
