@@ -66,11 +66,16 @@ export function syncProgressToPlatform(
 
   async function report(): Promise<void> {
     const now = standing()
-    platform.setState({ score: await session.report(now) })
+    const score = await session.report(now)
     reported = now.score
-    await prepare()
-    await resume.save()
-    session.stage?.(resume.unsaved)
+    try {
+      await prepare()
+      await resume.save()
+      session.stage?.(resume.unsaved)
+    } finally {
+      // A learner who sees the new score may close the window at once.
+      platform.setState({ score })
+    }
   }
 
   async function prepare(): Promise<void> {
