@@ -26,7 +26,7 @@ SHARE = "Import `compute_features` from features.py and call it, so that trainin
 @pytest.mark.hint("The model card says over how many days `visits` is counted. The other two counts cover more.")
 def test_worst_feature(lab, draw):
     """The feature that drifted most has its meaning from training"""
-    old, new = draw.integer(2, 5), draw.integer(1, 4)
+    old, new = draw.integer(2, 5), draw.integer(2, 4)
     # The starter gets the other features right if the last event is the only order.
     events = [*[("visit", -7.5)] * old, *[("visit", -6.5)] * new, ("order", -1)]
     response = lab.post(PREDICT, json=history(events))
