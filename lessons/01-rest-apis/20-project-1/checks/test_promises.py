@@ -23,6 +23,11 @@ def rush_for_a_new_concert(lab):
     lab.get(url)
 
 
+def sell_out_at_once(lab):
+    add_concert(lab, "duet", seats=2)
+    buy(lab, story="a new concert had two seats, and mia ordered both", concert="duet", quantity=2)
+
+
 def fail_halfway(lab):
     """An order that is not stored must not keep its seats."""
     add_concert(lab, "soul", seats=6)
@@ -39,6 +44,7 @@ def fail_halfway(lab):
 
 def bad_first_day(lab):
     rush_for_a_new_concert(lab)
+    sell_out_at_once(lab)
     fail_halfway(lab)
     yield from full_disk(lab)
 
