@@ -24,6 +24,8 @@ interface Props {
   onClose(this: void): void
 }
 
+const hasPassed = (time: number | null): boolean => time !== null && time < Date.now()
+
 /** [DF20] */
 export function ScheduleDialog({ roll, onChange, onClose }: Props) {
   const [school, { cards }, { id: classId, overview }] = [useSchool(), useAppStores(), useClass()]
@@ -35,7 +37,7 @@ export function ScheduleDialog({ roll, onChange, onClose }: Props) {
       !overview.lessons.some((other) => other.lesson === toDefenceId(lesson)),
   )
   async function save({ lesson = '', minutes, challenges, opens, due }: Record<string, string>) {
-    if (due !== toField(roll?.due ?? null) && (fromField(due) ?? Infinity) < Date.now())
+    if (due !== toField(roll?.due ?? null) && hasPassed(fromField(due)))
       throw new Error('That deadline has passed, so whoever has not sat the defence would get 0. Choose a later one.')
     await school.request('PUT', defencePath(classId, roll?.lesson ?? toDefenceId(lesson)), {
       ...{ minutes: Number(minutes), challenges: Number(challenges) },
