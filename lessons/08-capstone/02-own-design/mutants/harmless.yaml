@@ -34,3 +34,6 @@ harmless:
   - why: The argument affects only slashes, and the route matches no ID that contains one.
     mutants:
       - 'orders/main.py escaped | return quote(order_id, safe="") | without safe'
+  - why: No caller can tell. It changes only what a failed statement writes to the log.
+    mutants:
+      - 'orders/main.py <module> | engine = create_engine("sqlite:////data/orders.db", hide_parameters=True) | without hide_parameters'
