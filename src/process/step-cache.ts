@@ -101,15 +101,20 @@ export class StepCache {
 
   /** Adds the moment after a step that an interpreter has run. */
   add(life: Life, before: Moment, key: string, given: Given, result: StepResult): Moment {
-    if (!this.#makeRoom(life, estimateStepBytes(key, result))) return newMoment(null)
+    const weight = estimateStepBytes(key, result)
+    if (!this.#makeRoom(life, weight)) return newMoment(null)
+    this.#count(life, weight)
     const moment = newMoment({ before, given, result })
     before.next.set(key, moment)
     return moment
   }
 
+  /** The process needs its checkpoint, so one that does not fit is kept too. It then leaves no room for further steps. */
   addImage(life: Life, moment: Moment, image: unknown): void {
+    const weight = sizeOf(image)
     moment.image = image
-    this.#makeRoom(life, sizeOf(image))
+    this.#makeRoom(life, weight)
+    this.#count(life, weight)
   }
 
   #lifeOf(key: string): Life {
@@ -120,19 +125,26 @@ export class StepCache {
     return life
   }
 
+  /** The entry was dropped while its process was still running. Nobody will use it again. */
+  #isDropped(life: Life): boolean {
+    return this.#lives.get(life.key) !== life
+  }
+
   #makeRoom(life: Life, weight: number): boolean {
-    // The entry was dropped while its process was still running. Nobody will use it again.
-    if (this.#lives.get(life.key) !== life) return false
+    if (this.#isDropped(life)) return false
     for (const [key, old] of this.#lives) {
       if (this.#weight + weight <= this.#most) break
       if (old === life) continue
       this.#lives.delete(key)
       this.#weight -= old.weight
     }
-    if (this.#weight + weight > this.#most) return false
+    return this.#weight + weight <= this.#most
+  }
+
+  #count(life: Life, weight: number): void {
+    if (this.#isDropped(life)) return
     life.weight += weight
     this.#weight += weight
-    return true
   }
 }
 

@@ -141,6 +141,18 @@ describe('[C2] a process that is given what one like it was given before', () =>
     expect(echoes.stepped).toBe(before + 1)
   })
 
+  it('is not remembered beyond a checkpoint for which there was no room', async () => {
+    const echoes = new Echoes()
+    const factory = new StepCache(2000).wrap(echoes, '')
+    for (let i = 0; i < 2; i++) {
+      const process = await factory.create(SPEC)
+      await process.step(0, data('b'))
+      process.checkpoint()
+      await process.step(0, data('c'))
+    }
+    expect(echoes.stepped).toBe(3)
+  })
+
   it.each([0, 2000, 9_000_000, undefined])(
     'answers as it would without a memory of others, whatever is done to it, with room for %s bytes',
     async (most) => {
