@@ -8,7 +8,7 @@ const CONTEXTS = [
   String.raw`\bLIMIT `,
   String.raw`\[ ?:|\[-`,
   String.raw`(?:\blen\([^()\n]{1,60}\)|\bwhile \w{1,40}) ?[<>=]=? ?`,
-  String.raw`(?:max|limit|batch|chunk|page|size|count|capacity)(?!\w{0,30}(?:length|age|_ms|seconds|bytes))\w{0,30}(?:: int)? ?= ?`,
+  String.raw`(?:max|limit|batch|chunk|page|size|count|capacity)(?!\w{0,30}(?:length|(?<![a-z])age|_ms|seconds|bytes))\w{0,30}(?:: int)? ?= ?`,
 ]
 const LIMIT = new RegExp(String.raw`(?:${CONTEXTS.join('|')})\{?(\w{1,40})\b(?![.(])`, 'gi')
 const CONSTANT = /^(\w{1,40})(?:: int)? = (\d[\d_]{0,12}) *$/gm

@@ -120,6 +120,10 @@ describe("[G53] the limits in a learner's code", () => {
     )
   })
 
+  it('include a number of messages, but not an age', () => {
+    expect(findSourceLimits({ 'x.py': 'MAX_MESSAGES = 30\nMAX_AGE = 60\n' }, 'x.py')).toEqual([30])
+  })
+
   it('include the default size of a cache', () => {
     expect(findSourceLimits({ 'x.py': '@functools.lru_cache\ndef f(): ...' }, 'x.py')).toEqual([128])
   })
