@@ -62,6 +62,8 @@ export interface OwnStanding extends LessonStanding {
   partners?: string[]
   /** Set while the member is sitting this exam. */
   isSitting?: true
+  /** [DF25] Set while the member may continue this defence, which had ended. */
+  isReopened?: true
   /** If work that arrived now would be late: by how many days, and the share of its points that it would keep. */
   lateNow: { days: number; credit: number } | null
   /** What the latest regrade has done to the grade, unless later work or a decision has replaced that. */

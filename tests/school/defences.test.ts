@@ -270,7 +270,9 @@ for (const database of ['embedded', 'server'] as const)
         expect(await result()).toMatchObject({ score: 1, size: 3, answers: [{ answer: APPROVE }] })
 
         expect(await reopen()).toBe('204 ')
+        expect(await standing(who)).toMatchObject({ isReopened: true })
         test.time += DAY
+        expect(await standing(who)).not.toHaveProperty('isReopened')
         expect(await enter(who, await open())).toContain('already')
         await reopen()
         await enter(who, await open())

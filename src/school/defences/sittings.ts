@@ -35,6 +35,17 @@ export const updateSitting = (db: Db, { id }: { id: string }) => db.updateTable(
 export const findReopening = ({ reopened_at: at, reopened_minutes: minutes }: SittingOutline, now: number) =>
   findPendingReopening(at === null ? [] : [{ at, minutes, continued_at: null }], now)
 
+/** The defences that a member may continue. */
+export async function listReopened(db: Db, whose: Pick<SittingRow, 'class_id' | 'user_id'>, now: number) {
+  const sittings = await db
+    .selectFrom('defence_sittings')
+    .select([...OUTLINE, 'lesson'])
+    .where((is) => is.and(whose))
+    .where('reopened_at', 'is not', null)
+    .execute()
+  return sittings.filter((one) => findReopening(one, now)).map(({ lesson }) => lesson)
+}
+
 /** The sitting must have begun. */
 export const toDefenceSitting = (one: SittingOutline, now: number): DefenceSitting => ({
   id: one.id,

@@ -1,6 +1,7 @@
 import type { OwnStanding } from '../../contract/school-learner.ts'
 import { roundPoints } from '../../grading/best-attempt.ts'
 import { creditAfterPenalty } from '../../grading/lateness/penalty.ts'
+import { listReopened } from '../defences/sittings.ts'
 import { isHeld, withoutHeldResult } from '../grades/release.ts'
 import { computeLateness, withoutMarks } from '../grades/standing.ts'
 import { listExplainedStandings, type ExplainedStanding } from '../grades/standings.ts'
@@ -28,6 +29,7 @@ export async function ownStandings(
     .where('ending', 'is', null)
     .where('ends_at', '>', new Date(school.now()))
     .execute()
+  const reopened = await listReopened(school.db, { class_id, user_id }, school.now())
   const all = await listExplainedStandings(school, class_id, user_id)
   const partners = all.some(({ standing }) => standing.isGroupWork)
     ? await listPartners(school.db, class_id, user_id)
@@ -35,6 +37,7 @@ export async function ownStandings(
   const standings = all.map((explained) => {
     const own = ownStanding(explained, school.now())
     if (running.some(({ lesson }) => lesson === own.lesson)) own.isSitting = true
+    if (reopened.includes(own.lesson)) own.isReopened = true
     if (own.isGroupWork) own.partners = partners.map(({ name }) => name)
     const last = regrades.find(({ lesson }) => lesson === own.lesson)
     const isReplaced = own.isOverridden || own.isExcused || (own.handedIn ?? 0) > (last?.at.getTime() ?? 0)

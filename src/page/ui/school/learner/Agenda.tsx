@@ -24,6 +24,9 @@ interface Props {
 
 const isToDo = (one: OwnStanding): boolean => one.isOpen && one.waiting === 0 && !awaitsRelease(one) && canImprove(one)
 
+const isToDefend = (one: OwnStanding): boolean =>
+  one.isReopened ?? (isDefenceId(one.lesson) && one.submissions.length === 0 && canImprove(one))
+
 /** [SC19] Where a learner stands in their present class, at the top of the first page. */
 export function Agenda({ unsent }: Props) {
   const present = useCurrentClass()
@@ -69,7 +72,7 @@ function News({ classId, standings }: { classId: string; standings: readonly Own
 }
 
 function Groups({ standings, unsent }: Props & { standings: readonly OwnStanding[] }) {
-  const defences = standings.filter((one) => isDefenceId(one.lesson) && one.submissions.length === 0 && canImprove(one))
+  const defences = standings.filter(isToDefend)
   const owed = standings
     .filter((one) => one.due !== null && !defences.includes(one) && isToDo(one) && !unsent.includes(one))
     .toSorted((a, b) => a.due! - b.due!)
@@ -84,7 +87,12 @@ function Groups({ standings, unsent }: Props & { standings: readonly OwnStanding
       <Group title="Passed, but not handed in" lessons={unsent} isUrgent />
       <Group title="Overdue" lessons={overdue} isUrgent />
       <Group title="Due next" lessons={due} />
-      <Group title="To defend" lessons={defences} most={Infinity} />
+      <Group
+        title="To defend"
+        lessons={defences}
+        fact={(one) => (one.isReopened ? 'Reopened' : dateText(one))}
+        most={Infinity}
+      />
       {unsent.length + overdue.length + due.length + defences.length === 0 && (
         <p className={styles.soft}>Nothing is due.</p>
       )}
