@@ -1,3 +1,4 @@
+import { howOften } from '../../../lib/plural.ts'
 import type { ServerIo } from '../../server.ts'
 import { forward } from './destinations.ts'
 import type { Throttled } from './fleet.ts'
@@ -114,7 +115,7 @@ function giveUp(io: ServerIo, state: State, event: QueuedEvent, condition: Condi
 }
 
 const WHY: Record<Condition, (event: QueuedEvent) => string> = {
-  RetriesExhausted: ({ failures }) => `the function failed on it ${failures === 1 ? 'once' : `${failures} times`}`,
+  RetriesExhausted: ({ failures }) => `the function failed on it ${howOften(failures)}`,
   EventAgeExceeded: () => 'it had waited for too long',
   ZeroReservedConcurrency: () => 'the reserved concurrency is 0',
 }

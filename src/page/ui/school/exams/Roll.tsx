@@ -23,25 +23,25 @@ const GROUPS: Record<string, (candidate: Candidate) => boolean> = {
 interface Props {
   classId: string
   roll: ExamRoll
-  isInstructor: boolean
+  canEdit: boolean
   onChange(): void
 }
 
 /** One exam with its candidates. */
-export function Roll({ classId, roll, isInstructor, onChange }: Props) {
+export function Roll({ classId, roll, canEdit, onChange }: Props) {
   const [exception, setException] = useState<Exception | null>(null)
   const [viewed, setViewed] = useState<{ candidate: Candidate; id: string } | null>(null)
   return (
     <Section title={roll.title}>
       <div className={styles.line}>
         <p className={styles.faint}>{conditionsText(roll)}</p>
-        {isInstructor && <Button onPress={() => setException({ kind: 'time-for-all' })}>Extra time for all…</Button>}
+        {canEdit && <Button onPress={() => setException({ kind: 'time-for-all' })}>Extra time for all…</Button>}
       </div>
       <Candidates candidates={roll.candidates} groups={GROUPS}>
         {(candidate) => (
           <>
             <History candidate={candidate} onView={(id) => setViewed({ candidate, id })} />
-            {isInstructor && <Actions candidate={candidate} roll={roll} onChoose={setException} />}
+            {canEdit && <Actions candidate={candidate} roll={roll} onChoose={setException} />}
           </>
         )}
       </Candidates>

@@ -17,13 +17,7 @@ export function Sittings({ classId }: { classId: string }) {
       <Problem text={problem} />
       {data?.length === 0 && <p>The course has no exam.</p>}
       {data?.map((roll) => (
-        <Roll
-          key={roll.lesson}
-          classId={classId}
-          roll={roll}
-          isInstructor={isInstructor && !isArchived}
-          onChange={reload}
-        />
+        <Roll key={roll.lesson} classId={classId} roll={roll} canEdit={isInstructor && !isArchived} onChange={reload} />
       ))}
     </>
   )

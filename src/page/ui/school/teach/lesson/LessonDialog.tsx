@@ -61,7 +61,7 @@ export function LessonDialog({ lesson, onChange, onClose }: { lesson: string; on
             or compared.
           </p>
         ) : (
-          <Regrading classId={classId} isInstructor={canEdit} summary={summary} onChange={onChange} />
+          <Regrading classId={classId} canEdit={canEdit} summary={summary} onChange={onChange} />
         )}
         {!isRetired && (card ?? summary.part) && !card?.isSitting && <Similar lesson={lesson} />}
         {!isRetired && card !== undefined && !card.isSitting && <StepTimes lesson={lesson} minutes={card.minutes} />}

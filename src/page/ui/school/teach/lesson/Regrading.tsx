@@ -15,13 +15,13 @@ const POLL_MS = 1500
 
 interface RegradingProps {
   classId: string
-  isInstructor: boolean
+  canEdit: boolean
   summary: Pick<LessonSummary, 'lesson' | 'outdated'>
   onChange?(): void
 }
 
 /** [SC7] Starts a regrade, follows it, and applies or discards it. */
-export function Regrading({ classId, isInstructor, summary, onChange }: RegradingProps) {
+export function Regrading({ classId, canEdit, summary, onChange }: RegradingProps) {
   const school = useSchool()
   const path = `/api/classes/${classId}/regrades/${summary.lesson}`
   const loaded = useResource<Regrade | null>(path)
@@ -63,7 +63,7 @@ export function Regrading({ classId, isInstructor, summary, onChange }: Regradin
         />
       )}
       {regrade && !isRunning && <Preview regrade={regrade} />}
-      {isInstructor && (
+      {canEdit && (
         <div className={styles.actions}>
           {regrade && !isRunning && regrade.total > 0 && (
             <Form button="Apply the regrade" isPrimary onSubmit={(values) => apply(regrade, values)}>

@@ -19,7 +19,7 @@ export function Outcome({ classId, lesson, outdated, children }: OutcomeProps) {
       <p ref={said} tabIndex={-1}>
         {children}
       </p>
-      {outdated > 0 && <Regrading classId={classId} isInstructor summary={{ lesson, outdated }} />}
+      {outdated > 0 && <Regrading classId={classId} canEdit summary={{ lesson, outdated }} />}
     </>
   )
 }
