@@ -1,113 +1,40 @@
 import { spawnSync } from 'node:child_process'
-import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
-import path from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import type { Route } from '@playwright/test'
-import { readFiles } from '../../src/course/lesson/load.ts'
-import { ROOT } from '../../src/node/system/paths.ts'
-import type { SignInResponse, Submission } from '../../src/contract/school.ts'
 import type { ClassPolicies, LearnerInLesson } from '../../src/contract/school-teach.ts'
 import { MAIN } from '../cli/faultline.ts'
 import { code, openLesson, SLOW, typeAtStart } from './page.ts'
-import { asUser, join, newDevice, startSchool, type RunningSchool } from './school-fixture.ts'
+import { asUser, join, newDevice } from './school-fixture.ts'
 import { review } from './school-review.ts'
-import { expect, test, type Locator, type Page } from './test.ts'
+import { expect, test, type Locator } from './test.ts'
+import {
+  ERRORS,
+  HEALTH_CHECK,
+  LESSON,
+  RETRIES,
+  TIMEOUTS,
+  attention,
+  button,
+  classWith,
+  dialog,
+  enrolled,
+  gradesOf,
+  handIn,
+  idOfClass,
+  newClass,
+  owner,
+  region,
+  school,
+  sendAs,
+  tab,
+  setUpSchool,
+  withheldCheck,
+} from './school-teaching.ts'
 
-test.describe.configure({ timeout: 300_000 })
+setUpSchool()
 
-test.use({ timezoneId: 'Europe/Berlin' })
-
-const LESSON = '01-rest-apis/01-first-endpoint'
-const ERRORS = '01-rest-apis/02-errors'
 const STEPS = ['run-it', 'send-four-bad-requests']
-const TIMEOUTS = '04-resilience/01-timeouts'
-const RETRIES = '04-resilience/02-retries'
-const PARTS = [
-  { title: 'First steps', lessons: [`faultline/${LESSON}`, `faultline/${ERRORS}`] },
-  { title: 'Resilience', lessons: [`faultline/${TIMEOUTS}`, `faultline/${RETRIES}`] },
-]
-const withheldCheck = (title: string, address: string, status: number): string =>
-  `def test_more(lab):\n    """${title}"""\n    assert lab.get("http://orders:8001${address}").status == ${status}\n`
-const HEALTH_CHECK = 'withheld/02-errors/checks/test_more.py'
-
-let school: RunningSchool
-let owner: Page
-test.beforeAll(async ({ browser }) => {
-  test.setTimeout(600_000)
-  school = await startSchool([], {
-    flags: ['--withheld', 'withheld'],
-    files: {
-      'lessons/course.yaml': JSON.stringify({ title: 'Web services', parts: PARTS }),
-      'withheld/grading.yaml': '',
-      'withheld/01-first-endpoint/checks/test_more.py': withheldCheck('Teapots are listed', '/orders', 200),
-      // A mistake, which the test of regrading corrects.
-      [HEALTH_CHECK]: withheldCheck('The service is healthy', '/health', 204),
-    },
-  })
-  owner = await newDevice(browser)
-  await join(owner, school.ownerLink, 'The Owner')
-})
-test.afterAll(() => school.stop())
-
-const button = (page: Page | Locator, name: string | RegExp) => page.getByRole('button', { name, exact: true })
-const tab = (name: string, page = owner) => page.getByRole('tab', { name }).click()
-const region = (name: string, page = owner) => page.getByRole('region', { name, exact: true })
-const dialog = (page = owner) => page.getByRole('dialog').last()
-const attention = (text: string) => region('Needs attention').getByRole('listitem').filter({ hasText: text })
-const gradesOf = (name: string, page = owner) => page.getByRole('row').filter({ hasText: name })
-
-const idOfClass = (): string => /teach\/([^/]+)/.exec(owner.url())![1]!
-
-/** The owner creates a class. Returns its id, and the link for its learners. */
-async function newClass(name: string): Promise<{ id: string; link: string }> {
-  await owner.goto(`${school.origin}/#/school`)
-  await owner.getByLabel('Name of a new class').fill(name)
-  await button(owner, 'Create the class').click()
-  await owner.getByRole('link', { name: 'Invite them' }).click()
-  await button(owner, 'Invite learners').click()
-  return { link: await owner.locator('main code').innerText(), id: idOfClass() }
-}
-
-/** A new class, which a learner joins. Returns its id. */
-async function classWith(learner: Page, name: string): Promise<string> {
-  const { id, link } = await newClass('Autumn')
-  await join(learner, link, name)
-  return id
-}
-
-type Send = <T>(method: string, address: string, body?: unknown) => Promise<T>
-const sendAs =
-  (page: Page): Send =>
-  (method, address, body) =>
-    asUser(page, method, address, body)
-
-/** A learner who needs no browser. */
-async function enrolled(link: string, name: string, studentId = ''): Promise<{ id: string; send: Send }> {
-  const headers: Record<string, string> = {}
-  const send: Send = async (method, address, body) => {
-    const request = { method, headers, body: JSON.stringify(body) }
-    const response = await fetch(school.origin + address, request)
-    if (!response.ok) throw new Error(await response.text())
-    return response.status === 204 ? undefined : response.json()
-  }
-  const person = { code: link.split('/').at(-1), name, studentId, username: name.replace(' ', '.').toLowerCase() }
-  const password = 'walrus lantern thimble'
-  const { token, account } = await send<SignInResponse>('POST', '/api/accounts/password', { ...person, password })
-  headers['authorization'] = `Bearer ${token}`
-  return { id: account.id, send }
-}
-
-/** `added`: code of the learner's own. */
-async function handIn(send: Send, inClass: string, folders: string[], lesson = LESSON, added = ''): Promise<void> {
-  const read = await Promise.all(folders.map((one) => readFiles(path.join(ROOT, 'lessons', lesson, one), [])))
-  const files = Object.assign({}, ...read)
-  files['orders/main.py'] += added
-  const address = `/api/classes/${inClass}/submissions/${randomUUID()}`
-  await send('PUT', address, { lesson, files })
-  const result = async () => (await send<Submission>('GET', address)).result
-  await expect.poll(result, SLOW).not.toBeNull()
-}
 
 async function downloaded(opener: Locator): Promise<Buffer> {
   const [download] = await Promise.all([owner.waitForEvent('download'), opener.click()])
@@ -524,118 +451,4 @@ test('[SC23] a page that refreshes itself shows a response that arrives after it
   await held[0]!.continue()
   await expect(owner.getByRole('tab', { name: 'Grades' })).toBeVisible()
   await owner.unrouteAll()
-})
-
-test('[SC110] [SC111] [SC117] [SC118] [SC119] an instructor marks with a rubric, releases, and answers a question', async ({
-  browser,
-}) => {
-  const learner = await newDevice(browser)
-  const { id, link } = await newClass('Marking')
-  await join(learner, link, 'Learner One')
-  const other = await enrolled(link, 'Marked Second')
-  await tab('Marking')
-  await button(owner, 'Write a rubric').click()
-  await dialog().getByLabel('Points from marking').fill('4')
-  await dialog().getByLabel('Item 1', { exact: true }).fill('Clear <names>')
-  await dialog().getByLabel('Points for item 1').fill('3')
-  await button(dialog(), 'Add an item').click()
-  await owner.keyboard.type('A return type')
-  await dialog().getByLabel('Points for item 2').fill('1')
-  await expect(dialog()).toContainText('totals stay the same')
-  await owner.keyboard.press('Escape')
-  await button(owner, 'Keep editing').click()
-  await expect(owner.getByRole('alertdialog')).toBeHidden()
-  await review(owner, 'rubric')
-  await button(dialog(), 'Save the rubric').click()
-  await expect(button(owner, 'Edit the rubric')).toBeVisible()
-  for (const send of [sendAs(learner), other.send]) await handIn(send, id, ['start', 'solution'])
-  await learner.goto(`${school.origin}/#/school/grades/${id}`)
-  await expect(learner.getByRole('main')).toContainText('Results come when your instructor releases them.')
-  await review(learner, 'held-grades')
-
-  await tab('Overview')
-  await button(attention('needs marking'), 'Mark it').click()
-  const work = owner.getByRole('group', { name: 'Submission' })
-  await expect(work).toBeFocused()
-  await expect(owner.getByText('Results held back')).toBeVisible()
-  await work.locator('[data-line][data-sign="+"]').first().click()
-  await owner.keyboard.type('Say what it returns.')
-  await owner.keyboard.press('Enter')
-  await owner.keyboard.press('1')
-  await expect(work.getByLabel('Points from marking')).toHaveText('3 of 4')
-  await review(owner, 'marking')
-  await work.press('s')
-  await expect(work.getByRole('heading', { name: 'Marked Second' })).toBeVisible()
-  await expect(work).toBeFocused()
-  for (const key of '12') await owner.keyboard.press(key)
-  await work.getByLabel('Reuse a remark').selectOption('Say what it returns.')
-  await work.locator('[data-line][data-sign="+"]').first().click()
-  await button(work, 'Say what it returns.').click()
-  await expect(work.getByRole('textbox', { name: /^Comment on line/ })).toHaveValue('Say what it returns.')
-  await owner.keyboard.press('ControlOrMeta+Enter')
-  await expect(owner.getByText('2 of 2 marked')).toBeVisible()
-  await expect(work.getByText('Saved', { exact: true })).toBeInViewport()
-  await button(owner, 'Release the results…').click()
-  await expect(dialog()).toContainText('This changes 2 totals.')
-  await review(owner, 'release')
-  await button(dialog(), 'Release them').click()
-  await expect(button(owner, 'Release the results…')).toBeHidden()
-  await expect(region('Notices')).toContainText('The results are released.')
-
-  await learner.goto(`${school.origin}/#/`)
-  await learner.reload()
-  await learner.getByRole('link', { name: /A new grade or comment in “Your first endpoint”/ }).click()
-  await expect(learner.getByRole('list', { name: 'Marks', exact: true })).toHaveText('+3 Clear <names>')
-  await expect(learner.getByRole('list', { name: 'Marks not awarded' })).toContainText('A return type')
-  await expect(learner.getByRole('main')).toContainText('Say what it returns.')
-  await learner.getByLabel('Do you have a question about this grade?').fill('It has a return type.')
-  await button(learner, 'Send the question').click()
-  await expect(learner.getByText('Your question is waiting for an answer.')).toBeVisible()
-  await review(learner, 'feedback')
-
-  await tab('Overview')
-  await button(attention('needs an answer'), 'Answer…').click()
-  await dialog().getByLabel('Your answer').fill('So it has.')
-  // The question and the unsent answer come along to the marking.
-  await button(dialog(), 'Open the marking').click()
-  await expect(work.getByRole('textbox', { name: 'Your answer' })).toHaveValue('So it has.')
-  await owner.keyboard.press('2')
-  await button(work, 'Save the mark').click()
-  await expect(work.getByText('Saved', { exact: true })).toBeVisible()
-  await expect(work.getByLabel('Points from marking')).toHaveText('4 of 4')
-  await button(work, 'Send the answer').click()
-  await expect(work).toContainText('Answered by The Owner')
-  await tab('Grades')
-  await gradesOf('Learner One').getByRole('button').first().click()
-  await dialog().getByLabel('Bonus points').fill('1')
-  await expect(dialog().getByRole('group', { name: 'What would change' })).toContainText('Total')
-  await review(owner, 'appeal')
-  await button(dialog(), 'Save').click()
-  await tab('Scheme')
-  await owner.getByLabel('Weight of Your first endpoint').fill('0')
-  await expect(owner.getByRole('alert').filter({ hasText: 'The weight of “Your first endpoint”' })).toBeVisible()
-  await owner.getByLabel('Weight of Your first endpoint').fill('2')
-  await review(owner, 'scheme')
-  await button(owner, 'Review and save').click()
-  await expect(dialog()).toContainText('Your first endpoint: Weight 2')
-  await button(dialog(), 'Save the scheme').click()
-  await expect(button(owner, 'Review and save')).toBeHidden()
-  await tab('Grades')
-  const total = await gradesOf('Learner One').getByRole('gridcell').first().innerText()
-  await learner.reload()
-  await expect(learner.getByRole('main')).toContainText(`You have ${total} points.`)
-  await expect(learner.getByRole('main')).toContainText('So it has.')
-
-  await tab('People')
-  await button(owner, 'Form groups…').click()
-  await button(dialog(), 'Draw groups for the rest').click()
-  await review(owner, 'groups')
-  await button(dialog(), 'Save the groups').click()
-  await expect(region('Groups')).toContainText('1 group, and 0 learners without one.')
-  await button(owner, 'Standing extension for Learner One').click()
-  await dialog().getByLabel('Extra days for every deadline').fill('2')
-  await expect(dialog()).toContainText('This changes no grade.')
-  await review(owner, 'standing-extension')
-  await button(dialog(), 'Save').click()
-  await expect(owner.getByText('2 extra days for every deadline')).toBeVisible()
 })
