@@ -135,10 +135,28 @@ export function askNpm(args, cwd) {
   let [output, errors] = ['', '']
   child.stdout.on('data', (chunk) => (output += String(chunk)))
   child.stderr.on('data', (chunk) => (errors += String(chunk)))
+  endWithThisProcess(child)
   return new Promise((resolve, reject) => {
     child.on('error', reject)
     child.on('close', (code) => resolve({ code: code ?? 1, output, errors }))
   })
+}
+
+/**
+ * After Ctrl-C, npm goes on for half a minute, and would delete what the next attempt installs in the same folder.
+ *
+ * @param {import('node:child_process').ChildProcess} child
+ */
+function endWithThisProcess(child) {
+  for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM'])) {
+    const end = () => {
+      child.kill('SIGKILL')
+      // A listener replaces the signal's usual effect.
+      if (process.listenerCount(signal) === 0) process.kill(process.pid, signal)
+    }
+    process.once(signal, end)
+    child.on('close', () => process.off(signal, end))
+  }
 }
 
 /**
