@@ -1,6 +1,6 @@
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
-import { has, real, simulated } from './shells.ts'
+import { describe, it } from 'vitest'
+import { expectSame, has } from './shells.ts'
 
 const FILES = {
   '.env': '# settings\nA=1\nB="two words"\n\nC=x=y\n',
@@ -67,9 +67,7 @@ const linesOf = (table: string): string[] => table.trim().replaceAll('%{', '${')
 
 describe.each(['dash', 'bash'] as const)('[P30] compared with the real %s', (shell) => {
   const scripts = [...linesOf(POSIX), ...DOCUMENTS, ...(shell === 'bash' ? linesOf(BASH) : [])]
-  it.runIf(has(shell)).each(scripts)('%s', (script) =>
-    expect(simulated(shell, script, FILES)).toEqual(real(shell, script, FILES)),
-  )
+  it.runIf(has(shell)).each(scripts)('%s', (script) => expectSame(shell, script, FILES))
 
   const text = fc.constantFrom('a', 'b c', '', ' ', '*', '-', '=', '#', '{', ':')
   const { list } = fc.letrec<Record<'part' | 'word' | 'command' | 'list', string>>((tie) => ({
@@ -126,7 +124,7 @@ describe.each(['dash', 'bash'] as const)('[P30] compared with the real %s', (she
       .tuple(fc.constantFrom('', 'set -e; '), list)
       .map(([options, body]) => `v='a b'; ${options}${body}`)
     fc.assert(
-      fc.property(script, (one) => void expect(simulated(shell, one)).toEqual(real(shell, one))),
+      fc.property(script, (one) => expectSame(shell, one)),
       { numRuns: Number(process.env['SHELL_RUNS'] ?? 100), seed: 7 },
     )
   })

@@ -2,12 +2,13 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { expect } from 'vitest'
 import { newMachine } from '../../src/shell/execute.ts'
 import { Disk } from '../../src/shell/system/disk.ts'
 import type { Boot } from '../../src/shell/system/messages.ts'
 import { limitationText } from '../../src/shell/system/errors.ts'
 
-export interface Ran {
+interface Ran {
   code: number | null
   stdout: string
 }
@@ -52,7 +53,7 @@ export const has = (shell: 'dash' | 'bash'): boolean =>
   spawnSync(shell, ['-c', shell === 'bash' ? '((BASH_VERSINFO > 4))' : ':']).status === 0
 
 /** Runs a script with a real shell, in an empty temporary folder. */
-export function real(shell: string, script: string, files: Record<string, string> = {}): Ran {
+function real(shell: string, script: string, files: Record<string, string> = {}): Ran {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-shell-'))
   try {
     for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(folder, name), text, { mode: 0o755 })
@@ -69,8 +70,8 @@ export function real(shell: string, script: string, files: Record<string, string
   }
 }
 
-/** The same with the lab's shell of that name. */
-export function simulated(shell: string, script: string, files?: Record<string, string>): Ran {
-  const { code, stdout } = ours([shell, '-c', script, 'sh', 'one', 'two words'], files)
-  return { code, stdout }
+/** Runs a script with the real shell and with the lab's of that name, and expects the same. */
+export function expectSame(shell: string, script: string, files?: Record<string, string>): void {
+  const { code, stdout, stderr, problems } = ours([shell, '-c', script, 'sh', 'one', 'two words'], files)
+  expect({ code, stdout }, [...problems, stderr].join('\n').trim()).toEqual(real(shell, script, files))
 }
