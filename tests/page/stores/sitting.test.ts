@@ -211,6 +211,22 @@ it('[Z4] a second tab leaves the sitting to the first', async () => {
   expect([first.state().phase, first.runtime.last().stopped, second.arrive()]).toEqual(['elsewhere', true, 20])
 })
 
+it('[Z4] a lab that cannot be replayed promises no replay, and keeps its time until it is started again', async () => {
+  const {
+    first: { pass, state, run, runtime, arrive },
+  } = await begun()
+  pass(200)
+  runtime.last().end('watchdog')
+  await settle()
+  expect(state().replaying).toContain('replayed from the start')
+  runtime.last().end('watchdog')
+  await settle()
+  expect(state()).toMatchObject({ phase: 'stuck', replaying: '' })
+  await run.getState().start()
+  await settle()
+  expect([arrive(), state().phase]).toEqual([200, 'running'])
+})
+
 it('[Z4] takes back a deployment that ends the lab twice', async () => {
   const {
     first: { pass, state, workspace, run, runtime, arrive },

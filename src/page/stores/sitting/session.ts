@@ -270,6 +270,11 @@ export class Session {
     void this.#free.stop()
   }
 
+  /** Waits for the candidate to start the lab again. */
+  #stall(goal = this.#state.goal): void {
+    this.store.setState({ phase: 'stuck', goal, replaying: '' })
+  }
+
   #hurry(goal: Ns): void {
     const { handedIn } = this.#state.record
     this.store.setState({
@@ -296,7 +301,7 @@ export class Session {
     this.#readLog()
     if (isBroken) this.#replayAll(Math.max(this.#now, this.#clock.now))
     else if (status === 'ended') this.#recover()
-    else if (status === 'failed') this.store.setState({ phase: 'stuck' })
+    else if (status === 'failed') this.#stall()
     else this.#steer()
     // Timers of a tab in the background are slow, but the lab's news are not.
     const isDue = this.#ports.now() - this.#clock.seen >= TICK
@@ -405,12 +410,12 @@ export class Session {
     const goal = Math.max(this.#now, this.#clock.now)
     // [K20] Only a reload helps, and the candidate's code is not to blame.
     const detail = this.run.store.getState().summary?.detail ?? ''
-    if (detail === UPDATED) return this.store.setState({ phase: 'stuck', goal })
+    if (detail === UPDATED) return this.#stall(goal)
     this.#ends = { count: goal - this.#ends.at > 60 * SECOND ? 1 : this.#ends.count + 1, at: goal }
     if (this.#ends.count > 1) {
       const { commands } = this.#state.record
       const last = commands.findLastIndex(({ command }) => changesCode(command))
-      if (last < 0 || isMachineFailure(detail)) return this.store.setState({ phase: 'stuck', goal })
+      if (last < 0 || isMachineFailure(detail)) return this.#stall(goal)
       this.keep({ commands: commands.slice(0, last) })
       this.store.setState({
         notice: `Your last change stopped the whole lab, so it was rolled back: ${detail}`,

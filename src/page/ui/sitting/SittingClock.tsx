@@ -11,7 +11,7 @@ import styles from '../scoring/sitting.module.css'
 export function SittingClock() {
   const state = useSitting((all) => all)
   const { plan, phase, now, goal, pauseLeft, record, pause, resume, skip } = state
-  const at = record.handedIn ?? Math.max(now, phase === 'catching-up' ? goal : 0)
+  const at = record.handedIn ?? Math.max(now, phase === 'catching-up' || phase === 'stuck' ? goal : 0)
   const isRunning = phase === 'running'
   return (
     <div className={styles.clock}>
@@ -63,7 +63,7 @@ function wordsOf({ phase, now, goal, replaying }: SittingState): string {
     case 'elsewhere':
       return 'running in another tab'
     case 'stuck':
-      return 'the clock is stopped until the lab runs'
+      return 'start the lab again to go on'
     case 'running':
     case 'paused':
       return 'time left'
