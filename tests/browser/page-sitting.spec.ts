@@ -109,6 +109,8 @@ test('[Z4] [Z5] [Z6] a drill: mail, repair, report, result, point of no return, 
   await begin(page, DRILL, plan.seed)
   await nextMail(page, task)
   await solve(page, plan)
+  // Typing had lowered the lab to a strip without the map.
+  await expect(page.getByRole('button', { name: /^Enlarge the map/ })).toBeVisible()
   expect(await violations(page)).toEqual([])
 
   await page.getByRole('tab', { name: 'Report' }).click()

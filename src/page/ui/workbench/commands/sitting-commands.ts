@@ -11,7 +11,7 @@ const COPIES = /^(share|copy-to-playground)$/
 /** Fits the commands to a drill or an exam. Those of other lessons stay as they are. */
 export function adaptCommandsToSitting(
   commands: Command[],
-  { lesson, sitting, run }: LessonStores,
+  { lesson, sitting, run, ui }: LessonStores,
   page: PageActions,
 ): Command[] {
   if (lesson.sitting === undefined) return commands
@@ -30,6 +30,7 @@ export function adaptCommandsToSitting(
   const { phase, pause } = sitting.getState()
   const deploy = async () => {
     const restarted = await run.getState().applyEdits()
+    if (restarted.length > 0) ui.getState().raiseLab(true)
     page.saved(restarted.length > 0 ? `Deployed ${restarted.join(', ')}.` : 'Nothing was deployed.')
   }
   return [
