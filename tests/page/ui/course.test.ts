@@ -113,8 +113,9 @@ describe('[U7] a lesson', () => {
       findLessonPosition(tested, 'b', getLearnerPath(tested, byLesson, 'all', 'b'))?.previous?.id
     expect([before({}), before(done('b'))]).toEqual(['a', undefined])
   })
-  it('leads on to the next one, from the last to one that was left out, and then nowhere', () => {
+  it('leads on to the next unfinished one, from the last to one that was left out, and then nowhere', () => {
     expect(findFollowingLesson(cards, 'a', {})?.id).toBe('b')
+    expect(findFollowingLesson(cards, 'a', done('b'))?.id).toBe('c')
     expect(findFollowingLesson(cards, 'c', done('a'))?.id).toBe('b')
     expect(findFollowingLesson(cards, 'c', done('a', 'b'))).toBeUndefined()
   })

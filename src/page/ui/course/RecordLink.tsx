@@ -12,10 +12,13 @@ export function RecordLink({ part, className }: { part: CoursePart; className?: 
   const byLesson = useProgress((progress) => progress.byLesson)
   if (usePathName() === 'short' && finishedWith(findShortCourse(cards)!.cards, byLesson) !== null)
     return (
-      <p className={className}>
-        You have finished the short course.{' '}
-        <Link href={getPathEnd(true).path}>See your record, and what comes next</Link>
-      </p>
+      <>
+        <p className={className}>
+          You have finished the short course.{' '}
+          <Link href={getPathEnd(true).path}>See your record, and what comes next</Link>
+        </p>
+        <TestedOut cards={part.cards} className={className} />
+      </>
     )
   if (finishedWith(part.cards, byLesson) === null) return <TestedOut cards={part.cards} className={className} />
   return (

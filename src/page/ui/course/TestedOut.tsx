@@ -9,12 +9,13 @@ import { usePathName } from './use-path-name.ts'
 export function TestedOut({ cards, className }: { cards: readonly LessonCard[]; className?: string | undefined }) {
   const byLesson = useProgress((progress) => progress.byLesson)
   const skipped = listTestedOutLessons(cards, byLesson)
-  if (usePathName() === 'short' || skipped.length === 0) return null
+  const path = usePathName() === 'short' ? 'the core path' : 'your path'
+  if (skipped.length === 0) return null
   const parts = groupByPart(skipped).map(({ order }) => String(order))
   return (
     <p className={className}>
       You have tested out of {parts.length === 1 ? 'part' : 'parts'} {new Intl.ListFormat('en-GB').format(parts)}, so
-      your path leaves out {countText(skipped.length, 'lesson')}. You can still open any lesson.
+      {path} leaves out {countText(skipped.length, 'lesson')}. You can still open any lesson.
     </p>
   )
 }

@@ -107,16 +107,15 @@ export function findNextDestination(
   return { path: `/lesson/${next.id}`, title: next.title, note: `Next, ${next.minutes} min`, button: 'Next lesson' }
 }
 
-/** Returns the lesson that comes after this one. After the last, it is one that was skipped. */
+/** Returns the first unfinished lesson after this one. If there is none, it is one that was skipped. */
 export function findFollowingLesson(
   cards: readonly LessonCard[],
   id: string,
   byLesson: Readonly<Record<string, LessonProgress>>,
 ): LessonCard | undefined {
-  return (
-    findLessonPosition(cards, id)?.next ??
-    selectRequiredLessons(sortLessonCards(cards)).find((card) => card.id !== id && !isComplete(byLesson[card.id]))
-  )
+  const isOpen = (card: LessonCard): boolean => card.id !== id && !isComplete(byLesson[card.id])
+  const unfinished = cards.filter((card) => card.id === id || isOpen(card))
+  return findLessonPosition(unfinished, id)?.next ?? selectRequiredLessons(sortLessonCards(cards)).find(isOpen)
 }
 
 /** Begins a sentence about earning a certificate. */

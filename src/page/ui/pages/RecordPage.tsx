@@ -157,7 +157,7 @@ function Actions({ part }: { part: CoursePart }) {
       </p>
       <p>
         Each finished {part.id === SHORT_COURSE ? 'lesson' : 'part'} counts towards{' '}
-        <Link href="/certificate/course">your certificate</Link>.
+        <Link href="/certificate">your certificate</Link>.
       </p>
       {without.length > 0 && (
         <p>

@@ -62,7 +62,7 @@ function Effects({ effects }: { effects: Observation[] }) {
     <dl className={styles.effects}>
       {shown.map((effect) => (
         <div key={effect.what}>
-          <dt>{effect.what === RESPONSE ? `${RESPONSE} after ${linesOf(time)[0]}` : effect.what}</dt>
+          <dt>{effect.what === RESPONSE ? `After ${linesOf(time)[0]}` : effect.what}</dt>
           <dd>
             <Lines lines={linesOf(effect)} />
           </dd>
