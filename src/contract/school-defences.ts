@@ -68,6 +68,8 @@ export interface OwnDefence extends DefenceTerms {
   opens: number | null
   /** A candidate is not told when the school draws, because that shows which hand-in counts. */
   readiness: Exclude<Readiness, 'drawing'>
+  /** The grade, if an instructor has set it and it is released. */
+  pointsByHand: number | null
   /** The latest. */
   sitting: DefenceSitting | null
   /** Only for the device on which the sitting runs. */
@@ -99,6 +101,8 @@ export interface DefenceCandidate extends Omit<Candidate, 'status' | 'reopened' 
   readiness: Readiness
   /** More about the readiness, or ''. */
   note: string
+  /** The grade, if an instructor has set it. */
+  pointsByHand: number | null
   /** The newest first. `score` is null until it is marked. */
   sittings: (DefenceSitting & { score: number | 'none' | null; flags: string[] })[]
 }

@@ -97,5 +97,7 @@ export interface OwnMark {
 
 export interface OwnFeedback {
   mark: OwnMark | null
+  /** The mark was given to an earlier submission. */
+  isOutdated: boolean
   questions: GradeQuestion[]
 }

@@ -12,6 +12,8 @@ export interface ClassScheme {
       /** How many learners have a result that they cannot see yet, and how many of the class's wait for a marker. */
       held: number
       unmarked: number
+      /** How many have a mark that was given to other work than that which counts. */
+      outdated: number
     })[]
 }
 

@@ -137,7 +137,7 @@ export interface Cell extends Pick<
 > {
   /** Whether the learner's latest work passes all checks; null if there is none. */
   passes: boolean | null
-  /** Its points are only those of the checks, until somebody marks it. */
+  /** It has no mark yet, or one that was given to other work. */
   isUnmarked?: true
 }
 

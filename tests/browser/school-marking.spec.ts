@@ -131,4 +131,13 @@ test('[SC110] [SC111] [SC117] [SC118] [SC119] an instructor marks with a rubric,
   await review(owner, 'standing-extension')
   await button(dialog(), 'Save').click()
   await expect(owner.getByText('2 extra days for every deadline')).toBeVisible()
+
+  await tab('Settings')
+  await button(owner, 'Archive the class').click()
+  await expect(button(owner, 'Bring the class back')).toBeVisible()
+  await learner.goto(school.origin)
+  await expect(region('Your class', learner)).toContainText('Marking is archived')
+  await review(learner, 'archived')
+  await learner.getByRole('link', { name: 'Your grades' }).click()
+  await expect(learner.getByRole('main')).toContainText('So it has.')
 })

@@ -416,12 +416,12 @@ for (const database of ['embedded', 'server'] as const)
         expect(conditions).toMatch(/Supervised, and marked by the issuer: “.+”, 2 of 3\./)
       })
 
-      it('[DF29] a badge and the list of candidates say when the points were set by hand', async () => {
-        const { path, ready, sit, decide, listed, refusal } = await scheduled()
+      it('[DF29] a badge, the list of candidates and the candidate’s page say when the points were set by hand', async () => {
+        const { path, ready, sit, decide, listed, own, refusal } = await scheduled()
         const who = await ready()
         await sit(who)
         await decide(who, { points: 1 })
-        expect((await listed(who)).sittings[0]!.flags).toEqual([expect.stringContaining('The grade is 1, set by hand')])
+        expect([await listed(who), await own(who)]).toMatchObject([{ pointsByHand: 1 }, { pointsByHand: 1 }])
         const [offer] = await test.json<Offer[]>(who, 'GET', `${path}/offers`)
         expect(await refusal(who, 'POST', `${path}/badges`, { offer: offer!.id })).toBe('204 ')
         const badge = test.school.db.selectFrom('badges').select('token').where('user_id', '=', who.id)

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
 import type { OwnStanding } from '../../src/contract/school-learner.ts'
 import type { MarkingList, OwnFeedback, Rubric, WorkToMark } from '../../src/contract/school-marking.ts'
-import type { GroupChange } from '../../src/contract/school-scheme.ts'
+import type { ClassScheme, GroupChange } from '../../src/contract/school-scheme.ts'
 import type { ClassOverview, ClassProgress, LearnerInLesson } from '../../src/contract/school-teach.ts'
 import { recordGrade } from '../../src/school/submissions/record-grade.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
@@ -65,7 +65,7 @@ it('[SC117] an assistant marks, the learner reads it, and a changed item changes
 })
 
 it('[SC117] two markers never overwrite each other, and a better hand-in asks for a new mark', async () => {
-  const { id, instructor, learner, open, mark, list } = await classWithRubric()
+  const { id, path, instructor, learner, open, mark, list } = await classWithRubric()
   await addGraded(test, id, learner, { points: 1 })
   const work = await open(learner)
   await mark(await test.addPerson('assistant', id, 'The Assistant'), learner, work)
@@ -73,6 +73,11 @@ it('[SC117] two markers never overwrite each other, and a better hand-in asks fo
   expect([refused.status, await refused.text()]).toEqual([409, expect.stringContaining('The Assistant')])
   await addGraded(test, id, learner)
   expect((await list()).entries).toMatchObject([{ state: 'outdated' }])
+  const { learners } = await test.json<ClassProgress>(instructor, 'GET', `${path}/progress`)
+  expect(learners[0]!.cells[LESSON]).toHaveProperty('isUnmarked', true)
+  const { lessons } = await test.json<ClassScheme>(instructor, 'GET', `${path}/scheme`)
+  expect(lessons.find(({ lesson }) => lesson === LESSON)).toMatchObject({ unmarked: 0, outdated: 1 })
+  expect(await test.json(learner, 'GET', `${path}/feedback/${LESSON}`)).toHaveProperty('isOutdated', true)
 })
 
 it('[SC27] [SC117] a deduction by the rubric does not undo a pass', async () => {

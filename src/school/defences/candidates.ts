@@ -60,5 +60,8 @@ export function findReasonNotToDraw({ lesson, defence: { standing }, begun }: Ca
   return lesson.standing.waiting > 0 ? 'grading' : 'missing'
 }
 
+export const getPointsByHand = ({ defence: { standing } }: Candidacy): number | null =>
+  standing.isOverridden ? standing.points : null
+
 export const readinessOf = (one: Candidacy): Readiness =>
   findReasonNotToDraw(one) ?? one.next?.obstacle ?? (one.next?.challenge_ids ? 'ready' : 'drawing')

@@ -1,7 +1,8 @@
 import type { OwnDefence, PresentChallenge } from '../../contract/school-defences.ts'
 import type { SyllabusEntry } from '../course/syllabus-entry.ts'
+import { isHeld } from '../grades/release.ts'
 import type { Call } from '../http/route.ts'
-import { loadCandidacy, readinessOf } from './candidates.ts'
+import { getPointsByHand, loadCandidacy, readinessOf } from './candidates.ts'
 import { isRunning, toDefenceSitting } from './sittings.ts'
 
 async function loadPresent({ school, caller }: Call<'member'>, id: string): Promise<PresentChallenge | null> {
@@ -28,6 +29,7 @@ export async function loadOwnDefence(call: Call<'member'>, defence: SyllabusEntr
     extraMinutes,
     opens: school.now() < (opens ?? 0) ? opens : null,
     readiness: readiness === 'drawing' ? 'ready' : readiness,
+    pointsByHand: isHeld(own.defence.standing, school.now()) ? null : getPointsByHand(own),
     sitting: last ? toDefenceSitting(last, school.now()) : null,
     present: last && isRunning(last) ? await loadPresent(call, last.id) : null,
   }

@@ -3,7 +3,7 @@ import { describeMoves, identifyCandidates } from '../exams/supervision.ts'
 import { loadClassPolicies } from '../grades/class-policies.ts'
 import { NO_FACTS } from '../grades/facts.ts'
 import type { Call } from '../http/route.ts'
-import { listCandidacies, readinessOf, type Candidacy } from './candidates.ts'
+import { getPointsByHand, listCandidacies, readinessOf, type Candidacy } from './candidates.ts'
 import { loadCode } from './code.ts'
 import { settleDefences } from './end.ts'
 import { refreshDraws } from './refresh-draws.ts'
@@ -16,8 +16,6 @@ function describeSitting(one: SittingOutline, own: Candidacy, now: number): Defe
     score: summary ? (summary.isUngraded ? 'none' : summary.points) : null,
     flags: [
       describeMoves(one.moves),
-      own.defence.standing.isOverridden &&
-        `The grade is ${own.defence.standing.points}, set by hand under Grades, whatever a sitting earns.`,
       one.repeats > 0 && `They had practised ${one.repeats} of its challenges.`,
       one.work_id !== own.lesson.standing.best && 'Another hand-in now counts for the lesson.',
     ].filter((flag) => flag !== false),
@@ -47,6 +45,7 @@ export async function listDefenceRolls({ school, inClass }: Call<'staff'>): Prom
         },
         readiness: readinessOf(own),
         note: own.next?.problem ?? '',
+        pointsByHand: getPointsByHand(own),
         sittings: own.begun.map((one) => describeSitting(one, own, school.now())),
       }
     })

@@ -3,12 +3,17 @@ import type { LessonStanding } from '../../contract/school.ts'
 import { computeTotal, type TotalPart } from '../../grading/total.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
+import type { Facts } from './facts.ts'
 import { hasPassedDeadline, isHeld } from './release.ts'
 import { listMemberStandings } from './standings.ts'
 
 /** Its points are only those of the checks so far. */
 export const awaitsMarks = ({ marks, points, best, isOverridden }: LessonStanding): boolean =>
   marks?.points === null && points !== null && best !== null && !isOverridden
+
+/** [SC117] The mark was given to other work than that which counts now. */
+export const hasOutdatedMark = ({ marks, best }: LessonStanding, facts: Facts | undefined): boolean =>
+  marks !== null && facts?.mark != null && facts.mark.submission !== best
 
 const toPart = (own: LessonStanding, now: number): TotalPart => ({
   points: own.points,

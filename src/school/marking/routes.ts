@@ -46,6 +46,7 @@ export const MARKING_ROUTES = [
       const mark = isHeld(standing, school.now()) ? null : facts.mark
       return {
         mark: mark && (await loadOwnMark(school.db, inClass.id, lesson, mark.revision)),
+        isOutdated: mark !== null && mark.submission !== standing.best,
         questions: await listQuestions(school.db, inClass.id, caller.id, lesson),
       }
     },

@@ -3,7 +3,7 @@ import { plural } from '../../lib/plural.ts'
 import { toPerson } from '../classes/learners.ts'
 import type { ClassGrades } from '../grades/class-grades.ts'
 import { hasPassedDeadline } from '../grades/release.ts'
-import { awaitsMarks } from '../grades/totals.ts'
+import { awaitsMarks, hasOutdatedMark } from '../grades/totals.ts'
 import { findPointsWithoutOverride } from '../regrades/overtaken.ts'
 import type { School } from '../school.ts'
 
@@ -54,12 +54,9 @@ export async function listGradeWarnings(
         text: `In “${title}”, points by hand keep ${plural(overtaken.length, 'learner')} below the result of a regrade.`,
         learners: overtaken.slice(0, most).map(({ learner }) => toPerson(learner)),
       })
-    const unmarked = graded.filter(({ standings, facts }) => {
-      const own = standings[i]!
-      if (own.marks === null) return false
-      const mark = facts.get(lesson)?.mark
-      return awaitsMarks(own) || (mark != null && mark.submission !== own.best)
-    }).length
+    const unmarked = graded.filter(
+      ({ standings, facts }) => awaitsMarks(standings[i]!) || hasOutdatedMark(standings[i]!, facts.get(lesson)),
+    ).length
     if (unmarked > 0)
       items.push({
         kind: 'unmarked',

@@ -14,7 +14,7 @@ import { computeClassGrades, type ClassGrades } from '../grades/class-grades.ts'
 import type { Facts } from '../grades/facts.ts'
 import { LearnerCache } from '../grades/learner-cache.ts'
 import { hasFullPoints } from '../grades/standing.ts'
-import { awaitsMarks } from '../grades/totals.ts'
+import { awaitsMarks, hasOutdatedMark } from '../grades/totals.ts'
 import type { School } from '../school.ts'
 import { fetchRowsAsJson } from '../database/rows-as-json.ts'
 
@@ -76,7 +76,7 @@ export function buildProgressCells({ latestOf }: LiveClass, row: ClassGrades['ro
     if (work === undefined && points === null && !isExcused && waiting === 0) continue
     const passes = work ? work.failed.length === 0 : null
     cells[lesson] = { points, pointsMax, isLate, isExcused, isOverridden, waiting, passes }
-    if (awaitsMarks(standing)) cells[lesson].isUnmarked = true
+    if (awaitsMarks(standing) || hasOutdatedMark(standing, row.facts.get(lesson))) cells[lesson].isUnmarked = true
   }
   return cells
 }

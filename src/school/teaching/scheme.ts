@@ -11,7 +11,7 @@ import { loadClassRules } from '../grades/class-policies.ts'
 import { previewForClass } from '../grades/effects.ts'
 import { recordEvents, type ClassEvent } from '../grades/events.ts'
 import { isHeld } from '../grades/release.ts'
-import { awaitsMarks, loadDropLowest } from '../grades/totals.ts'
+import { awaitsMarks, hasOutdatedMark, loadDropLowest } from '../grades/totals.ts'
 import { reasonField } from '../http/fields.ts'
 import { HttpError, route, type Call } from '../http/route.ts'
 import { TOTAL } from '../../contract/school-lti.ts'
@@ -135,6 +135,7 @@ export const SCHEME_ROUTES = [
             ...scheme,
             held,
             unmarked: graded.filter(awaitsMarks).length,
+            outdated: rows.filter(({ standings, facts }) => hasOutdatedMark(standings[i]!, facts.get(lesson))).length,
           }
         }),
       }

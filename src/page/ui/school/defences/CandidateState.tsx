@@ -26,11 +26,12 @@ const STATES: Record<Exclude<Readiness, 'used'>, [Meaning, string, string]> = {
 
 /** [DF22] Whether somebody can begin, and their sittings so far. */
 export function CandidateState({ roll, candidate }: { roll: DefenceRoll; candidate: DefenceCandidate }) {
-  const { readiness, note, sittings } = candidate
+  const { readiness, note, pointsByHand, sittings } = candidate
   const address = defenceAddress(useClass().id, roll.lesson)
-  const [meaning, title, consequence] = readiness === 'used' ? [] : STATES[readiness]
+  const [meaning, title, consequence] = readiness === 'used' || pointsByHand !== null ? [] : STATES[readiness]
   return (
     <div className={styles.state}>
+      {pointsByHand !== null && <p>The grade is {pointsByHand}, set by hand under Grades, whatever a sitting earns.</p>}
       {meaning && (
         <p>
           <Mark meaning={meaning} /> {title}

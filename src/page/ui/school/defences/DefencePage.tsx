@@ -2,7 +2,7 @@ import { Link } from 'wouter'
 import { toDefenceId, type OwnDefence } from '../../../../contract/school-defences.ts'
 import { plural } from '../../../../lib/plural.ts'
 import { usePolling } from '../exams/use-polling.ts'
-import { timeText } from '../learner/grade-text.ts'
+import { pointsText, timeText } from '../learner/grade-text.ts'
 import { Field, Form, SchoolPage, Section } from '../parts.tsx'
 import { Loading, Stale, Warning } from '../teach/controls.tsx'
 import { useIsArchived, useResource, useSchool } from '../use-school.ts'
@@ -48,6 +48,12 @@ export default function DefencePage({ classId, lesson }: { classId: string; less
   return (
     <SchoolPage title={own.title} isWide={hasEnded}>
       <Stale problem={problem} />
+      {own.pointsByHand !== null && (
+        <p>
+          <b>An instructor has set your grade to {pointsText(own.pointsByHand, own.challenges)}</b>, whatever a sitting
+          earns.
+        </p>
+      )}
       {isArchived ? (
         <p>This class is archived, so no defence can begin.</p>
       ) : (
@@ -93,8 +99,8 @@ function Entry({ own, path, onEntered }: { own: OwnDefence; path: string; onEnte
         {form('Continue')}
       </Section>
     )
-  if (readiness === 'used') return null
   const obstacle = OBSTACLES[readiness]
+  if (readiness === 'used' || (obstacle && own.pointsByHand !== null)) return null
   return (
     <Section title={sitting ? 'Another attempt' : 'Before you begin'}>
       <Conditions {...own} />

@@ -17,7 +17,8 @@ import styles from './defences.module.css'
 
 const GROUPS: Record<string, (candidate: DefenceCandidate) => boolean> = {
   Ready: ({ readiness }) => readiness === 'ready',
-  'Not ready': ({ readiness }) => !['ready', 'used', 'excused'].includes(readiness),
+  'Not ready': ({ readiness, pointsByHand }) =>
+    pointsByHand === null && !['ready', 'used', 'excused'].includes(readiness),
   Running: ({ sittings }) => sittings[0]?.isRunning === true,
   Finished: ({ sittings }) => sittings[0]?.isRunning === false,
   Flagged: ({ sittings }) => sittings.some(({ flags }) => flags.length > 0),

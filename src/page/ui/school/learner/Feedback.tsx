@@ -12,9 +12,10 @@ export function Feedback({ classId, lesson }: { classId: string; lesson: string 
   const path = `/api/classes/${encodeURIComponent(classId)}`
   const { data, problem, reload } = useResource<OwnFeedback>(`${path}/feedback/${lesson}`)
   if (data === undefined) return <Problem text={problem} />
-  const { mark, questions } = data
+  const { mark, isOutdated, questions } = data
   return (
     <div className={styles.stack}>
+      {isOutdated && <p>This feedback is about an earlier submission. The one that counts has not been marked yet.</p>}
       {mark && <Mark {...mark} />}
       <Questions questions={questions} />
       {questions.some(({ answer }) => answer === null) ? (

@@ -8,6 +8,7 @@ import { SchoolSlotsContext, type SchoolSlots } from '../../common/school-slots.
 import { Message } from '../../pages/Message.tsx'
 import { useAccount, useCurrentClass, useSchool } from '../use-school.ts'
 import { Agenda, NextStep } from './Agenda.tsx'
+import { ArchivedClasses } from './ArchivedClasses.tsx'
 import { ClassChoice } from './ClassChoice.tsx'
 import { timeText } from './grade-text.ts'
 import HandIn from './HandIn.tsx'
@@ -67,7 +68,9 @@ function WithStandings({
   const { standings } = useStandings()
   const isLearner = useIsLearner()
   const isReported = useCurrentClass()?.role === 'learner'
-  const hasSeveralClasses = (useAccount()?.classes.length ?? 0) > 1
+  const classes = useAccount()?.classes ?? []
+  const hasOnlyArchived =
+    classes.length > 0 && classes.every(({ role, isArchived }) => role === 'learner' && isArchived)
   const isOfficial = isLearner && isList
   const official = useMemo(
     () => (isOfficial ? officialStores(stores, standings ?? [], byLesson) : stores),
@@ -80,7 +83,8 @@ function WithStandings({
     isSitting: standings?.some((one) => one.lesson === lesson && one.isSitting) ?? false,
     aboutCheck: isReported ? ABOUT_CHECK : undefined,
     whatIsSent: whatIsSent({ isSignedIn: stores.schoolWork !== undefined, isLearner }),
-    ...(!isLearner && hasSeveralClasses && { agenda: <TaughtClassChoice /> }),
+    ...(!isLearner && classes.length > 1 && { agenda: <TaughtClassChoice /> }),
+    ...(hasOnlyArchived && { agenda: <ArchivedClasses classes={classes} /> }),
     ...(isOfficial && {
       agenda: <Agenda unsent={unsent} />,
       nextStep: <NextStep unsent={unsent} />,

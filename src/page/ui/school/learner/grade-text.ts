@@ -137,6 +137,7 @@ export const dateText = ({ isOpen, opens, due, lateNow }: OwnStanding): string =
 
 /** [SC15] The dates, what late work costs, and the attempts that are left. `withPrice`: unless a warning names it. */
 export function rulesText(standing: OwnStanding, { withPrice = true } = {}): string {
+  if (standing.isReopened) return 'Your instructor has reopened it, so you can continue.'
   const date = dateText(standing)
   const isAtStake = standing.isOpen && canImprove(standing)
   return sentences(

@@ -17,9 +17,9 @@ export function Archive() {
   return (
     <Card title="Archive">
       <p className={styles.soft}>
-        In an archived class, nobody can join, hand in or change anything. Its grades, downloads and certificates stay,
-        and it can still be copied. Results that are held back stay hidden, so finish marking and release them first.
-        You can bring the class back at any time.
+        In an archived class, nobody can join, hand in, continue a reopened exam or defence, or change anything. Its
+        grades, downloads and certificates stay, and it can still be copied. Results that are held back stay hidden, so
+        finish marking and release them first. You can bring the class back at any time.
       </p>
       <Form button={isArchived ? 'Bring the class back' : 'Archive the class'} onSubmit={toggle} />
     </Card>

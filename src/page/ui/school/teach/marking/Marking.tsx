@@ -2,6 +2,7 @@ import { useCallback, useState, type ReactNode } from 'react'
 import { isDefenceId } from '../../../../../contract/school-defences.ts'
 import type { MarkingList, MarkState } from '../../../../../contract/school-marking.ts'
 import type { ClassScheme } from '../../../../../contract/school-scheme.ts'
+import { plural } from '../../../../../lib/plural.ts'
 import { useAppStores } from '../../../../stores/index.ts'
 import { useLoaded } from '../../../common/use-loaded.ts'
 import { Badge, Button } from '../../../design/index.ts'
@@ -34,7 +35,7 @@ export function Marking() {
     <Select label="Lesson" value={lesson} onChange={({ target }) => setView({ lesson: target.value, learner: '' })}>
       {lessons.map(({ lesson: one, title, grades }) => (
         <option key={one} value={one}>
-          {title} {grades.count > 0 && `(${grades.count})`}
+          {title} {grades.count > 0 && `(${plural(grades.count, 'grade')})`}
         </option>
       ))}
     </Select>

@@ -41,7 +41,7 @@ export function SchemeDialog({ path, title, button, done, saved, change, onSaved
     <Dialog title={title} size="md" isOpen onClose={onClose}>
       <div className={common.stack}>
         {children}
-        {released.map(({ lesson, title: name, held, unmarked }) => (
+        {released.map(({ lesson, title: name, held, unmarked, outdated }) => (
           <div key={lesson} className={common.stack}>
             <p>
               {plural(held, 'learner')} will see their result in “{name}”, with its withheld checks and marks. A
@@ -51,6 +51,12 @@ export function SchemeDialog({ path, title, button, done, saved, change, onSaved
               <Warning>
                 {plural(unmarked, 'submission')} {unmarked === 1 ? 'is' : 'are'} not marked yet. A grade joins its
                 learner’s total only once it is marked.
+              </Warning>
+            )}
+            {outdated > 0 && (
+              <Warning>
+                {plural(outdated, 'learner')} will see a mark that was given to an earlier submission. Mark the one that
+                counts first.
               </Warning>
             )}
           </div>
