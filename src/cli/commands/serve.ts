@@ -143,7 +143,10 @@ export async function workerCommand(folder: string, options: WorkerCommand): Pro
     stopGrading = isSame ? await startGrading(school, { ...options, jobs, givesWay: true }) : undefined
     wasServed = isSame
     if (isSame) log.info('waiting for submissions')
-    else log.warn(`the server has ${DIFFERS}. This worker grades nothing until they match: restart one of them.`)
+    else
+      log.warn(
+        `the server has ${DIFFERS}. This worker grades nothing until they match. Unless the server is still starting, restart one of them.`,
+      )
   }
   running.defer(() => stopGrading?.())
   await follow()
