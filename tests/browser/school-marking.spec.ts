@@ -139,5 +139,5 @@ test('[SC110] [SC111] [SC117] [SC118] [SC119] an instructor marks with a rubric,
   await expect(region('Your class', learner)).toContainText('Marking is archived')
   await review(learner, 'archived')
   await learner.getByRole('link', { name: 'Your grades' }).click()
-  await expect(learner.getByRole('main')).toContainText('So it has.')
+  await expect(learner.getByRole('main')).toContainText(`You have ${total} points.`)
 })
