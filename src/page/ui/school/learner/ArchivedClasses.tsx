@@ -12,7 +12,7 @@ export function ArchivedClasses({ classes }: Pick<Account, 'classes'>) {
           <Link href={`/school/grades/${id}`}>Your grades</Link>
         </div>
       ))}
-      <p className={styles.soft}>This page now shows only the lessons that you have passed with Check.</p>
+      <p className={styles.soft}>The list below shows the results of your own checks, not your grades.</p>
     </section>
   )
 }
