@@ -14,7 +14,7 @@ export function TestedOut({ cards, className }: { cards: readonly LessonCard[]; 
   const parts = groupByPart(skipped).map(({ order }) => String(order))
   return (
     <p className={className}>
-      You have tested out of {parts.length === 1 ? 'part' : 'parts'} {new Intl.ListFormat('en-GB').format(parts)}, so
+      You have tested out of {parts.length === 1 ? 'part' : 'parts'} {new Intl.ListFormat('en-GB').format(parts)}, so{' '}
       {path} leaves out {countText(skipped.length, 'lesson')}. You can still open any lesson.
     </p>
   )
