@@ -115,6 +115,11 @@ export function cutOff(page: Page): Promise<string[]> {
     const nameOf = (element: Element): string =>
       `${element.tagName.toLowerCase()}${[...element.classList].map((name) => `.${name}`).join('')}`
 
+    // Until the reader scrolls near, such a box has only an estimated height. This gives it the layout that it has then.
+    for (const box of document.querySelectorAll<HTMLElement>('section'))
+      if (getComputedStyle(box).contentVisibility === 'auto')
+        Object.assign(box.style, { contentVisibility: 'visible', contain: 'content' })
+
     const found = new Set<string>()
     const look = (areas: Area[], element: Element, words: string): void => {
       for (const area of areas) {
