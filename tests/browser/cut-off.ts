@@ -116,9 +116,10 @@ export function cutOff(page: Page): Promise<string[]> {
       `${element.tagName.toLowerCase()}${[...element.classList].map((name) => `.${name}`).join('')}`
 
     // Until the reader scrolls near, such a box has only an estimated height. This gives it the layout that it has then.
-    for (const box of document.querySelectorAll<HTMLElement>('section'))
-      if (getComputedStyle(box).contentVisibility === 'auto')
-        Object.assign(box.style, { contentVisibility: 'visible', contain: 'content' })
+    const lazy = [...document.querySelectorAll('section')].filter(
+      (box) => getComputedStyle(box).contentVisibility === 'auto',
+    )
+    for (const { style } of lazy) Object.assign(style, { contentVisibility: 'visible', contain: 'content' })
 
     const found = new Set<string>()
     const look = (areas: Area[], element: Element, words: string): void => {
@@ -143,6 +144,7 @@ export function cutOff(page: Page): Promise<string[]> {
       if (area.width > 0 && isShown(thing) && thing.parentElement !== null)
         look([area], thing.parentElement, thing.getAttribute('aria-label') ?? thing.textContent ?? '')
     }
+    for (const { style } of lazy) Object.assign(style, { contentVisibility: '', contain: '' })
     return [...found]
   })
 }
