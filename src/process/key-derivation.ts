@@ -24,7 +24,13 @@ export const consumeBytesProxy = (proxy: BytesProxy): Uint8Array => {
 type HashName = keyof typeof HASHES
 const isHashName = (name: string): name is HashName => Object.hasOwn(HASHES, name)
 
-function derive(name: HashName, password: Uint8Array, salt: Uint8Array, iterations: number, length: number): Uint8Array {
+function derive(
+  name: HashName,
+  password: Uint8Array,
+  salt: Uint8Array,
+  iterations: number,
+  length: number,
+): Uint8Array {
   const hash = HASHES[name]
   return pbkdf2(hash, password, salt, { c: iterations, dkLen: length || hmac(hash, password, salt).length })
 }

@@ -104,3 +104,10 @@ test('[U2] whoever leaves the text before the page has come gets the page of the
   await expect(page.getByRole('link', { name: /timeout for every call/ })).toBeVisible()
   await expect(page.getByRole('main')).toHaveCount(1)
 })
+
+test('[U18] a lesson carries on without a late part of its page that fails to load, and says so', async ({ page }) => {
+  await page.route(/\/assets\/StepFollower-/, (route) => route.abort())
+  await page.goto(LESSON)
+  await expect(page.getByText('The steps’ buttons did not load. Check your connection')).toBeVisible(SLOW)
+  await expect(page.getByTestId('editor')).toBeVisible()
+})

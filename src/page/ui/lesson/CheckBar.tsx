@@ -17,16 +17,12 @@ import { afterIdleWork } from '../common/idle.ts'
 import { useCommand } from '../workbench/commands/use-command.ts'
 import { Button, Kbd, Mark } from '../design/index.ts'
 import { anchorOf, useIsOwnLesson, useIsShown } from '../workbench/introduced-controls.ts'
+import { lazyOptional } from '../common/lazy-optional.ts'
 import { usePassed } from './use-passed.ts'
 import styles from './CheckBar.module.css'
 
 const Passed = lazy(() => import('./Passed.tsx'))
-/** The lesson can do without it if it fails to load. */
-const StepBar = lazy(() =>
-  afterIdleWork()
-    .then(() => import('./StepBar.tsx'))
-    .catch(() => ({ default: (_props: { isPassed: boolean }) => <></> })),
-)
+const StepBar = lazyOptional(() => afterIdleWork().then(() => import('./StepBar.tsx')))
 
 /** The current step or what the learner has achieved, and Check. A phone has it below the code and the lab too. */
 export function CheckBar({ sheet = 'prose' }: { sheet?: Sheet }) {

@@ -1,5 +1,6 @@
-import { lazy, Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
+import { Suspense, useEffect, useLayoutEffect, useRef, useState, type MouseEvent, type RefObject } from 'react'
 import { useAppStores, useLesson, useLessonStores } from '../../stores/index.ts'
+import { lazyOptional } from '../common/lazy-optional.ts'
 import { replayEarlyClick } from './early-clicks.ts'
 import { closableToast } from '../design/Toast.tsx'
 import { findArmedFaultId, useArmedFaults } from '../workbench/active-faults.ts'
@@ -11,9 +12,9 @@ import type { Guess } from './Predictions.tsx'
 import { followProseLink } from './prose-links.ts'
 import { followStep } from '../workbench/layout-mode.ts'
 
-const StepTicks = lazy(() => import('./StepTicks.tsx'))
-const ShowCodeButtons = lazy(() => import('./ShowCodeButtons.tsx'))
-const Predictions = lazy(() => import('./Predictions.tsx'))
+const StepTicks = lazyOptional(() => import('./StepTicks.tsx'), 'The steps’ buttons did not load.')
+const ShowCodeButtons = lazyOptional(() => import('./ShowCodeButtons.tsx'))
+const Predictions = lazyOptional(() => import('./Predictions.tsx'), 'The lesson’s predictions did not load.')
 
 let closeWarning = (): void => {}
 

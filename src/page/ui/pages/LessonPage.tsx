@@ -1,4 +1,5 @@
 import { lazy, Suspense, useEffect, type ReactNode } from 'react'
+import { lazyOptional } from '../common/lazy-optional.ts'
 import { pageTimers, useLesson, useLessonStores } from '../../stores/index.ts'
 import { watchAttention } from '../common/detect-unattended.ts'
 import { useNoteWork } from '../backup/use-note-work.ts'
@@ -16,7 +17,10 @@ import type { WorkbenchParts } from '../workbench/parts.ts'
 import { Workbench } from '../workbench/Workbench.tsx'
 
 const SharedBanner = lazy(() => import('../share/SharedBanner.tsx'))
-const Introductions = lazy(() => import('../lab-page/introductions/Introductions.tsx'))
+const Introductions = lazyOptional(
+  () => import('../lab-page/introductions/Introductions.tsx'),
+  'Some controls did not load.',
+)
 
 interface LessonPageProps {
   /** Says whose run this is, in place of the banner's own words. */

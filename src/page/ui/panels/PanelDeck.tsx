@@ -1,4 +1,4 @@
-import { lazy, Suspense, useEffect, useState, type ComponentType } from 'react'
+import { Suspense, useEffect, useState, type ComponentType } from 'react'
 import { isBroker, getServerSystem } from '../../../contract/lab.ts'
 import {
   PANELS,
@@ -14,6 +14,7 @@ import {
 import { faults, functions, hasBus, hasDatabase, modelRuns } from '../../../views/reducers/index.ts'
 import { bufferTyping } from '../common/early-input.ts'
 import { Mark, isTabKeyboardFocused, Tabs, type Meaning, type TabItem } from '../design/index.ts'
+import { lazyOptional } from '../common/lazy-optional.ts'
 import { useSqliteServices } from './database/use-sqlite-services.ts'
 import { sentRequests } from './http/history.ts'
 import { whenIdle } from '../common/idle.ts'
@@ -49,10 +50,9 @@ const LATER = {
 }
 
 const BANNER = lazyPanel('The failed check', async () => (await import('./checks/CheckBanner.tsx')).CheckBanner)
-const FoldAhead = lazy(() => import('./traces/FoldAhead.tsx'))
-/** The tabs can do without these counts if they fail to load. */
-const EntryCount = lazy(() => import('./logs/EntryCount.tsx').catch(() => ({ default: () => <></> })))
-const MessageCount = lazy(() => import('./bus/MessageCount.tsx').catch(() => ({ default: () => <></> })))
+const FoldAhead = lazyOptional(() => import('./traces/FoldAhead.tsx'))
+const EntryCount = lazyOptional(() => import('./logs/EntryCount.tsx'))
+const MessageCount = lazyOptional(() => import('./bus/MessageCount.tsx'))
 
 const PANEL_CONTENT: Record<PanelId, Pick<TabItem<PanelId>, 'content' | 'extra'>> = {
   requests: { content: <HttpPanel />, extra: <SentCount /> },

@@ -1,10 +1,11 @@
-import { lazy, Suspense, useMemo, useRef, useState } from 'react'
+import { Suspense, useMemo, useRef, useState } from 'react'
 import { useLesson, useRun, useStarting } from '../../../stores/index.ts'
 import { faults, functions, timeline, topology } from '../../../../views/reducers/index.ts'
 import { Panel } from '../../design/index.ts'
 import { InTurn } from '../../workbench/time/InTurn.tsx'
 import { useLabStatus, useMoment, useView, useWholeView } from '../../workbench/time/moment.ts'
 import { useSize } from '../parts/use-size.ts'
+import { lazyOptional } from '../../common/lazy-optional.ts'
 import { Caption } from './Caption.tsx'
 import { LinkButton } from './LinkButton.tsx'
 import { LinkLine } from './LinkLine.tsx'
@@ -17,7 +18,7 @@ import { Viewport } from './Viewport.tsx'
 import { useKeyedMemo } from '../../common/use-keyed-memo.ts'
 
 /** Only a lab that runs needs them (U18), and the map can do without. */
-const Dots = lazy(() => import('./Dots.tsx').catch(() => ({ default: () => <></> })))
+const Dots = lazyOptional(() => import('./Dots.tsx'))
 
 /** A map that is only as high as necessary: the height that it aims for in px, and its largest share of the window. */
 const SNUG = { low: 112, share: 0.28 }
