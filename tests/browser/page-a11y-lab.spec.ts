@@ -66,7 +66,12 @@ test('[U43] a screen reader is told what happens in a lab, once, and nothing whi
   await expectSaid(/^Fault injected: 3 s latency, orders to payments\.$/)
   await button(page, 'Lesson').click()
   await button(page, 'Check').click()
-  await expectSaid('Checking your code.', /^Check result: passed \d+, failed \d+\.$/, /^Points: \d+ out of \d+\.$/)
+  await expectSaid(
+    'Checking your code.',
+    /^Failed: When payments is slow/,
+    /^Check result: passed \d+, failed \d+\.$/,
+    /^Points: \d+ out of \d+\.$/,
+  )
 })
 
 async function auditPanels(page: Page, panels: readonly string[]): Promise<void> {

@@ -11,7 +11,7 @@ test('[A21] [A22] [D26] a borrowed solution tests out of nothing, as the page sa
   page,
 }) => {
   await openLesson(page, './#/lesson/01-rest-apis/20-project-1')
-  const question = page.getByRole('alertdialog')
+  const question = page.getByRole('alertdialog').filter({ hasNotText: 'Your files now have the solution' })
   await button(page, 'Show me how').last().click()
   await button(page, 'Not yet').click()
   await button(page, 'Show me how').last().click()

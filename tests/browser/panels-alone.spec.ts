@@ -296,6 +296,8 @@ test('the dot of a request moves along its link, and that of the response moves 
     }
   })
   await open(page, 'events=900&atonce=12&pace=paused')
+  // The dots load after the map, and show nothing that was sent before.
+  await page.locator('[class*="_dots_"]').waitFor({ state: 'attached' })
   await page.getByRole('button', { name: 'Send', exact: true }).click()
   const moves = async (kind: string) => {
     const dots = page.locator(`i[data-kind="${kind}"]`)

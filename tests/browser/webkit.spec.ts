@@ -30,6 +30,8 @@ test('[K22] in WebKit with an iPhone’s user agent, a lesson fails on the start
       const check = () => click('//button[normalize-space()="Check"][not(@disabled)]')
       await send('timeouts', { implicit: SLOW.timeout })
       expect(await evaluate(() => navigator.userAgent)).toBe(IPHONE)
+      // A newcomer has only the current step's check.
+      await click('//button[@aria-label="Show everything"]')
       await check()
       await shows(/\d of \d checks pass/)
 

@@ -51,7 +51,8 @@ export function secretLines(folders: readonly string[]): string[] {
 export function foundIn(name: string, content: string | Uint8Array, lines: readonly string[]): string[] {
   const bytes = Buffer.from(content)
   const magic = bytes.toString('latin1', 0, 4)
-  if (magic === 'PK\x03\x04')
+  // A piece of the sandbox's archives has whole files without compression, but may lack the zip's directory.
+  if (magic === 'PK\x03\x04' && !name.includes('sandbox/pieces/'))
     return Object.entries(unzipSync(bytes)).flatMap(([inner, file]) => foundIn(`${name}/${inner}`, file, lines))
   if (magic.startsWith('\x1f\x8b\x08')) return foundIn(`${name}/gunzip`, gunzipSync(bytes, PIECES), lines)
   if (name.endsWith('.br')) return foundIn(`${name}/unbrotli`, brotliDecompressSync(bytes), lines)
