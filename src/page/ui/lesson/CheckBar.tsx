@@ -22,7 +22,10 @@ import { usePassed } from './use-passed.ts'
 import styles from './CheckBar.module.css'
 
 const Passed = lazy(() => import('./Passed.tsx'))
-const StepBar = lazyOptional(() => afterIdleWork().then(() => import('./StepBar.tsx')))
+const StepBar = lazyOptional(async () => {
+  await afterIdleWork()
+  return import('./StepBar.tsx')
+})
 
 /** The current step or what the learner has achieved, and Check. A phone has it below the code and the lab too. */
 export function CheckBar({ sheet = 'prose' }: { sheet?: Sheet }) {
