@@ -40,6 +40,7 @@ export function ours(argv: string[], files: Record<string, string> = {}, more: P
     for (const request of machine.advance(now, [])) {
       if (request.kind === 'stdout' || request.kind === 'stderr') ran[request.kind] += request.text
       if (request.kind === 'problem') ran.problems.push(`${request.place?.line}: ${limitationText(request)}`)
+      if (request.kind === 'launch') ran.problems.push(`the shell has no command ${request.launch.argv[0]}`)
       if (request.kind === 'exit') ran.code = request.code
       if (request.kind === 'exit' && request.limit) ran.problems.push(request.limit)
     }
