@@ -2,6 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
 import { doubtsAbout } from '../../tools/testing/doubts.ts'
+import { wordsIn } from '../../tools/testing/inputs/on-demand.ts'
 import { Inputs } from '../../tools/testing/inputs/inputs.ts'
 import { jobOf, project } from './test-project.ts'
 
@@ -108,4 +109,9 @@ it('a job gets no record if an input is written during the run, or if it opens a
     'pure: src/deep.ts has changed during the run.',
     expect.stringMatching(new RegExp(`^manual: .* tests/manual/it.test.ts: // @reads docs/two.md lessons/${FIRST}/$`)),
   ])
+})
+
+it('a test asks for the editor for lessons by its name, not by a word that looks like it', () => {
+  expect(wordsIn('openAuthoring(page)')).toContain('author')
+  expect(wordsIn('send({ Authorization }); load("../src/authoring/report.ts")')).not.toContain('author')
 })

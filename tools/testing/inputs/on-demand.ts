@@ -2,9 +2,10 @@
  * Parts of the product that load only when somebody asks for them: each command, the school, and the editor for
  * lessons. They are inputs of a job only if its tests name them.
  */
-const PARTS: [folder: RegExp, word: string][] = [
-  [/^src\/(?:page\/[^/]+\/)?school\//, 'school'],
-  [/^src\/page\/(?:authoring\/|app\/authoring\.tsx$)/, 'author'],
+const PARTS: [folder: RegExp, word: string, mention: RegExp][] = [
+  [/^src\/(?:page\/[^/]+\/)?school\//, 'school', /school/i],
+  // The Authorization header and src/authoring, which proves lessons, have nothing to do with the editor.
+  [/^src\/page\/(?:authoring\/|app\/authoring\.tsx$)/, 'author', /(?<!src\/)author(?!i[sz])/i],
 ]
 
 const PROGRAM = 'src/cli/program/'
@@ -31,7 +32,7 @@ export function wordsFor(target: string, file: string, code: string): string[] {
 /** Returns the words with which a test may ask for something: those that start a string or follow `faultline`. */
 export const wordsIn = (code: string): string[] => [
   ...(code.match(/(?<=(?<!scope: )['"`]|faultline )[a-z][a-z-]+(?=['"` ])/g) ?? []),
-  ...PARTS.map(([, word]) => word).filter((word) => code.toLowerCase().includes(word)),
+  ...PARTS.flatMap(([, word, mention]) => (mention.test(code) ? word : [])),
 ]
 
 /** It names every benchmark, and loads each on a line of its own. */
