@@ -77,7 +77,7 @@ def visit(traffic, *routes):
 def write_errors(lab, service="api"):
     """The ways in which a write can fail for a service. With PostgreSQL, only SQLAlchemy's writes can be made to."""
     if any(link.port == 5432 for link in lab.events("net.established", from_=service)):
-        return [{"calls": ["sqlalchemy.orm.persistence.save_obj"], "error": "sqlalchemy.exc.SQLAlchemyError"}]
+        return [{"calls": ["sqlalchemy.orm.persistence._save_obj"], "error": "sqlalchemy.exc.SQLAlchemyError"}]
     steps = {"calls": ["sqlite.write"]}, {"calls": ["sqlite.commit"]}
     return [{**step, "error": "SQLITE_FULL"} for step in steps]
 

@@ -12,7 +12,3 @@ harmless:
   - why: An index changes only the speed of a query.
     mutants:
       - 'services/ledger.py Order | concert: str = Field(index=True) | without index'
-  - why: Only a failing database raises another error. This milestone then asks that nothing is lost, but for no status.
-    mutants:
-      - 'services/concerts.py add | except IntegrityError: | catches every error'
-      - 'services/orders.py place | except ledger.SoldOutError: | catches every error'

@@ -29,6 +29,3 @@ harmless:
     mutants:
       - 'services/orders.py <module> | no_cookies = CookieJar(DefaultCookiePolicy(allowed_domains=[])) | without allowed_domains'
       - 'services/orders.py <module> | base_url=os.environ["SALES_URL"], cookies=no_cookies, timeout=10 | without cookies'
-  - why: Only a failing database raises another error, and this milestone names no status for that.
-    mutants:
-      - 'services/sales.py place | except ledger.SoldOutError: | catches every error'

@@ -29,8 +29,10 @@ harmless:
       - 'services/relay.py run | finally: | cleans up only after a success'
       - 'services/relay.py run | await producer.stop() | not awaited'
       - 'services/relay.py run | await producer.stop() | left out'
-  - why: The text asks the relay to retry, and does not limit how often it connects to Kafka.
+  - why: The text asks the relay to retry, and does not limit how often it connects to Kafka or queries the outbox.
     mutants:
+      - 'services/relay.py run | await asyncio.sleep(2) | not awaited'
+      - 'services/relay.py run | await asyncio.sleep(2) | left out'
       - 'services/relay.py run | await asyncio.sleep(1) | not awaited'
       - 'services/relay.py run | await asyncio.sleep(1) | left out'
   - why: The relay does not use the client for payments.

@@ -22,3 +22,7 @@ harmless:
   - why: sales sets no cookie, so the empty jar is a precaution. A test of milestone 6 covers it.
     mutants:
       - 'services/orders.py <module> | sales = httpx2.AsyncClient(base_url=os.environ["SALES_URL"], cookies=no_cookies) | without cookies'
+  - why: The session flushes by itself before the query, so the order is still inserted first.
+    mutants:
+      - 'services/ledger.py store | session.flush() | left out'
+      - 'services/ledger.py store | if session.exec(taken).one() > sale.seats: | moved up by one statement'
