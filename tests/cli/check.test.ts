@@ -69,7 +69,8 @@ describe('faultline check', () => {
     expect(human).toMatchObject({ code: 0, stderr: '' })
     expect(human.stdout).toContain(
       '    still missing: at least 5 mutants (it has 1)\n    still missing: a mutant that fails test_says_hello\n' +
-        '    Note: the untouched starter earns 1 of 3 points. For it to earn none, add `guards: true` to lessons/course.yaml and run `faultline check --fix`.\n✓ 1 lesson',
+        '    Note: the untouched starter earns 1 of 3 points. For it to earn none, add `guards: true` to lessons/course.yaml and run `faultline check --fix`.\n' +
+        '    Note: The solution is too short for a defence of 5 challenges: it adds no Python in which to make a mistake.\n✓ 1 lesson',
     )
     const json = await faultline(dir, 'check', '--jobs', '1', 'lessons/01-part/01-hello', '--json')
     const { ok, lessons } = JSON.parse(json.stdout) as Report

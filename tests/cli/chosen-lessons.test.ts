@@ -70,7 +70,7 @@ it('[D8] starts from built-in parts, and lists what is added to it', async () =>
   expect((await run('new', 'lesson', 'caching', 'Stampede')).code).toBe(0)
   expect((await run('new', 'mutant', 'timeouts', 'Mine')).stderr).toContain('timeouts is built in')
   expect((await run('lessons')).stdout).toMatch(
-    /faultline\/exam .*The exam[^]*Your course has 11 lessons:\n1 Resilience[^]*21-hedging.*\n2 Caching\n.*Stampede/,
+    /faultline\/exam .*The exam[^]*Your course has 12 lessons:\n1 Resilience[^]*21-hedging.*\n2 Caching\n.*Stampede/,
   )
   expect(fs.readFileSync(path.join(dir, 'lessons/course.yaml'), 'utf8')).toContain('faultline/bulkheads # Bulkheads')
 })
