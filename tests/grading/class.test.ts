@@ -8,6 +8,7 @@ import { checkAsInPage, disagreement, filesInPage } from '../../tools/grading/as
 import { makeClass, type Submission } from '../../tools/grading/class.ts'
 import { HOSTILE } from '../../tools/grading/hostile.ts'
 import { misgraded, type Written } from '../../tools/grading/misgraded.ts'
+import { withProvedFailures } from '../../tools/grading/proved-failures.ts'
 import { gradeClass } from '../../tools/grading/run.ts'
 import { writeClass } from '../../tools/grading/write.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
@@ -52,7 +53,7 @@ describe('[G8] a class with every kind of submission', () => {
     const { code, stderr } = await gradeClass(at('class'), at('whole'))
     // The zip with too many files gets no grade.
     expect(code, stderr.slice(-4000)).toBe(1)
-    expect(misgraded(handedIn, resultsIn('whole'))).toEqual([])
+    expect(misgraded(withProvedFailures(handedIn), resultsIn('whole'))).toEqual([])
   })
 
   it('gets the same from a grader that is killed again and again', async () => {

@@ -9,6 +9,7 @@ import { setup } from '../setup.ts'
 import { checkAsInPage, disagreement, filesInPage } from './as-in-page.ts'
 import { makeClass } from './class.ts'
 import { misgraded, type Written } from './misgraded.ts'
+import { withProvedFailures } from './proved-failures.ts'
 import { BUNDLE, gradeClass } from './run.ts'
 import { writeClass } from './write.ts'
 
@@ -34,7 +35,7 @@ const say = (text: string): void => {
 }
 
 const lessons = await Promise.all(values.lesson.map((id) => loadLesson(path.join(ROOT, 'lessons', id))))
-const handedIn = makeClass(lessons, count, Number(values.seed))
+const handedIn = withProvedFailures(makeClass(lessons, count, Number(values.seed)))
 writeClass(at('class'), handedIn)
 say(`${count} submissions in ${at('class')}`)
 

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 
 /** The command in the sources, and the bundle that set-up makes for users. */
-const SOURCE = path.join(ROOT, 'src/cli/main.ts')
+export const SOURCE = path.join(ROOT, 'src/cli/main.ts')
 export const BUNDLE = path.join(CACHE, 'command/main.js')
 
 export interface Graded {
