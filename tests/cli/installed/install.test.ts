@@ -46,7 +46,7 @@ describe('the package file', () => {
       stderr: expect.stringContaining('is in the installed package'),
     })
     expect(faultline('.', 'new', 'course', 'chosen', 'Chosen', '--from', 'faultline/resilience').status).toBe(0)
-    expect(faultline('chosen', 'build', '--no-solutions').stdout).toContain('Chosen, 9 lessons')
+    expect(faultline('chosen', 'build', '--no-solutions').stdout).toContain('Chosen, 10 lessons')
   })
 
   it('[G27] runs a lab for a user who has no cache folder', { timeout: 120_000 }, () => {
