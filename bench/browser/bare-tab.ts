@@ -5,6 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import type { Readable, Writable } from 'node:stream'
 import { CHROMIUM_FLAGS, ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { haveUsualControls } from '../../tests/browser/calm-start.ts'
 
 /** Leaves out what is no part of a tab: extensions, and the pages with which Chromium draws its address bar. */
 const ONLY_THE_TAB = [
@@ -69,6 +70,7 @@ export class BareTab {
     await tab.#send('Page.addScriptToEvaluateOnNewDocument', {
       source: `Object.defineProperty(Navigator.prototype, 'deviceMemory', { get: () => ${gigabytes} })`,
     })
+    await tab.#send('Page.addScriptToEvaluateOnNewDocument', { source: `(${String(haveUsualControls)})()` })
     await tab.#send('Emulation.setFocusEmulationEnabled', { enabled: true })
     return tab
   }
