@@ -79,6 +79,18 @@ test('[U18] less than 160 kB for the index with its recorded run and its list of
   expect(await gzippedBytes(asked)).toBeLessThan(160_000)
 })
 
+test('the index lays out its parts as they come into view, and a click moves none of them', async ({ page }) => {
+  await page.goto('./')
+  const manual = page.getByRole('contentinfo').getByRole('link', { name: 'Manual' })
+  await manual.waitFor()
+  const lastPart = page.getByRole('main').locator('> section').last()
+  await expect(lastPart).toHaveCSS('content-visibility', 'auto')
+  await page.keyboard.press('Tab')
+  await expect(lastPart).toHaveCSS('content-visibility', 'visible')
+  await manual.click()
+  await expect(page).toHaveURL(/#\/manual$/)
+})
+
 test('[U18] less than 250 kB of gzipped JavaScript for a lesson before its editor, its panels included', async ({
   page,
 }) => {
