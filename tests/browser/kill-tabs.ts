@@ -1,9 +1,20 @@
 import type { BrowserContext } from '@playwright/test'
 
-/** Kills the renderer processes of a browser that this test has started, and with them the sandboxes. */
-export async function killTabs(context: BrowserContext): Promise<void> {
+/**
+ * Kills the renderer processes of a browser that this test has started, and with them the sandboxes. Returns the time at
+ * which it did so.
+ */
+export async function killTabs(context: BrowserContext): Promise<number> {
   const session = await context.browser()!.newBrowserCDPSession()
-  const { processInfo } = await session.send('SystemInfo.getProcessInfo')
-  // process.kill takes 0 and negative ids for groups of processes, so exclude them.
-  for (const { id, type } of processInfo) if (type === 'renderer' && id > 1) process.kill(id, 'SIGKILL')
+  const listRenderers = async (): Promise<number[]> => {
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo')
+    // process.kill takes 0 and negative ids for groups of processes, so exclude them.
+    return processInfo.filter(({ id, type }) => type === 'renderer' && id > 1).map(({ id }) => id)
+  }
+  const killed = await listRenderers()
+  for (const id of killed) process.kill(id, 'SIGKILL')
+  const killedAt = performance.now()
+  // Until Chromium notices that its spare renderer is dead, it hands that to the next tab, which then never opens.
+  for (let left = killed; left.some((id) => killed.includes(id));) left = await listRenderers()
+  return killedAt
 }

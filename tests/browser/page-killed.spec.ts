@@ -64,16 +64,16 @@ test(`[U6] a tab killed at ${KILLS} random moments opens again with all but the 
       for (const key of ['ControlOrMeta+Home', 'Enter', 'ArrowUp', '#']) await page.keyboard.press(key)
       const crashed = page.waitForEvent('crash')
       const ended = new Promise<number>((resolve) => {
-        setTimeout(() => void killTabs(context).then(() => resolve(performance.now())), random() * MAX_OPEN_MS)
+        setTimeout(() => resolve(killTabs(context)), random() * MAX_OPEN_MS)
       })
       const typed = await work(page, mulberry32(SEED + kill))
-      await crashed
+      const [endedAt] = await Promise.all([ended, crashed])
       await page.close()
 
       page = await context.newPage()
       await openLesson(page)
       const kept = /^#([a-z]*)$/m.exec(await code(page).innerText())?.[1] ?? ''
-      lost.push(lostOf(typed, kept, await ended))
+      lost.push(lostOf(typed, kept, endedAt))
       expect(lost.at(-1), `ms of typing lost with tab ${kill}`).toBeLessThan(1000)
     }
   } finally {
