@@ -36,12 +36,14 @@ describe("the runners' reports", () => {
   })
 
   it('count a flaky test and an error outside the tests as failures in the browser', () => {
-    const late = spec('late', 'unexpected', { results: [{ errors: [{ message: 'Timeout' }] }] })
+    const late = spec('late', 'unexpected', {
+      results: [{ errors: [{ message: 'Timeout' }, { message: 'waiting for Run' }] }],
+    })
     const inner = { file: 'c.spec.ts', specs: [late, spec('second try', 'flaky')] }
     const suites = [{ file: 'c.spec.ts', specs: [spec('fine', 'expected')], suites: [inner] }]
     const [outcome] = outcomesOf([page], { suites, errors: [{ message: 'no server' }] }, 'exit code 1')
     expect(outcome).toMatchObject({ passed: 1, failed: 3 })
-    expect(outcome!.failures[0]).toBe('  tests/browser/c.spec.ts › late\n      Timeout')
+    expect(outcome!.failures[0]).toBe('  tests/browser/c.spec.ts › late\n      Timeout\n      waiting for Run')
   })
 
   it('never call a crash, or a job without tests, a success', () => {

@@ -73,8 +73,9 @@ const ofPlaywright = (suites: PlaywrightSuite[]): TestResult[] =>
         name: title,
         status: STATUSES[status] ?? 'failed',
         seconds: results.reduce((sum, { duration = 0 }) => sum + duration, 0) / 1000,
+        // After a timeout, only the second error says what the test was waiting for.
         message:
-          results.flatMap(({ errors = [] }) => errors)[0]?.message ??
+          results.flatMap(({ errors = [] }) => errors.flatMap(({ message }) => message ?? [])).join('\n') ||
           annotations.flatMap(({ description }) => description ?? []).join(': '),
       })),
     ),
