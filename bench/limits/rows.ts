@@ -121,12 +121,13 @@ export const ROWS: Row[] = [
     name: 'anchors',
     what: 'values behind YAML anchors, written out',
     unit: 'values',
-    sizes: [1000, 1_000_000, null],
+    sizes: [1000, 10_000, 1_000_000],
     at: (values) => ({
       ...web('print("done")\n'),
       'compose.yaml': `${anchors(Math.log10(values))}services:\n${service('web')}`,
     }),
     done: /done/,
+    past: /aliases of aliases, stand for more than 2 million characters/,
   },
   {
     name: 'json',
