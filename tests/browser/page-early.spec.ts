@@ -1,5 +1,5 @@
 import { expect, slowDown, test, type Page } from './test.ts'
-import { holdSandbox, LESSON, SLOW } from './page.ts'
+import { editorReady, holdSandbox, LESSON, openLesson, SLOW } from './page.ts'
 
 /**
  * Opens a lesson whose text is readable while its page is still loading. This script of the page is held back until the
@@ -110,4 +110,22 @@ test('[U18] a lesson carries on without a late part of its page that fails to lo
   await page.goto(LESSON)
   await expect(page.getByText('The steps’ buttons did not load. Check your connection')).toBeVisible(SLOW)
   await expect(page.getByTestId('editor')).toBeVisible()
+})
+
+test('[D5] a reading place near the end survives a change of layout while the page loads', async ({ page }) => {
+  await openLesson(page)
+  const last = page.getByRole('article', { name: 'Lesson text' }).locator('section > div > :visible').last()
+  const getTop = () => last.evaluate((element) => Math.round(element.getBoundingClientRect().top))
+  await last.evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  await last.evaluate((element) => element.closest('[tabindex="-1"]:has(article)')!.scrollBy(0, 80))
+  const top = await getTop()
+  await page.goto('about:blank')
+  const finish = await openEarly(page, 'react')
+  // A taller window scrolls the early text back, as a late font does.
+  const { width, height } = page.viewportSize()!
+  await page.setViewportSize({ width, height: height + 40 })
+  expect(await getTop()).toBeGreaterThan(top + 40)
+  finish()
+  await editorReady(page)
+  await expect.poll(async () => Math.abs(top - (await getTop()))).toBeLessThan(3)
 })

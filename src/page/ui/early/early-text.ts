@@ -13,9 +13,16 @@ interface EarlyText {
   /** The scrolling element, and its initial position. */
   scrolls: HTMLElement
   top: number
+  /** The text ended before the reader's stored position could be reached. */
+  isCutShort: boolean
   /** Names of the tabs that the reader has chosen, the latest last. */
   tabs: string[]
 }
+
+/** A late font or image moves the end of the text by at most this many pixels. */
+const LAYOUT_SHIFT = 120
+
+const distanceToEnd = (scrolls: HTMLElement): number => scrolls.scrollHeight - scrolls.clientHeight - scrolls.scrollTop
 
 let shown: EarlyText | null = null
 /** The heading that the address named, once the early text has shown it. */
@@ -41,12 +48,13 @@ export function showEarlyText(lesson: Lesson, course: CourseOutline, settings: T
   captureEarlyClicks(page.querySelector('article')!)
   document.title = `${lesson.title} · ${course.title || 'Faultline'}`
   document.body.prepend(page)
-  shown = { lesson: lesson.id, page, scrolls, top: 0, tabs }
+  shown = { lesson: lesson.id, page, scrolls, top: 0, isCutShort: false, tabs }
 
   showTabs(scrolls, settings.tabs)
   const place = settings.reading[lesson.id]
   if (place !== undefined) scrollToPosition(scrolls, place)
   shown.top = scrolls.scrollTop
+  shown.isCutShort = place !== undefined && goal === '' && distanceToEnd(scrolls) < 1
   if (document.activeElement === document.body) scrolls.querySelector('h2')?.focus({ preventScroll: true })
   heading = goal
   if (goal !== '') goToHeading(goal)
@@ -67,9 +75,11 @@ export function hasShown(id: string): boolean {
  */
 export function endEarlyText(): { tabs: readonly string[]; place?: ReadingPosition | null } {
   if (shown === null) return { tabs: [] }
-  const { page, scrolls, top, tabs } = shown
+  const { page, scrolls, top, isCutShort, tabs } = shown
   shown = null
-  const place = scrolls.scrollTop === top ? {} : { place: getReadingPosition(scrolls) }
+  // The browser also scrolls when the layout changes. That must not replace a position beyond the early text's end.
+  const hasScrolled = isCutShort ? distanceToEnd(scrolls) > LAYOUT_SHIFT : scrolls.scrollTop !== top
+  const place = hasScrolled ? { place: getReadingPosition(scrolls) } : {}
   page.remove()
   return { tabs, ...place }
 }
