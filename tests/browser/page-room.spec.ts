@@ -213,6 +213,8 @@ test('a phone has the outline, which leads from the lab to its place in the text
 
 test('the terminal takes what is typed once its tab is pressed', async ({ page }) => {
   await openLesson(page)
+  // At this size, the tab moves into the menu once the map has taken its width, which may be after the editor is ready.
+  await page.getByRole('button', { name: 'More', exact: true }).waitFor()
   await openPanel(page, 'Terminal')
   await page.keyboard.type('help\n')
   await expect(page.getByRole('log', { name: 'Terminal' })).toContainText('restart PROCESS')
