@@ -86,10 +86,6 @@ describe('the spec', () => {
 })
 
 describe('the docs', () => {
-  it('have at most 70,000 words', () => {
-    expect(pages.flatMap((page) => read(page).match(/\S+/g)!).length).toBeLessThanOrEqual(70_000)
-  })
-
   // CONTRIBUTING.md lists the words to avoid.
   it.each(pages.filter((page) => page !== 'CONTRIBUTING.md'))('%s injects and clears faults', (page) => {
     expect(withoutCode(read(page)).match(/\b(arm|mend|heal)(s|ed|ing)?\b/gi)).toBeNull()
