@@ -5,7 +5,7 @@ import { parseSync, Visitor } from 'vite'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 
-// @reads lessons/
+// @reads lessons/ README.md SECURITY.md CHANGELOG.md CONTRIBUTING.md
 
 const ROOT = path.resolve(import.meta.dirname, '..')
 
@@ -104,6 +104,8 @@ describe('British spelling and idiomatic English', () => {
   })
 
   it('in the page', () => expect(mistakesInFiles('src/{page,views}/**/*.{ts,tsx}', pageTexts)).toEqual([]))
+
+  it('in the README and the changelog', () => expect(mistakesInFiles('*.md', proseOf)).toEqual([]))
 
   it('finds mistakes in prose, across lines and in JSX', () => {
     expect(mistakesIn(lessonTexts('---\ntitle: Send a mail\n---\nThat belongs\ninto a table. Recognize it.'))).toEqual([

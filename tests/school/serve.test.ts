@@ -18,7 +18,7 @@ import { LESSON } from './fixture.ts'
 import { cloneDatabase } from './template.ts'
 
 // The school's page contains the manual, which no test here reads.
-// @ignores docs/ README.md CONTRIBUTING.md SECURITY.md
+// @ignores docs/ README.md CONTRIBUTING.md SECURITY.md CHANGELOG.md
 
 vi.setConfig({ testTimeout: 300_000 })
 

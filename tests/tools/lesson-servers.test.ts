@@ -9,7 +9,7 @@ import { ROOT } from '../../src/node/system/paths.ts'
 import { Lessons } from '../../tools/testing/inputs/lessons.ts'
 import { ProjectFiles } from '../../tools/testing/inputs/project-files.ts'
 
-// @ignores docs/ tests/ README.md CONTRIBUTING.md SECURITY.md deploy/ .ci/ .github/
+// @ignores docs/ tests/ README.md CONTRIBUTING.md SECURITY.md CHANGELOG.md deploy/ .ci/ .github/
 
 /** The servers whose folder is not named after them. */
 const FOLDERS: Record<string, string> = {

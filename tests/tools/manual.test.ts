@@ -9,7 +9,7 @@ import { isForContributors, manualFiles, readPage } from '../../tools/manual/pag
 import { renderManual } from '../../tools/manual/render.ts'
 import { foundIn, secretLines } from '../cli/solution-lines.ts'
 
-// @reads README.md SECURITY.md CONTRIBUTING.md
+// @reads README.md SECURITY.md CHANGELOG.md CONTRIBUTING.md
 
 const glob = (pattern: string): string[] =>
   fs.globSync(pattern, { cwd: ROOT }).map((file) => file.replaceAll(path.sep, '/'))
@@ -47,6 +47,13 @@ describe('the manual of a site', () => {
   it('takes its contents from the index', () => {
     expect(contents[0]!.entries).toContainEqual({ route: '/manual/learning/course', title: 'Take the course' })
     expect(contents.filter(({ entries }) => entries.length === 0)).toEqual([])
+  })
+
+  it('lists the changelog in its contents', () => {
+    expect(contents.flatMap(({ entries }) => entries)).toContainEqual({
+      route: '/manual/changelog',
+      title: 'Changelog',
+    })
   })
 
   it('names a page by its title where the docs name its file', () => {

@@ -10,7 +10,7 @@ import { buildsFor } from '../../tools/testing/prepare.ts'
 import { tempFolder } from './temp.ts'
 
 // @reads src/ tools/ tests/
-// @ignores docs/ lessons/ README.md CONTRIBUTING.md SECURITY.md deploy/ .ci/ .github/
+// @ignores docs/ lessons/ README.md CONTRIBUTING.md SECURITY.md CHANGELOG.md deploy/ .ci/ .github/
 
 const JOBS = allJobs()
 const inputs = new Inputs()

@@ -12,7 +12,7 @@ import { accepts, freePort, web } from './labs.ts'
 import { oldestNode } from './oldest-node.ts'
 
 // The package contains the manual, whose links tests/tools/package-contents.test.ts follows.
-// @ignores docs/ README.md SECURITY.md
+// @ignores docs/ README.md SECURITY.md CHANGELOG.md
 
 const temp = mkdtempSync(path.join(tmpdir(), 'faultline-package-'))
 const packed = path.join(temp, 'package')
