@@ -26,7 +26,7 @@ export default defineConfig<Slowness>({
   // Each page holds several interpreters: two at once would fight for two cores.
   workers: 1,
   forbidOnly: Boolean(process.env['CI']),
-  reporter: [['list'], ['json', { outputFile: process.env['PLAYWRIGHT_REPORT'] ?? '.cache/test/browser.json' }]],
+  reporter: 'list',
   use: {
     slowdown: SLOWDOWN,
     browserName: 'chromium',

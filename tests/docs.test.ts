@@ -7,8 +7,6 @@ import { slugifyHeading } from '../src/lib/manual.ts'
 import { COMMANDS } from './cli/installed/readme-commands.ts'
 import { SERVE } from './cli/installed/serve-command.ts'
 
-// @reads README.md SECURITY.md CHANGELOG.md CONTRIBUTING.md
-
 const ROOT = path.resolve(import.meta.dirname, '..')
 const pages = [
   ...fs.globSync('*.md', { cwd: ROOT }),

@@ -5,8 +5,6 @@ import { parseSync, Visitor } from 'vite'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 
-// @reads lessons/ README.md SECURITY.md CHANGELOG.md CONTRIBUTING.md
-
 const ROOT = path.resolve(import.meta.dirname, '..')
 
 /** Words that take -ise in British English. A general rule would reject "size" and "prize". */

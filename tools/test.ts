@@ -1,9 +1,7 @@
 import { fail } from '../src/node/bootstrap/run.mjs'
-import { Inputs } from './testing/inputs/inputs.ts'
 import { allJobs, named } from './testing/jobs.ts'
 import { build } from './testing/prepare.ts'
 import { conclude, durationText, slowestText } from './testing/print.ts'
-import { Records } from './testing/records.ts'
 import { runJobs } from './testing/run.ts'
 
 /** `npm test`: builds, and runs the quick tests. `npm test -- node` runs one part, and `npm test -- build` none. */
@@ -11,11 +9,11 @@ try {
   const args = process.argv.slice(2)
   const parts = args.filter((name) => name !== 'build')
   const chosen = args.length > 0 && parts.length === 0 ? [] : named(allJobs(), parts)
-  const jobs = chosen.filter(({ isQuick }) => isQuick).map((job) => ({ ...job, isBrief: false }))
+  const jobs = chosen.filter(({ isQuick }) => isQuick)
   if (parts.length > 0 && jobs.length === 0)
     throw new Error(`These are not among the quick tests. Run: npm run test:all -- ${parts.join(' ')}`)
   if (args.includes('build')) await build(['tools/build.ts --local'])
-  const { outcomes } = await runJobs(jobs, { inputs: new Inputs(), records: new Records() })
+  const { outcomes } = await runJobs(jobs)
   if (args.length === 0) console.log(`\n${slowestText(outcomes)}\n\n${durationText(process.uptime())}`)
   conclude(outcomes)
 } catch (error) {

@@ -13,15 +13,14 @@ concurrency: release
 jobs:
   test:
     uses: ./.github/workflows/test.yml
-    with:
-      release: true
+
+  complete-run:
+    uses: ./.github/workflows/nightly.yml
 
   build:
-    needs: test
+    needs: [test, complete-run]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    env:
-      TEST_RECORDS: /tmp/test-records
     steps:
       - uses: actions/checkout@v7
         with:
@@ -38,10 +37,11 @@ jobs:
           fi
       - uses: actions/download-artifact@v8
         with:
-          pattern: records-*
+          pattern: results-*
           merge-multiple: true
-          path: ${{ env.TEST_RECORDS }}
-      - run: npm run release
+          path: /tmp/shards
+      - run: cat /tmp/shards/*.tsv > /tmp/results.tsv
+      - run: npm run release -- --results /tmp/results.tsv
       - uses: actions/upload-artifact@v7
         with:
           name: packages

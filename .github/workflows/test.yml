@@ -1,4 +1,4 @@
-# The tests that a change affects, in shards on Linux, and a first use on Windows and macOS.
+# The quick tests and the jobs nearest to the latest commits on Linux, and a first use on Windows and macOS.
 # docs/contributing/TESTING.md describes them.
 name: Test
 
@@ -7,11 +7,6 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
-    inputs:
-      release:
-        description: Run every test, not only those that the change affects.
-        type: boolean
-        default: false
 
 permissions:
   contents: read
@@ -21,22 +16,16 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  shard:
+  nearest:
     runs-on: ubuntu-24.04
     container:
       image: node:22-bookworm
       # WebKit and the exported lessons run in namespaces of their own.
       options: --privileged --init --shm-size=2g
-    # About three times what a shard of a release should take.
-    timeout-minutes: 180
-    strategy:
-      fail-fast: false
-      matrix:
-        shard: [1, 2, 3, 4, 5, 6]
+    timeout-minutes: 60
     env:
       # The job runs as root, and Firefox refuses to start in GitHub's home folder, which belongs to another user.
       HOME: /root
-      TEST_RECORDS: /tmp/test-records
     steps:
       - uses: actions/checkout@v7
         with:
@@ -50,16 +39,11 @@ jobs:
       - run: npm install --global npm@11
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash .ci/install-programs
-      - run: npm run test:all -- --shard ${{ matrix.shard }}/${{ strategy.job-total }} --workers 2 ${{ inputs.release && '--release' || '' }}
-      - uses: actions/upload-artifact@v7
-        with:
-          name: records-${{ matrix.shard }}
-          path: ${{ env.TEST_RECORDS }}
-          overwrite: true
+      - run: bash .ci/run
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: logs-${{ matrix.shard }}
+          name: logs
           path: |
             .cache/test
             test-results

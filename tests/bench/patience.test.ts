@@ -4,8 +4,6 @@ import { expect, it } from 'vitest'
 import { listFiles } from '../../src/node/system/files.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 
-// @reads bench/ tests/browser/
-
 const read = (file: string): string => fs.readFileSync(path.join(ROOT, file), 'utf8')
 const sources = listFiles(path.join(ROOT, 'bench')).map((name) => `bench/${name}`)
 

@@ -4,9 +4,6 @@ import { text } from 'node:stream/consumers'
 import { ROOT } from '../../src/node/system/paths.ts'
 import type { Ended } from '../cli/faultline.ts'
 
-// A short form opens only the lessons that it names, and writes no figures.
-// @ignores lessons/ docs/
-
 /** With --as-is, because other tests use dist/ meanwhile. */
 export async function bench(signal: AbortSignal, ...args: string[]): Promise<Ended> {
   const env = { ...process.env, NODE_ENV: undefined }

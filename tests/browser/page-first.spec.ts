@@ -2,8 +2,6 @@ import { gzipSync } from 'node:zlib'
 import { expect, test, type Page, type Request } from './test.ts'
 import { DESKTOP, LESSON, openLesson, PHONE } from './page.ts'
 
-// @reads lessons/
-
 const isScript = (url: string) => new URL(url).pathname.endsWith('.js')
 
 test('the first screen asks for neither the sandbox nor the editor, and nothing on it moves', async ({ page }) => {

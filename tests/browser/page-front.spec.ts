@@ -3,8 +3,6 @@ import { ROOT } from '../../src/node/system/paths.ts'
 import { PHONE, SLOW } from './page.ts'
 import { expect, slowDown, test } from './test.ts'
 
-// @reads lessons/
-
 /** The first page and the progress page, on a laptop. */
 test.use({ viewport: { width: 1280, height: 720 } })
 

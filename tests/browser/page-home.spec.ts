@@ -7,8 +7,6 @@ import { codeArea, editorReady, holdSandbox, LAPTOP, SLOW } from './page.ts'
 import { passedLesson, restoreResults } from './results.ts'
 import { expect, test, type Page } from './test.ts'
 
-// @reads lessons/
-
 /** The choice of a path, and the first page of a learner who returns. */
 test.describe.configure({ timeout: 240_000 })
 test.use({ viewport: LAPTOP, timezoneId: 'America/New_York' })

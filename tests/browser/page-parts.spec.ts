@@ -1,8 +1,6 @@
 import { passedLesson, restoreResults } from './results.ts'
 import { expect, test } from './test.ts'
 
-// @reads lessons/
-
 test('[U23] a part says what it is about, and its review lists what it has taught and leads to the daily review', async ({
   page,
 }) => {

@@ -3,8 +3,6 @@ import { violations } from './axe.ts'
 import { holdSandbox, LAPTOP, PHONE, SLOW } from './page.ts'
 import { expect, test, type Page } from './test.ts'
 
-// @reads lessons/
-
 const TABLET = { width: 820, height: 1180 }
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const history = (page: Page) => page.getByRole('list', { name: 'What has happened' }).getByRole('listitem')

@@ -6,8 +6,6 @@ import { violations } from './axe.ts'
 import { LAPTOP, PHONE } from './page.ts'
 import { expect, test } from './test.ts'
 
-// @reads docs/ README.md SECURITY.md CHANGELOG.md CONTRIBUTING.md
-
 /** Pages of docs/ in the fixture site. Keep this short: it runs after every edit to the manual. */
 test.use({ viewport: LAPTOP })
 

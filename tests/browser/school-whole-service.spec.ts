@@ -8,8 +8,6 @@ import { review } from './school-review.ts'
 import { expect, test, type Page } from './test.ts'
 import { button, shot, table } from './write-lesson.ts'
 
-// @reads tests/school/no-ghost-items/
-
 test.describe.configure({ timeout: 1_200_000 })
 const PROOF = { timeout: 240_000 }
 const TITLE = 'No ghost items'

@@ -9,8 +9,6 @@ import { faultline } from '../cli/faultline.ts'
 import { axeOn } from './axe.ts'
 import { expect, test, type Page } from './test.ts'
 
-// @reads lessons/
-
 const ROOT = path.join(import.meta.dirname, '../..')
 const ISSUER = 'A </script> school of the Faculty of Electrical Engineering, Mathematics and Computer Science'
 const LONG = 'Learner María de los Ángeles Twenty-Seventh von und zu Langername-Doppelname of <img src=x> the Third'

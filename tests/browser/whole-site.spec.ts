@@ -8,8 +8,6 @@ import { unpublished } from './static-hosts/mock-host.ts'
 import { HOSTS } from './static-hosts/rules.ts'
 import { expect, test } from './test.ts'
 
-// @reads lessons/
-
 /** What only dist/ can show, because it has every lesson and every file. */
 
 test('[K13] dist/ has no file of the sandbox twice, and is smaller than 145 MB', () => {

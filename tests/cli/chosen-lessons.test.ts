@@ -17,8 +17,6 @@ import type { SittingLesson } from '../../src/course/sitting/plan.ts'
 import { lesson, SOLUTION } from './course.ts'
 import { faultline, folder } from './faultline.ts'
 
-// @reads lessons/
-
 /** A course of built-in lessons and its own, through the commands. */
 vi.setConfig({ testTimeout: 240_000 })
 

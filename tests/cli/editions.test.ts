@@ -12,8 +12,6 @@ import { resolveLessonOption } from '../../src/publish/autograder/options.ts'
 import { siteCourse } from '../../src/publish/site/course.ts'
 import { faultline, folder } from './faultline.ts'
 
-// @reads lessons/
-
 vi.setConfig({ testTimeout: 240_000 })
 
 const PROJECT = '01-rest-apis/20-project-1'

@@ -5,8 +5,6 @@ import { buildHelpExamples } from '../../src/cli/program/help-examples.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { faultline, folder } from './faultline.ts'
 
-// @reads lessons/
-
 const words = (line: string): string[] =>
   [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map((m) => m[1] ?? m[2] ?? m[3]!)
 /** Those that need a folder of one's own, write into lessons/, or do not end; tests of these commands run them. */

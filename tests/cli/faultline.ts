@@ -8,8 +8,6 @@ import { fileURLToPath } from 'node:url'
 /** `npm test` names the bundle, which users run. A test that is run by itself cannot know whether that is up to date. */
 export const MAIN = process.env['TEST_COMMAND'] ?? fileURLToPath(new URL('../../src/cli/main.ts', import.meta.url))
 
-const TRACING = process.env['TEST_READS'] ? [`--import=${new URL('../trace-reads.ts', import.meta.url).href}`] : []
-
 /** The progress of a slow start depends on the machine, and is not part of the result. */
 const SLOW_START = /^Starting \d+ services?: .*\n/gm
 
@@ -27,7 +25,7 @@ export interface Started {
 
 /** Starts the command as the launcher does. */
 export function start(cwd: string, ...args: string[]): Started {
-  const child = spawn(process.execPath, ['--disallow-code-generation-from-strings', ...TRACING, MAIN, ...args], {
+  const child = spawn(process.execPath, ['--disallow-code-generation-from-strings', MAIN, ...args], {
     cwd,
     env: { ...process.env, FORCE_COLOR: undefined, NO_COLOR: '1', SECRET: 'of the user' },
   })

@@ -15,8 +15,6 @@ import { classOf, HELLO } from './made-up.ts'
 import { mainOf, projectOf } from './platforms/course.ts'
 import { REPOSITORIES, under, UPLOADS } from './platforms/forms.ts'
 
-// @reads lessons/
-
 const [MAIN, GOODBYE] = [mainOf('01-hello', 'right'), mainOf('02-goodbye', 'right')]
 const attemptsIn = ({ attempts }: Class): string[] =>
   attempts.map(({ learner, lesson }) => `${learner.name}: ${lesson.slice(8)}`).sort()

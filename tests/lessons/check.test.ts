@@ -14,7 +14,6 @@ import { NOTHING_WITHHELD } from '../../src/grading/grading-yaml.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { LESSONS } from '../../tools/testing/course.ts'
-import { IS_BRIEF } from '../brief.ts'
 import { recordOf } from '../course/sitting/quiz.ts'
 import { check, LONG, type Variant } from './suite.ts'
 
@@ -84,7 +83,7 @@ async function compareSittings(graded: GradedLesson, lesson: SittingLesson): Pro
 
 describe.each(LESSONS)('%s', (id) => {
   let proof: Promise<Variant[]> | undefined
-  const proved = (): Promise<Variant[]> => (proof ??= check(id, ...(IS_BRIEF ? ['--named-checks'] : [])))
+  const proved = (): Promise<Variant[]> => (proof ??= check(id))
 
   if (id !== EXAM)
     it(

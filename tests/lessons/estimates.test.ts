@@ -6,8 +6,6 @@ import { loadLessons } from '../../src/course/lesson/load.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { estimateOf, estimatesOfStages, linesToWrite, statedMinutes } from '../../tools/lesson-minutes/estimate.ts'
 
-// @reads lessons/
-
 const all = (await loadLessons(ROOT)).map(({ lesson, folder }) => ({
   lesson,
   source: fs.readFileSync(path.join(folder, 'lesson.md'), 'utf8'),

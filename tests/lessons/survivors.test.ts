@@ -3,14 +3,12 @@ import { expect, it } from 'vitest'
 import { loadLesson } from '../../src/course/lesson/load.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { LESSONS } from '../../tools/testing/course.ts'
-import { IS_BRIEF } from '../brief.ts'
 import { faultline } from '../cli/faultline.ts'
 import { LONG } from './suite.ts'
 
 it.for(LESSONS)('[G6] %s lets no generated mutant survive unexplained', LONG, async (id) => {
   const { lesson } = await loadLesson(path.join(ROOT, 'lessons', id))
-  const options = ['--check', '--json', '--jobs=1', ...(IS_BRIEF ? ['--most=1'] : [])]
-  const { stdout, stderr } = await faultline(ROOT, 'mutate', `lessons/${id}`, ...options)
+  const { stdout, stderr } = await faultline(ROOT, 'mutate', `lessons/${id}`, '--check', '--json', '--jobs=1')
   if (lesson.sitting) return void expect(stdout + stderr).toContain('is a sitting')
   expect(JSON.parse(stdout), stderr).toMatchObject({ passed: [], stale: [] })
 })

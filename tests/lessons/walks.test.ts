@@ -2,8 +2,6 @@ import { expect, it } from 'vitest'
 import { LESSONS } from '../../tools/testing/course.ts'
 import { WALKS } from './walks.ts'
 
-// @reads lessons/
-
 it('there is a walk through each lesson', () => {
   expect(Object.keys(WALKS)).toEqual(LESSONS)
 })

@@ -4,8 +4,6 @@ import type { Files } from '../../src/contract/files.ts'
 import type { LessonFolder } from '../../src/contract/lesson-folder.ts'
 import { listFiles } from '../../src/node/system/files.ts'
 
-// @reads tests/school/no-ghost-items/
-
 function read(name: string): Files {
   const folder = path.join(import.meta.dirname, 'no-ghost-items', name)
   return Object.fromEntries(listFiles(folder).map((file) => [file, fs.readFileSync(path.join(folder, file), 'utf8')]))

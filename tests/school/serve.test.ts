@@ -17,9 +17,6 @@ import { folder } from '../cli/faultline.ts'
 import { LESSON } from './fixture.ts'
 import { cloneDatabase } from './template.ts'
 
-// The school's page contains the manual, which no test here reads.
-// @ignores docs/ README.md CONTRIBUTING.md SECURITY.md CHANGELOG.md
-
 vi.setConfig({ testTimeout: 300_000 })
 
 const temp = folder({

@@ -11,8 +11,6 @@ import { released, releasedJson } from './released/files.ts'
 import { fixedIn } from './released/lesson-digests.ts'
 import { restoring, useReleasedSchool } from './released/school.ts'
 
-// @reads lessons/
-
 function courseWith(files: Record<string, string>): string {
   const { dir, remove } = folder(files)
   onTestFinished(remove)

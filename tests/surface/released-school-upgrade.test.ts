@@ -12,8 +12,6 @@ import type { Person } from '../school/fixture.ts'
 import { releasedJson } from './released/files.ts'
 import { restoring, useReleasedSchool } from './released/school.ts'
 
-// @reads lessons/
-
 const { owner, one } = releasedJson<Record<'owner' | 'one', Person>>('1.0/school/test-only-credentials.json')
 const { inClass, lesson, ...stopped } = releasedJson<{
   origin: string

@@ -58,7 +58,6 @@ it('hands out modules of Node without loading what only their exports would', as
     'main.js': `import fs, { existsSync } from 'node:fs'
 import { request } from 'node:http'
 
-// @reads lessons/
 const hasClient = process.moduleLoadList.some((name) => name.includes('undici/undici'))
 console.log(JSON.stringify([fs.existsSync === existsSync, typeof request, hasClient]))
 `,

@@ -1,114 +1,32 @@
-import fs from 'node:fs'
+import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { requireOwnCommit, requirePublishedEdition } from '../../tools/release/conditions.ts'
-import { expectedSeconds, mergedDurations } from '../../tools/testing/durations.ts'
+import { ROOT } from '../../src/node/system/paths.ts'
+import { requireCompleteRun, requireOwnCommit, requirePublishedEdition } from '../../tools/release/conditions.ts'
+import { expectedSeconds } from '../../tools/testing/durations.ts'
 import { git } from '../../tools/testing/git.ts'
-import { namesText } from '../../tools/testing/print.ts'
+import type { Job } from '../../tools/testing/jobs.ts'
+import type { Outcome } from '../../tools/testing/outcomes.ts'
 import { Queue } from '../../tools/testing/queue.ts'
+import { recordResults } from '../../tools/testing/results.ts'
 import { tempFolder } from './temp.ts'
-import { jobOf, namesOf, project } from './test-project.ts'
+import { jobOf, namesOf, repository } from './test-project.ts'
 
-const [a, b, c] = [jobOf('a'), jobOf('b'), jobOf('c', { defersUntil: 'subject/' })]
-
-/** All three jobs use src/deep.ts, but `b` most directly and `a` least. */
-const sample = () =>
-  project(
-    {
-      'tests/a/it.test.ts': "import '../../src/a.ts'\n",
-      'tests/b/it.test.ts': "import '../../src/deep.ts'\n",
-      'tests/c/it.test.ts': "import '../../src/c.ts'\nread('subject/text.txt')\n",
-      'src/a.ts': "import './c.ts'\n",
-      'src/c.ts': "import './deep.ts'\n",
-      'src/deep.ts': '',
-      'subject/text.txt': '',
-    },
-    [a, b, c],
-  )
-
-describe('a run that is repeated', () => {
-  it('runs what failed and what is named, and for a release what skipped a test', () => {
-    const { record, due } = sample()
-    expect([due(), due('b'), due('--again')]).toEqual([[], ['b'], ['a', 'b', 'c']])
-    record(a, { skipped: ['needs Firefox'] })
-    record(b, { failed: 1 })
-    expect([due(), due('--release')]).toEqual([['b'], ['b', 'a']])
-  })
-
-  it('defers a part of a job until its subject changes, or until a release', () => {
-    const { edit, record, plan } = sample()
-    const isBrief = (...args: string[]): boolean => plan('c', ...args)[0]!.isBrief
-    edit('src/deep.ts')
-    expect([isBrief(), isBrief('--release')]).toEqual([true, false])
-    edit('subject/text.txt')
-    expect(isBrief()).toBe(false)
-    record(c, { failed: 1 })
-    expect(isBrief()).toBe(false)
-    record(c)
-    expect(isBrief()).toBe(true)
-  })
-})
-
-describe('a machine without records', () => {
-  it('runs what has changed since the passes were saved in the repository, but for a release everything', () => {
-    const { save, moveToNewMachine, edit, plan, due } = sample()
-    expect(save()).toBe(3)
-    moveToNewMachine()
-    expect([due(), due('--release')]).toEqual([[], ['a', 'b', 'c']])
-    edit('src/c.ts')
-    expect(plan()).toMatchObject([{ name: 'a' }, { name: 'c', isBrief: true }])
-  })
-
-  it('starts with what had not passed by then', () => {
-    const { record, save, commit, moveToNewMachine, edit, due } = sample()
-    record(a, { failed: 1 })
-    expect(save()).toBe(2)
-    commit()
-    moveToNewMachine()
-    edit('src/deep.ts')
-    expect(due()).toEqual(['a', 'b', 'c'])
-  })
-
-  it('can run just what a branch affects, by new and removed files too', () => {
-    const { root, commit, moveToNewMachine, edit, plan, due } = sample()
-    commit()
-    git(root, 'branch', 'base')
-    moveToNewMachine()
-    expect(due('--since=base')).toEqual([])
-    edit('subject/text.txt')
-    commit()
-    expect(plan('--since=base')).toMatchObject([{ name: 'c', isBrief: false }])
-    edit('src/c.ts')
-    expect(plan('--since=HEAD')).toMatchObject([{ name: 'c', isBrief: true }, { name: 'a' }])
-    fs.rmSync(path.join(root, 'src/deep.ts'))
-    expect(due('--since=HEAD')).toContain('b')
-    expect(() => due('--since=nowhere')).toThrow('--since nowhere: this clone has no such commit or branch')
-  })
-})
+const [a, b] = [jobOf('a'), jobOf('b')]
 
 describe('a run with a time limit', () => {
-  it('starts with what failed, then what was left last time, then the most directly affected', () => {
-    const { commit, record, records, edit, due } = sample()
-    commit()
-    for (const job of [a, b, c]) record(job)
-    edit('src/deep.ts')
-    expect(due('--minutes=5')).toEqual(['b', 'c', 'a'])
-    records().left = ['a']
-    expect(due('--minutes=5')).toEqual(['a', 'b', 'c'])
-    record(c, { failed: 1 })
-    expect(due('--minutes=5')).toEqual(['c', 'a', 'b'])
+  const usual = expectedSeconds(a)
+
+  it('starts no job that this machine would not finish in time', () => {
+    const queue = new Queue([a, b], 2)
+    queue.finish(queue.take(1.5 * usual)!, 4 * usual)
+    expect([queue.take(1.5 * usual), queue.take(3 * usual)]).toEqual([undefined, [b]])
   })
 
-  it('runs the quick tests and the first other job, even if the time is up', () => {
-    const queue = new Queue([jobOf('quick', { isQuick: true }), a, b], 2)
-    expect([1, 2, 3].map(() => namesOf(queue.take(-1)))).toEqual([['quick'], ['a'], []])
-  })
-
-  it('starts no job that this machine would not finish in time, and names it', () => {
-    const queue = new Queue([a, jobOf('x/b'), jobOf('x/c')], 2)
-    const usual = expectedSeconds(a)
-    queue.finish(queue.take(2 * usual)!, 4 * usual)
-    expect([queue.take(2 * usual), namesText(queue.waiting)]).toEqual([undefined, '  x/ b, c'])
+  it('lets no late job jump the queue by sharing a process', () => {
+    const jobs = ['x/a', 'y/a', 'y/b', 'x/b'].map((name) => jobOf(name))
+    const firstGroup = (seconds: number): string[] => namesOf(new Queue(jobs, 1).take(seconds))
+    expect([firstGroup(3 * usual), firstGroup(4 * usual)]).toEqual([['x/a'], ['x/a', 'x/b']])
   })
 })
 
@@ -119,13 +37,9 @@ describe('the queue', () => {
   it('gives one process the jobs that can share it, and pairs a browser with Node', () => {
     const quick = (name: string, runner: 'node' | 'browser') => jobOf(name, { isQuick: true, runner })
     const jobs = [quick('a', 'node'), quick('b', 'node'), quick('c', 'browser'), quick('d', 'browser'), jobOf('e')]
-    expect(takeAll(new Queue(jobs, 2))).toEqual([['c', 'd'], ['a', 'b'], ['e']])
-  })
-
-  it('keeps the brief and the complete batches of a file apart', () => {
-    const batch = (own: string, isBrief: boolean) => jobOf(own, { file: 'one', batch: { own, all: [] }, isBrief })
-    const jobs = ['a', 'b', 'c', 'd', 'e', 'f'].map((own, i) => batch(own, i % 2 === 0))
-    expect(takeAll(new Queue(jobs, 1))[0]).toEqual(['a', 'c', 'e'])
+    expect(takeAll(new Queue(jobs, 2))).toEqual([['a', 'b'], ['c', 'd'], ['e']])
+    const slow = [a, b, jobOf('page', { runner: 'browser' })]
+    expect(takeAll(new Queue(slow, 2))).toEqual([['a'], ['page'], ['b']])
   })
 
   it('runs the jobs of a serial folder one after the other', () => {
@@ -137,29 +51,53 @@ describe('the queue', () => {
   })
 })
 
-it('saved durations do not depend on the speed of the machine that saves them', () => {
-  const before = Object.fromEntries(Array.from({ length: 60 }, (_, i) => [`job-${i}`, 8]))
-  const measured = new Map<string, number | undefined>(Object.keys(before).map((name) => [name, 2]))
-  measured.set('job-0', 2.2).set('job-1', 10).set('job-2', undefined).set('new', 1).set('never run', undefined)
-  expect(mergedDurations({ ...before, removed: 5 }, measured)).toEqual({ ...before, 'job-1': 40, new: 4 })
-})
-
 describe('npm run release', () => {
-  it('accepts a complete run, but no failure, skipped test, deferred part, saved pass or later edit', () => {
-    const { record, edit, save, moveToNewMachine, release } = sample()
-    expect(release).not.toThrow()
-    edit('src/a.ts')
-    expect(release).toThrow('not run on these sources (1 job): a')
+  function project() {
+    const made = repository({ 'package.json': '{"version": "1.0.0"}' })
+    const results = path.join(tempFolder(), 'results.tsv')
+    const record = (job: Job, more: Partial<Outcome> = {}): void =>
+      recordResults(results, made.root)([{ job, passed: 1, failed: 0, failures: [], skipped: [], seconds: 1, ...more }])
+    return { ...made, record, release: () => requireCompleteRun(made.root, [a, b], results) }
+  }
+
+  it('accepts a complete run, but no missing job, failure or skipped test', () => {
+    const { record, release } = project()
+    expect(release).toThrow('not run for this version (2 jobs): a, b')
+    record(a)
+    record(b, { skipped: ['needs Firefox'] })
+    expect(release).toThrow('skipped (1 job): b')
+    record(b)
+    expect(release()).toBeUndefined()
     record(a, { failed: 1 })
     expect(release).toThrow('failed (1 job): a')
-    record(a, { skipped: ['needs Firefox'] })
-    expect(release).toThrow('skipped tests (1 job): a')
+  })
+
+  it('keeps the passes after a late fix, and knows since when to test the changes', () => {
+    const { first, write, commit, record, release } = project()
     record(a)
-    record(c, { isBrief: true })
-    expect(release).toThrow('passed only in brief (1 job): c')
-    expect(save()).toBe(3)
-    moveToNewMachine()
-    expect(release).toThrow('not run on these sources (3 jobs)')
+    record(b, { failed: 1 })
+    write('fix.ts')
+    expect(() => record(b)).toThrow('commit or remove what `git status` lists')
+    commit()
+    record(b)
+    expect(release()).toBe(first)
+  })
+
+  it('ignores the passes of another version', () => {
+    const { write, commit, record, release } = project()
+    record(a)
+    write('package.json', '{"version": "1.0.1"}')
+    commit()
+    record(b)
+    expect(release).toThrow('not run for this version (1 job): a')
+  })
+
+  it('refuses where no test has run', () => {
+    const args = ['tools/release.mjs', '--results', path.join(tempFolder(), 'none.tsv')]
+    expect(spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' })).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('No release: the complete run has not passed.'),
+    })
   })
 
   it('refuses lessons that have changed since their last published edition', () => {
@@ -170,12 +108,11 @@ describe('npm run release', () => {
   })
 
   it('refuses uncommitted changes, and a number that another commit has', () => {
-    const { root, edit, commit } = sample()
-    commit()
+    const { root, write, commit } = repository({ 'a.ts': '' })
     git(root, 'update-ref', 'refs/tags/v1.0.0', 'HEAD')
     expect(() => requireOwnCommit(root, '1.0.0')).not.toThrow()
-    edit('src/a.ts')
-    expect(() => requireOwnCommit(root, '1.0.1')).toThrow('M src/a.ts')
+    write('a.ts')
+    expect(() => requireOwnCommit(root, '1.0.1')).toThrow('M a.ts')
     commit()
     expect(() => requireOwnCommit(root, '1.0.0')).toThrow('the tag v1.0.0 belongs to commit')
     expect(() => requireOwnCommit(root, '1.0.1')).not.toThrow()

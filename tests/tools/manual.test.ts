@@ -9,8 +9,6 @@ import { isForContributors, manualFiles, readPage } from '../../tools/manual/pag
 import { renderManual } from '../../tools/manual/render.ts'
 import { foundIn, secretLines } from '../cli/solution-lines.ts'
 
-// @reads README.md SECURITY.md CHANGELOG.md CONTRIBUTING.md
-
 const glob = (pattern: string): string[] =>
   fs.globSync(pattern, { cwd: ROOT }).map((file) => file.replaceAll(path.sep, '/'))
 const { pages, contents, moved } = renderManual((file) => file)

@@ -11,8 +11,6 @@ import { makePackage } from '../../tools/package/make.ts'
 import { folder } from '../cli/faultline.ts'
 import { REMOVED_WHEELS } from '../../tools/sandbox/removed-modules-step.ts'
 
-// @reads docs/ README.md SECURITY.md CHANGELOG.md CONTRIBUTING.md
-
 const { dir, remove } = folder({ 'empty/.keep': '' })
 afterAll(remove)
 

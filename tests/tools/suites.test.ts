@@ -3,14 +3,12 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { readArguments } from '../../tools/testing/arguments.ts'
-import { totalSeconds } from '../../tools/testing/durations.ts'
+import { shardsOf, totalSeconds } from '../../tools/testing/durations.ts'
 import { byIsolation } from '../../tools/testing/isolation.ts'
-import { allJobs, BATCHES, named, SAMPLES } from '../../tools/testing/jobs.ts'
+import { allJobs, BATCHES, named } from '../../tools/testing/jobs.ts'
 import { runnerOf, testFiles } from '../../tools/testing/places.ts'
-import { shardsOf } from '../../tools/testing/plan.ts'
+import { isQuick, QUICK } from '../../tools/testing/quick.ts'
 import { namesOf } from './test-project.ts'
-
-// @reads tests/
 
 const JOBS = allJobs()
 
@@ -22,7 +20,11 @@ describe('the test files of the tree', () => {
   })
 
   it('are there, where the tables name them', () => {
-    expect(SAMPLES.filter((name) => !namesOf(JOBS).includes(name))).toEqual([])
+    const quick = Object.entries(QUICK).flatMap(([folder, names]) =>
+      names.split(/\s+/).map((name) => `${folder}/${name}`),
+    )
+    const missing = quick.filter((name) => !namesOf(JOBS).includes(name))
+    expect(missing, 'Rename or remove these in tools/testing/quick.ts').toEqual([])
     expect(Object.keys(BATCHES).filter((name) => !JOBS.some((job) => job.name.startsWith(`${name}/`)))).toEqual([])
   })
 
@@ -30,6 +32,11 @@ describe('the test files of the tree', () => {
     expect(
       ['kernel/x.spec.ts', 'browser/x.spec.ts', 'kernel/x.test.tsx'].map((name) => runnerOf(`tests/${name}`)),
     ).toEqual([null, 'browser', 'node'])
+  })
+
+  it('are quick when they are new, except in a folder of slow tests', () => {
+    const names = ['new', 'new/new', 'kernel/new', 'kernel/determinism', 'browser/new', 'browser/journey']
+    expect(names.filter(isQuick)).toEqual(['new', 'new/new', 'kernel/new', 'browser/journey'])
   })
 
   it('can be named by their path, a folder or a lesson, but not by a part of a word', () => {

@@ -4,10 +4,10 @@ import path from 'node:path'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { ROOT } from '../../src/node/system/paths.ts'
+import { readArguments } from '../../tools/testing/arguments.ts'
 
 interface Job {
   env?: Record<string, string>
-  with?: Record<string, unknown>
   strategy: { matrix: Record<string, string[]> }
   steps: { run?: string; uses?: string; with?: Record<string, unknown> }[]
 }
@@ -23,18 +23,31 @@ it.skipIf(spawnSync('actionlint', ['-version']).error)('our GitHub workflows are
   expect(spawnSync('actionlint', workflows, { cwd: ROOT, encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' })
 })
 
-it("the shards have root's own home for Firefox, and the history to select tests from", () => {
-  const { env, steps } = jobOf('test', 'shard')
-  expect(env).toMatchObject({ HOME: '/root' })
-  expect(steps.find(({ uses }) => uses?.startsWith('actions/checkout'))?.with).toMatchObject({ 'fetch-depth': 0 })
+it("the tests have root's own home for Firefox, and the history to select jobs from", () => {
+  const nearest = jobOf('test', 'nearest')
+  for (const { env } of [nearest, jobOf('nightly', 'shard')]) expect(env).toMatchObject({ HOME: '/root' })
+  const checkout = nearest.steps.find(({ uses }) => uses?.startsWith('actions/checkout'))
+  expect(checkout?.with).toMatchObject({ 'fetch-depth': 0 })
 })
 
-it('only a release makes the shards run everything', () => {
-  expect(commandsOf(jobOf('test', 'shard')).at(-1)).toMatch(
-    /--workers 2 \$\{\{ inputs\.release && '--release' \|\| '' \}\}$/,
+it('the shards make a complete run, and a release gets their results', () => {
+  const { shard, results, ...others } = readArguments(
+    commandsOf(jobOf('nightly', 'shard'))
+      .at(-1)!
+      .replaceAll(/\$\{\{.*?\}\}/g, '6')
+      .split(' ')
+      .slice(4),
+    {},
   )
-  expect(parse(read('.github/workflows/test.yml'))).toHaveProperty('on.workflow_call.inputs.release.default', false)
-  expect(jobOf('release', 'test').with).toEqual({ release: true })
+  expect([shard, others]).toEqual([
+    { index: 6, count: 6 },
+    { minutes: Infinity, names: [], workers: 2 },
+  ])
+  const artifact = (job: Job, verb: string) =>
+    job.steps.find(({ uses }) => uses?.startsWith(`actions/${verb}-artifact`))!.with as Record<string, string>
+  const uploaded = artifact(jobOf('nightly', 'shard'), 'upload')
+  expect(uploaded['path']!.replace(/\$\{\{.*\}\}/, '6')).toBe(results)
+  expect(path.matchesGlob(uploaded['name']!, artifact(jobOf('release', 'build'), 'download')['pattern']!)).toBe(true)
 })
 
 it('Windows and macOS run scripts, a template and a lesson that exist', () => {

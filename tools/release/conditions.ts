@@ -1,25 +1,27 @@
 import { NumberedEditions } from '../../src/course/lesson/archive/numbered-editions.ts'
 import { plural } from '../../src/lib/plural.ts'
 import { git } from '../testing/git.ts'
-import type { Inputs } from '../testing/inputs/inputs.ts'
 import type { Job } from '../testing/jobs.ts'
-import type { Records } from '../testing/records.ts'
+import { namesText } from '../testing/print.ts'
+import { readResults } from '../testing/results.ts'
 
-const SHOWN = 8
-
-/** Throws unless every job has passed on these sources, with nothing skipped or deferred. */
-export function requireCompleteRun(jobs: Job[], inputs: Inputs, records: Records): void {
-  const byStatus = Map.groupBy(jobs, (job) => records.statusForRelease(job, inputs))
+/**
+ * Throws unless every job has passed in the file of `results`, with nothing skipped. Returns the commit on which that
+ * run began, if there have been fixes since.
+ */
+export function requireCompleteRun(root: string, jobs: Job[], results: string): string | undefined {
+  const known = readResults(results, root)
+  const byStatus = Map.groupBy(jobs, ({ name }) => known.get(name)?.status ?? 'not run for this version')
   byStatus.delete('passed')
-  if (byStatus.size === 0) return
-  const lines = [...byStatus].map(([status, some]) => {
-    const names = some.slice(0, SHOWN).map(({ name }) => name)
-    return `  ${status} (${plural(some.length, 'job')}): ${names.join(', ')}${some.length > SHOWN ? ', ...' : ''}`
-  })
-  throw new Error(
-    `No release: the complete run has not passed on these sources.\n${lines.join('\n')}\n` +
-      '`npm run test:all -- --release` runs just these jobs, and names the tests that fail or are skipped.',
-  )
+  const lines = [...byStatus].map(([status, some]) => `  ${status} (${plural(some.length, 'job')}): ${namesText(some)}`)
+  if (lines.length > 0)
+    throw new Error(
+      `No release: the complete run has not passed.\n${lines.join('\n')}\n` +
+        `\`npm run test:all -- --results ${results}\` runs just these jobs, and names the tests that fail or are skipped.`,
+    )
+  const commits = new Set(jobs.map(({ name }) => known.get(name)!.commit))
+  const first = git(root, 'merge-base', '--octopus', 'HEAD', ...commits)
+  return first === git(root, 'rev-parse', 'HEAD') ? undefined : first
 }
 
 /** Throws unless the sources are those of a commit, and no other commit has been released under this number. */
@@ -45,6 +47,6 @@ export function requirePublishedEdition(root: string): void {
   )
     throw new Error(
       `No release: edition ${latest} of the lessons is not published. ` +
-        'Run `npx node tools/release/publish-edition.ts`, commit the result, and run the tests.',
+        'Run `npx node tools/release/publish-edition.ts`, and commit the result.',
     )
 }

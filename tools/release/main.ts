@@ -7,19 +7,20 @@ import { fail, run } from '../../src/node/bootstrap/run.mjs'
 import { replaceFolder, sha256File } from '../../src/node/system/files.ts'
 import { CACHE, DIST, ROOT } from '../../src/node/system/paths.ts'
 import { faultlineVersion } from '../../src/node/versions.ts'
-import { Inputs } from '../testing/inputs/inputs.ts'
 import { allJobs, named } from '../testing/jobs.ts'
-import { Records } from '../testing/records.ts'
 import { runGroup } from '../testing/run-group.ts'
 import { requireCompleteRun, requireOwnCommit, requirePublishedEdition } from './conditions.ts'
 
 const { version } = manifest
 
-/** Gives all reasons at once, because a commit that removes one of them means hours of tests. */
-function requireConditions(): void {
+/** How long the jobs nearest to late fixes may take. */
+const FIX_MINUTES = 15
+
+/** Gives all reasons at once. */
+function requireConditions(results: string): void {
   const reasons: string[] = []
   for (const condition of [
-    () => requireCompleteRun(allJobs(), new Inputs(), new Records()),
+    () => requireCompleteRun(ROOT, allJobs(), results),
     () => requirePublishedEdition(ROOT),
     () => requireOwnCommit(ROOT, version),
   ]) {
@@ -44,15 +45,20 @@ async function testPackage(file: string): Promise<void> {
   const jobs = named(allJobs(), ['cli/installed', 'tools/package-contents']).filter(
     ({ name }) => !name.endsWith('/from-source'),
   )
-  const group = jobs.map((job) => ({ ...job, isBrief: false }))
-  const failures = (await runGroup(group, new AbortController().signal)).flatMap((outcome) => outcome.failures)
+  const failures = (await runGroup(jobs, new AbortController().signal)).flatMap((outcome) => outcome.failures)
   if (failures.length > 0) throw new Error(`No release: the package fails its tests.\n${failures.join('\n')}`)
 }
 
 /** `npm run release`: writes the packages and the site into release/. */
 async function release(): Promise<void> {
-  parseArgs({ options: {} })
-  requireConditions()
+  const { results } = parseArgs({ options: { results: { type: 'string', default: '.cache/results.tsv' } } }).values
+  requireConditions(results)
+  const since = requireCompleteRun(ROOT, allJobs(), results)
+  if (since !== undefined) {
+    console.log(`The complete run began on commit ${since.slice(0, 8)}. Testing what has changed since ...`)
+    await tool('tools/test.ts')
+    await tool('tools/test-all.ts', '--since', since, '--minutes', String(FIX_MINUTES))
+  }
   const next = path.join(CACHE, 'release')
   fs.rmSync(next, { recursive: true, force: true })
   await tool('tools/package.ts', '--out', next)
@@ -65,7 +71,7 @@ async function release(): Promise<void> {
   await tool('tools/build.ts')
   fs.renameSync(DIST, path.join(next, 'site'))
   // The sources may have been edited during the build.
-  requireConditions()
+  requireConditions(results)
   const names = fs.readdirSync(next)
   replaceFolder(next, path.join(ROOT, 'release'))
   console.log(`\nFaultline ${await faultlineVersion()} is in release/: ${names.join(', ')}.\nIts tag is v${version}.`)

@@ -8,25 +8,20 @@ export interface Wanted {
   /** `index` counts from 1. */
   shard?: { index: number; count: number }
   workers?: number
-  /** Also run what has passed with the same inputs. */
-  again?: boolean
-  /** Only what differs from this commit or branch counts as changed. */
+  /** Run the slow jobs that are near the changes since this commit or branch, the nearest first. */
   since?: string
-  /** Defer nothing, and trust only this machine's records. */
-  release?: boolean
+  /** The file of a complete run: the jobs that have passed in it are left out, and the others are added. */
+  results?: string
   list?: boolean
-  save?: boolean
 }
 
 const OPTIONS = {
   minutes: { type: 'string' },
   shard: { type: 'string' },
   workers: { type: 'string' },
-  again: { type: 'boolean' },
   list: { type: 'boolean' },
   since: { type: 'string' },
-  release: { type: 'boolean' },
-  save: { type: 'boolean' },
+  results: { type: 'string' },
 } as const
 
 const isNumber = (text: string): boolean => /^\d+(\.\d+)?$/.test(text)
@@ -58,10 +53,8 @@ export function readArguments(args: string[], env: NodeJS.ProcessEnv = process.e
     names: apart ? positionals.filter((name) => !isNumber(name)) : positionals,
     shard: values.shard === undefined ? undefined : readShard(values.shard),
     workers: values.workers === undefined ? undefined : Number(values.workers),
-    again: values.again,
     list: values.list,
     since: values.since,
-    release: values.release,
-    save: values.save,
+    results: values.results,
   }
 }

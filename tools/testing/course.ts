@@ -2,8 +2,6 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { ROOT } from '../../src/node/system/paths.ts'
 
-// @ignores lessons/
-
 /** The ids of all lessons, drills and exams. */
 export const LESSONS = fs
   .globSync('*/*/lesson.md', { cwd: path.join(ROOT, 'lessons') })

@@ -1,10 +1,9 @@
 import { CASES } from '../../bench/cases.ts'
 import { LESSONS } from './course.ts'
-import { savedSeconds } from './durations.ts'
-import type { Place } from './inputs/project-files.ts'
 import { runnerOf, testFiles, type Runner } from './places.ts'
+import { isQuick } from './quick.ts'
 
-/** The unit that is selected, timed and recorded: a tool, a test file, or one batch of a test file. */
+/** The unit that is selected and timed: a tool, a test file, or one batch of a test file. */
 export interface Job {
   /** For tests, the file's path in tests/ without its ending, and then the batch. */
   name: string
@@ -17,60 +16,31 @@ export interface Job {
   batch?: { own: string; all: string[] }
   /** The only lesson that it tests. */
   lesson?: string
-  /** The only benchmark that it runs. */
-  benchmark?: string
-  /** It leaves out its costliest part (tests/brief.ts) until this folder changes, or until a release. */
-  defersUntil?: Place
-  /** For a tool: the files that it reads. */
-  reads?: RegExp
 }
 
-/** A Node test file that takes at most this many seconds is quick. So is a new one, until its duration is saved. */
-const QUICK_SECONDS = 1.5
-
-/** These are quick however long they take. */
-export const SAMPLES = [
-  // A learner's journey in the browser.
-  'browser/journey',
-  // The rules for the whole tree, and the cheaper pins of the public surface.
-  ...['docs', 'layering', 'wording', 'surface/schemas', 'surface/school-routes', 'surface/json-output', 'surface/lab'],
-  // That lessons are archived, and that nothing relies on Linux's paths or line endings.
-  ...['grading/editions/built-in', 'tools/windows-bundle', 'tools/windows-checkout'],
-  // Each layer that is slow to test, for real.
-  ...['process/service', 'checks/grade/lab', 'runtime/live-run', 'cli/daily', 'grading/lateness', 'school/step-times'],
-  ...['lessons/sample', 'parity/sample', 'conformance/sample', 'parsers/quick', 'shell/limits'],
-]
-
-const SCRIPTS = /\.([cm]?ts|tsx|mjs)$|(^|\/)(package(-lock)?|tsconfig)\.json$/
-const PYTHON = /^python\/|^package-lock\.json$/
-const either = (...patterns: RegExp[]): RegExp => new RegExp(patterns.map(({ source }) => source).join('|'))
-
-const TOOLS: [name: string, script: string, reads: RegExp][] = [
-  ['types/typescript', 'node_modules/typescript/bin/tsc -p .', either(SCRIPTS, /^(src|tests|tools)\/.*\.json$/)],
+const TOOLS = {
+  'types/typescript': 'node_modules/typescript/bin/tsc -p .',
   // The host's package runs on an older Node, so its types are checked separately, without newer features.
-  ['types/host', 'node_modules/typescript/bin/tsc -p tools/host', SCRIPTS],
-  ['types/python', 'node_modules/pyright/index.js -p python', PYTHON],
-  ['lint/oxlint', 'node_modules/oxlint/bin/oxlint --deny-warnings', either(SCRIPTS, /^\.oxlintrc/)],
-  ['lint/knip', 'node_modules/knip/bin/knip.js --no-progress', either(SCRIPTS, /^knip\.|\.html$|^\.github\//)],
-  ['lint/ruff', 'tools/testing/lint-python.ts', either(PYTHON, /lint-python\.ts$/)],
-  ['lint/format', 'tools/format.ts --check', either(SCRIPTS, PYTHON, /\.css$|^\.oxfmtrc/)],
-]
+  'types/host': 'node_modules/typescript/bin/tsc -p tools/host',
+  'types/python': 'node_modules/pyright/index.js -p python',
+  'lint/oxlint': 'node_modules/oxlint/bin/oxlint --deny-warnings',
+  'lint/knip': 'node_modules/knip/bin/knip.js --no-progress',
+  'lint/ruff': 'tools/testing/lint-python.ts',
+  'lint/format': 'tools/format.ts --check',
+}
 
 const EXAM_BATCHES = ['all-tasks', 'batch-1', 'batch-2', 'batch-3', 'batch-4']
-
-type Batch = Pick<Job, 'lesson' | 'benchmark' | 'defersUntil'> & { own: string }
-const eachLesson = (defers: boolean): Batch[] =>
-  LESSONS.map((id) => ({ own: id, lesson: id, ...(defers && { defersUntil: `lessons/${id}/` }) }))
+const EACH_LESSON = LESSONS.map((id) => ({ own: id, lesson: id }))
 
 /** The test files that are split into several jobs, by a word in the names of their tests. */
-export const BATCHES: Record<string, Batch[]> = {
-  'lessons/check': eachLesson(true),
-  'lessons/survivors': eachLesson(true),
-  'lessons/recordings': eachLesson(false),
-  'lessons/exercises': eachLesson(false),
+export const BATCHES: Record<string, { own: string; lesson?: string }[]> = {
+  'lessons/check': EACH_LESSON,
+  'lessons/survivors': EACH_LESSON,
+  'lessons/recordings': EACH_LESSON,
+  'lessons/exercises': EACH_LESSON,
   'lessons/exam-tasks': EXAM_BATCHES.map((own) => ({ own, lesson: '08-capstone/04-exam' })),
-  'browser/walk': eachLesson(true),
-  'bench/short': Object.keys(CASES).map((own) => ({ own, benchmark: own, defersUntil: 'bench/' })),
+  'browser/walk': EACH_LESSON,
+  'bench/short': Object.keys(CASES).map((own) => ({ own })),
 }
 
 const nameOf = (file: string): string => file.replace(/^tests\/|\.(test|spec)\.tsx?$/g, '')
@@ -81,22 +51,21 @@ function jobsOf(file: string): Job[] {
   if (!runner)
     throw new Error(`${file}: name a test for Node NAME.test.ts, and one for Chromium tests/browser/NAME.spec.ts`)
   const batches = BATCHES[name]
-  const isQuick = SAMPLES.includes(name) || (runner === 'node' && (savedSeconds(name) ?? 0) <= QUICK_SECONDS)
-  if (!batches) return [{ name, runner, file, isQuick }]
+  if (!batches) return [{ name, runner, file, isQuick: isQuick(name) }]
   const all = batches.map(({ own }) => own)
-  return batches.map(({ own, ...more }) => ({
+  return batches.map(({ own, lesson }) => ({
     name: `${name}/${own}`,
     runner,
     file,
     isQuick: false,
     batch: { own, all },
-    ...more,
+    lesson,
   }))
 }
 
 /** The jobs of the complete run. */
 export const allJobs = (): Job[] => [
-  ...TOOLS.map(([name, file, reads]): Job => ({ name, runner: 'tools', file, isQuick: true, reads })),
+  ...Object.entries(TOOLS).map(([name, file]): Job => ({ name, runner: 'tools', file, isQuick: true })),
   ...testFiles().flatMap(jobsOf),
 ]
 
@@ -111,7 +80,7 @@ export function named(jobs: Job[], names: string[]): Job[] {
   if (unknown.length > 0)
     throw new Error(
       `No job is called ${unknown.join(' or ')}. Name a folder or a file of tests/, or a lesson such as ` +
-        `${LESSONS[0]}. \`npm run test:all -- --list --again\` lists all jobs.`,
+        `${LESSONS[0]}. \`npm run test:all -- --list\` lists all jobs.`,
     )
   return jobs.filter((job) => names.length === 0 || names.some((name) => has(job, name)))
 }

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import type { Counts } from './counts.ts'
 import { batchPattern, type Job } from './jobs.ts'
-import { resultsIn, type Report, type TestResult } from './reports.ts'
+import type { TestResult } from './reports.ts'
 
 /** The number of lines to show of a message. */
 export const LINES = 12
@@ -30,18 +30,24 @@ function belongsTo({ file, batch }: Job, test: TestResult): boolean {
 }
 
 /**
- * Divides the report of one process among its jobs. `crash` describes its end if its exit code was not 0. If no test
- * explains that, every job has failed, because any of them may be the cause.
+ * Divides the results of one process among its jobs. `crash` describes its end if its exit code was not 0. If no test
+ * explains that, every job has failed, because any of them may be the cause. If the process `wasStopped` early, a job
+ * may have no results.
  */
-export function outcomesOf(group: Job[], report: Report, crash: string | undefined): Outcome[] {
-  const results = resultsIn(report)
-  const errors = (report.errors ?? []).map(({ message = '' }) => message)
-  if (crash !== undefined && errors.length === 0 && results.every(({ status }) => status !== 'failed'))
-    errors.push(crash)
+export function outcomesOf(
+  group: Job[],
+  results: TestResult[],
+  { crash, wasStopped = false }: { crash?: string; wasStopped?: boolean } = {},
+): Outcome[] {
+  const errors = results.filter(({ file }) => file === '').map(({ message }) => message)
+  if (crash !== undefined && results.every(({ status }) => status !== 'failed')) errors.push(crash)
   return group.map((job) => {
     const own = results.filter((test) => belongsTo(job, test))
     const { passed = [], failed = [], skipped = [] } = Object.groupBy(own, ({ status }) => status)
-    const isEmpty = errors.length === 0 && !own.some(({ name }) => !job.batch || batchPattern(job.batch.own).test(name))
+    const isEmpty =
+      !wasStopped &&
+      errors.length === 0 &&
+      !own.some(({ name }) => !job.batch || batchPattern(job.batch.own).test(name))
     const failures = [
       ...failed.map(({ file, name, message }) => entry(file, name, message)),
       ...errors.map((message) =>

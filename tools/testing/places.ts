@@ -19,11 +19,3 @@ export const testFiles = (): string[] =>
   (known ??= listFiles(path.join(ROOT, 'tests'))
     .map((name) => `tests/${name}`)
     .filter((name) => /\.(test|spec)\.tsx?$/.test(name)))
-
-/** In `pattern`, `*` stands for any part of a name. */
-export function matches(pattern: string, file: string): boolean {
-  if (!pattern.includes('*')) return pattern === file
-  if (!file.startsWith(pattern.slice(0, pattern.indexOf('*')))) return false
-  const parts = pattern.split('*').map((part) => part.replaceAll(/[.+?^${}()|[\]\\]/g, String.raw`\$&`))
-  return new RegExp(`^${parts.join('[^/]*')}$`).test(file)
-}

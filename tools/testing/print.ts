@@ -12,7 +12,7 @@ export function durationText(seconds: number): string {
   return seconds <= 60 * BUDGET
     ? `${took}.`
     : `${took}, and should take ${BUDGET} min without the set-up. Unless this machine is slow or busy, speed up the ` +
-        'slowest jobs, or run `npm run test:all -- --save`, which takes new slow files out of the quick tests.'
+        'slowest jobs, or list them as slow in tools/testing/quick.ts.'
 }
 
 export const slowestText = (outcomes: Pick<Outcome, 'job' | 'seconds'>[], count = 5): string =>
@@ -24,11 +24,9 @@ export const slowestText = (outcomes: Pick<Outcome, 'job' | 'seconds'>[], count 
       .map(({ job, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${job.name}`),
   ].join('\n')
 
-/** Names jobs in a line for each folder. */
-export const namesText = (jobs: Job[]): string =>
-  [...Map.groupBy(jobs.map(({ name }) => name).sort(), (name) => name.replace(/[^/]*$/, ''))]
-    .map(([folder, names]) => `  ${folder} ${names.map((name) => name.slice(folder.length)).join(', ')}`)
-    .join('\n')
+/** Names the first few jobs. */
+export const namesText = (jobs: Job[], count = 12): string =>
+  [...jobs.slice(0, count).map(({ name }) => name), ...(jobs.length > count ? ['...'] : [])].join(', ')
 
 /** Prints the skipped and the failed tests, then the count, and sets the exit code. */
 export function conclude(outcomes: Outcome[]): void {

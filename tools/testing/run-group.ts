@@ -4,69 +4,61 @@ import path from 'node:path'
 import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 import { batchPattern, fileNameOf, type Job } from './jobs.ts'
 import { entry, LINES, outcomesOf, type Outcome } from './outcomes.ts'
-import type { DueJob } from './plan.ts'
-import type { Report } from './reports.ts'
+import { readReport, type TestResult } from './reports.ts'
 
 const LOGS = path.join(CACHE, 'test')
-/** A process takes a few minutes. On a slow and busy machine it may take several times as long. */
-const LIMIT_MINUTES = 25
+/** The longest job takes about 20 minutes, and several times that on a slow and busy machine. */
+const LIMIT_MINUTES = 60
 const GRACE_MS = 10_000
 
 /** The file with everything that a group has printed. It is named after the first job. */
 export const logOf = (group: Job[]): string => path.join(LOGS, `${fileNameOf(group[0]!)}.log`)
 
-/** Returns the files that each test file of a group has opened (tests/trace-reads.ts). */
-export function readsOf(group: Job[]): Map<string, string[]> {
-  const lines = fs.readFileSync(logOf(group).replace(/log$/, 'reads'), 'utf8').split('\n')
-  const byTest = Map.groupBy(lines.filter(Boolean), (line) => line.split('\t')[0]!)
-  return new Map([...byTest].map(([test, own]) => [test, own.map((line) => line.slice(test.length + 1))]))
-}
-
-/** Runs jobs of one kind in one process. */
-export async function runGroup(group: DueJob[], interrupted: AbortSignal): Promise<Outcome[]> {
+/** Runs jobs of one kind in one process. If it is stopped, the outcomes are those of the tests that had ended. */
+export async function runGroup(group: Job[], stop: AbortSignal): Promise<Outcome[]> {
   const [job, log] = [group[0]!, logOf(group)]
-  const [report, reads] = [log.replace(/log$/, 'json'), log.replace(/log$/, 'reads')]
+  const report = log.replace(/log$/, 'jsonl')
   fs.mkdirSync(LOGS, { recursive: true })
-  for (const file of [log, reads]) fs.writeFileSync(file, '')
-  fs.rmSync(report, { force: true })
+  for (const file of [log, report]) fs.writeFileSync(file, '')
+  // Stopping makes the running test fail, so the report is read before that.
+  let early: TestResult[] | undefined
+  const readEarly = (): void => void (early = readReport(report))
+  stop.addEventListener('abort', readEarly)
   const timeout = AbortSignal.timeout(LIMIT_MINUTES * 60_000)
-  const stop = AbortSignal.any([interrupted, timeout])
   const started = performance.now()
-  const code =
-    job.runner === 'tools'
-      ? // With a PATH, pyright would find this machine's Python and read its packages.
-        await runScript(job.file.split(' '), { PATH: '' }, log, stop)
-      : await runScript(commandFor(group, report), environmentFor(job, { report, reads }), log, stop)
+  // With a PATH, pyright would find this machine's Python and read its packages.
+  const [args, env] =
+    job.runner === 'tools' ? [job.file.split(' '), { PATH: '' }] : [commandFor(group), environmentFor(job, report)]
+  const code = await runScript(args, env, log, AbortSignal.any([stop, timeout]))
+  stop.removeEventListener('abort', readEarly)
+  if (early) return outcomesOf(group, early, { wasStopped: true })
   const crash = timeout.aborted ? `It was stopped after ${LIMIT_MINUTES} minutes.` : code === 0 ? undefined : endOf(log)
-  if (job.runner !== 'tools') return outcomesOf(group, readReport(report), crash)
+  if (job.runner !== 'tools') return outcomesOf(group, readReport(report), { crash })
   // A tool counts as one test.
   const failures = crash === undefined ? [] : [entry(job.file, '', crash)]
   const seconds = (performance.now() - started) / 1000
   return [{ job, passed: 1 - failures.length, failed: failures.length, failures, skipped: [], seconds }]
 }
 
-function commandFor(group: Job[], report: string): string[] {
+function commandFor(group: Job[]): string[] {
   const job = group[0]!
   const files = new Set(group.map(({ file }) => file))
   const batches = job.batch && batchPattern(...group.map(({ batch }) => batch!.own)).source
   if (job.runner === 'browser') {
     const command = ['node_modules/@playwright/test/cli.js', 'test', `--output=test-results/${fileNameOf(job)}`]
-    return [...command, ...files, ...(batches ? ['-g', batches] : [])]
+    const reporters = '--reporter=list,./tools/testing/playwright-reporter.ts'
+    return [...command, reporters, ...files, ...(batches ? ['-g', batches] : [])]
   }
   const command = ['node_modules/vitest/vitest.mjs', 'run', '--maxWorkers=1', '--fsModuleCache']
-  const reporters = ['--reporter=verbose', '--reporter=json', `--outputFile.json=${report}`]
+  const reporters = ['--reporter=verbose', '--reporter=./tools/testing/vitest-reporter.ts']
   return [...command, ...reporters, ...files, ...(batches ? ['-t', batches] : [])]
 }
 
-const environmentFor = (
-  job: DueJob,
-  { report, reads }: Record<'report' | 'reads', string>,
-): Record<string, string> => ({
+const environmentFor = (job: Job, report: string): Record<string, string> => ({
   // With this, both runners refuse `.only`, which would leave the other tests out.
   CI: 'true',
-  ...(job.runner === 'node' && { NO_COLOR: '1', TEST_READS: reads }),
-  PLAYWRIGHT_REPORT: report,
-  TEST_BRIEF: job.isBrief ? '1' : '',
+  ...(job.runner === 'node' && { NO_COLOR: '1' }),
+  TEST_REPORT: report,
   // The set-up has just bundled it, and it starts much faster than the sources.
   TEST_COMMAND: path.join(CACHE, 'command/main.js'),
 })
@@ -95,18 +87,4 @@ function runScript(args: string[], env: Record<string, string>, log: string, sto
   }).finally(() => stop.removeEventListener('abort', end))
 }
 
-/** Vitest's report omits errors that belong to no test, so this starts at those if there are any. */
-function endOf(log: string): string {
-  const lines = fs.readFileSync(log, 'utf8').split('\n').filter(Boolean)
-  const start = lines.findIndex((line) => /⎯.* (Unhandled Errors|Failed Suites)/.test(line))
-  return lines.slice(start === -1 ? -LINES : start).join('\n')
-}
-
-/** A runner that was stopped may leave an incomplete report, or none. */
-function readReport(file: string): Report {
-  try {
-    return JSON.parse(fs.readFileSync(file, 'utf8')) as Report
-  } catch {
-    return {}
-  }
-}
+const endOf = (log: string): string => fs.readFileSync(log, 'utf8').split('\n').filter(Boolean).slice(-LINES).join('\n')

@@ -18,6 +18,12 @@ const pathsIn = (file: string, source: string, pattern: RegExp): string[] =>
 /** Returns the files that one of our scripts imports when it runs. All paths are relative to the project's root. */
 export const listImports = (file: string, source: string): string[] => pathsIn(file, source, IMPORT)
 
+/** Returns the files that one of our scripts imports or starts. */
+export const listSources = (file: string, source: string): string[] => [
+  ...listImports(file, source),
+  ...pathsIn(file, source, PROGRAM),
+]
+
 /** Returns `entries` and everything that `next` leads to from them, directly or not. */
 export function findReachable(entries: Iterable<string>, next: (file: string) => Iterable<string>): Set<string> {
   const found = new Set(entries)
@@ -32,8 +38,7 @@ export function collectSources(root: string, entries: string[]): string[] {
   if (missing !== undefined) throw new Error(`${path.join(root, missing)} is missing`)
   const files = findReachable(entries, (file) => {
     if (!isScript(file) || !exists(file)) return []
-    const source = fs.readFileSync(path.join(root, file), 'utf8')
-    return [...listImports(file, source), ...pathsIn(file, source, PROGRAM)]
+    return listSources(file, fs.readFileSync(path.join(root, file), 'utf8'))
   })
   return [...files].filter(exists).sort()
 }

@@ -3,7 +3,6 @@ import type { LabEvent } from '../../../src/contract/events.ts'
 import { PANEL_TITLES, type PanelId } from '../../../src/contract/panels.ts'
 import { slug } from '../../../src/course/lesson/slug.ts'
 import { MS, SECOND } from '../../../src/lib/time.ts'
-import { IS_BRIEF } from '../../brief.ts'
 import { editedText } from '../../lessons/walk-line.ts'
 import { openFile, replaceFile, SLOW, chooseLayout } from '../page.ts'
 import { expect, type Locator, type Page } from '../test.ts'
@@ -209,12 +208,10 @@ export class Learner {
 
   async #openPanel({ sight }: Move, link: Link): Promise<void> {
     const id = link.name as PanelId
-    if (id === 'checks' && !IS_BRIEF) await this.check()
+    if (id === 'checks') await this.check()
     await (await this.#find(link)).click()
     const panel = this.#page.getByRole('tabpanel', { name: new RegExp(`^${PANEL_TITLES[id]}`) })
     await panel.waitFor()
-    // Without a Check, this panel has no results.
-    if (id === 'checks' && IS_BRIEF) return
     if (id === 'logs' && (await this.#button('Latest').isVisible()))
       await this.#witness.reports('the logs have left their end, although nobody has scrolled')
     const service = panel.getByRole('combobox', { name: 'Entries of' })

@@ -1,4 +1,3 @@
-import { IS_BRIEF } from '../../brief.ts'
 import { WALKS } from '../../lessons/walks.ts'
 import { SLOW } from '../page.ts'
 import { expect, test, type Page } from '../test.ts'
@@ -42,10 +41,9 @@ export async function play(page: Page, id: string, witness: Witness): Promise<vo
     await at('clearing the faults', () => learner.clearFaults())
     await make(moves)
   }
-  if (!lesson.isSitting && !IS_BRIEF) await at('Check', () => learner.check())
+  if (!lesson.isSitting) await at('Check', () => learner.check())
   for (const failure of learner.failedChecks) await witness.reports(failure)
-  const exempt = IS_BRIEF ? lesson.steps!.filter(({ when }) => when.some(({ on }) => on === 'check')) : []
-  await at('at the end', () => witness.seesTicks(exempt.map((step) => step.id)))
+  await at('at the end', () => witness.seesTicks())
   if (lesson.isSitting) await at('the first screen of the sitting', () => beginSitting(page, witness))
 }
 

@@ -52,10 +52,8 @@ export class Witness {
     }
   }
 
-  /** `exempt`: the ids of steps that need no tick. */
-  async seesTicks(exempt: readonly string[]): Promise<void> {
-    const fine = ['[data-done]', ...exempt.map((id) => `[data-step="${id}"]`)]
-    const open = this.#page.locator(`article [data-step]:not(${fine.join()}) > .callout-title`)
+  async seesTicks(): Promise<void> {
+    const open = this.#page.locator('article [data-step]:not([data-done]) > .callout-title')
     const titles = await this.#settled(
       () => open.allTextContents(),
       ({ length }) => length === 0,

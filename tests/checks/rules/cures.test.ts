@@ -4,8 +4,6 @@ import { expect, it } from 'vitest'
 import { FIX_ADVICE } from '../../../src/checks/rules/cures.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 
-// @reads lessons/
-
 it.each(Object.entries(FIX_ADVICE))('[E40] the cure for %s names a lesson by its title', (_id, { lesson }) => {
   const text = fs.readFileSync(path.join(ROOT, 'lessons', lesson.id, 'lesson.md'), 'utf8')
   expect(/^title: "?(.*?)"?$/m.exec(text)?.[1]).toBe(lesson.title)

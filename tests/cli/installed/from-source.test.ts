@@ -10,8 +10,6 @@ import type { ImageManifest } from '../../../src/process/image.ts'
 import { followReadme, installAsInReadme } from './readme.ts'
 import { commitAll, install, shellWith, teachCourse } from './user.ts'
 
-// @reads tools/prepare.mjs tools/package.mjs tools/package/ src/node/bootstrap/
-
 const temp = fs.mkdtempSync(path.join(os.tmpdir(), 'faultline-from-source-'))
 afterAll(() => fs.rmSync(temp, { recursive: true, force: true }))
 

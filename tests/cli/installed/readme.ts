@@ -13,9 +13,6 @@ import { code, LAPTOP, openFile, openLesson, replaceFile } from '../../browser/p
 import { COMMANDS } from './readme-commands.ts'
 import { shellWith } from './user.ts'
 
-// Each lesson has jobs of its own, and a release installs the package that it makes.
-// @ignores lessons/ docs/ README.md CONTRIBUTING.md SECURITY.md CHANGELOG.md
-
 const STEPS = ['npm install', 'faultline new', 'faultline build', 'faultline grade'] as const
 const commandFor = (step: (typeof STEPS)[number]): string => COMMANDS.find((line) => line.includes(step))!
 

@@ -9,8 +9,6 @@ import { loadLessons } from '../../../src/course/lesson/load.ts'
 import { overlay } from '../../../src/course/lesson/overlay.ts'
 import { computeMaxPoints as pointsOfSitting } from '../../../src/course/sitting/score.ts'
 
-// @reads lessons/
-
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 const lessons = await loadLessons(root)
 

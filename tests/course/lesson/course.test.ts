@@ -14,8 +14,6 @@ import { folder } from '../../cli/faultline.ts'
 import { NumberedEditions } from '../../../src/course/lesson/archive/numbered-editions.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 
-// @reads lessons/
-
 const made: ReturnType<typeof folder>[] = []
 afterEach(() => made.splice(0).forEach((one) => one.remove()))
 

@@ -5,8 +5,6 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { loadLesson, loadLessons, loadWorld } from '../../../src/course/lesson/load.ts'
 import { FRONT, lessonFiles } from './helpers.ts'
 
-// @reads lessons/
-
 let course = ''
 const write = async (path: string, content: string | Uint8Array) => {
   await mkdir(dirname(join(course, path)), { recursive: true })

@@ -6,8 +6,6 @@ import { findUnsafeMarkup } from '../../../src/course/lesson/untrusted/markup.ts
 import { readUntrusted, type UntrustedLessonContext } from '../../../src/course/lesson/untrusted/read-folder.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 
-// @reads lessons/
-
 const WORLD = 'export const handlers = []\n'
 const around: UntrustedLessonContext = {
   templates: await readTemplates([ROOT]),

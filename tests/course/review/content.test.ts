@@ -10,8 +10,6 @@ import { ROOT } from '../../../src/node/system/paths.ts'
 import { arrangeServices } from '../../../src/page/ui/trial/arrange.ts'
 import { fromFields, toFields } from '../../../src/page/ui/trial/request-fields.ts'
 
-// @reads lessons/
-
 const lessons = await loadLessons(ROOT)
 const all = lessons.flatMap(({ lesson, reviews = [] }) =>
   reviews.map((review) => {

@@ -13,8 +13,6 @@ import { course, lesson } from '../../cli/course.ts'
 import { certify, run, useSchool, verify } from './run.ts'
 import { AT, LOGO, PASSPHRASE, row } from './school.ts'
 
-// @ignores lessons/
-
 vi.setConfig({ testTimeout: 60_000 })
 
 const SECOND = '01-part/02-hello'

@@ -10,8 +10,6 @@ import { formatUpdateCommands } from '../../../src/grading/editions/update-comma
 import { listArchivedEditions } from '../../../src/grading/editions/sitting-entries.ts'
 import { planUpdates } from '../../../src/grading/editions/update.ts'
 
-// @reads lessons/
-
 /** The addresses of what release 1.0.0 read from its archives, and of its own lessons. Never edit this file. */
 const RELEASED = JSON.parse(fs.readFileSync(path.join(import.meta.dirname, 'released/built-in.json'), 'utf8')) as {
   digests: string[]

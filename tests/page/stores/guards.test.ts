@@ -10,8 +10,6 @@ import { isComplete } from '../../../src/page/stores/progress.ts'
 import { checkResult, fakeRuntime } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
 
-// @reads lessons/01-rest-apis/05-pagination/
-
 /** Saved by a version without guards: a pass, a partial score, an untouched starter, a lesson with no guards. */
 const FILE = readFileSync(new URL('progress-before-guards.json', import.meta.url), 'utf8')
 const { lessons: stored } = readProgress(FILE)

@@ -16,8 +16,6 @@ import { findClaimMismatch } from '../../../src/page/stores/certificate/claims.t
 import type { LessonProgress } from '../../../src/page/stores/index.ts'
 import { deriveSplitPasses } from '../../../src/page/stores/split-lesson-passes.ts'
 
-// @reads lessons/
-
 const RELEASED = JSON.parse(fs.readFileSync(path.join(ROOT, 'tests/surface/released/own-course.json'), 'utf8')) as {
   edition: string
 } & Record<'skills' | 'core' | 'further', string[]>

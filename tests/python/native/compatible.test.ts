@@ -9,8 +9,6 @@ import { ROOT } from '../../../src/node/system/paths.ts'
 import { MIN_PYTHON_VERSION } from '../../../src/lab/export/readme.ts'
 import { folder } from '../../cli/faultline.ts'
 
-// @reads lessons/
-
 /** An export's services run in containers, but its checks and their fixture run on the learner's own Python. */
 const { plugin } = await readKit()
 const fixture = Object.fromEntries(Object.entries(plugin).map(([name, text]) => [`faultline/${name}`, text]))

@@ -11,9 +11,6 @@ import { folder } from '../../cli/faultline.ts'
 import { accepts, freePort, web } from './labs.ts'
 import { oldestNode } from './oldest-node.ts'
 
-// The package contains the manual, whose links tests/tools/package-contents.test.ts follows.
-// @ignores docs/ README.md SECURITY.md CHANGELOG.md
-
 const temp = mkdtempSync(path.join(tmpdir(), 'faultline-package-'))
 const packed = path.join(temp, 'package')
 beforeAll(() => makePackage(packed), 120_000)

@@ -15,8 +15,6 @@ import { ROOT } from '../../../src/node/system/paths.ts'
 import type { Definition } from './definitions.ts'
 import type { Shape } from './shape.ts'
 
-// @reads src/
-
 const BUILT_IN = new Map([
   ['Uint8Array', 'bytes'],
   ['Date', 'date'],

@@ -7,8 +7,6 @@ import { importRoots, type ImportRoot } from '../../../../src/page/ui/editor/pyt
 import { readLessons } from '../../../../tools/vite/lessons.ts'
 import { Editor, ROOT } from './pyright.ts'
 
-// @reads lessons/
-
 it('[Y2] underlines nothing in the lessons’ solutions', async () => {
   const files: Record<string, string> = {}
   const roots: ImportRoot[] = []

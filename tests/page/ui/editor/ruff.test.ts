@@ -7,8 +7,6 @@ import { configureRuff, type Ruff } from '../../../../src/page/ui/editor/python/
 import { readLessons } from '../../../../tools/vite/lessons.ts'
 import { ROOT } from './pyright.ts'
 
-// @reads lessons/
-
 const FOLDER = path.join(ROOT, 'public', 'editor')
 let ruff: ReturnType<typeof configureRuff>
 beforeAll(async () => {

@@ -10,8 +10,6 @@ import { layOutGraph } from '../../../../src/page/ui/panels/map/layout.ts'
 import { buildMapContent } from '../../../../src/page/ui/panels/map/map-content.ts'
 import { faults, topology } from '../../../../src/views/reducers/index.ts'
 
-// @reads lessons/
-
 const lessons = (await loadLessons(ROOT)).map(({ lesson }) => {
   const lab = readLab(lesson.start).lab!
   const asked = lesson.requests.map(({ url }) => url)
