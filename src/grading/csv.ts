@@ -1,5 +1,3 @@
-import { tryDecodeUtf8 } from '../contract/files.ts'
-
 /** A number is a cell of a workbook, or a grade that is yet to be written in the file's notation. */
 export type Cell = string | number
 
@@ -19,17 +17,6 @@ export interface Dialect {
 
 const MARK = '\ufeff'
 export const SEPARATORS = [',', ';', '\t']
-
-/**
- * Decodes text as spreadsheets and editors save it: UTF-8 with or without a byte order mark, Windows-1252 or UTF-16.
- */
-export function decodeText(bytes: Uint8Array): { text: string; marked: boolean } {
-  const wide =
-    bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : null
-  const utf8 = tryDecodeUtf8(bytes)
-  const text = utf8 ?? new TextDecoder(wide ?? 'windows-1252').decode(bytes)
-  return { text: text.replace(MARK, ''), marked: utf8 === null || text.startsWith(MARK) }
-}
 
 /**
  * Follows RFC 4180, and leaves out empty rows. A misplaced quote is treated as text, so that it does not affect other

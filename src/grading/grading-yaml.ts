@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import * as z from 'zod'
-import { toFileBytes, selectTextFiles, type Files } from '../contract/files.ts'
+import { decodeFile } from '../contract/decode-text.ts'
+import { selectTextFiles, type Files } from '../contract/files.ts'
 import { COUNTS, MAX_DROPPED, MAX_WEIGHT, RELEASES, type LessonScheme } from '../contract/scheme.ts'
 import { toWithheldPath } from '../contract/withheld.ts'
 import type { SourceProblem } from '../contract/lab.ts'
@@ -9,7 +10,6 @@ import { findClosestName, formatCodeList } from '../lab/problems.ts'
 import { readFiles } from '../course/lesson/load.ts'
 import { readYaml } from '../course/lesson/yaml.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { decodeText } from './csv.ts'
 import { readTime, type WrittenTime } from './lateness/dates.ts'
 import { zonedTimeToUtc, isTimeZone, offsetAt } from '../lib/time-zone.ts'
 
@@ -183,7 +183,7 @@ export async function readWithheld(dir: string, lessons: readonly string[]): Pro
     throw error
   })
   const files = await readFiles(dir, problems)
-  const text = decodeText(toFileBytes(files['grading.yaml'] ?? '')).text
+  const text = decodeFile(files['grading.yaml'] ?? '')
   const { data, lineOf } = readYaml(text, gradingSchema, 'grading.yaml', problems)
   const folders = new Map(lessons.map((id) => [id, id.slice(id.indexOf('/') + 1)]))
   const idOf = (name: string): string | undefined => lessons.find((id) => id === name || folders.get(id) === name)

@@ -1,3 +1,4 @@
+import { decodeText, encodingOf } from '../contract/decode-text.ts'
 import { tryDecodeUtf8 } from '../contract/files.ts'
 import { sittingRecordSchema, type SittingRecord } from '../contract/sitting.ts'
 
@@ -10,8 +11,7 @@ const NO_SITTING = 'it is not a sitting that the page has saved'
 
 /** [Z11] Reads the file of a sitting, in UTF-8 or UTF-16, with or without a byte order mark. */
 export function readSitting(bytes: Uint8Array): ReadSitting {
-  const encoding = encodingOf(bytes)
-  const text = new TextDecoder(encoding).decode(bytes)
+  const text = decodeText(bytes)
   // A crash can leave a file that is all zeros.
   if (!/[^\s\0]/.test(text)) return { problem: 'it is empty' }
   const lesson = /"lesson"\s*:\s*"([\w./ -]{1,200})"/.exec(text)?.[1]
@@ -30,15 +30,10 @@ export function readSitting(bytes: Uint8Array): ReadSitting {
   if (json?.format !== 'faultline-sitting') return { problem: NO_SITTING }
   if (typeof json.version === 'number' && json.version > 1)
     return { ...refuse('it is from a newer version of Faultline'), isNewer: true }
-  if (encoding === 'utf-8' && tryDecodeUtf8(bytes) === null)
+  // Saving in a code page may have replaced characters of the learner's code.
+  if (!encodingOf(bytes).startsWith('utf-16') && tryDecodeUtf8(bytes) === null)
     return refuse('it is damaged: it is neither UTF-8 nor UTF-16')
   const { data: record, error } = sittingRecordSchema.safeParse(json)
   if (record) return { record, text }
   return refuse(`it is damaged: "${String(error.issues[0]!.path[0])}" is missing or invalid`)
-}
-
-/** JSON begins with an ASCII character, so a zero byte gives away UTF-16 without a byte order mark. */
-function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le'
-  return (first === 0xfe && second === 0xff) || (first === 0 && second !== undefined) ? 'utf-16be' : 'utf-8'
 }

@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises'
+import { decodeText } from '../contract/decode-text.ts'
+import { tryDecodeUtf8 } from '../contract/files.ts'
 import { getErrorMessage } from '../lib/error-message.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { decodeText, parseCsv, SEPARATORS, type Cell, type Dialect, type Row } from './csv.ts'
+import { parseCsv, SEPARATORS, type Cell, type Dialect, type Row } from './csv.ts'
 import { openDocumentSheets, type Sheet } from './open-document.ts'
 
 /** A gradebook, a roster or a table of times, from a CSV file or a workbook. */
@@ -58,7 +60,9 @@ export async function parseSpreadsheet(file: string, bytes: Buffer, what: string
 }
 
 export function fromCsv(file: string, bytes: Uint8Array): Table {
-  const { text: whole, marked } = decodeText(bytes)
+  const whole = decodeText(bytes)
+  // Tables are written as UTF-8, so one that was in another encoding needs the mark too.
+  const marked = whole !== tryDecodeUtf8(bytes)
   // Excel takes such a first line as the name of the separator.
   const text = whole.replace(/^"?sep=."?[,;\t]*(?=\r?\n)/i, '')
   const tables = SEPARATORS.map((separator) =>

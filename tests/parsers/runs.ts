@@ -6,6 +6,7 @@ import type { TimedCommand } from '../../src/contract/commands.ts'
 import type { RunLink } from '../../src/contract/link.ts'
 import { LINK_PATH, LinkError, readLink, writeLink } from '../../src/contract/link-encoding.ts'
 import type { Schedule } from '../../src/checks/explore/schedule.ts'
+import { decodeFile } from '../../src/contract/decode-text.ts'
 import { bare, double, plainWords, single, type Quote, type Reading, type TextParser } from './kit.ts'
 
 /** The inputs of a run: faults and requests in files, a recorded run, and a link to a moment. */
@@ -89,7 +90,7 @@ const faults: TextParser = {
 
 const recorded: TextParser = {
   name: 'recorded runs',
-  read: (text) => told(() => parseSchedule(text, '--schedule')),
+  read: (text) => told(() => parseSchedule(decodeFile(text), '--schedule')),
   usual: fc
     .record({ format: fc.constant('faultline-schedule/1' as const), seed: fc.nat(), until: time, commands })
     .map((run: Schedule) => () => `${JSON.stringify(run)}\n`),

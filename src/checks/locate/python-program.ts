@@ -3,6 +3,7 @@ import { HOME } from '../../contract/container.ts'
 import { selectTextFiles, type Files } from '../../contract/files.ts'
 import { DEFAULT_EPOCH } from '../../contract/run.ts'
 import type { SpareEngine } from '../../contract/runtime.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 
 /** Replaces `lines.slice(start, end)` of a file. */
 export const patchSchema = z.object({ file: z.string(), start: z.int(), end: z.int(), lines: z.array(z.string()) })
@@ -15,7 +16,7 @@ export const selectPython = (files: Files): Record<string, string> =>
   Object.fromEntries(
     Object.entries(selectTextFiles(files))
       .filter(([path, text]) => path.endsWith('.py') && !path.startsWith('checks/') && text.length <= MAX_CHARACTERS)
-      .map(([path, text]) => [path, text.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n')]),
+      .map(([path, text]) => [path, withoutBom(text).replaceAll(/\r\n?/g, '\n')]),
   )
 
 /** Runs one of our programs that read a learner's Python, and returns the JSON that it prints. */

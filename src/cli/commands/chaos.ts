@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises'
 import type { Journal } from '../../checks/chaos/journal.ts'
 import { readExperiment } from '../../checks/chaos/read.ts'
 import { hasExperimentPassed } from '../../checks/chaos/run.ts'
+import { decodeText } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
 import { readManifests } from '../../lab/kubernetes/manifests.ts'
@@ -25,7 +26,7 @@ export interface ChaosCommand {
 /** `faultline chaos EXPERIMENT DIR`: runs a Chaos Toolkit experiment on a lab, in virtual time. */
 export async function chaosCommand(file: string, dir: string, options: ChaosCommand): Promise<number> {
   const { files, lab } = await readTarget(dir, { cluster: options.cluster })
-  const text = await readFile(file, 'utf8').catch(() => {
+  const text = await readFile(file).then(decodeText, () => {
     throw new UsageError(
       `${file}: there is no such file. Give a Chaos Toolkit experiment, YAML or JSON (docs/projects/EXPLORE.md).`,
     )

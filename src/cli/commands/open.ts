@@ -1,5 +1,6 @@
 import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
+import { decodeText } from '../../contract/decode-text.ts'
 import { savedFindingSchema, writeFindingLink } from '../../contract/finding-link.ts'
 import { parseJson } from '../../lib/parse-json.ts'
 import { INDEX_SETTING } from '../../contract/packages.ts'
@@ -58,7 +59,7 @@ export async function openCommand(dir: string, options: OpenCommand): Promise<nu
 
 /** [E43] Packs a saved finding into a query parameter. */
 async function linkTo(file: string): Promise<string> {
-  const text = await readFile(file, 'utf8').catch(() => null)
+  const text = await readFile(file).then(decodeText, () => null)
   const saved = savedFindingSchema.safeParse(parseJson(text ?? ''))
   if (!saved.success)
     throw new UsageError(

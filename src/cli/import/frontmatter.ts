@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { readYaml } from '../../course/lesson/yaml.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 
 /** The keys with a meaning here. People typed their values, so they may have any type. */
 const name = z
@@ -50,7 +51,7 @@ const HELP = "Labs run Python. Write services in Python, and name them in the te
  * Reads a content.md or meta.md. `lost` receives the keys that have no counterpart here, and problems with the others.
  */
 export function readTutorialFrontmatter(file: string, text: string, lost: SourceProblem[]): TutorialFrontmatter {
-  const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/)
+  const lines = withoutBom(text).split(/\r?\n/)
   const end = lines[0]?.trim() === '---' ? lines.findIndex((line, i) => i > 0 && line.trim() === '---') : -1
   const { data, lineOf } = readYaml(lines.slice(1, Math.max(1, end)).join('\n'), frontSchema, file, lost, 2)
   for (const key of Object.keys(data ?? {}).filter((one) => !Object.hasOwn(frontSchema.shape, one))) {

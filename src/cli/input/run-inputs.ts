@@ -18,6 +18,7 @@ import { readFault as readSpec } from '../../checks/grade/read-fault.ts'
 import { CheckMistake } from '../../checks/grade/judge-protocol.ts'
 import { parseKubectl, type WrittenKubectl } from '../../checks/scenario/written-kubectl.ts'
 import { parseMoment, parseRequest, type WrittenRequest } from '../../checks/scenario/written-request.ts'
+import { decodeText } from '../../contract/decode-text.ts'
 import { durationMs } from '../../lab/duration.ts'
 import { parseYaml, plainValue } from '../../lab/yaml/parse.ts'
 import { UsageError } from '../../contract/usage-error.ts'
@@ -102,7 +103,7 @@ export async function readFaultOption(text: string, index: number, otherwise = D
   const what = isJson ? '--fault' : `--fault ${text}`
   const source = isJson
     ? text
-    : await readFile(text, 'utf8').catch(() => {
+    : await readFile(text).then(decodeText, () => {
         throw new UsageError(
           `--fault ${text}: there is no such file. Give a JSON file or JSON: '{"type": "down", "to": "payments"}'`,
         )
@@ -128,7 +129,7 @@ const setUpSchema = z.object({ before: z.array(z.string()) })
 /** `--schedule FILE`: reads a run that swarm or explore has saved. */
 export async function readSchedule(file: string, lab: Lab): Promise<Schedule> {
   const what = `--schedule ${file}`
-  const source = await readFile(file, 'utf8').catch(() => {
+  const source = await readFile(file).then(decodeText, () => {
     throw new UsageError(
       `${what}: there is no such file. Give a file from \`faultline swarm --out\` or \`faultline explore --out\`.`,
     )
@@ -174,7 +175,7 @@ function parseFaults(source: string, what: string): unknown {
 
 function parseRun(source: string, what: string): unknown {
   try {
-    return JSON.parse(source.replace(/^\uFEFF/, ''))
+    return JSON.parse(source)
   } catch (error) {
     throw new UsageError(
       `${what}: not JSON: ${getErrorMessage(error)}. The file is incomplete: write it again with \`faultline swarm --out\`, \`faultline explore --out\` or \`faultline host --record\`.`,

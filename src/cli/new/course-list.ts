@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { isSeq, parseDocument, type Document } from 'yaml'
+import { decodeText } from '../../contract/decode-text.ts'
 import type { CataloguePart } from '../../course/lesson/catalogue.ts'
 import type { Course } from '../../course/lesson/course.ts'
 import { BUILT_IN_PREFIX, shortName } from '../../course/lesson/lesson-names.ts'
@@ -34,7 +35,7 @@ export const addToList = (course: Course, keys: (string | number)[], name: strin
 /** Changes course.yaml, and keeps its comments. `edit` returns false to leave it as it is. */
 export function editCourseFile(course: Course, edit: (document: Document) => boolean): boolean {
   const file = path.join(course.folder, 'course.yaml')
-  const text = fs.readFileSync(file, 'utf8')
+  const text = decodeText(fs.readFileSync(file))
   const document = parseDocument(text)
   if (!edit(document)) return false
   const written = document.toString({ flowCollectionPadding: false, lineWidth: 0 })

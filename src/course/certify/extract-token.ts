@@ -10,7 +10,8 @@ export const PNG_BADGE_KEYWORD = 'openbadgecredential'
 export function extractBadgeToken(file: Uint8Array): string | null {
   const decoder = new TextDecoder()
   if (file[0] !== 0x89) {
-    const text = new TextDecoder(file[0] === 0xff && file[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(file)
+    // A token is ASCII, whatever the encoding of the file around it.
+    const text = decoder.decode(file.filter((byte) => byte > 0 && byte < 0x80))
     // Mail programs break long lines. Every token begins with eyJ, which encodes {".
     const bare = /^eyJ[\w.-]*$/.exec(text.replace(/\s/g, ''))?.[0]
     return /<openbadges:credential\b[^>]*\bverify="([\w.-]+)/.exec(text)?.[1] ?? bare ?? null

@@ -1,5 +1,6 @@
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Hunk } from '../../contract/sitting.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 
 const HELP =
   'Write it as `git diff --relative` does: the lines --- a/FILE and +++ b/FILE, a line @@, then lines that begin with a space, - or +.'
@@ -11,8 +12,7 @@ const HEADER = /^(diff |index |new file mode|deleted file mode|old mode|new mode
  * file is a comment.
  */
 export function readDiff(text: string, file: string, problems: SourceProblem[]): Hunk[] {
-  const lines = text
-    .replace(/^\uFEFF/, '')
+  const lines = withoutBom(text)
     .replace(/(\r?\n)+$/, '')
     .split(/\r?\n/)
   const wrong = (index: number, message: string): Hunk[] => {

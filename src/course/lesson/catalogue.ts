@@ -1,9 +1,8 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Course, CourseLesson, CoursePart } from './course.ts'
 import { peekFrontmatter } from './frontmatter.ts'
-import { isFile } from './lesson-folders.ts'
+import { readTextFile } from './lesson-folders.ts'
 import { resolveLessonName } from './lesson-names.ts'
 import { readYaml } from './yaml.ts'
 
@@ -34,8 +33,7 @@ export function buildCatalogue({ lessons, available }: Course): CataloguePart[] 
   }))
 }
 
-const textAt = (file: string | null): string =>
-  file !== null && isFile(file) ? readFileSync(file, 'utf8').replace(/^\uFEFF/, '') : ''
+const textAt = (file: string | null): string => (file && readTextFile(file)) ?? ''
 
 const titleOf = ({ id, title, module }: CoursePart): string =>
   title ?? readYaml(textAt(module), headSchema, '', []).data?.title ?? id

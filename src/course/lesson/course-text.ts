@@ -1,10 +1,9 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Glossary, LessonSearchText, Term } from '../../contract/course-text.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LoadedLesson, ProseSection } from '../../contract/lesson.ts'
 import { BUILT_IN_LESSONS, type Course } from './course.ts'
-import { isFile } from './lesson-folders.ts'
+import { readTextFile } from './lesson-folders.ts'
 import { explainTerms, plainText, readGlossary, slug } from './glossary.ts'
 
 /** The results of all texts of a course together: explained terms, the glossary, and the text for search. */
@@ -19,8 +18,7 @@ export interface CourseText {
 
 /** Reads the course's glossary.yaml, and the built-in one if the course has chosen built-in lessons. */
 export function textOfCourse({ folder, lessons: chosen }: Course, lessons: readonly LoadedLesson[]): CourseText {
-  const glossaryIn = (place: string): string | null =>
-    isFile(join(place, 'glossary.yaml')) ? readFileSync(join(place, 'glossary.yaml'), 'utf8') : null
+  const glossaryIn = (place: string): string | null => readTextFile(join(place, 'glossary.yaml'))
   const builtIn = chosen.some(({ isBuiltIn }) => isBuiltIn) ? glossaryIn(BUILT_IN_LESSONS) : null
   return courseText(glossaryIn(folder), builtIn, lessons)
 }

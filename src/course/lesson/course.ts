@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { BUILT_IN } from './built-in.ts'
-import { listSubfolders, isFile, isFolder } from './lesson-folders.ts'
+import { listSubfolders, isFile, isFolder, readTextFile } from './lesson-folders.ts'
 import { resolveCorePath, type CorePath } from './core-path.ts'
 import { lessonsOfPart, listedOrder, partsOfCourse } from './lesson-order.ts'
 import { createNameReader } from './name-reader.ts'
@@ -60,7 +59,7 @@ export function lessonsFolder(courseDir: string): string {
 export function readCourse(courseDir: string): Course {
   const folder = lessonsFolder(courseDir)
   const file = join(folder, 'course.yaml')
-  const text = isFile(file) ? readFileSync(file, 'utf8').replace(/^\uFEFF/, '') : ''
+  const text = readTextFile(file) ?? ''
   const fatal: SourceProblem[] = []
   const { data, lineOf } = readYaml(text, courseSchema, 'course.yaml', fatal)
   const settings = data ?? {}

@@ -1,5 +1,6 @@
 import type * as z from 'zod'
 import type { SourceProblem } from '../../contract/lab.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 import { frontmatterSchema, type Frontmatter } from './schema.ts'
 import { readYaml } from './yaml.ts'
 
@@ -15,7 +16,7 @@ export interface ParsedFrontmatter {
 
 /** `end`: the index of the line that closes the frontmatter, or -1. */
 function split(source: string): { lines: string[]; begins: boolean; end: number } {
-  const lines = source.replace(/^\uFEFF/, '').split(/\r?\n/)
+  const lines = withoutBom(source).split(/\r?\n/)
   const isRule = (line: string | undefined): boolean => /^---\s*$/.test(line ?? '')
   return { lines, begins: isRule(lines[0]), end: lines.findIndex((line, i) => i > 0 && isRule(line)) }
 }

@@ -1,5 +1,6 @@
-import { readdirSync, statSync, type Dirent, type Stats } from 'node:fs'
+import { readdirSync, readFileSync, statSync, type Dirent, type Stats } from 'node:fs'
 import { join } from 'node:path'
+import { decodeText } from '../../contract/decode-text.ts'
 
 const PASSED_OVER = /^(__pycache__|node_modules|\.pytest_cache|\.git|\.DS_Store|\.venv|faultline\.lock)$|\.pyc$/
 
@@ -22,6 +23,9 @@ export function misplacedLessons(folder: string, depth = 0): string[] {
 
 export const isFolder = (path: string): boolean => statOf(path)?.isDirectory() ?? false
 export const isFile = (path: string): boolean => statOf(path)?.isFile() ?? false
+
+/** Returns null if there is no such file. */
+export const readTextFile = (path: string): string | null => (isFile(path) ? decodeText(readFileSync(path)) : null)
 
 function statOf(path: string): Stats | null {
   try {

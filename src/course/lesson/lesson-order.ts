@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { memoize } from '../../lib/memoize.ts'
-import { listSubfolders, isFile } from './lesson-folders.ts'
+import { listSubfolders, isFile, readTextFile } from './lesson-folders.ts'
 import { readYaml } from './yaml.ts'
 
 const orderSchema = z.looseObject({ order: z.array(z.string()).optional(), before: z.string().optional() })
@@ -13,7 +12,7 @@ const parseOrder = memoize((text: string) => readYaml(text, orderSchema, '', [])
 /** What a part's module.yaml says about order. Loading a lesson reports mistakes in that file. */
 function orderIn(partFolder: string): z.infer<typeof orderSchema> {
   const file = join(partFolder, 'module.yaml')
-  const text = isFile(file) ? readFileSync(file, 'utf8').replace(/^\uFEFF/, '') : ''
+  const text = readTextFile(file) ?? ''
   return (/\b(order|before)["']?\s*:/.test(text) && parseOrder(text)) || {}
 }
 

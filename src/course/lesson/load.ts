@@ -1,6 +1,7 @@
 import { readFile, stat } from 'node:fs/promises'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { decodeText } from '../../contract/decode-text.ts'
 import { ARCHIVE } from '../../contract/earlier-editions.ts'
 import { toFileContent, getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
@@ -236,7 +237,7 @@ async function readModule(
     problems.push({ file, line: 1, key: 'title', message: `the part ${id} has no module.yaml`, help })
     return {}
   }
-  const { data, lineOf } = readYaml(await readFile(path, 'utf8'), partSchema, file, problems)
+  const { data, lineOf } = readYaml(decodeText(await readFile(path)), partSchema, file, problems)
   if (data === null) return {}
   const { opening: text, order = [], before, ...named } = data
   const parts = listSubfolders(join(path, '..', '..')).filter((name) => name !== id)

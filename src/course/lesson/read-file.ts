@@ -1,11 +1,12 @@
 import type { FileContent, Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 
 /** Files that people read and write in a lesson. */
 const TEXT = /\.(py|md|ya?ml|toml|txt|json|ts|diff)$/
 
 /** A text means the same with or without a byte order mark and Windows' line endings. */
-const plainLines = (text: string): string => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n')
+const plainLines = (text: string): string => withoutBom(text).replaceAll('\r\n', '\n')
 
 /** Adds a file of a lesson's folder to `files`, as the lesson reads it. */
 export function addLessonFile(files: Files, path: string, file: FileContent, problems: SourceProblem[]): void {

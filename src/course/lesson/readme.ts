@@ -3,6 +3,7 @@ import type { ProseSection, SavedRequest } from '../../contract/lesson.ts'
 import { PANELS, type PanelId } from '../../contract/panels.ts'
 import { readmeRequest } from '../../contract/readme-request.ts'
 import { percentDecode } from '../../lib/percent-decode.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 import { TextTooLarge, useLimits } from './markdown-limits.ts'
 import { splitIntoSections } from './sections.ts'
 import { useScrollingTables } from './tables.ts'
@@ -18,7 +19,7 @@ export function renderReadme(text: string): ProseSection[] {
   useScrollingTables(md)
   md.renderer.rules.fence = (tokens, i) =>
     `<figure class="code"><pre tabindex="0"><code>${md.utils.escapeHtml(tokens[i]!.content)}</code></pre></figure>\n`
-  const tokens = parse(md, text.replace(/^\uFEFF/, ''))
+  const tokens = parse(md, withoutBom(text))
   for (const token of tokens) for (const child of token.children ?? []) if (child.type === 'link_open') lead(child)
   return splitIntoSections(withoutTitle(tokens), 'README').map(({ id, title, tokens: own }) => ({
     id,

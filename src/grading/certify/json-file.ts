@@ -1,13 +1,13 @@
 import { readFile } from 'node:fs/promises'
 import type * as z from 'zod'
+import { decodeText } from '../../contract/decode-text.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 
-/** Reads a text file, with or without a byte order mark. Returns null only if there is no such file. */
+/** Returns null only if there is no such file. */
 export async function readText(file: string): Promise<string | null> {
   try {
-    const bytes = await readFile(file)
-    return new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes)
+    return decodeText(await readFile(file))
   } catch (error) {
     if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return null
     throw new UsageError(`${file} cannot be read: ${getErrorMessage(error)}`)

@@ -1,5 +1,6 @@
 import { isSameContent, getFileText, type FileContent, type Files } from '../../contract/files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 
 /** What placing a submission needs to know of a lesson. */
 export type LessonFiles = Pick<Lesson, 'id' | 'title' | 'start' | 'solution' | 'checks' | 'sitting' | 'milestone'>
@@ -9,7 +10,7 @@ export const filesToEdit = ({ start, solution }: LessonFiles): string[] =>
   Object.keys(Object.keys(solution).length > 0 ? solution : start)
 
 /** Text as an editor shows it: without a byte order mark, and with one kind of line ending. */
-export const normaliseFileText = (text: string): string => text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')
+export const normaliseFileText = (text: string): string => withoutBom(text).replace(/\r\n?/g, '\n')
 
 /** Whether two files are the same, apart from what an editor changes when it saves one. */
 export const isSameText = (a: FileContent | undefined, b: FileContent | undefined): boolean =>

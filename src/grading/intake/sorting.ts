@@ -1,6 +1,7 @@
 import { posix } from 'node:path'
 import * as z from 'zod'
-import { toFileBytes, computeBinarySize, getFileText, type Files } from '../../contract/files.ts'
+import { decodeFile } from '../../contract/decode-text.ts'
+import { toFileBytes, computeBinarySize, type Files } from '../../contract/files.ts'
 import { readSelfReport, type SelfReport } from '../../contract/self-report.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
@@ -236,7 +237,7 @@ function recordedIn(files: Files): { folders: RecordedFolders; own: string[] } {
         return [
           {
             root: posix.dirname(name),
-            ...recordSchema.parse(JSON.parse((getFileText(files, name) ?? '').replace(/^\ufeff/, ''))),
+            ...recordSchema.parse(JSON.parse(decodeFile(files[name]!))),
           },
         ]
       } catch {

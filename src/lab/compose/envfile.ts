@@ -1,3 +1,4 @@
+import { withoutBom } from '../../lib/without-bom.ts'
 import { interpolate, type Lookup, type InterpolationProblem, type Variables } from './interpolate.ts'
 import type { Problems } from '../problems.ts'
 import { sizeOfSource, spend } from '../read-budget.ts'
@@ -11,7 +12,7 @@ import { sizeOfSource, spend } from '../read-budget.ts'
  */
 export function readEnvFile(source: string, problems: Problems, known: Lookup = () => undefined): Variables {
   if (source === '' || !spend(problems, sizeOfSource(source))) return {}
-  const text = source.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
+  const text = withoutBom(source).replace(/\r\n?/g, '\n')
   const values = new Map<string, string>()
   const find = (name: string): string | undefined => known(name) ?? values.get(name)
   let line = 1

@@ -1,3 +1,4 @@
+import { withoutBom } from '../../lib/without-bom.ts'
 import { readEnvFile } from './envfile.ts'
 import { createVariableLookup, type Variables } from './interpolate.ts'
 import { resolvePath } from '../paths.ts'
@@ -106,8 +107,7 @@ function readOne(item: Field, files: LabFiles, find: (name: string) => string | 
 /** Reads the format of `docker run --env-file`: no quotes, no variables. */
 const readRaw = (text: string): Variables =>
   Object.fromEntries(
-    text
-      .replace(/^\uFEFF/, '')
+    withoutBom(text)
       .split(/\r?\n/)
       .flatMap((line) => {
         const match = /^\s*([^#\s=][^\s=]*)=(.*)$/.exec(line)

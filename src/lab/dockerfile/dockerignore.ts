@@ -1,4 +1,5 @@
 import { matchesWildcard } from '../../contract/container.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 import { resolvePath } from '../paths.ts'
 import type { LabFiles } from '../compose/compose-files.ts'
 import { hasLabFile } from '../compose/compose-files.ts'
@@ -32,8 +33,7 @@ interface Rule {
 }
 
 function rulesIn(text: string): Rule[] {
-  const lines = text
-    .replace(/^\uFEFF/, '')
+  const lines = withoutBom(text)
     .split(/\r?\n/)
     .filter((line) => !line.startsWith('#'))
     .map((line) => line.trim())

@@ -1,3 +1,4 @@
+import { withoutBom } from '../../lib/without-bom.ts'
 import { rawWords } from './word-expansion.ts'
 
 /** An instruction of a Dockerfile. `rest` has no comments, and no backslashes of continued lines. */
@@ -23,7 +24,7 @@ interface Heredoc {
  * frontend/dockerfile/parser/parser.go
  */
 export function parseInstructions(text: string): Instruction[] {
-  const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/)
+  const lines = withoutBom(text).split(/\r?\n/)
   const escape = escapeIn(lines)
   const instructions: Instruction[] = []
   let at = 0

@@ -1,8 +1,8 @@
+import { decodeFile } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Install, LabService } from '../../contract/lab.ts'
 import type { Build } from '../dockerfile/image.ts'
 import { UNNEEDED_PACKAGES } from '../packages/alternatives.ts'
-import { decodePackageList } from '../packages/decode-package-list.ts'
 import { evaluateMarker } from '../packages/markers.ts'
 import { readRequirement, type Requirement } from '../packages/requirement.ts'
 import type { Distribution } from '../packages/resolve.ts'
@@ -72,7 +72,6 @@ function mayAddGroups({ words }: Install, { context }: LabService, files: Files)
     return false
   const groups = words.some((word) => WITHOUT_SOME.test(word)) ? OTHER_GROUPS : GROUPS
   return Object.entries(files).some(
-    ([path, text]) =>
-      path.startsWith(context) && path.endsWith('pyproject.toml') && groups.test(decodePackageList(text)),
+    ([path, text]) => path.startsWith(context) && path.endsWith('pyproject.toml') && groups.test(decodeFile(text)),
   )
 }

@@ -1,9 +1,9 @@
 import { listMountRules } from '../../contract/container.ts'
+import { decodeFile } from '../../contract/decode-text.ts'
 import type { Finding } from '../../contract/doctor.ts'
 import { getFileText, type Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
 import type { Build } from '../dockerfile/image.ts'
-import { decodePackageList } from '../packages/decode-package-list.ts'
 import type { Distribution } from '../packages/resolve.ts'
 import { stripStringsAndComments } from '../python-source.ts'
 import { packagesInImage } from './image-packages.ts'
@@ -149,7 +149,7 @@ function listedIn(name: string, { context }: LabService, files: Files): string {
     (path) =>
       path.startsWith(context) &&
       /(requirements.*\.txt|pyproject\.toml|Pipfile)$/.test(path) &&
-      decodePackageList(files[path]!)
+      decodeFile(files[path]!)
         .toLowerCase()
         .split(/[^\w.-]+/)
         .includes(name),

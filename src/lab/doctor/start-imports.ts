@@ -1,6 +1,7 @@
 import { containerPath } from '../../contract/container.ts'
 import type { Files } from '../../contract/files.ts'
 import type { CopyRule } from '../../contract/lab.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 import type { DeclaredPackages } from '../packages/declared-packages.ts'
 import { listProjectScripts } from '../packages/own-project.ts'
 import { getParentFolder, joinContainerPath } from '../paths.ts'
@@ -27,7 +28,7 @@ export interface StartImports {
  * function that is never called. `isMain`: the module runs as a program.
  */
 function importsAtTop(source: string, isMain = false): Import[] {
-  const lines = stripStringsAndComments(source.replace(/^\uFEFF/, '')).split(/\r?\n/)
+  const lines = stripStringsAndComments(withoutBom(source)).split(/\r?\n/)
   let indent: string | null = ''
   return lines.flatMap((text, i): Import[] => {
     if (text.trim() === '') return []

@@ -1,5 +1,6 @@
 import type { GrafanaConfig, GrafanaDashboard, GrafanaSource } from '../../contract/grafana.ts'
 import { isRecord } from '../../lib/is-record.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 import { durationMs } from '../duration.ts'
 import { reportField, type Field } from '../yaml/fields.ts'
 import { createProblems } from '../problems.ts'
@@ -90,7 +91,7 @@ function readDashboard(file: SettingsFile, folder: string, service: Field): Graf
   const problems = createProblems(file.name, service.problems.list)
   const text = 'text' in file ? file.text : (readText(file.files, file.name, problems) ?? '')
   try {
-    return [{ file: file.name, folder, content: JSON.parse(text.replace(/^\uFEFF/, '')) as unknown }]
+    return [{ file: file.name, folder, content: JSON.parse(withoutBom(text)) as unknown }]
   } catch (error) {
     const at = Number(/position (\d+)/.exec((error as Error).message)?.[1] ?? text.length)
     problems.add(

@@ -1,5 +1,6 @@
 import { isAlias, isMap, isScalar, isSeq, type Document, type Scalar } from 'yaml'
 import { isRecord } from '../../lib/is-record.ts'
+import { withoutBom } from '../../lib/without-bom.ts'
 import type { Problems } from '../problems.ts'
 import { FILE_SIZE, sizeOfSource, spend } from '../read-budget.ts'
 import { noBreakSpaces, parseYaml, plainValue } from '../yaml/parse.ts'
@@ -28,10 +29,7 @@ export function readDocuments(text: string, problems: Problems): ManifestDocumen
   const documents: ManifestDocument[] = []
   const known = problems.list.length
   let before = 0
-  for (const part of text
-    .replace(/^\uFEFF/, '')
-    .replaceAll('\r\n', '\n')
-    .split(SEPARATOR)) {
+  for (const part of withoutBom(text).replaceAll('\r\n', '\n').split(SEPARATOR)) {
     if (!spend(problems, FILE_SIZE, { line: before + 1 })) return []
     const document = readDocument(part, before, problems)
     if (document) documents.push(document)

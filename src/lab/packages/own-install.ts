@@ -1,8 +1,8 @@
 import { containerPath, getCopyRules, listMountRules } from '../../contract/container.ts'
+import { decodeFile } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import type { CopyRule, LabService } from '../../contract/lab.ts'
 import type { DeclaredPackages } from './declared-packages.ts'
-import { decodePackageList } from './decode-package-list.ts'
 import { joinPathParts, readOwnProject } from './own-project.ts'
 
 /** How a project of the workspace is installed. */
@@ -43,7 +43,7 @@ export function installOwn(
   const mounts = listMountRules(service.volumes)
   const built = isPackage && !isEditable ? code.filter((module) => placed === undefined || has(copies, module)) : []
   const isAsked = names.some(
-    (name) => name.endsWith('.py') && name.startsWith(folder) && READS_METADATA.test(decodePackageList(files[name]!)),
+    (name) => name.endsWith('.py') && name.startsWith(folder) && READS_METADATA.test(decodeFile(files[name]!)),
   )
   // Most services never look at their metadata, and start sooner without it.
   const hasMetadata = isPackage && (isAsked || project.entryPoints.length > 0)

@@ -1,10 +1,10 @@
 import { strToU8 } from 'fflate'
 import { parse, TomlError } from 'smol-toml'
+import { decodeFile } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Packages } from '../../contract/lab.ts'
 import { hashWords } from '../../lib/hash-words.ts'
 import type { OwnProject } from './declared-packages.ts'
-import { decodePackageList } from './decode-package-list.ts'
 import { getNestedTable, type Table } from './project-file.ts'
 import { normalisePackageName } from './requirement.ts'
 import { readSetupCfg, readSetupPy } from './setup-files.ts'
@@ -17,7 +17,7 @@ const textIn = (value: unknown): string | undefined => (typeof value === 'string
 
 /** Source: https://packaging.python.org/en/latest/specifications/pyproject-toml/ */
 export function readOwnProject(files: Files, folder: string): OwnProject | null {
-  const read = (path: string): string => decodePackageList(files[joinPathParts(folder, path)] ?? '')
+  const read = (path: string): string => decodeFile(files[joinPathParts(folder, path)] ?? '')
   const table = tableOf(read('pyproject.toml'))
   const [project, poetry] = [getNestedTable(table, 'project'), getNestedTable(table, 'tool', 'poetry')]
   const [cfg, py] = [readSetupCfg(read('setup.cfg')), readSetupPy(read('setup.py'))]

@@ -1,8 +1,8 @@
 import { parse, TomlError } from 'smol-toml'
+import { decodeFile } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import { isRecord } from '../../lib/is-record.ts'
 import { readComments, type DeclaredPackages } from './declared-packages.ts'
-import { decodePackageList } from './decode-package-list.ts'
 import { ALL } from './install-options.ts'
 import { evaluateMarker } from './markers.ts'
 import { readSetupCfg, readSetupPy } from './setup-files.ts'
@@ -31,7 +31,7 @@ export function readProject(
     ['setup.cfg', readSetupCfg],
     ['setup.py', readSetupPy],
   ] as const) {
-    const setup = decodePackageList(files[place(name)] ?? '')
+    const setup = decodeFile(files[place(name)] ?? '')
     const { requires } = read(setup)
     new ProjectReader(setup, place(name), declared).list(requires)
     if (/extras_require|pbr/.test(setup) || (requires.length === 0 && setup.includes('install_requires')))
@@ -39,7 +39,7 @@ export function readProject(
   }
   const path = [place('pyproject.toml'), place('Pipfile')].find((one) => Object.hasOwn(files, one))
   if (path === undefined) return
-  const text = decodePackageList(files[path]!)
+  const text = decodeFile(files[path]!)
   readComments(text, path, declared)
   const table = tableIn(text, path, declared)
   const reader = new ProjectReader(text, path, declared)
@@ -71,9 +71,9 @@ export function readLocks(files: Files, folder: string, declared: DeclaredPackag
   const place = (name: string): string => (folder === '' ? name : `${folder}/${name}`)
   const pipenv = place('Pipfile.lock')
   if (!Object.hasOwn(files, place('pyproject.toml')) && Object.hasOwn(files, pipenv))
-    readPipenvLock(decodePackageList(files[pipenv]!), pipenv, declared)
+    readPipenvLock(decodeFile(files[pipenv]!), pipenv, declared)
   for (const lock of LOCKS.map(place))
-    if (Object.hasOwn(files, lock)) readLock(tableIn(decodePackageList(files[lock]!), lock, declared), declared)
+    if (Object.hasOwn(files, lock)) readLock(tableIn(decodeFile(files[lock]!), lock, declared), declared)
 }
 
 function tableIn(text: string, path: string, declared: DeclaredPackages): Table {

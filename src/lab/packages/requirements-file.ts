@@ -1,6 +1,6 @@
+import { decodeFile } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import { readComments, type DeclaredPackages } from './declared-packages.ts'
-import { decodePackageList } from './decode-package-list.ts'
 import { evaluateMarker } from './markers.ts'
 import { readProject } from './project-file.ts'
 import { readRequirement } from './requirement.ts'
@@ -25,7 +25,7 @@ export function readRequirements(
   isConstraint = false,
 ): void {
   if (!Object.hasOwn(files, path) || open.includes(path)) return
-  const content = decodePackageList(files[path]!)
+  const content = decodeFile(files[path]!)
   readComments(content, path, declared)
   for (const { text, line } of linesOf(content)) {
     const named = FILE.exec(text)?.groups

@@ -1,10 +1,10 @@
 import { getCopyRules, HOME, workspacePath } from '../../contract/container.ts'
+import { decodeFile } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Install, LabService } from '../../contract/lab.ts'
 import { declaresNothing, createEmptyDeclared, readComments, type DeclaredPackages } from './declared-packages.ts'
 import { TOOLS } from './alternatives.ts'
 import { readLocks, readProject } from './project-file.ts'
-import { decodePackageList } from './decode-package-list.ts'
 import { parseExtrasAndGroups } from './install-options.ts'
 import { installOwn } from './own-install.ts'
 import { joinPathParts, readOwnProject, PROJECT_FILES, listProjectScripts } from './own-project.ts'
@@ -64,7 +64,7 @@ export function readDockerfileRequirements(service: Built, files: Files): Declar
     service.older?.find((name) => name.startsWith('python3.'))?.slice('python'.length),
   )
   for (const install of service.installs ?? []) {
-    readComments(decodePackageList(files[install.file] ?? ''), install.file, declared)
+    readComments(decodeFile(files[install.file] ?? ''), install.file, declared)
     const tool = readInstall(install, service, files, declared)
     for (const named of declared.folders.splice(0)) installOwn({ ...install, ...named, tool }, service, files, declared)
   }
@@ -190,7 +190,7 @@ function memberIn(files: Files, words: readonly string[]): string | null {
   const isNamed = (text: string): boolean =>
     normalisePackageName(/^name\s*=\s*["']([^"']+)["']/m.exec(text)?.[1] ?? '') === normalisePackageName(name)
   const path = Object.keys(files).find(
-    (file) => /(^|\/)pyproject\.toml$/.test(file) && isNamed(decodePackageList(files[file]!)),
+    (file) => /(^|\/)pyproject\.toml$/.test(file) && isNamed(decodeFile(files[file]!)),
   )
   return path === undefined ? null : path.replace(/\/?pyproject\.toml$/, '')
 }

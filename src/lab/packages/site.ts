@@ -1,10 +1,10 @@
+import { decodeFile } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import { hasProgram, servicesAndImages, type Lab } from '../../contract/lab.ts'
 import { NOT_IN_COURSE, PACKAGE_LOCK } from '../../contract/packages.ts'
 import { PACKS, type PackUse } from '../../contract/packs.ts'
 import { declaresNothing, type DeclaredPackages } from './declared-packages.ts'
 import { STAND_INS } from './alternatives.ts'
-import { decodePackageList } from './decode-package-list.ts'
 import { addPackages, buildProvidedPackages } from './provided-packages.ts'
 import { formatPinKey, Lock, type Pin } from './lock.ts'
 import { NOT_INSTALLED } from './package-notes.ts'
@@ -65,7 +65,7 @@ const REASONS: Record<PackUse, string> = {
   project: NOT_INSTALLED,
 }
 
-export const readPackageLock = (files: Files): Lock => new Lock(decodePackageList(files[PACKAGE_LOCK] ?? ''))
+export const readPackageLock = (files: Files): Lock => new Lock(decodeFile(files[PACKAGE_LOCK] ?? ''))
 
 export const indexBuiltInPackages = ({ here }: Pick<Site, 'here'>): Map<string, Distribution> =>
   new Map([...here.map((one) => ({ requires: [], ...one })), ...STAND_INS, ...PACKS].map((one) => [one.name, one]))

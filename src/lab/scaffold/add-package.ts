@@ -1,8 +1,8 @@
 import { getCopyRules } from '../../contract/container.ts'
+import { decodeFile } from '../../contract/decode-text.ts'
 import type { Files } from '../../contract/files.ts'
 import type { LabService } from '../../contract/lab.ts'
 import type { DeclaredPackages } from '../packages/declared-packages.ts'
-import { decodePackageList } from '../packages/decode-package-list.ts'
 import { evaluateMarker } from '../packages/markers.ts'
 import { normalisePackageName, readRequirement } from '../packages/requirement.ts'
 import { readServiceRequirements } from '../packages/service-requirements.ts'
@@ -48,7 +48,7 @@ function addOne(files: Files, service: LabService, text: string, builtIn: Readon
   const places = [...usual.map((file) => ({ file, line: 1 })), ...asked.map(({ place }) => place)]
   const edits = [
     ...places.flatMap(({ file, line }) => {
-      const edited = Object.hasOwn(files, file) ? addToList(file, line, decodePackageList(files[file]!), written) : null
+      const edited = Object.hasOwn(files, file) ? addToList(file, line, decodeFile(files[file]!), written) : null
       return edited === null ? [] : [{ [file]: edited }]
     }),
     ...(Object.hasOwn(files, usual[0]!) ? [] : [{ [usual[0]!]: firstList(files, folder, written, builtIn) }]),
@@ -75,7 +75,7 @@ function firstList(files: Files, folder: string, text: string, builtIn: Readonly
   const imported = Object.entries(files)
     .filter(([path]) => path.endsWith('.py') && (folder === '' || path.startsWith(`${folder}/`)))
     .flatMap(([, file]) =>
-      [...decodePackageList(file).matchAll(/^(?:import|from) (\w+)/gm)].map(([, name]) => normalisePackageName(name!)),
+      [...decodeFile(file).matchAll(/^(?:import|from) (\w+)/gm)].map(([, name]) => normalisePackageName(name!)),
     )
     .filter((name) => builtIn.has(name) && name !== readRequirement(text)!.name)
   return [...new Set(imported.sort()), text].map((line) => `${line}\n`).join('')

@@ -14,7 +14,8 @@ export const GROUPS = ['set-up', 'page', 'tools']
 
 /** What set-up itself imports, besides the project's Node. */
 const OF_SETUP = `
-  @noble/hashes @prometheus-io/lezer-promql @renovatebot/pep440 fflate modern-tar pyodide re2js smol-toml yaml zod
+  @exodus/bytes @noble/hashes @prometheus-io/lezer-promql @renovatebot/pep440 fflate modern-tar pyodide re2js
+  smol-toml yaml zod
 `
   .trim()
   .split(/\s+/)

@@ -1,5 +1,6 @@
 import { readFile, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
+import { decodeText } from '../../contract/decode-text.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
@@ -14,7 +15,7 @@ export type LockSource = string | { text: string } | null
 
 async function readIfPresent(file: string): Promise<string> {
   try {
-    return await readFile(file, 'utf8')
+    return decodeText(await readFile(file))
   } catch (error) {
     if (['ENOENT', 'ENOTDIR'].includes((error as NodeJS.ErrnoException).code ?? '')) return ''
     throw new UsageError(

@@ -5,6 +5,7 @@ import { issueText } from '../../contract/schema-error-text.ts'
 import { sittingRecordSchema } from '../../contract/sitting.ts'
 import { findJsonExcess, measureJson } from '../../lib/measure-json.ts'
 import { isRecord } from '../../lib/is-record.ts'
+import { parseJson } from '../../lib/parse-json.ts'
 import type { Draft } from './persist/types.ts'
 import type { Project } from './playground/types.ts'
 import type { LessonProgress } from './ports.ts'
@@ -103,7 +104,7 @@ export const writeProgress = (content: Partial<ProgressFile>, now: number): stri
 export function readProgress(source: string): ProgressFile & { damaged: string[] } {
   const excess = findJsonExcess(source, MAX_VALUES)
   if (excess) throw new Error(`This file is not a backup: ${excess}. ${CHOOSE}`)
-  const file = fileSchema.safeParse(parse(source))
+  const file = fileSchema.safeParse(parseJson(source))
   if (!file.success) throw new Error(whyNoBackup(source))
   if (file.data.version > VERSION)
     throw new Error('This backup is from a newer version of this page. Reload the page, then restore it again.')
@@ -145,12 +146,4 @@ function whyNoBackup(source: string): string {
     return 'This backup is incomplete or damaged. Copy it again, or download a new one where you did the work.'
   const what = start.includes('"faultline-sitting"') ? 'a sitting for grading, not a backup' : 'not a backup'
   return `This file is ${what}. ${CHOOSE}`
-}
-
-function parse(source: string): unknown {
-  try {
-    return JSON.parse(source.replace(/^\uFEFF/, ''))
-  } catch {
-    return null
-  }
 }

@@ -1,6 +1,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { stringify } from 'yaml'
+import { decodeText } from '../../contract/decode-text.ts'
 import { EARLIER_EDITIONS, earlierEditionsText } from '../../contract/earlier-editions.ts'
 import { getFileText, type Files } from '../../contract/files.ts'
 import { hasProgram } from '../../contract/lab.ts'
@@ -107,7 +108,7 @@ async function surroundings(
   // These name lessons that are not copied.
   else if (further ?? furtherBefore ?? testOut ?? shortCourse)
     files['lessons/course.yaml'] = stringify({ ...kept, guards })
-  else if (fs.existsSync(course)) files['lessons/course.yaml'] = fs.readFileSync(course, 'utf8')
+  else if (fs.existsSync(course)) files['lessons/course.yaml'] = decodeText(fs.readFileSync(course))
   if (template === undefined) return files
   const found = [path.join(folder, '..', '..', '..'), BUILT_IN]
     .map((root) => path.join(root, 'sandbox-templates', template))

@@ -1,3 +1,4 @@
+import { withoutBom } from '../../lib/without-bom.ts'
 import {
   getUnquotedText,
   getLiteralText,
@@ -17,7 +18,7 @@ import { IN_PYTHON, WordParser, type ParseState } from './word-parser.ts'
 /** Parses a whole script. Throws a ShellProblem. */
 export function parseScript(text: string): Script {
   const found: ParseState = { commands: [], bashisms: [], depth: 0 }
-  const body = new Parser(text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n'), 1, found).list([])
+  const body = new Parser(withoutBom(text).replaceAll('\r\n', '\n'), 1, found).list([])
   return { body, commands: found.commands, bashisms: found.bashisms }
 }
 

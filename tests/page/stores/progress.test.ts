@@ -3,6 +3,7 @@ import { toFileBytes, getFileText } from '../../../src/contract/files.ts'
 import { createStores, type LessonProgress } from '../../../src/page/stores/index.ts'
 import { readProgress, writeProgress } from '../../../src/page/stores/progress-file.ts'
 import { buildRecordFiles } from '../../../src/page/stores/record-files.ts'
+import { backupText } from '../../../src/page/ui/backup/backup-text.ts'
 import { checkResult, fakeRuntime } from '../ui/fake-runtime.ts'
 import { fakeBrowser, lesson, settle } from './fakes.ts'
 
@@ -80,7 +81,7 @@ describe('[K4] progress', () => {
 })
 
 describe('[K4] a progress file', () => {
-  it('comes back whole, also from an editor that added a byte order mark', () => {
+  it('comes back whole, also from an editor that added a byte order mark', async () => {
     const draft = {
       lessonId: lesson.id,
       version: 3,
@@ -91,7 +92,8 @@ describe('[K4] a progress file', () => {
     }
     const all = { lessons: [passed(5, { finished: 7, steps: ['cut'] })], drafts: [draft] }
     expect(readProgress(writeProgress(all, 0))).toMatchObject(all)
-    expect(readProgress(`\uFEFF${writeProgress(all, 0).replaceAll('\n', '\r\n')}`)).toMatchObject(all)
+    const saved = new Blob([`\uFEFF${writeProgress(all, 0).replaceAll('\n', '\r\n')}`])
+    expect(readProgress(await backupText(saved))).toMatchObject(all)
   })
 
   it('that is none is refused with the way out', () => {

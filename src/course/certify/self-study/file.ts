@@ -1,3 +1,4 @@
+import { decodeText } from '../../../contract/decode-text.ts'
 import { escapeUntrusted, singleFilePage } from '../html-page.ts'
 import { SHEET_SCRIPT, sheetHtml } from '../sheet.ts'
 import { damagedEvidenceError, EvidenceError, FORMAT, parseEvidence, type Evidence } from './evidence.ts'
@@ -31,7 +32,7 @@ export function readCertificate(bytes: Uint8Array): Evidence {
     throw unrelated(
       `This file is larger than ${MAX_CERTIFICATE_BYTES / 1e6} MB, which is more than a certificate can be.`,
     )
-  const html = new TextDecoder(encodingOf(bytes)).decode(bytes)
+  const html = decodeText(bytes)
   const opening = OPENING.exec(html)
   if (opening === null) throw withoutEvidence(html)
   const from = opening.index + opening[0].length
@@ -56,10 +57,6 @@ function withoutEvidence(text: string): EvidenceError {
     return new EvidenceError('unrelated', 'This is a signed certificate. Verify it at the address that it shows.')
   return unrelated('This file is not a certificate of self-study.')
 }
-
-/** Editors on Windows may save a file as UTF-16. */
-const encodingOf = ([first, second]: Uint8Array): string =>
-  first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8'
 
 const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ' }
 

@@ -1,13 +1,14 @@
+import { decodeText } from '../../../contract/decode-text.ts'
+
 /** A browser cannot hold a much longer text, and a phone runs out of memory sooner. */
 export const MAX_BACKUP_MB = 250
 
-/** Reads a file that the learner has chosen as a backup. Windows may have saved it as UTF-16. */
+/** Reads a file that the learner has chosen as a backup. */
 export async function backupText(file: Blob): Promise<string> {
   if (file.size > MAX_BACKUP_MB * 1e6)
     throw new Error(
       `This file is ${Math.ceil(file.size / 1e6)} MB, but a backup can be at most ${MAX_BACKUP_MB} MB. ` +
         'Choose a file created with “Download a backup”.',
     )
-  const bytes = new Uint8Array(await file.arrayBuffer())
-  return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(bytes)
+  return decodeText(new Uint8Array(await file.arrayBuffer()))
 }

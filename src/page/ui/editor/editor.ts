@@ -1,4 +1,5 @@
 import { getFileText as textAt } from '../../../contract/files.ts'
+import { withoutBom } from '../../../lib/without-bom.ts'
 import {
   canEdit,
   FOLDER_LINK_ID,
@@ -328,7 +329,7 @@ function replaceText(model: monaco.editor.ITextModel, text: string): void {
 
 /** Returns an edit of only the lines that differ, so that a cursor elsewhere stays where it is. */
 function changeOf(model: monaco.editor.ITextModel, text: string): monaco.editor.IIdentifiedSingleEditOperation {
-  const [old, now] = [model.getLinesContent(), text.replace(/^\uFEFF/, '').split(/\r\n?|\n/)]
+  const [old, now] = [model.getLinesContent(), withoutBom(text).split(/\r\n?|\n/)]
   // At least one line of each is left to replace.
   const most = Math.min(old.length, now.length) - 1
   let [head, tail] = [0, 0]

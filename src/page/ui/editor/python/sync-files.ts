@@ -1,4 +1,5 @@
 import { selectTextFiles } from '../../../../contract/files.ts'
+import { withoutBom } from '../../../../lib/without-bom.ts'
 import type { LessonStores } from '../../../stores/index.ts'
 import type { Connection } from './connection.ts'
 import type { Changes } from './pyright.ts'
@@ -18,7 +19,7 @@ export const collectPythonSources = (workspace: Workspace): Record<string, strin
   Object.fromEntries(
     Object.entries(selectTextFiles(workspace.getState().files))
       .filter(([path]) => /\.pyi?$/.test(path))
-      .map(([path, text]) => [path, text.replace(/^\uFEFF/, '')]),
+      .map(([path, text]) => [path, withoutBom(text)]),
   )
 
 /**

@@ -1,3 +1,5 @@
+import { withoutBom } from '../../../../lib/without-bom.ts'
+
 export interface Query {
   text: string
   matchesCase: boolean
@@ -42,7 +44,7 @@ export function findInFiles(texts: Readonly<Record<string, string>>, query: Quer
   let count = 0
   for (const path of Object.keys(texts).sort()) {
     // The editor does not count a byte order mark as a column.
-    const lines = texts[path]!.replace(/^\uFEFF/, '').split(/\r\n?|\n/)
+    const lines = withoutBom(texts[path]!).split(/\r\n?|\n/)
     if (lines.at(-1) === '') lines.pop()
     for (const [i, text] of lines.entries()) {
       const found = findInLine(text, pattern)
