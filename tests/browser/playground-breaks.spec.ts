@@ -11,7 +11,7 @@ test.use({ viewport: LAPTOP })
 const SEARCH = { timeout: 2 * SLOW.timeout }
 
 async function openShop(page: Page) {
-  await withPicker(page, CARELESS_SHOP)
+  await withPicker(page, { ...CARELESS_SHOP, 'swarm.yaml': 'general: true\nunhandled: true\n' })
   await page.getByRole('button', { name: 'Choose a folder' }).click()
   await editorReady(page)
   return page.getByRole('region', { name: 'Checks', exact: true })

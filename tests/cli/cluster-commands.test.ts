@@ -56,12 +56,11 @@ describe('a cluster on the command line', { timeout: 300_000 }, () => {
   it('[E2] swarm finds the requests that a rollout drops, and run replays them', async () => {
     const dir = project(PRE_STOP)
     const { stdout } = await faultline(dir, 'swarm', '.', '--seeds', '1', '--json')
-    const [found] = JSON.parse(stdout).list
-    expect(found).toMatchObject({
-      faults: [],
-      broken: expect.arrayContaining([expect.objectContaining({ rule: 'unanswered' })]),
-    })
-    writeFileSync(path.join(dir, 'found.json'), JSON.stringify(found.schedule))
+    const { list, findings } = JSON.parse(stdout)
+    expect(findings).toContainEqual(
+      expect.objectContaining({ rule: 'unanswered', story: 'This happens without any fault.' }),
+    )
+    writeFileSync(path.join(dir, 'found.json'), JSON.stringify(list[0].schedule))
     expect((await faultline(dir, 'run', '.', '--schedule', 'found.json')).stdout).toMatch(/request-\d+: .*refused/)
   })
 
@@ -78,8 +77,8 @@ describe('a cluster on the command line', { timeout: 300_000 }, () => {
       '--kubectl',
       'set image deploy/orders orders=none',
     )
-    const [{ broken }] = JSON.parse(stdout).list
-    expect(broken.map(({ rule }: { rule: string }) => rule)).toEqual(expect.arrayContaining(['kubectl', 'down']))
+    const { findings } = JSON.parse(stdout)
+    expect(findings.map(({ rule }: { rule: string }) => rule)).toEqual(expect.arrayContaining(['kubectl', 'down']))
     expect(code).toBe(1)
   })
 

@@ -32,6 +32,9 @@ const REPORT: Report = {
   ]),
   left: 4,
   problems: [],
+  failures: [],
+  verified: null,
+  mismatches: [],
   wallMs: 1500,
 }
 
@@ -51,10 +54,14 @@ describe('[E42] the reports of a search', () => {
     )
   })
 
-  it('do not pass if the search has a problem', () => {
-    const report = { ...REPORT, findings: [], problems: ['No request succeeded'] }
+  it.each<[Partial<Report>, string]>([
+    [{ problems: ['No request succeeded'] }, 'No request succeeded'],
+    [{ mismatches: [{ seed: 3, hashes: ['a', 'b'], difference: null }] }, 'Seed 3 gives a different log'],
+  ])('do not pass with %j', (problem, text) => {
+    const report = { ...REPORT, findings: [], ...problem }
     expect(renderJunitReport(report)).toContain('failures="0" errors="1"')
-    expect(renderHtmlReport(report)).toContain('<b class="failed">No request succeeded.')
+    expect(renderHtmlReport(report)).toContain('<b class="failed">1 problem in 5 runs.')
+    expect(renderHtmlReport(report)).toContain(`<p>${text}`)
   })
 })
 

@@ -24,10 +24,8 @@ function planted(file = '', right = '', wrong = ''): string {
   return one.dir
 }
 
-const subjects = (stdout: string): string[] =>
-  (JSON.parse(stdout) as { list: { broken: { subject: string }[] }[] }).list.flatMap(({ broken }) =>
-    broken.map(({ subject }) => subject.split(' ')[0]!),
-  )
+const causes = (stdout: string): string =>
+  (JSON.parse(stdout) as { list: { causes: string[] }[] }).list.flatMap((seed) => seed.causes).join('\n')
 
 /**
  * Realistic bugs, with a range of seeds of which one shows the bug. The first bug needs a fault at the wrong moment;
@@ -81,13 +79,12 @@ describe('[E8] a lab of a producer, Kafka and a consumer', () => {
   it('loses, passes over and re-reads nothing, whatever befalls it', async () => {
     const { code, stdout, stderr } = await faultline(planted(), 'swarm', '.', '--seeds', '1..20')
     expect([code, stderr], stdout).toEqual([0, ''])
-    expect(stdout).toContain('20 seeds')
-    expect(stdout).toContain('no failures')
+    expect(stdout).toContain('Nothing broke in 20 runs')
   })
 
   it.each(BUGS)('shows %s where that bug is planted', async (anomaly, seeds, file, right, wrong) => {
     const { code, stdout } = await faultline(planted(file, right, wrong), 'swarm', '.', '--seeds', seeds, '--json')
-    expect(subjects(stdout)).toContain(anomaly)
+    expect(causes(stdout)).toContain(`anomaly: ${anomaly}`)
     expect(code).toBe(1)
   })
 })

@@ -116,6 +116,12 @@ it('[PG19] [E30] the page and the command find the same by the general rules', a
   expect((await searchAsCommand(shop, '--strategy', 'rules', '--time', '10m')).map(essence)).toEqual(page.map(essence))
 })
 
+it('[PG19] [E30] neither the page nor the command takes status 500 during an outage for a bug by default', async () => {
+  const shop = { ...CARELESS_SHOP, 'swarm.yaml': 'general: true\n' }
+  expect(await searchAsPage(shop)).toEqual([])
+  expect(await faultline(inFolder(shop), 'swarm', '.', '--time', '10m')).toMatchObject({ code: 0 })
+})
+
 it.each([
   [['--strategy', 'rules', '--seeds', '1'], 'Use --strategy random'],
   [['--strategy', 'random', '--time', '5s'], 'this one runs seeds'],

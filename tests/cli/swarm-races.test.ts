@@ -35,8 +35,8 @@ def lost():
 }
 
 it.each([
-  ['races: true\n', 1, /no update is lost.*at 0 s thread_switches/s],
-  ['', 0, /^(?!.*thread_switches)/s],
+  ['races: true\n', 1, /no update is lost.*Threads interrupted each other/s],
+  ['', 0, /Nothing broke in 4 runs/],
 ])(
   '[F35] a swarm with %j finds a lost update only if threads switch',
   { timeout: 240_000 },

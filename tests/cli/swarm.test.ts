@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
 import { hashLog } from '../../src/page/app/run-links.ts'
@@ -90,12 +90,8 @@ interface Report {
   seeds: number
   failures: number
   mismatches: number
-  list: {
-    seed: number
-    faults: string[]
-    broken: { rule: string; subject: string }[]
-    schedule: { commands: unknown[] } | null
-  }[]
+  findings: { cause: string; seed: number; story: string }[]
+  list: { seed: number; causes: string[]; schedule: unknown }[]
 }
 
 describe('faultline swarm', () => {
@@ -105,17 +101,32 @@ describe('faultline swarm', () => {
     expect(stderr).toBe('')
     const report = JSON.parse(stdout) as Report
     expect(report).toMatchObject({ seeds: 8, mismatches: 0 })
-    expect(report.failures).toBeGreaterThan(0)
-    expect(report.list[0]!.broken[0]).toMatchObject({ rule: 'recovery', subject: 'GET http://orders:8001/orders' })
-    expect(report.list[0]!.faults).toHaveLength(1)
+    const cause = 'recovery: GET http://orders:8001/orders'
+    const { seed, story } = report.findings.find((finding) => finding.cause === cause)!
+    expect(story, 'one fault is left').not.toMatch(/ later, |At the same time/)
+    expect(report.list).toHaveLength(report.failures)
+    expect(report.list.length).toBeGreaterThan(report.findings.length)
     expect(code).toBe(1)
-    const [file = ''] = readdirSync(path.join(dir, 'found'))
-    const again = await faultline(dir, 'run', '.', '--schedule', path.join('found', file))
-    expect(again.stdout).toContain('request-1: 200 {"left":3}')
-    expect(again.stdout).toContain('after-1: 503')
+    expect(readdirSync(path.join(dir, 'found'))).toHaveLength(report.findings.length)
+    const shortest = await faultline(dir, 'run', '.', '--schedule', `found/seed-${seed}.json`)
+    expect(shortest.stdout).toContain('after-1: 503')
+
+    const last = report.list.findLast(({ causes }) => causes.includes(cause))!
+    writeFileSync(path.join(dir, 'drawn.json'), JSON.stringify(last.schedule))
+    const drawn = await faultline(dir, 'run', '.', '--schedule', 'drawn.json')
+    expect(drawn.stdout).toContain('request-1: 200 {"left":3}')
+    expect(drawn.stdout).toContain('after-1: 503')
   })
 
-  it('[L3] writes a link beside each schedule of a lesson, which leads to the event that shows the break', async () => {
+  it('[E21] [E42] fails in every report if no request succeeds', async () => {
+    const dir = inFolder(lab())
+    const options = ['--request', 'GET http://orders:8001/nothing', '--junit', 'report.xml', '--json']
+    const { code, stdout } = await faultline(dir, 'swarm', '.', ...options)
+    expect([code, JSON.parse(stdout).problems]).toEqual([1, [expect.stringContaining('No request succeeds')]])
+    expect(readFileSync(path.join(dir, 'report.xml'), 'utf8')).toContain('<error message="No request succeeds')
+  })
+
+  it('[L3] writes a link beside each finding of a lesson, which leads to the event that shows the break', async () => {
     const { 'compose.yaml': compose = '', 'orders/main.py': orders = '', 'stock/main.py': stock = '' } = lab()
     const given = { 'compose.yaml': compose, 'orders/main.py': 'pass', 'stock/main.py': stock }
     const start = Object.fromEntries(Object.entries(given).map(([name, text]) => [`start/${name}`, text]))
@@ -157,7 +168,7 @@ describe('faultline swarm', () => {
     const dir = inFolder(lab({ 'orders/main.py': sound, 'swarm.yaml': yaml }))
     const good = await faultline(dir, 'swarm', '.', '--seeds', '1..6', '--verify')
     expect(good.stdout).toContain('8 requests in 4 virtual s (of swarm.yaml), 1 invariant, 6 seeds')
-    expect(good.stdout).toContain('no failures, all identical when run again in a fresh process')
+    expect(good.stdout).toContain('Nothing broke in 6 runs, all identical when run again in a fresh process')
     expect(good.code).toBe(0)
     const bad = await faultline(
       inFolder(lab({ 'orders/main.py': sound, 'swarm.yaml': yaml.replace('left: 3', 'left: 4') })),
@@ -169,7 +180,7 @@ describe('faultline swarm', () => {
       'GET http://orders:8001/orders',
     )
     expect(bad.stdout).toContain("again: faultline swarm . --request 'GET http://orders:8001/orders' --seeds 3\n")
-    expect(bad.stdout).toContain('there is stock: GET http://stock:8002/stock returned {"left":3}, not {"left":4}')
+    expect(bad.stdout).toContain('there is stock: GET /stock returned {"left":3}, not {"left":4}')
     expect(bad.stdout).toContain('without any fault')
     expect(bad.code).toBe(1)
   })

@@ -1,4 +1,5 @@
 import { afterAll, expect, it, vi } from 'vitest'
+import { DEFAULT_SCENARIO } from '../../src/checks/explore/scenario.ts'
 import { runRequest } from '../../src/runtime/run-request.ts'
 import type { SwarmNews, SwarmTask } from '../../src/contract/swarm.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
@@ -12,7 +13,8 @@ const runtime = createNodeRuntime()
 afterAll(() => runtime.dispose())
 
 type Source = Record<string, string>
-const SEARCH = { kind: 'search', scenario: null, sent: [], checks: {}, firstSeed: 1, runs: 10, ms: 0, known: [] }
+const scenario = { ...DEFAULT_SCENARIO, general: true, unhandled: true }
+const SEARCH = { kind: 'search', scenario, sent: [], checks: {}, firstSeed: 1, runs: 10, ms: 0, known: [] }
 const searchWith = (more: Partial<SwarmTask> = {}) => ({ ...SEARCH, ...more }) as SwarmTask
 
 /** Returns the news by kind. The task is cancelled once a failure has been shortened. */

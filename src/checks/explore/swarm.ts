@@ -122,8 +122,9 @@ export class Swarm {
   async replay(
     seed: number,
     injected: Injected[],
+    requests = this.#deps.scenario.requests,
   ): Promise<{ schedule: Schedule; events: LabEvent[]; broken: Violation[] }> {
-    const { broken } = await this.runWith(seed, injected)
+    const broken = await this.attempt(seed, injected, requests)
     return { ...this.last()!, broken }
   }
 

@@ -30,7 +30,7 @@ import {
 import { SearchSandbox } from '../search/sandbox.ts'
 import { readTarget, type Target } from '../search/target.ts'
 import { writeOut } from '../search/write-findings.ts'
-import { printWrittenFiles } from '../output/swarm-report.ts'
+import { printWrittenFiles } from '../output/written-files.ts'
 import { printPointOfNoReturn } from '../output/points-of-no-return.ts'
 
 export interface ExploreCommand extends ScenarioOptions {

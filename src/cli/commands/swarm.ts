@@ -4,11 +4,11 @@ import type { Finding } from '../../contract/swarm.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { WrittenScenario } from '../../checks/scenario/scenario-file.ts'
 import { nsToMs, SECOND } from '../../lib/time.ts'
-import { jsonOfFindings, type Report } from '../findings/report.ts'
+import { printFinding, printVerdict } from '../findings/print.ts'
+import { hasPassed, toSwarmJson, type ReportedFinding, type SearchResult } from '../findings/report.ts'
 import { awaitUntilDeadline } from '../findings/deadline.ts'
-import { printSearchVerdict, searchByRules, TOO_SHORT } from '../findings/search.ts'
+import { searchByRules, TOO_SHORT } from '../findings/search.ts'
 import { saveFinding, writeReports, type Outputs } from '../findings/write.ts'
-import type { Scenario } from '../../checks/explore/scenario.ts'
 import { SEEDS_PER_BOOT } from '../../checks/explore/swarm.ts'
 import { plural } from '../../lib/plural.ts'
 import type { BrowserName } from '../browser/browser.ts'
@@ -17,16 +17,13 @@ import { onInterrupt } from '../../node/interrupt.ts'
 import { dim, printLine, printJson, seconds } from '../output/print.ts'
 import { printReach } from '../output/reach.ts'
 import { planSwarm } from '../search/plan-swarm.ts'
-import { nothingSchema } from '../search/messages.ts'
+import { nothingSchema, type Project } from '../search/messages.ts'
 import { resolveScenario, listSetUpSteps, type ScenarioOptions } from '../search/scenario-source.ts'
 import { SearchSandbox } from '../search/sandbox.ts'
-import { recordSchedules } from '../search/seed-schedules.ts'
 import { searchSeeds } from '../search/seeds.ts'
 import { selectCheckFiles } from '../input/checks-folder.ts'
 import { readTarget } from '../search/target.ts'
 import { verifyInBrowser, verifyInProcesses } from '../search/verify.ts'
-import { writeOut } from '../search/write-findings.ts'
-import { toSwarmJson, printSwarmReport, printWrittenFiles, type SwarmReport } from '../output/swarm-report.ts'
 
 export interface SwarmCommand extends ScenarioOptions, Outputs {
   strategy?: 'rules' | 'random'
@@ -64,97 +61,87 @@ export async function swarmCommand(dir: string, options: SwarmCommand): Promise<
     const { target, ...asked } = await resolveScenario(dir, 'swarm.yaml', options, withChecks, sandboxes)
     const general = usesRules(options, asked.written, target.lesson !== null)
     const project = { files: target.files, lab: target.lab }
-    const jobs = Math.min(
-      options.jobs ?? Math.min(MAX_JOBS, availableParallelism()),
-      Math.ceil(options.seeds.length / SEEDS_PER_BOOT),
-    )
-    const team = async (scenario: Scenario, size = jobs): Promise<SearchSandbox[]> => {
-      const made = Array.from({ length: size }, () => new SearchSandbox())
-      sandboxes.push(...made)
-      await Promise.all(made.map((sandbox) => sandbox.call({ kind: 'swarm.open', project, scenario }, nothingSchema)))
-      return made
-    }
     const leader = new SearchSandbox()
     sandboxes.push(leader)
     const where = { dir, project, seed: options.seeds[0]! }
     const plan = await awaitUntilDeadline(until, planSwarm(leader, where, { ...asked.written, general }, asked.source))
     if (plan === null) throw new UsageError(TOO_SHORT)
     const { scenario, source, reach, notes } = plan.value
-    if (!options.json) printReach(reach, project, notes)
+    const { json = false } = options
+    if (!json) printReach(reach, project, notes)
     // If no request succeeds, every seed fails in the same way.
     const isHopeless = reach.length > 0 && !reach.some(({ result }) => result === 'reached')
-    const { json = false } = options
-    const before = listSetUpSteps(options, asked.written)
+    const searched = { dir, target, before: listSetUpSteps(options, asked.written) }
     const names = new Set<string>()
     const save = (finding: Finding, wanted: string) => {
       const name = names.has(wanted) ? `${wanted}_${names.size + 1}` : wanted
       names.add(name)
-      return saveFinding(finding, name, dir, before, options)
+      return saveFinding(finding, name, searched, leader, options)
     }
-    const finish = async (
-      found: Pick<Report, 'findings' | 'runs' | 'tried' | 'left' | 'problems'>,
-    ): Promise<Report> => {
-      const report = { ...found, project: path.basename(path.resolve(dir)), reach, wallMs: performance.now() - started }
-      await writeReports(report, options)
-      return report
+    const open = async (count: number): Promise<SearchSandbox[]> => {
+      const made = Array.from({ length: count }, () => new SearchSandbox())
+      sandboxes.push(...made)
+      await Promise.all(made.map((sandbox) => sandbox.call({ kind: 'swarm.open', project, scenario }, nothingSchema)))
+      return made
     }
+
+    let result: SearchResult
     if (general && !isHopeless) {
       const ms = options.time === undefined ? nsToMs(DEFAULT_TIME) : Math.max(0, until - performance.now())
       if (!json) printLine(dim(`Aiming faults at the requests ${source}, for up to ${seconds(ms)}`))
-      const report = await finish(await searchByRules(leader, { ms, json }, save))
-      if (json) printJson(jsonOfFindings(report))
-      else printSearchVerdict(report, options, before)
-      return report.findings.length + report.problems.length === 0 ? OK : FAILED
+      result = await searchByRules(leader, { ms, json }, save)
+    } else {
+      const seeds = isHopeless ? options.seeds.slice(0, 1) : options.seeds
+      if (!json)
+        printLine(
+          dim(
+            `${plural(scenario.requests.length, 'request')} in ${scenario.length / 1e9} virtual s (${source}), ${plural(scenario.invariants.length, 'invariant')}, ${plural(seeds.length, 'seed')}`,
+          ),
+        )
+      result = await searchBySeeds({ leader, open, project }, { ...options, seeds }, save)
     }
-    const seeds = isHopeless ? options.seeds.slice(0, 1) : options.seeds
-    if (!options.json)
-      printLine(
-        dim(
-          `${plural(scenario.requests.length, 'request')} in ${scenario.length / 1e9} virtual s (${source}), ${plural(scenario.invariants.length, 'invariant')}, ${plural(seeds.length, 'seed')}`,
-        ),
-      )
-    const first = [leader, ...(await team(scenario, isHopeless ? 0 : jobs - 1))]
-    const { runs, failing, findings } = await searchSeeds(first, seeds, { schedules: options.in !== undefined, json })
-    const failures = await recordSchedules(leader, failing)
-    const mismatches =
-      options.in !== undefined
-        ? await verifyInBrowser(leader, project, runs, options.in, { jobs, json })
-        : options.verify
-          ? await verifyInProcesses(leader, await team(scenario), runs, json)
-          : []
-    const report: SwarmReport = {
-      seeds: seeds.length,
-      failures,
-      findings,
-      mismatches,
-      verified: options.in ?? (options.verify ? 'process' : null),
-      wallMs: performance.now() - started,
-    }
-    const written =
-      options.out === undefined
-        ? []
-        : await writeOut(
-            options.out,
-            failures.flatMap(({ run, schedule, moment }) =>
-              schedule ? [{ name: `seed-${run.seed}`, schedule, moment }] : [],
-            ),
-            target,
-          )
-    if (options.html !== undefined || options.junit !== undefined) {
-      const problems = mismatches.map(({ seed }) => `Seed ${seed} gives a different log when it is run again`)
-      const saved = await Promise.all(findings.map((finding) => save(finding, `finding-${finding.seed}`)))
-      await finish({ findings: saved, runs: seeds.length, tried: null, left: 0, problems })
-    }
-    if (options.json) printJson({ ...toSwarmJson(report), endpoints: reach })
-    else {
-      printSwarmReport(report, dir, options)
-      printWrittenFiles(written, target.lesson ? null : dir, options.cluster, before)
-    }
-    return failures.length + mismatches.length === 0 ? OK : FAILED
+
+    const report = { ...result, project: path.basename(path.resolve(dir)), reach, wallMs: performance.now() - started }
+    await writeReports(report, options)
+    if (json) printJson(toSwarmJson(report))
+    else printVerdict(report, searched, options)
+    return hasPassed(report) ? OK : FAILED
   } finally {
     release()
     for (const sandbox of sandboxes) sandbox.dispose()
   }
+}
+
+interface Team {
+  /** The sandbox whose swarm is open already. */
+  leader: SearchSandbox
+  /** Opens the same swarm in further sandboxes. */
+  open(count: number): Promise<SearchSandbox[]>
+  project: Project
+}
+
+/** [E1] [E4] Injects each seed's random faults, prints the findings, and runs the seeds again if it is asked to. */
+async function searchBySeeds(
+  { leader, open, project }: Team,
+  { seeds, json = false, ...options }: SwarmCommand,
+  save: (finding: Finding, name: string) => Promise<ReportedFinding>,
+): Promise<SearchResult> {
+  const jobs = Math.min(
+    options.jobs ?? Math.min(MAX_JOBS, availableParallelism()),
+    Math.ceil(seeds.length / SEEDS_PER_BOOT),
+  )
+  const team = [leader, ...(await open(jobs - 1))]
+  const { drawn, ...found } = await searchSeeds(team, seeds, { schedules: options.in !== undefined, json })
+  const findings: ReportedFinding[] = []
+  for (const finding of found.findings) findings.push(await save(finding, `seed-${finding.seed}`))
+  if (!json) findings.forEach(printFinding)
+  const mismatches = options.in
+    ? await verifyInBrowser(leader, project, drawn, options.in, { jobs, json })
+    : options.verify
+      ? await verifyInProcesses(leader, await open(jobs), drawn, json)
+      : []
+  const verified = options.in ?? (options.verify ? 'process' : null)
+  return { ...found, findings, runs: seeds.length, tried: null, left: 0, verified, mismatches }
 }
 
 /** Without `--strategy`, the general rules apply unless an option, the scenario or a lesson calls for seeds. */

@@ -6,6 +6,8 @@ import {
   formatCodeLocation,
   formatCrashLines,
   formatSearchVerdict,
+  hasPassed,
+  listProblems,
   type Report,
   type ReportedFinding,
 } from './report.ts'
@@ -47,8 +49,8 @@ const row = (text: string, result: string, look: string): string =>
 
 /** [E42] One file without scripts, which loads nothing. */
 export function renderHtmlReport(report: Report): string {
-  const { project, findings, problems, left, wallMs } = report
-  const notes = [...problems.slice(findings.length > 0 ? 0 : 1), ...(left > 0 ? [leftText(left)] : [])]
+  const { project, findings, left, wallMs } = report
+  const notes = [...listProblems(report), ...(left > 0 ? [leftText(left)] : [])]
   return `<!doctype html>
 <html lang="en-GB">
 <meta charset="utf-8">
@@ -58,7 +60,7 @@ export function renderHtmlReport(report: Report): string {
 <style>${STYLE}</style>
 <main>
 <h1>What breaks in ${escapeMarkup(project)}</h1>
-<p><b class="${findings.length + problems.length > 0 ? 'failed' : 'healthy'}">${escapeMarkup(formatSearchVerdict(report))}.</b>
+<p><b class="${hasPassed(report) ? 'healthy' : 'failed'}">${escapeMarkup(formatSearchVerdict(report))}.</b>
 <span class="soft">Faultline searched for ${Math.round(wallMs / 1000)} s.</span></p>
 ${notes.map((note) => `<p>${escapeMarkup(note)}</p>`).join('\n')}
 ${findings.map(articleOf).join('\n')}

@@ -1,9 +1,10 @@
 import { GENERAL_RULES } from '../../contract/general-rules.ts'
 import { escapeMarkup } from '../../grading/result-formats.ts'
-import { formatFindingLines, type Report } from './report.ts'
+import { formatFindingLines, listProblems, type Report } from './report.ts'
 
 /** [E42] One failed test for each finding, and one test for each general rule that has none. */
-export function renderJunitReport({ project, findings, tried, problems, runs, wallMs }: Report): string {
+export function renderJunitReport(report: Report): string {
+  const { project, findings, tried, runs, wallMs } = report
   const test = (group: string, name: string, inner = '', more = ''): string =>
     `    <testcase classname="${escapeMarkup(`swarm.${group}`)}" name="${escapeMarkup(name)}"${more}>${inner}</testcase>`
   const failed = findings.map((finding) => {
@@ -11,7 +12,9 @@ export function renderJunitReport({ project, findings, tried, problems, runs, wa
     const failure = `<failure message="${escapeMarkup(title)}" type="${rule}">${escapeMarkup(formatFindingLines(finding).join('\n'))}</failure>`
     return test(rule, cause, failure, code ? ` file="${escapeMarkup(code.file)}" line="${code.line}"` : '')
   })
-  const errors = problems.map((problem) => test('search', problem, `<error message="${escapeMarkup(problem)}"/>`))
+  const errors = listProblems(report).map((problem) =>
+    test('search', problem, `<error message="${escapeMarkup(problem)}"/>`),
+  )
   const unbroken = tried ? [...GENERAL_RULES].filter(([rule]) => !findings.some((one) => one.rule === rule)) : []
   const passed = unbroken.map(([rule, sentence]) =>
     test(rule, sentence, tried!.has(rule) ? '' : '<skipped message="No run put this rule to the test"/>'),

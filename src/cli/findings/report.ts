@@ -1,34 +1,65 @@
-import { describeInjection } from '../../checks/explore/schedule.ts'
+import { describeInjection, type Injected, type Schedule } from '../../checks/explore/schedule.ts'
 import type { CrashLines, Finding } from '../../contract/swarm.ts'
 import type { Reach } from '../../contract/workload.ts'
 import { plural } from '../../lib/plural.ts'
+import type { Mismatch, Verified } from '../search/verify.ts'
 
-/** What a search has found, for the terminal and for the files of `--html` and `--junit`. */
-export interface Report {
-  project: string
+/** What a search has found, by either strategy. */
+export interface SearchResult {
   findings: ReportedFinding[]
-  /** What each endpoint got without faults. */
-  reach: Reach[]
+  failures: FailedRun[]
   runs: number
   /** The number of runs for each general rule; null if a scenario's own rules applied. */
   tried: Map<Finding['rule'], number> | null
   /** The aimed trials for which there was no time. */
   left: number
-  /** Why the search fails although it may have no finding. */
+  /** What has gone wrong without becoming a finding. */
   problems: string[]
+  /** Where each seed was run again, and which ones differed there. */
+  verified: Verified | null
+  mismatches: Mismatch[]
+}
+
+/** The one source of the terminal's output, `--json`, `--html` and `--junit`. */
+export interface Report extends SearchResult {
+  project: string
+  /** What each endpoint got without faults. */
+  reach: Reach[]
   wallMs: number
 }
 
 export interface ReportedFinding extends Finding {
-  /** The command that opens it in the debugger, if its run was saved. */
+  /** The files in which `--out` has saved it, and the command that opens it in the debugger. */
+  files?: string[]
   open?: string
 }
 
+interface FailedRun {
+  seed: number
+  /** Named as in a finding. */
+  causes: string[]
+  faults: Injected[]
+  schedule: Schedule
+}
+
+export function toSchedule({ recording: { moment: _moment, ...run } }: Finding): Schedule {
+  return { format: 'faultline-schedule/1', ...run }
+}
+
+export const listProblems = ({ problems, mismatches }: Report): string[] => [
+  ...problems,
+  ...mismatches.map(({ seed }) => `Seed ${seed} gives a different log when it is run again`),
+]
+
+export const hasPassed = (report: Report): boolean => report.findings.length + listProblems(report).length === 0
+
 export const formatCodeLocation = ({ code }: Finding): string | undefined => code && `${code.file}:${code.line}`
 
-export function formatSearchVerdict({ findings, runs, problems, left }: Report): string {
+export function formatSearchVerdict(report: Report): string {
+  const { findings, runs, left } = report
   if (findings.length > 0) return `${plural(findings.length, 'finding')} in ${plural(runs, 'run')}`
-  return problems[0] ?? `Nothing broke in ${plural(runs, 'run')}${left > 0 ? ', but the search is incomplete' : ''}`
+  if (!hasPassed(report)) return `${plural(listProblems(report).length, 'problem')} in ${plural(runs, 'run')}`
+  return `Nothing broke in ${plural(runs, 'run')}${left > 0 ? ', but the search is incomplete' : ''}`
 }
 
 export const leftText = (left: number): string =>
@@ -52,33 +83,25 @@ export function formatFindingLines(finding: ReportedFinding): string[] {
   ]
 }
 
-/** The output of `--json`. It has the keys of a search by seeds, with one entry of `list` for each finding. */
-export function jsonOfFindings({ findings, runs, reach, left, wallMs }: Report) {
+/** The output of `--json`. */
+export function toSwarmJson({ findings, failures, runs, reach, left, problems, verified, mismatches, wallMs }: Report) {
   return {
     seeds: runs,
-    failures: findings.length,
-    mismatches: 0,
-    verified: false,
-    verified_in: null,
+    failures: failures.length,
+    mismatches: mismatches.length,
+    verified: verified !== null,
+    verified_in: verified,
     wall_ms: Math.round(wallMs),
-    list: findings.map(({ seed, rule, cause, title, trial, recording: { moment, ...run } }) => ({
-      seed,
-      hash: '',
-      broken: [{ rule, subject: cause.slice(rule.length + 2), message: title, seq: moment.seq }],
-      faults: trial.faults.map(describeInjection),
-      drawn: trial.faults.length,
-      shrunk: true,
-      schedule: { format: 'faultline-schedule/1', ...run },
-    })),
-    differences: [],
-    endpoints: reach,
     left,
     findings: findings.map(summarise),
+    problems,
+    list: failures.map((run) => ({ ...run, faults: run.faults.map(describeInjection) })),
+    differences: mismatches.map(({ seed, hashes, difference }) => ({ seed, hashes, first: difference })),
+    endpoints: reach,
   }
 }
 
-/** A finding in `--json`, whatever the strategy. */
-export function summarise(finding: Finding) {
+function summarise(finding: Finding) {
   const { cause, seed, rule, title, story, code, crash, exception, steps, advice, lesson, check } = finding
   return {
     cause,

@@ -1,14 +1,11 @@
 import { swarmNewsSchema, type Finding, type SwarmNews } from '../../contract/swarm.ts'
 import { plural } from '../../lib/plural.ts'
-import { indent, escapeControlChars } from '../../lib/terminal-text.ts'
-import { optionsText } from '../input/options-text.ts'
-import { dim, mark, printLine, seconds, strong } from '../output/print.ts'
 import { Progress } from '../output/search-progress.ts'
 import { nothingSchema } from '../search/messages.ts'
 import type { SearchSandbox } from '../search/sandbox.ts'
 import { awaitUntilDeadline } from './deadline.ts'
-import { leftText, formatFindingLines, formatSearchVerdict, type Report, type ReportedFinding } from './report.ts'
-import type { Outputs } from './write.ts'
+import { printFinding } from './print.ts'
+import { toSchedule, type ReportedFinding, type SearchResult } from './report.ts'
 
 export const TOO_SHORT = 'Time ran out before the first run had ended. Allow more with --time.'
 
@@ -20,7 +17,7 @@ export async function searchByRules(
   sandbox: Pick<SearchSandbox, 'call'>,
   { ms, json }: { ms: number; json: boolean },
   save: (finding: Finding, name: string) => Promise<ReportedFinding>,
-): Promise<Pick<Report, 'findings' | 'runs' | 'tried' | 'left' | 'problems'>> {
+): Promise<SearchResult> {
   const found = { findings: [] as ReportedFinding[], runs: 0, tried: new Map<Finding['rule'], number>(), left: 0 }
   const progress = new Progress(json, () => `${plural(found.runs, 'run')}, ${found.left} aimed ones to go`)
   let saving = Promise.resolve()
@@ -44,7 +41,7 @@ export async function searchByRules(
       const finding = await save(news.finding, news.finding.check?.name ?? news.finding.rule)
       found.findings.push(finding)
       progress.clear()
-      if (!json) sayFinding(finding)
+      if (!json) printFinding(finding)
     })
     // The error is thrown below, once the search has ended.
     saving.catch(() => {})
@@ -55,27 +52,12 @@ export async function searchByRules(
   isOver = true
   await saving
   progress.clear()
-  return { ...found, problems: !ended && found.runs === 0 ? [TOO_SHORT] : [] }
-}
-
-export function sayFinding(finding: ReportedFinding): void {
-  printLine(
-    `\n${mark(false)} ${strong(escapeControlChars(finding.title))}\n${indent(escapeControlChars(formatFindingLines(finding).join('\n')), '    ')}`,
-  )
-}
-
-export function printSearchVerdict(report: Report, { out, cluster }: Outputs, before: string[]): void {
-  const { findings, problems, left, wallMs } = report
-  printLine(
-    `\n${mark(findings.length + problems.length === 0)} ${strong(formatSearchVerdict(report))} ${dim(`(${seconds(wallMs)})`)}`,
-  )
-  if (left > 0) printLine(`  ${leftText(left)}`)
-  if (findings.length === 0) return
-  printLine(
-    dim(
-      out === undefined
-        ? '  Add --out FOLDER to save each finding as a pytest check, and as a run for the debugger.'
-        : `  The checks are in ${escapeControlChars(out)}. Copy them to checks/, and \`faultline test DIR${escapeControlChars(optionsText({ cluster, before }))}\` fails until the bugs are cured.`,
-    ),
-  )
+  const failures = found.findings.map((finding) => ({
+    seed: finding.seed,
+    causes: [finding.cause],
+    faults: finding.trial.faults,
+    schedule: toSchedule(finding),
+  }))
+  const problems = !ended && found.runs === 0 ? [TOO_SHORT] : []
+  return { ...found, failures, problems, verified: null, mismatches: [] }
 }

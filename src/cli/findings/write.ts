@@ -1,15 +1,17 @@
-import { mkdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Schedule } from '../../checks/explore/schedule.ts'
 import type { SavedFinding } from '../../contract/finding-link.ts'
+import type { LinkMoment } from '../../contract/link.ts'
 import type { Finding } from '../../contract/swarm.ts'
-import { UsageError } from '../../contract/usage-error.ts'
-import { getErrorMessage } from '../../lib/error-message.ts'
 import { shellQuote } from '../../lib/shell-quote.ts'
 import { optionsText } from '../input/options-text.ts'
+import { replaySchema } from '../search/messages.ts'
+import type { SearchSandbox } from '../search/sandbox.ts'
+import type { Target } from '../search/target.ts'
+import { momentAt, writeOut, writeOutput } from '../search/write-findings.ts'
 import { renderHtmlReport } from './html.ts'
 import { renderJunitReport } from './junit.ts'
-import type { Report, ReportedFinding } from './report.ts'
+import { toSchedule, type Report, type ReportedFinding } from './report.ts'
 
 export interface Outputs {
   out?: string
@@ -18,42 +20,40 @@ export interface Outputs {
   cluster?: boolean
 }
 
-async function write(option: string, file: string, text: string): Promise<string> {
-  try {
-    await mkdir(path.dirname(file), { recursive: true })
-    await writeFile(file, text)
-  } catch (error) {
-    throw new UsageError(`${option}: ${file} cannot be written: ${getErrorMessage(error)}`)
-  }
-  return file
+/** What has been searched. `before`: the search's set-up steps. */
+export interface Searched {
+  dir: string
+  target: Target
+  before: string[]
 }
 
 /**
  * [E43] Saves a finding in the folder of `--out`: its check, and its run in a file that both `run --schedule` and
- * `open --finding` read. `before`: the search's set-up steps.
+ * `open --finding` read. A lesson's finding also gets a link, for which `sandbox` repeats the run.
  */
 export async function saveFinding(
   finding: Finding,
   name: string,
-  dir: string,
-  before: string[],
+  { dir, target, before }: Searched,
+  sandbox: SearchSandbox,
   { out, cluster }: Outputs,
 ): Promise<ReportedFinding> {
   if (out === undefined) return finding
-  const { moment: _moment, ...run } = finding.recording
-  const saved: Schedule & SavedFinding = { format: 'faultline-schedule/1', ...run, finding, before }
-  const file = await write('--out', path.join(out, `${name}.json`), `${JSON.stringify(saved, null, 1)}\n`)
-  if (finding.check) await write('--out', path.join(out, `test_${name}.py`), finding.check.text)
-  return {
-    ...finding,
-    open: `faultline open ${shellQuote(dir)}${optionsText({ cluster, finding: file })}`,
-  }
+  const schedule: Schedule & SavedFinding = { ...toSchedule(finding), finding, before }
+  const moment = target.lesson && (await findMoment(finding, sandbox))
+  const files = await writeOut(out, [{ name, schedule, moment }], target)
+  if (finding.check) files.push(await writeOutput('--out', path.join(out, `test_${name}.py`), finding.check.text))
+  if (target.lesson) return { ...finding, files }
+  return { ...finding, files, open: `faultline open ${shellQuote(dir)}${optionsText({ cluster, finding: files[0] })}` }
 }
 
-/** Writes the files of `--html` and `--junit`, and returns their paths. */
-export async function writeReports(report: Report, { html, junit }: Outputs): Promise<string[]> {
-  return [
-    ...(html === undefined ? [] : [await write('--html', html, renderHtmlReport(report))]),
-    ...(junit === undefined ? [] : [await write('--junit', junit, renderJunitReport(report))]),
-  ]
+async function findMoment({ seed, trial, recording }: Finding, sandbox: SearchSandbox): Promise<LinkMoment | null> {
+  const events = await sandbox.call({ kind: 'swarm.replay', seed, ...trial }, replaySchema)
+  return momentAt(events, recording.moment.seq)
+}
+
+/** Writes the files of `--html` and `--junit`. */
+export async function writeReports(report: Report, { html, junit }: Outputs): Promise<void> {
+  if (html !== undefined) await writeOutput('--html', html, renderHtmlReport(report))
+  if (junit !== undefined) await writeOutput('--junit', junit, renderJunitReport(report))
 }

@@ -209,7 +209,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .addOption(
       new Option('--in <browser>', 'run each seed again in this browser instead').choices(['chromium', 'firefox']),
     )
-    .option('--json', 'print {"seeds","failures","mismatches","list",...}')
+    .option('--json', 'print {"seeds","failures","findings","list",...}')
     .option(
       '--request <text>',
       'a request that drives the lab, instead of swarm.yaml, the checks or the OpenAPI descriptions: "GET http://orders:8001/x [BODY] [@2s]"; can be repeated',
@@ -221,7 +221,7 @@ export function addProjectCommands(program: Command, done: Done): void {
     .option(...SEARCH_KUBECTL)
     .option(
       '--out <folder>',
-      'write each failing run to this folder, for `faultline run DIR --schedule FILE`, and each finding as a pytest check',
+      'save each finding in this folder: its run, for `faultline run DIR --schedule FILE`, and its pytest check if it has one',
     )
     .option('--html <file>', 'write a report as one HTML file')
     .option('--junit <file>', 'write a report as JUnit XML, for CI')

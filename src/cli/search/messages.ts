@@ -12,11 +12,10 @@ import {
 } from '../../contract/swarm.ts'
 import { reachSchema } from '../../contract/workload.ts'
 import type { ExploreBounds } from '../../checks/explore/explore.ts'
-import type { SeedRun } from '../../checks/explore/swarm.ts'
 import type { Experiment } from '../../checks/chaos/experiment.ts'
 import type { Injected } from '../../checks/explore/schedule.ts'
 import { scheduleSchema, type Schedule } from '../../checks/explore/schedule.ts'
-import type { PlainRequest, Scenario } from '../../checks/explore/scenario.ts'
+import type { PlainRequest, PlannedRequest, Scenario } from '../../checks/explore/scenario.ts'
 
 /** Calls from the command to a searching sandbox. Each has one result; some report progress before it. */
 export interface Project {
@@ -34,11 +33,10 @@ export type Call =
   | { kind: 'swarm.open'; project: Project; scenario: Scenario }
   /** Searches by the general rules for this long. Its progress is a swarm's news. */
   | { kind: 'swarm.search'; ms: number }
-  /** Searches with the random faults of these seeds. `schedules`: also tells what replays each run. */
+  /** Searches with the random faults of these seeds. `schedules`: also tells what replays the runs that pass. */
   | { kind: 'swarm.seeds'; seeds: number[]; known: string[]; schedules: boolean }
   /** Runs each seed on a separately booted lab. A run whose hash is not the expected one tells its log. */
   | { kind: 'swarm.verify'; seeds: number[]; expected: Record<number, string> }
-  | { kind: 'swarm.shrink'; run: SeedRun }
   | {
       kind: 'explore'
       project: Project
@@ -52,7 +50,8 @@ export type Call =
   /** Finds the lines between which a failing branch's crash has struck. */
   | { kind: 'crash'; project: Project; schedule: Schedule }
   | { kind: 'chaos'; project: Project; experiment: Experiment; seed: number }
-  | { kind: 'swarm.replay'; seed: number; injected: Injected[] }
+  /** Returns the log of a seed's lab with these faults. The requests are the scenario's, unless others are given. */
+  | { kind: 'swarm.replay'; seed: number; faults: Injected[]; requests?: PlannedRequest[] }
 
 // These schemas validate every result, because it comes from a process that runs learners' code.
 export const requestsSchema = z.array(plainRequestSchema)
@@ -67,7 +66,7 @@ const seedRunSchema = z.object({
   broken: z.array(violationSchema),
   injected: z.array(injectedSchema),
 })
-/** A swarm's news, and each run of a seed. `again` is what replays that, if requested. */
+/** A swarm's news, and each run of a seed. `again` is what replays that, if it has failed or if requested. */
 export const seedNewsSchema = z.union([
   swarmNewsSchema,
   z.object({
@@ -78,11 +77,7 @@ export const seedNewsSchema = z.union([
   }),
 ])
 export const verifiedSchema = z.object({ seed: z.int(), hash: z.string(), events: z.nullable(z.array(labEventSchema)) })
-export const replaySchema = z.object({
-  schedule: scheduleSchema,
-  events: z.array(labEventSchema),
-  broken: z.array(violationSchema),
-})
+export const replaySchema = z.array(labEventSchema)
 export const nothingSchema = z.null()
 
 const runSchema = z.object({

@@ -62,8 +62,6 @@ export class Searcher {
         return this.#searchSeeds(call, tell)
       case 'swarm.verify':
         return this.#verify(call, tell)
-      case 'swarm.shrink':
-        return this.#opened().shrink(call.run)
       case 'explore':
         return this.#explore(call, tell)
       case 'bisect':
@@ -73,7 +71,7 @@ export class Searcher {
       case 'chaos':
         return this.#chaos(call, tell)
       case 'swarm.replay':
-        return this.#opened().replay(call.seed, call.injected)
+        return (await this.#opened().replay(call.seed, call.faults, call.requests)).events
     }
   }
 
@@ -105,7 +103,7 @@ export class Searcher {
   #searchSeeds({ seeds, known, schedules }: Extract<Call, { kind: 'swarm.seeds' }>, tell: Tell): Promise<null> {
     return this.#search({ seeds, known }, tell, {
       onRun: (run, isDrawn) => {
-        const last = schedules && isDrawn ? this.#opened().last() : null
+        const last = (schedules && isDrawn) || run.broken.length > 0 ? this.#opened().last() : null
         tell({ kind: 'run', run, isDrawn, again: last && { schedule: last.schedule, count: last.events.length } })
         return flush()
       },

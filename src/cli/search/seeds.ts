@@ -1,6 +1,8 @@
 import type * as z from 'zod/mini'
 import { toWorldSeed, type SeedRun } from '../../checks/explore/swarm.ts'
+import { nameCause } from '../../checks/explore/violation.ts'
 import type { Finding } from '../../contract/swarm.ts'
+import type { SearchResult } from '../findings/report.ts'
 import { Progress } from '../output/search-progress.ts'
 import { nothingSchema, seedNewsSchema } from './messages.ts'
 import type { SearchSandbox } from './sandbox.ts'
@@ -30,19 +32,19 @@ export async function searchSeeds(
   team: SearchSandbox[],
   seeds: number[],
   { schedules, json }: { schedules: boolean; json: boolean },
-): Promise<{ runs: Map<number, DrawnRun>; failing: SeedRun[]; findings: Finding[] }> {
-  const runs = new Map<number, DrawnRun>()
-  const failing = new Map<number, SeedRun>()
+): Promise<{ drawn: Map<number, DrawnRun> } & Pick<SearchResult, 'findings' | 'failures' | 'problems'>> {
+  const drawn = new Map<number, DrawnRun>()
+  const failing = new Map<number, DrawnRun>()
   const findings = new Map<string, Finding>()
-  const progress = new Progress(json, () => `${runs.size} of ${seeds.length} seeds, ${failing.size} failing`)
+  const progress = new Progress(json, () => `${drawn.size} of ${seeds.length} seeds, ${failing.size} failing`)
   const tell = (news: SeedNews): void => {
     if (news.kind === 'found') {
       const { finding } = news
       if (finding.seed <= (findings.get(finding.cause)?.seed ?? Infinity)) findings.set(finding.cause, finding)
     } else if (news.kind === 'run') {
       const { run, isDrawn, again } = news
-      if (isDrawn) runs.set(run.seed, { ...run, again })
-      if (run.broken.length > 0 && !failing.has(run.seed)) failing.set(run.seed, run)
+      if (isDrawn) drawn.set(run.seed, { ...run, again })
+      if (run.broken.length > 0 && !failing.has(run.seed)) failing.set(run.seed, { ...run, again })
       progress.tick()
     }
   }
@@ -54,7 +56,20 @@ export async function searchSeeds(
     }),
   )
   progress.clear()
-  return { runs, failing: sortBySeed(failing.values()), findings: sortBySeed(findings.values()) }
+  const failed = sortBySeed(failing.values())
+  // Some failures have no run to shrink, such as a lab in which no request succeeds.
+  const unexplained = failed.filter(({ broken }) => !broken.some((violation) => findings.has(nameCause(violation))))
+  return {
+    drawn,
+    findings: sortBySeed(findings.values()),
+    failures: failed.map(({ seed, broken, injected, again }) => ({
+      seed,
+      causes: [...new Set(broken.map(nameCause))],
+      faults: injected,
+      schedule: again!.schedule,
+    })),
+    problems: [...new Set(unexplained.map(({ broken }) => broken[0]!.message))],
+  }
 }
 
 const sortBySeed = <T extends { seed: number }>(all: Iterable<T>): T[] => [...all].sort((a, b) => a.seed - b.seed)

@@ -2,17 +2,25 @@ import type * as z from 'zod/mini'
 import type { LabEvent } from '../../contract/events.ts'
 import type { Files } from '../../contract/files.ts'
 import type { Lab } from '../../contract/lab.ts'
-import { firstDifference } from '../../checks/explore/compare-logs.ts'
+import { firstDifference, type Difference } from '../../checks/explore/compare-logs.ts'
 import type { BrowserName } from '../browser/browser.ts'
 import type { BrowserReplayRequest } from '../browser/page.ts'
 import { Progress } from '../output/search-progress.ts'
 import { runRequest } from '../../runtime/run-request.ts'
-import type { Mismatch } from '../output/swarm-report.ts'
 import { nothingSchema, replaySchema, verifiedSchema } from './messages.ts'
 import type { SearchSandbox } from './sandbox.ts'
 import { shareSeeds, type DrawnRun } from './seeds.ts'
 
 type Runs = Map<number, DrawnRun>
+
+/** Where each seed is run again. */
+export type Verified = 'process' | BrowserName
+
+export interface Mismatch {
+  seed: number
+  hashes: [string, string]
+  difference: Difference | null
+}
 
 /**
  * Runs each seed again in new processes, in reverse order and on separately booted labs. This exposes true randomness,
@@ -85,7 +93,7 @@ async function mismatch(
   other: string,
   events: LabEvent[],
 ): Promise<Mismatch> {
-  const { events: before } = await first.call({ kind: 'swarm.replay', seed, injected }, replaySchema)
+  const before = await first.call({ kind: 'swarm.replay', seed, faults: injected }, replaySchema)
   return { seed, hashes: [hash, other], difference: firstDifference(before, events) }
 }
 

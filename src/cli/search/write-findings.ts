@@ -8,6 +8,7 @@ import type { Lesson } from '../../contract/lesson.ts'
 import type { Schedule } from '../../checks/explore/schedule.ts'
 import { Log } from '../../kernel/log.ts'
 import { UsageError } from '../../contract/usage-error.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { readLock } from '../../node/python-sources.ts'
 import type { Target } from './target.ts'
 
@@ -18,20 +19,26 @@ export interface NamedSchedule {
   moment?: LinkMoment | null
 }
 
+/** Writes a file that an option asks for, and returns its path. */
+export async function writeOutput(option: string, file: string, text: string): Promise<string> {
+  try {
+    await mkdir(path.dirname(file), { recursive: true })
+    await writeFile(file, text)
+  } catch (error) {
+    throw new UsageError(`${option}: ${file} cannot be written: ${getErrorMessage(error)}`)
+  }
+  return file
+}
+
 /**
  * Writes the files of `--out`: each schedule as NAME.json. For a lesson, adds NAME.link, which opens the same run in
  * the course's page. Returns the paths of the files.
  */
 export async function writeOut(folder: string, found: NamedSchedule[], { lesson, files }: Target): Promise<string[]> {
-  await mkdir(folder, { recursive: true }).catch((error: Error) => {
-    throw new UsageError(`--out ${folder} cannot be made: ${error.message}`)
-  })
   const sandbox = computeFilesDigest({ lock: await readLock() })
   const written: string[] = []
   const write = async (name: string, text: string): Promise<void> => {
-    const file = path.join(folder, name)
-    await writeFile(file, `${text}\n`)
-    written.push(file)
+    written.push(await writeOutput('--out', path.join(folder, name), `${text}\n`))
   }
   for (const { name, schedule, moment = null } of found) {
     await write(`${name}.json`, JSON.stringify(schedule, null, 1))
@@ -69,8 +76,8 @@ function pageLinkOf(
 }
 
 /** Describes an event of a log for a link. */
-export function momentAt(events: LabEvent[], seq: number | null): LinkMoment | null {
-  const event = seq === null ? undefined : events[seq]
+export function momentAt(events: LabEvent[], seq: number): LinkMoment | null {
+  const event = events[seq]
   if (event === undefined) return null
   const log = new Log()
   for (const earlier of events.slice(0, event.seq + 1)) log.append(earlier)

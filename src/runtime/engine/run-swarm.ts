@@ -42,7 +42,7 @@ export async function runSwarm({ run, task }: SwarmRequest, given: Deps): Promis
     const traffic: Traffic = isWritten
       ? { scenario: written, sources: ['file'], notes: [], reach: [] }
       : await planner.plan(toWorldSeed(task.firstSeed), written, { sent: task.sent, checks: checked.requests })
-    const scenario = { ...traffic.scenario, unhandled: written.unhandled ?? true }
+    const { scenario } = traffic
     const opened = open(scenario)
     const reach = [...(await opened.swarm.withoutFaults(task.firstSeed)).reach, ...traffic.reach]
     const notes = [...checked.notes, ...traffic.notes]

@@ -33,7 +33,7 @@ it('[E30] a search ends on time in the middle of a run', async () => {
 })
 
 it('[E30] it waits for the description of what it has proven', async () => {
-  const finding = { rule: 'race' } as Finding
+  const finding = { rule: 'race', trial: { faults: [] }, recording: {} } as unknown as Finding
   const news: [number, SwarmNews][] = [
     [9000, ran('race')],
     [11_000, { kind: 'found', finding, isShortest: true }],

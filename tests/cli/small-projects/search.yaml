@@ -46,7 +46,7 @@ projects:
   repeats the set-up in the command that it suggests:
     command: [swarm, ., --setup, 'GET http://api:8000/cups', --request, 'GET http://api:8000/mugs', --seeds, '1']
     code: 1
-    prints: ["run it again: faultline swarm . --setup 'GET http://api:8000/cups' --request"]
+    prints: ["run one again: faultline swarm . --setup 'GET http://api:8000/cups' --request"]
   replays a finding with a warning if its set-up is missing:
     files:
       found.json: '{"format": "faultline-schedule/1", "seed": 0, "until": 1, "commands": [], "before": ["api python slow.py"]}'
