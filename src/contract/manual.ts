@@ -1,10 +1,9 @@
 /** The docs, as a site has them. */
 export interface Manual {
+  /** The index comes first. */
   pages: ManualPage[]
   /** The headings of the index, with the pages under each. */
   contents: { title: string; entries: { route: string; title: string }[] }[]
-  /** The present route of each page or heading that an earlier release had elsewhere. */
-  moved: Record<string, string>
 }
 
 export interface ManualPage {

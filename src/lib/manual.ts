@@ -13,7 +13,7 @@ interface ManualReference {
 
 /** Only the manual's own folders match, because a learner's project may have a docs folder too. */
 const REFERENCE =
-  /(?<![\w/.-])(docs\/(?:(?:learning|teaching|projects)\/[A-Z-]+|SPEC|CLI|UPGRADING)\.md)(?:, ([\w ]+)(?=\)))?/g
+  /(?<![\w/.-])(docs\/(?:(?:learning|teaching|projects)\/[A-Z-]+|CLI|UPGRADING)\.md)(?:, ([\w ]+)(?=\)))?/g
 
 /** Returns the anchor that GitHub gives a heading. */
 export const slugifyHeading = (heading: string): string =>
@@ -23,10 +23,7 @@ export const slugifyHeading = (heading: string): string =>
     .trim()
     .replaceAll(' ', '-')
 
-/**
- * Finds the pages that a message names. Messages keep these paths, and get their links where they are displayed: some
- * are part of the event log, whose hash must not change.
- */
+/** Finds the pages that a message names. A message has their paths, and gets its links where it is displayed. */
 export const manualReferences = (text: string): ManualReference[] =>
   [...text.matchAll(REFERENCE)].map(({ 0: whole, 1: file = '', 2: heading = '', index }) => ({
     from: index,
@@ -42,13 +39,6 @@ export function manualRoute(file: string, anchor = ''): string {
 }
 
 export const atHeading = (route: string, anchor: string): string => (anchor ? `${route}/:${anchor}` : route)
-
-/** Returns where an address of the manual leads today. A heading follows its page, and a page its folder. */
-export function currentAddress(address: string, moved: Record<string, string>): string {
-  const route = address.split('/:')[0]!
-  const known = [address, route, route.replace(/\/[^/]*$/, '')].find((one) => Object.hasOwn(moved, one))
-  return known === undefined ? address : moved[known]!
-}
 
 /** The words to search for follow this route. */
 export const MANUAL_SEARCH = '/manual/search/'

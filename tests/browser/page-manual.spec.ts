@@ -31,13 +31,14 @@ test('[K23] a reader opens the manual, searches it, and comes back to the result
   await page.keyboard.press('Home')
   await page.keyboard.type('ab')
   await expect(page.getByRole('main').getByRole('status')).toContainText('No results for “ab<b>100% #?/”')
-  await page.goto('./#/manual/nothing')
-  await expect(heading(page, 'The manual has no such page')).toBeVisible()
 })
 
-test('the address of a page that has moved opens its successor', async ({ page }) => {
+test('an address that the manual lacks shows the index', async ({ page }) => {
   await page.goto('./#/manual/teaching/marking/:an-old-heading')
+  await expect(page.getByRole('main').getByRole('status')).toContainText('The manual has no such page')
+  await page.getByRole('main').getByRole('link', { name: 'Grade a class' }).first().click()
   await expect(heading(page, 'Grade a class')).toBeFocused()
+  await expect(page.getByText('The manual has no such page')).toBeHidden()
 })
 
 test('the palette hands a search over to the manual', async ({ page }) => {

@@ -4,14 +4,14 @@ import type { Command } from 'commander'
 import { describe, expect, it } from 'vitest'
 import { makeProgram } from '../../src/cli/program/index.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { atHeading, currentAddress, manualReferences, manualRoute } from '../../src/lib/manual.ts'
+import { atHeading, manualReferences, manualRoute } from '../../src/lib/manual.ts'
 import { isForContributors, manualFiles, readPage } from '../../tools/manual/pages.ts'
 import { renderManual } from '../../tools/manual/render.ts'
 import { foundIn, secretLines } from '../cli/solution-lines.ts'
 
 const glob = (pattern: string): string[] =>
   fs.globSync(pattern, { cwd: ROOT }).map((file) => file.replaceAll(path.sep, '/'))
-const { pages, contents, moved } = renderManual((file) => file)
+const { pages, contents } = renderManual((file) => file)
 const routes = new Set(
   pages.flatMap(({ route, sections }) => [route, ...sections.map(({ id }) => atHeading(route, id))]),
 )
@@ -21,25 +21,6 @@ describe('the manual of a site', () => {
     expect(glob('docs/**/*.md').filter((file) => routes.has(manualRoute(file)) === isForContributors(file))).toEqual([])
     expect(new Set(pages.map(({ route }) => route)).size).toBe(pages.length)
     expect(pages.filter(({ sections }) => sections.findLastIndex(({ level }) => level === 1) !== 0)).toEqual([])
-  })
-
-  it('leads from every address of release 1.0 to a page or heading that exists', () => {
-    const released = readPage('tests/surface/released/1.0/manual.txt')
-      .trim()
-      .split('\n')
-      .flatMap((line) => {
-        const [file = '', ...anchors] = line.split(' ')
-        return ['', ...anchors].map((anchor) => manualRoute(file, anchor))
-      })
-    expect(released.length).toBeGreaterThan(500)
-    expect(released.filter((address) => !routes.has(currentAddress(address, moved)))).toEqual([])
-    expect(currentAddress('/manual/projects/alerts/:unit-tests-for-rules', moved)).toBe(
-      '/manual/projects/servers/:unit-tests-for-rules',
-    )
-  })
-
-  it('redirects no address that it has', () => {
-    expect([...routes].filter((route) => currentAddress(route, moved) !== route)).toEqual([])
   })
 
   it('takes its contents from the index', () => {
@@ -91,19 +72,22 @@ describe('references to the manual', () => {
   it('name a page and a heading that exist', () => {
     expect(lines.length).toBeGreaterThan(40)
     const isDead = (text: string) =>
-      manualReferences(text).some(({ file, anchor }) => !routes.has(currentAddress(manualRoute(file, anchor), moved)))
+      manualReferences(text).some(({ file, anchor }) => !routes.has(manualRoute(file, anchor)))
     expect(lines.filter(({ text }) => isDead(text))).toEqual([])
   })
 
   it('are written in a form that gets a link', () => {
+    const isComment = (text: string) => /^\s*(\/?\*|\/\/|#)/.test(text)
+    // Docstrings cite the spec, which is no page of the manual.
+    const citesSpec = (where: string, text: string) => where.startsWith('python/') && text.includes('docs/SPEC.md')
     const messages = lines.filter(
-      ({ where, text }) => !/^\s*(\/?\*|\/\/|#)/.test(text) && !where.startsWith('src/lib/manual.ts'),
+      ({ where, text }) => !isComment(text) && !citesSpec(where, text) && !where.startsWith('src/lib/manual.ts'),
     )
     expect(messages.filter(({ text }) => manualReferences(text).length === 0)).toEqual([])
   })
 
   it("leave a project's own docs and other sites alone", () => {
-    expect(manualReferences('docs/pigeon.md, docs/API.md, https://example.org/docs/SPEC.md')).toEqual([])
+    expect(manualReferences('docs/pigeon.md, docs/API.md, https://example.org/docs/CLI.md')).toEqual([])
   })
 
   it('in the help are followed by the ending that says where the docs are', () => {

@@ -4,8 +4,6 @@ import { ROOT } from '../../src/node/system/paths.ts'
 
 export const INDEX = 'docs/README.md'
 
-export const MOVED = 'docs/moved.txt'
-
 export const readPage = (file: string, root = ROOT): string => fs.readFileSync(path.join(root, file), 'utf8')
 
 /** A link within the project. `file` is relative to the project's root. */

@@ -2,7 +2,7 @@ import createMarkdownIt from 'markdown-it'
 import type { Manual, ManualPage } from '../../src/contract/manual.ts'
 import { useScrollingTables } from '../../src/course/lesson/tables.ts'
 import { slugifyHeading, manualRoute } from '../../src/lib/manual.ts'
-import { INDEX, manualFiles, MOVED, readPage, relinked, type Link } from './pages.ts'
+import { INDEX, manualFiles, relinked, type Link } from './pages.ts'
 
 const md = createMarkdownIt().use(useScrollingTables)
 // A browser would break the line after either of an option's hyphens.
@@ -24,13 +24,7 @@ export function renderManual(imageAddress: (file: string) => string, root?: stri
     sections: sectionsOf(relinked(file, addressOf, root)),
   }))
   showTitles(pages)
-  return { pages, contents: contentsOf(pages[0]!), moved: movedRoutes(root) }
-}
-
-function movedRoutes(root?: string): Manual['moved'] {
-  const lines = readPage(MOVED, root).split('\n')
-  const route = (place: string): string => manualRoute(...(place.split('#') as [string, string?]))
-  return Object.fromEntries(lines.filter((line) => /^\w/.test(line)).map((line) => line.split(/\s+/).map(route)))
+  return { pages, contents: contentsOf(pages[0]!) }
 }
 
 /** Replaces a file's name in the text of a link by the page's title, because a site's reader sees no files. */

@@ -1,7 +1,7 @@
 import path from 'node:path'
 import type { Plugin } from 'vite'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { manualFiles, MOVED } from '../manual/pages.ts'
+import { manualFiles } from '../manual/pages.ts'
 import { renderManual } from '../manual/render.ts'
 
 const ID = 'virtual:manual'
@@ -14,7 +14,7 @@ export function manual(root = ROOT): Plugin {
     load(id) {
       if (id !== `\0${ID}`) return null
       const { pages, images } = manualFiles(root)
-      for (const page of [...pages, MOVED]) this.addWatchFile(path.join(root, page))
+      for (const page of pages) this.addWatchFile(path.join(root, page))
       // A site has the files of public/ anyway. The addresses of other images are known only once they are bundled.
       const bundled = images.filter((file) => !file.startsWith('public/'))
       const rendered = renderManual(

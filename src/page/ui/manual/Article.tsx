@@ -4,18 +4,6 @@ import { useTitle } from '../common/use-title.ts'
 import { atHeading } from '../../../lib/manual.ts'
 import styles from './Manual.module.css'
 
-const MISSING: ManualPage = {
-  route: '',
-  sections: [
-    {
-      id: 'missing',
-      level: 1,
-      title: 'The manual has no such page',
-      html: '<p>Search for the topic, or look through <a href="#/manual">all pages</a>.</p>',
-    },
-  ],
-}
-
 /** A page with fewer headings needs no outline. */
 const OUTLINE_FROM = 4
 
@@ -23,7 +11,7 @@ const OUTLINE_FROM = 4
 const idOf = (anchor: string): string => `manual-${anchor}`
 
 /** One page of the manual, opened at the heading with this anchor. */
-export function Article({ page = MISSING, anchor }: { page: ManualPage | undefined; anchor: string }) {
+export function Article({ page, anchor }: { page: ManualPage; anchor: string }) {
   const top = page.sections[0]!
   useTitle(top.title)
   useEffect(() => {

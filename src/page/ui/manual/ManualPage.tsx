@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import manual from 'virtual:manual'
 import { useHashLocation } from 'wouter/use-hash-location'
-import { currentAddress, MANUAL_SEARCH } from '../../../lib/manual.ts'
+import { MANUAL_SEARCH } from '../../../lib/manual.ts'
 import { CourseHeader } from '../course/CourseHeader.tsx'
 import { classes } from '../design/classes.ts'
 import prose from '../lesson/Prose.module.css'
@@ -19,7 +19,8 @@ export default function ManualPage() {
   const [encoded, navigate] = useHashLocation()
   const address = ALIASES[encoded] ?? percentDecode(encoded)
   const query = address.startsWith(MANUAL_SEARCH) ? address.slice(MANUAL_SEARCH.length) : null
-  const [route = '', anchor = ''] = currentAddress(address.replace(/\/$/, ''), manual.moved).split('/:')
+  const [route = '', anchor = ''] = address.replace(/\/$/, '').split('/:')
+  const page = manual.pages.find((one) => one.route === route)
   // On a phone, the contents close when the reader leaves the address at which they were opened.
   const [openAt, setOpenAt] = useState('')
   const isOpen = openAt === address
@@ -46,7 +47,10 @@ export default function ManualPage() {
         </div>
         <main className={classes(prose.prose, styles.text)}>
           {query === null ? (
-            <Article key={route} page={manual.pages.find((page) => page.route === route)} anchor={anchor} />
+            <>
+              {!page && <p role="status">The manual has no such page. Search for the topic, or choose a page below.</p>}
+              <Article key={route} page={page ?? manual.pages[0]!} anchor={page ? anchor : ''} />
+            </>
           ) : (
             <Results query={query} />
           )}
