@@ -66,7 +66,7 @@ export type TripNote = z.infer<typeof tripNoteSchema>
 
 /**
  * What the kernel knows beyond the log. It is not part of the log's hash (SPEC L1): runs with and without it have the
- * same hash. Logs from before it existed have none.
+ * same hash.
  */
 const asideSchema = z.object({
   /** The OpenTelemetry spans that a request carries to a collector. */

@@ -8,7 +8,7 @@ import { runLinkSchema, type RunLink } from './link.ts'
 
 /** The path of such links in the page's address, after a #. */
 export const LINK_PATH = '/run/'
-/** The version at the start of a link. It changes when older pages could not replay the link. */
+/** The version at the start of a link. It changes when a field is given another meaning. */
 const VERSION = 1
 /** The maximum length in characters. Browsers accept far more, but programs that pass links on do not. */
 export const MAX_LINK_LENGTH = 32_000
@@ -30,11 +30,9 @@ export class LinkError extends Error {
   }
 }
 
-const hasStop = ({ commands }: RunLink): boolean => commands.some(({ command }) => command.type === 'stop')
-
 /** Returns the path of a link: /run/1. and then the data of runLinkSchema as JSON, deflated, in base64url. */
 export function writeLink(link: RunLink): string {
-  const json = JSON.stringify(hasStop(link) ? { ...link, processOne: link.processOne ?? true } : link)
+  const json = JSON.stringify(link)
   const data = strToU8(json)
   // Files that compress well could fit into a link that no page would then open.
   if (data.length > MAX_UNPACKED_BYTES)
@@ -54,7 +52,10 @@ export function writeLink(link: RunLink): string {
   )
 }
 
-/** Reads the part of a link after /run/. Throws a LinkError that explains what is wrong with the link. */
+/**
+ * Reads the part of a link after /run/, and drops the fields that today's links lack. Throws a LinkError that explains
+ * what is wrong with the link.
+ */
 export function readLink(text: string): RunLink {
   const [, version, packed] = /^(\d{1,6})\.([\w-]*)$/.exec(text) ?? []
   if (version === undefined || packed === undefined) throw damaged('it is not in the expected format')

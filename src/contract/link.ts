@@ -71,11 +71,6 @@ export const runLinkSchema = z.object({
   commands: z.array(timedCommandSchema),
   /** The set-up commands of the search that has found this run, as SERVICE COMMAND (SPEC E23). */
   before: z.optional(z.array(z.string()).check(z.maxLength(100))),
-  /**
-   * Whether a command is process 1, and so may ignore a `stop` (SPEC P31). It is set only if the run has one. In links
-   * without it, every program got its signal.
-   */
-  processOne: z.optional(z.boolean()),
   /** Virtual ns up to which the run is replayed. */
   until: z.number().check(z.minimum(0), z.maximum(DEFAULT_LIMITS.virtualTime)),
   /** If absent: the end of the run. */

@@ -77,9 +77,10 @@ test.describe('a link from the playground', () => {
     expect((await backUp(page)).projects.map(contentsOf)).toEqual([contentsOf(original)])
   }
 
-  test('replays its run, and has every file', async ({ page }) => {
+  test('opens with its run, and has every file', async ({ page }) => {
     await page.goto(`./${LINKS.withRun}`)
-    await expect(page.getByText('This is an exact replay')).toBeVisible(SLOW)
+    // The sandbox may have changed since, so the replay has to reach the shared event, but not with the same log.
+    await expect(page.getByText(/This is (an exact replay, at )?event \d+/)).toBeVisible(SLOW)
     await expectForkOf(page, SHOP)
   })
 

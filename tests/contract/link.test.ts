@@ -47,6 +47,10 @@ describe('[L3] a link to a run', () => {
     expect(again(LINK)).toEqual(LINK)
   })
 
+  it.each([true, false])('is read without the field processOne: %s of earlier releases', (processOne) => {
+    expect(readLink(packed({ ...LINK, processOne }))).toEqual(LINK)
+  })
+
   it('is of letters that nothing on its way changes', () => {
     expect(writeLink(LINK)).toMatch(/^\/run\/1\.[\w-]+$/)
   })
@@ -81,8 +85,7 @@ describe('[L3] a link to a run', () => {
         fc.array(fc.record({ t, step: fc.nat(), command }), { maxLength: 20 }),
         (edits, seed, commands) => {
           const link: RunLink = { ...LINK, edits, seed, commands }
-          const hasStop = commands.some(({ command }) => command.type === 'stop')
-          expect(again(link)).toEqual(hasStop ? { ...link, processOne: true } : link)
+          expect(again(link)).toEqual(link)
         },
       ),
       { numRuns: 30, seed: 7 },

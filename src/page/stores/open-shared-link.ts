@@ -15,7 +15,7 @@ import { openPackages, writeLock } from './packages.ts'
 import { filesAfter } from './run/past-run.ts'
 import { loadProjectOrigin, type LoadLesson } from './playground/origin.ts'
 import { hasRun, projectLink } from './playground/project-link.ts'
-import type { LabReading, StorePorts } from './ports.ts'
+import type { StorePorts } from './ports.ts'
 import { watchReplay } from './replay.ts'
 import { createRun } from './run/index.ts'
 import type { SettingsStore } from './settings.ts'
@@ -58,12 +58,10 @@ export async function openShared(
   }
   // If the link does not pin its packages, the receiver's choice of versions applies to the replay.
   let lock: ProjectFiles = {}
-  const hasInit = link.processOne !== true && link.commands.some(({ command }) => command.type === 'stop')
   const readLab = (read: ProjectFiles) => {
     const plain = ports.readLab({ ...read, ...lock })
     const { before } = link
-    const reading = before ? Promise.resolve(plain).then((one) => withSetUpCommands(one, before, read, ports)) : plain
-    return hasInit ? Promise.resolve(reading).then(withInit) : reading
+    return before ? Promise.resolve(plain).then((one) => withSetUpCommands(one, before, read, ports)) : plain
   }
   const run = createRun(
     { lessonId: lesson.id, seed: link.seed, files, ...(hasRun(link) ? { replay } : {}) },
@@ -130,11 +128,7 @@ export async function openShared(
     async share() {
       const shared = await buildRunLink(lesson, run.store.getState(), ui.getState(), ports)
       const { failure, moment } = link
-      const again = {
-        ...shared,
-        ...(hasInit && { processOne: false }),
-        ...(failure && shared.moment?.hash === moment?.hash && { failure }),
-      }
+      const again = { ...shared, ...(failure && shared.moment?.hash === moment?.hash && { failure }) }
       return links.writeLink(
         link.project ? projectLink({ ...link.project, files: all() }, again, ui.getState(), links) : again,
       )
@@ -147,12 +141,6 @@ export async function openShared(
     },
   }
 }
-
-/** Puts an init above every command, so that a `stop` reaches it, as it did in the run of an earlier link. */
-const withInit = ({ lab, problems }: LabReading): LabReading => ({
-  lab: lab && { ...lab, services: lab.services.map((service) => ({ ...service, init: true })) },
-  problems,
-})
 
 /** Does the same for somebody's folder or project, which needs no lesson. */
 export async function openSharedFolder(

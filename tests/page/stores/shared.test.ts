@@ -100,15 +100,6 @@ describe('[L3] a link that is opened', () => {
     expect(stores.workspace.getState().files['orders/main.py']).toBe('mine')
   })
 
-  it('[P31] lets a stop reach every program if the link is from before process 1 could ignore one', async () => {
-    const earlier: RunLink = {
-      ...(await sharedRun()),
-      commands: [{ ...crash, command: { type: 'stop', process: 'payments' } }],
-    }
-    const initOf = async (link: RunLink) => (await open(link)).runtime.last().request.lab.services[0]!.init
-    expect([await initOf(earlier), await initOf(linkIn(links.writeLink(earlier)))]).toEqual([true, undefined])
-  })
-
   it('selects the event as soon as it is there, and says that the log is the same', async () => {
     const stores = await open(await sharedRun(({ ui }) => ui.getState().select(2, 2e9)))
     stores.runtime.last().emit(...LOG.slice(0, 2))

@@ -24,7 +24,6 @@ export async function linkToProof(
     seed: log.find((event) => event.kind === 'run.start')?.seed ?? run.seed,
     sandbox,
     commands: extractCommands(log),
-    processOne: true,
     until: log.at(-1)?.t ?? 0,
   }
 }

@@ -9,11 +9,9 @@ export function replayStatusText(
   const place = moment === undefined ? '' : `event ${moment.seq} at ${clock(moment.t)}`
   const why = otherLesson
     ? 'The lesson has changed since the link was made.'
-    : link.sandbox === undefined
-      ? 'The files and actions are the same, so the page or its Python libraries have changed since the link was made.'
-      : otherLibraries
-        ? 'The files and actions are the same, but the Python libraries have changed since the link was made.'
-        : 'The files and actions are the same, but the link was made with a different version of the page.'
+    : otherLibraries
+      ? 'The files and actions are the same, but the Python libraries have changed since the link was made.'
+      : 'The files and actions are the same, but the link was made with a different version of the page.'
   switch (arrival.kind) {
     case 'playing':
       return moment === undefined
