@@ -1,11 +1,8 @@
 import fs from 'node:fs'
-import path from 'node:path'
-import type { BrowserContext } from '@playwright/test'
 import { unzipSync } from 'fflate'
-import { serve } from '../../src/publish/site/serve.ts'
-import { faultline, folder } from '../cli/faultline.ts'
 import { released, releasedJson } from '../surface/released/files.ts'
 import { code, editorReady, LAPTOP, openLesson, SLOW } from './page.ts'
+import { button, download, fillStorage, useSite, withoutLabs } from './released.ts'
 import { examRunning, readTask, repair } from './school-exam.ts'
 import { expect, test, type Page } from './test.ts'
 
@@ -17,46 +14,26 @@ interface Backup extends Record<'lessons' | 'projects' | 'versions', object[]> {
   saved: string
   sittings: { draft: { edits: object } }[]
 }
-type Stored = Awaited<ReturnType<BrowserContext['storageState']>>['origins'][number]
 
 const BACKUP = releasedJson<Backup>('1.0/browser/backup.json')
 const DAY = 86_400_000
 const SHARED = 'A shared greeting'
 
-const running = new AsyncDisposableStack()
-let site: string
-test.beforeAll(async () => {
-  test.setTimeout(300_000)
-  const course = running.adopt(folder(releasedJson('1.0/course.json')), (made) => made.remove())
-  const built = await faultline(course.dir, 'build', '--local')
-  expect(built.code, built.stderr).toBe(0)
-  site = running.adopt(await serve({ root: path.join(course.dir, 'site'), port: 0 }), (one) => one.close()).url
-})
-test.afterAll(() => running.disposeAsync())
+const site = useSite('1.0/course.json')
 
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const withoutLabs = (page: Page) => page.route(/\/sandbox\/(?!manifest\.json)/, () => {})
 const versions = (page: Page) => page.getByRole('listbox', { name: 'Versions' }).getByRole('option')
 
-async function download(page: Page, name: string): Promise<Buffer> {
-  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()])
-  return fs.readFileSync(await file.path())
-}
-
-async function fillStorage(page: Page): Promise<void> {
-  const stored = { ...releasedJson<Stored>('1.0/browser/storage.json'), origin: new URL(site).origin }
-  await page.context().setStorageState({ cookies: [], origins: [stored] })
-}
+const fromStorage = (page: Page) => fillStorage(page, site(), '1.0/browser/storage.json')
 
 async function restoreBackup(page: Page): Promise<void> {
-  await page.goto(`${site}#/progress`)
+  await page.goto(`${site()}#/progress`)
   await page.getByLabel('Progress file').setInputFiles(released('1.0/browser/backup.json'))
   await page.getByText(SHARED).waitFor()
   await page.reload()
 }
 
 async function expectVersions(page: Page): Promise<void> {
-  await openLesson(page, `${site}#/lesson/01-rest-apis/01-first-endpoint`)
+  await openLesson(page, `${site()}#/lesson/01-rest-apis/01-first-endpoint`)
   await page.getByRole('tab', { name: /^Check/ }).click()
   await button(page, 'Your versions…').click()
   await expect(versions(page)).toHaveText([/[2-4] of 5 passed/, /1 of 5 passed.*as now/])
@@ -64,7 +41,7 @@ async function expectVersions(page: Page): Promise<void> {
 }
 
 async function expectDraft(page: Page): Promise<void> {
-  await page.goto(`${site}#/write`)
+  await page.goto(`${site()}#/write`)
   await page.getByRole('link', { name: new RegExp(`^${SHARED}`) }).click()
   await button(page, 'History of this draft').click()
   await expect(versions(page)).toHaveCount(1)
@@ -79,7 +56,7 @@ async function expectDraft(page: Page): Promise<void> {
 
 /** The learner missed a question, approved a bug, and rightly approved a correct change. */
 async function expectReviews(page: Page): Promise<void> {
-  await page.goto(`${site}#/review`)
+  await page.goto(`${site()}#/review`)
   await expect(page.getByText('3 of 3')).toBeVisible()
   await expect(page.getByText('A challenge on the code with which you passed')).toBeVisible()
   await page.clock.setFixedTime(Date.parse(BACKUP.saved) + DAY)
@@ -92,14 +69,14 @@ async function expectReviews(page: Page): Promise<void> {
 }
 
 for (const [source, fill] of [
-  ['the browser’s storage', fillStorage],
+  ['the browser’s storage', fromStorage],
   ['the backup', restoreBackup],
 ] as const)
   test(`versions, an author’s draft and the history of reviews come from ${source}`, async ({ page }) => {
     await page.clock.setFixedTime(BACKUP.saved)
     await withoutLabs(page)
     await fill(page)
-    await page.goto(`${site}#/progress`)
+    await page.goto(`${site()}#/progress`)
     const { lessons, projects, versions: kept } = BACKUP
     // The rest of a draft says which tab saved it, and how often.
     const sittings = BACKUP.sittings.map(({ draft: { edits }, ...sitting }) => ({ ...sitting, draft: { edits } }))
@@ -122,11 +99,11 @@ test('a shared lesson opens from its link and from its file, with the learner’
     await expect(page.getByText('All passed, 2 of 2 points')).toBeVisible(SLOW)
   }
   await page.clock.setSystemTime(BACKUP.saved)
-  await fillStorage(page)
-  await page.goto(site + fs.readFileSync(released('1.0/browser/lesson-link.txt'), 'utf8').trim())
+  await fromStorage(page)
+  await page.goto(site() + fs.readFileSync(released('1.0/browser/lesson-link.txt'), 'utf8').trim())
   await expectWhole()
 
-  await page.goto(`${site}#/shared`)
+  await page.goto(`${site()}#/shared`)
   const [chooser] = await Promise.all([
     page.waitForEvent('filechooser'),
     button(page, 'Choose a lesson’s file').click(),
@@ -137,8 +114,8 @@ test('a shared lesson opens from its link and from its file, with the learner’
 
 test('a running sitting continues, and the repairs from before and after the upgrade both count', async ({ page }) => {
   await page.clock.setSystemTime(BACKUP.saved)
-  await fillStorage(page)
-  await page.goto(`${site}#/sitting/09-exam/01-words`)
+  await fromStorage(page)
+  await page.goto(`${site()}#/sitting/09-exam/01-words`)
   await repair(page, await readTask(page, 2))
   await examRunning(page)
   await button(page, 'Hand in…').click()
