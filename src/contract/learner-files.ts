@@ -21,6 +21,18 @@ export interface GradedFileSelection {
 
 export type Task = Pick<Lesson, 'start' | 'solution' | 'editable'>
 
+/** The folder into which an export puts its own programs. */
+export const RESERVED_FOLDER = 'faultline/'
+
+/**
+ * [GR9] Whether a file is in that folder, which is neither run nor compared, so that no code can hide among the export's.
+ * It is an ordinary folder if the lesson has files there, or has no solution and thus runs everything.
+ */
+export const isReserved = ({ start, solution }: Task, path: string): boolean =>
+  path.startsWith(RESERVED_FOLDER) &&
+  Object.keys(solution).length > 0 &&
+  !Object.keys({ ...start, ...solution }).some((given) => given.startsWith(RESERVED_FOLDER))
+
 /**
  * [G1] [G80] Says whether the learner's version of a file is graded. It is for the files that the solution changes, the
  * lesson's `editable` ones, and files that the learner added beside them. Everything else, such as another team's
@@ -38,7 +50,8 @@ export function createCountsTest(
     if (own.length === 0 || Object.hasOwn(solution, path)) return true
     // An upload may have only the files that its learner has changed.
     if (editable.includes(path)) return Object.hasOwn(files, path)
-    if (Object.hasOwn(start, path) || definesLab(path, files[path])) return false
+    if (Object.hasOwn(start, path) || definesLab(path, files[path]) || isReserved({ start, solution }, path))
+      return false
     const folder = folderOf(path)
     // In a cluster, a folder such as payments-v1/ would take the place of payments/.
     const isGiven =

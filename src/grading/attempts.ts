@@ -4,6 +4,7 @@ import { gradedFiles } from '../contract/learner-files.ts'
 import { detectVariant } from '../contract/lesson-variants.ts'
 import { withCurrentStarter } from '../course/lesson/earlier-editions.ts'
 import { overlay } from '../course/lesson/overlay.ts'
+import { explainReservedFiles } from './exported-files.ts'
 import type { Decisions } from './instructor-decisions.ts'
 import { gradeKey, applyAllowedExtraTime, selectLessonVariant, type GradedLesson } from './grader.ts'
 import type { Groups } from './groups.ts'
@@ -135,6 +136,7 @@ function prepare(
     ...(putBack.length > 0
       ? [`The lesson does not ask for changes to ${formatTruncatedList(putBack)}, so its own version was used.`]
       : []),
+    ...explainReservedFiles(lesson, files),
   ]
   const own = Object.keys(written).filter(
     (file) => (asked.includes(file) || file.endsWith('.py')) && !putBack.includes(file),

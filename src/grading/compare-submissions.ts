@@ -60,7 +60,7 @@ export const listLessonPrograms = (graded: GradedLesson): string[] => [
 
 /** Finds similar submissions in all lessons. */
 export async function findSimilarInThread(compared: LessonPrograms[]): Promise<SimilarityMatch[]> {
-  // Of an export's program that a learner has edited, only the edit is theirs.
+  // A submission may hold a second copy of the export, whose programs are outside the reserved folder.
   const kit = Object.values((await readKit()).plugin)
   const worker = new Worker(new URL('./similarity-worker.ts', import.meta.url), {
     workerData: compared.map((one) => ({ ...one, given: [...one.given, ...kit] })),

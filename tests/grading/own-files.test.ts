@@ -6,8 +6,8 @@ import { EARLIER_EDITIONS, earlierEditionsText } from '../../src/contract/earlie
 import { selectTextFiles, type Files } from '../../src/contract/files.ts'
 import { findSimilarOrWarn, listLessonPrograms, extractLearnerProgram } from '../../src/grading/compare-submissions.ts'
 import { loadGradedLessons } from '../../src/grading/course.ts'
-import { isKitFile, digestKitFile } from '../../src/grading/export-kit.ts'
-import type { GradedLesson } from '../../src/grading/grader.ts'
+import { explainReservedFiles } from '../../src/grading/exported-files.ts'
+import { buildCheckRequest, type GradedLesson } from '../../src/grading/grader.ts'
 import { NOTHING_WITHHELD } from '../../src/grading/grading-yaml.ts'
 import { selectLearnerFiles } from '../../src/grading/learner-files.ts'
 import { MANIFEST, buildExportManifest } from '../../src/lab/export/manifest.ts'
@@ -37,13 +37,6 @@ def reserve(orders, reserved, item, quantity=1):
             order["quantity"] -= taken
             free -= taken
     return {"reserved": quantity, "left": free - quantity}
-`
-
-const FIRST_INIT = `"""The checks of a lesson on real machines: pytest here, the services in containers, toxiproxy and a tap between them.
-
-The \`lab\` fixture is the sandbox's own (lab.py, records.py, checks.py are the same files); what it asks for is done by desk.py.
-What needs virtual time, or a fault that only a simulated network has, is skipped, with its reason.
-"""
 `
 
 /** What "Download the project" gives a learner who has written `main`. */
@@ -77,11 +70,6 @@ async function pairsAmong(submissions: Record<string, Files>): Promise<string[][
 }
 
 describe("[GR9] a learner's own files", () => {
-  it('are told from those of an export by digests that export-kit-digests.ts has to list', () => {
-    const missing = Object.entries(kit.plugin).filter(([name, text]) => !isKitFile(`faultline/${name}`, text))
-    expect(missing.map(([name, text]) => `${name}: ${digestKitFile(text)}`)).toEqual([])
-  })
-
   it('are none in an untouched download, whatever its line endings', async () => {
     const graded = await lessonOf()
     expect(selectLearnerFiles(graded, downloadOf(STARTER))).toEqual({})
@@ -95,10 +83,7 @@ describe("[GR9] a learner's own files", () => {
 
   it('are not what the first release added to a download', async () => {
     const { files } = await readArchive(path.join(ROOT, 'tests/page/app/import/exported-by-0.1.0.zip'))
-    // The programs in that archive have been emptied.
-    const filled = Object.entries({ ...files, 'faultline/__init__.py': FIRST_INIT }).filter(([, text]) => text !== '')
-    expect(kit.plugin['__init__.py']).not.toBe(FIRST_INIT)
-    expect(Object.keys(selectLearnerFiles(await lessonOf(), Object.fromEntries(filled))).sort()).toEqual([
+    expect(Object.keys(selectLearnerFiles(await lessonOf(), files)).sort()).toEqual([
       'checks/test_shop.py',
       'compose.yaml',
       'orders/main.py',
@@ -118,18 +103,14 @@ describe("[GR9] a learner's own files", () => {
       expect(selectLearnerFiles(graded, edited(files, onWindows))).toEqual({})
   })
 
-  it('are not the rest of a generated file that learners have formatted or edited', async () => {
-    const formatted = edited(downloadOf(RIGHT), (text) => text.replaceAll("'", '"').replaceAll('(\n', '('))
-    expect(selectLearnerFiles(await lessonOf(), formatted)).not.toHaveProperty(['faultline/lab.py'])
-    const tinkered = { ...downloadOf(RIGHT), 'faultline/lab.py': `${kit.plugin['lab.py']}print(1)\n` }
-    expect(await pairsAmong({ a: formatted, b: formatted, c: tinkered, d: tinkered })).toEqual([])
+  it('are not the programs in a second copy of the download', async () => {
+    const copy = Object.entries(downloadOf(STARTER)).map(([name, text]) => [`backup/${name}`, text])
+    const files = { ...downloadOf(STARTER), ...Object.fromEntries(copy) }
+    expect(await pairsAmong({ a: files, b: files, other: downloadOf(RIGHT) })).toEqual([])
   })
 
-  it.each([
-    ['greeter/stock.py', COPIED],
-    ['faultline/stock.py', COPIED],
-    ['faultline/wire.py', kit.plugin['wire.py'] + COPIED],
-  ])("include copied code in %s, even if the export's list claims it", async (name, text) => {
+  it("include copied code, even if the export's list claims it", async () => {
+    const [name, text] = ['greeter/stock.py', COPIED]
     const hidden = {
       ...downloadOf(RIGHT),
       [name]: text,
@@ -149,7 +130,7 @@ describe("[GR9] a learner's own files", () => {
 
   it('are all that `faultline grade` compares and shows', { timeout: 120_000 }, async () => {
     const dir = made({
-      'class/one.zip': createZip(downloadOf(RIGHT)),
+      'class/one.zip': createZip({ ...downloadOf(RIGHT), 'faultline/stock.py': COPIED }),
       'class/two.zip': createZip(edited(downloadOf(STARTER), (text) => text.replaceAll('\n', '\r\n'))),
     })
     const { code, stderr } = await faultline(dir, 'grade', 'class', '--lesson', HELLO, '--out', 'out', '--jobs', '1')
@@ -160,5 +141,49 @@ describe("[GR9] a learner's own files", () => {
     )
     expect(pages.map((page) => page.match(/(?<=<figcaption>)[^<]*/g))).toEqual([['greeter/main.py'], null])
     expect(pages.join()).not.toContain('does not ask for changes')
+    expect(pages.map((page) => page.match(/Not graded: \S+/g))).toEqual([['Not graded: faultline/stock.py.'], null])
+  })
+})
+
+describe('[GR9] the folder faultline/', () => {
+  const namedIn = async (files: Files): Promise<string[]> =>
+    explainReservedFiles((await lessonOf()).lesson, files).flatMap((note) => note.match(/faultline\/\w+\.\w+/g) ?? [])
+  const runOf = async (graded: GradedLesson, files: Files): Promise<string[]> =>
+    Object.keys((await buildCheckRequest(graded, files)).run.files).filter((name) => name.includes('faultline/'))
+
+  it.each(['faultline/stock.py', 'faultline/wire.py'])('is neither run nor compared, and %s is named', async (name) => {
+    const files = { ...downloadOf(RIGHT), [name]: COPIED }
+    expect(await runOf(await lessonOf(), files)).toEqual([])
+    expect(selectLearnerFiles(await lessonOf(), files)).toEqual({ 'greeter/main.py': RIGHT })
+    expect(await namedIn(files)).toEqual([name])
+    expect(await namedIn({ ...projectOf(RIGHT), [name]: COPIED })).toEqual([name])
+  })
+
+  it('needs no note in an untouched download, whatever its line endings', async () => {
+    expect(await namedIn(downloadOf(RIGHT))).toEqual([])
+    expect(await namedIn(edited(downloadOf(RIGHT), onWindows))).toEqual([])
+  })
+
+  it("has only the learner's files named in a download of the first release", async () => {
+    const { files } = await readArchive(path.join(ROOT, 'tests/page/app/import/exported-by-0.1.0.zip'))
+    expect(await namedIn({ ...files, 'faultline/stock.py': COPIED })).toEqual(['faultline/stock.py'])
+  })
+
+  it.each([
+    ['below the top', 'greeter/faultline/stock.py', {}],
+    ['of a lesson that has files there', 'faultline/stock.py', { [`${HELLO}/solution/faultline/shelf.py`]: 'A = 1\n' }],
+  ])('is an ordinary folder %s', async (_where, name, changes) => {
+    const [graded, files] = [await lessonOf(changes), { ...projectOf(RIGHT), [name]: COPIED }]
+    expect(await runOf(graded, files)).toEqual([name])
+    expect(selectLearnerFiles(graded, files)).toHaveProperty([name])
+    expect(explainReservedFiles(graded.lesson, files)).toEqual([])
+  })
+
+  it('is left out by `faultline test` too', { timeout: 120_000 }, async () => {
+    const mine = Object.entries({ ...downloadOf(RIGHT), 'faultline/stock.py': COPIED })
+    const dir = made(Object.fromEntries(mine.map(([name, text]) => [`mine/${name}`, text])))
+    const { code, stderr } = await faultline(dir, 'test', 'mine', '--lesson', HELLO)
+    expect(stderr.match(/faultline\/\w+\.\w+/g)).toEqual(['faultline/stock.py'])
+    expect(code, stderr).toBe(0)
   })
 })

@@ -1,11 +1,12 @@
 import type { Files } from '../../contract/files.ts'
 import { selectServiceFiles } from '../../contract/folder.ts'
 import type { Lab } from '../../contract/lab.ts'
-import { gradedFiles, gradedLab } from '../../contract/learner-files.ts'
+import { gradedFiles, gradedLab, isReserved } from '../../contract/learner-files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import { detectVariant } from '../../contract/lesson-variants.ts'
 import { withCurrentStarter } from '../../course/lesson/earlier-editions.ts'
 import type { LessonOnDisk } from '../../course/lesson/load.ts'
+import { explainReservedFiles } from '../../grading/exported-files.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { withPackagesOrWarn } from '../../node/packages/provide-packages.ts'
@@ -20,8 +21,10 @@ export async function readLessonProject(
   const variants = loaded.variants?.map((one) => one.lesson)
   const lesson = variants ? variants[detectVariant(variants, handedIn)]! : loaded.lesson
   const own = withCurrentStarter({ ...loaded, lesson }, selectServiceFiles(handedIn))
-  const { files: graded, putBack } = gradedFiles(lesson, own)
-  const { lab, files } = buildProject(dir, graded)
+  const graded = gradedFiles(lesson, own)
+  const { lab, files } = buildProject(dir, graded.files)
+  const putBack = graded.putBack.filter((path) => !isReserved(lesson, path))
+  for (const note of explainReservedFiles(lesson, own)) process.stderr.write(`${escapeControlChars(note)}\n`)
   if (putBack.length > 0)
     process.stderr.write(
       `Graded with the lesson's own version of ${putBack.length === 1 ? 'this file' : 'these files'}, which the lesson does not ask to change: ${putBack.map(escapeControlChars).join(', ')}\n`,

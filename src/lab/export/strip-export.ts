@@ -13,9 +13,9 @@ interface Unexported {
 }
 
 /** The wiring describes the services as they were at the export, so it is always made anew. */
-const isGenerated = (files: Files, path: string): boolean =>
-  path.startsWith('faultline/') ||
-  (/^compose\.(override|faultline)\.yaml$/.test(path) && isGeneratedOverride(files, path))
+const isGenerated = (files: Files, path: string): boolean => path.startsWith('faultline/') || isOverride(files, path)
+const isOverride = (files: Files, path: string): boolean =>
+  /^compose\.(override|faultline)\.yaml$/.test(path) && isGeneratedOverride(files, path)
 
 /**
  * [PG13] Takes away what `exportProject` has added. A Dockerfile or the like that was edited since then has become the
@@ -56,8 +56,13 @@ export function withoutExport(files: Files): Unexported {
   }
 }
 
-/** What version 0.1.0, which wrote no manifest, added beside the wiring: each file's name, and its whole text. */
+/** What version 0.1.0, which wrote no manifest, added beside the override: each file's name, and its whole text. */
 const ADDED_BY_0_1: [path: RegExp, text: RegExp][] = [
+  [/^faultline\/(faults|lab|tap|toxiproxy)\.json$/, /^/],
+  [
+    /^faultline\/(__init__|__main__|bill|brokers|checks|clients|crashes|experiments|faults|kafka|lab|lab_api|learner_tests|machine|plugin|rabbitmq|records|searches|tap|toxics|wire)\.py$/,
+    /^/,
+  ],
   [/^pytest\.ini$/, /^\[pytest\]\npythonpath = \.\naddopts = -p faultline\.plugin\n$/],
   [/^\.dockerignore$/, /^checks\nfaultline\n\*\*\/__pycache__\n$/],
   [
@@ -76,7 +81,7 @@ export function inferredManifest(files: Files): Manifest | null {
   const added = Object.keys(files).flatMap((path): [string, string][] => {
     const text = getFileText(files, path)?.replaceAll('\r\n', '\n')
     if (text === undefined) return []
-    const isAdded = isGenerated(files, path) || ADDED_BY_0_1.some(([name, all]) => name.test(path) && all.test(text))
+    const isAdded = isOverride(files, path) || ADDED_BY_0_1.some(([name, all]) => name.test(path) && all.test(text))
     return isAdded ? [[path, text]] : []
   })
   const [, readme = ''] = added.find(([path]) => /^(README|FAULTLINE)\.md$/.test(path)) ?? []
