@@ -1,7 +1,8 @@
-import { describeInjection, type Injected, type Schedule } from '../../checks/explore/schedule.ts'
+import { describeInjection, type Schedule } from '../../checks/explore/schedule.ts'
 import type { CrashLines, Finding } from '../../contract/swarm.ts'
 import type { Reach } from '../../contract/workload.ts'
 import { plural } from '../../lib/plural.ts'
+import type { FailedRun } from '../search/seeds.ts'
 import type { Mismatch, Verified } from '../search/verify.ts'
 
 /** What a search has found, by either strategy. */
@@ -32,14 +33,6 @@ export interface ReportedFinding extends Finding {
   /** The files in which `--out` has saved it, and the command that opens it in the debugger. */
   files?: string[]
   open?: string
-}
-
-interface FailedRun {
-  seed: number
-  /** Named as in a finding. */
-  causes: string[]
-  faults: Injected[]
-  schedule: Schedule
 }
 
 export function toSchedule({ recording: { moment: _moment, ...run } }: Finding): Schedule {

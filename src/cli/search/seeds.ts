@@ -1,14 +1,22 @@
 import type * as z from 'zod/mini'
+import type { Injected, Schedule } from '../../checks/explore/schedule.ts'
 import { toWorldSeed, type SeedRun } from '../../checks/explore/swarm.ts'
 import { nameCause } from '../../checks/explore/violation.ts'
 import type { Finding } from '../../contract/swarm.ts'
-import type { SearchResult } from '../findings/report.ts'
 import { Progress } from '../output/search-progress.ts'
 import { nothingSchema, seedNewsSchema } from './messages.ts'
 import type { SearchSandbox } from './sandbox.ts'
 
 type SeedNews = z.infer<typeof seedNewsSchema>
 export type DrawnRun = SeedRun & Pick<Extract<SeedNews, { kind: 'run' }>, 'again'>
+
+export interface FailedRun {
+  seed: number
+  /** Named as in a finding. */
+  causes: string[]
+  faults: Injected[]
+  schedule: Schedule
+}
 
 /** Gives the sandboxes one block of seeds at a time, in order. Seeds of one block share a boot. */
 export async function shareSeeds(
@@ -32,7 +40,7 @@ export async function searchSeeds(
   team: SearchSandbox[],
   seeds: number[],
   { schedules, json }: { schedules: boolean; json: boolean },
-): Promise<{ drawn: Map<number, DrawnRun> } & Pick<SearchResult, 'findings' | 'failures' | 'problems'>> {
+): Promise<{ drawn: Map<number, DrawnRun>; findings: Finding[]; failures: FailedRun[]; problems: string[] }> {
   const drawn = new Map<number, DrawnRun>()
   const failing = new Map<number, DrawnRun>()
   const findings = new Map<string, Finding>()
