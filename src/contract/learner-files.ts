@@ -21,17 +21,18 @@ export interface GradedFileSelection {
 
 export type Task = Pick<Lesson, 'start' | 'solution' | 'editable'>
 
-/** The folder into which an export puts its own programs. */
-export const RESERVED_FOLDER = 'faultline/'
+/** Where an export puts its programs, also in a copy of the project. Hidden folders, such as .github, belong to tools. */
+const EXPORT_FOLDER = /^(?!\.)(?:[^/]+\/)*?faultline\//
 
 /**
- * [GR9] Whether a file is in that folder, which is neither run nor compared, so that no code can hide among the export's.
- * It is an ordinary folder if the lesson has files there, or has no solution and thus runs everything.
+ * [GR9] Whether a file is in a folder faultline/, which is neither run nor compared, so that no code can hide among an
+ * export's. It is an ordinary folder if the lesson has files there, or has no solution and thus runs everything.
  */
-export const isReserved = ({ start, solution }: Task, path: string): boolean =>
-  path.startsWith(RESERVED_FOLDER) &&
-  Object.keys(solution).length > 0 &&
-  !Object.keys({ ...start, ...solution }).some((given) => given.startsWith(RESERVED_FOLDER))
+export function isReserved({ start, solution }: Task, path: string): boolean {
+  const [folder] = EXPORT_FOLDER.exec(path) ?? []
+  if (folder === undefined || Object.keys(solution).length === 0) return false
+  return !Object.keys({ ...start, ...solution }).some((given) => given.startsWith(folder))
+}
 
 /**
  * [G1] [G80] Says whether the learner's version of a file is graded. It is for the files that the solution changes, the

@@ -1,7 +1,6 @@
 import { Worker } from 'node:worker_threads'
 import { selectTextFiles, type Files } from '../contract/files.ts'
 import { getErrorMessage } from '../lib/error-message.ts'
-import { readKit } from '../node/python-sources.ts'
 import type { GradedLesson } from './grader.ts'
 import type { Groups } from './groups.ts'
 import { listHandedOutFiles, selectLearnerFiles } from './learner-files.ts'
@@ -60,10 +59,8 @@ export const listLessonPrograms = (graded: GradedLesson): string[] => [
 
 /** Finds similar submissions in all lessons. */
 export async function findSimilarInThread(compared: LessonPrograms[]): Promise<SimilarityMatch[]> {
-  // A submission may hold a second copy of the export, whose programs are outside the reserved folder.
-  const kit = Object.values((await readKit()).plugin)
   const worker = new Worker(new URL('./similarity-worker.ts', import.meta.url), {
-    workerData: compared.map((one) => ({ ...one, given: [...one.given, ...kit] })),
+    workerData: compared,
     resourceLimits: { maxOldGenerationSizeMb: 2048 },
   })
   try {

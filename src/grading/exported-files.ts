@@ -1,5 +1,5 @@
 import { getFileText, type Files } from '../contract/files.ts'
-import { isReserved, RESERVED_FOLDER, type Task } from '../contract/learner-files.ts'
+import { isReserved, type Task } from '../contract/learner-files.ts'
 import { digestExportedFile, MANIFEST, readExportManifest } from '../lab/export/manifest.ts'
 import { inferredManifest } from '../lab/export/strip-export.ts'
 import { normaliseFileText } from './intake/recognise-lesson.ts'
@@ -15,12 +15,12 @@ export function createExportedTest(files: Files): (path: string) => boolean {
   }
 }
 
-/** [GR9] A note that names what the learner has written or changed in the reserved folder, if there is anything. */
+/** [GR9] A note that names what the learner has written or changed in a reserved folder, if there is anything. */
 export function explainReservedFiles(lesson: Task, files: Files): string[] {
   const isExported = createExportedTest(files)
   const own = Object.keys(files).filter((path) => isReserved(lesson, path) && !isExported(path))
   if (own.length === 0) return []
   return [
-    `Not graded: ${formatTruncatedList(own, 20)}. The folder ${RESERVED_FOLDER} is reserved for the files that a download adds, so keep your own in another folder.`,
+    `Not graded: ${formatTruncatedList(own, 20)}. A folder named faultline is reserved for the files that a download adds, so keep your own elsewhere.`,
   ]
 }

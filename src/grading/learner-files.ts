@@ -15,7 +15,7 @@ export const listHandedOutFiles = (graded: GradedLesson): Files[] =>
     lesson.milestone?.model ?? {},
   ])
 
-/** [GR9] The files of a submission that the learner has written or changed, outside the reserved folder. */
+/** [GR9] The files of a submission that the learner has written or changed, outside reserved folders. */
 export function selectLearnerFiles(graded: GradedLesson, files: Files): Files {
   const given = listHandedOutFiles(graded)
   const isExported = createExportedTest(files)

@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { strToU8, zipSync } from 'fflate'
 import { describe, expect, it, vi } from 'vitest'
+import { buildExportManifest, MANIFEST } from '../../src/lab/export/manifest.ts'
 import { app, course, lesson, project, SOLUTION } from './course.ts'
 import { faultline } from './faultline.ts'
 import { ownFolders } from './own-folders.ts'
@@ -60,9 +61,12 @@ describe('what a learner hands in', () => {
   const LESSON = ['--lesson', 'lessons/01-part/01-hello']
 
   it('may be the zip that the page makes', async () => {
-    const entries = Object.entries({ ...project(), 'greeter/model.bin': BYTES, 'faultline/plugin.py': 'x' }).map(
-      ([name, file]) => [`01-hello/${name}`, typeof file === 'string' ? strToU8(file) : file],
-    )
+    const added = { 'faultline/plugin.py': 'x' }
+    const exported = { ...added, [MANIFEST]: JSON.stringify(buildExportManifest('Hello', added)) }
+    const entries = Object.entries({ ...project(), 'greeter/model.bin': BYTES, ...exported }).map(([name, file]) => [
+      `01-hello/${name}`,
+      typeof file === 'string' ? strToU8(file) : file,
+    ])
     const dir = inFolder({
       ...course(lesson()),
       'mine.zip': zipSync(Object.fromEntries(entries) as Record<string, Uint8Array>),

@@ -106,7 +106,9 @@ describe("[GR9] a learner's own files", () => {
   it('are not the programs in a second copy of the download', async () => {
     const copy = Object.entries(downloadOf(STARTER)).map(([name, text]) => [`backup/${name}`, text])
     const files = { ...downloadOf(STARTER), ...Object.fromEntries(copy) }
-    expect(await pairsAmong({ a: files, b: files, other: downloadOf(RIGHT) })).toEqual([])
+    expect(
+      Object.keys(selectLearnerFiles(await lessonOf(), files)).filter((name) => name.includes('faultline/')),
+    ).toEqual([])
   })
 
   it("include copied code, even if the export's list claims it", async () => {
@@ -147,17 +149,22 @@ describe("[GR9] a learner's own files", () => {
 
 describe('[GR9] the folder faultline/', () => {
   const namedIn = async (files: Files): Promise<string[]> =>
-    explainReservedFiles((await lessonOf()).lesson, files).flatMap((note) => note.match(/faultline\/\w+\.\w+/g) ?? [])
+    explainReservedFiles((await lessonOf()).lesson, files).flatMap(
+      (note) => note.match(/[\w/]*faultline\/\w+\.\w+/g) ?? [],
+    )
   const runOf = async (graded: GradedLesson, files: Files): Promise<string[]> =>
     Object.keys((await buildCheckRequest(graded, files)).run.files).filter((name) => name.includes('faultline/'))
 
-  it.each(['faultline/stock.py', 'faultline/wire.py'])('is neither run nor compared, and %s is named', async (name) => {
-    const files = { ...downloadOf(RIGHT), [name]: COPIED }
-    expect(await runOf(await lessonOf(), files)).toEqual([])
-    expect(selectLearnerFiles(await lessonOf(), files)).toEqual({ 'greeter/main.py': RIGHT })
-    expect(await namedIn(files)).toEqual([name])
-    expect(await namedIn({ ...projectOf(RIGHT), [name]: COPIED })).toEqual([name])
-  })
+  it.each(['faultline/stock.py', 'faultline/wire.py', 'greeter/faultline/stock.py'])(
+    'is neither run nor compared, and %s is named',
+    async (name) => {
+      const files = { ...downloadOf(RIGHT), [name]: COPIED }
+      expect(await runOf(await lessonOf(), files)).toEqual([])
+      expect(selectLearnerFiles(await lessonOf(), files)).toEqual({ 'greeter/main.py': RIGHT })
+      expect(await namedIn(files)).toEqual([name])
+      expect(await namedIn({ ...projectOf(RIGHT), [name]: COPIED })).toEqual([name])
+    },
+  )
 
   it('needs no note in an untouched download, whatever its line endings', async () => {
     expect(await namedIn(downloadOf(RIGHT))).toEqual([])
@@ -170,7 +177,7 @@ describe('[GR9] the folder faultline/', () => {
   })
 
   it.each([
-    ['below the top', 'greeter/faultline/stock.py', {}],
+    ['inside a hidden one', '.github/faultline/stock.py', {}],
     ['of a lesson that has files there', 'faultline/stock.py', { [`${HELLO}/solution/faultline/shelf.py`]: 'A = 1\n' }],
   ])('is an ordinary folder %s', async (_where, name, changes) => {
     const [graded, files] = [await lessonOf(changes), { ...projectOf(RIGHT), [name]: COPIED }]
