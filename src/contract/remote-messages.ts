@@ -12,8 +12,6 @@ const attachedSchema = z.object({
   type: z.literal('attached'),
   runId: z.string(),
   request: z.nullable(runRequestSchema),
-  /** The host understands `inspect`. */
-  inspects: z.optional(z.boolean()),
 })
 
 export const toHostSchema = z.union([attachSchema, hostMessageSchema])

@@ -16,7 +16,7 @@ import { pytestRequestSchema, type PytestListener, type PytestRequest } from './
 import { runRequestSchema, type RunRequest } from './run.ts'
 import { refusalSchema, type KeepPart, type Refusal, type SavedRun, type StoredRun } from './saved-run.ts'
 import { socketNewsSchema, type SocketNews } from './sockets.ts'
-import { toFileContent, filesSchema, type Files } from './files.ts'
+import { filesSchema, type Files } from './files.ts'
 import type { Packages, Pins } from './lab.ts'
 import { stopSchema, type Stop } from './breakpoint.ts'
 import {
@@ -263,21 +263,6 @@ export interface ExecResult {
   detail: string
 }
 
-/** Older programs send files that are not text as bytes. */
-const sentFilesSchema = z.pipe(
-  z.transform((files: unknown) =>
-    typeof files !== 'object' || files === null
-      ? files
-      : Object.fromEntries(
-          Object.entries(files).map(([path, file]: [string, unknown]) => [
-            path,
-            file instanceof Uint8Array ? toFileContent(file) : file,
-          ]),
-        ),
-  ),
-  filesSchema,
-)
-
 /** Messages into the worker. Each carries the id of its run; messages of an earlier run are dropped. */
 export const hostMessageSchema = z.discriminatedUnion('type', [
   /** `returns`: the page may ask to return to earlier moments, so the engine keeps what that needs. */
@@ -298,7 +283,7 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('stopAt'), runId: z.string(), stop: z.nullable(stopSchema) }),
   z.object({ type: z.literal('unattended'), runId: z.string(), isUnattended: z.boolean() }),
   z.object({ type: z.literal('goto'), runId: z.string(), place: placeSchema }),
-  /** Only for an engine that has announced `inspects`. The answer, `inspected`, has the same `id`. */
+  /** The answer, `inspected`, has the same `id`. */
   z.object({
     type: z.literal('inspect'),
     runId: z.string(),
@@ -339,7 +324,7 @@ export const hostMessageSchema = z.discriminatedUnion('type', [
     cwd: z.string(),
     seed: z.int(),
     epoch: z.number(),
-    files: sentFilesSchema,
+    files: filesSchema,
     env: z.record(z.string(), z.string()),
     packages: z.optional(z.record(z.string(), bytes)),
     older: z.optional(z.array(z.string())),
@@ -384,7 +369,7 @@ export const engineMessageSchema = z.discriminatedUnion('type', [
     total: z.number(),
   }),
   z.object({ type: z.literal('starting'), runId: z.string(), starting: startingSchema }),
-  z.object({ type: z.literal('started'), runId: z.string(), inspects: z.optional(z.boolean()) }),
+  z.object({ type: z.literal('started'), runId: z.string() }),
   z.object({ type: z.literal('inspected'), runId: z.string(), id: z.int(), inspection: inspectionSchema }),
   z.object({ type: z.literal('events'), runId: z.string(), events: z.array(labEventSchema) }),
   z.object({ type: z.literal('clock'), runId: z.string(), clock: clockStateSchema }),

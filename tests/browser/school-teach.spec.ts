@@ -77,8 +77,7 @@ test('[SC22] [SC23] [SC24] [SC25] an instructor finds who is stuck, replays the 
   await expect(owner.getByText('Saved.', { exact: true })).toBeVisible()
 
   await handIn(sendAs(learner), id, ['start'])
-  // The address that the grades had in 0.1.
-  await owner.goto(`${school.origin}/#/school/teach/${id}/progress`)
+  await owner.goto(`${school.origin}/#/school/teach/${id}/grades`)
   await button(owner, /of 12, late$/).click()
   await region('Work')
     .getByRole('listitem')

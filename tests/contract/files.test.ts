@@ -99,20 +99,6 @@ describe('files cross every boundary as they are', () => {
     )
   })
 
-  it('[H4] a program of an earlier version, whose files are bytes', () => {
-    const message = {
-      type: 'exec',
-      runId: 'r',
-      argv: [],
-      cwd: '/app',
-      seed: 1,
-      epoch: 0,
-      files: { a: Uint8Array.of(255), b: 'text' },
-      env: {},
-    }
-    expect(toHostSchema.parse(readText(toWire(message)))).toMatchObject({ files: { a: { base64: '/w==' }, b: 'text' } })
-  })
-
   it('[L3] a link to a moment', () => {
     const link = {
       lesson: 'folder',

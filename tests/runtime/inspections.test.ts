@@ -1,20 +1,10 @@
 import { expect, it } from 'vitest'
-import type { HostMessage, Run } from '../../src/contract/runtime.ts'
-import { Inspections } from '../../src/runtime/client/inspections.ts'
+import type { Run } from '../../src/contract/runtime.ts'
 import { createHostRuntime } from '../../src/runtime/remote/index.ts'
 import { serveHostConnection, type JoinableRuntime } from '../../src/runtime/remote/serve.ts'
 import { readText, toWire } from '../../src/runtime/remote/wire.ts'
 import { runRequest } from './labs.ts'
 import { Watched } from './watched.ts'
-
-it('[J43] a host that has not announced inspections is not asked for one', async () => {
-  const posted: HostMessage[] = []
-  const inspections = new Inspections('run', (message) => posted.push(message))
-  const asked = inspections.inspect('db', {})
-  inspections.begin(undefined)
-  expect(await asked).toEqual({ error: expect.stringContaining('too old') })
-  expect(posted).toEqual([])
-})
 
 it('[J43] a host passes inspections on, for the page that started its run and for one that joins it', async () => {
   const request = runRequest({ 'compose.yaml': 'services: {db: {image: postgres:17}}' }, { runId: 'run' })

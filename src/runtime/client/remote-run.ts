@@ -11,7 +11,7 @@ export interface RunOptions {
   spare: boolean
   /** Runs can return to earlier moments. The engine keeps up to 400 MB of checkpoints for this. */
   returns?: boolean
-  /** Unattended runs report less often. Not for a host, which has other listeners and may be of an older version. */
+  /** Unattended runs report less often. Not for a host, which has other listeners. */
   rests?: boolean
   /** Runs can be saved, and continued from what they have saved. */
   saving?: CheckpointWriterOptions
@@ -58,7 +58,7 @@ export async function startRemoteRun(
       else if (message.type === 'starting') listener.starting?.(message.starting)
       else if (message.type === 'inspected') inspections.answer(message)
       else if (message.type === 'started') {
-        inspections.begin(message.inspects)
+        inspections.begin()
         // A rollout needs the memory for its new pods.
         if (options.spare && !request.forwardOnly && !request.lab.cluster) pool.prepareSpare()
       } else if (message.type === 'ended') finish(message.summary)

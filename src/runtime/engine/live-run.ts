@@ -219,7 +219,7 @@ export class LiveRun {
     this.#timeTravel?.begin()
     if (from === undefined || !(await this.#resume(from))) await world.boot()
     this.#anchorHere()
-    this.#host.post({ type: 'started', runId: this.id, inspects: true })
+    this.#host.post({ type: 'started', runId: this.id })
     while (!world.ended) {
       const begun = this.#realNow()
       await this.#slice()

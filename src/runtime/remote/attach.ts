@@ -34,7 +34,7 @@ export async function attachOver(openLine: OpenHostConnection, listener: RunList
   const take = (message: FromHost): void => {
     if (message.runId !== runId) return
     if (message.type === 'attached') {
-      inspections.begin(message.inspects)
+      inspections.begin()
       answered(message.request)
     } else if (message.type === 'inspected') inspections.answer(message)
     else if (message.type === 'events') listener.events(message.events)

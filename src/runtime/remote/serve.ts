@@ -95,7 +95,7 @@ export function serveHostConnection(runtime: JoinableRuntime, post: (message: Fr
     const starting = runtime.start(request, listenerOf(runId), hasWorld ? worldOf(runId) : undefined)
     runs.set(runId, starting)
     starting.then(
-      () => say({ type: 'started', runId, inspects: true }),
+      () => say({ type: 'started', runId }),
       (error: unknown) => {
         runs.delete(runId)
         failed(runId)(error)
@@ -105,7 +105,7 @@ export function serveHostConnection(runtime: JoinableRuntime, post: (message: Fr
 
   function attach(runId: string): void {
     const found = runtime.current()
-    say({ type: 'attached', runId, request: found?.request ?? null, inspects: true })
+    say({ type: 'attached', runId, request: found?.request ?? null })
     if (!found) return
     runs.set(runId, Promise.resolve(found.run))
     leaving.push(found.watch(listenerOf(runId)))

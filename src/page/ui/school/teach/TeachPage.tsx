@@ -33,8 +33,7 @@ export function TeachPage({ classId, tab }: { classId: string; tab: string | und
   const { name = 'Your class', role, isArchived = false } = useAccount()?.classes.find(({ id }) => id === classId) ?? {}
   const [, goTo] = useLocation()
   const items = useTabs(classId, tab)
-  // The grades used to be under this name.
-  const selected = items.find(({ id }) => id === (tab === 'progress' ? 'grades' : tab))?.id ?? 'overview'
+  const selected = items.find(({ id }) => id === tab)?.id ?? 'overview'
   useRefresh(loaded, selected === 'overview' ? REFRESH_MS : null)
   useEffect(() => setView(classId, { tab: selected }), [classId, selected])
 
