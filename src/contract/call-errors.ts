@@ -1,6 +1,6 @@
 /**
- * The reasons why a call got no response. The event log stores them as text, and recorded runs and log hashes depend on
- * that text, so these strings are part of the log's format: do not reword them. call-error-kinds.ts classifies them.
+ * The reasons why a call got no response. The event log stores them as text, which an author's checks may read, so
+ * rewording one needs an entry in the changelog. call-error-kinds.ts classifies them.
  */
 export const CALL_ERRORS = {
   refused: 'connection refused',

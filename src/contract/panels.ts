@@ -20,10 +20,7 @@ export const PANEL_TITLES = {
   preview: 'Preview',
 } as const
 
-/**
- * The key that opens each panel, together with Alt. The digits are taken, so a new panel gets a letter. Do not change
- * existing keys: people know them by heart.
- */
+/** The key that opens each panel, together with Alt. The digits are taken, so a new panel gets a letter. */
 export const PANEL_KEYS: Readonly<Record<keyof typeof PANEL_TITLES, number | string>> = {
   requests: 1,
   logs: 2,

@@ -1,6 +1,6 @@
 import type { EmscriptenFS, FsNode } from './image.ts'
 
-/** How many bytes are drawn at once. Emscripten draws as many and hands them out backwards; recorded runs rely on both. */
+/** How many bytes are drawn at once. Emscripten draws as many, and hands them out backwards too. */
 const BATCH = 1024
 
 const EMPTY: Uint8Array = new Uint8Array()

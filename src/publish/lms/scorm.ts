@@ -7,7 +7,7 @@ const MAX_TITLE_LENGTH = 200
 const titleOf = (text: string): string =>
   `<title>${escapeMarkup([...text].slice(0, MAX_TITLE_LENGTH).join(''))}</title>`
 
-/** The identifier of the SCO for the whole course. Platforms keep learners' results by it, so it must never change. */
+/** The identifier of the SCO for the whole course. With another one, a platform would lose its learners' results. */
 const COURSE = 'course'
 
 /**
