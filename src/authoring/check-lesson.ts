@@ -134,7 +134,12 @@ async function checkVariant(
   const { lesson } = loaded
   const started = performance.now()
   const request = {
-    run: runRequest(variant.files, await host.withPackages(variant.files, variant.lab), lesson.seeds[0] ?? 1),
+    run: runRequest(
+      variant.files,
+      await host.withPackages(variant.files, variant.lab),
+      lesson.seeds[0] ?? 1,
+      lesson.machinesDiffer,
+    ),
     checks: lesson.checks,
     seeds: options.seeds,
     // Authors are shown what a learner with the starter reads.

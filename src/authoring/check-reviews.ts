@@ -34,7 +34,7 @@ export function checkReviews(host: LessonHost, loaded: LoadedLesson, cache: Cach
   const runOf = async (files: Files): Promise<RunRequest> => {
     const { lab, problems } = readLab(files)
     if (lab === null) throw new Error(problems.map(({ file, message }) => `${file}: ${message}`).join('\n'))
-    return runRequest(files, await host.withPackages(files, lab), seed)
+    return runRequest(files, await host.withPackages(files, lab), seed, lesson.machinesDiffer)
   }
   const keyOf = (run: RunRequest) => ({ lesson: host.id, run: { ...run, runId: '' } })
   const tryOut = async (

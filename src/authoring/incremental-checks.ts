@@ -104,7 +104,7 @@ function forget(known: Map<string, unknown>): void {
 
 function baseOf({ run, seeds }: CheckRequest, world: string): string {
   const { packages = {}, ...lab } = run.lab
-  return digest([run.files, lab, Object.keys(packages), run.seed, seeds, world])
+  return digest([run.files, lab, Object.keys(packages), run.seed, run.machinesDiffer, seeds, world])
 }
 
 function testsOf(request: CheckRequest, world: string): Known[] {

@@ -179,7 +179,7 @@ const spread = <T>(all: T[], most: number): T[] =>
 
 async function check(
   host: LessonHost,
-  { start, solution, checks, seeds }: Lesson,
+  { start, solution, checks, seeds, machinesDiffer }: Lesson,
   changed: Files,
   options: Pick<CheckRequest, 'first' | 'countInstructions'>,
   runtime: SandboxRuntime,
@@ -188,7 +188,7 @@ async function check(
   const { lab, problems } = readLab(files)
   if (lab === null) return { results: [], points: 0, pointsMax: 0, error: problems.map(formatProblem).join('\n') }
   const request = {
-    run: runRequest(files, await host.withPackages(files, lab), seeds[0]!),
+    run: runRequest(files, await host.withPackages(files, lab), seeds[0]!, machinesDiffer),
     checks,
     seeds: seeds.slice(0, 1),
     untilFailed: true,

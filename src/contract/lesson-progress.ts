@@ -28,6 +28,7 @@ export const lessonProgressSchema = z.object({
   work: z.optional(
     z.object({
       edits: fileEditsSchema,
+      edition: z.optional(text),
       version: text,
       sandbox: text,
       checks: z.array(z.object({ id: text, title: text, seed: z.number(), points: count, hash: text })),

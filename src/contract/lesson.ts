@@ -1,4 +1,5 @@
 import type { Lab, SourceProblem } from './lab.ts'
+import type { Edition } from './edition.ts'
 import type { Files } from './files.ts'
 import type { HelpStep } from './help.ts'
 import type { Review } from './review.ts'
@@ -45,7 +46,11 @@ export interface Lesson {
   introduces?: AdvancedControl[]
   /** Files that are open at first, in order. The first is in front. */
   open: string[]
+  /** [D14] For a lesson of a course: the id of its edition, which work records. */
+  edition?: string
   seeds: number[]
+  /** [T7] Whether the machines differ when work is graded. They do unless this is false. */
+  machinesDiffer?: boolean
   points: number
   /** [G23] The checks that the starter already passes. Absent if the course lets the starter earn points. */
   guards?: string[]
@@ -83,6 +88,9 @@ export interface Lesson {
   /** Where to report problems with the course: a mailto: address, or the URL of an issue tracker's form. */
   reports?: string
 }
+
+/** A lesson as it is now, or in an earlier edition, which adds these keys. */
+export type LessonInEdition = Lesson & Partial<Pick<Edition, 'isUnnamed' | 'world' | 'names'>>
 
 /**
  * [D16] What a lesson has as one milestone of a project: a system that learners write themselves, and keep from one
@@ -153,12 +161,6 @@ export interface Mutant {
   hint: string
 }
 
-/** [D14] What links, certificates and stored work refer to in a lesson as it once was. */
-export interface EarlierEdition extends Required<Pick<Lesson, 'start' | 'checks' | 'seeds' | 'points' | 'guards'>> {
-  /** The paths of the files that its solution changed. */
-  asked: string[]
-}
-
 export interface LoadedLesson {
   lesson: Lesson
   mutants: Mutant[]
@@ -179,8 +181,10 @@ export interface LoadedLesson {
   opening?: ProseSection[]
   /** The images of the lesson's text, by their paths in its folder. The page finds them under lessons/ID/. */
   images?: Files
-  /** Its archived editions, latest first. */
-  earlier?: EarlierEdition[]
+  /** [D14] For a lesson of a course: its edition as it is now, whether that is archived, and the others, latest first. */
+  current?: Edition
+  isArchived?: boolean
+  earlier?: Edition[]
   /** If the lesson differs between learners: all its variants. The first is this one. */
   variants?: LoadedLesson[]
   /** The values that this variant has drawn, by their names. */

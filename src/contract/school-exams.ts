@@ -113,6 +113,7 @@ export interface SittingDetail extends SupervisedSitting {
 export interface Paper {
   seed: number
   rules: Omit<SittingRules, 'tasks'>
+  machinesDiffer: boolean
   limit: number
   tasks: { begins: number; mailed: number }[]
   platform: Files

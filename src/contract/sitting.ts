@@ -34,19 +34,17 @@ export interface SittingRules {
   /** The services whose code belongs to the candidate. A plan's rules include those that its tasks bring. */
   services: ServiceFolder[]
   tasks: Task[]
-  /** Only for an archived edition: the number of its way to draw tasks, and what its marks were worth. */
-  draw?: number
+  /** Only for an archived edition: what its marks were worth. */
   worth?: MarkPoints
 }
 
 /** The points for each kind of mark. */
 export type MarkPoints = Record<'repaired' | 'inTime' | 'promises' | 'budget' | 'service' | 'lines', number>
 
-/** [Z9] What a site was built from. `editions`: the id of each drill's and exam's edition, by lesson. */
+/** [Z9] What a site was built from. */
 export interface SiteVersions {
   faultline: string
   course: string
-  editions: Record<string, string>
 }
 
 /** A service with the folder of its code. */
@@ -71,9 +69,9 @@ export interface Task {
   skill: string
   /** One of the kinds in the rules' `always`. */
   kind?: string | undefined
-  /** [Z16] The day on which it joined a published lesson. */
+  /** The day on which it was added. */
   added?: string | undefined
-  /** [Z16] The day from which it is no longer drawn. */
+  /** [Z16] Set if it is no longer drawn. */
   retired?: string | undefined
   mail: { from: string; subject: string; text: string }
   /** A repair within so many minutes after the mail earns a further point. */
@@ -132,7 +130,7 @@ export const sittingRecordSchema = z.object({
   report: z.object({ service: line, felt: line, cause: line, repair: line, prevention: line }),
   /** The hash of the log as the candidate's page had it; '' until the end. */
   hash: z.string(),
-  /** The site on which the sitting was handed in. Faultline 0.1.0 did not record it, and ignores it. */
+  /** The site on which the sitting was handed in, and the id of its edition. Faultline 0.1.0 did not record them. */
   versions: z.optional(z.object({ faultline: version, course: version, edition: version })),
   /** Only in a file that a school has assembled, and only if it gave extra time. */
   extraMinutes: z.optional(z.int().check(z.minimum(1))),

@@ -14,8 +14,6 @@ import {
   readFiles,
   type LessonOnDisk,
 } from '../course/lesson/load.ts'
-import { isSitting } from '../course/sitting/plan.ts'
-import { loadSittingEditions } from './editions/course.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { loadNamed, openCourse, prefixProblemPaths, dedupeProblems } from '../node/find-lessons.ts'
 import { escapeControlChars } from '../lib/terminal-text.ts'
@@ -114,40 +112,27 @@ async function prepareLessons(loaded: LessonOnDisk[]): Promise<Omit<GradedLesson
     return [loaded.lesson.id, { ...all[0]!, mistakes: [...all[0]!.mistakes, ...given], variants: all }]
   }
   const gradedOne = async (
-    { lesson, mutants, drawn, chosenBy, earlier = [] }: LoadedLesson,
+    { lesson, mutants, drawn, current, earlier = [] }: LoadedLesson,
     withheld: Withheld,
   ): Promise<GradedLesson> => {
     const more = withheld.checks(lesson.id)
     const checks = { ...lesson.checks, ...(drawn ? selectTextFiles(substituteDrawnValues(more, drawn)) : more) }
     const seeds = [...new Set([...lesson.seeds, ...withheld.seeds])]
     const world = await loadWorld(folderOf(lesson.id))
-    const { id, start, solution, editable, points, guards, sitting, minutes } = lesson
+    const { id, edition, solution, guards, sitting } = lesson
     const scripts = world && (await scriptsIn(folderOf(id)))
-    const sat = isSitting(lesson) ? { editions: await loadSittingEditions(lesson, chosenBy ?? folderOf(id)) } : {}
     const lock = await readFile(path.join(folderOf(id), PACKAGE_LOCK), 'utf8').catch(() => null)
     return {
-      ...sat,
       // The learner's Check has used the locked versions, so a grade must not depend on newer ones.
       ...(lock !== null && { withPackages: (files, lab) => withPackages({ text: lock }, files, lab) }),
       lesson: { ...lesson, checks },
       seeds,
       world,
+      current,
       earlier,
       mistakes: mutants.map(({ overlay }) => overlay),
-      digest: digest([
-        grader,
-        id,
-        start,
-        solution,
-        checks,
-        seeds,
-        points,
-        guards,
-        scripts,
-        sitting && [sitting, minutes, sat],
-        ...(lock === null ? [] : [lock]),
-        ...(editable ? [editable] : []),
-      ]),
+      // A sitting is graded under its own edition, and other work under the current one.
+      digest: digest([grader, id, edition, solution, checks, seeds, guards, scripts, lock, sitting && earlier]),
     }
   }
   return {

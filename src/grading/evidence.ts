@@ -1,12 +1,14 @@
 import * as z from 'zod'
 import { sha256 } from '../node/system/files.ts'
 import { filesSchema, type Files } from '../contract/files.ts'
-import { findNarrowerLesson } from '../contract/uncounted-edits.ts'
+import { nameOfCheck, namesOfChecks } from '../contract/check-names.ts'
 import type { Lesson } from '../contract/lesson.ts'
+import { findLessonEditions } from '../course/editions/find-edition.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { readLock } from '../node/python-sources.ts'
 import { courseVersion, faultlineVersion } from '../node/versions.ts'
 import { loadGradedLessons } from './course.ts'
+import { listEditions, loadEditionWorld } from './editions/in-edition.ts'
 import { Grader, applyAllowedExtraTime, selectLessonVariant, type Grade } from './grader.ts'
 import { NOTHING_WITHHELD } from './grading-yaml.ts'
 import { WITHHELD_CHECKS } from '../contract/withheld.ts'
@@ -19,6 +21,8 @@ const evidenceSchema = z.object({
   format: z.literal('faultline-evidence'),
   version: z.literal(1),
   lesson: z.string(),
+  /** The id of the edition that graded it. A sitting names its own, and evidence of release 1.1 none. */
+  edition: z.string().optional(),
   /** What the work was graded with. Early evidence lacks it. */
   versions: versionsSchema.optional(),
   /** A digest of the versions of the sandbox's packages. With others, the same program may write a different log. */
@@ -30,10 +34,9 @@ type Evidence = z.infer<typeof evidenceSchema>
 
 /** The same arguments give the same text. A badge names it by its SHA-256. */
 export async function evidenceText(
-  lesson: string,
+  { id: lesson, edition, seeds }: Pick<Lesson, 'id' | 'edition' | 'seeds'>,
   files: Files,
   { checks, sitting }: Grade,
-  seeds: readonly number[],
   versions?: Versions,
 ): Promise<string> {
   const known = checks
@@ -43,6 +46,7 @@ export async function evidenceText(
     format: 'faultline-evidence',
     version: 1,
     lesson,
+    edition: sitting ? undefined : edition,
     versions: versions && { faultline: versions.faultline, course: versions.course },
     sandbox: sha256(await readLock()),
     files,
@@ -101,7 +105,7 @@ export async function replayEvidence(text: string, course: string): Promise<Repl
 }
 
 /** Returns the grade, or why there is none. */
-async function gradeAgain({ lesson, files, checks }: Evidence, course: string): Promise<Grade | string> {
+async function gradeAgain({ lesson, edition, files, checks }: Evidence, course: string): Promise<Grade | string> {
   const grader = new Grader()
   try {
     const graded = (await (await loadGradedLessons(course, undefined)).with(NOTHING_WITHHELD)).get(lesson)
@@ -109,14 +113,22 @@ async function gradeAgain({ lesson, files, checks }: Evidence, course: string): 
     // The issuer has signed the hash of this evidence, and with it any extra time.
     const variant = applyAllowedExtraTime(selectLessonVariant(graded, files), files, Infinity)
     const limits = { seconds: 300, ended: new AbortController().signal }
-    const gradeBy = (rules: Lesson) => grader.grade({ ...variant, lesson: rules }, files, '', limits)
+    if (variant.lesson.sitting) return await grader.grade(variant, files, '', limits)
+    const names = new Set(checks.map(({ id }) => nameOfCheck(id)))
+    const fits = (one: Lesson): boolean => namesOfChecks(one.checks).every((name) => names.has(name))
+    const found = findLessonEditions({ edition, fits }, listEditions(variant))
     const isRepeated = (again: Grade): boolean =>
       checks.every((old) =>
         again.checks.some(({ id, seed, outcome }) => id === old.id && seed === old.seed && outcome === old.outcome),
       )
-    const [grade, narrower] = [await gradeBy(variant.lesson), findNarrowerLesson(variant.lesson, files)]
-    const earlier = narrower && !isRepeated(grade) ? await gradeBy(narrower) : undefined
-    return earlier && isRepeated(earlier) ? earlier : grade
+    let first: Grade | undefined
+    for (const one of found.length > 0 ? found : [variant.lesson]) {
+      const inEdition = { ...variant, lesson: one, seeds: one.seeds, world: await loadEditionWorld(variant, one) }
+      const grade = await grader.grade(inEdition, files, '', limits)
+      if (isRepeated(grade)) return grade
+      first ??= grade
+    }
+    return first!
   } catch (error) {
     if (error instanceof UsageError) return error.message
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') {

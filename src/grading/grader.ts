@@ -16,7 +16,6 @@ import { readLab } from '../lab/read-lab.ts'
 import { overlay } from '../course/lesson/overlay.ts'
 import { isSitting } from '../course/sitting/plan.ts'
 import { minutesText } from '../course/sitting/action-text.ts'
-import type { Editions } from './editions/course.ts'
 import { formatFolderProblem } from '../node/errors.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { buildProject } from '../node/read-folder.ts'
@@ -60,15 +59,13 @@ export type GradedCheck = Pick<
   'id' | 'title' | 'seed' | 'outcome' | 'points' | 'guard' | 'cost' | 'hidden' | 'message' | 'hint' | 'hash' | 'cause'
 >
 
-export interface GradedLesson extends Pick<LoadedLesson, 'earlier'> {
+export interface GradedLesson extends Pick<LoadedLesson, 'current' | 'earlier'> {
   /** The lesson as it is graded: its checks include the withheld ones. */
   lesson: Lesson
   seeds: number[]
   world: OutsideWorld | null
   /** The lesson's wrong solutions. Learners make these mistakes independently, so they are not signs of copying. */
   mistakes: Files[]
-  /** For a drill or an exam: the editions under which it may have been taken. */
-  editions?: Editions
   /** The extra time that a school has given to the sitting that it grades with this. */
   extraMinutes?: number
   /** All variants of the lesson, if it has several. */
@@ -243,7 +240,7 @@ async function judgeOf(
 ): Promise<Judge> {
   const { lesson, world } = graded
   if (isSitting(lesson)) {
-    const replay = await prepareSittingReplay(lesson, files, world, graded.editions, graded.extraMinutes)
+    const replay = await prepareSittingReplay(graded, files)
     return async (runtime) => gradeOfSitting(await replay(runtime))
   }
   const request = { ...(await buildCheckRequest(graded, files)), ...options }
@@ -327,7 +324,7 @@ export async function buildCheckRequest(
     throw error instanceof UsageError ? new MissingPackages(wordsOf(error)) : error
   })
   return {
-    run: runRequest(project.files, lab, seeds[0] ?? 1),
+    run: runRequest(project.files, lab, seeds[0] ?? 1, lesson.machinesDiffer),
     checks: lesson.checks,
     seeds,
     unseenSeed: deriveUnseenSeed(counted),

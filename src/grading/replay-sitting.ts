@@ -1,19 +1,19 @@
 import { toFileBytes, type Files } from '../contract/files.ts'
+import type { Lesson } from '../contract/lesson.ts'
 import type { SandboxRuntime } from '../contract/runtime.ts'
 import { SITTING_FILE, type SittingRecord, type SittingResult } from '../contract/sitting.ts'
 import { plural } from '../lib/plural.ts'
 import type { Ns } from '../lib/time.ts'
-import type { OutsideWorld } from '../contract/outside-world.ts'
 import { readLab } from '../lab/read-lab.ts'
 import { Log } from '../kernel/log.ts'
-import { MINUTE, type SittingLesson } from '../course/sitting/plan.ts'
+import { MINUTE, type Plan } from '../course/sitting/plan.ts'
 import { playSitting } from '../course/sitting/play.ts'
 import { computeMaxPoints, pointsToPass, scoreSitting } from '../course/sitting/score.ts'
 import { computeSittingEnd } from '../course/sitting/ending.ts'
 import { withExtraTime } from '../course/sitting/extra-time.ts'
 import { findSittingFlaw } from '../course/sitting/rules.ts'
-import type { Editions } from './editions/course.ts'
-import { findEdition, importEditionWorld, type EditionMatch } from './editions/find.ts'
+import { redrawSitting } from '../course/sitting/redraw.ts'
+import { listEditions, loadEditionWorld, type WithEditions } from './editions/in-edition.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { withPackages } from '../node/packages/provide-packages.ts'
 import { newRunId } from '../runtime/run-request.ts'
@@ -75,25 +75,25 @@ function recordIn(files: Files): SittingRecord {
 
 /** Returns a function that plays a candidate's sitting again. Throws a UsageError if it cannot count. */
 export async function prepareSittingReplay(
-  lesson: SittingLesson,
+  exam: WithEditions & { extraMinutes?: number },
   files: Files,
-  world: OutsideWorld | null,
-  editions: Editions = { current: '', archived: [] },
-  extraMinutes = 0,
 ): Promise<(runtime: SandboxRuntime) => Promise<ReplayedSitting>> {
+  const { lesson, extraMinutes = 0 } = exam
   const record = recordIn(files)
   if (record.lesson !== lesson.id) throw new UsageError(`this is a sitting of ${record.lesson}, not of ${lesson.id}.`)
   if (record.day !== undefined)
     throw new UsageError(
       'this is an incident of the day, which is the same for everybody. Only a sitting of the lesson itself counts.',
     )
-  const found = findEdition(record, lesson, editions)
+  const editions = listEditions(exam)
+  const found = redrawSitting(record, editions)
+  if (found === undefined) throw new UsageError(explainMissingEdition(record, editions))
   const flaw = findSittingFlaw(record, found.plan, extraMinutes)
   if (flaw !== '') throw new UsageError(`${flaw}.`)
-  const [plan, { earlier }] = [withExtraTime(found.plan, extraMinutes), found]
+  const plan = withExtraTime(found.plan, extraMinutes)
   const handedIn = record.handedIn!
   const lab = await withPackages(null, plan.files, readLab(plan.files).lab!)
-  const outside = (earlier ? await importEditionWorld(earlier) : world) ?? undefined
+  const outside = (await loadEditionWorld(exam, found.lesson)) ?? undefined
   const faultline = await faultlineVersion()
   return async (runtime) => {
     const log = new Log()
@@ -119,23 +119,32 @@ export async function prepareSittingReplay(
       minutes: plan.limit / MINUTE,
       pause: plan.rules.pause,
       versions: record.versions ?? null,
-      notes: [...editionNotes(record, found, editions.file), ...(isSameLog ? [] : [logNote(record, faultline)])],
+      notes: [...editionNotes(record, found, lesson), ...(isSameLog ? [] : [logNote(record, faultline)])],
     }
   }
 }
 
-function editionNotes(
-  { versions }: SittingRecord,
-  { id, plan: { limit, rules }, earlier }: EditionMatch,
-  archive = 'lessons/editions.json',
-): string[] {
+type Named = Pick<Lesson, 'edition'>
+
+function explainMissingEdition({ versions }: SittingRecord, editions: readonly Named[]): string {
+  if (versions && editions.some(({ edition }) => edition === versions.edition))
+    return 'the sitting does not match the tasks that its seed draws. The file may have been edited.'
+  const needed = versions
+    ? `It needs version ${versions.course} of the course (edition ${versions.edition}, Faultline ${versions.faultline}).`
+    : 'It names no version, so it needs the course as it was on the day of the sitting.'
+  return `the sitting was drawn from another edition of the lesson, which its archive does not have. ${needed} Grade it with a copy of that version.`
+}
+
+function editionNotes({ versions }: SittingRecord, found: { lesson: Named; plan: Plan }, current: Named): string[] {
+  const [{ edition }, { limit, rules }] = [found.lesson, found.plan]
   const terms = `${plural(limit / MINUTE, 'minute')}, ${pointsToPass(rules)} of ${computeMaxPoints(rules)} points to pass`
-  const counted = earlier
-    ? `It was graded under the earlier edition ${id} of the lesson, from version ${earlier.course} of the course: ${terms}.`
+  const isEarlier = edition !== current.edition
+  const counted = isEarlier
+    ? `It was graded under the earlier edition ${edition} of the lesson: ${terms}.`
     : `It was graded under the current edition, which draws the same tasks and files: ${terms}.`
-  if (versions === undefined || versions.edition === id) return earlier ? [counted] : []
+  if (versions === undefined || versions.edition === edition) return isEarlier ? [counted] : []
   const named = `The sitting names edition ${versions.edition}, from version ${versions.course} of the course`
-  return [`${named}, which ${archive} does not have. ${counted}`]
+  return [`${named}, which the lesson's archive does not have. ${counted}`]
 }
 
 /** [Z9] Why the log of the replay is not the one that the candidate's page had. */

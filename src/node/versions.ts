@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import type { SiteVersions } from '../contract/sitting.ts'
 import { readCourse } from '../course/lesson/course.ts'
 import { BUILT_IN_PREFIX } from '../course/lesson/lesson-names.ts'
 import { listFiles } from './system/files.ts'
@@ -80,6 +81,12 @@ export async function courseVersion(courseDir: string): Promise<string> {
     ...builtIn.map(({ name, file }) => ({ name: BUILT_IN_PREFIX + name, file })),
   ])
 }
+
+/** [Z9] What a site of this course writes into its sittings and certificates. */
+export const siteVersions = async (courseDir: string): Promise<SiteVersions> => ({
+  faultline: await faultlineVersion(),
+  course: await courseVersion(courseDir),
+})
 
 interface Named {
   name: string

@@ -5,15 +5,15 @@ import type { Lab } from '../contract/lab.ts'
 let runs = 0
 export const newRunId = (): string => `cli-${++runs}`
 
-/** Returns the request for a new run of a lab. */
-export function runRequest(files: Files, lab: Lab, seed: number): RunRequest {
+/** Returns the request for a new run of a lab. `machinesDiffer`: as in a lesson. */
+export function runRequest(files: Files, lab: Lab, seed: number, machinesDiffer = true): RunRequest {
   return {
     runId: newRunId(),
     files,
     lab,
     seed,
     epoch: DEFAULT_EPOCH,
-    machinesDiffer: true,
+    machinesDiffer,
     commands: [],
     limits: DEFAULT_LIMITS,
   }

@@ -3,8 +3,8 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { collectAutograderContents } from '../../src/publish/autograder/contents.ts'
 import { resolveLessonOption } from '../../src/publish/autograder/options.ts'
-import { archiveEditions, loadSittingEditions } from '../../src/grading/editions/course.ts'
-import { findEdition } from '../../src/grading/editions/find.ts'
+import { listEditions } from '../../src/grading/editions/in-edition.ts'
+import { archivePublished } from '../../src/grading/editions/publish.ts'
 import { findSittingRecord } from '../../src/grading/replay-sitting.ts'
 import { buildCourseOutline } from '../../src/publish/lms/outline.ts'
 import { siteCourse } from '../../src/publish/site/course.ts'
@@ -13,7 +13,7 @@ import { courseVersion } from '../../src/node/versions.ts'
 import { selectTextFiles } from '../../src/contract/files.ts'
 import { SITTING_FILE } from '../../src/contract/sitting.ts'
 import { loadLesson, loadLessons } from '../../src/course/lesson/load.ts'
-import type { SittingLesson } from '../../src/course/sitting/plan.ts'
+import { redrawSitting } from '../../src/course/sitting/redraw.ts'
 import { lesson, SOLUTION } from './course.ts'
 import { faultline, folder } from './faultline.ts'
 
@@ -180,12 +180,11 @@ it('[D10] grades a released sitting, and archives in the course only an edition 
   })!
   for (const guards of [true, false]) {
     const dir = courseWith(COURSE.replace('guards: false', `guards: ${guards}`))
-    const drill = (await loadLessons(dir)).at(-1)!.lesson
-    await archiveEditions(dir, [drill])
-    const editions = await loadSittingEditions(drill as SittingLesson, dir)
-    expect(editions.archived.map(({ id }) => id)).toContain(editions.current)
-    expect(findEdition(record, drill as SittingLesson, editions).plan.tasks).toHaveLength(1)
-    if (guards) expect(fs.existsSync(path.join(dir, 'lessons/editions.json'))).toBe(false)
+    await archivePublished(dir)
+    const drill = (await loadLessons(dir)).at(-1)!
+    expect(drill.isArchived).toBe(true)
+    expect(redrawSitting(record, listEditions(drill))?.plan.tasks).toHaveLength(1)
+    expect(fs.existsSync(path.join(dir, 'lessons/editions/08-capstone.01-incident-drill.jsonl'))).toBe(!guards)
   }
 })
 
@@ -193,7 +192,7 @@ it.each([FIRST, DRILL])('[D10] gives an autograder %s as the course has it', asy
   const dir = courseWith(COURSE.replace('guards: false\n', ''))
   const { files, loaded } = await collectAutograderContents(resolveLessonOption(dir, `faultline/${id}`), 'gradescope')
   const copy = path.join(at(selectTextFiles(files)), 'course/lessons', id)
-  const { lesson: copied, problems } = await loadLesson(copy)
+  const { lesson: copied, problems, earlier } = await loadLesson(copy)
   const { title, start, checks, guards, sitting } = loaded.lesson
   expect(problems).toEqual([])
   expect([copied.title, copied.start, copied.checks, copied.guards, copied.sitting]).toEqual([
@@ -203,8 +202,7 @@ it.each([FIRST, DRILL])('[D10] gives an autograder %s as the course has it', asy
     guards,
     sitting,
   ])
-  if (sitting)
-    expect(await loadSittingEditions(copied as SittingLesson, copy)).toEqual(
-      await loadSittingEditions(loaded.lesson as SittingLesson, dir),
-    )
+  const ids = (editions: typeof earlier) => new Set(editions!.map((edition) => edition.id))
+  expect(copied.edition).toBe(loaded.lesson.edition)
+  expect(ids(earlier).add(copied.edition!)).toEqual(ids(loaded.earlier).add(copied.edition!))
 })

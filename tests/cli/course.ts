@@ -1,5 +1,3 @@
-import { earlierEditionsText } from '../../src/contract/earlier-editions.ts'
-
 /** A small course: one service, one check that the starter fails, and mutants. */
 const app = (status: string, body: string): string => `from fastapi import FastAPI
 
@@ -81,6 +79,10 @@ export const project = (changes: Record<string, string> = {}): Record<string, st
 })
 
 export { app, COMPOSE, SOLUTION, START }
+
+/** The file earlier-editions.json, as release 1.0 wrote it. */
+export const earlierEditionsText = (editions: object[]): string =>
+  JSON.stringify({ format: 'faultline-lesson-editions', version: 1, editions })
 
 /** The lesson split in three. `test_status` moved to the second part, and `test_last` from there to the third. */
 export function twiceSplitCourse() {

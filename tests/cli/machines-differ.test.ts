@@ -45,7 +45,6 @@ const { dir, remove } = folder({
   'earlier.json': schedule({}),
   'later.json': schedule({ machinesDiffer: true }),
   'checks/test_alike.py': CHECK,
-  'promised/test_alike.py': `import pytest\n@pytest.mark.promise\ndef anything(history):\n    pass\n${CHECK}`,
 })
 afterAll(remove)
 
@@ -76,7 +75,7 @@ it('[T7] a run that was stored without the setting replays without it', async ()
   expect([differing(a, b), a!['uptime']]).toEqual([[], 0])
 })
 
-it('[T7] checks have the setting only if they state a promise', async () => {
-  expect(await faultline(dir, 'test', '.', '--seeds', '1')).toMatchObject({ code: 0 })
-  expect(await faultline(dir, 'test', '.', '--seeds', '1', '--checks', 'promised')).toMatchObject({ code: 1 })
+it('[T7] checks run on machines that differ, even if they state no promise', async () => {
+  const { code, stdout } = await faultline(dir, 'test', '.', '--seeds', '1')
+  expect([code, stdout]).toEqual([1, expect.stringContaining('test_alike')])
 })

@@ -105,7 +105,7 @@ it('[A12] a badge of the first release stays genuine, whatever happens to its ev
 it('[A12] evidence records the versions that it was graded with, and a failed run names them', async () => {
   const grade = { points: 0, pointsMax: 3, problem: '', checks: [] }
   const write = () =>
-    evidenceText('01-part/09-gone', { '2': 'b', 'a.py': 'é\r\n' }, grade, [1], {
+    evidenceText({ id: '01-part/09-gone', seeds: [1] }, { '2': 'b', 'a.py': 'é\r\n' }, grade, {
       faultline: '0.0.9+abc',
       course: 'def',
     })

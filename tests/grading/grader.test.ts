@@ -1,7 +1,9 @@
+import fs from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it, vi } from 'vitest'
 import { failureLines } from '../../src/contract/failure-text.ts'
 import { loadGradedLessons } from '../../src/grading/course.ts'
+import { archivePublished } from '../../src/grading/editions/publish.ts'
 import { evidenceText, replayEvidence } from '../../src/grading/evidence.ts'
 import { Grader, type Grade, type GradedLesson } from '../../src/grading/grader.ts'
 import { NOTHING_WITHHELD, type Withheld } from '../../src/grading/grading-yaml.ts'
@@ -100,7 +102,27 @@ it('[G80] [G81] evidence with an edit that did not count is repeated after the l
   const files = { ...before.lesson.start, 'greeter/main.py': `import words\n${SOLUTION}`, 'greeter/words.py': '1 / 0' }
   const passed = await grader.grade(before, files, '', limits())
   expect([passed.points, (await grader.grade(await load(opened), files, '', limits())).points]).toEqual([3, 0])
-  expect(await replayEvidence(await evidenceText(ID, files, passed, before.seeds), opened)).toMatchObject({
+  // Release 1.1 named no edition, and this course has no archive.
+  const evidence = await evidenceText({ id: ID, seeds: before.seeds }, files, passed)
+  expect(await replayEvidence(evidence, opened)).toMatchObject({ repeated: true })
+})
+
+it('[D14] evidence is repeated under its archived edition, with the outside world that the lesson had', async () => {
+  const world = (word: string) => `import { http, HttpResponse } from 'faultline/world'
+export const handlers = [http.get('http://words.example/', () => HttpResponse.text('${word}'))]`
+  const dir = courseAt({ 'world.ts': world('world') })
+  await archivePublished(dir)
+  const before = await load(dir)
+  const main = `import httpx\n${app('', '{"hello": (await httpx.AsyncClient().get("http://words.example/")).text}')}`
+  const files = { ...before.lesson.start, 'greeter/main.py': main }
+  const passed = await grader.grade(before, files, '', limits())
+  const changed = courseAt({
+    'world.ts': world('moon'),
+    'editions.jsonl': fs.readFileSync(path.join(dir, 'lessons', ID, 'editions.jsonl'), 'utf8'),
+  })
+  expect(passed.points).toBe(3)
+  expect((await grader.grade(await load(changed), files, '', limits())).points).toBeLessThan(3)
+  expect(await replayEvidence(await evidenceText(before.lesson, files, passed), changed)).toMatchObject({
     repeated: true,
   })
 })

@@ -2,7 +2,6 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { EARLIER_EDITIONS, earlierEditionsText } from '../../src/contract/earlier-editions.ts'
 import { selectTextFiles, type Files } from '../../src/contract/files.ts'
 import { findSimilarOrWarn, listLessonPrograms, extractLearnerProgram } from '../../src/grading/compare-submissions.ts'
 import { loadGradedLessons } from '../../src/grading/course.ts'
@@ -17,6 +16,7 @@ import { readArchive } from '../../src/node/archive/read.ts'
 import { createZip } from '../../src/node/archive/zip.ts'
 import { readKit } from '../../src/node/python-sources.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
+import { earlierEditionsText } from '../cli/course.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 import { HELLO } from './made-up.ts'
 import { COURSE, mainOf, projectOf } from './platforms/course.ts'
@@ -95,7 +95,7 @@ describe("[GR9] a learner's own files", () => {
     const checks = { 'checks/helper.py': COPIED }
     const earlier = { start, checks, asked: ['greeter/main.py'], seeds: [1], points: 4, guards: [] }
     const graded = await lessonOf({
-      [`${HELLO}/${EARLIER_EDITIONS}`]: earlierEditionsText([earlier]),
+      [`${HELLO}/earlier-editions.json`]: earlierEditionsText([earlier]),
       [`${HELLO}/lesson.md`]: COURSE[`${HELLO}/lesson.md`]!.replace('seeds:', 'draw:\n  who: [sun, moon]\nseeds:'),
       [`${HELLO}/start/greeter/main.py`]: `${STARTER}# drawn_who\n`,
     })

@@ -1,14 +1,14 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
-import { siteVersions } from '../../src/grading/editions/course.ts'
 import type { ReplayedSitting } from '../../src/grading/replay-sitting.ts'
-import { faultlineVersion } from '../../src/node/versions.ts'
+import { courseVersion, faultlineVersion } from '../../src/node/versions.ts'
 import { SECOND } from '../../src/lib/time.ts'
-import { planSitting } from '../../src/course/sitting/plan.ts'
+import { loadLesson } from '../../src/course/lesson/load.ts'
+import { planSitting, type SittingLesson } from '../../src/course/sitting/plan.ts'
 import { buildCandidateCommands } from '../../src/course/sitting/play.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
-import { quiz, QUIZ_COURSE, QUIZ_FOLDER, recordOf } from '../course/sitting/quiz.ts'
+import { QUIZ_COURSE, QUIZ_FOLDER, recordOf } from '../course/sitting/quiz.ts'
 import { faultline, folder } from '../cli/faultline.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -45,25 +45,22 @@ it('[Z10] a released sitting of the drill passes after its template and its rule
   fs.rmSync(at(`${drill}/editions.jsonl`))
   expect(await run('test', file, '--lesson', drill)).toMatchObject({
     code: 2,
-    stderr: expect.stringContaining('lessons/editions.json does not have') as string,
+    stderr: expect.stringContaining('which its archive does not have') as string,
   })
 })
 
-it('[Z9] [Z10] `check` archives an edition, and `grade` and `verify` use it after a change', async () => {
+it('[Z9] [Z10] `grade` and `verify` use an archived edition after a change', async () => {
   vi.stubEnv('FAULTLINE_PASSPHRASE', 'a passphrase of words')
   made = folder(QUIZ_COURSE)
-  const check = async (...more: string[]) => (await run('check', QUIZ_FOLDER, '--mutant', 'hi/other', ...more)).stderr
-  expect(await check()).toContain('editions.json does not have this edition')
-  expect(await check('--fix')).toContain('editions.json now has this edition')
+  expect(await run('archive')).toMatchObject({ code: 0 })
 
-  const lesson = await quiz()
-  const { course, editions } = await siteVersions(made.dir, [lesson])
-  const plan = planSitting(lesson, { seed: 1 })
+  const { lesson } = await loadLesson(at(QUIZ_FOLDER))
+  const plan = planSitting(lesson as SittingLesson, { seed: 1 })
   const commands = buildCandidateCommands(
     plan,
     plan.tasks.map(({ mailed, solution }) => ({ t: mailed + SECOND, hunks: solution })),
   )
-  const versions = { faultline: '0.0.9+0ld', course, edition: editions[lesson.id]! }
+  const versions = { faultline: '0.0.9+0ld', course: await courseVersion(made.dir), edition: lesson.edition! }
   fs.mkdirSync(at('class'))
   const record = recordOf(plan, { handedIn: 200 * SECOND, commands, hash: 'ab', versions })
   fs.writeFileSync(at('class/Learner One.json'), JSON.stringify(record))
@@ -73,7 +70,7 @@ it('[Z9] [Z10] `check` archives an edition, and `grade` and `verify` use it afte
   expect(await run('grade', 'class', '--out', 'results')).toMatchObject({ code: 0 })
   const { results } = JSON.parse(fs.readFileSync(at('results/results.json'), 'utf8')) as { results: unknown[] }
   const notes = [
-    expect.stringContaining(`from version ${course} of the course: 10 minutes, 9 of 14 points to pass`),
+    expect.stringContaining(`edition ${lesson.edition} of the lesson: 10 minutes, 9 of 14 points to pass`),
     expect.stringContaining(`Faultline 0.0.9+0ld; this is Faultline ${await faultlineVersion()}`),
   ]
   expect(results).toMatchObject([{ points: 14, pointsMax: 14, best: { grade: { sitting: { passed: true, notes } } } }])

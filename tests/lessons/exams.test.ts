@@ -1,7 +1,6 @@
 import path from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { loadSittingEditions } from '../../src/grading/editions/course.ts'
-import { editionToLesson } from '../../src/grading/editions/edition.ts'
+import { applyEdition } from '../../src/course/editions/apply-edition.ts'
 import { prepareSittingReplay } from '../../src/grading/replay-sitting.ts'
 import { NO_REPORT, SITTING_FILE, type Hunk } from '../../src/contract/sitting.ts'
 import { SECOND } from '../../src/lib/time.ts'
@@ -99,10 +98,11 @@ it('[Z15] a restart shows whether a new service keeps what it has stored', { tim
 
 it('[Z10] a drill from before the tasks on deploying still earns its points', { timeout: 600_000 }, async () => {
   const dir = path.join(ROOT, 'lessons/08-capstone/01-incident-drill')
-  const drill = (await loadLesson(dir)).lesson as SittingLesson
-  const editions = await loadSittingEditions(drill, dir)
-  const { id, course, faultline, edition } = editions.archived.find((one) => one.id === 'ecc6acaa589b9e49')!
-  const plan = Array.from({ length: 50 }, (_, seed) => planSitting(editionToLesson(edition), { seed })).find(
+  const loaded = await loadLesson(dir)
+  const drill = loaded.lesson as SittingLesson
+  const edition = loaded.earlier!.find((one) => one.id === 'ecc6acaa589b9e49')!
+  const earlier = applyEdition(loaded.lesson, edition) as SittingLesson
+  const plan = Array.from({ length: 50 }, (_, seed) => planSitting(earlier, { seed })).find(
     (then) => computeSittingEdition(then) !== computeSittingEdition(planSitting(drill, then)),
   )!
   const { name, mailed, drawn } = plan.tasks[0]!
@@ -111,8 +111,8 @@ it('[Z10] a drill from before the tasks on deploying still earns its points', { 
     drawn,
   )
   const commands = buildCandidateCommands(plan, [{ t: mailed, hunks: solution }])
-  const versions = { course, faultline, edition: id }
+  const versions = { course: 'earlier', faultline: '1.0.0', edition: edition.id }
   const record = recordOf(plan, { commands, handedIn: mailed + SECOND, report: report!, versions }, drill.id)
-  const replay = await prepareSittingReplay(drill, { [SITTING_FILE]: JSON.stringify(record) }, null, editions)
+  const replay = await prepareSittingReplay({ ...loaded, world: null }, { [SITTING_FILE]: JSON.stringify(record) })
   expect(await replay(runtime)).toMatchObject({ passed: true, points: 11 })
 })

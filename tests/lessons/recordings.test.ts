@@ -2,7 +2,6 @@ import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../src/contract/events.ts'
 import { buildStarterFiles } from '../../src/contract/milestones.ts'
-import { runOfChecks } from '../../src/contract/promises.ts'
 import { overlay } from '../../src/course/lesson/overlay.ts'
 import { isSitting } from '../../src/course/sitting/plan.ts'
 import { loadGradedLessons } from '../../src/grading/course.ts'
@@ -57,7 +56,7 @@ describe('[DB1] with the recorder, a solution does what it does without', () => 
     const { lesson } = graded
     const world = graded.world ?? undefined
     const request = await buildCheckRequest(graded, overlay(buildStarterFiles(lesson), lesson.solution))
-    const [run, { seeds }] = [runOfChecks(request), request]
+    const { run, seeds } = request
     const logs: LabEvent[][] = []
     if (!isSitting(lesson)) {
       const checks = { ...lesson.checks, [CONFTEST]: `${lesson.checks[CONFTEST] ?? ''}${KEEP_LOGS}` }

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { getFileText } from '../../src/contract/files.ts'
 import type { LessonFolder } from '../../src/contract/lesson-folder.ts'
-import type { EarlierEdition } from '../../src/contract/lesson.ts'
+import type { Edition as EarlierEdition } from '../../src/contract/edition.ts'
 import type {
   ClassCard,
   ClassLessons,

@@ -5,7 +5,7 @@ import { afterAll, beforeEach, expect, it, onTestFinished } from 'vitest'
 import type { Regrade } from '../../src/contract/school-teach.ts'
 import { buildCandidateCommands } from '../../src/course/sitting/play.ts'
 import { planSitting, type Plan } from '../../src/course/sitting/plan.ts'
-import { archiveEditions } from '../../src/grading/editions/course.ts'
+import { archivePublished } from '../../src/grading/editions/publish.ts'
 import { replayEvidence } from '../../src/grading/evidence.ts'
 import { Grader } from '../../src/grading/grader.ts'
 import { SECOND } from '../../src/lib/time.ts'
@@ -54,6 +54,8 @@ async function serve(...edits: Edit[]): Promise<void> {
   await applyChange(test.school, await planChange(test.school, { seconds: 300 }))
 }
 beforeEach(() => serve())
+
+const ENGINE_OF_0_1 = { machinesDiffer: false }
 
 /** Release 0.1 kept no editions. */
 async function upgradeWith(...edits: Edit[]): Promise<void> {
@@ -104,19 +106,19 @@ it('[SC35] deals a running sitting as it began, whatever happens to the exam, an
 
 it('[SC35] finds the edition of a sitting that release 0.1 began, and ends it only if there is none', async () => {
   const { course } = test.school
-  const archive = path.join(course.folder, 'lessons/editions.json')
+  const archive = path.join(course.folder, 'lessons', EXAM, 'editions.jsonl')
   onTestFinished(() => fs.rmSync(archive, { force: true }))
   const { dealt, plan, take, tell, exam, reopen, goOn } = await candidate(test)
   // The upgrade itself has to keep the edition, because the candidate may send nothing before the next change.
   for (const edits of [[], [LONGER]]) {
     await upgradeWith(...edits)
     await serve(OTHER_PLATFORM)
-    expect((await take('first')).paper).toEqual(dealt.paper)
+    expect((await take('first')).paper).toEqual({ ...dealt.paper, ...ENGINE_OF_0_1 })
   }
   await serve()
-  await archiveEditions(course.folder, [test.school.course.lessons.get(EXAM)!.lesson])
+  await archivePublished(course.folder)
   await upgradeWith(LONGER, OTHER_PLATFORM, OTHER_TASKS)
-  expect((await take('first')).paper).toEqual(dealt.paper)
+  expect((await take('first')).paper).toEqual({ ...dealt.paper, ...ENGINE_OF_0_1 })
   expect((await tell(30)).mails).toEqual([plan.tasks[0]!.mail])
 
   fs.rmSync(archive)
@@ -160,7 +162,7 @@ it('[Z16] [SC35] goes on with sittings that release 0.1 dealt before a task was 
   await upgradeWith()
   const today = findCourseExam(test.school, EXAM)!.lesson
   expect(seeds.flatMap((seed) => planSitting(today, { seed }).tasks.map(({ name }) => name))).toContain('again')
-  for (const { dealt, take } of all) expect((await take('first')).paper).toEqual(dealt.paper)
+  for (const { dealt, take } of all) expect((await take('first')).paper).toEqual({ ...dealt.paper, ...ENGINE_OF_0_1 })
 })
 
 it('[SC37] the grader gives each task its share of the extra time, but takes no file’s word for it', async () => {

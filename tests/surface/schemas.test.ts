@@ -44,14 +44,14 @@ const SNAPSHOTS: Record<string, Record<string, Definition>> = {
   'record-read': { record: ['src/grading/intake/sorting.ts', 'recordSchema'] },
   sitting: { sitting: ['src/contract/sitting.ts', 'sittingRecordSchema'] },
   editions: {
-    archive: ['src/grading/editions/archive.ts', 'archiveSchema'],
-    edition: ['src/grading/editions/edition.ts', 'editionSchema'],
+    archive: ['src/course/lesson/archive/restore.ts', 'courseFileSchema'],
+    edition: ['src/contract/edition.ts', 'editionSchema'],
   },
   archive: {
     entry: ['src/course/lesson/archive/entries.ts', 'entrySchema'],
-    archivePath: ['src/contract/earlier-editions.ts', 'ARCHIVE'],
+    archivePath: ['src/contract/edition.ts', 'ARCHIVE'],
   },
-  'lesson-editions': { earlierEditions: ['src/contract/earlier-editions.ts', 'earlierEditionsSchema'] },
+  'lesson-editions': { earlierEditions: ['src/course/lesson/archive/restore.ts', 'lessonFileSchema'] },
   'grades-read': { grades: ['src/grading/certify/results-file.ts', 'resultsSchema'] },
   evidence: { evidence: ['src/grading/evidence.ts', 'evidenceSchema'] },
   'self-study': { certificate: ['src/course/certify/self-study/evidence.ts', 'evidenceSchema'] },

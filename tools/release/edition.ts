@@ -22,8 +22,11 @@ export async function publishEdition(root: string): Promise<number> {
       archive.add({ type: 'release', edition, files: archive.contents.putFiles(editions.sourcesOf(edition, folder)) })
     archive.remove(({ type }) => type === 'edit')
     for (const note of archive.all('note')) note.edition ??= edition
-    for (const entry of archive.all('lesson')) if (entry.draft) entry.edition = edition
-    for (const entry of archive.entries) delete entry.draft
+    for (const entry of archive.all('edition')) {
+      // A course can return to an earlier edition, and must still grade the sittings of this one.
+      if (entry.draft && !entry.sitting) entry.edition = edition
+      delete entry.draft
+    }
     const text = archive.text()
     if (!archive.isSavedAs(text)) writeAtomic(archive.file, text)
   }

@@ -91,7 +91,7 @@ export function lessons(root = ROOT): Plugin {
         if (!serving)
           for (const [fileName, source] of await forAuthors()) this.emitFile({ type: 'asset', fileName, source })
         if (problems.length > 0) this.warn(`The lessons have problems:\n${problems.join('\n')}`)
-        return indexModule(all, await about(), await versionsOf(root, all))
+        return indexModule(all, await about(), await versionsOf(root))
       }
       const found = all.find((one) => one.lesson.id === id.slice(LESSON.length + 1))
       if (!found) this.error(`There is no lesson ${id.slice(LESSON.length + 1)}`)
@@ -133,15 +133,8 @@ async function courseText(root: string, all: LessonOnDisk[]): Promise<CourseText
   return textOfCourse(await courseAt(root), all)
 }
 
-async function versionsOf(root: string, all: LessonOnDisk[]): Promise<SiteVersions> {
-  const { siteVersions } = await own<typeof import('../../src/grading/editions/course.ts')>(
-    'src/grading/editions/course.ts',
-  )
-  return siteVersions(
-    root,
-    all.filter(({ problems }) => problems.length === 0).map(({ lesson }) => lesson),
-  )
-}
+const versionsOf = async (root: string): Promise<SiteVersions> =>
+  (await own<typeof import('../../src/node/versions.ts')>('src/node/versions.ts')).siteVersions(root)
 
 const describe = (folder: string, problem: SourceProblem): string =>
   `  ${path.posix.join('lessons', folder, problem.file)}:${problem.line}: ${problem.key === '' ? '' : `${problem.key}: `}${problem.message}. ${problem.help}`

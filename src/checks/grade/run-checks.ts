@@ -1,6 +1,5 @@
 import { isFailure } from '../../contract/check-outcome.ts'
-import type { CheckRequest, CheckResult, Verdict } from '../../contract/grade.ts'
-import { runOfChecks } from '../../contract/promises.ts'
+import type { CheckResult, Verdict } from '../../contract/grade.ts'
 import type { CheckListener } from '../../contract/runtime.ts'
 import { testRules } from '../../lab/prometheus/unit-tests.ts'
 import { groupBy } from '../../lib/group-by.ts'
@@ -64,11 +63,7 @@ export interface CheckDeps extends FreshWorldsDeps {
 }
 
 /** Runs the checks of a lesson against the learner's files. Rejects only if the grader itself fails. */
-export function runChecks(request: CheckRequest, deps: CheckDeps, listener: CheckListener): Promise<Verdict> {
-  return runSession({ ...request, run: runOfChecks(request) }, deps, listener)
-}
-
-async function runSession(request: SessionRequest, deps: CheckDeps, listener: CheckListener): Promise<Verdict> {
+export async function runChecks(request: SessionRequest, deps: CheckDeps, listener: CheckListener): Promise<Verdict> {
   const session = new Session(request, deps, listener)
   try {
     return await session.run()
@@ -342,7 +337,7 @@ class Session {
     if (!known) {
       const run = { ...this.#request.run, seed, files: { ...own, ...files } }
       const first = new FirstFailure()
-      const verdict = await runSession(
+      const verdict = await runChecks(
         { run, checks: {}, seeds: [seed], tests: file },
         { createWorld, realNow, judge },
         first,

@@ -34,7 +34,7 @@ export async function archiveCommand(paths: string[], options: ArchiveCommand): 
     throw new UsageError(
       `nothing was archived, because a released folder needs a message. Run:\n${formatUpdateCommands(course, updates)}`,
     )
-  applyUpdates(course, updates)
+  applyUpdates(updates)
   for (const update of updates) sayUpdate(course, update)
   if (!isNumbered(course) && updates.some(({ isFirst }) => isFirst)) printLine(FIRST_TIME)
   printLine('Commit the archives with your change.')

@@ -8,7 +8,7 @@ import { unneededParts, type OptionalPart } from '../../publish/site/optional-pa
 import { megabytes, replaceFolder } from '../../node/system/files.ts'
 import { serve } from '../../publish/site/serve.ts'
 import { listShadeCorrections } from '../../course/lesson/palette.ts'
-import { archiveEditions } from '../../grading/editions/course.ts'
+import { archivePublished } from '../../grading/editions/publish.ts'
 import { OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { untilInterrupted } from '../../node/interrupt.ts'
@@ -70,7 +70,7 @@ export async function buildCommand(dir: string, options: BuildCommand): Promise<
     for (const line of listShadeCorrections(course.look.colour))
       process.stderr.write(`${path.join(root, 'lessons', 'course.yaml')}: ${line}\n`)
   for (const note of course.notes) printLine(`${escapeControlChars(note)}\n`)
-  const archived = await archiveEditions(root, course.lessons)
+  const archived = await archivePublished(root)
   if (archived !== '') process.stderr.write(`${archived}\n`)
   const told = `${escapeControlChars(course.look.title ?? 'The course')}, ${plural(course.inPage.cards.length, 'lesson')}: ${out}`
   const leftOut =

@@ -23,9 +23,7 @@ import { userCache } from '../../course/lesson/user-cache.ts'
 import { checkingVersion } from '../../node/versions.ts'
 import { onInterrupt } from '../../node/interrupt.ts'
 import { lessonHostOnDisk } from '../../node/authoring/lesson-host.ts'
-import { isSitting } from '../../course/sitting/plan.ts'
-import { archiveEditions } from '../../grading/editions/course.ts'
-import { archiveNote, starterNote } from '../../grading/editions/archive-note.ts'
+import { archiveNote } from '../../grading/editions/archive-note.ts'
 import { readDefender } from '../../node/python-sources.ts'
 import { warnOnce } from '../../node/warnings.ts'
 import { rewriteMutantsAsDiffs } from '../../authoring/mutant-diffs.ts'
@@ -117,8 +115,7 @@ async function checkOne(
 ): Promise<LessonReport> {
   const { folder: dir, chosenBy } = place
   const loaded = await loadLesson(dir, chosenBy)
-  // [D10] For a sitting, --fix writes only into the archive of the user's course.
-  const isReadOnly = (chosenBy !== undefined || isInstalled(dir)) && !loaded.lesson.sitting
+  const isReadOnly = chosenBy !== undefined || isInstalled(dir)
   const options = isReadOnly ? { ...asked, fix: false } : asked
   const { id, title } = loaded.lesson
   const line = (text: string): void => inTurn(() => printLine(text))
@@ -128,14 +125,7 @@ async function checkOne(
   if (asked.toDiffs && isReadOnly) line(dim('  This lesson is built in, so --to-diffs does not change it.'))
   try {
     const host = lessonHostOnDisk(place, await loadWorld(dir), pool)
-    if (isSitting(loaded.lesson) && loaded.problems.length === 0) {
-      const course = chosenBy ?? dir
-      const note = options.fix
-        ? await archiveEditions(course, [loaded.lesson])
-        : await archiveNote(course, loaded.lesson)
-      if (note !== '') warnOnce(note)
-    }
-    const unarchived = starterNote(loaded)
+    const unarchived = archiveNote(loaded)
     if (unarchived !== '') warnOnce(unarchived)
     if (asked.toDiffs && !isReadOnly && loaded.problems.length === 0) {
       const rewritten = await rewriteMutantsAsDiffs(host, loaded, options.mutant)

@@ -39,7 +39,7 @@ export async function defendCommand(
   const runtime = createProcessRuntime()
   const release = onInterrupt(() => runtime.dispose())
   try {
-    const subject = { lesson, run: runRequest(files, lab, lesson.seeds[0]!), runtime, world }
+    const subject = { lesson, run: runRequest(files, lab, lesson.seeds[0]!, lesson.machinesDiffer), runtime, world }
     const failure = await findFailure(subject)
     if (failure)
       throw new UsageError(

@@ -179,7 +179,7 @@ async function addEvidence(
   for (const standing of standings) {
     if (!standing.best || standing.best.grade.checks.length === 0) continue
     const { files: own, graded } = byKey.get(standing.best.key)!
-    const text = await evidenceText(standing.lesson, own, standing.best.grade, graded.lesson.seeds, {
+    const text = await evidenceText(graded.lesson, own, standing.best.grade, {
       faultline,
       course: course.version,
     })

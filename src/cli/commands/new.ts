@@ -1,13 +1,8 @@
 import { mkdir, readdir, stat, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
-import { EARLIER_EDITIONS, earlierEditionsText } from '../../contract/earlier-editions.ts'
 import { toFileBytes, type Files } from '../../contract/files.ts'
-import { listCurrentEditions } from '../../course/lesson/archive/lesson-entries.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import type { Course } from '../../course/lesson/course.ts'
-import { readEarlierEditions } from '../../course/lesson/earlier-editions.ts'
-import { readFiles } from '../../course/lesson/load.ts'
 import { isFile } from '../../course/lesson/lesson-folders.ts'
 import { namesOfChecks } from '../../contract/check-names.ts'
 import { resolveLessonName } from '../../course/lesson/lesson-names.ts'
@@ -122,27 +117,6 @@ export async function newMutant(given: string, name: string): Promise<number> {
     mutant,
     `make one mistake in its files, then: npx faultline check ${lesson} --mutant ${path.basename(mutant)} --fix --to-diffs`,
   )
-  return OK
-}
-
-/** [D14] `faultline new edition LESSON...`: archives each lesson as it is, before its author changes it. */
-export async function newEdition(given: string[]): Promise<number> {
-  for (const name of given) {
-    const loaded = await loadNamed(name)
-    const { lesson, folder, chosenBy } = loaded
-    if (chosenBy !== undefined || isInstalled(folder))
-      throw new UsageError(`${name} is built in, so it cannot be changed.`)
-    if (lesson.sitting) throw new UsageError(`${name} is a sitting. Archive it with: npx faultline check ${name} --fix`)
-    if (loaded.fatal.length > 0)
-      throw new UsageError(`${name} has problems. List them with: npx faultline check ${name}`)
-    const earlier = readEarlierEditions(await readFiles(folder, []), [])
-    const added = listCurrentEditions(loaded).filter(
-      (edition) => !earlier.some((other) => isDeepStrictEqual(edition, other)),
-    )
-    const file = path.join(folder, EARLIER_EDITIONS)
-    if (added.length > 0) await writeFile(file, earlierEditionsText([...added, ...earlier]))
-    printLine(added.length > 0 ? `Archived this edition in ${file}.` : `${file} already has this edition.`)
-  }
   return OK
 }
 

@@ -2,10 +2,8 @@ import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { toFileBytes } from '../../contract/files.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
-import type { OutsideWorld } from '../../contract/outside-world.ts'
-import type { SittingLesson } from '../../course/sitting/plan.ts'
 import { minutesText } from '../../course/sitting/action-text.ts'
-import { loadSittingEditions } from '../../grading/editions/course.ts'
+import type { WithEditions } from '../../grading/editions/in-edition.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { readSubmission } from '../../grading/intake/read-submission.ts'
@@ -15,28 +13,19 @@ import { dim, mark, printLine, printJson, strong } from '../output/print.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { createProcessRuntime } from '../../node/sandbox/index.ts'
 
-/** `faultline test FILE --lesson EXAM`: plays a sitting again, and prints its result. `folder`: the lesson's own. */
-export async function testSitting(
-  place: string,
-  lesson: SittingLesson,
-  world: OutsideWorld | null,
-  json: boolean,
-  courseDir: string,
-): Promise<number> {
+/** `faultline test FILE --lesson EXAM`: plays a sitting again, and prints its result. */
+export async function testSitting(place: string, exam: WithEditions, json: boolean): Promise<number> {
   const { name, bytes } = await fileAt(place)
   const read = readSitting(bytes)
   if ('problem' in read)
     throw new UsageError(
       `${name} is not graded: ${read.problem}. ${read.isNewer ? 'Update Faultline.' : GIVE_THE_FILE}`,
     )
-  const editions = await loadSittingEditions(lesson, courseDir)
-  const replay = await prepareSittingReplay(lesson, { [SITTING_FILE]: read.text }, world, editions).catch(
-    (error: unknown) => {
-      throw error instanceof UsageError
-        ? new UsageError(`${name} is not graded: ${error.message}`, error.problems)
-        : error
-    },
-  )
+  const replay = await prepareSittingReplay(exam, { [SITTING_FILE]: read.text }).catch((error: unknown) => {
+    throw error instanceof UsageError
+      ? new UsageError(`${name} is not graded: ${error.message}`, error.problems)
+      : error
+  })
   const runtime = createProcessRuntime({ hasGuests: true })
   const release = onInterrupt(() => runtime.dispose())
   try {

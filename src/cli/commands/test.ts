@@ -58,10 +58,8 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
   if (loaded?.lesson.sitting)
     return (await import('./test-sitting.ts')).testSitting(
       dir,
-      { ...loaded.lesson, sitting: loaded.lesson.sitting },
-      await loadWorld(loaded.folder),
+      { ...loaded, world: await loadWorld(loaded.folder) },
       options.json ?? false,
-      loaded.chosenBy ?? loaded.folder,
     )
   const { lab, files, checks, lesson } = await readTested(dir, loaded, options)
   const seeds = options.seeds ?? checks.seeds
@@ -69,7 +67,7 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
   const release = onInterrupt(() => runtime.dispose())
   try {
     const request = {
-      run: runRequest(files, lab, seeds[0]!),
+      run: runRequest(files, lab, seeds[0]!, lesson?.machinesDiffer),
       checks: checks.files,
       seeds,
       ...buildExplainOption(lesson ? buildStarterFiles(lesson) : {}),

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { ARCHIVE } from '../../contract/earlier-editions.ts'
+import { ARCHIVE } from '../../contract/edition.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
 import { lessonsFolder, type Course } from '../../course/lesson/course.ts'
@@ -33,10 +33,11 @@ function namedBy(given: string): Named {
   if (isTemplates(place) && isFolder(place)) return templates(place, listSubfolders(place))
   if (isTemplates(path.dirname(place)) && (isFolder(place) || isFile(`${place}.${ARCHIVE}`)))
     return templates(path.dirname(place), [path.basename(place)])
-  const own = resolveLessons(given).filter(({ folder, chosenBy }) => chosenBy === undefined && !isInstalled(folder))
-  if (own.length === 0) throw builtIn(given)
-  const lessons = lessonsFolder(own[0]!.folder)
-  if ([place, path.join(place, 'lessons')].includes(path.resolve(lessons))) return { lessons }
+  const named = resolveLessons(given)
+  const lessons = named[0] && (named[0].chosenBy ?? lessonsFolder(named[0].folder))
+  if (lessons && [place, path.join(place, 'lessons')].includes(path.resolve(lessons))) return { lessons }
+  const own = named.filter(({ folder, chosenBy }) => chosenBy === undefined && !isInstalled(folder))
+  if (lessons === undefined || own.length === 0) throw builtIn(given)
   const idOf = (folder: string): string => path.relative(lessons, folder).replaceAll(path.sep, '/')
   return { lessons, folders: own.map(({ folder }) => `lessons/${idOf(folder)}`) }
 }

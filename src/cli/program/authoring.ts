@@ -47,10 +47,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
       ]),
     )
     .option('--learner', 'show what a learner with the starter reads')
-    .option(
-      '--fix',
-      'write which checks each mutant fails and which are guards, and archive the edition of a drill or an exam',
-    )
+    .option('--fix', 'write which checks each mutant fails and which are guards')
     .option('--to-diffs', "first rewrite the mutants' whole files as diffs against the solution")
     .option('-k, --only <expr>', 'run only the checks that match, as with pytest -k')
     .option('--no-cache', 'run everything, including what has not changed since it last passed')
@@ -104,7 +101,7 @@ export function addAuthoringCommands(program: Command, done: Done): void {
 
   const make = program
     .command('new')
-    .summary('create a course, a part, a lesson, an edition or a mutant')
+    .summary('create a course, a part, a lesson or a mutant')
     .description(
       'Writes the files of something new, which works as it stands. docs/teaching/AUTHORING.md explains them.',
     )
@@ -134,13 +131,6 @@ export function addAuthoringCommands(program: Command, done: Done): void {
     .action(async (part: string, title: string) =>
       done(await (await import('../commands/new.ts')).newLesson(part, title)),
     )
-  make
-    .command('edition')
-    .description(
-      "Stores a lesson's starter and checks in its earlier-editions.json, before you change them. `faultline archive` replaces it.",
-    )
-    .argument('<lesson...>', 'their folders or names')
-    .action(async (lessons: string[]) => done(await (await import('../commands/new.ts')).newEdition(lessons)))
   make
     .command('mutant')
     .description('Adds a usual wrong solution to a lesson: a copy of the solution, for you to make one mistake in.')

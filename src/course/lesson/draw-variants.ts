@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { ARCHIVE } from '../../contract/earlier-editions.ts'
+import { ARCHIVE } from '../../contract/edition.ts'
 import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import { fillDrawnValues } from '../../contract/lesson-variants.ts'

@@ -63,13 +63,14 @@ export const withoutModelAnswers = (sitting: SittingRules): SittingRules => ({
   })),
 })
 
-/** Returns an exam without its tasks, and any other lesson as it is. */
+/** Returns an exam without its present and earlier tasks, and any other lesson as it is. */
 export function withoutPool<L extends LoadedLesson>(loaded: L): L {
   const { lesson, variants } = loaded
   if (!lesson.sitting?.badge) return loaded
   return {
     ...loaded,
     lesson: { ...lesson, sitting: { ...lesson.sitting, daily: false, tasks: [] } },
+    earlier: [],
     ...(variants ? { variants: variants.map(withoutPool) } : {}),
   }
 }

@@ -2,19 +2,21 @@ import { readFile, stat } from 'node:fs/promises'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { decodeText } from '../../contract/decode-text.ts'
-import { ARCHIVE } from '../../contract/earlier-editions.ts'
+import { ARCHIVE } from '../../contract/edition.ts'
 import { toFileContent, getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
-import type { EarlierEdition, LoadedLesson } from '../../contract/lesson.ts'
+import type { LoadedLesson } from '../../contract/lesson.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
+import { UsageError } from '../../contract/usage-error.ts'
 import { formatCodeList } from '../../lab/problems.ts'
-import { archivedEditions, collectEarlierEditions } from './archive/lesson-entries.ts'
+import { listArchivedEditions, withHistory } from './archive/history.ts'
+import { LAST_EDITION_OF_1_1, LESSON_FILE_OF_1_0 } from './archive/restore.ts'
+import { withEngineOf1_1 } from '../editions/editions-of-1-1.ts'
 import { BUILT_IN } from './built-in.ts'
 import { BUILT_IN_LESSONS, findLessonByFolder, readCourse, type Course, type CourseLesson } from './course.ts'
 import { placeOnPath } from './core-path.ts'
 import { placeInShortCourse } from './short-course.ts'
 import { listFolderEntries, listSubfolders, isFile, isFolder } from './lesson-folders.ts'
-import { builtInEditions } from './edition-folders.ts'
 import { loadMarkdownExtras } from './markdown-extras.ts'
 import { withoutBody } from './frontmatter.ts'
 import { applyGuardSetting } from './guards.ts'
@@ -115,7 +117,7 @@ async function load(
     ...problem,
     file: pathFrom(folder, join(course.folder, problem.file)),
   })
-  const archived = isBuiltIn ? archivedUpTo(course.editionOf(id), id, unreadable) : archivedEditions(folder, unreadable)
+  const isOf1_1 = isBuiltIn && course.editionOf(id) <= LAST_EDITION_OF_1_1
   const whole = (one: LoadedLesson): LoadedLesson =>
     applyGuardSetting(guards, {
       ...one,
@@ -123,7 +125,7 @@ async function load(
       ...(isBuiltIn ? { chosenBy: course.folder } : {}),
       ...(unlinked.size > 0 ? { unlinked: [...unlinked] } : {}),
       lesson: {
-        ...one.lesson,
+        ...(isOf1_1 ? withEngineOf1_1(one.lesson) : one.lesson),
         ...about,
         ...placeOnPath(course, one.lesson),
         ...placeInShortCourse(course.shortCourse, one.lesson),
@@ -132,16 +134,17 @@ async function load(
       problems: [...unreadable, ...ofPart.problems, ...course.problems.map(ofCourse), ...ofSplit, ...one.problems],
       fatal: [...unreadable, ...ofPart.fatal, ...course.fatal.map(ofCourse), ...one.fatal],
     })
-  const variants = loaded.variants?.map(whole)
-  const current = whole(loaded)
-  const earlier = collectEarlierEditions({ ...current, ...(variants && { variants }) }, archived)
-  const withEarlier = (one: LoadedLesson): LoadedLesson => (earlier.length > 0 ? { ...one, earlier } : one)
-  return { ...withEarlier(current), folder, ...(variants && { variants: variants.map(withEarlier) }) }
+  const current = { ...whole(loaded), ...(loaded.variants && { variants: loaded.variants.map(whole) }) }
+  if (current.fatal.length > 0) return { ...current, folder }
+  try {
+    const world = getFileText(files, 'world.ts') ?? null
+    return { ...withHistory(current, world, (today) => listArchivedEditions(course, place, today)), folder }
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    const problem = { file: ARCHIVE, line: 1, key: '', message: error.message, help: '' }
+    return { ...current, problems: [problem, ...current.problems], fatal: [problem], folder }
+  }
 }
-
-/** An earlier edition of a built-in lesson is unpacked without its archive. */
-const archivedUpTo = (edition: number, id: string, problems: SourceProblem[]): EarlierEdition[] =>
-  archivedEditions(join(BUILT_IN_LESSONS, id), problems, builtInEditions().isPublished(edition) ? edition : undefined)
 
 const pathFrom = (folder: string, file: string): string => relative(folder, file).replaceAll(sep, '/')
 
@@ -270,7 +273,7 @@ export async function readTemplates(roots: string[]): Promise<Record<string, Fil
 const baseOf = (files: Files): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => path !== 'package.json' && !path.startsWith('checks/')))
 
-/** Every file under a folder by its POSIX path, in order of path. Never the archive, which may have solutions. */
+/** Every file under a folder by its POSIX path, in order of path. Never an archive, which may have solutions. */
 export async function readFiles(
   folder: string,
   problems: SourceProblem[],
@@ -280,7 +283,7 @@ export async function readFiles(
   const walk = async (prefix: string): Promise<void> => {
     for (const entry of listFolderEntries(join(folder, prefix))) {
       const path = prefix === '' ? entry.name : `${prefix}/${entry.name}`
-      if (path === ARCHIVE || without.includes(path)) continue
+      if ([ARCHIVE, LESSON_FILE_OF_1_0, ...without].includes(path)) continue
       if (entry.isDirectory()) await walk(path)
       else if (entry.isFile()) addLessonFile(files, path, toFileContent(await readFile(join(folder, path))), problems)
     }

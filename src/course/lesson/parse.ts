@@ -8,7 +8,6 @@ import { formatCodeList, findClosestName } from '../../lab/problems.ts'
 import type { MarkdownExtras } from './markdown-extras.ts'
 import { readFrontmatter, type ParsedFrontmatter } from './frontmatter.ts'
 import { readEditableFiles } from './editable-files.ts'
-import { readEarlierEditions } from './earlier-editions.ts'
 import { readHarmlessMutations } from './harmless-mutations.ts'
 import { pickImages } from './images.ts'
 import { inheritMilestoneFiles, type EarlierMilestone } from './inherit-files.ts'
@@ -126,7 +125,6 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
   problems.push(...inMutants)
   following.push(...labProblems.map((p) => ({ ...p, file: sourceOf(p.file, files, data.template) })))
   const { sitting, wrongRepairs } = front.data && lab ? readSitting(files, { id, start, lab, front }, problems) : {}
-  const earlier = readEarlierEditions(files, problems)
   const { summary, objectives, minutes, open, seeds, points, guards, sources, runtime, layout, introduces } = data
   const lesson = {
     id,
@@ -158,6 +156,7 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     ...(sitting ? { sitting } : {}),
     ...(guards ? { guards } : {}),
     ...(editable ? { editable } : {}),
+    ...(data.machinesDiffer === undefined ? {} : { machinesDiffer: data.machinesDiffer }),
   }
   return {
     lesson,
@@ -169,7 +168,6 @@ export function parseLesson(files: Files, options: ParseOptions): LoadedLesson {
     ...(wrongRepairs ? { wrongRepairs } : {}),
     ...(reviews.length === 0 ? {} : { reviews }),
     ...(Object.keys(images).length === 0 ? {} : { images }),
-    ...(earlier.length === 0 ? {} : { earlier }),
   }
 }
 

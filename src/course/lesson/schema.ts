@@ -142,14 +142,11 @@ export const taskSchema = z.strictObject({
   added: z.iso
     .date('this is not a date such as 2026-12-27')
     .optional()
-    .describe(
-      'The day on which it was added to a published lesson, such as 2026-12-27. ' +
-        'Sittings that were drawn without it still open in the page',
-    ),
+    .describe('The day on which it was added, such as 2026-12-27, as a note for authors'),
   retired: z.iso
     .date('this is not a date such as 2026-12-27')
     .optional()
-    .describe('The day from which new sittings no longer draw it. Sittings that have it still open in the page'),
+    .describe('A day, such as 2026-12-27. New sittings no longer draw a task that has one'),
   from: text.describe('Who writes the mail: a role, such as Customer support'),
   subject: text.describe('The subject of the mail'),
   mail: text.describe('The mail. An empty line begins a paragraph, and `code` stands between backticks'),
@@ -234,6 +231,13 @@ export const frontmatterSchema = z.strictObject({
     .array(text)
     .optional()
     .describe('Files and folders of those services in which edits do not count. It implies `editable: service`'),
+  machinesDiffer: z
+    .boolean()
+    .optional()
+    .describe(
+      'false gives every start of a service in the checks the same hash seed, addresses, folder order and uptime. ' +
+        'By default the seed draws them',
+    ),
   layout: z
     .enum(LAYOUTS)
     .optional()

@@ -1,18 +1,31 @@
 import { join } from 'node:path'
 import { namesOfChecks } from '../../contract/check-names.ts'
 import { getFileText, type Files } from '../../contract/files.ts'
+import { UsageError } from '../../contract/usage-error.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
-import { archivedEditions } from './archive/lesson-entries.ts'
-import { BUILT_IN_LESSONS, builtInFolder, type Course, type CourseLesson } from './course.ts'
-import { readEarlierEditions } from './earlier-editions.ts'
+import { editionOf } from './archive/edition-of.ts'
+import { listArchivedEditions, listBuiltInEditions } from './archive/history.ts'
+import { builtInFolder, type Course, type CourseLesson } from './course.ts'
 import { readFrontmatter } from './frontmatter.ts'
 
 interface Origin {
   id: string
   files: Files
-  /** The names of the checks in its archived editions, the oldest first. */
-  archivedChecks: string[]
+  isOwn: boolean
+}
+
+/** The first half reports a damaged archive itself. `half` only fills the gaps of old editions, which have their checks. */
+function listArchivedChecks(id: string, isOwn: boolean, course: Course, half: Lesson): string[] {
+  try {
+    const editions = isOwn
+      ? listArchivedEditions(course, { id, isBuiltIn: false }, editionOf(half))
+      : listBuiltInEditions(id, Infinity)
+    return editions.flatMap(({ checks }) => namesOfChecks(checks))
+  } catch (error) {
+    if (error instanceof UsageError) return []
+    throw error
+  }
 }
 
 /** Reads a first half, then the lesson from which that was split in its turn, and so on. */
@@ -24,9 +37,7 @@ async function readOrigins(
   seen: readonly string[] = [],
 ): Promise<Origin[]> {
   const files = await read(isOwn ? join(course.folder, id) : builtInFolder(course, id))
-  const inArchive = archivedEditions(join(isOwn ? course.folder : BUILT_IN_LESSONS, id), [])
-  const editions = [...readEarlierEditions(files, []), ...inArchive].reverse()
-  const origin = { id, files, archivedChecks: editions.flatMap(({ checks }) => namesOfChecks(checks)) }
+  const origin = { id, files, isOwn }
   const from = readFrontmatter(getFileText(files, 'lesson.md') ?? '', 'lesson.md', []).data?.splitFrom
   if (from === undefined || seen.includes(from)) return [origin]
   const { own, builtIn } = course.available.lessons
@@ -40,13 +51,14 @@ async function readOrigins(
  * What is wrong with its `splitFrom` is added to `problems`.
  */
 export async function findMovedCheck(
-  { id, splitFrom: from, added, checks }: Lesson,
+  lesson: Lesson,
   files: Files,
   { isBuiltIn }: CourseLesson,
   course: Course,
   read: (folder: string) => Promise<Files>,
   problems: SourceProblem[],
 ): Promise<string | undefined> {
+  const { id, splitFrom: from, added, checks } = lesson
   if (from === undefined) return undefined
   const refuse = (message: string, help: string): undefined => {
     const line = readFrontmatter(getFileText(files, 'lesson.md') ?? '', 'lesson.md', []).lineOf('splitFrom')
@@ -64,14 +76,15 @@ export async function findMovedCheck(
   const origins = await readOrigins(from, isOwn, course, read)
   if (origins.some((origin) => origin.id === id))
     return refuse(`${from} is itself split from this lesson`, 'Remove `splitFrom` from the first half.')
-  const { files: first, archivedChecks } = origins[0]!
+  const first = origins[0]!.files
+  const archived = origins.map((origin) => listArchivedChecks(origin.id, origin.isOwn, course, lesson))
   const paths = Object.keys(first).filter((path) => path.startsWith('checks/'))
   const kept = namesOfChecks(Object.fromEntries(paths.map((path) => [path, getFileText(first, path) ?? ''])))
-  const taken = namesOfChecks(checks).filter((name) => !kept.includes(name) && archivedChecks.includes(name))
+  const taken = namesOfChecks(checks).filter((name) => !kept.includes(name) && archived[0]!.includes(name))
   // A check of the earliest origin's oldest edition is in the most passes.
-  const moved = origins
+  const moved = archived
     .toReversed()
-    .flatMap((origin) => origin.archivedChecks)
+    .flat()
     .find((name) => taken.includes(name))
   // A course may keep a built-in first half in the edition in which it was whole.
   if (moved !== undefined || !isOwn) return moved

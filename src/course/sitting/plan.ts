@@ -18,7 +18,7 @@ const NOTICED: Ns = 20 * SECOND
 const FIRST_RELEASE: Ns = 2 * SECOND
 export const DAILY_MINUTES = 10
 
-export type SittingLesson = Pick<Lesson, 'id' | 'minutes' | 'start'> & { sitting: SittingRules }
+export type SittingLesson = Pick<Lesson, 'id' | 'minutes' | 'start' | 'machinesDiffer'> & { sitting: SittingRules }
 export const isSitting = <L extends Pick<Lesson, 'sitting'>>(lesson: L): lesson is L & { sitting: SittingRules } =>
   lesson.sitting !== undefined
 
@@ -35,6 +35,7 @@ export interface PlannedTask extends Task {
 export interface Plan {
   seed: number
   rules: SittingRules
+  machinesDiffer: boolean
   limit: Ns
   tasks: PlannedTask[]
   /** The platform as the candidate gets it. */
@@ -58,9 +59,10 @@ export const seedOfDay = (day: string): number => Number(day.replaceAll('-', '')
 
 /**
  * A sitting with these tasks, in this order. Throws a PatchError if they do not fit together. Archived editions are
- * planned here too, so a change of the times or the values must depend on the number of the draw (draw-tasks.ts).
+ * planned here too, so a time or a value that is to change has to become part of the edition first.
  */
-export function planWithTasks({ minutes, start, sitting }: SittingLesson, seed: number, chosen: readonly Task[]): Plan {
+export function planWithTasks(lesson: SittingLesson, seed: number, chosen: readonly Task[]): Plan {
+  const { minutes, start, sitting, machinesDiffer = true } = lesson
   const tasks = chosen.map((task, i): PlannedTask => {
     const drawn = Object.fromEntries(
       Object.entries(task.draw).map(([name, values]) => [
@@ -89,7 +91,7 @@ export function planWithTasks({ minutes, start, sitting }: SittingLesson, seed: 
     ),
     ...tasks.flatMap((task) => scheduleReleases(task, computeSittingEnd(limit))),
   ]
-  return { seed, rules, limit, tasks, platform, files, script }
+  return { seed, rules, machinesDiffer, limit, tasks, platform, files, script }
 }
 
 /** [Z18] Releases go on to the very end, because the candidate can hand in at any moment. */

@@ -38,6 +38,7 @@ export async function playSitting(
       lab: stage.lab,
       seed: plan.seed,
       epoch: DEFAULT_EPOCH,
+      machinesDiffer: plan.machinesDiffer,
       commands: withScript(own, plan),
       limits: DEFAULT_LIMITS,
       forwardOnly: true,

@@ -1,22 +1,21 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import { EARLIER_EDITIONS } from '../../contract/earlier-editions.ts'
 import { UsageError } from '../../contract/usage-error.ts'
-import { Archive } from '../../course/lesson/archive/archive.ts'
-import { lessonEntry } from '../../course/lesson/archive/lesson-entries.ts'
+import { isSameEntry, type Archive } from '../../course/lesson/archive/archive.ts'
+import { packEdition } from '../../course/lesson/archive/edition-entries.ts'
+import type { Entry } from '../../course/lesson/archive/entries.ts'
+import { openArchive } from '../../course/lesson/archive/history.ts'
 import { isNumbered, NumberedEditions } from '../../course/lesson/archive/numbered-editions.ts'
+import { listFilesOf1_0 } from '../../course/lesson/archive/restore.ts'
 import { listSourceFolders } from '../../course/lesson/archive/source-folders.ts'
 import { findLessonByFolder, type Course } from '../../course/lesson/course.ts'
-import { readEarlierEditions } from '../../course/lesson/earlier-editions.ts'
 import { isFile } from '../../course/lesson/lesson-folders.ts'
 import { loadBareLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { prefixProblemPaths, dedupeProblems } from '../../node/find-lessons.ts'
-import { courseVersion, faultlineVersion } from '../../node/versions.ts'
-import { getCourseArchivePath, readArchive, writeArchive } from './archive.ts'
-import { saveArchive } from './save.ts'
-import { sittingEntry, listArchivedEditions, type ArchivedEdition } from './sitting-entries.ts'
-import { addDrafts, currentEntries, type Versions } from './update-lesson.ts'
+import { writeAtomic } from '../../node/system/files.ts'
 import { listUnreleasedNotes, recordEdit } from './edition-notes.ts'
+import { createUnstagedFilter } from './unstaged-entries.ts'
 
 /** An archive that is out of date, and what it becomes. */
 export interface Update {
@@ -31,7 +30,7 @@ export interface Update {
   /** What the next edition says about the folder. */
   notes: string[]
   lacksNote: boolean
-  /** The earlier-editions.json or editions.json whose editions it takes over. */
+  /** The files of release 1.0 that it makes needless. */
   moved: string[]
 }
 
@@ -44,22 +43,20 @@ export interface ArchiveRequest {
 /** [D42] Works out how to bring the archives of some folders up to date, and of the lessons made from them. */
 export async function planUpdates(course: Course, { folders, message }: ArchiveRequest = {}): Promise<Update[]> {
   const numbered = isNumbered(course) ? completeEditions(course) : null
-  const shared = readArchive(getCourseArchivePath(course.folder))
   const lessons = await lessonsMadeFrom(course, folders)
+  const ids = [...lessons.values()].map(({ lesson }) => lesson.id)
   const edited = numbered ? (folders ?? numbered.folders) : []
-  let versions: Promise<Versions> | undefined
   const updates: Update[] = []
   for (const folder of new Set([...edited, ...lessons.keys()])) {
     const loaded = lessons.get(folder)
-    const archive = numbered?.archiveOf(folder) ?? Archive.ofLesson(loaded!.folder)
-    const moved = loaded ? takeOver(archive, loaded, shared, course) : []
-    if (loaded) {
-      // Reading them proves that this version understands them.
-      listArchivedEditions(archive)
-      const current = await currentEntries(archive, loaded, () => (versions ??= versionsOf(course)))
-      if (numbered) addDrafts(archive, current)
-      else for (const entry of current) archive.add(entry)
-    }
+    const place = loaded && { id: loaded.lesson.id, isBuiltIn: loaded.chosenBy !== undefined }
+    const archive = numbered?.archiveOf(folder) ?? openArchive(course, place!, loaded!.current!)
+    const moved = place ? listFilesOf1_0(course.folder, place.id, ids) : []
+    const variants = loaded ? (loaded.variants ?? [loaded]).toReversed() : []
+    const wanted = variants.filter(({ isArchived }) => numbered || !isArchived)
+    const current = wanted.map((one) => packEdition(archive, one.current!))
+    if (numbered) addDrafts(archive, current)
+    else for (const entry of current) archive.add(entry)
     const lacksNote =
       numbered !== null &&
       edited.includes(folder) &&
@@ -68,7 +65,7 @@ export async function planUpdates(course: Course, { folders, message }: ArchiveR
     if (lacksNote || moved.length > 0 || !archive.isSavedAs(text))
       updates.push({
         folder,
-        sources: loaded ? sourcesOf(course, loaded.lesson.id) : [],
+        sources: place ? sourcesOf(course, place.id) : [],
         file,
         text,
         isFirst: !exists,
@@ -80,26 +77,29 @@ export async function planUpdates(course: Course, { folders, message }: ArchiveR
   return updates
 }
 
-/** Writes the archives first, so that an interruption loses no edition. */
-export function applyUpdates(course: Course, updates: readonly Update[]): void {
-  for (const { file, text } of updates) {
-    if (text === '') fs.rmSync(file)
-    else saveArchive(file, text)
-  }
-  const shared = getCourseArchivePath(course.folder)
-  for (const file of new Set(updates.flatMap(({ moved }) => moved))) {
-    const isLeft = ({ edition }: ArchivedEdition): boolean =>
-      !updates.some(({ folder }) => folder === `lessons/${edition.lesson}`)
-    const left = file === shared ? readArchive(file).filter(isLeft) : []
-    if (left.length > 0) writeArchive(file, left)
-    else fs.rmSync(file)
-  }
+/** Adds entries as drafts. They replace the drafts that were never staged, since nobody else can have had those. */
+function addDrafts(archive: Archive, current: readonly Entry[]): void {
+  const isUnstaged = createUnstagedFilter(archive)
+  archive.remove(
+    (entry) => entry['draft'] === true && !current.some((one) => isSameEntry(one, entry)) && isUnstaged(entry),
+  )
+  for (const entry of current) archive.add({ ...entry, draft: true })
 }
 
-const versionsOf = async ({ folder }: Course): Promise<Versions> => ({
-  course: await courseVersion(folder),
-  faultline: await faultlineVersion(),
-})
+/** Writes the archives first, so that an interruption loses no edition. */
+export function applyUpdates(updates: readonly Update[]): void {
+  for (const { file, text } of updates) {
+    try {
+      if (text === '') fs.rmSync(file, { force: true })
+      else writeAtomic(file, text)
+    } catch (error) {
+      throw new UsageError(
+        `${file} cannot be written (${getErrorMessage(error)}). Make its folder writable, and try again.`,
+      )
+    }
+  }
+  for (const file of new Set(updates.flatMap(({ moved }) => moved))) fs.rmSync(file)
+}
 
 function completeEditions(course: Course): NumberedEditions {
   const editions = new NumberedEditions(path.join(course.folder, '..'))
@@ -117,7 +117,7 @@ const sourcesOf = (course: Course, lesson: string): string[] =>
     return isFile(file) ? fs.readFileSync(file, 'utf8') : ''
   })
 
-/** The course's own lessons by their folders. */
+/** The lessons to archive, by their folders. Only the whole course includes the built-in lessons that it has chosen. */
 async function lessonsMadeFrom(course: Course, folders?: readonly string[]): Promise<Map<string, LessonOnDisk>> {
   const isInCourse = (id: string): boolean => course.lessons.some((one) => one.id === id && !one.isBuiltIn)
   const isWanted = (id: string): boolean =>
@@ -126,23 +126,9 @@ async function lessonsMadeFrom(course: Course, folders?: readonly string[]): Pro
   const places = course.available.lessons.own
     .filter(isWanted)
     .map((id) => findLessonByFolder(course, path.join(course.folder, id)))
-  const lessons = await loadBareLessons(course, places)
+  const builtIn = folders ? [] : course.lessons.filter(({ isBuiltIn }) => isBuiltIn)
+  const lessons = await loadBareLessons(course, [...places, ...builtIn])
   const fatal = dedupeProblems(lessons.flatMap((one) => prefixProblemPaths(one.folder, one.fatal)))
   if (fatal.length > 0) throw new UsageError('nothing was archived, because of these problems:', fatal)
   return new Map(lessons.map((one) => [`lessons/${one.lesson.id}`, one]))
-}
-
-/** Adds the editions that `new edition`, `check --fix` and `build` have stored elsewhere. Returns those files. */
-function takeOver(
-  archive: Archive,
-  { folder, lesson }: LessonOnDisk,
-  shared: ArchivedEdition[],
-  course: Course,
-): string[] {
-  const file = path.join(folder, EARLIER_EDITIONS)
-  const earlier = isFile(file) ? { [EARLIER_EDITIONS]: fs.readFileSync(file, 'utf8').replace(/^\uFEFF/, '') } : null
-  for (const edition of readEarlierEditions(earlier ?? {}, []).reverse()) archive.add(lessonEntry(archive, edition))
-  const sittings = shared.filter(({ edition }) => edition.lesson === lesson.id)
-  for (const one of sittings) archive.add(sittingEntry(archive, one))
-  return [...(earlier ? [file] : []), ...(sittings.length > 0 ? [getCourseArchivePath(course.folder)] : [])]
 }

@@ -12,7 +12,7 @@ import {
 import lessonsWithPackages from 'virtual:lessons-with-packages'
 import { computeFileEdits, type FileContent, type Files } from '../../contract/files.ts'
 import { PACKAGE_LIST, type Lab } from '../../contract/lab.ts'
-import type { Lesson } from '../../contract/lesson.ts'
+import type { Lesson, LessonInEdition } from '../../contract/lesson.ts'
 import type { RunLink } from '../../contract/link.ts'
 import type { PackUse } from '../../contract/packs.ts'
 import type { OutsideWorld } from '../../contract/outside-world.ts'
@@ -119,7 +119,7 @@ async function readFiles(files: Files): Promise<LabReading> {
   return withoutPartial(readServices(files))
 }
 
-const earlierEditions = async (lesson: Lesson): Promise<Lesson[]> =>
+const earlierEditions = async (lesson: Lesson): Promise<LessonInEdition[]> =>
   ofClass?.earlierEditionsOf(lesson) ?? (await import('./earlier-editions.ts')).fetchEarlierEditions(lesson)
 
 /** Returns the lesson in the variant and edition that a link was made on, or else as it is now. */
@@ -184,6 +184,8 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     swarmFile: () => import('./swarm-file.ts'),
     composeCompletions: async () => (await import('../../lab/compose/completions.ts')).composeCompletions,
     loadWorld,
+    runWorld: async (script) => (await import('./edition-world.ts')).runWorld(script),
+    earlierEditions,
     projectOf: async (lesson, files) =>
       (await import('./export-project.ts')).buildExportedProject(
         lesson,
@@ -214,7 +216,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
         host === null ? runtime : lazyRuntime(() => ownRuntime(null)),
       ),
     importProject: async (source, watcher) => (await import('./import/in-page.ts')).importInPage(source, watcher),
-    verifier: { loadLesson, earlierEditions, newSandbox: () => lazyRuntime(() => ownRuntime(null)) },
+    verifier: { loadLesson, newSandbox: () => lazyRuntime(() => ownRuntime(null)) },
     backups: async () => (await import('../stores/persist/backup-storage.ts')).openBackupStorage(owner),
     versions,
     tabs: openTabChannel(owner),
@@ -240,10 +242,10 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     }
   }
   stores.authoring = async () => (await import('./authoring.tsx')).authoringPages(stores, ports)
-  await platform?.follow(cards, stores.progress, { ...ports, tabs: openTabChannel(owner), variantsOf, earlierEditions })
+  await platform?.follow(cards, stores.progress, { ...ports, tabs: openTabChannel(owner), variantsOf })
   if (account) {
     const { openSchoolWork } = await import('./school/work.ts')
-    stores.schoolWork = openSchoolWork(stores, { ...ports, variantsOf, earlierEditions }, { owner, guest, place })
+    stores.schoolWork = openSchoolWork(stores, { ...ports, variantsOf }, { owner, guest, place })
   }
   return stores
 }

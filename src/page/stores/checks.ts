@@ -20,7 +20,7 @@ import {
 import { orderChecks } from './check-order.ts'
 import type { ProjectFiles } from './files.ts'
 import type { StorePorts } from './ports.ts'
-import { readValidLab, buildRunRequest } from './run/request.ts'
+import { readValidLab, buildGradedRun } from './run/request.ts'
 import { toUnreachableFailure, type Failure } from './run/failures.ts'
 import type { PointOfNoReturnSearch, PointsOfNoReturn } from './points-of-no-return.ts'
 import { INITIAL_CHECKS_STATE } from './initial-checks-state.ts'
@@ -148,7 +148,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
   }
 
   const buildRequest = (runId: string, files: ProjectFiles, lab: Lab, order: CheckOrder): CheckRequest => ({
-    run: buildRunRequest(runId, files, lab, lesson.seeds[0] ?? 1),
+    run: buildGradedRun(runId, files, lab, lesson),
     checks: { ...inputs.checks() },
     seeds: lesson.seeds,
     ...buildExplainOption(buildStarterFiles(lesson)),

@@ -19,6 +19,7 @@ export async function capturePassedWork(
   const checks = results.map(({ id, title, seed, points, hash }) => ({ id, title, seed, points, hash }))
   return {
     edits: computeFileEdits(lesson.start, files),
+    ...(lesson.edition !== undefined && { edition: lesson.edition }),
     version: computeFilesDigest({ ...lesson.start, ...lesson.checks }),
     sandbox,
     checks,

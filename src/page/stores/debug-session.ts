@@ -1,4 +1,3 @@
-import { runOfChecks } from '../../contract/promises.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { DebugTarget, LineVisit } from '../../contract/debug-target.ts'
 import { isKillByFault } from '../../contract/events.ts'
@@ -42,7 +41,7 @@ function runOf({ run, checks }: LessonStores, source: LogSource, seq: number) {
   if (source.kind === 'check') {
     const log = checks.getState().logs.get(logKey(source.id, source.seed)) ?? []
     const { request } = checks.getState()
-    return { request: request && runOfChecks(request), events: log, end: log.at(-1)?.t ?? 0 }
+    return { request: request?.run ?? null, events: log, end: log.at(-1)?.t ?? 0 }
   }
   if (source.kind === 'left') return { request: began, events: source.run.events, end: source.run.now }
   const isStopped = clock.stoppedAt === seq && !began?.forwardOnly

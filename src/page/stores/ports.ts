@@ -4,6 +4,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import type { ExperimentChange, ExperimentForm, ExperimentVerdict } from '../../contract/chaos-experiment.ts'
 import type { Scaffold } from '../../contract/scaffold.ts'
 import type { PackageInstaller } from '../../contract/packages.ts'
+import type { LessonInEdition } from '../../contract/lesson.ts'
 import type { SiteVersions } from '../../contract/sitting.ts'
 import type { SwarmFile } from './breaks/state.ts'
 import type {
@@ -72,6 +73,10 @@ export interface StorePorts {
   composeCompletions?: (() => Promise<ComposeWords>) | undefined
   /** Returns the lesson's outside world (MSW handlers), or undefined if it has none. */
   loadWorld(lessonId: string): Promise<OutsideWorld | undefined>
+  /** [D14] The lesson in each of its archived editions, latest first. */
+  earlierEditions?(lesson: Lesson): Promise<LessonInEdition[]>
+  /** Starts the outside world of one of those, from its script. */
+  runWorld?(script: string): Promise<OutsideWorld>
   /**
    * Turns the workspace into a project for the learner's own machine: real images, toxiproxy, checks. Loaded when first
    * used.
@@ -132,8 +137,6 @@ export interface StorePorts {
 export interface VerifierPorts {
   /** `choose` selects the variant, if the lesson has several. The choice is not stored. */
   loadLesson(id: string, choose: (variants: readonly Lesson[]) => Promise<number>): Promise<Lesson>
-  /** The lesson in each of its archived editions, latest first. */
-  earlierEditions?(lesson: Lesson): Promise<Lesson[]>
   /** A sandbox of its own in this tab, wherever the learner's labs run. Disposing of it ends its work at once. */
   newSandbox(): SandboxRuntime
 }
@@ -286,6 +289,8 @@ export interface DefenceResult {
 export interface PassedWork {
   /** The learner's changes to the lesson's files. */
   edits: FileEdits
+  /** [D14] The id of the lesson's edition, if it had one. */
+  edition?: string
   /** Digests of the lesson's own files including its checks, and of the sandbox's libraries. */
   version: string
   sandbox: string

@@ -203,7 +203,9 @@ export function createStores(course: Course, ports: StorePorts): AppStores {
     async seatAt(lesson, isDaily) {
       const { sitting } = lesson
       if (sitting === undefined) return null
-      const seat = (await import('./sitting/open.ts')).createSeat({ ...lesson, sitting }, isDaily, {
+      const seat = await (
+        await import('./sitting/open.ts')
+      ).createSeat({ ...lesson, sitting }, isDaily, {
         settings,
         progress,
         ports,

@@ -2,7 +2,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { stringify } from 'yaml'
 import { decodeText } from '../../contract/decode-text.ts'
-import { EARLIER_EDITIONS, earlierEditionsText } from '../../contract/earlier-editions.ts'
+import { ARCHIVE } from '../../contract/edition.ts'
 import { getFileText, type Files } from '../../contract/files.ts'
 import { hasProgram } from '../../contract/lab.ts'
 import type { Lesson, LoadedLesson } from '../../contract/lesson.ts'
@@ -13,9 +13,8 @@ import { readFrontmatter } from '../../course/lesson/frontmatter.ts'
 import { readFiles } from '../../course/lesson/load.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { readServiceRequirements } from '../../lab/packages/service-requirements.ts'
-import { isSitting } from '../../course/sitting/plan.ts'
-import { archiveText } from '../../grading/editions/archive.ts'
-import { loadSittingEditions } from '../../grading/editions/course.ts'
+import { Archive } from '../../course/lesson/archive/archive.ts'
+import { packEdition } from '../../course/lesson/archive/edition-entries.ts'
 import { inFolder } from './folders.ts'
 
 /** Matches a file of the solution or of a variant's solution, and captures its path in the project. */
@@ -49,8 +48,11 @@ export async function courseCopy(folder: string, loaded: LoadedLesson, isPublic:
     if (solved !== undefined) files[name] = isPublic && !packageLists.includes(solved) ? '' : content
     else if (isNeeded(name)) files[name] = content
   }
-  // [D14] The grader must not take an earlier starter for the learner's work.
-  if (loaded.earlier) files[EARLIER_EDITIONS] = earlierEditionsText(loaded.earlier)
+  // [D14] The grader must not take an earlier starter for the learner's work, and a candidate may have sat any edition.
+  const archive = new Archive(ARCHIVE, null)
+  for (const edition of [...(loaded.earlier ?? []).toReversed(), loaded.current!])
+    archive.add(packEdition(archive, edition))
+  files[ARCHIVE] = archive.text()
   const text = getFileText(source, 'lesson.md')!
   const { bodyLine, data } = readFrontmatter(text, 'lesson.md', [])
   files['lesson.md'] = `${text
@@ -58,13 +60,16 @@ export async function courseCopy(folder: string, loaded: LoadedLesson, isPublic:
     .slice(0, bodyLine - 1)
     // The first half of a split lesson is not copied.
     .filter((line) => !line.startsWith('splitFrom:'))
+    // A built-in lesson's edition may have set this.
+    .toSpliced(
+      1,
+      0,
+      ...(lesson.machinesDiffer === false && !/^machinesDiffer:/m.test(text) ? ['machinesDiffer: false'] : []),
+    )
     .join('\n')}\n`
   // Variants may have a frontmatter that is valid only once their values are drawn.
   const template = data?.template ?? /^template:\s*["']?([\w.-]+)/m.exec(files['lesson.md'])?.[1]
   const course = { ...inFolder(`lessons/${lesson.id}`, files), ...(await surroundings(folder, loaded, template)) }
-  // A candidate may have sat an earlier edition.
-  const { archived = [] } = isSitting(lesson) ? await loadSittingEditions(lesson, loaded.chosenBy ?? folder) : {}
-  if (archived.length > 0) course['lessons/editions.json'] = archiveText(archived)
   return { files: course, packageLists }
 }
 

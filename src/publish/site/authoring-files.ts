@@ -1,7 +1,6 @@
 import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { LIBRARY_FILE, getLessonSourcePath, type AuthoringLibrary } from '../../contract/authoring-library.ts'
-import { EARLIER_EDITIONS } from '../../contract/earlier-editions.ts'
 import { getFileText } from '../../contract/files.ts'
 import { BUILT_IN } from '../../course/lesson/built-in.ts'
 import { BUILT_IN_LESSONS, readCourse } from '../../course/lesson/course.ts'
@@ -26,7 +25,7 @@ export async function authoringFiles(
     sources: [],
   }
   for (const { lesson, folder, chosenBy } of lessons) {
-    const { [EARLIER_EDITIONS]: _archive, ...source } = await readFiles(folder, [])
+    const source = await readFiles(folder, [])
     const world = getFileText(source, 'world.ts')
     if (world !== undefined) library.worlds[lesson.id] = world
     const isBuiltIn = chosenBy !== undefined || path.resolve(folder).startsWith(BUILT_IN_LESSONS + path.sep)

@@ -19,8 +19,7 @@ import {
 import { loadLessons, type LessonOnDisk } from '../../course/lesson/load.ts'
 import { slug } from '../../course/lesson/slug.ts'
 import { sha256 } from '../../node/system/files.ts'
-import { starterNote } from '../../grading/editions/archive-note.ts'
-import { siteVersions } from '../../grading/editions/course.ts'
+import { siteVersions } from '../../node/versions.ts'
 import { prefixProblemPaths, warnOfMisplaced, dedupeProblems } from '../../node/find-lessons.ts'
 import { authoringFiles } from './authoring-files.ts'
 import type { CourseBranding } from './branding.ts'
@@ -77,11 +76,12 @@ export async function siteCourse(
   const worlds: Record<string, string> = {}
   for (const one of shown) {
     const { lesson } = one
-    lessons[lesson.id] = add(lesson.id, lessonModule(dealsExams ? withoutPool(one) : one, text))
+    const served = dealsExams ? withoutPool(one) : one
+    lessons[lesson.id] = add(lesson.id, lessonModule(served, text))
     const file = path.join(one.folder, 'world.ts')
     const world = await textAt(file)
     if (world !== null) worlds[lesson.id] = add(`${lesson.id}-world`, worldScript(world, file))
-    for (const [name, content] of Object.entries(servedFiles(one)))
+    for (const [name, content] of Object.entries(servedFiles(served)))
       files.set(`lessons/${lesson.id}/${name}`, toFileBytes(content))
   }
   const packages = await packageFiles(whole)
@@ -103,20 +103,18 @@ export async function siteCourse(
     packages: packages.list,
     lessonsWithPackages: packages.lessons,
   }
-  const published = whole.map(({ lesson }) => lesson)
-  const versions = await siteVersions(root, published)
+  const versions = await siteVersions(root)
   // An author's preview is reloaded when this changes, which an edit of a mutant must not cause.
   const version = sha256(JSON.stringify([inPage, course, some ? null : versions])).slice(0, 12)
   return {
     look: course,
-    lessons: published,
+    lessons: whole.map(({ lesson }) => lesson),
     files,
     inPage: { version, versions, ...inPage },
     notes: [
       ...noteOnLinks(whole),
       ...noteOnOrder(read),
       ...noteOnEditions(read),
-      ...whole.map(starterNote).filter((note) => note !== ''),
       ...(solutions ? [] : notesOnSolutions(whole, dealsExams ? shown.map(withoutPool) : shown)),
     ],
     problems: dedupeProblems([

@@ -13,9 +13,9 @@ import { HttpError, type Call } from '../http/route.ts'
 import { getBaseSchool } from '../lessons/class-view.ts'
 import type { SchoolCourse } from '../course/school-course.ts'
 import { newClock } from './clock.ts'
-import { toSittingLesson, findCourseExam, storeExamEdition, loadCurrentExam, type StoredExam } from './editions.ts'
+import { toSittingLesson, findCourseExam, keepExamEdition, snapshotOf } from './editions.ts'
 import { grantExtraTime } from './extra-time.ts'
-import type { Sitting } from './tables.ts'
+import type { ExamSnapshot, Sitting } from './tables.ts'
 
 /** It takes a digest of all the course's files, and a whole class may begin in one minute. */
 const courseVersions = new WeakMap<SchoolCourse, Promise<string>>()
@@ -35,10 +35,10 @@ export async function beginExamSitting(call: Call<'member'>, lesson: string): Pr
   const graded = findCourseExam(school, lesson)
   if (graded === undefined) throw new HttpError(422, 'The course has no such exam. Reload the page.')
   const { course } = getBaseSchool(school)
-  const exam = await loadCurrentExam(course, graded)
+  const exam = snapshotOf(graded)
   const { standing, written } = await loadExplainedStanding(school, inClass.id, caller.id, lesson)
   const attempts = standing.attemptsAllowed ?? Infinity
-  const versions = { faultline: await faultlineVersion(), course: await versionOf(course), edition: exam.id }
+  const versions = { faultline: await faultlineVersion(), course: await versionOf(course), edition: exam.edition.id }
   return school.db.transaction().execute(async (db) => {
     // One candidate's requests take turns here, so that none of them can slip past the limit.
     await lockAccount(db, who.user_id)
@@ -56,7 +56,7 @@ export async function beginExamSitting(call: Call<'member'>, lesson: string): Pr
         409,
         `This class allows ${plural(attempts, 'attempt')}. Ask your instructor if you need more.`,
       )
-    await storeExamEdition(db, exam)
+    await keepExamEdition(db, exam)
     const plan = planSitting(toSittingLesson(exam), { seed: written.seed ?? randomInt(MAX_SITTING_SEED + 1) })
     const now = school.now()
     const added = db.insertInto('sittings').values({
@@ -65,7 +65,7 @@ export async function beginExamSitting(call: Call<'member'>, lesson: string): Pr
       attempt: earlier.length + 1,
       seed: plan.seed,
       edition: computeSittingEdition(plan),
-      kept_edition: exam.id,
+      kept_edition: exam.edition.id,
       versions: JSON.stringify(versions),
       report: JSON.stringify(NO_REPORT),
       time_limit: plan.limit,
@@ -78,22 +78,23 @@ export async function beginExamSitting(call: Call<'member'>, lesson: string): Pr
 }
 
 /** Draws a sitting again, without its extra time. */
-export const redrawSittingPlan = (exam: StoredExam, { seed }: Sitting): Plan =>
+export const redrawSittingPlan = (exam: ExamSnapshot, { seed }: Sitting): Plan =>
   planSitting(toSittingLesson(exam), { seed })
 
 /** [SC31] A lab gets all of its files and recorded commands when it starts, so these cannot be dealt later. */
 export function buildExamPaper(
-  exam: StoredExam,
+  exam: ExamSnapshot,
   plan: Plan,
   sitting: Sitting,
 ): Pick<DealtSitting, 'paper' | 'lesson' | 'world'> {
-  const { seed, tasks, platform, files } = plan
+  const { seed, machinesDiffer, tasks, platform, files } = plan
   const { tasks: _pool, ...rules } = plan.rules
   const { world } = exam.edition
   return {
     paper: {
       seed,
       rules,
+      machinesDiffer,
       limit: sitting.time_limit,
       tasks: tasks.map(({ begins, mailed }) => ({ begins, mailed })),
       platform,
@@ -101,7 +102,7 @@ export function buildExamPaper(
       script: withExtraTime(plan, sitting.extra_minutes + HEADROOM_MINUTES).script,
     },
     lesson: exam.lesson,
-    world: world === null ? null : worldScript(world, 'world.ts'),
+    world: world ? worldScript(world, 'world.ts') : null,
   }
 }
 

@@ -94,14 +94,14 @@ export async function continueSitting(school: School, db: Db, sitting: Sitting):
   if (findPendingReopening(reopenings, now) === null || !(await isLatest(db, sitting)))
     throw new HttpError(409, 'This sitting is not open any more. Ask your instructor to reopen it.')
   const { number, minutes, reached } = reopenings.at(-1)!
-  const { edition } = (await loadSittingExam({ ...school, db }, sitting))!
+  const terms = (await loadSittingExam({ ...school, db }, sitting))!.edition.sitting!
   const time_limit = reached + minutes * MINUTE
-  const clock = newClock(reached, time_limit, edition.rules, now)
+  const clock = newClock(reached, time_limit, terms, now)
   const own = db.updateTable('sittings').where('id', '=', id)
   await own.set({ ending: null, ended_at: null, submission_id: null, reached, paused: 0, ...clock }).execute()
   // The stated time is all that there is. Only extra time that is given from now on adds to it.
   await grantExtraTime({ ...school, db }, { id })
-  const extra_minutes = Math.max(sitting.extra_minutes, Math.ceil(time_limit / MINUTE) - edition.minutes)
+  const extra_minutes = Math.max(sitting.extra_minutes, Math.ceil(time_limit / MINUTE) - terms.minutes)
   await own.set({ time_limit, extra_minutes, ...clock }).execute()
   const reopening = db.updateTable('reopenings').where((where) => where.and({ sitting_id: id, number }))
   await reopening.set({ continued_at: new Date(now) }).execute()

@@ -6,12 +6,12 @@ import { requireUuid, notFound, HttpError, route, type Call } from '../http/rout
 import { LIMITS } from '../limits.ts'
 import { loadSittingActions, recordSittingUpdate } from './actions.ts'
 import { beginExamSitting, buildExamPaper, redrawSittingPlan, buildSittingReceipt } from './draw-exam.ts'
-import { loadSittingExam, type StoredExam } from './editions.ts'
+import { loadSittingExam } from './editions.ts'
 import { endSitting, settleSitting, settleAllSittings } from './end-sitting.ts'
 import { listCallerExams } from './overview.ts'
 import { continueSitting, reopen, reopeningSchema, listReopenings } from './reopen.ts'
 import { loadSittingDetail, listExamRolls, listSupervisedSittings } from './supervision.ts'
-import type { Sitting } from './tables.ts'
+import type { ExamSnapshot, Sitting } from './tables.ts'
 
 /** Locks the sitting that the path names, ends it if its time is up, and acts on it. With `user`, it must be theirs. */
 function withSitting<T>(
@@ -37,7 +37,7 @@ function withSitting<T>(
  */
 async function whileRunning(
   call: Call<'member'>,
-  act: (db: Db, sitting: Sitting, plan: Plan, exam: StoredExam) => Promise<Receipt | HttpError>,
+  act: (db: Db, sitting: Sitting, plan: Plan, exam: ExamSnapshot) => Promise<Receipt | HttpError>,
 ): Promise<Receipt> {
   const outcome = await withSitting(call, call.caller.id, async (db, sitting) => {
     if (sitting.ending !== null) return buildSittingReceipt(sitting, null)

@@ -1,16 +1,14 @@
 import type { Generated, Selectable } from 'kysely'
 import type { TimedCommand } from '../../contract/commands.ts'
+import type { Edition } from '../../contract/edition.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { Ending } from '../../contract/school-exams.ts'
-import type { Report, SittingRecord, Task } from '../../contract/sitting.ts'
-import type { Edition } from '../../grading/editions/edition.ts'
+import type { Report, SittingRecord } from '../../contract/sitting.ts'
 import type { Json } from '../database/json.ts'
 
 /** All that it takes to deal and to grade one edition of an exam. It has no solutions. */
 export interface ExamSnapshot {
   edition: Edition
-  /** In the order of the edition's tasks. */
-  mails: Task['mail'][]
   /** For the candidate's page: without files and tasks. */
   lesson: Lesson
   /** As in the syllabus; '' if that is not known. */

@@ -1,4 +1,5 @@
 import type { Lesson } from '../../contract/lesson.ts'
+import { withEngineOf1_1 } from '../../course/editions/editions-of-1-1.ts'
 import { digest, type GradedLesson } from '../../grading/grader.ts'
 import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import { resolveLessonId, buildSyllabusEntry } from '../course/syllabus.ts'
@@ -57,7 +58,7 @@ export function gradedEdition(
     const task = [start, solution, ...(editable ? [editable] : [])]
     const seeds = [...new Set([...lesson.seeds, ...course.withheld.seeds])]
     return {
-      lesson: placeLessonInCourse(school, lesson, position),
+      lesson: placeLessonInCourse(school, withEngineOf1_1(lesson), position),
       seeds,
       world,
       mistakes,

@@ -1,5 +1,4 @@
 import { LESSON_ID } from '../../contract/lesson-folder.ts'
-import type { EarlierEdition } from '../../contract/lesson.ts'
 import type { ClassCard, ShownLesson } from '../../contract/school-lessons.ts'
 import { toLessonCard } from '../../course/lesson/page-modules.ts'
 import type { Db } from '../database/tables.ts'
@@ -8,6 +7,9 @@ import { requireLessonParam } from '../teaching/path-params.ts'
 import { lessonsOfClass, getBaseSchool } from './class-view.ts'
 import { listEarlierEditions } from './earlier-editions.ts'
 import { placeLessonInCourse, findWorldLesson } from './graded-edition.ts'
+import type { Edition } from '../../contract/edition.ts'
+import { withEngineOf1_1 } from '../../course/editions/editions-of-1-1.ts'
+import { toServedEdition } from '../../publish/site/served-files.ts'
 
 /** Whether one of somebody's classes has its own edition of a lesson. */
 export async function hasClassEdition(db: Db, { id, isOwner }: Caller, lesson: string): Promise<boolean> {
@@ -43,7 +45,8 @@ async function shownIn({ school, inClass, params }: Call<'member'>): Promise<Res
   const { id, part, order, edition } = found
   const row = school.db.selectFrom('lesson_editions').select('shown').where('id', '=', edition.id)
   const { variants, ...first } = (await row.executeTakeFirstOrThrow()).shown!
-  const placed = (lesson: ShownLesson) => placeLessonInCourse(getBaseSchool(school), lesson, { id, part, order })
+  const placed = (lesson: ShownLesson) =>
+    placeLessonInCourse(getBaseSchool(school), withEngineOf1_1(lesson), { id, part, order })
   return Response.json({ ...placed(first), ...(variants && { variants: variants.map(placed) }) } satisfies ShownLesson)
 }
 
@@ -55,7 +58,7 @@ export const ROUTES_FOR_LEARNERS = [
     method: 'GET',
     path: '/api/classes/:class/lessons/:part/:name/earlier',
     access: 'member',
-    handle: async (call): Promise<EarlierEdition[]> =>
-      listEarlierEditions(call.school, call.inClass.id, requireLessonParam(call).lesson.id),
+    handle: async (call): Promise<Edition[]> =>
+      (await listEarlierEditions(call.school, call.inClass.id, requireLessonParam(call))).flatMap(toServedEdition),
   }),
 ]

@@ -54,7 +54,9 @@ export async function proveLessonFolder(
   const original = school.course.lessons.get(folder.id)?.lesson
   const { part } = original ?? lessons.at(-1)!.lesson
   const worlds = lessons.filter(({ world }) => world !== null).map(({ lesson }) => lesson.id)
-  const corrects = original ? { hasGuards: original.guards !== undefined } : null
+  const corrects = original
+    ? { hasGuards: original.guards !== undefined, machinesDiffer: original.machinesDiffer }
+    : null
   const read = await readInThread({ folder, course: school.course.folder, worlds, added, part, corrects }, limits.ended)
   if ('problems' in read) {
     tell(failure('the folder', 'has problems', read.problems.map(formatProblem)))

@@ -1,9 +1,10 @@
 import path from 'node:path'
-import { editionOfLesson } from '../../contract/earlier-editions.ts'
+import type { Edition } from '../../contract/edition.ts'
+import { editionOf } from '../../course/lesson/archive/edition-of.ts'
 import { getFileText, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { LessonFolder } from '../../contract/lesson-folder.ts'
-import type { EarlierEdition, Lesson, LoadedLesson } from '../../contract/lesson.ts'
+import type { Lesson, LoadedLesson } from '../../contract/lesson.ts'
 import type { ShownLesson } from '../../contract/school-lessons.ts'
 import { BUILT_IN } from '../../course/lesson/built-in.ts'
 import { textOfCourse } from '../../course/lesson/course-text.ts'
@@ -27,15 +28,15 @@ export interface UploadToRead {
   /** The lessons that the class has added, to which the text may link. */
   added: string[]
   part: Lesson['part']
-  /** If it corrects a lesson of the course: whether that has guards. */
-  corrects: { hasGuards: boolean } | null
+  /** If it corrects a lesson of the course: how that is graded. */
+  corrects: { hasGuards: boolean; machinesDiffer?: boolean | undefined } | null
 }
 
 export interface ReadUpload {
   loaded: LoadedLesson
   built: Omit<BuiltEdition, 'pointsMax'>
   shown: ShownLesson
-  asEarlier: EarlierEdition[]
+  asEarlier: Edition[]
 }
 
 const OF_SITTING = fileProblem('lesson.md', 'a drill or an exam needs its course', 'Change it in the course’s folder.')
@@ -56,7 +57,7 @@ export async function readUpload(given: UploadToRead): Promise<ReadUpload | { pr
   const stored = {
     built: { variants, ...(worldOf !== undefined && { worldOf }) },
     shown: shownOf(course, loaded),
-    asEarlier: all.map(({ lesson }) => editionOfLesson(lesson)),
+    asEarlier: all.map(({ lesson }) => editionOf(lesson)),
   }
   if (JSON.stringify(stored).length <= LIMITS.builtLesson) return { loaded, ...stored }
   const message = `with its variants, mutants and pictures written out, it has more than ${LIMITS.builtLesson / 1e6} MB`
@@ -86,13 +87,14 @@ async function parsed(
     worlds: scripts,
     filesOf: original && filesOf,
   })
-  if (!corrects) return loaded
-  // A corrected typo must change neither the scoring, nor a title that course.yaml has given.
-  const written = readFrontmatter(getFileText((await filesOf(folder.id)) ?? {}, 'lesson.md') ?? '', 'lesson.md', [])
-    .data?.title
+  // A corrected typo must change neither the grading, nor a title that course.yaml has given.
+  const text = corrects && getFileText((await filesOf(folder.id)) ?? {}, 'lesson.md')
+  const written = text ? readFrontmatter(text, 'lesson.md', []).data?.title : undefined
   const asInCourse = ({ lesson, ...rest }: LoadedLesson): LoadedLesson => {
     const title = (lesson.title === written && original?.title) || lesson.title
-    return applyGuardSetting(corrects.hasGuards, { ...rest, lesson: { ...lesson, title } })
+    const machinesDiffer = lesson.machinesDiffer ?? corrects?.machinesDiffer ?? true
+    const placed = { ...rest, lesson: { ...lesson, title, machinesDiffer } }
+    return corrects ? applyGuardSetting(corrects.hasGuards, placed) : placed
   }
   return { ...loaded, ...asInCourse(loaded), ...(loaded.variants && { variants: loaded.variants.map(asInCourse) }) }
 }

@@ -1,10 +1,12 @@
 import type { ColumnType, Generated } from 'kysely'
 import type { Files } from '../../contract/files.ts'
 import type { LessonFolder } from '../../contract/lesson-folder.ts'
-import type { EarlierEdition, Lesson } from '../../contract/lesson.ts'
+import type { Lesson } from '../../contract/lesson.ts'
 import type { LessonDraft } from '../../contract/school-lesson-drafts.ts'
 import type { CountsFor, ProofRow, ShownLesson, Upload } from '../../contract/school-lessons.ts'
 import type { Json } from '../database/json.ts'
+import type { Edition } from '../../contract/edition.ts'
+import type { StoredLesson } from '../../course/lesson/archive/restore.ts'
 
 /** What grading needs of an edition, so that no server has to parse it. */
 export interface BuiltEdition {
@@ -43,7 +45,7 @@ export interface LessonTables {
     built: OnceProved<BuiltEdition>
     /** Only these two ever reach learners. */
     shown: OnceProved<ShownLesson>
-    as_earlier: OnceProved<EarlierEdition[]>
+    as_earlier: OnceProved<(Edition | StoredLesson)[]>
   }
   /** Where a class differs from the course. Whoever writes it holds the class's lock, and calls `lessonsChanged`. */
   class_lessons: {

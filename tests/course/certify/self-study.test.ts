@@ -68,7 +68,7 @@ it.each([
   ['the address', '"site": "https', '"site": "javascript', /^refused: .*“site” is missing or invalid/],
   ['a path', '"old.py"', '"../old.py"', /^refused: .*“lessons.0.edits/],
   ['the fields', '"name":', '"signed": true, "name":', /^refused: .*fields that no certificate has/],
-  ['the version', '"version": 1', '"version": 4', /^unrepeated: .*newer version/],
+  ['the version', '"version": 1', '"version": 5', /^unrepeated: .*newer version/],
 ])('[A15] notices a change of %s', (_what, from, to, expected) => {
   expect(answerTo(() => read(FILE.replace(from, to)))).toMatch(expected)
 })

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { getFileText, type Files } from '../../../src/contract/files.ts'
 import { gradedFiles } from '../../../src/contract/learner-files.ts'
-import { findNarrowerLesson } from '../../../src/contract/uncounted-edits.ts'
 import { readUntrusted } from '../../../src/course/lesson/untrusted/read-folder.ts'
 import { COMPOSE, lesson } from '../../cli/course.ts'
 
@@ -73,6 +72,4 @@ it('[G80] [G81] grades edits in the service, and takes locked and missing files 
     putBack: ['greeter/given/stats.py', 'payments/main.py'],
   })
   expect(gradedFiles(open, { 'greeter/main.py': 'mine' }).files).toEqual({ ...open.start, 'greeter/main.py': 'mine' })
-  expect(findNarrowerLesson(open, open.start)).toBeUndefined()
-  expect(gradedFiles(findNarrowerLesson(open, own)!, own).files).toEqual(open.start)
 })

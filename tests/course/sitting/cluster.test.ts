@@ -1,9 +1,17 @@
+import { lesson as sample } from '../../page/stores/fakes.ts'
 import { expect, it } from 'vitest'
-import { currentEdition, editionToLesson } from '../../../src/grading/editions/edition.ts'
+import { applyEdition } from '../../../src/course/editions/apply-edition.ts'
+import { editionOf } from '../../../src/course/lesson/archive/edition-of.ts'
 import type { FileEdits } from '../../../src/contract/files.ts'
 import { actionText } from '../../../src/course/sitting/action-text.ts'
 import { rolloutRestart } from '../../../src/course/sitting/cluster.ts'
-import { buildDeployCommands, planSitting, planWithTasks, type Plan } from '../../../src/course/sitting/plan.ts'
+import {
+  buildDeployCommands,
+  planSitting,
+  planWithTasks,
+  type Plan,
+  type SittingLesson,
+} from '../../../src/course/sitting/plan.ts'
 import { computeSittingEnd } from '../../../src/course/sitting/ending.ts'
 import { computeSittingEdition, explainForbiddenCommand } from '../../../src/course/sitting/rules.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
@@ -76,7 +84,7 @@ it('[Z18] releases go on from the beginning of the task to the end of the sittin
 })
 
 it('[Z10] an archived edition has the same cluster and releases', async () => {
-  const archived = editionToLesson(await currentEdition(lesson, import.meta.dirname))
+  const archived = applyEdition(sample, editionOf(lesson)) as SittingLesson
   const [now, later] = [planSitting(lesson, { seed: 1 }), planSitting(archived, { seed: 1 })]
   expect([computeSittingEdition(later), later.rules.services]).toEqual([computeSittingEdition(now), now.rules.services])
 })

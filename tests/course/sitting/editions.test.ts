@@ -2,12 +2,17 @@ import fs from 'node:fs'
 import path from 'node:path'
 import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
-import { getCourseArchivePath, readArchive, writeArchive } from '../../../src/grading/editions/archive.ts'
-import { archiveEditions, loadSittingEditions, siteVersions } from '../../../src/grading/editions/course.ts'
-import { findEdition, importEditionWorld } from '../../../src/grading/editions/find.ts'
+import { gunzipSync } from 'node:zlib'
+import type { Edition } from '../../../src/contract/edition.ts'
+import { Archive } from '../../../src/course/lesson/archive/archive.ts'
+import { packEdition, unpackEdition } from '../../../src/course/lesson/archive/edition-entries.ts'
+import { redrawSitting } from '../../../src/course/sitting/redraw.ts'
+import { listEditions, loadEditionWorld } from '../../../src/grading/editions/in-edition.ts'
+import { archivePublished } from '../../../src/grading/editions/publish.ts'
+import { prepareSittingReplay } from '../../../src/grading/replay-sitting.ts'
+import { siteVersions } from '../../../src/node/versions.ts'
 import { siteCourse } from '../../../src/publish/site/course.ts'
-import type { Lesson } from '../../../src/contract/lesson.ts'
-import { NO_REPORT, type SittingRecord } from '../../../src/contract/sitting.ts'
+import { NO_REPORT, SITTING_FILE, type SittingRecord } from '../../../src/contract/sitting.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
 import { MINUTE, planSitting, type SittingLesson } from '../../../src/course/sitting/plan.ts'
 import { scoreSitting } from '../../../src/course/sitting/score.ts'
@@ -24,24 +29,22 @@ function author(more: Record<string, string> = {}) {
   made.push(folder({ ...QUIZ_COURSE, ...more }))
   const root = made.at(-1)!.dir
   const dir = path.join(root, QUIZ_FOLDER)
-  const load = async () => (await loadLesson(dir)).lesson as Lesson & SittingLesson
+  const load = async () => ({ ...(await loadLesson(dir)), world: null })
   return {
     root,
-    file: getCourseArchivePath(root),
-    publish: async () => archiveEditions(root, [await load()]),
+    load,
+    file: path.join(dir, 'editions.jsonl'),
+    publish: () => archivePublished(root),
     edit(name: string, from: string, to: string) {
       fs.writeFileSync(path.join(dir, name), fs.readFileSync(path.join(dir, name), 'utf8').replace(from, to))
     },
     /** A sitting on a site of the course as it is now. */
     async sit(): Promise<SittingRecord> {
-      const lesson = await load()
-      const { editions, ...versions } = await siteVersions(root, [lesson])
-      return recordOf(planSitting(lesson, { seed: 1 }), { versions: { ...versions, edition: editions[lesson.id]! } })
+      const { lesson } = await load()
+      const versions = { ...(await siteVersions(root)), edition: lesson.edition! }
+      return recordOf(planSitting(lesson as SittingLesson, { seed: 1 }), { versions })
     },
-    async find(record: SittingRecord) {
-      const lesson = await load()
-      return findEdition(record, lesson, await loadSittingEditions(lesson, dir))
-    },
+    find: async (record: SittingRecord) => redrawSitting(record, listEditions(await load()))!,
   }
 }
 
@@ -66,7 +69,7 @@ describe('[Z10] finding the edition of a sitting', () => {
       ['PONG\n', 20, 0.6],
       ['PONG\n', 20, 0.9],
     ])
-    expect(found.map(({ earlier }) => earlier !== null)).toEqual([true, true, true, false])
+    expect(new Set(found.map(({ lesson }) => lesson.edition)).size).toBe(4)
   })
 
   it('counts the points that the edition gave', async () => {
@@ -82,11 +85,11 @@ describe('[Z10] finding the edition of a sitting', () => {
   it('keeps the outside world of the edition', async () => {
     const world = `import { http, HttpResponse } from 'faultline/world'
       export const handlers = [http.get('http://bank.example/', () => HttpResponse.text('old'))]`
-    const { publish, edit, sit, find } = author({ [`${QUIZ_FOLDER}/world.ts`]: world })
+    const { publish, edit, sit, find, load } = author({ [`${QUIZ_FOLDER}/world.ts`]: world })
     await publish()
     const record = await sit()
     edit('world.ts', 'old', 'new')
-    const outside = (await importEditionWorld((await find(record)).earlier!))!
+    const outside = (await loadEditionWorld(await load(), (await find(record)).lesson))!
     const request = { id: 1, method: 'GET', url: 'http://bank.example/', headers: [], body: new Uint8Array() }
     const response = await outside(request)
     expect(new TextDecoder().decode(response!.body)).toBe('old')
@@ -100,22 +103,23 @@ describe('[Z10] finding the edition of a sitting', () => {
   })
 
   it('names the version of the course that is needed', async () => {
-    const { edit, sit, find } = author()
+    const { edit, sit, load } = author()
     const record = await sit()
     edit('start/shop/ping.txt', 'pong', 'PONG')
-    await expect(find(record)).rejects.toThrow(`It needs version ${record.versions!.course} of the course`)
-    await expect(find({ ...record, versions: undefined })).rejects.toThrow('It names no version')
+    const replay = async (one: SittingRecord) =>
+      prepareSittingReplay(await load(), { [SITTING_FILE]: JSON.stringify(one) })
+    await expect(replay(record)).rejects.toThrow(`It needs version ${record.versions!.course} of the course`)
+    await expect(replay({ ...record, versions: undefined })).rejects.toThrow('It names no version')
   })
 })
 
 describe('[Z10] the archive', () => {
   it('grows only by what has changed, and not for texts or solutions', async () => {
     const { publish, edit, file } = author()
-    expect(await publish()).toContain('Commit the file')
+    expect(await publish()).toContain('Commit the archives')
     const lines = (): number => fs.readFileSync(file, 'utf8').split('\n').length
     const before = lines()
     edit('lesson.md', 'Say the words', 'Say them')
-    edit('tasks/hi/task.yaml', 'It should say', 'Please say')
     edit('tasks/hi/solution.diff', '+drawn_sign', '+MODEL_ANSWER')
     expect(await publish()).toBe('')
     edit('start/shop/ping.txt', 'pong', 'PONG')
@@ -125,47 +129,36 @@ describe('[Z10] the archive', () => {
     expect(fs.readFileSync(file, 'utf8')).not.toContain('MODEL_ANSWER')
   })
 
-  it('stays off the site, which gets only the id of the current edition', async () => {
-    const { root, publish, edit, sit } = author()
+  it('gives the site the earlier editions, with their mails and without solutions', async () => {
+    const { root, publish, edit } = author()
     edit('start/shop/ping.txt', 'pong', 'EARLIER')
+    edit('tasks/hi/solution.diff', '+drawn_sign', '+MODEL_ANSWER')
     await publish()
     edit('start/shop/ping.txt', 'EARLIER', 'pong')
-    const { files, inPage, problems } = await siteCourse(root)
+    edit('tasks/hi/task.yaml', 'It should say', 'Please say')
+    const { files, problems } = await siteCourse(root)
     expect(problems).toEqual([])
-    expect([...files.values()].join()).not.toContain('EARLIER')
-    const { faultline, course, edition } = (await sit()).versions!
-    expect(inPage.versions).toEqual({ faultline, course, editions: { '01-part/01-quiz': edition } })
+    const served = gunzipSync(files.get(`${QUIZ_FOLDER}/earlier-editions.json.gz`) as Uint8Array).toString()
+    const [earlier, ...others] = JSON.parse(served) as Edition[]
+    expect([earlier!.start['shop/ping.txt'], others]).toEqual(['EARLIER\n', []])
+    expect(earlier!.mails!['hi']!.text).toContain('It should say')
+    expect(served).not.toContain('MODEL_ANSWER')
   })
 
-  it('gives back any files, also after an editor has reformatted it', async () => {
-    const { publish, file } = author()
-    await publish()
-    const [first] = readArchive(file)
+  it('gives back any files, also after an editor has changed its line endings', async () => {
+    const { load, file } = author()
+    const current = (await load()).current!
     const files = fc.dictionary(fc.stringMatching(/^[a-z]{1,5}\/[a-z]{1,5}$/), fc.string({ unit: 'binary' }))
     fc.assert(
       fc.property(files, (start) => {
-        const archived = [{ ...first!, edition: { ...first!.edition, start } }]
-        writeArchive(file, archived)
-        const indented = JSON.stringify(JSON.parse(fs.readFileSync(file, 'utf8')), null, 2)
-        fs.writeFileSync(file, `\uFEFF${indented.replaceAll('\n', '\r\n')}`)
-        expect(readArchive(file)).toEqual(archived)
+        fs.rmSync(file, { force: true })
+        const written = new Archive(file)
+        written.add(packEdition(written, { ...current, start }))
+        fs.writeFileSync(file, `\uFEFF${written.text().replaceAll('\n', '\r\n')}`)
+        const read = new Archive(file)
+        expect(read.all('edition').map((entry) => unpackEdition(read, entry))).toEqual([{ ...current, start }])
       }),
       { seed: 1, numRuns: 30 },
     )
-  })
-
-  it.each([
-    ['"editions": [', '<<<<<<< HEAD', 'editions.json is damaged: it is not valid JSON'],
-    ['pong', 'PONG', 'is missing or edited'],
-    ['"version": 1', '"version": 2', 'from a newer version of Faultline'],
-    ['"draw":1', '"draw":999', 'from a newer version of Faultline'],
-  ])('is never overwritten if %s has become %s', async (from, to, words) => {
-    const { publish, edit, file } = author()
-    await publish()
-    const broken = fs.readFileSync(file, 'utf8').replace(from, to)
-    fs.writeFileSync(file, broken)
-    edit('lesson.md', '60%', '90%')
-    await expect(publish()).rejects.toThrow(words)
-    expect(fs.readFileSync(file, 'utf8')).toBe(broken)
   })
 })

@@ -1,7 +1,10 @@
+import type { Lesson } from '../../../src/contract/lesson.ts'
+import { lesson as sample } from '../../page/stores/fakes.ts'
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { currentEdition, editionToLesson } from '../../../src/grading/editions/edition.ts'
+import { applyEdition } from '../../../src/course/editions/apply-edition.ts'
+import { editionOf } from '../../../src/course/lesson/archive/edition-of.ts'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import type { Files } from '../../../src/contract/files.ts'
 import { readCourse } from '../../../src/course/lesson/course.ts'
@@ -11,7 +14,7 @@ import { drawTasks, filterActiveTasks } from '../../../src/course/sitting/draw-t
 import { MINUTE, planSitting, planWithTasks, type SittingLesson } from '../../../src/course/sitting/plan.ts'
 import { computeSittingEdition, explainForbiddenCommand } from '../../../src/course/sitting/rules.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
-import { quiz, QUIZ, read } from './quiz.ts'
+import { QUIZ, read } from './quiz.ts'
 
 const CAPSTONE = path.join(ROOT, 'lessons/08-capstone')
 const exam = (await loadLesson(path.join(CAPSTONE, '04-exam'))).lesson as SittingLesson
@@ -104,7 +107,7 @@ describe('[Z14] the exam', () => {
   })
 
   it('[Z10] [Z15] draws the same tasks and services from its archived form', async () => {
-    const archived = editionToLesson(await currentEdition(exam, CAPSTONE))
+    const archived = applyEdition(sample, editionOf(exam as Lesson)) as SittingLesson
     for (const seed of [1, 2, 3]) {
       const [now, later] = [planSitting(exam, { seed }), planSitting(archived, { seed })]
       expect([computeSittingEdition(later), later.rules.services]).toEqual([
@@ -129,14 +132,7 @@ const ofKind = (task: string, kind: string): Files => ({
 const quizWith = async (files: Files) => (await read({ ...QUIZ, ...files })).lesson as SittingLesson
 
 describe('[Z14] kinds', () => {
-  it('a lesson that names none keeps the first draw, and its edition has no new key', async () => {
-    const edition = await currentEdition(await quiz(), CAPSTONE)
-    expect(edition.rules.draw).toBe(1)
-    expect(edition.rules).not.toHaveProperty('always')
-    expect(JSON.stringify(edition.tasks)).not.toMatch(/"kind"|"services"/)
-  })
-
-  it('the second draw never changes', async () => {
+  it('a seed draws what it drew in every release', async () => {
     const lesson = await quizWith({ ...always('long'), ...ofKind('hello', 'long'), ...ofKind('hi', 'long') })
     const names = (seed: number) => planSitting(lesson, { seed }).tasks.map(({ name }) => name)
     expect([0, 1, 2, 3, 4, 5, 6, 7].map((seed) => names(seed).join()).join(' ')).toMatchInlineSnapshot(

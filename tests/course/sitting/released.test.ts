@@ -1,12 +1,11 @@
+import type { Lesson } from '../../../src/contract/lesson.ts'
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { loadSittingEditions } from '../../../src/grading/editions/course.ts'
-import { editionToLesson } from '../../../src/grading/editions/edition.ts'
-import { findEdition } from '../../../src/grading/editions/find.ts'
+import { applyEdition } from '../../../src/course/editions/apply-edition.ts'
+import { listEditions } from '../../../src/grading/editions/in-edition.ts'
 import { findSittingRecord } from '../../../src/grading/replay-sitting.ts'
 import { SITTING_FILE } from '../../../src/contract/sitting.ts'
-import type { Lesson } from '../../../src/contract/lesson.ts'
 import { readLab } from '../../../src/lab/read-lab.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
 import { MINUTE, planSitting, type SittingLesson } from '../../../src/course/sitting/plan.ts'
@@ -31,16 +30,18 @@ describe.each([
   { name: '04-exam', minutes: 120, points: 44, needed: 31 },
 ])('[Z10] $name', async ({ name, ...terms }) => {
   const record = findSittingRecord({ [SITTING_FILE]: released(`${name}.json`) })!
-  const dir = path.join(ROOT, 'lessons', record.lesson)
-  const lesson = (await loadLesson(dir)).lesson as SittingLesson
-  const editions = await loadSittingEditions(lesson, dir)
+  const loaded = await loadLesson(path.join(ROOT, 'lessons', record.lesson))
+  const lesson = loaded.lesson as Lesson & SittingLesson
+  const archived = [loaded.current!, ...loaded.earlier!].map(
+    (one) => applyEdition(lesson, one) as Lesson & SittingLesson,
+  )
 
   it.each([
-    ['as it is', lesson, editions.current],
-    ['with other rules', { ...lesson, minutes: 5, sitting: { ...lesson.sitting, pass: 1 } }, 'another'],
-    ['with other files', { ...lesson, start: { ...lesson.start, 'shop/new.py': '' } }, 'another'],
-  ])('a released sitting can be graded under its own rules, with the lesson %s', (_, today, current) => {
-    const { plan } = findEdition(record, today, { ...editions, current })
+    ['as it is', lesson],
+    ['with other rules', { ...lesson, edition: 'another', minutes: 5, sitting: { ...lesson.sitting, pass: 1 } }],
+    ['with other files', { ...lesson, edition: 'another', start: { ...lesson.start, 'shop/new.py': '' } }],
+  ])('a released sitting can be graded under its own rules, with the lesson %s', (_, today) => {
+    const { plan } = redrawSitting(record, [today, ...archived])!
     expect(findSittingFlaw(record, plan)).toBe('')
     expect(readLab(plan.files).problems).toEqual([])
     expect({
@@ -52,43 +53,35 @@ describe.each([
 
   it('the released edition still draws what it drew', () => {
     const drawn = (JSON.parse(released('draws.json')) as Record<string, string[]>)[record.lesson]!
-    const first = editionToLesson(editions.archived[0]!.edition)
+    const first = archived.at(-1)!
     expect(drawn.map((_, seed) => computeSittingEdition(planSitting(first, { seed })))).toEqual(drawn)
   })
 
   it('so does every edition from before the tasks on deploying, and the grader finds its sittings', () => {
-    const earlier = editions.archived.filter(({ id }) => id in LATER_DRAWS)
+    const earlier = archived.filter(({ edition }) => edition! in LATER_DRAWS)
     expect(earlier.length).toBeGreaterThanOrEqual(3)
-    for (const { id, course, faultline, edition } of earlier)
-      for (const [seed, drawn] of LATER_DRAWS[id]!.entries()) {
-        const stored = { ...record, seed, edition: drawn, versions: { course, faultline, edition: id } }
-        expect(findEdition(stored, lesson, editions)).toMatchObject({ id, plan: { limit: edition.minutes * MINUTE } })
+    for (const { edition, minutes } of earlier)
+      for (const [seed, drawn] of LATER_DRAWS[edition!]!.entries()) {
+        const stored = { ...record, seed, edition: drawn, versions: { edition: edition! } }
+        const found = redrawSitting(stored, listEditions(loaded))
+        expect([found?.lesson.edition, found?.plan.limit]).toEqual([edition, minutes * MINUTE])
       }
-  })
-
-  it('the current edition is in the archive', () => {
-    const help = 'Run `npx faultline archive`'
-    expect(
-      editions.archived.map(({ id }) => id),
-      help,
-    ).toContain(editions.current)
   })
 })
 
-/** The last editions without the tasks on deploying. A site has no archive, and still has to recognise their sittings. */
+/** The last editions without the tasks on deploying. */
 describe.each([
   ['08-capstone/01-incident-drill', 'ecc6acaa589b9e49'],
   ['08-capstone/04-exam', 'c658064bbb800698'],
   // The last one without the tasks on a function and a model.
   ['08-capstone/04-exam', 'e0932cd254ce987c'],
 ])('[Z16] %s, as it was in edition %s', async (id, edition) => {
-  const dir = path.join(ROOT, 'lessons', id)
-  const lesson = (await loadLesson(dir)).lesson as Lesson & SittingLesson
-  const editions = await loadSittingEditions(lesson, dir)
-  const { course, faultline, ...archived } = editions.archived.find((one) => one.id === edition)!
-  const then = editionToLesson(archived.edition)
+  const loaded = await loadLesson(path.join(ROOT, 'lessons', id))
+  const lesson = loaded.lesson as SittingLesson
+  const editions = listEditions(loaded)
+  const then = editions.find((one) => one.edition === edition) as SittingLesson
   const plans = Array.from({ length: 20 }, (_, seed) => planSitting(then, { seed }))
-  const records = plans.map((plan) => recordOf(plan, { versions: { course, faultline, edition } }, id))
+  const records = plans.map((plan) => recordOf(plan, { versions: { course: '', faultline: '', edition } }, id))
 
   it('drew other tasks from some seeds than it does today', () => {
     expect(
@@ -96,15 +89,11 @@ describe.each([
     ).not.toEqual([])
   })
 
-  it('has sittings that the page and the grader draw again alike', () => {
+  it('has sittings that are drawn again as they were, whether or not they name it', () => {
     for (const [i, record] of records.entries()) {
       const { files, script, limit } = plans[i]!
-      expect(redrawSitting(lesson, record)?.plan).toMatchObject({ files, script, limit })
-      expect(findEdition(record, lesson, editions)).toMatchObject({ id: edition, plan: { files, script, limit } })
+      expect(redrawSitting(record, editions)).toMatchObject({ lesson: { edition }, plan: { files, script, limit } })
+      expect(redrawSitting({ ...record, versions: undefined }, editions)?.plan).toMatchObject({ files, script, limit })
     }
-  })
-
-  it('had the same starter, against which links and certificates store their files', () => {
-    expect(lesson.start).toEqual(then.start)
   })
 })

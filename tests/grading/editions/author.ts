@@ -5,9 +5,8 @@ import { expect, vi } from 'vitest'
 import { archiveCommand, type ArchiveCommand } from '../../../src/cli/commands/archive.ts'
 import type { SittingRecord } from '../../../src/contract/sitting.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
-import type { SittingLesson } from '../../../src/course/sitting/plan.ts'
-import { loadSittingEditions } from '../../../src/grading/editions/course.ts'
-import { findEdition } from '../../../src/grading/editions/find.ts'
+import { redrawSitting } from '../../../src/course/sitting/redraw.ts'
+import { listEditions } from '../../../src/grading/editions/in-edition.ts'
 import { listFiles } from '../../../src/node/system/files.ts'
 import { QUIZ_FOLDER } from '../../course/sitting/quiz.ts'
 import { tempFolder } from '../../tools/temp.ts'
@@ -49,8 +48,7 @@ export function author(files: Record<string, string>) {
       return earlier.map(({ start }) => (start[file] as string).split('\n')[0]!)
     },
     async planOf(record: SittingRecord) {
-      const lesson = (await loadLesson(at(QUIZ_FOLDER))).lesson as SittingLesson
-      return findEdition(record, lesson, await loadSittingEditions(lesson, root)).plan
+      return redrawSitting(record, listEditions(await loadLesson(at(QUIZ_FOLDER))))!.plan
     },
   }
 }

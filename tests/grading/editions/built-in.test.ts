@@ -1,16 +1,15 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { Archive } from '../../../src/course/lesson/archive/archive.ts'
+import type { Edition } from '../../../src/contract/edition.ts'
 import { hashContent } from '../../../src/course/lesson/archive/contents.ts'
-import { archivedEditions } from '../../../src/course/lesson/archive/lesson-entries.ts'
+import { listBuiltInEditions } from '../../../src/course/lesson/archive/history.ts'
 import { BUILT_IN_LESSONS, readCourse } from '../../../src/course/lesson/course.ts'
 import { builtInEditions } from '../../../src/course/lesson/edition-folders.ts'
 import { formatUpdateCommands } from '../../../src/grading/editions/update-commands.ts'
-import { listArchivedEditions } from '../../../src/grading/editions/sitting-entries.ts'
 import { planUpdates } from '../../../src/grading/editions/update.ts'
 
-/** The addresses of what release 1.0.0 read from its archives, and of its own lessons. Never edit this file. */
+/** The addresses that release 1.1.0 gave to every edition in its archives, which include those of earlier releases. */
 const RELEASED = JSON.parse(fs.readFileSync(path.join(import.meta.dirname, 'released/built-in.json'), 'utf8')) as {
   digests: string[]
   lessons: Record<string, string[]>
@@ -24,15 +23,33 @@ it('[D42] every built-in lesson and template is archived as it is now', { timeou
 
 it('[D20] the archives restore every published edition', () => {
   const editions = builtInEditions()
-  expect(editions.digests.slice(0, 2)).toEqual(RELEASED.digests)
+  expect(editions.digests.slice(0, RELEASED.digests.length)).toEqual(RELEASED.digests)
   expect(editions.incomplete()).toEqual([])
 })
 
-it('[D14] [Z10] the archives have every starter, check and sitting that release 1.0.0 could grade', () => {
+/** The address that release 1.1.0 gave to an edition. A sitting's also covered one of three methods of drawing. */
+function addressesIn1_1(
+  lesson: string,
+  { start, checks, asked, seeds, points, guards, sitting, world }: Edition,
+): string[] {
+  if (sitting === undefined) return [hashContent({ start, checks, asked, seeds, points, guards })]
+  const { minutes, tasks, count, every, pause, pass, budget, report, witness, services, ...later } = sitting
+  const rules = { count, every, pause, pass, budget, report, witness, services }
+  return [1, 2, 3].map((draw) =>
+    hashContent({ lesson, minutes, rules: { ...rules, draw, ...later }, start, tasks, world }),
+  )
+}
+
+it('[D14] [Z10] the archives have every starter, check and sitting that release 1.1.0 could grade', () => {
   const lost = Object.entries(RELEASED.lessons).flatMap(([id, addresses]) => {
-    const folder = path.join(BUILT_IN_LESSONS, id)
-    const kept = [...archivedEditions(folder, []), ...listArchivedEditions(Archive.ofLesson(folder))].map(hashContent)
+    const kept = listBuiltInEditions(id, Infinity).flatMap((edition) => addressesIn1_1(id, edition))
     return addresses.filter((address) => !kept.includes(address)).map((address) => `${id} ${address}`)
   })
   expect(lost).toEqual([])
+})
+
+it('[D20] a course knows a built-in lesson’s starters only up to its own edition', () => {
+  const counts = [1, 2, 3].map((upTo) => listBuiltInEditions('01-rest-apis/01-first-endpoint', upTo).length)
+  expect(counts[0]).toBeLessThan(counts[2]!)
+  expect(counts).toEqual(counts.toSorted())
 })

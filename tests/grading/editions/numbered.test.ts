@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
-import { archivedEditions } from '../../../src/course/lesson/archive/lesson-entries.ts'
+import { Archive } from '../../../src/course/lesson/archive/archive.ts'
 import { NumberedEditions } from '../../../src/course/lesson/archive/numbered-editions.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
 import { courseCopy } from '../../../src/publish/autograder/course-copy.ts'
@@ -155,13 +155,17 @@ describe('[D42] `faultline archive` in a course with numbered editions', () => {
     const now = editions()
     expect([now.latest, now.incomplete(), now.changesSince(2, ID)]).toEqual([3, [], ['Another.']])
     expect(now.filesIn(2)[STARTER]).toBe(`# Second.\n${START}`)
-    // A course knows the starters up to its own edition.
-    expect([1, 2, undefined].map((upTo) => archivedEditions(at(HELLO), [], upTo).length)).toEqual([1, 2, 3])
+    expect(
+      Archive.ofLesson(at(HELLO))
+        .all('edition')
+        .map(({ edition, draft }) => edition ?? draft),
+    ).toEqual([1, 2, true])
   })
 
-  it('[AG2] gives no autograder an archive, which has solutions', async () => {
+  it('[AG2] gives no autograder the released folders, which have solutions', async () => {
     const { at } = await released()
     const { files } = await courseCopy(at(QUIZ_FOLDER), await loadLesson(at(QUIZ_FOLDER)), false)
-    expect(Object.keys(files).filter((name) => name.includes('editions'))).toEqual(['lessons/editions.json'])
+    expect(Object.keys(files).filter((name) => name.includes('editions'))).toEqual([`${QUIZ_FOLDER}/editions.jsonl`])
+    expect(files[`${QUIZ_FOLDER}/editions.jsonl`]).not.toContain('"type":"release"')
   })
 })

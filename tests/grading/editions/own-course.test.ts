@@ -1,18 +1,17 @@
+import type { UsageError } from '../../../src/contract/usage-error.ts'
+import { archivePublished } from '../../../src/grading/editions/publish.ts'
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import { newEdition } from '../../../src/cli/commands/new.ts'
 import { getFileText } from '../../../src/contract/files.ts'
 import type { SittingRecord } from '../../../src/contract/sitting.ts'
 import { loadLesson } from '../../../src/course/lesson/load.ts'
-import type { SittingLesson } from '../../../src/course/sitting/plan.ts'
 import { archiveNote } from '../../../src/grading/editions/archive-note.ts'
-import { archiveEditions } from '../../../src/grading/editions/course.ts'
 import { courseVersion } from '../../../src/node/versions.ts'
 import { courseCopy } from '../../../src/publish/autograder/course-copy.ts'
 import { siteCourse } from '../../../src/publish/site/course.ts'
 import { course, lesson, splitCourse, START } from '../../cli/course.ts'
-import { QUIZ_COURSE, QUIZ_FOLDER } from '../../course/sitting/quiz.ts'
+import { QUIZ_COURSE } from '../../course/sitting/quiz.ts'
 import { author, HELLO, MAIN } from './author.ts'
 
 vi.setConfig({ testTimeout: 60_000 })
@@ -33,7 +32,7 @@ describe('[D42] `faultline archive` in a course of one’s own', () => {
     expect(await earlier()).toEqual(['# Second.', ORIGINAL])
     expect((await siteCourse(root)).files.has(`${HELLO}/earlier-editions.json.gz`)).toBe(true)
     const { files } = await courseCopy(at(HELLO), await loadLesson(at(HELLO)), true)
-    expect(getFileText(files, `${HELLO}/earlier-editions.json`)).toContain('# Second.')
+    expect(getFileText(files, ARCHIVE)).toContain('# Second.')
   })
 
   it('writes nothing the second time, nor for a text or a solution, nor into other lessons', async () => {
@@ -51,16 +50,50 @@ describe('[D42] `faultline archive` in a course of one’s own', () => {
     expect(Object.keys(before).filter((name) => before[name] !== snapshot()[name])).toEqual([ARCHIVE])
   })
 
-  it('is asked for by --check and by a build, once a lesson has an archive', async () => {
-    const { archive, edit, snapshot, root } = author(course(lesson()))
-    expect((await siteCourse(root)).notes).toEqual([])
+  it('is asked for by --check, and by `check` once a lesson has an archive', async () => {
+    const { archive, edit, snapshot, at } = author(course(lesson()))
+    const note = async () => archiveNote(await loadLesson(at(HELLO)))
+    expect(await note()).toBe('')
     await archive()
-    expect([(await archive([''], { check: true })).code, (await siteCourse(root)).notes]).toEqual([0, []])
+    expect([(await archive([''], { check: true })).code, await note()]).toEqual([0, ''])
     edit(STARTER, /^/, '# Second.\n')
     const [before, command] = [snapshot(), expect.stringMatching(/npx faultline archive \S+\/01-hello$/m)]
     expect(await archive([''], { check: true })).toEqual({ code: 1, stdout: command })
-    expect((await siteCourse(root)).notes).toEqual([command])
+    expect(await note()).toEqual(command)
     expect(snapshot()).toEqual(before)
+  })
+
+  it('is done by a build, so that an author who never runs it loses no edition', async () => {
+    const { edit, earlier, root } = author(course(lesson()))
+    expect(await archivePublished(root)).toContain('Commit the archives')
+    expect(await archivePublished(root)).toBe('')
+    edit(STARTER, /^/, '# Second.\n')
+    expect(await earlier()).toEqual([ORIGINAL])
+  })
+
+  it('keeps a lesson’s earlier title, objectives and part under the id of its terms', async () => {
+    const { archive, edit, at } = author(course(lesson()))
+    await archive()
+    const before = (await loadLesson(at(HELLO))).current!
+    edit(`${HELLO}/lesson.md`, /^title: .*/m, 'title: Another title')
+    edit('lessons/01-part/module.yaml', /^title: .*/m, 'title: Another part')
+    const { current, earlier } = await loadLesson(at(HELLO))
+    expect(current).toMatchObject({ id: before.id, names: { title: 'Another title', part: 'Another part' } })
+    expect(earlier).toEqual([before])
+  })
+
+  it.each([
+    ['lesson.md', 'points:', 'machinesDiffer: false\npoints:'],
+    ['lesson.md', 'points:', 'editable: service\npoints:'],
+    ['lesson.md', 'points: 3', 'points: 4'],
+    ['world.ts', 'old', 'new'],
+  ])('starts an edition when %s has %s replaced by %j', async (name, from, to) => {
+    const { archive, edit, at } = author(course(lesson({ 'world.ts': '// old\n', 'start/greeter/words.py': '' })))
+    await archive()
+    const before = (await loadLesson(at(HELLO))).current!
+    edit(`${HELLO}/${name}`, from, to)
+    const { current, earlier } = await loadLesson(at(HELLO))
+    expect([current!.id === before.id, earlier]).toEqual([false, [before]])
   })
 
   it('archives each variant', async () => {
@@ -95,7 +128,7 @@ describe('[D42] `faultline archive` in a course of one’s own', () => {
   it.each([
     ['{"type"', '{type', 'damaged'],
     ['FastAPI()', 'Flask()', 'damaged'],
-    ['"type":"lesson"', '"type":"later"', 'newer version'],
+    ['"type":"edition"', '"type":"later"', 'newer version'],
   ])('never overwrites an archive in which %s has become %s', async (from, to, words) => {
     const { archive, edit, read, at } = author(course(lesson()))
     await archive()
@@ -142,26 +175,16 @@ describe('[D14] [Z10] a course with the archives of release 1.0.0', () => {
     await expectWhole(one)
   })
 
-  it('still gets the same files from `new edition` and `check --fix`', async () => {
-    const { at, root, edit, read } = author(FILES)
-    await newEdition([at(HELLO)])
-    edit(`${QUIZ_FOLDER}/lesson.md`, '90%', '80%')
-    await archiveEditions(root, [(await loadLesson(at(QUIZ_FOLDER))).lesson])
-    for (const name of STORED) {
-      const [before, after] = [FILES[name]!, read(name)].map((text) => text.split(/,?\n/))
-      expect(after).toEqual(expect.arrayContaining(before!))
-      expect(after).toHaveLength(before!.length + 1)
-    }
-  })
-
-  it('gets a new edition of an exam in its own archive, once it has one', async () => {
-    const { archive, at, root, edit, read, snapshot } = author(FILES)
-    await archive()
-    edit(`${QUIZ_FOLDER}/lesson.md`, '90%', '80%')
-    const { lesson: quiz } = await loadLesson(at(QUIZ_FOLDER))
-    expect(await archiveNote(at(QUIZ_FOLDER), quiz as SittingLesson)).toMatch(/faultline archive \S+01-quiz$/)
-    await archiveEditions(root, [quiz])
-    expect(read(`${QUIZ_FOLDER}/editions.jsonl`)).toContain('"pass":0.8')
-    expect(Object.keys(snapshot())).not.toContain('lessons/editions.json')
+  it.each([
+    ['"editions": [', '<<<<<<< HEAD', 'editions.json is damaged: it is not valid JSON'],
+    ['pong', 'PONG', 'is missing or edited'],
+    ['"version": 1', '"version": 2', 'from a newer version of Faultline'],
+  ])('is left as it is if %s has become %s', async (from, to, words) => {
+    const { archive, edit, snapshot } = author(FILES)
+    edit('lessons/editions.json', from, to)
+    const before = snapshot()
+    const refusal = await archive().catch((error: UsageError) => JSON.stringify([error.message, error.problems]))
+    expect(refusal).toContain(words)
+    expect(snapshot()).toEqual(before)
   })
 })

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
 import type { CheckResult, Verdict } from '../../../src/contract/grade.ts'
-import type { Lesson } from '../../../src/contract/lesson.ts'
+import type { Lesson, LessonInEdition } from '../../../src/contract/lesson.ts'
 import type { SandboxRuntime } from '../../../src/contract/runtime.ts'
 import type { SittingRecord } from '../../../src/contract/sitting.ts'
 import {
@@ -31,12 +31,13 @@ import { listChanges } from '../../../src/course/diff/line-diff.ts'
 import { GROWN_QUIZ, quiz, recordOf } from '../../course/sitting/quiz.ts'
 import { fakeBrowser, lesson as sample } from './fakes.ts'
 
-const VERSIONS = { faultline: '0.1.0+aaaa', course: 'cccc', editions: { '01-part/01-quiz': 'eeee' } }
+const VERSIONS = { faultline: '0.1.0+aaaa', course: 'cccc' }
 
 /** Each variant wants its own word in word.txt. */
 const variant = (id: string, word: string): Lesson => ({
   ...sample,
   id,
+  edition: `${id} ${word}`,
   points: 2,
   guards: [],
   start: { 'word.txt': `# say ${word}\n` },
@@ -55,7 +56,7 @@ function verdictFor(passed: boolean): Verdict {
 }
 
 /** A site whose sandbox compares the word with the check. */
-async function site(lessons = LESSONS, earlier: Lesson[] = []) {
+async function site(lessons = LESSONS, earlier: LessonInEdition[] = []) {
   const browser = fakeBrowser()
   const check = vi.fn<SandboxRuntime['check']>(async ({ run, checks }) =>
     verdictFor(run.files['word.txt'] === checks['checks/test_word.py']),
@@ -72,9 +73,9 @@ async function site(lessons = LESSONS, earlier: Lesson[] = []) {
       ...ports,
       versions: VERSIONS,
       readLab: () => ports.readLab(sample.start),
+      earlierEditions: async ({ id }) => earlier.filter((one) => one.id === id),
       verifier: {
         loadLesson: async (id, choose) => lessons[id]![await choose(lessons[id]!)]!,
-        earlierEditions: async ({ id }) => earlier.filter((one) => one.id === id),
         newSandbox: () => ({ ...ports.runtime, check, dispose }),
       },
     },
@@ -99,7 +100,7 @@ async function earned(): Promise<Evidence> {
   return evidence()
 }
 
-async function verdictOn(evidence: Evidence, lessons = LESSONS, earlier: Lesson[] = []): Promise<string> {
+async function verdictOn(evidence: Evidence, lessons = LESSONS, earlier: LessonInEdition[] = []): Promise<string> {
   const verification = await (await site(lessons, earlier)).certificates.verify(evidence)
   await verification.getState().grade()
   const { objection, rows } = verification.getState()
@@ -111,9 +112,9 @@ const withWork = (evidence: Evidence, change: Partial<Work>): Evidence => ({
   lessons: [{ ...evidence.lessons[0]!, ...change }, ...evidence.lessons.slice(1)],
 })
 
-it('[G81] work with an edit that did not count is confirmed after its lesson opens the whole service', async () => {
+it('[G81] work of release 1.1 with an edit that did not count is confirmed after its lesson opens the whole service', async () => {
   const given = variant('p/a', 'tea')
-  const lesson = { ...given, start: { ...given.start, 'helper.txt': 'given' } }
+  const { edition: _unnamed, ...lesson } = { ...given, start: { ...given.start, 'helper.txt': 'given' } }
   const before = await site({ 'p/a': [lesson] })
   await before.pass(lesson, { 'word.txt': 'tea', 'helper.txt': 'broken' })
   const after = await site({ 'p/a': [{ ...lesson, editable: ['helper.txt'] }] })
@@ -359,7 +360,7 @@ it('[A23] carries the use of solutions and the best defence, under titles that c
     await noteDefence(stores.progress, 'p/b', { at, score, challenges: 5 })
   const saved = readCertificate(new TextEncoder().encode(writeCertificate(evidence(), '')))
   expect(saved).toMatchObject({
-    version: 3,
+    version: 4,
     lessons: [{ aid: 'solution' }, { aid: 'none', defence: { score: 4, challenges: 5, attempts: 3 } }],
   })
   expect(await verdictOn(saved)).toMatch(/^confirmed/)
@@ -445,7 +446,7 @@ it.each<[Partial<SittingRecord>, RegExp]>([
   [{ edition: 'other' }, /^refused: .*tasks that its seed draws/],
   [{ edition: 'other', versions: undefined }, /^unrepeated: .*another edition/],
 ])('[A16] does not replay a sitting with %j', async (change, expected) => {
-  const exam = await quiz()
+  const exam = { ...(await quiz()), edition: 'eeee' }
   const lessons = { [exam.id]: [exam] }
   const { pass, evidence } = await site(lessons)
   const versions = { faultline: VERSIONS.faultline, course: 'cccc', edition: 'eeee' }
@@ -456,16 +457,36 @@ it.each<[Partial<SittingRecord>, RegExp]>([
 })
 
 it.each([
-  ['an earlier edition', 'dddd', { kind: 'sitting', isSameEdition: false }],
+  ['an earlier edition', 'dddd', { kind: 'sitting', match: 'named', isCurrent: false }],
+  ['an edition that the site lacks', 'lost', { kind: 'sitting', match: 'fits' }],
   ['this edition', 'eeee', { kind: 'flawed', finding: { outcome: 'refused' } }],
-])('[Z16] judges a sitting without the tasks that were added since, if it names %s', async (_, edition, expected) => {
+])('[Z10] judges a sitting without the tasks that were added since, if it names %s', async (_, edition, expected) => {
   const [exam, grown] = await Promise.all([quiz(), quiz(GROWN_QUIZ)])
   const { browser, pass, evidence } = await site({ [exam.id]: [exam] })
   const versions = { faultline: VERSIONS.faultline, course: 'bbbb', edition }
   const record = recordOf(planSitting(exam, { seed: 1 }), { handedIn: MINUTE, versions })
   await pass(exam, { ...exam.start, 'sitting.json': JSON.stringify(record) })
-  const ports = { ...browser.tab().ports, versions: VERSIONS, verifier: { loadLesson: async () => grown } }
+  const ports = {
+    ...browser.tab().ports,
+    earlierEditions: async () => [{ ...exam, edition: 'dddd' }],
+    verifier: { loadLesson: async () => ({ ...grown, edition: 'eeee' }) },
+  }
   expect(await loadExhibit(evidence(1).lessons[0]!, ports)).toMatchObject(expected)
+})
+
+it('[A25] confirms the titles and skills that the lessons once had, and no others', async () => {
+  const { stores, pass, evidence } = await site()
+  await stores.progress.getState().noteSolutionUsed('p/a')
+  for (const [lesson] of Object.values(LESSONS)) await pass(lesson!)
+  const saved = { ...evidence(), versions: { ...VERSIONS, course: 'earlier' } }
+  const reworded = { title: 'Other title', objectives: ['Other skill'], part: { ...sample.part, title: 'Other part' } }
+  const today = Object.fromEntries(Object.entries(LESSONS).map(([id, [one]]) => [id, [{ ...one!, ...reworded }]]))
+  const names = { title: sample.title, objectives: sample.objectives, part: sample.part.title }
+  const earlier = Object.values(LESSONS).map(([one]) => ({ ...one!, names }))
+  expect(await verdictOn(saved, today)).toMatch(/^unrepeated: .*another edition of the course/)
+  expect(await verdictOn(saved, today, earlier)).toMatch(/^confirmed/)
+  expect(await verdictOn({ ...saved, skills: [...saved.skills, 'Surgery'] }, today, earlier)).toMatch(/skills differ/)
+  expect(await verdictOn(withWork(saved, { title: 'Surgery' }), today, earlier)).toMatch(/another title/)
 })
 
 it('[A17] a course is for a class if it says so, or else if it has a title', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { editionOfLesson } from '../../../src/contract/earlier-editions.ts'
 import type { Files } from '../../../src/contract/files.ts'
 import type { Lesson, LessonCard } from '../../../src/contract/lesson.ts'
-import { withCurrentStarter } from '../../../src/course/lesson/earlier-editions.ts'
+import { editionOf } from '../../../src/course/lesson/archive/edition-of.ts'
+import { withCurrentStarter } from '../../../src/course/lesson/current-starter.ts'
 import { createStores } from '../../../src/page/stores/index.ts'
 import { listLessonCorrections } from '../../../src/page/stores/lesson-corrections.ts'
 import { beginWith } from '../../../src/page/stores/milestones.ts'
@@ -116,7 +116,7 @@ describe('[D17] a milestone', () => {
     expect((await open(browser, course[0]!, course)).state().files['app/database.py']).toBe('PostgreSQL')
 
     const submitted = { ...expected, 'contract.yaml': 'old' }
-    const graded = { lesson: course[0]!, earlier: [editionOfLesson(before)] }
+    const graded = { lesson: course[0]!, earlier: [editionOf(before)] }
     expect(withCurrentStarter(graded, submitted)).toEqual(expected)
   })
 

@@ -1,9 +1,10 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { expect, it } from 'vitest'
 import { namesOfChecks } from '../../../src/contract/check-names.ts'
 import type { Evidence } from '../../../src/course/certify/self-study/evidence.ts'
-import { archivedEditions } from '../../../src/course/lesson/archive/lesson-entries.ts'
+import { listBuiltInEditions } from '../../../src/course/lesson/archive/history.ts'
 import { buildCatalogue } from '../../../src/course/lesson/catalogue.ts'
 import { readCourse } from '../../../src/course/lesson/course.ts'
 import { drawTasks } from '../../../src/course/sitting/draw-tasks.ts'
@@ -68,12 +69,15 @@ it('[D24] every edition of the lessons on PostgreSQL counts for all that has bee
     (name) => `01-rest-apis/${name}`,
   ) as [string, string, string]
   const outcomesOf = (lessonId: string): string[][] =>
-    archivedEditions(path.join(ROOT, 'lessons', lessonId), []).map(({ checks }) => {
-      const passed = namesOfChecks(checks)
-      const halves = deriveSplitPasses({ lessonId, passed, total: passed.length, points: 1, pointsMax: 1 }, cards)
-      return halves.map((half) => half.lessonId)
-    })
-  // The oldest three editions of each are those in which it was whole.
+    listBuiltInEditions(lessonId, Infinity)
+      .toReversed()
+      .filter(({ checks }, i, all) => !isDeepStrictEqual(checks, all[i - 1]?.checks))
+      .map(({ checks }) => {
+        const passed = namesOfChecks(checks)
+        const halves = deriveSplitPasses({ lessonId, passed, total: passed.length, points: 1, pointsMax: 1 }, cards)
+        return halves.map((half) => half.lessonId)
+      })
+  // The oldest three versions of each one's checks are those in which it was whole.
   expect(outcomesOf(store).slice(-3)).toEqual(Array(3).fill([lock, count]))
   expect(outcomesOf(store).slice(0, -3).flat()).toEqual([])
   expect(outcomesOf(lock).slice(-3)).toEqual(Array(3).fill([count]))

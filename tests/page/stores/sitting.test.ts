@@ -12,7 +12,8 @@ const REAL_TIME = { mode: 'paced', speed: 1 } as const
 /** A browser with a wall clock, and a lab that does as it is told when the test lets it. */
 function candidate(given = lesson) {
   const browser = fakeBrowser()
-  let current = given
+  let current = { ...given, edition: 'first' }
+  const earlier: (typeof current)[] = []
   let wall = Date.UTC(2027, 0, 1, 12)
   let site = 'first'
   async function tab(isDaily = false) {
@@ -21,10 +22,10 @@ function candidate(given = lesson) {
       onCommand: (run, command) => run.emit({ kind: 'command', t: now, process: '', step: 7, command }),
     })
     const { ports, timers, end } = browser.tab(runtime)
-    const versions = { faultline: site, course: site, editions: { [lesson.id]: site } }
+    const versions = { faultline: site, course: site }
     const app = createStores(
       { cards: [], loadLesson: async () => current },
-      { ...ports, versions, readLab, now: () => wall },
+      { ...ports, versions, earlierEditions: async () => earlier, readLab, now: () => wall },
     )
     const seat = (await app.seatAt(current, isDaily))!
     if (seat.status() === 'none') seat.begin(1)
@@ -57,8 +58,10 @@ function candidate(given = lesson) {
   return {
     tab,
     browser,
-    update: (next = current) => {
-      current = next
+    /** Updates the site. With `next`, the lesson gets a new edition, and the site keeps the first unless it is lost. */
+    update: (next?: typeof lesson, { isLost = false } = {}) => {
+      if (next && !isLost) earlier.push(current)
+      if (next) current = { ...next, edition: 'second' }
       site = 'second'
     },
     away: (seconds: number) => {
@@ -321,7 +324,7 @@ it('[Z9] a sitting that goes on after an update records the versions of the new 
   expect(first.state().record.versions).toEqual({ faultline: 'first', course: 'first', edition: 'first' })
   first.kill()
   update()
-  expect((await tab()).state().record.versions).toEqual({ faultline: 'second', course: 'second', edition: 'second' })
+  expect((await tab()).state().record.versions).toEqual({ faultline: 'second', course: 'second', edition: 'first' })
 })
 
 it('[Z16] a sitting goes on with its own tasks and edition after tasks were added', async () => {
@@ -332,6 +335,13 @@ it('[Z16] a sitting goes on with its own tasks and edition after tasks were adde
   expect(second.seat.status()).toBe('begun')
   expect(second.state().plan.files).toEqual(first.state().plan.files)
   expect(second.state().record.versions?.edition).toBe('first')
+})
+
+it('[Z12] a sitting whose edition the site has lost is outdated', async () => {
+  const { first, tab, update } = await begun()
+  first.kill()
+  update(await quiz(GROWN_QUIZ), { isLost: true })
+  expect((await tab()).seat.status()).toBe('outdated')
 })
 
 it('[Z17] Deploy applies manifests and shows what kubectl objects to, and releases bring no mail', async () => {

@@ -92,7 +92,10 @@ export function buildSelfStudySheet({
     holder: name,
     title,
     ...words,
-    ...(hasAccount({ version }) && { notes: accountOf(lessons), conditions: `${words.conditions} ${UNCONFIRMED}` }),
+    ...(hasAccount({ kind, version }) && {
+      notes: accountOf(lessons),
+      conditions: `${words.conditions} ${UNCONFIRMED}`,
+    }),
     facts: [
       ...(kind === 'course' ? [plural(lessons.length, 'lesson')] : []),
       pointsText(lessons),

@@ -7,11 +7,8 @@ import { isRecord } from '../../../lib/is-record.ts'
 import { formatCertificateNumber } from '../certificate-number.ts'
 
 export const FORMAT = 'faultline-certificate'
-/**
- * The second version adds `covers`, and the third `aid` and `defence`. An exam has none of these, so its evidence is
- * still written in the first, which older sites read.
- */
-const VERSION = 3
+/** The second version adds `covers`, the third `aid` and `defence`, and the fourth `edition`. */
+export const VERSION = 4
 export const MAX_HOLDER_NAME_LENGTH = 100
 
 const text = (longest: number) => z.string().check(z.maxLength(longest))
@@ -20,6 +17,8 @@ const points = z.number().check(z.minimum(0), z.maximum(1_000_000))
 const workSchema = z.strictObject({
   id: text(200),
   title: text(500),
+  /** The id of the lesson's edition when the work passed. */
+  edition: z.optional(text(64)),
   /** Digests of the lesson's starter and checks, and of the sandbox's libraries, when the work passed. */
   version: text(64),
   sandbox: text(64),
@@ -43,7 +42,7 @@ export type Work = z.infer<typeof workSchema>
  */
 const evidenceSchema = z.strictObject({
   format: z.literal(FORMAT),
-  version: z.literal([1, 2, VERSION]),
+  version: z.literal([1, 2, 3, VERSION]),
   name: text(MAX_HOLDER_NAME_LENGTH).check(z.minLength(1)),
   /** The day on which the last of the lessons was finished. */
   date: z.iso.date(),
@@ -72,10 +71,9 @@ const evidenceSchema = z.strictObject({
 export type Evidence = z.infer<typeof evidenceSchema>
 export type Covers = NonNullable<Evidence['covers']>
 
-export const chooseEvidenceVersion = (kind: Evidence['kind']): Evidence['version'] => (kind === 'course' ? VERSION : 1)
-
 /** Whether a certificate says how its lessons were passed and defended. */
-export const hasAccount = ({ version }: Pick<Evidence, 'version'>): boolean => version >= 3
+export const hasAccount = ({ kind, version }: Pick<Evidence, 'kind' | 'version'>): boolean =>
+  kind === 'course' && version >= 3
 
 /** The first 100 bits of the SHA-256 of all other fields, as JSON with sorted keys. It is a checksum, not a signature. */
 function fingerprintOf(evidence: Omit<Evidence, 'fingerprint'>): string {

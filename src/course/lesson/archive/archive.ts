@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { ARCHIVE } from '../../../contract/earlier-editions.ts'
+import { ARCHIVE } from '../../../contract/edition.ts'
 import { UsageError } from '../../../contract/usage-error.ts'
 import { isRecord } from '../../../lib/is-record.ts'
 import { isFile } from '../lesson-folders.ts'
@@ -70,7 +70,7 @@ export class Archive {
   add(entry: Entry): void {
     const known = this.entries.findIndex((other) => isSameEntry(entry, other))
     if (known < 0) this.entries.push(entry)
-    else if (this.entries[known]!.draft && !entry.draft) this.entries[known] = entry
+    else if (this.entries[known]!['draft'] && !entry['draft']) this.entries[known] = entry
   }
 
   remove(isUnwanted: (entry: Entry) => boolean): void {
@@ -99,13 +99,10 @@ function linesOf(bytes: Buffer): Buffer[] {
   return lines
 }
 
-/** The same sitting may have been archived with other versions on another branch. */
 export const isSameEntry = (a: Entry, b: Entry): boolean => identityOf(a) === identityOf(b)
 
-function identityOf(entry: Entry): string {
-  if (entry.type === 'sitting') return entry.id
-  return JSON.stringify(entry.type === 'lesson' ? { ...entry, draft: undefined, edition: undefined } : entry)
-}
+const identityOf = (entry: Entry): string =>
+  JSON.stringify(entry.type === 'edition' ? [entry.id, entry['names'], entry.mails] : entry)
 
 export const damagedArchiveError = (file: string, why: string): UsageError =>
   new UsageError(

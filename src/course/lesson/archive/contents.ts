@@ -12,16 +12,16 @@ const listingSchema = z.record(z.string(), z.string())
 export class Contents {
   /** JSON by address. Most commands need few of the values, so each is parsed and verified on demand. */
   readonly texts = new Map<string, string | Buffer>()
-  readonly #damaged: (why: string) => Error
+  readonly damaged: (why: string) => Error
 
   constructor(damaged: (why: string) => Error) {
-    this.#damaged = damaged
+    this.damaged = damaged
   }
 
   get(address: string): unknown {
     const value = parseJson(this.texts.get(address)?.toString() ?? '')
     if (value !== undefined && hashContent(value) === address) return value
-    throw this.#damaged(`the content ${address} is missing or edited`)
+    throw this.damaged(`the content ${address} is missing or edited`)
   }
 
   put(value: unknown): string {
@@ -34,7 +34,7 @@ export class Contents {
   listing(address: string): Record<string, string> {
     const listing = this.get(address)
     if (listingSchema.safeParse(listing).success) return listing as Record<string, string>
-    throw this.#damaged(`the content ${address} is not a list of files`)
+    throw this.damaged(`the content ${address} is not a list of files`)
   }
 
   getFiles(listing: string): Record<string, unknown> {

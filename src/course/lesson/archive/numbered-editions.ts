@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { ARCHIVE } from '../../../contract/earlier-editions.ts'
+import { ARCHIVE } from '../../../contract/edition.ts'
 import type { Files } from '../../../contract/files.ts'
 import { listSubfolders, isFile, isFolder } from '../lesson-folders.ts'
 import { Archive, damagedArchiveError } from './archive.ts'

@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { ARCHIVE, EARLIER_EDITIONS } from '../../../contract/earlier-editions.ts'
+import { ARCHIVE } from '../../../contract/edition.ts'
 import { toFileContent, type Files } from '../../../contract/files.ts'
 import { peekFrontmatter } from '../frontmatter.ts'
 import { listFolderEntries, isFolder } from '../lesson-folders.ts'
 
 /** Neither learners' work nor grades depend on mutants and reviews, so they belong to no edition. Nor do archives. */
-const IN_NO_EDITION = new Set(['mutants', 'reviews', ARCHIVE, EARLIER_EDITIONS])
+const IN_NO_EDITION = new Set(['mutants', 'reviews', ARCHIVE])
 
 export const isTemplate = (folder: string): boolean => folder.startsWith('sandbox-templates/')
 

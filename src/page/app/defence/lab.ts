@@ -8,7 +8,7 @@ import type { DefenceLab } from '../../stores/defence/lab.ts'
 import { takeTurns } from '../../stores/defence/turns.ts'
 import type { StorePorts } from '../../stores/ports.ts'
 import { openBench, type BenchPorts } from '../../stores/review/bench.ts'
-import { buildRunRequest, readValidLab } from '../../stores/run/request.ts'
+import { buildGradedRun, readValidLab } from '../../stores/run/request.ts'
 import { linkToProof } from './proof-link.ts'
 
 type LabPorts = BenchPorts & Pick<StorePorts, 'links'>
@@ -19,7 +19,7 @@ export async function openDefenceLab(lesson: Lesson, own: Files, program: Files,
   const [graded, asWritten] = [await readValidLab(files, ports), await readValidLab(own, ports)]
   if (graded.lab === null) throw new Error(graded.problems.map(({ message }) => message).join(' '))
   const lab = gradedLab(lesson, graded.lab, asWritten.lab)
-  const run = buildRunRequest(ports.newId(), files, lab, lesson.seeds[0] ?? 1)
+  const run = buildGradedRun(ports.newId(), files, lab, lesson)
   const world = await ports.loadWorld(lesson.id)
 
   // One engine does it all, because a second would take longer to start than any wait for the first.

@@ -61,7 +61,6 @@ export async function openSchool(): Promise<SchoolClient> {
       location.reload()
     },
   })
-  school.examWorld = async (script) => (await import('./exam-world.ts')).examWorld(script)
   school.refresh().catch(() => {
     /* The stored account serves until the school can be reached. */
   })

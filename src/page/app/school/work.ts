@@ -23,7 +23,7 @@ interface Owners {
 /** Starts to keep the signed-in account's work in step with the school. It does not wait for the network. */
 export function openSchoolWork(
   stores: AppStores,
-  page: StorePorts & Pick<WorkPorts, 'variantsOf' | 'earlierEditions'>,
+  page: StorePorts & Pick<WorkPorts, 'variantsOf'>,
   { owner, guest, place }: Owners,
 ): SchoolWork {
   const school = stores.school!

@@ -2,7 +2,7 @@ import { selectCoreLessons, listCourseEditions, selectEditionLessons } from '../
 import {
   FORMAT,
   MAX_HOLDER_NAME_LENGTH,
-  chooseEvidenceVersion,
+  VERSION,
   withFingerprint,
   type Covers,
   type Evidence,
@@ -142,7 +142,7 @@ export function buildEvidence(
 ): Evidence {
   return withFingerprint({
     format: FORMAT,
-    version: chooseEvidenceVersion(kind),
+    version: VERSION,
     name,
     date: formatLocalDay(Math.max(...cards.map(({ id }) => byLesson[id]!.finished ?? 0)) || now()),
     kind,
@@ -162,7 +162,16 @@ export function buildEvidence(
 export function toWorkEvidence(card: LessonCard, progress: LessonProgress): Work {
   const [{ id, title, isSitting }, { work }] = [card, progress]
   const { points, pointsMax } = isInherited(card, progress) ? { points: 0, pointsMax: 0 } : progress
-  const { version, sandbox, edits, checks } = work!
+  const { edition, version, sandbox, edits, checks } = work!
   // The best result of a sitting may have come from another browser, without its file.
-  return { id, title, version, sandbox, points: isSitting ? (checks[0]?.points ?? points) : points, pointsMax, edits }
+  return {
+    id,
+    title,
+    ...(edition && { edition }),
+    version,
+    sandbox,
+    points: isSitting ? (checks[0]?.points ?? points) : points,
+    pointsMax,
+    edits,
+  }
 }

@@ -1,4 +1,6 @@
+import type { Edition } from '../../../contract/edition.ts'
 import type { Evidence } from '../../../course/certify/self-study/evidence.ts'
+import { examTitle } from '../../../course/certify/titles-and-skills.ts'
 import { plural } from '../../../lib/plural.ts'
 import { afterTestingOut, type Award } from './awards.ts'
 
@@ -11,6 +13,10 @@ export interface Finding {
   reason: string
 }
 
+export type Names = Edition['names']
+/** What lessons have been called in all their editions, by their ids. */
+type History = ReadonlyMap<string, readonly Names[]>
+
 /**
  * Compares what a certificate says it is for with what this course offers. Returns null if they agree. `version` is
  * this course's. A forger can name another version, but that never gets a certificate confirmed.
@@ -19,11 +25,12 @@ export function findClaimMismatch(
   evidence: Evidence,
   awards: readonly Award[],
   version: string | undefined,
+  history: History = new Map(),
 ): Finding | null {
   const isSameVersion = evidence.versions.course === version
   if (!isSameVersion && isOfAnotherCourse(evidence, awards))
     return { outcome: 'unrepeated', reason: 'The certificate is from another course. Verify it on that course’s site.' }
-  const difference = differenceOf(evidence, awards, isSameVersion)
+  const difference = differenceOf(evidence, awards, isSameVersion, history)
   if (difference === '') return null
   return isSameVersion
     ? { outcome: 'refused', reason: difference }
@@ -35,7 +42,7 @@ const isOfAnotherCourse = ({ course, lessons }: Evidence, [whole]: readonly Awar
   whole.course !== course ||
   !lessons.some(({ id }) => whole.cards.some((card) => card.id === id))
 
-function differenceOf(evidence: Evidence, awards: readonly Award[], isSameVersion: boolean): string {
+function differenceOf(evidence: Evidence, awards: readonly Award[], isSameVersion: boolean, history: History): string {
   const { kind, covers, lessons } = evidence
   const ids = lessons.map(({ id }) => id)
   const pathOf = (of: Award['covers']): string => of?.path ?? 'whole'
@@ -50,33 +57,49 @@ function differenceOf(evidence: Evidence, awards: readonly Award[], isSameVersio
     covers?.testedOut.length ? afterTestingOut(one, lessons) : one,
   )
   const asLong = editions.filter(({ cards }) => cards.length === ids.length)
-  const differences = [...asLong, editions[0]!].map((award) => differenceFrom(award, evidence, isSameVersion))
+  const differences = [...asLong, editions[0]!].map((award) => differenceFrom(award, evidence, isSameVersion, history))
   return differences.includes('') ? '' : differences[0]!
 }
 
 /** Another version of the course may have estimated its minutes differently, by up to this factor. */
 const REVISED = 1.5
 
-function differenceFrom(award: Award, evidence: Evidence, isSameVersion: boolean): string {
+function differenceFrom(award: Award, evidence: Evidence, isSameVersion: boolean, history: History): string {
   const { course, title, skills, covers, lessons } = evidence
   const ids = lessons.map(({ id }) => id)
   const missing = award.cards.filter(({ id }) => !ids.includes(id))
   if (missing.length > 0)
     return `It has no work for ${plural(missing.length, 'lesson')} of this course, such as “${missing[0]!.title}”.`
   if (ids.length > award.cards.length) return 'It counts lessons that are not part of this certificate.'
-  if (title !== award.title || course !== award.course) return `This course calls the certificate “${award.title}”.`
+  const namesOf = ({ id }: { id: string }): readonly Names[] => history.get(id) ?? []
+  const named = award.cards.flatMap(namesOf)
+  const titles = [award.title, ...(award.kind === 'exam' ? named.map((one) => examTitle(course, one.title)) : [])]
+  if (!titles.includes(title) || course !== award.course) return `This course calls the certificate “${award.title}”.`
   const isSame = JSON.stringify(skills.toSorted()) === JSON.stringify(award.skills.toSorted())
-  if (!isSame) return 'Its skills differ from this course’s.'
+  const wasTaught = (skill: string): boolean =>
+    named.some(({ objectives, part }) => [...objectives, part].includes(skill))
+  if (!isSame && !(named.length > 0 && skills.every(wasTaught))) return 'Its skills differ from this course’s.'
   // [A23] These titles are printed, so they must not say anything else.
   const misnamed = award.cards.find((card) =>
     lessons.some(
-      (work) => work.id === card.id && (work.aid === 'solution' || work.defence) && work.title !== card.title,
+      (work) =>
+        work.id === card.id &&
+        (work.aid === 'solution' || work.defence) &&
+        ![card, ...namesOf(card)].some((one) => one.title === work.title),
     ),
   )
   if (misnamed) return `It has another title for the lesson “${misnamed.title}”.`
   if (covers === undefined) return ''
-  if (JSON.stringify(covers.testedOut) !== JSON.stringify(award.covers?.testedOut))
+  const testedOut = award.covers?.testedOut ?? []
+  const isTitleOf = (part: string | undefined, claimed: string): boolean =>
+    part === claimed ||
+    award.cards.some((card) => card.part.title === part && namesOf(card).some((one) => one.part === claimed))
+  if (
+    !award.covers ||
+    covers.testedOut.length !== testedOut.length ||
+    !covers.testedOut.every((one, i) => isTitleOf(testedOut[i], one))
+  )
     return 'It is wrong about the parts that its holder has tested out of.'
-  const [less, more] = [covers.minutes, award.covers!.minutes].sort((a, b) => a - b) as [number, number]
+  const [less, more] = [covers.minutes, award.covers.minutes].sort((a, b) => a - b) as [number, number]
   return more <= less * (isSameVersion ? 1 : REVISED) ? '' : 'Its hours differ from this course’s estimate.'
 }

@@ -37,7 +37,7 @@ export async function openCertificates(course: Course, { verifier, ...others }: 
       const exhibits = await Promise.all(
         award.cards.map((card) => loadExhibit(toWorkEvidence(card, byLesson[card.id]!), ports)),
       )
-      return award.cards.filter((_card, i) => !exhibits[i]!.isSameEdition && !exhibits[i]!.isArchived)
+      return award.cards.filter((_card, i) => exhibits[i]!.match === 'missing')
     },
     verify: (evidence) => openVerification(evidence, awards, ports),
   }

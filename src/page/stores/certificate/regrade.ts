@@ -1,4 +1,3 @@
-import { findNarrowerLesson } from '../../../contract/uncounted-edits.ts'
 import type { SittingResult } from '../../../contract/sitting.ts'
 import { MINUTE } from '../../../course/sitting/plan.ts'
 import { playSitting } from '../../../course/sitting/play.ts'
@@ -8,6 +7,8 @@ import { getErrorMessage } from '../../../lib/error-message.ts'
 import { plural } from '../../../lib/plural.ts'
 import { summariseChecks } from '../check-summary.ts'
 import { createChecks, type ChecksPorts } from '../checks.ts'
+import { portsOfEdition } from '../edition-ports.ts'
+import type { StorePorts } from '../ports.ts'
 import { readValidLab } from '../run/request.ts'
 import type { Finding } from './claims.ts'
 import type { Exhibit } from './exhibit.ts'
@@ -33,12 +34,29 @@ export function estimateRegradeSeconds(exhibit: Exhibit): number {
   return SECONDS.sitting + (SECONDS.minute * computeSittingEnd(exhibit.record.handedIn!)) / MINUTE
 }
 
+type RegradePorts = ChecksPorts & Pick<StorePorts, 'runWorld'>
+
 /**
- * [A16] Grades the work with this site's checks, and compares the result with the claim. Logs are not compared, because
- * a newer library can change one without changing any result. `isSameSandbox`: the work passed on this version of
- * Faultline and its libraries.
+ * [A16] Grades the work by its edition, and compares the result with the claim. [G81] Work that fits several editions
+ * needs only one of them to agree. Logs are not compared, because a newer library can change one without changing any
+ * result. `isSameSandbox`: the work passed on this version of Faultline and its libraries.
  */
 export async function regrade(
+  exhibit: Exhibit,
+  isSameSandbox: boolean,
+  ports: RegradePorts,
+  onProgress: OnProgress,
+): Promise<RegradeResult> {
+  let first: RegradeResult | undefined
+  for (const one of [exhibit, ...(exhibit.kind === 'lesson' ? exhibit.alternatives : [])]) {
+    const result = await regradeOnce(one, isSameSandbox, portsOfEdition(ports, one.lesson), onProgress)
+    if (result.outcome === 'confirmed') return result
+    first ??= result
+  }
+  return first!
+}
+
+async function regradeOnce(
   exhibit: Exhibit,
   isSameSandbox: boolean,
   ports: ChecksPorts,
@@ -47,9 +65,7 @@ export async function regrade(
   if (exhibit.kind === 'flawed') return { ...exhibit.finding, lines: [] }
   let graded: Graded
   try {
-    graded = await (exhibit.kind === 'lesson'
-      ? checkByEitherRule(exhibit, ports, onProgress)
-      : replay(exhibit, ports, onProgress))
+    graded = await (exhibit.kind === 'lesson' ? check(exhibit, ports, onProgress) : replay(exhibit, ports, onProgress))
   } catch (error) {
     return {
       outcome: 'unrepeated',
@@ -57,32 +73,27 @@ export async function regrade(
       lines: [],
     }
   }
-  const { work, isSameEdition, isArchived, isInherited } = exhibit
+  const { work, lesson, match, isCurrent } = exhibit
+  // [D24] The points of a lesson that was whole count for its first half.
+  const isInherited = lesson.id !== work.id
   const { passed, reason, lines } = graded
   const { points, pointsMax } = isInherited ? { points: 0, pointsMax: 0 } : graded
   if (passed && points === work.points && pointsMax === work.pointsMax) {
     if (isInherited)
       return { outcome: 'confirmed', reason: `${reason} The work was done before this lesson was split off.`, lines }
-    const how = isArchived ? 'was graded by the edition that it was done on' : 'passes its current edition too'
-    const note = isSameEdition ? '' : ` The lesson has changed since, and the work ${how}.`
+    const how = isCurrent ? 'passes its current edition too' : 'was graded by the edition that it was done on'
+    const note = isCurrent && match !== 'missing' ? '' : ` The lesson has changed since, and the work ${how}.`
     return { outcome: 'confirmed', reason: `${reason}${note}`, lines }
   }
   const difference = passed
     ? `The work earns ${points} of ${pointsMax} points, but the certificate claims ${work.points} of ${work.pointsMax}.`
     : `The work does not pass. ${reason}`
-  if (isSameEdition && isSameSandbox) return { outcome: 'refused', reason: difference, lines }
-  const other = isSameEdition ? 'another version of the sandbox' : 'another edition of the lesson'
-  return { outcome: 'unrepeated', reason: `${difference} The certificate names ${other}, which may be why.`, lines }
+  if (match === 'named' && isSameSandbox) return { outcome: 'refused', reason: difference, lines }
+  const other = match === 'named' ? 'another version of the sandbox' : 'another edition of the lesson'
+  return { outcome: 'unrepeated', reason: `${difference} The work was done on ${other}, which may be why.`, lines }
 }
 
 type LessonExhibit = Extract<Exhibit, { kind: 'lesson' }>
-
-/** [G81] */
-async function checkByEitherRule(exhibit: LessonExhibit, ports: ChecksPorts, onProgress: OnProgress): Promise<Graded> {
-  const lesson = findNarrowerLesson(exhibit.lesson, exhibit.files)
-  const narrowly = lesson && (await check({ ...exhibit, lesson }, ports, onProgress))
-  return narrowly?.passed ? narrowly : check(exhibit, ports, onProgress)
-}
 
 /** Does what the Check button does, except that nothing is recorded. */
 async function check({ lesson, files }: LessonExhibit, ports: ChecksPorts, onProgress: OnProgress): Promise<Graded> {

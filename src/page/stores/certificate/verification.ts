@@ -1,9 +1,9 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Evidence, Work } from '../../../course/certify/self-study/evidence.ts'
 import type { ChecksPorts } from '../checks.ts'
-import type { VerifierPorts } from '../ports.ts'
+import type { StorePorts, VerifierPorts } from '../ports.ts'
 import type { Award } from './awards.ts'
-import { findClaimMismatch, type Finding, type Outcome } from './claims.ts'
+import { findClaimMismatch, type Finding, type Names, type Outcome } from './claims.ts'
 import { loadExhibit, type Exhibit, type ExhibitPorts } from './exhibit.ts'
 import { regrade, estimateRegradeSeconds, type RegradeResult } from './regrade.ts'
 
@@ -31,7 +31,9 @@ export interface VerificationState {
 export type Verification = StoreApi<VerificationState>
 
 /** There is no storage among these, so verifying cannot touch the visitor's own progress. */
-export type VerificationPorts = Omit<ChecksPorts, 'runtime'> & ExhibitPorts & { verifier: VerifierPorts; now(): number }
+export type VerificationPorts = Omit<ChecksPorts, 'runtime'> &
+  ExhibitPorts &
+  Pick<StorePorts, 'versions' | 'runWorld' | 'now'> & { verifier: VerifierPorts }
 
 const NO_SUCH_LESSON: RegradeResult = { outcome: 'unrepeated', reason: 'This site has no such lesson.', lines: [] }
 
@@ -53,13 +55,14 @@ export async function openVerification(
       return { work, exhibit, result: exhibit.kind === 'flawed' ? { ...exhibit.finding, lines: [] } : null }
     }),
   )
+  const objection = await findObjection(evidence, awards, ports)
   let stop = (): void => {}
   // The expectation counts as a first measurement, so that one odd lesson does not upset the estimate.
   const seconds = { expected: 30, taken: 30 }
 
   return createStore<VerificationState>()((set, get) => ({
     evidence,
-    objection: findClaimMismatch(evidence, awards, ports.versions?.course),
+    objection,
     rows,
     running: null,
     slowness: 1,
@@ -97,6 +100,20 @@ export async function openVerification(
       stop()
     },
   }))
+}
+
+/** [A25] A certificate from another version of the course may quote its lessons' earlier titles and objectives. */
+async function findObjection(evidence: Evidence, awards: readonly Award[], ports: VerificationPorts) {
+  const version = ports.versions?.course
+  const objection = findClaimMismatch(evidence, awards, version)
+  if (objection?.outcome !== 'unrepeated') return objection
+  const cards = awards[0]?.cards.filter(({ id }) => evidence.lessons.some((work) => work.id === id)) ?? []
+  const namesOf = async ({ id }: { id: string }): Promise<[string, Names[]]> => {
+    const lesson = await ports.verifier.loadLesson(id, async () => 0)
+    const earlier = (await ports.earlierEditions?.(lesson)) ?? []
+    return [id, [{ ...lesson, part: lesson.part.title }, ...earlier.flatMap(({ names }) => names ?? [])]]
+  }
+  return findClaimMismatch(evidence, awards, version, new Map(await Promise.all(cards.map(namesOf))))
 }
 
 /** The outcome for the whole certificate; null while it depends on work that has not been graded. */

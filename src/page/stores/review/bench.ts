@@ -7,7 +7,7 @@ import { canTakeEffect, offeredFaults } from '../../../course/review/offered-fau
 import { runTrials, type Outcome } from '../../../course/review/trial.ts'
 import type { Files, Lab, Lesson } from '../contract.ts'
 import type { StorePorts } from '../ports.ts'
-import { buildRunRequest, readValidLab } from '../run/request.ts'
+import { buildGradedRun, readValidLab } from '../run/request.ts'
 
 /** A project on which somebody tries out moves. */
 export interface Bench {
@@ -33,7 +33,7 @@ export interface TrialResult {
 }
 
 interface Setup {
-  lesson: Pick<Lesson, 'id' | 'seeds' | 'requests' | 'faults'>
+  lesson: Pick<Lesson, 'id' | 'seeds' | 'machinesDiffer' | 'requests' | 'faults'>
   files: Files
   /** The project to compare with. */
   baseline?: Files
@@ -62,7 +62,7 @@ export async function openBench(setup: Setup, ports: BenchPorts): Promise<Bench>
     return lab
   }
   const outcomeOf = async (project: Files, actions: readonly Action[]): Promise<Outcome> => {
-    const run = buildRunRequest(ports.newId(), project, await labIn(project), lesson.seeds[0] ?? 1)
+    const run = buildGradedRun(ports.newId(), project, await labIn(project), lesson)
     return (await runTrials(ports.runtime, run, [actions], { world: await ports.loadWorld(lesson.id), judge }))[0]!
   }
   const lab = await labIn(baseline ?? files)

@@ -1,4 +1,12 @@
-import { DEFAULT_EPOCH, DEFAULT_LIMITS, type Lab, type Ns, type RunRequest, type TimedCommand } from '../contract.ts'
+import {
+  DEFAULT_EPOCH,
+  DEFAULT_LIMITS,
+  type Lab,
+  type Lesson,
+  type Ns,
+  type RunRequest,
+  type TimedCommand,
+} from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 import type { RunState } from './state.ts'
 import type { StorePorts } from '../ports.ts'
@@ -32,6 +40,17 @@ export function buildRunRequest(
     ...(replay?.forwardOnly ? { forwardOnly: true } : {}),
   }
 }
+
+/** The run from which the worlds of a lesson's checks are made. */
+export const buildGradedRun = (
+  runId: string,
+  files: ProjectFiles,
+  lab: Lab,
+  lesson: Pick<Lesson, 'seeds' | 'machinesDiffer'>,
+): RunRequest => ({
+  ...buildRunRequest(runId, files, lab, lesson.seeds[0] ?? 1),
+  machinesDiffer: lesson.machinesDiffer ?? true,
+})
 
 /** Returns no lab if there is any problem: the errors of half a lab would explain less than the problem does. */
 export async function readValidLab(

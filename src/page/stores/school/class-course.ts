@@ -1,5 +1,6 @@
-import type { EarlierEdition, Lesson, LessonCard } from '../../../contract/lesson.ts'
-import { applyEarlierEdition } from '../../../contract/earlier-editions.ts'
+import type { Lesson, LessonCard } from '../../../contract/lesson.ts'
+import type { Edition } from '../../../contract/edition.ts'
+import { applyEdition } from '../../../course/editions/apply-edition.ts'
 import type { ClassCard, ShownLesson } from '../../../contract/school-lessons.ts'
 import type { Timers } from '../ports.ts'
 import { getCurrentClass, type ClassCourse, type SchoolClient } from './client.ts'
@@ -60,8 +61,8 @@ export async function openClassCourse(
     worldOf: (id) => (entryOf(id)?.card ? (entryOf(id)!.worldOf ?? '') : id),
     earlierEditionsOf: (lesson: Lesson) =>
       entryOf(lesson.id) &&
-      school.request<EarlierEdition[]>('GET', `${pathOf(lesson.id)}/earlier`).then(
-        (editions) => editions.map((edition) => applyEarlierEdition(lesson, edition)),
+      school.request<Edition[]>('GET', `${pathOf(lesson.id)}/earlier`).then(
+        (editions) => editions.map((edition) => applyEdition(lesson, edition)),
         () => [],
       ),
     async changes(at, lesson) {

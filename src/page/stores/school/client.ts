@@ -2,7 +2,6 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Lesson, LessonCard } from '../../../contract/lesson.ts'
 import type { ShownLesson } from '../../../contract/school-lessons.ts'
 import type { Account, ErrorResponseBody, SignInResponse } from '../../../contract/school.ts'
-import type { OutsideWorld } from '../../../contract/outside-world.ts'
 
 /** A request that failed, in words for the user. `status` is 0 if the school could not be reached. */
 export class SchoolError extends Error {
@@ -62,8 +61,6 @@ export interface ClassCourse {
 
 /** The page's connection to the school that serves it. */
 export interface SchoolClient {
-  /** Runs the outside world of an exam that the school has dealt. */
-  examWorld?(script: string): Promise<OutsideWorld>
   course?: ClassCourse
   store: StoreApi<SchoolState>
   /** The user has said that this is a shared computer. */

@@ -4,6 +4,7 @@ import type { SittingRecord, SittingResult } from '../../../contract/sitting.ts'
 import type { Plan, PlannedTask } from '../../../course/sitting/plan.ts'
 import { withScript } from '../../../course/sitting/rules.ts'
 import { computeFileEdits, type Files } from '../contract.ts'
+import { portsOfEdition } from '../edition-ports.ts'
 import type { LessonStores } from '../lesson-stores.ts'
 import { filesAfter } from '../run/past-run.ts'
 import { openSitting, toSittingVerdict, type SittingContext } from '../sitting/open.ts'
@@ -94,10 +95,9 @@ export function examSeat(lesson: string, classId: string, around: SittingContext
       const keepTerms = () => ports.sittings.write(termsKey, { id, limit: plan.limit, reopenings: dealt.reopenings })
       keepTerms()
       // [SC35] The site may have another edition of the exam by now, or none.
-      const loadWorld = async () => (dealt.world === null ? undefined : school.examWorld!(dealt.world))
-      const own = { ...around, ports: { ...ports, loadWorld } }
+      const own = { ...around, ports: portsOfEdition(ports, dealt) }
       const sat = { ...dealt.lesson, start: plan.platform }
-      return openSitting(sat, plan, storage, kept, own, (session, workspace, hasDraft) => {
+      return openSitting({ lesson: sat, plan }, storage, kept, own, (session, workspace, hasDraft) => {
         if (known?.reopenings === dealt.reopenings && known.limit < plan.limit)
           session.store.setState({ notice: extraTimeNotice(plan.limit - known.limit) })
         if (!hasDraft)

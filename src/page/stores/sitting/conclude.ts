@@ -9,6 +9,8 @@ import type { StorePorts } from '../ports.ts'
 import type { Session } from './session.ts'
 
 interface Hooks {
+  /** The id of the edition under which it is marked. */
+  edition: string | undefined
   onResult(result: SittingResult, record: SittingRecord): Promise<void>
   isClosed(): boolean
 }
@@ -24,7 +26,7 @@ const UPDATED =
 export async function concludeSitting(
   session: Session,
   observations: Observations,
-  { onResult, isClosed }: Hooks,
+  { edition, onResult, isClosed }: Hooks,
   ports: StorePorts,
 ): Promise<void> {
   const { store } = session
@@ -41,10 +43,11 @@ export async function concludeSitting(
   // The hash and the version of Faultline belong together. Once there is a hash, the record never changes.
   if (first === '')
     session.keep({ hash, ...(versions && site ? { versions: { ...versions, faultline: site.faultline } } : {}) })
-  const hasOtherRules = versions !== undefined && versions.edition !== site?.editions[lesson]
+  const hasOtherRules = versions !== undefined && versions.edition !== edition
   if (day === undefined && (hasOtherRules || (first !== '' && first !== hash))) store.setState({ notice: UPDATED })
   const result = scoreSitting(plan, observations, { handedIn: handedIn!, report })
-  const trouble = plan.rules.solutions && plan.tasks.length === 1 ? observations.seen.find(({ ok }) => !ok) : undefined
+  const isRepairKnown = plan.rules.solutions && plan.tasks.length === 1 && plan.tasks[0]!.solution.length > 0
+  const trouble = isRepairKnown ? observations.seen.find(({ ok }) => !ok) : undefined
   store.setState({
     result,
     line:

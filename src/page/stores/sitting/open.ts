@@ -1,16 +1,11 @@
+import type { LessonInEdition } from '../../../contract/lesson.ts'
 import { NO_REPORT, SITTING_FILE, type SittingRecord, type SittingResult } from '../../../contract/sitting.ts'
-import {
-  isSitting,
-  MINUTE,
-  planSitting,
-  seedOfDay,
-  type Plan,
-  type SittingLesson,
-} from '../../../course/sitting/plan.ts'
+import { MINUTE, planSitting, seedOfDay, type Plan, type SittingLesson } from '../../../course/sitting/plan.ts'
 import { redrawSitting } from '../../../course/sitting/redraw.ts'
 import { computeSittingEdition } from '../../../course/sitting/rules.ts'
 import { createChecks } from '../checks.ts'
 import type { Lesson, Verdict } from '../contract.ts'
+import { portsOfEdition } from '../edition-ports.ts'
 import { followRuns } from '../follow-runs.ts'
 import type { LessonStores } from '../lesson-stores.ts'
 import { autosaveWorkspace, loadDraft } from '../persist/autosave.ts'
@@ -33,7 +28,7 @@ import { lazyStorage } from './stored-checkpoint.ts'
 export interface Seat {
   /** For the incident of the day: today's date in UTC, so that it is the same for everybody. */
   day: string | undefined
-  /** `outdated`: the lesson has changed since it was drawn. */
+  /** `outdated`: the site lacks the edition from which it was drawn. */
   status(): 'none' | 'outdated' | 'begun' | 'over'
   /** Null until it is handed in, and for the incident of the day, which counts for nothing. */
   finished(): FinishedSitting | null
@@ -53,7 +48,11 @@ export interface SittingContext {
 /** An incident of yesterday can be finished for so many milliseconds after the page has last seen it. */
 const OVER_MIDNIGHT = 3_600_000
 
-export function createSeat(lesson: Lesson & SittingLesson, isDaily: boolean, around: SittingContext): Seat {
+export async function createSeat(
+  lesson: Lesson & SittingLesson,
+  isDaily: boolean,
+  around: SittingContext,
+): Promise<Seat> {
   const { ports } = around
   const day = isDaily ? new Date(ports.now()).toISOString().slice(0, 10) : undefined
   const storage = new KeptSitting(ports.sittings, isDaily ? 'today' : lesson.id)
@@ -65,6 +64,9 @@ export function createSeat(lesson: Lesson & SittingLesson, isDaily: boolean, aro
       (kept.record.handedIn !== null || ports.now() - kept.clock.seen > OVER_MIDNIGHT)
     return isOld ? null : kept
   }
+  const named = current()?.record
+  const isEarlier = named !== undefined && named.versions?.edition !== lesson.edition
+  const editions: LessonInEdition[] = [lesson, ...((isEarlier && (await ports.earlierEditions?.(lesson))) || [])]
   // If it cannot be removed, it only takes room: no other sitting can use it.
   const removeCheckpoint = (): void =>
     void lazyStorage(ports.checkpoints)
@@ -75,7 +77,7 @@ export function createSeat(lesson: Lesson & SittingLesson, isDaily: boolean, aro
     status() {
       const record = current()?.record
       if (record === undefined) return 'none'
-      if (redrawSitting(lesson, record) === null) return 'outdated'
+      if (redrawSitting(record, editions) === undefined) return 'outdated'
       return record.handedIn === null ? 'begun' : 'over'
     },
     finished: () => (isDaily ? null : storage.finished()),
@@ -117,23 +119,28 @@ export function createSeat(lesson: Lesson & SittingLesson, isDaily: boolean, aro
     },
     open() {
       const kept = current()!
-      const plan = redrawSitting(lesson, kept.record)?.plan ?? planSitting(lesson, kept.record)
-      return openSitting(lesson, plan, storage, kept, around)
+      const found = redrawSitting(kept.record, editions) ?? {
+        lesson: editions[0]!,
+        plan: planSitting(lesson, kept.record),
+      }
+      const versions = found.lesson === lesson ? versionsOf(lesson, ports) : kept.record.versions
+      return openSitting({ ...found, versions }, storage, kept, {
+        ...around,
+        ports: portsOfEdition(ports, found.lesson),
+      })
     },
   }
 }
 
-function versionsOf({ id }: Lesson, { versions }: StorePorts): SittingRecord['versions'] {
-  const edition = versions?.editions[id]
-  return versions && edition ? { faultline: versions.faultline, course: versions.course, edition } : undefined
-}
+const versionsOf = ({ edition }: Lesson, { versions }: StorePorts): SittingRecord['versions'] =>
+  versions && edition ? { ...versions, edition } : undefined
 
 /** Connects a sitting to the school that deals and grades it. Returns a function that disconnects. */
 type Connect = (session: Session, workspace: WorkspaceStore, hasDraft: boolean) => () => void
 
+/** `lesson` is in the sitting's own edition. `versions`: what its record is to name. */
 export async function openSitting(
-  lesson: Lesson,
-  plan: Plan,
+  { lesson, plan, versions }: { lesson: Lesson; plan: Plan; versions?: SittingRecord['versions'] },
   storage: KeptSitting,
   kept: SittingSnapshot,
   { settings, progress, ports }: SittingContext,
@@ -144,7 +151,6 @@ export async function openSitting(
   const workspace = createWorkspace(own, draft)
   if (problem !== '') workspace.setState({ save: { kind: 'memory', reason: problem } })
   const autosave = autosaveWorkspace(own, workspace, { stored, restored: draft !== stored, tab: ports.newId() }, ports)
-  const isEarlier = isSitting(lesson) && redrawSitting(lesson, kept.record)?.isEarlier
   let isClosed = false
   const onResult = async (result: SittingResult, record: SittingRecord): Promise<void> => {
     if (record.day !== undefined) return recordIncident(ports.sittings, { day: record.day, passed: result.passed })
@@ -161,10 +167,15 @@ export async function openSitting(
       storage,
       kept,
       workspace,
-      // The current edition does not draw an earlier sitting, so the grader must not be sent there.
-      versions: isEarlier ? kept.record.versions : versionsOf(lesson, ports),
+      versions,
       onEnd: async (observations) => {
-        if (!connect) await concludeSitting(session, observations, { onResult, isClosed: () => isClosed }, ports)
+        if (!connect)
+          await concludeSitting(
+            session,
+            observations,
+            { edition: lesson.edition, onResult, isClosed: () => isClosed },
+            ports,
+          )
       },
     },
     ports,

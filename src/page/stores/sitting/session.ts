@@ -89,7 +89,14 @@ export class Session {
     this.#ports = ports
     this.#clock = clock
     this.#observations = new Observations(plan)
-    this.#replay = { files: plan.files, epoch: DEFAULT_EPOCH, commands: [], until: 0, forwardOnly: true }
+    this.#replay = {
+      files: plan.files,
+      epoch: DEFAULT_EPOCH,
+      machinesDiffer: plan.machinesDiffer,
+      commands: [],
+      until: 0,
+      forwardOnly: true,
+    }
     const storage = lazyStorage(ports.checkpoints)
     this.#checkpoints = new Checkpoints({
       storage: {

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import { Link } from 'wouter'
-import { chooseEvidenceVersion, MAX_HOLDER_NAME_LENGTH } from '../../../course/certify/self-study/evidence.ts'
+import { VERSION, MAX_HOLDER_NAME_LENGTH } from '../../../course/certify/self-study/evidence.ts'
 import { VERIFY_PATH, type CertificateFields } from '../../../course/certify/self-study/certificate-sheet.ts'
 import {
   formatLocalDay,
@@ -88,7 +88,7 @@ function Certificate({ award, certificates }: { award: Award; certificates: Cert
       const aid = isComplete(progress) ? progress!.aid : aidOfNextPass(progress)
       return { ...accountFor(card, { ...progress, aid }), points: card.points, pointsMax: card.points }
     })
-    const version = chooseEvidenceVersion(award.kind)
+    const version = VERSION
     return { ...award, version, name: name || 'Your name', date: today, site: '', lessons, fingerprint: null }
   }, [evidence, earned, certificates, award, byLesson, name, today])
   return (

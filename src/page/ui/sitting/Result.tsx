@@ -19,7 +19,7 @@ export function Result({ result }: { result: SittingResult }) {
   const hasInstructor = useHasInstructor()
   const { school } = useAppStores()
   const part = useLessonPosition(lesson)?.part
-  const model = rules.solutions ? tasks[0]!.report : undefined
+  const model = rules.solutions && tasks[0]!.solution.length > 0 ? tasks[0]!.report : undefined
   return (
     <div className={styles.result}>
       <Verdict result={result} />
