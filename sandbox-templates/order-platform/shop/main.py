@@ -34,19 +34,30 @@ async def health() -> dict:
 
 @app.post("/orders", status_code=201)
 async def place(
-    new: NewOrder, idempotency_key: Annotated[str | None, Header()] = None
+    new: NewOrder,
+    # The key becomes part of URLs, so it may hold no slash or question mark.
+    idempotency_key: Annotated[
+        str | None, Header(pattern=r"^[\w-]{1,64}$")
+    ] = None,
 ) -> Order:
-    """Customers may send an order again. Each step knows it by its id."""
+    """Customers may send an order again. Each step knows it by its id.
+
+    Two shortcuts: all customers share one space of keys, and there is no
+    outbox, so only a resend finishes an order that was interrupted.
+    """
     order = Order(
-        id=idempotency_key or uuid4().hex[:8],
+        id=idempotency_key or uuid4().hex,
         total=prices.total_of(new.item, new.quantity),
         **new.model_dump(exclude={"card"}),
     )
     await stock.reserve(order)
     try:
         await payments.charge(order, new.card)
-    except HTTPException:
-        await stock.release(order)
+    except HTTPException as error:
+        # The pieces stay reserved if the money may have moved: after a
+        # timeout, or if an earlier order with this key was paid.
+        if error.status_code == 402 and not await store.has(order.id):
+            await stock.release(order)
         raise
     await store.add(order)
     await events.announce(order)

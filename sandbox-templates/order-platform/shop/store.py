@@ -40,3 +40,9 @@ async def orders_of(customer: str) -> list[Order]:
             (customer,),
         )
         return await rows.fetchall()
+
+
+async def has(order_id: str) -> bool:
+    async with pool.connection() as db:
+        found = await db.execute("SELECT FROM orders WHERE id = %s", [order_id])
+        return found.rowcount > 0
