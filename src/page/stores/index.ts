@@ -24,7 +24,6 @@ export type {
   DraftStorage,
   FolderJournal,
   Journal,
-  JournalContent,
   Step,
   TabChannel,
   TabMessage,

@@ -1,4 +1,5 @@
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
+import { openDB, type DBSchema } from 'idb'
+import { connectLazily, nameDatabase } from './connection.ts'
 import type { CheckpointStorage } from './types.ts'
 
 interface Head {
@@ -18,68 +19,62 @@ const MAX_SITTINGS = 3
 
 const partsOf = (sitting: string): IDBKeyRange => IDBKeyRange.bound([sitting], [sitting, []])
 
-/**
- * Checkpoints in IndexedDB. They have a database of their own, so that the one with the learner's work never changes
- * for them. `owner`: as for that one.
- */
+/** The checkpoints of sittings in IndexedDB. */
 export function openCheckpoints(owner: string): CheckpointStorage {
-  async function using<T>(work: (db: IDBPDatabase<Tables>) => Promise<T>): Promise<T> {
-    const db = await openDB<Tables>(`faultline-checkpoints${owner === '' ? '' : `:${owner}`}`, 1, {
-      upgrade(made) {
-        made.createObjectStore('heads')
-        made.createObjectStore('parts')
+  const open = connectLazily<Tables>((handlers) =>
+    openDB(nameDatabase('faultline-checkpoints', owner), 1, {
+      ...handlers,
+      upgrade(db) {
+        db.createObjectStore('heads')
+        db.createObjectStore('parts')
       },
-    })
-    return work(db).finally(() => db.close())
-  }
+    }),
+  )
 
   return {
-    put: (sitting, name, part) => using(async (db) => void (await db.put('parts', part, [sitting, name]))),
+    put: async (sitting, name, part) => void (await (await open()).put('parts', part, [sitting, name])),
 
-    commit: (sitting, head, names) =>
-      using(async (db) => {
-        const transaction = db.transaction(['heads', 'parts'], 'readwrite')
-        await Promise.all([replace(), transaction.done])
+    async commit(sitting, head, names) {
+      const transaction = (await open()).transaction(['heads', 'parts'], 'readwrite')
+      await Promise.all([replace(), transaction.done])
 
-        async function replace(): Promise<void> {
-          const [heads, parts] = [transaction.objectStore('heads'), transaction.objectStore('parts')]
-          const [sittings, all, keys] = await Promise.all([heads.getAllKeys(), heads.getAll(), parts.getAllKeys()])
-          const present = new Set(keys.flatMap(([of, name]) => (of === sitting ? [name] : [])))
-          if (!names.every((name) => present.has(name))) throw new Error('a part of the checkpoint is missing')
-          const others = all
-            .map((other, i) => ({ ...other, sitting: sittings[i]! }))
-            .filter((other) => other.sitting !== sitting)
-            .sort((a, b) => b.stored - a.stored)
-          const dropped = others.splice(MAX_SITTINGS - 1)
-          const needed = new Map([{ sitting, names }, ...others].map((one) => [one.sitting, new Set(one.names)]))
-          await Promise.all([
-            heads.put({ head, names, stored: Date.now() }, sitting),
-            ...dropped.map((other) => heads.delete(other.sitting)),
-            ...keys.filter(([of, name]) => !needed.get(of)?.has(name)).map((key) => parts.delete(key)),
-          ])
-        }
-      }),
-
-    read: (sitting) =>
-      using(async (db) => {
-        const transaction = db.transaction(['heads', 'parts'])
-        const parts = transaction.objectStore('parts')
-        const [found, keys, blobs] = await Promise.all([
-          transaction.objectStore('heads').get(sitting),
-          parts.getAllKeys(partsOf(sitting)),
-          parts.getAll(partsOf(sitting)),
-        ])
-        return found ? { head: found.head, parts: new Map(keys.map(([, name], i) => [name, blobs[i]!])) } : null
-      }),
-
-    remove: (sitting) =>
-      using(async (db) => {
-        const transaction = db.transaction(['heads', 'parts'], 'readwrite')
+      async function replace(): Promise<void> {
+        const [heads, parts] = [transaction.objectStore('heads'), transaction.objectStore('parts')]
+        const [sittings, all, keys] = await Promise.all([heads.getAllKeys(), heads.getAll(), parts.getAllKeys()])
+        const present = new Set(keys.flatMap(([of, name]) => (of === sitting ? [name] : [])))
+        if (!names.every((name) => present.has(name))) throw new Error('a part of the checkpoint is missing')
+        const others = all
+          .map((other, i) => ({ ...other, sitting: sittings[i]! }))
+          .filter((other) => other.sitting !== sitting)
+          .sort((a, b) => b.stored - a.stored)
+        const dropped = others.splice(MAX_SITTINGS - 1)
+        const needed = new Map([{ sitting, names }, ...others].map((one) => [one.sitting, new Set(one.names)]))
         await Promise.all([
-          transaction.objectStore('heads').delete(sitting),
-          transaction.objectStore('parts').delete(partsOf(sitting)),
-          transaction.done,
+          heads.put({ head, names, stored: Date.now() }, sitting),
+          ...dropped.map((other) => heads.delete(other.sitting)),
+          ...keys.filter(([of, name]) => !needed.get(of)?.has(name)).map((key) => parts.delete(key)),
         ])
-      }),
+      }
+    },
+
+    async read(sitting) {
+      const transaction = (await open()).transaction(['heads', 'parts'])
+      const parts = transaction.objectStore('parts')
+      const [found, keys, blobs] = await Promise.all([
+        transaction.objectStore('heads').get(sitting),
+        parts.getAllKeys(partsOf(sitting)),
+        parts.getAll(partsOf(sitting)),
+      ])
+      return found ? { head: found.head, parts: new Map(keys.map(([, name], i) => [name, blobs[i]!])) } : null
+    },
+
+    async remove(sitting) {
+      const transaction = (await open()).transaction(['heads', 'parts'], 'readwrite')
+      await Promise.all([
+        transaction.objectStore('heads').delete(sitting),
+        transaction.objectStore('parts').delete(partsOf(sitting)),
+        transaction.done,
+      ])
+    },
   }
 }

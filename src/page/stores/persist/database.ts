@@ -1,5 +1,6 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
 import type { LessonProgress, ProgressStorage } from '../ports.ts'
+import { connectLazily, nameDatabase, type Handlers } from './connection.ts'
 import type { Draft, DraftStorage } from './types.ts'
 
 /**
@@ -20,6 +21,8 @@ interface Work {
   progress: LessonProgress[]
 }
 
+const NO_WORK: Work = { drafts: [], progress: [] }
+
 export interface Database {
   drafts: DraftStorage
   progress: ProgressStorage
@@ -29,23 +32,16 @@ export interface Database {
 const COMMON = 'faultline'
 
 /**
- * The learner's work in IndexedDB. It is opened when first used, and again after a failure, so the next save works once
- * the browser has space or permission. `owner`: whose work it is, where several people or courses share the browser's
- * storage. `place`: the page's folder on its host. If it is the owner too,
- * the new database begins with the work that the course may have stored in the common one.
+ * The learner's work in IndexedDB. `owner`: whose work it is, where several people or courses share the browser's
+ * storage. `place`: the page's folder on its host. If it is the owner too, the new database begins with the work that
+ * the course may have stored in the common one.
  */
 export function openDatabase(owner = '', place = ''): Database {
-  const name = owner === '' ? COMMON : `${COMMON}:${owner}`
-  let opening: Promise<IDBPDatabase<Tables>> | null = null
-  const open = () => {
-    opening ??= openTables(name, owner === place ? place : '', () => {
-      opening = null
-    }).catch((error: unknown) => {
-      opening = null
-      throw error
-    })
-    return opening
-  }
+  const name = nameDatabase(COMMON, owner)
+  const open = connectLazily<Tables>(async (handlers) => {
+    const inherits = owner !== '' && owner === place && !(await exists(name))
+    return openTables(name, inherits ? await commonWork(place) : NO_WORK, handlers)
+  })
 
   return {
     drafts: {
@@ -72,9 +68,9 @@ export function openDatabase(owner = '', place = ''): Database {
   }
 }
 
-async function openTables(name: string, heir: string, closed: () => void): Promise<IDBPDatabase<Tables>> {
-  const inherited = heir !== '' && !(await exists(name)) ? await commonWork(heir) : { drafts: [], progress: [] }
+function openTables(name: string, inherited: Work, handlers: Handlers<Tables> = {}): Promise<IDBPDatabase<Tables>> {
   return openDB<Tables>(name, 1, {
+    ...handlers,
     // This is one transaction. If the page closes meanwhile, the next one inherits everything.
     upgrade(db) {
       const drafts = db.createObjectStore('drafts', { keyPath: 'lessonId' })
@@ -82,13 +78,6 @@ async function openTables(name: string, heir: string, closed: () => void): Promi
       for (const draft of inherited.drafts) void drafts.put(draft)
       for (const lesson of inherited.progress) void progress.put(lesson)
     },
-    // A newer version of the page is waiting in another tab, or the browser has closed the database. Open it again next
-    // time.
-    blocking: (_current, _blocked, event) => {
-      ;(event.target as IDBDatabase).close()
-      closed()
-    },
-    terminated: closed,
   })
 }
 
@@ -97,7 +86,7 @@ const exists = async (name: string): Promise<boolean> =>
   ((await indexedDB.databases?.()) ?? []).some((database) => database.name === name)
 
 async function commonWork(place: string): Promise<Work> {
-  const common = await openTables(COMMON, '', () => {})
+  const common = await openTables(COMMON, NO_WORK)
   const [drafts, progress] = await Promise.all([common.getAll('drafts'), common.getAll('progress')])
   common.close()
   const mayBeOurs = (stored: Placed): boolean => stored.place === undefined || stored.place === place

@@ -2,15 +2,8 @@ import * as z from 'zod/mini'
 import { fileEditsSchema, fileOrNoneSchema } from '../../../contract/files.ts'
 import type { AnswerStorage, SettingsStorage, SittingStorage } from '../ports.ts'
 import { tryWebStorage, readJson, SETTINGS_KEY } from './storage.ts'
-import type { Draft, FolderJournal, Journal, JournalContent, Step, UnwrittenEdits, VariantStorage } from './types.ts'
+import type { FolderJournal, Journal, Step, UnwrittenEdits, VariantStorage } from './types.ts'
 
-const tabs = { open: z.array(z.string()), active: z.string() }
-const draftSchema: z.ZodMiniType<Draft> = z.object({
-  lessonId: z.string(),
-  version: z.int(),
-  edits: fileEditsSchema,
-  ...tabs,
-})
 const length = z.int().check(z.nonnegative())
 const stepSchema: z.ZodMiniType<Step> = z.object({
   follows: z.int(),
@@ -19,9 +12,10 @@ const stepSchema: z.ZodMiniType<Step> = z.object({
   edits: fileEditsSchema,
   splices: z.array(z.object({ path: z.string(), at: length, drop: length, text: z.string() })),
   back: z.array(z.string()),
-  ...tabs,
+  open: z.array(z.string()),
+  active: z.string(),
 })
-const journalledSchema: z.ZodMiniType<JournalContent> = z.union([z.array(stepSchema), draftSchema])
+const journalledSchema = z.array(stepSchema)
 
 /** `owner` and `place` as for the database. */
 export function createLocalJournal(owner = '', place = ''): Journal {
@@ -35,7 +29,7 @@ export function createLocalJournal(owner = '', place = ''): Journal {
       const parsed = journalledSchema.safeParse(
         readJson(keyOf(lessonId)) ?? (owner === place ? readJson(`faultline:journal:${lessonId}`) : undefined),
       )
-      return parsed.success ? parsed.data : null
+      return parsed.data ?? []
     },
     clear: (lessonId) => void tryWebStorage((storage) => storage.removeItem(keyOf(lessonId))),
   }

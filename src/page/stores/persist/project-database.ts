@@ -1,7 +1,8 @@
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
+import { openDB, type DBSchema } from 'idb'
 import { computeFileEdits, type Files } from '../contract.ts'
 import { toDraftId, toProjectId } from '../playground/ids.ts'
 import type { ProjectCard, ProjectStorage } from '../playground/types.ts'
+import { connectLazily, nameDatabase } from './connection.ts'
 import type { Draft } from './types.ts'
 
 interface Tables extends DBSchema {
@@ -13,28 +14,18 @@ interface Tables extends DBSchema {
 
 const ALL = ['cards', 'starts', 'drafts'] as const
 
-/** The playground's projects, in a database of their own. `owner`: as for the database of lessons. */
+/** The playground's projects in IndexedDB. */
 export function openProjectDatabase(owner: string, now: () => number): ProjectStorage {
-  let opening: Promise<IDBPDatabase<Tables>> | null = null
-  const forget = () => {
-    opening = null
-  }
-  const open = () =>
-    (opening ??= openDB<Tables>(`faultline-projects${owner === '' ? '' : `:${owner}`}`, 1, {
+  const open = connectLazily<Tables>((handlers) =>
+    openDB(nameDatabase('faultline-projects', owner), 1, {
+      ...handlers,
       upgrade(db) {
         db.createObjectStore('cards', { keyPath: 'id' })
         db.createObjectStore('starts')
         db.createObjectStore('drafts', { keyPath: 'lessonId' })
       },
-      blocking(_current, _blocked, event) {
-        ;(event.target as IDBDatabase).close()
-        forget()
-      },
-      terminated: forget,
-    }).catch((error: unknown) => {
-      forget()
-      throw error
-    }))
+    }),
+  )
 
   return {
     list: async () => (await open()).getAll('cards'),

@@ -61,13 +61,10 @@ export interface Splice {
   text: string
 }
 
-/** The journal's content: the steps since the stored draft. Older versions of the page wrote the whole draft. */
-export type JournalContent = Draft | readonly Step[]
-
-/** Synchronous storage, because asynchronous work may not finish while a tab closes. */
+/** The steps since the stored draft. It is synchronous, because asynchronous work may not finish while a tab closes. */
 export interface Journal {
   write(lessonId: string, steps: readonly Step[]): void
-  read(lessonId: string): JournalContent | null
+  read(lessonId: string): readonly Step[]
   clear(lessonId: string): void
 }
 

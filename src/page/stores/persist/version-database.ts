@@ -1,31 +1,28 @@
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
+import { openDB, type DBSchema } from 'idb'
 import type { LessonVersions, VersionStorage } from '../versions/types.ts'
+import { connectLazily, nameDatabase } from './connection.ts'
 
 interface Tables extends DBSchema {
   versions: { key: string; value: LessonVersions }
 }
 
-/**
- * The versions of each lesson's files in IndexedDB. They have a database of their own, so that the pages of earlier
- * releases can still open the one with the learner's work. `owner`: as for that one.
- */
+/** The versions of each lesson's files in IndexedDB. */
 export function openVersionDatabase(owner: string): VersionStorage {
-  async function using<T>(work: (db: IDBPDatabase<Tables>) => Promise<T>): Promise<T> {
-    const db = await openDB<Tables>(`faultline-versions${owner === '' ? '' : `:${owner}`}`, 1, {
-      upgrade: (made) => void made.createObjectStore('versions', { keyPath: 'lessonId' }),
-    })
-    return work(db).finally(() => db.close())
-  }
+  const open = connectLazily<Tables>((handlers) =>
+    openDB(nameDatabase('faultline-versions', owner), 1, {
+      ...handlers,
+      upgrade: (db) => void db.createObjectStore('versions', { keyPath: 'lessonId' }),
+    }),
+  )
 
   return {
-    load: (lessonId) => using(async (db) => (await db.get('versions', lessonId))?.versions ?? []),
-    all: () => using((db) => db.getAll('versions')),
-    update: (lessonId, change) =>
-      using(async (db) => {
-        const { store, done } = db.transaction('versions', 'readwrite')
-        const versions = change((await store.get(lessonId))?.versions ?? [])
-        await Promise.all([store.put({ lessonId, versions }), done])
-        return versions
-      }),
+    load: async (lessonId) => (await (await open()).get('versions', lessonId))?.versions ?? [],
+    all: async () => (await open()).getAll('versions'),
+    async update(lessonId, change) {
+      const { store, done } = (await open()).transaction('versions', 'readwrite')
+      const versions = change((await store.get(lessonId))?.versions ?? [])
+      await Promise.all([store.put({ lessonId, versions }), done])
+      return versions
+    },
   }
 }
