@@ -9,6 +9,7 @@ import { formatCourseChange } from '../../src/school/course/change-report.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { readSchoolCourse } from '../../src/school/school.ts'
 import { startGrading } from '../../src/school/submissions/grading.ts'
+import { finishUpgrades } from '../../src/school/upgrades/run.ts'
 import { LESSON, useSchool } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
 
@@ -22,6 +23,18 @@ def test_unknown(lab):
 
 const test = useSchool([LESSON], { [CHECK]: checkFor(400) })
 const plan = () => planChange(test.school, { seconds: 300 })
+
+/** Returns what it says. */
+async function upgrade(): Promise<string> {
+  let said = ''
+  await finishUpgrades(test.school, (text) => (said += text))
+  return said.trim()
+}
+
+async function upgradeFromFirstRelease(): Promise<string> {
+  await test.school.db.insertInto('pending_upgrades').values({ name: 'from-0.1' }).execute()
+  return upgrade()
+}
 
 it(
   '[SC6] [SC7] [SC8] reports a wrong withheld check, and its correction is regraded within the same attempt',
@@ -123,19 +136,16 @@ it(
       .insertInto('policies')
       .values({ class_id: id, lesson: LESSON, due: new Date(due), late: 0, penalty_per_day: 0 })
       .execute()
-    await db.deleteFrom('syllabus').execute()
 
-    const change = await plan()
-    expect(formatCourseChange(change).split('\n')).toEqual([
+    expect((await upgradeFromFirstRelease()).split('\n')).toEqual([
       'This version of Faultline corrects 3 grades:',
       `  A class, Earlier maximum, ${LESSON}: from 11 of 11 to 14 of 14. The lesson had several maxima.`,
       `  A class, Last minute, ${LESSON}: from 0 of 14 to 14 of 14. A deadline includes its minute, and late days follow the clocks.`,
       `  A class, Short extension, ${LESSON}: from 0 of 14 to 14 of 14. An extension had shortened the deadline.`,
     ])
-    await applyChange(test.school, change)
+    expect(await upgrade()).toBe('')
     const history = await test.json<HistoryEntry[]>(instructor, 'GET', `${inClass}/history`)
     expect(history.filter(({ kind }) => kind === 'correction')).toHaveLength(3)
-    expect((await plan()).grades).toEqual([])
   },
 )
 
@@ -144,11 +154,16 @@ it('[SC6] [SC61] points that 0.1 gave by hand stay, although the first proof of 
   const { db } = test.school
   await db.insertInto('decisions').values({ class_id: id, user_id: learner.id, lesson: LESSON, points: 7 }).execute()
   const proved = await plan()
-  await db.deleteFrom('syllabus').execute()
   const unproved = proved.entries.map((entry) => ({ ...entry, digest: '', pointsMax: 11 }))
-  await applyChange(test.school, { ...proved, before: null, entries: unproved })
+  await applyChange(test.school, { ...proved, entries: unproved })
+  await upgradeFromFirstRelease()
   await applyChange(test.school, { ...proved, before: unproved })
-  expect(await test.json(learner, 'GET', `${inClass}/standings`)).toMatchObject([{ points: 7, pointsMax: 14 }])
+  await upgrade()
+  const standings = () => test.json(learner, 'GET', `${inClass}/standings`)
+  expect(await standings()).toMatchObject([{ points: 7, pointsMax: 14 }])
+  await applyChange(test.school, { ...proved, entries: proved.entries.map((entry) => ({ ...entry, pointsMax: 28 })) })
+  expect(await standings()).toMatchObject([{ points: 14, pointsMax: 28 }])
+  await applyChange(test.school, proved)
 })
 
 it('[SC7] [SC61] a result of 0.1 wants a regrade once the checks change, although the maximum stays', async () => {
@@ -158,9 +173,17 @@ it('[SC7] [SC61] a result of 0.1 wants a regrade once the checks change, althoug
   await addGraded(test, id, learner, { points: 9, pointsMax: 14 })
   expect(await attention()).toEqual([])
   const proved = await plan()
-  await test.school.db.deleteFrom('syllabus').execute()
-  await applyChange(test.school, { ...proved, before: null })
+  await upgradeFromFirstRelease()
   expect(await attention()).toEqual([])
   await applyChange(test.school, { ...proved, entries: proved.entries.map((entry) => ({ ...entry, checks: 'other' })) })
   expect(await attention()).toEqual(['regrade'])
+})
+
+it('[SC61] the upgrade from 0.1 names a lesson that has submissions, but is not in the course', async () => {
+  const { id, instructor, learner, path: inClass } = await smallClass(test)
+  const submission = await addGraded(test, id, learner)
+  await test.school.db.updateTable('submissions').set({ lesson: 'part/gone' }).where('id', '=', submission).execute()
+  const text = 'The course does not have it, so no gradebook shows its 1 submission.'
+  expect(await upgradeFromFirstRelease()).toContain(`part/gone: ${text} If it was renamed, start the school with`)
+  expect(await test.json(instructor, 'GET', `${inClass}/history`)).toContainEqual(expect.objectContaining({ text }))
 })

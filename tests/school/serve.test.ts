@@ -14,6 +14,7 @@ import { addClass, type MadeUpClass } from '../../tools/school/learners.ts'
 import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts'
 import { SchoolProcess } from '../../tools/school/process.ts'
 import { folder } from '../cli/faultline.ts'
+import { released } from '../surface/released/files.ts'
 import { LESSON } from './fixture.ts'
 import { cloneDatabase } from './template.ts'
 
@@ -150,4 +151,15 @@ it.skipIf(whyNoPostgres())('[SC67] the upgrade waits while release 0.1 runs (nee
   await boss.stop({ graceful: false })
   expect((await fetch(`${await server.origin()}/readyz`)).status).toBe(200)
   await worker.says(/waiting for submissions/)
+})
+
+it('[SC61] only the first start of a school of release 0.1 names the lessons that its course has lost', async () => {
+  fs.copyFileSync(released('school/school.backup'), at('old.backup'))
+  expect(await faultline('restore old.backup --data old').ended).toBe(0)
+  for (const isFirst of [true, false]) {
+    const server = faultline('serve . --data old --port 0 --jobs 1')
+    await server.origin()
+    expect(server.output.includes('The course does not have it, so no gradebook shows'), server.output).toBe(isFirst)
+    expect(await server.stop()).toBe(0)
+  }
 })

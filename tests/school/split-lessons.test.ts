@@ -6,6 +6,7 @@ import type { GradedCheck } from '../../src/grading/grader.ts'
 import { applyChange, planChange } from '../../src/school/course/change.ts'
 import { formatCourseChange } from '../../src/school/course/change-report.ts'
 import { readSchoolCourse } from '../../src/school/school.ts'
+import { finishUpgrades } from '../../src/school/upgrades/run.ts'
 import { course, lesson, splitCourse } from '../cli/course.ts'
 import { useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
@@ -27,8 +28,8 @@ it('[D24] [SC8] a pass of the whole lesson counts for both halves, and a later o
   const { id, instructor, learner: early, path: inClass } = await smallClass(test)
   const [partly, late] = [await test.addPerson('learner', id, 'Partly'), await test.addPerson('learner', id, 'Late')]
   const whole = { lesson: FIRST, checks: checks('test_says_hello', 'test_status') }
-  await addGraded(test, id, early, whole)
-  await addGraded(test, id, early, whole)
+  await addGraded(test, id, early, { ...whole, points: 5, pointsMax: 5 })
+  await addGraded(test, id, early, { ...whole, points: 5, pointsMax: 5 })
   await addGraded(test, id, partly, { ...whole, points: 1.5 })
   await addGraded(test, id, late, { lesson: FIRST, checks: checks('test_says_hello') })
   const [excused, byHand] = [await test.addPerson('learner', id, 'Ill'), await test.addPerson('learner', id, 'Oral')]
@@ -63,6 +64,12 @@ it('[D24] [SC8] a pass of the whole lesson counts for both halves, and a later o
   )
   expect(report).toMatch(/Oral, \S+02-hello: from 2 of 2 to no grade. The grade by hand in/)
   expect(await restart()).toBe('')
+  // If the same start upgrades a school of release 0.1, the copied submissions are not among its errors.
+  await test.school.db.insertInto('pending_upgrades').values({ name: 'from-0.1' }).execute()
+  let corrections = ''
+  await finishUpgrades(test.school, (text) => (corrections += text))
+  expect(corrections).toContain(FIRST)
+  expect(corrections).not.toContain('02-hello')
   const standings = (who: Person) => test.json<LessonStanding[]>(who, 'GET', `${inClass}/standings`)
   expect(await standings(early)).toMatchObject([{ points: 1 }, { points: 3, attempts: 1 }])
   expect(await standings(partly)).toMatchObject([{ points: 1 }, { points: null }])

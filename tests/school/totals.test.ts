@@ -2,9 +2,7 @@ import { expect, it } from 'vitest'
 import type { ExplainedTotal } from '../../src/contract/scheme.ts'
 import type { OwnStanding } from '../../src/contract/school-learner.ts'
 import type { ClassEffect, LearnerEffect, WithdrawalEffects } from '../../src/contract/school-scheme.ts'
-import type { ClassOverview, GradePage, HistoryEntry } from '../../src/contract/school-teach.ts'
-import { formatCourseChange } from '../../src/school/course/change-report.ts'
-import { applyChange, planChange } from '../../src/school/course/change.ts'
+import type { ClassOverview, GradePage } from '../../src/contract/school-teach.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { LESSON, useSchool, type Person } from './fixture.ts'
 import { addGraded, smallClass } from './grades.ts'
@@ -148,18 +146,4 @@ it('[SC113] a standing extension moves every deadline, and excuses what a late j
   await test.json(instructor, 'PUT', `${path}/members/${learner.id}/accommodation`, extension)
   test.time += 2 * DAY
   expect(await totalOf(learner)).toEqual([maxOf(LESSON), maxOf(LESSON)])
-})
-
-it('[SC116] an upgrade lists each total that changes, with its cause, and only once', async () => {
-  const { id, path, instructor, learner } = await classWithRules({ [LESSON]: { due: test.time + DAY } })
-  await addGraded(test, id, learner, { points: 2 })
-  await test.school.db.updateTable('classes').set({ has_old_totals: true }).where('id', '=', id).execute()
-  const change = await planChange(test.school, { seconds: 300 })
-  expect(formatCourseChange(change)).toContain(
-    `A class, Learner: from 2 of ${maxOf(LESSON)} to 0 of 0. “Your first endpoint” is not due yet.`,
-  )
-  await applyChange(test.school, change)
-  const history = await test.json<HistoryEntry[]>(instructor, 'GET', `${path}/history`)
-  expect(history.filter(({ kind }) => kind === 'correction')).toHaveLength(1)
-  expect((await planChange(test.school, { seconds: 300 })).totals).toEqual([])
 })

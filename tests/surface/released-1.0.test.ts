@@ -29,7 +29,8 @@ describe('a school from the backup of release 1.0.0', () => {
   const test = useReleasedSchool('1.0/course.json', restoring('1.0/school/school.backup'), stopped)
 
   it('has the lesson that was published from the page, its editions, and the graded submission', async () => {
-    expect(test.change).toMatchObject({ lessons: [], grades: [], totals: [] })
+    expect(test.change).toMatchObject({ lessons: [], grades: [] })
+    expect(test.report).toBe('')
     for (const { who, address, body } of responses)
       expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(body)
   })

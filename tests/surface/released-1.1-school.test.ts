@@ -37,7 +37,7 @@ async function waitForGrade(who: Person, lesson: string): Promise<LessonStanding
 }
 
 it('a school of release 1.1.0 has the same groups, marks, held results, defences and sittings', async () => {
-  expect(test.change.grades).toEqual([])
+  expect([test.change.grades, test.report]).toEqual([[], ''])
   // Some responses say how much time is left.
   const reopenedAt = test.time
   onTestFinished(() => void (test.time = reopenedAt))

@@ -1,7 +1,7 @@
 import { sql } from 'kysely'
 import { pino } from 'pino'
 import { expect, it } from 'vitest'
-import type { GradePage, HistoryEntry } from '../../src/contract/school-teach.ts'
+import type { GradePage } from '../../src/contract/school-teach.ts'
 import { formatCourseChange } from '../../src/school/course/change-report.ts'
 import { planChange } from '../../src/school/course/change.ts'
 import { isUpToDate } from '../../src/school/database/migrate.ts'
@@ -49,20 +49,11 @@ async function withDeadlines(data: string): Promise<void> {
 
 const test = useReleasedSchool('1.0/course.json', withDeadlines, stopped)
 
-it('[SC67] [SC116] upgrading a school of release 1.0.0 lists each total that changes, with its cause', async () => {
+it('[SC67] [SC110] the totals of a school of release 1.0.0 cover what is due after its upgrade', async () => {
   expect([migrationBefore, await isUpToDate(test.school.db)]).toEqual([{ max: '013-class-lessons' }, true])
-  const causes = '“Hello” is past its deadline. “A published greeting” is not due yet.'
-  expect(formatCourseChange(test.change).split('\n')).toEqual([
-    'Totals now cover what is due, which changes 2 of them:',
-    `  Spring, Learner One: from 2 of 5 to 0 of 2. ${causes}`,
-    `  Spring, Learner Two: from 0 of 5 to 0 of 2. ${causes}`,
-  ])
-
   const total = { total: 0, outOf: 2 }
   const { rows } = await test.json<GradePage>(owner, 'GET', `${inClass}/grades`)
   expect(rows).toMatchObject([{ ...total, cells: { [lesson]: { points: 2, pointsMax: 5 } } }, total])
   expect(await test.json(one, 'GET', `${inClass}/total`)).toMatchObject(total)
-  const history = await test.json<HistoryEntry[]>(owner, 'GET', `${inClass}/history`)
-  expect(history.filter(({ kind }) => kind === 'correction')).toHaveLength(2)
   expect(formatCourseChange(await planChange(test.school, { seconds: 300 }))).toBe('')
 })

@@ -59,7 +59,8 @@ describe.each([
   const test = useReleasedSchool('course.json', fill, { origin, stoppedAt })
 
   it('has the same people, rules, work and grades', async () => {
-    expect(test.change).toMatchObject({ before: null, lessons: [], grades: [], totals: [] })
+    expect(test.change).toMatchObject({ before: null, lessons: [], grades: [] })
+    expect(test.report).toBe('')
     for (const { who, address, body } of responses)
       expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(body)
     // The heading has the title of a built-in lesson, which may change.

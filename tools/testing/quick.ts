@@ -51,7 +51,8 @@ const SLOW: Record<string, string> = {
     observability/jaeger observability/otlp-receiver postgres/clients postgres/init-scripts postgres/inspection
     postgres/lab postgres/process postgres/psycopg2-suite postgres/saved postgres/server postgres/size`,
   shell: 'real-shells',
-  surface: 'released-1.0 released-1.1-exam released-1.1-school released-school-upgrade released-school written',
+  surface: `released-1.0 released-1.1-exam released-1.1-school released-school-databases released-school-upgrade
+    released-school written`,
   tools: `archive bundles command commands image lessons-plugin manual named-files outcomes package-contents
     packages-plugin real-postgres steps`,
   unread: 'aws python settings',

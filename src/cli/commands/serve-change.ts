@@ -14,18 +14,12 @@ export async function announceChange(
   const report = formatCourseChange(change)
   if (report !== '') say(`\n${report}\n`)
   else if (options.dryRun) say('Nothing has changed that affects grades, drafts or running exams.')
-  const isSerious =
-    change.before !== null &&
-    (change.grades.length + change.totals.length > 0 || change.lessons.some(({ advice }) => advice.length > 0))
+  const isSerious = change.grades.length > 0 || change.lessons.some(({ advice }) => advice.length > 0)
   if (isSerious && !options.dryRun && !options.yes && process.stdin.isTTY && process.stderr.isTTY) {
     using terminal = createInterface({ input: process.stdin, output: process.stderr })
     const answer = await terminal.question('Serve this course? [y/N] ').catch(() => '')
     if (!/^y(es)?$/i.test(answer.trim()))
-      throw new UsageError(
-        change.totals.length > 0
-          ? 'the school was not started. Its database is upgraded, so the earlier version needs your backup.'
-          : 'the school was not started, and nothing has changed.',
-      )
+      throw new UsageError('the school was not started, and its course has not changed.')
   }
   return change
 }

@@ -27,6 +27,7 @@ import { buildSchoolSite } from '../../school/site.ts'
 import { startGrading } from '../../school/submissions/grading.ts'
 import { requeueOrphans } from '../../school/submissions/orphans.ts'
 import { applyChange } from '../../school/course/change.ts'
+import { finishUpgrades } from '../../school/upgrades/run.ts'
 import { warmGradeCache } from '../../school/teaching/warm-grade-cache.ts'
 import { announceChange } from './serve-change.ts'
 
@@ -80,6 +81,7 @@ export async function serveCommand(folder: string, options: ServeCommand): Promi
   const site = await buildSchoolSite(folder, data, { solutions: options.solutions ?? false, local: !options.url }, say)
   running.defer(await serveCourse(school, courseDigest(course, options.randomRuns)))
   await applyChange(school, change)
+  await finishUpgrades(school, say)
   if (backups !== undefined) {
     await backUpDaily(school, backups)
     running.defer(startPeriodicTask(10 * MINUTE, log, 'the backup', () => backUpDaily(school, backups)))

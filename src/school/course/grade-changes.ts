@@ -1,7 +1,10 @@
-import type { Person } from '../../contract/school-teach.ts'
+import type { EventKind, Person } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import type { Db } from '../database/tables.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
+import { recordEvents, type ClassEvent } from '../grades/events.ts'
+import { queueScores } from '../lti/score-queue.ts'
+import type { School } from '../school.ts'
 import type { SyllabusEntry } from './syllabus-entry.ts'
 
 type Figure = Pick<LessonStanding, 'points' | 'pointsMax' | 'isExcused'>
@@ -47,4 +50,24 @@ export async function computeGradeChanges(
       return [{ classId, learner, lesson: pairs[i]![1].id, before, after, why }]
     }),
   )
+}
+
+/** Adds the changes to their classes' histories, and sends the new scores to learning platforms. `db` is a transaction. */
+export async function recordGradeChanges(
+  school: School,
+  db: Db,
+  kind: EventKind,
+  grades: readonly GradeChange[],
+): Promise<void> {
+  const events = grades.map((one): ClassEvent => ({
+    class_id: one.classId,
+    user_id: one.learner.id,
+    lesson: one.lesson,
+    kind,
+    text: `The grade went ${changeText(one)}.`,
+    reason: one.why,
+  }))
+  await recordEvents(db, school.now(), events)
+  for (const { classId, lesson } of new Map(grades.map((one) => [`${one.classId} ${one.lesson}`, one])).values())
+    await queueScores(school, db, { classId, lesson })
 }

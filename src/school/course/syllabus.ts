@@ -54,7 +54,7 @@ export const createSyllabus = (entries: readonly SyllabusEntry[]): Syllabus =>
 export const unprovedSyllabus = ({ lessons, withheld }: SchoolCourse): Syllabus =>
   createSyllabus([...lessons].map(([id, graded]) => buildSyllabusEntry(graded, withheld.policy(id))))
 
-/** The course as the school last served it; null before its first start with this version. */
+/** The course as the school last served it; null before its first start. */
 export const recordedSyllabus = async (db: Db): Promise<SyllabusEntry[] | null> =>
   (await db.selectFrom('syllabus').select('lessons').executeTakeFirst())?.lessons ?? null
 

@@ -18,6 +18,7 @@ import { SCHEMES_AND_MARKS } from './migrations/015-schemes-and-marks.ts'
 import { LESSON_DRAFTS } from './migrations/016-lesson-drafts.ts'
 import { SECTIONS } from './migrations/017-sections.ts'
 import { DEFENCES } from './migrations/018-defences.ts'
+import { PENDING_UPGRADES } from './migrations/019-pending-upgrades.ts'
 import type { Db } from './tables.ts'
 import { RECORDED_FACTS } from './migrations/007-recorded-facts.ts'
 import { HEALTH } from './migrations/008-operations.ts'
@@ -42,6 +43,7 @@ const MIGRATIONS: Record<string, readonly string[]> = {
   '016-lesson-drafts': LESSON_DRAFTS,
   '017-sections': SECTIONS,
   '018-defences': DEFENCES,
+  '019-pending-upgrades': PENDING_UPGRADES,
 }
 
 export const isKnownMigration = (name: string): boolean => Object.hasOwn(MIGRATIONS, name)

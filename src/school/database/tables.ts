@@ -28,6 +28,8 @@ export interface Tables
     MarkingTables {
   /** One row: the course that the servers have, and when one of them last confirmed it. */
   served_course: { is_only: Generated<boolean>; digest: string; seen_at: Date }
+  /** What `finishUpgrades` still has to do for a school that an earlier release has left. */
+  pending_upgrades: { name: string }
   /** One row: when a health check last wrote, and when a grader last made progress. */
   health: { is_only: Generated<boolean>; checked_at: Date | null; graded_at: Date | null }
   /** `deleted_at`: the account was deleted, and only what its classes keep is left. */
@@ -48,8 +50,6 @@ export interface Tables
     is_archived: Generated<boolean>
     /** Null leaves it to grading.yaml. */
     drop_lowest: number | null
-    /** Its instructors have not been told yet how totals have changed since release 1.0. */
-    has_old_totals: Generated<boolean>
     /** It changes with the class's lessons, and is null as long as they are simply the course's. */
     lessons_revision: string | null
     created_at: Date

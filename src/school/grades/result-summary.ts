@@ -2,7 +2,6 @@ import type { Files } from '../../contract/files.ts'
 import { CHECK_RUN_LIMITS, type FailedCheck } from '../../contract/school-teach.ts'
 import type { Grade } from '../../grading/grader.ts'
 import { listAttemptMistakes } from '../../grading/results.ts'
-import type { Db } from '../database/tables.ts'
 import { hashOf } from '../secrets.ts'
 import type { Summary } from './tables.ts'
 
@@ -28,18 +27,4 @@ export function toResultColumns(key: string, grade: Grade, about: Pick<Summary, 
     message: one.message.slice(0, CHECK_RUN_LIMITS.text),
   }))
   return { key, grade: JSON.stringify(grade), summary: JSON.stringify(summary), failed: JSON.stringify(failed) }
-}
-
-/** Summarises the results of release 0.1. A migration cannot: PostgreSQL refuses to read JSON that has a NUL. */
-export async function summariseOldResults(database: Db): Promise<void> {
-  for (let found = 1; found > 0;)
-    found = await database.transaction().execute(async (db) => {
-      const old = db.selectFrom('submissions').where('key', 'is not', null).where('summary', 'is', null)
-      const rows = await old.select(['id', 'key', 'grade']).orderBy('id').limit(200).forUpdate().execute()
-      for (const { id, key, grade } of rows) {
-        const { summary, failed } = toResultColumns(key!, grade!, { checks: '' })
-        await db.updateTable('submissions').set({ summary, failed }).where('id', '=', id).execute()
-      }
-      return rows.length
-    })
 }

@@ -8,6 +8,7 @@ import { getEmbeddedDatabasePath } from '../../../src/school/ops/data-folder.ts'
 import { claimCourse, courseDigest } from '../../../src/school/ops/served-course.ts'
 import { ROUTES } from '../../../src/school/routes.ts'
 import { openSchool, readSchoolCourse } from '../../../src/school/school.ts'
+import { finishUpgrades } from '../../../src/school/upgrades/run.ts'
 import { faultline, folder } from '../../cli/faultline.ts'
 import { TestSchool } from '../../school/fixture.ts'
 import { released, releasedJson } from './files.ts'
@@ -25,6 +26,8 @@ export const restoring =
 class UpgradedSchool extends TestSchool {
   /** What the upgrade did to the course. */
   change!: CourseChange
+  /** What it said about the school's records. */
+  report = ''
 }
 
 /** Opens a released school for the tests around the call, a minute after it stopped. */
@@ -49,6 +52,7 @@ export function useReleasedSchool(
     test.change = await planChange(test.school, { seconds: 300 })
     await claimCourse(test.school.db, courseDigest(course), true)
     await applyChange(test.school, test.change)
+    await finishUpgrades(test.school, (text) => (test.report += text))
     await settleAllSittings(test.school)
   })
   afterAll(async () => {

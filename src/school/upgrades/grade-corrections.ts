@@ -1,47 +1,36 @@
-import { sql } from 'kysely'
 import type { Policy } from '../../contract/school-teach.ts'
 import type { LessonStanding } from '../../contract/school.ts'
 import { rankAttempts } from '../../grading/best-attempt.ts'
 import type { Db } from '../database/tables.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import { NO_FACTS, type Facts } from '../grades/facts.ts'
-import type { YamlDecision, SyllabusEntry } from './syllabus-entry.ts'
 import { DAY } from '../limits.ts'
-import type { SchoolCourse } from './school-course.ts'
-import type { GradeChange } from './grade-changes.ts'
+import type { GradeChange } from '../course/grade-changes.ts'
+import type { YamlDecision } from '../course/syllabus-entry.ts'
+import type { School } from '../school.ts'
 
 /** [SC61] Returns the grades of a class that release 0.1 got wrong, each with the cause. */
-export async function findLegacyGradeCorrections(
+export async function findGradeCorrections(
+  { course, syllabus }: School,
   db: Db,
   classId: string,
-  course: SchoolCourse,
-  entries: readonly SyllabusEntry[],
 ): Promise<GradeChange[]> {
-  const { lessons, rows, written } = await computeClassGrades(db, classId, entries)
+  const { lessons, rows, written } = await computeClassGrades(db, classId, syllabus.values())
   const stored = await db.selectFrom('submissions').select(['id', 'key']).where('class_id', '=', classId).execute()
   const keys = new Map(stored.map(({ id, key }) => [id, key ?? '']))
   return rows.flatMap(({ learner, facts, standings }) =>
     lessons.flatMap(({ entry, policy }, i) => {
+      const lesson = course.lessons.get(entry.id)?.lesson
+      // Release 0.1 had no second halves. Their submissions were copied a moment ago.
+      if (lesson?.splitFrom !== undefined) return []
       const [own, after] = [facts.get(entry.id) ?? NO_FACTS, standings[i]!]
-      const before = releasedGrade(own, policy, keys, course.lessons.get(entry.id)?.lesson.points ?? entry.pointsMax)
+      const before = releasedGrade(own, policy, keys, lesson?.points ?? entry.pointsMax)
       const isSame = before.points === after.points && (after.points === null || before.pointsMax === after.pointsMax)
       if (isSame && before.isExcused === after.isExcused) return []
       const why = causeOf(own, written.about(learner.id, entry.id), before, after)
       return [{ classId, learner, lesson: entry.id, before, after, why }]
     }),
   )
-}
-
-/**
- * [SC61] Release 0.1 did not record which checks gave a result. One that has the lesson's maximum is taken to be from
- * its present checks, so that a later change of those asks for a regrade. `db` is a transaction.
- */
-export async function noteChecksOfOldResults(db: Db, entries: readonly SyllabusEntry[]): Promise<void> {
-  for (const { id, checks, pointsMax } of entries)
-    await sql`
-      update submissions set summary = jsonb_set(summary::jsonb, '{checks}', to_jsonb(${checks}::text))::json
-      where lesson = ${id} and summary->>'checks' = '' and (summary->>'pointsMax')::float8 = ${pointsMax}`.execute(db)
-  await sql`update members set grades_revision = gen_random_uuid()`.execute(db)
 }
 
 type Released = Pick<LessonStanding, 'points' | 'pointsMax' | 'isExcused' | 'due' | 'daysLate'>
