@@ -1,63 +1,35 @@
 import fs from 'node:fs'
 import path from 'node:path'
+import { DatabaseSync } from 'node:sqlite'
 import { setTimeout as pause } from 'node:timers/promises'
 import { CACHE } from '../src/node/system/paths.ts'
 
 const POLL_MS = 200
+const SQLITE_BUSY = 5
 
 /**
  * Runs `work` while no other process of this project does. A second set-up waits for the first, and then finds nothing
  * left to do.
+ *
+ * The lock is a transaction on an empty database, which is how Node offers the operating system's file locks. Such a
+ * lock ends with its process, even one that is killed, so it is never stale.
  */
 export async function exclusively(name: string, work: () => Promise<void>, folder = CACHE): Promise<void> {
-  const file = path.join(folder, `${name}.pid`)
   fs.mkdirSync(folder, { recursive: true })
-  let told = false
-  while (!acquire(file)) {
-    const holder = holderOf(file)
-    if (holder !== null && !isAlive(holder)) {
-      fs.rmSync(file, { force: true })
-      continue
-    }
-    if (!told) console.error(`  Waiting for another ${name} (process ${holder ?? 'unknown'}) to end ...`)
-    told = true
+  using lock = new DatabaseSync(path.join(folder, `${name}.lock`))
+  for (let attempt = 0; !acquire(lock); attempt++) {
+    if (attempt === 0) console.error(`  Waiting for another ${name} to end ...`)
     await pause(POLL_MS)
   }
-  try {
-    await work()
-  } finally {
-    fs.rmSync(file, { force: true })
-  }
+  await work()
 }
 
-function acquire(file: string): boolean {
-  // The complete file is linked into place, so that nobody can read a lock without its owner.
-  const own = `${file}.${process.pid}`
-  fs.writeFileSync(own, String(process.pid))
+function acquire(lock: DatabaseSync): boolean {
   try {
-    fs.linkSync(own, file)
+    lock.exec('BEGIN IMMEDIATE')
     return true
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false
+    if ((error as { errcode?: number }).errcode === SQLITE_BUSY) return false
     throw error
-  } finally {
-    fs.rmSync(own, { force: true })
-  }
-}
-
-function holderOf(file: string): number | null {
-  try {
-    return Number(fs.readFileSync(file, 'utf8'))
-  } catch {
-    return null
-  }
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM'
   }
 }

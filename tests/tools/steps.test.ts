@@ -1,6 +1,8 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { collectSources } from '../../src/node/system/imports.ts'
 import { CACHE, ROOT } from '../../src/node/system/paths.ts'
 import { exclusively } from '../../tools/mutex.ts'
@@ -113,18 +115,28 @@ describe('exclusively', () => {
     expect(seen).toEqual(['first in', 'first out', 'second in'])
   })
 
-  it('takes over from a process that died', async () => {
-    // A process id above the maximum on Linux.
-    const folder = tempFolder({ 'work.pid': '4194999' })
-    let ran = false
-    await exclusively(
-      'work',
-      async () => {
-        ran = true
-      },
-      folder,
-    )
-    expect(ran).toBe(true)
-    expect(fs.existsSync(path.join(folder, 'work.pid'))).toBe(false)
+  it('waits for another process, and takes over when that is killed', async () => {
+    const folder = tempFolder()
+    const program = `
+      import { exclusively } from ${JSON.stringify(new URL('../../tools/mutex.ts', import.meta.url))}
+      await exclusively('work', () => new Promise((end) => process.on('message', end).send('in')), process.argv[1])`
+    const holder = spawn(process.execPath, ['--input-type=module', '--eval', program, folder], {
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    })
+    onTestFinished(() => void holder.kill('SIGKILL'))
+    await once(holder, 'message')
+    const seen: string[] = []
+    const waiting = exclusively('work', async () => void seen.push('in'), folder)
+    seen.push('killed')
+    holder.kill('SIGKILL')
+    await waiting
+    expect(seen).toEqual(['killed', 'in'])
+  })
+
+  it('lets the next one in after work that failed', async () => {
+    const folder = tempFolder()
+    const fail = (message: string) => exclusively('work', () => Promise.reject(new Error(message)), folder)
+    await expect(fail('first')).rejects.toThrow('first')
+    await expect(fail('second')).rejects.toThrow('second')
   })
 })
