@@ -84,6 +84,15 @@ describe('[U10] texts merge', () => {
     expect(mergeText('a\nb\nc', 'a\nX\nc', 'a\nb\nY')).toBeNull()
   })
 
+  it('only as a whole if they have more than 5,000 lines', () => {
+    const lines = (count: number) => Array.from({ length: count }, (_, i) => `line ${i}`).join('\n')
+    const [most, more] = [lines(4999), lines(5000)]
+    expect(mergeText(most, `mine\n${most}`, `${most}\ntheirs`)).toBe(`mine\n${most}\ntheirs`)
+    expect(mergeText(more, `mine\n${more}`, `${more}\ntheirs`)).toBeNull()
+    const crlf = (text: string) => text.replaceAll('\n', '\r\n')
+    expect(mergeText(more, crlf(more), `${more}\ntheirs`)).toBe(crlf(`${more}\ntheirs`))
+  })
+
   it('into the one text where only one side has changed', () => {
     const text = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 }).map((lines) => lines.join('\n'))
     fc.assert(
