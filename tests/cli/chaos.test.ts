@@ -1,6 +1,10 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import * as z from 'zod/mini'
+import { readExperiment } from '../../src/checks/chaos/read.ts'
+import { SearchSandbox } from '../../src/cli/search/sandbox.ts'
+import { readTarget } from '../../src/cli/search/target.ts'
 import { project } from './course.ts'
 import { faultline, folder } from './faultline.ts'
 
@@ -93,4 +97,26 @@ describe('faultline chaos', () => {
     const none = await faultline(inFolder(''), 'chaos', 'none.yaml', '.')
     expect([none.code, none.stderr]).toEqual([2, expect.stringContaining('none.yaml: there is no such file')])
   })
+})
+
+it('a searching sandbox outlives a call that fails, but not a report of the wrong form', async () => {
+  const { files, lab } = await readTarget(inFolder(EXPERIMENT), {})
+  const experiment = readExperiment(EXPERIMENT, 'experiment.yaml', ['greeter']).experiment!
+  const chaos = { kind: 'chaos', project: { files, lab }, experiment, seed: 1 } as const
+  const sandbox = new SearchSandbox()
+  onTestFinished(() => sandbox.dispose())
+  const tell = vi.fn()
+  const ended = await Promise.allSettled([
+    sandbox.call({ kind: 'swarm.reach', seed: 1 }, z.unknown()),
+    sandbox.call(chaos, z.number()),
+    sandbox.call(chaos, z.unknown(), { schema: z.number(), tell }),
+    sandbox.call(chaos, z.unknown()),
+  ])
+  expect(ended.map((one) => one.status === 'rejected' && (one.reason as Error).message)).toEqual([
+    expect.stringContaining('open'),
+    expect.stringContaining('"expected": "number"'),
+    expect.stringMatching(/^the sandbox sent an unexpected message/),
+    expect.stringMatching(/^the sandbox sent an unexpected message/),
+  ])
+  expect(tell).not.toHaveBeenCalled()
 })

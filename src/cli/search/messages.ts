@@ -53,6 +53,16 @@ export type Call =
   /** Returns the log of a seed's lab with these faults. The requests are the scenario's, unless others are given. */
   | { kind: 'swarm.replay'; seed: number; faults: Injected[]; requests?: PlannedRequest[] }
 
+export interface SandboxFunctions {
+  serve(call: Call): Promise<unknown>
+}
+
+export interface CommandFunctions {
+  /** Reports on the call that is being served. */
+  progress(value: unknown): void
+  alive(): void
+}
+
 // These schemas validate every result, because it comes from a process that runs learners' code.
 export const requestsSchema = z.array(plainRequestSchema)
 export const plannedSchema = z.extend(z.omit(swarmPlanSchema, { failedChecks: true }), {

@@ -1,49 +1,44 @@
-import { fork, type ChildProcess } from 'node:child_process'
+import { fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
+import { createBirpc } from 'birpc'
 import type * as z from 'zod/mini'
+import { getErrorMessage } from '../../lib/error-message.ts'
 import { killOnExit } from '../../node/sandbox/kill-on-exit.ts'
 import { ENVIRONMENT, FLAGS } from '../../node/sandbox/permissions.ts'
-import type { Call } from './messages.ts'
+import type { Call, CommandFunctions, SandboxFunctions } from './messages.ts'
 
 const CHILD = fileURLToPath(new URL('./serve.ts', import.meta.url))
 /** Seconds without a message after which a working sandbox is stopped. */
 const TIMEOUT_SECONDS = 180
 
-interface Pending {
-  resolve(value: unknown): void
-  reject(error: Error): void
-  progress(value: unknown): void
-}
-
-/** A sandbox for searches, in its own process under Node's permission model. */
+/** A sandbox for searches, in its own process under Node's permission model. It works on one call at a time. */
 export class SearchSandbox {
-  readonly #child: ChildProcess
-  readonly #pending = new Map<number, Pending>()
-  readonly #ready: Promise<void>
-  #ids = 0
+  readonly #child = fork(CHILD, [], {
+    execArgv: FLAGS,
+    env: ENVIRONMENT,
+    serialization: 'advanced',
+    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+  })
+  readonly #rpc = createBirpc<SandboxFunctions, CommandFunctions>(
+    { progress: (value) => this.#receive(() => this.#running?.tell(value)), alive: () => {} },
+    {
+      post: (message) => this.#child.send(message),
+      on: (receive) => void this.#child.on('message', (message) => this.#receive(() => receive(message))),
+      timeout: -1,
+    },
+  )
+  #last: Promise<unknown> = Promise.resolve()
+  #running: { watchdog: NodeJS.Timeout; tell(value: unknown): void } | null = null
   #complaint = ''
-  #timer: NodeJS.Timeout | null = null
   #gone: Error | null = null
 
   constructor() {
-    this.#child = fork(CHILD, [], {
-      execArgv: FLAGS,
-      env: ENVIRONMENT,
-      serialization: 'advanced',
-      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-    })
     killOnExit(this.#child)
     this.#child.stderr?.on('data', (chunk: Buffer) => {
       this.#complaint = `${this.#complaint}${chunk.toString()}`.slice(-2000)
     })
-    this.#ready = new Promise((resolve, reject) => {
-      this.#pending.set(0, { resolve: () => resolve(), reject, progress: () => {} })
-    })
-    this.#ready.catch(() => {})
-    this.#child.on('message', (message) => this.#receive(message))
     this.#child.on('error', (error) => this.#end(error.message))
     this.#child.on('exit', (code, signal) => this.#end(`the sandbox's process ended with ${signal ?? `code ${code}`}`))
-    this.#watch()
   }
 
   /**
@@ -54,72 +49,49 @@ export class SearchSandbox {
     schema: R,
     progress?: { schema: P; tell(value: z.infer<P>): void },
   ): Promise<z.infer<R>> {
-    await this.#ready
-    if (this.#gone) throw this.#gone
-    const id = ++this.#ids
-    const answered = new Promise<unknown>((resolve, reject) => {
-      this.#pending.set(id, {
-        resolve,
-        reject,
-        progress: (value) => progress?.tell(progress.schema.parse(value) as z.infer<P>),
-      })
-    })
-    this.#watch()
-    this.#child.send({ id, call })
+    const tell = (value: unknown) => progress?.tell(progress.schema.parse(value) as z.infer<P>)
+    const answered = this.#last.then(() => this.#run(call, tell))
+    this.#last = answered.catch(() => {})
     return schema.parse(await answered) as z.infer<R>
   }
 
   dispose(): void {
-    if (this.#gone) return
-    this.#gone = new Error('the sandbox has been let go')
-    if (this.#timer) clearTimeout(this.#timer)
+    this.#gone ??= new Error('the sandbox has been let go')
+    clearTimeout(this.#running?.watchdog)
     this.#child.kill('SIGKILL')
   }
 
-  #receive(raw: unknown): void {
-    const message = raw as {
-      ready?: unknown
-      id?: unknown
-      result?: unknown
-      error?: unknown
-      progress?: unknown
-    } | null
-    const id = message?.ready === true ? 0 : Number(message?.id)
-    const pending = this.#pending.get(id)
-    this.#watch()
-    if (!message || !pending) return
-    try {
-      if ('progress' in message) {
-        pending.progress(message.progress)
-        return
-      }
-    } catch (error) {
-      this.#end(`the sandbox sent an unexpected message: ${String(error)}`)
-      return
-    }
-    this.#pending.delete(id)
-    if ('error' in message) pending.reject(new Error(String(message.error)))
-    else pending.resolve(message.result)
-    this.#watch()
-  }
-
-  /** Only a sandbox that has work must send heartbeats. */
-  #watch(): void {
-    if (this.#timer) clearTimeout(this.#timer)
-    this.#timer = null
-    if (this.#pending.size === 0 || this.#gone) return
-    this.#timer = setTimeout(
+  async #run(call: Call, tell: (value: unknown) => void): Promise<unknown> {
+    if (this.#gone) throw this.#gone
+    const watchdog = setTimeout(
       () => this.#end(`the sandbox did not respond for ${TIMEOUT_SECONDS} s and was stopped: some code never finished`),
       TIMEOUT_SECONDS * 1000,
     )
+    this.#running = { watchdog, tell }
+    try {
+      return await this.#rpc.serve(call)
+    } catch (error) {
+      throw new Error(getErrorMessage(error), { cause: error })
+    } finally {
+      clearTimeout(watchdog)
+      this.#running = null
+    }
+  }
+
+  /** Any message shows that the sandbox is alive, and one that cannot be handled ends it. */
+  async #receive(handle: () => unknown): Promise<void> {
+    this.#running?.watchdog.refresh()
+    try {
+      await handle()
+    } catch (error) {
+      this.#end(`the sandbox sent an unexpected message: ${String(error)}`)
+    }
   }
 
   #end(reason: string): void {
     if (this.#gone) return
-    const told = this.#complaint.trim() === '' ? reason : `${reason}:\n${this.#complaint.trim()}`
+    this.#gone = new Error(this.#complaint.trim() === '' ? reason : `${reason}:\n${this.#complaint.trim()}`)
     this.dispose()
-    this.#gone = new Error(told)
-    for (const { reject } of this.#pending.values()) reject(this.#gone)
-    this.#pending.clear()
+    this.#rpc.$close(this.#gone)
   }
 }

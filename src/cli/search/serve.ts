@@ -1,30 +1,20 @@
-import { getErrorMessage } from '../../lib/error-message.ts'
+import { createBirpc } from 'birpc'
 import { enterSandbox } from '../../node/sandbox/enter-sandbox.ts'
-import type { Call } from './messages.ts'
-import { Searcher } from './searcher.ts'
 import { throttledHeartbeat } from './heartbeat.ts'
+import type { CommandFunctions, SandboxFunctions } from './messages.ts'
+import { Searcher } from './searcher.ts'
 
 /**
  * The program of a searching sandbox. It runs, breaks and restores labs in its own process, isolated from the command.
  */
-const send = process.send!.bind(process)
-const inside = await enterSandbox(() => {})
-const searcher = new Searcher({
-  ...inside,
-  alive: throttledHeartbeat(inside.platform.realNow, () => send({ alive: true })),
-})
-
-async function answer(id: number, call: Call): Promise<void> {
-  try {
-    send({ id, result: await searcher.serve(call, (progress) => send({ id, progress })) })
-  } catch (error) {
-    send({ id, error: getErrorMessage(error) })
-  }
-}
-
-let last: Promise<void> = Promise.resolve()
-process.on('message', (message) => {
-  const { id, call } = message as { id: number; call: Call }
-  last = last.then(() => answer(id, call))
-})
-send({ ready: true })
+const command = createBirpc<CommandFunctions, SandboxFunctions>(
+  { serve: async (call): Promise<unknown> => (await searcher).serve(call, command.progress) },
+  {
+    post: process.send!.bind(process),
+    on: (receive) => void process.on('message', (message) => receive(message)),
+    eventNames: ['progress', 'alive'],
+  },
+)
+const searcher: Promise<Searcher> = enterSandbox(() => {}).then(
+  (inside) => new Searcher({ ...inside, alive: throttledHeartbeat(inside.platform.realNow, command.alive) }),
+)

@@ -1,6 +1,8 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { MessageChannel } from 'node:worker_threads'
+import { createMessageConnection, PortMessageReader, PortMessageWriter } from 'vscode-jsonrpc/node'
 import { readLab } from '../../../../src/lab/read-lab.ts'
 import { connect, type Connection } from '../../../../src/page/ui/editor/python/connection.ts'
 import { initialize } from '../../../../src/page/ui/editor/python/initialize.ts'
@@ -51,7 +53,8 @@ export class Editor {
       ...Object.fromEntries(python),
       [`${PROJECT}/pyrightconfig.json`]: buildPyrightConfig(roots),
     })
-    this.connection = connect(port1 as never, initialize.answer, (method, params) => {
+    const server = createMessageConnection(new PortMessageReader(port1), new PortMessageWriter(port1))
+    this.connection = connect(server, initialize.answer, (method, params) => {
       if (method !== 'textDocument/publishDiagnostics') return
       const { uri, diagnostics } = params as PublishedDiagnostics
       this.diagnostics.set(

@@ -103,6 +103,7 @@ it('[Y1] imports from a mounted folder before a folder of the same name at the t
   const found = await mounted.open('mails/main.py', main)
   mounted.connection.close()
   expect(found).toEqual([expect.stringMatching(/^4: "missing"/)])
+  expect(await mounted.ask('textDocument/hover', 'mails/main.py', main, 'mailserver.se'), 'once closed').toBeNull()
 })
 
 it('[Y3] does not underline gRPC, or the modules that protoc generates', async () => {

@@ -1,6 +1,6 @@
 import { monaco } from '../monaco.ts'
 import { shortenDocs } from './shorten-docs.ts'
-import type { Cancellation, Connection } from './connection.ts'
+import type { Connection } from './connection.ts'
 import { toCompletionKind, toMonacoMarkdown, toLspPosition, toMonacoRange } from './convert.ts'
 import { importEdit, formatImportStatement } from './import-edit.ts'
 import type { Importable } from './importable.ts'
@@ -189,7 +189,7 @@ function signaturesOf({
 export async function toMonacoLocations(
   found: Location[] | null,
   modelAt: ModelLocator['modelAt'],
-  token: Cancellation,
+  token: monaco.CancellationToken,
 ): Promise<monaco.languages.Location[]> {
   const locations: monaco.languages.Location[] = []
   for (const { uri, range } of found ?? []) {

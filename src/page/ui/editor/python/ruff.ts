@@ -1,11 +1,11 @@
-import { getErrorMessage } from '../../../../lib/error-message.ts'
 import type { LessonStores } from '../../../stores/index.ts'
+import { callWorker } from '../../common/worker-calls.ts'
 import { plainToast } from '../../design/index.ts'
 import type { EditorHandle } from '../editor.ts'
 import { monaco } from '../monaco.ts'
 import { collectPythonSources } from './sync-files.ts'
 import type { RuffFault } from './ruff-rules.ts'
-import type { FromRuff, ToRuff } from './ruff.worker.ts'
+import type { RuffFunctions } from './ruff.worker.ts'
 import type { EditorFolder } from './editor-files.ts'
 import { editorFolder } from './editor-folder.ts'
 
@@ -13,26 +13,13 @@ import { editorFolder } from './editor-folder.ts'
 const PAUSE_MS = 500
 
 export function startRuff(editor: EditorHandle, workspace: LessonStores['workspace']): () => void {
-  const worker = new Worker(new URL('./ruff.worker.ts', import.meta.url), { type: 'module', name: 'ruff' })
-  const waiting = new Map<number, (answer: FromRuff) => void>()
-  worker.onmessage = ({ data }: MessageEvent<FromRuff>) => {
-    waiting.get(data.id)?.(data)
-    waiting.delete(data.id)
-  }
-  let last = 0
+  const ruff = callWorker<RuffFunctions>(
+    new Worker(new URL('./ruff.worker.ts', import.meta.url), { type: 'module', name: 'ruff' }),
+  )
   let folder: Promise<EditorFolder> | undefined
-  const ask = (text: string, wants: ToRuff['wants']) =>
-    new Promise<FromRuff>((resolve) => {
-      const id = ++last
-      folder ??= editorFolder()
-      folder.then(
-        (known) => {
-          waiting.set(id, resolve)
-          worker.postMessage({ id, folder: known, text, wants } satisfies ToRuff)
-        },
-        (error: unknown) => resolve({ id, problem: getErrorMessage(error) }),
-      )
-    })
+  /** Resolves to null if Ruff fails or has ended. */
+  const ask = <T>(call: (folder: EditorFolder, text: string) => Promise<T>, text: string) =>
+    (folder ??= editorFolder()).then((known) => call(known, text)).catch(() => null)
 
   const checked = new Map<string, string>()
   const check = async () => {
@@ -41,8 +28,8 @@ export function startRuff(editor: EditorHandle, workspace: LessonStores['workspa
       const text = texts[path]
       if (text === undefined || checked.get(path) === text) continue
       checked.set(path, text)
-      const answer = await ask(text, 'faults')
-      if ('faults' in answer && checked.get(path) === text) editor.mark('ruff', path, answer.faults.map(markerOf))
+      const faults = await ask(ruff.faultsIn, text)
+      if (faults !== null && checked.get(path) === text) editor.mark('ruff', path, faults.map(markerOf))
     }
   }
   let timer = 0
@@ -59,8 +46,8 @@ export function startRuff(editor: EditorHandle, workspace: LessonStores['workspa
     { language: 'python', scheme: 'lab' },
     {
       async provideDocumentFormattingEdits(model) {
-        const answer = await ask(model.getValue(), 'format')
-        if ('text' in answer) return [{ range: model.getFullModelRange(), text: answer.text }]
+        const text = await ask(ruff.formatted, model.getValue())
+        if (text !== null) return [{ range: model.getFullModelRange(), text }]
         plainToast(
           `${model.uri.path.slice(1)} has a syntax error, so it cannot be formatted. Go to the next problem with Alt+F8.`,
         )
@@ -72,7 +59,7 @@ export function startRuff(editor: EditorHandle, workspace: LessonStores['workspa
     clearTimeout(timer)
     unsubscribe()
     formatter.dispose()
-    worker.terminate()
+    ruff.$close()
     editor.unmark('ruff')
   }
 }

@@ -1,13 +1,6 @@
-import { getErrorMessage } from '../../../../lib/error-message.ts'
+import { offerToPage } from '../../common/worker-calls.ts'
 import { editorFiles, type EditorFolder } from './editor-files.ts'
-import { configureRuff, type Ruff, type RuffFault } from './ruff-rules.ts'
-
-/** Runs Ruff in a worker, for formatting and for problems that Pyright does not find. */
-export type ToRuff = { id: number; folder: EditorFolder; text: string; wants: 'faults' | 'format' }
-export type FromRuff =
-  | { id: number; faults: RuffFault[] }
-  | { id: number; text: string }
-  | { id: number; problem: string }
+import { configureRuff, type Ruff } from './ruff-rules.ts'
 
 let loading: Promise<ReturnType<typeof configureRuff>> | null = null
 
@@ -20,12 +13,11 @@ async function load(folder: EditorFolder): Promise<ReturnType<typeof configureRu
   return configureRuff(ruff)
 }
 
-self.onmessage = async ({ data: { id, folder, text, wants } }: MessageEvent<ToRuff>) => {
-  const answer = (message: FromRuff) => self.postMessage(message)
-  try {
-    const ruff = await (loading ??= load(folder))
-    answer(wants === 'faults' ? { id, faults: ruff.faultsIn(text) } : { id, text: ruff.formatted(text) })
-  } catch (error) {
-    answer({ id, problem: getErrorMessage(error) })
-  }
+/** Runs Ruff in a worker, for formatting and for problems that Pyright does not find. */
+const functions = {
+  faultsIn: async (folder: EditorFolder, text: string) => (await (loading ??= load(folder))).faultsIn(text),
+  formatted: async (folder: EditorFolder, text: string) => (await (loading ??= load(folder))).formatted(text),
 }
+export type RuffFunctions = typeof functions
+
+offerToPage(functions)

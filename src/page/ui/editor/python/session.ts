@@ -1,3 +1,4 @@
+import { BrowserMessageReader, BrowserMessageWriter, createMessageConnection } from 'vscode-jsonrpc/browser'
 import type { Lab } from '../../../../contract/lab.ts'
 import type { LessonStores } from '../../../stores/index.ts'
 import { connect, type Connection } from './connection.ts'
@@ -42,7 +43,8 @@ export async function openSession(
   )
   files[`${PROJECT}/pyrightconfig.json`] = buildPyrightConfig(importRoots(lab))
   post({ kind: 'start', port: port2, folder, files, added: Object.values(lab?.packages ?? {}) }, port2)
-  const connection = connect(port1, initialize.answer, (method, params) => {
+  const server = createMessageConnection(new BrowserMessageReader(port1), new BrowserMessageWriter(port1))
+  const connection = connect(server, initialize.answer, (method, params) => {
     if (method === 'textDocument/publishDiagnostics') published(params as PublishedDiagnostics)
   })
   try {

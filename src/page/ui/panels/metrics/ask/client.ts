@@ -1,9 +1,11 @@
 import type { LabEvent } from '../../../../../contract/events.ts'
-import type { Answer, Failure, MetricsUpdate, Question, Questions } from '../../../../../views/metrics/questions.ts'
+import { getErrorMessage } from '../../../../../lib/error-message.ts'
+import type { Answer, Failure, Question, Questions } from '../../../../../views/metrics/questions.ts'
 import { extractPrometheusSamples } from '../../../../../views/metrics/prometheus-samples.ts'
 import { seenRequests } from '../../../../../views/metrics/seen-requests.ts'
 import type { TracesView } from '../../../../../views/reducers/index.ts'
-import type { FromMetrics, ToMetrics } from './metrics.worker.ts'
+import { callWorker, type WorkerCalls } from '../../../common/worker-calls.ts'
+import type { MetricsFunctions } from './metrics.worker.ts'
 
 /** A run's log, and the requests in it. Both grow. */
 export interface Log {
@@ -21,11 +23,18 @@ const TOO_LONG: Failure = {
   help: 'Query fewer series, or zoom in on the time bar.',
 }
 
+/** The worker was ended on purpose. Whoever still waits gets this answer. */
+class Ended extends Error {
+  readonly answer: Failure | null
+  constructor(answer: Failure | null) {
+    super()
+    this.answer = answer
+  }
+}
+
 /** Asks a worker, which it keeps informed of one log. */
 export class MetricsClient {
-  #worker: Worker | null = null
-  #waiting = new Map<number, (answer: unknown) => void>()
-  #last = 0
+  #worker: WorkerCalls<MetricsFunctions> | null = null
   #log: readonly LabEvent[] | null = null
   #told = { events: 0, requests: 0 }
   #telling: Promise<void> = Promise.resolve()
@@ -35,32 +44,26 @@ export class MetricsClient {
     this.#telling = this.#telling.then(() => this.#tell(log))
     await this.#telling
     if (this.#worker === null) return null
-    const id = ++this.#last
-    return new Promise<Answer<Q> | null>((resolve) => {
-      const giveUp = setTimeout(() => {
-        this.end(TOO_LONG)
-      }, TIMEOUT_MS)
-      this.#waiting.set(id, (answer) => {
-        clearTimeout(giveUp)
-        const isForEach = answer === TOO_LONG && question.kind === 'all'
-        resolve((isForEach ? question.questions.map(() => answer) : answer) as Answer<Q> | null)
-      })
-      this.#post({ id, question })
-    })
+    const giveUp = setTimeout(() => this.end(TOO_LONG), TIMEOUT_MS)
+    try {
+      return (await this.#worker.answer(question)) as Answer<Q>
+    } catch (error) {
+      const failure = error instanceof Ended ? error.answer : { error: getErrorMessage(error), place: null, help: '' }
+      return (failure && question.kind === 'all' ? question.questions.map(() => failure) : failure) as Answer<Q> | null
+    } finally {
+      clearTimeout(giveUp)
+    }
   }
 
   /** Whoever still waits gets this answer. A further question starts another worker. */
   end(answer: Failure | null = null): void {
-    this.#worker?.terminate()
+    this.#worker?.$close(new Ended(answer))
     this.#worker = null
     this.#log = null
-    const waiting = [...this.#waiting.values()]
-    this.#waiting.clear()
-    for (const resolve of waiting) resolve(answer)
   }
 
   async #tell({ events, view }: Log): Promise<void> {
-    if (events !== this.#log || this.#worker === null) this.#begin(events)
+    if (events !== this.#log || this.#worker?.$closed !== false) this.#begin(events)
     const epoch = events[0]?.kind === 'run.start' ? events[0].epoch : 0
     while (this.#told.events < events.length || this.#told.requests < view.ended.length) {
       const [samples, requests] = [
@@ -68,8 +71,7 @@ export class MetricsClient {
         seenRequests(view, this.#told.requests, PIECE),
       ]
       this.#told = { events: events.length, requests: Math.min(view.ended.length, this.#told.requests + PIECE) }
-      if (samples.length > 0 || requests.length > 0)
-        this.#post({ news: { epoch, samples, requests } satisfies MetricsUpdate })
+      if (samples.length > 0 || requests.length > 0) this.#worker?.take({ epoch, samples, requests }).catch(() => {})
       if (this.#told.requests < view.ended.length)
         await new Promise((resolve) => {
           setTimeout(resolve, 0)
@@ -81,14 +83,8 @@ export class MetricsClient {
     this.end()
     this.#log = events
     this.#told = { events: 0, requests: 0 }
-    this.#worker = new Worker(new URL('./metrics.worker.ts', import.meta.url), { type: 'module', name: 'metrics' })
-    this.#worker.onmessage = ({ data: { id, answer } }: MessageEvent<FromMetrics>) => {
-      this.#waiting.get(id)?.(answer)
-      this.#waiting.delete(id)
-    }
-  }
-
-  #post(message: ToMetrics): void {
-    this.#worker?.postMessage(message)
+    this.#worker = callWorker(
+      new Worker(new URL('./metrics.worker.ts', import.meta.url), { type: 'module', name: 'metrics' }),
+    )
   }
 }

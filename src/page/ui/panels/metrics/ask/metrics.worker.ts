@@ -1,16 +1,9 @@
 import { Metrics } from '../../../../../views/metrics/answers.ts'
-import { type MetricsUpdate, type Question, type Questions } from '../../../../../views/metrics/questions.ts'
+import { offerToPage } from '../../../common/worker-calls.ts'
 
 /** Evaluates PromQL apart from the page: an expression may take long. */
-export type ToMetrics = { news: MetricsUpdate } | { id: number; question: Question | Questions }
-export interface FromMetrics {
-  id: number
-  answer: unknown
-}
-
 const metrics = new Metrics()
+const functions = { take: metrics.take.bind(metrics), answer: metrics.answer.bind(metrics) }
+export type MetricsFunctions = typeof functions
 
-self.onmessage = ({ data }: MessageEvent<ToMetrics>) => {
-  if ('news' in data) metrics.take(data.news)
-  else self.postMessage({ id: data.id, answer: metrics.answer(data.question) } satisfies FromMetrics)
-}
+offerToPage(functions)
