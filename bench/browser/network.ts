@@ -4,10 +4,10 @@ import type { AddressInfo } from 'node:net'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import zlib from 'node:zlib'
+import { getMimeType } from 'hono/utils/mime'
 import { sha256, writeAtomic } from '../../src/node/system/files.ts'
 import { CACHE } from '../../src/node/system/paths.ts'
-import { resolveStaticFile } from '../../src/publish/site/serve.ts'
-import { contentType } from '../../src/publish/site/static-file.ts'
+import { resolveStaticFile } from '../../src/publish/site/static-files.ts'
 
 /** A visitor's connection. All responses share its speed, and each waits before its first byte. */
 export interface Connection {
@@ -69,7 +69,7 @@ async function answer(
   const packed = /\.(wasm|m?js|json|html)$/.test(file)
   const bytes = packed ? await brotli(fs.readFileSync(file), brotliLevel) : fs.readFileSync(file)
   response.writeHead(200, {
-    'content-type': contentType(path.basename(file)),
+    'content-type': getMimeType(file) ?? 'application/octet-stream',
     'content-length': bytes.length,
     'cache-control': 'no-cache',
     ...(packed ? { 'content-encoding': 'br' } : {}),

@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { getRequestListener, type HttpBindings } from '@hono/node-server'
 import { UsageError } from '../contract/usage-error.ts'
-import { serveStaticFile } from '../publish/site/serve.ts'
+import { staticFiles } from '../publish/site/static-files.ts'
 import { createApp } from './http/app.ts'
 import { clientAddress } from './http/client-address.ts'
 import { GRACE_MS, MINUTE } from './limits.ts'
@@ -45,10 +45,11 @@ export async function listen(school: School, options: ServerOptions): Promise<Sc
   const toApp = getRequestListener((request, bindings) =>
     app.fetch(request, { address: clientAddress((bindings as HttpBindings).incoming, trustProxy) }),
   )
+  const toFiles = staticFiles(site)
   server.on('request', (request, response) => {
     response.on('close', () => server.listening || server.closeIdleConnections())
     if (OF_ROUTES.has(request.url?.split(/[/?]/)[1])) void toApp(request, response)
-    else serveStaticFile(site, '/', request, response)
+    else toFiles(request, response)
   })
   const forMetrics = createServer(metrics?.listener)
   const close = async (): Promise<void> => void (await Promise.all([server, forMetrics].map(drain)))

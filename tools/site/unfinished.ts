@@ -1,4 +1,5 @@
-import { serveStaticFile, type ServeOptions } from '../../src/publish/site/serve.ts'
+import type { ServeOptions } from '../../src/publish/site/serve.ts'
+import { staticFiles } from '../../src/publish/site/static-files.ts'
 
 /**
  * Lets a server run before its site is finished. `folders` names those that are still being made, each with its
@@ -8,11 +9,12 @@ export function waitingFor(
   roots: readonly string[],
   folders: Record<string, () => Promise<void>>,
 ): NonNullable<ServeOptions['before']> {
+  const files = staticFiles(roots)
   return (request, response) => {
     const folder = Object.keys(folders).find((name) => request.url?.startsWith(`/${name}/`))
     if (folder === undefined) return false
     folders[folder]!().then(
-      () => serveStaticFile(roots, '/', request, response),
+      () => files(request, response),
       () =>
         response
           .writeHead(503, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' })

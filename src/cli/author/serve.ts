@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import path from 'node:path'
-import { contentType } from '../../publish/site/static-file.ts'
+import { getMimeType } from 'hono/utils/mime'
 import { isOwnHostName } from '../../runtime/host/access-control.ts'
 import type { SiteCourse } from '../../publish/site/course.ts'
 import { pageFiles } from '../../publish/site/page.ts'
@@ -73,7 +73,7 @@ export class AuthorServer {
 function send(response: ServerResponse, name: string, content: string | Uint8Array): void {
   response
     .writeHead(200, {
-      'content-type': contentType(name),
+      'content-type': getMimeType(name) ?? 'application/octet-stream',
       'cache-control': 'no-store',
       'x-content-type-options': 'nosniff',
     })

@@ -14,8 +14,8 @@ export const GROUPS = ['set-up', 'page', 'tools']
 
 /** What set-up itself imports, besides the project's Node. */
 const OF_SETUP = `
-  @exodus/bytes @noble/hashes @prometheus-io/lezer-promql @renovatebot/pep440 fflate modern-tar pyodide re2js
-  smol-toml yaml zod
+  @exodus/bytes @hono/node-server @noble/hashes @prometheus-io/lezer-promql @renovatebot/pep440 fflate hono modern-tar
+  pyodide re2js smol-toml yaml zod
 `
   .trim()
   .split(/\s+/)
@@ -23,8 +23,8 @@ const OF_SETUP = `
 /** Large packages that the page does not need. Any that is not listed is installed with the page's. */
 const OF_TOOLS = `
   @astral-sh/ruff-wasm-nodejs @axe-core/playwright @electric-sql/pglite @playwright/test @simplewebauthn/server
-  @types/markdown-it-container @types/node @types/pg @types/react @types/react-dom @types/ws fast-check hono
-  @hono/node-server jose jsqr knip kysely openid-client oxfmt oxlint pg pg-boss pino playwright-core prom-client
+  @types/markdown-it-container @types/node @types/pg @types/react @types/react-dom @types/ws fast-check
+  jose jsqr knip kysely openid-client oxfmt oxlint pg pg-boss pino playwright-core prom-client
   puppeteer-core pyright read-excel-file scorm-again typescript write-excel-file
 `
   .trim()

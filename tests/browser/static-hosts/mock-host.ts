@@ -1,8 +1,8 @@
 import fs from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import path from 'node:path'
+import { getMimeType } from 'hono/utils/mime'
 import { serve, type RunningServer } from '../../../src/publish/site/serve.ts'
-import { contentType } from '../../../src/publish/site/static-file.ts'
 import { listFiles } from '../../../src/node/system/files.ts'
 import { followRecipe } from './recipes.ts'
 import type { HostRules } from './rules.ts'
@@ -51,7 +51,7 @@ export function mockHost(rules: HostRules, files: SiteFiles): Promise<RunningSer
 }
 
 function send(response: ServerResponse, status: number, file?: string): void {
-  response.writeHead(status, file ? { 'content-type': contentType(file) } : {})
+  response.writeHead(status, file ? { 'content-type': getMimeType(file) ?? 'application/octet-stream' } : {})
   response.end(file && response.req.method !== 'HEAD' ? fs.readFileSync(file) : undefined)
 }
 

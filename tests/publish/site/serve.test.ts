@@ -3,8 +3,7 @@ import path from 'node:path'
 import zlib from 'node:zlib'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { announcement } from '../../../tools/announce.ts'
-import { resolveStaticFile, serve, type ServeOptions } from '../../../src/publish/site/serve.ts'
-import { pickEncodedVariant } from '../../../src/publish/site/static-file.ts'
+import { serve, type ServeOptions } from '../../../src/publish/site/serve.ts'
 import { tempFolder } from '../../tools/temp.ts'
 
 const PAGE = '<!doctype html><title>page</title>'
@@ -113,7 +112,6 @@ describe('the static server', () => {
     '/../package.json',
     '/..%2fpackage.json',
     '/assets/..%2f..%2fetc/passwd',
-    '/%2e%2e/x',
     '/..%5cx',
     '/a%00.html',
     '/%E0%A4%A',
@@ -124,11 +122,37 @@ describe('the static server', () => {
     expect((await get(port, requestPath)).status).toBe(404)
   })
 
-  it('never names a file outside its root, even one that exists', () => {
+  it('never sends a file outside its root, even one that exists', async () => {
     const outer = tempFolder({ 'secret.txt': 's', 'dist/index.html': PAGE })
-    expect(resolveStaticFile(path.join(outer, 'dist'), '../secret.txt')).toBeNull()
-    expect(resolveStaticFile(path.join(outer, 'dist'), '%2e%2e/secret.txt')).toBeNull()
-    expect(resolveStaticFile(path.join(outer, 'dist'), 'index.html')).toBe(path.join(outer, 'dist', 'index.html'))
+    const { port } = await started({ root: path.join(outer, 'dist') })
+    for (const name of ['/../secret.txt', '/..%2fsecret.txt']) expect((await get(port, name)).status).toBe(404)
+    expect((await get(port, '/%2e%2e/secret.txt')).status).toBe(400)
+    expect((await get(port, '/index.html')).status).toBe(200)
+  })
+
+  it('has nothing at a name that is too long for a file', async () => {
+    const { port } = await started()
+    expect((await get(port, `/${'long'.repeat(100)}`)).status).toBe(404)
+  })
+
+  it('takes a file from the first root that has it, whatever its name', async () => {
+    const roots: Record<string, string>[] = [
+      { 'a.txt': 'first' },
+      { 'a.txt': 'second', 'c++ & 100%.txt': 'odd', 'in/index.html': PAGE },
+    ]
+    const { port } = await started({ root: roots.map((files) => tempFolder(files)) })
+    const text = async (name: string) => (await get(port, name)).body.toString()
+    expect(await text('/a.txt')).toBe('first')
+    expect(await text(`/${encodeURIComponent('c++ & 100%.txt')}`)).toBe('odd')
+    expect(await text('/in/')).toBe(PAGE)
+    expect((await get(port, '/in')).status).toBe(404)
+  })
+
+  it('sends a part of a file, and refuses a part that it lacks', async () => {
+    const { port } = await started()
+    const part = await get(port, '/', { range: 'bytes=2-8' })
+    expect([part.status, part.body.toString()]).toEqual([206, 'doctype'])
+    expect((await get(port, '/', { range: 'bytes=8-2' })).status).toBe(416)
   })
 
   it('serves under a path of its own, and only there', async () => {
@@ -157,11 +181,18 @@ describe('the static server', () => {
     expect([head.status, head.headers['content-length'], head.body.length]).toEqual([200, String(PAGE.length), 0])
   })
 
-  it('falls back to the file itself where a variant is missing', () => {
-    const root = tempFolder({ 'a.js': 'x' })
-    expect(pickEncodedVariant(path.join(root, 'a.js'), 'br, gzip')).toEqual({
-      file: path.join(root, 'a.js'),
-      encoding: null,
-    })
+  it('falls back to the file itself where a variant is missing', async () => {
+    const { port } = await started()
+    const { headers, body } = await get(port, '/', { 'accept-encoding': 'br, gzip' })
+    expect([headers['content-encoding'], body.toString()]).toEqual([undefined, PAGE])
+  })
+
+  it('compresses a large file only for a browser on another machine', async () => {
+    const large = new Uint8Array(5_000_000)
+    const { port } = await started({ root: tempFolder({ 'a.wasm': large, 'a.wasm.gz': zlib.gzipSync(large) }) })
+    const near = await get(port, '/a.wasm', { 'accept-encoding': 'gzip' })
+    expect([near.headers['content-encoding'], near.body.length]).toEqual([undefined, large.length])
+    const far = await get(port, '/a.wasm', { 'accept-encoding': 'gzip', 'x-forwarded-for': '192.0.2.1' })
+    expect([far.headers['content-encoding'], far.headers['x-content-type-options']]).toEqual(['gzip', 'nosniff'])
   })
 })
