@@ -7,7 +7,8 @@ import { goToProvider } from './account/provider-login.ts'
 import { useProviderName } from './account/ProviderSignIn.tsx'
 import { Field, Form, SchoolPage, Section } from './parts.tsx'
 import { signInWithPasskey } from './passkeys.ts'
-import { useResource, useSchool } from './use-school.ts'
+import { useResource } from './use-resource.ts'
+import { useSchool } from './use-school.ts'
 
 export function SignInPage({ then }: { then: string }) {
   const open = useResource<{ id: string; name: string }[]>('/api/open-classes').data ?? []

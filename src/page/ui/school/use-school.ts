@@ -1,10 +1,9 @@
-import { useCallback, useState } from 'react'
+import { useState } from 'react'
 import { useStore } from 'zustand/react'
 import type { Account } from '../../../contract/school.ts'
 import { getErrorMessage } from '../../../lib/error-message.ts'
 import { useAppStores } from '../../stores/index.ts'
 import { getCurrentClass, type SchoolClient } from '../../stores/school/client.ts'
-import { useLoaded } from '../common/use-loaded.ts'
 
 /** Only for components that appear in a school. */
 export const useSchool = (): SchoolClient => useAppStores().school!
@@ -44,11 +43,6 @@ export function useAction(): Action {
       )
     },
   }
-}
-
-export function useResource<T>(path: string): ReturnType<typeof useLoaded<T>> {
-  const school = useSchool()
-  return useLoaded(useCallback(() => school.request<T>('GET', path), [school, path]))
 }
 
 /** An owner teaches every class, also one that a platform has created since the account was loaded. */

@@ -3,7 +3,8 @@ import { Link } from 'wouter'
 import type { Provider } from '../../../../contract/school-accounts.ts'
 import { useLoaded } from '../../common/use-loaded.ts'
 import { Problem, SchoolPage } from '../parts.tsx'
-import { useResource, useSchool } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useSchool } from '../use-school.ts'
 import { getPendingLogin, finishLogin } from './provider-login.ts'
 
 /** What people call the college's sign-in; undefined if the school has none. */

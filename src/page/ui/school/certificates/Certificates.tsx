@@ -3,7 +3,8 @@ import { Problem, Section } from '../parts.tsx'
 import { Confirm } from '../teach/Confirm.tsx'
 import styles from '../teach/teach.module.css'
 import { dayText } from '../teach/times.ts'
-import { useAccount, useResource, useSchool } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useAccount, useSchool } from '../use-school.ts'
 
 /** [SC27] The signed certificates that a learner has, can ask for, or has yet to earn in a class. */
 export function Certificates({ classId }: { classId: string }) {

@@ -1,11 +1,11 @@
 import { Link } from 'wouter'
 import { toDefenceId, type OwnDefence } from '../../../../contract/school-defences.ts'
 import { plural } from '../../../../lib/plural.ts'
-import { usePolling } from '../exams/use-polling.ts'
 import { pointsText, timeText } from '../learner/grade-text.ts'
 import { Field, Form, SchoolPage, Section } from '../parts.tsx'
 import { Loading, Stale, Warning } from '../teach/controls.tsx'
-import { useIsArchived, useResource, useSchool } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useIsArchived, useSchool } from '../use-school.ts'
 import { defencePath, sittingPath } from './addresses.ts'
 import styles from './defences.module.css'
 import { Answers } from './Answers.tsx'
@@ -27,10 +27,15 @@ const OBSTACLES: Partial<Record<OwnDefence['readiness'], string>> = {
 /** [DF24] A candidate's defence: its conditions, the running sitting, or the marks. */
 export default function DefencePage({ classId, lesson }: { classId: string; lesson: string }) {
   const path = defencePath(classId, toDefenceId(lesson))
-  const { data: own, problem, reload } = useResource<OwnDefence>(path)
+  const {
+    data: own,
+    problem,
+    reload,
+  } = useResource<OwnDefence>(path, (known) =>
+    known?.sitting?.isRunning && known.sitting.left === 0 ? POLL.end : POLL.usual,
+  )
   const isArchived = useIsArchived(classId)
   const sitting = own?.sitting
-  usePolling(reload, sitting?.isRunning && sitting.left === 0 ? POLL.end : POLL.usual)
   if (own === undefined)
     return (
       <SchoolPage title="Defence">

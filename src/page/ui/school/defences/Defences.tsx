@@ -1,10 +1,9 @@
 import { useState } from 'react'
 import type { DefenceRoll } from '../../../../contract/school-defences.ts'
 import { Button } from '../../design/index.ts'
-import { usePolling } from '../exams/use-polling.ts'
 import { Loading, Stale } from '../teach/controls.tsx'
 import { useClass } from '../teach/use-class.ts'
-import { useResource } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
 import styles from './defences.module.css'
 import { Room } from './Room.tsx'
 import { ScheduleDialog } from './ScheduleDialog.tsx'
@@ -15,9 +14,12 @@ const POLL = 5000
 /** [DF22] A class's defences, as its staff see them. */
 export function Defences() {
   const { path, canEdit, reload: reloadClass } = useClass()
-  const { data: rolls, problem, reload } = useResource<DefenceRoll[]>(`${path}/defences`)
+  const {
+    data: rolls,
+    problem,
+    reload,
+  } = useResource<DefenceRoll[]>(`${path}/defences`, (known) => (known?.length ? POLL : false))
   const [edited, setEdited] = useState<DefenceRoll | 'new' | null>(null)
-  usePolling(reload, rolls?.length ? POLL : null)
   if (rolls === undefined) return <Loading what="the defences" problem={problem} />
   const onChange = () => {
     reload()

@@ -1,19 +1,16 @@
 import type { DefenceReplay, MarkedDefence, Unmarked } from '../../../../contract/school-defences.ts'
 import { plural } from '../../../../lib/plural.ts'
-import { usePolling } from '../exams/use-polling.ts'
-import { useResource } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
 
 /** Milliseconds between two requests while the school marks. */
 const POLL = 2000
 
 /** Follows the marks of a sitting that has ended. `path`: where the school has it. */
-export function useResult(path: string) {
-  const loaded = useResource<MarkedDefence | Unmarked>(`${path}/result`)
-  const { data = { problem: '' } } = loaded
-  const isMarking = 'waitsFor' in data ? data.waitsFor === 'marks' : 'replay' in data && isReplaying(data.replay)
-  usePolling(loaded.reload, isMarking ? POLL : null)
-  return loaded
-}
+export const useResult = (path: string) =>
+  useResource<MarkedDefence | Unmarked>(`${path}/result`, (result) => result !== undefined && isMarking(result) && POLL)
+
+const isMarking = (result: MarkedDefence | Unmarked): boolean =>
+  'waitsFor' in result ? result.waitsFor === 'marks' : 'replay' in result && isReplaying(result.replay)
 
 export const isReplaying = (replay: DefenceReplay | null): boolean => replay?.marks === null && replay.problem === ''
 

@@ -13,9 +13,9 @@ import { ClassChoice } from '../learner/ClassChoice.tsx'
 import { timeText } from '../learner/grade-text.ts'
 import { Form, Problem, SchoolPage, Section } from '../parts.tsx'
 import { SignInPage } from '../SignIn.tsx'
-import { useAccount, useAction, useCurrentClass, useResource, useSchool } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useAccount, useAction, useCurrentClass, useSchool } from '../use-school.ts'
 import { OfficialResult } from './OfficialResult.tsx'
-import { usePolling } from './use-polling.ts'
 
 /** Milliseconds between two requests: for a result, and for the conditions before a sitting. */
 const POLL = { result: 2000, conditions: 10_000 }
@@ -55,25 +55,31 @@ interface Place {
 }
 
 function InClass({ id, lesson, isNew, gone, classId }: Props & { classId: string }) {
-  const { data, problem, reload } = useResource<Exam[]>(`/api/classes/${classId}/exams`)
   /** The sitting that has just ended in this page. `data` may be older than that. */
   const [ended, setEnded] = useState<string>()
-  const exam = data?.find((one) => one.lesson === id)
-  const last = exam?.sittings[0]
-  const isRunning = last?.ending === null && last.id !== ended
-  const isGrading = last !== undefined && !isRunning && last.result === null && !last.isHeld && last.problem === ''
-  const canBegin = lesson !== null && exam !== undefined && exam.sittings.length < (exam.attemptsAllowed ?? Infinity)
-  const isBeginning = canBegin && !isRunning && (last === undefined || isNew)
-  usePolling(reload, isGrading ? POLL.result : isBeginning ? POLL.conditions : null)
+  const stateOf = (exams: Exam[] | undefined) => {
+    const exam = exams?.find((one) => one.lesson === id)
+    const last = exam?.sittings[0]
+    const isRunning = last?.ending === null && last.id !== ended
+    const isGrading = last !== undefined && !isRunning && last.result === null && !last.isHeld && last.problem === ''
+    const canBegin = lesson !== null && exam !== undefined && exam.sittings.length < (exam.attemptsAllowed ?? Infinity)
+    const isBeginning = canBegin && !isRunning && (last === undefined || isNew)
+    return { exam, last, isRunning, isGrading, canBegin, isBeginning }
+  }
+  const { data, problem, reload } = useResource<Exam[]>(`/api/classes/${classId}/exams`, (exams) => {
+    const state = stateOf(exams)
+    return state.isGrading ? POLL.result : state.isBeginning && POLL.conditions
+  })
+  const { exam, last, isRunning, isGrading, canBegin, isBeginning } = stateOf(data)
   const title = exam?.title ?? lesson?.title ?? 'Exam'
   if (data === undefined && problem === '') return <LessonSkeleton title={title} />
   if (exam === undefined && lesson === null && problem === '') return gone
   if (exam === undefined)
     return <Stopped title={title} why={problem || 'The course has changed.'} again={() => location.reload()} />
   const place = { classId, exam }
-  if (isRunning) return <Running key={last.id} {...place} id={last.id} onOver={setEnded} />
+  if (last && isRunning) return <Running key={last.id} {...place} id={last.id} onOver={setEnded} />
   if (isBeginning && !exam.isOpen) return <NotOpen exam={exam} problem={problem} />
-  if (isBeginning) return <Begin {...place} lesson={lesson} loadProblem={problem} onBegun={reload} />
+  if (lesson && isBeginning) return <Begin {...place} lesson={lesson} loadProblem={problem} onBegun={reload} />
   if (last === undefined) return gone
   const onContinued = () => {
     setEnded(undefined)

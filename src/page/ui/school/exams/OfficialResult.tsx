@@ -10,7 +10,7 @@ import sitting from '../../scoring/sitting.module.css'
 import { gradeText } from '../learner/grade-text.ts'
 import { Problem, Section } from '../parts.tsx'
 import { timeText } from '../teach/times.ts'
-import { useResource } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
 import styles from './exams.module.css'
 import { ENDINGS, outcomeText } from './exam-text.ts'
 

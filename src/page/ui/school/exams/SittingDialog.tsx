@@ -9,10 +9,9 @@ import { Badge, Skeleton } from '../../design/index.ts'
 import { QUESTIONS } from '../../scoring/report-questions.ts'
 import { Problem } from '../parts.tsx'
 import { timeText } from '../teach/times.ts'
-import { useResource } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
 import styles from './exams.module.css'
 import { Marks } from './OfficialResult.tsx'
-import { usePolling } from './use-polling.ts'
 import { formatCandidateName, outcomeText, scoreText } from './exam-text.ts'
 
 /** Milliseconds between two requests, until the sitting has its result. */
@@ -21,8 +20,10 @@ const POLL = 5000
 /** [SC76] What a candidate has done in one sitting. All that they typed is a stranger's text. */
 export function SittingDialog(props: { classId: string; candidate: Candidate; id: string; onClose(): void }) {
   const { classId, candidate, id, onClose } = props
-  const { data, problem, reload } = useResource<SittingDetail>(`/api/classes/${classId}/sittings/${id}`)
-  usePolling(reload, data?.result || data?.problem ? null : POLL)
+  const { data, problem } = useResource<SittingDetail>(
+    `/api/classes/${classId}/sittings/${id}`,
+    (known) => !known?.result && !known?.problem && POLL,
+  )
   return (
     <Dialog title={`The sitting of ${formatCandidateName(candidate)}`} size="lg" scrolls isOpen onClose={onClose}>
       <Problem text={problem} />

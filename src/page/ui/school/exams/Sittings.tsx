@@ -1,17 +1,16 @@
 import type { ExamRoll } from '../../../../contract/school-exams.ts'
 import { Problem } from '../parts.tsx'
-import { useIsArchived, useIsInstructor, useResource } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useIsArchived, useIsInstructor } from '../use-school.ts'
 import { Roll } from './Roll.tsx'
-import { usePolling } from './use-polling.ts'
 
 /** Milliseconds between two requests. */
 const POLL = 10_000
 
 /** [SC36, SC77] Shows the staff who has sat which exam, and lets instructors make exceptions. */
 export function Sittings({ classId }: { classId: string }) {
-  const { data, problem, reload } = useResource<ExamRoll[]>(`/api/classes/${classId}/candidates`)
+  const { data, problem, reload } = useResource<ExamRoll[]>(`/api/classes/${classId}/candidates`, () => POLL)
   const [isInstructor, isArchived] = [useIsInstructor(classId), useIsArchived(classId)]
-  usePolling(reload, POLL)
   return (
     <>
       <Problem text={problem} />

@@ -3,7 +3,8 @@ import { escapeBidi } from '../../../../lib/escape-bidi.ts'
 import { signedPoints } from '../../../../lib/signed-points.ts'
 import { Form, Problem } from '../parts.tsx'
 import { MessageField, Questions } from '../Questions.tsx'
-import { useResource, useSchool } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useSchool } from '../use-school.ts'
 import styles from './learner.module.css'
 
 /** [SC117] [SC118] What a marker has said about a learner's work, and the learner's questions about the grade. */

@@ -7,7 +7,8 @@ import { Dialog } from '../../design/Dialog.tsx'
 import { Button, saveAs } from '../../design/index.ts'
 import styles from '../account/account.module.css'
 import { Field, Form, Problem, SchoolPage, Section } from '../parts.tsx'
-import { useResource, useSchool } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useSchool } from '../use-school.ts'
 
 /** The part of the account's page about what the school holds. */
 export function YourData({ account }: { account: Account }) {

@@ -1,9 +1,10 @@
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import type { LinkedClass, RosterChange, ScoreState } from '../../../../contract/school-lti.ts'
 import { Badge, type Meaning } from '../../design/index.ts'
 import { Form, Problem, Section } from '../parts.tsx'
 import styles from '../teach/teach.module.css'
-import { useIsInstructor, useResource, useSchool } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useIsInstructor, useSchool } from '../use-school.ts'
 import own from './lti.module.css'
 
 const POLL = 5000
@@ -19,12 +20,8 @@ export function ClassPlatform({ classId }: { classId: string }) {
   const school = useSchool()
   const isInstructor = useIsInstructor(classId)
   const path = `/api/classes/${classId}/lti`
-  const { data, problem, reload } = useResource<LinkedClass | null>(path)
+  const { data, problem, reload } = useResource<LinkedClass | null>(path, () => POLL)
   const [change, setChange] = useState<RosterChange>()
-  useEffect(() => {
-    const timer = setInterval(reload, POLL)
-    return () => clearInterval(timer)
-  }, [reload])
   if (data === undefined) return <Problem text={problem} />
   if (data === null) return <p>This class does not come from a learning platform. The owner can connect one by LTI.</p>
   return (

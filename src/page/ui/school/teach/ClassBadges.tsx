@@ -1,6 +1,7 @@
 import type { IssuedBadge } from '../../../../contract/school-teach.ts'
 import { Field, Problem, Section } from '../parts.tsx'
-import { useResource, useSchool } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useSchool } from '../use-school.ts'
 import { Confirm } from './Confirm.tsx'
 import styles from './teach.module.css'
 import { dayText } from './times.ts'

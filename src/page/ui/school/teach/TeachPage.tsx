@@ -7,7 +7,8 @@ import { Defences } from '../defences/Defences.tsx'
 import { Sittings } from '../exams/Sittings.tsx'
 import { ClassPlatform } from '../lti/ClassPlatform.tsx'
 import { SchoolPage } from '../parts.tsx'
-import { useAccount, useResource } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useAccount } from '../use-school.ts'
 import { classAddress } from './addresses.ts'
 import { ClassBadges } from './ClassBadges.tsx'
 import { Loading, Stale, Warning } from './controls.tsx'
@@ -21,20 +22,18 @@ import { People } from './people/People.tsx'
 import { Scheme } from './scheme/Scheme.tsx'
 import { Settings } from './Settings.tsx'
 import styles from './teach.module.css'
-import { ClassContext, type TaughtClass } from './use-class.ts'
-import { REFRESH_MS, useRefresh } from './use-refresh.ts'
+import { ClassContext, REFRESH_MS, type TaughtClass } from './use-class.ts'
 import { isEdited, setView, useView } from './view.ts'
 
 /** A class as its staff see it. */
 export function TeachPage({ classId, tab }: { classId: string; tab: string | undefined }) {
   const path = `/api/classes/${classId}`
-  const loaded = useResource<ClassOverview>(`${path}/overview`)
-  const { data: overview, problem, reload } = loaded
   const { name = 'Your class', role, isArchived = false } = useAccount()?.classes.find(({ id }) => id === classId) ?? {}
   const [, goTo] = useLocation()
   const items = useTabs(classId, tab)
   const selected = items.find(({ id }) => id === tab)?.id ?? 'overview'
-  useRefresh(loaded, selected === 'overview' ? REFRESH_MS : null)
+  const poll = selected === 'overview' ? () => REFRESH_MS : undefined
+  const { data: overview, problem, reload } = useResource<ClassOverview>(`${path}/overview`, poll)
   useEffect(() => setView(classId, { tab: selected }), [classId, selected])
 
   const select = (id: string) => {

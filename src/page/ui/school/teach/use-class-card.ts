@@ -1,7 +1,8 @@
 import type { LessonCard } from '../../../../contract/lesson.ts'
 import type { ClassCard } from '../../../../contract/school-lessons.ts'
 import { useAppStores } from '../../../stores/index.ts'
-import { useResource, useSchool } from '../use-school.ts'
+import { useResource } from '../use-resource.ts'
+import { useSchool } from '../use-school.ts'
 import { useClass } from './use-class.ts'
 
 /** [SC24] A lesson's card in the class in view. The page's own cards are those of the class that the tab works in. */

@@ -30,3 +30,6 @@ export function useLessonTitle(): (id: string) => string {
   const { lessons } = useClass().overview
   return (id) => lessons.find(({ lesson }) => lesson === id)?.title ?? id
 }
+
+/** The pause between two requests for a class's overview or grades. */
+export const REFRESH_MS = 10_000

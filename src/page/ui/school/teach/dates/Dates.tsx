@@ -3,7 +3,7 @@ import { validatePolicy, type ClassPolicies } from '../../../../../contract/scho
 import { plural } from '../../../../../lib/plural.ts'
 import { Button } from '../../../design/index.ts'
 import { Problem } from '../../parts.tsx'
-import { useResource } from '../../use-school.ts'
+import { useResource } from '../../use-resource.ts'
 import { closeDialog } from '../close-dialog.ts'
 import { Confirm } from '../Confirm.tsx'
 import { Loading, Stale } from '../controls.tsx'

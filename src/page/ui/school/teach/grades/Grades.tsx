@@ -3,13 +3,12 @@ import { useState } from 'react'
 import { GRADES_PAGE_SIZE, type GradePage, type Person } from '../../../../../contract/school-teach.ts'
 import { Button } from '../../../design/index.ts'
 import { Field } from '../../parts.tsx'
-import { useResource } from '../../use-school.ts'
+import { useResource } from '../../use-resource.ts'
 import { Loading, Pager, Select, Stale } from '../controls.tsx'
 import { LessonDialog } from '../lesson/LessonDialog.tsx'
 import common from '../teach.module.css'
-import { useClass, useLessonTitle } from '../use-class.ts'
+import { REFRESH_MS, useClass, useLessonTitle } from '../use-class.ts'
 import { useParts } from '../use-parts.ts'
-import { REFRESH_MS, useRefresh } from '../use-refresh.ts'
 import { useSettled } from '../use-settled.ts'
 import { useView } from '../view.ts'
 import { Downloads } from './Downloads.tsx'
@@ -27,9 +26,8 @@ export function Grades() {
   const { from, passedOnly } = view
   const [parts, titleOf, find] = [useParts(), useLessonTitle(), useSettled(view.find)]
   const query = new URLSearchParams({ find, from: String(from), passedOnly })
-  const loaded = useResource<GradePage>(`${path}/grades?${query}`)
+  const loaded = useResource<GradePage>(`${path}/grades?${query}`, () => REFRESH_MS)
   const { data: page, problem } = loaded
-  useRefresh(loaded, REFRESH_MS)
   const lessons = useColumns(passedOnly, view.columns, page)
   const [opened, setOpened] = useState<{ lesson: string; learner: Person | undefined } | null>(null)
   const dialog = {

@@ -3,11 +3,11 @@ import type { LessonSummary, Regrade } from '../../../../../contract/school-teac
 import { plural } from '../../../../../lib/plural.ts'
 import { Button } from '../../../design/index.ts'
 import { Form, Problem } from '../../parts.tsx'
-import { useAction, useResource, useSchool } from '../../use-school.ts'
+import { useResource } from '../../use-resource.ts'
+import { useAction, useSchool } from '../../use-school.ts'
 import { Loading, ReasonField, Stale, Tick, Topic, Warning } from '../controls.tsx'
 import { ChangeTable } from '../effects/ChangeTable.tsx'
 import common from '../teach.module.css'
-import { useRefresh } from '../use-refresh.ts'
 import { numberedName, roundToHundredths } from '../format-text.ts'
 import styles from './lesson.module.css'
 
@@ -24,16 +24,18 @@ interface RegradingProps {
 export function Regrading({ classId, canEdit, summary, onChange }: RegradingProps) {
   const school = useSchool()
   const path = `/api/classes/${classId}/regrades/${summary.lesson}`
-  const loaded = useResource<Regrade | null>(path)
-  const { data: regrade, problem } = loaded
+  const {
+    data: regrade,
+    problem,
+    reload,
+  } = useResource<Regrade | null>(path, (known) => isUnfinished(known) && POLL_MS)
   const [outcome, setOutcome] = useState('')
   const { run, problem: refusal } = useAction()
   const lasting = useRef<HTMLButtonElement>(null)
-  const isRunning = regrade != null && regrade.done < regrade.total
-  useRefresh(loaded, isRunning ? POLL_MS : null)
+  const isRunning = isUnfinished(regrade)
   const act = async (request: Promise<unknown>, result: string) => {
     // After a refusal too, because somebody else may have applied or discarded it.
-    await request.finally(loaded.reload)
+    await request.finally(reload)
     lasting.current?.focus()
     setOutcome(result)
     onChange?.()
@@ -85,6 +87,8 @@ export function Regrading({ classId, canEdit, summary, onChange }: RegradingProp
     </Topic>
   )
 }
+
+const isUnfinished = (regrade: Regrade | null | undefined): boolean => regrade != null && regrade.done < regrade.total
 
 const introduction = ({ outdated }: RegradingProps['summary']): string =>
   `${outdated > 0 ? `The checks have changed since ${plural(outdated, 'grade')} ${outdated === 1 ? 'was' : 'were'} given. ` : ''}` +

@@ -1,6 +1,6 @@
 import type { StepTime } from '../../../../../contract/school-teach.ts'
 import { Problem } from '../../parts.tsx'
-import { useResource } from '../../use-school.ts'
+import { useResource } from '../../use-resource.ts'
 import { Topic } from '../controls.tsx'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'

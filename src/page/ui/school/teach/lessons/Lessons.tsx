@@ -4,16 +4,15 @@ import { useLocation } from 'wouter'
 import type { ClassLessons, ListedLesson, Upload } from '../../../../../contract/school-lessons.ts'
 import { Dialog } from '../../../design/Dialog.tsx'
 import { Badge, Button } from '../../../design/index.ts'
-import { useResource } from '../../use-school.ts'
+import { useResource } from '../../use-resource.ts'
 import { closeDialog } from '../close-dialog.ts'
 import { Card, Loading, Stale } from '../controls.tsx'
 import common from '../teach.module.css'
 import { timeText } from '../times.ts'
 import { useClass } from '../use-class.ts'
-import { useRefresh } from '../use-refresh.ts'
 import { joinWithDots } from '../format-text.ts'
 import { LessonRow } from './LessonRow.tsx'
-import { Publishing } from './Publishing.tsx'
+import { isUnproven, Publishing } from './Publishing.tsx'
 
 const POLL_MS = 3000
 
@@ -27,11 +26,12 @@ const STATES = {
 /** [SC100] The lessons of a class, in its order. */
 export function Lessons() {
   const { id: classId, path, canEdit, reload: reloadClass } = useClass()
-  const loaded = useResource<ClassLessons>(`${path}/lessons`)
+  const loaded = useResource<ClassLessons>(`${path}/lessons`, (known) =>
+    known?.uploads.some(isUnproven) ? POLL_MS : false,
+  )
   const { data: list, problem } = loaded
   const [, goTo] = useLocation()
   const [shown, setShown] = useState<Upload>()
-  useRefresh(loaded, list?.uploads.some(({ state }) => state === 'waiting' || state === 'proving') ? POLL_MS : null)
   if (list === undefined) return <Loading what="the lessons" problem={problem} />
   const reload = () => {
     loaded.reload()

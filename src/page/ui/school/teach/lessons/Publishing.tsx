@@ -4,12 +4,12 @@ import type { ClassLessons, LessonChange, Publication, Upload } from '../../../.
 import { SchoolError } from '../../../../stores/school/client.ts'
 import { Button } from '../../../design/index.ts'
 import { Field, Form, Problem } from '../../parts.tsx'
-import { useAction, useResource, useSchool } from '../../use-school.ts'
+import { useResource } from '../../use-resource.ts'
+import { useAction, useSchool } from '../../use-school.ts'
 import { classAddress } from '../addresses.ts'
 import { Loading, Stale } from '../controls.tsx'
 import common from '../teach.module.css'
 import { fromField, TIME_FIELD, timeText } from '../times.ts'
-import { useRefresh } from '../use-refresh.ts'
 import { ChangePreview } from './ChangePreview.tsx'
 import { Conflict } from './Conflict.tsx'
 import { Outcome } from './Outcome.tsx'
@@ -20,6 +20,8 @@ const POLL_MS = 1000
 
 /** `opens`: the date that a new lesson was given. */
 type Published = Publication & { opens: number | null }
+
+export const isUnproven = ({ state }: Upload): boolean => state === 'waiting' || state === 'proving'
 
 interface PublishingProps {
   classId: string
@@ -32,11 +34,9 @@ interface PublishingProps {
 export function Publishing({ classId, upload: first, onPublished, onDiscarded }: PublishingProps) {
   const school = useSchool()
   const path = `/api/classes/${classId}/uploads/${first.id}`
-  const loaded = useResource<Upload>(path)
-  const { data: upload = first, problem } = loaded
+  const { data: upload = first, problem } = useResource<Upload>(path, (known = first) => isUnproven(known) && POLL_MS)
   const [done, setDone] = useState<Published>()
   const discarding = useAction()
-  useRefresh(loaded, upload.state === 'waiting' || upload.state === 'proving' ? POLL_MS : null)
   if (done !== undefined) {
     const open = () => {
       school.chooseClass(classId)

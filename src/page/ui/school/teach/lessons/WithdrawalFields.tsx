@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { COUNTS_FOR, type CountsFor } from '../../../../../contract/school-lessons.ts'
 import type { WithdrawalEffects } from '../../../../../contract/school-scheme.ts'
-import { useResource } from '../../use-school.ts'
+import { useResource } from '../../use-resource.ts'
 import { ReasonField, Select } from '../controls.tsx'
 import { EffectOnClass } from '../effects/Effects.tsx'
 import common from '../teach.module.css'

@@ -1,5 +1,5 @@
 import type { Roster } from '../../../../../contract/school-teach.ts'
-import { useResource } from '../../use-school.ts'
+import { useResource } from '../../use-resource.ts'
 import { Loading, Stale } from '../controls.tsx'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'

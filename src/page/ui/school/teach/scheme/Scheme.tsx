@@ -3,7 +3,7 @@ import { MAX_DROPPED, MAX_WEIGHT, type LessonScheme } from '../../../../../contr
 import type { ClassScheme, SchemeChange } from '../../../../../contract/school-scheme.ts'
 import { Button } from '../../../design/index.ts'
 import { Field, Problem } from '../../parts.tsx'
-import { useResource } from '../../use-school.ts'
+import { useResource } from '../../use-resource.ts'
 import { Loading, Stale } from '../controls.tsx'
 import common from '../teach.module.css'
 import { useClass } from '../use-class.ts'
