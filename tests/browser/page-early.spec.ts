@@ -88,7 +88,11 @@ test('[U2] what is typed into the code before the editor has come is written the
 test('[U2] where a reader has scrolled to before the page has come, it goes on', async ({ page }) => {
   const finish = await openEarly(page, 'react')
   const last = page.getByRole('article').getByRole('heading', { level: 2 }).last()
-  await last.scrollIntoViewIfNeeded()
+  await expect(last).not.toBeInViewport()
+  const { y } = (await last.boundingBox())!
+  await page.mouse.move(200, 300)
+  await page.mouse.wheel(0, y - 300)
+  await expect(last).toBeInViewport()
   finish()
   await expect(page.getByRole('button', { name: 'Check', exact: true })).toBeVisible()
   await expect(last).toBeInViewport()
@@ -112,20 +116,43 @@ test('[U18] a lesson carries on without a late part of its page that fails to lo
   await expect(page.getByTestId('editor')).toBeVisible()
 })
 
-test('[D5] a reading place near the end survives a change of layout while the page loads', async ({ page }) => {
-  await openLesson(page)
-  const last = page.getByRole('article', { name: 'Lesson text' }).locator('section > div > :visible').last()
-  const getTop = () => last.evaluate((element) => Math.round(element.getBoundingClientRect().top))
-  await last.evaluate((element) => element.scrollIntoView({ block: 'center' }))
-  await last.evaluate((element) => element.closest('[tabindex="-1"]:has(article)')!.scrollBy(0, 80))
-  const top = await getTop()
-  await page.goto('about:blank')
-  const finish = await openEarly(page, 'react')
-  // A taller window scrolls the early text back, as a late font does.
-  const { width, height } = page.viewportSize()!
-  await page.setViewportSize({ width, height: height + 40 })
-  expect(await getTop()).toBeGreaterThan(top + 40)
-  finish()
-  await editorReady(page)
-  await expect.poll(async () => Math.abs(top - (await getTop()))).toBeLessThan(3)
+test.describe('[D5] a reading place beyond the end of the early text', () => {
+  const last = (page: Page) =>
+    page.getByRole('article', { name: 'Lesson text' }).locator('section > div > :visible').last()
+  const getTop = (page: Page) => last(page).evaluate((element) => Math.round(element.getBoundingClientRect().top))
+  const expectTop = (page: Page, top: number) =>
+    expect.poll(async () => Math.abs(top - (await getTop(page)))).toBeLessThan(3)
+
+  async function reopen(page: Page): Promise<{ top: number; finish(): void }> {
+    await openLesson(page)
+    await last(page).evaluate((element) => element.scrollIntoView({ block: 'center' }))
+    await last(page).evaluate((element) => element.closest('[tabindex="-1"]:has(article)')!.scrollBy(0, 80))
+    const top = await getTop(page)
+    await page.goto('about:blank')
+    return { top, finish: await openEarly(page, 'react') }
+  }
+
+  test('survives a change of layout while the page loads', async ({ page }) => {
+    const { top, finish } = await reopen(page)
+    // A taller window scrolls the early text back, as a late font does. A lower one then moves its end far away.
+    const { width, height } = page.viewportSize()!
+    await page.setViewportSize({ width, height: height + 200 })
+    expect(await getTop(page)).toBeGreaterThan(top + 200)
+    await page.setViewportSize({ width, height: height - 200 })
+    await expect.poll(() => page.evaluate(() => innerHeight)).toBe(height - 200)
+    finish()
+    await editorReady(page)
+    await expectTop(page, top)
+  })
+
+  test('gives way to a reader who scrolls back a little while the page loads', async ({ page }) => {
+    const { finish } = await reopen(page)
+    const top = (await getTop(page)) + 60
+    await page.mouse.move(200, 300)
+    await page.mouse.wheel(0, -60)
+    await expectTop(page, top)
+    finish()
+    await editorReady(page)
+    await expectTop(page, top)
+  })
 })

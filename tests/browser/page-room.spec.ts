@@ -189,6 +189,40 @@ test('[U27] opening a panel moves no tab, and a panel keeps what was typed into 
   await expect(filter).toHaveValue('orders')
 })
 
+for (const [lesson, address] of Object.entries({ 'two services': LESSON, 'a broker': BUS }))
+  test(`[U27] no tab moves while a lesson with ${lesson} loads`, async ({ page }) => {
+    await holdSandbox(page)
+    // The page reads the lab when it is idle.
+    await page.addInitScript(() => {
+      const request = requestIdleCallback.bind(window)
+      const idle = new Promise((resolve) => window.addEventListener('idle', resolve))
+      window.requestIdleCallback = (...args) => (void idle.then(() => request(...args)), 0)
+    })
+    await page.goto(address)
+    await expect(tabs(page)).toBeVisible()
+    const getRow = async () => [(await boxOf(tabs(page))).x, await tabs(page).getByRole('tab').allTextContents()]
+    const service = map(page).getByRole('button', { name: /^Service / })
+    await expect(service).toHaveCount(0)
+    const first = await getRow()
+    await page.evaluate(() => window.dispatchEvent(new Event('idle')))
+    await expect(service.first()).toBeVisible()
+    expect(await getRow()).toEqual(first)
+  })
+
+test('`openPanel` follows a tab that moves into the menu just before the click', async ({ page }) => {
+  await holdSandbox(page)
+  await openLesson(page)
+  await page.getByRole('tab', { name: 'Events' }).evaluate((tab) =>
+    tab.addEventListener('pointerover', () => {
+      tab.style.pointerEvents = 'none'
+      tab.parentElement!.parentElement!.style.maxWidth = '250px'
+    }),
+  )
+  await openPanel(page, 'Events')
+  await expect(page.getByRole('tabpanel', { name: 'Events' })).toBeVisible()
+  expect((await boxOf(tabs(page))).width).toBeLessThan(250)
+})
+
 test('[U28] the first lesson has neither a seed nor a choice of place, and a later one has both', async ({ page }) => {
   await holdSandbox(page)
   const controls = [page.getByRole('textbox', { name: 'seed' }), page.getByRole('button', { name: /^Labs run/ })]
@@ -213,8 +247,6 @@ test('a phone has the outline, which leads from the lab to its place in the text
 
 test('the terminal takes what is typed once its tab is pressed', async ({ page }) => {
   await openLesson(page)
-  // At this size, the tab moves into the menu once the map has taken its width, which may be after the editor is ready.
-  await page.getByRole('button', { name: 'More', exact: true }).waitFor()
   await openPanel(page, 'Terminal')
   await page.keyboard.type('help\n')
   await expect(page.getByRole('log', { name: 'Terminal' })).toContainText('restart PROCESS')

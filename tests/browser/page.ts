@@ -66,14 +66,14 @@ export const codeArea = (page: Pick<Page, 'getByTestId'>) => page.getByTestId('e
 /** Opens a panel by its tab, or by the menu with the tabs that do not fit. */
 export async function openPanel(page: Page, title: string): Promise<void> {
   const tab = page.getByRole('tab', { name: new RegExp(`^${title}`) })
-  const more = page.getByRole('button', { name: 'More', exact: true })
-  await tab.or(more).first().waitFor()
-  if ((await tab.count()) > 0) await tab.click()
-  else {
-    await more.click()
-    await page.getByRole('menuitem', { name: title }).click()
-  }
-  await tab.and(page.getByRole('tab', { selected: true })).waitFor()
+  const more = page.getByRole('button', { name: 'More', exact: true }).and(page.locator('[role=tablist] + *'))
+  const item = page.getByRole('menuitem', { name: title })
+  const selected = tab.and(page.getByRole('tab', { selected: true }))
+  // The tab may move into the menu at any time, so the click itself chooses between the two.
+  await tab.or(more).first().click()
+  await selected.or(item).first().waitFor()
+  if (!(await selected.isVisible())) await item.click()
+  await selected.waitFor()
 }
 
 /** Opens a file of the project through the palette. */

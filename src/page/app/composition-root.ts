@@ -174,6 +174,7 @@ export async function composeApp(platform?: Platform, school?: SchoolClient): Pr
     // The address has named the host, so neither the lesson nor the settings choose a place.
     runtimeFor: host !== null ? undefined : (choice, tell) => chosenRuntime(choice, runtimeAt, addressFor, tell),
     readLab: (files) => readLab(files, 'lesson'),
+    findBuiltLab,
     ofProjects: {
       readLab: (files) => readLab(files, 'project'),
       packages: async () => (await import('./package-installer.ts')).packageInstaller,

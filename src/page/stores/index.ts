@@ -36,7 +36,7 @@ export { type Enlargeable, type LogSource, type Sheet, type UiState } from './ui
 export { resolveRuntimeChoice, type RuntimeChoice } from './runtime-choice.ts'
 
 export type { BlockedReload } from './run/reload-plan.ts'
-export { isLive, isSkipping, isStarting, type RunState, type Speed } from './run/state.ts'
+export { getLayoutLab, isLive, isSkipping, isStarting, type RunState, type Speed } from './run/state.ts'
 export {
   fetchBuffered,
   getHeaderValue,

@@ -57,6 +57,7 @@ export function openOwnRun(
       lessonId: lesson.id,
       seed: lesson.seeds[0] ?? 1,
       files,
+      starterLab: ports.findBuiltLab?.(lesson.start),
       breakpoints: () => collectBreakpoints(ui, files()),
       past: () => pastMoment(ui.getState(), run.store.getState()),
       isAwaitingCheck() {

@@ -59,6 +59,8 @@ export interface StorePorts {
    * used.
    */
   readLab(files: Files): LabReading | Promise<LabReading>
+  /** Returns at once the lab that the site's build has read from these files, if they are a lesson's starter. */
+  findBuiltLab?(files: Files): Lab | undefined
   /** Replaces ports for a folder, which may use the site's packs. */
   ofProjects?: Pick<StorePorts, 'readLab' | 'packages'>
   /** Installs Python packages. Only projects have it. Loaded when first used. */

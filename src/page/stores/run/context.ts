@@ -1,5 +1,5 @@
 import type { openSockets } from '../browse/sockets.ts'
-import type { Pace, Run } from '../contract.ts'
+import type { Lab, Pace, Run } from '../contract.ts'
 import type { ProjectFiles } from '../files.ts'
 import type { StorePorts } from '../ports.ts'
 import { Lifecycle } from './lifecycle.ts'
@@ -16,6 +16,8 @@ export interface RunInputs {
   /** Real time, unless given. */
   pace?: Pace
   files(): ProjectFiles
+  /** The lab of the lesson's starter, if that is known without reading its files. */
+  starterLab?: Lab
   /** [DB6] The breakpoints for a new run; null if the files have none, not even a `breakpoint()`. */
   breakpoints?(): SourceLine[] | null
   /** A recorded run to replay. The learner may continue from its end. */

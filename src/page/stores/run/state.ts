@@ -38,7 +38,10 @@ export interface RunState {
    * problems.
    */
   lab: Lab | null
-  /** The workspace's lab when it last had no problems. Dashboards are drawn from it. */
+  /**
+   * The workspace's lab when it last had no problems; the starter's until the workspace has been read. Dashboards are
+   * drawn from it.
+   */
   edited: Lab | null
   /** The problems in the present compose.yaml. Nothing starts while there are any. */
   problems: readonly SourceProblem[]
@@ -133,6 +136,9 @@ export const isStarting = ({ status, events }: Pick<RunState, 'status' | 'events
 export const isSkipping = ({ began, pace, status }: Pick<RunState, 'began' | 'pace' | 'status'>): boolean =>
   began?.forwardOnly === true && pace.mode === 'until' && status === 'running'
 
+/** [U27] The lab for which the page is laid out, so that nothing moves when compose.yaml is read or has a typo. */
+export const getLayoutLab = ({ lab, edited }: RunState): Lab | null => lab ?? edited
+
 export const isSpeed = (pace: Pace): pace is Speed => pace.mode === 'paced' || pace.mode === 'max'
 
 export const isLive = ({ status }: Pick<RunState, 'status'>): boolean => status === 'running' || status === 'paused'
@@ -143,14 +149,14 @@ export const STOPPED_CLOCK: ClockState = { now: 0, steps: 0, pace: { mode: 'paus
 
 const REAL_TIME: Speed = { mode: 'paced', speed: 1 }
 
-export const initialState = ({ seed, pace = REAL_TIME }: { seed: number; pace?: Pace }) =>
+export const initialState = ({ seed, pace = REAL_TIME, starterLab }: { seed: number; pace?: Pace; starterLab?: Lab }) =>
   ({
     status: 'idle',
     boot: null,
     failure: null,
     fallback: null,
     lab: null,
-    edited: null,
+    edited: starterLab ?? null,
     problems: [],
     stale: false,
     held: [],

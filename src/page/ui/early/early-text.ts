@@ -10,19 +10,11 @@ import { pageHtml, type CourseOutline, type TextSettings } from './early-page-ht
 interface EarlyText {
   lesson: string
   page: HTMLElement
-  /** The scrolling element, and its initial position. */
   scrolls: HTMLElement
-  top: number
-  /** The text ended before the reader's stored position could be reached. */
-  isCutShort: boolean
+  hasReaderScrolled(): boolean
   /** Names of the tabs that the reader has chosen, the latest last. */
   tabs: string[]
 }
-
-/** A late font or image moves the end of the text by at most this many pixels. */
-const LAYOUT_SHIFT = 120
-
-const distanceToEnd = (scrolls: HTMLElement): number => scrolls.scrollHeight - scrolls.clientHeight - scrolls.scrollTop
 
 let shown: EarlyText | null = null
 /** The heading that the address named, once the early text has shown it. */
@@ -48,16 +40,30 @@ export function showEarlyText(lesson: Lesson, course: CourseOutline, settings: T
   captureEarlyClicks(page.querySelector('article')!)
   document.title = `${lesson.title} · ${course.title || 'Faultline'}`
   document.body.prepend(page)
-  shown = { lesson: lesson.id, page, scrolls, top: 0, isCutShort: false, tabs }
+  shown = { lesson: lesson.id, page, scrolls, tabs, hasReaderScrolled: () => false }
 
   showTabs(scrolls, settings.tabs)
   const place = settings.reading[lesson.id]
   if (place !== undefined) scrollToPosition(scrolls, place)
-  shown.top = scrolls.scrollTop
-  shown.isCutShort = place !== undefined && goal === '' && distanceToEnd(scrolls) < 1
+  shown.hasReaderScrolled = watchReader(scrolls, goal !== '')
   if (document.activeElement === document.body) scrolls.querySelector('h2')?.focus({ preventScroll: true })
   heading = goal
   if (goal !== '') goToHeading(goal)
+}
+
+/**
+ * Returns a function that tells whether the reader has moved the text. The browser also scrolls when the layout changes,
+ * and that must not replace a stored position that lies beyond the early text's end. So only scrolling after the
+ * reader's own input counts. Following a link to a heading is such an input.
+ */
+function watchReader(scrolls: HTMLElement, hasActed: boolean): () => boolean {
+  let given = scrolls.scrollTop
+  for (const type of ['wheel', 'pointerdown', 'keydown', 'keyup'])
+    scrolls.addEventListener(type, () => (hasActed = true), { passive: true })
+  scrolls.addEventListener('scroll', () => {
+    if (!hasActed) given = scrolls.scrollTop
+  })
+  return () => hasActed && scrolls.scrollTop !== given
 }
 
 export const isEarlyTextShown = (lesson: string): boolean => shown?.lesson === lesson
@@ -75,11 +81,9 @@ export function hasShown(id: string): boolean {
  */
 export function endEarlyText(): { tabs: readonly string[]; place?: ReadingPosition | null } {
   if (shown === null) return { tabs: [] }
-  const { page, scrolls, top, isCutShort, tabs } = shown
+  const { page, scrolls, hasReaderScrolled, tabs } = shown
   shown = null
-  // The browser also scrolls when the layout changes. That must not replace a position beyond the early text's end.
-  const hasScrolled = isCutShort ? distanceToEnd(scrolls) > LAYOUT_SHIFT : scrolls.scrollTop !== top
-  const place = hasScrolled ? { place: getReadingPosition(scrolls) } : {}
+  const place = hasReaderScrolled() ? { place: getReadingPosition(scrolls) } : {}
   page.remove()
   return { tabs, ...place }
 }

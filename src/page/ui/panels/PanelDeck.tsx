@@ -1,6 +1,7 @@
 import { Suspense, useEffect, useState, type ComponentType } from 'react'
 import { isBroker, getServerSystem } from '../../../contract/lab.ts'
 import {
+  getLayoutLab,
   PANELS,
   PANEL_TITLES,
   summariseChecks,
@@ -168,26 +169,28 @@ function FaultCount() {
 
 /** Whether to show the tab: there is a broker in the lab or in the log in view. */
 function useHasBus(): boolean {
-  const inLab = useRun((run) => run.lab?.services.some(isBroker) ?? false)
+  const inLab = useRun((run) => getLayoutLab(run)?.services.some(isBroker) ?? false)
   return useViewedLogHas((events) => wholeView(hasBus, events).found) || inLab
 }
 
 /** The same for databases, and for services that use SQLite. */
 function useHasDatabase(): boolean {
-  const inLab = useRun((run) => run.lab?.services.some((service) => getServerSystem(service) === 'postgres') ?? false)
-  const hasSqlite = useSqliteServices(useRun((run) => run.lab?.services)).length > 0
+  const inLab = useRun(
+    (run) => getLayoutLab(run)?.services.some((service) => getServerSystem(service) === 'postgres') ?? false,
+  )
+  const hasSqlite = useSqliteServices(useRun((run) => getLayoutLab(run)?.services)).length > 0
   return useViewedLogHas((events) => wholeView(hasDatabase, events).found) || inLab || hasSqlite
 }
 
 /** The same for serverless functions, which are what costs. */
 function useHasFunctions(): boolean {
-  const inLab = useRun((run) => run.lab?.services.some((service) => service.function) ?? false)
+  const inLab = useRun((run) => getLayoutLab(run)?.services.some((service) => service.function) ?? false)
   return useViewedLogHas((events) => wholeView(functions, events).all.size > 0) || inLab
 }
 
 /** The same for models: their cards, or their runs. */
 function useHasModels(): boolean {
-  const inLab = useRun((run) => (run.lab?.models?.length ?? 0) > 0)
+  const inLab = useRun((run) => (getLayoutLab(run)?.models?.length ?? 0) > 0)
   return useViewedLogHas((events) => wholeView(modelRuns, events).runs.length > 0) || inLab
 }
 

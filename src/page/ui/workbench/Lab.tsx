@@ -1,4 +1,4 @@
-import { useLessonStores, useRun, useUi } from '../../stores/index.ts'
+import { getLayoutLab, useLessonStores, useRun, useUi } from '../../stores/index.ts'
 import { useWindowSize } from '../common/use-window-size.ts'
 import { EnlargeButton } from './EnlargeButton.tsx'
 import { anchorOf, useIsShown } from './introduced-controls.ts'
@@ -31,10 +31,10 @@ export function Lab({ map, width, withNotices, isStrip }: LabProps) {
   const enlarged = useUi((state) => state.enlarged)
   const height = useWindowSize('innerHeight') - BARS
   const isBeside = map === 'map-beside'
-  const size = useRun(({ lab }) => mapSize(lab)[isBeside ? 'width' : 'height'])
+  const size = useRun((run) => mapSize(getLayoutLab(run))[isBeside ? 'width' : 'height'])
   // In a tall window, the map grows along with the panels.
   const room = isBeside ? width : Math.min(height, map === 'map-tablet' ? 560 : 640)
-  const isCrowded = useRun(({ lab }) => isStrip && !fitsInStrip(lab))
+  const isCrowded = useRun((run) => isStrip && !fitsInStrip(getLayoutLab(run)))
   const showsFailure = useFailureNeedsRoom()
   const isMapFolded = enlarged === 'panel' || showsFailure || (isBeside && width < ROOM_FOR_BOTH) || isCrowded
   const { chosen, move } = useBoundary(map)
