@@ -4,6 +4,8 @@ import { CHROMIUM_FLAGS, findChromium } from './src/cli/browser/chromium.ts'
 
 /** SLOWDOWN=4 runs the page's tests as on a machine that is four times slower. */
 const SLOWDOWN = Number(process.env['SLOWDOWN'] ?? 1)
+/** The time limits are there to end a hang. In CI, they allow for a machine that is four times slower. */
+const PATIENCE = process.env['CI'] ? 4 * SLOWDOWN : SLOWDOWN
 
 /**
  * Headless Chromium renders two pop-ups of its address bar for every context, which costs each test about 2 s. This
@@ -21,8 +23,8 @@ export default defineConfig<Slowness>({
   testDir: 'tests/browser',
   testMatch: '**/*.spec.ts',
   outputDir: 'test-results',
-  timeout: 60_000 * SLOWDOWN,
-  expect: { timeout: 15_000 * SLOWDOWN },
+  timeout: 60_000 * PATIENCE,
+  expect: { timeout: 15_000 * PATIENCE },
   // Each page holds several interpreters: two at once would fight for two cores.
   workers: 1,
   forbidOnly: Boolean(process.env['CI']),

@@ -6,7 +6,7 @@ import { expectedSeconds, shardsOf, totalSeconds } from './testing/durations.ts'
 import { changesSince } from './testing/git.ts'
 import { allJobs, named } from './testing/jobs.ts'
 import { nearestJobs } from './testing/nearest.ts'
-import { conclude, minutesText, namesText } from './testing/print.ts'
+import { conclude, minutesText } from './testing/print.ts'
 import { readResults, recordResults } from './testing/results.ts'
 import { runJobs } from './testing/run.ts'
 
@@ -31,10 +31,9 @@ async function main(): Promise<void> {
   if (list) return
 
   const record = results === undefined ? undefined : recordResults(results)
-  const { outcomes, left } = await runJobs(jobs, { workers, record, deadline: began + minutes * 60_000 })
-  if (left.length > 0) console.log(`\nThere was no time for ${plural(left.length, 'job')}: ${namesText(left)}`)
+  const result = await runJobs(jobs, { workers, record, deadline: began + minutes * 60_000 })
   console.log(`\nThe run took ${minutesText((Date.now() - began) / 1000)}.`)
-  conclude(outcomes)
+  conclude(result)
 }
 
 await main().catch((error: unknown) => {

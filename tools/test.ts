@@ -13,9 +13,9 @@ try {
   if (parts.length > 0 && jobs.length === 0)
     throw new Error(`These are not among the quick tests. Run: npm run test:all -- ${parts.join(' ')}`)
   if (args.includes('build')) await build(['tools/build.ts --local'])
-  const { outcomes } = await runJobs(jobs)
-  if (args.length === 0) console.log(`\n${slowestText(outcomes)}\n\n${durationText(process.uptime())}`)
-  conclude(outcomes)
+  const result = await runJobs(jobs)
+  if (args.length === 0) console.log(`\n${slowestText(result.outcomes)}\n\n${durationText(process.uptime())}`)
+  conclude(result)
 } catch (error) {
   fail(error)
 }

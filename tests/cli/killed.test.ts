@@ -11,26 +11,30 @@ const children = (pid: number): number[] =>
 const isAlive = (pid: number): boolean =>
   /^\s*[^Z\s]/.test(spawnSync('ps', ['-o', 'stat=', '-p', String(pid)], { encoding: 'utf8' }).stdout)
 
-it('a sandbox in an endless loop ends when its command was killed', async () => {
-  const { dir, remove } = folder({
-    'compose.yaml': 'services: {web: {build: ., command: python main.py}}\n',
-    Dockerfile: 'FROM python:3.12\nCOPY . .\n',
-    'main.py': 'import time\nprint("at work", flush=True)\nwhile True:\n    time.sleep(0.001)\n',
-  })
-  onTestFinished(remove)
-  const command = start(dir, 'run', '.', '--for', '100h')
-  onTestFinished(() => {
+it.skipIf(spawnSync('pgrep', ['-V']).error)(
+  'a sandbox in an endless loop ends when its command was killed (needs pgrep)',
+  async () => {
+    const { dir, remove } = folder({
+      'compose.yaml': 'services: {web: {build: ., command: python main.py}}\n',
+      Dockerfile: 'FROM python:3.12\nCOPY . .\n',
+      'main.py': 'import time\nprint("at work", flush=True)\nwhile True:\n    time.sleep(0.001)\n',
+    })
+    onTestFinished(remove)
+    const command = start(dir, 'run', '.', '--for', '100h')
+    onTestFinished(() => {
+      command.child.kill('SIGKILL')
+    })
+    // A sandbox exists a moment before its guard. It gets no work in that moment.
+    await until(command, () => command.stdout().includes('at work'))
+    const [sandbox] = children(command.child.pid!)
+    onTestFinished(() => {
+      if (isAlive(sandbox!)) process.kill(sandbox!, 'SIGKILL')
+    })
+    // A stopped process is as deaf as one in a loop.
+    process.kill(sandbox!, 'SIGSTOP')
+    expect(isAlive(sandbox!)).toBe(true)
     command.child.kill('SIGKILL')
-  })
-  // A sandbox exists a moment before its guard. It gets no work in that moment.
-  await until(command, () => command.stdout().includes('at work'))
-  const [sandbox] = children(command.child.pid!)
-  onTestFinished(() => {
-    if (isAlive(sandbox!)) process.kill(sandbox!, 'SIGKILL')
-  })
-  // A stopped process is as deaf as one in a loop.
-  process.kill(sandbox!, 'SIGSTOP')
-  expect(isAlive(sandbox!)).toBe(true)
-  command.child.kill('SIGKILL')
-  await vi.waitUntil(() => !isAlive(sandbox!), { timeout: 10_000 })
-}, 60_000)
+    await vi.waitUntil(() => !isAlive(sandbox!), { timeout: 10_000 })
+  },
+  60_000,
+)

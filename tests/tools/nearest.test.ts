@@ -55,11 +55,18 @@ describe('the nearest jobs', () => {
     expect(order(files, { 'src/StepTicks.ts': 0 })).toEqual(['tick', 'other', 'step'])
   })
 
-  it('give each change its turn, and a newer one more turns', () => {
+  it('give each commit its turn, and a newer one more turns', () => {
     const tests = ['a1', 'a2', 'a3', 'b1', 'b2', 'b3']
     const files = Object.fromEntries(tests.map((name) => [`tests/${name}.test.ts`, importing(name[0]!)]))
-    expect(order(files, { 'src/a.ts': 2, 'src/b.ts': 1 }).join(' ')).toBe('b1 a1 b2 a2 b3 a3')
-    expect(order(files, { 'src/a.ts': 1, 'src/b.ts': 15 }).join(' ')).toBe('a1 a2 b1 a3 b2 b3')
+    expect(order(files, { 'src/a.ts': 6, 'src/b.ts': 5 }).join(' ')).toBe('b1 a1 b2 a2 b3 a3')
+    expect(order(files, { 'src/a.ts': 1, 'src/b.ts': 2 }).join(' ')).toBe('a1 a2 b1 a3 b2 b3')
+  })
+
+  it('let no large commit crowd out a small one', () => {
+    const tests = ['a1', 'a2', 'a3', 'b1', 'c1', 'd1']
+    const files = Object.fromEntries(tests.map((name) => [`tests/${name}.test.ts`, importing(name[0]!)]))
+    const changes = { 'src/a.ts': 1, 'src/b.ts': 2, 'src/c.ts': 2, 'src/d.ts': 2 }
+    expect(order(files, changes).join(' ')).toBe('a1 a2 b1 a3 c1 d1')
   })
 })
 

@@ -14,6 +14,14 @@ export interface Outcome extends Counts {
   seconds: number
 }
 
+/** What a run has done. Each of its jobs is in one of the lists. */
+export interface RunResult {
+  outcomes: Outcome[]
+  /** The time limit came before their start or their end. */
+  outOfTime: Job[]
+  withoutChromium: Job[]
+}
+
 export const entry = (file: string, test = '', message = ''): string => {
   const lines = stripVTControlCharacters(message)
     .split('\n')

@@ -1,5 +1,6 @@
 import path from 'node:path'
-import { ensureChromium } from '../../src/cli/browser/chromium.ts'
+import { ensureChromium, findChromium } from '../../src/cli/browser/chromium.ts'
+import { getErrorMessage } from '../../src/lib/error-message.ts'
 import { run } from '../../src/node/bootstrap/run.mjs'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { siteOf } from '../../tests/browser/sites.ts'
@@ -30,6 +31,20 @@ export async function prepare(jobs: Job[], stop: AbortSignal): Promise<void> {
   await build(scripts, stop).catch((error: unknown) => {
     if (!stop.aborted) throw error
   })
-  if (!stop.aborted && jobs.some(({ runner, isQuick }) => runner === 'browser' || !isQuick))
-    process.env['CHROMIUM_PATH'] = ensureChromium()
+}
+
+const needsChromium = ({ runner, name }: Job): boolean =>
+  runner === 'browser' || /^(bench\/short|cli\/installed)\//.test(name)
+
+/** Installs Chromium if these jobs need it and that is allowed. Returns the jobs that cannot run without it. */
+export function provideChromium(jobs: Job[]): Job[] {
+  const needing = jobs.filter(needsChromium)
+  if (needing.length === 0 || findChromium() !== null) return []
+  try {
+    ensureChromium()
+    return []
+  } catch (error) {
+    console.log(getErrorMessage(error))
+    return needing
+  }
 }

@@ -1,6 +1,7 @@
+import { plural } from '../../src/lib/plural.ts'
 import { add, summary } from './counts.ts'
 import type { Job } from './jobs.ts'
-import type { Outcome } from './outcomes.ts'
+import type { Outcome, RunResult } from './outcomes.ts'
 
 export const minutesText = (seconds: number): string => `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`
 
@@ -28,11 +29,18 @@ export const slowestText = (outcomes: Pick<Outcome, 'job' | 'seconds'>[], count 
 export const namesText = (jobs: Job[], count = 12): string =>
   [...jobs.slice(0, count).map(({ name }) => name), ...(jobs.length > count ? ['...'] : [])].join(', ')
 
-/** Prints the skipped and the failed tests, then the count, and sets the exit code. */
-export function conclude(outcomes: Outcome[]): void {
+/** Prints what has not run and what has failed, then the count, and sets the exit code. */
+export function conclude({ outcomes, outOfTime, withoutChromium }: RunResult): void {
   const skipped = [...new Set(outcomes.flatMap((outcome) => outcome.skipped))]
   if (skipped.length > 0)
     console.log(`\nSkipped (docs/contributing/TESTING.md lists what they need):\n  ${skipped.join('\n  ')}`)
+  const notRun = {
+    'for lack of time': outOfTime,
+    'for lack of Chromium': withoutChromium,
+    'in full, because of the skipped tests': outcomes.flatMap((one) => (one.skipped.length > 0 ? one.job : [])),
+  }
+  for (const [reason, jobs] of Object.entries(notRun))
+    if (jobs.length > 0) console.log(`\nNot run ${reason} (${plural(jobs.length, 'job')}): ${namesText(jobs)}`)
   const failures = [...new Set(outcomes.flatMap((outcome) => outcome.failures))]
   if (failures.length > 0) console.log(`\nFailed:\n${failures.join('\n')}`)
   const counts = outcomes.reduce(add, { passed: 0, failed: 0 })

@@ -4,8 +4,8 @@ import { plural } from '../../src/lib/plural.ts'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { add, summary } from './counts.ts'
 import type { Job } from './jobs.ts'
-import type { Outcome } from './outcomes.ts'
-import { prepare } from './prepare.ts'
+import type { Outcome, RunResult } from './outcomes.ts'
+import { prepare, provideChromium } from './prepare.ts'
 import { Queue } from './queue.ts'
 import { logOf, runGroup } from './run-group.ts'
 
@@ -20,11 +20,13 @@ interface Options {
   record?: (outcomes: Outcome[]) => void
 }
 
-/** Builds, then runs the jobs, with a line for each group. Returns those that had no time to end as `left`. */
+/** Builds, then runs the jobs, with a line for each group. */
 export async function runJobs(
-  jobs: Job[],
+  wanted: Job[],
   { workers = WORKERS, deadline = Infinity, record }: Options = {},
-): Promise<{ outcomes: Outcome[]; left: Job[] }> {
+): Promise<RunResult> {
+  const withoutChromium = provideChromium(wanted)
+  const jobs = wanted.filter((job) => !withoutChromium.includes(job))
   const secondsLeft = (): number => Math.max(0, deadline - Date.now()) / 1000
   const interrupt = new AbortController()
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => interrupt.abort())
@@ -33,7 +35,6 @@ export async function runJobs(
   const { tools = [], tests = [] } = Object.groupBy(jobs, ({ runner }) => (runner === 'tools' ? 'tools' : 'tests'))
   const queue = new Queue(tests, workers)
   const outcomes: Outcome[] = []
-  const left = new Set(jobs)
 
   function report(group: Job[], ended: Outcome[], seconds: number): void {
     const counts = ended.reduce(add, { passed: 0, failed: 0 })
@@ -42,19 +43,19 @@ export async function runJobs(
     const name = group.length === 1 ? group[0]!.name : `${group[0]!.name} and ${plural(group.length - 1, 'more job')}`
     const minutes = Math.round(Math.min(queue.secondsToGo, secondsLeft()) / 60)
     const estimate = minutes > 0 ? `; ${minutes} min to go` : ''
-    const unfailed = stop.aborted ? ['-', '; stopped before its end'] : ['✓', estimate]
-    const [mark, more] = counts.failed > 0 ? ['✗', `; see ${path.relative(ROOT, logOf(group))}`] : unfailed
-    console.log(`${count} ${mark} ${name}: ${summary(counts, skipped)} in ${Math.ceil(seconds)} s${more}`)
+    const [mark, more] =
+      counts.failed > 0 ? ['✗', `; see ${path.relative(ROOT, logOf(group))}`] : [skipped > 0 ? '-' : '✓', estimate]
+    const said = ended.length === 0 ? 'stopped after' : `${summary(counts, skipped)} in`
+    console.log(`${count} ${ended.length === 0 ? '-' : mark} ${name}: ${said} ${Math.ceil(seconds)} s${more}`)
   }
 
   async function run(group: Job[]): Promise<number> {
     const started = performance.now()
-    const ended = await runGroup(group, stop)
+    // A job that is cut short has not passed. A test that had failed by then is a real failure all the same.
+    const ended = (await runGroup(group, stop)).filter(({ failed }) => !stop.aborted || failed > 0)
     const seconds = (performance.now() - started) / 1000
     report(group, ended, seconds)
-    if (stop.aborted) return seconds
-    record?.(ended)
-    for (const job of group) left.delete(job)
+    if (!stop.aborted) record?.(ended)
     return seconds
   }
 
@@ -72,5 +73,6 @@ export async function runJobs(
     Array.from({ length: workers }, (_, worker) => Promise.all([prepared, worker === 0 && runTools()]).then(runTests)),
   )
   if (interrupt.signal.aborted) throw new Error('Interrupted.')
-  return { outcomes, left: [...left] }
+  const done = new Set(outcomes.map(({ job }) => job))
+  return { outcomes, outOfTime: jobs.filter((job) => !done.has(job)), withoutChromium }
 }
