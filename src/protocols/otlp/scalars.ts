@@ -21,7 +21,7 @@ const ofHex = (text: string): Uint8Array =>
 
 /** A number, or the text of one, as JSON has those of 64 bits. */
 const wholeIn = (value: unknown): bigint | undefined =>
-  Number.isInteger(value) || (typeof value === 'string' && /^-?\d{1,20}$/.test(value))
+  (typeof value === 'number' || typeof value === 'string') && /^-?\d{1,20}$/.test(String(value))
     ? BigInt(value as string)
     : undefined
 const smallIn = (value: unknown): number | undefined => {
