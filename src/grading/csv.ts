@@ -16,7 +16,6 @@ export interface Dialect {
 }
 
 const MARK = '\ufeff'
-export const SEPARATORS = [',', ';', '\t']
 
 /**
  * Follows RFC 4180, and leaves out empty rows. A misplaced quote is treated as text, so that it does not affect other

@@ -3,7 +3,7 @@ import { decodeText } from '../contract/decode-text.ts'
 import { tryDecodeUtf8 } from '../contract/files.ts'
 import { getErrorMessage } from '../lib/error-message.ts'
 import { UsageError } from '../contract/usage-error.ts'
-import { parseCsv, SEPARATORS, type Cell, type Dialect, type Row } from './csv.ts'
+import { parseCsv, type Cell, type Dialect, type Row } from './csv.ts'
 import { openDocumentSheets, type Sheet } from './open-document.ts'
 
 /** A gradebook, a roster or a table of times, from a CSV file or a workbook. */
@@ -59,21 +59,36 @@ export async function parseSpreadsheet(file: string, bytes: Buffer, what: string
   return table
 }
 
+const SEPARATORS: Record<string, string> = { ',': 'commas', ';': 'semicolons', '\t': 'tabs' }
+
 export function fromCsv(file: string, bytes: Uint8Array): Table {
   const whole = decodeText(bytes)
   // Tables are written as UTF-8, so one that was in another encoding needs the mark too.
   const marked = whole !== tryDecodeUtf8(bytes)
   // Excel takes such a first line as the name of the separator.
   const text = whole.replace(/^"?sep=."?[,;\t]*(?=\r?\n)/i, '')
-  const tables = SEPARATORS.map((separator) =>
+  const tables = Object.keys(SEPARATORS).map((separator) =>
     tableOf(file, parseCsv(text, separator), { separator, marked, decimal: '.' }),
   )
-  const isKnown = ({ head }: Table): number => Number(head.some(isKnownHeading))
-  const [table] = tables.sort((a, b) => isKnown(b) - isKnown(a) || b.head.length - a.head.length) as [Table]
+  const table = chooseSeparator(tables)
   const numbers = table.rows.flatMap(({ cells }) => cells.map(readCellText))
   const count = (pattern: RegExp): number => numbers.filter((cell) => pattern.test(cell)).length
   const decimal = count(/^-?[\d. ]+,\d+( ?%)?$/) > count(/^-?[\d, ]+\.\d+( ?%)?$/) ? ',' : '.'
   return { ...table, dialect: { ...table.dialect, decimal } }
+}
+
+/** `tables`: one file, read with each separator. Headings count most, because names and numbers contain commas too. */
+function chooseSeparator(tables: Table[]): Table {
+  const isKnown = ({ head }: Table): number => Number(head.some(isKnownHeading))
+  const filled = ({ rows }: Table): number => rows.flatMap(({ cells }) => cells.filter(Boolean)).length
+  const byFit = (a: Table, b: Table): number =>
+    isKnown(b) - isKnown(a) || b.head.length - a.head.length || (a.head.length > 1 ? filled(b) - filled(a) : 0)
+  const [best, next] = tables.toSorted(byFit) as [Table, Table]
+  if (best.head.length <= 1 || byFit(best, next) < 0) return best
+  const [one, other] = [best, next].map(({ dialect }) => SEPARATORS[dialect.separator])
+  throw new UsageError(
+    `${best.file}: its columns could be separated by ${one} or by ${other}. Put each heading in double quotes, or save the table as .xlsx.`,
+  )
 }
 
 async function fromWorkbook(file: string, bytes: Buffer): Promise<Table> {

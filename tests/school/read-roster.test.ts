@@ -66,9 +66,19 @@ it.each([
   ],
   ['Name,ID\nLearner One,"2,1E+11"\n', 'class.csv, line 2: the spreadsheet has rounded the number'],
   ['Learner One,10001\nLearner Two,10002\n', 'class.csv has no headings'],
+  ['Name, first name;Email\nOne, Learner;1@a.example\n', 'could be separated by commas or by semicolons'],
   ['ID,Email\n1,one@school.example\n', 'class.csv has no column of names'],
 ])('[SC63] refuses %j, and says why', async (text, message) => {
   await expect(read(text)).rejects.toThrow(message)
+})
+
+it.each([
+  ['quoted headings', '"Name, first name";"Email";"Name"\nx, y, z;1@a.example;One, Learner\n'],
+  ['a space before a quote', 'Email, Name\n1@a.example, "One, Learner"\n'],
+  ['mixed line endings', 'Name,Email\r\nLearner One,1@a.example\nLearner Two,2@a.example\r\n'],
+  ['a quote that is never closed', 'Room,Name,Email\n"A,Learner One,1@a.example\n"B, 2",Learner Two,2@a.example\n'],
+])('[SC63] finds the columns despite %s', async (_, text) => {
+  expect((await read(text)).people[0]).toMatchObject({ name: 'Learner One', email: '1@a.example' })
 })
 
 it('[SC63] says which rows it leaves out', async () => {
