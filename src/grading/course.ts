@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { SourceProblem } from '../contract/lab.ts'
 import type { Lesson, LoadedLesson } from '../contract/lesson.ts'
@@ -6,6 +5,7 @@ import { selectTextFiles, type Files } from '../contract/files.ts'
 import { PACKAGE_LOCK } from '../contract/packages.ts'
 import { lessonsFolder, readCourse } from '../course/lesson/course.ts'
 import { substituteDrawnValues } from '../course/lesson/draw-variants.ts'
+import { readTextFile } from '../course/lesson/lesson-folders.ts'
 import {
   loadBareLessons,
   loadLesson,
@@ -121,7 +121,7 @@ async function prepareLessons(loaded: LessonOnDisk[]): Promise<Omit<GradedLesson
     const world = await loadWorld(folderOf(lesson.id))
     const { id, edition, solution, guards, sitting } = lesson
     const scripts = world && (await scriptsIn(folderOf(id)))
-    const lock = await readFile(path.join(folderOf(id), PACKAGE_LOCK), 'utf8').catch(() => null)
+    const lock = readTextFile(path.join(folderOf(id), PACKAGE_LOCK))
     return {
       // The learner's Check has used the locked versions, so a grade must not depend on newer ones.
       ...(lock !== null && { withPackages: (files, lab) => withPackages({ text: lock }, files, lab) }),

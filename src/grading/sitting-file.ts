@@ -31,7 +31,7 @@ export function readSitting(bytes: Uint8Array): ReadSitting {
   if (typeof json.version === 'number' && json.version > 1)
     return { ...refuse('it is from a newer version of Faultline'), isNewer: true }
   // Saving in a code page may have replaced characters of the learner's code.
-  if (!encodingOf(bytes).startsWith('utf-16') && tryDecodeUtf8(bytes) === null)
+  if (!encodingOf(bytes).startsWith('UTF-16') && tryDecodeUtf8(bytes) === null)
     return refuse('it is damaged: it is neither UTF-8 nor UTF-16')
   const { data: record, error } = sittingRecordSchema.safeParse(json)
   if (record) return { record, text }

@@ -1,38 +1,32 @@
+import * as Plain from 'temporal-polyfill/fns/PlainDateTime'
+import * as Zoned from 'temporal-polyfill/fns/ZonedDateTime'
+import { memoize } from './memoize.ts'
+
 /** Calendar arithmetic in a named time zone, such as Europe/Berlin. Times are in ms since 1970. */
 
-const DAY = 24 * 60 * 60_000
+/** Intl also knows abbreviations such as PST, which Temporal refuses. */
+const idOf = memoize((timeZone: string) => new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone, 100)
 
-const formats = new Map<string, Intl.DateTimeFormat>()
-
-function formatFor(timeZone: string): Intl.DateTimeFormat {
-  if (!formats.has(timeZone))
-    formats.set(timeZone, new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }))
-  return formats.get(timeZone)!
-}
+const zoned = (at: number, zone: string) => Zoned.create(BigInt(Math.floor(at)) * 1_000_000n, idOf(zone))
 
 export function isTimeZone(timeZone: string): boolean {
   try {
-    return new Intl.DateTimeFormat('en', { timeZone }).format(0) !== ''
+    return Number.isFinite(offsetAt(0, timeZone))
   } catch {
     return false
   }
 }
 
 /** How far the zone's clocks are ahead of UTC at a moment. */
-export function offsetAt(at: number, zone: string): number {
-  const [, sign, hours = 0, minutes = 0] = /GMT([+-])(\d\d):(\d\d)/.exec(formatFor(zone).format(at)) ?? []
-  return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000
-}
+export const offsetAt = (at: number, zone: string): number => Zoned.offsetNanoseconds(zoned(at, zone)) / 1e6
 
 /**
  * Returns when the zone's clocks show `clock`, which is written as if it were UTC. Of a time that comes twice, that is
  * the first. One that the clocks skip moves forward with them.
  */
-export function zonedTimeToUtc(clock: number, zone: string): number {
-  const candidates = [clock - DAY, clock + DAY].map((near) => clock - offsetAt(near, zone))
-  return candidates.find((at) => at + offsetAt(at, zone) === clock) ?? candidates[0]!
-}
+export const zonedTimeToUtc = (clock: number, zone: string): number =>
+  Plain.toZonedDateTime(Zoned.toPlainDateTime(zoned(clock, 'UTC')), idOf(zone)).epochMilliseconds
 
 /** The same time of day, so many days later. Without a zone, every day has 24 hours. */
 export const addDays = (at: number, days: number, zone: string | null | undefined): number =>
-  zone && days !== 0 ? zonedTimeToUtc(at + offsetAt(at, zone) + days * DAY, zone) : at + days * DAY
+  zone ? Zoned.addDays(zoned(at, zone), days).epochMilliseconds : at + days * 86_400_000

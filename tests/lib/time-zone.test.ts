@@ -87,3 +87,9 @@ describe('[GR5] across a change of the clocks', () => {
 it('[GR5] knows the names of time zones', () => {
   expect([...ZONES, 'Berlin', ''].filter(isTimeZone)).toEqual(ZONES)
 })
+
+it('[GR5] calculates in a zone that is named by an abbreviation', () => {
+  const noon = Date.parse('2026-03-07T12:00Z')
+  expect(offsetAt(noon + 0.5, 'PST')).toBe(-8 * 60 * MINUTE)
+  expect(addDays(zonedTimeToUtc(noon, 'PST'), 1, 'PST')).toBe(Date.parse('2026-03-08T12:00-07:00'))
+})

@@ -14,8 +14,8 @@ export const GROUPS = ['set-up', 'page', 'tools']
 
 /** What set-up itself imports, besides the project's Node. */
 const OF_SETUP = `
-  @exodus/bytes @hono/node-server @noble/hashes @prometheus-io/lezer-promql @renovatebot/pep440 fflate hono modern-tar
-  pyodide re2js smol-toml yaml zod
+  @exodus/bytes @hono/node-server @noble/hashes @prometheus-io/lezer-promql @renovatebot/pep440 chardet fflate hono
+  modern-tar pyodide re2js smol-toml temporal-polyfill yaml zod
 `
   .trim()
   .split(/\s+/)
