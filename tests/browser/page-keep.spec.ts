@@ -15,7 +15,7 @@ test('a tab closed in mid-edit loses nothing', async ({ page, context }) => {
   await expect(code(next)).toContainText('# the last word')
 })
 
-test('[U6] what the journal has opens whole, and typing into 3 MB of files journals what was typed', async ({
+test('[U6] what an older page has journalled opens whole, and typing into 3 MB of files journals what was typed', async ({
   page,
 }) => {
   const files = Object.fromEntries(
@@ -24,11 +24,10 @@ test('[U6] what the journal has opens whole, and typing into 3 MB of files journ
       `part = ${i}\n${'value = "some ten kilobytes of it"\n'.repeat(300)}`,
     ]),
   )
-  const step = {
-    follows: 0,
+  const older = {
+    lessonId: '04-resilience/01-timeouts',
+    version: 1,
     edits: files,
-    splices: [],
-    back: [],
     open: ['orders/parts/p7.py'],
     active: 'orders/parts/p7.py',
   }
@@ -43,8 +42,8 @@ test('[U6] what the journal has opens whole, and typing into 3 MB of files journ
   })
   await page.goto('./icon.svg')
   await page.evaluate(
-    (steps) => localStorage.setItem('faultline:journal:04-resilience/01-timeouts', JSON.stringify(steps)),
-    [step],
+    (draft) => localStorage.setItem(`faultline:journal:${draft.lessonId}`, JSON.stringify(draft)),
+    older,
   )
   await openLesson(page)
   await expect(code(page)).toContainText('part = 7')

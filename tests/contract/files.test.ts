@@ -130,7 +130,10 @@ describe('files cross every boundary as they are', () => {
     const journal = createLocalJournal()
     journal.write('a', steps)
     expect(journal.read('a')).toEqual(steps)
-    expect(createLocalJournal('somebody else').read('a')).toEqual([])
+    expect(createLocalJournal('somebody else').read('a')).toBeNull()
+    // The format that pages wrote before there were steps.
+    stored.set('faultline:journal:a', JSON.stringify(draft))
+    expect(journal.read('a')).toEqual(draft)
     const unwritten = { 'shop/shop.db': { before: DATABASE, text: null }, 'main.py': { before: 'a', text: 'b' } }
     localFolderJournal.write('f', unwritten)
     expect(localFolderJournal.read('f')).toEqual(unwritten)

@@ -24,6 +24,7 @@ export type {
   DraftStorage,
   FolderJournal,
   Journal,
+  JournalContent,
   Step,
   TabChannel,
   TabMessage,

@@ -136,9 +136,13 @@ describe('keeping the work', () => {
 
   it('does not let an old journal win over what was stored after it', async () => {
     const browser = fakeBrowser()
-    browser.journal.kept.set(lesson.id, [
-      { follows: 0, edits: { 'orders/main.py': 'old' }, splices: [], back: [], open: [], active: '' },
-    ])
+    browser.journal.kept.set(lesson.id, {
+      lessonId: lesson.id,
+      version: 1,
+      edits: { 'orders/main.py': 'old' },
+      open: [],
+      active: '',
+    })
     browser.drafts.stored.set(lesson.id, {
       lessonId: lesson.id,
       version: 2,
@@ -147,6 +151,27 @@ describe('keeping the work', () => {
       active: '',
     })
     expect((await open(browser.tab())).state().files['orders/main.py']).toBe('new')
+  })
+
+  it('opens what an older page has journalled: the whole draft', async () => {
+    const browser = fakeBrowser()
+    browser.drafts.stored.set(lesson.id, {
+      lessonId: lesson.id,
+      version: 4,
+      edits: { 'orders/main.py': 'stored', 'a.py': 'a' },
+      open: [],
+      active: '',
+    })
+    browser.journal.kept.set(lesson.id, {
+      lessonId: lesson.id,
+      version: 5,
+      edits: { 'orders/main.py': 'newer', 'b.py': 'b' },
+      open: ['b.py'],
+      active: 'b.py',
+    })
+    const { files, active } = (await open(browser.tab())).state()
+    expect(files).toEqual({ ...lesson.start, 'orders/main.py': 'newer', 'b.py': 'b' })
+    expect(active).toBe('b.py')
   })
 
   it('[U6] journals what was changed, however much there is', async () => {

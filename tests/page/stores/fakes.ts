@@ -5,8 +5,8 @@ import type {
   DraftStorage,
   FolderJournal,
   Journal,
+  JournalContent,
   LessonProgress,
-  Step,
   StorePorts,
   TabChannel,
   TabMessage,
@@ -22,7 +22,7 @@ import { fakeProjects } from './fake-projects.ts'
 /** A browser as the stores see it: the state that its tabs share. */
 export interface FakeBrowser {
   drafts: DraftStorage & { stored: Map<string, Draft>; failWith: Error | null; saves: number }
-  journal: Journal & { kept: Map<string, Step[]> }
+  journal: Journal & { kept: Map<string, JournalContent> }
   folderJournal: FolderJournal & { kept: Map<string, UnwrittenEdits> }
   settings: { value: unknown }
   sittings: Map<string, string>
@@ -42,7 +42,7 @@ export interface FakeTab {
 
 export function fakeBrowser(): FakeBrowser {
   const stored = new Map<string, Draft>()
-  const kept = new Map<string, Step[]>()
+  const kept = new Map<string, JournalContent>()
   const listeners = new Set<(message: TabMessage) => void>()
   const projects = fakeProjects()
   let ids = 0
@@ -66,8 +66,8 @@ export function fakeBrowser(): FakeBrowser {
     },
     journal: {
       kept,
-      write: (lessonId, steps) => void kept.set(lessonId, JSON.parse(JSON.stringify(steps)) as Step[]),
-      read: (id) => kept.get(id) ?? [],
+      write: (lessonId, steps) => void kept.set(lessonId, JSON.parse(JSON.stringify(steps)) as JournalContent),
+      read: (id) => kept.get(id) ?? null,
       clear: (id) => void kept.delete(id),
     },
     folderJournal: {

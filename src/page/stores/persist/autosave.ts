@@ -4,7 +4,7 @@ import type { StorePorts } from '../ports.ts'
 import { getInitialContent, computeLoss, type WorkspaceState, type WorkspaceStore } from '../workspace.ts'
 import { applyJournalSteps, diffDrafts } from './journal-steps.ts'
 import { keepDesign } from './keep-design.ts'
-import type { Draft, Step, TabMessage } from './types.ts'
+import type { Draft, JournalContent, TabMessage } from './types.ts'
 
 /** How long (ms) an edit waits for the next one before it is saved, and how long at most during steady typing. */
 const SAVE_AFTER_MS = 250
@@ -55,14 +55,14 @@ export async function loadDraft(
   } catch (error) {
     problem = describeStorageError(error)
   }
-  return { draft: withJournal(stored, lessonId, journalled), stored, problem }
+  return { draft: journalled === null ? stored : withJournal(stored, lessonId, journalled), stored, problem }
 }
 
 const nothing = (lessonId: string): Draft => ({ lessonId, version: 0, edits: {}, open: [], active: '' })
 
-function withJournal(stored: Draft | null, lessonId: string, steps: readonly Step[]): Draft | null {
+function withJournal(stored: Draft | null, lessonId: string, journalled: JournalContent): Draft | null {
   const from = stored ?? nothing(lessonId)
-  const latest = applyJournalSteps(from, steps)
+  const latest = 'edits' in journalled ? journalled : applyJournalSteps(from, journalled)
   return latest.version > from.version ? { ...latest, version: from.version } : stored
 }
 

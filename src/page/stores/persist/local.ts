@@ -2,8 +2,15 @@ import * as z from 'zod/mini'
 import { fileEditsSchema, fileOrNoneSchema } from '../../../contract/files.ts'
 import type { AnswerStorage, SettingsStorage, SittingStorage } from '../ports.ts'
 import { tryWebStorage, readJson, SETTINGS_KEY } from './storage.ts'
-import type { FolderJournal, Journal, Step, UnwrittenEdits, VariantStorage } from './types.ts'
+import type { Draft, FolderJournal, Journal, JournalContent, Step, UnwrittenEdits, VariantStorage } from './types.ts'
 
+const tabs = { open: z.array(z.string()), active: z.string() }
+const draftSchema: z.ZodMiniType<Draft> = z.object({
+  lessonId: z.string(),
+  version: z.int(),
+  edits: fileEditsSchema,
+  ...tabs,
+})
 const length = z.int().check(z.nonnegative())
 const stepSchema: z.ZodMiniType<Step> = z.object({
   follows: z.int(),
@@ -12,10 +19,9 @@ const stepSchema: z.ZodMiniType<Step> = z.object({
   edits: fileEditsSchema,
   splices: z.array(z.object({ path: z.string(), at: length, drop: length, text: z.string() })),
   back: z.array(z.string()),
-  open: z.array(z.string()),
-  active: z.string(),
+  ...tabs,
 })
-const journalledSchema = z.array(stepSchema)
+const journalledSchema: z.ZodMiniType<JournalContent> = z.union([z.array(stepSchema), draftSchema])
 
 /** `owner` and `place` as for the database. */
 export function createLocalJournal(owner = '', place = ''): Journal {
@@ -29,7 +35,7 @@ export function createLocalJournal(owner = '', place = ''): Journal {
       const parsed = journalledSchema.safeParse(
         readJson(keyOf(lessonId)) ?? (owner === place ? readJson(`faultline:journal:${lessonId}`) : undefined),
       )
-      return parsed.data ?? []
+      return parsed.success ? parsed.data : null
     },
     clear: (lessonId) => void tryWebStorage((storage) => storage.removeItem(keyOf(lessonId))),
   }

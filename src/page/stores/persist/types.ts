@@ -61,10 +61,13 @@ export interface Splice {
   text: string
 }
 
-/** The steps since the stored draft. It is synchronous, because asynchronous work may not finish while a tab closes. */
+/** The journal's content: the steps since the stored draft. Older versions of the page wrote the whole draft. */
+export type JournalContent = Draft | readonly Step[]
+
+/** Synchronous storage, because asynchronous work may not finish while a tab closes. */
 export interface Journal {
   write(lessonId: string, steps: readonly Step[]): void
-  read(lessonId: string): readonly Step[]
+  read(lessonId: string): JournalContent | null
   clear(lessonId: string): void
 }
 

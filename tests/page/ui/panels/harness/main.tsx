@@ -48,7 +48,7 @@ const app = createStores(
     projectOf: async (_lesson, files) => files,
     links: () => import('../../../../../src/page/app/run-links.ts'),
     drafts: { load: async () => null, save: async () => 'saved', remove: async () => {} },
-    journal: { write() {}, read: () => [], clear() {} },
+    journal: { write() {}, read: () => null, clear() {} },
     folders: { served: null, pick: null, last: async () => null, firstFiles: async () => ({}) },
     folderJournal: { write() {}, read: () => null, clear() {} },
     projects: () => Promise.reject(new Error('This page has no playground.')),
