@@ -1,14 +1,14 @@
 import type { Logger } from 'pino'
 import { loadGradedLessons, warnOfCourseProblems } from '../grading/course.ts'
 import { NOTHING_WITHHELD, readWithheld } from '../grading/grading-yaml.ts'
-import { isUpToDate } from './database/migrate.ts'
+import { isUpToDate, migrate } from './database/migrate.ts'
 import { openDatabase, type DatabaseLocation } from './database/open.ts'
 import type { Db } from './database/tables.ts'
 import { waitForEarlierVersion, waitForUpgrade } from './ops/earlier-version.ts'
 import { openQueue, type Queue } from './pg-boss.ts'
 import { UsageError } from '../contract/usage-error.ts'
 import { unprovedSyllabus, type Syllabus } from './course/syllabus.ts'
-import { upgradeDatabase } from './upgrades/run.ts'
+import { summariseResults } from './upgrades/missing-facts.ts'
 import type { SchoolCourse } from './course/school-course.ts'
 
 /** What the server's routes and the workers' jobs work with. */
@@ -57,7 +57,8 @@ export async function openSchool(
       )
     if (ifOutdated === 'wait') await waitForUpgrade(database.db, say)
     if ('url' in place) await waitForEarlierVersion(database.db, say)
-    await upgradeDatabase(database.db)
+    await migrate(database.db)
+    await summariseResults(database.db)
     return openQueue(database, given.log)
   }
   const queue = await prepare().catch(async (error: unknown) => {

@@ -8,7 +8,8 @@ export async function withholdPythonHelp(context: BrowserContext): Promise<void>
     window.Worker = new Proxy(Worker, {
       construct(Real, [url, options]: [URL, WorkerOptions?]) {
         const isWithheld = ['pyright', 'ruff'].includes(options?.name ?? '') && !('hasPythonHelp' in window)
-        return isWithheld ? { postMessage() {}, terminate() {} } : new Real(url, options)
+        const silent = Object.assign(new EventTarget(), { postMessage() {}, terminate() {} })
+        return isWithheld ? silent : new Real(url, options)
       },
     })
   })

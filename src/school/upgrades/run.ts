@@ -4,22 +4,15 @@ import { listGradeChanges } from '../course/change-report.ts'
 import { renameAdvice } from '../course/change.ts'
 import { countLessonUsage } from '../course/describe-change.ts'
 import { recordGradeChanges, type GradeChange } from '../course/grade-changes.ts'
-import { migrate } from '../database/migrate.ts'
 import type { Db } from '../database/tables.ts'
 import { recordEvents, type ClassEvent } from '../grades/events.ts'
 import type { School } from '../school.ts'
 import { findGradeCorrections } from './grade-corrections.ts'
-import { noteChecksOfResults, noteMaximaOfDecisions, summariseResults } from './missing-facts.ts'
-
-/** [SC67] The part of an upgrade that needs no course. */
-export async function upgradeDatabase(db: Db): Promise<void> {
-  await migrate(db)
-  await summariseResults(db)
-}
+import { noteChecksOfResults, noteMaximaOfDecisions } from './missing-facts.ts'
 
 /**
- * The part that needs the syllabus, and so follows `applyChange`. `say` is told what it has changed. It is one
- * transaction, so if it is interrupted, the next start does all of it.
+ * The part of an upgrade that needs the syllabus, and so follows `applyChange`. `say` is told what it has changed. It is
+ * one transaction, so if it is interrupted, the next start does all of it.
  */
 export async function finishUpgrades(school: School, say: (text: string) => void): Promise<void> {
   const report = await school.db.transaction().execute(async (db) => {

@@ -71,5 +71,5 @@ export function withHistory(
   return loaded.variants ? { ...loaded, ...all[0]!, variants: all } : all[0]!
 }
 
-export const isSameEdition = (one: Edition, other: Edition): boolean =>
+const isSameEdition = (one: Edition, other: Edition): boolean =>
   one.id === other.id && isDeepStrictEqual([one.names, one.mails], [other.names, other.mails])
