@@ -15,7 +15,7 @@ function readPublished(archive: string): string {
     .map((line) => JSON.parse(line))
   const objects = new Map(entries.filter((entry) => Array.isArray(entry)) as [string, unknown][])
   return entries
-    .flatMap(({ type, start, checks }) => (type === 'lesson' ? [start, checks] : []))
+    .flatMap(({ type, sitting, start, checks }) => (type === 'edition' && !sitting ? [start, checks] : []))
     .flatMap((folder) => Object.values(objects.get(folder) ?? {}).map((file) => objects.get(file)))
     .filter((file) => typeof file === 'string')
     .join('\n')

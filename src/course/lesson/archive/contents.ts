@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import * as z from 'zod/mini'
 import type { Files } from '../../../contract/files.ts'
+import { withoutBom } from '../../../lib/without-bom.ts'
 
 /** Names a value by its content. */
 export const hashContent = (value: unknown): string =>
@@ -50,7 +51,7 @@ export class Contents {
 /** Returns undefined if the text is not JSON. */
 export function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text.replace(/^\uFEFF/, ''))
+    return JSON.parse(withoutBom(text))
   } catch {
     return undefined
   }
