@@ -79,7 +79,7 @@ export function fromCsv(file: string, bytes: Uint8Array): Table {
 
 /** `tables`: one file, read with each separator. Headings count most, because names and numbers contain commas too. */
 function chooseSeparator(tables: Table[]): Table {
-  const isKnown = ({ head }: Table): number => Number(head.some(isKnownHeading))
+  const isKnown = ({ head, rows }: Table): number => Number(rows.length > 0 && head.some(isKnownHeading))
   const filled = ({ rows }: Table): number => rows.flatMap(({ cells }) => cells.filter(Boolean)).length
   const byFit = (a: Table, b: Table): number =>
     isKnown(b) - isKnown(a) || b.head.length - a.head.length || (a.head.length > 1 ? filled(b) - filled(a) : 0)
