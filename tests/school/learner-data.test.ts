@@ -95,6 +95,7 @@ it('[SC16] [SC17] every table belongs to an account and goes with it, or is know
     'classes',
     'invitations',
     'issuers',
+    'pending_upgrades',
     'policies',
     'served_course',
     'syllabus',

@@ -5,6 +5,7 @@ import { toDefenceId } from '../../src/contract/school-defences.ts'
 import type { DealtSitting, SittingUpdate } from '../../src/contract/school-exams.ts'
 import type { HistoryEntry } from '../../src/contract/school-teach.ts'
 import type { LessonStanding } from '../../src/contract/school.ts'
+import type { SittingRules } from '../../src/contract/sitting.ts'
 import { SECOND } from '../../src/lib/time.ts'
 import { startGrading } from '../../src/school/submissions/grading.ts'
 import type { Person } from '../school/fixture.ts'
@@ -68,8 +69,11 @@ it('continues the running defence, and marks the answers from before and after t
 it('continues the running exam, and grades the repairs from before and after the upgrade', async () => {
   const device = 'first'
   const { clock: _clock, ...dealt } = exam.dealt
+  // The response of that release also numbered the way in which tasks are drawn, which follows from the other rules.
+  const { draw: _draw, ...rules } = dealt.paper.rules as SittingRules & { draw: number }
   expect(await test.json(people.three, 'PUT', `${exam.address}/device`, { device })).toMatchObject({
     ...dealt,
+    paper: { ...dealt.paper, rules },
     mails: expect.arrayContaining(dealt.mails),
   })
   const news: SittingUpdate = {
