@@ -3,8 +3,6 @@ import { filesSchema } from './files.ts'
 
 /** [D42] The file in a lesson's folder that `faultline archive` writes. */
 export const ARCHIVE = 'editions.jsonl'
-/** A lesson's earlier editions in a site, beside its images. */
-export const SERVED_EDITIONS = 'earlier-editions.json.gz'
 
 const [text, number] = [z.string(), z.number()]
 const service = z.object({ name: text, folder: text, inCluster: z.optional(z.literal(true)) })

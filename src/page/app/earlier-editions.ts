@@ -1,4 +1,4 @@
-import { SERVED_EDITIONS, type Edition } from '../../contract/edition.ts'
+import { SERVED_EDITIONS, unpackServedEditions, type ServedEditions } from '../../contract/served-editions.ts'
 import { applyEdition } from '../../course/editions/apply-edition.ts'
 import type { Lesson, LessonInEdition } from '../../contract/lesson.ts'
 import { gunzipBody } from '../../lib/decompress.ts'
@@ -7,8 +7,8 @@ import { gunzipBody } from '../../lib/decompress.ts'
 export async function fetchEarlierEditions(lesson: Lesson): Promise<LessonInEdition[]> {
   try {
     const response = await fetch(new URL(`lessons/${lesson.id}/${SERVED_EDITIONS}`, document.baseURI))
-    const editions = JSON.parse(await (await gunzipBody(response.body!)).text()) as Edition[]
-    return editions.map((edition) => applyEdition(lesson, edition))
+    const served = JSON.parse(await (await gunzipBody(response.body!)).text()) as ServedEditions
+    return unpackServedEditions(served).map((edition) => applyEdition(lesson, edition))
   } catch {
     return []
   }

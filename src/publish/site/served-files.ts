@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib'
-import { SERVED_EDITIONS, type Edition } from '../../contract/edition.ts'
+import type { Edition } from '../../contract/edition.ts'
+import { packServedEditions, SERVED_EDITIONS } from '../../contract/served-editions.ts'
 import type { Files } from '../../contract/files.ts'
 import type { LoadedLesson } from '../../contract/lesson.ts'
 import { UsageError } from '../../contract/usage-error.ts'
@@ -8,7 +9,7 @@ import { worldScript } from './world-script.ts'
 /** The files that a site serves under lessons/ID/. */
 export function servedFiles({ images, earlier = [] }: LoadedLesson): Files {
   if (earlier.length === 0) return { ...images }
-  const editions = gzipSync(JSON.stringify(earlier.flatMap(toServedEdition)))
+  const editions = gzipSync(JSON.stringify(packServedEditions(earlier.flatMap(toServedEdition))))
   return { ...images, [SERVED_EDITIONS]: { base64: editions.toString('base64') } }
 }
 

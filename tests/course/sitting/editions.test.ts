@@ -3,7 +3,7 @@ import path from 'node:path'
 import fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { gunzipSync } from 'node:zlib'
-import type { Edition } from '../../../src/contract/edition.ts'
+import { unpackServedEditions } from '../../../src/contract/served-editions.ts'
 import { Archive } from '../../../src/course/lesson/archive/archive.ts'
 import { packEdition, unpackEdition } from '../../../src/course/lesson/archive/edition-entries.ts'
 import { redrawSitting } from '../../../src/course/sitting/redraw.ts'
@@ -139,7 +139,7 @@ describe('[Z10] the archive', () => {
     const { files, problems } = await siteCourse(root)
     expect(problems).toEqual([])
     const served = gunzipSync(files.get(`${QUIZ_FOLDER}/earlier-editions.json.gz`) as Uint8Array).toString()
-    const [earlier, ...others] = JSON.parse(served) as Edition[]
+    const [earlier, ...others] = unpackServedEditions(JSON.parse(served))
     expect([earlier!.start['shop/ping.txt'], others]).toEqual(['EARLIER\n', []])
     expect(earlier!.mails!['hi']!.text).toContain('It should say')
     expect(served).not.toContain('MODEL_ANSWER')
