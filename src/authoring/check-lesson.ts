@@ -142,6 +142,7 @@ async function checkVariant(
     ),
     checks: lesson.checks,
     seeds: options.seeds,
+    isGraded: true,
     // Authors are shown what a learner with the starter reads.
     ...(variant.kind === 'starter' ? buildExplainOption(variant.files) : {}),
     ...(variant.kind === 'solution' && { countInstructions: true }),
@@ -245,8 +246,11 @@ function reportOf(
     return { ...common, ok: false, broken: true, summary: 'the checks could not run', problems: [verdict.error] }
   const judgement = judgeVariant(variant, verdict, logOf)
   if (kind === 'solution' && options.only === undefined && verdict.pointsMax !== points) {
+    const advice = Number.isInteger(verdict.pointsMax)
+      ? `write points: ${verdict.pointsMax}`
+      : 'change their points so that they add up to a whole number'
     judgement.problems.push(
-      `${variant.source}: points: ${points}, but its checks are worth ${verdict.pointsMax}; write points: ${verdict.pointsMax}`,
+      `${variant.source}: points: ${points}, but its checks are worth ${verdict.pointsMax}; ${advice}`,
     )
   }
   return { ...common, broken: false, ...judgement, ok: judgement.problems.length === 0 }

@@ -191,6 +191,7 @@ async function check(
     run: runRequest(files, await host.withPackages(files, lab), seeds[0]!, machinesDiffer),
     checks,
     seeds: seeds.slice(0, 1),
+    isGraded: true,
     untilFailed: true,
     ...options,
   }

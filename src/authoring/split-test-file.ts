@@ -6,7 +6,7 @@ export interface SplitTestFile {
 
 /** Matches lines that continue a statement: indented ones, and those that close a bracket or a string. */
 const GOES_ON = /^(\s|[)\]}'"#]|$)/
-const DEFINES = /^(?:async\s+)?def\s+(\w+)/m
+const DEFINES = /^(?:async\s+)?def\s+(\p{ID_Continue}+)/mu
 
 /** Splits Python source at its top level, without running it. The results show whether this has found all tests. */
 export function splitTestFile(source: string): SplitTestFile {

@@ -14,6 +14,8 @@ export const checkRequestSchema = z.object({
   seeds: z.array(z.int()),
   /** [G36] Checks that draw their data run once more, with data from this seed. The result is reported under it. */
   unseenSeed: z.optional(z.int()),
+  /** [G84] The checks are a lesson's, so one that skips itself after it has seen the services fails. */
+  isGraded: z.optional(z.boolean()),
   /** pytest's -k, to run only some of the checks. */
   only: z.optional(z.string()),
   /** Run only the checks whose functions have these names. */

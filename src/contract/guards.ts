@@ -1,3 +1,4 @@
+import { nameOfCheck } from './check-names.ts'
 import type { CheckResult, PlannedCheck, Verdict } from './grade.ts'
 import { WITHHELD_CHECKS } from './withheld.ts'
 
@@ -15,8 +16,7 @@ export const GUARDS_EXPLAINED =
 export const shortName = (id: string): string => id.slice(id.indexOf('::') + 2)
 
 /** A -k expression that selects these checks, by their ids or short names, with all their parameters. */
-export const toKeywordExpression = (checks: readonly string[]): string =>
-  checks.map((check) => check.replace(/\[.*/, '').split('::').at(-1)).join(' or ')
+export const toKeywordExpression = (checks: readonly string[]): string => checks.map(nameOfCheck).join(' or ')
 
 /** `guards`: short names, or ids where two files have a check of the same name. */
 export const isGuard = (id: string, guards: readonly string[]): boolean =>
@@ -29,11 +29,11 @@ export function withGuards(verdict: Verdict, guards: readonly string[] = []): Ve
   const worth = worthOf(counted, guards)
   const failed = new Set(counted.filter(({ outcome }) => outcome !== 'passed').map(({ id }) => id))
   const checks = [...worth.values()]
-  const earned = sum(checks.map(({ id, points, cost = 0 }) => (failed.has(id) ? -cost : points)))
+  const earned = sumPoints(checks.map(({ id, points, cost = 0 }) => (failed.has(id) ? -cost : points)))
   return {
     ...verdict,
     points: Math.max(0, earned),
-    pointsMax: sum(checks.map(({ points }) => points)),
+    pointsMax: sumPoints(checks.map(({ points }) => points)),
     results: verdict.results.map((result) => ({ ...result, ...worth.get(result.id) })),
   }
 }
@@ -66,13 +66,13 @@ function scoreTogether(checks: readonly Scored[], guards: readonly string[]): Sc
   const earning = checks.filter((check) => !guarding.includes(check))
   return [
     ...guarding.map(({ id, points }) => ({ id, points: 0, guard: true as const, cost: points })),
-    ...shareOut(sum(guarding.map(({ points }) => points)), earning),
+    ...shareOut(sumPoints(guarding.map(({ points }) => points)), earning),
   ]
 }
 
 /** Adds `extra` to the checks in proportion to their points, by the largest remainder, in whole points. */
 function shareOut(extra: number, checks: readonly Scored[]): Scored[] {
-  const total = sum(checks.map(({ points }) => points))
+  const total = sumPoints(checks.map(({ points }) => points))
   if (total === 0) return [...checks]
   const shares = checks
     .map(({ id, points }) => ({
@@ -82,15 +82,16 @@ function shareOut(extra: number, checks: readonly Scored[]): Scored[] {
       rest: (extra * points) % total,
     }))
     .sort((a, b) => b.rest - a.rest || (a.id < b.id ? -1 : 1))
-  const left = extra - sum(shares.map(({ whole }) => whole))
+  const left = extra - sumPoints(shares.map(({ whole }) => whole))
   return shares.map(({ id, points, whole }, i) => ({
     id,
-    points: sum([points, whole, Math.min(1, Math.max(0, left - i))]),
+    points: sumPoints([points, whole, Math.min(1, Math.max(0, left - i))]),
   }))
 }
 
 /** Points may be decimals, so this removes the rounding errors of their sum. */
-const sum = (points: readonly number[]): number => Math.round(points.reduce((all, one) => all + one, 0) * 1e9) / 1e9
+export const sumPoints = (points: readonly number[]): number =>
+  Math.round(points.reduce((all, one) => all + one, 0) * 1e9) / 1e9
 
 /** The ids of the checks that earn their points with these results. */
 export function passedOnEverySeed(results: readonly Pick<CheckResult, 'id' | 'outcome'>[]): string[] {

@@ -58,9 +58,18 @@ def _case_of(item):
     return [part for part in item.callspec._idlist if not part.startswith('seed=')] if hasattr(item, 'callspec') else []
 
 
+def _unescape(value: str) -> str:
+    """Restores the letters outside ASCII, which pytest escapes in an id."""
+    def restore(match: re.Match[str]) -> str:
+        letter = match[0].encode().decode('unicode_escape')
+        return letter if letter.isprintable() and not letter.isascii() else match[0]
+
+    return re.sub(r'\\(\\|x[0-9a-f]{2}|u[0-9a-f]{4}|U000[0-9a-f]{5})', restore, value)
+
+
 def title_of(item):
     text = (item.function.__doc__ or '').strip()
-    case = f" [{'-'.join(_case_of(item))}]" if _case_of(item) else ''
+    case = f" [{_unescape('-'.join(_case_of(item)))}]" if _case_of(item) else ''
     if text:
         return text.splitlines()[0].strip() + case
     words = re.sub(r'^test_?', '', item.function.__name__).replace('_', ' ').strip()

@@ -1,6 +1,6 @@
 import type { CheckRequest } from '../../contract/grade.ts'
 import { selectTextFiles, type Files } from '../../contract/files.ts'
-import { namesOfChecks } from '../../contract/check-names.ts'
+import { listDefinedChecks } from '../../contract/check-names.ts'
 import { HOME } from '../../contract/container.ts'
 import type { PytestRequest } from '../../contract/pytest.ts'
 import type { RunRequest } from '../../contract/run.ts'
@@ -66,9 +66,9 @@ export function judgeSpec(request: JudgeRequest, isShared = false): JudgeSpec {
 /** pytest's -k would also select the checks whose names merely begin with one of these. */
 const nodeIds = (checks: Files, names: string[]): string[] =>
   Object.entries(selectTextFiles(checks)).flatMap(([file, text]) =>
-    namesOfChecks({ [file]: text })
-      .filter((name) => names.includes(name))
-      .map((name) => `${file}::${name}`),
+    listDefinedChecks(file, text)
+      .filter(({ name }) => names.includes(name))
+      .map(({ node }) => `${file}::${node}`),
   )
 
 /** The learner's tests also get the services' files, and the plugins of tests outside a lab. */

@@ -5,6 +5,7 @@ import { testRules } from '../../lab/prometheus/unit-tests.ts'
 import { groupBy } from '../../lib/group-by.ts'
 import { CallerGuard } from './caller-guard.ts'
 import { Causes } from './cause/causes.ts'
+import { decideOutcome } from './decide-outcome.ts'
 import { LabApi } from './lab-api.ts'
 import { collectEvidence, type FailureEvidence } from './failure-evidence.ts'
 import { runExperimentFile } from './experiment/run.ts'
@@ -389,6 +390,7 @@ class Session {
     const shown = world && isFailure(result) ? (this.#shown ?? collectEvidence(world, { ...result, lookedAt })) : null
     const whole = {
       ...result,
+      ...(this.#opened && decideOutcome(result, this.#opened.world.log.events, this.#request.isGraded === true)),
       events: (this.#shown ? null : this.#notStarted?.events) ?? shown?.events ?? [],
       ...(shown?.request === undefined ? {} : { request: shown.request }),
       at: shown?.at ?? world?.now ?? 0,

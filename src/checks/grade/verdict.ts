@@ -1,4 +1,5 @@
 import type { CheckResult, Verdict } from '../../contract/grade.ts'
+import { sumPoints } from '../../contract/guards.ts'
 
 /** Calculates the verdict. A check earns its points if it passed on every seed. A skipped one does not count at all. */
 export function computeVerdict(results: CheckResult[], error: string): Verdict {
@@ -10,11 +11,9 @@ export function computeVerdict(results: CheckResult[], error: string): Verdict {
         passed: outcome === 'passed' && checks.get(id)?.passed !== false,
       })
   }
-  let points = 0
-  let pointsMax = 0
-  for (const { worth, passed } of checks.values()) {
-    pointsMax += worth
-    if (passed) points += worth
-  }
+  const all = [...checks.values()]
+  const [points, pointsMax] = [all.filter(({ passed }) => passed), all].map((some) =>
+    sumPoints(some.map(({ worth }) => worth)),
+  ) as [number, number]
   return { results, points, pointsMax, error }
 }

@@ -70,6 +70,7 @@ export async function testCommand(dir: string, options: TestCommand): Promise<nu
       run: runRequest(files, lab, seeds[0]!, lesson?.machinesDiffer),
       checks: checks.files,
       seeds,
+      isGraded: lesson !== null,
       ...buildExplainOption(lesson ? buildStarterFiles(lesson) : {}),
       ...(options.only === undefined ? {} : { only: options.only }),
       ...(options.randomRuns === undefined ? {} : { randomRuns: options.randomRuns }),
@@ -211,11 +212,9 @@ function sayVerdict({ results, points, pointsMax, error }: Verdict): void {
     printLine(`${mark(false)} the checks could not run: ${escapeControlChars(error)}`)
     return
   }
-  const failed = results.filter(isFailure).length
-  printLine(
-    strong(
-      `${plural(results.length, 'check')}, ${failed === 0 ? 'all passed' : `${failed} failed`}: ${points} of ${pointsMax} points`,
-    ),
-  )
+  const [failed, skipped] = [results.filter(isFailure), results.filter(({ outcome }) => outcome === 'skipped')]
+  const counts = [failed.length > 0 && `${failed.length} failed`, skipped.length > 0 && `${skipped.length} skipped`]
+  const outcomes = counts.filter(Boolean).join(', ') || 'all passed'
+  printLine(strong(`${plural(results.length, 'check')}, ${outcomes}: ${points} of ${pointsMax} points`))
   if (results.some(({ guard }) => guard)) printLine(dim(GUARDS_EXPLAINED))
 }

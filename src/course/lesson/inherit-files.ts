@@ -2,7 +2,7 @@ import { selectTextFiles, type Files } from '../../contract/files.ts'
 import type { SourceProblem } from '../../contract/lab.ts'
 import type { Lesson } from '../../contract/lesson.ts'
 import type { ParsedFrontmatter } from './frontmatter.ts'
-import { namesOfChecks } from '../../contract/check-names.ts'
+import { listDefinedChecks, namesOfChecks } from '../../contract/check-names.ts'
 import { filesUnder, overlay } from './overlay.ts'
 
 /** A milestone that a lesson continues, with the files of its folder. */
@@ -54,10 +54,8 @@ export function inheritMilestoneFiles(
   }
   for (const [file, text] of Object.entries(own.checks)) {
     if (Object.hasOwn(checks, file)) continue
-    for (const name of namesOfChecks({ [file]: text }).filter((one) => inherited.includes(one))) {
-      const line = text.slice(0, text.search(new RegExp(`def\\s+${name}\\b`))).split('\n').length
+    for (const { name, line } of listDefinedChecks(file, text).filter((one) => inherited.includes(one.name)))
       report(file, `an earlier milestone also has a check ${name}`, 'Give this one another name.', line)
-    }
   }
   return {
     start: overlay({}, ...before.map(({ start }) => start), own.start),

@@ -11,7 +11,7 @@ interface Invariant {
 const invariantsOf = ({ meta }: Token): Invariant[] => meta!['invariants'] as Invariant[]
 
 /** The names may go on in further lines. */
-const CHECK_LINE = /\n[ \t]*checks? ?:(.*(?:\n[ \t]*`?test_\w+`?(?:,.*)?(?=\n|$))*)/gi
+const CHECK_LINE = /\n[ \t]*checks? ?:(.*(?:\n[ \t]*`?test_\p{ID_Continue}+`?(?:,.*)?(?=\n|$))*)/giu
 
 /** Removes each item's `check:` lines before the text is read as Markdown, and stores them in the container's `meta`. */
 export function useInvariants(md: MarkdownIt): void {

@@ -14,7 +14,8 @@ import { inheritMilestoneFiles, type EarlierMilestone } from './inherit-files.ts
 import type { LessonTargets } from './links.ts'
 import { renderProse } from './markdown.ts'
 import { readMutants } from './mutants.ts'
-import { namesOfChecks } from '../../contract/check-names.ts'
+import { listDefinedChecks, namesOfChecks } from '../../contract/check-names.ts'
+import { groupBy } from '../../lib/group-by.ts'
 import { overlay } from './overlay.ts'
 import { readReviews } from './reviews.ts'
 import { readSitting } from './sitting.ts'
@@ -234,6 +235,11 @@ function checkParts({ data, lineOf }: ParsedFrontmatter, parts: Parts, problems:
   if (namesOfChecks(parts.checks).length === 0 && !data?.sitting) {
     report(1, '', 'the lesson has no checks', 'Write def test_...(lab) functions in checks/test_NAME.py.')
   }
+  for (const [file, text] of Object.entries(parts.checks))
+    for (const [node, [, again]] of groupBy(listDefinedChecks(file, text), (check) => check.node)) {
+      const help = 'Python keeps only the last one. Give each a name of its own.'
+      if (again) problems.push({ file, line: again.line, key: '', message: `${node} is defined twice`, help })
+    }
   for (const key of ['requests', 'faults'] as const) {
     const names = data?.[key].map((item) => item.name) ?? []
     const again = names.findIndex((name, i) => names.slice(0, i).some((before) => slug(before) === slug(name)))

@@ -80,11 +80,3 @@ function summaryOf(results: CheckResult[]): CheckSummary {
     results,
   }
 }
-
-/** Counts the `def test_...` in the lesson's checks, for use before pytest has collected them. */
-export function countChecks(checks: Readonly<Record<string, string>>): number {
-  // In a subfolder, a method is a test that a check runs inside the lab.
-  const pattern = (path: string): RegExp =>
-    path.split('/').length > 2 ? /^(?:async\s+)?def\s+test_/gm : /^[ \t]*(?:async\s+)?def\s+test_/gm
-  return Object.entries(checks).reduce((n, [path, text]) => n + (text.match(pattern(path))?.length ?? 0), 0)
-}

@@ -151,6 +151,7 @@ export function createChecks(inputs: ChecksInputs, ports: ChecksPorts): ChecksCo
     run: buildGradedRun(runId, files, lab, lesson),
     checks: { ...inputs.checks() },
     seeds: lesson.seeds,
+    isGraded: lesson.points > 0,
     ...buildExplainOption(buildStarterFiles(lesson)),
     ...order,
   })

@@ -1,7 +1,7 @@
 import { createContext, useContext, useEffect, useMemo, useSyncExternalStore, type ReactNode } from 'react'
 import { useStore } from 'zustand/react'
 import type { StoreApi } from 'zustand/vanilla'
-import { countChecks } from './check-summary.ts'
+import { namesOfChecks } from '../../contract/check-names.ts'
 import type { ChecksState } from './checks.ts'
 import { logKey } from './checks.ts'
 import type { LabEvent, Lesson, Ns } from './contract.ts'
@@ -83,8 +83,9 @@ export const useUi = <T,>(select: (state: UiState) => T): T => use(useLessonStor
 export function useCheckCount(): number {
   const stores = useLessonStores()
   const isOwn = isOwnProject(stores)
-  return useWorkspace((workspace) =>
-    countChecks(isOwn ? selectTextFiles(selectPytestFiles(workspace.files)) : stores.lesson.checks),
+  return useWorkspace(
+    (workspace) =>
+      namesOfChecks(isOwn ? selectTextFiles(selectPytestFiles(workspace.files)) : stores.lesson.checks).length,
   )
 }
 

@@ -88,6 +88,40 @@ class TestClass:
     expect([graded.points, graded.pointsMax]).toEqual([2, 7])
   })
 
+  it('adds up decimal points exactly, and shows a parameter in its own letters', async () => {
+    const graded = await grade(ONE, {
+      'checks/test_tenths.py': `
+import pytest
+
+@pytest.mark.points(0.1)
+@pytest.mark.parametrize("dish", ["crème brûlée", "борщ", "::1", "a\\nb", *"123456"])
+def test_dish(dish):
+    pass
+`,
+    })
+    expect([graded.points, graded.pointsMax]).toEqual([1, 1])
+    expect(graded.results.slice(0, 4).map(({ title }) => title)).toEqual([
+      'Dish [crème brûlée]',
+      'Dish [борщ]',
+      'Dish [::1]',
+      'Dish [a\\nb]',
+    ])
+  })
+
+  it('[G84] a call_error that names no function is an error of the check', async () => {
+    const graded = await grade(ONE, {
+      'checks/test_typo.py': `
+def test_typo(lab):
+    with lab.fault("call_error", to="orders", calls=["main.no_such_function"]):
+        assert lab.get("http://orders:8001/x").ok
+`,
+    })
+    expect(graded.of('test_typo')).toMatchObject({
+      outcome: 'error',
+      message: expect.stringContaining('no Python function main.no_such_function'),
+    })
+  })
+
   it("gives checks pytest's own fixtures", async () => {
     const graded = await grade(ONE, {
       'checks/test_fixtures.py': `

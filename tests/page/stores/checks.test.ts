@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla'
 import type { BisectListener } from '../../../src/contract/runtime.ts'
 import type { PointOfNoReturn } from '../../../src/contract/point-of-no-return.ts'
 import { orderChecks } from '../../../src/page/stores/check-order.ts'
-import { checksUnderWay, countChecks } from '../../../src/page/stores/check-summary.ts'
+import { checksUnderWay } from '../../../src/page/stores/check-summary.ts'
 import { createStores, summariseChecks } from '../../../src/page/stores/index.ts'
 import type { StorePorts } from '../../../src/page/stores/ports.ts'
 import { checkResult, fakeRuntime, type FakeOptions } from '../ui/fake-runtime.ts'
@@ -259,14 +259,6 @@ describe('a check over several seeds', () => {
     const [summary] = summariseChecks([checkResult('a', 'passed', 1), checkResult('a', 'failed', 2)])
     expect(summary).toMatchObject({ id: 'a', outcome: 'failed', shown: { seed: 2 } })
   })
-})
-
-it('counts a lesson’s checks in its files', () => {
-  expect(
-    countChecks({ a: 'def test_one(lab):\n  pass\n\nasync def test_two(lab):\n  pass\ndef helper():\n  pass\n' }),
-  ).toBe(2)
-  const method = 'class TestIt:\n  def test_one(self):\n    pass\n'
-  expect(countChecks({ 'checks/test_it.py': method, 'checks/other/orders/test_it.py': method })).toBe(1)
 })
 
 describe('[G5] the point of no return of a failed check', () => {

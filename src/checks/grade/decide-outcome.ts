@@ -1,0 +1,25 @@
+import type { LabEvent } from '../../contract/events.ts'
+import type { CheckResult } from '../../contract/grade.ts'
+
+type Outcome = Pick<CheckResult, 'outcome' | 'message'>
+
+/**
+ * [G84] Corrects the outcome of a check that has ended without testing what it claims to. `log`: that of its lab, which
+ * it has opened, so that its outcome may depend on the services.
+ */
+export function decideOutcome({ outcome, message }: Outcome, log: readonly LabEvent[], isGraded: boolean): Outcome {
+  if (outcome === 'skipped' && isGraded)
+    return { outcome: 'failed', message: `The check stopped before it could pass${message && `: ${message}`}` }
+  const missing = outcome === 'passed' ? findMissingFunction(log) : undefined
+  return missing === undefined ? { outcome, message } : { outcome: 'error', message: `call_error: ${missing}` }
+}
+
+/** A process reports a name that it cannot resolve yet, but another process may have it, or it may be imported later. */
+function findMissingFunction(log: readonly LabEvent[]): string | undefined {
+  const reports = log.flatMap((event) =>
+    event.kind === 'problem' && event.code === 'fallible-call' ? event.message : [],
+  )
+  if (reports.length === 0) return undefined
+  const reached = [...new Set(log.flatMap((event) => (event.kind === 'process.fallible' ? event.call : [])))]
+  return reports.find((report) => !reached.some((name) => report.includes(` ${name}: `)))
+}
