@@ -36,6 +36,16 @@ const MISSING = /^# lacking (?<name>[a-z0-9-]+)(?<specifier>\S*): (?<reason>.+)$
 
 const KEPT = /^# kept (?<name>[a-z0-9-]+) for list (?<list>[0-9a-f]+): (?<reason>.+)$/gm
 
+/** The number of the first line that is neither a pin nor a comment; 0 if there is none. */
+export const findDamagedLine = (text: string): number =>
+  text.split(/\r?\n/).findIndex(
+    (line) =>
+      line
+        .replace(LINE, '')
+        .replace(/^\s*#.*/, '')
+        .trim() !== '',
+  ) + 1
+
 const idOf = (declared: DeclaredPackages): string =>
   toHex(hash(new TextEncoder().encode(computeRequirementsKey(declared)))).slice(0, 12)
 

@@ -4,7 +4,7 @@ import { decodeText } from '../../contract/decode-text.ts'
 import { PACKAGE_LOCK } from '../../contract/packages.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { isInstalled } from '../../course/lesson/built-in.ts'
-import { Lock } from '../../lab/packages/lock.ts'
+import { findDamagedLine, Lock } from '../../lab/packages/lock.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 
 /**
@@ -30,6 +30,11 @@ export class ProjectLock extends Lock {
 
   private constructor(file: string | null, text: string) {
     super(text)
+    const damaged = findDamagedLine(text)
+    if (damaged > 0)
+      throw new UsageError(
+        `${file ?? PACKAGE_LOCK}:${damaged}: this line is damaged. Restore the file, or delete it to choose the versions again.`,
+      )
     this.#file = file
   }
 
