@@ -47,6 +47,9 @@ export const isIgnoredName = (name: string): boolean => PASSED_OVER.test(name)
 /** Whether a file or folder was added by an operating system or an archiver. */
 export const isJunkFile = (name: string): boolean => /^(__MACOSX|\._.*|\.DS_Store|Thumbs\.db|desktop\.ini)$/.test(name)
 
+/** Whether a file or folder of this name is no part of submitted work. A virtual environment can have any name. */
+export const isClutter = (name: string): boolean => isJunkFile(name) || isIgnoredName(name) || name === 'site-packages'
+
 /** Tests of the lab, in checks/ at the root. Other files there may belong to a package of a service. */
 const TEST = /^checks\/(.*\/)?(test_[^/]*|[^/]*_test|conftest)\.py$/
 

@@ -174,7 +174,11 @@ export function courseAt(dir: string): Course {
   if (isFolder(path.join(dir, 'lessons')) || isFile(path.join(dir, 'course.yaml'))) return openCourse(dir)
   const course = readCourse(BUILT_IN_LESSONS)
   const { parts, lessons } = course.available
-  return { ...course, lessons: [], available: { parts: { ...parts, own: [] }, lessons: { ...lessons, own: [] } } }
+  return {
+    ...course,
+    lessons: [],
+    available: { parts: { ...parts, own: [] }, lessons: { own: [], builtIn: lessons.own } },
+  }
 }
 
 /** A built-in name needs its prefix, unless the course has chosen what it names. */

@@ -23,15 +23,23 @@ export async function readFolder(dir: string, own: readonly string[] = []): Prom
   return reading
 }
 
-/** Reads all files of a folder in order, by POSIX path. `own`: paths of files that do not belong to the folder. */
-export async function filesInFolder(dir: string, own: readonly string[] = []): Promise<FolderReading> {
+/**
+ * Reads all files of a folder in order, by POSIX path. `own`: paths of files that do not belong to the folder.
+ * `isIgnored`: tests the name of each file and folder.
+ */
+export async function filesInFolder(
+  dir: string,
+  own: readonly string[] = [],
+  isIgnored = isIgnoredName,
+): Promise<FolderReading> {
   const intake = new FolderIntake()
   const written = new Set(own.map((file) => path.resolve(file)))
   const refuse = (words: string): UsageError =>
     new UsageError(`${dir} ${words}. Move everything that the services do not need to another folder.`)
   // Count the files before reading any, so that somebody's whole home folder is refused at once.
   const found: ListedFile[] = []
-  for await (const file of filesIn(dir)) if (found.push(file) > LIMITS.folderFiles) throw refuse(TOO_MANY_FILES_MESSAGE)
+  for await (const file of filesIn(dir, isIgnored))
+    if (found.push(file) > LIMITS.folderFiles) throw refuse(TOO_MANY_FILES_MESSAGE)
   for (const { name, left } of found) {
     const file = path.join(dir, name)
     if (written.has(path.resolve(file))) continue
@@ -55,33 +63,39 @@ interface ListedFile {
   left?: string
 }
 
+interface Tree {
+  root: string
+  isIgnored(name: string): boolean
+}
+
 /**
  * Yields a folder's files, sorted by name, folder by folder. Symbolic links are followed if they stay inside the
  * folder.
  */
-async function* filesIn(dir: string): AsyncGenerator<ListedFile> {
+async function* filesIn(dir: string, isIgnored: Tree['isIgnored']): AsyncGenerator<ListedFile> {
   await checkFolder(dir)
   const root = await realpath(dir)
-  yield* walk(root, '', [root])
+  yield* walk({ root, isIgnored }, '', [root])
 }
 
 /** `way`: the folders that lead to this one, as real paths. */
-async function* walk(root: string, below: string, way: readonly string[]): AsyncGenerator<ListedFile> {
+async function* walk(tree: Tree, below: string, way: readonly string[]): AsyncGenerator<ListedFile> {
   const here = way.at(-1)!
   const entries = await readdir(here, { withFileTypes: true })
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    if (isIgnoredName(entry.name)) continue
+    if (tree.isIgnored(entry.name)) continue
     const name = `${below}${entry.name}`
     const real = path.join(here, entry.name)
     // Node has replaced bytes in this name, so the file cannot be opened by it.
     if (entry.name.includes('\uFFFD')) yield { name, left: 'its name is not UTF-8' }
-    else if (entry.isDirectory()) yield* walk(root, `${name}/`, [...way, real])
+    else if (entry.isDirectory()) yield* walk(tree, `${name}/`, [...way, real])
     else if (entry.isFile()) yield { name }
-    else if (entry.isSymbolicLink()) yield* follow(root, name, real, way)
+    else if (entry.isSymbolicLink()) yield* follow(tree, name, real, way)
   }
 }
 
-async function* follow(root: string, name: string, link: string, way: readonly string[]): AsyncGenerator<ListedFile> {
+async function* follow(tree: Tree, name: string, link: string, way: readonly string[]): AsyncGenerator<ListedFile> {
+  const { root } = tree
   const target = await realpath(link).catch(() => null)
   if (target === null) return yield { name, left: 'it is a broken link' }
   if (target !== root && !target.startsWith(`${root}${path.sep}`))
@@ -91,7 +105,7 @@ async function* follow(root: string, name: string, link: string, way: readonly s
     }
   if (!(await stat(target)).isDirectory()) return yield { name }
   if (way.includes(target)) return yield { name, left: 'it is a link to a folder that contains it' }
-  yield* walk(root, `${name}/`, [...way, target])
+  yield* walk(tree, `${name}/`, [...way, target])
 }
 
 async function checkFolder(dir: string): Promise<void> {

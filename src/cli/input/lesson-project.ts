@@ -7,6 +7,7 @@ import { detectVariant } from '../../contract/lesson-variants.ts'
 import { withCurrentStarter } from '../../course/lesson/current-starter.ts'
 import type { LessonOnDisk } from '../../course/lesson/load.ts'
 import { explainReservedFiles } from '../../grading/exported-files.ts'
+import { withUtf16Decoded } from '../../grading/intake/utf16-sources.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { escapeControlChars } from '../../lib/terminal-text.ts'
 import { withPackagesOrWarn } from '../../node/packages/provide-packages.ts'
@@ -20,7 +21,7 @@ export async function readLessonProject(
 ): Promise<{ lesson: Lesson; files: Files; lab: Lab }> {
   const variants = loaded.variants?.map((one) => one.lesson)
   const lesson = variants ? variants[detectVariant(variants, handedIn)]! : loaded.lesson
-  const own = withCurrentStarter({ ...loaded, lesson }, selectServiceFiles(handedIn))
+  const own = withCurrentStarter({ ...loaded, lesson }, selectServiceFiles(withUtf16Decoded(handedIn)))
   const graded = gradedFiles(lesson, own)
   const { lab, files } = buildProject(dir, graded.files)
   const putBack = graded.putBack.filter((path) => !isReserved(lesson, path))

@@ -1,7 +1,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { toFileContent, type Files } from '../../contract/files.ts'
-import { isJunkFile, type FolderReading } from '../../contract/folder.ts'
+import { isClutter, isJunkFile, type FolderReading } from '../../contract/folder.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { FolderIntake } from '../../contract/folder-intake.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
@@ -10,6 +10,7 @@ import { UsageError } from '../../contract/usage-error.ts'
 import { filesInFolder } from '../../node/read-folder.ts'
 import { stripFileExtension } from './owner-from-file-name.ts'
 import type { Upload } from './uploads.ts'
+import { withUtf16Decoded } from './utf16-sources.ts'
 
 /** Files that a learner has submitted together: an archive, a folder, or some single files. */
 export interface Bundle extends FolderReading {
@@ -75,17 +76,13 @@ async function* inFolder(upload: Upload): AsyncGenerator<Bundle> {
   const pathOf = (file: string): string => path.join(upload.path, file)
   const placeOf = (file: string): string => path.join(upload.place, file)
   for (const name of archives) yield await archiveAt(upload, pathOf(name), placeOf(name), name, upload.original)
-  const rest = await read({ upload, place: upload.place, names: [upload.original], placeOf, pathOf }, async () => {
-    const { files, left } = await filesInFolder(upload.path, archives.map(pathOf)).catch((error: unknown) => {
+  const rest = await read({ upload, place: upload.place, names: [upload.original], placeOf, pathOf }, () =>
+    filesInFolder(upload.path, archives.map(pathOf), isClutter).catch((error: unknown) => {
       throw error instanceof UsageError
         ? new UsageError(error.message.slice(upload.path.length + 1).replace(/\.$/, ''))
         : error
-    })
-    return {
-      files: Object.fromEntries(Object.entries(files).filter(([name]) => !name.split('/').some(isJunkFile))),
-      left,
-    }
-  })
+    }),
+  )
   if (archives.length === 0 || rest.problem !== '' || Object.keys(rest.files).length + rest.left.length > 0) yield rest
 }
 
@@ -115,13 +112,30 @@ export function openNestedArchive(outer: Bundle, file: string, bytes: Uint8Array
   return read(about, () => filesInArchive(bytes, name))
 }
 
+const MAX_ENVIRONMENTS = 100
+const ENVIRONMENT = ['bin/', 'Scripts/', 'lib64', 'include/', 'Include/']
+
+/** Leaves out what virtual environments have besides their packages. One may share its folder with the work. */
+function withoutEnvironments({ files, left }: FolderReading): FolderReading {
+  const scripts = Object.keys(files)
+    .filter((name) => path.posix.basename(name) === 'pyvenv.cfg')
+    .slice(0, MAX_ENVIRONMENTS)
+    .flatMap((name) => [name, ...ENVIRONMENT.map((folder) => name.replace(/pyvenv\.cfg$/, folder))])
+  const isKept = (name: string): boolean => !scripts.some((start) => name.startsWith(start))
+  return {
+    files: Object.fromEntries(Object.entries(files).filter(([name]) => isKept(name))),
+    left: left.filter((one) => isKept(one.path)),
+  }
+}
+
 /** One unreadable submission must not stop the grading of the others. */
 async function read(
   about: Omit<Bundle, keyof FolderReading | 'problem'>,
   reader: () => Promise<FolderReading>,
 ): Promise<Bundle> {
   try {
-    return { ...about, ...(await reader()), problem: '' }
+    const { files, left } = withoutEnvironments(await reader())
+    return { ...about, files: withUtf16Decoded(files), left, problem: '' }
   } catch (error) {
     const files: Files = {}
     if (error instanceof UsageError) return { ...about, files, left: [], problem: `it ${error.message}` }

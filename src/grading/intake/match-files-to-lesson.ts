@@ -1,9 +1,10 @@
 import { posix } from 'node:path'
-import type { Files } from '../../contract/files.ts'
+import type { FileContent, Files } from '../../contract/files.ts'
 import { isLabFile } from '../../contract/lab.ts'
 import { readLab } from '../../lab/read-lab.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
 import { isArchiveName } from '../../node/archive/entries.ts'
+import { findOriginalNames } from './copy-marks.ts'
 import { withoutCopyMark } from './lesson-names.ts'
 import {
   filesToEdit,
@@ -27,6 +28,17 @@ const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') +
 
 /** [GR2] Finds the lesson's project in submitted files, wherever it lies and however little of it there is. */
 export function matchFilesToLesson(files: Files, lesson: LessonFiles): Placement | PlacementFailure {
+  const placement = placeFiles(files, lesson)
+  if (!(placement instanceof Map)) return placement
+  const project = Object.fromEntries([...placement].map(([file, name]) => [file, files[name]!]))
+  const originals = findOriginalNames(project, (file) => isKnownTo(lesson, file))
+  return new Map([...placement].map(([file, name]) => [originals.get(file) ?? file, name]))
+}
+
+const isKnownTo = ({ start, solution }: LessonFiles, file: string): boolean =>
+  Object.hasOwn(start, file) || Object.hasOwn(solution, file)
+
+function placeFiles(files: Files, lesson: LessonFiles): Placement | PlacementFailure {
   const [names, asked] = [Object.keys(files), filesToEdit(lesson)]
   const rearranged = rearrangedRoots(files, lesson)
   const roots = outermost([...rearranged, ...names.flatMap((name) => asked.flatMap((file) => rootOf(name, file)))])
@@ -41,23 +53,13 @@ export function matchFilesToLesson(files: Files, lesson: LessonFiles): Placement
   // The files of a project have names of the learner's choosing, so none is taken for a file of the model solution.
   if (root !== undefined && (lesson.milestone || rearranged.includes(root))) return placement
 
-  const isKnown = (file: string): boolean => Object.hasOwn(lesson.start, file) || Object.hasOwn(lesson.solution, file)
   const strays = names.filter(
-    (name) => root === undefined || !(name.startsWith(root) && isKnown(name.slice(root.length))),
+    (name) => root === undefined || !(name.startsWith(root) && isKnownTo(lesson, name.slice(root.length))),
   )
   const missing = asked.filter((file) => !placement.has(file))
-  const isUntouched =
-    placement.size > 0 &&
-    asked.every((file) => !placement.has(file) || isSameText(files[placement.get(file)!], lesson.start[file]))
-  if (isUntouched) {
-    const edited = strays.find((name) => {
-      if (isArchiveName(name)) return true
-      const file = targetByName(name, files, lesson)
-      return file !== undefined && placement.has(file) && !isSameText(files[name], lesson.start[file])
-    })
-    if (edited !== undefined)
-      return ambiguous(`the project is the untouched starter, but ${edited} beside it may be the learner's work`)
-  }
+  const edited = findWorkBesideStarter(placement, strays, files, lesson)
+  if (edited !== undefined)
+    return ambiguous(`${edited.file} is the untouched starter, but ${edited.name} beside it may be the learner's work`)
   const matches = matchesOf(strays, missing, files, lesson)
   const twice = [...matches].find(([, found]) => found.length > 1)
   if (twice) return ambiguous(`${twice[0]} could be any of ${formatTruncatedList(twice[1])}`)
@@ -82,6 +84,35 @@ const ambiguous = (what: string): PlacementFailure => ({
   problem: `${what}. Remove the one that does not count`,
   isAmbiguous: true,
 })
+
+/** Finds a file that may be the learner's version of one which the lesson asks for, and which they have not touched. */
+function findWorkBesideStarter(
+  placement: Placement,
+  strays: readonly string[],
+  files: Files,
+  lesson: LessonFiles,
+): { file: string; name: string } | undefined {
+  const asked = filesToEdit(lesson).filter((file) => placement.has(file))
+  const untouched = asked.filter((file) => isSameText(files[placement.get(file)!], lesson.start[file]))
+  // Somebody who has edited the project may also have written new files that resemble its own.
+  const isAllUntouched = untouched.length === asked.length
+  const mayReplace = (file: string, name: string): boolean =>
+    targetByName(name, files, lesson) === file ||
+    (isAllUntouched && (isArchiveName(name) || (!isDocument(name) && resembles(files[name], file, lesson))))
+  for (const file of untouched) {
+    const name = strays.find((one) => mayReplace(file, one) && !isSameText(files[one], lesson.start[file]))
+    if (name !== undefined) return { file, name }
+  }
+  return undefined
+}
+
+/** Whether a submitted file has a third of the lines of the lesson's `file`, in the starter or in the solution. */
+function resembles(submitted: FileContent | undefined, file: string, { start, solution }: LessonFiles): boolean {
+  const lines = collectDistinctiveLines(submitted)
+  return [start[file], solution[file]]
+    .map((one) => collectDistinctiveLines(one))
+    .some((own) => own.size > 0 && countCommonLines(own, lines) >= own.size / 3)
+}
 
 const rootOf = (name: string, file: string): string[] =>
   name === file || name.endsWith(`/${file}`) ? [name.slice(0, -file.length)] : []
@@ -130,14 +161,9 @@ function matchesOf(
   const matches = new Map([...byName].filter(([file]) => missing.includes(file)))
   const [program, ...others] = Object.keys(files).filter((name) => name.endsWith('.py'))
   if (matches.size > 0 || program === undefined || others.length > 0 || !strays.includes(program)) return matches
-  const lines = collectDistinctiveLines(files[program])
-  const resembles = (file: string): boolean =>
-    [lesson.start[file], lesson.solution[file]]
-      .map((one) => collectDistinctiveLines(one))
-      .some((own) => own.size > 0 && countCommonLines(own, lines) >= own.size / 3)
   const file = closest(
     program,
-    pathsOf(lesson).filter((one) => one.endsWith('.py') && resembles(one)),
+    pathsOf(lesson).filter((one) => one.endsWith('.py') && resembles(files[program], one, lesson)),
     files,
     lesson,
   )

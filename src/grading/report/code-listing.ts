@@ -1,4 +1,5 @@
 import { diffArrays } from 'diff'
+import { decodeFile } from '../../contract/decode-text.ts'
 import { getFileText, type Files } from '../../contract/files.ts'
 import { gradedFiles } from '../../contract/learner-files.ts'
 import type { Lesson } from '../../contract/lesson.ts'
@@ -33,7 +34,15 @@ export function buildCodeListings(
   lesson: Pick<Lesson, 'start' | 'solution' | 'editable'>,
   submitted: Files,
 ): { listings: Listing[]; more: number } {
-  const { files } = gradedFiles(lesson, submitted)
+  const files = Object.fromEntries(
+    Object.entries(gradedFiles(lesson, submitted).files).map(([name, file]) => [
+      name,
+      // A program in a legacy encoding is not text to the lab, but it is to a reader.
+      typeof file !== 'string' && name.endsWith('.py') && !isSameText(file, lesson.start[name])
+        ? decodeFile(file)
+        : file,
+    ]),
+  )
   const isAsked = (file: string): boolean => Object.hasOwn(lesson.solution, file)
   const changed = Object.keys(files)
     .filter((file) => typeof files[file] === 'string' && !isSameText(files[file], lesson.start[file]))

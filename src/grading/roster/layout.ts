@@ -11,6 +11,8 @@ export interface Layout {
   ids: number[]
   /** The rows that are about people. */
   people: Row[]
+  /** The rows that sum up the others. */
+  totals?: Row[]
   /** Canvas's row with the maximum of each column. */
   maxima?: Row
 }
@@ -19,6 +21,14 @@ const GIVEN = /^(first ?name|given ?name|forename|vorname|prénom|nombre|voornaa
 const FAMILY = /^(last ?name|family ?name|surname|nachname|nom( de famille)?|apellidos?(\(s\))?|achternaam)$/
 const FULL =
   /^((full|student|learner|display) ?)?name$|^(student|learner|vollständiger name|nom complet|nombre completo)$/
+
+/** Spreadsheets' tables and registrars' reports end with such a row. */
+const SUMMARY = /^((grand|sub) ?)?(totals?|sum(me|a)?|count|average|mean|gesamt(ergebnis|summe)?|totaal)\b[\s:\d]*$/i
+
+function isTotal({ cells }: Row): boolean {
+  const texts = cells.map(readCellText)
+  return SUMMARY.test(texts.find(Boolean) ?? '') && !texts.some((text) => text.includes('@'))
+}
 
 /** "Participant 17" in any language. Source: Moodle, mod/assign/gradingtable.php, col_recordid */
 export const participantNumber = (cell: string): string | undefined => /^\p{L}[^\d@]*?(\d+)$/u.exec(cell)?.[1]
@@ -64,5 +74,6 @@ export function detectTableLayout({ head, rows }: Table): Layout {
         : full >= 0
           ? [full]
           : personal.slice(0, 2).filter((i) => isText(i) && !isId(i))
-  return { kind: 'other', names, ids: personal.filter((i) => !names.includes(i)), people: rows }
+  const ids = personal.filter((i) => !names.includes(i))
+  return { kind: 'other', names, ids, people: rows.filter((row) => !isTotal(row)), totals: rows.filter(isTotal) }
 }

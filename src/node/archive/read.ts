@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { toFileContent } from '../../contract/files.ts'
-import { isFolderPath, isIgnoredName, isJunkFile, type FolderReading } from '../../contract/folder.ts'
+import { isClutter, isFolderPath, type FolderReading } from '../../contract/folder.ts'
 import { LIMITS } from '../../contract/limits.ts'
 import { getErrorMessage } from '../../lib/error-message.ts'
 import { FolderIntake } from '../../contract/folder-intake.ts'
@@ -12,9 +12,10 @@ import { unpack } from './unpack.ts'
 /** The most bytes to unpack. A lab accepts fewer. */
 const MAX_UNPACKED_BYTES = 4 * LIMITS.folderBytes
 
-/** A virtual environment can have any name, but always has site-packages. */
-const isIgnored = (name: string): boolean =>
-  name.split('/').some((part) => isJunkFile(part) || isIgnoredName(part) || part === 'site-packages')
+const isIgnored = (name: string): boolean => name.split('/').some(isClutter)
+
+/** Learners name folders after assignments, such as "HW 1: Orders", which not every system allows. */
+const withPortableFolders = (name: string): string => name.replace(/^.*\//s, (folders) => folders.replaceAll(':', '_'))
 
 /**
  * Reads the files of a project from an archive. Throws a UsageError whose message is worded to follow the file's name.
@@ -29,8 +30,9 @@ export async function filesInArchive(bytes: Uint8Array, fileName: string): Promi
     },
     wants(name, entrySize) {
       if (isIgnored(name)) return false
-      if (!isFolderPath(name)) intake.leave(name, 'its name leads out of the folder, or is not valid on every system')
-      if (!isFolderPath(name) || !intake.takes(name, entrySize)) return false
+      const isValid = isFolderPath(withPortableFolders(name))
+      if (!isValid) intake.leave(name, 'its name leads out of the folder, or is not valid on every system')
+      if (!isValid || !intake.takes(name, entrySize)) return false
       // A small zip may unpack to any number of zeros.
       if ((size += entrySize) > MAX_UNPACKED_BYTES) throw tooLarge(MAX_UNPACKED_BYTES)
       return true
@@ -41,8 +43,8 @@ export async function filesInArchive(bytes: Uint8Array, fileName: string): Promi
       throw new UsageError(`cannot be unpacked: ${getErrorMessage(error)}`)
     },
   )
-  for (const entry of entries)
-    intake.add(entry.name, toFileContent(entry.bytes), entry.bytes.length, (words) => new UsageError(words))
+  for (const { name, bytes: content } of entries)
+    intake.add(withPortableFolders(name), toFileContent(content), content.length, (words) => new UsageError(words))
   return intake.reading()
 }
 

@@ -18,9 +18,6 @@ const NUMBER_HEADINGS = [
   /login|user/,
 ]
 
-/** Spreadsheets' tables and registrars' reports end with such a row. */
-const SUMMARY = /^((grand|sub) ?)?(totals?|sum(me|a)?|count|average|mean|gesamt(ergebnis|summe)?|totaal)\b[\s:\d]*$/i
-
 /** The columns that the instructor has chosen, counted from 0. Null: the roster has no such column. */
 export type ChosenColumns = Partial<Record<'studentNumber' | 'email', number | null | undefined>>
 
@@ -60,15 +57,12 @@ export async function readRoster(
     [] as string[],
     new Map<string, { line: number; person: NewRosterEntry }>(),
   ]
+  for (const { line } of layout.totals ?? []) notes.push(`${file}, line ${line} is a total, and was left out.`)
   for (const row of layout.people) {
     const place = `${file}, line ${row.line}`
     const cell = (i: number | undefined): string =>
       i === undefined ? '' : readCellText(row.cells[i]).replace(/^-$/, '')
     const person = { name: readFullName(row, layout), studentNumber: asWholeNumber(cell(number)), email: cell(email) }
-    if (!EMAIL.test(person.email) && SUMMARY.test(row.cells.map(readCellText).find(Boolean) ?? '')) {
-      notes.push(`${place} is a total, and was left out.`)
-      continue
-    }
     if (Object.values(person).some((text) => text.length > LIMITS.name || /\p{Cc}|\p{Cs}/u.test(text)))
       throw new UsageError(
         `${place}: a value has control characters, or more than ${LIMITS.name} characters. Correct it.`,
