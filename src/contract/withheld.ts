@@ -4,6 +4,10 @@ export const WITHHELD = 'withheld-checks'
 /** The folder for withheld checks among the lesson's own. */
 export const WITHHELD_CHECKS = 'checks/withheld/'
 
+/** [GR8] Whether learners are told only the outcome and the hint of a check. That holds for every withheld one. */
+export const isHidden = ({ id, hidden }: { id: string; hidden: boolean }): boolean =>
+  hidden || id.startsWith(WITHHELD_CHECKS)
+
 /** A -k expression that selects every withheld check, by its folder. */
 export const ONLY_WITHHELD = 'withheld'
 

@@ -1,3 +1,4 @@
+import { posix } from 'node:path'
 import type { Files } from '../contract/files.ts'
 import { selectServiceFiles } from '../contract/folder.ts'
 import { gradedFiles } from '../contract/learner-files.ts'
@@ -12,7 +13,7 @@ import type { Catalogue } from './intake/catalogue.ts'
 import { filesToEdit } from './intake/recognise-lesson.ts'
 import type { SubmittedProject } from './intake/sorting.ts'
 import type { Submission } from './intake/submissions.ts'
-import { formatTruncatedList } from './intake/unused-inputs.ts'
+import { formatTruncatedList, isDocument } from './intake/unused-inputs.ts'
 import type { SubmissionTimes } from './lateness/submission-time-tables.ts'
 import { resolveAttemptTimings, type Timing, type UntimedAttempt } from './lateness/attempt-timing.ts'
 import type { Withheld } from './grading-yaml.ts'
@@ -35,6 +36,10 @@ export interface Attempt extends Timing {
   problem: string
   /** How the submitted files became the graded ones, where that is not obvious. */
   notes: string[]
+  /** The learner's changes to the service that they work on which the lesson does not count. */
+  discarded: string[]
+  /** For the instructor: why its lateness may be wrong; '' if nothing suggests that. */
+  latenessDoubt: string
   /** Another lesson, whose starter the files seem to come from. */
   resembles?: string
   reported?: SubmittedProject['reported']
@@ -74,12 +79,17 @@ export async function prepareAttempts(
       lesson,
       prepared.map(({ untimed }) => untimed),
       rules.withheld.policy(lesson),
-      rules.trustsFileTimes,
+      {
+        trustsFiles: rules.trustsFileTimes,
+        unmatchedExtensions: rules.decisions.unmatched(lesson, 'extensions'),
+        unmatchedTimes: rules.times.unmatched,
+      },
     )
     attempts.push(
       ...prepared.map(({ untimed: _untimed, isPartial: _isPartial, ...attempt }, i) => ({
         ...attempt,
         ...timed.timings[i]!,
+        latenessDoubt: timed.doubts[i]!,
       })),
     )
     const partial = prepared.filter(({ isPartial }) => isPartial).map(({ learner }) => learner.name)
@@ -97,7 +107,7 @@ function prepare(
   uploader: Learner,
   found: SubmittedProject,
   { lessons, catalogue, withheld, decisions, times, randomRuns }: GradingRules,
-): Omit<Attempt, keyof Timing | 'submission'> & { untimed: UntimedAttempt; isPartial: boolean } {
+): Omit<Attempt, keyof Timing | 'submission' | 'latenessDoubt'> & { untimed: UntimedAttempt; isPartial: boolean } {
   const { lesson: id, place } = found
   const listed = times.of(uploader, id, found.bundle.upload.owner)
   const graded = applyAllowedExtraTime(
@@ -122,14 +132,18 @@ function prepare(
   const problem =
     explainWrongSeed({ learner: learner.name, files }, seeds) || unknownVariant(lessons.get(id)!, found.files)
 
-  const renamed = asked.filter((file) => found.sources.has(file) && !`/${found.sources.get(file)}`.endsWith(`/${file}`))
+  const isRenamed = (file: string, source: string): boolean =>
+    asked.includes(file)
+      ? !`/${source}`.endsWith(`/${file}`)
+      : !lesson.sitting && posix.basename(source) !== posix.basename(file)
+  const renamed = [...found.sources].filter(([file, source]) => isRenamed(file, source))
   const written = selectLearnerFiles(lessons.get(id)!, files)
   const putBack = lesson.sitting
     ? []
     : gradedFiles(lesson, files).putBack.filter((file) => Object.hasOwn(written, file))
   const notes = [
     ...(uploader === learner ? [] : [`${uploader.name} submitted this for the group.`]),
-    ...renamed.map((file) => `${found.sources.get(file)} was graded as ${file}.`),
+    ...renamed.map(([file, source]) => `${source} was graded as ${file}.`),
     ...(isPartial
       ? [`Not submitted: ${formatTruncatedList(missing)}.${given.length > 0 ? " The starter's version was used." : ''}`]
       : []),
@@ -144,7 +158,6 @@ function prepare(
   const recognised = lesson.sitting ? undefined : catalogue.recognised(found.files)
   const untimed: UntimedAttempt = {
     learner: learner.name,
-    uploader: uploader.name,
     found,
     extension,
     work: own.length > 0 ? own : Object.keys(found.files).filter((file) => lesson.sitting || asked.includes(file)),
@@ -161,6 +174,7 @@ function prepare(
     key: gradeKey(graded, files, problem, randomRuns),
     problem,
     notes,
+    discarded: putBack.filter((file) => isInOwnService(file, asked) && !isDocument(file)),
     untimed,
     isPartial,
     resembles: recognised === id ? undefined : recognised,
@@ -168,6 +182,9 @@ function prepare(
     reported: uploader === learner ? found.reported : undefined,
   }
 }
+
+const isInOwnService = (file: string, asked: readonly string[]): boolean =>
+  file.includes('/') && asked.some((one) => one.startsWith(file.slice(0, file.indexOf('/') + 1)))
 
 /** A few files may fit several variants of a lesson equally well, and would fail the checks of the wrong one. */
 function unknownVariant({ variants, lesson }: GradedLesson, files: Files): string {

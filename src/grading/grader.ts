@@ -1,3 +1,4 @@
+import pidusage from 'pidusage'
 import { getErrorMessage } from '../lib/error-message.ts'
 import { sha256 } from '../node/system/files.ts'
 import { copiesFile, mountsFile } from '../contract/container.ts'
@@ -22,9 +23,10 @@ import { buildProject } from '../node/read-folder.ts'
 import { withPackages } from '../node/packages/provide-packages.ts'
 import { runRequest } from '../runtime/run-request.ts'
 import { createProcessRuntime, isOverLimit } from '../node/sandbox/index.ts'
-import { ONLY_WITHHELD, WITHHELD_CHECKS } from '../contract/withheld.ts'
+import { isHidden, ONLY_WITHHELD } from '../contract/withheld.ts'
 import { listGuardIds, hasUnlistedGuards } from './guards.ts'
 import { prepareSittingReplay, findSittingRecord, type ReplayedSitting } from './replay-sitting.ts'
+import { watchTimeLimit } from './time-limit.ts'
 import { deriveUnseenSeed, withUnseenFailures } from './unseen-data.ts'
 
 /**
@@ -43,7 +45,7 @@ export interface Grade {
   isUngraded?: true
   /** The machine failed, and another attempt may succeed: this grade must not be cached. It is also `isUngraded`. */
   isTransient?: true
-  /** The time limit in seconds, if the checks were stopped at it. With a higher limit, the grade may differ. */
+  /** The limit in seconds, if the checks used up their processor time. With a higher limit, the grade may differ. */
   stoppedAfter?: number
   /** [G21] Set if checks failed because a service did not start. */
   notStarted?: StartFailure & { message: string }
@@ -101,8 +103,8 @@ export const gradeKey = (graded: GradedLesson, files: Files, problem: string, ra
   digest([graded.digest, problem, Object.entries(files), ...(randomRuns === GRADED_RUNS ? [] : [randomRuns])])
 
 /**
- * `seconds`: the wall-clock time after which grading is stopped. Aborting `ended` also stops it. `randomRuns`: as in a
- * CheckRequest.
+ * `seconds`: the processor time after which the work fails. Aborting `ended` stops grading without a grade.
+ * `randomRuns`: as in a CheckRequest.
  */
 export interface GradeLimits {
   seconds: number
@@ -157,6 +159,7 @@ const MAX_GRADES_PER_SANDBOX = 100
  */
 export class Grader {
   #runtime: SandboxRuntime | null = null
+  #pid: number | undefined
   #graded = 0
   readonly #givesWay: boolean
 
@@ -203,13 +206,22 @@ export class Grader {
 
   /** After any problem, the sandbox is not used again. */
   async #run(judge: Judge, none: NoPoints, { seconds, ended }: GradeLimits): Promise<Grade> {
-    const runtime = (this.#runtime ??= createProcessRuntime({ hasGuests: true, givesWay: this.#givesWay }))
+    const runtime = (this.#runtime ??= createProcessRuntime({
+      hasGuests: true,
+      givesWay: this.#givesWay,
+      // A sandbox is also silent when the machine stalls, so only the time limit decides.
+      timeoutSeconds: Infinity,
+      onSpawn: (pid) => (this.#pid = pid),
+    }))
     const late = Promise.withResolvers<Grade>()
-    const stop = (): void =>
+    const stop = (): void => late.resolve(none('grading was interrupted', TRANSIENT))
+    const cancel = watchTimeLimit(seconds, this.#readProcessorSeconds, (how) =>
       late.resolve(
-        none(`the checks were stopped after ${seconds} s`, ended.aborted ? TRANSIENT : { stoppedAfter: seconds }),
-      )
-    const timer = setTimeout(stop, seconds * 1000)
+        how === 'used-up'
+          ? none(`the checks were stopped after ${seconds} s of processor time`, { stoppedAfter: seconds })
+          : none('the machine was too busy to finish the checks. Grade it again', TRANSIENT),
+      ),
+    )
     ended.addEventListener('abort', stop)
     try {
       const judged = judge(runtime).catch((error: unknown) =>
@@ -219,10 +231,13 @@ export class Grader {
       if (given.problem !== '' || ++this.#graded === MAX_GRADES_PER_SANDBOX) this.dispose()
       return given
     } finally {
-      clearTimeout(timer)
+      cancel()
       ended.removeEventListener('abort', stop)
     }
   }
+
+  /** In a reused sandbox this includes earlier submissions, which is why only a new one can fail the work. */
+  readonly #readProcessorSeconds = async (): Promise<number> => (await pidusage(this.#pid!)).ctime / 1000
 
   dispose(): void {
     this.#runtime?.dispose()
@@ -294,7 +309,7 @@ function gradedCheck(
   { seeds }: Lesson,
 ): GradedCheck {
   // [G47] Variables would give away the data of a check, or of a seed, that learners may not know.
-  const isOpen = !hidden && !id.startsWith(WITHHELD_CHECKS) && seeds.includes(seed)
+  const isOpen = !isHidden({ id, hidden }) && seeds.includes(seed)
   return {
     id,
     title,
@@ -302,7 +317,7 @@ function gradedCheck(
     outcome,
     points,
     ...(guard && { guard, cost }),
-    hidden,
+    hidden: isHidden({ id, hidden }),
     message,
     hint,
     hash,
@@ -327,6 +342,7 @@ export async function buildCheckRequest(
     run: runRequest(project.files, lab, seeds[0] ?? 1, lesson.machinesDiffer),
     checks: lesson.checks,
     seeds,
+    isGraded: true,
     unseenSeed: deriveUnseenSeed(counted),
     ...buildExplainOption(buildStarterFiles(lesson)),
     apart: listUntrustedServices(lesson, project.lab, learners, project.files),

@@ -1,12 +1,12 @@
-import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import * as z from 'zod'
 import { decodeFile } from '../contract/decode-text.ts'
-import { selectTextFiles, type Files } from '../contract/files.ts'
+import type { Files } from '../contract/files.ts'
 import { COUNTS, MAX_DROPPED, MAX_WEIGHT, RELEASES, type LessonScheme } from '../contract/scheme.ts'
 import { toWithheldPath } from '../contract/withheld.ts'
 import type { SourceProblem } from '../contract/lab.ts'
 import { findClosestName, formatCodeList } from '../lab/problems.ts'
+import { isFolder } from '../course/lesson/lesson-folders.ts'
 import { readFiles } from '../course/lesson/load.ts'
 import { readYaml } from '../course/lesson/yaml.ts'
 import { UsageError } from '../contract/usage-error.ts'
@@ -177,14 +177,12 @@ export const NOTHING_WITHHELD: Withheld = {
  */
 export async function readWithheld(dir: string, lessons: readonly string[]): Promise<Withheld> {
   const problems: SourceProblem[] = []
-  await readFile(path.join(dir, 'grading.yaml')).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT' || error.code === 'ENOTDIR')
-      throw new UsageError(`${dir} has no grading.yaml. Write one; it may be empty (docs/teaching/GRADING.md).`)
-    throw error
-  })
-  const files = await readFiles(dir, problems)
-  const text = decodeFile(files['grading.yaml'] ?? '')
-  const { data, lineOf } = readYaml(text, gradingSchema, 'grading.yaml', problems)
+  const files = isFolder(dir) ? await readFiles(dir, problems) : {}
+  const [yaml, other] = Object.keys(files).filter((name) => /^grading\.ya?ml$/i.test(name))
+  if (yaml === undefined)
+    throw new UsageError(`${dir} has no grading.yaml. Write one; it may be empty (docs/teaching/GRADING.md).`)
+  if (other !== undefined) throw new UsageError(`${dir} has both ${yaml} and ${other}. Keep one of them.`)
+  const { data, lineOf } = readYaml(decodeFile(files[yaml]!), gradingSchema, yaml, problems)
   const folders = new Map(lessons.map((id) => [id, id.slice(id.indexOf('/') + 1)]))
   const idOf = (name: string): string | undefined => lessons.find((id) => id === name || folders.get(id) === name)
   const unknown = (name: string, file: string, line: number): void => {
@@ -198,15 +196,15 @@ export async function readWithheld(dir: string, lessons: readonly string[]): Pro
     })
   }
   for (const name of Object.keys(data?.lessons ?? {}))
-    if (idOf(name) === undefined) unknown(name, 'grading.yaml', lineOf('lessons', name))
-  const checks = withheldChecks(files, idOf, unknown)
+    if (idOf(name) === undefined) unknown(name, yaml, lineOf('lessons', name))
+  const checks = withheldChecks(files, idOf, unknown, problems)
   const timeZone = data?.timezone
   const deadlineOf = ({ clock, offset }: WrittenTime, ...keys: string[]): Deadline => {
     if (offset !== undefined) return { at: clock - offset, offset }
     if (timeZone === undefined) {
       const help = 'Add the offset, or name the zone once at the top of the file: timezone: Europe/Berlin'
       const [line, key] = [lineOf('lessons', ...keys), ['lessons', ...keys].join('.')]
-      problems.push({ file: 'grading.yaml', line, key, message: NOT_A_DEADLINE, help })
+      problems.push({ file: yaml, line, key, message: NOT_A_DEADLINE, help })
     }
     const at = zonedTimeToUtc(clock, timeZone ?? 'UTC')
     return { at, offset: offsetAt(at, timeZone ?? 'UTC') }
@@ -239,8 +237,7 @@ export async function readWithheld(dir: string, lessons: readonly string[]): Pro
       const scheme = Object.fromEntries(
         Object.entries({ weight, counts, release, isGroupWork }).filter(([, value]) => value !== undefined),
       )
-      const placeOf = (...keys: string[]): string =>
-        `${path.join(dir, 'grading.yaml')}:${lineOf('lessons', name, ...keys)}`
+      const placeOf = (...keys: string[]): string => `${path.join(dir, yaml)}:${lineOf('lessons', name, ...keys)}`
       return [
         idOf(name)!,
         { ...rest, ...dates.get(name)!, timeZone, late, penaltyPerDay, attempts, outOf, scheme, placeOf },
@@ -254,7 +251,7 @@ export async function readWithheld(dir: string, lessons: readonly string[]): Pro
       names.map((name, i) => ({
         group,
         name: String(name),
-        place: `${path.join(dir, 'grading.yaml')}:${lineOf('groups', group, i)}`,
+        place: `${path.join(dir, yaml)}:${lineOf('groups', group, i)}`,
       })),
     ),
     checks: (lesson) => checks.get(lesson) ?? {},
@@ -262,17 +259,25 @@ export async function readWithheld(dir: string, lessons: readonly string[]): Pro
   }
 }
 
+/** [GR8] Checks that would not run are problems, because the work that they are meant to catch would pass. */
 function withheldChecks(
   files: Files,
   idOf: (name: string) => string | undefined,
   unknown: (name: string, file: string, line: number) => void,
+  problems: SourceProblem[],
 ): Map<string, Record<string, string>> {
   const checks = new Map<string, Record<string, string>>()
-  for (const [file, text] of Object.entries(selectTextFiles(files))) {
+  const refuse = (file: string, message: string, help: string) =>
+    problems.push({ file, line: 1, key: '', message, help })
+  for (const file of Object.keys(files).filter((name) => /\.py$/i.test(name))) {
     const [, name, rest] = /^(.+?)\/checks\/(.+\.py)$/.exec(file) ?? []
-    if (name === undefined || rest === undefined) continue
-    const lesson = idOf(name)
-    if (lesson === undefined) unknown(name, file, 1)
+    const lesson = name === undefined ? undefined : idOf(name)
+    const text = decodeFile(files[file]!)
+    if (name === undefined || rest === undefined)
+      refuse(file, 'this file would not be used', 'Move it to LESSON/checks/test_NAME.py, or out of this folder.')
+    else if (lesson === undefined) unknown(name, file, 1)
+    else if (/^(async +)?def +test_/m.test(text) && !/^test_|_test\.py$|\//.test(rest))
+      refuse(file, 'pytest would not collect these checks', 'Begin the name of the file with test_.')
     else checks.set(lesson, { ...checks.get(lesson), [toWithheldPath(`checks/${rest}`)]: text })
   }
   return checks

@@ -12,22 +12,21 @@ export interface Decision {
 
 /** [GR5] Finds the learners whom grading.yaml names. */
 export class Decisions {
-  /** Overrides that had no effect. */
-  readonly problems: string[] = []
-  /** Extensions that had none. Their learners may simply not have submitted yet. */
-  readonly notes: string[] = []
+  readonly #unmatched: { lesson: string; section: string; text: string }[] = []
   readonly #byLearner = new Map<Learner, Map<string, Decision>>()
 
   constructor(lessons: readonly string[], withheld: Withheld, learners: Learners) {
     for (const lesson of lessons) {
       const { extensions, overrides, seeds = {}, placeOf } = withheld.policy(lesson)
-      const decide = (section: string, name: string, decision: Decision, unknown: string[]): void => {
+      const decide = (section: string, name: string, decision: Decision): void => {
         const place = placeOf(section, name)
         const [learner, ...others] = learners.named(name)
         if (!learner)
-          return void unknown.push(
-            `${place}: nobody in the class is called ${name}, so this line has no effect. Use a name from the report, or give the class with --roster.`,
-          )
+          return void this.#unmatched.push({
+            lesson,
+            section,
+            text: `${place}: nobody in the class is called ${name}. Use a name from the report, or give the class with --roster.`,
+          })
         if (others.length > 0)
           throw new UsageError(
             `${place}: ${name} could be any of ${[learner, ...others].map((one) => one.name).join(', ')}. Write one of these.`,
@@ -42,12 +41,16 @@ export class Decisions {
           (this.#byLearner.get(learner) ?? new Map<string, Decision>()).set(lesson, { ...before, ...decision }),
         )
       }
-      for (const [name, extension] of Object.entries(extensions)) decide('extensions', name, { extension }, this.notes)
+      for (const [name, extension] of Object.entries(extensions)) decide('extensions', name, { extension })
       for (const [name, override] of Object.entries(overrides))
-        decide('overrides', name, { override, overridePlace: placeOf('overrides', name) }, this.problems)
-      // A candidate without a seed is reported when their sitting is graded.
-      for (const [name, seed] of Object.entries(seeds)) decide('seeds', name, { seed }, [])
+        decide('overrides', name, { override, overridePlace: placeOf('overrides', name) })
+      for (const [name, seed] of Object.entries(seeds)) decide('seeds', name, { seed })
     }
+  }
+
+  /** The lines that name nobody in the class. A candidate without a seed is reported when their sitting is graded. */
+  unmatched(lesson: string, section: 'extensions' | 'overrides'): string[] {
+    return this.#unmatched.filter((one) => one.lesson === lesson && one.section === section).map(({ text }) => text)
   }
 
   about(learner: Learner, lesson: string): Decision {

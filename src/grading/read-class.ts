@@ -116,20 +116,16 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
     rules,
     gradebook,
     unused,
-    problems: [
-      ...decisions.problems,
-      ...groups.problems,
-      ...(unlisted.length > 0 ? [describeUnmatchedNames('roster', unlisted)] : []),
-    ],
+    problems: [...groups.problems, ...(unlisted.length > 0 ? [describeUnmatchedNames('roster', unlisted)] : [])],
     notes: [
       ...intake.notes,
       ...learners.shared.map(
         (name) => `Several learners are called ${name}. The results add a number or a login to the name.`,
       ),
-      ...decisions.notes,
+      ...submitted.ids.flatMap((id) => decisions.unmatched(id, 'extensions')),
       ...groups.notes,
       ...listSchemeNotes(withheld, givenIds, submitted.ids),
-      ...times.notes,
+      ...times.unmatched,
       ...notes,
     ],
   }

@@ -61,8 +61,6 @@ export interface Results {
   unused: UnusedInput[]
   /** What the instructor has to resolve, besides `ungraded`. */
   problems: string[]
-  /** [GR8] What is wrong with the withheld checks, if anything is. */
-  warnings?: string[]
   /** What the instructor should know. */
   notes: string[]
   similar: SimilarityMatch[]
@@ -82,9 +80,10 @@ export interface CommonPlace {
 export type CheckSummary = Omit<GradedCheck, 'seed' | 'outcome' | 'hash'> & { passed: boolean }
 
 export function summariseGradedChecks(checks: readonly GradedCheck[]): CheckSummary[] {
-  return [...Map.groupBy(checks, ({ id }) => id).values()].map((seeds) => {
+  const counted = checks.filter(({ outcome }) => outcome !== 'skipped')
+  return [...Map.groupBy(counted, ({ id }) => id).values()].map((seeds) => {
     const { seed: _seed, outcome: _outcome, hash: _hash, ...check } = seeds.find(isFailure) ?? seeds[0]!
-    return { ...check, passed: seeds.every(({ outcome }) => outcome === 'passed' || outcome === 'skipped') }
+    return { ...check, passed: !seeds.some(isFailure) }
   })
 }
 

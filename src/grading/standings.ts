@@ -1,11 +1,12 @@
 import { UsageError } from '../contract/usage-error.ts'
 import type { Attempt, GradingRules } from './attempts.ts'
 import { rankAttempts } from './best-attempt.ts'
+import { findDoubts } from './doubts.ts'
 import type { Grade } from './grader.ts'
 import type { Results, Standing, UngradedSubmission } from './results.ts'
 import type { Learner } from './roster/match-uploads.ts'
 
-type Outcomes = Pick<Results, 'lessons' | 'standings' | 'ungraded' | 'missing' | 'excused'>
+type Outcomes = Pick<Results, 'lessons' | 'standings' | 'ungraded' | 'missing' | 'excused' | 'problems'>
 
 /** The lessons for which anybody has submitted something, in the course's order. */
 export function submittedLessons(learners: readonly Learner[], ids: readonly string[]): string[] {
@@ -26,7 +27,7 @@ export function computeStandings(
   attempts: readonly Attempt[],
   grades: ReadonlyMap<string, Grade>,
   rules: GradingRules,
-  solutions: readonly Pick<Attempt, 'lesson' | 'key'>[] = [],
+  solutions: readonly Pick<Attempt, 'lesson' | 'key' | 'graded'>[] = [],
 ): Outcomes {
   const lessons = [...rules.lessons].map(
     ([
@@ -43,10 +44,21 @@ export function computeStandings(
       return { id, title, pointsMax: maxima.reduce((most, { pointsMax }) => Math.max(most, pointsMax), 0) || points }
     },
   )
-  const outcomes: Outcomes = { lessons, standings: [], ungraded: [], missing: [], excused: [] }
+  const doubts = findDoubts(attempts, grades, rules, solutions)
+  const problems = [
+    ...new Set([
+      ...lessons.flatMap(({ id }) => rules.decisions.unmatched(id, 'overrides')),
+      ...[...doubts.values()].flatMap(({ advice }) => advice ?? []),
+    ]),
+  ]
+  const gradeOf = (attempt: Attempt): Grade => {
+    const [grade, doubt] = [grades.get(attempt.key)!, doubts.get(attempt)]
+    return doubt ? { ...grade, isUngraded: true, problem: doubt.problem } : grade
+  }
+  const outcomes: Outcomes = { lessons, standings: [], ungraded: [], missing: [], excused: [], problems }
   const byLearner = Map.groupBy(attempts, ({ learner }) => learner)
   for (const learner of learners) {
-    const own = (byLearner.get(learner) ?? []).map((attempt) => ({ ...attempt, grade: gradeOf(attempt, grades) }))
+    const own = (byLearner.get(learner) ?? []).map((attempt) => ({ ...attempt, grade: gradeOf(attempt) }))
     const ungraded: UngradedSubmission[] = [
       ...rejectedOf(learner),
       ...lessons.flatMap(({ id }) => listPartnersRejected(learner, id, own, rules)),
@@ -87,7 +99,9 @@ export function computeStandings(
       const ranked = graded.length > 0 ? rankAttempts(graded, rules.withheld.policy(id)) : undefined
       const waiting = points === undefined ? ungraded.filter(({ lesson }) => lesson === id) : []
       outcomes.ungraded.push(...waiting)
-      if (ranked || points !== undefined) {
+      // [GR14] The work that waits may be worth more.
+      const isFinal = ranked && (waiting.length === 0 || ranked.best.counted >= ranked.best.grade.pointsMax)
+      if (isFinal || points !== undefined) {
         outcomes.standings.push({
           ...who,
           ...personOf(learner),
@@ -114,17 +128,6 @@ function listPartnersRejected(learner: Learner, id: string, own: readonly Attemp
     .flatMap(rejectedOf)
     .filter(({ lesson }) => lesson === id || (lesson === '' && mayBeUnknown))
     .map((one) => ({ ...one, lesson: id }))
-}
-
-/** A learner may build on their solution of an earlier lesson, so only work that earns nothing is taken for a mix-up. */
-function gradeOf({ key, lesson, resembles }: Attempt, grades: ReadonlyMap<string, Grade>): Grade {
-  const grade = grades.get(key)!
-  if (resembles === undefined || grade.points > 0 || grade.isUngraded) return grade
-  return {
-    ...grade,
-    isUngraded: true,
-    problem: `it looks like work for ${resembles}, and earns no points in ${lesson}`,
-  }
 }
 
 const personOf = ({ fullName, person }: Learner): Pick<Standing, 'person'> =>

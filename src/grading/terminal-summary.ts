@@ -2,11 +2,13 @@ import { plural } from '../lib/plural.ts'
 import { indent, escapeControlChars } from '../lib/terminal-text.ts'
 import { formatTruncatedList } from './intake/unused-inputs.ts'
 import { getLessonTitle } from './report/report.ts'
-import type { Results } from './results.ts'
+import type { Results, UngradedSubmission } from './results.ts'
+
+const MAX_LINES_PER_CAUSE = 10
 
 /** [GR1] What the terminal says besides the result: first what is good to know, and last what needs a decision. */
 export function formatGradingSummary(results: Results): string {
-  const { unused, missing, notes, ungraded, problems, similar, warnings = [] } = results
+  const { unused, missing, notes, ungraded, problems, similar } = results
   // A stray folder may hold thousands of files. The report and results.json name each of them.
   const alike = [...Map.groupBy(unused, ({ place, why }) => `${place.replace(/[^\\/]*$/, '')} ${why}`).values()]
   const sections: [heading: string, lines: string[]][] = [
@@ -41,13 +43,11 @@ export function formatGradingSummary(results: Results): string {
       ),
     ],
     ['Notes:', notes],
-    ['Warning: these grades may be wrong. Correct what is withheld, and run the command again:', warnings],
     [
       'Needs your attention:',
       [
-        ...ungraded.map(
-          ({ learner, place, problem }) =>
-            `${place} is not graded: ${problem}${place.includes(learner) ? '' : ` (${learner})`}`,
+        ...[...Map.groupBy(ungraded, ({ lesson, problem }) => `${lesson} ${problem}`).values()].flatMap(
+          describeUngraded,
         ),
         ...problems,
       ],
@@ -57,4 +57,16 @@ export function formatGradingSummary(results: Results): string {
     .filter(([, lines]) => lines.length > 0)
     .map(([heading, lines]) => `${heading}\n${indent(escapeControlChars(lines.join('\n')), '  ')}\n`)
     .join('')
+}
+
+/** One cause may hold up a whole class. The report names each of its submissions. */
+function describeUngraded(same: readonly UngradedSubmission[]): string[] {
+  if (same.length > MAX_LINES_PER_CAUSE) {
+    const learners = formatTruncatedList([...new Set(same.map(({ learner }) => learner))], 10)
+    return [`${same.length} submissions are not graded: ${same[0]!.problem} (${learners})`]
+  }
+  return same.map(
+    ({ learner, place, problem }) =>
+      `${place} is not graded: ${problem}${place.includes(learner) ? '' : ` (${learner})`}`,
+  )
 }

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync, utimesSync } from 'node:fs'
 import path from 'node:path'
-import { strToU8, zipSync } from 'fflate'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { afterEach, expect, it } from 'vitest'
 import { app, course, lesson, SOLUTION, START } from '../cli/course.ts'
 import { faultline, folder } from '../cli/faultline.ts'
@@ -59,7 +59,7 @@ it(
       utimesSync(path.join(one.dir, 'class', place), new Date(date), new Date(date))
     }
     const read = (): string[] => FILES.map((name) => readFileSync(path.join(one.dir, 'out', name), 'utf8'))
-    const args = ['grade', 'class', '--withheld', 'own', '--out', 'out']
+    const args = ['grade', 'class', '--withheld', 'own', '--out', 'out', '--trust-file-times']
     const first = await faultline(one.dir, ...args)
     expect(first, first.stderr).toMatchObject({ code: 1 })
     expect(first.stdout).toContain('5 learners, 5 results: out/index.html (1 not graded)')
@@ -79,6 +79,10 @@ it(
       'dora,01-part/01-hello,,',
       'eva,01-part/01-hello,2,4',
     ])
+    const feedback = Object.values(unzipSync(readFileSync(path.join(one.dir, 'out/feedback.zip'))))
+    expect(feedback.filter((page) => strFromU8(page).includes('It says hello again'))).toEqual([])
+    expect(feedback.filter((page) => strFromU8(page).includes('A hidden check'))).toHaveLength(5)
+    expect(written[4]).toContain('It says hello again')
     expect(written[0]).toContain('ben,01-part/01-hello,2,4,1,2026-12-02T00:00:00.000Z,yes,')
     expect(written[0]).toContain('dora.zip is not graded: it cannot be unpacked: it is neither a zip nor a tar')
 

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { formatCsvInDialect, parseCsv } from '../../src/grading/csv.ts'
 import type { Assignment } from '../../src/grading/gradebook/columns.ts'
 import { writeGradesIntoTable } from '../../src/grading/gradebook/fill-in.ts'
+import type { WrittenGrades } from '../../src/grading/gradebook/written-grades.ts'
 import { parseUploadName } from '../../src/grading/intake/owner-from-file-name.ts'
 import type { Submission } from '../../src/grading/intake/submissions.ts'
 import type { Standing } from '../../src/grading/results.ts'
@@ -13,7 +14,12 @@ import { fromCsv } from '../../src/grading/spreadsheet.ts'
 const [FIRST, TIMEOUTS] = ['01-rest/01-first', '04-resilience/01-timeouts']
 
 /** `grades`: the name of a learner's folder, a lesson, and their points out of 8. */
-function filled(file: string | Uint8Array, grades: [string, string, number][], more: Partial<Assignment> = {}) {
+function filled(
+  file: string | Uint8Array,
+  grades: [string, string, number][],
+  more: Partial<Assignment> = {},
+  earlier: WrittenGrades = [],
+) {
   const table = fromCsv('export.csv', typeof file === 'string' ? Buffer.from(file) : file)
   const submissions = grades.map(
     ([name, lesson]) =>
@@ -37,7 +43,7 @@ function filled(file: string | Uint8Array, grades: [string, string, number][], m
     { id: FIRST, title: 'First endpoint', pointsMax: 8, ...more },
     { id: TIMEOUTS, title: 'Timeouts, everywhere', pointsMax: 8 },
   ]
-  const { rows, ...rest } = writeGradesIntoTable(table, { standings, excused: [] }, assignments, all)
+  const { rows, ...rest } = writeGradesIntoTable(table, { standings, excused: [] }, assignments, all, earlier)
   return { lines: formatCsvInDialect(table.dialect, rows).split('\r\n').slice(0, -1), ...rest }
 }
 
@@ -75,9 +81,14 @@ describe('[GR6] a gradebook of Canvas', () => {
     ASSIGNED.replace('Points Possible', 'Points\u00a0Possible'),
     ASSIGNED.replace('\ufeff', 'Grades, autumn\n\n'),
   ])('is filled in on the scale of its assignment', (file) => {
-    const { lines, notes } = filled(file, [['anna', FIRST, 4]])
-    expect(lines[3]).toBe('"Berg, Anna",101,S-1,anna@school.example,A,10,60.00,60.00')
-    expect(notes).toContainEqual(expect.stringContaining('replaced for Anna Berg (was 12.00)'))
+    const { lines, problems } = filled(file, [['anna', FIRST, 4]], {}, [[FIRST, 'Anna Berg', 12]])
+    expect([lines[3], problems]).toEqual(['"Berg, Anna",101,S-1,anna@school.example,A,10,60.00,60.00', []])
+  })
+
+  it('keeps a grade that somebody else has given, even if another learner once had the same', () => {
+    const { lines, problems } = filled(ASSIGNED, [['anna', FIRST, 4]], {}, [[FIRST, 'Jané Doe', 12]])
+    expect(lines[3]).toContain(',A,12.00,')
+    expect(problems).toEqual([expect.stringContaining('left as they are: Anna Berg (12.00, instead of 10)')])
   })
 
   it('keeps an excuse', () => {
@@ -89,7 +100,9 @@ describe('[GR6] a gradebook of Canvas', () => {
   })
 
   it('is filled in under the name that the instructor gives', () => {
-    expect(filled(CANVAS, [['anna', FIRST, 8]], { column: 'Essay' }).lines[3]).toContain(',A,20,60.00')
+    expect(filled(CANVAS.replace('12.00', ''), [['anna', FIRST, 8]], { column: 'Essay' }).lines[3]).toContain(
+      ',A,20,60.00',
+    )
     expect(filled(CANVAS, [['anna', FIRST, 8]], { column: 'Esay' }).problems).toEqual([
       expect.stringContaining('it has no column "Esay"'),
     ])

@@ -75,7 +75,7 @@ describe('[G22] no grade', () => {
     expect(broken).toMatchObject({ pointsMax: 3, problem: expect.stringContaining('checks/test_more.py:1') })
   })
 
-  it('if the machine fails, and that is not to be cached; but 0 points at the time limit', async () => {
+  it('if the machine fails or stalls, and that is not to be cached', async () => {
     const graded = await load(courseAt())
     const withSandbox = (check: () => Promise<never>): Promise<Grade> => {
       vi.spyOn(sandbox, 'createProcessRuntime').mockReturnValueOnce({ check, dispose() {} } as never)
@@ -83,8 +83,14 @@ describe('[G22] no grade', () => {
     }
     const failed = await withSandbox(() => Promise.reject(new Error('spawn EAGAIN')))
     expect(flags(failed)).toEqual({ points: 0, isUngraded: true, isTransient: true })
-    const stopped = await withSandbox(() => new Promise(() => {}))
-    expect({ ...flags(stopped), after: stopped.stoppedAfter }).toEqual({ points: 0, after: 0 })
+    const stalled = await withSandbox(() => new Promise(() => {}))
+    expect(flags(stalled)).toEqual({ points: 0, isUngraded: true, isTransient: true })
+  })
+
+  it('but 0 points for work that uses up its processor time, even where no instruction is counted', async () => {
+    const endless = `import re\nre.match("(a+)+b", "a" * 100)\n${SOLUTION}`
+    const stopped = await grade(await load(courseAt()), endless, { by: new Grader(), seconds: 3 })
+    expect({ ...flags(stopped), after: stopped.stoppedAfter }).toEqual({ points: 0, after: 3 })
   })
 })
 
@@ -124,6 +130,28 @@ export const handlers = [http.get('http://words.example/', () => HttpResponse.te
   expect((await grader.grade(await load(changed), files, '', limits())).points).toBeLessThan(3)
   expect(await replayEvidence(await evidenceText(before.lesson, files, passed), changed)).toMatchObject({
     repeated: true,
+  })
+})
+
+it('[G84] a check that skips itself earns nothing, and one that is marked to be skipped does not count', async () => {
+  const more = `import pytest
+@pytest.mark.points(2)
+def test_skips(lab):
+    if lab.get("http://greeter:8001/hello").json() == {}:
+        pytest.skip("nothing to look at")
+@pytest.mark.xfail
+def test_expected(lab):
+    assert lab.get("http://greeter:8001/hello").json() != {}
+@pytest.mark.skip
+def test_later(lab): pass
+`
+  const graded = await load(courseAt({ 'checks/test_more.py': more }))
+  expect(await grade(graded, SOLUTION)).toMatchObject({ points: 6, pointsMax: 6 })
+  const started = await grade(graded, START)
+  expect(started).toMatchObject({ points: 1, pointsMax: 6 })
+  expect(started.checks.find(({ id }) => id.endsWith('test_skips'))).toMatchObject({
+    outcome: 'failed',
+    message: expect.stringContaining('nothing to look at'),
   })
 })
 

@@ -46,10 +46,7 @@ describe('[GR4] lateness', () => {
     ])
   })
 
-  it('is not taken from files that all have the time of one download', async () => {
-    await expect(classOf({ ...TWO, ...policy() }, { dates: DOWNLOADED })).rejects.toThrow(
-      'the files of 2 learners all date from 2020-01-15 10:00 +01:00',
-    )
+  it('is taken from the times of files', async () => {
     expect(lateness(await classOf({ ...TWO, ...policy() }, { dates: DOWNLOADED, trustFileTimes: true }))).toEqual([
       'a late 1 (file)',
       'b late 1 (file)',

@@ -111,8 +111,8 @@ it('[GR5] says when grading.yaml names nobody, or several people', async () => {
     [`class/${moodle('Learner One_42')}`]: '',
     'withheld/grading.yaml': `lessons:\n  01-hello:\n${yaml}`,
   })
-  const { problems } = await classOf(files('    overrides:\n      Learner Won: {points: 1}\n'), { lesson: HELLO })
-  expect(problems).toEqual([
+  const { rules } = await classOf(files('    overrides:\n      Learner Won: {points: 1}\n'), { lesson: HELLO })
+  expect(rules.decisions.unmatched('01-part/01-hello', 'overrides')).toEqual([
     expect.stringMatching(/^withheld\/grading.yaml:4: nobody in the class is called Learner Won/),
   ])
   await expect(classOf(files('    overrides:\n      Learner One: {points: 1}\n'))).rejects.toThrow(
@@ -121,4 +121,10 @@ it('[GR5] says when grading.yaml names nobody, or several people', async () => {
   await expect(classOf(files('    late: 0.5\n'))).rejects.toThrow(
     'grading.yaml:3: lessons.01-hello.late: write a percentage with its sign',
   )
+})
+
+it('[GR3] does not take the total of a roster for a learner', async () => {
+  const files = { 'class/One.py': '', 'roster.csv': 'Name,Number\nOne,4100\nTwo,4101\nTotal,2\n' }
+  const { learners } = await classOf(files, { lesson: HELLO, roster: ['roster.csv'] })
+  expect(learners.map(({ name }) => name)).toEqual(['One', 'Two'])
 })

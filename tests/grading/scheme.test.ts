@@ -1,53 +1,15 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { unzipSync } from 'fflate'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { gradeCommand } from '../../src/cli/commands/grade.ts'
-import { getFileText } from '../../src/contract/files.ts'
-import { Grader } from '../../src/grading/grader.ts'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import type { Results } from '../../src/grading/results.ts'
 import { readSchoolCourse } from '../../src/school/school.ts'
 import { folder } from '../cli/faultline.ts'
 import { classOf } from './made-up.ts'
-import { COURSE, mainOf, POINTS, projectOf, type LessonName } from './platforms/course.ts'
+import { COURSE } from './platforms/course.ts'
+import { capturePrinting, grade, ROSTER, upload } from './stated-points.ts'
 
 const [HELLO, GOODBYE] = ['01-part/01-hello', '01-part/02-goodbye']
-const NAMES = ['Ann', 'Bob', 'Cy', 'Di', 'Ed', 'Flo']
-const ROSTER = `name,number\n${NAMES.map((name, i) => `${name},${4100 + i}\n`).join('')}`
-
-/** A learner's project, which states the points that it gets. */
-const upload = (who: string, lesson: LessonName, points: number, code = ''): Record<string, string> =>
-  Object.fromEntries(
-    Object.entries(projectOf(`${mainOf(lesson, 'right')}${code}# points: ${points}\n`)).map(([file, text]) => [
-      `class/${who}/${lesson}/${file}`,
-      text,
-    ]),
-  )
-
-/** Returns a function that gives all that has been printed. */
-function capturePrinting(): () => string {
-  const spies = [process.stderr, process.stdout].map((stream) => vi.spyOn(stream, 'write').mockReturnValue(true))
-  onTestFinished(() => void vi.restoreAllMocks())
-  return () => spies.flatMap(({ mock }) => mock.calls.map(([text]) => String(text))).join('')
-}
-
-/** Runs `faultline grade` without the sandbox. All files date from noon on 3 March 2027. */
-async function grade(yaml: string, uploads: Record<string, string>) {
-  const { dir, remove } = folder({ ...COURSE, ...uploads, 'withheld/grading.yaml': yaml, 'roster.csv': ROSTER })
-  onTestFinished(remove)
-  const [at, noon, printed] = [(name: string) => path.join(dir, name), new Date('2027-03-03T12:00Z'), capturePrinting()]
-  for (const name of Object.keys(uploads)) fs.utimesSync(at(name), noon, noon)
-  vi.spyOn(Grader.prototype, 'grade').mockImplementation(async (_, files) => {
-    const points = Number(/# points: (\d)/.exec(getFileText(files, 'greeter/main.py')!)![1])
-    return { points, pointsMax: POINTS, problem: '', checks: [] }
-  })
-  const inputs = { course: dir, withheld: at('withheld'), roster: [at('roster.csv')], out: at('out') }
-  const code = await gradeCommand(at('class'), { ...inputs, randomRuns: 1, seconds: 60, proof: false })
-  const read = (name: string): string => fs.readFileSync(at(`out/${name}`), 'utf8')
-  const json = JSON.parse(read('results.json')) as Results & { results: Results['standings'] }
-  const points = json.results.map((one) => `${one.learner} ${one.lesson.slice(11)} ${one.points}`)
-  return { code, json, points, read, out: at('out'), printed: printed() }
-}
 
 describe('[GR12] a scheme', () => {
   const uploads = {
@@ -128,7 +90,7 @@ def reserve(item, quantity, orders, reserved):
     ])
   })
 
-  it('keeps each member’s extension and override, and does not take one late upload for a download', async () => {
+  it('keeps each member’s extension and override', async () => {
     const uploads = upload('Ann', '01-hello', 4)
     const { points } = await grade(together(`${LATE}, overrides: {Di: {points: 1}}`), uploads)
     expect(points).toEqual(['Ann hello 2', 'Bob hello 4', 'Cy hello 2', 'Di hello 1'])

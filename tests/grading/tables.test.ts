@@ -130,7 +130,7 @@ it('[GR7] lists the mistakes that most learners make first, and a service that d
   )
   expect(pageOf(pages, 'learners/c-')).toContain('<code data-line="2" class="fault">')
   expect(wordsOf(pageOf(pages, 'learners/b-'))).toContain(
-    't1 0 of 2 t1 broke Hint: hint t1 ✗ A hidden check 0 of 2 Hint: hint t2',
+    't1 0 of 2 t1 broke Hint: hint t1 ✗ t2 0 of 2 t2 broke Hint: hint t2',
   )
 })
 

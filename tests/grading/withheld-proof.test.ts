@@ -26,20 +26,21 @@ function made(files: Record<string, string>) {
 }
 
 describe('[GR8] withheld checks', { timeout: 240_000 }, () => {
-  it('that the solution fails get a warning from grade, once it has been graded', async () => {
+  it('that the solution fails leave the class without grades, and tell learners nothing', async () => {
     const files = { 'own/grading.yaml': '', [CHECK]: statusIs(400), 'class/one/greeter/main.py': START }
-    const { run, read } = made({ ...course(lesson()), ...files })
-    const warning = /01-part\/01-hello: The solution fails \S*test_more: not as expected/
+    const { run, read, write } = made({ ...course(lesson()), ...files })
+    const problem = /01-part\/01-hello: The solution fails \S*test_more: not as expected/
     const first = await run('grade', 'class', '--out', 'out')
-    expect(first).toMatchObject({ code: 0, stderr: expect.stringMatching(warning) })
-    expect(first.stderr).toContain('the solution, 01-part/01-hello: 3 of 7')
-    expect(read('out/index.html')).toMatch(warning)
-    expect(JSON.parse(read('out/results.json')).warnings).toEqual([expect.stringMatching(warning)])
+    expect(first).toMatchObject({ code: 1, stderr: expect.stringMatching(problem) })
+    expect(read('out/index.html')).toMatch(problem)
+    expect(JSON.parse(read('out/results.json'))).toMatchObject({
+      results: [],
+      ungraded: [{ learner: 'one', problem: 'your instructor has yet to correct its checks.' }],
+    })
 
-    const again = await run('grade', 'class', '--out', 'out', '--json')
-    expect(again.stderr).not.toContain(' graded, ')
-    expect(JSON.parse(again.stdout)).toMatchObject({ problems: [], warnings: [expect.stringMatching(warning)] })
-    expect((await run('grade', 'class', '--out', 'out', '--no-proof')).stderr).not.toMatch(warning)
+    write(CHECK, statusIs(404))
+    expect((await run('grade', 'class', '--out', 'out')).code).toBe(0)
+    expect(read('out/results.csv')).toContain('one,01-part/01-hello,5,7,')
   })
 
   it("count towards the maximum even if no submission's checks ran", async () => {

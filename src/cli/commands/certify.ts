@@ -29,6 +29,7 @@ import {
 import { askPassphrase } from '../../grading/certify/passphrase.ts'
 import { shortId, type RegisterEntry } from '../../grading/certify/register.ts'
 import { readResults } from '../../grading/certify/results-file.ts'
+import { describeUnearnedBadges } from '../../grading/certify/unearned-badges.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import { openCourse } from '../../node/find-lessons.ts'
@@ -65,7 +66,9 @@ export async function certifyCommand(folder: string, options: CertifyCommand): P
   const terms = { pass: options.pass, conditions: issuer.settings.conditions }
   const planned: Planned[] = []
   const unnamed: { learner: string; looksLike: string }[] = []
+  const unearned: string[] = []
   for (const [learner, history] of matchBadgeHistories(learners, issuer.register)) {
+    unearned.push(...(await describeUnearnedBadges(learner, history, achievements, { ...terms, issuer })))
     const finished = listFinishedAchievements(
       offered,
       history,
@@ -104,10 +107,13 @@ export async function certifyCommand(folder: string, options: CertifyCommand): P
     planned.some((one) => one.learner === learner && one.candidate.achievement.id === id)
   for (const line of describeNearMisses(learners, achievements, options.pass, ungraded, hasBadge))
     printLine(escapeControlChars(line))
-  if (planned.length + unnamed.length === 0)
+  if (planned.length + unnamed.length + unearned.length === 0)
     printLine('Nobody has earned a badge yet: it takes every lesson of a part.')
   if (unnamed.length > 0) warnOnce(escapeControlChars(describeUnnamedLearners(unnamed)))
-  return unnamed.length > 0 || planned.some(({ decision }) => decision.action === 'misnamed') ? FAILED : OK
+  for (const text of unearned) warnOnce(escapeControlChars(text))
+  return unnamed.length + unearned.length > 0 || planned.some(({ decision }) => decision.action === 'misnamed')
+    ? FAILED
+    : OK
 }
 
 async function readAchievements(

@@ -19,6 +19,7 @@ import {
 import { evidenceText } from '../../grading/evidence.ts'
 import { writeGradesIntoTable, type FilledGradebook } from '../../grading/gradebook/fill-in.ts'
 import { gradebookFiles } from '../../grading/gradebook/write.ts'
+import { readWrittenGrades, WRITTEN_GRADES_FILE, type WrittenGrades } from '../../grading/gradebook/written-grades.ts'
 import { staleGradebooks, writeResults } from '../../grading/write-results.ts'
 import { selectLearnerFiles } from '../../grading/learner-files.ts'
 import { locateMistakes } from '../../grading/locate-mistakes.ts'
@@ -27,7 +28,7 @@ import { feedbackZips } from '../../grading/report/feedback.ts'
 import { reportPages } from '../../grading/report/pages.ts'
 import { withSchemeTotals, type Report } from '../../grading/report/report.ts'
 import type { Results } from '../../grading/results.ts'
-import { listSolutionJobs, listWithheldWarnings } from '../../grading/solutions.ts'
+import { listSolutionJobs, listUnusedWithheldChecks } from '../../grading/solutions.ts'
 import { computeStandings } from '../../grading/standings.ts'
 import { formatGradingSummary } from '../../grading/terminal-summary.ts'
 import { resultsCsv, resultsJson, resultsJunit, totalsCsv } from '../../grading/result-formats.ts'
@@ -63,8 +64,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
 
   const byKey = new Map(attempts.map((attempt) => [attempt.key, attempt]))
   const outcomes = computeStandings(learners, attempts, grades, rules, solutions)
-  const warnings = listWithheldWarnings(group, solutions, grades)
-  const filled = fillGradebook(group, outcomes, options)
+  const filled = fillGradebook(group, outcomes, options, await readWrittenGrades(out))
   const gradebooks = gradebook && filled ? await gradebookFiles(gradebook, filled.rows) : {}
   const unmatched = filled?.unmatched ?? []
   const { course } = group
@@ -79,10 +79,11 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
     unused: group.unused,
     problems: [
       ...group.problems,
+      ...outcomes.problems,
+      ...listUnusedWithheldChecks(group),
       ...(filled?.problems ?? []),
       ...(unmatched.length > 0 ? [describeUnmatchedNames('gradebook', unmatched)] : []),
     ],
-    ...(warnings.length > 0 && { warnings }),
     notes: [...group.notes, ...(filled?.notes ?? [])],
     ...(options.locate && { places: await locateMistakes(outcomes.standings, byKey, options) }),
     similar: withoutPartners(
@@ -108,6 +109,7 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
   await writeResults(out, {
     ...evidence,
     ...gradebooks,
+    ...(filled && { [WRITTEN_GRADES_FILE]: JSON.stringify(filled.written) }),
     ...feedback,
     ...reportPages(report),
     'results.csv': resultsCsv(results),
@@ -135,7 +137,6 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
       unused: unused.map((one) => one.place),
       missing,
       problems,
-      warnings: results.warnings,
     })
   } else {
     const rest = [
@@ -155,6 +156,7 @@ function fillGradebook(
   { gradebook, rules, learners, offered }: Class,
   outcomes: Pick<Results, 'lessons' | 'standings' | 'excused'>,
   { column, outOf }: GradeCommand,
+  earlier: WrittenGrades,
 ): FilledGradebook | undefined {
   const titles = Map.groupBy(offered, ({ title }) => title)
   const assignments = outcomes.lessons.map(({ id, title, pointsMax }) => {
@@ -167,7 +169,7 @@ function fillGradebook(
       outOf: policy.outOf ?? outOf,
     }
   })
-  return gradebook && writeGradesIntoTable(gradebook, outcomes, assignments, learners)
+  return gradebook && writeGradesIntoTable(gradebook, outcomes, assignments, learners, earlier)
 }
 
 /** Gives each result the hash of its evidence, if it has any. Returns the evidence by file name. */

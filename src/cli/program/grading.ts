@@ -74,11 +74,11 @@ export function addGradingCommands(program: Command, done: Done): void {
       "when learners submitted: Moodle's grading worksheet, or a table of your own; can be repeated",
       collectRepeated,
     )
-    .option('--trust-file-times', 'use the times of the files, even if they look like those of one download')
+    .option('--trust-file-times', 'apply penalties by the times of the files, which copying changes')
     .addOption(
       new Option(
         '--seconds <n>',
-        'how long the checks of one submission may take; each run with random faults adds a second',
+        'how much processor time the checks of one submission may use; each run with random faults adds a second',
       )
         .argParser(asCount)
         .default(300),

@@ -32,7 +32,9 @@ const withGrading = (command: Command, asJobs: (text: string) => number): Comman
     .option('--withheld <folder>', 'a folder with grading.yaml, and with checks and seeds that learners do not get')
     .option('--jobs <n>', 'how many submissions are graded at a time (default: one per core, and per 2 GB)', asJobs)
     .addOption(
-      new Option('--seconds <n>', 'how long the checks of one submission may take').argParser(asCount).default(300),
+      new Option('--seconds <n>', 'how much processor time the checks of one submission may use')
+        .argParser(asCount)
+        .default(300),
     )
     .addOption(
       new Option('--random-runs <n>', 'how many runs with random faults a check makes that judges objectives')

@@ -44,13 +44,15 @@ export function listMissingLessons(
   { lessons }: Achievement,
   pass: number,
   ungraded: ClassResults['ungraded'],
-): { title: string; reason: string; isSubmitted: boolean }[] {
+): { title: string; reason: string; isSubmitted: boolean; isGraded: boolean }[] {
   return lessons.flatMap((lesson) => {
     const row = rows.find((one) => one.lesson === lesson.id)
     const failure = ungraded.find((one) => one.learner === learner && one.lesson === lesson.id)
     const withoutGrade = failure ? `not graded: ${failure.problem.split('\n')[0]}` : 'not submitted'
     const reason = row ? shortfall(lesson, row, pass) : withoutGrade
-    return reason === '' ? [] : [{ title: lesson.title, reason, isSubmitted: Boolean(row ?? failure) }]
+    return reason === ''
+      ? []
+      : [{ title: lesson.title, reason, isSubmitted: Boolean(row ?? failure), isGraded: Boolean(row) }]
   })
 }
 

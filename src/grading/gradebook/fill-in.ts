@@ -6,6 +6,7 @@ import { detectTableLayout, participantNumber } from '../roster/layout.ts'
 import type { Learner } from '../roster/match-uploads.ts'
 import { parseCellNumber, readCellText, type Table } from '../spreadsheet.ts'
 import { findGradeColumn, isExcused, isLocked, worksheetColumn, type Assignment, type Column } from './columns.ts'
+import type { WrittenGrades } from './written-grades.ts'
 
 export interface FilledGradebook {
   /** The headings, then the rows. */
@@ -15,6 +16,8 @@ export interface FilledGradebook {
   /** Grades that could not be written. */
   problems: string[]
   notes: string[]
+  /** Includes those of earlier runs. */
+  written: WrittenGrades
 }
 
 /**
@@ -23,13 +26,18 @@ export interface FilledGradebook {
  */
 const TOTAL = /(Current|Final|Override) (Score|Points|Grade)/
 
-/** [GR6] Writes each lesson's grades into its column of the gradebook, or into a new one. Changes nothing else. */
+/**
+ * [GR6] Writes each lesson's grades into its column of the gradebook, or into a new one. Changes nothing else, and
+ * replaces a grade only with an override, or if it is among the `earlier` ones.
+ */
 export function writeGradesIntoTable(
   table: Table,
   { standings, excused }: Pick<Results, 'standings' | 'excused'>,
   assignments: readonly Assignment[],
   learners: readonly Learner[],
+  earlier: WrittenGrades = [],
 ): FilledGradebook {
+  const written = new Map(earlier.map((one) => [JSON.stringify(one), one]))
   const layout = detectTableLayout(table)
   const isCanvas = layout.kind === 'canvas'
   const head: Cell[] = [...table.head]
@@ -80,17 +88,22 @@ export function writeGradesIntoTable(
       continue
     }
     const index = column.index ?? add(column)
-    const [kept, replaced, locked]: [string[], string[], string[]] = [[], [], []]
-    for (const { learner, points, pointsMax: most } of standings.filter(({ lesson }) => lesson === id)) {
+    const [kept, foreign, locked]: [string[], string[], string[]] = [[], [], []]
+    for (const { learner, points, pointsMax: most, override } of standings.filter(({ lesson }) => lesson === id)) {
       const row = rowOf.get(learner)
       const grade = roundPoints((points / (most || 1)) * column.maximum)
       if (!row) continue
+      const before = parseCellNumber(row[index])
+      const isFree =
+        ['', '-'].includes(readCellText(row[index])) ||
+        before === grade ||
+        written.has(JSON.stringify([id, learner, before]))
       if (isExcused(row[index])) kept.push(learner)
+      else if (!isFree && !override) foreign.push(`${learner} (${row[index]}, instead of ${grade})`)
       else {
-        if (!['', '-'].includes(readCellText(row[index])) && parseCellNumber(row[index]) !== grade)
-          replaced.push(`${learner} (was ${row[index]})`)
-        if (forWorksheet && isLocked(row, index) && parseCellNumber(row[index]) !== grade) locked.push(learner)
+        if (forWorksheet && isLocked(row, index) && before !== grade) locked.push(learner)
         row[index] = grade
+        written.set(JSON.stringify([id, learner, grade]), [id, learner, grade])
       }
     }
     if (locked.length > 0)
@@ -111,15 +124,15 @@ export function writeGradesIntoTable(
       `${id}: the grades are in the ${column.index === undefined ? 'new ' : ''}column "${column.title}", ${scale}.${column.index === undefined ? ' To use an existing one, name it with --column or in grading.yaml.' : ''}`,
     )
     if (kept.length > 0) notes.push(`${id}: excused in the gradebook, and left so: ${formatTruncatedList(kept, 10)}.`)
-    if (replaced.length > 0)
-      notes.push(
-        `${id}: other grades were replaced for ${formatTruncatedList(replaced, 10)}. To keep one, make it an override in grading.yaml.`,
+    if (foreign.length > 0)
+      problems.push(
+        `${id}: the gradebook already has other grades, which were left as they are: ${formatTruncatedList(foreign, 10)}. To keep one, make it an override in grading.yaml. To replace it, empty its cell in ${table.file}.`,
       )
   }
   const unmatched = [
     ...new Set(standings.filter(({ lesson }) => chosen.some(({ id }) => id === lesson)).map(({ learner }) => learner)),
   ].filter((learner) => !rowOf.get(learner))
-  return { rows, unmatched, problems, notes }
+  return { rows, unmatched, problems, notes, written: [...written.values()] }
 }
 
 /** The lessons that were submitted to a worksheet's assignment, or all of them if no upload has one of its numbers. */

@@ -1,5 +1,4 @@
 import { stat } from 'node:fs/promises'
-import { plural } from '../../lib/plural.ts'
 import { UsageError } from '../../contract/usage-error.ts'
 import type { SubmittedProject } from '../intake/sorting.ts'
 import { formatTruncatedList } from '../intake/unused-inputs.ts'
@@ -26,8 +25,6 @@ export const hasTime = ({ timeSource }: Pick<Timing, 'timeSource'>): boolean =>
 /** An attempt at one lesson, with what the instructor has said about its learner. */
 export interface UntimedAttempt {
   learner: string
-  /** The learner, or another member of their group. */
-  uploader: string
   found: SubmittedProject
   /** The project's files whose last change is the time of the work. */
   work: string[]
@@ -39,21 +36,28 @@ export interface UntimedAttempt {
   isSettled: boolean
 }
 
-const MINUTE = 60_000
+/** What speaks for and against the times and deadlines of a lesson. */
+export interface Reliance {
+  /** The instructor vouches for the files' times. */
+  trustsFiles: boolean
+  /** Sentences about the extensions, and about the rows of tables of times, that name nobody in the class. */
+  unmatchedExtensions: readonly string[]
+  unmatchedTimes: readonly string[]
+}
 
 const HOW =
   "Give the times with --times FILE: Moodle's grading worksheet, or a table with the columns learner and submitted (docs/teaching/GRADING.md)."
 
 /**
  * [GR4] Finds out which attempts at one lesson are late. Throws a UsageError rather than guess.
- * `trustsFiles`: the instructor vouches for the files' times.
+ * `doubts` has an entry for each attempt.
  */
 export async function resolveAttemptTimings(
   lesson: string,
   attempts: readonly UntimedAttempt[],
   policy: LessonPolicy,
-  trustsFiles: boolean,
-): Promise<{ timings: Timing[]; notes: string[] }> {
+  reliance: Reliance,
+): Promise<{ timings: Timing[]; doubts: string[]; notes: string[] }> {
   const { due, timeZone } = policy
   const hasPenalty = policy.late < 1 || policy.penaltyPerDay > 0
   const instant = ({ clock, offset }: WrittenTime): number =>
@@ -84,13 +88,6 @@ export async function resolveAttemptTimings(
   const undated = open.filter(({ timeSource, isAfter }) => timeSource === 'download' && isAfter)
   if (undated.length > 0)
     stop(`it has a deadline, but the archive does not say when these learners submitted: ${names(undated)}.\n${HOW}`)
-  const byFile = open.filter(({ timeSource }) => timeSource === 'file')
-  const bunch = trustsFiles ? [] : oneDownload(byFile)
-  if (bunch.some(({ isAfter }) => isAfter)) {
-    stop(
-      `the files of ${plural(bunch.length, 'learner')} all date from ${timeText(bunch[0]!.at, due?.offset)}, after the deadline. That looks like the time of a download or a copy, and would make them all late.\n${HOW} If the files' times are right, add --trust-file-times.`,
-    )
-  }
   const markedOnly = open.filter(
     ({ late, isKnown, extension }) => late && !isKnown && (policy.penaltyPerDay > 0 || extension),
   )
@@ -107,8 +104,8 @@ export async function resolveAttemptTimings(
   if (due && open.some(({ timeSource }) => timeSource === 'canvas')) {
     notes.push("work from Canvas is late if Canvas has marked it so. The assignment's own deadline counts, not `due`.")
   }
-  const lateByFile = byFile.filter(({ late }) => late)
-  if (lateByFile.length > 0 && !trustsFiles)
+  const lateByFile = open.filter(({ timeSource, late }) => timeSource === 'file' && late)
+  if (lateByFile.length > 0 && !reliance.trustsFiles && !hasPenalty)
     notes.push(
       `these learners are late only by the time of their files, which copying can change: ${names(lateByFile)}.`,
     )
@@ -124,6 +121,7 @@ export async function resolveAttemptTimings(
   }
   return {
     timings: timed.map(({ at, timeSource, late, daysLate }) => ({ at, timeSource, late, daysLate })),
+    doubts: timed.map((one) => (hasPenalty && one.isLate === undefined ? explainDoubt(one, reliance) : '')),
     notes: notes.map((note) => `${lesson}: ${note}`),
   }
 }
@@ -151,15 +149,17 @@ async function ownTime({
   return { at, timeSource: owner.platform === 'canvas' ? 'canvas' : archivedAt === undefined ? 'file' : 'download' }
 }
 
-/** Returns one attempt of each learner in the fullest minute, if that holds most of the learners or at least five. */
-function oneDownload<T extends { uploader: string; at: number; isAfter: boolean }>(attempts: readonly T[]): T[] {
-  const latest = new Map(attempts.toSorted((a, b) => a.at - b.at).map((attempt) => [attempt.uploader, attempt]))
-  const after = [...latest.values()].filter(({ isAfter }) => isAfter).sort((a, b) => a.at - b.at)
-  let [fullest, from] = [[0, 0] as [number, number], 0]
-  for (const [i, { at }] of after.entries()) {
-    while (at - after[from]!.at > MINUTE) from++
-    if (i + 1 - from > fullest[1] - fullest[0]) fullest = [from, i + 1]
-  }
-  const bunch = after.slice(...fullest)
-  return bunch.length >= 5 || (bunch.length >= 2 && bunch.length > latest.size / 2) ? bunch : []
+/** [GR14] Returns what may make the penalty of an attempt, or its absence, a mistake; '' if nothing does. */
+function explainDoubt(
+  { late, isKnown, timeSource, extension }: Timing & Pick<UntimedAttempt, 'extension'> & { isKnown: boolean },
+  { trustsFiles, unmatchedExtensions, unmatchedTimes }: Reliance,
+): string {
+  const isGuessed = timeSource === 'file' || timeSource === 'commit' || timeSource === 'download'
+  if (isKnown && isGuessed && unmatchedTimes.length > 0)
+    return `${unmatchedTimes.join(' ')} They may be meant for learners who have no row. Correct the names, or remove those rows.`
+  if (late && !extension && unmatchedExtensions.length > 0)
+    return `an extension may be meant for a learner who is late.\n${unmatchedExtensions.join('\n')}`
+  if (late && timeSource === 'file' && !trustsFiles)
+    return `some work is late only by the time of its files, which copying changes.\n${HOW} If the files' times are right, add --trust-file-times.`
+  return ''
 }

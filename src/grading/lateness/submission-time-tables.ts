@@ -26,8 +26,8 @@ const EXAMPLE = 'Write it like 2026-12-24 23:59, or with a time zone: 2026-12-24
 
 /** [GR4] When learners have submitted, by Moodle's grading worksheets and by the instructor's own tables. */
 export class SubmissionTimes {
-  /** What the instructor should know about rows that were not used. */
-  readonly notes: string[] = []
+  /** For each table with rows that name nobody in the class, a sentence that lists them. */
+  readonly unmatched: string[] = []
   readonly #byParticipant = new Map<string, ListedTime>()
   readonly #byLearner = new Map<Learner, Map<string, ListedTime>>()
 
@@ -124,7 +124,9 @@ export class SubmissionTimes {
         )
     }
     if (unknown.length > 0)
-      this.notes.push(`${table.file} has times for people who are not in the class: ${formatTruncatedList(unknown)}.`)
+      this.unmatched.push(
+        `${table.file} has times for people who are not in the class: ${formatTruncatedList(unknown)}.`,
+      )
   }
 }
 

@@ -38,7 +38,7 @@ export function classPage({ results, look }: Report): string {
     'Class results',
     html`<h1>Class results</h1>
 <dl class="figures">${figures.map(([label, value]) => html`<div class="card"><dt>${label}</dt><dd>${value}</dd></div>`)}</dl>
-${warningsOf(results)}${attentionOf(results)}
+${attentionOf(results)}
 <div class="columns">${distributionOf(shares)}${lessonsOf(results)}</div>
 ${similarOf(results)}${placesOf(results)}${mistakesOf(results)}${gradesOf(results, learners)}${missingOf(results)}${notesOf(results)}
 <p></p><small>Graded with Faultline ${results.faultline} and version ${results.course.version} of the course.</small>`,
@@ -60,11 +60,6 @@ function folded(items: readonly Part[], shown: number, show: (some: readonly Par
 const listOf = (items: readonly Part[]): Part =>
   folded(items, 3, (some) => html`<ul class="list">${some.map((item) => html`<li>${item}</li>`)}</ul>`)
 const linksTo = (learners: readonly string[]): Part => folded(learners.map(linkTo), 4, (some) => joinHtml(some, ', '))
-
-const warningsOf = ({ warnings }: Results): Part =>
-  warnings !== undefined &&
-  html`<section class="attention"><h2>These grades may be wrong</h2>
-<p class="soft">Correct the withheld checks or seeds, and grade again.</p>${listOf(warnings)}</section>`
 
 function attentionOf({ ungraded, problems }: Results): Part {
   const items = [

@@ -35,11 +35,20 @@ export function learnerPage(report: Report, own: LearnerResults, isForLearner: b
       return html`<section><h2>${title} ${standing && renderStandingTags(standing)}${renderWeightTag(weight)}${renderPlaceTag(places[id])}<span class="score">${state}</span></h2>
 ${comment && html`<p class="box"><b>From your instructor:</b> ${comment}</p>`}
 ${waiting.map(({ place, problem }) => html`<p class="box warn"><b>${placeOf(place)}</b> is not graded: ${problem}</p>`)}
-${standing && standingOf(report, standing, placeOf)}</section>`
+${standing && standingOf(report, isForLearner ? standing : withChecksRevealed(standing), placeOf)}</section>`
     },
   )
   const total = sections.filter(Boolean).length > 1 && html`<p class="soft">${points} of ${outOf} points in total</p>`
   return page(report.look, name, html`<h1>${name}</h1>${total}${sections}`, isForLearner ? undefined : '../index.html')
+}
+
+function withChecksRevealed({ best, ...standing }: Standing): Standing {
+  if (!best) return standing
+  const revealed = {
+    ...best,
+    grade: { ...best.grade, checks: best.grade.checks.map((one) => ({ ...one, hidden: false })) },
+  }
+  return { ...standing, best: revealed, attempts: standing.attempts.map((one) => (one === best ? revealed : one)) }
 }
 
 export const renderWeightTag = (weight = 1): Part => weight !== 1 && [' ', tag('plain', `weight ${weight}`)]

@@ -23,6 +23,8 @@ interface ProcessRuntimeOptions {
   givesWay: boolean
   /** Called with the resident memory of the sandbox's process, in bytes, just before a run or a check ends. */
   onMemory(bytes: number): void
+  /** Called with the id of each process that is started. */
+  onSpawn(pid: number): void
 }
 
 /**
@@ -49,12 +51,14 @@ export function createProcessRuntime({
   hasGuests = false,
   givesWay = false,
   onMemory = () => {},
+  onSpawn = () => {},
 }: Partial<ProcessRuntimeOptions> = {}): SandboxRuntime {
   const args = hasGuests ? ['apart'] : frame === undefined ? [] : [String(frame)]
   const flags = [...FLAGS, ...(isBrief ? SHORT_LIVED_FLAGS : []), ...(hasGuests ? ['--allow-worker'] : [])]
   const starting = new Set<() => void>()
   const runtime = createRemoteRuntime(
-    (handlers, onProgress) => open(handlers, onProgress, timeoutSeconds, { args, flags, givesWay, onMemory }, starting),
+    (handlers, onProgress) =>
+      open(handlers, onProgress, timeoutSeconds, { args, flags, givesWay, onMemory, onSpawn }, starting),
     { spare: false },
   )
   const dispose = (): void => {
@@ -69,7 +73,7 @@ type Open = (
   handlers: ChannelHandlers,
   onProgress: (progress: BootProgress) => void,
   timeoutSeconds: number,
-  how: { args: string[]; flags: string[]; givesWay: boolean; onMemory(bytes: number): void },
+  how: { args: string[]; flags: string[] } & Pick<ProcessRuntimeOptions, 'givesWay' | 'onMemory' | 'onSpawn'>,
   starting: Set<() => void>,
 ) => Promise<Channel>
 
@@ -82,7 +86,7 @@ function lowerPriority({ pid }: ChildProcess): void {
   }
 }
 
-const open: Open = (handlers, onProgress, timeoutSeconds, { args, flags, givesWay, onMemory }, starting) =>
+const open: Open = (handlers, onProgress, timeoutSeconds, { args, flags, givesWay, onMemory, onSpawn }, starting) =>
   new Promise((resolve, reject) => {
     const child: ChildProcess = fork(CHILD, args, {
       execArgv: flags,
@@ -91,6 +95,7 @@ const open: Open = (handlers, onProgress, timeoutSeconds, { args, flags, givesWa
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     })
     killOnExit(child)
+    if (child.pid !== undefined) onSpawn(child.pid)
     if (givesWay) lowerPriority(child)
     let ready = false
     let closed = false

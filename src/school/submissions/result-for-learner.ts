@@ -1,6 +1,6 @@
 import { failureText } from '../../contract/failure-text.ts'
 import type { OfficialResult, Submission } from '../../contract/school.ts'
-import { WITHHELD_CHECKS } from '../../contract/withheld.ts'
+import { isHidden, WITHHELD_CHECKS } from '../../contract/withheld.ts'
 import type { Grade } from '../../grading/grader.ts'
 
 /** [SC3] A submission as its learner sees it. Of a hidden check, that is only the outcome and the hint. */
@@ -28,12 +28,12 @@ export const toLearnerResult = (grade: Grade): OfficialResult => ({
   ...(grade.sitting && { passed: grade.sitting.passed }),
   ...(grade.uncounted && { uncounted: grade.uncounted }),
   checks: grade.checks.map((check) => ({
-    title: check.hidden ? 'A hidden check' : check.title,
+    title: isHidden(check) ? 'A hidden check' : check.title,
     seed: check.seed,
     outcome: check.outcome,
     number: grade.checks.findIndex(({ id }) => id === check.id),
     points: check.points,
     ...(check.guard && { cost: check.cost }),
-    ...failureText(check),
+    ...failureText({ ...check, hidden: isHidden(check) }),
   })),
 })

@@ -53,6 +53,15 @@ describe('files of the first release', () => {
   })
 })
 
+it('[GR14] a badge whose grade has been lowered needs attention until it is revoked', async () => {
+  school.graded([row('Learner Five')])
+  await certify()
+  school.graded([row('Learner Five', { points: 0 })])
+  const { code, said } = await certify()
+  const [, number] = /Learner Five has a valid badge for A part, .* issuer revoke school (\S+) --reason/.exec(said)!
+  expect([code, (await revoke(number!)).code, (await certify()).code]).toEqual([1, 0, 0])
+})
+
 describe('a revoked badge', () => {
   it('[A5] [A10] stays revoked after a regrade and a new title, until it is reissued, once', async () => {
     school.graded([row('Learner Five')])
