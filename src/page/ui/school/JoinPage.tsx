@@ -21,7 +21,8 @@ const titleOf = ({ role, className }: Invitation): string =>
 
 const TERMS: Partial<Record<Invitation['role'], string>> = {
   learner: 'Your instructor will see what you hand in, and your results and files when you press Check.',
-  assistant: 'As an assistant, you will see the class’s work and grades. You can write comments, but change no grade.',
+  assistant:
+    'As an assistant, you will see the class’s work and grades. You can mark work by its rubric and write comments, but not change deadlines or set points by hand.',
 }
 
 /** [SC1] Where an invitation's link leads. */

@@ -22,8 +22,9 @@ export type Row = Record<Column, string>
 /**
  * By lesson. `typed` has only the fields that differ from the saved rules, so the others keep their exact values; null
  * goes back to the course's rules. `follows`: the revision that was on the screen when the edit began.
+ * `isLateImplied`: `late` was not typed, but follows from a daily penalty.
  */
-export type Edits = Record<string, { typed: Partial<Row> | null; follows: number }>
+export type Edits = Record<string, { typed: Partial<Row> | null; follows: number; isLateImplied?: boolean }>
 
 export const policyToRow = ({ opens, due, penaltyPerDay, late, attempts }: Policy): Row => ({
   opens: toField(opens),
@@ -54,11 +55,19 @@ export function withTyped(edits: Edits, policies: ClassPolicies, changes: Record
     const policy = policies[lesson]!
     const saved = policyToRow(policy)
     const typed = { ...edits[lesson]?.typed, ...change }
+    let isLateImplied = edits[lesson]?.isLateImplied === true && change.late === undefined
+    if (isLateImplied && !(Number(typed.penaltyPerDay) > 0)) [typed.late, isLateImplied] = [saved.late, false]
     // A first daily penalty could take nothing while late work keeps everything.
-    if (Number(change.penaltyPerDay) > 0 && (typed.late ?? saved.late) === '100') typed.late = '0'
+    if (Number(change.penaltyPerDay) > 0 && (typed.late ?? saved.late) === '100')
+      [typed.late, isLateImplied] = ['0', true]
     const differing = Object.entries(typed).filter(([key, text]) => text !== saved[key as Column])
     if (differing.length === 0) delete next[lesson]
-    else next[lesson] = { typed: Object.fromEntries(differing), follows: edits[lesson]?.follows ?? policy.revision }
+    else
+      next[lesson] = {
+        typed: Object.fromEntries(differing),
+        follows: edits[lesson]?.follows ?? policy.revision,
+        isLateImplied,
+      }
   }
   return next
 }

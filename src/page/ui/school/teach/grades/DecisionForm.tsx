@@ -16,7 +16,7 @@ interface DecisionFormProps {
   path: string
   present: LearnerInLesson
   onConflict(): void
-  onSaved(): void
+  onSaved(): Promise<void>
 }
 
 type Texts = Record<Exclude<keyof Decision, 'extraMinutes'>, string>

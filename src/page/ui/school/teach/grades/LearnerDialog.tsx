@@ -1,11 +1,13 @@
 import { Link } from 'wouter'
 import { LATEST_RUN, type LearnerInLesson, type Person } from '../../../../../contract/school-teach.ts'
+import { getErrorMessage } from '../../../../../lib/error-message.ts'
 import { plural } from '../../../../../lib/plural.ts'
 import { Dialog } from '../../../design/Dialog.tsx'
 import { Badge, Button, InlineCode } from '../../../design/index.ts'
 import { explainGrade, gradeText, pointsText } from '../../learner/grade-text.ts'
 import { uncountedText } from '../../learner/uncounted-text.ts'
 import { useResource } from '../../use-resource.ts'
+import { useSchool } from '../../use-school.ts'
 import { lessonPath, replayAddress } from '../addresses.ts'
 import { closeDialog } from '../close-dialog.ts'
 import { Loading, Stale, Topic } from '../controls.tsx'
@@ -15,6 +17,7 @@ import { timeText } from '../times.ts'
 import { useClass, useLessonTitle } from '../use-class.ts'
 import { useClassCard } from '../use-class-card.ts'
 import { decisionText, joinWithDots } from '../format-text.ts'
+import { useView } from '../view.ts'
 import { Appeal } from './Appeal.tsx'
 import { DecisionForm } from './DecisionForm.tsx'
 import styles from './grades.module.css'
@@ -31,7 +34,9 @@ export function LearnerDialog({ learner, lesson, onChange, onClose }: LearnerDia
   const path = lessonPath(useClass().id, learner.id, lesson)
   const title = useLessonTitle()(lesson)
   const { data, problem, reload } = useResource<LearnerInLesson>(path)
-  const { show } = useClass()
+  const school = useSchool()
+  const { id: classId, path: classPath, show } = useClass()
+  const [answers] = useView(classId, 'answers')
   const mark = () => {
     closeDialog(onClose)
     show('marking', { marking: { lesson, learner: learner.id } })
@@ -40,7 +45,15 @@ export function LearnerDialog({ learner, lesson, onChange, onClose }: LearnerDia
     reload()
     onChange()
   }
-  const saved = () => {
+  // Saving closes the dialog, so it also sends an answer that has been typed.
+  const saved = async () => {
+    const open = data?.questions.find(({ answer }) => answer === null)
+    const text = (open && answers[open.id]) ?? ''
+    if (text.trim() !== '')
+      await school.request('PUT', `${classPath}/answers/${open!.id}`, { text }).catch((error: unknown) => {
+        answered()
+        throw new Error(`The decision was saved, but the answer was not sent: ${getErrorMessage(error)}`)
+      })
     onChange()
     closeDialog(onClose)
   }
