@@ -77,6 +77,8 @@ export interface Roster extends ClassSettings {
 
 /** What a file does, or would do, to a class's roster. */
 export interface RosterImport {
+  /** From now on, only those on the roster can join. */
+  closesClass: boolean
   /** The headings from which each value is read. */
   columns: Record<'name' | 'studentNumber' | 'email', string>
   /** All the file's headings, and the columns among them that were read, counted from 0. */

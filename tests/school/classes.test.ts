@@ -45,10 +45,9 @@ async function classWithRoster() {
 const attentionIn = async (instructor: Person, path: string) =>
   (await test.json<ClassOverview>(instructor, 'GET', `${path}/overview`)).attention.map(({ kind }) => kind)
 
-it('[SC63] learners take their place on the roster, and a class can admit nobody else', async () => {
+it('[SC63] learners take their place on the roster, and its import keeps everybody else out', async () => {
   const { instructor, path, code, join } = await classWithRoster()
   const [one, other] = [await test.addPerson('learner', undefined, 'Uno'), await test.addPerson('learner')]
-  await test.json(instructor, 'PUT', path, { name: 'A class', isOpen: false, isRosterOnly: true })
   expect(await test.json(null, 'POST', '/api/invitations/preview', { code })).toMatchObject({ studentId: 'required' })
   expect(await join(one)).toContain('only for those on its roster')
   expect(await join(one, '1002')).toContain('not on the class’s roster')
@@ -86,6 +85,7 @@ it('[SC17] whoever deletes their account cannot join anew, and gets their grades
   await addGraded(test, id, first, { points: 4 })
   await test.json(first, 'POST', '/api/account/deletion', { name: 'Learner One' })
   const second = await test.addPerson('learner', undefined, 'learner  one')
+  await test.json(instructor, 'PUT', path, { name: 'A class', isOpen: true, isRosterOnly: false })
   for (const studentId of ['', '1001']) expect(await join(second, studentId)).toMatch(/^409.*recovery code/)
   const issued = await test.json(instructor, 'POST', `${path}/members/${first.id}/recovery-code`)
   const { token } = await test.json<Person>(null, 'POST', '/api/sessions/recovery', issued)

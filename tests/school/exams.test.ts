@@ -340,6 +340,8 @@ it('[SC39] an expired sitting goes on where it stopped, with the stated time fro
   await expect(reopen(4, ' ')).rejects.toThrow(/422.*Say why/)
   await sat.decide(who, { extraMinutes: 30 })
   await reopen(4)
+  const archive = await test.send(instructor, 'PUT', `${path}/archive`, { isArchived: true })
+  expect([archive.status, await archive.text()]).toEqual([409, expect.stringContaining('has been reopened')])
   await award(sat, 12, true)
   const before = await submissions()
   pass(3600)

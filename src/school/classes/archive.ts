@@ -1,14 +1,29 @@
 import * as z from 'zod/mini'
+import { REOPENED_HOURS } from '../../contract/school-exams.ts'
 import type { Db } from '../database/tables.ts'
 import { selectRunningDefences } from '../defences/sittings.ts'
 import { recordEvents } from '../grades/events.ts'
 import { HttpError, route } from '../http/route.ts'
+import { MINUTE } from '../limits.ts'
 
 export const isClassArchived = async (db: Db, classId: string): Promise<boolean> =>
   (await db.selectFrom('classes').select('is_archived').where('id', '=', classId).executeTakeFirstOrThrow()).is_archived
 
 export const admitsNobody = (): HttpError =>
   new HttpError(410, 'This class is archived, so nobody can join it. Ask your instructor for the current class.')
+
+async function hasPendingReopening(db: Db, classId: string, now: number): Promise<boolean> {
+  const since = new Date(now - REOPENED_HOURS * 60 * MINUTE)
+  const exams = db
+    .selectFrom('reopenings')
+    .innerJoin('sittings', 'sittings.id', 'sitting_id')
+    .select('class_id')
+    .where('continued_at', 'is', null)
+    .where('reopenings.at', '>', since)
+  const defences = db.selectFrom('defence_sittings').select('class_id').where('reopened_at', '>', since)
+  const pending = db.selectFrom(exams.union(defences).as('pending')).select('class_id').where('class_id', '=', classId)
+  return (await pending.executeTakeFirst()) !== undefined
+}
 
 /** [SC125] Archives a class, or brings it back. */
 export const ARCHIVE_ROUTE = route({
@@ -32,6 +47,11 @@ export const ARCHIVE_ROUTE = route({
       const defending = selectRunningDefences(db).where('class_id', '=', class_id)
       if (isArchived && (await defending.where('ends_at', '>', new Date(school.now())).executeTakeFirst()))
         throw new HttpError(409, 'Somebody is sitting a defence in this class. Archive it once that has ended.')
+      if (isArchived && (await hasPendingReopening(db, class_id, school.now())))
+        throw new HttpError(
+          409,
+          'A sitting has been reopened, and its candidate has yet to continue it. Archive the class once they have, or once the reopening has lapsed.',
+        )
       const text = isArchived ? 'The class was archived.' : 'The class was brought back from the archive.'
       await recordEvents(db, school.now(), [{ class_id, kind: 'class', text, author_id: caller.id }])
     }),

@@ -4,7 +4,7 @@ import { UsageError } from '../../contract/usage-error.ts'
 import { listClassLearners } from '../classes/learners.ts'
 import { matchRoster } from '../classes/match-roster.ts'
 import { readRoster } from '../classes/read-roster.ts'
-import { selectRosterEntries, lockClass } from '../classes/roster.ts'
+import { selectImportedEntries, selectRosterEntries, lockClass } from '../classes/roster.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
 import { nameField } from '../http/fields.ts'
@@ -38,6 +38,10 @@ export const ROSTER_ROUTES = [
         await lockClass(db, class_id)
         const old = await selectRosterEntries(db, class_id).select('user_id').execute()
         const { entries, ...change } = matchRoster(people, old, await listClassLearners(db, class_id))
+        // A later roster leaves the setting alone, because the instructor may have chosen it.
+        const closesClass =
+          (await selectImportedEntries(db, class_id).executeTakeFirst()) === undefined &&
+          people.every(({ studentNumber, email }) => studentNumber !== '' || email !== '')
         if (!body.isPreview) {
           await db.deleteFrom('roster_entries').where('class_id', '=', class_id).execute()
           const rows = entries.map(({ studentNumber, ...entry }) => ({
@@ -46,11 +50,14 @@ export const ROSTER_ROUTES = [
             student_number: studentNumber,
           }))
           if (rows.length > 0) await db.insertInto('roster_entries').values(rows).execute()
-          const text = `A roster of ${people.length} was imported: ${change.added.length} added, ${change.removed.length} removed.`
+          if (closesClass)
+            await db.updateTable('classes').set({ is_roster_only: true }).where('id', '=', class_id).execute()
+          const counts = `${change.added.length} added, ${change.removed.length} removed`
+          const text = `A roster of ${people.length} was imported: ${counts}.${closesClass ? ' Only its people can join now.' : ''}`
           await recordEvents(db, school.now(), [{ class_id, kind: 'class', text, author_id: caller.id }])
           await learnersChanged(school, db, class_id)
         }
-        return { ...read, ...change, people: people.length }
+        return { ...read, ...change, people: people.length, closesClass }
       })
     },
   }),

@@ -99,7 +99,7 @@ export function RosterCard({ roster, onChange }: RosterProps) {
 }
 
 function Preview({ onChoose, ...preview }: RosterImport & { onChoose(columns: Columns): void }) {
-  const { columns, headings, read, people, added, removed, matched, notes } = preview
+  const { columns, headings, read, people, added, removed, matched, notes, closesClass } = preview
   const source = (heading: string) => (heading === '' ? 'no column' : `“${heading}”`)
   return (
     <>
@@ -108,6 +108,7 @@ function Preview({ onChoose, ...preview }: RosterImport & { onChoose(columns: Co
         Names are read from {source(columns.name)}, student numbers from {source(columns.studentNumber)}, and email
         addresses from {source(columns.email)}.
         {matched > 0 && ` ${plural(matched, 'learner')} in the class will get the place that has their name.`}
+        {closesClass && ' From now on, only those on the roster can join. You can change that under Settings.'}
       </p>
       <div className={common.row}>
         {(['studentNumber', 'email'] as const).map((kind) => (
