@@ -88,6 +88,33 @@ it('[SC27] [SC117] a deduction by the rubric does not undo a pass', async () => 
   expect([points, isPassed]).toEqual([pointsMax - 2, true])
 })
 
+it('[SC27] more points by hand never undo a pass, and too few do', async () => {
+  const { id, path, instructor, learner, standingOf } = await classWithRubric()
+  await addGraded(test, id, learner)
+  const { points: ofChecks } = await standingOf(learner)
+  const passes = []
+  for (const more of [-0.5, 0, 0.5, 3.5, 5]) {
+    const decision = { extension: null, points: ofChecks! + more, late: null, excused: false, comment: '' }
+    await test.json(instructor, 'PUT', `${path}/members/${learner.id}/lessons/${LESSON}`, decision)
+    passes.push((await standingOf(learner)).isPassed)
+  }
+  expect(passes).toEqual([false, true, true, true, true])
+})
+
+it('[SC120] a new member never gets the work that a partner has from another group', async () => {
+  const { id, path, instructor, learner: red, standingOf } = await classWithRubric()
+  const [blue, misplaced, forgotten] = await Promise.all(
+    ['Blue', 'Four', 'Five'].map((name) => test.addPerson('learner', id, name)),
+  )
+  await test.json(instructor, 'PUT', `${path}/scheme`, { lessons: { [LESSON]: { isGroupWork: true } } })
+  const group = (groups: object) => test.json(instructor, 'PUT', `${path}/groups`, { groups })
+  await addGraded(test, id, blue!, { points: 0 })
+  await group({ [red.id]: 'Red', [blue!.id]: 'Blue', [misplaced!.id]: 'Blue' })
+  await addGraded(test, id, red, { points: 2 })
+  await group({ [misplaced!.id]: 'Red', [forgotten!.id]: 'Red' })
+  expect((await standingOf(forgotten!)).points).toBe(2)
+})
+
 it('[SC118] [SC119] a question gets one answer, and the learner is told until they have looked', async () => {
   const { id, path, instructor, learner, standingOf } = await classWithRubric()
   await addGraded(test, id, learner)

@@ -102,6 +102,26 @@ it('[SC121, SC122] previews a move without making it, and then takes everything 
   expect(await csv(a.path)).not.toContain('Ada')
 })
 
+it('[SC121] a mark keeps its points under a rubric that was typed again, or lacks an item', async () => {
+  const { a, b, instructor, ada, move } = await sections()
+  const item = (id: string, text: string, points: number) => ({ id, text, points })
+  const setRubric = (path: string, items: object[]) =>
+    test.json(instructor, 'PUT', `${path}/rubrics/${LESSON}`, {
+      rubric: { pointsMax: 10, startsFull: false, items },
+      follows: 0,
+    })
+  await setRubric(a.path, [item('a1', 'Clear names', 5), item('a2', 'Has tests', 3.5), item('a3', 'Has docs', 1)])
+  await setRubric(b.path, [item('b1', 'clear  names', 5), item('b3', 'Has docs', 1)])
+  const submission = await addGraded(test, a.classId, ada)
+  const mark = { submission, follows: 0, items: ['a1', 'a2'], adjustment: 0, text: 'Well done.', comments: [] }
+  await test.json(instructor, 'PUT', `${a.path}/members/${ada.id}/marks/${LESSON}`, mark)
+  expect((await move()).notes).toEqual([expect.stringContaining('Check its marks there')])
+  expect((await standingIn(b.path, ada)).marks).toEqual({ points: 8.5, pointsMax: 10 })
+  expect(await test.json(ada, 'GET', `${b.path}/feedback/${LESSON}`)).toMatchObject({
+    mark: { items: [{ text: 'clear  names' }], text: 'Well done.' },
+  })
+})
+
 it('[SC121] moves the rows of a table that it has never heard of', async () => {
   const { a, b, ada, move } = await sections()
   const { db } = test.school

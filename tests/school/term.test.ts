@@ -134,7 +134,10 @@ async function compareSections(term: Term): Promise<void> {
   }
 }
 
-it.each(Array.from({ length: TERMS }, (_, i) => FIRST + i))(
+/** These have found bugs that no other test shows. */
+const REGRESSIONS = process.env['TERMS'] ? [] : [6, 15]
+
+it.each([...Array.from({ length: TERMS }, (_, i) => FIRST + i), ...REGRESSIONS])(
   '[SC4] [SC5] [SC6] [SC7] [SC8] [SC9] [SC17] [SC25] [SC26] [SC27] [SC38] [SC39] [SC45] [SC60] [SC110] [SC111] [SC112] [SC113] [SC114] [SC115] [SC117] [SC118] [SC120] [SC121] [SC122] [SC123] [SC125] term %i agrees with the model after every event',
   { timeout: 600_000 },
   async (seed) => {

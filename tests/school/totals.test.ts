@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
 import type { ExplainedTotal } from '../../src/contract/scheme.ts'
 import type { OwnStanding } from '../../src/contract/school-learner.ts'
@@ -50,6 +51,13 @@ it('[SC110] an early hand-in changes nobody’s total, and missing work counts f
     [maxOf(LESSON), maxOf(LESSON)],
     [0, maxOf(LESSON)],
   ])
+})
+
+it('[SC110] a bonus does not bring in a lesson whose only hand-in waits for the grader', async () => {
+  const { path, instructor, learner, totalOf } = await classWithRules({})
+  await test.json(learner, 'PUT', `${path}/submissions/${randomUUID()}`, { lesson: LESSON, files: {} })
+  await test.json(instructor, 'PUT', `${path}/members/${learner.id}/lessons/${LESSON}`, { ...NO_DECISION, bonus: 1 })
+  expect(await totalOf(learner)).toEqual([0, 0])
 })
 
 it('[SC115] says that missing work does not count without a deadline', async () => {

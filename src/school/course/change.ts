@@ -123,6 +123,14 @@ export async function applyChange(school: School, change: CourseChange): Promise
     for (const { id, from } of lessons) if (id !== from) await moveRecords(db, from, id)
     for (const half of newSecondHalves(school.course, before ?? [])) await passSecondHalf(school, db, half)
 
+    // [SC111] Another deadline or scheme can hold back or release a score without changing its grade.
+    const old = createSyllabus(before ?? [])
+    for (const { id: lesson, policy, scheme, formerIds } of entries) {
+      const earlier = old.get(lesson) ?? old.get(formerIds.at(-1) ?? '')
+      if (earlier && !isDeepStrictEqual([earlier.policy, earlier.scheme], [policy, scheme]))
+        for (const { id: classId } of classes) await queueScores(school, db, { classId, lesson })
+    }
+
     const ofLessons: ClassEvent[] = []
     for (const { id: class_id } of lessons.length > 0 ? classes : []) {
       const corrected = await loadClassMaxPoints(db, class_id)

@@ -135,10 +135,15 @@ export function withoutMarks(standing: LessonStanding): Pick<LessonStanding, 'po
   const { points, marks, bonus, earned, isOverridden, isLate, daysLate } = standing
   const pointsMax = roundPoints(standing.pointsMax - (marks?.pointsMax ?? 0))
   if (points === null) return { points, pointsMax }
-  if (isOverridden)
-    return { points: rescalePoints(roundPoints(points - bonus), standing.pointsMax, pointsMax), pointsMax }
-  const credit = creditAfterPenalty({ late: isLate, daysLate }, standing)
-  return { points: earned === null ? null : roundPoints(earned * credit), pointsMax }
+  const checked =
+    earned === null ? null : roundPoints(earned * creditAfterPenalty({ late: isLate, daysLate }, standing))
+  if (!isOverridden) return { points: checked, pointsMax }
+  // Points by hand cover the marks too, so whatever they lack is taken from the marks first.
+  const byHand = roundPoints(points - bonus)
+  return {
+    points: Math.max(rescalePoints(byHand, standing.pointsMax, pointsMax), Math.min(byHand, checked ?? 0)),
+    pointsMax,
+  }
 }
 
 export function hasFullPoints(standing: LessonStanding): boolean {

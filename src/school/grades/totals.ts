@@ -24,7 +24,7 @@ const toPart = (own: LessonStanding, now: number): TotalPart => ({
   isOptional: own.isOptional,
   isDue: own.due === null ? null : hasPassedDeadline(own.due, now),
   isHeld: isHeld(own, now),
-  isPending: (own.points === null && own.waiting > 0) || awaitsMarks(own),
+  isPending: (own.best === null && !own.isOverridden && own.waiting > 0) || awaitsMarks(own),
 })
 
 export const loadDropLowest = async ({ db, course }: Pick<School, 'db' | 'course'>, classId: string): Promise<number> =>

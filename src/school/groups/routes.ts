@@ -43,15 +43,19 @@ async function catchUp(
 ): Promise<GroupChange['gains']> {
   const all = await db
     .selectFrom('submissions')
-    .select(['id', 'user_id'])
+    .select(['id', 'user_id', 'group_hand_in'])
     .where((is) => is.and({ class_id: inClass.id, lesson }))
     .where('user_id', 'in', [learner.id, ...partners])
     .orderBy('at')
     .execute()
-  if (all.length === 0 || all.some(({ user_id }) => user_id === learner.id)) return []
+  if (all.some(({ user_id }) => user_id === learner.id)) return []
+  // A partner may hold copies from a group that they have left, which are not for their new one to see.
+  const originals = new Set(all.map(({ id }) => id))
+  const own = all.filter(({ id, group_hand_in }) => originals.has(group_hand_in ?? id))
+  if (own.length === 0) return []
   // One partner's hand-ins are the group's. Those of several could exceed the limit on attempts.
-  for (const { id, user_id } of all) if (user_id === all[0]!.user_id) await copyHandIn(school, db, id, learner.id)
-  await copyMark(school, db, { class_id: inClass.id, lesson }, all[0]!.user_id, learner.id)
+  for (const { id, user_id } of own) if (user_id === own[0]!.user_id) await copyHandIn(school, db, id, learner.id)
+  await copyMark(school, db, { class_id: inClass.id, lesson }, own[0]!.user_id, learner.id)
   const { standing } = await loadExplainedStanding({ ...school, db }, inClass.id, learner.id, lesson)
   const { title, points, pointsMax } = standing
   return [{ learner: toNumberedPerson(learner), title, points, pointsMax }]

@@ -116,11 +116,15 @@ async function readView(whole: School, classId: string, revision: string, db: Db
   const lessons = lessonsFrom({ course, syllabus }, rows)
   const present = lessons.filter(({ isWithdrawn }) => !isWithdrawn)
   const countsFor = new Map<string, CountsFor>(rows.map(({ lesson, counts_for }) => [lesson, counts_for]))
+  // [SC106] A lesson that the class has taken out of all totals stays out of them when it leaves the course.
+  const uncounted = rows.filter((row) => row.is_withdrawn && row.counts_for === 'nobody').map(({ lesson }) => lesson)
   const retired = [
     ...lessons
       .filter(({ isWithdrawn }) => isWithdrawn)
       .map(({ id, entry }) => ({ ...entry, isRetired: true, failures: [], countsFor: countsFor.get(id)! })),
-    ...[...syllabus.values()].filter(({ id }) => !lessons.some((one) => one.id === id)),
+    ...[...syllabus.values()]
+      .filter(({ id }) => !lessons.some((one) => one.id === id))
+      .map((entry) => (uncounted.includes(entry.id) ? { ...entry, countsFor: 'nobody' as const } : entry)),
   ]
   return {
     revision,

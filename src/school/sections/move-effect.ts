@@ -21,10 +21,10 @@ export async function readLearnerState(school: School, db: Db, classId: string, 
   }
 }
 
-type State = Awaited<ReturnType<typeof readLearnerState>>
+export type LearnerState = Awaited<ReturnType<typeof readLearnerState>>
 
 /** [SC122] Compares the old class before a move with the new one after it. `target`: the name of the new one. */
-export function describeMove(here: State, there: State, target: string, now: number): MoveEffect {
+export function describeMove(here: LearnerState, there: LearnerState, target: string, now: number): MoveEffect {
   const lessons = there.standings.flatMap((after) => {
     const before = here.standings.find(({ lesson }) => lesson === after.lesson)
     if (!hasGrade(after) && !(before && hasGrade(before))) return []
@@ -35,7 +35,6 @@ export function describeMove(here: State, there: State, target: string, now: num
     const [before, own] = [here.standings.find((one) => one.lesson === lesson), here.facts.get(lesson)]
     if (before === undefined || own === undefined) return []
     const [all, rubric] = [there.facts.get(lesson)!, there.rubricOf(lesson)]
-    const hasLostItems = own.mark?.items.some((id) => !rubric?.items.some((item) => item.id === id))
     return [
       attemptsAllowed !== null &&
         own.handIns.length > 0 &&
@@ -46,7 +45,9 @@ export function describeMove(here: State, there: State, target: string, now: num
         `Both classes have made a decision about “${title}”. These are combined, and the later points by hand stand.`,
       own.mark !== null &&
         here.rubricOf(lesson) !== null &&
-        (rubric === null || hasLostItems === true) &&
+        (rubric === null ||
+          all.mark?.adjustment !== own.mark.adjustment ||
+          after.marks?.points !== before.marks?.points) &&
         `“${title}” was marked with a rubric that “${target}” does not have. Check its marks there.`,
       after.isLate && !before.isLate && `“${title}” is late by the deadline of “${target}”.`,
       after.points !== null &&

@@ -18,6 +18,7 @@ import { HttpError, notFound, requireUuid, route, type Call } from '../http/rout
 import { schoolOfClass } from '../lessons/class-view.ts'
 import { queueScores } from '../lti/score-queue.ts'
 import { describeMove, readLearnerState } from './move-effect.ts'
+import { moveMarks } from './move-marks.ts'
 import { moveMembership } from './move-membership.ts'
 import { moveRecords, type Move } from './move-records.ts'
 
@@ -62,6 +63,7 @@ async function moveLearner(
   const here = await readLearnerState(school, db, from, user)
   await moveRecords(db, move)
   const notes = await moveMembership(db, move, target)
+  await moveMarks(db, move, here, await readLearnerState(other, db, to, user))
   const effect = describeMove(here, await readLearnerState(other, db, to, user), target, now)
 
   const { total, outOf } = effect.there

@@ -109,7 +109,14 @@ export async function submit(
   const isPartner = ({ group, account: { isDeleted } }: Student): boolean =>
     schemeOf(lesson).isGroupWork && group !== null && group === student.group && !isDeleted
   for (const { work } of term.members.filter((other) => other === student || isPartner(other)))
-    (work[lesson.key] ??= []).push({ at: term.time, files, quality, result: 'waiting', isFree: false })
+    (work[lesson.key] ??= []).push({
+      at: term.time,
+      by: student.name,
+      files,
+      quality,
+      result: 'waiting',
+      isFree: false,
+    })
 }
 
 export const graderWorks: Event = async (term) => {

@@ -64,7 +64,7 @@ export async function markWith(
   })
   const { at } = bestOf(student, lesson)!.handIn
   for (const other of term.section.students)
-    if (bestOf(other, lesson)?.handIn.at === at) other.marks[lesson.key] = { ...choice, at: term.time }
+    if (bestOf(other, lesson)?.handIn.at === at) other.marks[lesson.key] = { ...choice, at: term.time, work: at }
 }
 
 export const isUnanswered = ({ answer }: { answer: unknown }): boolean => answer === null

@@ -1,4 +1,4 @@
-import { noRecords, type Learner } from './model.ts'
+import { noRecords, type Learner, type Lesson } from './model.ts'
 
 /** A move between sections as the manual describes it. It shares no code with the school. */
 
@@ -23,6 +23,18 @@ function combine(first: Decision, second: Decision, at: number): Decision {
     excused: first.excused || second.excused,
     extraMinutes: Math.max(first.extraMinutes, second.extraMinutes),
     bonus: Math.max(first.bonus, second.bonus),
+  }
+}
+
+/** A mark keeps the points of the items that the other section's rubric lacks, as an adjustment. */
+export function translateMarks({ marks }: Learner, here: readonly Lesson[], there: readonly Lesson[]): void {
+  for (const { key, rubric } of here) {
+    const [mark, other] = [marks[key], there.find((one) => one.key === key)?.rubric]
+    if (!mark || !rubric || !other) continue
+    const given = rubric.items.filter(({ id }) => mark.items.includes(id))
+    const kept = given.filter(({ id }) => other.items.some((one) => one.id === id))
+    const lost = given.reduce((sum, item) => sum + (kept.includes(item) ? 0 : item.points), 0)
+    marks[key] = { ...mark, items: kept.map(({ id }) => id), adjustment: mark.adjustment + lost }
   }
 }
 

@@ -69,6 +69,8 @@ export interface Result {
 export interface HandIn {
   /** Only the members of a group have hand-ins of the same moment. */
   at: number
+  /** For homework: the name of whoever handed it in. */
+  by?: string
   /** Equal for the same files. For an exam, the id of the sitting. */
   files: string
   quality: number
@@ -81,7 +83,8 @@ export interface Learner {
   work: Record<string, HandIn[]>
   /** `granted`: from when each extra attempt can be used. */
   decided: Record<string, Decided & { at: number; max: number; granted: number[] }>
-  marks: Record<string, { at: number; items: string[]; adjustment: number }>
+  /** `work`: when the marked work was handed in. */
+  marks: Record<string, { at: number; work: number; items: string[]; adjustment: number }>
   questions: Record<string, { at: number; text: string; answer: string | null }[]>
   group: string | null
   /** The standing extension. */
@@ -196,10 +199,13 @@ export function gradeOf(learner: Learner, lesson: Lesson): Grade {
   const none = { points: null, isExcused: false, passes: false, waitsFor: null }
   if (decided?.excused || named.excused) return { ...none, isExcused: true }
   const byHand = givenByHand(learner, lesson) ?? named.points ?? null
-  if (byHand !== null)
-    return { ...none, points: cents(byHand + bonus), passes: byHand >= (isExam(lesson) ? TO_PASS : maximumOf(lesson)) }
-
   const [best, mark] = [bestOf(learner, lesson), markOf(learner, lesson)]
+  if (byHand !== null) {
+    const keepsPass = Math.min(byHand, best?.points ?? 0) >= checksMaximumOf(lesson)
+    const passes = isExam(lesson) ? byHand >= TO_PASS : byHand >= maximumOf(lesson) || keepsPass
+    return { ...none, points: cents(byHand + bonus), passes }
+  }
+
   if (best !== null)
     return {
       points: cents(best.points + (mark ?? 0) * best.credit + bonus),

@@ -80,11 +80,16 @@ export async function joinGroup(term: Term, student: Student, group: string | nu
   const partners = term.members.filter((one) => group !== null && one.group === group)
   const gained = term.homework.flatMap((lesson) => {
     if (!takesWork(lesson) || !schemeOf(lesson).isGroupWork || student.work[lesson.key]?.length) return []
-    const begun = partners.map(({ work }) => work[lesson.key] ?? []).filter(({ length }) => length > 0)
-    const [first] = begun.sort((a, b) => a[0]!.at - b[0]!.at || b.length - a.length)
+    const begun = partners
+      .map(({ work, marks }) => ({
+        work: (work[lesson.key] ?? []).filter(({ by }) => partners.some(({ name }) => name === by)),
+        mark: marks[lesson.key],
+      }))
+      .filter(({ work }) => work.length > 0)
+    const [first] = begun.sort((a, b) => a.work[0]!.at - b.work[0]!.at || b.work.length - a.work.length)
     if (first === undefined) return []
-    student.work[lesson.key] = structuredClone(first)
-    const mark = partners.find(({ work }) => work[lesson.key] === first)!.marks[lesson.key]
+    student.work[lesson.key] = structuredClone(first.work)
+    const mark = first.work.some(({ at }) => at === first.mark?.work) && first.mark
     if (mark) student.marks[lesson.key] = structuredClone(mark)
     return [gradeOf(student, lesson).points]
   })

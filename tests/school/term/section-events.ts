@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { expect } from 'vitest'
 import type { MoveEffect } from '../../../src/contract/school-sections.ts'
-import { moveRecords } from './model-move.ts'
+import { moveRecords, translateMarks } from './model-move.ts'
 import { totalOf } from './model-total.ts'
 import { gradeOf, noRecords } from './model.ts'
 import { hasRecords, type Student } from './section.ts'
@@ -21,6 +21,7 @@ export async function move(term: Term, student: Student): Promise<void> {
   const effect = await term.json<MoveEffect>(...request, { to: idOf(other), isPreview: true })
   // Whoever was moved away took their standing extension with them.
   if (arrival.place === 'moved') arrival.standing = noRecords().standing
+  translateMarks(student, term.lessons, other.lessons)
   moveRecords(student, arrival, time)
   ;[student.place, arrival.place, student.account.home] = ['moved', 'member', other.name]
   expect(effect, 'the preview').toMatchObject({ here, there: totalOf(arrival, { section: other, time }) })
