@@ -1,5 +1,6 @@
 import { nameOfCheck } from './check-names.ts'
 import type { CheckResult, PlannedCheck, Verdict } from './grade.ts'
+import { sumPoints } from './sum-points.ts'
 import { WITHHELD_CHECKS } from './withheld.ts'
 
 /**
@@ -88,10 +89,6 @@ function shareOut(extra: number, checks: readonly Scored[]): Scored[] {
     points: sumPoints([points, whole, Math.min(1, Math.max(0, left - i))]),
   }))
 }
-
-/** Points may be decimals, so this removes the rounding errors of their sum. */
-export const sumPoints = (points: readonly number[]): number =>
-  Math.round(points.reduce((all, one) => all + one, 0) * 1e9) / 1e9
 
 /** The ids of the checks that earn their points with these results. */
 export function passedOnEverySeed(results: readonly Pick<CheckResult, 'id' | 'outcome'>[]): string[] {

@@ -1,5 +1,5 @@
 import type { CheckResult, Verdict } from '../../contract/grade.ts'
-import { sumPoints } from '../../contract/guards.ts'
+import { sumPoints } from '../../contract/sum-points.ts'
 
 /** Calculates the verdict. A check earns its points if it passed on every seed. A skipped one does not count at all. */
 export function computeVerdict(results: CheckResult[], error: string): Verdict {
