@@ -110,8 +110,6 @@ test('[SC110] [SC111] [SC117] [SC118] [SC119] an instructor marks with a rubric,
   await review(owner, 'appeal')
   await button(dialog(), 'Save').click()
   await tab('Scheme')
-  await learner.reload()
-  await expect(learner.getByText('There is now.')).toBeVisible()
   await owner.getByLabel('Weight of Your first endpoint').fill('0')
   await expect(owner.getByRole('alert').filter({ hasText: 'The weight of “Your first endpoint”' })).toBeVisible()
   await owner.getByLabel('Weight of Your first endpoint').fill('2')
@@ -124,7 +122,7 @@ test('[SC110] [SC111] [SC117] [SC118] [SC119] an instructor marks with a rubric,
   const total = await gradesOf('Learner One').getByRole('gridcell').first().innerText()
   await learner.reload()
   await expect(learner.getByRole('main')).toContainText(`You have ${total} points.`)
-  await expect(learner.getByRole('main')).toContainText('So it has.')
+  await expect(learner.getByRole('main')).toContainText(/So it has\..*There is now\./)
 
   await tab('People')
   await button(owner, 'Form groups…').click()

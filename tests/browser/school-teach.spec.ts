@@ -276,6 +276,7 @@ async function fillClass(id: string, link: string): Promise<void> {
 
 test('[SC63] [SC23] [SC25] [SC5] a class with a roster and an assistant', async ({ browser }) => {
   const { id, link } = await newClass('Web services, autumn term')
+  await enrolled(link, 'Lerner 52')
   const choose = async (text: string) => {
     const [chooser] = await Promise.all([owner.waitForEvent('filechooser'), button(owner, 'Import a roster…').click()])
     await chooser.setFiles({ name: 'registrar.csv', mimeType: 'text/csv', buffer: Buffer.from(text) })
@@ -288,8 +289,8 @@ test('[SC63] [SC23] [SC25] [SC5] a class with a roster and an assistant', async 
   await review(owner, 'import')
   await button(owner, 'Import the roster').click()
   await expect(region('Roster')).toContainText('0 of the 54 on the roster have joined')
+  await expect(enrolled(link, 'A Stranger')).rejects.toThrow('only for those on its roster')
   await fillClass(id, link)
-  await enrolled(link, 'Lerner 52')
 
   await tab('Overview')
   await expect(attention('3 of the 54 on the roster have not joined')).toBeInViewport({ ratio: 1 })

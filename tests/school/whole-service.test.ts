@@ -63,7 +63,7 @@ it('[G80] [SC130] [SC131] work in another file gets its points once the instruct
   // [G83] The lesson's own checks are worth its 4 points, as in the page.
   expect(Object.fromEntries(regraded.checks.map(({ title, points, cost }) => [title, [points, cost]]))).toEqual({
     'A refused item is not listed': [4, undefined],
-    'A silent inventory gets an honest error': [2, undefined],
+    'A hidden check': [2, undefined],
     'api lists an item after creating it': [0, 1],
     'api passes each item on to inventory': [0, 1],
   })

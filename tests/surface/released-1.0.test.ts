@@ -9,7 +9,7 @@ import { faultline, folder } from '../cli/faultline.ts'
 import type { Person } from '../school/fixture.ts'
 import { released, releasedJson } from './released/files.ts'
 import { fixedIn } from './released/lesson-digests.ts'
-import { restoring, useReleasedSchool } from './released/school.ts'
+import { restoring, useReleasedSchool, withSecretHidden } from './released/school.ts'
 
 function courseWith(files: Record<string, string>): string {
   const { dir, remove } = folder(files)
@@ -32,7 +32,7 @@ describe('a school from the backup of release 1.0.0', () => {
     expect(test.change).toMatchObject({ lessons: [], grades: [] })
     expect(test.report).toBe('')
     for (const { who, address, body } of responses)
-      expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(body)
+      expect(await test.json(people[who], 'GET', address), `${who}: ${address}`).toMatchObject(withSecretHidden(body))
   })
 
   it('grades a new submission to that lesson, with its withheld check', async () => {

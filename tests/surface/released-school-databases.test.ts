@@ -17,6 +17,7 @@ import { temporaryPostgres, whyNoPostgres } from '../../tools/school/postgres.ts
 import { folder } from '../cli/faultline.ts'
 import { TestSchool, type Person } from '../school/fixture.ts'
 import { released, releasedJson } from './released/files.ts'
+import { withSecretHidden } from './released/school.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 
@@ -124,6 +125,6 @@ it.skipIf(whyNoPostgres()).each([
     expect(await finish(test.school)).toBe('')
     // An upgrade may add to the history.
     for (const { who, address, body } of responses.filter((one) => !one.address.endsWith('/history')))
-      expect(await test.json(people[who]!, 'GET', address), `${who}: ${address}`).toMatchObject(body)
+      expect(await test.json(people[who]!, 'GET', address), `${who}: ${address}`).toMatchObject(withSecretHidden(body))
   })
 })

@@ -14,12 +14,19 @@ export function decideOutcome({ outcome, message }: Outcome, log: readonly LabEv
   return missing === undefined ? { outcome, message } : { outcome: 'error', message: `call_error: ${missing}` }
 }
 
-/** A process reports a name that it cannot resolve yet, but another process may have it, or it may be imported later. */
+/**
+ * A process reports a name that it cannot resolve yet, but another process may have it, or it may be imported later. A
+ * fault with `times=0` only lists calls, so it may name functions that a solution does not use.
+ */
 function findMissingFunction(log: readonly LabEvent[]): string | undefined {
   const reports = log.flatMap((event) =>
     event.kind === 'problem' && event.code === 'fallible-call' ? event.message : [],
   )
   if (reports.length === 0) return undefined
-  const reached = [...new Set(log.flatMap((event) => (event.kind === 'process.fallible' ? event.call : [])))]
-  return reports.find((report) => !reached.some((name) => report.includes(` ${name}: `)))
+  const reached = new Set(log.flatMap((event) => (event.kind === 'process.fallible' ? event.call : [])))
+  const unreached = log
+    .flatMap((event) => (event.kind === 'fault.arm' ? event.spec : []))
+    .flatMap((spec) => (spec.type === 'call_error' && spec.times !== 0 ? (spec.calls ?? []) : []))
+    .filter((name) => !reached.has(name))
+  return reports.find((report) => unreached.some((name) => report.includes(` ${name}: `)))
 }

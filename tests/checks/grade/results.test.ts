@@ -114,8 +114,13 @@ def test_dish(dish):
 def test_typo(lab):
     with lab.fault("call_error", to="orders", calls=["main.no_such_function"]):
         assert lab.get("http://orders:8001/x").ok
+
+def test_only_lists(lab):
+    with lab.fault("call_error", to="orders", calls=["unused.function"], times=0):
+        assert lab.get("http://orders:8001/x").ok
 `,
     })
+    expect(graded.of('test_only_lists').outcome).toBe('passed')
     expect(graded.of('test_typo')).toMatchObject({
       outcome: 'error',
       message: expect.stringContaining('no Python function main.no_such_function'),

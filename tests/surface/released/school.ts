@@ -61,3 +61,9 @@ export function useReleasedSchool(
   })
   return test
 }
+
+/** Release 1.0 showed a learner the title and the message of this withheld check. The rest of the response stands. */
+export const withSecretHidden = (body: object): object =>
+  JSON.parse(JSON.stringify(body), (_, value) =>
+    value?.title === 'Secret path' && 'outcome' in value ? { ...value, title: 'A hidden check', message: '' } : value,
+  )
