@@ -6,9 +6,9 @@ import { bootstrap } from '../src/node/bootstrap/launch.mjs'
 import { fail, ROOT, run } from '../src/node/bootstrap/run.mjs'
 
 /**
- * The `faultline` command: sets up what is missing, then runs src/cli/main.ts on the project's Node, or the one file
- * that set-up has made of it and all that it imports (tools/command.ts). That Node may not make code from strings, so
- * Python that reaches a JavaScript constructor gets nothing to run there.
+ * The `faultline` command: sets up what is missing, then runs src/cli/main.ts, or the one file that set-up has made of it
+ * and all that it imports (tools/command.ts). That process may not make code from strings, so Python that reaches a
+ * JavaScript constructor gets nothing to run there.
  */
 const STAMP = path.join(ROOT, '.cache', 'setup-done')
 const SOURCES = ['python', 'src/process', 'tools/sandbox', 'package-lock.json']
@@ -48,10 +48,10 @@ function bundled() {
 
 try {
   if (ROOT.split(path.sep).includes('node_modules')) throw new Error(NOT_BUILT)
-  const node = await bootstrap()
+  await bootstrap()
   if (!isUnchanged(SOURCES)) {
     // Set-up speaks on stderr: stdout belongs to the command, which may print JSON.
-    const code = await run(node, [path.join(ROOT, 'tools/setup.ts')], { stdio: ['ignore', 2, 2] })
+    const code = await run(process.execPath, [path.join(ROOT, 'tools/setup.ts')], { stdio: ['ignore', 2, 2] })
     if (code !== 0) process.exit(code)
   }
   const sources = bundled()
@@ -60,7 +60,7 @@ try {
   const args = ['--disallow-code-generation-from-strings', main, ...process.argv.slice(2)]
   // Node keeps what it makes of the program: else it would load its TypeScript compiler each time.
   const env = { ...process.env, NODE_COMPILE_CACHE: path.join(ROOT, '.cache', 'node') }
-  process.exitCode = await run(node, args, { cwd: process.cwd(), env })
+  process.exitCode = await run(process.execPath, args, { cwd: process.cwd(), env })
 } catch (error) {
   fail(error)
 }

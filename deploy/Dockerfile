@@ -3,8 +3,7 @@
 # A stage of its own keeps the package file and npm's cache out of the image.
 FROM node:26-slim AS package
 COPY faultline-*.tgz /tmp/
-# The optional dependency is a second Node. With --global, npm 11 would install it despite --omit.
-RUN npm install --prefix /opt/faultline --omit=optional /tmp/faultline-*.tgz
+RUN npm install --prefix /opt/faultline /tmp/faultline-*.tgz
 
 FROM node:26-slim
 

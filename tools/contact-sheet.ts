@@ -5,7 +5,7 @@ import { chromium } from 'playwright-core'
 import { CHROMIUM_FLAGS, ensureChromium } from '../src/cli/browser/chromium.ts'
 
 /** Joins the PNG files of a folder into one picture, in the order of their names and with each name as a label. */
-const USAGE = 'Usage: npx node tools/contact-sheet.ts FOLDER SHEET.png [--columns 5]'
+const USAGE = 'Usage: node tools/contact-sheet.ts FOLDER SHEET.png [--columns 5]'
 const CELL_WIDTH = 640
 
 function fail(message: string): never {

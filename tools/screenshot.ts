@@ -5,7 +5,7 @@ import { CHROMIUM_FLAGS, ensureChromium } from '../src/cli/browser/chromium.ts'
 import { serve } from '../src/publish/site/serve.ts'
 import { DIST, ROOT } from '../src/node/system/paths.ts'
 
-/** `npx node tools/screenshot.ts [--root SITE]`: retakes the README's pictures from a built site, dist/ by default. */
+/** `node tools/screenshot.ts [--root SITE]`: retakes the README's pictures from a built site, dist/ by default. */
 const PICTURES = [
   { file: 'docs/images/lesson.png', lesson: '04-resilience/01-timeouts', play: timeOut },
   { file: 'docs/images/debugger.png', lesson: '01-rest-apis/13-debugging', play: debug },

@@ -10,7 +10,7 @@ import { ROOT } from '../src/node/system/paths.ts'
 /**
  * Times `npm start` in a fresh clone with empty caches, until lesson 1 has answered a request in Chromium.
  *
- *     npx node tools/time-start.ts [REPOSITORY] [--port 4340] [--keep]
+ *     node tools/time-start.ts [REPOSITORY] [--port 4340] [--keep]
  */
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -14,7 +14,7 @@ jobs:
   shard:
     runs-on: ubuntu-24.04
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       # WebKit and the exported lessons run in namespaces of their own.
       options: --privileged --init --shm-size=2g
     # About three times what a shard should take.

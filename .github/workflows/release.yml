@@ -27,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - name: Compare the tag with package.json
         run: |
           version=$(node --print 'require("./package.json").version')

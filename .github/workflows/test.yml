@@ -19,7 +19,7 @@ jobs:
   nearest:
     runs-on: ubuntu-24.04
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       # WebKit and the exported lessons run in namespaces of their own.
       options: --privileged --init --shm-size=2g
     timeout-minutes: 60
@@ -66,7 +66,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: npm run setup
       - run: npm run build -- --local
       - run: npx faultline doctor sandbox-templates/fastapi-pair

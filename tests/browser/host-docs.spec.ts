@@ -1,7 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { projectNode } from '../../src/node/bootstrap/node.mjs'
 import { expect, test } from './test.ts'
 
 /** Opens Swagger UI and ReDoc of a service of `faultline host` in a browser that can reach only this machine. */
@@ -13,7 +12,7 @@ test.describe.configure({ mode: 'serial', timeout: 120_000 })
 
 test.beforeAll(async () => {
   host = spawn(
-    projectNode(),
+    process.execPath,
     [
       '--disallow-code-generation-from-strings',
       path.join(ROOT, 'src/cli/main.ts'),

@@ -7,7 +7,7 @@ import { siteOf, type Site } from './sites.ts'
 
 const SITES: Record<Site, { root: string[]; command: string }> = {
   real: { root: UNPACKED_DIST, command: 'npm run build -- --local' },
-  fixture: { root: FIXTURE_ROOTS, command: 'npx node tools/fixture-site.ts' },
+  fixture: { root: FIXTURE_ROOTS, command: 'node tools/fixture-site.ts' },
 }
 
 /** Serves each site once a spec needs it, so that the other one need not be built. */

@@ -40,7 +40,7 @@ export async function inWebKit(
       await driver.stop()
     }
   }
-  test.skip(true, 'no WebKitGTK with JSPI, 2.54 or later, on this machine (npx node tools/webkit/install.ts)')
+  test.skip(true, 'no WebKitGTK with JSPI, 2.54 or later, on this machine (node tools/webkit/install.ts)')
 }
 
 async function startDriver(prefix: readonly string[]): Promise<{ url: string; stop(): Promise<unknown> }> {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { SHORT_LIVED_FLAGS, FLAGS } from '../../src/node/sandbox/permissions.ts'
 
-it("the project's own Node knows the flags that save the sandbox compiling", () => {
+it('this Node knows the flags that save the sandbox compiling', () => {
   expect(FLAGS).toContain('--no-wasm-inlining-call-indirect')
   const { status, stderr } = spawnSync(process.execPath, [...FLAGS, ...SHORT_LIVED_FLAGS, '-e', 'process.exit(7)'], {
     encoding: 'utf8',

@@ -2,15 +2,14 @@ import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { checkNode, projectNode } from '../../src/node/bootstrap/node.mjs'
+import { checkNode } from '../../src/node/bootstrap/node.mjs'
 import { ROOT } from '../../src/node/system/paths.ts'
 import { tempFolder } from './temp.ts'
 
 describe('what a machine needs', () => {
-  it('is Node 20.20 or later', () => {
-    expect(() => checkNode('20.19.4')).toThrow('Node 20.20 or later is needed to set up (this is 20.19.4)')
-    expect(() => checkNode('18.20.0')).toThrow('nodejs.org')
-    for (const version of ['20.20.0', '22.1.0', '26.10.0']) checkNode(version)
+  it('is Node 26 or later', () => {
+    expect(() => checkNode('24.16.0')).toThrow(/Node 26 or later, and this is 24\.16\.0.*nodejs\.org/)
+    for (const version of ['26.0.0', '100.1.0']) checkNode(version)
   })
 
   it('is Python 3.9 or later, and the message says how to get or name it', () => {
@@ -22,11 +21,6 @@ describe('what a machine needs', () => {
     const old = tempFolder({ python3: '#!/bin/sh\necho 3.8\n' })
     fs.chmodSync(path.join(old, 'python3'), 0o755)
     expect(run({ PATH: `${old}:/bin` })).toContain('(python3 is 3.8)')
-  })
-
-  it('is brought along for the rest: the Node that the tests run on', () => {
-    const version = spawnSync(projectNode(), ['--version'], { encoding: 'utf8' }).stdout
-    expect(Number(/^v(\d+)/.exec(version)![1])).toBeGreaterThanOrEqual(26)
   })
 })
 

@@ -5,7 +5,7 @@ import { ROOT } from '../../src/node/system/paths.ts'
 import { ranges } from '../../tools/reference/spec.ts'
 import { GENERATED } from '../../tools/reference/write.ts'
 
-it.each(Object.entries(GENERATED))('%s is up to date; if not, run: npx node tools/reference/write.ts', (file, make) => {
+it.each(Object.entries(GENERATED))('%s is up to date; if not, run: node tools/reference/write.ts', (file, make) => {
   expect(readFileSync(path.join(ROOT, file), 'utf8')).toBe(make())
 })
 

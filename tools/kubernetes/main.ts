@@ -7,7 +7,7 @@ import { compareMessages, KNOWN_DIFFERENCES, recordMessages } from './messages.t
 import { SCENARIOS } from './scenarios.ts'
 import { findManifests, objections } from './validate.ts'
 
-const USAGE = `npx node tools/kubernetes/main.ts COMMAND
+const USAGE = `node tools/kubernetes/main.ts COMMAND
   start               runs the real control plane until Ctrl-C
   messages            compares the lab's errors with the real API server's, for manifests with one mistake each
   record [NAME...]    records scenarios on the real control plane, and compares the lab with them

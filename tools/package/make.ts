@@ -17,6 +17,7 @@ export const PACKAGE = path.join(CACHE, 'faultline')
 
 /** Files of the project that the command reads, at the same paths. */
 const READ = [
+  'src/node/bootstrap/node.mjs',
   'src/node/bootstrap/run.mjs',
   'src/node/packages/best_files.py',
   'src/node/packages/list_files.py',
@@ -39,7 +40,7 @@ const READ = [
 const PASSED_OVER = /__pycache__|\.pyc$|node_modules/
 
 const packageJson = () => {
-  const { name, version, description, license, optionalDependencies } = JSON.parse(
+  const { name, version, description, license, engines } = JSON.parse(
     fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8'),
   ) as Record<string, unknown>
   return {
@@ -48,10 +49,9 @@ const packageJson = () => {
     description,
     license,
     type: 'module',
-    engines: { node: '>=20.20' },
+    engines,
     bin: { faultline: 'bin/faultline.mjs' },
     exports: { './world': './dist/world.js', './package.json': './package.json' },
-    optionalDependencies,
     sourceDigest: sourceDigest(),
   }
 }

@@ -78,7 +78,7 @@ function blocksOf(program: Command): string[] {
 export const commandReference = (): string =>
   `${[
     '# Command reference',
-    '<!-- Generated from src/cli/program by `npx node tools/reference/write.ts`. Do not edit. -->',
+    '<!-- Generated from src/cli/program by `node tools/reference/write.ts`. Do not edit. -->',
     'This page lists every command of `faultline`. For examples, run `npx faultline COMMAND --help`.',
     ...blocksOf(makeProgram(() => {})),
   ].join('\n\n')}\n`

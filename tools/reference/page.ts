@@ -56,7 +56,7 @@ export function referencePage(): string {
   return [
     '# The files of a course, key by key',
     '',
-    'Generated from the schemas that read the files: `npx node tools/reference/write.ts`. [AUTHORING.md](AUTHORING.md) explains how to write a lesson.',
+    'Generated from the schemas that read the files: `node tools/reference/write.ts`. [AUTHORING.md](AUTHORING.md) explains how to write a lesson.',
     '',
     'Every course site also serves these keys as a JSON Schema, `schema.json`. Editors complete a YAML file that begins with',
     '`# yaml-language-server: $schema=https://YOUR-SITE/schema.json`.',

@@ -46,7 +46,7 @@ export const specIndex = (): string =>
     "Every rule is cited by a test that enforces it: `it('[T1] ...')`.",
     'Rules are never renumbered. A new rule takes the next free number with its prefix.',
     '',
-    'This index is generated from the pages in `docs/spec` by `npx node tools/reference/write.ts`.',
+    'This index is generated from the pages in `docs/spec` by `node tools/reference/write.ts`.',
     '',
     '| area | rules |',
     '|---|---|',

@@ -47,6 +47,6 @@ export function requirePublishedEdition(root: string): void {
   )
     throw new Error(
       `No release: edition ${latest} of the lessons is not published. ` +
-        'Run `npx node tools/release/publish-edition.ts`, and commit the result.',
+        'Run `node tools/release/publish-edition.ts`, and commit the result.',
     )
 }

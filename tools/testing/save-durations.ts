@@ -1,4 +1,4 @@
-/** `npx node tools/testing/save-durations.ts RESULTS`: takes the jobs' durations from the results of a complete run. */
+/** `node tools/testing/save-durations.ts RESULTS`: takes the jobs' durations from the results of a complete run. */
 import fs from 'node:fs'
 import { fail } from '../../src/node/bootstrap/run.mjs'
 import { DURATIONS, DURATIONS_FILE } from './durations.ts'

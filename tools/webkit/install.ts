@@ -2,8 +2,8 @@
  * Installs a WebKit with JSPI for the tests, on a Debian or Ubuntu whose own is older than 2.54. It downloads Debian
  * 13's packages and unpacks them into the user's cache folder, so it needs no root and changes nothing in the system.
  *
- *     npx node tools/webkit/install.ts                  from the Debian mirrors in apt's settings
- *     npx node tools/webkit/install.ts --mirror URL     from this Debian mirror
+ *     node tools/webkit/install.ts                  from the Debian mirrors in apt's settings
+ *     node tools/webkit/install.ts --mirror URL     from this Debian mirror
  */
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import { checkNode, projectNode } from './node.mjs'
+import { checkNode } from './node.mjs'
 import { GROUPS } from './package-groups.mjs'
 import { ensurePackages, isInstalled } from './packages.mjs'
 import { findPython } from './python.mjs'
@@ -30,32 +30,30 @@ function fetchWheelsAhead() {
 /** These start with the first group of packages, and install the others while they work. */
 const INSTALLING = ['setup.ts', 'build.ts', 'start.ts']
 
-/** Makes the packages and the project's Node ready. Returns the path of that Node. */
+/** Makes the packages ready. */
 export async function bootstrap({ isFirstGroupEnough = false } = {}) {
   checkMachine()
   const fetching = fetchWheelsAhead()
   await ensurePackages().finally(() => fetching)
   ensureShim()
-  const node = projectNode()
   if (!isFirstGroupEnough && !GROUPS.every(isInstalled)) {
     // It explains its own failures.
-    const code = await run(node, [path.join(ROOT, 'tools/setup.ts'), '--npm'], { stdio: ['ignore', 2, 2] })
+    const code = await run(process.execPath, [path.join(ROOT, 'tools/setup.ts'), '--npm'], { stdio: ['ignore', 2, 2] })
     if (code !== 0) process.exit(code)
   }
-  return node
 }
 
 /**
- * The entry point of `npm start`, `npm test` and `npm run build`. It runs on any Node from 20.20 on with nothing
- * installed, then starts a TypeScript file on the project's Node.
+ * The entry point of `npm start`, `npm test` and `npm run build`. It runs with nothing installed, installs the
+ * packages, and then starts a TypeScript file.
  *
  * @param {string} entry path below tools/
  * @param {string[]} args
  */
 export async function launch(entry, args = process.argv.slice(2)) {
   try {
-    const node = await bootstrap({ isFirstGroupEnough: INSTALLING.includes(entry) })
-    process.exitCode = await run(node, [path.join(ROOT, 'tools', entry), ...args])
+    await bootstrap({ isFirstGroupEnough: INSTALLING.includes(entry) })
+    process.exitCode = await run(process.execPath, [path.join(ROOT, 'tools', entry), ...args])
   } catch (error) {
     fail(error)
   }

@@ -12,7 +12,7 @@
  */
 export const GROUPS = ['set-up', 'page', 'tools']
 
-/** What set-up itself imports, besides the project's Node. */
+/** What set-up itself imports. */
 const OF_SETUP = `
   @exodus/bytes @hono/node-server @noble/hashes @prometheus-io/lezer-promql @renovatebot/pep440 chardet fflate hono
   modern-tar pyodide re2js smol-toml temporal-polyfill yaml zod
@@ -40,8 +40,8 @@ const topOf = (/** @type {string} */ place) => place.slice('node_modules/'.lengt
  * @param {Group} group
  */
 export function membersOf(locked, group) {
-  const { devDependencies = {}, optionalDependencies = {} } = locked['']
-  const ofSetup = withDependencies(locked, [...Object.keys(optionalDependencies), ...OF_SETUP])
+  const { devDependencies = {} } = locked['']
+  const ofSetup = withDependencies(locked, OF_SETUP)
   if (group === 'set-up') return [...ofSetup]
   const early = Object.keys(devDependencies).filter((name) => !OF_TOOLS.includes(name))
   const ofPage = withDependencies(locked, [...ofSetup, ...early])

@@ -42,9 +42,7 @@ export async function ensurePackages() {
   const isComplete = matchesInstalled()
   if (!isComplete) console.error('  npm packages ...')
   if (!fs.existsSync(MODULES)) return installGroup('set-up')
-  // Windows locks the file of a running program. `ci` clears the folder first, so it would fail on our own Node.
-  const verb = process.platform === 'win32' ? ['install', '--no-save'] : ['ci']
-  if (!isComplete && (await run(...npm([...verb, ...OPTIONS]))) !== 0) throw new Error(NOT_INSTALLED)
+  if (!isComplete && (await run(...npm(['ci', ...OPTIONS]))) !== 0) throw new Error(NOT_INSTALLED)
   for (const group of GROUPS) fs.writeFileSync(stampOf(group), lockHash())
 }
 
@@ -87,7 +85,7 @@ async function installIn(folder, group, registry) {
   const retries = registry === undefined ? [] : ['--fetch-retries=0']
   const { code, errors } = await askNpm(['ci', '--ignore-scripts', ...retries, ...OPTIONS], folder)
   if (code !== 0) return errors.trim() || `npm ended with code ${code}.`
-  // npm leaves out an optional package that it cannot fetch, such as the project's Node, and says nothing.
+  // npm leaves out an optional package that it cannot fetch, such as a bundler's native part, and says nothing.
   const lost = Object.entries(packages).find(
     ([place, { os, cpu, libc }]) =>
       `${os} ${cpu}` === `${process.platform} ${process.arch}` && !libc && !fs.existsSync(path.join(folder, place)),

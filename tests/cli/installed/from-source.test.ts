@@ -94,7 +94,7 @@ describe('where the package is not built', () => {
   beforeAll(() => {
     address = repositoryOf(repository, ['bin', 'src/node/bootstrap', 'tools/prepare.mjs', 'tools/package'], () => {
       const manifest = JSON.parse(fs.readFileSync(path.join(ROOT, 'package.json'), 'utf8')) as object
-      const alone = { ...manifest, devDependencies: {}, optionalDependencies: {} }
+      const alone = { ...manifest, devDependencies: {} }
       fs.writeFileSync(path.join(repository, 'package.json'), JSON.stringify(alone))
     })
   }, 60_000)

@@ -70,7 +70,7 @@ export default function PlacesDialog({ onClose, onDownload }: { onClose(): void;
           {lesson.runtime === 'webcontainer' && ' This lesson asks for it.'}
         </Option>
         <Option {...option} kind="host" title="On your computer">
-          Real ports for curl, your browser and other tools. It needs Node.js 20.20 or later and a copy of Faultline.
+          Real ports for curl, your browser and other tools. It needs Node.js 26 or later and a copy of Faultline.
         </Option>
       </fieldset>
       {kind === 'host' && (
