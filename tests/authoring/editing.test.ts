@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   editsAfterReport,
@@ -99,7 +99,7 @@ describe('[AU5] a view', () => {
     expect(shown(draft, { kind: 'mutant', name: 'greets-nobody' })).toMatch(/\{"hello": ""\}\n# More/)
   })
 
-  it('shows whatever was typed, and leaves the layers below alone', () => {
+  it('shows whatever was typed, and leaves the layers below alone', async () => {
     const lines = shown(EXAMPLE, SOLUTION!).split('\n')
     const line = fc.oneof(
       fc.constantFrom(...lines),
@@ -109,7 +109,7 @@ describe('[AU5] a view', () => {
     const text = fc
       .tuple(fc.nat(lines.length), fc.nat(3), fc.array(line, { maxLength: 4 }))
       .map(([at, gone, added]) => lines.toSpliced(at, gone, ...added).join('\n'))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(SOLUTION!, MUTANT!),
         fc.array(text, { minLength: 1, maxLength: 3 }),

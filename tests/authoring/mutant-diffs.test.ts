@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { LessonFiles } from '../../src/authoring/lesson-host.ts'
 import { rewriteMutantsAsDiffs } from '../../src/authoring/mutant-diffs.ts'
@@ -73,7 +73,7 @@ describe('[G32] rewriting whole files as diffs', () => {
       .map(([lines, end]) => lines.join('\n') + end)
     let rewritten = 0
     await fc.assert(
-      fc.asyncProperty(text, text, async (solution, wrong) => {
+      fc.property(text, text, async (solution, wrong) => {
         fc.pre(solution !== wrong)
         const files = lessonFiles({ [`solution/${MAIN}`]: solution, [WHOLE]: wrong })
         const { before, after } = await rewrite(files)

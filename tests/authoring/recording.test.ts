@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { findPython } from '../../src/node/bootstrap/python.mjs'
 import { exampleDraft } from '../../src/authoring/editing/new-drafts.ts'
@@ -150,19 +150,18 @@ def test_it(lab: Lab, draw):
     expect(text).not.toContain('elapsed')
   })
 
-  it('is valid Python, whatever was typed or returned', () => {
+  it('is valid Python, whatever was typed or returned', async () => {
     const text = fc.oneof(fc.string(), fc.constantFrom('"', '\\', '{', '}}', '"""', '\n', 'class', 'o-1', 'Ada', 'é'))
     const data = fc.dictionary(text, fc.oneof(text, fc.jsonValue({ maxDepth: 1 })), { maxKeys: 3 })
-    const checks = fc
-      .sample(fc.tuple(text, text, data, data), { seed: 58, numRuns: 300 })
-      .map(([title, path, json, body]) => {
-        const acts = [sent('PUT', `/${path}`, json, 200, body), sent('GET', `/a/${path}/o-1`, null, 200, [body])]
-        return writeCheck(
-          acts,
-          { ...ABOUT, title, hint: title },
-          { pauses: true, fields: true, setUp: [], drawn: findDrawableValues(acts) },
-        )
-      })
+    const samples = await fc.sample(fc.tuple(text, text, data, data), { seed: 58, numRuns: 300 })
+    const checks = samples.map(([title, path, json, body]) => {
+      const acts = [sent('PUT', `/${path}`, json, 200, body), sent('GET', `/a/${path}/o-1`, null, 200, [body])]
+      return writeCheck(
+        acts,
+        { ...ABOUT, title, hint: title },
+        { pauses: true, fields: true, setUp: [], drawn: findDrawableValues(acts) },
+      )
+    })
     const program = 'import json, sys\nfor text in json.load(sys.stdin.buffer): compile(text, text, "exec")'
     const [python = '', ...args] = findPython()
     expect(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import {
   applyEdits,
@@ -33,8 +33,8 @@ const FILES: Files = Object.fromEntries<Files[string]>([
 ])
 
 describe('a file', () => {
-  it('is its bytes again, whatever they are, and text only where they are UTF-8', () => {
-    fc.assert(
+  it('is its bytes again, whatever they are, and text only where they are UTF-8', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         const file = toFileContent(bytes)
         expect(toFileBytes(file)).toEqual(bytes)

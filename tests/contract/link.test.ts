@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { deflateSync, strToU8 } from 'fflate'
 import { describe, expect, it } from 'vitest'
 import type { RunLink } from '../../src/contract/link.ts'
@@ -55,7 +55,7 @@ describe('[L3] a link to a run', () => {
     expect(writeLink(LINK)).toMatch(/^\/run\/1\.[\w-]+$/)
   })
 
-  it('brings any files, requests and edits back', () => {
+  it('brings any files, requests and edits back', async () => {
     const text = fc.string({ unit: 'binary' })
     const path = fc.stringMatching(/^[a-z_]{1,8}(\/[a-z_]{1,8}){0,3}\.py$/)
     const t = fc.nat(1e15)
@@ -78,7 +78,7 @@ describe('[L3] a link to a run', () => {
       fc.record({ type: fc.constantFrom('crash' as const, 'stop' as const), process: text }),
       fc.record({ type: fc.constant('clear' as const), id: text }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.dictionary(path, fc.option(text), { noNullPrototype: true }),
         fc.integer(),

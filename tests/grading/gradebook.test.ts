@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatCsvInDialect, parseCsv } from '../../src/grading/csv.ts'
 import type { Assignment } from '../../src/grading/gradebook/columns.ts'
@@ -196,9 +196,9 @@ describe('[GR6] a gradebook of Moodle', () => {
   })
 })
 
-it('[GR6] reads back any table that it has written', () => {
+it('[GR6] reads back any table that it has written', async () => {
   const cell = fc.string({ unit: fc.constantFrom(...'a1é ,;\t"\n\r') }).map((text) => `a${text}`)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(cell, { minLength: 1 })), fc.constantFrom(',', ';', '\t'), (rows, separator) => {
       expect(
         parseCsv(formatCsvInDialect({ separator, marked: false, decimal: '.' }, rows), separator).map(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { decodeFile } from '../../src/contract/decode-text.ts'
 import { gradedFiles } from '../../src/contract/learner-files.ts'
@@ -67,7 +67,7 @@ async function pack({ layout, main, pricesMark, encoding, clutter, wrappings }: 
 }
 
 it('[GR15] renaming, wrapping, zipping or clutter never changes the code that is graded', async () => {
-  const learners = fc.sample(submission, { seed: Number(process.env['LAW_SEED'] ?? 1), numRuns: 300 })
+  const learners = await fc.sample(submission, { seed: Number(process.env['LAW_SEED'] ?? 1), numRuns: 300 })
   const uploads = await Promise.all(learners.map(async (one, i) => under(`class/learner${i}/`, await pack(one))))
   const { attempts } = await classOf(Object.assign({}, ...uploads), { lesson: HELLO })
   for (const { learner, graded, files } of attempts) {

@@ -1,6 +1,6 @@
 import { symlinkSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createZip } from '../../src/node/archive/zip.ts'
 import type { Class } from '../../src/grading/read-class.ts'
@@ -227,9 +227,9 @@ describe('[GR1] a class', () => {
   })
 })
 
-it('[GR3] reads the names of Canvas and Moodle, whatever the learner has called the file', () => {
+it('[GR3] reads the names of Canvas and Moodle, whatever the learner has called the file', async () => {
   const original = fc.stringMatching(/^[\w (),-]{1,20}\.(py|zip)$/)
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.stringMatching(/^[a-zé]{1,12}$/),
       fc.integer({ min: 100, max: 1e7 }),

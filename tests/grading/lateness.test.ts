@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createZip } from '../../src/node/archive/zip.ts'
 import type { Class } from '../../src/grading/read-class.ts'
@@ -167,11 +167,11 @@ describe('[GR4] a written time', () => {
     .integer({ min: Date.UTC(2020, 0) / 60_000, max: Date.UTC(2040, 0) / 60_000 })
     .map((minute) => minute * 60_000)
 
-  it('is read as these languages write it', () => {
+  it('is read as these languages write it', async () => {
     const formats = ['en-US', 'en-GB', 'de', 'fr', 'es', 'it', 'pt', 'nl', 'pl', 'ru', 'ja'].map(
       (language) => new Intl.DateTimeFormat(language, { dateStyle: 'full', timeStyle: 'short', timeZone: 'UTC' }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(minutes, fc.constantFrom(...formats), (at, format) => {
         expect(readTime(format.format(at)), format.format(at)).toEqual({ clock: at })
       }),
@@ -187,8 +187,8 @@ describe('[GR4] a written time', () => {
     ])
   })
 
-  it('is read as ISO 8601, with any zone', () => {
-    fc.assert(
+  it('is read as ISO 8601, with any zone', async () => {
+    await fc.assert(
       fc.property(
         minutes,
         fc.constantFrom('Z', '+01:00', '-0530', '+00:00'),

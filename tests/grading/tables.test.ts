@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { rankAttempts, type GradedAttempt } from '../../src/grading/best-attempt.ts'
 import { csvCell } from '../../src/grading/csv.ts'
@@ -180,7 +180,7 @@ it('[G8] is proved with a submission for each thing that the manual says one cou
   expect(HOSTILE.map(({ tries }) => rows.find((row) => row.startsWith(tries)))).toEqual(rows)
 })
 
-it('[G9] keeps text as text, whatever it is', () => {
+it('[G9] keeps text as text, whatever it is', async () => {
   expect(csvCell('=1+1')).toBe("'=1+1")
   expect(csvCell('@a,"b"')).toBe('"\'@a,""b"""')
   const tagsOf = (text: string): string[][] => {
@@ -204,7 +204,7 @@ it('[G9] keeps text as text, whatever it is', () => {
     })
   }
   const harmless = tagsOf('a')
-  fc.assert(
+  await fc.assert(
     fc.property(anyText, (name) => {
       expect(/^"?[=+\-@\t\r]/.test(csvCell(name))).toBe(false)
       expect(escapeMarkup(name)).not.toMatch(/[<>"']|[\x00-\x08]/)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readFileSync, readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { TimedCommand, WorldCommand } from '../../src/contract/commands.ts'
@@ -270,7 +270,7 @@ describe('a world', () => {
 
   it('[L1] replays its recorded commands to the same hash', async () => {
     await fc.assert(
-      fc.asyncProperty(seeds, session, async (seed, plan) => {
+      fc.property(seeds, session, async (seed, plan) => {
         const live = await booted(setup(seed))
         await play(live, plan)
         await settle(live)
@@ -291,7 +291,7 @@ describe('a world', () => {
 
   it('[L1] numbers its events without gaps, in time that never falls', async () => {
     await fc.assert(
-      fc.asyncProperty(seeds, session, async (seed, plan) => {
+      fc.property(seeds, session, async (seed, plan) => {
         const world = await booted(setup(seed))
         await play(world, plan)
         await settle(world)
@@ -312,7 +312,7 @@ describe('a world', () => {
 
   it('[C1] goes on from a checkpoint as if it had never gone away', async () => {
     await fc.assert(
-      fc.asyncProperty(seeds, session, session, session, async (seed, before, after, between) => {
+      fc.property(seeds, session, session, session, async (seed, before, after, between) => {
         const world = await booted(setup(seed))
         await play(world, before)
         const checkpoint = world.checkpoint()
@@ -341,7 +341,7 @@ describe('a world', () => {
     async (type) => {
       let hits = 0
       await fc.assert(
-        fc.asyncProperty(seeds, SPECS[type], mode, async (seed, one, which) => {
+        fc.property(seeds, SPECS[type], mode, async (seed, one, which) => {
           const world = await booted(setup(seed))
           await world.runUntil(0.2e9)
           world.apply({ type: 'arm', id: 'f', spec: one, scope: { duration: 700, ...which } })

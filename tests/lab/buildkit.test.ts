@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { containerPath } from '../../src/contract/container.ts'
 import { readDockerfile } from '../../src/lab/dockerfile/dockerfile.ts'
@@ -64,7 +64,7 @@ describe('[P33] the variables of a Dockerfile', () => {
     expect(read(lines).problems).toMatchObject([{ line: 2, message: expect.stringContaining(message) }]),
   )
 
-  it('keep any value, however it is quoted and continued', () => {
+  it('keep any value, however it is quoted and continued', async () => {
     const piece = fc.tuple(
       fc.string({ unit: fc.constantFrom(...'a=$ {}#"\'\\é<'), minLength: 1 }),
       fc.constantFrom<(text: string) => string>(
@@ -75,7 +75,7 @@ describe('[P33] the variables of a Dockerfile', () => {
       ),
       fc.constantFrom('', '\\\n', '\\ \t\r\n  # why\n\n'),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { minLength: 1 }), fc.constantFrom('ENV A=', 'ENV A ', 'ARG A='), (pieces, start) => {
         const written = pieces.map(([text, quote, gap]) => gap + quote(text)).join('')
         const X = pieces.map(([text]) => text).join('')

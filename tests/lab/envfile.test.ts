@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readEnvFile } from '../../src/lab/compose/envfile.ts'
 import { createProblems } from '../../src/lab/problems.ts'
@@ -47,9 +47,9 @@ describe('.env', () => {
     ])
   })
 
-  it('reads back whatever is written in quotes, and never throws', () => {
+  it('reads back whatever is written in quotes, and never throws', async () => {
     const text = fc.string({ maxLength: 30, unit: fc.constantFrom(...'ab1 #=:$\\\n\t"{}é') })
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (one, other) => {
         const double = (value: string) => `"${value.replace(/[\\"$]/g, '\\$&')}"`
         expect(read(`A='${one.replaceAll('\\', '/')}'\nB=${double(other)} # c\nLAST=1`)).toEqual({

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { inferRunEffects } from '../../src/lab/dockerfile/run-effects.ts'
 import { readLab } from '../../src/lab/read-lab.ts'
@@ -126,8 +126,8 @@ describe('what Compose starts, a lab starts', () => {
       { name: 'cache', networks: ['default'] },
     ]))
 
-  it('a range publishes each of its ports', () =>
-    fc.assert(
+  it('a range publishes each of its ports', async () =>
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 7000 }),
         fc.integer({ min: 1, max: 60_000 }),
@@ -160,9 +160,9 @@ describe('RUN lines', () => {
     expect(inferRunEffects(line, '/').unknown).toEqual(unknown),
   )
 
-  it('finds the commands between any separators', () => {
+  it('finds the commands between any separators', async () => {
     const command = fc.constantFrom('make', 'make "a && b"', "make 'a; b'", 'make | tee x', 'make 2>&1')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(command), fc.constantFrom(' && ', '||', '; ', '\n'), (commands, separator) => {
         expect(inferRunEffects(commands.join(separator), '/').unknown).toEqual(commands)
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { gitHubPath, parseGitHubAddress } from '../../src/lib/github-address.ts'
 
@@ -34,13 +34,13 @@ it.each([
   expect(() => parseGitHubAddress(text)).toThrow(message)
 })
 
-it('[PG12] reads back any address that it writes', () => {
+it('[PG12] reads back any address that it writes', async () => {
   const address = fc.record({
     owner: fc.stringMatching(/^[a-z\d][a-z\d-]{0,8}$/),
     repo: fc.stringMatching(/^\w[\w-]{0,8}$/),
     refAndPath: fc.array(fc.string({ minLength: 1 }).filter((part) => !/\/|^\.\.?$|^refs$/.test(part))),
   })
-  fc.assert(
+  await fc.assert(
     fc.property(address, (given) => void expect(parseGitHubAddress(`github.com/${gitHubPath(given)}`)).toEqual(given)),
     { seed: 3, numRuns: 200 },
   )

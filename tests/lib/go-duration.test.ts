@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseDuration } from '../../src/lib/go-duration.ts'
 
@@ -26,9 +26,9 @@ it.each(['', '-', '10', '00', '.s', 's', '1d', '1S', ' 1s', '1s ', '1s-1s', '1e3
   },
 )
 
-it('adds up terms in any order', () => {
+it('adds up terms in any order', async () => {
   const units = Object.entries({ ns: 1, us: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(99_999), fc.constantFrom(...units)), { minLength: 1 }), (terms) => {
       const sum = terms.reduce((ns, [count, [, size]]) => ns + BigInt(count) * BigInt(size), 0n)
       expect(parseDuration(terms.map(([count, [unit]]) => `${count}${unit}`).join(''))).toBe(sum)

@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { canonicalJson } from '../../src/lib/canonical-json.ts'
 import { pop, push, remove, type Timed } from '../../src/lib/priority-queue.ts'
 import { hashToUnitFloat, nextFloat, nextUint32, seedStream } from '../../src/lib/random.ts'
 
 describe('the queue', () => {
-  it('[T1] gives events by time, and by the order of scheduling at one time', () => {
-    fc.assert(
+  it('[T1] gives events by time, and by the order of scheduling at one time', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(99), { minLength: 40, maxLength: 60 }), fc.array(fc.nat(60)), (times, removed) => {
         const heap: Timed[] = []
         times.forEach((t, seq) => push(heap, { t, seq }))
@@ -79,11 +79,11 @@ function reference([a0, b0, c0, d0]: number[], count: number): number[] {
   })
 }
 
-it('[L1] canonical JSON does not depend on the order of keys, nor on undefined members', () => {
+it('[L1] canonical JSON does not depend on the order of keys, nor on undefined members', async () => {
   expect(canonicalJson({ b: [1, { y: 'ä', x: null }], a: undefined, c: true })).toBe(
     '{"b":[1,{"x":null,"y":"ä"}],"c":true}',
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(canonicalJson(reversed(value))).toBe(canonicalJson(value))
       // JSON turns -0 into 0.

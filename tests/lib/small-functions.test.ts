@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { sameBytes, toHex } from '../../src/lib/bytes.ts'
 import { getErrorMessage } from '../../src/lib/error-message.ts'
@@ -7,9 +7,9 @@ import { isRecord } from '../../src/lib/is-record.ts'
 import { percentDecode } from '../../src/lib/percent-decode.ts'
 import { plural } from '../../src/lib/plural.ts'
 
-it('toHex and sameBytes agree with Node’s Buffer', () => {
+it('toHex and sameBytes agree with Node’s Buffer', async () => {
   const few = fc.uint8Array({ maxLength: 2, max: 1 })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array(), few, few, (bytes, a, b) => {
       expect(toHex(bytes)).toBe(Buffer.from(bytes).toString('hex'))
       expect(sameBytes(a, b)).toBe(Buffer.from(a).equals(b))

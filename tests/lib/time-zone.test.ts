@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { daysAfter } from '../../src/grading/lateness/deadline.ts'
 import { addDays, zonedTimeToUtc, isTimeZone, offsetAt } from '../../src/lib/time-zone.ts'
@@ -48,8 +48,8 @@ const nearChange = fc
 const RUNS = { seed: 1, numRuns: 3000 }
 
 describe('[GR5] across a change of the clocks', () => {
-  it('offsets, and the moments of times that are skipped or come twice, agree with Temporal', () => {
-    fc.assert(
+  it('offsets, and the moments of times that are skipped or come twice, agree with Temporal', async () => {
+    await fc.assert(
       fc.property(nearChange, fc.constantFrom(-DAY, DAY), ({ zone, at }, side) => {
         expect(offsetAt(at, zone)).toBe(zoned(at, zone).offsetNanoseconds / 1e6)
         const clock = at + offsetAt(at + side, zone)
@@ -60,8 +60,8 @@ describe('[GR5] across a change of the clocks', () => {
     )
   })
 
-  it('adding days agrees with Temporal', () => {
-    fc.assert(
+  it('adding days agrees with Temporal', async () => {
+    await fc.assert(
       fc.property(nearChange, fc.oneof(fc.integer({ min: -5, max: 5 }), fc.nat(400)), ({ zone, at }, days) => {
         expect(addDays(at, days, zone)).toBe(zoned(at, zone).add({ days }).epochMilliseconds)
       }),
@@ -69,9 +69,9 @@ describe('[GR5] across a change of the clocks', () => {
     )
   })
 
-  it("a deadline and each late day last until the end of the deadline's minute", () => {
+  it("a deadline and each late day last until the end of the deadline's minute", async () => {
     const delay = fc.oneof(fc.constantFrom(-1, 0, MINUTE - 1, MINUTE), fc.integer({ min: -DAY / 8, max: DAY / 8 }))
-    fc.assert(
+    await fc.assert(
       fc.property(nearChange, fc.boolean(), fc.nat(6), delay, ({ zone, at: due }, hasZone, day, ms) => {
         const lastMinute = (days: number): number => zoned(due, hasZone ? zone : 'UTC').add({ days }).epochMilliseconds
         const at = lastMinute(day) + ms

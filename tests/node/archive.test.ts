@@ -1,5 +1,6 @@
+import { createHash } from 'node:crypto'
 import { gzipSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { strToU8, zipSync } from 'fflate'
 import { packTar } from 'modern-tar'
 import { afterEach, expect, it } from 'vitest'
@@ -38,7 +39,8 @@ it('no name in a zip leads out of it, and none of its files fills the memory', a
   const { files, left } = await read({ '../../usr/lib/x': strToU8('x'), 'main.py': strToU8('') })
   expect([Object.keys(files), left.map((one) => one.path)]).toEqual([['main.py'], ['../../usr/lib/x']])
   remove()
-  const small = strToU8('x')
+  // An entry has to be large enough to unpack to what it claims, or the zip is refused as damaged.
+  const small = createHash('shake256', { outputLength: 70_000 }).digest()
   await expect(read({ a: small, b: small, c: small, d: small, e: small }, sayingLarge)).rejects.toThrow(
     'it holds more than 256 MB',
   )
@@ -84,7 +86,7 @@ it('[GR2] an archive that is cut or has a changed byte gives its files unchanged
     gzipSync(await tarOf({ 'main.py': text })),
   ]
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(...archives), fc.nat(), fc.nat(255), async (archive, index, flip) => {
+    fc.property(fc.constantFrom(...archives), fc.nat(), fc.nat(255), async (archive, index, flip) => {
       const at = index % archive.length
       const damaged = flip < 50 ? archive.subarray(0, at) : archive.with(at, archive[at]! ^ flip)
       const read = await filesInArchive(damaged, 'a.zip').catch((error: unknown) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ProcessInput, ProcessOutput, ProcessSpec } from '../../src/contract/process.ts'
 import { DEFAULT_EPOCH } from '../../src/contract/run.ts'
@@ -235,8 +235,8 @@ export function describeBrokers({ cases, seeds, length }: Effort): void {
     it.each(seeds)(
       '[B5] the next client is served, whatever the last one said (seed %i)',
       { timeout: 600_000 },
-      (seed) => {
-        fc.assert(
+      async (seed) => {
+        await fc.assert(
           fc.property(fc.array(sayings(spoken), { minLength: 1, maxLength: 12 }), (said) => {
             const server = new Server(spoken)
             inTime(() => {
@@ -254,8 +254,8 @@ export function describeBrokers({ cases, seeds, length }: Effort): void {
     it.each(seeds)(
       '[B5] a message counts the same in one piece and in many (seed %i)',
       { timeout: 600_000 },
-      (seed) => {
-        fc.assert(
+      async (seed) => {
+        await fc.assert(
           fc.property(
             fc.array(fc.constantFrom(...spoken.messages), { minLength: 1, maxLength: 4 }),
             fc.integer({ min: 1, max: 40 }),
@@ -277,8 +277,8 @@ export function describeBrokers({ cases, seeds, length }: Effort): void {
     it.each(seeds)(
       '[B5] long input takes time for its length, in small pieces too (seed %i)',
       { timeout: 600_000 },
-      (seed) => {
-        fc.assert(
+      async (seed) => {
+        await fc.assert(
           fc.property(sayings(spoken), fc.constantFrom(7, 1460), (message, size) => {
             const server = new Server(spoken)
             const all = new Uint8Array(5 * length)

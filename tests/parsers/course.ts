@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readExperiment } from '../../src/checks/chaos/read.ts'
 import { renderReadme } from '../../src/course/lesson/readme.ts'
 import { FRONT, lessonFiles, parse } from '../course/lesson/helpers.ts'

@@ -1,5 +1,5 @@
 import { deflateSync, strToU8 } from 'fflate'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { asShared } from '../../src/authoring/sharing/for-learners.ts'
 import { readLessonLink } from '../../src/authoring/sharing/link.ts'
@@ -142,13 +142,16 @@ const FUZZED: Record<string, Fuzzed> = {
 
 export function describeFuzzing({ cases, seeds, length }: Effort): void {
   describe.each(Object.entries(FUZZED))('%s', (_name, { inputs, read }) => {
-    it.each(seeds)('[R2] are read or refused, and stay small (seed %i)', { timeout: 600_000 }, (seed) =>
-      fc.assert(
-        fc.asyncProperty(inputs(length), async (files) => {
-          expect(JSON.stringify(await read(files)).length).toBeLessThan(MAX_OUTPUT)
-        }),
-        { numRuns: Math.ceil(cases / 2), seed, endOnFailure: true },
-      ),
+    it.each(seeds)(
+      '[R2] are read or refused, and stay small (seed %i)',
+      { timeout: 600_000 },
+      async (seed) =>
+        await fc.assert(
+          fc.property(inputs(length), async (files) => {
+            expect(JSON.stringify(await read(files)).length).toBeLessThan(MAX_OUTPUT)
+          }),
+          { numRuns: Math.ceil(cases / 2), seed, endOnFailure: true },
+        ),
     )
   })
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { advance, bodyText, finish, httpDecoder, type HttpDecoder } from '../../src/protocols/http/decoder.ts'
 import { inTime, type Effort } from './kit.ts'
@@ -77,8 +77,8 @@ const PIECES = [
 
 export function describeHttp({ cases, seeds, length }: Effort): void {
   describe('HTTP', () => {
-    it.each(seeds)('[N2] reads what was written, however it is cut (seed %i)', (seed) => {
-      fc.assert(
+    it.each(seeds)('[N2] reads what was written, however it is cut (seed %i)', async (seed) => {
+      await fc.assert(
         fc.property(
           fc.array(message, { minLength: 1, maxLength: 4 }),
           fc.integer({ min: 1, max: 200 }),
@@ -91,8 +91,8 @@ export function describeHttp({ cases, seeds, length }: Effort): void {
       )
     })
 
-    it.each(seeds)('[N2] reads chunks of any size (seed %i)', (seed) => {
-      fc.assert(
+    it.each(seeds)('[N2] reads chunks of any size (seed %i)', async (seed) => {
+      await fc.assert(
         fc.property(message, fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 50 }), (one, chunk, size) => {
           const plain = { ...one, first: 'PUT /', headers: [], body: one.body.replaceAll(/[^ -~]/g, '?') }
           expect(read(httpDecoder('request'), cut(text(written(plain, chunk)), size))).toEqual([plain])
@@ -104,9 +104,9 @@ export function describeHttp({ cases, seeds, length }: Effort): void {
     it.each(['request', 'response'] as const)(
       '[N2] never fails, and is as quick as its input is long: %ss',
       { timeout: 600_000 },
-      (role) => {
+      async (role) => {
         for (const seed of seeds) {
-          fc.assert(
+          await fc.assert(
             fc.property(
               fc.array(fc.constantFrom(...PIECES), { maxLength: 12 }),
               fc.integer({ min: 1, max: 60 }),
@@ -116,7 +116,7 @@ export function describeHttp({ cases, seeds, length }: Effort): void {
             ),
             { numRuns: 3 * cases, seed },
           )
-          fc.assert(
+          await fc.assert(
             fc.property(
               fc.array(fc.constantFrom(...PIECES), { maxLength: 3 }),
               fc.array(fc.constantFrom(...PIECES), { minLength: 1, maxLength: 3 }),

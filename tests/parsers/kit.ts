@@ -1,5 +1,5 @@
 import vm from 'node:vm'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 /** How much to test: the number of texts for each rule, the seeds, and the length of long texts in characters. */
@@ -125,11 +125,14 @@ export function describeParser(parser: TextParser, { cases, seeds, length }: Eff
     quotes = [bare!, single!, double!],
   } = parser
   const onEach = (rule: string, texts: fc.Arbitrary<string>, check: (text: string) => void, numRuns = cases): void => {
-    it.each(seeds)(`[R1] ${rule} (seed %i)`, { timeout: 600_000 }, (seed) =>
-      fc.assert(
-        fc.property(texts, (text) => void check(text)),
-        { numRuns, seed },
-      ),
+    it.each(seeds)(
+      `[R1] ${rule} (seed %i)`,
+      { timeout: 600_000 },
+      async (seed) =>
+        await fc.assert(
+          fc.property(texts, (text) => void check(text)),
+          { numRuns, seed },
+        ),
     )
   }
   describe(name, () => {
@@ -146,13 +149,17 @@ export function describeParser(parser: TextParser, { cases, seeds, length }: Eff
       },
       3 * cases,
     )
-    it.each(seeds)('[R1] ends on long texts, in time for their length (seed %i)', { timeout: 600_000 }, (seed) => {
-      // Shrinking is off, because each smaller text would take as long again.
-      fc.assert(
-        fc.property(endless(parser, length), (text) => void inTime(() => read(text))),
-        { numRuns: Math.ceil(cases / 4), seed, endOnFailure: true },
-      )
-    })
+    it.each(seeds)(
+      '[R1] ends on long texts, in time for their length (seed %i)',
+      { timeout: 600_000 },
+      async (seed) => {
+        // Shrinking is off, because each smaller text would take as long again.
+        await fc.assert(
+          fc.property(endless(parser, length), (text) => void inTime(() => read(text))),
+          { numRuns: Math.ceil(cases / 4), seed, endOnFailure: true },
+        )
+      },
+    )
     for (const how of saved)
       onEach(
         `reads the same ${how}`,
@@ -160,14 +167,16 @@ export function describeParser(parser: TextParser, { cases, seeds, length }: Eff
         (text) => expect(read(SAVED[how](text))).toEqual(read(text)),
         Math.ceil(cases / 2),
       )
-    it.each(quotes.length > 1 ? seeds : [])('[R1] reads the same in other quotes (seed %i)', (seed) =>
-      fc.assert(
-        fc.property(usual, (write) => {
-          const [first, ...others] = quotes.map((quote) => read(write(quote)))
-          for (const other of others) expect(other).toEqual(first)
-        }),
-        { numRuns: cases, seed },
-      ),
+    it.each(quotes.length > 1 ? seeds : [])(
+      '[R1] reads the same in other quotes (seed %i)',
+      async (seed) =>
+        await fc.assert(
+          fc.property(usual, (write) => {
+            const [first, ...others] = quotes.map((quote) => read(write(quote)))
+            for (const other of others) expect(other).toEqual(first)
+          }),
+          { numRuns: cases, seed },
+        ),
     )
   })
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readLab } from '../../src/lab/read-lab.ts'
 import { readDockerfile } from '../../src/lab/dockerfile/dockerfile.ts'
 import { readEnvFile } from '../../src/lab/compose/envfile.ts'

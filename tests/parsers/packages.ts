@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createEmptyDeclared, type DeclaredPackages } from '../../src/lab/packages/declared-packages.ts'
 import { readProject } from '../../src/lab/packages/project-file.ts'
 import { readRequirements } from '../../src/lab/packages/requirements-file.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { UsageError } from '../../src/contract/usage-error.ts'
 import { parseSchedule, readFaults } from '../../src/cli/input/run-inputs.ts'
 import { readScenario } from '../../src/cli/search/scenario.ts'

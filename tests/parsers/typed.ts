@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readRequest } from '../../src/cli/input/run-inputs.ts'
 import { UsageError } from '../../src/contract/usage-error.ts'
 import { splitWords } from '../../src/lib/shell-split.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { interpolate } from '../../src/lab/compose/interpolate.ts'
 import { readHeader, readRecords, writeBatch, type Record } from '../../src/servers/brokers/kafka/log/batch.ts'
@@ -34,12 +34,12 @@ function requestIn(api: Api<unknown, unknown>, version: number, given: Uint8Arra
 
 export function describeWritten({ cases, seeds }: Effort): void {
   describe('what is written is read back the same', () => {
-    it.each(seeds)('[B1] requests of Kafka, in each version (seed %i)', { timeout: 600_000 }, (seed) => {
+    it.each(seeds)('[B1] requests of Kafka, in each version (seed %i)', { timeout: 600_000 }, async (seed) => {
       // Mostly zeros and small lengths, because other bytes hardly ever form a valid request.
       const given = fc
         .array(fc.oneof({ weight: 6, arbitrary: fc.nat(2) }, fc.nat(255)), { minLength: 60, maxLength: 120 })
         .map((all) => Uint8Array.from(all))
-      fc.assert(
+      await fc.assert(
         fc.property(fc.constantFrom(...API_BY_KEY.values()), fc.nat(), given, (api, nth, some) => {
           const version = api.min + (nth % (api.max - api.min + 1))
           const request = inTime(() => requestIn(api, version, some))
@@ -58,43 +58,46 @@ export function describeWritten({ cases, seeds }: Effort): void {
       )
     })
 
-    it.each(seeds)('[B1] record batches, headers of NATS, frames of TLS, texts with dollar signs (seed %i)', (seed) => {
-      const check = <T>(
-        arbitrary: fc.Arbitrary<T>,
-        again: (value: T) => unknown,
-        expected: (value: T) => unknown = (value) => value,
-      ): void =>
-        fc.assert(
-          fc.property(arbitrary, (value) => void expect(again(value)).toEqual(expected(value))),
-          { numRuns: cases, seed },
-        )
+    it.each(seeds)(
+      '[B1] record batches, headers of NATS, frames of TLS, texts with dollar signs (seed %i)',
+      async (seed) => {
+        const check = <T>(
+          arbitrary: fc.Arbitrary<T>,
+          again: (value: T) => unknown,
+          expected: (value: T) => unknown = (value) => value,
+        ): Promise<void> =>
+          fc.assert(
+            fc.property(arbitrary, (value) => void expect(again(value)).toEqual(expected(value))),
+            { numRuns: cases, seed },
+          )
 
-      check(
-        fc.array(record, { minLength: 1, maxLength: 5 }).map((all) => all.map((one, delta) => ({ ...one, delta }))),
-        (records) => {
-          const batch = writeBatch({ records })
-          return readRecords(batch, readHeader(batch))
-        },
-      )
-      check(
-        fc.array(
-          fc.tuple(
-            words.map((name) => `x${name.replaceAll(/[:\r\n]/g, '')}`),
-            line,
+        await check(
+          fc.array(record, { minLength: 1, maxLength: 5 }).map((all) => all.map((one, delta) => ({ ...one, delta }))),
+          (records) => {
+            const batch = writeBatch({ records })
+            return readRecords(batch, readHeader(batch))
+          },
+        )
+        await check(
+          fc.array(
+            fc.tuple(
+              words.map((name) => `x${name.replaceAll(/[:\r\n]/g, '')}`),
+              line,
+            ),
+            { maxLength: 4 },
           ),
-          { maxLength: 4 },
-        ),
-        (pairs) => parseHeaderBlock(encodeHeaderBlock(pairs)),
-      )
-      check(
-        fc.record({ sni: words, alpn: fc.array(words, { maxLength: 3 }) }),
-        ({ sni, alpn }) => {
-          const frame = encodeTlsFrame({ type: 'client_hello', sni, alpn, versions: [0x0304] })
-          return countMissingBytes(frame) === 0 ? readFrame(frame) : null
-        },
-        ({ sni, alpn }) => ({ type: 'client_hello', sni, alpn, versions: [0x0304] }),
-      )
-      check(words, (text) => interpolate(text.replaceAll('$', '$$$$'), () => undefined).text)
-    })
+          (pairs) => parseHeaderBlock(encodeHeaderBlock(pairs)),
+        )
+        await check(
+          fc.record({ sni: words, alpn: fc.array(words, { maxLength: 3 }) }),
+          ({ sni, alpn }) => {
+            const frame = encodeTlsFrame({ type: 'client_hello', sni, alpn, versions: [0x0304] })
+            return countMissingBytes(frame) === 0 ? readFrame(frame) : null
+          },
+          ({ sni, alpn }) => ({ type: 'client_hello', sni, alpn, versions: [0x0304] }),
+        )
+        await check(words, (text) => interpolate(text.replaceAll('$', '$$$$'), () => undefined).text)
+      },
+    )
   })
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { findSlowImports } from '../../src/process/slow-imports.ts'
 
@@ -26,7 +26,7 @@ it("[P36] a program's own module is not a library", () => {
   expect(find('python main.py', { 'main.py': 'import redis', 'redis.py': '' })).toEqual([])
 })
 
-it('[P36] the way in which an import is written does not matter', () => {
+it('[P36] the way in which an import is written does not matter', async () => {
   const forms = [
     'import redis',
     'import os, redis as r',
@@ -34,7 +34,7 @@ it('[P36] the way in which an import is written does not matter', () => {
     'import redis; x = 1',
   ]
   const line = fc.constantFrom('', 'x = "import nats"', '# import nats', 'def f():\n    import nats', 'import os')
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(line),
       fc.constantFrom(...forms),

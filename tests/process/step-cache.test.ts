@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Process, ProcessFactory, ProcessInput, ProcessSpec, StepResult } from '../../src/contract/process.ts'
 import { StepCache } from '../../src/process/step-cache.ts'
@@ -166,7 +166,7 @@ describe('[C2] a process that is given what one like it was given before', () =>
         fc.record({ do: fc.constant('anew' as const), seed: fc.integer({ min: 1, max: 2 }) }),
       )
       await fc.assert(
-        fc.asyncProperty(fc.array(command, { maxLength: 60 }), async (commands) => {
+        fc.property(fc.array(command, { maxLength: 60 }), async (commands) => {
           const plain = new Echoes()
           const factory = new StepCache(most).wrap(new Echoes(), '')
           let pair = [plain.create(SPEC), await factory.create(SPEC)] as const

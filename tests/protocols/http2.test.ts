@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { concat } from '../../src/lib/bytes.ts'
 import { describeMessages, withPrefix } from '../../src/protocols/grpc/messages.ts'
@@ -29,8 +29,8 @@ describe('HPACK', () => {
     expect(table.size).toBe(164)
   })
 
-  it('reads what it writes', () => {
-    fc.assert(
+  it('reads what it writes', async () => {
+    await fc.assert(
       fc.property(headers, (list) => {
         expect(decodeHeaders(headerTable(), encodeHeaders(list))).toEqual(list)
       }),
@@ -38,8 +38,8 @@ describe('HPACK', () => {
     )
   })
 
-  it('keeps its table within its capacity, whatever the bytes', () => {
-    fc.assert(
+  it('keeps its table within its capacity, whatever the bytes', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array()), (blocks) => {
         const table = headerTable()
         for (const block of blocks) decodeHeaders(table, block)
@@ -51,13 +51,13 @@ describe('HPACK', () => {
 })
 
 describe('frames', () => {
-  it('are the same however their bytes are cut', () => {
+  it('are the same however their bytes are cut', async () => {
     const stream = fc.integer({ min: 1, max: 2 ** 31 - 1 })
     const frame = fc.oneof(
       fc.tuple(stream, headers, fc.nat(1)).map(([id, list, flags]) => headersFrame(id, list, flags)),
       fc.tuple(stream, fc.uint8Array()).map(([id, payload]) => ({ type: DATA, flags: 0, stream: id, payload })),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(frame, { maxLength: 4 }), fc.integer({ min: 1, max: 40 }), (frames, size) => {
         const bytes = concat([hex('010203'), writeFrames(frames)])
         const reader = frameReader(3)
@@ -80,8 +80,8 @@ describe('the messages of a gRPC call', () => {
     )
   })
 
-  it('take one line each, whatever their bytes', () => {
-    fc.assert(
+  it('take one line each, whatever their bytes', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           fc.uint8Array().filter((bytes) => !bytes.includes(10)),

@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { concat } from '../../src/lib/bytes.ts'
 import { readProtoFields, readRepeatedInt64, writeField } from '../../src/protocols/protobuf/fields.ts'
 import { Malformed, Writer } from '../../src/protocols/protobuf/wire.ts'
 
-it('reads back the fields that were written, with their offsets', () => {
+it('reads back the fields that were written, with their offsets', async () => {
   const field = fc.tuple(fc.integer({ min: 1, max: 2 ** 29 - 1 }), fc.uint8Array({ maxLength: 300, size: 'max' }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(field), (fields) => {
       const parts = fields.map(([number, value]) => writeField(number, value))
       const message = concat(parts)
@@ -18,8 +18,8 @@ it('reads back the fields that were written, with their offsets', () => {
   )
 })
 
-it('reads packed numbers of 64 bits', () => {
-  fc.assert(
+it('reads packed numbers of 64 bits', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n })), (numbers) => {
       const writer = new Writer()
       for (const number of numbers) writer.varint(number)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { compile, patternProblem } from '../../src/protocols/re2/regexp.ts'
 
@@ -22,9 +22,9 @@ describe('[M1] an RE2 pattern', () => {
     expect(compile(source).replaceAll(text, template)).toBe(replaced)
   })
 
-  it('gives the same result on the fast path for simple patterns', () => {
+  it('gives the same result on the fast path for simple patterns', async () => {
     const textOf = (...units: string[]) => fc.string({ unit: fc.constantFrom(...units), maxLength: 4 })
-    fc.assert(
+    await fc.assert(
       fc.property(textOf('a', '-', '.', '.*', '.+', '|'), textOf('a', '-', '\n', '\r', '😀'), (source, text) => {
         const pattern = compile(source, { dotAll: true })
         expect(pattern.matches(text)).toBe(pattern.match(text) !== null)

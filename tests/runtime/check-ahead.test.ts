@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, it } from 'vitest'
 import { nameOfCheck } from '../../src/contract/check-names.ts'
 import type { CheckRequest, Verdict } from '../../src/contract/grade.ts'
@@ -112,10 +112,9 @@ it('[G4] after any edits, pauses and clicks, a verdict is that of a fresh run', 
     click: fc.option(fc.nat(STEPS.length - 1), { freq: 3 }),
   })
   let version = 0
-  for (const { edit, preparation, further, messages, abandons, click } of fc.sample(action, {
+  for (const { edit, preparation, further, messages, abandons, click } of await fc.sample(fc.noBias(action), {
     seed: 1,
     numRuns: 60,
-    unbiased: true,
   })) {
     if (edit !== null) {
       version = edit

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { BlockWriter, readValue } from '../../src/runtime/engine/saved/blocks.ts'
 
@@ -32,12 +32,12 @@ it('[C5] any plain data comes back as it was', async () => {
     withSet: true,
     withNullPrototype: true,
     withSparseArray: false,
-    withUnicodeString: true,
+    stringUnit: 'grapheme',
   })
   const bytes = fc.oneof(fc.uint8Array({ maxLength: 5000, size: 'max' }), fc.float64Array(), fc.bigInt64Array())
   const pass = store()
   await fc.assert(
-    fc.asyncProperty(anything, bytes, async (...value) => {
+    fc.property(anything, bytes, async (...value) => {
       expect((await pass(value)).read).toEqual(value)
     }),
     { seed: 1 },

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import writeWorkbook from 'write-excel-file/node'
 import { formatCsvInDialect } from '../../src/grading/csv.ts'
@@ -26,7 +26,7 @@ it('[SC63] reads the same people, however a spreadsheet has saved them', async (
     order: fc.shuffledSubarray([0, 1, 2, 3], { minLength: 4 }),
   })
   await fc.assert(
-    fc.asyncProperty(shape, async ({ names, separator, encoding, style, number, title, order }) => {
+    fc.property(shape, async ({ names, separator, encoding, style, number, title, order }) => {
       const people = names.map((parts, i) => ({
         name: parts.join(' '),
         studentNumber: `0${100 + i}`,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, it } from 'vitest'
 import { expectSame, has } from './shells.ts'
 
@@ -119,11 +119,11 @@ describe.each(['dash', 'bash'] as const)('[P30] compared with the real %s', (she
       .map((commands) => commands.flat().slice(1).join('')),
   }))
 
-  it.runIf(has(shell))('agrees on generated scripts', () => {
+  it.runIf(has(shell))('agrees on generated scripts', async () => {
     const script = fc
       .tuple(fc.constantFrom('', 'set -e; '), list)
       .map(([options, body]) => `v='a b'; ${options}${body}`)
-    fc.assert(
+    await fc.assert(
       fc.property(script, (one) => expectSame(shell, one)),
       { numRuns: Number(process.env['SHELL_RUNS'] ?? 100), seed: 7 },
     )

@@ -48,12 +48,14 @@ function readMatcher(item: Field): AlertMatcher[] {
   return parts.flatMap(
     (part) =>
       parseAlertMatcher(part) ??
-      (reportField(
-        item,
-        `bad matcher format: ${text}`,
-        'Write a label, an operator (=, !=, =~, !~) and a value: severity="page"',
+      (
+        reportField(
+          item,
+          `bad matcher format: ${text}`,
+          'Write a label, an operator (=, !=, =~, !~) and a value: severity="page"',
+        ),
+        []
       ),
-      []),
   )
 }
 

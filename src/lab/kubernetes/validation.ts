@@ -21,8 +21,6 @@ import {
   validateStatefulSet,
 } from './validate-workloads.ts'
 
-export type { FieldError } from './field-errors.ts'
-
 /** What the real API server says about an object that has its defaults. */
 export function validate(object: KubeObject): FieldError[] {
   const { name, labels, annotations } = object.metadata

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { buildRequest } from '../../../src/checks/explore/discover/build-request.ts'
 import { parseOperations } from '../../../src/checks/explore/discover/operations.ts'
@@ -73,7 +73,7 @@ describe('[E20] requests from an OpenAPI description', () => {
     expect(JSON.stringify(body).length).toBeLessThan(10_000)
   })
 
-  it('never leave their service, whatever the description says', () => {
+  it('never leave their service, whatever the description says', async () => {
     const key = fc.constantFrom(
       '$ref',
       'type',
@@ -96,17 +96,17 @@ describe('[E20] requests from an OpenAPI description', () => {
       for (const description of [part, described])
         for (const { url } of requestsOf(description)) expect(url).toMatch(/^http:\/\/api:8000\//)
     })
-    fc.assert(property, { seed: 1, numRuns: 200 })
+    await fc.assert(property, { seed: 1, numRuns: 200 })
   })
 
-  it('fit the patterns that people write', () => {
+  it('fit the patterns that people write', async () => {
     const atom = fc.constantFrom('a', '\\d', '[A-F]', '[^a-z]', '\\.', '(cat|dog)', '(?:x\\d)', '\\+', '.')
     const part = fc.tuple(atom, fc.constantFrom('', '+', '*', '?', '{3}', '{2,5}')).map((pair) => pair.join(''))
     const property = fc.property(fc.array(part, { maxLength: 6 }), (parts) => {
       const pattern = `^${parts.join('')}$`
       expect(generateMatchingText(pattern)).toMatch(new RegExp(pattern))
     })
-    fc.assert(property, { seed: 1, numRuns: 200 })
+    await fc.assert(property, { seed: 1, numRuns: 200 })
   })
 })
 
@@ -149,7 +149,7 @@ describe('[E20] routes in the code', () => {
     ).toEqual(['GET /api/tins/new/'])
   })
 
-  it('never leave their service, whatever the code is', () => {
+  it('never leave their service, whatever the code is', async () => {
     const piece = fc.oneof(
       fc.string(),
       fc.constantFrom('\n@app.get("', '")\n', 'def f():', 'path("', '", f)', '<a>', '@'),
@@ -158,6 +158,6 @@ describe('[E20] routes in the code', () => {
       for (const { path } of guessRoutes([{ path: 'urls.py', text: pieces.join('') }], ORIGIN))
         expect(path).toMatch(/^\/\S*$/)
     })
-    fc.assert(property, { seed: 1, numRuns: 200 })
+    await fc.assert(property, { seed: 1, numRuns: 200 })
   })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import type { CheckResult } from '../../../src/contract/grade.ts'
@@ -48,11 +48,11 @@ describe('[G23] the score with guards', () => {
     expect(score([...checks(true, true, true), ...second], ['healthy']).points).toBe(4)
   })
 
-  it('keeps the total, is 0 for the starter, never negative, and full exactly if all checks pass', () => {
+  it('keeps the total, is 0 for the starter, never negative, and full exactly if all checks pass', async () => {
     const points = fc.oneof(fc.integer({ min: 1, max: 9 }), fc.constantFrom(0.1, 0.5, 2.3))
     const check = fc.record({ points, isGuard: fc.boolean(), passes: fc.boolean() })
     const some = fc.array(check, { minLength: 1, maxLength: 8 })
-    fc.assert(
+    await fc.assert(
       fc.property(
         some.filter((all) => all.some(({ isGuard }) => !isGuard)),
         (all) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { findSourceLimits } from '../../../src/checks/grade/source-limits.ts'
 import { grade } from './harness.ts'
@@ -103,7 +103,7 @@ describe("[G53] the limits in a learner's code", () => {
   const USES = ['rows.limit(N)', 'for _ in range(N):', 'rows[:N]', 'deque(maxlen=N)', 'while moved < N:', '"LIMIT N"']
   const NOISE = ['raise HTTPException(404)', '# range(77)', 'name: str = Field(max_length=80)', 'max_wait = 2.5', '']
 
-  it('are found as numbers and as constants, among other numbers and with either line ending', () => {
+  it('are found as numbers and as constants, among other numbers and with either line ending', async () => {
     const cases = fc.record({
       limit: fc.integer({ min: 2, max: 100_000 }),
       use: fc.constantFrom(...USES),
@@ -111,7 +111,7 @@ describe("[G53] the limits in a learner's code", () => {
       isNamed: fc.boolean(),
       end: fc.constantFrom('\n', '\r\n'),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ limit, use, noise, isNamed, end }) => {
         const lines = [`N = ${limit}  # rows`, ...noise, isNamed ? use : use.replace('N', String(limit))]
         expect(findSourceLimits({ 'a/x.py': lines.join(end), 'ab/x.py': 'range(9)' }, 'a')).toEqual([limit])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { deriveBrandColours } from '../../../src/grading/certify/issuer-settings.ts'
 import { EvidenceError, withFingerprint, type Evidence } from '../../../src/course/certify/self-study/evidence.ts'
@@ -28,13 +28,13 @@ function answerTo(open: () => Evidence): string {
 
 it('[A13] has the colours of a signed certificate', () => expect(COLOURS).toEqual(deriveBrandColours()))
 
-it('[A14] the file and the link give back any name and any work', () => {
+it('[A14] the file and the link give back any name and any work', async () => {
   const unit = fc.constantFrom(...'aZ <>&"\\/\n\u00a0\u2028\u202eé漢😀')
   const text = fc.oneof(
     fc.string({ unit, minLength: 1, maxLength: 8 }),
     fc.constantFrom('</main><script>', '&amp; "$&" &#60;', '<script id="faultline-certificate">'),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, fc.string({ unit }), (name, title, code) => {
       const evidence = withEdits({ 'a.py': code, ['__proto__']: name }, { name, title, skills: [name] })
       const file = writeCertificate(evidence, '')
@@ -46,8 +46,8 @@ it('[A14] the file and the link give back any name and any work', () => {
   )
 })
 
-it('[A14] there is no link if the work does not fit, or would not unpack', () => {
-  const noise = fc.sample(fc.uuid(), { seed: 1, numRuns: 4000 }).join()
+it('[A14] there is no link if the work does not fit, or would not unpack', async () => {
+  const noise = (await fc.sample(fc.uuid(), { seed: 1, numRuns: 4000 })).join()
   expect(writeEvidenceLink(withEdits({ noise }))).toBeNull()
   expect(writeEvidenceLink(withEdits({ long: ' '.repeat(4_200_000) }))).toBeNull()
 })
@@ -82,12 +82,12 @@ it('[A15] says what other files are, without judging them', () => {
   )
 })
 
-it('[A15] a file or a link with a piece missing is explained, or else says the same', () => {
+it('[A15] a file or a link with a piece missing is explained, or else says the same', async () => {
   const link = partOf(writeEvidenceLink(SAMPLE)!)
   const cut = (text: string, at: number, length: number): string =>
     text.slice(0, text.length - 1 - (at % text.length)) + text.slice(text.length - 1 - (at % text.length) + length)
   const expected = new RegExp(`^(refused: |unrelated: |read ${SAMPLE.fingerprint}$)`)
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(2500), fc.integer({ min: 1, max: 2000 }), (at, length) => {
       expect(answerTo(() => read(cut(FILE, at, length)))).toMatch(expected)
       expect(answerTo(() => readEvidenceLink(cut(link, at, length)))).toMatch(expected)

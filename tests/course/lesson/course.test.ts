@@ -1,5 +1,5 @@
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { parseDocument, stringify } from 'yaml'
 import { placeSecondHalves } from '../../../src/cli/new/split-lessons.ts'
@@ -135,7 +135,7 @@ describe('[D8] the parts of a course.yaml', () => {
     expect(readCourse(both).problems).toMatchObject([{ help: expect.stringContaining('Rename your own part') }])
   })
 
-  it('never give a lesson two places, and never lose one of the course’s own in silence', () => {
+  it('never give a lesson two places, and never lose one of the course’s own in silence', async () => {
     const lessons = { own: ['1-a/1-x', '1-a/2-y', '2-b/1-z'], builtIn: ['2-b/1-z', '2-b/2-w', '3-c/1-x'] }
     const available = { lessons, parts: { own: ['1-a', '2-b'], builtIn: ['2-b', '3-c'] } }
     const name = (...names: string[]) => fc.constantFrom(...names, ...names.map((one) => `faultline/${one}`))
@@ -148,7 +148,7 @@ describe('[D8] the parts of a course.yaml', () => {
       if (problems.length > 0 || entries.some(({ without }) => without)) return
       expect(placed.filter(({ isBuiltIn }) => !isBuiltIn).length + omissions.length).toBe(lessons.own.length)
     })
-    fc.assert(property, { seed: 1, numRuns: 2000 })
+    await fc.assert(property, { seed: 1, numRuns: 2000 })
   })
 })
 

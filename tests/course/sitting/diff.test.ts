@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { SourceProblem } from '../../../src/contract/lab.ts'
 import { readDiff } from '../../../src/course/diff/parse-diff.ts'
@@ -21,8 +21,8 @@ const SAVED = [
   (text: string) => text.trimEnd(),
 ]
 
-it('makes the new file of the old one and back, however the diff was saved', () => {
-  fc.assert(
+it('makes the new file of the old one and back, however the diff was saved', async () => {
+  await fc.assert(
     fc.property(fc.array(line), fc.constantFrom(...SAVED), (middle, save) => {
       const lines = [[' ', 'first'], ...middle, [' ', 'last']]
       const without = (sign: string): string =>
@@ -44,7 +44,7 @@ it('makes the new file of the old one and back, however the diff was saved', () 
   )
 })
 
-it('reads any text as changes, or names one of its lines', () => {
+it('reads any text as changes, or names one of its lines', async () => {
   const piece = fc.constantFrom(
     '--- a/a.py',
     '+++ b/a.py',
@@ -59,7 +59,7 @@ it('reads any text as changes, or names one of its lines', () => {
     'text',
     '\\ No newline at end of file',
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 12 }), (lines) => {
       const { hunks, problems } = read(lines.join('\n'))
       expect(hunks.length > 0).toBe(problems.length === 0)

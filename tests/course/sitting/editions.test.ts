@@ -1,6 +1,6 @@
 import fs from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { gunzipSync } from 'node:zlib'
 import { unpackServedEditions } from '../../../src/contract/served-editions.ts'
@@ -149,7 +149,7 @@ describe('[Z10] the archive', () => {
     const { load, file } = author()
     const current = (await load()).current!
     const files = fc.dictionary(fc.stringMatching(/^[a-z]{1,5}\/[a-z]{1,5}$/), fc.string({ unit: 'binary' }))
-    fc.assert(
+    await fc.assert(
       fc.property(files, (start) => {
         fs.rmSync(file, { force: true })
         const written = new Archive(file)

@@ -1,5 +1,5 @@
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, expect, it } from 'vitest'
 import { logNote, readSitting } from '../../../src/grading/replay-sitting.ts'
 import { NO_REPORT } from '../../../src/contract/sitting.ts'
@@ -28,8 +28,8 @@ it.each(Object.entries(SAVED))('[Z11] reads a sitting %s', (_, bytes) => {
   expect('text' in read && JSON.parse(read.text)).toEqual(record)
 })
 
-it('[Z11] knows a sitting that is cut short at any point', () => {
-  fc.assert(
+it('[Z11] knows a sitting that is cut short at any point', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(SAVED['as it is'], SAVED['in UTF-16']), fc.nat(), (bytes, at) => {
       const cut = bytes.subarray(0, 4 + (at % (bytes.length - 4)))
       expect(readSitting(cut)).toMatchObject({ problem: 'it is damaged: it is cut short' })
@@ -38,8 +38,8 @@ it('[Z11] knows a sitting that is cut short at any point', () => {
   )
 })
 
-it('[Z11] never throws, whichever byte is changed', () => {
-  fc.assert(
+it('[Z11] never throws, whichever byte is changed', async () => {
+  await fc.assert(
     fc.property(fc.nat(text.length - 1), fc.nat(255), (at, byte) => {
       const read = readSitting(Uint8Array.from(SAVED['as it is']).with(at, byte))
       expect('record' in read || read.problem.startsWith('it is ')).toBe(true)

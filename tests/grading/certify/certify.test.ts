@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { readToken, type Badge } from '../../../src/course/certify/check-badge.ts'
 import { listAchievements, getCourseTitle, isWithin } from '../../../src/grading/certify/achievements.ts'
@@ -197,8 +197,8 @@ describe('who gets one', () => {
     expect(holderName({ learner })).toEqual({ name })
   })
 
-  it('[A9] a name is recognised whatever the order and case of its words', () => {
-    fc.assert(
+  it('[A9] a name is recognised whatever the order and case of its words', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.stringMatching(/^[a-zé]{1,8}$/), { minLength: 1 }), (words) => {
         expect(nameKey(`${words.toReversed().join(', ').toUpperCase()} (7)`)).toBe(nameKey(words.join(' ')))
       }),

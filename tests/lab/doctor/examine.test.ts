@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
 import { examineProject } from '../../../src/lab/doctor/examine.ts'
@@ -69,9 +69,9 @@ describe('examining a project', () => {
     expect(findings).toMatchObject([{ kind: 'blocker' }])
   })
 
-  it('keeps the number of every line of any source', () => {
+  it('keeps the number of every line of any source', async () => {
     const source = fc.string({ unit: fc.constantFrom('"', "'", '"""', "'''", '#', '\\', '\n', '\r\n', 'x', ' ') })
-    fc.assert(
+    await fc.assert(
       fc.property(source, (text) => stripStringsAndComments(text).split('\n').length === text.split('\n').length),
       { seed: 1, numRuns: 500 },
     )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { nextRun, readSchedule, type Schedule } from '../../../src/lab/kubernetes/cron-schedule.ts'
 
@@ -18,12 +18,12 @@ it.each([
   expect(nextRun(readSchedule(text) as Schedule, NOW, zone)).toBe(Date.parse(`${time}Z`))
 })
 
-it('[KU14] says why a text is no schedule, or else gives a later time', () => {
+it('[KU14] says why a text is no schedule, or else gives a later time', async () => {
   expect(readSchedule('* * * * 7')).toBe('7 is no day of the week, which goes from 0 to 6')
   const field = fc.constantFrom('*', '*', '?', '1', '2', '1-5', '*/2', '0', '31', '1,3', '5-1', '*/0', 'feb', '')
   const later = fc.property(fc.array(field, { minLength: 5, maxLength: 5 }), (fields) => {
     const schedule = readSchedule(fields.join(' '))
     return typeof schedule === 'string' || nextRun(schedule, NOW) > NOW
   })
-  fc.assert(later, { seed: 1, numRuns: 200 })
+  await fc.assert(later, { seed: 1, numRuns: 200 })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { applyArguments } from '../../../src/contract/kubectl.ts'
@@ -14,7 +14,7 @@ describe('Kustomize', () => {
     expect(labOutcome(CASES[name]!)).toEqual(real[name])
   })
 
-  it('[KU12] gives objects, or problems with a line and a way out, whatever a field holds', () => {
+  it('[KU12] gives objects, or problems with a line and a way out, whatever a field holds', async () => {
     const small = Object.values(CASES).filter((files) => !files['base/others.yaml'])
     const broken = fc.property(
       fc.constantFrom(...small),
@@ -33,7 +33,7 @@ describe('Kustomize', () => {
         expect(problems.filter(({ file, line, help }) => !(file in files && line >= 1 && help))).toEqual([])
       },
     )
-    fc.assert(broken, { seed: 1, numRuns: 300 })
+    await fc.assert(broken, { seed: 1, numRuns: 300 })
   })
 })
 

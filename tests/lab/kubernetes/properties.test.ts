@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { stringify } from 'yaml'
 import { withDefaults } from '../../../src/lab/kubernetes/defaults.ts'
@@ -27,11 +27,11 @@ function expectLabOrProblems(text: string): void {
 }
 
 describe('the reader of manifests', () => {
-  it('[KU1] gives a lab, or problems with a line and a way out, whatever a field holds', () => {
-    fc.assert(fc.property(withAnyValue.map(asYaml), expectLabOrProblems), RUNS)
+  it('[KU1] gives a lab, or problems with a line and a way out, whatever a field holds', async () => {
+    await fc.assert(fc.property(withAnyValue.map(asYaml), expectLabOrProblems), RUNS)
   })
 
-  it('[KU1] does the same if a part of the text is replaced', () => {
+  it('[KU1] does the same if a part of the text is replaced', async () => {
     const text = asYaml(SAMPLES.Deployment)
     const pieces = fc.constantFrom(
       '',
@@ -52,26 +52,26 @@ describe('the reader of manifests', () => {
     const damaged = fc
       .tuple(fc.nat(text.length), fc.nat(30), pieces)
       .map(([at, length, piece]) => text.slice(0, at) + piece + text.slice(at + length))
-    fc.assert(fc.property(damaged, expectLabOrProblems), RUNS)
+    await fc.assert(fc.property(damaged, expectLabOrProblems), RUNS)
   })
 
-  it('[KU1] returns objects that it would read again unchanged', () => {
+  it('[KU1] returns objects that it would read again unchanged', async () => {
     const isStable = (manifest: object): void => {
       for (const { object } of read(JSON.stringify(manifest)).objects) {
         expect(withDefaults(object)).toEqual(object)
         expect(read(JSON.stringify(object)).objects[0]?.object).toEqual(object)
       }
     }
-    fc.assert(fc.property(withAnyValue, isStable), RUNS)
+    await fc.assert(fc.property(withAnyValue, isStable), RUNS)
   })
 
-  it('[KU1] never accepts a misspelt field', () => {
+  it('[KU1] never accepts a misspelt field', async () => {
     const isFree = (path: (string | number)[]): boolean =>
       /^(labels|annotations|matchLabels|selector|data|stringData)$/.test(String(path.at(-2)))
     const misspelt = placed
       .filter(({ path }) => typeof path.at(-1) === 'string' && !isFree(path))
       .map(({ sample, path }) => changed(sample, path, (holder, step) => (holder[`${step}x`] = holder[step])))
-    fc.assert(
+    await fc.assert(
       fc.property(misspelt, (manifest) => read(JSON.stringify(manifest)).problems.length > 0),
       RUNS,
     )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readConfig } from '../../../src/lab/nginx/read-config.ts'
 import { ConfigError, parseDirectives, type Directive } from '../../../src/lab/nginx/syntax.ts'
@@ -57,8 +57,8 @@ const soup = fc.array(
 )
 
 describe('a configuration file of nginx', () => {
-  it('[NG1] is read as it was written, with the line of each directive', () => {
-    fc.assert(
+  it('[NG1] is read as it was written, with the line of each directive', async () => {
+    await fc.assert(
       fc.property(directives, (all) => {
         const out = { text: '' }
         const expected = write(all, out)
@@ -68,9 +68,9 @@ describe('a configuration file of nginx', () => {
     )
   })
 
-  it('[NG1] is read or refused with one of its lines, whatever it contains', () => {
+  it('[NG1] is read or refused with one of its lines, whatever it contains', async () => {
     const outcomes = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(soup, fc.constantFrom('', 'server {', 'server { location / {'), (lines, around) => {
         const text = `events {} http { ${around}\n${lines.join('')}${'}'.repeat(around.split('{').length)}`
         try {

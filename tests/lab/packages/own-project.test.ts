@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
 import { readOwnProject } from '../../../src/lab/packages/own-project.ts'
@@ -60,9 +60,9 @@ describe("[P34] a project's own package", () => {
     expect(readOwnProject(files, '')).toMatchObject({ version: '2.1', root: 'src', modules: ['shop'] })
   })
 
-  it('is read alike from setup.py and setup.cfg', () => {
+  it('is read alike from setup.py and setup.cfg', async () => {
     const word = fc.stringMatching(/^[a-z]{1,8}$/)
-    fc.assert(
+    await fc.assert(
       fc.property(word, fc.array(word), fc.array(word), fc.constantFrom('"', "'"), (name, needs, commands, quote) => {
         const [requires, lines] = [needs.map((one) => `${one}>=1`), commands.map((one) => `${one} = ${name}:main`)]
         const list = (items: string[]): string =>

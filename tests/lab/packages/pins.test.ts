@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
 import { Lock } from '../../../src/lab/packages/lock.ts'
@@ -168,7 +168,7 @@ describe('[P14] the versions that a project pins', () => {
 
   it('never leave a replaced package at odds with a dependant that the project has left open', async () => {
     const lines = [...INDEX, ...SANDBOX].flatMap(({ name, version }) => [name, `${name}<=${version}`])
-    const property = fc.asyncProperty(fc.uniqueArray(fc.constantFrom(...lines), { maxLength: 5 }), async (list) => {
+    const property = fc.property(fc.uniqueArray(fc.constantFrom(...lines), { maxLength: 5 }), async (list) => {
       const { packages, replacing, needed } = (await resolved(list.join('\n'))).resolution
       const running = needed.flatMap((name) => [...packages, ...SANDBOX].find((one) => one.name === name) ?? [])
       for (const text of running.flatMap(({ requires }) => requires)) {
@@ -183,7 +183,7 @@ describe('[P14] the versions that a project pins', () => {
   })
 })
 
-it('[P14] no version that a specifier allows lies above its highest', () => {
+it('[P14] no version that a specifier allows lies above its highest', async () => {
   const version = fc.array(fc.nat(3), { minLength: 2, maxLength: 3 }).map((steps) => steps.join('.'))
   const clause = fc.oneof(
     fc.tuple(fc.constantFrom('<', '<=', '==', '~=', '>=', '!='), version).map((parts) => parts.join('')),
@@ -193,6 +193,6 @@ it('[P14] no version that a specifier allows lies above its highest', () => {
     const specifier = clauses.join(',')
     return !satisfiesSpecifier(one, specifier) || satisfiesSpecifier(one, `<=${computeHighestAllowed(specifier)}`)
   })
-  fc.assert(property, { seed: 1, numRuns: 500 })
+  await fc.assert(property, { seed: 1, numRuns: 500 })
   expect(['<2.0.0', '~=1.4.2', '==2.0.3,<3'].map(computeHighestAllowed)).toEqual(['1.99999', '1.4.99999', '2.0.3'])
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { chooseFile } from '../../../src/lab/packages/install/choose-file.ts'
 import { readProjectPage } from '../../../src/lab/packages/install/simple-api.ts'
@@ -10,13 +10,13 @@ const HASH = 'ab'.repeat(32)
 const RUNS = { seed: 1, numRuns: 200 }
 
 describe("[PG15] a project's page", () => {
-  it('says the same in HTML as in JSON', () => {
+  it('says the same in HTML as in JSON', async () => {
     const file = fc.record({
       filename: fc.stringMatching(/^a-[\w+!]{1,9}\.whl$/),
       python: fc.string(),
       yanked: fc.boolean(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(file), (files) => {
         const links = files.map(
           ({ filename, python, yanked }) =>
@@ -34,7 +34,7 @@ describe("[PG15] a project's page", () => {
     )
   })
 
-  it('may be anything, as may the version that is asked for', () => {
+  it('may be anything, as may the version that is asked for', async () => {
     const pieces = [
       '<a ',
       'href=',
@@ -52,7 +52,7 @@ describe("[PG15] a project's page", () => {
     ]
     const html = fc.array(fc.constantFrom(...pieces), { maxLength: 30 }).map((all) => all.join(''))
     const entry = fc.dictionary(fc.constantFrom('url', 'filename', 'hashes', 'requires-python'), fc.jsonValue())
-    fc.assert(
+    await fc.assert(
       fc.property(
         html,
         fc.array(entry),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { parse } from 'smol-toml'
 import { describe, expect, it } from 'vitest'
 import type { Files } from '../../../src/contract/files.ts'
@@ -35,10 +35,10 @@ describe('[PG14] adding a package', () => {
     expect(added({ [`api/${name}`]: before })).toEqual({ [`api/${name}`]: after })
   })
 
-  it('keeps any layout of a TOML array valid', () => {
+  it('keeps any layout of a TOML array valid', async () => {
     const gap = fc.constantFrom('', ' ', '\n', '\r\n\t', ' # "x", ]\n  ')
     const item = fc.tuple(gap, fc.constantFrom('"a"', "'b[c]>=1'", `"d; os_name == \\"posix\\""`), gap)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(item, { maxLength: 3 }), fc.boolean(), gap, (items, hasComma, end) => {
         const list = items.map((one) => one.join('')).join(',') + (hasComma && items.length > 0 ? ',' : '')
         const before = `[tool.x]\ndependencies = []\n[project]\ndependencies = [${list}${end}]\n`

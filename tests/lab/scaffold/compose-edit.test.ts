@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { addDependency, addService, addVariable, addVolume } from '../../../src/lab/scaffold/edit/compose.ts'
@@ -86,8 +86,8 @@ const composeFile = fc
   })
 
 describe('[PG9] edits of a Compose file', () => {
-  it('add what was asked for, and keep the data, the comments and the line endings', () => {
-    fc.assert(
+  it('add what was asked for, and keep the data, the comments and the line endings', async () => {
+    await fc.assert(
       fc.property(composeFile, (before) => {
         const after = expectExtended(before)
         expect(after.match(/note-\d+/g)).toEqual(before.match(/note-\d+/g))

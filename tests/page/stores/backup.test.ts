@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { NO_REPORT, type SittingRecord } from '../../../src/contract/sitting.ts'
 import { isReminderDue } from '../../../src/page/stores/backup/reminder.ts'
@@ -188,7 +188,7 @@ describe('[K19] restoring', () => {
     const text = await (await withEverything()).app.saveProgress()
     const whole = JSON.parse(text) as object
     const section = fc.constantFrom('drafts', 'projects', 'sittings', 'incidents', 'answers', 'variants', 'settings')
-    fc.assert(
+    await fc.assert(
       fc.property(section, fc.jsonValue({ maxDepth: 2 }), fc.nat(text.length - 3), (key, value, length) => {
         const read = readProgress(JSON.stringify({ ...whole, [key]: value }))
         expect(read.damaged.filter((issue) => !issue.startsWith(key))).toEqual([])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fromBase64 } from '../../../src/lib/base64.ts'
 import type { SocketAct, SocketNews } from '../../../src/contract/sockets.ts'
@@ -66,8 +66,8 @@ describe('an answer', () => {
     ['without content', 'HTTP/1.1 204 No Content\r\n\r\n', ''],
     ['of no length', 'HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n', ''],
   ]
-  it.each(ANSWERS)('%s is read whole, however it is cut', (_name, answer, body) => {
-    fc.assert(
+  it.each(ANSWERS)('%s is read whole, however it is cut', async (_name, answer, body) => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(answer.length), { maxLength: 8 }), (cuts) => {
         const at = [0, ...cuts.sort((a, b) => a - b), answer.length]
         const told = read(at.slice(1).map((end, i) => bytes(answer.slice(at[i], end))))
@@ -234,8 +234,8 @@ describe('[V3] a cookie', () => {
     expect(jar('s=1', `s=2; ${attributes}`).header('http://orders:8001/shop')).toBe(sent)
   })
 
-  it("expires at its second of the lab's time", () => {
-    fc.assert(
+  it("expires at its second of the lab's time", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1e9 }), (seconds) => {
         let now = NOW
         const one = new CookieJar(() => now)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listLessonCorrections, createStores } from '../../../src/page/stores/index.ts'
 import { mergeText } from '../../../src/page/stores/merge-text.ts'
@@ -93,9 +93,9 @@ describe('[U10] texts merge', () => {
     expect(mergeText(more, crlf(more), `${more}\ntheirs`)).toBe(crlf(`${more}\ntheirs`))
   })
 
-  it('into the one text where only one side has changed', () => {
+  it('into the one text where only one side has changed', async () => {
     const text = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 }).map((lines) => lines.join('\n'))
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (base, other) => {
         expect(mergeText(base, other, base)).toBe(other)
         expect(mergeText(base, base, other)).toBe(other)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { applyJournalSteps, diffDrafts } from '../../../src/page/stores/persist/journal-steps.ts'
 import type { Draft, Step } from '../../../src/page/stores/index.ts'
@@ -18,8 +18,8 @@ const draft = (version: number, tab: string | undefined, made: Draft['edits']): 
   active: '',
 })
 
-it('[U6] steps lead from any draft to any other, and on from it', () => {
-  fc.assert(
+it('[U6] steps lead from any draft to any other, and on from it', async () => {
+  await fc.assert(
     fc.property(edits, edits, edits, fc.constantFrom(undefined, 'other'), (one, two, three, by) => {
       const [first, second, third] = [draft(3, by, one), draft(4, 'me', two), draft(4, 'me', three)]
       const steps = JSON.parse(JSON.stringify([diffDrafts(first, second), diffDrafts(second, third)])) as Step[]

@@ -1,12 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { trackLines } from '../../../src/page/stores/track-lines.ts'
 
 const lines = (count: number, word: string): string[] => Array.from({ length: count }, (_, i) => `${word} ${i}`)
 
-it('[U81] a mark stays with its line, whatever is added or removed around it', () => {
+it('[U81] a mark stays with its line, whatever is added or removed around it', async () => {
   const count = fc.integer({ min: 0, max: 8 })
-  fc.assert(
+  await fc.assert(
     fc.property(count, count, count, count, fc.constantFrom('\n', '\r\n'), (above, added, removed, below, ending) => {
       const before = [...lines(above, 'a'), 'marked', ...lines(below, 'b')]
       const after = [...lines(added, 'new'), ...before.slice(Math.min(removed, above))]

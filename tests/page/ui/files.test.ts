@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import { listDeployments } from '../../../src/page/stores/sitting/deployments.ts'
@@ -57,13 +57,13 @@ describe('[U38] search in all files', () => {
     expect(places(cut(MAX_MATCHED_LINES + 1))).toHaveLength(MAX_MATCHED_LINES)
   })
 
-  it('finds any literal text where indexOf does', () => {
+  it('finds any literal text where indexOf does', async () => {
     const property = fc.property(fc.string(), fc.string({ minLength: 1 }), fc.string(), (before, text, after) => {
       const line = before + text + after
       const { range, pieces } = search({ a: line }, { text, matchesCase: true }).files[0]!.lines[0]!
       expect([range, pieces[1]]).toEqual([[line.indexOf(text), line.indexOf(text) + text.length], text])
     })
-    fc.assert(property, { seed: 1 })
+    await fc.assert(property, { seed: 1 })
   })
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { RecordLocks, type LockRequest } from '../../../src/process/fork/record-locks.ts'
 import type { FsNode } from '../../../src/process/image.ts'
@@ -14,7 +14,7 @@ const request = fc.record({
   onlyTests: fc.boolean(),
 })
 
-it('[P11] locks on ranges behave like a lock on each byte', () => {
+it('[P11] locks on ranges behave like a lock on each byte', async () => {
   const holds = fc.property(fc.array(request, { maxLength: 30, size: 'max' }), (requests) => {
     const locks = new RecordLocks<number>()
     const bytes = Array.from({ length: 2 * BYTES }, () => new Map<number, LockRequest['kind']>())
@@ -26,5 +26,5 @@ it('[P11] locks on ranges behave like a lock on each byte', () => {
       if (isFree && !onlyTests) for (const held of range) held.set(holder, kind)
     }
   })
-  fc.assert(holds, { seed: 1 })
+  await fc.assert(holds, { seed: 1 })
 })

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import MarkdownIt from 'markdown-it'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { annotation, annotations } from '../../../src/publish/autograder/annotations.ts'
@@ -214,13 +214,13 @@ describe('text from learners', () => {
   ]
   const text = fc.array(fc.constantFrom(...pieces), { minLength: 1 }).map((parts) => `a${parts.join('')}z`)
 
-  it('[AG7] stays text in Markdown', () => {
+  it('[AG7] stays text in Markdown', async () => {
     const markdown = new MarkdownIt({ html: true })
     const tags = (words: string): unknown =>
       markdown
         .render(markdownReport(words, buildFeedback(grade([failed(words)], { problem: words }), [])))
         .match(/<[^>]*>/g)
-    fc.assert(
+    await fc.assert(
       fc.property(text, (words) => {
         expect(tags(words)).toEqual(tags('plain'))
       }),
@@ -228,8 +228,8 @@ describe('text from learners', () => {
     )
   })
 
-  it('[AG7] stays within one workflow command', () => {
-    fc.assert(
+  it('[AG7] stays within one workflow command', async () => {
+    await fc.assert(
       fc.property(text, (words) => {
         const parts = /^::error file=([^,:\r\n]*),title=([^,:\r\n]*)::([^\r\n]*)$/.exec(
           annotation(words, words, { file: words }),

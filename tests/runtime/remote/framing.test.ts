@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { FrameDecoder, frameEncoder } from '../../../src/runtime/remote/framing.ts'
 
@@ -34,18 +34,18 @@ function decode(stream: string, sizes = [stream.length]) {
   return found
 }
 
-it('[W13] frames are short lines of printable ASCII', () => {
-  fc.assert(
+it('[W13] frames are short lines of printable ASCII', async () => {
+  await fc.assert(
     fc.property(messages, (sent) => framesOf(sent).every((frame) => /^[!-~]{1,1000}\n$/.test(frame))),
     SEEDED,
   )
 })
 
-it('[W13] messages survive any chunks, CRLF, the echo, other output and frames with another token', () => {
+it('[W13] messages survive any chunks, CRLF, the echo, other output and frames with another token', async () => {
   const forged = text.map((message) => framesOf([message], 'f'.repeat(64)).join(''))
   const others = fc.array(fc.oneof(text, forged), { minLength: 1 })
   const echo = framesOf(['from the page'], TOKEN, 'page').join('')
-  fc.assert(
+  await fc.assert(
     fc.property(messages, others, chunkSizes, fc.constantFrom('\n', '\r\n'), (sent, other, sizes, newline) => {
       const frames = framesOf(sent)
       const printed = frames.map((_, i) => other[i % other.length]!)
@@ -60,14 +60,14 @@ it('[W13] messages survive any chunks, CRLF, the echo, other output and frames w
   )
 })
 
-it('[W13] a frame that is lost, repeated, cut or interrupted is reported, and no wrong message arrives', () => {
+it('[W13] a frame that is lost, repeated, cut or interrupted is reported, and no wrong message arrives', async () => {
   const damages = fc.constantFrom<((frame: string, at: number) => string)[]>(
     () => '',
     (frame) => frame + frame,
     (frame, at) => `${frame.slice(0, at)}\n`,
     (frame, at) => `${frame.slice(0, at)}warn${frame.slice(at)}`,
   )
-  fc.assert(
+  await fc.assert(
     fc.property(messages, damages, fc.nat(), fc.nat(), chunkSizes, (sent, damage, which, where, sizes) => {
       const frames = framesOf([...sent, 'the next message'])
       const i = which % (frames.length - 1)

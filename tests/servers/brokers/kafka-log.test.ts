@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   isWhole,
@@ -34,7 +34,7 @@ describe('what Kafka counts and checks by', () => {
     for (const [text, hash] of cases) expect(murmur2(bytes(text)), text).toBe(hash)
   })
 
-  it('a batch is read as it was written, and known as broken where one byte is another', () => {
+  it('a batch is read as it was written, and known as broken where one byte is another', async () => {
     const field = fc.option(fc.uint8Array({ maxLength: 40 }), { nil: null })
     const record = fc.record({
       timestamp: fc.integer({ min: 0, max: 2 ** 41 }),
@@ -42,7 +42,7 @@ describe('what Kafka counts and checks by', () => {
       value: field,
       headers: fc.array(fc.tuple(fc.string({ unit: 'grapheme', maxLength: 5 }), field), { maxLength: 3 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(record, { minLength: 1, maxLength: 6 }), fc.nat(), (some, where) => {
         const records = some.map((one, delta): Record => ({ ...one, delta }))
         const batch = withBaseOffset(writeBatch({ records }), 2 ** 33 + 5, 3)
@@ -55,8 +55,8 @@ describe('what Kafka counts and checks by', () => {
     )
   })
 
-  it('deliveries are counted by runs, as one by one', () => {
-    fc.assert(
+  it('deliveries are counted by runs, as one by one', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat({ max: 12 }), { maxLength: 60 }), (offsets) => {
         const runs: Deliveries = new Map()
         const plain = new Map<number, number>()

@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseTime, rfc3339 } from '../../../src/servers/brokers/nats/time.ts'
 
 describe('[B1] times of NATS', () => {
-  it('are written as RFC 3339, on every day of four thousand years', () => {
-    fc.assert(
+  it('are written as RFC 3339, on every day of four thousand years', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: Date.UTC(5999, 11, 31) }), (ms) => {
         expect(rfc3339({ ms, ns: 0 })).toBe(new Date(ms).toISOString().replace(/\.?0*Z$/, 'Z'))
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { LabEvent } from '../../../src/contract/events.ts'
 import type { ProcessOutput } from '../../../src/contract/process.ts'
@@ -141,8 +141,8 @@ class Play {
 }
 
 describe('what a RabbitMQ tells', () => {
-  it('[B3] is what it has: depth, open deliveries and dead letters, whatever happens to it', () => {
-    fc.assert(
+  it('[B3] is what it has: depth, open deliveries and dead letters, whatever happens to it', async () => {
+    await fc.assert(
       fc.property(fc.array(deed, { minLength: 10, maxLength: 60 }), (deeds) => {
         const play = new Play()
         for (const one of deeds) play.act(one)

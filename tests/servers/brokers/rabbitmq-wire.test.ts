@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { headersMatch, topicMatches } from '../../../src/servers/brokers/rabbitmq/exchange/match.ts'
 import { readMethod, writeMethod } from '../../../src/servers/brokers/rabbitmq/wire/codec.ts'
@@ -33,7 +33,7 @@ const { table } = fc.letrec<{ field: Field; table: Table }>((tie) => ({
 }))
 
 describe('AMQP 0-9-1 on the wire', () => {
-  it('[B5] lets the next client in, whatever the last one said', () => {
+  it('[B5] lets the next client in, whatever the last one said', async () => {
     const valid: Uint8Array[] = [
       methodFrame(1, 'queue.declare', {
         ticket: 0,
@@ -74,7 +74,7 @@ describe('AMQP 0-9-1 on the wire', () => {
       byte: fc.nat(255),
       hurt: fc.boolean(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(damage, fc.uint8Array({ maxLength: 30 })), { minLength: 1, maxLength: 8 }),
         (said) => {
@@ -102,7 +102,7 @@ describe('AMQP 0-9-1 on the wire', () => {
     expect(() => readTable(new Reader(deep))).toThrow(Malformed)
   })
 
-  it('writes every method so that it is read as what it was', () => {
+  it('writes every method so that it is read as what it was', async () => {
     const value = {
       octet: fc.nat(255),
       short: fc.nat(65535),
@@ -120,7 +120,7 @@ describe('AMQP 0-9-1 on the wire', () => {
           value[kind],
         ]),
       )
-      fc.assert(
+      await fc.assert(
         fc.property(fc.record(fields as Record<string, fc.Arbitrary<unknown>>), (args) => {
           expect(readMethod(writeMethod(name, args as Args<typeof name>))).toEqual({ name, args: { ...args } })
         }),
@@ -129,7 +129,7 @@ describe('AMQP 0-9-1 on the wire', () => {
     }
   })
 
-  it('keeps properties, and only those that are there', () => {
+  it('keeps properties, and only those that are there', async () => {
     const some = fc.record(
       {
         contentType: short,
@@ -143,7 +143,7 @@ describe('AMQP 0-9-1 on the wire', () => {
       },
       { requiredKeys: [] },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(some, (properties) => {
         expect(readProperties(writeProperties(properties))).toEqual({ ...properties })
       }),
@@ -151,13 +151,13 @@ describe('AMQP 0-9-1 on the wire', () => {
     )
   })
 
-  it('matches topics as a regular expression of words would', () => {
+  it('matches topics as a regular expression of words would', async () => {
     const word = fc.constantFrom('a', 'b', '')
     const key = fc.array(word, { minLength: 1, maxLength: 4 }).map((words) => words.join('.'))
     const pattern = fc
       .array(fc.constantFrom('a', 'b', '*', '#'), { minLength: 1, maxLength: 4 })
       .map((words) => words.join('.'))
-    fc.assert(
+    await fc.assert(
       fc.property(pattern, key, (asked, given) => {
         const words = asked
           .split('.')

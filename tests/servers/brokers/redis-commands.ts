@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /**
  * Random commands, made from templates with placeholders in capitals. S L H E Z X: a key that mostly holds a string,

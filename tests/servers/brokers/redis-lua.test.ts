@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Ours } from './redis-ours.ts'
 import { Real, realRedis } from './redis-real.ts'
@@ -29,7 +29,7 @@ describe('[B7] Lua scripts', () => {
   it.skipIf(realRedis() === null).each(['2', '3'])('are answered like the real Redis, in RESP%s', async (resp) => {
     // Redis hashes keys of 32 bytes or more in its own way, which changes their order. These are shorter.
     const stringUnit = fc.constantFrom(...'ab/"\\\n\0\x7fé')
-    const json = fc.sample(fc.json({ maxDepth: 3, stringUnit }), { seed: 1, numRuns: 200 })
+    const json = await fc.sample(fc.json({ maxDepth: 3, stringUnit }), { seed: 1, numRuns: 200 })
     const commands = [
       ['hello', resp],
       ...COMMANDS,
@@ -46,7 +46,7 @@ describe('[B7] Lua scripts', () => {
     expect(expected.flatMap((line, i) => (line === ours[i] ? [] : [{ real: line, ours: ours[i] }]))).toEqual([])
   })
 
-  it('get a response to any input of their decoders', () => {
+  it('get a response to any input of their decoders', async () => {
     const client = new Ours().connect()
     const script =
       'pcall(cjson.decode, ARGV[1]) pcall(cmsgpack.unpack, ARGV[1]) pcall(struct.unpack, ARGV[1], ARGV[1]) return 1'
@@ -54,7 +54,7 @@ describe('[B7] Lua scripts', () => {
       fc.string({ unit: fc.constantFrom(...'[]{}",:\\ud81-e. ci') }),
       fc.uint8Array().map((bytes) => String.fromCharCode(...bytes)),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => client.ask('eval', script, 0, text) === 1),
       { seed: 1, numRuns: 300 },
     )

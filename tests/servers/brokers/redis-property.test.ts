@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { answersOfOurs, transcript } from './redis-compare.ts'
 import { commands } from './redis-commands.ts'
@@ -21,12 +21,12 @@ describe.skipIf(version === null)(
       '[B1] are answered alike in RESP%i',
       async (resp) => {
         await fc.assert(
-          fc.asyncProperty(commands, async (some) => {
+          fc.property(commands, async (some) => {
             const sequence = [['flushall'], ['hello', String(resp)], ...some]
             const theirs = await real.answers(sequence)
             expect(transcript(sequence, answersOfOurs(sequence))).toEqual(transcript(sequence, theirs))
           }),
-          { numRuns: RUNS, seed: Number(process.env['REDIS_SEED'] ?? 1), includeErrorInReport: true },
+          { numRuns: RUNS, seed: Number(process.env['REDIS_SEED'] ?? 1) },
         )
       },
       600_000,

@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { listVisibleMessages, type Message } from '../../../src/servers/cloud/azurite/queue.ts'
 
-it('[Q6] a queue of Azurite hands out the messages that have been visible longest, and forgets expired ones', () => {
+it('[Q6] a queue of Azurite hands out the messages that have been visible longest, and forgets expired ones', async () => {
   const now = 5
   const times = fc.array(fc.record({ visible: fc.nat(9), expires: fc.nat(20) }), { maxLength: 30 })
-  fc.assert(
+  await fc.assert(
     fc.property(times, fc.integer({ min: 1, max: 8 }), (given, most) => {
       const queue = given.map((one, i): Message => ({
         ...one,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   parseExposedLabels,
@@ -22,8 +22,8 @@ describe('[M2] what a target exposes', () => {
     ])
   })
 
-  it('gives back any label and value of OpenMetrics, with or without an exemplar', () => {
-    fc.assert(
+  it('gives back any label and value of OpenMetrics, with or without an exemplar', async () => {
+    await fc.assert(
       fc.property(
         fc.string(),
         fc.double({ noNaN: true }),

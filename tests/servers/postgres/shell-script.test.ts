@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { PsqlCall } from '../../../src/servers/postgres/psql.ts'
 import { runShellScript } from '../../../src/servers/postgres/shell-script.ts'
@@ -78,7 +78,7 @@ psql < /seed/$BLOG.sql`),
 
   it('pass any value of a variable on as it is', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string(), async (VALUE) => {
+      fc.property(fc.string(), async (VALUE) => {
         expect(await calls('psql -c "a $VALUE"', { VALUE })).toMatchObject([{ inputs: [{ command: `a ${VALUE}` }] }])
       }),
       { seed: 1 },

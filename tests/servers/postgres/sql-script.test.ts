@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { splitScript } from '../../../src/servers/postgres/sql-script.ts'
 
@@ -43,7 +43,7 @@ SELECT date'a\\', a$b$; SELECT 3`),
     ])
   })
 
-  it('keep any text in literals, comments and the rows of a COPY, and count lines', () => {
+  it('keep any text in literals, comments and the rows of a COPY, and count lines', async () => {
     const text = fc
       .array(fc.constantFrom(...`; ' " \\ $ $$ -- ( ) : a é \n \t`.split(' ')))
       .map((parts) => parts.join(''))
@@ -53,7 +53,7 @@ SELECT date'a\\', a$b$; SELECT 3`),
       text.map((inside) => ({ sql: `SELECT /* ${inside} */ $q$${inside} $q$` })),
       text.map((inside) => ({ sql: 'COPY t (a) FROM stdin', rows: `${inside}\n` })),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(part), (parts) => {
         let script = ''
         const expected = parts.map((one) => {

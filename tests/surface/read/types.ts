@@ -1,16 +1,8 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { isCallExpression, isIdentifier, type Node } from 'typescript/unstable/ast'
-import {
-  API,
-  SignatureKind,
-  SymbolFlags,
-  TypeFlags,
-  type Checker,
-  type Project,
-  type Type,
-} from 'typescript/unstable/sync'
+import { isCallExpression, isIdentifier, type Node } from 'typescript/ast'
+import { API, SignatureKind, SymbolFlags, TypeFlags, type Checker, type Project, type Type } from 'typescript/sync'
 import { ROOT } from '../../../src/node/system/paths.ts'
 import type { Definition } from './definitions.ts'
 import type { Shape } from './shape.ts'
@@ -30,7 +22,7 @@ function withProject<T>(files: string[], read: (project: Project) => T): T {
   fs.writeFileSync(project, JSON.stringify({ ...settings, files: files.map((file) => path.join(ROOT, file)) }))
   const api = new API({ cwd: ROOT })
   try {
-    return read(api.updateSnapshot({ openProjects: [project] }).getProjects()[0]!)
+    return read(api.createSnapshot({ openProjects: [project] }).getProjects()[0]!)
   } finally {
     api.close()
     fs.rmSync(folder, { recursive: true })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it, vi } from 'vitest'
 import { MS, SECOND } from '../../../src/lib/time.ts'
 import { Durations } from '../../../src/views/metrics/durations.ts'
@@ -81,9 +81,9 @@ it('reads only what has ended since, and gives the same', () => {
 const percentile = (values: readonly number[], percent: number): number =>
   values.toSorted((a, b) => a - b).find((_, i) => (i + 1) * 100 >= percent * values.length)!
 
-it('[U34] percentiles are exact for any slice, while the list grows', () => {
+it('[U34] percentiles are exact for any slice, while the list grows', async () => {
   const durations = fc.array(fc.oneof(fc.nat(5), fc.nat(7200 * SECOND)), { minLength: 1, maxLength: 1500, size: 'max' })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(durations, fc.nat(), fc.nat()), { minLength: 1, maxLength: 4 }), (steps) => {
       const [list, all] = [new Durations(), [] as number[]]
       for (const [more, a, b] of steps) {

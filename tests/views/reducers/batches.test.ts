@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { labEventSchema, type LabEvent } from '../../../src/contract/events.ts'
 import {
@@ -37,9 +37,9 @@ const reducers: [string, Reducer<View>][] = Object.entries({
 const log = generateLog(600, 3)
 
 describe.each(reducers)('%s', (_name, reducer) => {
-  it('is the same in one batch and in many', () => {
+  it('is the same in one batch and in many', async () => {
     const whole = reducer.apply(reducer.create(), log)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: log.length }), { maxLength: 20 }), (cuts) => {
         const state = reducer.create()
         const bounds = [0, ...cuts.sort((a, b) => a - b), log.length]
@@ -50,9 +50,9 @@ describe.each(reducers)('%s', (_name, reducer) => {
     )
   })
 
-  it('is the same at a moment, whether reached by going on or by going back', () => {
+  it('is the same at a moment, whether reached by going on or by going back', async () => {
     const kept = createFoldSnapshots(47)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: log.length }), { minLength: 1, maxLength: 8 }), (moves) => {
         const wandering = fold(reducer, log, kept)
         for (const count of moves) wandering.at(count)
@@ -158,8 +158,8 @@ describe('the bus', () => {
     ),
   )
 
-  it('[B3] is the same at a moment, whether reached by going on or by going back', () => {
-    fc.assert(
+  it('[B3] is the same at a moment, whether reached by going on or by going back', async () => {
+    await fc.assert(
       fc.property(
         logs,
         fc.integer({ min: 1, max: 60 }),
@@ -181,10 +181,10 @@ describe('the bus', () => {
 })
 
 describe('exchanges at a moment', () => {
-  it('[U16] are those that the log had told of by then, though the whole log was read', () => {
+  it('[U16] are those that the log had told of by then, though the whole log was read', async () => {
     const all = generateLog(1500, 5)
     const whole = exchanges.apply(exchanges.create(), all)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: all.length }), (count) => {
         const [then, back] = [exchanges.apply(exchanges.create(), all, 0, count), exchangesAt(whole, count)]
         const told = (lookup: ExchangeLookup) =>

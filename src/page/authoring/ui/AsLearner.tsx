@@ -48,7 +48,7 @@ export function AsLearner({ folder, draftId, about, actions, failed }: AsLearner
     const isOwn = draftId !== undefined
     const [given, library] = await Promise.all([
       folder(),
-      authoring.library(isOwn ? await authoring.read(draftId) : {}),
+      isOwn ? authoring.read(draftId).then((draft) => authoring.library(draft)) : authoring.library({}),
     ])
     const around = isOwn
       ? { ...library.around('Your draft'), filesOf: library.filesOf }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { toFileBytes, selectTextFiles, type Files } from '../../../../src/contract/files.ts'
 import { selectPytestFiles, selectServiceFiles } from '../../../../src/contract/folder.ts'
@@ -115,7 +115,7 @@ describe('a zip', () => {
   it('[PG10] gives back any files unchanged', async () => {
     const files = fc.dictionary(fc.stringMatching(/^[a-zé日 ]{1,6}\.dat$/), fc.uint8Array(), { minKeys: 1 })
     await fc.assert(
-      fc.asyncProperty(files, fc.constantFrom(0, 6), async (given, level) => {
+      fc.property(files, fc.constantFrom(0, 6), async (given, level) => {
         const read = await fromZip(zipOf(under('top/', given), { level }))
         expect(Object.fromEntries(Object.entries(read.files).map(([path, file]) => [path, toFileBytes(file)]))).toEqual(
           given,
@@ -128,7 +128,7 @@ describe('a zip', () => {
   it('[PG10] that is cut or has a changed byte never gives a changed file', async () => {
     const zip = zipOf({ 'main.py': SHOP['orders/main.py'] })
     await fc.assert(
-      fc.asyncProperty(fc.nat(zip.length - 1), fc.nat(255), async (at, flip) => {
+      fc.property(fc.nat(zip.length - 1), fc.nat(255), async (at, flip) => {
         const read = await fromZip(flip < 40 ? zip.subarray(0, at) : zip.with(at, zip[at]! ^ flip)).catch(
           (error: Error) => void expect(error.message).toContain('work.zip'),
         )

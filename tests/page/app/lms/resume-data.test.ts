@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   hashLessonId,
@@ -36,8 +36,8 @@ const data: fc.Arbitrary<ResumeData> = fc
   .map(([results, files]) => ({ results: new Map(results), work: new Map(files) }))
 
 describe('[K11] resume data', () => {
-  it('reads back as it was written, stays within its room, and names what it leaves out', () => {
-    fc.assert(
+  it('reads back as it was written, stays within its room, and names what it leaves out', async () => {
+    await fc.assert(
       fc.property(data, fc.integer({ min: 20, max: 1000 }), (given, room) => {
         expect(readResumeData(writeResumeData(given, Infinity).text)).toEqual({ ...given, isDamaged: false })
         const { text, leftOut } = writeResumeData(given, room)
@@ -49,8 +49,8 @@ describe('[K11] resume data', () => {
     )
   })
 
-  it('that is cut off anywhere gives only records that were written, and counts as damaged', () => {
-    fc.assert(
+  it('that is cut off anywhere gives only records that were written, and counts as damaged', async () => {
+    await fc.assert(
       fc.property(data, fc.nat(), (given, at) => {
         const { text } = writeResumeData(given, Infinity)
         const read = readResumeData(text.slice(0, 1 + (at % (text.length - 2))))
@@ -62,8 +62,8 @@ describe('[K11] resume data', () => {
     )
   })
 
-  it('of any other kind gives nothing', () => {
-    fc.assert(
+  it('of any other kind gives nothing', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         for (const read of [readResumeData(text), readResumeData(`faultline1;${text}`)])
           expect(read.results.size + read.work.size).toBe(0)
@@ -82,8 +82,8 @@ describe('[K11] a diff of a learner’s work', () => {
   const file = fc.oneof({ arbitrary: text, weight: 5 }, fc.constant({ base64: '/w==' }))
   const files = fc.dictionary(fc.constantFrom('a.py', 'b/c.py', 'a.py.other-browser'), file, { noNullPrototype: true })
 
-  it('gives the same files', () => {
-    fc.assert(
+  it('gives the same files', async () => {
+    await fc.assert(
       fc.property(files, files, (start, mine) => {
         const read = readDiff(writeDiff({ variant: 0, edits: computeFileEdits(start, mine) }, [start])!, [start])!
         expect([applyEdits(start, read.edits), read.rejected]).toEqual([mine, []])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseComparison } from '../../../../src/page/ui/panels/checks/comparison.ts'
 import { jsonDiff } from '../../../../src/page/ui/panels/checks/json-diff.ts'
@@ -59,8 +59,8 @@ describe('[U31] expected and actual', () => {
     "expected {'id': 'o-1', ...} == {'id': 'o-2', ...}",
   ])('leaves other messages as they are: %s', (message) => expect(shown(message)).toBeNull())
 
-  it('reads any JSON, and no text makes it fail', () => {
-    fc.assert(
+  it('reads any JSON, and no text makes it fail', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.jsonValue()),
         fc.string({ unit: fc.constantFrom(...`{}[](),:'"\\x1 `) }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { DatabaseContents, Row, Table } from '../../../../src/contract/table-inspection.ts'
 import { runPsqlCommands, withHint } from '../../../../src/page/ui/panels/database/psql.ts'
@@ -47,8 +47,8 @@ describe("[U36] psql's commands", () => {
     expect(withHint(missing, 'postgres', DATABASES).error!.hint).toContain('stock')
   })
 
-  it('find any quoted name, and either answer a text or send it', () => {
-    fc.assert(
+  it('find any quoted name, and either answer a text or send it', async () => {
+    await fc.assert(
       fc.property(fc.string({ minLength: 1 }), (name) => {
         const quoted = `"${name.replaceAll('"', '""')}"`
         const databases = [{ name, tables: [table(name, name)] }]

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../../src/lib/time.ts'
 import {
@@ -231,9 +231,9 @@ describe('pretty', () => {
     expect(statusText(299)).toBe('299')
   })
 
-  it('changes nothing but the white space between tokens', () => {
+  it('changes nothing but the white space between tokens', async () => {
     expect(prettyPrintJson('{"2":1.0,"1":12345678901234567890}')).toBe('{"2": 1.0, "1": 12345678901234567890}')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.jsonValue()), fc.constantFrom(0, 4), (value, indent) => {
         const text = JSON.stringify(value, null, indent)
         expect(JSON.parse(prettyPrintJson(text))).toEqual(JSON.parse(text))

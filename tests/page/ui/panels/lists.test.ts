@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { growingFilter, logs, settledEntries } from '../../../../src/views/reducers/index.ts'
 import { isPlain, countWrappedLines, wrapLine } from '../../../../src/page/ui/panels/logs/line-wrapping.tsx'
@@ -7,8 +7,8 @@ import { createRowOffsets } from '../../../../src/page/ui/panels/parts/row-offse
 import { script } from '../../../views/reducers/events.ts'
 
 describe('growingFilter', () => {
-  it('gives what a filter of the whole list gives, however it grows', () => {
-    fc.assert(
+  it('gives what a filter of the whole list gives, however it grows', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.integer(), fc.nat(5), fc.boolean()), { maxLength: 60 }), (steps) => {
         const filter = growingFilter<{ n: number }>()
         const list: { n: number }[] = []
@@ -63,11 +63,11 @@ describe('countWrappedLines', () => {
     expect(countWrappedLines(`a\n${'x'.repeat(21)}\n\nb`, 7, 10)).toBe(6)
   })
 
-  it('breaks after a word, never in an indent, and loses nothing', () => {
+  it('breaks after a word, never in an indent, and loses nothing', async () => {
     expect(wrapLine('one two three', 0, 8)).toEqual(['one two ', 'three'])
     expect(wrapLine('one two three', 4, 8)).toEqual(['one ', 'two ', 'three'])
     expect(wrapLine('    abcdefgh', 0, 6)).toEqual(['    ab', 'cdefgh'])
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.string({ unit: 'grapheme-ascii', maxLength: 80 }),
         fc.nat(20),
@@ -100,8 +100,8 @@ describe('createTops', () => {
     wrong: fc.option(fc.nat(60), { nil: undefined }),
   })
 
-  it('knows where each row begins as if it had reckoned all, however the list grows', () => {
-    fc.assert(
+  it('knows where each row begins as if it had reckoned all, however the list grows', async () => {
+    await fc.assert(
       fc.property(fc.array(row, { maxLength: 60 }), (steps) => {
         const tops = createRowOffsets<{ height: number }>()
         // `seen`: the measured height of a row with this computed height.
@@ -177,8 +177,8 @@ describe('createTops', () => {
 describe('[U14] rows that reuse their elements', () => {
   const window = fc.record({ begin: fc.nat(5000), elements: fc.integer({ min: 1, max: 60 }), first: fc.nat(59) })
 
-  it('have one element each, and the elements stay where they are in the page while the list scrolls', () => {
-    fc.assert(
+  it('have one element each, and the elements stay where they are in the page while the list scrolls', async () => {
+    await fc.assert(
       fc.property(window, fc.nat(100), ({ begin, elements, first }, moved) => {
         const [rows, later] = [begin, begin + moved].map((from) =>
           rowsInTurn({ begin: from, end: from + elements, elements, first }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { MS, SECOND } from '../../../../src/lib/time.ts'
 import { faults, functions, linkId, timeline, topology, type Leg } from '../../../../src/views/reducers/index.ts'
@@ -298,8 +298,8 @@ describe('the ways of calls', () => {
       [...boxes.values()].filter((box) => test(box, route)).map((box) => `${id} meets ${box.id}`),
     )
 
-  it('pass behind no service', () => {
-    fc.assert(
+  it('pass behind no service', async () => {
+    await fc.assert(
       fc.property(graphs, (graph) => {
         const drawn = placed(graph)
         expect(drawn.routes.size).toBe(graph.edges.length)
@@ -309,8 +309,8 @@ describe('the ways of calls', () => {
     )
   })
 
-  it('have labels that lie on no service', () => {
-    fc.assert(
+  it('have labels that lie on no service', async () => {
+    await fc.assert(
       fc.property(graphs, (graph) => {
         const drawn = placed(graph)
         expect(
@@ -332,7 +332,7 @@ describe('the ways of calls', () => {
     )
   })
 
-  it("pass through no other link's label where calls lead on", () => {
+  it("pass through no other link's label where calls lead on", async () => {
     const crossings = (graph: Parameters<typeof placed>[0]) => {
       const edges = graph.edges.filter(({ from, to }) => names.indexOf(from) < names.indexOf(to))
       const { routes } = layOutGraph({ nodes: graph.nodes, edges }, { width: 3000, height: 3000 })
@@ -345,7 +345,7 @@ describe('the ways of calls', () => {
           .map(([other]) => `${id} crosses ${other}`),
       )
     }
-    fc.assert(
+    await fc.assert(
       fc.property(graphs, (graph) => {
         expect(crossings(graph)).toEqual([])
       }),
@@ -390,9 +390,9 @@ describe('the ways of calls', () => {
     }
   })
 
-  it('[U11] move no service and pass behind none, however small the room is', () => {
+  it('[U11] move no service and pass behind none, however small the room is', async () => {
     const rooms = fc.record({ width: fc.integer({ min: 150, max: 500 }), height: fc.integer({ min: 90, max: 300 }) })
-    fc.assert(
+    await fc.assert(
       fc.property(graphs, rooms, fc.nat(6), ({ nodes, edges }, room, known) => {
         const place = createStableLayout()
         const first = place({ nodes, edges: edges.slice(0, known) }, room)
@@ -405,8 +405,8 @@ describe('the ways of calls', () => {
     )
   })
 
-  it('pass behind no service that stands where it stood before they came', () => {
-    fc.assert(
+  it('pass behind no service that stands where it stood before they came', async () => {
+    await fc.assert(
       fc.property(graphs, fc.nat(3), ({ nodes, edges, upright }, known) => {
         const place = createStableLayout()
         for (let n = known; n <= edges.length; n++) {

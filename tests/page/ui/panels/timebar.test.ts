@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { SECOND } from '../../../../src/lib/time.ts'
 import { countAt, faults, timeline } from '../../../../src/views/reducers/index.ts'
@@ -25,8 +25,8 @@ describe('scale', () => {
     expect(timeToX(4 * SECOND, closer, 400)).toBeCloseTo(timeToX(4 * SECOND, range, 400))
   })
 
-  it('never leaves the run', () => {
-    fc.assert(
+  it('never leaves the run', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           fc.tuple(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { listChildSpans, isOver, traces, type Span } from '../../../../src/views/reducers/index.ts'
 import { LATEST, flattenSpans, selectVisibleLines } from '../../../../src/page/ui/panels/traces/span-lines.ts'
@@ -31,8 +31,8 @@ function plainly(now: number, folded: ReadonlySet<number>, wants: (root: Span) =
 }
 
 describe('[U14] what the traces show at a moment', () => {
-  it('is the tree as it was then, without what is folded and what is not wanted', () => {
-    fc.assert(
+  it('is the tree as it was then, without what is folded and what is not wanted', async () => {
+    await fc.assert(
       fc.property(fc.nat(log.at(-1)!.t), fc.uniqueArray(fc.nat(spans.length - 1)), fc.nat(3), (now, ids, rest) => {
         const folded = new Set(ids)
         const wants = (root: Span) => root.id % 4 !== rest

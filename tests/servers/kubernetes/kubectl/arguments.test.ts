@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseArguments, type Flag } from '../../../../src/servers/kubernetes/kubectl/arguments.ts'
 import { COMMANDS } from '../../../../src/servers/kubernetes/kubectl/dispatch.ts'
@@ -26,7 +26,7 @@ const hostile = fc.oneof(
   fc.string({ unit: 'binary', maxLength: 6 }),
 )
 
-it('[KU9] reads a flag in each of its spellings, wherever it stands among the words', () => {
+it('[KU9] reads a flag in each of its spellings, wherever it stands among the words', async () => {
   const flags: Flag[] = [
     { name: 'output', short: 'o', type: 'text', help: '' },
     { name: 'recursive', short: 'R', type: 'switch', help: '' },
@@ -39,7 +39,7 @@ it('[KU9] reads a flag in each of its spellings, wherever it stands among the wo
     values: [value],
     line: [['--output', value], [`--output=${value}`], ['-o', value], [`-o=${value}`], ['-Ro', value]][way]!,
   }))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(word, flag)), fc.array(hostile), (parts, rest) => {
       const parsed = parseArguments([...parts.flatMap(({ line }) => line), '--', ...rest], flags)
       expect(parsed.words).toEqual([...parts.flatMap(({ words }) => words), ...rest])
@@ -49,7 +49,7 @@ it('[KU9] reads a flag in each of its spellings, wherever it stands among the wo
   )
 })
 
-it('[KU9] ends any damaged command with an exit code, says why it failed, and leaves prototypes alone', () => {
+it('[KU9] ends any damaged command with an exit code, says why it failed, and leaves prototypes alone', async () => {
   const lines = [...SESSION, ...COMMANDS.flatMap(({ name, examples }) => examples.map((one) => `${name} ${one}`))]
     // Without a kubelet's clock, a wait for nothing would only use up time.
     .filter((line) => !/^(wait|rollout status)/.test(line))
@@ -69,7 +69,7 @@ it('[KU9] ends any damaged command with an exit code, says why it failed, and le
         .join('')
         .split('\0')
     })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(damaged, { minLength: 20, maxLength: 20 }), (session) => {
       const kubectl = bareCluster()
       kubectl(['apply', '-R', '-f', 'k8s'])

@@ -111,18 +111,7 @@ function Line({
   place: CodeReference | undefined
 }) {
   const pieces = wrapLine(line, lead, columns)
-  let from = 0
-  const whole =
-    pieces.length === 1
-      ? withFields(line, 0, line.length, fields)
-      : pieces.map((piece, i) => {
-          const content = withFields(line, from, (from += piece.length), fields)
-          return (
-            <span key={i} className={styles.piece}>
-              {content}
-            </span>
-          )
-        })
+  const whole = pieces.length === 1 ? withFields(line, 0, line.length, fields) : renderPieces(line, pieces, fields)
   // One link cannot contain another.
   const text =
     place === undefined || manualReferences(line).length > 0 ? whole : <PlaceLink place={place}>{whole}</PlaceLink>
@@ -147,4 +136,13 @@ function withFields(line: string, from: number, to: number, fields: readonly Fie
     at = end
   }
   return parts.length === 0 ? withManualLinks(line, from, to) : [...parts, withManualLinks(line, at, to)]
+}
+
+function renderPieces(line: string, pieces: readonly string[], fields: readonly Field[]) {
+  let from = 0
+  return pieces.map((piece, i) => (
+    <span key={i} className={styles.piece}>
+      {withFields(line, from, (from += piece.length), fields)}
+    </span>
+  ))
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Value } from '../../../../../src/servers/cloud/aws/dynamodb/data/value.ts'
 import { readItem } from '../../../../../src/servers/cloud/aws/dynamodb/data/value.ts'
@@ -231,8 +231,8 @@ describe('the grammar', () => {
     ),
   }))
 
-  it('[Q4] reads what it means', () => {
-    fc.assert(
+  it('[Q4] reads what it means', async () => {
+    await fc.assert(
       fc.property(known, ({ text, isTrue }) => {
         expect(evaluateCondition(read(text), item)).toBe(isTrue)
       }),
@@ -240,7 +240,7 @@ describe('the grammar', () => {
     )
   })
 
-  it('[Q4] answers any text with a meaning or with an error of its own', () => {
+  it('[Q4] answers any text with a meaning or with an error of its own', async () => {
     const piece = fc.constantFrom(
       '(',
       ')',
@@ -270,7 +270,7 @@ describe('the grammar', () => {
       '#',
       ' ',
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 25 }), (pieces) => {
         for (const parse of [
           read,
