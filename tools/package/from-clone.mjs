@@ -20,7 +20,8 @@ export async function turnIntoPackage() {
   // The options of the user's command reach every npm that set-up calls.
   for (const option of ['global', 'location']) delete process.env[`npm_config_${option}`]
   try {
-    const code = await run(await bootstrap(), [path.join(ROOT, 'tools/package.ts'), '--from-clone'])
+    await bootstrap()
+    const code = await run(process.execPath, [path.join(ROOT, 'tools/package.ts'), '--from-clone'])
     if (code !== 0) throw new Error('The reason is printed above.')
   } catch (error) {
     throw new Error(

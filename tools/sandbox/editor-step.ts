@@ -62,6 +62,8 @@ export function editorSourcesStep(): Step {
     name: 'Python for the editor',
     inputs: [
       LOCK,
+      // An installed package zips the sources again, and has to get the same bytes.
+      path.join(ROOT, 'node_modules/fflate/package.json'),
       ...OWN,
       ...Object.values(STAND_INS).map(standIn),
       ...labModules().map((name) => path.join(LAB, name)),

@@ -30,6 +30,11 @@ export function useLimits(md: MarkdownIt, maxElements = 30_000): void {
     requireFew(tokens.length / 2, line)
     return false
   })
+  // markdown-it has a budget for references too, but beyond it, it leaves links as text without a word.
+  md.inline.ruler.before('link', 'limits', ({ env }) => {
+    Object.assign(env, { referenceBudget: undefined })
+    return false
+  })
   md.core.ruler.push('limits', ({ tokens }) => {
     let [elements, addresses] = [0, 0]
     for (const { token, line } of walkTokens(tokens)) {

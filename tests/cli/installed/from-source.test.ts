@@ -54,7 +54,7 @@ function imageFiles(manifest: string): unknown[] {
 describe("the address of Faultline's repository", () => {
   const folder = path.join(temp, 'built')
 
-  it('[G28] installs the package, and nothing else but Node', { timeout: 1_000_000 }, () => {
+  it('[G28] installs the package, and nothing else', { timeout: 1_000_000 }, () => {
     const repository = path.join(temp, 'repository')
     const address = repositoryOf(repository, [], () => {
       // Everything is built anew but the bytecode of the Python packages, which is kept by the hash of its inputs.
@@ -64,7 +64,7 @@ describe("the address of Faultline's repository", () => {
     })
     installAsInReadme(env, folder, address)
     const modules = path.join(folder, 'node_modules')
-    expect(fs.readdirSync(modules).filter((name) => !/^(\.|node-)/.test(name))).toEqual(['faultline'])
+    expect(fs.readdirSync(modules).filter((name) => !name.startsWith('.'))).toEqual(['faultline'])
     expect(fs.existsSync(path.join(modules, 'faultline', 'node_modules'))).toBe(false)
     expect(JSON.parse(fs.readFileSync(path.join(modules, 'faultline', 'package.json'), 'utf8'))).toMatchObject({
       sourceDigest: sourceDigest(),
