@@ -18,7 +18,7 @@ function sizes(): string {
   const of = (part: Part): string =>
     megabytes(readJson<Contents>(CONTENTS)[part].reduce((sum, file) => sum + file.size, 0))
   return (
-    `${megabytes(installed)} installed, without Node.\n` +
+    `${megabytes(installed)} installed.\n` +
     `At first use, it unpacks ${of('sandbox')} for the sandbox and ${of('page')} for the page into the user's cache.`
   )
 }
