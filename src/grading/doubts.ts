@@ -45,18 +45,18 @@ function doubtWithheld({ lesson }: Solution, grade: Grade): Doubt | undefined {
   const { failures } = gradeToProof(grade)
   if (failures.length === 0) return undefined
   return {
-    problem: 'your instructor has yet to correct its checks',
+    problem: 'the instructor has yet to correct its checks',
     advice: `${lesson}: ${failures.join('\n')}\nCorrect the withheld checks or seeds, and grade again.`,
   }
 }
 
 /** The line may have been meant for anybody. It is reported even if nobody is left to doubt. */
-const UNMATCHED_OVERRIDE: Doubt = { problem: 'your instructor has yet to confirm the grades of this lesson' }
+const UNMATCHED_OVERRIDE: Doubt = { problem: 'the instructor has yet to confirm the grades of this lesson' }
 
 const doubtLateness = ({ lesson, latenessDoubt }: Attempt): Doubt | undefined =>
   latenessDoubt === ''
     ? undefined
-    : { problem: 'your instructor has yet to confirm whether it was on time', advice: `${lesson}: ${latenessDoubt}` }
+    : { problem: 'the instructor has yet to confirm whether it was on time', advice: `${lesson}: ${latenessDoubt}` }
 
 function doubtFiles({ lesson, resembles, discarded }: Attempt, { points, pointsMax }: Grade): Doubt | undefined {
   // A learner may build on their solution of an earlier lesson, so only work that earns nothing is taken for a mix-up.

@@ -1,4 +1,5 @@
 import { UsageError } from '../contract/usage-error.ts'
+import { findClosestName } from '../lab/problems.ts'
 import type { Deadline, Override, Withheld } from './grading-yaml.ts'
 import type { Learner, Learners } from './roster/match-uploads.ts'
 
@@ -21,11 +22,17 @@ export class Decisions {
       const decide = (section: string, name: string, decision: Decision): void => {
         const place = placeOf(section, name)
         const [learner, ...others] = learners.named(name)
+        const near = learner
+          ? null
+          : findClosestName(
+              name,
+              learners.all.map((one) => one.name),
+            )
         if (!learner)
           return void this.#unmatched.push({
             lesson,
             section,
-            text: `${place}: nobody in the class is called ${name}. Use a name from the report, or give the class with --roster.`,
+            text: `${place}: nobody in the class is called ${name}. ${near ? `Did you mean ${near}? ` : ''}Use a name from the report, or give the class with --roster.`,
           })
         if (others.length > 0)
           throw new UsageError(

@@ -67,6 +67,7 @@ export const totalsCsv = (totals: NonNullable<Results['totals']>): string =>
 export function resultsJson({
   course,
   edition,
+  lessonEditions,
   faultline,
   standings,
   ungraded,
@@ -85,6 +86,7 @@ export function resultsJson({
     version: 1,
     course,
     edition,
+    lessonEditions,
     faultline,
     results: standings,
     ungraded,

@@ -47,6 +47,8 @@ export interface Results {
   course: { title: string; version: string }
   /** The course's edition, unless it is the first (contract/course-editions.ts). */
   edition?: string
+  /** [D14] The id of the edition that graded each lesson. */
+  lessonEditions?: Record<string, string>
   /** The version of Faultline. */
   faultline: string
   /** The lessons for which something was submitted, in the course's order. */

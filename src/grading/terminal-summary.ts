@@ -46,10 +46,10 @@ export function formatGradingSummary(results: Results): string {
     [
       'Needs your attention:',
       [
+        ...problems,
         ...[...Map.groupBy(ungraded, ({ lesson, problem }) => `${lesson} ${problem}`).values()].flatMap(
           describeUngraded,
         ),
-        ...problems,
       ],
     ],
   ]

@@ -88,7 +88,9 @@ describe('[GR6] a gradebook of Canvas', () => {
   it('keeps a grade that somebody else has given, even if another learner once had the same', () => {
     const { lines, problems } = filled(ASSIGNED, [['anna', FIRST, 4]], {}, [[FIRST, 'Jané Doe', 12]])
     expect(lines[3]).toContain(',A,12.00,')
-    expect(problems).toEqual([expect.stringContaining('left as they are: Anna Berg (12.00, instead of 10)')])
+    expect(problems).toEqual([
+      expect.stringContaining('left as they are: Anna Berg (12.00 instead of 10, which is {points: 4.8})'),
+    ])
   })
 
   it('keeps an excuse', () => {

@@ -26,9 +26,10 @@ import {
   explainNotSigned,
   describeUnnamedLearners,
 } from '../../grading/certify/outcome-text.ts'
+import { nameLessonsAsGraded } from '../../grading/certify/lessons-as-graded.ts'
 import { askPassphrase } from '../../grading/certify/passphrase.ts'
 import { shortId, type RegisterEntry } from '../../grading/certify/register.ts'
-import { readResults } from '../../grading/certify/results-file.ts'
+import { readResults, type ClassResults } from '../../grading/certify/results-file.ts'
 import { describeUnearnedBadges } from '../../grading/certify/unearned-badges.ts'
 import { FAILED, OK } from '../../node/errors.ts'
 import { UsageError } from '../../contract/usage-error.ts'
@@ -55,10 +56,10 @@ interface Planned {
 
 /** `faultline certify RESULTS`: signs the badges that a class has earned. It is safe to run again. */
 export async function certifyCommand(folder: string, options: CertifyCommand): Promise<number> {
-  const { results, ungraded, similar, edition } = await readResults(folder)
+  const { results, ungraded, similar, ...editions } = await readResults(folder)
   const issuer = await IssuerFolder.open(options.issuer)
   const graded = results.map(({ lesson }) => lesson)
-  const offered = await readAchievements(options, issuer, graded, edition)
+  const offered = await readAchievements(options, issuer, graded, editions)
   const { achievements, later } = offered
   if (later.length > 0) printLine(escapeControlChars(describeLaterLessons(later)))
   const learners = groupResultsByLearner(results)
@@ -120,10 +121,10 @@ async function readAchievements(
   { course, title }: CertifyCommand,
   issuer: IssuerFolder,
   graded: string[],
-  edition: string,
+  { edition, lessonEditions }: Pick<ClassResults, 'edition' | 'lessonEditions'>,
 ): Promise<OfferedAchievements> {
   const loaded = await loadLessons(openCourse(course).folder)
-  const lessons = loaded.map(({ lesson }) => lesson)
+  const lessons = nameLessonsAsGraded(loaded, lessonEditions)
   const wayOut = 'Give the folder that has lessons/ in it: --course COURSE.'
   if (lessons.length === 0) throw new UsageError(`${course} holds no lessons. ${wayOut}`)
   const problems = loaded[0]!.fatal.filter(({ file }) => file.endsWith('course.yaml'))

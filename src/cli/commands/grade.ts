@@ -74,6 +74,9 @@ export async function gradeCommand(place: string, options: GradeCommand): Promis
     ...outcomes,
     course: { title: group.title, version: await courseVersion(course) },
     ...(edition && { edition }),
+    lessonEditions: Object.fromEntries(
+      [...rules.lessons].flatMap(([id, { lesson }]) => (lesson.edition ? [[id, lesson.edition]] : [])),
+    ),
     faultline: await faultlineVersion(),
     learners: learners.map(({ name }) => name),
     unused: group.unused,

@@ -33,6 +33,7 @@ const resultsSchema = z.object({
   format: z.literal('faultline-grades'),
   version: z.literal(1),
   edition: z.string().default(''),
+  lessonEditions: z.record(z.string(), z.string()).default({}),
   results: z.array(rowSchema),
   similar: z.array(z.object({ lesson: z.string(), learners: z.array(z.string()), share: z.number() })).default([]),
   ungraded: z

@@ -99,8 +99,10 @@ export function writeGradesIntoTable(
         before === grade ||
         written.has(JSON.stringify([id, learner, before]))
       if (isExcused(row[index])) kept.push(learner)
-      else if (!isFree && !override) foreign.push(`${learner} (${row[index]}, instead of ${grade})`)
-      else {
+      else if (!isFree && !override) {
+        const same = Number.isNaN(before) ? '' : `, which is {points: ${roundPoints((before * most) / column.maximum)}}`
+        foreign.push(`${learner} (${row[index]} instead of ${grade}${same})`)
+      } else {
         if (forWorksheet && isLocked(row, index) && before !== grade) locked.push(learner)
         row[index] = grade
         written.set(JSON.stringify([id, learner, grade]), [id, learner, grade])
@@ -126,7 +128,7 @@ export function writeGradesIntoTable(
     if (kept.length > 0) notes.push(`${id}: excused in the gradebook, and left so: ${formatTruncatedList(kept, 10)}.`)
     if (foreign.length > 0)
       problems.push(
-        `${id}: the gradebook already has other grades, which were left as they are: ${formatTruncatedList(foreign, 10)}. To keep one, make it an override in grading.yaml. To replace it, empty its cell in ${table.file}.`,
+        `${id}: the gradebook already has other grades, which were left as they are: ${formatTruncatedList(foreign, 10)}. To keep one, give those points as an override in grading.yaml. To replace it, empty its cell in ${table.file}.`,
       )
   }
   const unmatched = [

@@ -1,6 +1,8 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it, vi } from 'vitest'
+import { loadLesson } from '../../../src/course/lesson/load.ts'
+import { archivePublished } from '../../../src/grading/editions/publish.ts'
 import { course, lesson } from '../../cli/course.ts'
 import { certify, useSchool } from './run.ts'
 import { row } from './school.ts'
@@ -38,4 +40,19 @@ it('[A18] after a regrade, the holder of a badge keeps it, and others need the n
   expect(said).toMatch(/Learner Five: .* \(issued before\)/)
   expect(said).toMatch(/One lesson short of a badge:\n {2}Learner Six, .*"Goodbye" \(not submitted\)\n$/)
   expect(school.read(school.badge('learner-five'))).toBe(before)
+})
+
+it('[D14] a badge quotes the edition that graded the class, and none is signed if that is lost', async () => {
+  const [id, folder] = ['01-part/01-hello', school.at('lessons/01-part/01-hello')]
+  school.graded([row('Learner Five')], { lessonEditions: { [id]: (await loadLesson(folder)).lesson.edition! } })
+  await archivePublished(school.dir)
+  const files = lesson()
+  writeFileSync(path.join(folder, 'lesson.md'), files['lesson.md']!.replace('Answer a request', 'Answer it twice'))
+  writeFileSync(path.join(folder, 'checks/test_twice.py'), 'def test_twice(lab): pass\n')
+  await certify()
+  const claims = Buffer.from(school.read(school.badge('learner-five')).split('.')[1]!, 'base64url').toString()
+  expect([claims.includes('Answer a request'), claims.includes('Answer it twice')]).toEqual([true, false])
+
+  rmSync(path.join(folder, 'editions.jsonl'))
+  expect(await certify()).toMatchObject({ code: 2, said: expect.stringContaining('has changed since this class') })
 })
