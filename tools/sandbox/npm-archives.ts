@@ -33,8 +33,8 @@ export const PGVECTOR = {
 
 /** The editor's linter and formatter. */
 export const RUFF = {
-  name: '@astral-sh/ruff-wasm-web@0.16.9',
-  integrity: 'sha512-W7hoHDDy1LE/GXLTEh2y16iJkOlKybHdm4yiI9XJ88Lbx6/eimcZWsvvsBZ8qDBo8Y8E9U+ziP/6Tsua/jFcFQ==',
+  name: '@astral-sh/ruff-wasm-web@0.17.8',
+  integrity: 'sha512-N8CIuIKhWHtZeLSU4uYX4QQ9mxqqrUFMbNRmr+AdpOWlM31dMumf9Mg7ABA+HwrulMKemK4Rd69U6K+0FDeQXw==',
 }
 
 /** The editor's type checker. */
