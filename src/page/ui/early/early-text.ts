@@ -45,7 +45,7 @@ export function showEarlyText(lesson: Lesson, course: CourseOutline, settings: T
   showTabs(scrolls, settings.tabs)
   const place = settings.reading[lesson.id]
   if (place !== undefined) scrollToPosition(scrolls, place)
-  shown.hasReaderScrolled = watchReader(scrolls, goal !== '')
+  shown.hasReaderScrolled = watchReader(scrolls, goal !== '' || place === undefined)
   if (document.activeElement === document.body) scrolls.querySelector('h2')?.focus({ preventScroll: true })
   heading = goal
   if (goal !== '') goToHeading(goal)
@@ -54,7 +54,8 @@ export function showEarlyText(lesson: Lesson, course: CourseOutline, settings: T
 /**
  * Returns a function that tells whether the reader has moved the text. The browser also scrolls when the layout changes,
  * and that must not replace a stored position that lies beyond the early text's end. So only scrolling after the
- * reader's own input counts. Following a link to a heading is such an input.
+ * reader's own input counts. Following a link to a heading is such an input. Without a stored position there is nothing
+ * to lose, so any scrolling counts, such as that of the browser's search or of a screen reader.
  */
 function watchReader(scrolls: HTMLElement, hasActed: boolean): () => boolean {
   let given = scrolls.scrollTop
