@@ -117,7 +117,7 @@ export const NATIVE_ROOT = '/usr/lib/sandbox/native'
 /** The folder of the packages that a program has in addition to the image's. Each has a subfolder. */
 export const PACKAGES_ROOT = '/usr/lib/sandbox/packages'
 
-// The parts of Pyodide and Emscripten that are used here, as of version 314.0.8.
+// The parts of Pyodide and Emscripten that are used here, as of version 314.0.7.
 export type LoadPyodide = (options: Record<string, unknown>) => Promise<Pyodide>
 export type CreateModule = (settings: EmscriptenModule) => Promise<EmscriptenModule>
 

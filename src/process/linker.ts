@@ -25,7 +25,7 @@ interface Layout {
   tableSize: number
 }
 
-/** The parts of Emscripten that are used here, as of Pyodide 314.0.8. */
+/** The parts of Emscripten that are used here, as of Pyodide 314.0.7. */
 interface Emscripten extends EmscriptenModule {
   wasmTable: WebAssembly.Table
   /** Entries of the table that JavaScript has looked up. */

@@ -13,7 +13,7 @@ export interface WatchedLoop {
 
 type Loop = (...args: number[]) => number | undefined
 
-/** The parts of Emscripten and CPython that are used here, as of Pyodide 314.0.8. */
+/** The parts of Emscripten and CPython that are used here, as of Pyodide 314.0.7. */
 interface Runtime extends EmscriptenModule {
   wasmTable: WebAssembly.Table
   convertJsFunctionToWasm(call: Loop, signature: string): Loop

@@ -10,7 +10,7 @@ import type { CpuMeter } from './cpu-time.ts'
 import type { PythonStack, StackPart } from './python-stack.ts'
 import { toMachineFailure } from '../contract/machine-failure.ts'
 
-/** The parts of Pyodide's module for stack switching (JSPI), as of version 314.0.8. */
+/** The parts of Pyodide's module for stack switching (JSPI), as of version 314.0.7. */
 interface StackModule extends Pick<EmscriptenModule, '_sbrk'> {
   jspiSupported: boolean
   enterTask(): void

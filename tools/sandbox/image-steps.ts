@@ -22,7 +22,7 @@ import { MOUNTS } from './mounts.ts'
 import { compilePackages, compileTree, lazyCompiler } from './packages.ts'
 import { librariesOf } from './packs-step.ts'
 import { REMOVED_WHEELS } from './removed-modules-step.ts'
-import { passDoublesIndirectly } from './webkit-workarounds.ts'
+import { limitIosWorkaround, passDoublesIndirectly } from './webkit-workarounds.ts'
 import { collectable } from './collectable-engine.ts'
 import { trimEngine } from './trim-engine.ts'
 
@@ -76,8 +76,8 @@ export function engineStep(): Step {
       const callers = listFiles(users).map((name) => fs.readFileSync(path.join(users, name), 'utf8'))
       const engine = trimEngine({ glue: text.decode(glue), wasm: wasm! }, libraries, [text.decode(loader), ...callers])
       writeAtomic(out('pyodide.asm.wasm'), engine.wasm)
-      writeAtomic(out('pyodide.asm.mjs'), passDoublesIndirectly(collectable(engine.glue)))
-      writeAtomic(out('pyodide.mjs'), text.decode(loader))
+      writeAtomic(out('pyodide.asm.mjs'), passDoublesIndirectly(limitIosWorkaround(collectable(engine.glue))))
+      writeAtomic(out('pyodide.mjs'), limitIosWorkaround(text.decode(loader)))
     },
   }
 }
