@@ -36,10 +36,7 @@ describe('the groups of npm packages', () => {
   })
 
   it('need no install script, because none is run', () => {
-    // That of Scarf reports the installation, which package.json has switched off.
-    expect(Object.keys(locked).filter((place) => place && locked[place]!.hasInstallScript)).toEqual([
-      'node_modules/@scarf/scarf',
-    ])
+    expect(Object.keys(locked).filter((place) => place && locked[place]!.hasInstallScript)).toEqual([])
   })
 
   it('name the usual address of an archive only if they are given a registry', () => {

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto'
 import { gzipSync, strToU8, unzipSync, zipSync } from 'fflate'
 import { packTar } from 'modern-tar'
 import { afterEach, describe, expect, it } from 'vitest'
@@ -149,7 +150,8 @@ describe('[PG15] installing', () => {
   })
 
   it('explains each line that it cannot install', async () => {
-    const bomb = wheel('bomb', '1.0', '')
+    // An entry has to be large enough to unpack to what it claims, or the wheel is refused as damaged.
+    const bomb = wheel('bomb', '1.0', createHash('shake256', { outputLength: 200_000 }).digest('base64'))
     const view = new DataView(bomb[1].buffer)
     view.setUint32(view.getUint32(bomb[1].length - 6, true) + 24, 200e6, true)
     const uploads: Upload[] = [

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, readFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import path from 'node:path'
+import { init, parse } from 'es-module-lexer'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { ImageManifest } from '../../../src/process/image.ts'
 import { frameEncoder } from '../../../src/runtime/remote/framing.ts'
@@ -94,14 +95,13 @@ it('[W8] a program that is not the one in the list is refused', { timeout: 120_0
   await expect((await host.inNewTab()).hostFiles()).rejects.toThrow('dist/main.js arrived incomplete or damaged')
 })
 
-it('[W3] the package imports nothing but Node and itself, and depends on nothing', () => {
+it('[W3] the package imports nothing but Node and itself, and depends on nothing', async () => {
+  await init()
   const programs = listFiles(path.join(host.folder, 'dist'))
   const imported = programs.flatMap((name) =>
-    [
-      ...readFileSync(path.join(host.folder, 'dist', name), 'utf8').matchAll(
-        /(?:\bfrom\s*["']|\bimport\s*["']|\bimport\s*\(\s*["'`])([@.\w][@\w./:-]*)["'`]/g,
-      ),
-    ].map((match) => match[1]!),
+    parse(readFileSync(path.join(host.folder, 'dist', name), 'utf8'))[0].flatMap(
+      (one) => ('specifier' in one && one.specifier) || [],
+    ),
   )
   expect(programs).toEqual(expect.arrayContaining(['main.js', 'child.js', 'worker.js']))
   expect(imported.length).toBeGreaterThan(10)
