@@ -7,8 +7,11 @@ import { expect, test, type Page } from './test.ts'
 /** Serves the module that keeps the learners' work, as it is, beside a page that does not use it. */
 async function openStorage(page: Page): Promise<void> {
   const read = (name: string): string => readFileSync(path.join(ROOT, name), 'utf8')
+  const readModule = (name: string): string =>
+    stripTypeScriptTypes(read(`src/page/stores/persist/${name}`)).replace("'idb'", "'./idb.js'")
   const scripts = {
-    'database.js': stripTypeScriptTypes(read('src/page/stores/persist/database.ts')).replace("'idb'", "'./idb.js'"),
+    'database.js': readModule('database.ts'),
+    'connection.ts': readModule('connection.ts'),
     'idb.js': read('node_modules/idb/build/index.js'),
   }
   for (const [name, body] of Object.entries(scripts))
