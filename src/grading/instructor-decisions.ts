@@ -22,18 +22,8 @@ export class Decisions {
       const decide = (section: string, name: string, decision: Decision): void => {
         const place = placeOf(section, name)
         const [learner, ...others] = learners.named(name)
-        const near = learner
-          ? null
-          : findClosestName(
-              name,
-              learners.all.map((one) => one.name),
-            )
         if (!learner)
-          return void this.#unmatched.push({
-            lesson,
-            section,
-            text: `${place}: nobody in the class is called ${name}. ${near ? `Did you mean ${near}? ` : ''}Use a name from the report, or give the class with --roster.`,
-          })
+          return void this.#unmatched.push({ lesson, section, text: `${place}: ${describeUnknown(name, learners)}` })
         if (others.length > 0)
           throw new UsageError(
             `${place}: ${name} could be any of ${[learner, ...others].map((one) => one.name).join(', ')}. Write one of these.`,
@@ -63,4 +53,10 @@ export class Decisions {
   about(learner: Learner, lesson: string): Decision {
     return this.#byLearner.get(learner)?.get(lesson) ?? {}
   }
+}
+
+function describeUnknown(name: string, { all }: Learners): string {
+  const names = all.map((one) => one.name)
+  const near = findClosestName(name, names)
+  return `nobody in the class is called ${name}. ${near ? `Did you mean ${near}? ` : ''}Use a name from the report, or give the class with --roster.`
 }
