@@ -88,7 +88,7 @@ export async function gradesFromWhole(
     const own = new Map(passes.filter((one) => one.class_id === classId).map((one) => [one.user_id, one]))
     for (const { learner, standings } of rows) {
       const [before, first, pass] = [standings[0]!, standings[1], own.get(learner.id)]
-      const facts = pass && { ...NO_FACTS, handIns: [{ ...pass, at: pass.at.getTime() }] }
+      const facts = pass && { ...NO_FACTS, handIns: [{ ...pass, at: pass.at.getTime(), mark: null }] }
       const after = facts
         ? computeStanding(entry, lessons[0]!.policy, facts, written.about(learner.id, entry.id), learner.accommodation)
         : before

@@ -5,12 +5,16 @@ import type { Db, Tables } from '../database/tables.ts'
 import type { Summary } from './tables.ts'
 import { fetchRowsAsJson } from '../database/rows-as-json.ts'
 
+export type RecordedMark = MarkChoice & { submission: string; revision: number }
+
 export interface HandIn {
   id: string
   at: number
   fingerprint: string
   /** Null while it waits for a grader. */
   summary: Summary | null
+  /** The latest that it was given. */
+  mark: RecordedMark | null
 }
 
 /** `pointsMax`: the lesson's maximum when the points were given, if that is known. `attemptsFrom`: see the table. */
@@ -23,8 +27,13 @@ export interface Facts {
   /** The checks that the latest graded one has failed. */
   failed: FailedCheck[]
   decision: RecordedDecision
-  mark: (MarkChoice & { submission: string; revision: number }) | null
+  /** The latest that any of the hand-ins was given. */
+  mark: RecordedMark | null
 }
+
+/** [SC117] The mark that goes with the hand-in `best`: its own or, until it is marked, the latest. */
+export const markOf = ({ handIns, mark }: Facts, best: string | null): RecordedMark | null =>
+  mark && (handIns.find(({ id }) => id === best)?.mark ?? mark)
 
 /** By lesson, where there are any. */
 export type LearnerFacts = ReadonlyMap<string, Facts>
@@ -87,13 +96,12 @@ export async function readFacts(
     .orderBy('id')
   for (const row of await fetchRowsAsJson(db, submissions)) {
     const facts = factsOf(row)
-    facts.handIns.push({ id: row.id, at: row.ms, fingerprint: row.fingerprint, summary: row.summary })
+    facts.handIns.push({ id: row.id, at: row.ms, fingerprint: row.fingerprint, summary: row.summary, mark: null })
     if (row.failed?.length) facts.failed = row.failed
   }
-  const latest = (table: 'decisions' | 'marks') =>
-    sql<boolean>`id in (select max(id) from ${sql.id(table)} where class_id = ${classId} and user_id = any(${users}::uuid[])
+  const latest = sql<boolean>`id in (select max(id) from decisions where class_id = ${classId} and user_id = any(${users}::uuid[])
       and lesson = coalesce(${lesson ?? null}, lesson) group by user_id, lesson)`
-  for (const row of await db.selectFrom('decisions').selectAll().where(latest('decisions')).execute())
+  for (const row of await db.selectFrom('decisions').selectAll().where(latest).execute())
     factsOf(row).decision = {
       ...rowToDecision(row),
       revision: row.id,
@@ -103,8 +111,14 @@ export async function readFacts(
   const marks = db
     .selectFrom('marks')
     .select(['id', 'user_id', 'lesson', 'submission_id', 'choice'])
-    .where(latest('marks'))
-  for (const row of await marks.execute())
-    factsOf(row).mark = { ...row.choice, submission: row.submission_id, revision: row.id }
+    .where('class_id', '=', classId)
+    .where('user_id', 'in', users)
+    .$if(lesson !== undefined, (some) => some.where('lesson', '=', lesson!))
+    .orderBy('id')
+  for (const row of await marks.execute()) {
+    const facts = factsOf(row)
+    facts.mark = { ...row.choice, submission: row.submission_id, revision: row.id }
+    for (const one of facts.handIns) if (one.id === row.submission_id) one.mark = facts.mark
+  }
   return all
 }

@@ -2,6 +2,7 @@ import type { MarkingList, MarkState } from '../../contract/school-marking.ts'
 import { toNumberedPerson, toPerson } from '../classes/learners.ts'
 import type { Db } from '../database/tables.ts'
 import { computeClassGrades, type ClassGrades } from '../grades/class-grades.ts'
+import { markOf } from '../grades/facts.ts'
 import { findGroupHandIns } from '../groups/hand-in.ts'
 import { route } from '../http/route.ts'
 import { requireSyllabusEntryParam } from '../teaching/path-params.ts'
@@ -34,13 +35,13 @@ export const MARKING_LIST_ROUTE = route({
     const [{ db }, classId, entry] = [call.school, call.inClass.id, requireSyllabusEntryParam(call)]
     const { rows } = await computeClassGrades(db, classId, [entry])
     const bestOf = ({ standings }: Row): string => standings[0]!.best!
-    const markOf = ({ facts }: Row) => facts.get(entry.id)!.mark
+    const markIn = (row: Row) => markOf(row.facts.get(entry.id)!, bestOf(row))
     const stateOf = (row: Row): MarkState =>
-      markOf(row) === null ? 'unmarked' : markOf(row)!.submission === bestOf(row) ? 'marked' : 'outdated'
+      markIn(row) === null ? 'unmarked' : markIn(row)!.submission === bestOf(row) ? 'marked' : 'outdated'
     const handedIn = rows.filter(({ standings: [own] }) => own!.best !== null && !own!.isExcused)
     const originals = await findGroupHandIns(db, classId, entry.id)
     const works = [...Map.groupBy(handedIn, (row) => originals.get(bestOf(row)) ?? bestOf(row)).values()]
-    const marks = works.flatMap(([first]) => markOf(first!) ?? [])
+    const marks = works.flatMap(([first]) => markIn(first!) ?? [])
     const uses = Map.groupBy(
       marks.flatMap(({ items }) => items),
       (item) => item,

@@ -14,6 +14,7 @@ import { lock } from '../database/lock.ts'
 import type { Db } from '../database/tables.ts'
 import { standingsChanged } from '../grades/changes.ts'
 import { recordEvents } from '../grades/events.ts'
+import { markOf } from '../grades/facts.ts'
 import { listFailedChecks } from '../grades/result-summary.ts'
 import { loadExplainedStanding } from '../grades/standings.ts'
 import { listGroupCopies } from '../groups/hand-in.ts'
@@ -132,12 +133,13 @@ export const MARK_ROUTES = [
       if (standing.best === null) throw notFound('graded submission')
       const best = db.selectFrom('submissions').select(['files', 'grade']).where('id', '=', standing.best)
       const { files, grade } = await best.executeTakeFirstOrThrow()
+      const mark = markOf(facts, standing.best)
       return {
         submission: standing.best,
         standing,
         failed: listFailedChecks(grade!),
         files: await listChangedFiles(call, lesson, files),
-        mark: facts.mark && (await loadMark(db, facts.mark.revision)),
+        mark: mark && (await loadMark(db, mark.revision)),
         revision: facts.mark?.revision ?? 0,
       }
     },

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { sql } from 'kysely'
 import type { OwnStanding } from '../../contract/school-learner.ts'
-import type { Facts } from '../grades/facts.ts'
+import { markOf, type Facts } from '../grades/facts.ts'
 import type { School } from '../school.ts'
 import { hashOf } from '../secrets.ts'
 import type { SeenGrade } from './tables.ts'
@@ -11,7 +11,8 @@ type Member = { class_id: string; user_id: string }
 const NOTHING: SeenGrade = { work: '', grade: '', words: '' }
 const HELD = 'held'
 
-function describe(own: OwnStanding, { mark }: Facts, answers: number): SeenGrade {
+function describe(own: OwnStanding, facts: Facts, answers: number): SeenGrade {
+  const mark = markOf(facts, own.best)
   const words = [own.comment, own.isHeld ? 0 : (mark?.revision ?? 0), own.regrade?.at ?? 0, answers]
   return {
     work: own.isHeld && own.submissions.length > 0 ? HELD : (own.best ?? ''),

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini'
 import type { OwnFeedback, OwnMark } from '../../contract/school-marking.ts'
 import type { Db } from '../database/tables.ts'
+import { markOf } from '../grades/facts.ts'
 import { isHeld } from '../grades/release.ts'
 import { loadExplainedStanding } from '../grades/standings.ts'
 import { route } from '../http/route.ts'
@@ -43,7 +44,7 @@ export const MARKING_ROUTES = [
     async handle(call): Promise<OwnFeedback> {
       const [{ school, inClass, caller }, lesson] = [call, requireSyllabusEntryParam(call).id]
       const { standing, facts } = await loadExplainedStanding(school, inClass.id, caller.id, lesson)
-      const mark = isHeld(standing, school.now()) ? null : facts.mark
+      const mark = isHeld(standing, school.now()) ? null : markOf(facts, standing.best)
       return {
         mark: mark && (await loadOwnMark(school.db, inClass.id, lesson, mark.revision)),
         isOutdated: mark !== null && mark.submission !== standing.best,

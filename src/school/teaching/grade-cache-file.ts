@@ -12,7 +12,7 @@ import type { CacheEntry } from '../grades/learner-cache.ts'
 import { cachedRuns, type LearnerRuns } from './latest-work.ts'
 
 /** Raise this whenever the lines, or the facts and runs in them, change their shape or meaning. */
-const FORMAT = 1
+const FORMAT = 2
 /** Other requests get a turn after each line. */
 const LEARNERS_PER_LINE = 40
 
@@ -23,7 +23,9 @@ type Share = (value: unknown) => number
 
 const packFacts = (facts: LearnerFacts, share: Share) =>
   [...facts].map(([lesson, { handIns, failed, decision, mark }]) => {
-    const packed = handIns.map(({ id, at, fingerprint, summary }) => [id, at, fingerprint, share(summary)] as const)
+    const packed = handIns.map(
+      ({ id, at, fingerprint, summary, mark }) => [id, at, fingerprint, share(summary), mark] as const,
+    )
     return [share(lesson), packed, share(failed), share(decision), mark] as const
   })
 
@@ -32,7 +34,13 @@ const unpackFacts = (packed: ReturnType<typeof packFacts>, shared: never[]): Lea
     packed.map(([lesson, handIns, failed, decision, mark]): [string, Facts] => [
       shared[lesson]!,
       {
-        handIns: handIns.map(([id, at, fingerprint, summary]) => ({ id, at, fingerprint, summary: shared[summary]! })),
+        handIns: handIns.map(([id, at, fingerprint, summary, mark]) => ({
+          id,
+          at,
+          fingerprint,
+          summary: shared[summary]!,
+          mark,
+        })),
         failed: shared[failed]!,
         decision: shared[decision]!,
         mark,
