@@ -35,8 +35,6 @@ export interface ListedLesson {
   /** A drill or an exam, which cannot be corrected in the page. */
   isSitting: boolean
   isWithdrawn: boolean
-  /** [SC130] The further files in which edits would count if learners could change their whole service. */
-  wouldCount: string[]
   /** Why it cannot be restored; '' if nothing is wrong. */
   problem: string
   /** When its edition became the current one; null if the class has only ever had the course's. */

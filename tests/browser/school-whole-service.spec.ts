@@ -23,7 +23,7 @@ test.afterAll(() => school.stop())
 
 const open = (page: Page, address: string) => page.goto(`${school.origin}/#${address}`).then(() => page.reload())
 
-test('[G82] [AU20] [SC24] [SC130] [SC131] [SC132] work in another file, in one of two classes', async ({ browser }) => {
+test('[G82] [AU20] [SC24] [SC131] [SC132] work in another file, in one of two classes', async ({ browser }) => {
   const [instructor, learner] = [await newDevice(browser), await newDevice(browser)]
   const [dialog, ofLearner] = [instructor.getByRole('dialog'), learner.getByRole('dialog')]
   await join(instructor, school.ownerLink, 'The Instructor')
@@ -93,16 +93,6 @@ test('[G82] [AU20] [SC24] [SC130] [SC131] [SC132] work in another file, in one o
     await expect(dialog).toContainText(`Edits to ${CLIENT} did not count`)
     await dialog.getByRole('link', { name: 'Replay' }).click()
     await expect(instructor.getByText('handed this in')).toBeVisible(SLOW)
-  })
-
-  await test.step('the instructor opens the whole service, and regrades', async () => {
-    await open(instructor, `/school/teach/${id}/lessons`)
-    await button(instructor, `Files that count in ${TITLE}`).click()
-    await review(instructor, 'whole-service')
-    await button(dialog, 'Prove it in the school').click()
-    await button(dialog, 'Publish to the class').click(PROOF)
-    await button(dialog, 'Start a regrade').click()
-    await expect(dialog.getByRole('row', { name: /A Learner/ })).toContainText('6', PROOF)
   })
 
   await test.step('the first page offers the classes', async () => {

@@ -1,6 +1,8 @@
 import { randomUUID } from 'node:crypto'
 import { afterAll, expect, it, vi } from 'vitest'
-import type { ClassLessons, LessonChange, ShownLesson, Upload } from '../../src/contract/school-lessons.ts'
+import { getFileText } from '../../src/contract/files.ts'
+import type { LessonFolder } from '../../src/contract/lesson-folder.ts'
+import type { LessonChange, ShownLesson, Upload } from '../../src/contract/school-lessons.ts'
 import type { LearnerInLesson, Regrade } from '../../src/contract/school-teach.ts'
 import type { Submission } from '../../src/contract/school.ts'
 import { Grader } from '../../src/grading/grader.ts'
@@ -18,7 +20,12 @@ const CLIENT = 'api/inventory_client.py'
 const grader = new Grader()
 afterAll(() => grader.dispose())
 
-it('[G80] [SC130] [SC131] work in another file gets its points once the instructor chooses that, and regrades', async () => {
+function withLocked(path: string): LessonFolder {
+  const text = getFileText(GHOSTS.files, 'lesson.md')!.replace('points:', `locked: [${path}]\npoints:`)
+  return { ...GHOSTS, files: { ...GHOSTS.files, 'lesson.md': text } }
+}
+
+it('[G80] [SC130] [SC131] work in another file gets its points once the instructor unlocks that, and regrades', async () => {
   const { instructor, learner, path } = await smallClass(test)
   const as = <T>(method: string, address: string, body?: unknown) =>
     test.json<T>(instructor, method, path + address, body)
@@ -28,28 +35,25 @@ it('[G80] [SC130] [SC131] work in another file gets its points once the instruct
     await as('POST', `/uploads/${id}/publication`, { basedOn })
     return change
   }
-  const wouldCount = async () =>
-    (await as<ClassLessons>('GET', '/lessons')).lessons.find(({ id }) => id === GHOSTS.id)!.wouldCount
   const shown = () => test.json<ShownLesson>(learner, 'GET', `${path}/lessons/${GHOSTS.id}`)
   const dialog = () => as<LearnerInLesson>('GET', `/members/${learner.id}/lessons/${GHOSTS.id}`)
   const submission = randomUUID()
   const result = async () => (await test.json<Submission>(learner, 'GET', `${path}/submissions/${submission}`)).result!
 
-  await publish(await as<Upload>('POST', '/uploads', { folder: GHOSTS, basedOn: null }))
+  await publish(await as<Upload>('POST', '/uploads', { folder: withLocked(CLIENT), basedOn: null }))
   const files = { ...(await shown()).start, ...IN_OTHER_FILE }
   await test.json(learner, 'PUT', `${path}/submissions/${submission}`, { lesson: GHOSTS.id, files })
   await gradeSubmission(test.school, { submission }, grader, ATTEMPT)
   expect(await result()).toMatchObject({ points: 0, pointsMax: 6, uncounted: [CLIENT] })
   expect((await dialog()).works).toMatchObject([{ uncounted: [CLIENT] }])
-  expect(await wouldCount()).toEqual(['api/Dockerfile', CLIENT])
 
-  const choice = { basedOn: 1, locked: ['api/Dockerfile'] }
-  expect(await publish(await as<Upload>('POST', `/lessons/${GHOSTS.id}/whole-service`, choice))).toMatchObject({
+  const correction = { folder: withLocked('api/Dockerfile'), basedOn: 1 }
+  expect(await publish(await as<Upload>('POST', '/uploads', correction))).toMatchObject({
     sentences: expect.arrayContaining([`Learners’ edits now count in ${CLIENT}.`]),
     grades: [],
     outdated: 1,
   })
-  expect([(await shown()).editable, await wouldCount()]).toEqual([[CLIENT], []])
+  expect((await shown()).editable).toEqual([CLIENT])
   expect((await dialog()).standing).toMatchObject({ points: 0, isOutdated: true })
 
   const regrades = `/regrades/${GHOSTS.id}`

@@ -7,7 +7,6 @@ import {
   type EditionFolder,
   type LessonChange,
   type Publication,
-  type Upload,
 } from '../../contract/school-lessons.ts'
 import { TOTAL } from '../../contract/school-lti.ts'
 import type { WithdrawalEffects } from '../../contract/school-scheme.ts'
@@ -32,8 +31,7 @@ import { lessonsOfClass, getBaseSchool, type ClassLesson } from './class-view.ts
 import { folderInCourse } from './course-folder.ts'
 import { DRAFT_ROUTES } from './drafts.ts'
 import { ROUTES_FOR_LEARNERS } from './learner-routes.ts'
-import { addUpload, editionField, placeSchema, UPLOAD_ROUTES, listUnpublishedUploads } from './uploads.ts'
-import { listFilesToGain, withWholeService } from './whole-service.ts'
+import { editionField, placeSchema, UPLOAD_ROUTES, listUnpublishedUploads } from './uploads.ts'
 
 type OfStaff = Pick<Call<'staff'>, 'school' | 'inClass' | 'params'>
 
@@ -78,7 +76,6 @@ async function listOf(call: Call<'staff'>): Promise<ClassLessons> {
       isAdded: isAdded(call, id),
       isSitting: graded.lesson.sitting !== undefined,
       isWithdrawn: one.isWithdrawn,
-      wouldCount: listFilesToGain(graded.lesson),
       problem: one.lacksWorld ? LACKS_WORLD : '',
       changed: last?.at ? { by: last.name, at: last.at.getTime() } : null,
     }
@@ -155,17 +152,6 @@ export const LESSON_ROUTES = [
     path: '/api/classes/:class/lessons/:part/:name/folder',
     access: 'instructor',
     handle: folderOf,
-  }),
-  route({
-    method: 'POST',
-    path: '/api/classes/:class/lessons/:part/:name/whole-service',
-    access: 'instructor',
-    body: z.object({ basedOn: editionField, locked: z.array(z.string()) }),
-    // [SC130] As an upload, the new rule gets a proof, a preview, a place in the history and a way back.
-    async handle(call): Promise<Upload> {
-      const [{ basedOn, locked }, { folder }] = [call.body, await folderOf(call)]
-      return addUpload({ ...call, body: { folder: withWholeService(folder, locked), basedOn } })
-    },
   }),
   route({
     method: 'GET',

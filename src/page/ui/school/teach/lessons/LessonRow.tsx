@@ -12,7 +12,6 @@ import { useClass } from '../use-class.ts'
 import { joinWithDots } from '../format-text.ts'
 import { EditionsDialog } from './EditionsDialog.tsx'
 import { PlaceField, parsePlaceField } from './PlaceField.tsx'
-import { WholeService } from './WholeService.tsx'
 import { WithdrawalFields } from './WithdrawalFields.tsx'
 
 interface RowProps {
@@ -23,12 +22,11 @@ interface RowProps {
 
 /** [SC106] One lesson of a class, with all that can be done to it. */
 export function LessonRow({ lesson, list, onChange }: RowProps) {
-  const { id, title, edition, isAdded, isSitting, isWithdrawn, problem, changed, wouldCount } = lesson
+  const { id, title, edition, isAdded, isSitting, isWithdrawn, problem, changed } = lesson
   const school = useSchool()
   const { id: classId, path: ofClass, canEdit } = useClass()
   const [, goTo] = useLocation()
   const [hasDialog, setDialog] = useState(false)
-  const [isWidening, setWidening] = useState(false)
   const change = (method: string, what: string, body?: unknown) =>
     school.request(method, `${ofClass}/lessons/${id}/${what}`, body).finally(onChange)
   const which = edition === 0 ? 'The course’s edition' : `Edition ${edition}`
@@ -44,11 +42,6 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
         {changed && (
           <Button size="sm" aria-label={`Editions of ${title}`} onPress={() => setDialog(true)}>
             Editions
-          </Button>
-        )}
-        {canEdit && !isWithdrawn && wouldCount.length > 0 && (
-          <Button size="sm" aria-label={`Files that count in ${title}`} onPress={() => setWidening(true)}>
-            Files that count
           </Button>
         )}
         {canEdit && !isSitting && (
@@ -89,9 +82,6 @@ export function LessonRow({ lesson, list, onChange }: RowProps) {
         )}
       </div>
       {hasDialog && <EditionsDialog lesson={lesson} onChange={onChange} onClose={() => setDialog(false)} />}
-      {isWidening && (
-        <WholeService lesson={lesson} uploads={list.uploads} onChange={onChange} onClose={() => setWidening(false)} />
-      )}
     </li>
   )
 }
