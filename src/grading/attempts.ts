@@ -5,6 +5,7 @@ import { gradedFiles } from '../contract/learner-files.ts'
 import { detectVariant } from '../contract/lesson-variants.ts'
 import { withCurrentStarter } from '../course/lesson/current-starter.ts'
 import { overlay } from '../course/lesson/overlay.ts'
+import { explainEarlierEdition } from './exam-rules.ts'
 import { explainReservedFiles } from './exported-files.ts'
 import type { Decisions } from './instructor-decisions.ts'
 import { gradeKey, applyAllowedExtraTime, selectLessonVariant, type GradedLesson } from './grader.ts'
@@ -130,7 +131,9 @@ function prepare(
   )
   const seeds = withheld.policy(id).seeds && (seed === undefined ? {} : { [learner.name]: seed })
   const problem =
-    explainWrongSeed({ learner: learner.name, files }, seeds) || unknownVariant(lessons.get(id)!, found.files)
+    explainWrongSeed({ learner: learner.name, files }, seeds) ||
+    explainEarlierEdition(graded, files, withheld.policy(id).editions) ||
+    unknownVariant(lessons.get(id)!, found.files)
 
   const isRenamed = (file: string, source: string): boolean =>
     asked.includes(file)

@@ -50,7 +50,15 @@ const lessonPolicy = z.strictObject({
       'What late work is worth, such as 50%; all of its points by default. With `penalty_per_day`, the least that it is worth',
     ),
   penalty_per_day: percentage.optional().describe('What late work loses for each started day, such as 10%'),
-  attempts: z.int().min(1).optional().describe('How many attempts count, the earliest first; all by default'),
+  attempts: z
+    .int()
+    .min(1)
+    .optional()
+    .describe('How many attempts count, the earliest first. By default, one of an official exam, and otherwise all'),
+  editions: z
+    .array(z.string({ error: 'put the id of the edition in quotation marks' }))
+    .optional()
+    .describe('For a drill or an exam: the ids of the earlier editions whose sittings count; none by default'),
   weight: z
     .number()
     .positive()
@@ -61,7 +69,12 @@ const lessonPolicy = z.strictObject({
     .enum(COUNTS)
     .optional()
     .describe('`always`: never dropped. `bonus`: adds points, but no maximum. `practice`: not in the total'),
-  release: z.enum(RELEASES).optional().describe('When a school shows learners their results; at once by default'),
+  release: z
+    .enum(RELEASES)
+    .optional()
+    .describe(
+      'When a school shows learners their results. By default, it holds back those of official exams and withheld checks',
+    ),
   group_work: z.boolean().optional().describe('One member hands in for the whole group'),
   extensions: z
     .record(z.string(), deadline)
@@ -132,6 +145,7 @@ export interface LessonPolicy {
   /** Only what the file says. */
   scheme: Partial<LessonScheme>
   seeds?: Record<string, number>
+  editions?: string[]
   column?: string
   outOf?: number
   /** Where a key of this lesson is written, as FILE:LINE. */

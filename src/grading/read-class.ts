@@ -4,6 +4,7 @@ import { UsageError } from '../contract/usage-error.ts'
 import { prepareAttempts, type Attempt, type GradingRules } from './attempts.ts'
 import { listSchemeNotes } from './class-totals.ts'
 import { loadBareCourse, loadCourseOutline, warnOfCourseProblems } from './course.ts'
+import { withExamAttempts } from './exam-rules.ts'
 import { Groups } from './groups.ts'
 import { Decisions } from './instructor-decisions.ts'
 import { Catalogue } from './intake/catalogue.ts'
@@ -58,7 +59,8 @@ export async function readClass(place: string, inputs: ClassInputs, scratch: str
   const beside = inputs.lesson === undefined ? [] : await lessonsBeside(course.folder)
   const others = beside.filter(({ id }) => !givenIds.includes(id))
   const ids = [...givenIds, ...others.map(({ id }) => id)]
-  const withheld = inputs.withheld === undefined ? NOTHING_WITHHELD : await readWithheld(inputs.withheld, ids)
+  const written = inputs.withheld === undefined ? NOTHING_WITHHELD : await readWithheld(inputs.withheld, ids)
+  const withheld = withExamAttempts(written, given)
 
   const catalogue = new Catalogue(given, others, (id) => withheld.policy(id).column)
   const projectFolders = new Set(

@@ -30,7 +30,16 @@ const test = useReleasedSchool('1.1/course.json', restoring('1.1/school/school.b
 const standingOf = async (who: Person, id: string) =>
   (await test.json<LessonStanding[]>(who, 'GET', `${inClass}/standings`)).find(({ lesson }) => lesson === id)!
 
+/** [SC174] Nobody had chosen when these are released, so whoever has no result yet now waits for it. */
+const withHeldDefaults = (body: object): object =>
+  JSON.parse(JSON.stringify(body), (_key, value: Partial<LessonStanding> | null) =>
+    value?.release && !value.best && [exam.lesson, toDefenceId(defence.lesson)].includes(value.lesson!)
+      ? { ...value, release: 'on-request' }
+      : value,
+  ) as object
+
 async function waitForGrade(who: Person, lesson: string): Promise<LessonStanding> {
+  await test.json(people.owner, 'PUT', `${inClass}/scheme`, { lessons: { [lesson]: { release: 'at-once' } } })
   onTestFinished(await startGrading(test.school, { jobs: 1, seconds: 300 }))
   const isGraded = async () => (await standingOf(who, lesson)).points !== null
   await vi.waitUntil(isGraded, { timeout: PATIENCE_MS, interval: 500 })
@@ -48,7 +57,7 @@ it('a school of release 1.1.0 has the same groups, marks, held results, defences
   for (const { who, address, body } of responses) {
     const now = await test.json(people[who], 'GET', address)
     const kept = address.endsWith('/history') ? (now as HistoryEntry[]).filter((one) => !isOfUpgrade(one)) : now
-    expect(kept, `${who}: ${address}`).toMatchObject(body)
+    expect(kept, `${who}: ${address}`).toMatchObject(withHeldDefaults(body))
   }
 })
 

@@ -63,6 +63,7 @@ export async function collectAutograderContents(
     packages: await fetchPackages(loaded.lesson),
     withheldSeeds: withheld.seeds.filter((seed) => !sitting && !seeds.includes(seed)),
     sittingSeeds: sitting && withheld.policy(id).seeds,
+    editions: sitting && withheld.policy(id).editions,
   }
   const { files: copy, packageLists } = await courseCopy(folder, loaded, exposure !== null)
   const files = {

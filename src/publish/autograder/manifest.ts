@@ -25,6 +25,8 @@ const manifestSchema = z.object({
   withheldSeeds: z.array(z.int()),
   /** For a drill or an exam: the seed that each learner was given. */
   sittingSeeds: z.record(z.string(), z.int()).optional(),
+  /** [GR21] The earlier editions whose sittings count. */
+  editions: z.array(z.string()).optional(),
 })
 
 /** What `faultline build --autograder` tells `faultline autograde`. */

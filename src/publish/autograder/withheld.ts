@@ -11,6 +11,11 @@ export async function withheldChecks(dir: string, lesson: string): Promise<Files
   return inFolder(`${lesson}/checks`, Object.assign({}, ...checks) as Files)
 }
 
-/** [AG3] The grading.yaml for one submission. It has only seeds: deadlines and attempts are left to the platform. */
-export const gradingYaml = (lesson: string, seeds: number[], sittingSeeds?: Record<string, number>): string =>
-  stringify({ seeds, ...(sittingSeeds && { lessons: { [lesson]: { seeds: sittingSeeds } } }) })
+/** [AG3] The grading.yaml for one submission. It has only seeds and editions: deadlines and attempts are left to the platform. */
+export const gradingYaml = (
+  lesson: string,
+  seeds: number[],
+  sittingSeeds?: Record<string, number>,
+  editions?: string[],
+): string =>
+  stringify({ seeds, ...((sittingSeeds ?? editions) && { lessons: { [lesson]: { seeds: sittingSeeds, editions } } }) })

@@ -55,9 +55,11 @@ async function copyScheme(db: Db, from: string, to: string, now: Date): Promise<
   await sql`update classes set drop_lowest = (select drop_lowest from classes where id = ${from}) where id = ${to}`.execute(
     db,
   )
-  await sql`insert into lesson_schemes select ${to}::uuid, lesson, scheme from lesson_schemes where class_id = ${from}`.execute(
-    db,
-  )
+  // [SC174] That the last term's results were released must not release those of the next.
+  await sql`
+    insert into lesson_schemes
+    select ${to}::uuid, lesson, case when scheme->>'release' = 'at-once' then (scheme::jsonb - 'release')::json else scheme end
+    from lesson_schemes where class_id = ${from}`.execute(db)
   await sql`
     insert into rubrics (class_id, lesson, rubric, at)
     select distinct on (lesson) ${to}::uuid, lesson, rubric, ${now}::timestamptz from rubrics where class_id = ${from}

@@ -71,7 +71,7 @@ export async function planChange(
 
   const classes = await db.selectFrom('classes').select(['id', 'name']).orderBy('created_at').execute()
   const affectsGrades = ([earlier, next]: (typeof pairs)[number]): boolean =>
-    (['pointsMax', 'policy', 'named'] as const).some((key) => !isDeepStrictEqual(earlier[key], next[key]))
+    (['pointsMax', 'policy', 'named', 'secret'] as const).some((key) => !isDeepStrictEqual(earlier[key], next[key]))
   const [affecting, grades] = [pairs.filter(affectsGrades), [] as GradeChange[][]]
   for (const { id } of classes)
     if (affecting.length > 0) {
@@ -125,9 +125,9 @@ export async function applyChange(school: School, change: CourseChange): Promise
 
     // [SC111] Another deadline or scheme can hold back or release a score without changing its grade.
     const old = createSyllabus(before ?? [])
-    for (const { id: lesson, policy, scheme, formerIds } of entries) {
+    for (const { id: lesson, policy, scheme, secret, formerIds } of entries) {
       const earlier = old.get(lesson) ?? old.get(formerIds.at(-1) ?? '')
-      if (earlier && !isDeepStrictEqual([earlier.policy, earlier.scheme], [policy, scheme]))
+      if (earlier && !isDeepStrictEqual([earlier.policy, earlier.scheme, earlier.secret], [policy, scheme, secret]))
         for (const { id: classId } of classes) await queueScores(school, db, { classId, lesson })
     }
 

@@ -47,6 +47,11 @@ function describeChecks({ editable: before = [] }: SyllabusEntry, { editable: af
   ]
 }
 
+const DEFAULTS = {
+  tasks: 'Unless an instructor has chosen otherwise, it has one attempt, and new results are held back.',
+  checks: 'Unless an instructor has chosen otherwise, new results are held back until its deadline, if it has one.',
+}
+
 /** [SC8] Says what has changed in a lesson, and what that does to the work that the school has. */
 export function describeChange(old: SyllabusEntry, next: SyllabusEntry, usage: Usage): string[] {
   const { submissions, drafts, running } = usage
@@ -79,6 +84,7 @@ export function describeChange(old: SyllabusEntry, next: SyllabusEntry, usage: U
         ]
       : []),
     ...(differs('policy') ? ['Its rules in grading.yaml have changed.'] : []),
+    ...(differs('secret') && next.secret ? [DEFAULTS[next.secret]] : []),
     ...(differs('named') ? ['Its extensions, overrides or seeds in grading.yaml have changed.'] : []),
     ...(differs('digest') && running > 0 && !differs('checks')
       ? ['Its files or Faultline’s version have changed.']

@@ -23,6 +23,8 @@ export interface SyllabusEntry {
   policy: Policy
   named: [name: string, written: YamlDecision][]
   scheme?: Partial<LessonScheme>
+  /** [SC174] What its results would give away: the tasks of an official exam or a defence, or withheld checks. */
+  secret?: 'tasks' | 'checks'
   /** [DF20] Only for a class's defence of a lesson, whose `pointsMax` is its number of challenges. */
   defenceMinutes?: number
   isRetired: boolean

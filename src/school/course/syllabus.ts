@@ -1,6 +1,7 @@
+import { isOfficialExam } from '../../grading/exam-rules.ts'
 import { digest, type GradedLesson } from '../../grading/grader.ts'
 import type { LessonPolicy } from '../../grading/grading-yaml.ts'
-import type { Proof } from '../../grading/withheld-proof.ts'
+import { hasWithheldChecks, type Proof } from '../../grading/withheld-proof.ts'
 import type { Db } from '../database/tables.ts'
 import type { YamlDecision, SyllabusEntry } from './syllabus-entry.ts'
 import type { SchoolCourse } from './school-course.ts'
@@ -13,6 +14,11 @@ const short = (value: unknown): string => digest(value).slice(0, 12)
 /** Unlike a lesson's own digest, this stays the same when Faultline is upgraded. */
 export const digestLessonChecks = ({ lesson: { checks, guards, sitting, editable }, seeds }: GradedLesson): string =>
   short([checks, guards, seeds, sitting, ...(editable?.length ? [editable] : [])])
+
+function findSecret(graded: GradedLesson): Pick<SyllabusEntry, 'secret'> {
+  if (graded.lesson.sitting) return isOfficialExam(graded.lesson) ? { secret: 'tasks' } : {}
+  return hasWithheldChecks(graded) ? { secret: 'checks' } : {}
+}
 
 /** `proof`: for a lesson with withheld checks. */
 export function buildSyllabusEntry(graded: GradedLesson, rules: LessonPolicy, proof?: Proof): SyllabusEntry {
@@ -42,6 +48,7 @@ export function buildSyllabusEntry(graded: GradedLesson, rules: LessonPolicy, pr
       ...Object.entries(seeds).map(([name, seed]): [string, YamlDecision] => [name, { seed }]),
     ],
     ...(Object.keys(scheme).length > 0 && { scheme }),
+    ...findSecret(graded),
     isRetired: false,
     formerIds: [],
   }

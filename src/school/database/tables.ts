@@ -52,6 +52,8 @@ export interface Tables
     drop_lowest: number | null
     /** It changes with the class's lessons, and is null as long as they are simply the course's. */
     lessons_revision: string | null
+    /** [SC175] The results of hand-ins up to this time were not held by default. Null in a class since release 1.2. */
+    shown_until: Date | null
     created_at: Date
   }
   members: {

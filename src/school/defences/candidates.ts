@@ -3,9 +3,10 @@ import type { LessonStanding } from '../../contract/school.ts'
 import type { Learner } from '../classes/learners.ts'
 import { computeClassGrades } from '../grades/class-grades.ts'
 import type { Facts } from '../grades/facts.ts'
+import { hasPassedDeadline } from '../grades/release.ts'
 import { loadExplainedStanding } from '../grades/standings.ts'
 import type { School } from '../school.ts'
-import { hasBegun, isRunning, listOutlines, type SittingOutline } from './sittings.ts'
+import { findReopening, hasBegun, isRunning, listOutlines, type SittingOutline } from './sittings.ts'
 
 /** Where one learner stands in a defence. */
 export interface Candidacy {
@@ -58,6 +59,13 @@ export function findReasonNotToDraw({ lesson, defence: { standing }, begun }: Ca
   if (standing.isExcused || standing.isRetired) return 'excused'
   if (lesson.standing.best !== null) return null
   return lesson.standing.waiting > 0 ? 'grading' : 'missing'
+}
+
+/** [DF30] Whether a candidate is sitting the defence, may continue it, or has an attempt and time for it. */
+export function canStillSit(one: Candidacy, now: number): boolean {
+  if (one.begun.some((sitting) => isRunning(sitting) || findReopening(sitting, now))) return true
+  const [{ due }, reason] = [one.defence.standing, findReasonNotToDraw(one)]
+  return reason !== 'used' && reason !== 'excused' && (due === null || !hasPassedDeadline(due, now))
 }
 
 export const getPointsByHand = ({ defence: { standing } }: Candidacy): number | null =>

@@ -4,6 +4,7 @@ import type { Db } from '../database/tables.ts'
 import { isHeld } from '../grades/release.ts'
 import { loadExplainedStanding } from '../grades/standings.ts'
 import { HttpError, notFound, type Call } from '../http/route.ts'
+import { canStillSit, listCandidacies } from './candidates.ts'
 import { listPartnerSittings, updateSitting } from './sittings.ts'
 import type { SittingRow } from './tables.ts'
 
@@ -28,6 +29,11 @@ export async function loadResult(
   }
   const partners = isStaff ? [] : await listPartnerSittings(db, sitting)
   const secret = partners.flatMap(({ challenge_ids, answered }) => challenge_ids?.slice(answered) ?? [])
+  // [DF30] A classmate may have an extension, or may have begun just before the deadline.
+  const isStillOn =
+    !isStaff &&
+    standing.release === 'deadline' &&
+    (await listCandidacies({ ...school, db }, inClass.id, lesson)).some((one) => canStillSit(one, school.now()))
   const { name } = await db.selectFrom('users').select('name').where('id', '=', user_id).executeTakeFirstOrThrow()
   return {
     candidate: name,
@@ -36,7 +42,7 @@ export async function loadResult(
     score: scoreOf(marks),
     answers: answers.map((answer, i) => {
       const challenge = challenges![i]!
-      if (!secret.includes(challenge.id)) return { challenge, answer, mark: marks[i]! }
+      if (!isStillOn && !secret.includes(challenge.id)) return { challenge, answer, mark: marks[i]! }
       // The reason may say what the bug was.
       return { challenge: null, answer, mark: { points: marks[i]!.points, reason: '' } }
     }),

@@ -1,9 +1,9 @@
 import type { Exam, OfficialSitting } from '../../contract/school-exams.ts'
 import type { Grade } from '../../grading/grader.ts'
-import { isHeld } from '../grades/release.ts'
 import { loadExplainedStanding } from '../grades/standings.ts'
 import type { Call } from '../http/route.ts'
 import type { School } from '../school.ts'
+import { createHeldLookup } from '../submissions/held-lessons.ts'
 import { isExamOpen } from './draw-exam.ts'
 import { findCourseExam } from './editions.ts'
 import { findPendingReopening, listReopenings } from './reopen.ts'
@@ -37,8 +37,13 @@ export const listExamIds = (school: School, sittings: readonly { lesson: string 
 /** The caller's place in each exam. */
 export async function listCallerExams(call: Call<'member'>): Promise<Exam[]> {
   const { school, inClass, caller } = call
-  const all = await selectSittingsWithGrades(school, inClass.id).where('sittings.user_id', '=', caller.id).execute()
-  const exams: Exam[] = []
+  const sat = selectSittingsWithGrades(school, inClass.id).where('sittings.user_id', '=', caller.id)
+  const all = await sat.select('submissions.at').execute()
+  const [exams, isHeld] = [[] as Exam[], createHeldLookup(school, caller.id)]
+  const toOwnSitting = async (row: (typeof all)[number]): Promise<OfficialSitting> => {
+    const one = toOfficialSitting(row)
+    return one.result && (await isHeld(inClass.id, row.lesson, row.at!)) ? { ...one, result: null, isHeld: true } : one
+  }
   for (const lesson of listExamIds(school, all)) {
     const { standing } = await loadExplainedStanding(school, inClass.id, caller.id, lesson)
     const { title, attemptsAllowed, opens, due, extraMinutes } = standing
@@ -47,9 +52,7 @@ export async function listCallerExams(call: Call<'member'>): Promise<Exam[]> {
     exams.push({
       ...{ lesson, title, attemptsAllowed, opens, due, extraMinutes },
       isOpen: isExamOpen(call, opens),
-      sittings: own
-        .map(toOfficialSitting)
-        .map((one) => (one.result && isHeld(standing, school.now()) ? { ...one, result: null, isHeld: true } : one)),
+      sittings: await Promise.all(own.map(toOwnSitting)),
       reopened: findPendingReopening(reopenings, school.now()),
       wasContinued: reopenings.some(({ continued_at }) => continued_at !== null),
     })

@@ -43,7 +43,7 @@ export async function computeClassGrades(
   })
   // Digests are short, and each is compared once for every learner.
   const rules = lessons.map(({ entry, policy, blank }) =>
-    hash('sha256', JSON.stringify([blank, policy.timeZone, policy.rubric, entry.checks]), 'base64'),
+    hash('sha256', JSON.stringify([blank, policy.timeZone, policy.rubric, policy.shownUntil, entry.checks]), 'base64'),
   )
   const written = matchYamlDecisions(
     lessons.map(({ entry }) => entry),

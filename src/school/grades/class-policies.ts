@@ -6,6 +6,7 @@ import { createPersonLookup } from '../../grading/roster/match-names.ts'
 import type { Learner } from '../classes/learners.ts'
 import type { SyllabusEntry, YamlDecision } from '../course/syllabus-entry.ts'
 import type { Db, Tables } from '../database/tables.ts'
+import { getDefaultAttempts, getDefaultRelease } from './default-rules.ts'
 
 export const rowToPolicy = (row: Selectable<Tables['policies']>): Policy => ({
   opens: row.opens?.getTime() ?? null,
@@ -23,17 +24,32 @@ export type PolicyLookup = (lesson: SyllabusEntry) => ClassPolicies[string]
 export async function loadClassPolicies(db: Db, classId: string): Promise<PolicyLookup> {
   const all = db.selectFrom('policies').distinctOn('lesson').selectAll().where('class_id', '=', classId)
   const latest = new Map((await all.orderBy('lesson').orderBy('id', 'desc').execute()).map((row) => [row.lesson, row]))
-  return ({ id, policy }) => {
-    const row = latest.get(id)
+  return (entry) => {
+    const row = latest.get(entry.id)
     const isOwn = row !== undefined && !row.is_withdrawn
-    return { ...(isOwn ? rowToPolicy(row) : policy), isOwn, revision: row?.id ?? 0 }
+    const policy = isOwn ? rowToPolicy(row) : entry.policy
+    const isDefault = isOwn ? row.has_default_attempts : policy.attempts === null
+    return { ...policy, ...(isDefault && { attempts: getDefaultAttempts(entry) }), isOwn, revision: row?.id ?? 0 }
   }
+}
+
+/** [SC174] Whether a class's limit on attempts is still the one that nobody has chosen. */
+export async function hasDefaultAttempts(db: Db, classId: string, entry: SyllabusEntry): Promise<boolean> {
+  const row = await db
+    .selectFrom('policies')
+    .select(['is_withdrawn', 'has_default_attempts'])
+    .where((is) => is.and({ class_id: classId, lesson: entry.id }))
+    .orderBy('id', 'desc')
+    .executeTakeFirst()
+  return row === undefined || row.is_withdrawn ? entry.policy.attempts === null : row.has_default_attempts
 }
 
 /** All that a class has decided about a lesson, and that its grades depend on. */
 export interface LessonRules extends Policy {
   scheme: LessonScheme
   rubric: Rubric | null
+  /** [SC175] As in the table `classes`, unless somebody has chosen when results are released. */
+  shownUntil: number | null
 }
 
 export async function loadClassRules(db: Db, classId: string): Promise<(lesson: SyllabusEntry) => LessonRules> {
@@ -41,11 +57,17 @@ export async function loadClassRules(db: Db, classId: string): Promise<(lesson: 
   const schemes = await db.selectFrom('lesson_schemes').selectAll().where('class_id', '=', classId).execute()
   const all = db.selectFrom('rubrics').distinctOn('lesson').select(['lesson', 'rubric']).where('class_id', '=', classId)
   const rubrics = await all.orderBy('lesson').orderBy('id', 'desc').execute()
-  return (entry) => ({
-    ...policyFor(entry),
-    scheme: { ...DEFAULT_SCHEME, ...entry.scheme, ...schemes.find(({ lesson }) => lesson === entry.id)?.scheme },
-    rubric: rubrics.find(({ lesson }) => lesson === entry.id)?.rubric ?? null,
-  })
+  const inClass = await db.selectFrom('classes').select('shown_until').where('id', '=', classId).executeTakeFirst()
+  return (entry) => {
+    const policy = policyFor(entry)
+    const chosen = { ...entry.scheme, ...schemes.find(({ lesson }) => lesson === entry.id)?.scheme }
+    return {
+      ...policy,
+      scheme: { ...DEFAULT_SCHEME, release: getDefaultRelease(entry, policy.due), ...chosen },
+      rubric: rubrics.find(({ lesson }) => lesson === entry.id)?.rubric ?? null,
+      shownUntil: chosen.release === undefined ? (inClass?.shown_until?.getTime() ?? null) : null,
+    }
+  }
 }
 
 export interface YamlDecisions {

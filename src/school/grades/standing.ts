@@ -10,6 +10,7 @@ import { addDays } from '../../lib/time-zone.ts'
 import type { SyllabusEntry, YamlDecision } from '../course/syllabus-entry.ts'
 import { withoutPassedOver } from './attempt-limit.ts'
 import type { LessonRules } from './class-policies.ts'
+import { getLearnerRelease } from './default-rules.ts'
 import type { Facts, HandIn } from './facts.ts'
 import type { Summary } from './tables.ts'
 
@@ -104,6 +105,7 @@ export function computeStanding(
     title,
     isRetired,
     ...scheme,
+    release: getLearnerRelease(policy, handIns, points !== null || handIns.length > 0),
     isOptional: false,
     ...(isRetired && countWithdrawn(countsFor)),
     points: isExcused || points === null ? null : roundPoints(points + decision.bonus),

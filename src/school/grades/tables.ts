@@ -46,6 +46,8 @@ export interface GradeTables {
     late: number
     penalty_per_day: number
     attempts: number | null
+    /** Nobody has chosen `attempts`, so it follows the kind of lesson. */
+    has_default_attempts: Generated<boolean>
     extra_minutes: Generated<number>
     /** From here on, grading.yaml applies again. */
     is_withdrawn: Generated<boolean>
@@ -67,7 +69,7 @@ export interface GradeTables {
     extra_minutes: Generated<number>
     bonus: Generated<number>
   }
-  /** What a class has in place of grading.yaml's scheme for a lesson. `class_events` has its history. */
+  /** What a class has chosen in place of grading.yaml's scheme for a lesson. `class_events` has its history. */
   lesson_schemes: { class_id: string; lesson: string; scheme: Json<Partial<LessonScheme>> }
   /** It is a preview until it is applied. `digest`: that of the lesson with which it grades. */
   regrades: {

@@ -62,7 +62,7 @@ export const LEARNER_ROUTES = [
         .execute()
       const [isHeld, own] = [createHeldLookup(call.school, call.caller.id), [] as OwnSubmission[]]
       for (const one of latest)
-        own.push({ ...toLearnerSubmission(one, await isHeld(one.class_id, one.lesson)), classId: one.class_id })
+        own.push({ ...toLearnerSubmission(one, await isHeld(one.class_id, one.lesson, one.at)), classId: one.class_id })
       return own
     },
   }),

@@ -5,6 +5,7 @@ import type { ExplainedTotal } from '../../contract/scheme.ts'
 import type { Submission } from '../../contract/school.ts'
 import { SITTING_FILE } from '../../contract/sitting.ts'
 import { overlay } from '../../course/lesson/overlay.ts'
+import { explainEarlierEdition } from '../../grading/exam-rules.ts'
 import { lock } from '../database/lock.ts'
 import { loadClassRules } from '../grades/class-policies.ts'
 import { copyHandIn, listPartners } from '../groups/hand-in.ts'
@@ -26,7 +27,7 @@ async function loadOwnSubmission({ school, inClass, caller }: Call<'member'>, id
     .executeTakeFirst()
   if (found === undefined) throw notFound('submission')
   // A page asks again and again while it waits for the grader.
-  const isHeld = found.grade !== null && (await createHeldLookup(school, caller.id)(inClass.id, found.lesson))
+  const isHeld = found.grade !== null && (await createHeldLookup(school, caller.id)(inClass.id, found.lesson, found.at))
   return toLearnerSubmission(found, isHeld)
 }
 
@@ -60,6 +61,8 @@ export const SUBMISSION_ROUTES = [
       if (Object.keys(body.files).length > LIMITS.filesInSubmission)
         throw new HttpError(413, `A submission can have up to ${LIMITS.filesInSubmission} files. Delete some.`)
       await refuseIfNotOpen(call, body.lesson, body.files)
+      const outdated = explainEarlierEdition(graded, body.files, school.course.withheld.policy(body.lesson).editions)
+      if (outdated !== '') throw new HttpError(422, `Nothing was handed in, because ${outdated}`)
       // In the order of their paths, the same files have the same key.
       const work = {
         id,

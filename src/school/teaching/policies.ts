@@ -5,7 +5,7 @@ import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import type { Db } from '../database/tables.ts'
 import { grantExtraTime } from '../exams/extra-time.ts'
 import { standingsChanged } from '../grades/changes.ts'
-import { loadClassPolicies } from '../grades/class-policies.ts'
+import { hasDefaultAttempts, loadClassPolicies } from '../grades/class-policies.ts'
 import { toNullableDate, extraMinutesField, reasonField, timeField, timeZoneField } from '../http/fields.ts'
 import { HttpError, route, type Call } from '../http/route.ts'
 import type { School } from '../school.ts'
@@ -66,6 +66,7 @@ export async function recordPolicies(
         late: next.late,
         penalty_per_day: next.penaltyPerDay,
         attempts: next.attempts,
+        has_default_attempts: next.attempts === present.attempts && (await hasDefaultAttempts(db, by.class_id, lesson)),
         extra_minutes: next.extraMinutes,
         is_withdrawn: policy === null,
       })

@@ -1,4 +1,4 @@
-import { isDeepStrictEqual } from 'node:util'
+import { sql } from 'kysely'
 import * as z from 'zod/mini'
 import { COUNTS, MAX_DROPPED, MAX_WEIGHT, RELEASES, type LessonScheme } from '../../contract/scheme.ts'
 import { isDefenceId } from '../../contract/school-defences.ts'
@@ -72,15 +72,15 @@ async function recordScheme(
   for (const [lesson, change] of Object.entries(lessons)) {
     const present = rulesFor(school.syllabus.get(lesson)!).scheme
     const next = { ...present, ...change }
-    if (isDeepStrictEqual(next, present)) continue
-    const scheme = JSON.stringify(next)
+    // [SC174] Only what was chosen is stored, so that the rest follows grading.yaml and the defaults.
+    const merged = sql<string>`(lesson_schemes.scheme::jsonb || excluded.scheme::jsonb)::json`
     await db
       .insertInto('lesson_schemes')
-      .values({ class_id, lesson, scheme })
-      .onConflict((one) => one.columns(['class_id', 'lesson']).doUpdateSet({ scheme }))
+      .values({ class_id, lesson, scheme: JSON.stringify(change) })
+      .onConflict((one) => one.columns(['class_id', 'lesson']).doUpdateSet({ scheme: merged }))
       .execute()
     const changed = (Object.keys(change) as (keyof LessonScheme)[]).filter((key) => next[key] !== present[key])
-    events.push({ ...event, lesson, text: changed.map((key) => describe(key, next)).join(' ') })
+    if (changed.length > 0) events.push({ ...event, lesson, text: changed.map((key) => describe(key, next)).join(' ') })
     if (next.release !== present.release) await queueScores(school, db, { classId: class_id, lesson })
   }
   if (dropLowest !== undefined && dropLowest !== (await loadDropLowest({ ...school, db }, class_id))) {

@@ -50,7 +50,9 @@ function releasedGrade(
     return [{ ...timing, place: id, key: keys.get(id)!, grade: summary }]
   })
   const best =
-    attempts.length > 0 ? rankAttempts(attempts, { ...policy, attempts: policy.attempts ?? Infinity }).best : null
+    attempts.length > 0
+      ? rankAttempts(attempts, { ...policy, attempts: (policy.attempts ?? Infinity) + decision.extraAttempts }).best
+      : null
   return {
     points: decision.excused ? null : (decision.points ?? best?.counted ?? null),
     pointsMax: best?.grade.pointsMax ?? points,

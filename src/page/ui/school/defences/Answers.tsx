@@ -46,7 +46,7 @@ export function Answers({
         </Warning>
       )}
       {challenge === null ? (
-        <p>A partner has yet to answer this challenge, so it stays hidden until then.</p>
+        <p>This challenge stays hidden while a classmate may still have to answer it.</p>
       ) : lab ? (
         <div key={shown} className={styles.challenge}>
           <Revealed {...{ lab, challenge, answer, mark }} />
