@@ -12,6 +12,10 @@ export const toDefenceId = (lesson: string): string => lesson + SUFFIX
 export const isDefenceId = (id: string): boolean => id.endsWith(SUFFIX)
 export const toDefendedId = (defence: string): string => defence.slice(0, -SUFFIX.length)
 
+/** The candidate's page. With a slash and a sitting after it, that sitting's marks. */
+export const toDefenceAddress = (classId: string, defence: string): string =>
+  `/school/defence/${classId}/${toDefendedId(defence)}`
+
 export interface DefenceTerms {
   minutes: number
   challenges: number

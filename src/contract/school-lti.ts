@@ -49,7 +49,8 @@ export interface DeepLinkResponse {
   jwt: string
 }
 
-export type ScoreState = 'waiting' | 'retrying' | 'failed' | 'sent'
+/** `differs`: the platform has accepted the score, but its gradebook shows something else. */
+export type ScoreState = 'waiting' | 'retrying' | 'failed' | 'differs' | 'sent'
 
 /** A class that belongs to a platform's course. */
 export interface LinkedClass {

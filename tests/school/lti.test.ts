@@ -1,101 +1,26 @@
 import { randomUUID } from 'node:crypto'
-import { decodeJwt, generateKeyPair, SignJWT } from 'jose'
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
-import { readColumns } from '../../src/school/lti/columns.ts'
+import { decodeJwt, generateKeyPair } from 'jose'
+import { expect, it } from 'vitest'
 import { CLAIM, LINKING_CLAIM } from '../../src/school/lti/launch-message.ts'
 import { sendScore } from '../../src/school/lti/passback.ts'
 import { SCOPES } from '../../src/school/lti/services.ts'
-import type { Jobs } from '../../src/school/pg-boss.ts'
-import type { Choice, DeepLinkResponse, ActivityLaunch, LinkedClass, Login } from '../../src/contract/school-lti.ts'
-import type { ClassOverview, ClassPolicies, Roster } from '../../src/contract/school-teach.ts'
+import type { DeepLinkResponse } from '../../src/contract/school-lti.ts'
+import type { ClassPolicies } from '../../src/contract/school-teach.ts'
 import { DAY } from '../../src/school/limits.ts'
 import { LESSON, ORIGIN, useSchool, type Person } from './fixture.ts'
 import { addEdition } from './editions.ts'
 import { HELLO, helloFolder } from './lesson-folders.ts'
 import { addGraded } from './grades.ts'
+import { GRADES, ROLE, usePlatformCourse } from './lti-course.ts'
 import { isNewSubmission, startPlatform } from './lti-platform.ts'
 
 const NEXT = '04-resilience/01-timeouts'
 const test = useSchool([LESSON, NEXT], {
   'grading.yaml': JSON.stringify({ lessons: { '01-timeouts': { overrides: { 'Named Learner': { points: 4 } } } } }),
 })
-const ROLE = 'http://purl.imsglobal.org/vocab/lis/v2/membership#'
-const GRADES = 'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint'
-
-let platform: Awaited<ReturnType<typeof startPlatform>>
-let owner: Person
-/** Each test has a course of its own. */
-let course = ''
-
-const register = (changes = {}) => {
-  const { site } = platform
-  const addresses = { authUrl: `${site}/auth`, tokenUrl: `${site}/token`, keysUrl: `${site}/keys` }
-  const body = { site, issuer: site, clientId: 'school', deployments: '1 2', ...addresses, ...changes }
-  return test.send(owner, 'POST', '/api/lti/platforms', body)
-}
-
-beforeAll(async () => {
-  platform = await startPlatform()
-  owner = await test.addPerson('owner')
-  await register()
-})
-beforeEach(() => {
-  course = randomUUID()
-  Object.assign(platform, { status: 200, scores: [], paths: [], columns: [], attempts: Infinity })
-})
-afterAll(() => platform.close())
-
-/** Does what the browser and the platform do. Returns what the page then sends to finish the login. */
-async function login(claims: object = {}, key = platform.privateKey) {
-  const { site } = platform
-  const toPage = await test.send(null, 'GET', `/lti/login?iss=${site}&login_hint=1`)
-  const request = toPage.headers.get('location')!.split('/').at(-1)
-  const { url, state, proof } = await test.json<Login>(null, 'POST', '/api/lti/logins', { request })
-  const id_token = await new SignJWT({
-    iss: site,
-    aud: 'school',
-    sub: `learner of ${course}`,
-    iat: test.time / 1000,
-    exp: test.time / 1000 + 60,
-    nonce: new URL(url).searchParams.get('nonce'),
-    [`${CLAIM}version`]: '1.3.0',
-    [`${CLAIM}message_type`]: 'LtiResourceLinkRequest',
-    [`${CLAIM}deployment_id`]: '2',
-    [`${CLAIM}roles`]: [`${ROLE}Learner`],
-    [`${CLAIM}context`]: { id: course },
-    [`${CLAIM}custom`]: { lesson: LESSON },
-    [GRADES]: { scope: [SCOPES.score], lineitem: `${site}/item?type=1` },
-    'https://purl.imsglobal.org/spec/lti-nrps/claim/namesroleservice': { context_memberships_url: `${site}/roster` },
-    ...claims,
-  })
-    .setProtectedHeader({ alg: 'RS256' })
-    .sign(key)
-  const form = new Request(`${ORIGIN}/lti/launch`, { method: 'POST', body: new URLSearchParams({ state, id_token }) })
-  const launched = await test.app.fetch(form, { address: '192.0.2.1' })
-  return { state, proof, receipt: launched.headers.get('location')!.split('/').at(-1) }
-}
-
-const finish = <T>(body: object) => test.json<T>(null, 'POST', '/api/lti/launches', body)
-
-async function launch(claims: object = {}) {
-  const { session, classId = '', path: page, notice } = await finish<ActivityLaunch>(await login(claims))
-  const { token, account } = session
-  const role = account.classes.find(({ id }) => id === classId)?.role
-  return { id: account.id, token, classId, role, page, notice, path: `/api/classes/${classId}` }
-}
-
-/** The claims of somebody else in the same course. */
-const as = (who: string, ...roles: string[]) => ({ sub: `${who} of ${course}`, name: who, [`${CLAIM}roles`]: roles })
-
-/** Opens the page on which lessons are chosen. */
-async function offer(claims: object, site = platform.site): Promise<Choice> {
-  const settings = { deep_link_return_url: `${site}/back`, accept_types: ['ltiResourceLink'], accept_multiple: true }
-  const asked = {
-    [`${CLAIM}message_type`]: 'LtiDeepLinkingRequest',
-    [`${LINKING_CLAIM}deep_linking_settings`]: settings,
-  }
-  return (await finish<{ choice: Choice }>(await login({ ...asked, ...claims }))).choice
-}
+const lti = await usePlatformCourse(test)
+const { platform, owner, course, register, login, finish, launch, as, offer } = lti
+const { setRules, peopleOf, attentionOf, decide, work, linked, columnOf } = lti
 
 /** Acts while the syllabus says something else about the lesson. */
 async function withLesson<T>(changes: object, act: () => Promise<T>): Promise<T> {
@@ -103,36 +28,6 @@ async function withLesson<T>(changes: object, act: () => Promise<T>): Promise<T>
   test.school.syllabus = new Map(syllabus).set(LESSON, { ...syllabus.get(LESSON)!, ...changes })
   return act().finally(() => (test.school.syllabus = syllabus))
 }
-
-const RULES = { due: null, late: 0, penaltyPerDay: 0, attempts: null }
-const setRules = (path: string, rules: object) =>
-  test.json(owner, 'PUT', `${path}/policies/${LESSON}`, { ...RULES, ...rules })
-const peopleOf = (path: string) => test.json<Roster>(owner, 'GET', `${path}/members`)
-const attentionOf = async (path: string) =>
-  (await test.json<ClassOverview>(owner, 'GET', `${path}/overview`)).attention.map(({ kind }) => kind)
-
-const decide = ({ id, path }: { id: string; path: string }, decision: object) =>
-  test.json(owner, 'PUT', `${path}/members/${id}/lessons/${LESSON}`, {
-    extension: null,
-    points: null,
-    late: null,
-    excused: false,
-    comment: '',
-    ...decision,
-  })
-
-/** Runs the jobs that wait, once each. Returns the scores that are to be retried. */
-async function work(isLast = false): Promise<Jobs['passback'][]> {
-  const [{ boss }, failed] = [test.school.queue, [] as Jobs['passback'][]]
-  for (const { data } of await boss.fetch<Jobs['columns']>('columns', { batchSize: 100 }))
-    await readColumns(test.school, data).catch(() => {})
-  for (const { data } of await boss.fetch<Jobs['passback']>('passback', { batchSize: 100 }))
-    await sendScore(test.school, data, isLast).catch(() => failed.push(data))
-  return failed
-}
-
-const linked = (path: string) => test.json<LinkedClass>(owner, 'GET', `${path}/lti`)
-const columnOf = async (path: string) => (await linked(path)).columns[0]!
 
 it('[SC40] refuses an address without HTTPS, and a login from a platform that is not registered', async () => {
   expect((await register({ keysUrl: 'http://platform.example/keys' })).status).toBe(422)
@@ -178,10 +73,10 @@ it('[SC42] a person keeps their account, and has the role that the platform give
 })
 
 it('[SC42] a launch names its class, which holds back the certificate, and its session ends after four idle hours', async () => {
-  const sub = `repeater of ${course}`
+  const sub = `repeater of ${course.id}`
   const [autumn, spring] = [
     await launch({ sub }),
-    await launch({ sub, [`${CLAIM}context`]: { id: `${course} again` } }),
+    await launch({ sub, [`${CLAIM}context`]: { id: `${course.id} again` } }),
   ]
   expect(spring.classId).not.toBe(autumn.classId)
   expect((await launch({ sub })).classId).toBe(autumn.classId)
@@ -232,8 +127,8 @@ it('[SC100] [SC108] a class’s own lesson is chosen, opened and graded there an
   await work()
   expect(platform.scores).toMatchObject([{ scoreGiven: 1, scoreMaximum: 2 }])
 
-  const ofCopy = { [`${CLAIM}custom`]: { lesson: HELLO, course_history: course } }
-  course = randomUUID()
+  const ofCopy = { [`${CLAIM}custom`]: { lesson: HELLO, course_history: course.id } }
+  course.id = randomUUID()
   await expect(launch(ofLesson)).rejects.toThrow('no longer has this activity’s lesson')
   expect((await launch(ofCopy)).page).toBe(`/lesson/${HELLO}`)
 }, 60_000)
@@ -279,7 +174,7 @@ it('[SC45] sends the present grade, shows failures, and clears an excused one', 
   await sendScore(test.school, job!, false)
   await decide(learner, { points: 7, extraAttempts: 1 })
   await work()
-  const score = { at: '/item/scores?type=1', userId: `learner of ${course}`, scoreGiven: 7, scoreMaximum: 11 }
+  const score = { at: '/item/scores?type=1', userId: `learner of ${course.id}`, scoreGiven: 7, scoreMaximum: 11 }
   expect(platform.scores).toMatchObject([score])
   expect(await columnOf(learner.path)).toMatchObject({ counts: { sent: 1, failed: 0 }, problem: '' })
 
@@ -294,7 +189,7 @@ it('[SC46] the roster adds and removes the platform’s people, and leaves invit
   const { classId, path } = await launch()
   await test.addPerson('learner', classId, 'Invited')
   platform.roster = [
-    [{ user_id: `learner of ${course}`, roles: ['Learner'], status: 'Inactive' }],
+    [{ user_id: `learner of ${course.id}`, roles: ['Learner'], status: 'Inactive' }],
     [{ user_id: 7, roles: ['Learner'], name: 'New\0' }],
   ]
   expect(await test.json(owner, 'POST', `${path}/lti/roster`)).toEqual({ added: 1, removed: 1 })
@@ -308,8 +203,8 @@ it('[SC46] the roster lowers no role, and does not remove whoever asks for it', 
   const [promoted] = [await launch(as('Promoted', 'Learner')), await launch(as('Gone', 'Instructor'))]
   platform.roster = [
     [
-      { user_id: `Teacher of ${course}`, roles: ['Learner'] },
-      { user_id: `Promoted of ${course}`, roles: ['Instructor'] },
+      { user_id: `Teacher of ${course.id}`, roles: ['Learner'] },
+      { user_id: `Promoted of ${course.id}`, roles: ['Instructor'] },
     ],
   ]
   expect(await test.json(manager, 'POST', `${manager.path}/lti/roster`)).toEqual({ added: 0, removed: 1 })
@@ -458,12 +353,12 @@ it('[SC82] a copied course gets the rules with their dates moved, and its first 
   const due = Date.UTC(2027, 1, 1)
   await setRules(autumn.path, { due, attempts: 2 })
   const custom = {
-    course_history: `unused,${course}`,
+    course_history: `unused,${course.id}`,
     course_start: '$CourseSection.timeFrame.begin',
     canvas_start: '$Canvas.course.startAt',
     canvas_term_start: '2027-05-23 17:00:00 -0700',
   }
-  const copy = { [`${CLAIM}context`]: { id: `copy of ${course}` }, [`${CLAIM}custom`]: custom }
+  const copy = { [`${CLAIM}context`]: { id: `copy of ${course.id}` }, [`${CLAIM}custom`]: custom }
   const spring = await launch(copy)
   expect(spring.notice).toBeUndefined()
   const rules = await test.json<ClassPolicies>(owner, 'GET', `${spring.path}/policies`)
@@ -479,10 +374,10 @@ it('[SC82] a copied course gets the rules with their dates moved, and its first 
 
 it('[SC82] a class that already has work keeps its rules', async () => {
   await setRules((await launch()).path, { attempts: 1 })
-  const copy = { [`${CLAIM}context`]: { id: `copy of ${course}` } }
+  const copy = { [`${CLAIM}context`]: { id: `copy of ${course.id}` } }
   const learner = await launch(copy)
   await addGraded(test, learner.classId, learner)
-  await launch({ ...copy, [`${CLAIM}custom`]: { course_history: course } })
+  await launch({ ...copy, [`${CLAIM}custom`]: { course_history: course.id } })
   await work()
   expect((await test.json<ClassPolicies>(owner, 'GET', `${learner.path}/policies`))[LESSON]!.attempts).toBeNull()
 })
@@ -510,7 +405,7 @@ it('[SC84] a refusal names the learner and the way out, and ends when they leave
   )
   expect(await attentionOf(learner.path)).toContain('scores')
 
-  platform.roster = [[{ user_id: `other of ${course}`, roles: ['Learner'] }]]
+  platform.roster = [[{ user_id: `other of ${course.id}`, roles: ['Learner'] }]]
   await test.json(owner, 'POST', `${learner.path}/lti/roster`)
   await expect(sendScore(test.school, job!, false)).resolves.toBeUndefined()
   expect(await columnOf(learner.path)).toMatchObject({ counts: { retrying: 0, failed: 0 }, problem: '' })
@@ -527,10 +422,12 @@ it('[SC121] sends a moved learner’s score to the new course, and nothing to th
   const first = await launch()
   await addGraded(test, first.classId, first, { points: 3 })
   const column = { scope: [SCOPES.score], lineitem: `${platform.site}/other?type=1` }
-  const second = await launch({ [`${CLAIM}context`]: { id: `${course} B` }, [GRADES]: column })
+  const second = await launch({ [`${CLAIM}context`]: { id: `${course.id} B` }, [GRADES]: column })
   await test.json(owner, 'PUT', `${first.path}/members/${first.id}/class`, { to: second.classId })
   await work()
-  expect(platform.scores.filter(({ userId }) => userId === `learner of ${course}`)).toMatchObject([{ scoreGiven: 3 }])
+  expect(platform.scores.filter(({ userId }) => userId === `learner of ${course.id}`)).toMatchObject([
+    { scoreGiven: 3 },
+  ])
   expect((await columnOf(second.path)).counts).toMatchObject({ sent: 1 })
 })
 

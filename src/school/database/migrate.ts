@@ -19,6 +19,7 @@ import { LESSON_DRAFTS } from './migrations/016-lesson-drafts.ts'
 import { SECTIONS } from './migrations/017-sections.ts'
 import { DEFENCES } from './migrations/018-defences.ts'
 import { PENDING_UPGRADES } from './migrations/019-pending-upgrades.ts'
+import { PLATFORM_RESULTS } from './migrations/020-platform-results.ts'
 import { SAFE_DEFAULTS } from './migrations/021-safe-defaults.ts'
 import type { Db } from './tables.ts'
 import { RECORDED_FACTS } from './migrations/007-recorded-facts.ts'
@@ -45,6 +46,7 @@ const MIGRATIONS: Record<string, readonly string[]> = {
   '017-sections': SECTIONS,
   '018-defences': DEFENCES,
   '019-pending-upgrades': PENDING_UPGRADES,
+  '020-platform-results': PLATFORM_RESULTS,
   '021-safe-defaults': SAFE_DEFAULTS,
 }
 

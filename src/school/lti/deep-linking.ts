@@ -1,6 +1,9 @@
 import * as z from 'zod/mini'
 import { TOTAL, type Choice, type DeepLinkResponse } from '../../contract/school-lti.ts'
+import { roundPoints } from '../../grading/best-attempt.ts'
+import type { SyllabusEntry } from '../course/syllabus-entry.ts'
 import type { Db } from '../database/tables.ts'
+import { loadClassRules, type LessonRules } from '../grades/class-policies.ts'
 import { HttpError, route } from '../http/route.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
 import { MINUTE } from '../limits.ts'
@@ -37,8 +40,8 @@ export async function offerLessons(school: School, platform: Platform, message: 
     .insertInto('lti_choices')
     .values({ hash: hashOf(ticket), platform_id: platform.id, request, expires_at: new Date(now() + 60 * MINUTE) })
     .execute()
-  const { course } = classId === undefined ? school : await schoolOfClass(school, classId)
-  const lessons = [...course.lessons].map(([id, { lesson }]) => ({ id, title: lesson.title }))
+  const { syllabus } = classId === undefined ? school : await schoolOfClass(school, classId)
+  const lessons = [...syllabus.values()].filter(({ isRetired }) => !isRetired).map(({ id, title }) => ({ id, title }))
   return { ticket, isMultiple, lessons }
 }
 
@@ -49,7 +52,9 @@ async function classFor(db: Db, platform: Platform, { context }: Message): Promi
   return (await all.where('context', '=', context.id).executeTakeFirst())?.class_id
 }
 
-function itemFor({ syllabus, course }: School, id: string): object {
+type RubricLookup = (lesson: SyllabusEntry) => Pick<LessonRules, 'rubric'>
+
+function itemFor({ syllabus, course }: School, rulesFor: RubricLookup | undefined, id: string): object {
   const label = `${course.title || 'Faultline'}: total`
   if (id === TOTAL)
     return {
@@ -59,7 +64,8 @@ function itemFor({ syllabus, course }: School, id: string): object {
     }
   const lesson = syllabus.get(id)
   if (lesson === undefined || lesson.isRetired) throw new HttpError(422, 'The course has no such lesson.')
-  const { title, pointsMax } = lesson
+  const { title } = lesson
+  const pointsMax = roundPoints(lesson.pointsMax + (rulesFor?.(lesson).rubric?.pointsMax ?? 0))
   const lineItem = { label: title, scoreMaximum: pointsMax, resourceId: id }
   return { title, custom: { lesson: id, ...COURSE_PARAMETERS }, ...(pointsMax > 0 && { lineItem }) }
 }
@@ -75,7 +81,8 @@ export const CHOICE_ROUTE = route({
     const waiting = school.db.selectFrom('lti_choices').select('request').where('hash', '=', hashOf(body.ticket))
     const classId = (await waiting.executeTakeFirst())?.request.classId
     const own = classId === undefined ? school : await schoolOfClass(school, classId)
-    const lessons = body.lessons.map((id) => ({ ...link, ...itemFor(own, id) }))
+    const rulesFor = classId === undefined ? undefined : await loadClassRules(school.db, classId)
+    const lessons = body.lessons.map((id) => ({ ...link, ...itemFor(own, rulesFor, id) }))
     const items = body.hasHome ? [home, ...lessons] : lessons
     if (items.length === 0) throw new HttpError(422, 'Choose a lesson.')
     const choice = await school.db

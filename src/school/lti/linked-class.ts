@@ -1,14 +1,18 @@
 import { sql } from 'kysely'
 import { TOTAL, type LinkedClass } from '../../contract/school-lti.ts'
+import type { Attention } from '../../contract/school-teach.ts'
+import { plural } from '../../lib/plural.ts'
 import { listClassLearners, type Learner } from '../classes/learners.ts'
 import type { Db } from '../database/tables.ts'
 import type { School } from '../school.ts'
+import { MISMATCH_TEXTS } from './read-back.ts'
 
 /** How many learners a problem names. */
 const FEW = 5
+const HAS_TROUBLE = sql`problem <> '' or (state = 'sent' and mismatch is not null)`
 
 /** The scores of a class's present learners. A platform takes none for somebody who has left. */
-export const selectClassScores = (db: Db, classId: string) =>
+const selectClassScores = (db: Db, classId: string) =>
   db
     .selectFrom('lti_scores')
     .innerJoin('lti_columns', 'id', 'column_id')
@@ -24,10 +28,11 @@ export async function linkedClass({ db, syllabus }: School, classId: string): Pr
   if (linked === undefined) return null
   const all = await db.selectFrom('lti_columns').selectAll().where('class_id', '=', classId).orderBy('id').execute()
   const groups = await selectClassScores(db, classId)
-    .select(({ fn }) => ['id', 'state', 'problem', fn.countAll().as('count')])
-    .select(sql<string[] | null>`json_agg(members.user_id) filter (where problem <> '')`.as('users'))
-    .groupBy(['id', 'state', 'problem'])
+    .select(({ fn }) => ['id', 'state', 'problem', 'mismatch', fn.countAll().as('count')])
+    .select(sql<string[] | null>`json_agg(members.user_id) filter (where ${HAS_TROUBLE})`.as('users'))
+    .groupBy(['id', 'state', 'problem', 'mismatch'])
     .orderBy('problem')
+    .orderBy('mismatch')
     .execute()
   const learners = groups.some(({ users }) => users) ? await listClassLearners(db, classId) : []
   const order = [...syllabus.keys()]
@@ -36,9 +41,12 @@ export async function linkedClass({ db, syllabus }: School, classId: string): Pr
     .sort((a, b) => order.indexOf(a.lesson) - order.indexOf(b.lesson))
     .map(({ id, lesson }) => {
       const own = groups.filter((group) => group.id === id)
-      const counts = { waiting: 0, retrying: 0, failed: 0, sent: 0 }
-      for (const { state, count } of own) counts[state] += Number(count)
-      const lines = own.flatMap(({ users, problem }) => (users ? [`${namesOf(learners, users)}: ${problem}`] : []))
+      const counts = { waiting: 0, retrying: 0, failed: 0, differs: 0, sent: 0 }
+      for (const { state, mismatch, count } of own)
+        counts[state === 'sent' && mismatch ? 'differs' : state] += Number(count)
+      const lines = own.flatMap(({ users, problem, mismatch }) =>
+        users ? [`${namesOf(learners, users)}: ${problem || MISMATCH_TEXTS[mismatch!]}`] : [],
+      )
       return { id, title: titleOf(lesson), counts, problem: lines.join('\n') }
     })
   const graded = await gradedLessons(db, classId)
@@ -50,6 +58,19 @@ export async function linkedClass({ db, syllabus }: School, classId: string): Pr
     withoutColumn: withoutColumn.map(({ title }) => title),
     columnsProblem: linked.columns_problem,
   }
+}
+
+/** [SC84] [SC168] For the class's first page: the grades that the platform has refused, or shows differently. */
+export async function unsentScores({ db }: School, classId: string): Promise<Attention[]> {
+  const { refused, differing } = await selectClassScores(db, classId)
+    .select(sql<number>`count(*) filter (where state in ('retrying', 'failed'))::int`.as('refused'))
+    .select(sql<number>`count(*) filter (where state = 'sent' and mismatch is not null)::int`.as('differing'))
+    .executeTakeFirstOrThrow()
+  const sentences = [
+    refused > 0 && `The learning platform has not accepted ${plural(refused, 'grade')}.`,
+    differing > 0 && `The learning platform’s gradebook differs from the school’s in ${plural(differing, 'grade')}.`,
+  ].filter(Boolean)
+  return sentences.length === 0 ? [] : [{ kind: 'scores', text: sentences.join(' ') }]
 }
 
 function namesOf(learners: readonly Learner[], users: readonly string[]): string {

@@ -9,6 +9,12 @@ export class PlatformError extends HttpError {
   }
 }
 
+export class UnreachableError extends HttpError {
+  constructor(host: string) {
+    super(502, `${host} cannot be reached. If it is running, tell the school’s owner.`)
+  }
+}
+
 export const describeLtiError = (error: unknown): string =>
   error instanceof HttpError ? error.message : 'The school had an error. Its log has the details.'
 

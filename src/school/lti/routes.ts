@@ -6,6 +6,7 @@ import { linkedClass } from './linked-class.ts'
 import { PLATFORM_ROUTES } from './platforms.ts'
 import { syncRoster } from './roster.ts'
 import { queueScores } from './score-queue.ts'
+import { PENDING, UNKNOWN } from './tables.ts'
 
 /** The school as an LTI 1.3 tool. */
 export const LTI_ROUTES = [
@@ -33,8 +34,12 @@ export const LTI_ROUTES = [
       school.db.transaction().execute(async (db) => {
         // Somebody may have changed a grade in the platform.
         const columns = db.selectFrom('lti_columns').select('id').where('class_id', '=', id)
-        const known = db.updateTable('lti_scores').where('column_id', 'in', columns).where('sent', 'is not', null)
-        await known.set({ sent: '' }).execute()
+        await db
+          .updateTable('lti_scores')
+          .set({ sent: UNKNOWN })
+          .where('column_id', 'in', columns)
+          .where((is) => is('sent', '!=', PENDING).or('mismatch', 'is not', null))
+          .execute()
         await queueScores(school, db, { classId: id })
       }),
   }),

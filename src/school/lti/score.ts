@@ -3,11 +3,19 @@ import type { LessonStanding } from '../../contract/school.ts'
 import { roundPoints } from '../../grading/best-attempt.ts'
 import { plural } from '../../lib/plural.ts'
 import { endOfDeadline, isHeld, withoutHeldResult } from '../grades/release.ts'
+import type { ExplainedStanding } from '../grades/standings.ts'
 import { awaitsMarks } from '../grades/totals.ts'
 
-/** What a platform is told about one grade. `figure` is null for an excuse, which LTI cannot express. */
+export interface Figure {
+  scoreGiven: number
+  scoreMaximum: number
+}
+
+/** What a platform is told about one grade. An excuse is `NotReady`, because LTI cannot express it. */
 export interface Score {
-  figure: { scoreGiven: number; scoreMaximum: number } | null
+  figure: Figure | null
+  /** LTI's `gradingProgress`. `Pending` waits for its release, and `PendingManual` for the staff. */
+  progress: 'FullyGraded' | 'Pending' | 'PendingManual' | 'NotReady'
   comment: string
   handedIn: Date | null
   /** When a deadline will change it. */
@@ -19,18 +27,23 @@ const nextDeadline = (standings: readonly LessonStanding[], now: number): Date |
   return ends.length === 0 ? null : new Date(Math.min(...ends))
 }
 
-/** [SC80] [SC111] A platform shows a score to its learner, and counts it, so it gets none that is held back or partial. */
-export function standingToScore(whole: LessonStanding, now: number): Score {
+/** [SC80] [SC111] A platform shows a figure to its learner, and counts it, so it gets none that is held back or partial. */
+export function standingToScore({ standing: whole, facts }: ExplainedStanding, now: number): Score {
   const standing = withoutHeldResult(whole, now)
-  const { points, pointsMax, handedIn } = standing
-  const hasGrade = points !== null && pointsMax > 0 && !awaitsMarks(standing)
-  const figure = hasGrade ? { scoreGiven: points, scoreMaximum: pointsMax } : null
-  return {
-    figure,
+  const { points, pointsMax, handedIn, isExcused } = standing
+  const isWithheld = isHeld(standing, now)
+  const common = {
     comment: [reasonOf(standing), standing.comment].filter((text) => text !== '').join('\n\n'),
-    handedIn: figure && handedIn !== null ? new Date(handedIn) : null,
-    changesAt: isHeld(standing, now) ? nextDeadline([standing], now) : null,
+    changesAt: isWithheld ? nextDeadline([standing], now) : null,
   }
+  if (points !== null && pointsMax > 0 && !awaitsMarks(standing)) {
+    const figure = { scoreGiven: points, scoreMaximum: pointsMax }
+    return { ...common, figure, progress: 'FullyGraded', handedIn: handedIn === null ? null : new Date(handedIn) }
+  }
+  // [SC166] The time of the best hand-in would tell the learner which one that is.
+  const latest = facts.handIns.findLast(({ summary }) => summary !== null)
+  if (latest === undefined || isExcused) return { ...common, figure: null, progress: 'NotReady', handedIn: null }
+  return { ...common, figure: null, progress: isWithheld ? 'Pending' : 'PendingManual', handedIn: new Date(latest.at) }
 }
 
 /** [SC110] */
@@ -39,6 +52,7 @@ export const totalToScore = (
   now: number,
 ): Score => ({
   figure: outOf === 0 ? null : { scoreGiven: total, scoreMaximum: outOf },
+  progress: outOf === 0 ? 'NotReady' : 'FullyGraded',
   comment: '',
   handedIn: null,
   changesAt: nextDeadline(standings, now),
@@ -55,20 +69,3 @@ function reasonOf(standing: LessonStanding): string {
   const lateness = daysLate === 0 ? 'counts as late' : `was ${plural(daysLate, 'day')} late`
   return `Your work earned ${earned} of ${plural(pointsMax, 'point')}. It ${lateness}, which leaves ${points}.`
 }
-
-/** [SC80] Unless it is told otherwise, Canvas takes every score for a new attempt that was handed in just now. */
-export const buildScorePayload = (
-  { figure, comment, handedIn }: Score,
-  userId: string,
-  now: number,
-  isNew: boolean,
-): object => ({
-  userId,
-  timestamp: new Date(now).toISOString(),
-  ...figure,
-  ...(comment !== '' && { comment }),
-  activityProgress: figure ? 'Completed' : 'Initialized',
-  gradingProgress: figure ? 'FullyGraded' : 'NotReady',
-  ...(handedIn && { submission: { submittedAt: handedIn.toISOString() } }),
-  'https://canvas.instructure.com/lti/submission': { new_submission: isNew },
-})

@@ -3,18 +3,29 @@ import { HttpError } from '../http/route.ts'
 import type { School } from '../school.ts'
 import { signJwt } from './key.ts'
 import { splitSiteList } from './platforms.ts'
-import { SERVICE_ADVICE, TOKEN_ADVICE, responseToPlatformError, type Advice } from './platform-errors.ts'
+import {
+  SERVICE_ADVICE,
+  TOKEN_ADVICE,
+  UnreachableError,
+  responseToPlatformError,
+  type Advice,
+} from './platform-errors.ts'
 import type { Platform } from './tables.ts'
 
 export const SCOPES = {
   score: 'https://purl.imsglobal.org/spec/lti-ags/scope/score',
   columns: 'https://purl.imsglobal.org/spec/lti-ags/scope/lineitem',
   readColumns: 'https://purl.imsglobal.org/spec/lti-ags/scope/lineitem.readonly',
+  readResults: 'https://purl.imsglobal.org/spec/lti-ags/scope/result.readonly',
   roster: 'https://purl.imsglobal.org/spec/lti-nrps/scope/contextmembership.readonly',
 }
 
 const TIMEOUT_MS = 20_000
 const MAX_PAGES = 200
+
+/** The address of a line item's scores or results. Moodle's line items have a query. */
+export const toServiceUrl = (lineItem: string, service: 'scores' | 'results'): string =>
+  lineItem.replace(/\/?(\?|$)/, `/${service}$1`)
 
 /** [SC44] Throws unless the owner has registered the origin of `url` as one of the platform's. */
 export function assertRegisteredOrigin({ site }: Platform, url: string, status: 400 | 502): void {
@@ -35,7 +46,7 @@ async function call(url: string, init: RequestInit & { headers: object }, advice
     redirect: 'manual',
     signal: AbortSignal.timeout(TIMEOUT_MS),
   }).catch(() => {
-    throw new HttpError(502, `${host} cannot be reached. If it is running, tell the school’s owner.`)
+    throw new UnreachableError(host)
   })
   if (!response.ok) throw await responseToPlatformError(host, response, advice)
   return response

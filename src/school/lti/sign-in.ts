@@ -1,10 +1,10 @@
-import { TOTAL, type LaunchResult } from '../../contract/school-lti.ts'
+import type { LaunchResult } from '../../contract/school-lti.ts'
 import { signIn } from '../accounts/sessions.ts'
-import { resolveLessonId } from '../course/syllabus.ts'
 import { learnersChanged } from '../grades/changes.ts'
 import { HttpError } from '../http/route.ts'
 import { schoolOfClass } from '../lessons/class-view.ts'
 import type { School } from '../school.ts'
+import { findActivity } from './activity.ts'
 import { recordLaunchColumn } from './columns.ts'
 import { announceCopy, findOrCreateClass, readCourseParameters } from './courses.ts'
 import { admitMember } from './members.ts'
@@ -25,14 +25,7 @@ export async function signInFromLaunch(school: School, platform: Platform, messa
     const course = { realm, id: context.id, title: context.title, ...readCourseParameters(custom) }
     const classId = await findOrCreateClass(school, db, course)
     const own = await schoolOfClass(school, classId, db)
-    const isTotal = custom.lesson === TOTAL
-    const lesson =
-      custom.lesson && !isTotal ? own.course.lessons.get(resolveLessonId(own.syllabus, custom.lesson))?.lesson : null
-    if (lesson === undefined)
-      throw new HttpError(
-        404,
-        'The school no longer has this activity’s lesson. Ask your instructor to choose it again.',
-      )
+    const { column, path } = findActivity(own, classId, role, custom.lesson)
     if (namesroleservice) {
       const roster = { platform_id: platform.id, roster_url: namesroleservice.context_memberships_url }
       await db.updateTable('lti_courses').set(roster).where('class_id', '=', classId).execute()
@@ -40,10 +33,7 @@ export async function signInFromLaunch(school: School, platform: Platform, messa
     const member = { realm, subject, name, email, studentNumber: lis.person_sourcedid, role, mayLower: true }
     const { user, changed } = await admitMember(school, db, classId, member)
     for (const id of changed) await learnersChanged(school, db, id)
-    if (endpoint)
-      await recordLaunchColumn(school, db, { classId, platform: platform.id }, endpoint, isTotal ? TOTAL : lesson?.id)
-    const home = role === 'instructor' || role === 'assistant' ? `/school/teach/${classId}` : '/'
-    const path = lesson ? `/${lesson.sitting ? 'sitting' : 'lesson'}/${lesson.id}` : home
+    if (endpoint) await recordLaunchColumn(school, db, { classId, platform: platform.id }, endpoint, column)
     const notice = role === 'instructor' && (await announceCopy(db, classId, school.now()))
     // Signing out of the platform does not end this session, and another launch costs one click.
     const session = await signIn(db, user, school.now(), { isShort: true })

@@ -3,6 +3,12 @@ import type { Generated, Selectable } from 'kysely'
 import type { ScoreState } from '../../contract/school-lti.ts'
 import type { Json } from '../database/json.ts'
 
+/** What `sent` holds for a hand-in without a figure, and if it is not known what the platform has. */
+export const [PENDING, UNKNOWN] = ['pending', '']
+
+/** How a platform's gradebook differs from a score that it has accepted. */
+export type Mismatch = 'cut' | 'other' | 'unconfirmed'
+
 export interface LtiTables {
   /** One row: the private key with which the school signs its messages to platforms. */
   lti_keys: { is_only: Generated<boolean>; jwk: Json<JWK> }
@@ -52,14 +58,15 @@ export interface LtiTables {
   }
   /** A line item, which is a column of the platform's gradebook. */
   lti_columns: { id: Generated<string>; class_id: string; lesson: string; platform_id: string; url: string }
-  /** `sent`: the figure that the platform has. It is null if it has none, and '' if that is not known. */
+  /** `sent`: the figure that the platform has, PENDING or UNKNOWN. It is null if it has nothing. */
   lti_scores: {
     column_id: string
     user_id: string
     revision: Generated<number>
-    state: ScoreState
+    state: Exclude<ScoreState, 'differs'>
     problem: Generated<string>
     sent: string | null
+    mismatch: Mismatch | null
     /** The comment that the platform has, and the latest hand-in of which it was told. */
     comment: Generated<string>
     handed_in: Date | null

@@ -7,7 +7,7 @@ import type { ClassGrades } from '../grades/class-grades.ts'
 import { hasFullPoints } from '../grades/standing.ts'
 import { DAY } from '../limits.ts'
 import { uncheckedCopy } from '../lti/courses.ts'
-import { selectClassScores } from '../lti/linked-class.ts'
+import { unsentScores } from '../lti/linked-class.ts'
 import { listOpenQuestions } from '../marking/questions.ts'
 import { pendingRegrades } from '../regrades/preview.ts'
 import type { School } from '../school.ts'
@@ -125,15 +125,6 @@ async function newsOf({ db, now }: School, classId: string): Promise<Attention[]
         }
       : { kind: 'course-changed', text: `A recent change of the course has affected ${lessons} and ${grades}.` }
   })
-}
-
-async function unsentScores({ db }: School, classId: string): Promise<Attention[]> {
-  const { count } = await selectClassScores(db, classId)
-    .select(({ fn }) => fn.countAll().as('count'))
-    .where('state', 'in', ['retrying', 'failed'])
-    .executeTakeFirstOrThrow()
-  const text = `The learning platform has not accepted ${plural(Number(count), 'grade')}.`
-  return Number(count) === 0 ? [] : [{ kind: 'scores', text }]
 }
 
 async function ofPeople({ db, course, now }: School, classId: string, { rows }: ClassGrades): Promise<Attention[]> {

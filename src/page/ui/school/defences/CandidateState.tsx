@@ -1,5 +1,10 @@
 import { Link } from 'wouter'
-import type { DefenceCandidate, DefenceRoll, Readiness } from '../../../../contract/school-defences.ts'
+import {
+  toDefenceAddress,
+  type DefenceCandidate,
+  type DefenceRoll,
+  type Readiness,
+} from '../../../../contract/school-defences.ts'
 import { MINUTE } from '../../../../course/sitting/plan.ts'
 import { plural } from '../../../../lib/plural.ts'
 import { Mark, type Meaning } from '../../design/index.ts'
@@ -7,7 +12,6 @@ import { reopeningText } from '../exams/exam-text.ts'
 import exams from '../exams/exams.module.css'
 import { timeText } from '../teach/times.ts'
 import { useClass } from '../teach/use-class.ts'
-import { defenceAddress } from './addresses.ts'
 import styles from './defences.module.css'
 
 const BY_HAND = 'question them yourself and give points under Grades, or excuse them.'
@@ -27,7 +31,7 @@ const STATES: Record<Exclude<Readiness, 'used'>, [Meaning, string, string]> = {
 /** [DF22] Whether somebody can begin, and their sittings so far. */
 export function CandidateState({ roll, candidate }: { roll: DefenceRoll; candidate: DefenceCandidate }) {
   const { readiness, note, pointsByHand, sittings } = candidate
-  const address = defenceAddress(useClass().id, roll.lesson)
+  const address = toDefenceAddress(useClass().id, roll.lesson)
   const [meaning, title, consequence] = readiness === 'used' || pointsByHand !== null ? [] : STATES[readiness]
   return (
     <div className={styles.state}>

@@ -46,7 +46,7 @@ export function ChooseLessons({ choice: { ticket, isMultiple, lessons } }: { cho
     <SchoolPage title={isMultiple ? 'Choose lessons' : 'Choose a lesson'}>
       <Form button="Add to the course" isPrimary onSubmit={add}>
         <fieldset className={styles.choices}>
-          <legend>A lesson becomes an activity with its own grade.</legend>
+          <legend>A lesson or a scheduled defence becomes an activity with its own grade.</legend>
           {isMultiple && ids.length > 1 && (
             <Button size="sm" onPress={() => set(ids, !hasAll)}>
               {hasAll ? 'Clear the selection' : 'Select all lessons'}

@@ -12,6 +12,7 @@ const STATES: [ScoreState, string, Meaning?][] = [
   ['sent', 'up to date', 'healthy'],
   ['waiting', 'waiting'],
   ['retrying', 'to be retried', 'degraded'],
+  ['differs', 'different there', 'degraded'],
   ['failed', 'failed', 'failed'],
 ]
 
